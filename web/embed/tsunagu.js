@@ -63,7 +63,7 @@ class TsunaguDemo extends HTMLElement {
     try {
       await init();
     } catch (error) {
-      return this.fail('absent', error.message, () => this.start());
+      return this.fail('loadFailed', error.message, () => this.start());
     }
     if (!this.isConnected || this.#mount) return;
     const controls = () => [...this.#root.querySelectorAll('button, input')];
@@ -112,7 +112,7 @@ class TsunaguDemo extends HTMLElement {
     notice.role = 'alert';
     notice.append(`${texts[lang][kind]}: ${reason} `, button);
     button.type = 'button';
-    button.textContent = texts[lang].again;
+    button.textContent = texts[lang].retry;
     button.addEventListener('click', () => {
       notice.remove();
       retry();
@@ -123,8 +123,8 @@ class TsunaguDemo extends HTMLElement {
 }
 
 const texts = {
-  ja: { absent: 'デモを読み込めなかった', stopped: 'デモが止まった', again: 'もう一度試す' },
-  en: { absent: 'The demo could not be loaded', stopped: 'The demo has stopped', again: 'Try again' },
+  ja: { loadFailed: 'デモを読み込めなかった', stopped: 'デモが止まった', retry: 'もう一度試す' },
+  en: { loadFailed: 'The demo could not be loaded', stopped: 'The demo has stopped', retry: 'Try again' },
 };
 
 // After a panic the wasm module is unusable until the page is reloaded.

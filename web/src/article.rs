@@ -18,7 +18,7 @@ pub struct Article {
     /// Returns the rules that the lesson demonstrates.
     pub rules: fn(Lang) -> Vec<RuleRow>,
     /// Renders the details that do not fit on one screen.
-    pub more: fn(Lang) -> Html,
+    pub details: fn(Lang) -> Html,
 }
 
 /// A row of the rule table.
@@ -27,7 +27,7 @@ pub struct RuleRow {
     /// The slug of the rule.
     pub slug: &'static str,
     /// The rationale for the rule.
-    pub meaning: &'static str,
+    pub rationale: &'static str,
     /// The upstream source of the rule.
     pub source: Source,
 }
@@ -35,14 +35,13 @@ pub struct RuleRow {
 /// Builds the table rows from rules that have `as_str` and `source`, and a function that returns
 /// their rationale.
 macro_rules! rules {
-    ($all:expr, $meaning:path) => {
+    ($all:expr, $rationale:path) => {
         |lang| {
             let mut rows = Vec::new();
             for &rule in $all {
-                let (slug, meaning) = (rule.as_str(), $meaning(rule, lang));
                 rows.push(crate::article::RuleRow {
-                    slug,
-                    meaning,
+                    slug: rule.as_str(),
+                    rationale: $rationale(rule, lang),
                     source: rule.source(),
                 });
             }
@@ -54,22 +53,18 @@ pub(crate) use rules;
 
 /// Renders the article below a lesson.
 pub fn article(article: &Article, lang: Lang) -> Html {
-    let row = |RuleRow {
-                   slug,
-                   meaning,
-                   source,
-               }: RuleRow| {
+    let row = |rule: RuleRow| {
         html! {
-            <tr key={slug}>
-                <td><code>{ slug }</code></td>
-                <td>{ meaning }</td>
-                <td>{ source.document }{ ", " }{ source.location }</td>
+            <tr key={rule.slug}>
+                <td><code>{ rule.slug }</code></td>
+                <td>{ rule.rationale }</td>
+                <td>{ rule.source.document }{ ", " }{ rule.source.location }</td>
             </tr>
         }
     };
     html! {
         <article class="article">
-            { (article.more)(lang) }
+            { (article.details)(lang) }
             <h2>{ Listing::Rules.text(lang) }</h2>
             <p>{ Listing::RulesLead.text(lang) }</p>
             <table>
@@ -86,27 +81,24 @@ pub fn article(article: &Article, lang: Lang) -> Html {
     }
 }
 
-/// Renders a heading followed by a list of sentences.
-pub(crate) fn list(
-    heading: &'static str,
-    sentences: impl IntoIterator<Item = &'static str>,
-) -> Html {
+/// Renders a heading followed by a bulleted list.
+pub(crate) fn list(heading: &'static str, items: impl IntoIterator<Item = &'static str>) -> Html {
     html! {
         <>
             <h2>{ heading }</h2>
-            <ul>{ for sentences.into_iter().map(|sentence| html! { <li>{ sentence }</li> }) }</ul>
+            <ul>{ for items.into_iter().map(|item| html! { <li>{ item }</li> }) }</ul>
         </>
     }
 }
 
 /// Renders text, formatting the spans between backticks as code.
-pub(crate) fn code(text: &str) -> Html {
-    let piece = |(index, piece): (usize, &str)| {
+pub(crate) fn inline_code(text: &str) -> Html {
+    let span = |(index, span): (usize, &str)| {
         if index % 2 == 1 {
-            html! { <code>{ piece }</code> }
+            html! { <code>{ span }</code> }
         } else {
-            html! { { piece } }
+            html! { { span } }
         }
     };
-    text.split('`').enumerate().map(piece).collect()
+    text.split('`').enumerate().map(span).collect()
 }

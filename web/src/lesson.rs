@@ -26,7 +26,7 @@ pub struct LessonProps {
     /// The permalink body to start from. An empty string gives the initial state.
     #[prop_or_default]
     pub state: AttrValue,
-    /// Whether to show the controls that the chapter's demo lacks: undo, redo and the permalink.
+    /// Whether to show the undo, redo and permalink controls.
     #[prop_or(true)]
     pub full: bool,
     /// Called for each lesson event.

@@ -120,15 +120,15 @@ impl PartialEq for ResolvedLesson {
 /// The reason that the requested lesson or state could not be opened.
 #[derive(Clone, Debug, PartialEq)]
 enum OpenError {
-    Link(LinkError),
-    Lesson(String),
+    InvalidLink(LinkError),
+    UnknownLesson(String),
 }
 
 impl OpenError {
     fn message(&self, lang: Lang) -> String {
         match self {
-            OpenError::Link(link_error) => invalid_link(link_error, lang),
-            OpenError::Lesson(name) => unknown_lesson(name, lang),
+            OpenError::InvalidLink(error) => invalid_link(error, lang),
+            OpenError::UnknownLesson(name) => unknown_lesson(name, lang),
         }
     }
 }
@@ -141,26 +141,29 @@ impl ResolvedLesson {
             error,
         };
         let find_lesson = |name: &str| LESSONS.iter().copied().find(|lesson| lesson.slug == name);
-        let requested = find_lesson(lesson).unwrap_or(LESSONS[0]);
+        let requested = find_lesson(lesson);
+        let fallback = requested.unwrap_or(LESSONS[0]);
         if state.is_empty() {
-            let unknown = find_lesson(lesson)
+            let error = requested
                 .is_none()
-                .then(|| OpenError::Lesson(lesson.to_owned()));
-            return from_start(requested, unknown);
+                .then(|| OpenError::UnknownLesson(lesson.to_owned()));
+            return from_start(fallback, error);
         }
-        match permalink::decode(state) {
-            Err(link_error) => from_start(requested, Some(OpenError::Link(link_error))),
-            Ok((name, body)) => match find_lesson(name) {
-                None => from_start(requested, Some(OpenError::Lesson(name.to_owned()))),
-                Some(lesson) => match (lesson.validate)(body) {
-                    Ok(()) => ResolvedLesson {
-                        lesson,
-                        body: body.to_owned().into(),
-                        error: None,
-                    },
-                    Err(link_error) => from_start(lesson, Some(OpenError::Link(link_error))),
-                },
+
+        let (name, body) = match permalink::decode(state) {
+            Ok(parts) => parts,
+            Err(error) => return from_start(fallback, Some(OpenError::InvalidLink(error))),
+        };
+        let Some(lesson) = find_lesson(name) else {
+            return from_start(fallback, Some(OpenError::UnknownLesson(name.to_owned())));
+        };
+        match (lesson.validate)(body) {
+            Ok(()) => ResolvedLesson {
+                lesson,
+                body: body.to_owned().into(),
+                error: None,
             },
+            Err(error) => from_start(lesson, Some(OpenError::InvalidLink(error))),
         }
     }
 }

@@ -19,13 +19,10 @@ fn main() {
         .expect("index.html should contain #tsunagu");
     // Clear the prerendered HTML, which looks the same as the first render.
     mount_point.set_inner_html("");
-    Renderer::<Page>::with_root_and_props(
-        mount_point,
-        PageProps {
-            lang,
-            theme,
-            route: Route::current(),
-        },
-    )
-    .render();
+    let props = PageProps {
+        lang,
+        theme,
+        route: Route::current(),
+    };
+    Renderer::<Page>::with_root_and_props(mount_point, props).render();
 }

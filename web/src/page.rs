@@ -110,7 +110,8 @@ impl Route {
 #[component]
 pub fn Page(props: &PageProps) -> Html {
     let route = use_state(|| props.route.clone());
-    let lang = use_state(|| props.lang);
+    let lang_state = use_state(|| props.lang);
+    let lang = *lang_state;
     let theme = use_state(|| props.theme);
     use_effect_with((), {
         let route = route.clone();
@@ -123,99 +124,134 @@ pub fn Page(props: &PageProps) -> Html {
             move || drop(listener)
         }
     });
-    use_effect_with((*lang, *theme, route.clone()), |(lang, theme, route)| {
+    use_effect_with((lang, *theme, route.clone()), |(lang, theme, route)| {
         let root = document_element();
         // These only set attributes on the root element, so failures are ignored.
         let _ = root.set_attribute("lang", lang.tag());
         let _ = root.set_attribute("data-theme", theme);
         document().set_title(&title(route, *lang));
     });
+
     let on_event = Callback::from(|event| {
         if let LessonEvent::Open { lesson } = event {
             let _ = window().location().set_hash(lesson);
         }
     });
-    let current_lang = *lang;
+
     let terminal = use_callback((), |code: AttrValue, ()| terminal::has_output(&code));
-    let other = match current_lang {
+    let other_lang = match lang {
         Lang::Ja => Lang::En,
         Lang::En => Lang::Ja,
     };
     let toggle_lang = Callback::from(move |_: MouseEvent| {
-        save_preference("lang", other.tag());
-        lang.set(other);
+        save_preference("lang", other_lang.tag());
+        lang_state.set(other_lang);
     });
+    let theme_index = THEMES
+        .iter()
+        .position(|&candidate| candidate == *theme)
+        .unwrap_or(0);
+    let theme_label = [Listing::ThemeAuto, Listing::ThemeLight, Listing::ThemeDark][theme_index];
     let cycle_theme = {
         let theme = theme.clone();
         Callback::from(move |_: MouseEvent| {
-            let index = THEMES
-                .iter()
-                .position(|&candidate| candidate == *theme)
-                .unwrap_or(0);
-            let next = THEMES[(index + 1) % THEMES.len()];
+            let next = THEMES[(theme_index + 1) % THEMES.len()];
             save_preference("theme", next);
             theme.set(next);
         })
     };
-    let lang = current_lang;
+
+    let current = article_for(&route);
+    let cards = ARTICLES.iter().map(|article| {
+        let is_current = current.is_some_and(|current| current.lesson.slug == article.lesson.slug);
+        card(article, is_current, lang)
+    });
     html! {
-        <div class={classes!("page", article_for(&route).is_none().then_some("wide"))}>
+        <div class={classes!("page", current.is_none().then_some("wide"))}>
             <header class="banner">
                 <Brand href="#" />
                 <a href="#why">{ why::Label::NavLink.text(lang) }</a>
-                <button type="button" data-control="theme" data-value={*theme} onclick={cycle_theme}>
-                    { [Listing::ThemeAuto, Listing::ThemeLight, Listing::ThemeDark][THEMES.iter().position(|&candidate| candidate == *theme).unwrap_or(0)].text(lang) }
+                <button
+                    type="button"
+                    data-control="theme"
+                    data-value={*theme}
+                    onclick={cycle_theme}
+                >
+                    { theme_label.text(lang) }
                 </button>
-                <button type="button" data-control="lang" data-value={lang.tag()} lang={other.tag()} onclick={toggle_lang}>
-                    { Listing::Language.text(other) }
+                <button
+                    type="button"
+                    data-control="lang"
+                    data-value={lang.tag()}
+                    lang={other_lang.tag()}
+                    onclick={toggle_lang}
+                >
+                    { Listing::Language.text(other_lang) }
                 </button>
             </header>
             <main>
                 <ContextProvider<Terminal> context={terminal}>
-                    {
-                        match &*route {
-                            Route::Front => html! {
-                                <>
-                                    <div class="hero">
-                                        <hgroup>
-                                            <h1>{ Listing::Headline.text(lang) }</h1>
-                                            <p>{ Listing::Lead.text(lang) }</p>
-                                        </hgroup>
-                                        <LessonView lesson={LESSONS[0].slug} {lang} {on_event} />
-                                    </div>
-                                    <h2 class="stuck">{ why::Label::Title.text(lang) }</h2>
-                                    <Why key="stuck" {lang} />
-                                </>
-                            },
-                            Route::Why { code } if code.is_empty() => diagnosis_view(Ok(None), lang),
-                            Route::Why { code } => html! {
-                                <>
-                                    if let Some(caveat) = terminal::caveat(code) {
-                                        <p class="notice">{ caveat.text(lang) }</p>
-                                    }
-                                    { diagnosis_view(terminal::output(code).map_err(|error| invalid_link(&error, lang)), lang) }
-                                </>
-                            },
-                            Route::Shared { fragment } => {
-                                let damaged = || why::Label::InvalidLink.text(lang).to_owned();
-                                diagnosis_view(text_from_fragment(fragment).map(Some).ok_or_else(damaged), lang)
-                            }
-                            Route::Lesson { lesson, state } => html! {
-                                <>
-                                    <h1 class="unseen">{ for article_for(&route).map(|lesson| lesson.question.text(lang)) }</h1>
-                                    <LessonView key="lesson" lesson={lesson.clone()} state={state.clone()} {lang} {on_event} />
-                                    { for article_for(&route).map(|lesson| article(lesson, lang)) }
-                                </>
-                            },
-                        }
-                    }
+                    { route_view(&route, on_event, lang) }
                 </ContextProvider<Terminal>>
                 <nav class="lessons" aria-label={Listing::Lessons.text(lang)}>
                     <h2>{ Listing::Lessons.text(lang) }</h2>
-                    { for ARTICLES.iter().map(|candidate| card(candidate, article_for(&route).is_some_and(|current| current.lesson.slug == candidate.lesson.slug), lang)) }
+                    { for cards }
                 </nav>
             </main>
         </div>
+    }
+}
+
+/// Renders the main content for a route.
+fn route_view(route: &Route, on_event: Callback<LessonEvent>, lang: Lang) -> Html {
+    match route {
+        Route::Front => html! {
+            <>
+                <div class="hero">
+                    <hgroup>
+                        <h1>{ Listing::Headline.text(lang) }</h1>
+                        <p>{ Listing::Lead.text(lang) }</p>
+                    </hgroup>
+                    <LessonView lesson={LESSONS[0].slug} {lang} {on_event} />
+                </div>
+                <h2 class="stuck">{ why::Label::Title.text(lang) }</h2>
+                <Why key="stuck" {lang} />
+            </>
+        },
+        Route::Why { code } if code.is_empty() => diagnosis_view(Ok(None), lang),
+        Route::Why { code } => {
+            let output = terminal::output(code).map_err(|error| invalid_link(&error, lang));
+            html! {
+                <>
+                    if let Some(caveat) = terminal::caveat(code) {
+                        <p class="notice">{ caveat.text(lang) }</p>
+                    }
+                    { diagnosis_view(output, lang) }
+                </>
+            }
+        }
+        Route::Shared { fragment } => match text_from_fragment(fragment) {
+            Some(text) => diagnosis_view(Ok(Some(text)), lang),
+            None => diagnosis_view(Err(why::Label::InvalidLink.text(lang).to_owned()), lang),
+        },
+        Route::Lesson { lesson, state } => {
+            let current = article_for(route);
+            html! {
+                <>
+                    <h1 class="unseen">
+                        { for current.map(|current| current.question.text(lang)) }
+                    </h1>
+                    <LessonView
+                        key="lesson"
+                        lesson={lesson.clone()}
+                        state={state.clone()}
+                        {lang}
+                        {on_event}
+                    />
+                    { for current.map(|current| article(current, lang)) }
+                </>
+            }
+        }
     }
 }
 
@@ -235,18 +271,19 @@ fn diagnosis_view(input: Result<Option<String>, String>, lang: Lang) -> Html {
 }
 
 /// Renders a link to a lesson, with its title and question.
-fn card(
-    Article {
+fn card(article: &Article, is_current: bool, lang: Lang) -> Html {
+    let Article {
         lesson,
         thumbnail,
         question,
         ..
-    }: &Article,
-    current: bool,
-    lang: Lang,
-) -> Html {
+    } = article;
     html! {
-        <a key={lesson.slug} href={format!("#{}", lesson.slug)} aria-current={current.then_some("page")}>
+        <a
+            key={lesson.slug}
+            href={format!("#{}", lesson.slug)}
+            aria-current={is_current.then_some("page")}
+        >
             { Html::from_html_unchecked((*thumbnail).into()) }
             <strong>{ (lesson.title)(lang) }</strong>
             <span>{ question.text(lang) }</span>

@@ -20,7 +20,7 @@ pub(crate) use link::text_from_fragment;
 pub use query::respond;
 pub(crate) use worker::preload;
 
-use crate::article::code;
+use crate::article::inline_code;
 use etcd_members::Members;
 use evidence::Evidence;
 use examples::Examples;
@@ -29,6 +29,7 @@ use input::Input;
 use link::Share;
 use query::{Analysis, WorkerRequest};
 use std::rc::Rc;
+use tsunagu_diagnose::LocalizedDiagnostic;
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::why::Label;
 use web_sys::HtmlElement;
@@ -57,21 +58,20 @@ pub fn Why(WhyProps { lang, focus, text }: &WhyProps) -> Html {
     let example = use_state(AttrValue::default);
     let results = use_node_ref();
     // One of the waiting objects is selected, and one of its causes may be highlighted.
-    let shown = use_state_eq(|| 0);
+    let selected = use_state_eq(|| 0);
     let highlighted = use_state_eq(|| None::<usize>);
-    let (reply, busy) = use_analysis((*input).clone(), lang, *shown);
+    let (reply, busy) = use_analysis((*input).clone(), lang, *selected);
+
     let oninput = use_callback((), {
-        let (input, example, shown, highlighted) = (
-            input.setter(),
-            example.setter(),
-            shown.setter(),
-            highlighted.setter(),
-        );
-        move |new, ()| {
+        let input = input.setter();
+        let example = example.setter();
+        let selected = selected.setter();
+        let highlighted = highlighted.setter();
+        move |new_input, ()| {
             example.set(AttrValue::default());
-            shown.set(0);
+            selected.set(0);
             highlighted.set(None);
-            input.set(new);
+            input.set(new_input);
         }
     });
     let onhighlight = use_callback(highlighted.setter(), |index, highlighted| {
@@ -82,11 +82,17 @@ pub fn Why(WhyProps { lang, focus, text }: &WhyProps) -> Html {
         |text: AttrValue, (example, results)| {
             // The clicked button disappears, so move the focus to the results. Focusing the input
             // would open a phone's keyboard.
-            let _ = results.cast::<HtmlElement>().map(|results| results.focus());
+            if let Some(results) = results.cast::<HtmlElement>() {
+                let _ = results.focus();
+            }
             example.set(text);
         },
     );
-    let analysis = reply.clone().flatten().filter(|_| input.is_some());
+
+    let analysis = match &reply {
+        Reply::Ready(analysis) if input.is_some() => Some(analysis.clone()),
+        _ => None,
+    };
     let marks = analysis
         .as_deref()
         .and_then(Analysis::diagnostic)
@@ -94,87 +100,136 @@ pub fn Why(WhyProps { lang, focus, text }: &WhyProps) -> Html {
         .unwrap_or_default();
     let render_analysis = |input: &Rc<Input>, analysis: &Analysis| {
         let Some(diagnostic) = analysis.diagnostic() else {
-            return html! { <p class="nothing">{ code(Label::NoDiagnosis.text(lang)) }</p> };
+            return html! { <p class="nothing">{ inline_code(Label::NoDiagnosis.text(lang)) }</p> };
         };
-        let all = &analysis.answers;
+        let diagnostics = &analysis.diagnostics;
         let figure = analysis
             .quorum
             .clone()
             .map(|code| html! { <Members {lang} {code} resolution={diagnostic.resolution} /> });
+        let object_button = |(index, item): (usize, &LocalizedDiagnostic)| {
+            let selected = selected.setter();
+            let current = (index == analysis.selected).then_some("true");
+            html! {
+                <button type="button" aria-current={current} onclick={move |_| selected.set(index)}>
+                    { &item.object }
+                </button>
+            }
+        };
         html! {
             <>
-                if all.items.len() > 1 {
+                if diagnostics.items.len() > 1 {
                     <nav class="objects" aria-label={Label::Objects.text(lang)}>
-                        { for all.items.iter().enumerate().map(|(index, item)| {
-                            let shown = shown.setter();
-                            let current = (index == analysis.shown).then_some("true");
-                            html! { <button type="button" aria-current={current} onclick={move |_| shown.set(index)}>{ &item.object }</button> }
-                        }) }
+                        { for diagnostics.items.iter().enumerate().map(object_button) }
                     </nav>
                 }
-                <DiagnosisView {lang} diagnostic={diagnostic.clone()} pictures={analysis.pictures.clone()} {figure} next_steps={all.next_steps.clone()} highlighted={*highlighted} onhighlight={&onhighlight}>
-                    if analysis.understood {
-                        <Share {lang} {input} shown={analysis.shown} />
+                <DiagnosisView
+                    {lang}
+                    diagnostic={diagnostic.clone()}
+                    pictures={analysis.pictures.clone()}
+                    {figure}
+                    next_steps={diagnostics.next_steps.clone()}
+                    highlighted={*highlighted}
+                    onhighlight={&onhighlight}
+                >
+                    if analysis.recognized {
+                        <Share {lang} {input} selected={analysis.selected} />
                     }
                 </DiagnosisView>
             </>
         }
     };
+    let content = match (&*input, &reply) {
+        (None, _) => html! { <Examples {lang} {onchoose} /> },
+        (Some(input), Reply::Ready(analysis)) => render_analysis(input, analysis),
+        (_, Reply::Failed) => {
+            html! { <p class="notice" role="alert">{ inline_code(Label::Failed.text(lang)) }</p> }
+        }
+        (_, Reply::Pending) => html! { <p class="nothing">{ Label::Analyzing.text(lang) }</p> },
+    };
+    let announcement = analysis
+        .as_deref()
+        .and_then(Analysis::diagnostic)
+        .map(|item| format!("{} {}", item.sentence, item.outlook));
+
     html! {
-        <section class={classes!("why", input.is_none().then_some("empty"))} aria-label={Label::Title.text(lang)} data-why="">
+        <section
+            class={classes!("why", input.is_none().then_some("empty"))}
+            aria-label={Label::Title.text(lang)}
+            data-why=""
+        >
             <div class="paste">
-                <Field {lang} {focus} {text} example={(*example).clone()} input={(*input).clone()} {marks} highlighted={*highlighted} onhighlight={&onhighlight} {oninput} />
+                <Field
+                    {lang}
+                    {focus}
+                    {text}
+                    example={(*example).clone()}
+                    input={(*input).clone()}
+                    {marks}
+                    highlighted={*highlighted}
+                    onhighlight={&onhighlight}
+                    {oninput}
+                />
                 if let Some(analysis) = &analysis {
-                    <Evidence {lang} quotes={analysis.quotes.clone()} highlighted={*highlighted} onhighlight={&onhighlight} />
+                    <Evidence
+                        {lang}
+                        quotes={analysis.quotes.clone()}
+                        highlighted={*highlighted}
+                        onhighlight={&onhighlight}
+                    />
                 }
             </div>
             <p class="unseen" role="status">
-                { for analysis.as_deref().and_then(Analysis::diagnostic).map(|item| format!("{} {}", item.sentence, item.outlook)) }
+                { for announcement }
             </p>
             <div ref={results} class="answers" tabindex="-1" aria-busy={busy.to_string()}>
-                {
-                    match (&*input, &reply) {
-                        (None, _) => html! { <Examples {lang} {onchoose} /> },
-                        (Some(input), Some(Some(analysis))) => render_analysis(input, analysis),
-                        (_, Some(None)) => html! { <p class="notice" role="alert">{ code(Label::Failed.text(lang)) }</p> },
-                        (_, None) => html! { <p class="nothing">{ Label::Analyzing.text(lang) }</p> },
-                    }
-                }
+                { content }
             </div>
         </section>
     }
 }
 
-/// Returns the worker's last reply, where `Some(None)` is a failure, and whether a newer one is
-/// pending.
+/// The worker's last reply.
+#[derive(Clone)]
+enum Reply {
+    /// The worker has not replied yet.
+    Pending,
+    /// The worker failed to load, or could not process the input.
+    Failed,
+    /// The input was analyzed.
+    Ready(Rc<Analysis>),
+}
+
+/// Returns the worker's last reply, and whether a newer one is pending.
 ///
 /// Only one request is in flight at a time, so edits made in the meantime are analyzed together.
 #[hook]
-fn use_analysis(
-    input: Option<Rc<Input>>,
-    lang: Lang,
-    shown: usize,
-) -> (Option<Option<Rc<Analysis>>>, bool) {
+fn use_analysis(input: Option<Rc<Input>>, lang: Lang, selected: usize) -> (Reply, bool) {
     let request = input.map(|input| {
         (
             input,
-            WorkerRequest::Answer {
+            WorkerRequest::Analyze {
                 lang: lang.tag().into(),
-                shown,
+                selected,
             },
         )
     });
-    let last = use_state(|| (None, None));
+    let last = use_state(|| (None, Reply::Pending));
     let running = use_mut_ref(|| false);
-    let busy = last.0 != request;
-    let reply = last.1.clone();
-    use_effect_with((), |()| worker::start());
+    let (last_request, reply) = &*last;
+    let busy = *last_request != request;
+    let reply = reply.clone();
+
+    use_effect_with((), |()| worker::warm_up());
     use_effect(move || {
         if busy && !running.replace(true) {
             spawn_local(async move {
                 let reply = match &request {
-                    Some((input, request)) => Some(worker::send(input, request).await.map(Rc::new)),
-                    None => None,
+                    Some((input, request)) => match worker::send(input, request).await {
+                        Some(analysis) => Reply::Ready(Rc::new(analysis)),
+                        None => Reply::Failed,
+                    },
+                    None => Reply::Pending,
                 };
                 running.replace(false);
                 last.set((request, reply));

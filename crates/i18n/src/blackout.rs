@@ -9,7 +9,7 @@ mod verdict;
 pub use crate::volume::Verdict;
 pub use messages::{Label, Losses};
 pub use runbook::step;
-pub use verdict::{healthy, recovery, service, verdict};
+pub use verdict::{availability_label, initial_verdict, recovery_label, verdict};
 
 use crate::Lang;
 use crate::cluster::format_duration;
@@ -74,10 +74,10 @@ fn recovery_time(recovery: Recovery, lang: Lang) -> String {
         )
     };
     match recovery {
-        Recovery::Unaffected => Fragment::Kept.text(lang).to_string(),
+        Recovery::Unaffected => Fragment::Unaffected.text(lang).to_string(),
         Recovery::Between(from, to) if from == to => render(Fragment::After, from, to),
         Recovery::Between(from, to) => render(Fragment::Between, from, to),
-        Recovery::Uncertain(from) => render(Fragment::Perhaps, from, from),
+        Recovery::Uncertain(from) => render(Fragment::Uncertain, from, from),
         Recovery::Never => Fragment::Never.text(lang).to_string(),
     }
 }
@@ -85,12 +85,12 @@ fn recovery_time(recovery: Recovery, lang: Lang) -> String {
 /// Describes the outage scenario: what fails, and for how long.
 #[must_use]
 pub fn scenario(world: &World, report: &OutageReport, lang: Lang) -> String {
-    let failed = domains(world.layout(), report.outage.failed, lang);
+    let failed = domain_list(world.layout(), report.outage.failed, lang);
     let (phrase, time) = match report.outage.duration {
         Some(time) => (Phrase::LostFor, format_duration(time, lang)),
         None => (Phrase::LostPermanently, String::new()),
     };
-    fill(phrase.text(lang), &[("lost", &failed), ("time", &time)])
+    fill(phrase.text(lang), &[("domains", &failed), ("time", &time)])
 }
 
 /// Renders the full report: the scenario, then each finding with its reasons.
@@ -100,11 +100,11 @@ pub fn report(world: &World, lang: Lang) -> Vec<String> {
         return Vec::new();
     };
     let mut output = vec![scenario(world, report, lang)];
-    output.extend(lines::lines(world, report, lang));
+    output.extend(lines::findings(world, report, lang));
     output
 }
 
-fn machine(layout: &Layout, index: usize) -> &str {
+fn machine_name(layout: &Layout, index: usize) -> &str {
     layout
         .machines()
         .get(index)
@@ -119,38 +119,41 @@ fn node_name(report: &OutageReport, id: NodeId) -> &str {
         .map_or("?", |node| node.spec.name.as_str())
 }
 
-fn join_names(names: &[&str], lang: Lang) -> String {
-    match names {
-        [] => Fragment::Nowhere.text(lang).to_string(),
-        names => list(names, Fragment::Comma.text(lang), Fragment::And.text(lang)),
+fn join_names(names: &[impl AsRef<str>], lang: Lang) -> String {
+    if names.is_empty() {
+        return Fragment::NoNode.text(lang).to_string();
     }
+    let names: Vec<&str> = names.iter().map(AsRef::as_ref).collect();
+    list(&names, Fragment::Comma.text(lang), Fragment::And.text(lang))
 }
 
 /// Lists each node once, with a count if it occurs more than once.
-fn nodes(report: &OutageReport, ids: &[NodeId], lang: Lang) -> String {
+fn node_list(report: &OutageReport, ids: &[NodeId], lang: Lang) -> String {
     let names: Vec<&str> = ids.iter().map(|&id| node_name(report, id)).collect();
-    let names = with_counts(&names);
-    join_names(&names.iter().map(String::as_str).collect::<Vec<_>>(), lang)
+    join_names(&with_counts(&names), lang)
 }
 
+/// Removes duplicate names, and appends a count to those that had any.
 fn with_counts(names: &[&str]) -> Vec<String> {
-    let first = names
-        .iter()
-        .enumerate()
-        .filter(|(index, name)| !names[..*index].contains(name));
-    let labels = first.map(
-        |(_, name)| match names.iter().filter(|other| *other == name).count() {
+    let mut labels = Vec::new();
+    for (index, name) in names.iter().enumerate() {
+        if names[..index].contains(name) {
+            continue;
+        }
+        labels.push(match names.iter().filter(|other| *other == name).count() {
             1 => name.to_string(),
             count => format!("{name} ×{count}"),
-        },
-    );
-    labels.collect()
+        });
+    }
+    labels
 }
 
-fn domains(layout: &Layout, ids: Domains, lang: Lang) -> String {
-    let named = layout.domains().iter().enumerate();
-    let all = named.filter(|(index, _)| ids.iter().any(|id| id.index() == *index));
-    let names: Vec<&str> = all.map(|(_, domain)| &*domain.name).collect();
+fn domain_list(layout: &Layout, ids: Domains, lang: Lang) -> String {
+    let names: Vec<&str> = ids
+        .iter()
+        .filter_map(|id| layout.domains().get(id.index()))
+        .map(|domain| &*domain.name)
+        .collect();
     join_names(&names, lang)
 }
 

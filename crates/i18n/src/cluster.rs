@@ -107,15 +107,18 @@ pub fn actor(actor: Actor, lang: Lang) -> &'static str {
 #[must_use]
 pub fn format_duration(time: Millis, lang: Lang) -> String {
     let seconds = time.0.div_ceil(1000);
-    let [minutes, rest] = [seconds / 60, seconds % 60].map(|part| part.to_string());
-    let fragment = match (seconds / 60, seconds % 60) {
+    let (minutes, seconds) = (seconds / 60, seconds % 60);
+    let fragment = match (minutes, seconds) {
         (0, _) => Fragment::Seconds,
         (_, 0) => Fragment::Minutes,
         _ => Fragment::MinutesSeconds,
     };
     fill(
         fragment.text(lang),
-        &[("minutes", &minutes), ("seconds", &rest)],
+        &[
+            ("minutes", &minutes.to_string()),
+            ("seconds", &seconds.to_string()),
+        ],
     )
 }
 
@@ -144,18 +147,13 @@ fn fill_names(world: &World, refs: &ObjectRefs, template: &str) -> String {
         .volume
         .and_then(|id| world.volume(id))
         .map(|volume| &volume.spec.name);
-    let claim = refs
-        .claim
-        .and_then(|id| world.claim(id))
-        .map(|claim| &claim.spec.name);
-    let class = refs
-        .claim
-        .and_then(|id| world.claim(id))
-        .and_then(|claim| claim.spec.class.as_ref());
+    let claim = refs.claim.and_then(|id| world.claim(id));
+    let class = claim.and_then(|claim| claim.spec.class.as_ref());
+    let claim = claim.map(|claim| &claim.spec.name);
     let snapshot = refs
         .snapshot
         .and_then(|id| world.snapshot(id))
-        .map(|item| &item.spec.name);
+        .map(|snapshot| &snapshot.spec.name);
     let workload = refs
         .workload
         .and_then(|id| world.workload(id))

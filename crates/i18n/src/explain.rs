@@ -26,8 +26,8 @@ texts! {
     pub enum Phrase {
         Given: "前提", "Given";
         End: "最終状態", "Final state";
-        Mismatch: "{expected}。実際は {seen}", "{expected}, but got {seen}";
-        Summary: "期待値：成功 {held} 件、失敗 {failed} 件。", "Expectations: {held} passed, {failed} failed.";
+        Mismatch: "{expected}。実際は {actual}", "{expected}, but got {actual}";
+        Summary: "期待値：成功 {passed} 件、失敗 {failed} 件。", "Expectations: {passed} passed, {failed} failed.";
     }
 }
 
@@ -36,7 +36,7 @@ texts! {
 pub fn mismatch(expected: &str, actual: &str, lang: Lang) -> String {
     fill(
         Phrase::Mismatch.text(lang),
-        &[("expected", expected), ("seen", actual)],
+        &[("expected", expected), ("actual", actual)],
     )
 }
 
@@ -46,7 +46,7 @@ pub fn summary(passed: usize, failed: usize, lang: Lang) -> String {
     fill(
         Phrase::Summary.text(lang),
         &[
-            ("held", &passed.to_string()),
+            ("passed", &passed.to_string()),
             ("failed", &failed.to_string()),
         ],
     )

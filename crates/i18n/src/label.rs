@@ -41,26 +41,26 @@ texts! {
         RulesLead:
             "上から順に評価し、最初に該当したルールが適用される。",
             "Rules are checked from top to bottom, and the first match applies.";
-        Differs: "書籍の章との違い", "Differences from the book";
-        AskVolumes:
+        Discrepancies: "書籍の章との違い", "Differences from the book";
+        VolumesQuestion:
             "同じノードの Pod はボリュームを共有できる。別のノードが拒否されるのはなぜか。",
             "Pods on one node can share a volume. Why is a second node rejected?";
-        AskLateBinding:
+        LateBindingQuestion:
             "実行中のサンドボックスに後からマウントする。どの手順を省くと、ファイルが消えるか。",
             "Mount a volume in a running sandbox. Which skipped step loses the files?";
-        AskQuorum:
+        QuorumQuestion:
             "etcd メンバーは 3 台。それでも書き込みを止める単一障害点はどこか。",
             "Three etcd members. Which single failure still stops all writes?";
-        AskNodeDeath:
+        NodeDeathQuestion:
             "ノードの電源が落ちた。その Pod は何分後に復旧するか。",
             "A node lost power. How long until its pod runs again?";
-        AskBlackout:
+        BlackoutQuestion:
             "今夜、どこか 1 か所が落ちる。書き込みとサービスは続くか。",
             "One thing fails tonight. Do writes still work, and do apps stay up?";
-        AskRuleBook:
+        RuleBookQuestion:
             "10G の PVC と 10Gi の PVC。同じ PV にバインドされるか。",
             "One PVC requests 10G, another 10Gi. Do they bind to the same PV?";
-        AskReclaim:
+        ReclaimQuestion:
             "kubectl delete pvc を実行した。データは残っているか。同名で再作成すれば戻るか。",
             "You ran kubectl delete pvc. Is the data still there, and does recreating the PVC bring it back?";
     }

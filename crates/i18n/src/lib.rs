@@ -58,13 +58,12 @@ impl Lang {
     /// Parses a BCP 47 tag such as `en-GB`. Any primary subtag other than `en` selects Japanese.
     #[must_use]
     pub fn from_tag(tag: &str) -> Lang {
-        let english = match tag.as_bytes() {
-            [first, second, rest @ ..] => {
-                [*first, *second].eq_ignore_ascii_case(b"en") && matches!(rest, [] | [b'-', ..])
-            }
-            _ => false,
-        };
-        if english { Lang::En } else { Lang::Ja }
+        let primary = template::split(tag, |ch| ch == '-').next().unwrap_or(tag);
+        if primary.eq_ignore_ascii_case("en") {
+            Lang::En
+        } else {
+            Lang::Ja
+        }
     }
 
     /// Returns the BCP 47 tag.

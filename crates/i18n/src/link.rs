@@ -6,23 +6,24 @@ use crate::texts::texts;
 use tsunagu_lessons::permalink::{LinkError, MAX_LEN};
 
 texts! {
+    /// The message for each way in which a link can be invalid.
     pub(crate) enum LinkErrorText {
         NotALink:
             "リンクの形式が正しくないため、初期状態から始める。",
             "This is not a Tsunagu link, so the lesson was reset.";
-        Newer:
+        UnsupportedVersion:
             "リンクはバージョン {number} で、対応しているのは 1 のみ。初期状態から始める。",
             "The link uses version {number}, but only version 1 is supported, so the lesson was reset.";
         TooLong:
             "リンクが {number} バイトを超えているため、初期状態から始める。",
             "The link is longer than {number} bytes, so the lesson was reset.";
-        Damaged:
+        ChecksumMismatch:
             "リンクが途中で切れたか、書き換えられている。初期状態から始める。",
             "The link is truncated or corrupted, so the lesson was reset.";
-        Unknown:
+        InvalidState:
             "リンクに保存された状態が無効なため、最初の状態から始める。",
             "The link contains an invalid state, so the lesson starts from the beginning.";
-        NoLesson:
+        UnknownLesson:
             "レッスン「{name}」は存在しない。最初のレッスンを開いた。",
             "Lesson “{name}” does not exist. Showing the first lesson instead.";
     }
@@ -33,10 +34,10 @@ texts! {
 pub fn invalid_link(error: &LinkError, lang: Lang) -> String {
     let template = match error {
         LinkError::NotALink => LinkErrorText::NotALink,
-        LinkError::UnsupportedVersion { .. } => LinkErrorText::Newer,
+        LinkError::UnsupportedVersion { .. } => LinkErrorText::UnsupportedVersion,
         LinkError::TooLong => LinkErrorText::TooLong,
-        LinkError::ChecksumMismatch => LinkErrorText::Damaged,
-        LinkError::InvalidState => LinkErrorText::Unknown,
+        LinkError::ChecksumMismatch => LinkErrorText::ChecksumMismatch,
+        LinkError::InvalidState => LinkErrorText::InvalidState,
     };
     let number = match error {
         LinkError::UnsupportedVersion { version } => usize::from(*version),
@@ -49,5 +50,5 @@ pub fn invalid_link(error: &LinkError, lang: Lang) -> String {
 /// Reports that no lesson is called `name`.
 #[must_use]
 pub fn unknown_lesson(name: &str, lang: Lang) -> String {
-    fill(LinkErrorText::NoLesson.text(lang), &[("name", name)])
+    fill(LinkErrorText::UnknownLesson.text(lang), &[("name", name)])
 }

@@ -2,6 +2,7 @@
 
 use crate::template::fill;
 use crate::texts::texts;
+pub use crate::volume::Verdict;
 use crate::{Lang, Tone};
 use tsunagu_lessons::node_death::history::{OutageTrace, TimeSeries, WaitReason};
 use tsunagu_lessons::node_death::{GUESSES, LessonState};
@@ -14,8 +15,8 @@ texts! {
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
         Title: "ノードが落ちたとき", "When a node fails";
-        AskPower: "node-a が落ちた。{pod} はいつ復旧する？", "node-a fails. When does {pod} run again?";
-        AskNetwork: "node-a が応答しない。{pod} はいつ別のノードで動く？", "node-a is unreachable. When does {pod} move?";
+        PowerQuestion: "node-a が落ちた。{pod} はいつ復旧する？", "node-a fails. When does {pod} run again?";
+        NetworkQuestion: "node-a が応答しない。{pod} はいつ別のノードで動く？", "node-a is unreachable. When does {pod} move?";
         Guess: "予想", "Your guess";
         Never: "戻らない", "never";
         Picture: "node-a と node-b で起きること", "What happens on node-a and node-b";
@@ -28,22 +29,22 @@ texts! {
         Network: "応答なし", "Unreachable";
 
         // Labels in the diagram.
-        Runs: "✓ {pod}", "✓ {pod}";
-        RunsOn: "✓ {pod} は動き続けている", "✓ {pod} still runs";
+        Running: "✓ {pod}", "✓ {pod}";
+        StillRunning: "✓ {pod} は動き続けている", "✓ {pod} still runs";
         Off: "✕ 停止", "✕ off";
         OffAttached: "✕ 停止。アタッチされたまま", "✕ off, volume still attached";
         Unreachable: "✕ 応答なし", "✕ unreachable";
         Free: "空きあり。{pod} はここでも動ける", "free: {pod} could run here";
-        Both: "✕ 二重書き込み", "✕ two writers";
-        Grace: "退避まで {span}", "{span} toleration";
+        BothRunning: "✕ 二重書き込み", "✕ two writers";
+        Toleration: "退避まで {span}", "{span} toleration";
         Unconfirmed: "確認待ち", "unconfirmed";
         UnconfirmedForever: "node-a の確認を待ち続ける", "waits for node-a forever";
-        Held: "デタッチ待ち {span}", "{span} to detach";
-        Cleared: "Pod GC", "pod GC";
-        Misplaced: "node-a に配置", "sent to node-a";
+        DetachWait: "デタッチ待ち {span}", "{span} to detach";
+        PodGc: "Pod GC", "pod GC";
+        ScheduledOnFailedNode: "node-a に配置", "sent to node-a";
         Unmanaged: "再作成されない", "not recreated";
-        Acts: "{span}後に対処", "you act after {span}";
-        ActsAtOnce: "すぐに対処", "you act at once";
+        ActAfter: "{span}後に対処", "you act after {span}";
+        ActImmediately: "すぐに対処", "you act at once";
 
         // Labels on the cards.
         Wait: "待つ", "Wait";
@@ -58,41 +59,41 @@ texts! {
         SafeIfOff: "本当に停止していれば無事", "safe only if it is off";
         TwoWriters: "二重書き込み", "two writers at once";
         TwoPods: "2 つの Pod が書く", "two pods write";
-        Cut: "書きかけを失う", "unflushed data is lost";
+        WritesLost: "書きかけを失う", "unflushed data is lost";
 
         // The table below the lesson.
-        All: "すべての組み合わせ", "Every combination";
-        AllLead:
+        Combinations: "すべての組み合わせ", "Every combination";
+        CombinationsLead:
             "障害の 10 分後に対処した場合の、対処から Pod の復旧までの時間。✕ はデータの破損または消失、? は 2 つの Pod による書き込みを示す。",
             "Time from your action until the pod runs again, if you act 10 minutes after the failure. ✕: data is corrupted or lost. ?: two pods write to the volume.";
 
         // Durations.
-        Minutes: "{m} 分", "{m} min";
-        About: "約 {m} 分", "about {m} min";
-        Within: "{m} 分以内", "within {m} min";
-        Between: "{from}〜{m} 分", "{from}–{m} min";
+        Minutes: "{minutes} 分", "{minutes} min";
+        About: "約 {minutes} 分", "about {minutes} min";
+        Within: "{minutes} 分以内", "within {minutes} min";
+        Between: "{from}〜{minutes} 分", "{from}–{minutes} min";
 
         // Shown before the reader guesses.
-        Before: "Kubernetes は失われた Pod を再作成する。node-b も空いている。", "Kubernetes replaces lost pods, and node-b is free.";
-        Where: "では、{pod} が復旧するのはいつ？", "So when on the timeline is {pod} back?";
-        WhereOfSet: "StatefulSet の {pod} が復旧するのはいつ？", "{pod} belongs to a StatefulSet. When will it be back?";
+        Intro: "Kubernetes は失われた Pod を再作成する。node-b も空いている。", "Kubernetes replaces lost pods, and node-b is free.";
+        Question: "では、{pod} が復旧するのはいつ？", "So when on the timeline is {pod} back?";
+        StatefulSetQuestion: "StatefulSet の {pod} が復旧するのはいつ？", "{pod} belongs to a StatefulSet. When will it be back?";
 
         // Outcomes and their reasons.
-        NeverAgain: "{pod} は、待っていても復旧しない。", "{pod} never recovers on its own.";
-        NeverElsewhere: "{pod} は、待っていても node-b では動かない。", "{pod} will not move to node-b on its own.";
-        NeverThen: "それでも {pod} は復旧しない。", "{pod} still does not recover.";
+        NeverRecovers: "{pod} は、待っていても復旧しない。", "{pod} never recovers on its own.";
+        NeverMoves: "{pod} は、待っていても node-b では動かない。", "{pod} will not move to node-b on its own.";
+        FixFails: "それでも {pod} は復旧しない。", "{pod} still does not recover.";
         RecoversAutomatically: "{pod} は{span}で自動的に復旧する。", "{pod} recovers on its own in {span}.";
-        After: "{pod} が {node} で動くまで、対処から {span}。", "{pod} runs on {node} {span} after you act.";
-        MayReturn: "{pod} は、間に合えば復旧する。", "{pod} may recover.";
-        TwoWrite: "2 つの Pod が同じディスクに書き込む。", "Two pods write to the same disk.";
+        RecoversAfterFix: "{pod} が {node} で動くまで、対処から {span}。", "{pod} runs on {node} {span} after you act.";
+        MayRecover: "{pod} は、間に合えば復旧する。", "{pod} may recover.";
+        ConcurrentWriters: "2 つの Pod が同じディスクに書き込む。", "Two pods write to the same disk.";
         DetachedWhileRunning: "実行中の Pod からデタッチされる。", "A running pod loses its volume.";
-        WhyOne:
+        WhyUniqueIdentity:
             "{pod} は同時に 1 つだけ。古い Pod の停止を確認できるのは node-a だけだが、応答がない。",
             "Only one {pod} may exist. Only node-a can confirm that the old one stopped, and it is unreachable.";
-        WhyHeld:
+        WhyStillAttached:
             "新しい Pod はボリューム待ち。古い Pod の停止を確認できる node-a が応答しない。",
             "The new pod waits for the volume. Only node-a can confirm the old pod stopped, and it is unreachable.";
-        WhyEleven:
+        WhyNotElevenMinutes:
             "5 分 + 6 分ではない。6 分は、node-a が古い Pod の停止を報告してから数える。",
             "Not 5 + 6: the six minutes start once node-a confirms the old pod stopped, but node-a is unreachable.";
         WhyUnmanaged:
@@ -102,17 +103,17 @@ texts! {
             "早すぎた。node-a はまだ Ready で、新しい Pod もそこに配置された。",
             "Too early: node-a was still Ready, so the new pod was scheduled there.";
         WhyShared: "Kubernetes は node-a の復帰を {grace}待つ。共有ボリュームなら、その後すぐに起動できる。", "Kubernetes waits {grace} for node-a. A shared volume then needs no detach.";
-        WhyBoth:
+        WhyBothWrite:
             "node-a の古い Pod も動き続けている。共有ボリュームは同時書き込みを防がない。",
             "The old pod still runs on node-a, and a shared volume lets both write.";
-        WhyForced: "新しい Pod はすぐ作成される。だが node-a からのデタッチは {held}後。", "The new pod is created at once, but the detach from node-a waits {held}.";
+        WhyForced: "新しい Pod はすぐ作成される。だが node-a からのデタッチは {detach}後。", "The new pod is created at once, but the detach from node-a waits {detach}.";
         WhyForcedShared:
             "新しい Pod がすぐ作成され、共有ボリュームは待たずに使える。",
             "The new pod is created at once; a shared volume needs no detach.";
         WhyTainted:
             "node-a の停止を宣言したので、Pod の削除とデタッチがすぐに行われる。",
             "You declare node-a off, so its pod and volume are released at once.";
-        WhyDeleted: "古い Pod は GC で削除される。デタッチはその {held}後。", "The old pod is garbage collected; the volume detaches {held} later.";
+        WhyDeleted: "古い Pod は GC で削除される。デタッチはその {detach}後。", "The old pod is garbage collected; the volume detaches {detach} later.";
         WhyDeletedShared: "Node を削除すると、その Pod も GC される。", "Without its Node, the old pod is removed.";
         WhyRepaired:
             "node-a 自身が、古い Pod の停止を報告する。",
@@ -121,20 +122,9 @@ texts! {
         WhyRace:
             "Pod の退避前に node-a が復帰すれば、復旧する。",
             "It does if node-a returns before the pod is evicted.";
-        WhyAlive: "node-a は応答しないだけで、古い Pod は実行中。データが破損しうる。", "node-a was only unreachable, and its old pod still runs. Data can be corrupted.";
+        WhyStillRunning: "node-a は応答しないだけで、古い Pod は実行中。データが破損しうる。", "node-a was only unreachable, and its old pod still runs. Data can be corrupted.";
         WhyDetachedWhileRunning: "node-a は応答しないだけだった。書きかけは失われ、Pod も再作成されない。", "node-a was only unreachable. Unflushed data is lost, and the pod is not recreated.";
     }
-}
-
-/// The verdict on an outage: a bold one-sentence outcome and its reason.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Verdict {
-    /// The emphasis with which the verdict is displayed.
-    pub tone: Tone,
-    /// The outcome.
-    pub sentence: String,
-    /// The reason for the outcome.
-    pub reason: String,
 }
 
 /// Renders a label with the name of a pod.
@@ -145,7 +135,7 @@ pub fn with_pod(label: Label, pod: &str, lang: Lang) -> String {
 
 /// Returns the label for a kind of failure.
 #[must_use]
-pub const fn failure(failure: Failure) -> Label {
+pub const fn failure_label(failure: Failure) -> Label {
     match failure {
         Failure::Power => Label::Power,
         Failure::Network => Label::Network,
@@ -154,8 +144,8 @@ pub const fn failure(failure: Failure) -> Label {
 
 /// Returns the label for the state of node-a after the failure.
 #[must_use]
-pub const fn failed_node_label(failure: Failure, disk: bool) -> Label {
-    match (failure, disk) {
+pub const fn failed_node_label(failure: Failure, has_volume: bool) -> Label {
+    match (failure, has_volume) {
         (Failure::Power, true) => Label::OffAttached,
         (Failure::Power, false) => Label::Off,
         (Failure::Network, _) => Label::Unreachable,
@@ -164,7 +154,7 @@ pub const fn failed_node_label(failure: Failure, disk: bool) -> Label {
 
 /// Formats a guess in minutes, where `None` means never.
 #[must_use]
-pub fn guess(minutes: Option<u64>, lang: Lang) -> String {
+pub fn guess_label(minutes: Option<u64>, lang: Lang) -> String {
     minutes.map_or_else(
         || Label::Never.text(lang).into(),
         |minutes| format_minutes(Millis::minutes(minutes), lang),
@@ -176,13 +166,13 @@ pub fn guess(minutes: Option<u64>, lang: Lang) -> String {
 pub fn format_minutes(time: Millis, lang: Lang) -> String {
     fill(
         Label::Minutes.text(lang),
-        &[("m", &nearest_minute(time).to_string())],
+        &[("minutes", &nearest_minute(time).to_string())],
     )
 }
 
 /// Formats a range of durations.
 #[must_use]
-pub fn span(from: Millis, to: Millis, lang: Lang) -> String {
+pub fn format_range(from: Millis, to: Millis, lang: Lang) -> String {
     let (label, minutes) = match (nearest_minute(from), nearest_minute(to)) {
         (0, _) => (Label::Within, to.0.div_ceil(60_000).max(1)),
         (a, b) if a == b => (Label::About, b),
@@ -192,7 +182,7 @@ pub fn span(from: Millis, to: Millis, lang: Lang) -> String {
         label.text(lang),
         &[
             ("from", &nearest_minute(from).to_string()),
-            ("m", &minutes.to_string()),
+            ("minutes", &minutes.to_string()),
         ],
     )
 }
@@ -207,9 +197,9 @@ pub fn recovery_time(state: &LessonState, outcome: &Outcome, lang: Lang) -> Stri
     match outcome.recovery {
         None => Label::Never.text(lang).into(),
         Some(_) if !outcome.certain => Label::Uncertain.text(lang).into(),
-        Some((from, to)) if state.outage.fix == Fix::Wait => span(from, to, lang),
+        Some((from, to)) if state.outage.fix == Fix::Wait => format_range(from, to, lang),
         Some((_, to)) if to < state.outage.fix_delay => Label::NotNeeded.text(lang).into(),
-        Some((from, to)) => span(
+        Some((from, to)) => format_range(
             from - state.outage.fix_delay,
             to - state.outage.fix_delay,
             lang,
@@ -219,7 +209,7 @@ pub fn recovery_time(state: &LessonState, outcome: &Outcome, lang: Lang) -> Stri
 
 /// Returns the label for a fix.
 #[must_use]
-pub const fn fix(fix: Fix, failure: Failure) -> Label {
+pub const fn fix_label(fix: Fix, failure: Failure) -> Label {
     match (fix, failure) {
         (Fix::Wait, _) => Label::Wait,
         (Fix::ForceDelete, _) => Label::ForceDelete,
@@ -233,11 +223,11 @@ pub const fn fix(fix: Fix, failure: Failure) -> Label {
 /// Returns the risk label for a fix, given its actual outcome and the outcome if the node were
 /// still running.
 #[must_use]
-pub const fn risk(now: &Outcome, if_partitioned: &Outcome) -> Label {
-    match (now.damage, if_partitioned.damage) {
+pub const fn risk_label(outcome: &Outcome, if_partitioned: &Outcome) -> Label {
+    match (outcome.damage, if_partitioned.damage) {
         (Some(Damage::ConcurrentWriters), _) => Label::TwoWriters,
-        (Some(Damage::DetachedWhileMounted), _) => Label::Cut,
-        _ if now.writers > 1 => Label::TwoPods,
+        (Some(Damage::DetachedWhileMounted), _) => Label::WritesLost,
+        _ if outcome.writers > 1 => Label::TwoPods,
         (None, None) if if_partitioned.writers < 2 => Label::Safe,
         (None, _) => Label::SafeIfOff,
     }
@@ -262,39 +252,34 @@ pub fn command(fix: Fix, pod: &str) -> String {
 /// Returns a short label for what the pod is waiting on. Waits of only a few seconds have an empty
 /// label.
 #[must_use]
-pub fn wait(wait: WaitReason, duration: Option<Millis>, lang: Lang) -> String {
+pub fn wait_label(wait: WaitReason, duration: Option<Millis>, lang: Lang) -> String {
     let label = match wait {
-        WaitReason::Blocked(Rule::TaintTolerated) => Label::Grace,
+        WaitReason::Blocked(Rule::TaintTolerated) => Label::Toleration,
         WaitReason::Blocked(Rule::TerminationUnconfirmed) if duration.is_none() => {
             Label::UnconfirmedForever
         }
         WaitReason::Blocked(Rule::TerminationUnconfirmed) => Label::Unconfirmed,
-        WaitReason::Blocked(Rule::StillInUse) => Label::Held,
-        WaitReason::Blocked(Rule::NodeDeleted) => Label::Cleared,
-        WaitReason::Blocked(Rule::NodeUnreachable) => Label::Misplaced,
+        WaitReason::Blocked(Rule::StillInUse) => Label::DetachWait,
+        WaitReason::Blocked(Rule::NodeDeleted) => Label::PodGc,
+        WaitReason::Blocked(Rule::NodeUnreachable) => Label::ScheduledOnFailedNode,
         WaitReason::Unmanaged => Label::Unmanaged,
         WaitReason::Blocked(_) | WaitReason::Ready => return String::new(),
     };
-    fill(
-        label.text(lang),
-        &[(
-            "span",
-            &duration
-                .map(|duration| format_minutes(duration, lang))
-                .unwrap_or_default(),
-        )],
-    )
+    let span = duration
+        .map(|duration| format_minutes(duration, lang))
+        .unwrap_or_default();
+    fill(label.text(lang), &[("span", &span)])
 }
 
 /// Formats the time at which the reader acts.
 #[must_use]
-pub fn action_time(after: Millis, lang: Lang) -> String {
-    let label = if after == Millis::ZERO {
-        Label::ActsAtOnce
+pub fn action_time(delay: Millis, lang: Lang) -> String {
+    let label = if delay == Millis::ZERO {
+        Label::ActImmediately
     } else {
-        Label::Acts
+        Label::ActAfter
     };
-    fill(label.text(lang), &[("span", &format_minutes(after, lang))])
+    fill(label.text(lang), &[("span", &format_minutes(delay, lang))])
 }
 
 /// Returns the outcome of an outage and its reason. `pod` is the pod that recovers, and `node` is
@@ -304,84 +289,30 @@ pub fn verdict(
     state: &LessonState,
     outcome: &Outcome,
     trace: &OutageTrace,
-    [pod, node]: [&str; 2],
+    pod: &str,
+    node: &str,
     lang: Lang,
 ) -> Verdict {
-    use Label as L;
-    let outage = &state.outage;
-    let waited = |rule| {
-        trace
-            .wait_reasons
-            .iter()
-            .any(|(_, wait)| *wait == WaitReason::Blocked(rule))
-    };
-    let early = outcome
-        .recovery
-        .is_some_and(|(_, to)| to < outage.fix_delay);
     if state.guess.is_none() {
-        let question = if outage.workload == Workload::StatefulSet {
-            L::WhereOfSet
+        let question = if state.outage.workload == Workload::StatefulSet {
+            Label::StatefulSetQuestion
         } else {
-            L::Where
+            Label::Question
         };
-        let [sentence, reason] = [L::Before, question].map(|label| with_pod(label, pod, lang));
+        let [summary, reason] = [Label::Intro, question].map(|label| with_pod(label, pod, lang));
         return Verdict {
             tone: Tone::Plain,
-            sentence,
+            summary,
             reason,
         };
     }
-    let guessed_eleven = state.guess.is_some_and(|guess| GUESSES[guess] == Some(11));
-    let (tone, sentence, reason) = match (outcome.damage, outcome.recovery, outage.fix) {
-        (Some(Damage::ConcurrentWriters), ..) => (Tone::Danger, L::TwoWrite, L::WhyAlive),
-        (Some(Damage::DetachedWhileMounted), ..) => (
-            Tone::Danger,
-            L::DetachedWhileRunning,
-            L::WhyDetachedWhileRunning,
-        ),
-        (None, None, fix) => {
-            let sentence = match (fix, outage.failure) {
-                (Fix::Wait, Failure::Power) => L::NeverAgain,
-                (Fix::Wait, Failure::Network) => L::NeverElsewhere,
-                _ => L::NeverThen,
-            };
-            let reason = match outage.workload {
-                Workload::Pod => L::WhyUnmanaged,
-                _ if waited(Rule::NodeUnreachable) => L::WhyTooEarly,
-                _ if guessed_eleven && !outage.shared => L::WhyEleven,
-                Workload::StatefulSet => L::WhyOne,
-                Workload::Deployment => L::WhyHeld,
-            };
-            (Tone::Plain, sentence, reason)
-        }
-        (None, Some(_), _) if !outcome.certain => (Tone::Danger, L::MayReturn, L::WhyRace),
-        (None, Some(_), fix) if early || fix == Fix::Wait => {
-            let reason = if outcome.writers > 1 {
-                L::WhyBoth
-            } else {
-                L::WhyShared
-            };
-            (Tone::Works, L::RecoversAutomatically, reason)
-        }
-        (None, Some(_), fix) => {
-            let reason = match fix {
-                _ if outcome.writers > 1 => L::WhyBoth,
-                Fix::ForceDelete if outage.shared => L::WhyForcedShared,
-                Fix::ForceDelete => L::WhyForced,
-                Fix::DeleteNode if outage.shared => L::WhyDeletedShared,
-                Fix::DeleteNode => L::WhyDeleted,
-                Fix::Repair if !waited(Rule::TerminationUnconfirmed) => L::WhyInTime,
-                Fix::Repair => L::WhyRepaired,
-                Fix::Taint | Fix::Wait => L::WhyTainted,
-            };
-            (Tone::Works, L::After, reason)
-        }
-    };
+
+    let (tone, summary, reason) = verdict_labels(state, outcome, trace);
     let span = match outcome.recovery {
-        Some((from, to)) if early => span(from, to, lang),
+        Some((from, to)) if recovers_before_fix(state, outcome) => format_range(from, to, lang),
         _ => recovery_time(state, outcome, lang),
     };
-    let [grace, held] = [Rule::TaintTolerated, Rule::StillInUse].map(|rule| {
+    let [grace, detach] = [Rule::TaintTolerated, Rule::StillInUse].map(|rule| {
         let duration = duration_of(&trace.wait_reasons, WaitReason::Blocked(rule));
         duration
             .map(|duration| format_minutes(duration, lang))
@@ -392,13 +323,85 @@ pub fn verdict(
         ("node", node),
         ("span", &span),
         ("grace", &grace),
-        ("held", &held),
+        ("detach", &detach),
     ];
-    let [sentence, reason] = [sentence, reason].map(|label| fill(label.text(lang), &values));
+    let [summary, reason] = [summary, reason].map(|label| fill(label.text(lang), &values));
     Verdict {
         tone,
-        sentence,
+        summary,
         reason,
+    }
+}
+
+fn recovers_before_fix(state: &LessonState, outcome: &Outcome) -> bool {
+    outcome
+        .recovery
+        .is_some_and(|(_, latest)| latest < state.outage.fix_delay)
+}
+
+/// Selects the tone, summary and reason of the verdict once the reader has guessed.
+fn verdict_labels(
+    state: &LessonState,
+    outcome: &Outcome,
+    trace: &OutageTrace,
+) -> (Tone, Label, Label) {
+    let outage = &state.outage;
+    let waited_for = |rule| {
+        trace
+            .wait_reasons
+            .iter()
+            .any(|(_, wait)| *wait == WaitReason::Blocked(rule))
+    };
+    let guessed_eleven = state.guess.is_some_and(|guess| GUESSES[guess] == Some(11));
+
+    match (outcome.damage, outcome.recovery, outage.fix) {
+        (Some(Damage::ConcurrentWriters), ..) => (
+            Tone::Danger,
+            Label::ConcurrentWriters,
+            Label::WhyStillRunning,
+        ),
+        (Some(Damage::DetachedWhileMounted), ..) => (
+            Tone::Danger,
+            Label::DetachedWhileRunning,
+            Label::WhyDetachedWhileRunning,
+        ),
+        (None, None, fix) => {
+            let summary = match (fix, outage.failure) {
+                (Fix::Wait, Failure::Power) => Label::NeverRecovers,
+                (Fix::Wait, Failure::Network) => Label::NeverMoves,
+                _ => Label::FixFails,
+            };
+            let reason = match outage.workload {
+                Workload::Pod => Label::WhyUnmanaged,
+                _ if waited_for(Rule::NodeUnreachable) => Label::WhyTooEarly,
+                _ if guessed_eleven && !outage.shared => Label::WhyNotElevenMinutes,
+                Workload::StatefulSet => Label::WhyUniqueIdentity,
+                Workload::Deployment => Label::WhyStillAttached,
+            };
+            (Tone::Plain, summary, reason)
+        }
+        (None, Some(_), _) if !outcome.certain => (Tone::Danger, Label::MayRecover, Label::WhyRace),
+        (None, Some(_), fix) if recovers_before_fix(state, outcome) || fix == Fix::Wait => {
+            let reason = if outcome.writers > 1 {
+                Label::WhyBothWrite
+            } else {
+                Label::WhyShared
+            };
+            (Tone::Works, Label::RecoversAutomatically, reason)
+        }
+        (None, Some(_), fix) => {
+            let reason = match fix {
+                _ if outcome.writers > 1 => Label::WhyBothWrite,
+                Fix::ForceDelete if outage.shared => Label::WhyForcedShared,
+                Fix::ForceDelete => Label::WhyForced,
+                Fix::DeleteNode if outage.shared => Label::WhyDeletedShared,
+                Fix::DeleteNode => Label::WhyDeleted,
+                Fix::Repair if !waited_for(Rule::TerminationUnconfirmed) => Label::WhyInTime,
+                Fix::Repair => Label::WhyRepaired,
+                Fix::Taint | Fix::Wait => Label::WhyTainted,
+            };
+            (Tone::Works, Label::RecoversAfterFix, reason)
+        }
     }
 }
 
@@ -414,7 +417,7 @@ mod tests {
 
     #[test]
     fn ranges_are_formatted_in_minutes() {
-        let render = |from, to| span(Millis::secs(from), Millis::secs(to), Lang::En);
+        let render = |from, to| format_range(Millis::secs(from), Millis::secs(to), Lang::En);
         assert_eq!(render(3, 60), "within 1 min");
         assert_eq!(render(11, 130), "within 3 min");
         assert_eq!(render(341, 370), "about 6 min");

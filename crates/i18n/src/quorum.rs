@@ -17,7 +17,7 @@ use tsunagu_model::quorum::{
     PlacementChange, Rejection, Rule, World, WritePause,
 };
 use tsunagu_model::time::{Millis, Timing};
-pub use verdict::{changed, intro, needed, verdict, weakness};
+pub use verdict::{intro, quorum_label, verdict, verdict_after_change, weakness};
 
 /// The values that fill the placeholders of an event or rejection message.
 #[derive(Default)]
@@ -27,8 +27,13 @@ struct TemplateArgs<'e> {
     leader: Option<MemberId>,
     members: Members,
     count: u32,
-    all: &'e str,
-    needed: &'e str,
+    /// The number of voting members.
+    total: usize,
+    /// The quorum size.
+    needed: usize,
+    /// The quorum size of the previous placement.
+    needed_before: usize,
+    /// The name of a placement, or of an object that does not exist.
     other: &'e str,
     timing: Option<Timing>,
 }
@@ -37,48 +42,50 @@ struct TemplateArgs<'e> {
 #[must_use]
 pub fn event(world: &World, event: &Event, lang: Lang) -> String {
     let mut args = TemplateArgs::default();
-    let mut number = String::new();
+
     let timers = world.settings().timers;
-    let sentence = match event {
-        Event::DomainFailed(domain) => args.domain(EventText::Failed, *domain),
+    let template = match event {
+        Event::DomainFailed(domain) => args.domain(EventText::DomainFailed, *domain),
         Event::AlreadyFailed(domain) => args.domain(EventText::AlreadyFailed, *domain),
-        Event::DomainRepaired(domain) => args.domain(EventText::Repaired, *domain),
+        Event::DomainRepaired(domain) => args.domain(EventText::DomainRepaired, *domain),
         Event::NotFailed(domain) => args.domain(EventText::NotFailed, *domain),
-        Event::MemberDown(member) => args.member(EventText::Down, *member),
-        Event::MemberUp(member) => args.member(EventText::Up, *member),
+        Event::MemberDown(member) => args.member(EventText::MemberDown, *member),
+        Event::MemberUp(member) => args.member(EventText::MemberUp, *member),
         Event::DiskLost(member) => args.member(EventText::DiskLost, *member),
-        Event::LeaderDown(member) => args.member(EventText::LeaderDied, *member),
-        Event::LeaderPartitioned(member) => args.member(EventText::LeaderCutOff, *member),
+        Event::LeaderDown(member) => args.member(EventText::LeaderDown, *member),
+        Event::LeaderPartitioned(member) => args.member(EventText::LeaderPartitioned, *member),
         Event::UncommittedAppended { replicas } => args.members(EventText::Appended, *replicas),
         Event::Elected { leader, pause } => {
             args.timing = Some(pause.duration(timers));
-            let sentence = match pause {
-                WritePause::LeaseBlocked => EventText::ElectedBlocked,
-                WritePause::QuorumRestored | WritePause::LeaderKept => EventText::ElectedAgain,
-                WritePause::Election | WritePause::Disrupted => EventText::ElectedFree,
+            let template = match pause {
+                WritePause::LeaseBlocked => EventText::ElectedAfterStepDown,
+                WritePause::QuorumRestored | WritePause::LeaderKept => EventText::QuorumRestored,
+                WritePause::Election | WritePause::Disrupted => EventText::Elected,
             };
-            args.member(sentence, *leader)
+            args.member(template, *leader)
         }
         Event::NoQuorum { up, quorum } => {
             args.count = u32::from(*up);
-            number = quorum.to_string();
+            args.needed = usize::from(*quorum);
             EventText::NoQuorum
         }
         Event::ElectionBlockedByLogs { candidates } => {
-            args.members(EventText::LogsBlock, *candidates)
+            args.members(EventText::ElectionBlocked, *candidates)
         }
-        Event::LeaderDisrupted { by } => args.member(EventText::Disturbed, *by),
+        Event::LeaderDisrupted { by } => args.member(EventText::LeaderDisrupted, *by),
         Event::CaughtUp { member, dropped } => {
             args.count = *dropped;
-            let sentence = if *dropped == 0 {
+            let template = if *dropped == 0 {
                 EventText::CaughtUp
             } else {
-                EventText::Dropped
+                EventText::EntriesDropped
             };
-            args.member(sentence, *member)
+            args.member(template, *member)
         }
         Event::Committed { replicas } => args.members(EventText::Committed, *replicas),
-        Event::ReplicatedUncommitted { replicas } => args.members(EventText::HandedOut, *replicas),
+        Event::ReplicatedUncommitted { replicas } => {
+            args.members(EventText::Uncommitted, *replicas)
+        }
         Event::MemberAdded {
             member,
             learner: false,
@@ -89,8 +96,8 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
         Event::AlreadyStarted(member) => args.member(EventText::AlreadyStarted, *member),
         Event::MemberPromoted(member) => args.member(EventText::Promoted, *member),
         Event::MemberRemoved(member) => args.member(EventText::Removed, *member),
-        Event::LeaderTransferred(member) => args.member(EventText::Moved, *member),
-        Event::AlreadyLeader(member) => args.member(EventText::AlreadyLeads, *member),
+        Event::LeaderTransferred(member) => args.member(EventText::LeaderTransferred, *member),
+        Event::AlreadyLeader(member) => args.member(EventText::AlreadyLeader, *member),
         Event::SnapshotTaken { member, writes } => {
             args.count = *writes;
             args.member(EventText::SnapshotTaken, *member)
@@ -100,42 +107,34 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
             lost_writes,
         } => {
             args.count = *lost_writes;
-            args.member(EventText::Forced, *survivor)
+            args.member(EventText::NewClusterForced, *survivor)
         }
         Event::SnapshotRestored {
             members,
             lost_writes,
         } => {
             args.count = *lost_writes;
-            args.members(EventText::Restored, *members)
+            args.members(EventText::SnapshotRestored, *members)
         }
         Event::SplitBrain { leaders } => args.members(EventText::SplitBrain, *leaders),
     };
-    if !number.is_empty() {
-        args.other = &number;
-    }
-    args.fill(sentence.text(lang), world, lang)
+
+    args.fill(template.text(lang), world, lang)
 }
 
 /// Describes the events of one command in a single line.
 #[must_use]
 pub fn events(world: &World, events: &[Event], lang: Lang) -> String {
-    let mut line = String::new();
-    for item in events {
-        if !line.is_empty() {
-            line += StatusText::Space.text(lang);
-        }
-        line += &event(world, item, lang);
-    }
-    line
+    let messages: Vec<String> = events.iter().map(|item| event(world, item, lang)).collect();
+    messages.join(StatusText::Space.text(lang))
 }
 
 /// Explains why a command was rejected, with the names and counts involved.
 #[must_use]
 pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
     let mut args = TemplateArgs::default();
-    let mut number = String::new();
-    let sentence = match rejection {
+
+    let template = match rejection {
         Rejection::UnknownDomain { name: Some(name) } => {
             args.other(RejectionText::UnknownDomain, name)
         }
@@ -152,12 +151,12 @@ pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
         }
         Rejection::NoLeader { up, voters } => {
             args.count = u32::from(*up);
-            number = voters.to_string();
+            args.total = usize::from(*voters);
             RejectionText::NoLeader
         }
         Rejection::LeaderUnreachable { member, leader } => {
             args.leader = Some(*leader);
-            args.member(RejectionText::LeaderNotReached, *member)
+            args.member(RejectionText::LeaderUnreachable, *member)
         }
         Rejection::NotALearner { member } => args.member(RejectionText::NotALearner, *member),
         Rejection::NotAVoter { member } => args.member(RejectionText::NotAVoter, *member),
@@ -169,7 +168,7 @@ pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
         }
         Rejection::NotEnoughStartedMembers { started, quorum } => {
             args.count = u32::from(*started);
-            number = quorum.to_string();
+            args.needed = usize::from(*quorum);
             RejectionText::NotEnoughStarted
         }
         Rejection::UnhealthyCluster { unreachable } => {
@@ -177,10 +176,8 @@ pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
         }
         Rejection::NoSnapshot => RejectionText::NoSnapshot,
     };
-    if !number.is_empty() {
-        args.other = &number;
-    }
-    args.fill(sentence.text(lang), world, lang)
+
+    args.fill(template.text(lang), world, lang)
 }
 
 /// Returns the rationale for a rule.
@@ -194,7 +191,7 @@ pub fn rule(rule: Rule, lang: Lang) -> &'static str {
         Rule::MemberDown => Reason::MemberDown,
         Rule::LearnerOnlyReads => Reason::LearnerOnlyReads,
         Rule::NoLeader => Reason::NoLeader,
-        Rule::LeaderUnreachable => Reason::LeaderNotReached,
+        Rule::LeaderUnreachable => Reason::LeaderUnreachable,
         Rule::NotALearner => Reason::NotALearner,
         Rule::NotAVoter => Reason::NotAVoter,
         Rule::TooManyLearners => Reason::TooManyLearners,
@@ -210,7 +207,7 @@ pub fn rule(rule: Rule, lang: Lang) -> &'static str {
 #[must_use]
 pub fn actor(actor: Actor, lang: Lang) -> &'static str {
     let name = match actor {
-        Actor::Environment => Name::Failure,
+        Actor::Environment => Name::Environment,
         Actor::Client => Name::Client,
         Actor::Operator => Name::Operator,
     };
@@ -263,12 +260,12 @@ pub fn cluster_function(function: ClusterFunction, lang: Lang) -> &'static str {
     let name = match function {
         ClusterFunction::RunningPods => Name::RunningPods,
         ClusterFunction::ContainerRestarts => Name::ContainerRestarts,
-        ClusterFunction::ExistingServices => Name::ServicesAsTheyStood,
+        ClusterFunction::ExistingServices => Name::ExistingServices,
         ClusterFunction::NewPods => Name::NewPods,
         ClusterFunction::EndpointUpdates => Name::EndpointUpdates,
         ClusterFunction::NodeFailures => Name::NodeFailures,
-        ClusterFunction::VolumeOperations => Name::Volumes,
-        ClusterFunction::CredentialRenewal => Name::Credentials,
+        ClusterFunction::VolumeOperations => Name::VolumeOperations,
+        ClusterFunction::CredentialRenewal => Name::CredentialRenewal,
     };
     name.text(lang)
 }
@@ -283,7 +280,7 @@ pub fn single_points(world: &World, lang: Lang) -> Option<String> {
         domains,
         ..TemplateArgs::default()
     };
-    (!domains.is_empty()).then(|| args.fill(StatusText::Single.text(lang), world, lang))
+    (!domains.is_empty()).then(|| args.fill(StatusText::SinglePoints.text(lang), world, lang))
 }
 
 /// Recommends how to survive the loss of any one site or, if no sites are defined, of any one host.
@@ -314,12 +311,12 @@ pub fn change(
         (Advice::Move, change.moved),
         (Advice::Add, change.added),
         (Advice::Remove, change.removed),
-        (Advice::New, change.new_domains),
+        (Advice::AddDomains, change.new_domains),
     ];
-    let mut sentences = vec![fill(Advice::ToSurvive.text(lang), &[("kind", kind)])];
+    let mut lines = vec![fill(Advice::ToSurvive.text(lang), &[("kind", kind)])];
     for (advice, count) in parts {
         if count > 0 {
-            sentences.push(fill(
+            lines.push(fill(
                 advice.text(lang),
                 &[("kind", kind), ("count", &count.to_string())],
             ));
@@ -330,30 +327,32 @@ pub fn change(
             domains: change.transit_domains,
             ..TemplateArgs::default()
         };
-        sentences.push(args.fill(Advice::Carrying.text(lang), world, lang));
+        lines.push(args.fill(Advice::BypassTransit.text(lang), world, lang));
     }
-    sentences.join(StatusText::Space.text(lang))
+    lines.join(StatusText::Space.text(lang))
 }
 
+// Each setter returns the template that it was given, so that a match arm can select a template and
+// set its argument in one expression.
 impl<'e> TemplateArgs<'e> {
-    fn domain<T>(&mut self, sentence: T, domain: DomainId) -> T {
+    fn domain<T>(&mut self, template: T, domain: DomainId) -> T {
         self.domains = Domains::singleton(domain);
-        sentence
+        template
     }
 
-    fn member<T>(&mut self, sentence: T, member: MemberId) -> T {
+    fn member<T>(&mut self, template: T, member: MemberId) -> T {
         self.member = Some(member);
-        sentence
+        template
     }
 
-    fn members<T>(&mut self, sentence: T, members: Members) -> T {
+    fn members<T>(&mut self, template: T, members: Members) -> T {
         self.members = members;
-        sentence
+        template
     }
 
-    fn other<T>(&mut self, sentence: T, other: &'e str) -> T {
+    fn other<T>(&mut self, template: T, other: &'e str) -> T {
         self.other = other;
-        sentence
+        template
     }
 
     fn fill(&self, template: &str, world: &World, lang: Lang) -> String {
@@ -362,38 +361,41 @@ impl<'e> TemplateArgs<'e> {
             id.and_then(|id| placement.member(id))
                 .map_or("?", |member| &member.name)
         };
-        let joined = |names: Vec<&str>| match names.is_empty() {
-            true => String::from(StatusText::Nobody.text(lang)),
-            false => list(
+        let join = |names: Vec<&str>| {
+            if names.is_empty() {
+                return StatusText::EmptyList.text(lang).to_owned();
+            }
+            list(
                 &names,
                 StatusText::Comma.text(lang),
                 StatusText::And.text(lang),
-            ),
+            )
         };
         let domains = self.domains.iter().filter_map(|id| placement.domain(id));
-        let domains = joined(domains.map(|domain| &*domain.name).collect());
-        let members = joined(self.members.iter().map(|id| member(Some(id))).collect());
+        let domains = join(domains.map(|domain| &*domain.name).collect());
+        let members = join(self.members.iter().map(|id| member(Some(id))).collect());
         let format_time = |time: fn(Timing) -> Millis| {
             self.timing
-                .map_or(String::new(), |timing| seconds(time(timing)))
+                .map_or(String::new(), |timing| format_seconds(time(timing)))
         };
         let step_down = world.settings().timers.step_down();
         fill(
             template,
             &[
-                ("since", &seconds(step_down.earliest)),
-                ("until", &seconds(step_down.latest)),
+                ("since", &format_seconds(step_down.earliest)),
+                ("until", &format_seconds(step_down.latest)),
                 ("domain", &domains),
                 ("domains", &domains),
                 ("member", member(self.member)),
                 ("leader", member(self.leader)),
                 ("members", &members),
                 ("count", &self.count.to_string()),
-                ("all", self.all),
-                ("needed", self.needed),
+                ("total", &self.total.to_string()),
+                ("needed", &self.needed.to_string()),
+                ("needed_before", &self.needed_before.to_string()),
                 ("other", self.other),
                 ("earliest", &format_time(|timing| timing.earliest)),
-                ("usual", &format_time(|timing| timing.typical)),
+                ("typical", &format_time(|timing| timing.typical)),
                 ("latest", &format_time(|timing| timing.latest)),
             ],
         )
@@ -401,12 +403,10 @@ impl<'e> TemplateArgs<'e> {
 }
 
 /// Formats a duration in seconds with one decimal place, omitting a trailing `.0`.
-fn seconds(time: Millis) -> String {
+fn format_seconds(time: Millis) -> String {
     let tenths = (time.0 + 50) / 100;
-    let mut text = (tenths / 10).to_string();
-    if !tenths.is_multiple_of(10) {
-        text.push('.');
-        text += &(tenths % 10).to_string();
+    match (tenths / 10, tenths % 10) {
+        (whole, 0) => whole.to_string(),
+        (whole, fraction) => format!("{whole}.{fraction}"),
     }
-    text
 }

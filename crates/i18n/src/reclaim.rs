@@ -17,7 +17,7 @@ texts! {
         Create: "再作成", "Recreate";
         ClearClaimRef: "claimRef を削除", "Clear claimRef";
         Empty: "空", "empty";
-        Lost: "消失", "gone";
+        Gone: "消失", "gone";
         NoDisk: "ディスクなし", "no disk";
         Policy: "PVC 削除後の PV", "Reclaim policy";
     }
@@ -25,7 +25,7 @@ texts! {
 
 texts! {
     /// Messages that say where the data is.
-    enum Sentence {
+    enum Summary {
         Used: "web のデータは pv-1 にある。", "web keeps its data on pv-1.";
         Unused: "Pod を削除しても、データは pv-1 にある。", "The pod is gone, and the data is still on pv-1.";
         Terminating: "PVC はまだ削除されない。web が使用中。", "The PVC is not deleted yet: web uses it.";
@@ -59,30 +59,30 @@ texts! {
 #[must_use]
 pub fn verdict(world: &World, lang: Lang) -> Verdict {
     let recreated = world.claims().count() > 1;
-    let (tone, sentence, reason) = match (
+    let (tone, summary, reason) = match (
         DataLocation::from_world(world),
         current_claim(world).is_some(),
     ) {
         (DataLocation::Claimed, _) if recreated => {
-            (Tone::Works, Sentence::Recovered, Reason::Recovered)
+            (Tone::Works, Summary::Recovered, Reason::Recovered)
         }
         (DataLocation::Claimed, _) if current_pod(world).is_none() => {
-            (Tone::Works, Sentence::Unused, Reason::Unused)
+            (Tone::Works, Summary::Unused, Reason::Unused)
         }
-        (DataLocation::Claimed, _) => (Tone::Works, Sentence::Used, Reason::Used),
-        (DataLocation::Terminating, _) => (Tone::Plain, Sentence::Terminating, Reason::Terminating),
-        (DataLocation::Deleted, false) => (Tone::Danger, Sentence::Deleted, Reason::Deleted),
-        (DataLocation::Deleted, true) => (Tone::Danger, Sentence::Recreated, Reason::Lost),
-        (DataLocation::Released, false) => (Tone::Plain, Sentence::Released, Reason::Released),
-        (DataLocation::Released, true) => (Tone::Danger, Sentence::Recreated, Reason::Recreated),
-        (DataLocation::Available, false) => (Tone::Plain, Sentence::Available, Reason::Available),
+        (DataLocation::Claimed, _) => (Tone::Works, Summary::Used, Reason::Used),
+        (DataLocation::Terminating, _) => (Tone::Plain, Summary::Terminating, Reason::Terminating),
+        (DataLocation::Deleted, false) => (Tone::Danger, Summary::Deleted, Reason::Deleted),
+        (DataLocation::Deleted, true) => (Tone::Danger, Summary::Recreated, Reason::Lost),
+        (DataLocation::Released, false) => (Tone::Plain, Summary::Released, Reason::Released),
+        (DataLocation::Released, true) => (Tone::Danger, Summary::Recreated, Reason::Recreated),
+        (DataLocation::Available, false) => (Tone::Plain, Summary::Available, Reason::Available),
         (DataLocation::Available, true) => {
-            (Tone::Plain, Sentence::Available, Reason::BoundElsewhere)
+            (Tone::Plain, Summary::Available, Reason::BoundElsewhere)
         }
     };
     Verdict {
         tone,
-        sentence: sentence.text(lang).to_owned(),
+        summary: summary.text(lang).to_owned(),
         reason: reason.text(lang).to_owned(),
     }
 }

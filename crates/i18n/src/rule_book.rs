@@ -19,7 +19,7 @@ texts! {
         Volumes: "PV", "PVs";
         Omitted: "省略", "omitted";
         NoClass: "クラスなし", "no class";
-        Later: "バインド後の動作", "After binding";
+        AfterBinding: "バインド後の動作", "After binding";
         NewDisk: "新しいディスク", "a new disk";
     }
 }
@@ -27,7 +27,7 @@ texts! {
 texts! {
     /// Notes on what happens to a PV after binding, for the article below the lesson.
     #[allow(missing_docs, reason = "the texts document the variants")]
-    pub enum Later {
+    pub enum AfterBinding {
         Expansion:
             "ボリュームは後から拡張できる。StorageClass で allowVolumeExpansion が有効なら、Pod を動かしたままでよい。",
             "A volume can be expanded while its pod is running, if its StorageClass sets allowVolumeExpansion.";
@@ -57,14 +57,14 @@ texts! {
     /// The short note shown next to a PV.
     enum Note {
         Chosen: "バインド先", "bound";
-        After: "適合、優先度低", "matches, ranks lower";
-        Small: "容量不足", "too small";
-        Class: "クラスが違う", "wrong class";
-        VolumeMode: "volumeMode が違う", "wrong volumeMode";
-        Modes: "モードが足りない", "mode missing";
-        Labels: "ラベルがない", "label missing";
-        Taken: "予約済み", "reserved";
-        OutOfReach: "ノード外", "wrong node";
+        Outranked: "適合、優先度低", "matches, ranks lower";
+        TooSmall: "容量不足", "too small";
+        WrongClass: "クラスが違う", "wrong class";
+        WrongVolumeMode: "volumeMode が違う", "wrong volumeMode";
+        ModeMissing: "モードが足りない", "mode missing";
+        LabelMissing: "ラベルがない", "label missing";
+        Reserved: "予約済み", "reserved";
+        WrongNode: "ノード外", "wrong node";
         Provisioned: "新規作成", "provisioned";
         NotNeeded: "不要", "not needed";
         NotProvisioned: "作成不可", "not possible";
@@ -73,26 +73,26 @@ texts! {
 
 texts! {
     /// The outcome for the PVC, or for the PV that the reader asked about.
-    enum Sentence {
-        Question: "{claim} の要求は {asked}、{volume} の容量は {size}。", "{claim} requests {asked}; {volume} has {size}.";
-        Yes: "{claim} は {volume} にバインドされる。", "Yes, {claim} binds to {volume}.";
-        Small: "バインド不可。{size} は {asked} より小さい。", "No: {size} is less than {asked}.";
-        Class: "バインド不可。{volume} はクラスが違う。", "No: {volume} has a different class.";
-        VolumeMode: "バインド不可。{volume} は volumeMode が違う。", "No: {volume} has the wrong volumeMode.";
-        Modes: "バインド不可。{volume} にそのアクセスモードはない。", "No: {volume} lacks that access mode.";
-        Labels: "バインド不可。{volume} は selector に一致しない。", "No: {volume} does not match the selector.";
-        Taken: "バインド不可。{volume} は PVC {owner} 用。", "No: {volume} is reserved for PVC {owner}.";
-        OutOfReach: "バインド不可。{volume} は {node} から使えない。", "No: {volume} cannot be used on {node}.";
-        After: "{volume} も条件に合うが、{chosen} が優先される。", "{volume} also matches, but {chosen} is preferred.";
-        Gets: "{claim} の要求は {asked}、バインド先は {size} の {volume}。", "{claim} requests {asked} and binds to {volume} ({size}).";
-        GetsExactly: "{claim} は {volume} にバインド。ちょうど {size}。", "{claim} binds to {volume}: exactly {size}.";
-        Stuck:
+    enum Summary {
+        Question: "{claim} の要求は {requested}、{volume} の容量は {size}。", "{claim} requests {requested}; {volume} has {size}.";
+        Chosen: "{claim} は {volume} にバインドされる。", "Yes, {claim} binds to {volume}.";
+        TooSmall: "バインド不可。{size} は {requested} より小さい。", "No: {size} is less than {requested}.";
+        WrongClass: "バインド不可。{volume} はクラスが違う。", "No: {volume} has a different class.";
+        WrongVolumeMode: "バインド不可。{volume} は volumeMode が違う。", "No: {volume} has the wrong volumeMode.";
+        ModeMissing: "バインド不可。{volume} にそのアクセスモードはない。", "No: {volume} lacks that access mode.";
+        LabelMissing: "バインド不可。{volume} は selector に一致しない。", "No: {volume} does not match the selector.";
+        Reserved: "バインド不可。{volume} は PVC {owner} 用。", "No: {volume} is reserved for PVC {owner}.";
+        WrongNode: "バインド不可。{volume} は {node} から使えない。", "No: {volume} cannot be used on {node}.";
+        Outranked: "{volume} も条件に合うが、{chosen} が優先される。", "{volume} also matches, but {chosen} is preferred.";
+        Bound: "{claim} の要求は {requested}、バインド先は {size} の {volume}。", "{claim} requests {requested} and binds to {volume} ({size}).";
+        BoundExactly: "{claim} は {volume} にバインド。ちょうど {size}。", "{claim} binds to {volume}: exactly {size}.";
+        PodUnschedulable:
             "{claim} は {volume} にバインド済みだが、web は {node} で動けない。",
             "{claim} is bound, but web cannot start on {node}.";
-        Provisioned: "{asked} の PV が新たにプロビジョニングされる。", "A new {asked} PV is provisioned.";
+        Provisioned: "{requested} の PV が新たにプロビジョニングされる。", "A new {requested} PV is provisioned.";
         Pending: "合う PV がなく、{claim} は Pending のまま。", "No PV matches, so {claim} stays Pending.";
         Invalid: "PVC 自体が拒否される。", "The PVC itself is rejected.";
-        Unreadable: "「{asked}」はサイズとして無効で、PVC は拒否される。", "Invalid quantity \"{asked}\": PVC rejected.";
+        InvalidQuantity: "「{requested}」はサイズとして無効で、PVC は拒否される。", "Invalid quantity \"{requested}\": PVC rejected.";
     }
 }
 
@@ -100,21 +100,21 @@ texts! {
     /// The reason for each outcome.
     enum Reason {
         Question: "バインドされるだろうか。", "Will they bind?";
-        Whole: "PV は丸ごと割り当てられ、余りをほかの PVC は使えない。", "A PV is bound whole: no other PVC gets the rest.";
+        BoundWhole: "PV は丸ごと割り当てられ、余りをほかの PVC は使えない。", "A PV is bound whole: no other PVC gets the rest.";
         Fits: "サイズ、アクセスモード、クラスがすべて合う。", "Size, access mode and class all match.";
-        Small: "{size} は {have} バイト、{asked} は {want} バイト。", "{size} is {have} bytes, {asked} is {want}.";
-        Class: "サイズが合っても、StorageClass の一致が必要。", "Whatever the size, the StorageClass must match.";
-        Taken: "claimRef が指す PVC にしかバインドされない。", "It binds only to the PVC named in its claimRef.";
+        TooSmall: "{size} は {size_bytes} バイト、{requested} は {requested_bytes} バイト。", "{size} is {size_bytes} bytes, {requested} is {requested_bytes}.";
+        WrongClass: "サイズが合っても、StorageClass の一致が必要。", "Whatever the size, the StorageClass must match.";
+        ReservedForOther: "claimRef が指す PVC にしかバインドされない。", "It binds only to the PVC named in its claimRef.";
         Reserved: "claimRef でこの PVC を指す PV が優先される。", "A PV whose claimRef names the PVC is preferred.";
         FewerModes: "アクセスモードの少ない PV が優先で、サイズはその次。", "PVs are ranked by fewest access modes, then by smallest size.";
         Smaller: "合う PV のうち、最小のものが優先。", "The smallest matching PV is preferred.";
-        Waited: "WaitForFirstConsumer は、Pod のノードが決まってから選ぶ。", "WaitForFirstConsumer binds once the pod has a node.";
-        Stuck:
-            "{volume} は {home} 専用。Pod のノードが決まる前にバインドされた。",
-            "{volume} works only on {home}, and was bound before the pod had a node.";
-        Default: "省略するとデフォルトの standard になり、動的に作成される。", "The default class, standard, applies and provisions a PV.";
-        Driver: "standard にはプロビジョナーがある。", "standard has a provisioner.";
-        Unreadable: "単位は G か Gi。B は付けない。", "Use the suffix G or Gi, without a B.";
+        DelayedBinding: "WaitForFirstConsumer は、Pod のノードが決まってから選ぶ。", "WaitForFirstConsumer binds once the pod has a node.";
+        BoundTooEarly:
+            "{volume} は {volume_node} 専用。Pod のノードが決まる前にバインドされた。",
+            "{volume} works only on {volume_node}, and was bound before the pod had a node.";
+        DefaultClass: "省略するとデフォルトの standard になり、動的に作成される。", "The default class, standard, applies and provisions a PV.";
+        HasProvisioner: "standard にはプロビジョナーがある。", "standard has a provisioner.";
+        InvalidQuantity: "単位は G か Gi。B は付けない。", "Use the suffix G or Gi, without a B.";
     }
 }
 
@@ -124,15 +124,15 @@ pub fn note(volume_match: VolumeMatch, lang: Lang) -> &'static str {
     let note = match volume_match {
         VolumeMatch::NotChecked => return "",
         VolumeMatch::Chosen => Note::Chosen,
-        VolumeMatch::Outranked(_) => Note::After,
+        VolumeMatch::Outranked(_) => Note::Outranked,
         VolumeMatch::Mismatch(rule) => match rule {
-            Rule::VolumeTooSmall => Note::Small,
-            Rule::StorageClassMismatch => Note::Class,
-            Rule::VolumeModeMismatch => Note::VolumeMode,
-            Rule::AccessModesMismatch => Note::Modes,
-            Rule::LabelsMismatch => Note::Labels,
-            Rule::VolumeNodeAffinityConflict => Note::OutOfReach,
-            _ => Note::Taken,
+            Rule::VolumeTooSmall => Note::TooSmall,
+            Rule::StorageClassMismatch => Note::WrongClass,
+            Rule::VolumeModeMismatch => Note::WrongVolumeMode,
+            Rule::AccessModesMismatch => Note::ModeMissing,
+            Rule::LabelsMismatch => Note::LabelMissing,
+            Rule::VolumeNodeAffinityConflict => Note::WrongNode,
+            _ => Note::Reserved,
         },
     };
     note.text(lang)
@@ -165,7 +165,7 @@ pub fn verdict(
     last: Option<&UserAction>,
     lang: Lang,
 ) -> Verdict {
-    let asked = match last {
+    let inspected = match last {
         // The lesson opens with a question about the first PV.
         None => Some(0),
         Some(&UserAction::Guess(index)) => Some(index),
@@ -175,30 +175,32 @@ pub fn verdict(
         Outcome::Bound(index) => Some(index),
         _ => None,
     };
-    let (tone, sentence, explanation) =
-        match asked.and_then(|index| volume_verdict(result.matches[index])) {
-            _ if last.is_none() => (
-                Tone::Plain,
-                Sentence::Question,
-                Explanation::Text(Reason::Question),
-            ),
-            Some(volume_verdict) => volume_verdict,
-            None => claim_verdict(request, result),
-        };
-    let volume = &VOLUMES[asked.or(chosen).unwrap_or_default()];
+    let (tone, summary, explanation) = if last.is_none() {
+        (
+            Tone::Plain,
+            Summary::Question,
+            Explanation::Text(Reason::Question),
+        )
+    } else {
+        inspected
+            .and_then(|index| volume_verdict(result.matches[index]))
+            .unwrap_or_else(|| claim_verdict(request, result))
+    };
+
+    let volume = &VOLUMES[inspected.or(chosen).unwrap_or_default()];
     let bytes = |size: Option<i64>| size.map(group_digits).unwrap_or_default();
     let values = [
         ("claim", request.value_of(Field::Name)),
-        ("asked", request.size.trim()),
+        ("requested", request.size.trim()),
         ("volume", volume.name),
         ("size", volume.size),
         ("owner", volume.claim),
-        ("home", volume.node),
+        ("volume_node", volume.node),
         ("node", request.value_of(Field::Node)),
         ("chosen", chosen.map_or("", |index| VOLUMES[index].name)),
-        ("have", &bytes(volume.quantity().value())),
+        ("size_bytes", &bytes(volume.quantity().value())),
         (
-            "want",
+            "requested_bytes",
             &bytes(request.quantity().ok().and_then(|size| size.value())),
         ),
     ];
@@ -208,77 +210,84 @@ pub fn verdict(
     };
     Verdict {
         tone,
-        sentence: fill(sentence.text(lang), &values),
+        summary: fill(summary.text(lang), &values),
         reason,
     }
 }
 
 /// Returns the verdict on a PV that the reader asked about.
-fn volume_verdict(volume_match: VolumeMatch) -> Option<(Tone, Sentence, Explanation)> {
-    let (sentence, explanation) = match volume_match {
+fn volume_verdict(volume_match: VolumeMatch) -> Option<(Tone, Summary, Explanation)> {
+    let (summary, explanation) = match volume_match {
         VolumeMatch::NotChecked => return None,
         VolumeMatch::Chosen => {
-            return Some((Tone::Works, Sentence::Yes, Explanation::Text(Reason::Whole)));
+            return Some((
+                Tone::Works,
+                Summary::Chosen,
+                Explanation::Text(Reason::BoundWhole),
+            ));
         }
         VolumeMatch::Outranked(preference) => (
-            Sentence::After,
+            Summary::Outranked,
             Explanation::Text(preference_reason(preference)),
         ),
         VolumeMatch::Mismatch(rule) => match rule {
-            Rule::VolumeTooSmall => (Sentence::Small, Explanation::Text(Reason::Small)),
-            Rule::StorageClassMismatch => (Sentence::Class, Explanation::Text(Reason::Class)),
-            Rule::VolumeModeMismatch => (Sentence::VolumeMode, Explanation::Rule(rule)),
-            Rule::AccessModesMismatch => (Sentence::Modes, Explanation::Rule(rule)),
-            Rule::LabelsMismatch => (Sentence::Labels, Explanation::Rule(rule)),
-            Rule::VolumeNodeAffinityConflict => (Sentence::OutOfReach, Explanation::Rule(rule)),
-            _ => (Sentence::Taken, Explanation::Text(Reason::Taken)),
+            Rule::VolumeTooSmall => (Summary::TooSmall, Explanation::Text(Reason::TooSmall)),
+            Rule::StorageClassMismatch => {
+                (Summary::WrongClass, Explanation::Text(Reason::WrongClass))
+            }
+            Rule::VolumeModeMismatch => (Summary::WrongVolumeMode, Explanation::Rule(rule)),
+            Rule::AccessModesMismatch => (Summary::ModeMissing, Explanation::Rule(rule)),
+            Rule::LabelsMismatch => (Summary::LabelMissing, Explanation::Rule(rule)),
+            Rule::VolumeNodeAffinityConflict => (Summary::WrongNode, Explanation::Rule(rule)),
+            _ => (
+                Summary::Reserved,
+                Explanation::Text(Reason::ReservedForOther),
+            ),
         },
     };
-    Some((Tone::Plain, sentence, explanation))
+    Some((Tone::Plain, summary, explanation))
 }
 
 /// Returns the verdict on the PVC and the pod that uses it.
-fn claim_verdict(request: &Request, result: &MatchResult) -> (Tone, Sentence, Explanation) {
-    let (sentence, explanation) = match result.outcome {
-        Outcome::Bound(_) if result.pod.is_err() => {
-            (Sentence::Stuck, Explanation::Text(Reason::Stuck))
-        }
+fn claim_verdict(request: &Request, result: &MatchResult) -> (Tone, Summary, Explanation) {
+    let (summary, explanation) = match result.outcome {
+        Outcome::Bound(_) if result.pod.is_err() => (
+            Summary::PodUnschedulable,
+            Explanation::Text(Reason::BoundTooEarly),
+        ),
         Outcome::Bound(index) => {
-            let exactly = request
+            let is_exact = request
                 .quantity()
                 .is_ok_and(|size| size == VOLUMES[index].quantity());
-            let reason = match (request.waits_for_consumer(), exactly) {
+            let reason = match (request.waits_for_consumer(), is_exact) {
                 _ if !VOLUMES[index].claim.is_empty() => Reason::Reserved,
-                (true, _) => Reason::Waited,
+                (true, _) => Reason::DelayedBinding,
                 (_, true) => Reason::Fits,
-                (_, false) => Reason::Whole,
+                (_, false) => Reason::BoundWhole,
             };
-            let sentence = if exactly {
-                Sentence::GetsExactly
+            let summary = if is_exact {
+                Summary::BoundExactly
             } else {
-                Sentence::Gets
+                Summary::Bound
             };
-            return (Tone::Works, sentence, Explanation::Text(reason));
+            return (Tone::Works, summary, Explanation::Text(reason));
         }
         Outcome::Provisioned => {
-            let default = request.value_of(Field::Class).is_empty();
-            return (
-                Tone::Works,
-                Sentence::Provisioned,
-                Explanation::Text(if default {
-                    Reason::Default
-                } else {
-                    Reason::Driver
-                }),
-            );
+            let reason = if request.value_of(Field::Class).is_empty() {
+                Reason::DefaultClass
+            } else {
+                Reason::HasProvisioner
+            };
+            return (Tone::Works, Summary::Provisioned, Explanation::Text(reason));
         }
-        Outcome::Pending(rule) => (Sentence::Pending, Explanation::Rule(rule)),
-        Outcome::Invalid(rule) => (Sentence::Invalid, Explanation::Rule(rule)),
-        Outcome::InvalidQuantity(_) => {
-            (Sentence::Unreadable, Explanation::Text(Reason::Unreadable))
-        }
+        Outcome::Pending(rule) => (Summary::Pending, Explanation::Rule(rule)),
+        Outcome::Invalid(rule) => (Summary::Invalid, Explanation::Rule(rule)),
+        Outcome::InvalidQuantity(_) => (
+            Summary::InvalidQuantity,
+            Explanation::Text(Reason::InvalidQuantity),
+        ),
     };
-    (Tone::Plain, sentence, explanation)
+    (Tone::Plain, summary, explanation)
 }
 
 /// Explains why one matching PV is preferred over the others.

@@ -21,6 +21,10 @@ use tsunagu_model::sandbox::{
 /// The name shown for a missing ID, or one that is not in this simulation.
 const UNKNOWN_NAME: &str = "?";
 
+/// The longest list of events that keeps its routine events.
+const MAX_UNFILTERED_EVENTS: usize = 3;
+
+/// Fills a template with the names of the referenced objects, and the slug of a guard.
 fn render(template: &str, world: &World, refs: &ObjectRefs, guard: &str) -> String {
     let text = |name: Option<&Name>| name.map_or(UNKNOWN_NAME, Name::as_str).to_owned();
     let claim = refs.claim.and_then(|id| world.claims().get(id.index()));
@@ -60,53 +64,53 @@ fn render(template: &str, world: &World, refs: &ObjectRefs, guard: &str) -> Stri
 /// Describes an event.
 #[must_use]
 pub fn event(world: &World, event: &Event, lang: Lang) -> String {
-    let sentence = match event {
+    let template = match event {
         Event::GuardBypassChanged { bypass: true, .. } => EventText::GuardDisabled,
         Event::GuardBypassChanged { bypass: false, .. } => EventText::GuardEnabled,
         Event::GuardBypassed { .. } => EventText::GuardBypassed,
         Event::NothingToDo => EventText::NothingToDo,
         Event::TemplateEdited {
             makes_stale: true, ..
-        } => EventText::TemplateRolls,
+        } => EventText::TemplateOutdatedPool,
         Event::TemplateEdited {
             makes_stale: false, ..
         } => EventText::TemplateEdited,
         Event::PoolEdited { .. } => EventText::PoolEdited,
         Event::PoolDeleted => EventText::PoolDeleted,
-        Event::PoolMemberCreated { .. } => EventText::MemberCreated,
+        Event::PoolMemberCreated { .. } => EventText::PoolMemberCreated,
         Event::DiskCreated { .. } => EventText::DiskProvisioned,
-        Event::PoolMemberDeleted { .. } => EventText::MemberDropped,
+        Event::PoolMemberDeleted { .. } => EventText::PoolMemberDeleted,
         Event::ClaimCreated { .. } => EventText::ClaimCreated,
-        Event::WaitingForPoolMember { .. } => EventText::WaitsForMember,
-        Event::SandboxPicked { .. } => EventText::Picked,
-        Event::SandboxAdopted { .. } => EventText::Adopted,
+        Event::WaitingForPoolMember { .. } => EventText::WaitingForPoolMember,
+        Event::SandboxPicked { .. } => EventText::SandboxPicked,
+        Event::SandboxAdopted { .. } => EventText::SandboxAdopted,
         Event::AdoptionConflict { .. } => EventText::AdoptionConflict,
         Event::ColdStarted { .. } => EventText::ColdStarted,
         Event::ClaimTerminating {
             cascade: Cascade::Background,
             ..
-        } => EventText::ClaimDeleting,
+        } => EventText::ClaimTerminating,
         Event::ClaimTerminating {
             cascade: Cascade::Foreground,
             ..
-        } => EventText::ClaimGoesLast,
-        Event::ClaimFinalizerRemoved { .. } => EventText::ClaimReleased,
-        Event::ClaimDeleted { .. } => EventText::ClaimGone,
+        } => EventText::ClaimTerminatingForeground,
+        Event::ClaimFinalizerRemoved { .. } => EventText::ClaimFinalizerRemoved,
+        Event::ClaimDeleted { .. } => EventText::ClaimDeleted,
         Event::ClaimExpired { .. } => EventText::ClaimExpired,
         Event::VolumeRequested { .. } => EventText::VolumeRequested,
-        Event::WaitForFirstConsumer { .. } => EventText::VolumeWaits,
+        Event::WaitForFirstConsumer { .. } => EventText::WaitForFirstConsumer,
         Event::VolumeBound { .. } => EventText::VolumeBound,
-        Event::VolumeSelected { .. } => EventText::Selected,
+        Event::VolumeSelected { .. } => EventText::VolumeSelected,
         Event::VolumeReleased { .. } => EventText::VolumeReleased,
         Event::VolumeDeleted { mounted: false, .. } => EventText::VolumeDeleted,
-        Event::VolumeDeleted { mounted: true, .. } => EventText::VolumeDestroyed,
+        Event::VolumeDeleted { mounted: true, .. } => EventText::VolumeDeletedWhileMounted,
         Event::PodCreated { .. } => EventText::PodCreated,
         Event::PodScheduled { .. } => EventText::PodScheduled,
-        Event::PodRunning { .. } => EventText::PodRuns,
-        Event::PodFinalizerAdded { .. } => EventText::Protected,
-        Event::PodFinalizerRemoved { .. } => EventText::PodReleased,
-        Event::PodTerminating { .. } => EventText::PodDeleting,
-        Event::PodFailed { .. } => EventText::Failed,
+        Event::PodRunning { .. } => EventText::PodRunning,
+        Event::PodFinalizerAdded { .. } => EventText::PodFinalizerAdded,
+        Event::PodFinalizerRemoved { .. } => EventText::PodFinalizerRemoved,
+        Event::PodTerminating { .. } => EventText::PodTerminating,
+        Event::PodFailed { .. } => EventText::PodFailed,
         Event::ContainerRestarted {
             private_mount: None,
             ..
@@ -116,61 +120,61 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
             ..
         } => EventText::RestartedWithCopy,
         Event::ContainersStopped { .. } => EventText::Stopped,
-        Event::PodDeleted { .. } => EventText::PodGone,
+        Event::PodDeleted { .. } => EventText::PodDeleted,
         Event::Mounted { mount, .. } => match mount.location {
             MountTarget::Subdirectory => EventText::Mounted,
-            MountTarget::Root => EventText::MountedOver,
+            MountTarget::Root => EventText::MountedOnRoot,
             MountTarget::HostPath => EventText::MountedOnHost,
         },
         Event::AlreadyMounted { .. } => EventText::AlreadyMounted,
         Event::Chowned { files: 0, .. } => EventText::Chowned,
         Event::Chowned { .. } => EventText::ChownedFiles,
-        Event::ChownDenied { .. } => EventText::ChownRefused,
+        Event::ChownDenied { .. } => EventText::ChownDenied,
         Event::ReadySignaled {
             on_volume: None,
             location: ReadyLocation::Directory,
             ..
-        } => EventText::Signalled,
+        } => EventText::ReadySignaled,
         Event::ReadySignaled {
             on_volume: None, ..
-        } => EventText::SignalledNowhere,
+        } => EventText::ReadyWithoutVolume,
         Event::ReadySignaled {
             on_volume: Some(_), ..
-        } => EventText::SignalledOnto,
+        } => EventText::ReadyOnVolume,
         Event::AgentStarted {
             cwd: Cwd::Volume(..),
             delayed_by_cache: false,
             ..
-        } => EventText::Woke,
+        } => EventText::AgentStarted,
         Event::AgentStarted {
             cwd: Cwd::Volume(..),
             delayed_by_cache: true,
             ..
-        } => EventText::WokeLate,
+        } => EventText::AgentStartedLate,
         Event::AgentStarted {
             cwd: Cwd::Directory,
             ..
-        } => EventText::WokeBeside,
-        Event::MountVerified { .. } => EventText::Verified,
-        Event::AgentExited { .. } => EventText::AgentEnded,
+        } => EventText::AgentStartedWithoutVolume,
+        Event::MountVerified { .. } => EventText::MountVerified,
+        Event::AgentExited { .. } => EventText::AgentExited,
         Event::Unmounted {
             still_in_use: true, ..
-        } => EventText::UnmountedUnder,
+        } => EventText::UnmountedWhileInUse,
         Event::Unmounted { remaining: 0, .. } => EventText::Unmounted,
-        Event::Unmounted { .. } => EventText::UnmountedTop,
+        Event::Unmounted { .. } => EventText::UnmountedOneOfMany,
         Event::NothingMounted { .. } => EventText::NothingMounted,
         Event::WroteToVolume { .. } => EventText::Wrote,
         Event::WroteLocally { .. } => EventText::WroteLocally,
-        Event::WriteBlocked { .. } => EventText::Hangs,
+        Event::WriteBlocked { .. } => EventText::WriteBlocked,
         Event::FilesRemoved { .. } => EventText::FilesRemoved,
         Event::Tampered {
             action: TamperAction::Symlink,
             ..
-        } => EventText::Linked,
+        } => EventText::ReplacedWithSymlink,
         Event::Tampered {
             action: TamperAction::OwnDirectory,
             ..
-        } => EventText::Owned,
+        } => EventText::ReplacedWithDirectory,
         Event::Tampered {
             action: TamperAction::Remove,
             ..
@@ -180,24 +184,24 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
         Event::Suspended { .. } => EventText::Suspended,
         Event::Resumed { .. } => EventText::Resumed,
         Event::SandboxExpired { .. } => EventText::SandboxExpired,
-        Event::SandboxDeleted { .. } => EventText::SandboxGone,
-        Event::EmptyDirRemovalStarted { volume: None, .. } => EventText::RemovalBegan,
+        Event::SandboxDeleted { .. } => EventText::SandboxDeleted,
+        Event::EmptyDirRemovalStarted { volume: None, .. } => EventText::RemovalStarted,
         Event::EmptyDirRemovalStarted {
             volume: Some(_), ..
-        } => EventText::RemovalInside,
+        } => EventText::RemovalEnteredVolume,
         Event::VolumeWiped { .. } => EventText::Wiped,
         Event::VolumePartlyWiped { .. } => EventText::PartlyWiped,
-        Event::VolumeNotWiped { .. } => EventText::Spared,
+        Event::VolumeNotWiped { .. } => EventText::NotWiped,
         Event::EmptyDirRemovalStuck { .. } => EventText::RemovalStuck,
         Event::EmptyDirRemoved {
             work_lost: false, ..
-        } => EventText::Removed,
+        } => EventText::EmptyDirRemoved,
         Event::EmptyDirRemoved {
             work_lost: true, ..
-        } => EventText::RemovedWithWork,
-        Event::NodePoweredOff { .. } => EventText::NodeDied,
-        Event::NodeDisconnected { .. } => EventText::NodeCutOff,
-        Event::NodeRestored { .. } => EventText::NodeRevived,
+        } => EventText::EmptyDirRemovedWithData,
+        Event::NodePoweredOff { .. } => EventText::NodePoweredOff,
+        Event::NodeDisconnected { .. } => EventText::NodeDisconnected,
+        Event::NodeRestored { .. } => EventText::NodeRestored,
         Event::NodeFenced { .. } => EventText::Fenced,
         Event::NodeCordoned { .. } => EventText::Cordoned,
         Event::DaemonStopped { .. } => EventText::DaemonStopped,
@@ -209,14 +213,14 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
         Event::GuardBypassChanged { guard, .. } | Event::GuardBypassed { guard } => guard.as_str(),
         _ => "",
     };
-    render(sentence.text(lang), world, &event.object_refs(), guard)
+    render(template.text(lang), world, &event.object_refs(), guard)
 }
 
 /// Describes the events of one command in a single line. In a long list, routine controller events
 /// are omitted so that data loss, which comes last, is not truncated.
 #[must_use]
 pub fn events(world: &World, events: &[Event], lang: Lang) -> String {
-    let routine = |event: &Event| {
+    let is_routine = |event: &Event| {
         matches!(
             event,
             Event::SandboxPicked { .. }
@@ -229,23 +233,20 @@ pub fn events(world: &World, events: &[Event], lang: Lang) -> String {
                 | Event::EmptyDirRemovalStarted { .. }
         )
     };
-    let all = events.len() <= MAX_UNFILTERED_EVENTS;
+    let is_short = events.len() <= MAX_UNFILTERED_EVENTS;
     let mut listed = Vec::new();
     for (index, event) in events.iter().enumerate() {
-        if all || index == 0 || !routine(event) {
+        if is_short || index == 0 || !is_routine(event) {
             listed.push(event);
         }
     }
     join_events(
         listed.len(),
-        StatusText::Next.text(lang),
+        StatusText::Separator.text(lang),
         EventText::More.text(lang),
         &|index| event(world, listed[index], lang),
     )
 }
-
-/// The longest list of events that keeps its routine events.
-const MAX_UNFILTERED_EVENTS: usize = 3;
 
 /// Explains why a command was rejected, naming the objects involved.
 #[must_use]
@@ -254,7 +255,7 @@ pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
         if has_name { named } else { unnamed }
     };
     let refs = &rejection.refs;
-    let sentence = match rejection.rule {
+    let template = match rejection.rule {
         Rule::UnknownClaim => choose(
             refs.claim.is_some(),
             RejectionText::UnknownClaim,
@@ -278,18 +279,18 @@ pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
         Rule::UnknownNode => RejectionText::UnknownNode,
         Rule::ClaimExists => RejectionText::ClaimExists,
         Rule::VolumeExists => RejectionText::VolumeExists,
-        Rule::BidirectionalUnsupported => RejectionText::NoBidirectional,
-        Rule::PoolNotFound => RejectionText::PoolMissing,
+        Rule::BidirectionalUnsupported => RejectionText::BidirectionalUnsupported,
+        Rule::PoolNotFound => RejectionText::PoolNotFound,
         Rule::NotDue => RejectionText::NotDue,
         Rule::PoolNotProgressing => RejectionText::PoolNotProgressing,
-        Rule::PodTerminating => RejectionText::PodDeleting,
+        Rule::PodTerminating => RejectionText::PodTerminating,
         Rule::PvcNotBound => RejectionText::PvcNotBound,
         Rule::NodeUnreachable => RejectionText::NodeUnreachable,
-        Rule::NodeStillReachable => RejectionText::NodeReachable,
+        Rule::NodeStillReachable => RejectionText::NodeStillReachable,
         Rule::NoDaemonOnNode => choose(
             refs.node.is_some(),
             RejectionText::NoDaemonOnNode,
-            RejectionText::NoNodeYet,
+            RejectionText::NotScheduled,
         ),
         Rule::StorageUnreachable => RejectionText::StorageUnreachable,
         Rule::AgentNotRunning => RejectionText::AgentNotRunning,
@@ -297,7 +298,7 @@ pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
         Rule::ReadOnly => RejectionText::ReadOnly,
         Rule::PermissionDenied => choose(
             refs.volume.is_some(),
-            RejectionText::NotItsFiles,
+            RejectionText::VolumeOwnedByRoot,
             RejectionText::PermissionDenied,
         ),
         Rule::Busy => RejectionText::Busy,
@@ -315,7 +316,7 @@ pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
         Rule::PodUnprotected => RejectionText::PodUnprotected,
         Rule::MountOnRoot => RejectionText::MountOnRoot,
         Rule::MountPointOutside => RejectionText::MountPointOutside,
-        Rule::IncompatibleTemplate => RejectionText::UnfitTemplate,
+        Rule::IncompatibleTemplate => RejectionText::IncompatibleTemplate,
         Rule::AlreadyMounted => RejectionText::AlreadyMounted,
         Rule::VolumeHasLiveWriter => RejectionText::VolumeHasLiveWriter,
         Rule::SignalBeforeMount => RejectionText::SignalBeforeMount,
@@ -326,7 +327,7 @@ pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
         Rule::NodeNotFenced => RejectionText::NodeNotFenced,
         Rule::VolumeInUse => RejectionText::VolumeInUse,
     };
-    render(sentence.text(lang), world, refs, "")
+    render(template.text(lang), world, refs, "")
 }
 
 /// Returns the rationale for a rule. For a guard, this says what happens if it is bypassed.
@@ -340,14 +341,14 @@ pub fn rule(rule: Rule, lang: Lang) -> &'static str {
         Rule::UnknownNode => Reason::UnknownNode,
         Rule::ClaimExists => Reason::ClaimExists,
         Rule::VolumeExists => Reason::VolumeExists,
-        Rule::BidirectionalUnsupported => Reason::NoBidirectional,
-        Rule::PoolNotFound => Reason::PoolMissing,
+        Rule::BidirectionalUnsupported => Reason::BidirectionalUnsupported,
+        Rule::PoolNotFound => Reason::PoolNotFound,
         Rule::NotDue => Reason::NotDue,
         Rule::PoolNotProgressing => Reason::PoolNotProgressing,
-        Rule::PodTerminating => Reason::PodDeleting,
+        Rule::PodTerminating => Reason::PodTerminating,
         Rule::PvcNotBound => Reason::PvcNotBound,
         Rule::NodeUnreachable => Reason::NodeUnreachable,
-        Rule::NodeStillReachable => Reason::NodeReachable,
+        Rule::NodeStillReachable => Reason::NodeStillReachable,
         Rule::NoDaemonOnNode => Reason::NoDaemonOnNode,
         Rule::StorageUnreachable => Reason::StorageUnreachable,
         Rule::AgentNotRunning => Reason::AgentNotRunning,
@@ -361,7 +362,7 @@ pub fn rule(rule: Rule, lang: Lang) -> &'static str {
         Rule::PodUnprotected => Reason::PodUnprotected,
         Rule::MountOnRoot => Reason::MountOnRoot,
         Rule::MountPointOutside => Reason::MountPointOutside,
-        Rule::IncompatibleTemplate => Reason::UnfitTemplate,
+        Rule::IncompatibleTemplate => Reason::IncompatibleTemplate,
         Rule::AlreadyMounted => Reason::AlreadyMounted,
         Rule::VolumeHasLiveWriter => Reason::VolumeHasLiveWriter,
         Rule::SignalBeforeMount => Reason::SignalBeforeMount,
@@ -378,47 +379,43 @@ pub fn rule(rule: Rule, lang: Lang) -> &'static str {
 /// Describes a harmful outcome.
 #[must_use]
 pub fn harm(world: &World, harm: Harm, lang: Lang) -> String {
-    let (sentence, pod, volume) = match harm {
+    let (template, pod, volume) = match harm {
         Harm::FilesWiped(volume) => (HarmText::FilesWiped, None, Some(volume)),
-        Harm::DeletedWhileMounted(volume) => (HarmText::Destroyed, None, Some(volume)),
-        Harm::ConcurrentWriters(volume) => (HarmText::TwoWriters, None, Some(volume)),
+        Harm::DeletedWhileMounted(volume) => (HarmText::DeletedWhileMounted, None, Some(volume)),
+        Harm::ConcurrentWriters(volume) => (HarmText::ConcurrentWriters, None, Some(volume)),
         Harm::StaleReady(volume) => (HarmText::StaleReady, None, Some(volume)),
         Harm::ForeignVolume(pod) => (HarmText::ForeignVolume, Some(pod), None),
-        Harm::StackedMounts(pod) => (HarmText::Stacked, Some(pod), None),
-        Harm::MountOutsidePod(pod) => (HarmText::Astray, Some(pod), None),
-        Harm::WorkingOutsideVolume(pod) => (HarmText::BesideVolume, Some(pod), None),
-        Harm::ReadyNotVisible(pod) => (HarmText::WaitsForever, Some(pod), None),
+        Harm::StackedMounts(pod) => (HarmText::StackedMounts, Some(pod), None),
+        Harm::MountOutsidePod(pod) => (HarmText::MountOutsidePod, Some(pod), None),
+        Harm::WorkingOutsideVolume(pod) => (HarmText::WorkingOutsideVolume, Some(pod), None),
+        Harm::ReadyNotVisible(pod) => (HarmText::ReadyNotVisible, Some(pod), None),
         Harm::WorkLost(pod) => (HarmText::WorkLost, Some(pod), None),
-        Harm::EmptyDirStuck(pod) => (HarmText::Stuck, Some(pod), None),
+        Harm::EmptyDirStuck(pod) => (HarmText::EmptyDirStuck, Some(pod), None),
     };
-    render(
-        sentence.text(lang),
-        world,
-        &ObjectRefs {
-            pod,
-            volume,
-            ..ObjectRefs::default()
-        },
-        "",
-    )
+    let refs = ObjectRefs {
+        pod,
+        volume,
+        ..ObjectRefs::default()
+    };
+    render(template.text(lang), world, &refs, "")
 }
 
 /// Returns the name of the actor that performs an action in a real cluster.
 #[must_use]
 pub fn actor(actor: Actor, lang: Lang) -> &'static str {
     let name = match actor {
-        Actor::Any => ActorName::Everybody,
-        Actor::User => ActorName::Person,
+        Actor::Any => ActorName::Any,
+        Actor::User => ActorName::User,
         Actor::Orchestrator => ActorName::Orchestrator,
         Actor::Agent => ActorName::Agent,
-        Actor::Environment => ActorName::Fault,
+        Actor::Environment => ActorName::Environment,
         Actor::Provisioner => ActorName::Provisioner,
         Actor::ClaimController => ActorName::ClaimController,
         Actor::PoolController => ActorName::PoolController,
         Actor::SandboxController => ActorName::SandboxController,
         Actor::Scheduler => ActorName::Scheduler,
         Actor::Kubelet => ActorName::Kubelet,
-        Actor::GarbageCollector => ActorName::Collector,
+        Actor::GarbageCollector => ActorName::GarbageCollector,
     };
     name.text(lang)
 }
@@ -438,7 +435,7 @@ pub fn termination_path(path: TerminationPath, lang: Lang) -> &'static str {
         TerminationPath::DeletePod => Teardown::DeletePod,
         TerminationPath::Drain => Teardown::Drain,
         TerminationPath::Evict => Teardown::Evict,
-        TerminationPath::NodeFailure => Teardown::NodeDeath,
+        TerminationPath::NodeFailure => Teardown::NodeFailure,
         TerminationPath::Restart => Teardown::Restart,
     };
     name.text(lang)
@@ -448,9 +445,9 @@ pub fn termination_path(path: TerminationPath, lang: Lang) -> &'static str {
 #[must_use]
 pub fn finalizer_effect(effect: FinalizerEffect, lang: Lang) -> &'static str {
     let label = match effect {
-        FinalizerEffect::KeepsRunning => FinalizerEffectText::Yes,
-        FinalizerEffect::KeepsObject => FinalizerEffectText::ObjectOnly,
-        FinalizerEffect::NoEffect => FinalizerEffectText::No,
+        FinalizerEffect::KeepsRunning => FinalizerEffectText::KeepsRunning,
+        FinalizerEffect::KeepsObject => FinalizerEffectText::KeepsObject,
+        FinalizerEffect::NoEffect => FinalizerEffectText::NoEffect,
         FinalizerEffect::NotNeeded => FinalizerEffectText::NotNeeded,
     };
     label.text(lang)
@@ -465,12 +462,12 @@ pub fn phase_name(phase: Phase, lang: Lang) -> &'static str {
         Phase::Pull => PhaseName::Pull,
         Phase::Start => PhaseName::Start,
         Phase::Adopt => PhaseName::Adopt,
-        Phase::AddFinalizer => PhaseName::Protect,
-        Phase::CallDaemon => PhaseName::Call,
+        Phase::AddFinalizer => PhaseName::AddFinalizer,
+        Phase::CallDaemon => PhaseName::CallDaemon,
         Phase::Mount => PhaseName::Mount,
         Phase::Chown => PhaseName::Chown,
         Phase::Poll => PhaseName::Poll,
-        Phase::NegativeCache => PhaseName::Cache,
+        Phase::NegativeCache => PhaseName::NegativeCache,
     };
     name.text(lang)
 }
@@ -490,7 +487,7 @@ pub fn basis(basis: Basis, lang: Lang) -> &'static str {
 #[must_use]
 pub fn verdict(world: &World, claim: ClaimId, lang: Lang) -> (Tone, String) {
     let Some(claim_state) = world.claims().get(claim.index()) else {
-        return (Tone::Plain, StatusText::Nothing.text(lang).to_owned());
+        return (Tone::Plain, StatusText::NoClaim.text(lang).to_owned());
     };
     let pod = world.pod_of(claim);
     let affects_claim = |candidate: &Harm| match *candidate {
@@ -509,28 +506,31 @@ pub fn verdict(world: &World, claim: ClaimId, lang: Lang) -> (Tone, String) {
     if let Some(first) = world.harms().into_iter().find(affects_claim) {
         return (Tone::Danger, harm(world, first, lang));
     }
+
     let pod_state = pod.and_then(|pod| world.pods().get(pod.index()));
     let mounted = pod_state.is_some_and(|pod| !pod.mounts.is_empty());
-    let pending = claim_state
+    let claim_volume = claim_state
         .volume
         .and_then(|id| world.volumes().get(id.index()));
-    let kept =
+    let has_data =
         |volume: &Volume| volume.phase == VolumePhase::Bound && !volume.written_by.is_empty();
     let status = match (claim_state.deletion, pod_state) {
-        _ if claim_state.removed && !mounted && pending.is_some_and(kept) => StatusText::OverKept,
-        _ if claim_state.removed => StatusText::Over,
+        _ if claim_state.removed && !mounted && claim_volume.is_some_and(has_data) => {
+            StatusText::EndedVolumeKept
+        }
+        _ if claim_state.removed => StatusText::Ended,
         _ if claim_state.expired => StatusText::Expired,
-        (Some(_), _) if mounted => StatusText::EndsMounted,
-        (Some(_), _) => StatusText::EndsUnmounted,
+        (Some(_), _) if mounted => StatusText::TerminatingMounted,
+        (Some(_), _) => StatusText::TerminatingUnmounted,
         (None, None) => StatusText::Claiming,
         (None, Some(pod)) if pod.containers == ContainerState::Stopped => StatusText::Stopped,
         (None, Some(pod)) if pod.containers != ContainerState::Running => StatusText::Starting,
         (None, Some(pod)) => match pod.agent {
-            Agent::Working(Cwd::Volume(..)) if pod.write_blocked => StatusText::Hanging,
+            Agent::Working(Cwd::Volume(..)) if pod.write_blocked => StatusText::WriteBlocked,
             Agent::Working(Cwd::Volume(..)) => StatusText::Working,
-            _ if mounted && pod.signaled => StatusText::Signalled,
+            _ if mounted && pod.signaled => StatusText::Signaled,
             _ if mounted => StatusText::Mounted,
-            _ if pending.is_some_and(|volume| volume.phase == VolumePhase::Pending) => {
+            _ if claim_volume.is_some_and(|volume| volume.phase == VolumePhase::Pending) => {
                 StatusText::Pending
             }
             _ if pod.finalizer => StatusText::Protected,

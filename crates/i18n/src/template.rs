@@ -41,26 +41,24 @@ pub(crate) fn split(text: &str, is_separator: fn(char) -> bool) -> impl Iterator
 /// The maximum number of events listed for one command.
 const MAX_LISTED_EVENTS: usize = 6;
 
-/// Joins the events of one command into a line. Events beyond the limit are summarized as a count.
+/// Joins the events of one command into a line. Events beyond the limit are summarized as a count,
+/// using the template `more`.
 pub(crate) fn join_events(
-    events: usize,
+    count: usize,
     separator: &str,
     more: &str,
-    event: &dyn Fn(usize) -> String,
+    describe: &dyn Fn(usize) -> String,
 ) -> String {
     let mut line = String::new();
-    for index in 0..events {
+    for index in 0..count {
         if index > 0 {
             line += separator;
         }
         if index == MAX_LISTED_EVENTS {
-            return line
-                + &fill(
-                    more,
-                    &[("count", &(events - MAX_LISTED_EVENTS).to_string())],
-                );
+            let omitted = (count - MAX_LISTED_EVENTS).to_string();
+            return line + &fill(more, &[("count", &omitted)]);
         }
-        line += &event(index);
+        line += &describe(index);
     }
     line
 }

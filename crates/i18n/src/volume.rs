@@ -19,53 +19,66 @@ use tsunagu_model::volume::{Actor, ClaimId, Event, Rejection, Rule, World};
 /// Describes an event.
 #[must_use]
 pub fn event(world: &World, event: &Event, lang: Lang) -> String {
-    let sentence = match event {
+    let template = match event {
         Event::ClaimCreated { .. } => EventText::ClaimCreated,
-        Event::WaitForFirstConsumer { .. } => EventText::WaitsForFirstConsumer,
-        Event::Provisioned { zone: Some(_), .. } => EventText::ProvisionedIn,
+        Event::WaitForFirstConsumer { .. } => EventText::WaitForFirstConsumer,
+        Event::Provisioned { zone: Some(_), .. } => EventText::ProvisionedInZone,
         Event::Provisioned { zone: None, .. } => EventText::Provisioned,
         Event::Bound { .. } => EventText::Bound,
         Event::Attached { .. } => EventText::Attached,
         Event::AlreadyAttached { .. } => EventText::AlreadyAttached,
         Event::Mounted { other_pods: 0, .. } => EventText::Mounted,
-        Event::Mounted { .. } => EventText::MountedAsWell,
+        Event::Mounted { .. } => EventText::MountedShared,
         Event::AlreadyMounted { .. } => EventText::AlreadyMounted,
-        Event::ConcurrentWritersPossible { conflicts: 1, .. } => EventText::OneRival,
-        Event::ConcurrentWritersPossible { .. } => EventText::Rivals,
-        Event::PodConfirmed { .. } => EventText::Answered,
+        Event::ConcurrentWritersPossible { conflicts: 1, .. } => EventText::OneOtherWriter,
+        Event::ConcurrentWritersPossible { .. } => EventText::ManyOtherWriters,
+        Event::PodConfirmed { .. } => EventText::PodConfirmed,
         Event::Unmounted { .. } => EventText::Unmounted,
         Event::NothingMounted { .. } => EventText::NothingMounted,
         Event::Detached { .. } => EventText::Detached,
         Event::ForceDetached { .. } => EventText::ForceDetached,
-        Event::PodUnconfirmed { .. } => EventText::LeftUnconfirmed,
+        Event::PodUnconfirmed { .. } => EventText::PodUnconfirmed,
         Event::NothingAttached { .. } => EventText::NothingAttached,
-        Event::ClaimTerminating { pods: 1, .. } => EventText::KeptByOne,
-        Event::ClaimTerminating { .. } => EventText::KeptByMany,
+        Event::ClaimTerminating { pods: 1, .. } => EventText::TerminatingOnePod,
+        Event::ClaimTerminating { .. } => EventText::TerminatingManyPods,
         Event::ClaimDeleted { .. } => EventText::ClaimDeleted,
         Event::Released { .. } => EventText::Released,
         Event::VolumeDeleted { .. } => EventText::VolumeDeleted,
         Event::MadeAvailable { .. } => EventText::MadeAvailable,
     };
+    event_args(event).fill(template.text(lang), world)
+}
+
+/// Collects the names and counts that an event refers to.
+fn event_args(event: &Event) -> TemplateArgs<'_> {
     let mut args = TemplateArgs::default();
     match event {
         Event::ClaimCreated { claim, spec, .. } => {
             args.claim = Some(*claim);
-            (args.count, args.mode) = (spec.size_gib, spec.mode.as_str());
+            args.count = spec.size_gib;
+            args.mode = spec.mode.as_str();
         }
         Event::WaitForFirstConsumer { claim }
         | Event::NothingMounted { claim }
         | Event::ClaimDeleted { claim } => args.claim = Some(*claim),
-        Event::ClaimTerminating { claim, pods } => (args.claim, args.count) = (Some(*claim), *pods),
+        Event::ClaimTerminating { claim, pods } => {
+            args.claim = Some(*claim);
+            args.count = *pods;
+        }
         Event::Provisioned { volume, zone, .. } => {
             args.volume = Some(*volume);
             args.zone = zone.as_ref().map_or("", Zone::as_str);
         }
-        Event::Bound { volume, claim } => (args.volume, args.claim) = (Some(*volume), Some(*claim)),
+        Event::Bound { volume, claim } => {
+            args.volume = Some(*volume);
+            args.claim = Some(*claim);
+        }
         Event::Attached { volume, node }
         | Event::AlreadyAttached { volume, node }
         | Event::Detached { volume, node }
         | Event::ForceDetached { volume, node } => {
-            (args.volume, args.node) = (Some(*volume), Some(*node));
+            args.volume = Some(*volume);
+            args.node = Some(*node);
         }
         Event::Mounted {
             volume,
@@ -73,28 +86,34 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
             pod,
             other_pods,
         } => {
-            (args.volume, args.node, args.pod) = (Some(*volume), Some(*node), pod.as_str());
+            args.volume = Some(*volume);
+            args.node = Some(*node);
+            args.pod = pod.as_str();
             args.count = other_pods + 1;
         }
         Event::AlreadyMounted { volume, node, pod }
         | Event::PodConfirmed { volume, node, pod }
         | Event::Unmounted { volume, node, pod }
         | Event::PodUnconfirmed { volume, node, pod } => {
-            (args.volume, args.node, args.pod) = (Some(*volume), Some(*node), pod.as_str());
+            args.volume = Some(*volume);
+            args.node = Some(*node);
+            args.pod = pod.as_str();
         }
         Event::ConcurrentWritersPossible {
             volume,
             pod,
             conflicts,
         } => {
-            (args.volume, args.pod, args.count) = (Some(*volume), pod.as_str(), *conflicts);
+            args.volume = Some(*volume);
+            args.pod = pod.as_str();
+            args.count = *conflicts;
         }
         Event::NothingAttached { volume }
         | Event::Released { volume }
         | Event::VolumeDeleted { volume }
         | Event::MadeAvailable { volume } => args.volume = Some(*volume),
     }
-    args.fill(sentence.text(lang), world)
+    args
 }
 
 /// Describes the events of one command in a single line.
@@ -102,7 +121,7 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
 pub fn events(world: &World, events: &[Event], lang: Lang) -> String {
     join_events(
         events.len(),
-        Punctuation::Next.text(lang),
+        Punctuation::Separator.text(lang),
         EventText::More.text(lang),
         &|index| event(world, &events[index], lang),
     )
@@ -111,8 +130,8 @@ pub fn events(world: &World, events: &[Event], lang: Lang) -> String {
 /// Explains why a command was rejected, with the names and counts involved.
 #[must_use]
 pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
-    let sentence = match rejection {
-        Rejection::UnknownStorageClass { .. } => RejectionText::UnknownClass,
+    let template = match rejection {
+        Rejection::UnknownStorageClass { .. } => RejectionText::UnknownStorageClass,
         Rejection::InvalidSize { .. } => RejectionText::InvalidSize,
         Rejection::ClaimExists { .. } => RejectionText::ClaimExists,
         Rejection::UnknownClaim { claim: Some(_) } => RejectionText::UnknownClaim,
@@ -128,16 +147,21 @@ pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
         Rejection::NotAttachedToNode {
             attached_node: Some(_),
             ..
-        } => RejectionText::AttachedThere,
+        } => RejectionText::AttachedToOtherNode,
         Rejection::NotAttachedToNode {
             attached_node: None,
             ..
-        } => RejectionText::AttachedNowhere,
-        Rejection::ReadWriteOncePodConflict { .. } => RejectionText::SinglePodOnly,
+        } => RejectionText::NotAttached,
+        Rejection::ReadWriteOncePodConflict { .. } => RejectionText::ReadWriteOncePodConflict,
         Rejection::StillMounted { pods: 1, .. } => RejectionText::MountedByOne,
         Rejection::StillMounted { .. } => RejectionText::MountedByMany,
         Rejection::NotReleased { .. } => RejectionText::NotReleased,
     };
+    rejection_args(rejection).fill(template.text(lang), world)
+}
+
+/// Collects the names and counts that a rejection refers to.
+fn rejection_args(rejection: &Rejection) -> TemplateArgs<'_> {
     let mut args = TemplateArgs::default();
     match rejection {
         Rejection::UnknownStorageClass { class } => args.other = class.as_str(),
@@ -156,40 +180,48 @@ pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
             node,
             node_zone,
         } => {
-            (args.volume, args.node) = (Some(*volume), Some(*node));
-            (args.zone, args.other) = (zone.as_str(), node_zone.as_str());
+            args.volume = Some(*volume);
+            args.node = Some(*node);
+            args.zone = zone.as_str();
+            args.other = node_zone.as_str();
         }
         Rejection::AttachedElsewhere {
             volume,
             attached_node,
             node,
         } => {
-            (args.volume, args.node, args.holder) =
-                (Some(*volume), Some(*node), Some(*attached_node));
+            args.volume = Some(*volume);
+            args.node = Some(*node);
+            args.holder = Some(*attached_node);
         }
         Rejection::NotAttachedToNode {
             volume,
             node,
             attached_node,
         } => {
-            (args.volume, args.node, args.holder) = (Some(*volume), Some(*node), *attached_node);
+            args.volume = Some(*volume);
+            args.node = Some(*node);
+            args.holder = *attached_node;
         }
         Rejection::ReadWriteOncePodConflict { volume, user, pod } => {
-            (args.volume, args.pod, args.other) = (Some(*volume), pod.as_str(), user.as_str());
+            args.volume = Some(*volume);
+            args.pod = pod.as_str();
+            args.other = user.as_str();
         }
         Rejection::StillMounted { volume, pods } => {
-            (args.volume, args.count) = (Some(*volume), *pods)
+            args.volume = Some(*volume);
+            args.count = *pods;
         }
         Rejection::NotReleased { volume } => args.volume = Some(*volume),
     }
-    args.fill(sentence.text(lang), world)
+    args
 }
 
 /// Returns the rationale for a rule.
 #[must_use]
 pub fn rule(rule: Rule, lang: Lang) -> &'static str {
     let reason = match rule {
-        Rule::UnknownStorageClass => Reason::UnknownClass,
+        Rule::UnknownStorageClass => Reason::UnknownStorageClass,
         Rule::InvalidSize => Reason::InvalidSize,
         Rule::ClaimExists => Reason::ClaimExists,
         Rule::UnknownClaim => Reason::UnknownClaim,
@@ -199,8 +231,8 @@ pub fn rule(rule: Rule, lang: Lang) -> &'static str {
         Rule::NotProvisioned => Reason::NotProvisioned,
         Rule::ZoneMismatch => Reason::ZoneMismatch,
         Rule::AttachedElsewhere => Reason::AttachedElsewhere,
-        Rule::NotAttachedToNode => Reason::NotAttachedHere,
-        Rule::ReadWriteOncePodConflict => Reason::SinglePodOnly,
+        Rule::NotAttachedToNode => Reason::NotAttachedToNode,
+        Rule::ReadWriteOncePodConflict => Reason::ReadWriteOncePodConflict,
         Rule::StillMounted => Reason::StillMounted,
         Rule::NotReleased => Reason::NotReleased,
     };
@@ -211,8 +243,8 @@ pub fn rule(rule: Rule, lang: Lang) -> &'static str {
 #[must_use]
 pub fn actor(actor: Actor, lang: Lang) -> &'static str {
     let name = match actor {
-        Actor::User => ActorName::Person,
-        Actor::AttachDetachController => ActorName::AttachDetach,
+        Actor::User => ActorName::User,
+        Actor::AttachDetachController => ActorName::AttachDetachController,
         Actor::Kubelet => ActorName::Kubelet,
     };
     name.text(lang)
@@ -224,13 +256,13 @@ pub struct Verdict {
     /// The emphasis with which the verdict is displayed.
     pub tone: Tone,
     /// The summary.
-    pub sentence: String,
+    pub summary: String,
     /// The reason, or an empty string if the summary needs none.
     pub reason: String,
 }
 
 impl Verdict {
-    /// Returns the sentence followed by its reason.
+    /// Returns the summary followed by its reason.
     #[must_use]
     pub fn full_text(&self, lang: Lang) -> String {
         let space = if self.reason.is_empty() {
@@ -238,7 +270,7 @@ impl Verdict {
         } else {
             Punctuation::Space.text(lang)
         };
-        [&self.sentence, space, &self.reason].concat()
+        [&self.summary, space, &self.reason].concat()
     }
 }
 
@@ -248,7 +280,7 @@ pub fn verdict(world: &World, claim: ClaimId, lang: Lang) -> Verdict {
     let state = State::new(world, claim);
     Verdict {
         tone: state.tone,
-        sentence: state.render(state.sentence, lang),
+        summary: state.render(state.status, lang),
         reason: state.reason(lang),
     }
 }
@@ -256,26 +288,26 @@ pub fn verdict(world: &World, claim: ClaimId, lang: Lang) -> Verdict {
 /// Compares the same actions under two settings. `steps` holds the first step whose outcome
 /// differs, before and after the change, or `None` if no outcome differs.
 #[must_use]
-pub fn changed(
+pub fn verdict_after_change(
     world: &World,
     steps: Option<(&Step<World>, &Step<World>)>,
     [before, after]: [&str; 2],
     lang: Lang,
 ) -> Verdict {
-    let (sentence, reason) = match steps.map(|(before, after)| (&before.outcome, &after.outcome)) {
+    let (summary, reason) = match steps.map(|(before, after)| (&before.outcome, &after.outcome)) {
         None => (Changed::Same, String::new()),
         Some((Err(_), Ok(now))) => (
             Changed::Allowed,
-            events(world, now, lang) + Punctuation::End.text(lang),
+            events(world, now, lang) + Punctuation::Period.text(lang),
         ),
         Some((Ok(_), Err(now))) => (Changed::Rejected, rejection(world, now, lang)),
         Some((_, Err(now))) => (Changed::OtherRule, rejection(world, now, lang)),
         Some((_, Ok(_))) => (Changed::Same, String::new()),
     };
-    let sentence = fill(sentence.text(lang), &[("before", before), ("after", after)]);
+    let summary = fill(summary.text(lang), &[("before", before), ("after", after)]);
     Verdict {
         tone: Tone::Plain,
-        sentence,
+        summary,
         reason,
     }
 }

@@ -63,10 +63,14 @@ pub fn waiting(count: usize, lang: Lang) -> String {
 /// Formats the number of nodes and of the disks attached to them.
 #[must_use]
 pub fn counts(nodes: usize, disks: usize, lang: Lang) -> String {
-    let s = |count| if count == 1 { "" } else { "s" };
+    let plural = |count| if count == 1 { "" } else { "s" };
     match lang {
         Lang::Ja => format!("{nodes} 台、ディスク {disks} 個"),
-        Lang::En => format!("{disks} disk{} on {nodes} node{}", s(disks), s(nodes)),
+        Lang::En => format!(
+            "{disks} disk{} on {nodes} node{}",
+            plural(disks),
+            plural(nodes)
+        ),
     }
 }
 
@@ -88,13 +92,13 @@ pub fn held_by(node: &str, lang: Lang) -> String {
     }
 }
 
-/// Returns the caption below the diagram of a fix. `later` is the time that the diagram shows.
+/// Returns the caption below the diagram of a fix. `time` is the time that the diagram shows.
 #[must_use]
-pub fn forecast(later: &str, lang: Lang) -> String {
+pub fn forecast(time: &str, lang: Lang) -> String {
     let untouched = Label::Untouched.text(lang);
     match lang {
-        Lang::Ja => format!("{later}の状態。{untouched}"),
-        Lang::En => format!("Predicted state {later}. {untouched}"),
+        Lang::Ja => format!("{time}の状態。{untouched}"),
+        Lang::En => format!("Predicted state {time}. {untouched}"),
     }
 }
 

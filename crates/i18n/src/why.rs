@@ -25,7 +25,7 @@ texts! {
         Failed:
             "解析できませんでした。ページを再読み込みするか、ターミナルで `tsunagu why` に渡してください。",
             "The input could not be analyzed. Reload the page, or pipe it to `tsunagu why` in a terminal.";
-        More: "続きはここに貼れます。", "Paste more here.";
+        PasteMore: "続きはここに貼れます。", "Paste more here.";
         OutsideKubernetes:
             "このボリュームは Kubernetes を経由せずにマウントされています。ファイルが消えても、kubectl で分かるのは Pod が Terminating のまま残ることくらいです。",
             "This volume was mounted outside Kubernetes. If its files are lost, kubectl shows at most a pod stuck in Terminating.";
@@ -34,15 +34,15 @@ texts! {
         Fixes: "対処（安全な順）", "Fixes, safest first";
         Now: "現在の状態", "Current state";
         Simulate: "動かして見る", "Simulate";
-        Elsewhere: "別のノード", "another node";
+        OtherNode: "別のノード", "another node";
         SomeNode: "ノード", "a node";
         Unscheduled: "ノードは未定", "unscheduled";
         Storage: "ストレージ", "storage";
         Time: "時間", "Time";
-        Runs: "起動", "runs";
+        Running: "起動", "runs";
         NeverRecovers: "対処しない限りこのまま", "will not recover without action";
         IfAllMembersRespond: "起動済みのメンバーがすべて応答していれば：", "If every started member responds:";
-        InLesson: "このメンバー構成で停止と復旧を試す", "Try stopping and starting these members";
+        OpenInLesson: "このメンバー構成で停止と復旧を試す", "Try stopping and starting these members";
         Unreachable: "NotReady", "NotReady";
         Deleted: "削除済み", "deleted";
         NextStep: "次のステップ", "Next step";
@@ -51,7 +51,7 @@ texts! {
         CopyMarkdown: "Markdown でコピー", "Copy as Markdown";
         Link: "リンク", "Link";
         CopyLink: "リンクをコピー", "Copy link";
-        Replace: "名前を置き換える", "Replace names";
+        ReplaceNames: "名前を置き換える", "Replace names";
         NoLink:
             "名前と状態だけでは同じ診断にならないため、リンクは作れません。Markdown でコピーしてください。",
             "A link cannot be created because names and states alone do not reproduce this diagnosis. Copy it as Markdown instead.";

@@ -121,13 +121,13 @@ mod tests {
     wasm_bindgen_test_configure!(run_in_browser);
 
     /// Waits for Yew to render, which happens after the current task.
-    async fn rendered() {
-        let later = Promise::new(&mut |done, _| {
+    async fn wait_for_render() {
+        let timeout = Promise::new(&mut |resolve, _| {
             window()
-                .set_timeout_with_callback(&done)
+                .set_timeout_with_callback(&resolve)
                 .expect("setTimeout should succeed");
         });
-        JsFuture::from(later)
+        JsFuture::from(timeout)
             .await
             .expect("the timeout should fire");
     }
@@ -140,18 +140,18 @@ mod tests {
         let attributes =
             JSON::parse(r#"{"lesson": "volumes", "lang": "en", "state": "", "full": true}"#)?;
         mount.show(attributes, Function::new_no_args(""))?;
-        rendered().await;
+        wait_for_render().await;
         let button = node
             .query_selector("[data-node=node-b] [data-action=attach]")?
             .expect("the attach button should exist");
         button.unchecked_into::<HtmlElement>().click();
-        rendered().await;
+        wait_for_render().await;
         assert!(
             node.query_selector("[data-outcome=attached-elsewhere]")?
                 .is_some()
         );
         mount.clear();
-        rendered().await;
+        wait_for_render().await;
         assert_eq!(node.child_element_count(), 0);
         Ok(())
     }

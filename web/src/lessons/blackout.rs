@@ -7,11 +7,10 @@ mod losses;
 mod plan;
 mod reducer;
 
-pub(crate) use reducer::world;
+pub(crate) use reducer::simulate;
 
 use crate::article::{Article, rules};
 use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
-use hint::next;
 use impact::Impact;
 use losses::Losses;
 use plan::Plan;
@@ -35,9 +34,9 @@ pub const LESSON: Lesson = Lesson {
 pub const ARTICLE: Article = Article {
     lesson: LESSON,
     thumbnail: include_str!("blackout/thumbnail.svg"),
-    question: Listing::AskBlackout,
+    question: Listing::BlackoutQuestion,
     rules: rules!(Rule::ALL, messages::rule),
-    more: |lang| html! { <Losses {lang} /> },
+    details: |lang| html! { <Losses {lang} /> },
 };
 
 /// The root component of the lesson.
@@ -64,16 +63,26 @@ pub fn Blackout(props: &LessonProps) -> Html {
         let demo = demo.dispatcher();
         Callback::from(move |()| demo.dispatch(action))
     };
-    let click = {
+    let on_click = {
         let demo = demo.dispatcher();
         Callback::from(move |click| demo.dispatch(Action::Click(click)))
     };
+
     let scenario = demo.scenario();
-    let next = next(&demo);
+    let next = hint::suggest(&demo);
     let suggested_domain = match next {
         Some(UserAction::ToggleFailure(name)) => Some(name),
         _ => None,
     };
+    let suggested_example = match next {
+        Some(UserAction::SelectExample(example)) => Some(example as usize),
+        _ => None,
+    };
+    let suggested_duration = match next {
+        Some(UserAction::SetDuration(duration)) => Some(duration as usize),
+        _ => None,
+    };
+
     let examples = [Label::TwoSites, Label::ThreeSites]
         .into_iter()
         .zip(Example::ALL);
@@ -81,7 +90,7 @@ pub fn Blackout(props: &LessonProps) -> Html {
         value: option.as_str().into(),
         label: label.text(lang).into(),
     });
-    let durations = [Label::Minute, Label::Quarter, Label::Permanent]
+    let durations = [Label::OneMinute, Label::FifteenMinutes, Label::Permanent]
         .into_iter()
         .zip(OutageDuration::ALL);
     let durations = durations.map(|(label, option)| ChoiceOption {
@@ -90,14 +99,22 @@ pub fn Blackout(props: &LessonProps) -> Html {
     });
     let messages::Verdict {
         tone,
-        sentence,
+        summary,
         reason,
     } = match demo.report() {
         Some(report) => messages::verdict(demo.layout(), report, lang),
-        None => messages::healthy(suggested_domain.unwrap_or("site-a"), lang),
+        None => messages::initial_verdict(suggested_domain.unwrap_or("site-a"), lang),
     };
+    let on_example = on_click.reform(|index: usize| UserAction::SelectExample(Example::ALL[index]));
+    let on_duration =
+        on_click.reform(|index: usize| UserAction::SetDuration(OutageDuration::ALL[index]));
     html! {
-        <section class="lesson blackout" aria-label={Label::Title.text(lang)} data-lesson={LESSON.slug} data-outcome={demo.outcome()}>
+        <section
+            class="lesson blackout"
+            aria-label={Label::Title.text(lang)}
+            data-lesson={LESSON.slug}
+            data-outcome={demo.outcome()}
+        >
             <header class="top">
                 <h2>{ Label::Title.text(lang) }</h2>
                 <Tools
@@ -115,8 +132,8 @@ pub fn Blackout(props: &LessonProps) -> Html {
                     legend={Label::Examples.text(lang)}
                     options={examples.collect::<Vec<_>>()}
                     chosen={scenario.example as usize}
-                    next={match next { Some(UserAction::SelectExample(example)) => Some(example as usize), _ => None }}
-                    onchoose={click.reform(|index: usize| UserAction::SelectExample(Example::ALL[index]))}
+                    next={suggested_example}
+                    onchoose={on_example}
                 />
                 <span class="until" aria-hidden="true">{ Label::Duration.text(lang) }</span>
                 <Choice
@@ -124,13 +141,18 @@ pub fn Blackout(props: &LessonProps) -> Html {
                     legend={Label::Duration.text(lang)}
                     options={durations.collect::<Vec<_>>()}
                     chosen={scenario.duration as usize}
-                    next={match next { Some(UserAction::SetDuration(duration)) => Some(duration as usize), _ => None }}
-                    onchoose={click.reform(|index: usize| UserAction::SetDuration(OutageDuration::ALL[index]))}
+                    next={suggested_duration}
+                    onchoose={on_duration}
                 />
             </div>
-            <Plan {lang} demo={demo.clone()} next={suggested_domain} ontoggle={click.reform(UserAction::ToggleFailure)} />
+            <Plan
+                {lang}
+                demo={demo.clone()}
+                next={suggested_domain}
+                ontoggle={on_click.reform(UserAction::ToggleFailure)}
+            />
             <Impact {lang} demo={demo.clone()} />
-            <Verdict rejected={tone == Tone::Danger} {tone} {sentence} {reason} />
+            <Verdict rejected={tone == Tone::Danger} {tone} {summary} {reason} />
         </section>
     }
 }

@@ -2,32 +2,32 @@
 
 /// The clicks in order, followed by those that were undone.
 #[derive(Clone, Debug, PartialEq)]
-pub struct ClickHistory<P> {
-    all: Vec<P>,
+pub struct ClickHistory<T> {
+    clicks: Vec<T>,
     /// The number of clicks that are applied.
     applied: usize,
 }
 
-impl<P> From<Vec<P>> for ClickHistory<P> {
-    fn from(all: Vec<P>) -> ClickHistory<P> {
+impl<T> From<Vec<T>> for ClickHistory<T> {
+    fn from(clicks: Vec<T>) -> ClickHistory<T> {
         ClickHistory {
-            applied: all.len(),
-            all,
+            applied: clicks.len(),
+            clicks,
         }
     }
 }
 
-impl<P> ClickHistory<P> {
+impl<T> ClickHistory<T> {
     /// Returns the applied clicks.
     #[must_use]
-    pub fn applied(&self) -> &[P] {
-        &self.all[..self.applied]
+    pub fn applied(&self) -> &[T] {
+        &self.clicks[..self.applied]
     }
 
     /// Appends a click and discards any undone ones.
-    pub fn click(&mut self, click: P) {
-        self.all.truncate(self.applied);
-        self.all.push(click);
+    pub fn push(&mut self, click: T) {
+        self.clicks.truncate(self.applied);
+        self.clicks.push(click);
         self.applied += 1;
     }
 
@@ -38,7 +38,7 @@ impl<P> ClickHistory<P> {
 
     /// Redoes the last undone click.
     pub fn redo(&mut self) {
-        self.applied = self.all.len().min(self.applied + 1);
+        self.applied = self.clicks.len().min(self.applied + 1);
     }
 }
 
@@ -55,7 +55,7 @@ mod tests {
         assert!(history.applied().is_empty());
         history.redo();
         assert_eq!(history.applied(), ['a']);
-        history.click('c');
+        history.push('c');
         history.redo();
         assert_eq!(history.applied(), ['a', 'c']);
     }

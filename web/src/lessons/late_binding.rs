@@ -31,9 +31,9 @@ pub const LESSON: Lesson = Lesson {
 pub const ARTICLE: Article = Article {
     lesson: LESSON,
     thumbnail: include_str!("late_binding/thumbnail.svg"),
-    question: Listing::AskLateBinding,
+    question: Listing::LateBindingQuestion,
     rules: rules!(Rule::ALL, messages::rule),
-    more: |lang| html! { <Notes {lang} /> },
+    details: |lang| html! { <Notes {lang} /> },
 };
 
 /// The root component of the lesson.
@@ -48,7 +48,7 @@ pub fn LateBinding(props: &LessonProps) -> Html {
     let demo = use_reducer(|| Demo::open(&state));
     let outcome = demo.run().outcome();
     use_change(
-        (demo.0.past().len(), outcome.as_str()),
+        (demo.timeline.past().len(), outcome.as_str()),
         move |&(step, outcome)| {
             on_event.emit(LessonEvent::Step {
                 lesson: LESSON.slug,
@@ -62,7 +62,7 @@ pub fn LateBinding(props: &LessonProps) -> Html {
         Callback::from(move |()| demo.dispatch(action))
     };
     let run = Rc::new(demo.run().clone());
-    let next = demo.next();
+    let next = demo.suggestion();
     let steps = GuideStep::ALL.map(|step| {
         let variation = Variation::Skipped(step);
         let enabled = run.variation != variation;
@@ -78,12 +78,19 @@ pub fn LateBinding(props: &LessonProps) -> Html {
             </Button>
         }
     });
-    let after = html! { <span class="after">{ Label::Next.text(lang) }</span> };
+    let next_session = html! { <span class="after">{ Label::NextSession.text(lang) }</span> };
     let tsunagu_i18n::volume::Verdict {
         tone,
-        sentence,
+        summary,
         reason,
     } = messages::outcome(&run, next, lang);
+    let frames = steps
+        .into_iter()
+        .chain([next_session])
+        .enumerate()
+        .map(|(index, step)| {
+            html! { <Frame key={index} {lang} run={run.clone()} {index}>{ step }</Frame> }
+        });
     html! {
         <section
             class="lesson late-binding"
@@ -103,11 +110,15 @@ pub fn LateBinding(props: &LessonProps) -> Html {
                 />
             </header>
             // The events, as a diagram and as text. Screen readers announce only the verdict.
-            <div class="story" data-role="log" role="log" aria-live="off" aria-label={tsunagu_i18n::Label::Log.text(lang)}>
+            <div
+                class="story"
+                data-role="log"
+                role="log"
+                aria-live="off"
+                aria-label={tsunagu_i18n::Label::Log.text(lang)}
+            >
                 <ol class="frames" aria-label={Label::Steps.text(lang)}>
-                    { for steps.into_iter().chain([after]).enumerate().map(|(index, step)| html! {
-                        <Frame key={index} {lang} run={run.clone()} {index}>{ step }</Frame>
-                    }) }
+                    { for frames }
                 </ol>
                 <Button
                     action="drain"
@@ -118,7 +129,7 @@ pub fn LateBinding(props: &LessonProps) -> Html {
                     { Label::Drain.text(lang) }
                 </Button>
             </div>
-            <Verdict rejected={outcome != Outcome::FilesKept} {tone} {sentence} {reason} />
+            <Verdict rejected={outcome != Outcome::FilesKept} {tone} {summary} {reason} />
         </section>
     }
 }

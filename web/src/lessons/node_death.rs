@@ -12,7 +12,6 @@ use combinations::Combinations;
 use fixes::Fixes;
 use picture::Picture;
 use reducer::{Action, Demo, Simulation};
-use std::rc::Rc;
 use tsunagu_i18n::node_death::{self as messages, Label};
 use tsunagu_i18n::{Lang, Listing, cluster};
 use tsunagu_lessons::node_death::history::WAIT_RULES;
@@ -36,9 +35,9 @@ pub const LESSON: Lesson = Lesson {
 pub const ARTICLE: Article = Article {
     lesson: LESSON,
     thumbnail: include_str!("node_death/thumbnail.svg"),
-    question: Listing::AskNodeDeath,
+    question: Listing::NodeDeathQuestion,
     rules: rules!(&WAIT_RULES, cluster::rule),
-    more: |lang| html! { <Combinations {lang} /> },
+    details: |lang| html! { <Combinations {lang} /> },
 };
 
 /// The root component of the lesson.
@@ -46,15 +45,15 @@ pub const ARTICLE: Article = Article {
 pub fn NodeDeath(props: &LessonProps) -> Html {
     let LessonProps {
         lang,
-        state,
+        state: body,
         full,
         on_event,
     } = props.clone();
-    let demo = use_reducer(|| Demo::open(&state));
-    let saved = demo.saved;
-    let simulation = use_memo(saved, Simulation::new);
-    let outcome = simulation.slug(&saved);
-    use_change((demo.steps(), saved), move |&(step, _)| {
+    let demo = use_reducer(|| Demo::open(&body));
+    let state = demo.state;
+    let simulation = use_memo(state, Simulation::new);
+    let outcome = simulation.outcome_slug(&state);
+    use_change((demo.steps(), state), move |&(step, _)| {
         on_event.emit(LessonEvent::Step {
             lesson: LESSON.slug,
             step,
@@ -65,27 +64,30 @@ pub fn NodeDeath(props: &LessonProps) -> Html {
         let demo = demo.dispatcher();
         Callback::from(move |()| demo.dispatch(action))
     };
-    let onset = {
+    let on_change = {
         let demo = demo.dispatcher();
-        Callback::from(move |saved| demo.dispatch(Action::Set(saved)))
+        Callback::from(move |state| demo.dispatch(Action::Set(state)))
     };
-    let onmove = onset.reform(move |event: InputEvent| {
+    let on_slide = on_change.reform(move |event: InputEvent| {
         let slider: HtmlInputElement = event.target_unchecked_into();
         let fix_delay = Millis::minutes(slider.value_as_number() as u64);
         LessonState {
             outage: Outage {
                 fix_delay,
-                ..saved.outage
+                ..state.outage
             },
-            ..saved
+            ..state
         }
     });
-    let [pod, recovering_pod] = &simulation.names;
-    let question = match saved.outage.failure {
-        Failure::Power => Label::AskPower,
-        Failure::Network => Label::AskNetwork,
+
+    let question = match state.outage.failure {
+        Failure::Power => Label::PowerQuestion,
+        Failure::Network => Label::NetworkQuestion,
     };
-    let next = simulation.next(&saved);
+    // A non-breaking hyphen keeps names on one line.
+    let heading =
+        messages::with_pod(question, &simulation.replacement, lang).replace('-', "\u{2011}");
+    let next = simulation.suggestion(&state);
     html! {
         <section
             class="lesson node-death"
@@ -94,67 +96,71 @@ pub fn NodeDeath(props: &LessonProps) -> Html {
             data-outcome={outcome}
         >
             <header class="top">
-                // A non-breaking hyphen keeps names on one line.
-                <h2>{ messages::with_pod(question, recovering_pod, lang).replace('-', "\u{2011}") }</h2>
+                <h2>{ heading }</h2>
                 <Tools
                     {lang}
                     {full}
-                    code={saved.permalink()}
+                    code={state.permalink()}
                     onundo={dispatch(Action::Undo)}
                     onredo={dispatch(Action::Redo)}
                     onreset={dispatch(Action::Reset)}
                 />
             </header>
             <div class="time">
-                { guesses(&saved, simulation.correct, &onset, lang) }
-                <Picture {lang} outage={saved.outage} trace={saved.guess.map(|_| simulation.trace.clone())} pod={recovering_pod.clone()} />
-                if saved.guess.is_some() {
+                { guesses(&state, simulation.guess_is_correct, &on_change, lang) }
+                <Picture
+                    {lang}
+                    outage={state.outage}
+                    trace={state.guess.map(|_| simulation.trace.clone())}
+                    pod={simulation.replacement.clone()}
+                />
+                if state.guess.is_some() {
                     <input
                         type="range"
                         data-action="moment"
                         min="0"
                         max={MAX_FIX_DELAY_MINUTES.to_string()}
-                        value={saved.fix_delay_minutes().to_string()}
+                        value={state.fix_delay_minutes().to_string()}
                         aria-label={Label::ActionTime.text(lang)}
-                        aria-valuetext={messages::action_time(saved.outage.fix_delay, lang)}
-                        oninput={onmove}
+                        aria-valuetext={messages::action_time(state.outage.fix_delay, lang)}
+                        oninput={on_slide}
                     />
                 }
             </div>
-            { verdict(&saved, &simulation, lang) }
-            if saved.guess.is_some() {
+            { verdict(&state, &simulation, lang) }
+            if state.guess.is_some() {
                 <Fixes
                     {lang}
-                    {saved}
+                    {state}
                     simulation={simulation.clone()}
-                    next={next.map(|next| next.outage.fix).filter(|&fix| fix != saved.outage.fix)}
-                    onselect={onset.clone()}
+                    next={next.map(|next| next.outage.fix).filter(|&fix| fix != state.outage.fix)}
+                    onselect={on_change.clone()}
                 />
-                <Command {lang} line={messages::command(saved.outage.fix, pod)} />
-                { settings(&saved, next, &onset, lang) }
+                <Command {lang} line={messages::command(state.outage.fix, &simulation.pod)} />
+                { settings(&state, next, &on_change, lang) }
             }
         </section>
     }
 }
 
 /// Renders the choices for guessing when the pod recovers.
-fn guesses(saved: &LessonState, correct: bool, onset: &Callback<LessonState>, lang: Lang) -> Html {
+fn guesses(
+    state: &LessonState,
+    correct: bool,
+    on_change: &Callback<LessonState>,
+    lang: Lang,
+) -> Html {
     const VALUES: [&str; GUESSES.len()] = ["1", "6", "11", "never"];
-    let saved = *saved;
+    let state = *state;
     let option = |(index, &minutes): (usize, &Option<u64>)| {
-        let mark = match saved.guess {
-            Some(guess) if guess == index => {
-                if correct {
-                    "✓ "
-                } else {
-                    "✕ "
-                }
-            }
-            _ => "",
+        let mark = match (state.guess == Some(index), correct) {
+            (false, _) => "",
+            (true, true) => "✓ ",
+            (true, false) => "✕ ",
         };
         ChoiceOption {
             value: VALUES[index].into(),
-            label: format!("{mark}{}", messages::guess(minutes, lang)).into(),
+            label: format!("{mark}{}", messages::guess_label(minutes, lang)).into(),
         }
     };
     html! {
@@ -162,44 +168,46 @@ fn guesses(saved: &LessonState, correct: bool, onset: &Callback<LessonState>, la
             control="guess"
             legend={Label::Guess.text(lang)}
             options={GUESSES.iter().enumerate().map(option).collect::<Vec<_>>()}
-            chosen={saved.guess.unwrap_or(GUESSES.len())}
-            onchoose={onset.reform(move |guess| LessonState { guess: Some(guess), ..saved })}
+            chosen={state.guess.unwrap_or(GUESSES.len())}
+            onchoose={on_change.reform(move |guess| LessonState { guess: Some(guess), ..state })}
         />
     }
 }
 
-fn verdict(saved: &LessonState, simulation: &Rc<Simulation>, lang: Lang) -> Html {
+fn verdict(state: &LessonState, simulation: &Simulation, lang: Lang) -> Html {
     // The node on which the pod finally runs.
-    let runs = |series: &Vec<(Millis, bool)>| series.last().is_some_and(|last| last.1);
-    let node = if simulation.trace.running.get(1).is_some_and(runs) {
+    let ends_running = |series: &Vec<(Millis, bool)>| matches!(series.last(), Some((_, true)));
+    let node = if simulation.trace.running.get(1).is_some_and(ends_running) {
         "node-b"
     } else {
         "node-a"
     };
-    let outcome = simulation.outcome(saved);
+    let outcome = simulation.outcome(state);
     let messages::Verdict {
         tone,
-        sentence,
+        summary,
         reason,
     } = messages::verdict(
-        saved,
+        state,
         outcome,
         &simulation.trace,
-        [&simulation.names[1], node],
+        &simulation.replacement,
+        node,
         lang,
     );
-    html! { <Verdict rejected={saved.guess.is_some() && (outcome.recovery.is_none() || outcome.damage.is_some())} {tone} {sentence} {reason} /> }
+    let failed = outcome.recovery.is_none() || outcome.damage.is_some();
+    html! { <Verdict rejected={state.guess.is_some() && failed} {tone} {summary} {reason} /> }
 }
 
 /// Renders the controls for the workload, volume and kind of failure.
 fn settings(
-    saved: &LessonState,
+    state: &LessonState,
     next: Option<LessonState>,
-    onset: &Callback<LessonState>,
+    on_change: &Callback<LessonState>,
     lang: Lang,
 ) -> Html {
-    let outage = saved.outage;
-    let saved = *saved;
+    let outage = state.outage;
+    let state = *state;
     let next = next.map(|next| next.outage);
     let choice = |control,
                   legend: Label,
@@ -210,13 +218,17 @@ fn settings(
             value: value.into(),
             label: label.into(),
         });
+        let onchoose = on_change.reform(move |option| LessonState {
+            outage: set(outage, option),
+            ..state
+        });
         html! {
             <Choice
                 {control}
                 legend={legend.text(lang)}
                 options={options.collect::<Vec<_>>()}
                 chosen={selected(&outage)}
-                onchoose={onset.reform(move |option| LessonState { outage: set(outage, option), ..saved })}
+                {onchoose}
                 next={next.as_ref().map(selected).filter(|&option| option != selected(&outage))}
             />
         }
@@ -224,13 +236,41 @@ fn settings(
     let workloads = Workload::ALL.map(|workload| (workload.as_str(), workload.as_str()));
     let volumes = [AccessMode::ReadWriteOnce, AccessMode::ReadWriteMany]
         .map(|mode| (mode.as_str(), mode.as_str()));
-    let failures =
-        Failure::ALL.map(|failure| (failure.as_str(), messages::failure(failure).text(lang)));
-    html! {
-        <div class="settings">
-            { choice("workload", Label::Workload, &workloads, |outage| outage.workload as usize, |outage, selected| Outage { workload: Workload::ALL[selected], ..outage }) }
-            { choice("failure", Label::Failure, &failures, |outage| outage.failure as usize, |outage, selected| Outage { failure: Failure::ALL[selected], ..outage }) }
-            { choice("volume", Label::Volume, &volumes, |outage| outage.shared.into(), |outage, selected| Outage { shared: selected == 1, ..outage }) }
-        </div>
-    }
+    let failures = Failure::ALL.map(|failure| {
+        (
+            failure.as_str(),
+            messages::failure_label(failure).text(lang),
+        )
+    });
+    let workload = choice(
+        "workload",
+        Label::Workload,
+        &workloads,
+        |outage| outage.workload as usize,
+        |outage, index| Outage {
+            workload: Workload::ALL[index],
+            ..outage
+        },
+    );
+    let failure = choice(
+        "failure",
+        Label::Failure,
+        &failures,
+        |outage| outage.failure as usize,
+        |outage, index| Outage {
+            failure: Failure::ALL[index],
+            ..outage
+        },
+    );
+    let volume = choice(
+        "volume",
+        Label::Volume,
+        &volumes,
+        |outage| outage.shared.into(),
+        |outage, index| Outage {
+            shared: index == 1,
+            ..outage
+        },
+    );
+    html! { <div class="settings">{ workload }{ failure }{ volume }</div> }
 }

@@ -9,7 +9,7 @@ mod site;
 mod votes;
 
 pub(crate) use picture::Picture;
-pub(crate) use reducer::toggle;
+pub(crate) use reducer::toggle_command;
 
 use crate::article::{Article, rules};
 use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
@@ -36,9 +36,9 @@ pub const LESSON: Lesson = Lesson {
 pub const ARTICLE: Article = Article {
     lesson: LESSON,
     thumbnail: include_str!("quorum/thumbnail.svg"),
-    question: Listing::AskQuorum,
+    question: Listing::QuorumQuestion,
     rules: rules!(Rule::ALL, messages::rule),
-    more: |lang| html! { <Background {lang} /> },
+    details: |lang| html! { <Background {lang} /> },
 };
 
 /// The root component of the lesson.
@@ -67,9 +67,17 @@ pub fn Quorum(props: &LessonProps) -> Html {
     };
     let onclick = {
         let demo = demo.dispatcher();
-        Callback::from(move |(domain, needs)| demo.dispatch(Action::Click(domain, needs)))
+        Callback::from(move |(domain, dependencies)| {
+            demo.dispatch(Action::Click(domain, dependencies))
+        })
     };
-    let (world, next) = (Rc::new(demo.world().clone()), demo.next());
+    let onchoose = {
+        let demo = demo.dispatcher();
+        Callback::from(move |index: usize| demo.dispatch(Action::Choose(PLACEMENTS[index])))
+    };
+
+    let world = Rc::new(demo.world().clone());
+    let next = demo.suggestion();
     let suggested_domain = match next {
         Some(Suggestion::Fail(domain)) => Some(domain),
         _ => None,
@@ -79,18 +87,23 @@ pub fn Quorum(props: &LessonProps) -> Html {
         value: preset.as_str().into(),
         label: messages::placement_name(preset, lang).into(),
     });
-    let notes = PLACEMENTS
-        .iter()
-        .map(|preset| match demo.tried.contains(preset) {
-            true => AttrValue::from(messages::weakness(&preset.world(), lang)),
-            false => Label::Unknown.text(lang).into(),
-        });
+    let notes = PLACEMENTS.iter().map(|preset| {
+        if demo.tried.contains(preset) {
+            AttrValue::from(messages::weakness(&preset.world(), lang))
+        } else {
+            Label::Unknown.text(lang).into()
+        }
+    });
     let leader = world.leader().and_then(|id| world.placement().member(id));
     let volume::Verdict {
         tone,
-        sentence,
+        summary,
         reason,
     } = verdict(&demo, lang);
+    let suggested_placement = match next {
+        Some(Suggestion::Choose(preset)) => position(preset),
+        _ => None,
+    };
     html! {
         <section
             class="lesson quorum"
@@ -117,15 +130,17 @@ pub fn Quorum(props: &LessonProps) -> Html {
                 options={options.collect::<Vec<_>>()}
                 notes={notes.collect::<Vec<_>>()}
                 chosen={demo.preset().and_then(position).unwrap_or(PLACEMENTS.len())}
-                next={match next { Some(Suggestion::Choose(preset)) => position(preset), _ => None }}
-                onchoose={{
-                    let demo = demo.dispatcher();
-                    Callback::from(move |index: usize| demo.dispatch(Action::Choose(PLACEMENTS[index])))
-                }}
+                next={suggested_placement}
+                {onchoose}
             />
             <Picture {lang} world={world.clone()} next={suggested_domain} {onclick} />
-            <Verdict rejected={world.leader().is_none() || demo.outcome() != "ok"} {tone} {sentence} {reason} />
-            <Log {lang} lines={log(&demo, lang)} />
+            <Verdict
+                rejected={world.leader().is_none() || demo.outcome() != "ok"}
+                {tone}
+                {summary}
+                {reason}
+            />
+            <Log {lang} lines={log_lines(&demo, lang)} />
         </section>
     }
 }
@@ -142,15 +157,15 @@ fn write_availability(world: &World) -> &'static str {
 fn verdict(demo: &Demo, lang: Lang) -> volume::Verdict {
     let world = demo.world();
     if let Some(rejection) = demo.timeline.last().and_then(|step| step.rejection()) {
-        let sentence = messages::rejection(world, rejection, lang);
+        let summary = messages::rejection(world, rejection, lang);
         return volume::Verdict {
             tone: tsunagu_i18n::Tone::Plain,
-            sentence,
+            summary,
             reason: messages::rule(rejection.rule(), lang).into(),
         };
     }
     if let Some((preset, before)) = &demo.before {
-        return messages::changed((*preset, before), world, lang);
+        return messages::verdict_after_change((*preset, before), world, lang);
     }
     let mut verdict = messages::verdict(world, lang);
     if demo.tried.is_empty() && demo.preset() == Some(Preset::TwoSites) {
@@ -160,7 +175,7 @@ fn verdict(demo: &Demo, lang: Lang) -> volume::Verdict {
 }
 
 /// Returns the log lines, newest first. The last line introduces the members.
-fn log(demo: &Demo, lang: Lang) -> Vec<LogLine> {
+fn log_lines(demo: &Demo, lang: Lang) -> Vec<LogLine> {
     let mut lines = vec![LogLine {
         step: 0,
         text: messages::intro(&demo.initial_world(), lang).into(),

@@ -8,7 +8,7 @@ use crate::article::{Article, rules};
 use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
 use reducer::{Action, Demo, Suggestion};
 use tsunagu_i18n::reclaim::{self as messages, Label};
-use tsunagu_i18n::{Listing, Tone};
+use tsunagu_i18n::{Lang, Listing, Tone};
 use tsunagu_lessons::reclaim::{self, ORIGINAL_VOLUME, UserAction};
 use tsunagu_model::cluster::{PodPhase, Rule, VolumePhase};
 use tsunagu_model::volume::ReclaimPolicy;
@@ -28,7 +28,7 @@ pub const LESSON: Lesson = Lesson {
 pub const ARTICLE: Article = Article {
     lesson: LESSON,
     thumbnail: include_str!("reclaim/thumbnail.svg"),
-    question: Listing::AskReclaim,
+    question: Listing::ReclaimQuestion,
     rules: rules!(
         &[
             Rule::ClaimInUse,
@@ -37,7 +37,7 @@ pub const ARTICLE: Article = Article {
         ],
         tsunagu_i18n::cluster::rule
     ),
-    more: |_| Html::default(),
+    details: |_| Html::default(),
 };
 
 /// The root component of the lesson.
@@ -51,7 +51,7 @@ pub fn ReclaimLesson(props: &LessonProps) -> Html {
     } = props.clone();
     let demo = use_reducer(|| Demo::open(&state));
     use_change(
-        (demo.clicks().len(), demo.outcome(), demo.reclaim),
+        (demo.clicks().len(), demo.outcome(), demo.policy),
         move |&(step, outcome, _)| {
             on_event.emit(LessonEvent::Step {
                 lesson: LESSON.slug,
@@ -64,47 +64,58 @@ pub fn ReclaimLesson(props: &LessonProps) -> Html {
         let demo = demo.dispatcher();
         Callback::from(move |()| demo.dispatch(action))
     };
-    let next = demo.next();
+    let onchoose = {
+        let demo = demo.dispatcher();
+        Callback::from(move |index: usize| demo.dispatch(Action::Choose(ReclaimPolicy::ALL[index])))
+    };
+    let next = demo.suggestion();
     let button = |action, click, label: Label| {
         html! {
-            <Button {action} next={next == Some(Suggestion::Click(click))} onclick={dispatch(Action::Click(click))}>
+            <Button
+                {action}
+                next={next == Some(Suggestion::Click(click))}
+                onclick={dispatch(Action::Click(click))}
+            >
                 { label.text(lang) }
             </Button>
         }
     };
+
     let world = &demo.world;
     let claim = reclaim::current_claim(world).and_then(|id| world.claim(id));
     let pod = reclaim::current_pod(world).and_then(|id| world.pod(id));
-    let claim_phase = claim.map(|claim| match () {
-        () if claim.deletion_timestamp.is_some() => (false, "Terminating"),
-        () if claim.bound => (true, "Bound"),
-        () => (false, "Pending"),
+    let claim_phase = claim.map(|claim| {
+        if claim.deletion_timestamp.is_some() {
+            (false, "Terminating")
+        } else if claim.bound {
+            (true, "Bound")
+        } else {
+            (false, "Pending")
+        }
     });
     let pod_phase = pod.map(|pod| match pod.phase {
         PodPhase::Running => (true, "Running"),
         _ => (false, "Pending"),
     });
-    let object = |name: Html, phase: Option<(bool, &'static str)>, button: Html| {
-        html! {
-            <div class={classes!("object", phase.is_none().then_some("absent"))}>
-                <header>
-                    <span>{ name }</span>
-                    <span class="phase">
-                        if let Some((healthy, phase)) = phase {
-                            if healthy {
-                                <Icon shape={Shape::Check} />
-                            }
-                            { phase }
-                        } else {
-                            { Label::Lost.text(lang) }
-                        }
-                    </span>
-                </header>
-                { button }
-            </div>
-        }
-    };
+
     let toggle_label = |exists: bool| if exists { Label::Delete } else { Label::Create };
+    let pod_card = object_card(
+        html! { <>{ "Pod " }<b>{ "web" }</b></> },
+        pod_phase,
+        button("pod", UserAction::TogglePod, toggle_label(pod.is_some())),
+        lang,
+    );
+    let claim_card = object_card(
+        html! { <>{ Label::Claim.text(lang) }{ " " }<b>{ "data" }</b></> },
+        claim_phase,
+        button(
+            "claim",
+            UserAction::ToggleClaim,
+            toggle_label(claim.is_some()),
+        ),
+        lang,
+    );
+
     // Show the first PV and the newest one.
     let last = world
         .volumes()
@@ -117,17 +128,43 @@ pub fn ReclaimLesson(props: &LessonProps) -> Html {
     });
     let messages::Verdict {
         tone,
-        sentence,
+        summary,
         reason,
     } = messages::verdict(world, lang);
+    let suggested_policy = match next {
+        Some(Suggestion::Choose(policy)) => Some(policy as usize),
+        _ => None,
+    };
+    let volume_cards = volumes.map(|(id, volume)| {
+        let contents: Vec<_> = world.contents(id).iter().map(ToString::to_string).collect();
+        html! {
+            <VolumeCard
+                key={volume.spec.name.as_str()}
+                {lang}
+                name={volume.spec.name.to_string()}
+                phase={volume.phase}
+                {contents}
+                claimed={claim.is_some_and(|claim| claim.bound && claim.volume == Some(id))}
+            >
+                if id == ORIGINAL_VOLUME && volume.phase == VolumePhase::Released {
+                    { button("clear-claim-ref", UserAction::ClearClaimRef, Label::ClearClaimRef) }
+                }
+            </VolumeCard>
+        }
+    });
     html! {
-        <section class="lesson reclaim" aria-label={Label::Title.text(lang)} data-lesson={LESSON.slug} data-outcome={demo.outcome()}>
+        <section
+            class="lesson reclaim"
+            aria-label={Label::Title.text(lang)}
+            data-lesson={LESSON.slug}
+            data-outcome={demo.outcome()}
+        >
             <header class="top">
                 <h2>{ Label::Title.text(lang) }</h2>
                 <Tools
                     {lang}
                     {full}
-                    code={reclaim::permalink(demo.reclaim, demo.clicks())}
+                    code={reclaim::permalink(demo.policy, demo.clicks())}
                     onundo={dispatch(Action::Undo)}
                     onredo={dispatch(Action::Redo)}
                     onreset={dispatch(Action::Reset)}
@@ -139,37 +176,41 @@ pub fn ReclaimLesson(props: &LessonProps) -> Html {
                     control="reclaim"
                     legend={Label::Policy.text(lang)}
                     options={options.to_vec()}
-                    chosen={demo.reclaim as usize}
-                    next={match next { Some(Suggestion::Choose(reclaim)) => Some(reclaim as usize), _ => None }}
-                    onchoose={{
-                        let demo = demo.dispatcher();
-                        Callback::from(move |index: usize| demo.dispatch(Action::Choose(ReclaimPolicy::ALL[index])))
-                    }}
+                    chosen={demo.policy as usize}
+                    next={suggested_policy}
+                    {onchoose}
                 />
             </div>
             <div class="objects">
-                <div class="asking">
-                    { object(html! { <>{ "Pod " }<b>{ "web" }</b></> }, pod_phase, button("pod", UserAction::TogglePod, toggle_label(pod.is_some()))) }
-                    { object(html! { <>{ Label::Claim.text(lang) }{ " " }<b>{ "data" }</b></> }, claim_phase, button("claim", UserAction::ToggleClaim, toggle_label(claim.is_some()))) }
-                </div>
+                <div class="asking">{ pod_card }{ claim_card }</div>
                 <div class="volumes" role="group" aria-label={Label::Volumes.text(lang)}>
-                    { for volumes.map(|(id, volume)| html! {
-                        <VolumeCard
-                            key={volume.spec.name.as_str()}
-                            {lang}
-                            name={volume.spec.name.to_string()}
-                            phase={volume.phase}
-                            contents={world.contents(id).iter().map(ToString::to_string).collect::<Vec<_>>()}
-                            claimed={claim.is_some_and(|claim| claim.bound && claim.volume == Some(id))}
-                        >
-                            if id == ORIGINAL_VOLUME && volume.phase == VolumePhase::Released {
-                                { button("clear-claim-ref", UserAction::ClearClaimRef, Label::ClearClaimRef) }
-                            }
-                        </VolumeCard>
-                    }) }
+                    { for volume_cards }
                 </div>
             </div>
-            <Verdict rejected={tone == Tone::Danger} {tone} {sentence} {reason} />
+            <Verdict rejected={tone == Tone::Danger} {tone} {summary} {reason} />
         </section>
+    }
+}
+
+/// Renders the pod or the PVC. `phase` holds whether the object is healthy and the name of its
+/// phase, or is `None` if the object does not exist.
+fn object_card(name: Html, phase: Option<(bool, &'static str)>, button: Html, lang: Lang) -> Html {
+    html! {
+        <div class={classes!("object", phase.is_none().then_some("absent"))}>
+            <header>
+                <span>{ name }</span>
+                <span class="phase">
+                    if let Some((healthy, phase)) = phase {
+                        if healthy {
+                            <Icon shape={Shape::Check} />
+                        }
+                        { phase }
+                    } else {
+                        { Label::Gone.text(lang) }
+                    }
+                </span>
+            </header>
+            { button }
+        </div>
     }
 }

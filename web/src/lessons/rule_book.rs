@@ -9,7 +9,7 @@ use crate::article::{Article, RuleRow, list};
 use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
 use claim::ClaimCard;
 use reducer::{Action, Demo};
-use tsunagu_i18n::rule_book::{self as messages, Label, Later};
+use tsunagu_i18n::rule_book::{self as messages, AfterBinding, Label};
 use tsunagu_i18n::{Lang, Listing, cluster};
 use tsunagu_lessons::rule_book::static_provisioning::{Preference, RULES};
 use tsunagu_lessons::rule_book::{self, UserAction};
@@ -29,12 +29,12 @@ pub const LESSON: Lesson = Lesson {
 pub const ARTICLE: Article = Article {
     lesson: LESSON,
     thumbnail: include_str!("rule_book/thumbnail.svg"),
-    question: Listing::AskRuleBook,
+    question: Listing::RuleBookQuestion,
     rules,
-    more: |lang| {
+    details: |lang| {
         list(
-            Label::Later.text(lang),
-            Later::ALL.iter().map(|note| note.text(lang)),
+            Label::AfterBinding.text(lang),
+            AfterBinding::ALL.iter().map(|note| note.text(lang)),
         )
     },
 };
@@ -42,12 +42,12 @@ pub const ARTICLE: Article = Article {
 fn rules(lang: Lang) -> Vec<RuleRow> {
     let rules = RULES.iter().map(|&rule| RuleRow {
         slug: rule.as_str(),
-        meaning: cluster::rule(rule, lang),
+        rationale: cluster::rule(rule, lang),
         source: rule.source(),
     });
     let preferences = Preference::ALL.iter().map(|&preference| RuleRow {
         slug: preference.as_str(),
-        meaning: messages::preference(preference, lang),
+        rationale: messages::preference(preference, lang),
         source: preference.source(),
     });
     rules.chain(preferences).collect()
@@ -81,7 +81,9 @@ pub fn RuleBook(props: &LessonProps) -> Html {
         let demo = demo.dispatcher();
         Callback::from(move |click: UserAction| demo.dispatch(Action::Click(click)))
     };
-    let (request, result, next) = (demo.request(), demo.result(), demo.next());
+    let request = demo.request();
+    let result = demo.result();
+    let next = demo.suggestion();
     let has_clicked = !demo.clicks().is_empty();
     let inspected = match demo.clicks().last() {
         Some(&UserAction::Guess(index)) => Some(index),
@@ -89,7 +91,7 @@ pub fn RuleBook(props: &LessonProps) -> Html {
     };
     let messages::Verdict {
         tone,
-        sentence,
+        summary,
         reason,
     } = messages::verdict(&request, &result, demo.clicks().last(), lang);
     html! {
@@ -111,10 +113,23 @@ pub fn RuleBook(props: &LessonProps) -> Html {
                 />
             </header>
             <div class="matching">
-                <ClaimCard {lang} request={request.clone()} result={has_clicked.then_some(result)} next={next.clone()} onclick={onclick.clone()} />
-                <VolumeList {lang} {request} result={has_clicked.then_some(result)} {inspected} {next} {onclick} />
+                <ClaimCard
+                    {lang}
+                    request={request.clone()}
+                    result={has_clicked.then_some(result)}
+                    next={next.clone()}
+                    onclick={onclick.clone()}
+                />
+                <VolumeList
+                    {lang}
+                    {request}
+                    result={has_clicked.then_some(result)}
+                    {inspected}
+                    {next}
+                    {onclick}
+                />
             </div>
-            <Verdict rejected={demo.outcome() != "ok"} {tone} {sentence} {reason} />
+            <Verdict rejected={demo.outcome() != "ok"} {tone} {summary} {reason} />
         </section>
     }
 }

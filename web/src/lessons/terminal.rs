@@ -12,6 +12,7 @@ use tsunagu_lessons::volumes::{self, LinkState, UserAction, to_cluster};
 use tsunagu_lessons::{blackout, late_binding, node_death, quorum, reclaim, rule_book};
 use tsunagu_model::cluster::examples::{Fix, Outage};
 use tsunagu_model::cluster::{Command, Event, World};
+use tsunagu_model::place::Name;
 use tsunagu_model::sandbox::{self, ContainerState};
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_model::{Model, Timeline};
@@ -26,18 +27,19 @@ use tsunagu_model::{Model, Timeline};
 pub fn output(code: &str) -> Result<Option<String>, LinkError> {
     let (lesson, body) = permalink::decode(code)?;
     match lesson {
-        volumes::LESSON => volumes(body),
-        node_death::LESSON => node_death(body),
-        rule_book::LESSON => rule_book(body),
-        reclaim::LESSON => reclaim(body),
-        quorum::LESSON => quorum::Plan::parse_permalink(body)
-            .map(|(plan, commands)| Some(etcdctl(plan.replay(commands).now()))),
-        blackout::state::LESSON => blackout(body),
-        late_binding::LESSON => late_binding::Variation::parse_permalink(body).map(|variation| {
-            Some(sandboxes(
-                late_binding::GuideRun::new(variation).final_state(),
-            ))
-        }),
+        volumes::LESSON => volumes_output(body),
+        node_death::LESSON => node_death_output(body),
+        rule_book::LESSON => rule_book_output(body),
+        reclaim::LESSON => reclaim_output(body),
+        quorum::LESSON => {
+            let (plan, commands) = quorum::Plan::parse_permalink(body)?;
+            Ok(Some(etcdctl_output(plan.replay(commands).now())))
+        }
+        blackout::state::LESSON => blackout_output(body),
+        late_binding::LESSON => {
+            let run = late_binding::GuideRun::new(late_binding::Variation::parse_permalink(body)?);
+            Ok(Some(sandbox_output(run.final_state())))
+        }
         _ => Ok(None),
     }
 }
@@ -53,18 +55,15 @@ pub fn caveat(code: &str) -> Option<Label> {
 /// have output are not simulated.
 #[must_use]
 pub fn has_output(code: &str) -> bool {
-    matches!(
-        permalink::decode(code),
-        Ok((
-            quorum::LESSON | blackout::state::LESSON | late_binding::LESSON,
-            _
-        ))
-    ) || output(code).is_ok_and(|text| text.is_some())
+    match permalink::decode(code) {
+        Ok((quorum::LESSON | blackout::state::LESSON | late_binding::LESSON, _)) => true,
+        _ => output(code).is_ok_and(|text| text.is_some()),
+    }
 }
 
 /// Renders `kubectl get` for the storage-related objects, and `kubectl describe` for the unhealthy
 /// ones.
-fn kubectl(world: &World, history: &[Event]) -> Option<String> {
+fn kubectl_output(world: &World, history: &[Event]) -> Option<String> {
     if world.pods().all(|(_, pod)| pod.removed) && world.claims().all(|(_, claim)| claim.removed) {
         return None;
     }
@@ -73,35 +72,33 @@ fn kubectl(world: &World, history: &[Event]) -> Option<String> {
         "$ kubectl get pods,pvc,pv,storageclasses,nodes,volumeattachments -A -o wide\n{}",
         kubectl.get()
     );
-    let claims = world.claims().filter(|(_, claim)| {
-        !claim.removed && (!claim.bound || claim.deletion_timestamp.is_some())
-    });
-    let claims = claims.map(|(_, claim)| {
-        let spec = &claim.spec;
-        (
-            "pvc",
-            &spec.name,
-            kubectl.describe_claim(&spec.namespace, &spec.name),
-        )
-    });
+    let mut describe = |kind: &str, name: &Name, description: Option<String>| {
+        let description = description.unwrap_or_default();
+        let _ = write!(text, "\n$ kubectl describe {kind} {name}\n{description}");
+    };
+
     // A waiting pod may be blocked by a running one, so describe all pods if any is unhealthy.
-    let existing = || world.pods().filter(|(_, pod)| !pod.removed);
-    let all_healthy = existing().all(|(_, pod)| pod.ready && pod.deletion_timestamp.is_none());
-    let pods = existing().filter(|_| !all_healthy);
-    let pods = pods.map(|(_, pod)| {
-        (
-            "pod",
-            &pod.name,
-            kubectl.describe_pod(&pod.spec.namespace, &pod.name),
-        )
-    });
-    for (kind, name, described) in pods.chain(claims) {
-        let _ = write!(
-            text,
-            "\n$ kubectl describe {kind} {name}\n{}",
-            described.unwrap_or_default()
-        );
+    let pods = || world.pods().map(|(_, pod)| pod).filter(|pod| !pod.removed);
+    if pods().any(|pod| !pod.ready || pod.deletion_timestamp.is_some()) {
+        for pod in pods() {
+            describe(
+                "pod",
+                &pod.name,
+                kubectl.describe_pod(&pod.spec.namespace, &pod.name),
+            );
+        }
     }
+    for (_, claim) in world.claims() {
+        if !claim.removed && (!claim.bound || claim.deletion_timestamp.is_some()) {
+            let spec = &claim.spec;
+            describe(
+                "pvc",
+                &spec.name,
+                kubectl.describe_claim(&spec.namespace, &spec.name),
+            );
+        }
+    }
+
     // The trailing prompt shows that the output is not truncated.
     Some(text + "\n$ ")
 }
@@ -115,7 +112,7 @@ fn apply_all(world: &mut World, commands: &[Command]) -> Vec<Event> {
         .collect()
 }
 
-fn volumes(body: &str) -> Result<Option<String>, LinkError> {
+fn volumes_output(body: &str) -> Result<Option<String>, LinkError> {
     let timeline = match LinkState::parse_permalink(body)? {
         LinkState::Story(story) => {
             let mut timeline = Timeline::from_start(story.initial_state);
@@ -127,23 +124,23 @@ fn volumes(body: &str) -> Result<Option<String>, LinkError> {
         LinkState::Demo(settings, actions) => UserAction::replay(settings, actions),
     };
     let (world, history) = to_cluster::cluster(&timeline);
-    Ok(kubectl(&world, &history))
+    Ok(kubectl_output(&world, &history))
 }
 
 /// Renders the state at the time of the fix, before the fix is applied.
-fn node_death(body: &str) -> Result<Option<String>, LinkError> {
-    let saved = node_death::LessonState::parse_permalink(body)?;
+fn node_death_output(body: &str) -> Result<Option<String>, LinkError> {
+    let state = node_death::LessonState::parse_permalink(body)?;
     let outage = Outage {
         fix: Fix::Wait,
-        ..saved.outage
+        ..state.outage
     };
     let mut world = outage.world(Pace::Typical);
     let commands = outage.commands(&world);
     let history = apply_all(&mut world, &commands);
-    Ok(saved.guess.and_then(|_| kubectl(&world, &history)))
+    Ok(state.guess.and_then(|_| kubectl_output(&world, &history)))
 }
 
-fn rule_book(body: &str) -> Result<Option<String>, LinkError> {
+fn rule_book_output(body: &str) -> Result<Option<String>, LinkError> {
     let request = Request::from_actions(&rule_book::parse_permalink(body)?);
     let mut world = request.cluster();
     let Ok(size) = request.quantity() else {
@@ -158,30 +155,30 @@ fn rule_book(body: &str) -> Result<Option<String>, LinkError> {
         &mut world,
         &[minute.clone(), Command::CreatePod(request.pod()), minute],
     ));
-    Ok(kubectl(&world, &history))
+    Ok(kubectl_output(&world, &history))
 }
 
-fn reclaim(body: &str) -> Result<Option<String>, LinkError> {
+fn reclaim_output(body: &str) -> Result<Option<String>, LinkError> {
     let (policy, clicks) = reclaim::parse_permalink(body)?;
     let mut world = reclaim::world(policy);
     let history: Vec<Event> = clicks
         .into_iter()
         .flat_map(|click| click.apply(&mut world))
         .collect();
-    Ok(kubectl(&world, &history))
+    Ok(kubectl_output(&world, &history))
 }
 
 /// Renders the state just before the outage ends. Without a leader, `kubectl` gets no response, so
 /// only etcd can be queried.
-fn blackout(body: &str) -> Result<Option<String>, LinkError> {
-    let saved = blackout::state::LessonState::parse_permalink(body)?;
-    let world = crate::lessons::blackout::world(saved.scenario(saved.actions.len()));
+fn blackout_output(body: &str) -> Result<Option<String>, LinkError> {
+    let state = blackout::state::LessonState::parse_permalink(body)?;
+    let world = crate::lessons::blackout::simulate(state.scenario(state.actions.len()));
     let Some(report) = world.report() else {
-        return Ok(kubectl(&world.healthy_checkpoint().cluster, &[]));
+        return Ok(kubectl_output(&world.healthy_checkpoint().cluster, &[]));
     };
     let during_outage = &report.during_outage;
     if during_outage.quorum.leader().is_none() {
-        return Ok(Some(etcdctl(&during_outage.quorum)));
+        return Ok(Some(etcdctl_output(&during_outage.quorum)));
     }
     let history = report
         .events
@@ -192,7 +189,7 @@ fn blackout(body: &str) -> Result<Option<String>, LinkError> {
             }
             _ => None,
         });
-    Ok(kubectl(
+    Ok(kubectl_output(
         &during_outage.cluster,
         &history.collect::<Vec<_>>(),
     ))
@@ -200,7 +197,7 @@ fn blackout(body: &str) -> Result<Option<String>, LinkError> {
 
 /// Renders the pods and nodes only. The volume is mounted outside Kubernetes, so files can be lost
 /// while `kubectl` shows nothing wrong.
-fn sandboxes(world: &sandbox::World) -> String {
+fn sandbox_output(world: &sandbox::World) -> String {
     let mut text = format!(
         "$ kubectl get pods -o wide\n{:16}READY   {:20}NODE\n",
         "NAME", "STATUS"
@@ -241,40 +238,44 @@ fn sandboxes(world: &sandbox::World) -> String {
 }
 
 /// Queries each member by its own address, because listing the members requires quorum.
-fn etcdctl(world: &tsunagu_model::quorum::World) -> String {
-    let (placement, reach) = (world.placement(), world.reachability());
-    let (up, learners) = (placement.up(world.failed()), placement.learners());
-    let (mut addresses, mut unreachable, mut rows) = (Vec::new(), String::new(), String::new());
+fn etcdctl_output(world: &tsunagu_model::quorum::World) -> String {
+    let placement = world.placement();
+    let reachability = world.reachability();
+    let up = placement.up(world.failed());
+    let learners = placement.learners();
+
+    let mut addresses = Vec::new();
+    let mut unreachable = String::new();
+    let mut rows = String::new();
     for id in placement.current_members().iter() {
         let Some(member) = placement.member(id) else {
             continue;
         };
         // The name of a pasted member may already include a port.
-        let address = format!(
-            "https://{}{}",
-            member.name,
-            if member.name.contains(':') {
-                ""
-            } else {
-                ":2379"
-            }
-        );
+        let port = if member.name.contains(':') {
+            ""
+        } else {
+            ":2379"
+        };
+        let address = format!("https://{}{port}", member.name);
         if up.contains(id) {
-            let has_leader = world
-                .leader()
-                .is_some_and(|leader| leader == id || reach.reachable_from(id).contains(leader));
+            let has_leader = world.leader().is_some_and(|leader| {
+                leader == id || reachability.reachable_from(id).contains(leader)
+            });
             let error = if has_leader {
                 ""
             } else {
                 "etcdserver: no leader"
             };
-            let (is_leader, learner) = (world.leader() == Some(id), learners.contains(id));
-            let (number, index) = (id.index() + 1, world.committed_writes_on(id));
+            let is_leader = world.leader() == Some(id);
+            let is_learner = learners.contains(id);
+            let member_id = id.index() + 1;
+            let index = world.committed_writes_on(id);
             // ID, VERSION, DB SIZE, IS LEADER, IS LEARNER, RAFT TERM, RAFT INDEX, RAFT APPLIED
             // INDEX, ERRORS
             let _ = writeln!(
                 rows,
-                "{address}, {number:x}, 3.5.21, 20 kB, {is_leader}, {learner}, 2, {index}, {index}, {error}"
+                "{address}, {member_id:x}, 3.5.21, 20 kB, {is_leader}, {is_learner}, 2, {index}, {index}, {error}"
             );
         } else {
             let _ = writeln!(
@@ -307,6 +308,12 @@ mod tests {
     use tsunagu_lessons::rule_book::static_provisioning::Field;
     use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings};
     use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
+
+    fn expect_output(code: &str) -> String {
+        output(code)
+            .expect("the permalink should be valid")
+            .expect("there should be output")
+    }
 
     #[test]
     fn states_off_the_tour_are_diagnosed() {
@@ -369,14 +376,9 @@ mod tests {
     #[test]
     fn outage_and_sandbox_diagnoses_match_their_lessons() {
         let outage = |example, domain| {
-            let clicks = vec![blackout::state::UserAction::ToggleFailure(domain)];
-            cause(
-                &blackout::state::LessonState {
-                    example,
-                    actions: clicks,
-                }
-                .permalink(1),
-            )
+            let actions = vec![blackout::state::UserAction::ToggleFailure(domain)];
+            let state = blackout::state::LessonState { example, actions };
+            cause(&state.permalink(1))
         };
         assert_eq!(
             outage(blackout::Example::TwoSites, "hv-a"),
@@ -388,24 +390,15 @@ mod tests {
         );
         for variation in late_binding::Variation::all() {
             // A table does not show why a pod is terminating.
-            let terminating = output(&variation.permalink())
-                .expect("the permalink should be valid")
-                .expect("there should be output")
-                .contains("Terminating");
+            let terminating = expect_output(&variation.permalink()).contains("Terminating");
             assert!(
                 cause(&variation.permalink())
                     .is_some_and(|cause| cause != Cause::Unknown || terminating),
                 "{variation:?}"
             );
         }
-        let stuck =
-            output(&late_binding::Variation::Skipped(late_binding::GuideStep::Unmount).permalink());
-        assert!(
-            stuck
-                .expect("the permalink should be valid")
-                .expect("there should be output")
-                .contains("Terminating")
-        );
+        let skipped = late_binding::Variation::Skipped(late_binding::GuideStep::Unmount);
+        assert!(expect_output(&skipped.permalink()).contains("Terminating"));
         assert_eq!(
             cause(&late_binding::Variation::None.permalink()),
             Some(Cause::Healthy)
@@ -419,11 +412,7 @@ mod tests {
             UserAction::Mount(NODE_A),
             UserAction::Attach(NODE_B),
         ]);
-        let state = tsunagu_kubectl::read(
-            &output(&code)
-                .expect("the permalink should be valid")
-                .expect("there should be output"),
-        );
+        let state = tsunagu_kubectl::read(&expect_output(&code));
         let diagnostics = tsunagu_diagnose::diagnose_all(&state, tsunagu_i18n::Lang::En);
         assert!(diagnostics.items[0].fixes[1].commands[0].contains("kubectl delete pod web-1 "));
     }

@@ -36,11 +36,11 @@ pub const LESSON: Lesson = Lesson {
 pub const ARTICLE: Article = Article {
     lesson: LESSON,
     thumbnail: include_str!("volumes/thumbnail.svg"),
-    question: Listing::AskVolumes,
+    question: Listing::VolumesQuestion,
     rules: rules!(Rule::ALL, messages::rule),
-    more: |lang| {
+    details: |lang| {
         list(
-            Listing::Differs.text(lang),
+            Listing::Discrepancies.text(lang),
             Discrepancy::ALL.iter().map(|item| item.text(lang)),
         )
     },
@@ -86,8 +86,9 @@ pub fn Volumes(props: &LessonProps) -> Html {
         )
     });
     let (on_click, onchoose, [onundo, onredo, onreset]) = (*callbacks).clone();
+
     let lines = use_log(&demo.timeline, lang);
-    let next = demo.next();
+    let next = demo.suggestion();
     let picture = Picture {
         timeline: &demo.timeline,
         claim: demo.claim(),
@@ -96,14 +97,24 @@ pub fn Volumes(props: &LessonProps) -> Html {
         lang,
     };
     let volume = demo.volume();
-    let (
-        rejected,
-        messages::Verdict {
-            tone,
-            sentence,
-            reason,
-        },
-    ) = verdict::verdict(&demo, lang);
+    let (rejected, verdict) = verdict::verdict(&demo, lang);
+    let messages::Verdict {
+        tone,
+        summary,
+        reason,
+    } = verdict;
+    let zone = volume
+        .and_then(|volume| volume.zone.as_ref())
+        .map(ToString::to_string);
+    let suggested_settings = match next {
+        Some(Suggestion::Choose(settings)) => Some(settings),
+        _ => None,
+    };
+    let claim_name = demo
+        .world()
+        .claim(demo.claim())
+        .map(|claim| claim.spec.name.to_string())
+        .unwrap_or_default();
     html! {
         <section
             class="lesson volumes"
@@ -111,7 +122,7 @@ pub fn Volumes(props: &LessonProps) -> Html {
             data-lesson={LESSON.slug}
             data-outcome={demo.outcome()}
             data-provisioned={volume.is_some().to_string()}
-            data-volume-zone={volume.and_then(|volume| volume.zone.as_ref()).map(ToString::to_string)}
+            data-volume-zone={zone}
         >
             <header class="top">
                 <h2>{ Label::Title.text(lang) }</h2>
@@ -128,13 +139,13 @@ pub fn Volumes(props: &LessonProps) -> Html {
             <SettingsRows
                 {lang}
                 settings={demo.settings}
-                next={match next { Some(Suggestion::Choose(settings)) => Some(settings), _ => None }}
-                claim={demo.world().claim(demo.claim()).map(|claim| claim.spec.name.to_string()).unwrap_or_default()}
+                next={suggested_settings}
+                claim={claim_name}
                 badge={messages::badge(demo.world(), demo.claim(), lang)}
                 {onchoose}
             />
             { picture.render() }
-            <Verdict {rejected} {tone} {sentence} {reason} />
+            <Verdict {rejected} {tone} {summary} {reason} />
             <Log {lang} {lines} />
         </section>
     }

@@ -1,3 +1,5 @@
+//! The view of one diagnosis, with its causes, fixes and next steps.
+
 use super::markdown;
 use tsunagu_diagnose::{
     LocalizedDiagnostic, LocalizedFix, LocalizedNextStep, LocalizedReason, Pictures, Resolution,
@@ -46,7 +48,7 @@ pub(crate) fn DiagnosisView(props: &DiagnosisViewProps) -> Html {
         pictures,
         figure,
         children,
-        next_steps: ask,
+        next_steps,
         highlighted,
         onhighlight,
     } = props;
@@ -67,42 +69,75 @@ pub(crate) fn DiagnosisView(props: &DiagnosisViewProps) -> Html {
             </li>
         }
     };
-    let frames = pictures
-        .iter()
-        .flat_map(|all| all.fixes.iter().flatten().chain(&all.without_action));
+    let frames = pictures.iter().flat_map(|pictures| {
+        pictures
+            .fixes
+            .iter()
+            .flatten()
+            .chain(&pictures.without_action)
+    });
     let span = frames.map(|frame| frame.at).max().unwrap_or(0);
     let fix = |(index, fix): (usize, &LocalizedFix)| {
-        let preview = pictures.as_ref().and_then(|all| {
-            let frames = all
+        let preview = pictures.as_ref().and_then(|pictures| {
+            let frames = pictures
                 .fixes
                 .get(index)
                 .filter(|frames| !frames.is_empty())?
                 .clone();
-            Some(html! { <TimelineView {lang} now={all.now.clone()} {frames} {span} play=true /> })
+            Some(html! {
+                <TimelineView {lang} now={pictures.now.clone()} {frames} {span} play=true />
+            })
         });
-        html! { <FixItem key={format!("{index} {}", fix.sentence)} {lang} fix={fix.clone()} {preview} /> }
+        html! {
+            <FixItem key={format!("{index} {}", fix.sentence)} {lang} fix={fix.clone()} {preview} />
+        }
     };
+    let next_step = |step: &LocalizedNextStep| {
+        html! {
+            <li key={step.command.clone()}>
+                { step.instruction(lang) }
+                <Command {lang} line={step.command.clone()} />
+            </li>
+        }
+    };
+
     html! {
-        <article class="answer" data-object={diagnostic.object.clone()} data-ends={slug(diagnostic.resolution)} data-cause={slug(diagnostic.cause)}>
+        <article
+            class="answer"
+            data-object={diagnostic.object.clone()}
+            data-ends={slug(diagnostic.resolution)}
+            data-cause={slug(diagnostic.cause)}
+        >
             { headline(diagnostic) }
             <ol class="causes">{ for diagnostic.because.iter().enumerate().map(cause) }</ol>
             if let Some(pictures) = pictures {
-                <TimelineView {lang} now={pictures.now.clone()} frames={pictures.without_action.clone()} never={diagnostic.resolution == Resolution::Never} {span} />
+                <TimelineView
+                    {lang}
+                    now={pictures.now.clone()}
+                    frames={pictures.without_action.clone()}
+                    never_recovers={diagnostic.resolution == Resolution::Never}
+                    {span}
+                />
             }
             { figure.clone() }
             if !diagnostic.fixes.is_empty() {
                 <h3>{ Label::Fixes.text(lang) }</h3>
                 <ul class="ways">{ for diagnostic.fixes.iter().enumerate().map(fix) }</ul>
             }
-            if !ask.is_empty() {
+            if !next_steps.is_empty() {
                 <h3>{ Label::NextStep.text(lang) }</h3>
                 <ul class="asks">
-                    { for ask.iter().map(|ask| html! { <li key={ask.command.clone()}>{ ask.instruction(lang) }<Command {lang} line={ask.command.clone()} /></li> }) }
+                    { for next_steps.iter().map(next_step) }
                 </ul>
                 <p>{ Label::PasteNext.text(lang) }</p>
             }
             <div class="share">
-                <CopyButton {lang} action="ticket" label={Label::CopyMarkdown} text={markdown::markdown(diagnostic, ask, lang)} />
+                <CopyButton
+                    {lang}
+                    action="ticket"
+                    label={Label::CopyMarkdown}
+                    text={markdown::render(diagnostic, next_steps, lang)}
+                />
                 { children.clone() }
             </div>
         </article>
@@ -130,7 +165,13 @@ fn FixItem(FixItemProps { lang, fix, preview }: &FixItemProps) -> Html {
         <li>
             { instructions(fix, lang) }
             if let Some(preview) = preview {
-                <button type="button" class="see" data-action="see" aria-expanded={open.to_string()} {onclick}>
+                <button
+                    type="button"
+                    class="see"
+                    data-action="see"
+                    aria-expanded={open.to_string()}
+                    {onclick}
+                >
                     <Icon shape={Shape::Play} />{ Label::Simulate.text(lang) }
                 </button>
                 if *open {
@@ -152,14 +193,13 @@ pub(super) struct CopyButtonProps {
 /// A button that copies text and confirms it. If the clipboard is unavailable, it shows the text
 /// instead.
 #[component]
-pub(super) fn CopyButton(
-    CopyButtonProps {
+pub(super) fn CopyButton(props: &CopyButtonProps) -> Html {
+    let CopyButtonProps {
         lang,
         action,
         label,
         text,
-    }: &CopyButtonProps,
-) -> Html {
+    } = props;
     let last_attempt = use_state(|| None::<(bool, AttrValue)>);
     let copied = last_attempt
         .as_ref()
@@ -169,9 +209,10 @@ pub(super) fn CopyButton(
         let text = text.clone();
         Callback::from(move |_: MouseEvent| {
             let (last_attempt, text) = (last_attempt.clone(), text.clone());
-            spawn_local(
-                async move { last_attempt.set(Some((clipboard::write(&text).await, text))) },
-            );
+            spawn_local(async move {
+                let copied = clipboard::write(&text).await;
+                last_attempt.set(Some((copied, text)));
+            });
         })
     };
     let (shape, label) = if copied == Some(true) {
@@ -181,9 +222,16 @@ pub(super) fn CopyButton(
     };
     html! {
         <>
-            <button type="button" data-action={*action} {onclick}><Icon {shape} />{ label.text(*lang) }</button>
+            <button type="button" data-action={*action} {onclick}>
+                <Icon {shape} />
+                { label.text(*lang) }
+            </button>
             if copied == Some(false) {
-                <textarea readonly=true value={text} aria-label={tsunagu_i18n::Label::CopyManually.text(*lang)} />
+                <textarea
+                    readonly=true
+                    value={text}
+                    aria-label={tsunagu_i18n::Label::CopyManually.text(*lang)}
+                />
             }
         </>
     }

@@ -1,4 +1,6 @@
-use crate::lessons::quorum::Picture;
+//! The diagram of the etcd members in the input.
+
+use crate::lessons::quorum::{Picture, toggle_command};
 use gloo::utils::window;
 use std::rc::Rc;
 use tsunagu_diagnose::Resolution;
@@ -21,13 +23,12 @@ pub(super) struct MembersProps {
 
 /// The reader's etcd members, drawn in the lesson's diagram. A click continues in the lesson.
 #[component]
-pub(super) fn Members(
-    MembersProps {
+pub(super) fn Members(props: &MembersProps) -> Html {
+    let MembersProps {
         lang,
         code,
         resolution,
-    }: &MembersProps,
-) -> Html {
+    } = props;
     let Ok((plan, commands)) =
         permalink::decode(code).and_then(|(_, body)| Plan::parse_permalink(body))
     else {
@@ -35,8 +36,8 @@ pub(super) fn Members(
     };
     let world = Rc::new(plan.clone().replay(commands.clone()).now().clone());
     let failed = world.failed();
-    let onclick = move |(domain, needs)| {
-        let command = crate::lessons::quorum::toggle(domain, &needs, failed);
+    let onclick = move |(domain, dependencies)| {
+        let command = toggle_command(domain, &dependencies, failed);
         let _ = window()
             .location()
             .set_hash(&plan.permalink(commands.iter().chain([&command])));
@@ -48,7 +49,9 @@ pub(super) fn Members(
                     <p>{ Label::IfAllMembersRespond.text(*lang) }</p>
                 }
                 <Picture lang={*lang} {world} {onclick} />
-                <a href={format!("#{code}")} data-action="lesson">{ Label::InLesson.text(*lang) }</a>
+                <a href={format!("#{code}")} data-action="lesson">
+                    { Label::OpenInLesson.text(*lang) }
+                </a>
             </div>
         </div>
     }

@@ -1,3 +1,5 @@
+//! The input lines that support a diagnosis.
+
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::why::Label;
 use yew::prelude::*;
@@ -18,27 +20,35 @@ pub(super) struct EvidenceProps {
 /// Quotes the supporting lines together and unclipped. In the input, they may be far apart and
 /// overflow its width.
 #[component]
-pub(super) fn Evidence(
-    EvidenceProps {
+pub(super) fn Evidence(props: &EvidenceProps) -> Html {
+    let EvidenceProps {
         lang,
         quotes,
         highlighted,
         onhighlight,
-    }: &EvidenceProps,
-) -> Html {
+    } = props;
     let cause = |(index, lines): (usize, &Vec<String>)| {
         html! {
-            <li class={classes!((*highlighted == Some(index)).then_some("pointed"))} onpointerenter={onhighlight.reform(move |_| Some(index))}>
+            <li
+                class={classes!((*highlighted == Some(index)).then_some("pointed"))}
+                onpointerenter={onhighlight.reform(move |_| Some(index))}
+            >
                 <span class="number">{ index + 1 }</span>
                 <samp>{ lines.join("\n") }</samp>
             </li>
         }
     };
+    let quoted = quotes
+        .iter()
+        .enumerate()
+        .filter(|(_, lines)| !lines.is_empty());
     html! {
         if quotes.iter().any(|lines| !lines.is_empty()) {
             <div class="evidence">
                 <h2>{ Label::Evidence.text(*lang) }</h2>
-                <ul>{ for quotes.iter().enumerate().filter(|(_, lines)| !lines.is_empty()).map(cause) }</ul>
+                <ul>
+                    { for quoted.map(cause) }
+                </ul>
             </div>
         }
     }

@@ -41,9 +41,13 @@ pub(super) fn Examples(ExamplesProps { lang, onchoose }: &ExamplesProps) -> Html
         <div class="examples">
             <span>{ Label::Examples.text(*lang) }</span>
             { for EXAMPLES.map(|(label, text)| html! {
-                <button type="button" onclick={onchoose.reform(move |_| text.into())}>{ label.text(*lang) }</button>
+                <button type="button" onclick={onchoose.reform(move |_| text.into())}>
+                    { label.text(*lang) }
+                </button>
             }) }
-            <button type="button" onclick={onchoose.reform(|_| site_outage().into())}>{ Label::SiteDown.text(*lang) }</button>
+            <button type="button" onclick={onchoose.reform(|_| site_outage().into())}>
+                { Label::SiteDown.text(*lang) }
+            </button>
         </div>
     }
 }

@@ -1,5 +1,7 @@
+//! The input field, and its paste and drop handlers.
+
 use super::highlights::{LINE_HEIGHT, Marks, PADDING, use_scroll};
-use super::input::{Chunk, Editor, Input, Transfer, after_paint, lines};
+use super::input::{Chunk, Editor, Input, Transfer, after_paint, count_lines};
 use super::virtualized_text::LongText;
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::utils::document;
@@ -60,19 +62,18 @@ pub(super) fn Field(props: &FieldProps) -> Html {
         .flat_map(|input| &input.chunks)
         .map(|chunk| chunk.lines)
         .sum();
-    let (above, own) = marks.split(chunk_lines);
-    let (top, onscroll) = use_scroll(editor.area.clone(), own.clone(), highlighted);
+    let (chunk_marks, area_marks) = marks.split(chunk_lines);
+    let (top, onscroll) = use_scroll(editor.area.clone(), area_marks.clone(), highlighted);
+
     use_effect_with(editor.clone(), move |editor| {
-        editor.restore();
-        if let Some(area) = editor.area().filter(|_| focus) {
-            let _ = area.focus();
+        editor.restore_draft();
+        if focus {
+            editor.focus();
         }
         // Listen on the whole document: after copying a command, the focus is on its button.
         let listen = |name, handler: fn(&Editor, &Event)| {
-            let (editor, options) = (
-                editor.clone(),
-                EventListenerOptions::enable_prevent_default(),
-            );
+            let editor = editor.clone();
+            let options = EventListenerOptions::enable_prevent_default();
             EventListener::new_with_options(&document(), name, options, move |event| {
                 handler(&editor, event)
             })
@@ -94,39 +95,49 @@ pub(super) fn Field(props: &FieldProps) -> Html {
             editor.show_example(example);
         }
     });
-    let online = onhighlight.reform(move |line| marks.cause_at(line));
-    let onkeyup = online.reform({
+
+    let on_line = onhighlight.reform(move |line| marks.cause_at(line));
+    let onkeyup = on_line.reform({
         let editor = editor.clone();
-        move |_: KeyboardEvent| chunk_lines + lines(&editor.typed().slice(0, editor.cursor()))
+        move |_: KeyboardEvent| {
+            chunk_lines + count_lines(&editor.area_text().slice(0, editor.cursor()))
+        }
     });
-    let onmousemove = online.reform(move |event: MouseEvent| {
+    let onmousemove = on_line.reform(move |event: MouseEvent| {
         chunk_lines + (event.offset_y() + top - PADDING) / LINE_HEIGHT + 1
     });
     let clear = use_callback(editor.clone(), |_: MouseEvent, editor| {
         editor.replace(Vec::new(), &"".into());
-        editor.changed();
-        let _ = editor.area().map(|area| area.focus());
+        editor.notify_change();
+        editor.focus();
     });
     let onedit = use_callback(editor.clone(), |(index, new): (usize, Chunk), editor| {
         if let Some(chunk) = editor.chunks.borrow_mut().get_mut(index) {
             *chunk = new;
         }
-        editor.changed();
+        editor.notify_change();
     });
     let area = editor.area.clone();
+    let placeholder = if chunk_lines > 0 {
+        Label::PasteMore
+    } else {
+        Label::Hint
+    };
     html! {
         <>
             <div class="over">
                 <label for="why-field">{ Label::Field.text(lang) }</label>
                 if input.is_some() {
-                    <button type="button" data-action="clear" onclick={clear}>{ Label::Clear.text(lang) }</button>
+                    <button type="button" data-action="clear" onclick={clear}>
+                        { Label::Clear.text(lang) }
+                    </button>
                 }
             </div>
             if let Some(input) = input.filter(|_| chunk_lines > 0) {
-                <LongText {lang} {input} marks={above} {highlighted} {online} {onedit} />
+                <LongText {lang} {input} marks={chunk_marks} {highlighted} {on_line} {onedit} />
             }
             <div class="sheet">
-                { own.render(highlighted, top) }
+                { area_marks.render(highlighted, top) }
                 <textarea
                     ref={area}
                     id="why-field"
@@ -134,8 +145,8 @@ pub(super) fn Field(props: &FieldProps) -> Html {
                     spellcheck="false"
                     autocomplete="off"
                     autocapitalize="off"
-                    placeholder={if chunk_lines > 0 { Label::More } else { Label::Hint }.text(lang)}
-                    oninput={move |_| editor.changed()}
+                    placeholder={placeholder.text(lang)}
+                    oninput={move |_| editor.notify_change()}
                     {onscroll}
                     {onkeyup}
                     {onmousemove}
@@ -148,19 +159,19 @@ pub(super) fn Field(props: &FieldProps) -> Html {
 
 /// Handles a paste. Text that fits is left to the browser, so that its undo history keeps working.
 fn on_paste(editor: &Editor, event: &Event) {
-    let Some((area, data)) = editor
-        .area()
-        .zip(event.unchecked_ref::<ClipboardEvent>().clipboard_data())
-    else {
+    let Some(area) = editor.area() else {
+        return;
+    };
+    let Some(data) = event.unchecked_ref::<ClipboardEvent>().clipboard_data() else {
         return;
     };
     let text = data.unchecked_ref::<Transfer>().get_data("text/plain");
-    let inside = event.target().as_ref() == Some(area.as_ref());
+    let in_area = event.target().as_ref() == Some(area.as_ref());
     let in_chunk =
         event.target_dyn_into::<HtmlTextAreaElement>().is_some() && !text.includes("\n", 0);
-    if !(inside || in_chunk) || !editor.fits(&text) {
+    if !(in_area || in_chunk) || !editor.fits(&text) {
         event.prevent_default();
-        if inside {
+        if in_area {
             let _ = area.set_range_text("");
         }
         let _ = area.focus();
@@ -171,22 +182,23 @@ fn on_paste(editor: &Editor, event: &Event) {
             }
             editor.append(&text);
         });
-    } else if inside && area.selection_end() == Ok(Some(editor.cursor())) {
+    } else if in_area && area.selection_end() == Ok(Some(editor.cursor())) {
         // A single word is inserted at the cursor, but command output is never inserted into the
         // middle of other output.
-        let at_end = editor.cursor() == editor.typed().length();
+        let at_end = editor.cursor() == editor.area_text().length();
         if text.includes("\n", 0) || (at_end && text.includes(" ", 0)) {
             if editor.is_example() {
                 area.select();
             } else {
                 editor.end_line();
-                let end = editor.typed().length();
+                let end = editor.area_text().length();
                 let _ = area.set_selection_range(end, end);
             }
         }
     }
 }
 
+/// Appends the contents of the dropped files.
 fn on_drop(editor: &Editor, event: &Event) {
     let list = event
         .unchecked_ref::<DragEvent>()

@@ -9,49 +9,70 @@ pub(super) const LINE_HEIGHT: i32 = 20;
 /// The padding above the first line, in pixels. Must match `why.css`.
 pub(super) const PADDING: i32 = 12;
 
-/// The highlighted ranges: a zero-based cause index, and one-based first and last lines.
+/// A range of lines that supports one cause.
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct Mark {
+    /// The zero-based index of the cause.
+    cause: usize,
+    /// The first line, counted from 1.
+    first: i32,
+    /// The last line, inclusive.
+    last: i32,
+}
+
+/// The highlighted ranges of a text.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(super) struct Marks(Vec<(usize, i32, i32)>);
+pub(super) struct Marks(Vec<Mark>);
 
 impl Marks {
     pub(super) fn new(diagnostic: &LocalizedDiagnostic) -> Marks {
-        let all = diagnostic
-            .because
-            .iter()
-            .enumerate()
-            .flat_map(|(cause, reason)| {
-                reason
-                    .lines
-                    .iter()
-                    .map(move |&(first, last)| (cause, first as i32, last as i32))
-            });
-        Marks(all.collect())
+        let mut marks = Vec::new();
+        for (cause, reason) in diagnostic.because.iter().enumerate() {
+            for &(first, last) in &reason.lines {
+                marks.push(Mark {
+                    cause,
+                    first: first as i32,
+                    last: last as i32,
+                });
+            }
+        }
+        Marks(marks)
     }
 
     /// Splits the ranges into those within the first `lines` lines and the rest, which are
     /// renumbered from 1.
     pub(super) fn split(&self, lines: i32) -> (Marks, Marks) {
-        let (before, after): (Vec<_>, Vec<_>) = self.0.iter().partition(|mark| mark.1 <= lines);
-        let after = after
-            .into_iter()
-            .map(|(cause, first, last)| (cause, first - lines, last - lines));
-        (Marks(before), Marks(after.collect()))
+        let (before, mut after): (Vec<Mark>, Vec<Mark>) =
+            self.0.iter().partition(|mark| mark.first <= lines);
+        for mark in &mut after {
+            mark.first -= lines;
+            mark.last -= lines;
+        }
+        (Marks(before), Marks(after))
     }
 
+    /// Returns the index of the last cause that a line supports.
     pub(super) fn cause_at(&self, line: i32) -> Option<usize> {
         self.0
             .iter()
-            .rfind(|(_, first, last)| (first..=last).contains(&&line))
-            .map(|mark| mark.0)
+            .rfind(|mark| (mark.first..=mark.last).contains(&line))
+            .map(|mark| mark.cause)
     }
 
     /// Renders the highlights for text that is scrolled by `scroll_top` pixels.
     pub(super) fn render(&self, highlighted: Option<usize>, scroll_top: i32) -> Html {
-        let band = |&(cause, first, last): &(usize, i32, i32)| {
+        let band = |&Mark { cause, first, last }: &Mark| {
             let y = PADDING + (first - 1) * LINE_HEIGHT - scroll_top;
             html! {
-                <g class={classes!((highlighted == Some(cause)).then_some("pointed"))} data-line={first.to_string()}>
-                    <rect y={y.to_string()} width="100%" height={((last + 1 - first) * LINE_HEIGHT).to_string()} />
+                <g
+                    class={classes!((highlighted == Some(cause)).then_some("pointed"))}
+                    data-line={first.to_string()}
+                >
+                    <rect
+                        y={y.to_string()}
+                        width="100%"
+                        height={((last + 1 - first) * LINE_HEIGHT).to_string()}
+                    />
                     <circle cx="16" cy={(y + 10).to_string()} r="9" />
                     <text x="16" y={(y + 14).to_string()}>{ cause + 1 }</text>
                 </g>
@@ -71,21 +92,26 @@ pub(super) fn use_scroll(
 ) -> (i32, Callback<Event>) {
     let top = use_state_eq(|| 0);
     use_effect_with(highlighted, move |highlighted| {
-        let cause_marks = || marks.0.iter().filter(|mark| Some(mark.0) == *highlighted);
-        let Some((element, (_, line, _))) = node.cast::<Element>().zip(cause_marks().next()) else {
+        let cause_marks = || {
+            marks
+                .0
+                .iter()
+                .filter(|mark| Some(mark.cause) == *highlighted)
+        };
+        let Some((element, first_mark)) = node.cast::<Element>().zip(cause_marks().next()) else {
             return;
         };
         let (top, height) = (element.scroll_top(), element.client_height());
-        if !cause_marks().any(|(_, first, last)| {
-            last * LINE_HEIGHT + PADDING > top && (first - 1) * LINE_HEIGHT < top + height
-        }) {
-            element.set_scroll_top((line - 1) * LINE_HEIGHT - height / 3);
+        let is_visible = |mark: &Mark| {
+            mark.last * LINE_HEIGHT + PADDING > top && (mark.first - 1) * LINE_HEIGHT < top + height
+        };
+        if !cause_marks().any(is_visible) {
+            element.set_scroll_top((first_mark.first - 1) * LINE_HEIGHT - height / 3);
         }
     });
-    (
-        *top,
-        Callback::from(move |event: Event| {
-            top.set(event.target_unchecked_into::<Element>().scroll_top())
-        }),
-    )
+    let offset = *top;
+    let onscroll = Callback::from(move |event: Event| {
+        top.set(event.target_unchecked_into::<Element>().scroll_top());
+    });
+    (offset, onscroll)
 }

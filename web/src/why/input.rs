@@ -8,8 +8,10 @@ use wasm_bindgen::prelude::*;
 use web_sys::HtmlTextAreaElement;
 use yew::{Callback, NodeRef};
 
-/// The number of characters and lines above which typing in a single text area lags.
-const MAX_TEXTAREA_SIZE: (u32, i32) = (200_000, 2_000);
+/// The number of characters above which typing in a single text area lags.
+const MAX_TEXTAREA_CHARS: u32 = 200_000;
+/// The number of lines above which typing in a single text area lags.
+const MAX_TEXTAREA_LINES: i32 = 2_000;
 /// A chunk ends at the first line break after this many characters.
 const MIN_CHUNK_CHARS: u32 = 6_000;
 
@@ -18,7 +20,8 @@ const MIN_CHUNK_CHARS: u32 = 6_000;
 pub(super) struct Input {
     /// The text that was too long for the text area.
     pub(super) chunks: Vec<Chunk>,
-    pub(super) typed: JsString,
+    /// The contents of the text area.
+    pub(super) area_text: JsString,
 }
 
 // `Eq` lets `Rc` compare by pointer before comparing the contents.
@@ -34,7 +37,7 @@ pub(super) struct Chunk {
 impl Chunk {
     pub(super) fn new(text: JsString) -> Chunk {
         Chunk {
-            lines: lines(&text),
+            lines: count_lines(&text),
             text,
         }
     }
@@ -68,7 +71,14 @@ impl Editor {
         self.area.cast()
     }
 
-    pub(super) fn typed(&self) -> JsString {
+    pub(super) fn focus(&self) {
+        if let Some(area) = self.area() {
+            let _ = area.focus();
+        }
+    }
+
+    /// Returns the contents of the text area.
+    pub(super) fn area_text(&self) -> JsString {
         let value = self
             .area()
             .and_then(|area| Reflect::get(&area, &"value".into()).ok());
@@ -83,28 +93,30 @@ impl Editor {
     }
 
     fn input(&self) -> Option<Rc<Input>> {
-        let (chunks, typed) = (self.chunks.borrow().clone(), self.typed());
-        (!chunks.is_empty() || typed.trim().length() > 0).then(|| Rc::new(Input { chunks, typed }))
+        let chunks = self.chunks.borrow().clone();
+        let area_text = self.area_text();
+        (!chunks.is_empty() || area_text.trim().length() > 0)
+            .then(|| Rc::new(Input { chunks, area_text }))
     }
 
     /// Saves and reports an edit made by the reader.
-    pub(super) fn changed(&self) {
+    pub(super) fn notify_change(&self) {
         let input = self.input();
         DRAFT.set(input.clone());
         self.oninput.emit(input);
     }
 
     /// Replaces the whole input.
-    pub(super) fn replace(&self, chunks: Vec<Chunk>, typed: &JsString) {
+    pub(super) fn replace(&self, chunks: Vec<Chunk>, area_text: &JsString) {
         self.chunks.replace(chunks);
-        self.write(typed);
+        self.write(area_text);
         self.oninput.emit(self.input());
     }
 
     pub(super) fn show_example(&self, text: &str) {
         self.write(&text.into());
         EXAMPLE.set(self.input());
-        self.changed();
+        self.notify_change();
     }
 
     /// Returns whether the input is an unmodified example.
@@ -112,9 +124,10 @@ impl Editor {
         EXAMPLE.with_borrow(|example| example.is_some() && *example == self.input())
     }
 
-    pub(super) fn restore(&self) {
+    /// Restores the input from before the reader left for a lesson.
+    pub(super) fn restore_draft(&self) {
         if let Some(draft) = DRAFT.with_borrow(Clone::clone) {
-            self.replace(draft.chunks.clone(), &draft.typed);
+            self.replace(draft.chunks.clone(), &draft.area_text);
         }
     }
 
@@ -126,15 +139,15 @@ impl Editor {
 
     /// Returns whether `text` also fits in the text area.
     pub(super) fn fits(&self, text: &JsString) -> bool {
-        let all = self.typed().concat(text);
-        all.length() <= MAX_TEXTAREA_SIZE.0 && lines(&all) <= MAX_TEXTAREA_SIZE.1
+        let combined = self.area_text().concat(text);
+        combined.length() <= MAX_TEXTAREA_CHARS && count_lines(&combined) <= MAX_TEXTAREA_LINES
     }
 
     /// Ends the last line, so that the next output starts on a new one.
     pub(super) fn end_line(&self) {
-        let typed = self.typed();
-        if typed.length() > 0 && !typed.ends_with("\n", typed.length() as i32) {
-            self.write(&typed.concat(&"\n".into()));
+        let area_text = self.area_text();
+        if area_text.length() > 0 && !area_text.ends_with("\n", area_text.length() as i32) {
+            self.write(&area_text.concat(&"\n".into()));
         }
     }
 
@@ -146,15 +159,16 @@ impl Editor {
         }
         if self.fits(text) {
             self.end_line();
-            self.write(&self.typed().concat(text));
+            self.write(&self.area_text().concat(text));
         } else {
-            self.add_chunks(&self.typed());
+            self.add_chunks(&self.area_text());
             self.add_chunks(text);
             self.write(&"".into());
         }
-        self.changed();
+        self.notify_change();
     }
 
+    /// Splits `text` at line breaks and appends the pieces as chunks.
     fn add_chunks(&self, text: &JsString) {
         let mut from = 0;
         while from < text.length() {
@@ -170,7 +184,7 @@ impl Editor {
 }
 
 /// Returns the number of lines in `text`.
-pub(super) fn lines(text: &JsString) -> i32 {
+pub(super) fn count_lines(text: &JsString) -> i32 {
     text.split("\n").length() as i32
 }
 

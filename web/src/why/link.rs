@@ -46,63 +46,85 @@ pub(super) struct ShareProps {
     /// The reader's input.
     pub(super) input: Rc<Input>,
     /// The index of the diagnosis to share.
-    pub(super) shown: usize,
+    pub(super) selected: usize,
 }
 
 /// Builds the link, and shows its full contents before it is copied.
 #[component]
-pub(super) fn Share(ShareProps { lang, input, shown }: &ShareProps) -> Html {
+pub(super) fn Share(
+    ShareProps {
+        lang,
+        input,
+        selected,
+    }: &ShareProps,
+) -> Html {
     let lang = *lang;
-    let (open, replace) = (use_state(|| false), use_state(|| false));
+    let open = use_state(|| false);
+    let replace_names = use_state(|| false);
+    // `None` while the worker is busy, and `Some(None)` if it could not build a link.
     let link_text = use_state_eq(|| None::<Option<String>>);
-    use_effect_with(
-        open.then(|| {
-            (
-                input.clone(),
-                WorkerRequest::Link {
-                    shown: *shown,
-                    replace: *replace,
-                },
-            )
-        }),
-        {
-            let link_text = link_text.setter();
-            move |request| {
-                // Clear the old link, so that one with real names cannot be copied after the box is
-                // checked.
-                link_text.set(None);
-                let stale = Rc::new(Cell::new(false));
-                if let Some((input, request)) = request.clone() {
-                    let stale = stale.clone();
-                    spawn_local(async move {
-                        let text = worker::send(&input, &request).await;
-                        if !stale.get() {
-                            link_text.set(Some(text));
-                        }
-                    });
-                }
-                move || stale.set(true)
+
+    let request = WorkerRequest::Link {
+        selected: *selected,
+        replace_names: *replace_names,
+    };
+    use_effect_with(open.then(|| (input.clone(), request)), {
+        let link_text = link_text.setter();
+        move |request| {
+            // Clear the old link, so that one with real names cannot be copied after the box is
+            // checked.
+            link_text.set(None);
+            let stale = Rc::new(Cell::new(false));
+            if let Some((input, request)) = request.clone() {
+                let stale = stale.clone();
+                spawn_local(async move {
+                    let text = worker::send(&input, &request).await;
+                    if !stale.get() {
+                        link_text.set(Some(text));
+                    }
+                });
             }
-        },
-    );
+            move || stale.set(true)
+        }
+    });
+
     let toggle = |state: &UseStateHandle<bool>| {
         let state = state.clone();
         move |_: MouseEvent| state.set(!*state)
     };
     html! {
         <>
-            <button type="button" data-action="link" aria-expanded={open.to_string()} onclick={toggle(&open)}>
+            <button
+                type="button"
+                data-action="link"
+                aria-expanded={open.to_string()}
+                onclick={toggle(&open)}
+            >
                 <Icon shape={Shape::Link} />{ Label::Link.text(lang) }
             </button>
             if *open {
                 <div class="link">
-                    <label><input type="checkbox" checked={*replace} onclick={toggle(&replace)} />{ Label::Replace.text(lang) }</label>
+                    <label>
+                        <input
+                            type="checkbox"
+                            checked={*replace_names}
+                            onclick={toggle(&replace_names)}
+                        />
+                        { Label::ReplaceNames.text(lang) }
+                    </label>
                     if let Some(Some(text)) = &*link_text {
-                        <CopyButton {lang} action="copy-link" label={Label::CopyLink} text={url_for(text).unwrap_or_default()} />
+                        <CopyButton
+                            {lang}
+                            action="copy-link"
+                            label={Label::CopyLink}
+                            text={url_for(text).unwrap_or_default()}
+                        />
                         <p>{ Label::LinkContents.text(lang) }</p>
                         <pre tabindex="0">{ text }</pre>
+                    } else if link_text.is_some() {
+                        <p>{ Label::NoLink.text(lang) }</p>
                     } else {
-                        <p>{ (if link_text.is_some() { Label::NoLink } else { Label::Analyzing }).text(lang) }</p>
+                        <p>{ Label::Analyzing.text(lang) }</p>
                     }
                 </div>
             }

@@ -5,9 +5,10 @@ use tsunagu_diagnose::{LocalizedDiagnostic, LocalizedNextStep};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::why::{Label, within};
 
-pub(super) fn markdown(
+/// Renders the headline, causes, fixes and next steps.
+pub(super) fn render(
     diagnostic: &LocalizedDiagnostic,
-    ask: &[LocalizedNextStep],
+    next_steps: &[LocalizedNextStep],
     lang: Lang,
 ) -> String {
     let mut text = format!("**{}** {}\n\n", diagnostic.sentence, diagnostic.outlook);
@@ -19,7 +20,7 @@ pub(super) fn markdown(
         let _ = writeln!(text, "\n{}:\n", Label::Fixes.text(lang));
     }
     for fix in &diagnostic.fixes {
-        let after = fix
+        let duration = fix
             .after
             .map(|[_, latest]| format!(" ({})", within(latest, lang)))
             .unwrap_or_default();
@@ -28,16 +29,16 @@ pub(super) fn markdown(
             .as_ref()
             .map(|risk| format!(" {}: {risk}", Label::Risk.text(lang)))
             .unwrap_or_default();
-        let _ = writeln!(text, "- {}{after}{risk}", fix.sentence);
+        let _ = writeln!(text, "- {}{duration}{risk}", fix.sentence);
         for command in &fix.commands {
             let _ = writeln!(text, "  ```sh\n  {}\n  ```", command.replace('\n', "\n  "));
         }
     }
-    if !ask.is_empty() {
+    if !next_steps.is_empty() {
         let _ = writeln!(text, "\n{}:\n", Label::NextStep.text(lang));
     }
-    for ask in ask {
-        let _ = writeln!(text, "- {} `{}`", ask.instruction(lang), ask.command);
+    for step in next_steps {
+        let _ = writeln!(text, "- {} `{}`", step.instruction(lang), step.command);
     }
     text
 }
@@ -50,13 +51,15 @@ mod tests {
     #[test]
     fn tickets_and_quoted_lines_contain_no_credentials() {
         let input = "MountVolume.SetUp failed for volume \"v\" : mount -o user=bob,password=hunter2 failed\n";
-        let reply = respond(r#"{"Answer":{"lang":"en","shown":0}}"#, input)
+        let reply = respond(r#"{"Analyze":{"lang":"en","selected":0}}"#, input)
             .expect("the worker should respond");
         let Analysis {
-            answers, quotes, ..
-        } = serde_json::from_str(&reply).expect("JSON");
+            diagnostics,
+            quotes,
+            ..
+        } = serde_json::from_str(&reply).expect("the reply should be JSON");
         for text in [
-            markdown(&answers.items[0], &answers.next_steps, Lang::En),
+            render(&diagnostics.items[0], &diagnostics.next_steps, Lang::En),
             quotes.concat().concat(),
         ] {
             assert!(

@@ -24,109 +24,131 @@ pub(super) fn quorum_permalink(
     {
         return None;
     }
-    let host = |index: usize| DomainId::numbered(index as u8);
-    let member = |index, name: &str, learner: bool| {
-        (if learner {
-            Member::learner
-        } else {
-            Member::voter
-        })(name, Dependencies::all([host(index)]))
-    };
-    let (mut members, mut failed) = (Vec::new(), Domains::EMPTY);
-    for (index, item) in etcd.endpoints.iter().enumerate() {
-        let name = item.address.rsplit("//").next()?.trim_end_matches(":2379");
-        members.push(member(index, name, item.learner));
-        failed = if item.up {
-            failed
-        } else {
-            failed.with(host(index))
-        };
+
+    let (members, mut failed) = members(observed, count)?;
+    let is_list_complete = !etcd.members.is_empty() || etcd.requested_endpoints > 0 || count > 2;
+    if !is_list_complete || members.len() < count.max(etcd.requested_endpoints) {
+        return None;
     }
+
+    let mut domains: Vec<_> = members
+        .iter()
+        .map(|member| Domain {
+            name: member.name.clone(),
+            kind: DomainKind::Host,
+        })
+        .collect();
+    let network = domain_id(count);
+    let links = broken_links(observed, &members, network);
+    if !links.is_empty() {
+        domains.push(Domain {
+            name: "network".into(),
+            kind: DomainKind::Link,
+        });
+        failed = failed.with(network);
+    }
+
+    let leader = etcd
+        .endpoints
+        .iter()
+        .position(|endpoint| endpoint.is_leader)
+        .map(member_id);
+    let placement = Placement::new(domains, members, links).ok()?;
+    let plan = Plan::new(placement, Settings::default(), leader).ok()?;
+    let failure = (!failed.is_empty()).then_some(Command::Fail(failed));
+    let code = plan.permalink(&failure);
+
+    let has_leader = plan.replay(failure).now().leader().is_some();
+    let matches_diagnostic = if has_leader {
+        diagnostic.cause != Cause::QuorumLost
+    } else {
+        diagnostic.resolution == Resolution::Never
+    };
+    matches_diagnostic.then_some(code)
+}
+
+fn domain_id(index: usize) -> DomainId {
+    DomainId::numbered(index as u8)
+}
+
+fn member_id(index: usize) -> MemberId {
+    MemberId::numbered(index as u8)
+}
+
+/// Returns up to `count` members, each on its own host, and the hosts that are down.
+fn members(observed: &ObservedState, count: usize) -> Option<(Vec<Member>, Domains)> {
+    let etcd = &observed.etcd;
+    let new_member = |index, name: &str, is_learner: bool| {
+        let host = Dependencies::all([domain_id(index)]);
+        if is_learner {
+            Member::learner(name, host)
+        } else {
+            Member::voter(name, host)
+        }
+    };
+
+    let mut members = Vec::new();
+    let mut failed = Domains::EMPTY;
+    for (index, endpoint) in etcd.endpoints.iter().enumerate() {
+        let name = endpoint
+            .address
+            .rsplit("//")
+            .next()?
+            .trim_end_matches(":2379");
+        members.push(new_member(index, name, endpoint.learner));
+        if !endpoint.up {
+            failed = failed.with(domain_id(index));
+        }
+    }
+
     // An unstarted member has no endpoint.
-    for item in etcd
+    let without_endpoint = etcd
         .members
         .iter()
-        .filter(|item| etcd.endpoints.is_empty() || !item.started)
-        .take(count - members.len())
-    {
-        let process = if item.started {
+        .filter(|member| etcd.endpoints.is_empty() || !member.started);
+    for member in without_endpoint.take(count - members.len()) {
+        let process = if member.started {
             ProcessState::Started
         } else {
             ProcessState::Unstarted
         };
         members.push(Member {
             process,
-            ..member(members.len(), &item.name, item.learner)
+            ..new_member(members.len(), &member.name, member.learner)
         });
     }
-    let list_complete = !etcd.members.is_empty() || etcd.requested_endpoints > 0 || count > 2;
-    if !list_complete || members.len() < count.max(etcd.requested_endpoints) {
-        return None;
+    Some((members, failed))
+}
+
+/// Returns the links of the partitioned members, each of which depends on `network`.
+///
+/// If a majority responds, a member without a leader must be partitioned from the others.
+fn broken_links(observed: &ObservedState, members: &[Member], network: DomainId) -> Vec<Link> {
+    let endpoints = &observed.etcd.endpoints;
+    let voters = members
+        .iter()
+        .filter(|member| member.role == quorum::Role::Voter);
+    let responding = endpoints
+        .iter()
+        .filter(|endpoint| endpoint.up && !endpoint.learner);
+    if responding.count() < quorum::quorum(voters.count()) {
+        return Vec::new();
     }
-    let mut domains: Vec<_> = members
-        .iter()
-        .map(|item| Domain {
-            name: item.name.clone(),
-            kind: DomainKind::Host,
-        })
-        .collect();
-    // If a majority responds, a member without a leader must be partitioned from the others.
-    let up = etcd
-        .endpoints
-        .iter()
-        .filter(|item| item.up && !item.learner)
-        .count();
-    let has_quorum = up
-        >= quorum::quorum(
-            members
-                .iter()
-                .filter(|item| item.role == quorum::Role::Voter)
-                .count(),
-        );
-    let partitioned = |index: usize| {
-        has_quorum
-            && etcd
-                .endpoints
-                .get(index)
-                .is_some_and(|item| item.leaderless)
+
+    let is_partitioned = |index: usize| {
+        endpoints
+            .get(index)
+            .is_some_and(|endpoint| endpoint.leaderless)
     };
-    let id = |index: usize| MemberId::numbered(index as u8);
-    let pairs = (0..count)
+    (0..members.len())
         .flat_map(|b| (0..b).map(move |a| (a, b)))
-        .filter(|&(a, b)| partitioned(a) || partitioned(b));
-    let link = |(a, b)| Link {
-        ends: quorum::LinkEnds::Members(id(a), id(b)),
-        dependencies: Dependencies::all([host(count)]),
-        round_trip: Millis(1),
-    };
-    let links: Vec<Link> = pairs.map(link).collect();
-    if !links.is_empty() {
-        domains.push(Domain {
-            name: "network".into(),
-            kind: DomainKind::Link,
-        });
-        failed = failed.with(host(count));
-    }
-    let leader = etcd
-        .endpoints
-        .iter()
-        .position(|item| item.is_leader)
-        .map(id);
-    let plan = Plan::new(
-        Placement::new(domains, members, links).ok()?,
-        Settings::default(),
-        leader,
-    )
-    .ok()?;
-    let failure = (!failed.is_empty()).then_some(Command::Fail(failed));
-    let code = plan.permalink(&failure);
-    let writes = plan.replay(failure).now().leader().is_some();
-    let agrees = if writes {
-        diagnostic.cause != Cause::QuorumLost
-    } else {
-        diagnostic.resolution == Resolution::Never
-    };
-    agrees.then_some(code)
+        .filter(|&(a, b)| is_partitioned(a) || is_partitioned(b))
+        .map(|(a, b)| Link {
+            ends: quorum::LinkEnds::Members(member_id(a), member_id(b)),
+            dependencies: Dependencies::all([network]),
+            round_trip: Millis(1),
+        })
+        .collect()
 }
 
 #[cfg(test)]
@@ -152,17 +174,17 @@ mod tests {
                 "Failed to get the status of endpoint https://{name}:2379 (context deadline exceeded)\n"
             )
         };
-        let row = |name, leads, error| {
+        let row = |name, is_leader, error| {
             format!(
-                "https://{name}:2379, {name}, 3.5.21, 20 kB, {leads}, false, 2, 4, 4, {error}\n"
+                "https://{name}:2379, {name}, 3.5.21, 20 kB, {is_leader}, false, 2, 4, 4, {error}\n"
             )
         };
-        let alone = row("a", false, "etcdserver: no leader");
-        assert_eq!(votes(&(down("b") + &down("c") + &alone)), Some((1, 3)));
+        let leaderless = row("a", false, "etcdserver: no leader");
+        assert_eq!(votes(&(down("b") + &down("c") + &leaderless)), Some((1, 3)));
         assert_eq!(
-            votes(&(row("b", true, "") + &row("c", false, "") + &alone)),
+            votes(&(row("b", true, "") + &row("c", false, "") + &leaderless)),
             Some((2, 3))
         );
-        assert_eq!(votes(&alone), None, "the member count is unknown");
+        assert_eq!(votes(&leaderless), None, "the member count is unknown");
     }
 }

@@ -4,7 +4,7 @@
 //! stack of short text areas, and only those near the viewport are rendered.
 
 use super::highlights::{LINE_HEIGHT, Marks, PADDING, use_scroll};
-use super::input::{Chunk, Input, lines};
+use super::input::{Chunk, Input, count_lines};
 use js_sys::JsString;
 use std::rc::Rc;
 use tsunagu_i18n::{Lang, why as messages};
@@ -29,39 +29,51 @@ pub(super) struct LongTextProps {
     /// The index of the highlighted cause.
     pub(super) highlighted: Option<usize>,
     /// Called with the line under the cursor or pointer.
-    pub(super) online: Callback<i32>,
+    pub(super) on_line: Callback<i32>,
     /// Called with the index and new contents of an edited chunk.
     pub(super) onedit: Callback<(usize, Chunk)>,
 }
 
 /// An editor that scrolls and responds to typing equally fast at any length.
 #[component]
-pub(super) fn LongText(
-    LongTextProps {
+pub(super) fn LongText(props: &LongTextProps) -> Html {
+    let LongTextProps {
         lang,
         input,
         marks,
         highlighted,
-        online,
+        on_line,
         onedit,
-    }: &LongTextProps,
-) -> Html {
+    } = props;
     let node = use_node_ref();
     let (top, onscroll) = use_scroll(node.clone(), marks.clone(), *highlighted);
-    let (mut before, mut visible) = (0, Vec::new());
+    let mut lines_above = 0;
+    let mut visible = Vec::new();
     for (index, chunk) in input.chunks.iter().enumerate() {
-        if before * LINE_HEIGHT < top + RENDER_MARGIN
-            && (before + chunk.lines) * LINE_HEIGHT > top - RENDER_MARGIN
+        if lines_above * LINE_HEIGHT < top + RENDER_MARGIN
+            && (lines_above + chunk.lines) * LINE_HEIGHT > top - RENDER_MARGIN
         {
-            visible.push(html! { <ChunkField key={index} lang={*lang} {index} {before} chunk={chunk.clone()} {online} {onedit} /> });
+            visible.push(html! {
+                <ChunkField
+                    key={index}
+                    lang={*lang}
+                    {index}
+                    {lines_above}
+                    chunk={chunk.clone()}
+                    {on_line}
+                    {onedit}
+                />
+            });
         }
-        before += chunk.lines;
+        lines_above += chunk.lines;
     }
     html! {
         <div class="sheet long">
             { marks.render(*highlighted, top) }
             <div class="window" ref={node} {onscroll}>
-                <div style={format!("height: {}px", before * LINE_HEIGHT + 2 * PADDING)}>{ for visible }</div>
+                <div style={format!("height: {}px", lines_above * LINE_HEIGHT + 2 * PADDING)}>
+                    { for visible }
+                </div>
             </div>
         </div>
     }
@@ -72,37 +84,38 @@ struct ChunkFieldProps {
     lang: Lang,
     index: usize,
     /// The number of lines above this chunk.
-    before: i32,
+    lines_above: i32,
     chunk: Chunk,
-    online: Callback<i32>,
+    on_line: Callback<i32>,
     onedit: Callback<(usize, Chunk)>,
 }
 
+/// The text area for one chunk.
 #[component]
 fn ChunkField(props: &ChunkFieldProps) -> Html {
     let ChunkFieldProps {
         lang,
         index,
-        before,
+        lines_above,
         chunk,
-        online,
+        on_line,
         onedit,
     } = props.clone();
     let value = String::from(chunk.text.slice(0, MAX_CHUNK_CHARS));
     let width = value.lines().map(str::len).max().unwrap_or(0) + 8;
     let area = |event: &Event| event.target_unchecked_into::<HtmlTextAreaElement>();
-    let line = |area: &HtmlTextAreaElement| {
-        lines(
-            &JsString::from(area.value())
-                .slice(0, area.selection_start().ok().flatten().unwrap_or(0)),
-        )
+    let cursor_line = |area: &HtmlTextAreaElement| {
+        let cursor = area.selection_start().ok().flatten().unwrap_or(0);
+        count_lines(&JsString::from(area.value()).slice(0, cursor))
     };
     // The arrow keys move between chunks.
     let onkeydown = move |event: KeyboardEvent| {
         let area = area(&event);
         let (next, cursor) = match event.key().as_str() {
-            "ArrowUp" if line(&area) == 1 => (area.previous_element_sibling(), MAX_CHUNK_CHARS),
-            "ArrowDown" if line(&area) == chunk.lines => (area.next_element_sibling(), 0),
+            "ArrowUp" if cursor_line(&area) == 1 => {
+                (area.previous_element_sibling(), MAX_CHUNK_CHARS)
+            }
+            "ArrowDown" if cursor_line(&area) == chunk.lines => (area.next_element_sibling(), 0),
             _ => return,
         };
         if let Some(next) = next.map(JsCast::unchecked_into::<HtmlTextAreaElement>) {
@@ -112,18 +125,29 @@ fn ChunkField(props: &ChunkFieldProps) -> Html {
                 .and_then(|()| next.focus());
         }
     };
+    let style = format!(
+        "top: {}px; height: {}px; width: {width}ch",
+        PADDING + lines_above * LINE_HEIGHT,
+        chunk.lines * LINE_HEIGHT
+    );
+    let oninput =
+        onedit.reform(move |event: InputEvent| (index, Chunk::new(area(&event).value().into())));
+    let onkeyup =
+        on_line.reform(move |event: KeyboardEvent| lines_above + cursor_line(&area(&event)));
+    let onmousemove =
+        on_line.reform(move |event: MouseEvent| lines_above + event.offset_y() / LINE_HEIGHT + 1);
     html! {
         <textarea
-            style={format!("top: {}px; height: {}px; width: {width}ch", PADDING + before * LINE_HEIGHT, chunk.lines * LINE_HEIGHT)}
-            aria-label={messages::from_line(before + 1, lang)}
+            {style}
+            aria-label={messages::from_line(lines_above + 1, lang)}
             wrap="off"
             spellcheck="false"
             readonly={chunk.text.length() > MAX_CHUNK_CHARS}
             {value}
             {onkeydown}
-            oninput={onedit.reform(move |event: InputEvent| (index, Chunk::new(area(&event).value().into())))}
-            onkeyup={online.reform(move |event: KeyboardEvent| before + line(&area(&event)))}
-            onmousemove={online.reform(move |event: MouseEvent| before + event.offset_y() / LINE_HEIGHT + 1)}
+            {oninput}
+            {onkeyup}
+            {onmousemove}
         />
     }
 }

@@ -1,10 +1,10 @@
 // Appended to wasm-bindgen's script in the worker. The first message is the wasm module, and each
 // later one is a request.
 onmessage = ({ data: module }) => {
-  onmessage = ({ data: [question, texts], ports: [port] }) => {
+  onmessage = ({ data: [request, texts], ports: [port] }) => {
     let reply;
     try {
-      reply = wasm_bindgen.respond(question, texts.join('\n'));
+      reply = wasm_bindgen.respond(request, texts.join('\n'));
     } finally {
       port.postMessage(reply);
     }

@@ -19,36 +19,36 @@ use web_sys::{
 };
 use yew::platform::spawn_local;
 
+/// The Content Security Policy that blocks all requests.
 const POLICY: &str = "default-src 'none'; script-src 'wasm-unsafe-eval'; worker-src blob:; \
     style-src 'unsafe-inline'; img-src data:; form-action 'none'; base-uri 'none'";
 
 thread_local! {
-    static FILES: Promise = Promise::all(&["why-worker.js", "why-worker_bg.wasm"].map(fetch).iter().collect::<Array>());
+    static FILES: Promise = fetch_files();
     static WORKER: Promise = future_to_promise(spawn());
 }
 
 /// Fetches the worker's files, so that the input keeps working offline.
 pub(crate) fn preload() {
     // A failure is reported when the reader pastes something.
-    spawn_local(async { drop(JsFuture::from(FILES.with(Promise::clone)).await) });
+    spawn_local(async {
+        let _ = JsFuture::from(FILES.with(Promise::clone)).await;
+    });
 }
 
 /// Warms up the worker with an example, so that the first paste does not wait for WebAssembly
 /// compilation.
-pub(super) fn start() {
+pub(super) fn warm_up() {
     spawn_local(async {
         let input = Input {
             chunks: Vec::new(),
-            typed: EXAMPLES[0].1.into(),
+            area_text: EXAMPLES[0].1.into(),
         };
-        send::<Analysis>(
-            &input,
-            &WorkerRequest::Answer {
-                lang: String::new(),
-                shown: 0,
-            },
-        )
-        .await;
+        let request = WorkerRequest::Analyze {
+            lang: String::new(),
+            selected: 0,
+        };
+        send::<Analysis>(&input, &request).await;
     });
 }
 
@@ -68,7 +68,7 @@ pub(super) async fn send<T: DeserializeOwned>(input: &Input, request: &WorkerReq
         .chunks
         .iter()
         .map(|chunk| &chunk.text)
-        .chain([&input.typed])
+        .chain([&input.area_text])
         .collect();
     let message = Array::of2(&serde_json::to_string(request).ok()?.into(), &texts);
     worker
@@ -77,6 +77,12 @@ pub(super) async fn send<T: DeserializeOwned>(input: &Input, request: &WorkerReq
     let reply: MessageEvent = JsFuture::from(reply).await.ok()?.unchecked_into();
     channel.port1().close();
     serde_json::from_str(&reply.data().as_string()?).ok()
+}
+
+/// Fetches the worker's script and its WebAssembly module.
+fn fetch_files() -> Promise {
+    let files = ["why-worker.js", "why-worker_bg.wasm"].map(fetch);
+    Promise::all(&files.iter().collect::<Array>())
 }
 
 fn fetch(name: &'static str) -> Promise {
@@ -96,6 +102,7 @@ fn fetch(name: &'static str) -> Promise {
     })
 }
 
+/// Blocks all further requests from the document, and then starts the worker.
 async fn spawn() -> Result<JsValue, JsValue> {
     let files: Array = JsFuture::from(FILES.with(Promise::clone))
         .await?
@@ -104,10 +111,11 @@ async fn spawn() -> Result<JsValue, JsValue> {
     policy.set_attribute("http-equiv", "Content-Security-Policy")?;
     policy.set_attribute("content", POLICY)?;
     head().append_child(&policy)?;
-    let script = BlobPropertyBag::new();
-    script.set_type("text/javascript");
+
+    let options = BlobPropertyBag::new();
+    options.set_type("text/javascript");
     let parts = Array::of2(&files.get(0), &include_str!("worker.js").into());
-    let script = Blob::new_with_blob_sequence_and_options(&parts, &script)?;
+    let script = Blob::new_with_blob_sequence_and_options(&parts, &options)?;
     let worker = Worker::new(&Url::create_object_url_with_blob(&script)?)?;
     worker.post_message(&files.get(1))?;
     Ok(worker.into())

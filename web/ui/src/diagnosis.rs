@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 /// Returns the icon for how a wait resolves.
 #[must_use]
-pub fn shape(resolution: Resolution) -> Shape {
+pub fn resolution_icon(resolution: Resolution) -> Shape {
     match resolution {
         Resolution::Never => Shape::Cross,
         Resolution::Automatic => Shape::Clock,
@@ -23,9 +23,14 @@ pub fn shape(resolution: Resolution) -> Shape {
 
 /// Renders the headline: what is waiting for what, and whether it will recover.
 pub fn headline(diagnostic: &LocalizedDiagnostic) -> Html {
+    let shape = if diagnostic.deletes.is_empty() {
+        resolution_icon(diagnostic.resolution)
+    } else {
+        Shape::Cross
+    };
     html! {
         <h2 data-role="verdict">
-            <Icon shape={if diagnostic.deletes.is_empty() { shape(diagnostic.resolution) } else { Shape::Cross }} />
+            <Icon {shape} />
             <span>{ &diagnostic.sentence }{ " " }<em>{ &diagnostic.outlook }</em></span>
         </h2>
     }

@@ -5,47 +5,68 @@ use tsunagu_diagnose::{LocalizedDiagnostic, LocalizedFix, Pictures, Resolution};
 use tsunagu_i18n::watch::{self as messages, Label};
 use tsunagu_i18n::{Lang, why};
 use tsunagu_ui::components::{Icon, Shape};
-use tsunagu_ui::diagnosis::{TimelineView, headline, instructions, shape, slug};
+use tsunagu_ui::diagnosis::{TimelineView, headline, instructions, resolution_icon, slug};
 use yew::prelude::*;
 
 /// The number of objects listed per page.
 const PAGE_SIZE: usize = 8;
 
+/// Returns the `namespace/kind/name` that identifies an object in the URL.
 fn id(diagnostic: &LocalizedDiagnostic) -> String {
     format!("{}/{}", diagnostic.namespace, diagnostic.object)
 }
 
+/// One page of waiting objects, and the diagnosis of the selected one.
 #[component]
-pub(crate) fn Waits(ViewProps { view }: &ViewProps) -> Html {
-    let (lang, route, waits) = (view.lang, &view.route, &view.snapshot.diagnoses);
-    let skip = route.skip.filter(|skip| *skip < waits.len()).unwrap_or(0);
-    let Some(open) = waits
+pub(crate) fn WaitingObjects(ViewProps { view }: &ViewProps) -> Html {
+    let lang = view.lang;
+    let route = &view.route;
+    let diagnostics = &view.snapshot.diagnoses;
+    let skip = route
+        .skip
+        .filter(|skip| *skip < diagnostics.len())
+        .unwrap_or(0);
+    let Some(selected) = diagnostics
         .iter()
-        .find(|item| route.wait == Some(id(item)))
-        .or(waits.get(skip))
+        .find(|item| route.object == Some(id(item)))
+        .or(diagnostics.get(skip))
     else {
         return html! {};
     };
     let row = |item: &LocalizedDiagnostic| {
         html! {
             <li id={id(item)} data-ends={slug(item.resolution)}>
-                <a href={route.with(|target| (target.wait, target.fix) = (Some(id(item)), None))} aria-current={(id(item) == id(open)).then_some("true")}>
-                    <Icon shape={shape(item.resolution)} />
+                <a
+                    href={route.object_url(id(item), None)}
+                    aria-current={(id(item) == id(selected)).then_some("true")}
+                >
+                    <Icon shape={resolution_icon(item.resolution)} />
                     <span><b>{ &item.object }</b><small>{ &item.namespace }</small></span>
                     { countdown(item, lang) }
                 </a>
             </li>
         }
     };
-    let page = |skip, count, arrow| html! { <a class="pill" href={route.with(|target| (target.skip, target.wait) = (Some(skip), None))}>{ arrow }{ messages::more(count, lang) }</a> };
+    let page_link = |skip, count, arrow| {
+        let href = route.url_with(|route| {
+            route.skip = Some(skip);
+            route.object = None;
+        });
+        html! { <a class="pill" {href}>{ arrow }{ messages::more(count, lang) }</a> }
+    };
+    let remaining = diagnostics.len().saturating_sub(skip + PAGE_SIZE);
     html! {
         <section id="waits" class="why" aria-labelledby="headline">
             <nav aria-label={why::Label::Objects.text(lang)}>
-                <ul>{ for waits.iter().skip(skip).take(PAGE_SIZE).map(row) }</ul>
-                { (skip > 0).then(|| page(skip.saturating_sub(PAGE_SIZE), skip, "↑ ")) }
-                { (skip + PAGE_SIZE < waits.len()).then(|| page(skip + PAGE_SIZE, waits.len() - skip - PAGE_SIZE, "↓ ")) }
+                <ul>{ for diagnostics.iter().skip(skip).take(PAGE_SIZE).map(row) }</ul>
+                if skip > 0 {
+                    { page_link(skip.saturating_sub(PAGE_SIZE), skip, "↑ ") }
+                }
+                if remaining > 0 {
+                    { page_link(skip + PAGE_SIZE, remaining, "↓ ") }
+                }
             </nav>
-            { diagnostic(view, open) }
+            { diagnosis(view, selected) }
         </section>
     }
 }
@@ -58,27 +79,46 @@ fn countdown(diagnostic: &LocalizedDiagnostic, lang: Lang) -> Html {
         _ => ("?".into(), Label::Unknown),
     };
     let seconds = diagnostic.within.map(|[_, latest]| latest.to_string());
-    html! { <span class="countdown"><strong data-seconds={seconds}>{ value }</strong><small>{ label.text(lang) }</small></span> }
+    html! {
+        <span class="countdown">
+            <strong data-seconds={seconds}>{ value }</strong>
+            <small>{ label.text(lang) }</small>
+        </span>
+    }
 }
 
-fn diagnostic(view: &View, diagnostic: &LocalizedDiagnostic) -> Html {
+fn diagnosis(view: &View, diagnostic: &LocalizedDiagnostic) -> Html {
     let lang = view.lang;
     let pictures = tsunagu_diagnose::pictures(&view.snapshot.state, diagnostic);
+    let causes = diagnostic
+        .because
+        .iter()
+        .map(|reason| html! { <li>{ &reason.sentence }</li> });
+    let fixes = diagnostic
+        .fixes
+        .iter()
+        .enumerate()
+        .map(|fix| fix_item(view, diagnostic, fix, pictures.as_ref()));
     html! {
         <article class="answer" data-ends={slug(diagnostic.resolution)}>
             { headline(diagnostic) }
-            <ol class="chain">{ for diagnostic.because.iter().map(|reason| html! { <li>{ &reason.sentence }</li> }) }</ol>
+            <ol class="chain">
+                { for causes }
+            </ol>
             if let Some(pictures) = &pictures {
                 <TimelineView {lang} now={pictures.now.clone()} />
             }
             if !diagnostic.fixes.is_empty() {
                 <h3>{ why::Label::Fixes.text(lang) }</h3>
-                <ul class="ways">{ for diagnostic.fixes.iter().enumerate().map(|fix| fix_item(view, diagnostic, fix, pictures.as_ref())) }</ul>
+                <ul class="ways">
+                    { for fixes }
+                </ul>
             }
         </article>
     }
 }
 
+/// Renders a fix, with a link that previews its result.
 fn fix_item(
     view: &View,
     diagnostic: &LocalizedDiagnostic,
@@ -86,17 +126,24 @@ fn fix_item(
     pictures: Option<&Pictures>,
 ) -> Html {
     let (lang, route) = (view.lang, &view.route);
-    let previewed = route.fix == Some(index) && route.wait == Some(id(diagnostic));
+    let previewed = route.fix == Some(index) && route.object == Some(id(diagnostic));
     html! {
         <li>
             { instructions(fix, lang) }
-            if let Some(end) = pictures.and_then(|all| all.fixes.get(index)?.last()) {
-                <a class="pill" data-action="try" aria-current={previewed.then_some("true")} href={route.with(|target| (target.wait, target.fix) = (Some(id(diagnostic)), (!previewed).then_some(index)))}>
+            if let Some(end) = pictures.and_then(|pictures| pictures.fixes.get(index)?.last()) {
+                <a
+                    class="pill"
+                    data-action="try"
+                    aria-current={previewed.then_some("true")}
+                    href={route.object_url(id(diagnostic), (!previewed).then_some(index))}
+                >
                     <Icon shape={Shape::Play} />{ why::Label::Simulate.text(lang) }
                 </a>
                 if previewed {
                     <TimelineView {lang} now={end.picture.clone()} />
-                    <p class="caption">{ messages::forecast(&why::time_offset(end.at, lang), lang) }</p>
+                    <p class="caption">
+                        { messages::forecast(&why::time_offset(end.at, lang), lang) }
+                    </p>
                 }
             }
         </li>

@@ -13,38 +13,48 @@ use yew::prelude::*;
 /// The largest cluster in which every node is drawn.
 const MAX_NODES_TO_DRAW_ALL: usize = 6;
 /// The maximum number of unhealthy nodes drawn in a larger cluster.
-const MAX_TROUBLED_NODES: usize = 3;
+const MAX_UNHEALTHY_NODES: usize = 3;
 /// The maximum number of disks shown on a collapsed node.
 const MAX_COLLAPSED_DISKS: usize = 4;
 /// The maximum number of pods listed in a what-if result.
 const MAX_LISTED_PODS: usize = 12;
 
+/// The node cards, followed in a large cluster by a summary of each zone.
 #[component]
 pub(crate) fn Nodes(ViewProps { view }: &ViewProps) -> Html {
     let (lang, nodes) = (view.lang, &view.snapshot.nodes);
     let open = nodes
         .iter()
         .find(|node| view.route.node.as_ref() == Some(&node.name));
+    let is_large = nodes.len() > MAX_NODES_TO_DRAW_ALL;
     let mut drawn: Vec<&NodeOverview> = nodes
         .iter()
-        .filter(|node| nodes.len() <= MAX_NODES_TO_DRAW_ALL || node.needs_attention())
+        .filter(|node| !is_large || node.needs_attention())
         .collect();
-    if nodes.len() > MAX_NODES_TO_DRAW_ALL {
+    if is_large {
         drawn.sort_by_key(|node| node.state == NodeState::Healthy);
-        drawn.truncate(MAX_TROUBLED_NODES);
+        drawn.truncate(MAX_UNHEALTHY_NODES);
     }
     drawn.retain(|node| Some(*node) != open);
+
     let mut zones: BTreeMap<&str, Vec<&NodeOverview>> = BTreeMap::new();
-    for node in nodes.iter().filter(|_| nodes.len() > MAX_NODES_TO_DRAW_ALL) {
-        zones
-            .entry(node.zone.as_deref().unwrap_or_default())
-            .or_default()
-            .push(node);
+    if is_large {
+        for node in nodes {
+            let name = node.zone.as_deref().unwrap_or_default();
+            zones.entry(name).or_default().push(node);
+        }
     }
+    let cards = open
+        .into_iter()
+        .chain(drawn)
+        .map(|node| card(view, node, Some(node) == open));
+
     html! {
         <section id="nodes">
             <h2>{ Label::Nodes.text(lang) }<small>{ counts(nodes.iter(), lang) }</small></h2>
-            <div class="nodes">{ for open.into_iter().chain(drawn).map(|node| card(view, node, Some(node) == open)) }</div>
+            <div class="nodes">
+                { for cards }
+            </div>
             { for zones.iter().map(|(name, nodes)| zone(view, name, nodes)) }
         </section>
     }
@@ -64,11 +74,18 @@ fn counts<'n>(nodes: impl ExactSizeIterator<Item = &'n NodeOverview>, lang: Lang
 /// Renders a zone with one tile per node, showing its number of disks.
 fn zone(view: &View, name: &str, nodes: &[&NodeOverview]) -> Html {
     let tile = |node: &&NodeOverview| {
-        let href = view
-            .route
-            .with(|route| (route.node, route.what_if) = (Some(node.name.clone()), None));
+        let href = view.route.node_url(Some(&node.name), None);
+        let class = classes!(
+            node.needs_attention().then_some("troubled"),
+            (node.state != NodeState::Healthy).then_some("silent")
+        );
         html! {
-            <a class={classes!(node.needs_attention().then_some("troubled"), (node.state != NodeState::Healthy).then_some("silent"))} title={node.name.clone()} aria-label={format!("{}: {}", node.name, attached_count(node))} {href}>
+            <a
+                {class}
+                title={node.name.clone()}
+                aria-label={format!("{}: {}", node.name, attached_count(node))}
+                {href}
+            >
                 { attached_count(node) }
             </a>
         }
@@ -81,47 +98,74 @@ fn zone(view: &View, name: &str, nodes: &[&NodeOverview]) -> Html {
     }
 }
 
+/// Renders a node with its disks. An expanded node shows all of them, and any what-if result.
 fn card(view: &View, node: &NodeOverview, open: bool) -> Html {
     let lang = view.lang;
-    let trouble = match node.state {
+    let problem = match node.state {
         NodeState::Unreachable => Some(why::Label::Unreachable.text(lang)),
         NodeState::Deleted => Some(why::Label::Deleted.text(lang)),
         _ => node.cordoned.then_some(Label::Cordoned.text(lang)),
     };
-    let shown = if open {
+    let visible_disks = if open {
         node.volumes.len()
     } else {
         node.volumes.len().min(MAX_COLLAPSED_DISKS)
     };
     let toggle = view
         .route
-        .with(|route| (route.node, route.what_if) = ((!open).then(|| node.name.clone()), None));
-    let action = |(action, label): (WhatIfAction, Label)| {
-        let href = view
-            .route
-            .with(|route| (route.node, route.what_if) = (Some(node.name.clone()), Some(action)));
-        html! { <a class="pill" aria-current={(open && view.route.what_if == Some(action)).then_some("true")} {href}>{ label.text(lang) }</a> }
+        .node_url((!open).then_some(node.name.as_str()), None);
+    let action_link = |(action, label): (WhatIfAction, Label)| {
+        let href = view.route.node_url(Some(&node.name), Some(action));
+        html! {
+            <a
+                class="pill"
+                aria-current={(open && view.route.what_if == Some(action)).then_some("true")}
+                {href}
+            >
+                { label.text(lang) }
+            </a>
+        }
     };
-    let zone = node
-        .zone
-        .as_ref()
-        .map(|_| (WhatIfAction::LoseZone, Label::IfZoneLost));
+    let mut actions = vec![
+        (WhatIfAction::Drain, Label::IfDrained),
+        (WhatIfAction::Lose, Label::IfLost),
+    ];
+    if node.zone.is_some() {
+        actions.push((WhatIfAction::LoseZone, Label::IfZoneLost));
+    }
+    let can_simulate = node.state == NodeState::Healthy
+        && !node.volumes.is_empty()
+        && view.source.forbidden.is_empty();
+    let toggle_label = if open {
+        Label::Close.text(lang).into()
+    } else {
+        messages::more(node.volumes.len() - visible_disks, lang)
+    };
+
     html! {
-        <div id={format!("node/{}", node.name)} class={classes!("node", open.then_some("open"))} data-node={node.name.clone()}>
-            <header><b>{ &node.name }</b><span>{ node.zone.clone() }</span><em>{ trouble }</em></header>
+        <div
+            id={format!("node/{}", node.name)}
+            class={classes!("node", open.then_some("open"))}
+            data-node={node.name.clone()}
+        >
+            <header>
+                <b>{ &node.name }</b>
+                <span>{ node.zone.clone() }</span>
+                <em>{ problem }</em>
+            </header>
             <div class="docks">
-                { for node.volumes[..shown].iter().map(|disk| disk_slot(disk, lang)) }
+                { for node.volumes[..visible_disks].iter().map(|disk| disk_slot(disk, lang)) }
                 if node.volumes.is_empty() {
                     <Disk volume={None::<AttrValue>} empty={Label::NoDisk.text(lang)} />
                 }
             </div>
             <div class="trials">
-                if node.state == NodeState::Healthy && !node.volumes.is_empty() && view.source.forbidden.is_empty() {
+                if can_simulate {
                     <span>{ Label::WhatIf.text(lang) }</span>
-                    { for [(WhatIfAction::Drain, Label::IfDrained), (WhatIfAction::Lose, Label::IfLost)].into_iter().chain(zone).map(action) }
+                    { for actions.into_iter().map(action_link) }
                 }
-                if open || shown < node.volumes.len() {
-                    <a class="pill toggle" href={toggle}>{ if open { Label::Close.text(lang).into() } else { messages::more(node.volumes.len() - shown, lang) } }</a>
+                if open || visible_disks < node.volumes.len() {
+                    <a class="pill toggle" href={toggle}>{ toggle_label }</a>
                 }
             </div>
             { view.route.what_if.filter(|_| open).map(|action| what_if(view, node, action)) }
@@ -131,16 +175,28 @@ fn card(view: &View, node: &NodeOverview, open: bool) -> Html {
 
 fn disk_slot(disk: &VolumeOverview, lang: Lang) -> Html {
     html! {
-        <div class="dock" title={format!("{}/{}", disk.namespace, disk.claim)} data-claim={disk.claim.clone()} data-attached={disk.attached_here.to_string()}>
-            <Disk volume={disk.attached_here.then(|| AttrValue::from(disk.claim.clone()))} empty={Label::NoDisk.text(lang)} />
+        <div
+            class="dock"
+            title={format!("{}/{}", disk.namespace, disk.claim)}
+            data-claim={disk.claim.clone()}
+            data-attached={disk.attached_here.to_string()}
+        >
+            <Disk
+                volume={disk.attached_here.then(|| AttrValue::from(disk.claim.clone()))}
+                empty={Label::NoDisk.text(lang)}
+            />
             if let Some(holder) = &disk.held_by {
-                <p class="refused"><Icon shape={Shape::Cross} /><span>{ messages::held_by(holder, lang) }</span></p>
+                <p class="refused">
+                    <Icon shape={Shape::Cross} />
+                    <span>{ messages::held_by(holder, lang) }</span>
+                </p>
             }
-            <Pods {lang} pods={disk.pods.clone()} wired={disk.attached_here} />
+            <Pods {lang} pods={disk.pods.clone()} attached={disk.attached_here} />
         </div>
     }
 }
 
+/// Simulates an action on a node and renders the result.
 fn what_if(view: &View, node: &NodeOverview, kind: WhatIfAction) -> Html {
     let lang = view.lang;
     let action = match kind {
@@ -161,22 +217,27 @@ fn what_if(view: &View, node: &NodeOverview, kind: WhatIfAction) -> Html {
         html! {
             <li data-ends={resolution}>
                 <strong>{ pod.when(lang) }</strong>
-                <span><b>{ &pod.namespace }{ "/" }{ &pod.pod }</b>{ " " }{ pod.because.join(" ") }</span>
+                <span>
+                    <b>{ &pod.namespace }{ "/" }{ &pod.pod }</b>
+                    { " " }
+                    { pod.because.join(" ") }
+                </span>
             </li>
         }
     };
-    let finding = |resolution: &'static str, label: Label, sentences: &[String]| {
+    let finding = |resolution: &'static str, label: Label, items: &[String]| {
         html! {
-            for sentence in sentences.iter().take(MAX_LISTED_PODS) {
-                <li data-ends={resolution}><strong>{ label.text(lang) }</strong><span>{ sentence }</span></li>
+            for item in items.iter().take(MAX_LISTED_PODS) {
+                <li data-ends={resolution}>
+                    <strong>{ label.text(lang) }</strong>
+                    <span>{ item }</span>
+                </li>
             }
         }
     };
-    let notes = [
-        vec![Label::Untouched.text(lang).into()],
-        report.assumes.clone(),
-    ]
-    .concat();
+    let mut notes = vec![Label::Untouched.text(lang).to_owned()];
+    notes.extend_from_slice(&report.assumes);
+
     html! {
         <div class="outcome" data-role="what-if">
             <h3>{ &report.sentence }</h3>

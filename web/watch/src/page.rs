@@ -1,6 +1,6 @@
 //! The page layout: the waiting objects, the timeline and the nodes.
 
-use crate::diagnostics::Waits;
+use crate::diagnostics::WaitingObjects;
 use crate::nodes::Nodes;
 use crate::route::Route;
 use crate::timeline::{History, Slider, format_time};
@@ -21,6 +21,7 @@ pub(crate) struct View {
     /// The snapshot at the time that the route selects.
     pub(crate) snapshot: Arc<Snapshot>,
     pub(crate) source: Source,
+    /// The start and end of the recording.
     pub(crate) span: (Time, Time),
     pub(crate) transitions: Vec<Transition>,
 }
@@ -33,24 +34,20 @@ impl View {
             |at| session.snapshot_at(at),
         );
         let recording = session.recording();
-        let (source, span, transitions) = (
-            recording.source().clone(),
-            recording.span(),
-            recording.transitions().into(),
-        );
+
         View {
             lang: session.lang,
             route,
             status,
             snapshot,
-            source,
-            span,
-            transitions,
+            source: recording.source().clone(),
+            span: recording.span(),
+            transitions: recording.transitions().into(),
         }
     }
 
     /// Returns whether the page shows the present state of a connected cluster.
-    pub(crate) fn live(&self) -> bool {
+    pub(crate) fn is_live(&self) -> bool {
         self.route.follows_cluster() && self.status.connection == Connection::Live
     }
 }
@@ -66,7 +63,8 @@ impl PartialEq for ViewProps {
     }
 }
 
-pub(crate) async fn document(view: View) -> String {
+/// Renders the whole HTML document.
+pub(crate) async fn render(view: View) -> String {
     let html = LocalServerRenderer::<Page>::with_props(ViewProps { view: view.into() })
         .hydratable(false)
         .render()
@@ -89,6 +87,7 @@ fn Page(ViewProps { view }: &ViewProps) -> Html {
         .namespace
         .as_deref()
         .unwrap_or(Label::AllNamespaces.text(lang));
+    let updated_at = format_time(status.snapshot.at);
     html! {
         <html lang={lang.tag()}>
             <head>
@@ -101,25 +100,39 @@ fn Page(ViewProps { view }: &ViewProps) -> Html {
                 <script type="module" src="watch.js"></script>
             </head>
             <body>
-                <div class="page wide watch" data-version={status.version.to_string()} data-follows={view.route.follows_cluster().to_string()} data-live={view.live().to_string()} data-copied={tsunagu_i18n::Label::Copied.text(lang)}>
+                <div
+                    class="page wide watch"
+                    data-version={status.version.to_string()}
+                    data-follows={view.route.follows_cluster().to_string()}
+                    data-live={view.is_live().to_string()}
+                    data-copied={tsunagu_i18n::Label::Copied.text(lang)}
+                >
                     <header class="banner">
                         <Brand href="?" />
                         <span class="source"><b>{ &source.context }</b>{ " · " }{ scope }</span>
-                        <a href="recording.jsonl" download="tsunagu-recording.jsonl">{ Label::Save.text(lang) }</a>
+                        <a href="recording.jsonl" download="tsunagu-recording.jsonl">
+                            { Label::Save.text(lang) }
+                        </a>
                     </header>
                     <main>
                         <Slider view={view.clone()} />
                         <div role="status">
-                            <p class="notice" id="stopped" hidden=true>{ Label::Stopped.text(lang) }</p>
+                            <p class="notice" id="stopped" hidden=true>
+                                { Label::Stopped.text(lang) }
+                            </p>
                             if let Connection::Lost(reason) = &status.connection {
-                                <p class="notice" id="lost">{ messages::disconnected(&format_time(status.snapshot.at), reason, lang) }</p>
+                                <p class="notice" id="lost">
+                                    { messages::disconnected(&updated_at, reason, lang) }
+                                </p>
                             }
                             if !source.forbidden.is_empty() {
-                                <p class="notice" id="forbidden">{ messages::forbidden(&source.forbidden, lang) }</p>
+                                <p class="notice" id="forbidden">
+                                    { messages::forbidden(&source.forbidden, lang) }
+                                </p>
                             }
                             <h1 id="headline">{ headline }</h1>
                         </div>
-                        <Waits view={view.clone()} />
+                        <WaitingObjects view={view.clone()} />
                         <Nodes view={view.clone()} />
                         <History view={view.clone()} />
                     </main>

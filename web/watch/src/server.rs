@@ -98,16 +98,15 @@ async fn guard(
             .any(|host| *value == format!("{scheme}{host}:{port}"))
     };
     let request_token = request.uri().path().split('/').nth(1).unwrap_or_default();
-    let allowed = request
-        .headers()
+    let headers = request.headers();
+    let host_ok = headers
         .get(header::HOST)
-        .is_some_and(|host| is_own_origin("", host))
-        && request
-            .headers()
-            .get(header::ORIGIN)
-            .is_none_or(|origin| is_own_origin("http://", origin))
-        && request_token.as_bytes().ct_eq(token.as_bytes()).into();
-    if !allowed {
+        .is_some_and(|host| is_own_origin("", host));
+    let origin_ok = headers
+        .get(header::ORIGIN)
+        .is_none_or(|origin| is_own_origin("http://", origin));
+    let token_ok = bool::from(request_token.as_bytes().ct_eq(token.as_bytes()));
+    if !(host_ok && origin_ok && token_ok) {
         return (
             StatusCode::FORBIDDEN,
             "Open the URL that `tsunagu watch` printed.\n",
@@ -130,15 +129,14 @@ async fn page(
     Query(poll): Query<Poll>,
 ) -> Result<Html<String>, StatusCode> {
     let mut status = session.status();
-    let _ = tokio::time::timeout(
-        LONG_POLL,
-        status.wait_for(|status| Some(status.version) != poll.after),
-    )
-    .await;
+    let changed = status.wait_for(|status| Some(status.version) != poll.after);
+    // After a timeout, the unchanged page is rendered.
+    let _ = tokio::time::timeout(LONG_POLL, changed).await;
+
     // Simulation is slow and Yew components are not `Send`, so render on a blocking thread.
     let render = move || {
         Handle::current()
-            .block_on(LocalSet::new().run_until(page::document(View::new(&session, route))))
+            .block_on(LocalSet::new().run_until(page::render(View::new(&session, route))))
     };
     spawn_blocking(render)
         .await
@@ -147,9 +145,9 @@ async fn page(
 }
 
 async fn recording(State(session): State<Arc<Session>>) -> impl IntoResponse {
-    let saved = spawn_blocking(move || session.recording().to_jsonl()).await;
+    let jsonl = spawn_blocking(move || session.recording().to_jsonl()).await;
     (
         [(header::CONTENT_TYPE, "application/jsonl")],
-        saved.map_err(|_| StatusCode::INTERNAL_SERVER_ERROR),
+        jsonl.map_err(|_| StatusCode::INTERNAL_SERVER_ERROR),
     )
 }

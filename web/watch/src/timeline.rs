@@ -26,26 +26,44 @@ pub fn format_time(at: Time) -> String {
 /// A slider over the whole recording, with a marker wherever an object started waiting.
 #[component]
 pub(crate) fn Slider(ViewProps { view }: &ViewProps) -> Html {
-    let (lang, (from, to), at) = (view.lang, view.span, view.snapshot.at);
+    let lang = view.lang;
+    let (from, to) = view.span;
+    let at = view.snapshot.at;
     let seconds = |at: Time| (at - from + 999) / 1000;
     let started = view
         .transitions
         .iter()
         .filter(|transition| transition.kind == TransitionKind::Began);
+    // Markers are rounded to half a percent of the width, so that their number is bounded.
     let marks: BTreeSet<Time> = started
         .map(|transition| (transition.at - from) * 200 / (to - from).max(1))
         .collect();
-    let (state, back) = match view.status.connection {
+    let (status_label, return_label) = match view.status.connection {
         Connection::Live => (Label::Live, Label::ToLive),
         Connection::Lost(_) => (Label::Offline, Label::ToEnd),
         Connection::None => (Label::Recorded, Label::ToEnd),
     };
+    let label = if view.route.follows_cluster() {
+        status_label
+    } else {
+        return_label
+    };
+    let latest_url = view.route.url_with(|route| {
+        route.at = None;
+        route.what_if = None;
+        route.fix = None;
+    });
+    let markers = marks.iter().map(|&mark| {
+        let x = format!("{}%", mark as f32 / 2.0);
+        html! { <circle cx={x} cy="4" r="3" /> }
+    });
+
     html! {
         <div class="slider">
             <time>{ format_time(from) }</time>
             <div>
                 <svg aria-hidden="true">
-                    { for marks.iter().map(|mark| html! { <circle cx={format!("{}%", *mark as f32 / 2.0)} cy="4" r="3" /> }) }
+                    { for markers }
                 </svg>
                 <input
                     type="range"
@@ -58,8 +76,13 @@ pub(crate) fn Slider(ViewProps { view }: &ViewProps) -> Html {
                 />
             </div>
             <time class="shown-at">{ format_time(at) }</time>
-            <a class="pill" data-action="live" aria-current={view.route.follows_cluster().then_some("time")} href={view.route.with(|to| (to.at, to.what_if, to.fix) = (None, None, None))}>
-                { if view.route.follows_cluster() { state } else { back }.text(lang) }
+            <a
+                class="pill"
+                data-action="live"
+                aria-current={view.route.follows_cluster().then_some("time")}
+                href={latest_url}
+            >
+                { label.text(lang) }
             </a>
         </div>
     }
@@ -77,12 +100,10 @@ pub(crate) fn History(ViewProps { view }: &ViewProps) -> Html {
         .max(MAX_LISTED_TRANSITIONS)
         .min(view.transitions.len());
     let row = |transition: &Transition| {
-        let to = |at| {
-            Route::default().with(|to| {
-                (to.at, to.wait) = (
-                    Some(at),
-                    Some(format!("{}/{}", transition.namespace, transition.object)),
-                )
+        let url_at = |at| {
+            Route::default().url_with(|route| {
+                route.at = Some(at);
+                route.object = Some(format!("{}/{}", transition.namespace, transition.object));
             })
         };
         let (shape, label, at) = match transition.kind {
@@ -92,18 +113,35 @@ pub(crate) fn History(ViewProps { view }: &ViewProps) -> Html {
         };
         html! {
             <li>
-                <a href={to(at)} data-top=""><time>{ format_time(transition.at) }</time><Icon {shape} /><span><b>{ &transition.object }</b>{ " " }{ label.text(lang) }</span></a>
+                <a href={url_at(at)} data-top="">
+                    <time>{ format_time(transition.at) }</time>
+                    <Icon {shape} />
+                    <span><b>{ &transition.object }</b>{ " " }{ label.text(lang) }</span>
+                </a>
                 if transition.kind == TransitionKind::Began && transition.at > view.span.0 {
-                    <a class="pill" data-action="before" data-top="" href={to(transition.at - 2000)}>{ Label::Before.text(lang) }</a>
+                    <a
+                        class="pill"
+                        data-action="before"
+                        data-top=""
+                        href={url_at(transition.at - 2000)}
+                    >
+                        { Label::Before.text(lang) }
+                    </a>
                 }
             </li>
         }
     };
+    let listed = view.transitions[..end]
+        .iter()
+        .rev()
+        .take(MAX_LISTED_TRANSITIONS);
     html! {
         if end > 0 {
             <section id="history">
                 <h2>{ Label::History.text(lang) }</h2>
-                <ol>{ for view.transitions[..end].iter().rev().take(MAX_LISTED_TRANSITIONS).map(row) }</ol>
+                <ol>
+                    { for listed.map(row) }
+                </ol>
             </section>
         }
     }

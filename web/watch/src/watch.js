@@ -3,18 +3,27 @@
 
 const page = document.querySelector(".watch");
 const slider = page.querySelector("input[type=range]");
-let following = new AbortController();
-let received = performance.now();
+let abortController = new AbortController();
+let receivedAt = performance.now();
 let dragging = false;
-let scrubbing = null;
+let throttleTimer = null;
 
 /** Updates `old` in place to equal `fresh`. Children are matched by id, or else by order. */
 function patch(old, fresh) {
-  if (old.isEqualNode(fresh) || (old === slider && (dragging || scrubbing))) return;
-  if (old.nodeType === Node.TEXT_NODE) return void (old.data = fresh.data);
-  for (const name of old.getAttributeNames()) if (!fresh.hasAttribute(name)) old.removeAttribute(name);
-  for (const { name, value } of fresh.attributes) if (old.getAttribute(name) !== value) old.setAttribute(name, value);
+  if (old.isEqualNode(fresh) || (old === slider && (dragging || throttleTimer))) return;
+  if (old.nodeType === Node.TEXT_NODE) {
+    old.data = fresh.data;
+    return;
+  }
+
+  for (const name of old.getAttributeNames()) {
+    if (!fresh.hasAttribute(name)) old.removeAttribute(name);
+  }
+  for (const { name, value } of fresh.attributes) {
+    if (old.getAttribute(name) !== value) old.setAttribute(name, value);
+  }
   if (old === slider) slider.value = slider.defaultValue;
+
   const unused = [...old.childNodes];
   const children = [...fresh.childNodes].map((child) => {
     const index = unused.findIndex((node) => node.nodeName === child.nodeName && node.id === child.id);
@@ -22,14 +31,18 @@ function patch(old, fresh) {
     patch(unused[index], child);
     return unused.splice(index, 1)[0];
   });
-  unused.forEach((child) => child.remove());
-  children.forEach((child, index) => old.childNodes[index] === child || old.insertBefore(child, old.childNodes[index] ?? null));
+  for (const child of unused) child.remove();
+  for (const [index, child] of children.entries()) {
+    const current = old.childNodes[index] ?? null;
+    if (current !== child) old.insertBefore(child, current);
+  }
 }
 
 /** Renders the view that the URL selects. If that is the live view, keeps it up to date. */
 async function follow(onRendered = () => {}) {
-  following.abort();
-  const { signal } = (following = new AbortController());
+  abortController.abort();
+  abortController = new AbortController();
+  const { signal } = abortController;
   const query = new URLSearchParams(location.search);
   page.ariaBusy = "true";
   try {
@@ -38,7 +51,7 @@ async function follow(onRendered = () => {}) {
       const fresh = new DOMParser().parseFromString(await response.text(), "text/html");
       patch(page, fresh.querySelector(".watch"));
       document.title = fresh.title;
-      received = performance.now();
+      receivedAt = performance.now();
       if (!query.has("after")) onRendered();
       query.set("after", page.dataset.version);
     } while (page.dataset.follows === "true");
@@ -46,7 +59,9 @@ async function follow(onRendered = () => {}) {
     if (signal.aborted) return;
     page.querySelector("#stopped").hidden = false;
     page.dataset.live = page.ariaBusy = "false";
-    setTimeout(() => signal.aborted || follow(), 3000);
+    setTimeout(() => {
+      if (!signal.aborted) follow();
+    }, 3000);
   }
 }
 
@@ -55,7 +70,9 @@ page.addEventListener("click", async (event) => {
   if (link && !event.ctrlKey && !event.metaKey && !event.shiftKey) {
     event.preventDefault();
     history.pushState(null, "", link.href);
-    const scrollTarget = "top" in link.dataset ? ".banner" : link.closest("#nodes") ? ".node.open" : null;
+    let scrollTarget = null;
+    if ("top" in link.dataset) scrollTarget = ".banner";
+    else if (link.closest("#nodes")) scrollTarget = ".node.open";
     follow(() => {
       if (link.isConnected) link.focus({ preventScroll: true });
       if (scrollTarget) page.querySelector(scrollTarget)?.scrollIntoView({ block: "nearest" });
@@ -70,8 +87,8 @@ page.addEventListener("click", async (event) => {
 
 slider.addEventListener("input", () => {
   // Throttle requests, because one drag fires hundreds of events.
-  scrubbing ??= setTimeout(() => {
-    scrubbing = null;
+  throttleTimer ??= setTimeout(() => {
+    throttleTimer = null;
     const query = new URLSearchParams(location.search);
     query.delete("what_if");
     query.set("at", Number(slider.dataset.from) + 1000 * slider.valueAsNumber);
@@ -84,10 +101,11 @@ slider.addEventListener("pointerdown", () => (dragging = true));
 for (const end of ["pointerup", "pointercancel"]) addEventListener(end, () => (dragging = false));
 addEventListener("popstate", () => follow());
 
+// Counts down the remaining time of each wait between updates.
 setInterval(() => {
   if (page.dataset.live !== "true") return;
   for (const clock of page.querySelectorAll("[data-seconds]")) {
-    const remaining = Math.max(0, clock.dataset.seconds - Math.floor((performance.now() - received) / 1000));
+    const remaining = Math.max(0, clock.dataset.seconds - Math.floor((performance.now() - receivedAt) / 1000));
     clock.textContent = `${Math.floor(remaining / 60)}:${String(remaining % 60).padStart(2, "0")}`;
   }
 }, 250);

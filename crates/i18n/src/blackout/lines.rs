@@ -1,7 +1,7 @@
 //! Renders the outage report line by line, most urgent findings first.
 
 use super::messages::{AvailabilityText, Fragment, Phrase, SessionStatusText};
-use super::{join_names, machine, node_name, nodes, recovery_time, workload_name};
+use super::{join_names, machine_name, node_list, node_name, recovery_time, workload_name};
 use crate::Lang;
 use crate::template::fill;
 use tsunagu_lessons::blackout::{
@@ -11,33 +11,29 @@ use tsunagu_lessons::blackout::{
 use tsunagu_model::{Model, cluster, quorum};
 
 /// Returns each finding followed by its reasons, from the symptom down to the root cause.
-pub(super) fn lines(world: &World, report: &OutageReport, lang: Lang) -> Vec<String> {
+pub(super) fn findings(world: &World, report: &OutageReport, lang: Lang) -> Vec<String> {
     let writer = Writer {
         world,
         report,
         lang,
     };
-    let sessions = report.sessions.iter().enumerate();
+    let apps = report.apps.iter().map(|app| writer.app(app));
+    let volumes = report.volumes.iter().map(|volume| writer.volume(volume));
+    let sessions = report
+        .sessions
+        .iter()
+        .enumerate()
+        .map(|(index, session)| writer.session(index, session));
+    let balancers = report
+        .balancers
+        .iter()
+        .flat_map(|balancer| writer.balancer(balancer));
+
     let mut lines = writer.writes();
-    lines.extend(group_lines(
-        report.apps.iter().map(|app| writer.app(app)),
-        lang,
-    ));
-    lines.extend(group_lines(
-        report.volumes.iter().map(|item| writer.volume(item)),
-        lang,
-    ));
-    lines.extend(group_lines(
-        sessions.map(|(index, item)| writer.session(index, item)),
-        lang,
-    ));
-    lines.extend(group_lines(
-        report
-            .balancers
-            .iter()
-            .flat_map(|balancer| writer.balancer(balancer)),
-        lang,
-    ));
+    lines.extend(group_lines(apps, lang));
+    lines.extend(group_lines(volumes, lang));
+    lines.extend(group_lines(sessions, lang));
+    lines.extend(group_lines(balancers, lang));
     lines
 }
 
@@ -50,28 +46,28 @@ struct Line {
 }
 
 /// Preserves the name placeholder while the others are filled.
-const NAME_PLACEHOLDER: (&str, &str) = ("what", "{what}");
+const NAME_PLACEHOLDER: (&str, &str) = ("names", "{names}");
 
 /// Merges objects with identical findings into one line.
-fn group_lines(all: impl Iterator<Item = Line>, lang: Lang) -> Vec<String> {
+fn group_lines(lines: impl Iterator<Item = Line>, lang: Lang) -> Vec<String> {
     let mut groups: Vec<(Vec<String>, Line)> = Vec::new();
-    for line in all {
-        match groups
+    for line in lines {
+        let group = groups
             .iter_mut()
-            .find(|(_, first)| (&first.template, &first.reasons) == (&line.template, &line.reasons))
-        {
+            .find(|(_, first)| first.template == line.template && first.reasons == line.reasons);
+        match group {
             Some((names, _)) => names.push(line.name),
             None => groups.push((vec![line.name.clone()], line)),
         }
     }
     let render = |(names, line): (Vec<String>, Line)| {
-        let what = join_names(&names.iter().map(String::as_str).collect::<Vec<_>>(), lang);
-        let template = fill(&line.template, &[("what", &what)]);
-        [template].into_iter().chain(line.reasons)
+        let finding = fill(&line.template, &[("names", &join_names(&names, lang))]);
+        [finding].into_iter().chain(line.reasons)
     };
     groups.into_iter().flat_map(render).collect()
 }
 
+/// Formats the findings of one report.
 struct Writer<'a> {
     world: &'a World,
     report: &'a OutageReport,
@@ -90,10 +86,10 @@ impl Writer<'_> {
         let quorum = &report.during_outage.quorum;
         let has_leader = quorum.leader().is_some();
         let template = match report.write_recovery {
-            Recovery::Unaffected => Phrase::WritesKept,
-            Recovery::Never => Phrase::WritesNever,
+            Recovery::Unaffected => Phrase::WritesUnaffected,
+            Recovery::Never => Phrase::WritesNeverRecover,
             _ if has_leader => Phrase::WritesPause,
-            _ => Phrase::WritesWait,
+            _ => Phrase::WritesFail,
         };
         let alive = quorum
             .reachability()
@@ -108,13 +104,16 @@ impl Writer<'_> {
                 .err()?;
             Some(crate::quorum::rejection(quorum, &rejection, lang))
         };
-        let contacted = alive.lowest().or(quorum.placement().voters().lowest());
-        let mut lines = vec![fill(
-            template.text(lang),
-            &[("when", &recovery_time(report.write_recovery, lang))],
-        )];
-        lines.extend(contacted.filter(|_| !has_leader).and_then(rejection_via));
-        for member in alive.iter().filter(|_| has_leader) {
+
+        let when = recovery_time(report.write_recovery, lang);
+        let mut lines = vec![fill(template.text(lang), &[("when", &when)])];
+        if !has_leader {
+            let contacted = alive.lowest().or(quorum.placement().voters().lowest());
+            lines.extend(contacted.and_then(rejection_via));
+            return lines;
+        }
+
+        for member in alive.iter() {
             let Some(reason) = rejection_via(member) else {
                 continue;
             };
@@ -122,10 +121,11 @@ impl Writer<'_> {
                 .placement()
                 .member(member)
                 .map_or("?", |member| &member.name);
-            lines.extend([
-                fill(Phrase::ApiServerUnavailable.text(lang), &[("member", name)]),
-                reason,
-            ]);
+            lines.push(fill(
+                Phrase::ApiServerUnavailable.text(lang),
+                &[("member", name)],
+            ));
+            lines.push(reason);
         }
         lines
     }
@@ -137,10 +137,11 @@ impl Writer<'_> {
         if app.all_pods_recovery == Recovery::Unaffected {
             return Line {
                 name,
-                template: Phrase::AppKept.text(lang).into(),
+                template: Phrase::AppUnaffected.text(lang).into(),
                 reasons: Vec::new(),
             };
         }
+
         let desired = report
             .end
             .cluster
@@ -153,9 +154,9 @@ impl Writer<'_> {
             .min()
             .unwrap_or_default();
         let template = if app.all_pods_recovery == Recovery::Never {
-            Phrase::AppNever
+            Phrase::AppNeverRecovers
         } else {
-            Phrase::AppBack
+            Phrase::AppRecovers
         };
         let [min_ready, desired] = [min_ready, desired].map(|count| count.to_string());
         let values = [
@@ -168,10 +169,11 @@ impl Writer<'_> {
         if !app.nodes.end.is_empty() {
             template += Fragment::Space.text(lang);
             template += &fill(
-                Phrase::AppOn.text(lang),
-                &[("nodes", &nodes(report, &app.nodes.end, lang))],
+                Phrase::AppPlacement.text(lang),
+                &[("nodes", &node_list(report, &app.nodes.end, lang))],
             );
         }
+
         // Without writes, the cluster model cannot predict a recovery. The outage result can.
         let resolution = |blocker: &cluster::Blocker| {
             if app.all_pods_recovery.is_guaranteed() {
@@ -207,23 +209,26 @@ impl Writer<'_> {
             .cluster
             .volume(volume.volume)
             .map(|volume| volume.spec.name.to_string());
-        let held = || Some(crate::cluster::rule(cluster::Rule::StillInUse, lang).into());
+        let still_in_use = || Some(crate::cluster::rule(cluster::Rule::StillInUse, lang).into());
         let (template, reason) = match volume.risk.end.max(volume.risk.during_outage) {
             Risk::None => (Phrase::VolumeIntact, None),
-            Risk::OnUnreachableNode => (Phrase::VolumeHeld, held()),
-            Risk::StorageDown => (Phrase::VolumeStoreDown, Some(self.rule(Rule::StorageDown))),
-            Risk::UnflushedWritesLost => (Phrase::VolumeCut, held()),
-            Risk::ConcurrentWriters => (Phrase::VolumeTwoWriters, held()),
+            Risk::OnUnreachableNode => (Phrase::VolumeOnUnreachableNode, still_in_use()),
+            Risk::StorageDown => (
+                Phrase::VolumeStorageDown,
+                Some(self.rule(Rule::StorageDown)),
+            ),
+            Risk::UnflushedWritesLost => (Phrase::VolumeWritesLost, still_in_use()),
+            Risk::ConcurrentWriters => (Phrase::VolumeConcurrentWriters, still_in_use()),
         };
         let store = volume
             .store
-            .map_or("?", |store| machine(self.world.layout(), store));
+            .map_or("?", |store| machine_name(self.world.layout(), store));
         let values = [
             NAME_PLACEHOLDER,
             ("store", store),
             (
                 "nodes",
-                &nodes(report, &volume.attached.during_outage, lang),
+                &node_list(report, &volume.attached.during_outage, lang),
             ),
         ];
         let template = fill(template.text(lang), &values);
@@ -235,25 +240,25 @@ impl Writer<'_> {
     }
 
     /// Reports the status of a session during and after the outage.
-    fn session(&self, number: usize, session: &SessionReport) -> Line {
+    fn session(&self, index: usize, session: &SessionReport) -> Line {
         let lang = self.lang;
         let describe = |status| {
-            let describe = match status {
-                SessionStatus::Working => SessionStatusText::Works,
-                SessionStatus::Hung => SessionStatusText::Hangs,
-                SessionStatus::ApiUnavailable => SessionStatusText::Unwritten,
+            let text = match status {
+                SessionStatus::Working => SessionStatusText::Working,
+                SessionStatus::Hung => SessionStatusText::Hung,
+                SessionStatus::ApiUnavailable => SessionStatusText::ApiUnavailable,
                 SessionStatus::Resumable => SessionStatusText::Resumable,
-                SessionStatus::ResumableAfterFencing(_) => SessionStatusText::AfterFencing,
+                SessionStatus::ResumableAfterFencing(_) => SessionStatusText::ResumableAfterFencing,
                 SessionStatus::Blocked(_) => SessionStatusText::Blocked,
-                SessionStatus::Pending => SessionStatusText::Waits,
+                SessionStatus::Pending => SessionStatusText::Pending,
             };
-            describe.text(lang)
+            text.text(lang)
         };
         let (during, end) = (session.status.during_outage, session.status.end);
         let template = if during == end {
             Phrase::Session
         } else {
-            Phrase::SessionThen
+            Phrase::SessionChanged
         };
         let template = fill(
             template.text(lang),
@@ -270,7 +275,7 @@ impl Writer<'_> {
             .node
             .map_or("?", |node| node_name(self.report, node));
         Line {
-            name: format!("{} ({node})", number + 1),
+            name: format!("{} ({node})", index + 1),
             template,
             reasons: reason.into_iter().collect(),
         }
@@ -278,17 +283,17 @@ impl Writer<'_> {
 
     /// Reports the availability of each workload through a load balancer at the end of the outage.
     fn balancer(&self, balancer: &LoadBalancerReport) -> Vec<Line> {
-        let name = machine(self.world.layout(), balancer.machine);
+        let name = machine_name(self.world.layout(), balancer.machine);
         let workloads = self.world.layout().workloads().iter().enumerate();
         let rows = workloads.map(|(index, workload)| {
-            let served = self.report.served(balancer, index);
+            let availability = self.report.served(balancer, index);
             Line {
                 name: workload.name.to_string(),
                 template: fill(
-                    service_text(served).text(self.lang),
+                    availability_text(availability).text(self.lang),
                     &[NAME_PLACEHOLDER, ("balancer", name)],
                 ),
-                reasons: served
+                reasons: availability
                     .rule()
                     .map(|rule| self.rule(rule))
                     .into_iter()
@@ -300,14 +305,14 @@ impl Writer<'_> {
 }
 
 /// Selects the message for a workload's availability.
-fn service_text(served: Availability) -> AvailabilityText {
-    match served {
+fn availability_text(availability: Availability) -> AvailabilityText {
+    match availability {
         Availability::All => AvailabilityText::All,
         Availability::Some(Rule::StorageDown) => AvailabilityText::SomeHang,
         Availability::Some(_) => AvailabilityText::SomeStale,
         Availability::None(Rule::LoadBalancerDown) => AvailabilityText::BalancerDown,
         Availability::None(Rule::NoRoute) => AvailabilityText::NoRoute,
-        Availability::None(Rule::StorageDown) => AvailabilityText::Hang,
-        Availability::None(_) => AvailabilityText::Nobody,
+        Availability::None(Rule::StorageDown) => AvailabilityText::AllHang,
+        Availability::None(_) => AvailabilityText::NoEndpoints,
     }
 }

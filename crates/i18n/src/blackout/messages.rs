@@ -39,60 +39,60 @@ texts! {
 texts! {
     /// The findings of the outage report.
     pub(super) enum Phrase {
-        LostFor: "{lost} が {time}停止する。", "Outage of {lost} for {time}.";
-        LostPermanently: "{lost} が停止し、復旧しない。", "Permanent loss of {lost}.";
-        WritesKept: "API: 中断なく書き込める。", "API: accepts writes throughout.";
+        LostFor: "{domains} が {time}停止する。", "Outage of {domains} for {time}.";
+        LostPermanently: "{domains} が停止し、復旧しない。", "Permanent loss of {domains}.";
+        WritesUnaffected: "API: 中断なく書き込める。", "API: accepts writes throughout.";
         WritesPause: "API: 書き込める。リーダー選出の間だけ止まり、再開は {when}。", "API: writes pause for a leader election and resume {when}.";
-        WritesWait: "API: 書き込めない。再開は {when}。", "API: writes fail. They resume {when}.";
-        WritesNever: "API: 書き込めない。{when}。", "API: writes fail. {when}.";
+        WritesFail: "API: 書き込めない。再開は {when}。", "API: writes fail. They resume {when}.";
+        WritesNeverRecover: "API: 書き込めない。{when}。", "API: writes fail. {when}.";
         ApiServerUnavailable: "{member} の API サーバーは動いているが応答しない。", "The API server on {member} is running but not responding.";
-        AppKept: "{what}: 中断なく動き続ける。", "{what}: running throughout.";
-        AppBack: "{what}: {desired} 個中 {ready} 個に減る。完全な復旧は {when}。", "{what}: down to {ready} of {desired}. Full recovery {when}.";
-        AppNever: "{what}: {desired} 個中 {ready} 個に減る。{when}。", "{what}: down to {ready} of {desired}. {when}.";
-        AppOn: "最終的な配置先は {nodes}。", "Final placement: {nodes}.";
-        VolumeIntact: "{what}: リスクはない。", "{what}: not at risk.";
-        VolumeHeld:
-            "{what}: 到達できない {nodes} にアタッチされたまま。強制デタッチすると、書き込み中のデータを失うおそれがある。",
-            "{what}: still attached to {nodes} (unreachable). A force detach may lose writes.";
-        VolumeStoreDown:
-            "{what}: ストレージ {store} に到達できない。データは無事で、復旧すれば読める。",
-            "{what}: unavailable while {store} is down. The data is intact and readable once it recovers.";
-        VolumeCut:
-            "{what}: 書き込み中にデタッチされた。未フラッシュのデータは失われた。",
-            "{what}: detached during a write. Unflushed data is lost.";
-        VolumeTwoWriters:
-            "{what}: 2 つのプロセスが同時に書き込んだ。使う前に整合性の確認が必要。",
-            "{what}: written by two processes at once. Verify the data before use.";
-        Session: "セッション {what}: {during}", "Session {what}: {during}";
-        SessionThen: "セッション {what}: 障害中は、{during}その後は、{end}", "Session {what}, during the outage: {during} Afterwards: {end}";
+        AppUnaffected: "{names}: 中断なく動き続ける。", "{names}: running throughout.";
+        AppRecovers: "{names}: {desired} 個中 {ready} 個に減る。完全な復旧は {when}。", "{names}: down to {ready} of {desired}. Full recovery {when}.";
+        AppNeverRecovers: "{names}: {desired} 個中 {ready} 個に減る。{when}。", "{names}: down to {ready} of {desired}. {when}.";
+        AppPlacement: "最終的な配置先は {nodes}。", "Final placement: {nodes}.";
+        VolumeIntact: "{names}: リスクはない。", "{names}: not at risk.";
+        VolumeOnUnreachableNode:
+            "{names}: 到達できない {nodes} にアタッチされたまま。強制デタッチすると、書き込み中のデータを失うおそれがある。",
+            "{names}: still attached to {nodes} (unreachable). A force detach may lose writes.";
+        VolumeStorageDown:
+            "{names}: ストレージ {store} に到達できない。データは無事で、復旧すれば読める。",
+            "{names}: unavailable while {store} is down. The data is intact and readable once it recovers.";
+        VolumeWritesLost:
+            "{names}: 書き込み中にデタッチされた。未フラッシュのデータは失われた。",
+            "{names}: detached during a write. Unflushed data is lost.";
+        VolumeConcurrentWriters:
+            "{names}: 2 つのプロセスが同時に書き込んだ。使う前に整合性の確認が必要。",
+            "{names}: written by two processes at once. Verify the data before use.";
+        Session: "セッション {names}: {during}", "Session {names}: {during}";
+        SessionChanged: "セッション {names}: 障害中は、{during}その後は、{end}", "Session {names}, during the outage: {during} Afterwards: {end}";
     }
 }
 
 texts! {
     /// The availability of a workload through a load balancer.
     pub(super) enum AvailabilityText {
-        All: "{balancer} 経由の {what}: 全員が使える。", "{what} via {balancer}: available.";
-        SomeStale: "{balancer} 経由の {what}: 一部のリクエストが停止した Pod に送られて失敗する。", "{what} via {balancer}: some requests go to failed pods.";
-        SomeHang: "{balancer} 経由の {what}: 一部のリクエストがディスク I/O 待ちでハングする。", "{what} via {balancer}: some requests hang on disk I/O.";
-        BalancerDown: "{balancer} 経由の {what}: ロードバランサーが停止しており、使えない。", "{what} via {balancer}: unavailable; the load balancer is down.";
-        NoRoute: "{balancer} 経由の {what}: Pod は動いているが到達できず、使えない。", "{what} via {balancer}: unavailable; the pods are running but unreachable.";
-        Hang: "{balancer} 経由の {what}: すべてのリクエストがディスク I/O 待ちでハングする。", "{what} via {balancer}: unavailable; all requests hang on disk I/O.";
-        Nobody: "{balancer} 経由の {what}: 応答する Pod がなく、使えない。", "{what} via {balancer}: unavailable; no pod responds.";
+        All: "{balancer} 経由の {names}: 全員が使える。", "{names} via {balancer}: available.";
+        SomeStale: "{balancer} 経由の {names}: 一部のリクエストが停止した Pod に送られて失敗する。", "{names} via {balancer}: some requests go to failed pods.";
+        SomeHang: "{balancer} 経由の {names}: 一部のリクエストがディスク I/O 待ちでハングする。", "{names} via {balancer}: some requests hang on disk I/O.";
+        BalancerDown: "{balancer} 経由の {names}: ロードバランサーが停止しており、使えない。", "{names} via {balancer}: unavailable; the load balancer is down.";
+        NoRoute: "{balancer} 経由の {names}: Pod は動いているが到達できず、使えない。", "{names} via {balancer}: unavailable; the pods are running but unreachable.";
+        AllHang: "{balancer} 経由の {names}: すべてのリクエストがディスク I/O 待ちでハングする。", "{names} via {balancer}: unavailable; all requests hang on disk I/O.";
+        NoEndpoints: "{balancer} 経由の {names}: 応答する Pod がなく、使えない。", "{names} via {balancer}: unavailable; no pod responds.";
     }
 }
 
 texts! {
     /// The status of a session.
     pub(super) enum SessionStatusText {
-        Works: "ボリュームを使って動作を続けている。", "running with its volume.";
-        Hangs: "ファイルサーバーの応答待ちでハングしている。", "waiting for the file server.";
-        Unwritten: "停止しており、API に書き込めるまで再開も削除もできない。", "stopped; cannot be resumed or cleaned up until the API accepts writes.";
+        Working: "ボリュームを使って動作を続けている。", "running with its volume.";
+        Hung: "ファイルサーバーの応答待ちでハングしている。", "waiting for the file server.";
+        ApiUnavailable: "停止しており、API に書き込めるまで再開も削除もできない。", "stopped; cannot be resumed or cleaned up until the API accepts writes.";
         Resumable: "再開できる。", "resumable.";
-        AfterFencing:
+        ResumableAfterFencing:
             "停止している。ノードをフェンシングすれば、別のノードで再開できる。",
             "stopped; resumable elsewhere once its node is fenced.";
         Blocked: "停止しており、再開できない。", "stopped and not resumable.";
-        Waits: "プロビジョニングを待っている。", "waiting for provisioning.";
+        Pending: "プロビジョニングを待っている。", "waiting for provisioning.";
     }
 }
 
@@ -105,14 +105,14 @@ texts! {
         TwoSites: "2 拠点", "2 sites";
         ThreeSites: "3 拠点", "3 sites";
         Duration: "停止時間", "Outage";
-        Minute: "1 分", "1 min";
-        Quarter: "15 分", "15 min";
+        OneMinute: "1 分", "1 min";
+        FifteenMinutes: "15 分", "15 min";
         Permanent: "無期限", "permanent";
         Plan: "停止対象", "What can fail";
         Impact: "影響範囲", "Impact";
         Off: "停止", "off";
         Balancer: "LB", "load balancer";
-        Store: "ディスク", "disks";
+        Storage: "ディスク", "disks";
         Hypervisor: "仮想化ホスト", "hypervisor";
         Member: "etcd", "etcd";
         ReadOnly: "書込不可", "no writes";
@@ -138,10 +138,10 @@ texts! {
 texts! {
     /// Short status labels for a workload.
     pub(super) enum Status {
-        Works: "使える", "works";
-        Short: "{missing} 個不足", "{missing} missing";
-        Some: "一部が失敗", "some fail";
-        Hangs: "ハング", "hangs";
+        Available: "使える", "works";
+        PodsMissing: "{missing} 個不足", "{missing} missing";
+        Degraded: "一部が失敗", "some fail";
+        Hung: "ハング", "hangs";
         Down: "使えない", "down";
     }
 }
@@ -149,32 +149,32 @@ texts! {
 texts! {
     /// Short labels for the recovery time.
     pub(super) enum RecoveryText {
-        Kept: "影響なし", "no impact";
+        Unaffected: "影響なし", "no impact";
         Within: "{time}以内に復旧", "back in ≤{time}";
-        Passed: "影響は {time}", "lasted {time}";
-        Perhaps: "最短 {time}", "{time} or never";
+        Lasted: "影響は {time}", "lasted {time}";
+        Uncertain: "最短 {time}", "{time} or never";
         Never: "自動復旧しない", "needs action";
         Seconds: "{from} 秒", "{from} s";
-        SecondsTo: "{from}〜{to} 秒", "{from}–{to} s";
+        SecondsRange: "{from}〜{to} 秒", "{from}–{to} s";
         Minutes: "{from} 分", "{from} min";
-        MinutesTo: "{from}〜{to} 分", "{from}–{to} min";
+        MinutesRange: "{from}〜{to} 分", "{from}–{to} min";
     }
 }
 
 texts! {
     /// The one-sentence outcome of an outage.
-    pub(super) enum Sentence {
+    pub(super) enum Summary {
         Healthy: "現在はすべて正常。", "All systems healthy.";
         Unnoticed: "誰も気づかない。", "Nobody notices.";
-        AvailabilityText: "サービスも変更操作も、すべて使える。", "Apps are usable, and changes still work.";
-        Short: "どれも使えるが、{apps} は Pod が足りない。", "All apps are up, with pods missing from {apps}.";
-        InPart: "変更はできるが、{apps} へのリクエストは一部失敗。", "Changes still work, but some requests to {apps} fail.";
-        Down: "変更はできるが、{apps} は使えない。", "Changes still work, but users cannot use {apps}.";
-        Unserved: "コントロールプレーンは正常だが、誰も使えない。", "The control plane is healthy, but no app is usable.";
-        Frozen: "ユーザーは気づかない。だが、何も変更できない。", "Users notice nothing, but changes are blocked.";
-        FrozenInPart: "何も変更できず、リクエストも一部失敗する。", "Changes are blocked, and some requests fail.";
-        FrozenDown: "何も変更できず、{apps} も使えない。", "Changes are blocked, and users cannot use {apps}.";
-        Neither: "何も変更できず、誰も使えない。", "Changes are blocked, and no app is usable.";
+        Available: "サービスも変更操作も、すべて使える。", "Apps are usable, and changes still work.";
+        PodsMissing: "どれも使えるが、{apps} は Pod が足りない。", "All apps are up, with pods missing from {apps}.";
+        SomeRequestsFail: "変更はできるが、{apps} へのリクエストは一部失敗。", "Changes still work, but some requests to {apps} fail.";
+        SomeAppsDown: "変更はできるが、{apps} は使えない。", "Changes still work, but users cannot use {apps}.";
+        AllAppsDown: "コントロールプレーンは正常だが、誰も使えない。", "The control plane is healthy, but no app is usable.";
+        NoWrites: "ユーザーは気づかない。だが、何も変更できない。", "Users notice nothing, but changes are blocked.";
+        NoWritesSomeRequestsFail: "何も変更できず、リクエストも一部失敗する。", "Changes are blocked, and some requests fail.";
+        NoWritesSomeAppsDown: "何も変更できず、{apps} も使えない。", "Changes are blocked, and users cannot use {apps}.";
+        NoWritesAllAppsDown: "何も変更できず、誰も使えない。", "Changes are blocked, and no app is usable.";
     }
 }
 
@@ -183,46 +183,46 @@ texts! {
     pub(super) enum Cause {
         Question:
             "{name} が今夜落ちたら、誰が困る？", "If {name} fails tonight, who is affected?";
-        NoMajority:
+        QuorumLost:
             "etcd は {voters} 台中 {up} 台では書き込めないが、実行中の Pod は動き続ける。",
             "With {up} of {voters} etcd members up, writes fail, but existing pods keep running.";
         NoReplacement:
             "etcd は {voters} 台中 {up} 台では書き込めず、代わりの Pod も作れない。",
             "With {up} of {voters} etcd members up, writes fail, so pods are not replaced.";
-        Together:
+        QuorumAndLoadBalancerLost:
             "etcd の過半数も入口も {names} にあった。",
             "{names} hosted the etcd majority and the only entry point.";
-        Majority: "etcd は {voters} 台中 {up} 台が残り、過半数がある。", "With {up} of {voters} members up, etcd still has quorum.";
-        Entrance: "ロードバランサーは {names} だけだった。", "{names} was the only entry point.";
+        QuorumKept: "etcd は {voters} 台中 {up} 台が残り、過半数がある。", "With {up} of {voters} members up, etcd still has quorum.";
+        OnlyLoadBalancer: "ロードバランサーは {names} だけだった。", "{names} was the only entry point.";
         NoRoute: "Pod は動いているが、ネットワークが届かない。", "The pods are running but unreachable.";
-        Disks:
+        OnlyCopyOfData:
             "データは {names} にしかない。etcd はボリュームを複製しない。",
             "The data is only on {names}: etcd does not replicate volumes.";
-        OnlyThere:
+        VolumeNodeAffinity:
             "ボリュームは {names} でしか使えず、そこにほかのノードがない。",
             "Its volume is usable only in {names}, which has no other node.";
-        Unconfirmed:
+        ShutdownUnconfirmed:
             "{names} の停止が確認されていないため、ボリュームをデタッチできない。",
             "Shutdown of {names} is unconfirmed, so the volume stays attached.";
-        Tolerated:
+        TaintTolerated:
             "ノードの復帰に備え、Kubernetes は Pod の退避をしばらく待つ。",
             "Kubernetes waits a while before evicting the pods.";
-        Stale: "到達できない Pod が宛先に残っている。", "Some requests are still routed to unreachable pods.";
-        Replaced: "失われた Pod は、ほかのノードで再作成される。", "Lost pods are recreated on other nodes.";
-        Spare: "{names} だけに依存するものはない。", "Nothing depends on {names} alone.";
+        StaleEndpoints: "到達できない Pod が宛先に残っている。", "Some requests are still routed to unreachable pods.";
+        PodsReplaced: "失われた Pod は、ほかのノードで再作成される。", "Lost pods are recreated on other nodes.";
+        Redundant: "{names} だけに依存するものはない。", "Nothing depends on {names} alone.";
     }
 }
 
 texts! {
     /// Fragments and separators for composing messages.
     pub(super) enum Fragment {
-        Kept: "中断なし", "without interruption";
+        Unaffected: "中断なし", "without interruption";
         After: "{from}後", "after {from}";
         Between: "{from}から {to}後", "after {from} to {to}";
-        Perhaps: "最短で {from}後（復旧しない可能性もある）", "after {from} at the earliest, possibly never";
+        Uncertain: "最短で {from}後（復旧しない可能性もある）", "after {from} at the earliest, possibly never";
         Never: "対処しない限り復旧しない", "This will not recover without action";
         Space: "", " ";
-        Nowhere: "なし", "no node";
+        NoNode: "なし", "no node";
         Comma: "、", ", ";
         And: " と ", " and ";
     }
@@ -240,19 +240,19 @@ texts! {
         RestoreBehind:
             "失われたメンバーが二度と起動しないことを確認してから、{from} かスナップショットから新しいクラスターを起動する（`etcd --force-new-cluster`、`etcdutl snapshot restore`）。{from} は遅れていた可能性があり、その分の書き込みは失われる。",
             "Make sure that the lost members can never start again, then start a new cluster from {from} or from a snapshot (`etcd --force-new-cluster`, `etcdutl snapshot restore`). {from} may have been lagging; any writes it missed are lost.";
-        RedirectTraffic:
+        BypassLoadBalancers:
             "ロードバランサーがすべて停止している。DNS か VIP を稼働中の拠点に向け、kubelet が使う API のアドレスも同様に切り替える。Pod はすべて動いているので削除しない。",
             "All load balancers are down. Point the DNS name or VIP at a surviving site, along with the API address that the kubelets use. Do not delete pods: they are still running.";
         Taint:
-            "{node} の電源が切れていることを確認し（BMC、クラウドのコンソール、目視）、`kubectl taint nodes {node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` を実行する。これで {what} が復旧できる。ノードが復帰したら `kubectl taint nodes {node} node.kubernetes.io/out-of-service-` で外す。",
-            "Confirm that {node} is powered off (BMC, cloud console or in person), then run `kubectl taint nodes {node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`. This unblocks {what}. Once the node is back, run `kubectl taint nodes {node} node.kubernetes.io/out-of-service-`.";
-        LeaveAlone:
+            "{node} の電源が切れていることを確認し（BMC、クラウドのコンソール、目視）、`kubectl taint nodes {node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` を実行する。これで {names} が復旧できる。ノードが復帰したら `kubectl taint nodes {node} node.kubernetes.io/out-of-service-` で外す。",
+            "Confirm that {node} is powered off (BMC, cloud console or in person), then run `kubectl taint nodes {node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`. This unblocks {names}. Once the node is back, run `kubectl taint nodes {node} node.kubernetes.io/out-of-service-`.";
+        DoNotTaint:
             "{node} にはテイントも `--force` も使わない。ネットワークが分断されただけで、Pod は動いており、書き込み中の可能性がある。",
             "Do not taint {node} or use `--force`: it is only partitioned, so its pods are still running and may be writing.";
-        RepairStore:
+        RepairStorage:
             "{store} を修理する。データは無事だが、別の場所にアタッチしても読めない。待機中のプロセスは、復旧後に処理を再開する。",
             "Repair {store}. Its data is intact but cannot be read from anywhere else. Blocked processes resume when it recovers.";
-        CheckFiles: "{volume} は整合性を確認してから使う（fsck、データベースの検査）。", "Verify {volume} before using it (fsck, or the database's integrity check).";
+        CheckFilesystem: "{volume} は整合性を確認してから使う（fsck、データベースの検査）。", "Verify {volume} before using it (fsck, or the database's integrity check).";
         Session: "セッション {number}", "session {number}";
     }
 }

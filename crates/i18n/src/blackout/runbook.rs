@@ -1,7 +1,7 @@
 //! Runbook steps for recovering from an outage.
 
 use super::messages::Runbook;
-use super::{join_names, machine, node_name, workload_name};
+use super::{join_names, machine_name, node_name, workload_name};
 use crate::Lang;
 use crate::template::fill;
 use tsunagu_lessons::blackout::{OutageReport, RunbookStep, World};
@@ -27,7 +27,7 @@ pub fn step(world: &World, report: &OutageReport, step: &RunbookStep, lang: Lang
             };
             fill(template.text(lang), &[("from", from)])
         }
-        RunbookStep::BypassLoadBalancers => Runbook::RedirectTraffic.text(lang).to_string(),
+        RunbookStep::BypassLoadBalancers => Runbook::BypassLoadBalancers.text(lang).to_string(),
         RunbookStep::Taint {
             node,
             recovered_workloads,
@@ -40,27 +40,27 @@ pub fn step(world: &World, report: &OutageReport, step: &RunbookStep, lang: Lang
             let mut names: Vec<String> = recovered
                 .map(|app| workload_name(report, app).to_string())
                 .collect();
-            let number = |index: &usize| {
+            let session_name = |index: &usize| {
                 fill(
                     Runbook::Session.text(lang),
                     &[("number", &(index + 1).to_string())],
                 )
             };
-            names.extend(sessions.iter().map(number));
-            let names: Vec<&str> = names.iter().map(String::as_str).collect();
+            names.extend(sessions.iter().map(session_name));
+
             let values = [
                 ("node", node_name(report, *node)),
-                ("what", &*join_names(&names, lang)),
+                ("names", &*join_names(&names, lang)),
             ];
             fill(Runbook::Taint.text(lang), &values)
         }
         RunbookStep::DoNotTaint(node) => fill(
-            Runbook::LeaveAlone.text(lang),
+            Runbook::DoNotTaint.text(lang),
             &[("node", node_name(report, *node))],
         ),
         RunbookStep::RepairStorage { machine: index } => fill(
-            Runbook::RepairStore.text(lang),
-            &[("store", machine(layout, *index))],
+            Runbook::RepairStorage.text(lang),
+            &[("store", machine_name(layout, *index))],
         ),
         RunbookStep::CheckFilesystem(volume) => {
             let name = report
@@ -68,7 +68,7 @@ pub fn step(world: &World, report: &OutageReport, step: &RunbookStep, lang: Lang
                 .cluster
                 .volume(*volume)
                 .map_or("?", |volume| volume.spec.name.as_str());
-            fill(Runbook::CheckFiles.text(lang), &[("volume", name)])
+            fill(Runbook::CheckFilesystem.text(lang), &[("volume", name)])
         }
     }
 }

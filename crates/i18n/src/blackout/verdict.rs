@@ -1,7 +1,7 @@
 //! The lesson's verdict on an outage: who is affected, for how long, and why.
 
-use super::messages::{Cause, RecoveryText, Sentence, Status};
-use super::{domains, join_names, machine, node_name, workload_name};
+use super::messages::{Cause, RecoveryText, Status, Summary};
+use super::{domain_list, join_names, machine_name, node_name, workload_name};
 use crate::template::fill;
 use crate::volume::Verdict;
 use crate::{Lang, Tone};
@@ -14,31 +14,31 @@ use tsunagu_model::time::Millis;
 /// Returns a short availability label. If users are unaffected, reports the number of missing pods
 /// instead.
 #[must_use]
-pub fn service(served: Availability, missing: u32, lang: Lang) -> String {
-    let status = match served {
-        Availability::All if missing > 0 => Status::Short,
-        Availability::All => Status::Works,
-        Availability::Some(_) => Status::Some,
-        Availability::None(Rule::StorageDown) => Status::Hangs,
+pub fn availability_label(availability: Availability, missing: u32, lang: Lang) -> String {
+    let status = match availability {
+        Availability::All if missing > 0 => Status::PodsMissing,
+        Availability::All => Status::Available,
+        Availability::Some(_) => Status::Degraded,
+        Availability::None(Rule::StorageDown) => Status::Hung,
         Availability::None(_) => Status::Down,
     };
     fill(status.text(lang), &[("missing", &missing.to_string())])
 }
 
-/// Formats the rounded time until recovery or, if the impact has already `passed`, how long it
+/// Formats the rounded time until recovery or, if the impact has already ended, how long it
 /// lasted.
 #[must_use]
-pub fn recovery(result: Recovery, passed: bool, lang: Lang) -> String {
+pub fn recovery_label(result: Recovery, has_ended: bool, lang: Lang) -> String {
     let (recovery, time) = match result {
-        Recovery::Unaffected => (RecoveryText::Kept, String::new()),
-        Recovery::Between(from, to) if passed => {
-            (RecoveryText::Passed, format_range(from, to, lang))
+        Recovery::Unaffected => (RecoveryText::Unaffected, String::new()),
+        Recovery::Between(from, to) if has_ended => {
+            (RecoveryText::Lasted, format_range(from, to, lang))
         }
         Recovery::Between(_, to) => (
             RecoveryText::Within,
             format_range(round_up(to), round_up(to), lang),
         ),
-        Recovery::Uncertain(from) => (RecoveryText::Perhaps, format_range(from, from, lang)),
+        Recovery::Uncertain(from) => (RecoveryText::Uncertain, format_range(from, from, lang)),
         Recovery::Never => (RecoveryText::Never, String::new()),
     };
     fill(recovery.text(lang), &[("time", &time)])
@@ -51,14 +51,14 @@ fn round_up(Millis(time): Millis) -> Millis {
 }
 
 fn format_range(from: Millis, to: Millis, lang: Lang) -> String {
-    let minutes = to >= Millis::minutes(1);
-    let unit = if minutes { 60_000 } else { 1000 };
+    let in_minutes = to >= Millis::minutes(1);
+    let unit = if in_minutes { 60_000 } else { 1000 };
     let [from, to] = [from, to].map(|Millis(time)| ((time + unit / 2) / unit).max(1));
-    let recovery = match (minutes, from == to) {
+    let recovery = match (in_minutes, from == to) {
         (false, true) => RecoveryText::Seconds,
-        (false, false) => RecoveryText::SecondsTo,
+        (false, false) => RecoveryText::SecondsRange,
         (true, true) => RecoveryText::Minutes,
-        (true, false) => RecoveryText::MinutesTo,
+        (true, false) => RecoveryText::MinutesRange,
     };
     fill(
         recovery.text(lang),
@@ -68,11 +68,11 @@ fn format_range(from: Millis, to: Millis, lang: Lang) -> String {
 
 /// Returns the verdict shown before any outage, which asks what happens if `name` fails.
 #[must_use]
-pub fn healthy(name: &str, lang: Lang) -> Verdict {
+pub fn initial_verdict(name: &str, lang: Lang) -> Verdict {
     let reason = fill(Cause::Question.text(lang), &[("name", name)]);
     Verdict {
         tone: Tone::Works,
-        sentence: Sentence::Healthy.text(lang).into(),
+        summary: Summary::Healthy.text(lang).into(),
         reason,
     }
 }
@@ -93,11 +93,12 @@ pub fn verdict(layout: &Layout, report: &OutageReport, lang: Lang) -> Verdict {
     };
     Verdict {
         tone,
-        sentence: builder.sentence(outcome),
+        summary: builder.summary(outcome),
         reason: builder.reason(),
     }
 }
 
+/// Composes the verdict on one outage report.
 struct VerdictBuilder<'a> {
     layout: &'a Layout,
     report: &'a OutageReport,
@@ -105,38 +106,39 @@ struct VerdictBuilder<'a> {
 }
 
 impl VerdictBuilder<'_> {
-    fn sentence(&self, outcome: Outcome) -> String {
-        let mut affected = self.apps(|served| matches!(served, Availability::None(_)));
+    fn summary(&self, outcome: Outcome) -> String {
+        let mut affected = self.apps(|availability| matches!(availability, Availability::None(_)));
         let down = !affected.is_empty();
         if !down {
-            affected = self.apps(|served| served != Availability::All);
+            affected = self.apps(|availability| availability != Availability::All);
         }
         if affected.is_empty() {
             affected = self.under_replicated();
         }
-        let sentence = match outcome {
-            Outcome::QuorumAndService if self.unnoticed() => Sentence::Unnoticed,
-            Outcome::QuorumAndService if !affected.is_empty() => Sentence::Short,
-            Outcome::QuorumAndService => Sentence::AvailabilityText,
-            Outcome::QuorumAndPartialService if down => Sentence::Down,
-            Outcome::QuorumAndPartialService => Sentence::InPart,
-            Outcome::QuorumOnly => Sentence::Unserved,
-            Outcome::ServiceOnly => Sentence::Frozen,
-            Outcome::PartialServiceOnly if down => Sentence::FrozenDown,
-            Outcome::PartialServiceOnly => Sentence::FrozenInPart,
-            Outcome::Neither => Sentence::Neither,
+        let summary = match outcome {
+            Outcome::QuorumAndService if self.is_unnoticed() => Summary::Unnoticed,
+            Outcome::QuorumAndService if !affected.is_empty() => Summary::PodsMissing,
+            Outcome::QuorumAndService => Summary::Available,
+            Outcome::QuorumAndPartialService if down => Summary::SomeAppsDown,
+            Outcome::QuorumAndPartialService => Summary::SomeRequestsFail,
+            Outcome::QuorumOnly => Summary::AllAppsDown,
+            Outcome::ServiceOnly => Summary::NoWrites,
+            Outcome::PartialServiceOnly if down => Summary::NoWritesSomeAppsDown,
+            Outcome::PartialServiceOnly => Summary::NoWritesSomeRequestsFail,
+            Outcome::Neither => Summary::NoWritesAllAppsDown,
         };
         let names = affected
             .into_iter()
             .map(|(_, app)| workload_name(self.report, app))
             .collect::<Vec<_>>();
         fill(
-            sentence.text(self.lang),
+            summary.text(self.lang),
             &[("apps", &join_names(&names, self.lang))],
         )
     }
 
-    fn unnoticed(&self) -> bool {
+    /// Returns whether neither writes nor any app were interrupted.
+    fn is_unnoticed(&self) -> bool {
         self.report.write_recovery == Recovery::Unaffected
             && self
                 .report
@@ -152,7 +154,7 @@ impl VerdictBuilder<'_> {
     ) -> Vec<(Availability, &WorkloadReport)> {
         let apps = self.report.apps.iter().enumerate();
         apps.map(|(index, app)| (self.report.service(index), app))
-            .filter(|(served, _)| predicate(*served))
+            .filter(|(availability, _)| predicate(*availability))
             .collect()
     }
 
@@ -183,17 +185,19 @@ impl VerdictBuilder<'_> {
         };
         if quorum.leader().is_none() {
             return match report.outcome() {
-                Outcome::ServiceOnly => members(Cause::NoMajority),
-                Outcome::Neither => self.with_names(Cause::Together, &self.failed_domains()),
+                Outcome::ServiceOnly => members(Cause::QuorumLost),
+                Outcome::Neither => {
+                    self.with_names(Cause::QuorumAndLoadBalancerLost, &self.failed_domains())
+                }
                 _ => members(Cause::NoReplacement),
             };
         }
-        let affected = self.apps(|served| served != Availability::All);
+        let affected = self.apps(|availability| availability != Availability::All);
         let worst = affected
             .into_iter()
-            .max_by_key(|(served, _)| matches!(served, Availability::None(_)));
-        if let Some((served, app)) = worst {
-            return self.unserved(served, app);
+            .max_by_key(|(availability, _)| matches!(availability, Availability::None(_)));
+        if let Some((availability, app)) = worst {
+            return self.unavailability_reason(availability, app);
         }
         if let Some(reason) = self
             .under_replicated()
@@ -202,26 +206,25 @@ impl VerdictBuilder<'_> {
         {
             return reason;
         }
-        if !self.unnoticed()
-            && report
-                .apps
-                .iter()
-                .any(|app| app.service_recovery != Recovery::Unaffected)
+        if report
+            .apps
+            .iter()
+            .any(|app| app.service_recovery != Recovery::Unaffected)
         {
-            return Cause::Replaced.text(self.lang).into();
+            return Cause::PodsReplaced.text(self.lang).into();
         }
         if up != voters {
-            return members(Cause::Majority);
+            return members(Cause::QuorumKept);
         }
-        self.with_names(Cause::Spare, &self.failed_domains())
+        self.with_names(Cause::Redundant, &self.failed_domains())
     }
 
     fn failed_domains(&self) -> String {
-        domains(self.layout, self.report.outage.failed, self.lang)
+        domain_list(self.layout, self.report.outage.failed, self.lang)
     }
 
     /// Explains why an app is fully or partly unavailable.
-    fn unserved(&self, served: Availability, app: &WorkloadReport) -> String {
+    fn unavailability_reason(&self, availability: Availability, app: &WorkloadReport) -> String {
         let stores = self
             .report
             .volumes
@@ -229,24 +232,24 @@ impl VerdictBuilder<'_> {
             .filter(|volume| volume.risk.during_outage == Risk::StorageDown);
         let mut stores: Vec<&str> = stores
             .filter_map(|volume| volume.store)
-            .map(|store| machine(self.layout, store))
+            .map(|store| machine_name(self.layout, store))
             .collect();
         stores.dedup();
-        match served.rule() {
+        match availability.rule() {
             Some(Rule::LoadBalancerDown) => {
                 let balancers = self
                     .layout
                     .machines_with_role(MachineRole::LoadBalancer)
-                    .map(|index| machine(self.layout, index));
+                    .map(|index| machine_name(self.layout, index));
                 self.with_names(
-                    Cause::Entrance,
+                    Cause::OnlyLoadBalancer,
                     &join_names(&balancers.collect::<Vec<_>>(), self.lang),
                 )
             }
             Some(Rule::NoRoute) => Cause::NoRoute.text(self.lang).into(),
-            Some(Rule::StaleEndpoints) => Cause::Stale.text(self.lang).into(),
+            Some(Rule::StaleEndpoints) => Cause::StaleEndpoints.text(self.lang).into(),
             _ if !stores.is_empty() => {
-                self.with_names(Cause::Disks, &join_names(&stores, self.lang))
+                self.with_names(Cause::OnlyCopyOfData, &join_names(&stores, self.lang))
             }
             _ => self
                 .blocked_reason(app)
@@ -262,21 +265,22 @@ impl VerdictBuilder<'_> {
             .cluster
             .nodes()
             .filter(|(_, node)| !node.powered);
-        let off: Vec<&str> = nodes.map(|(id, _)| node_name(self.report, id)).collect();
+        let powered_off: Vec<&str> = nodes.map(|(id, _)| node_name(self.report, id)).collect();
         match app.blockers.during_outage.last()?.rule {
-            cluster::Rule::TerminationUnconfirmed => {
-                Some(self.with_names(Cause::Unconfirmed, &join_names(&off, self.lang)))
-            }
+            cluster::Rule::TerminationUnconfirmed => Some(self.with_names(
+                Cause::ShutdownUnconfirmed,
+                &join_names(&powered_off, self.lang),
+            )),
             cluster::Rule::VolumeNodeAffinityConflict => {
                 let node = *self.report.before.running_nodes(app.workload).first()?;
-                let site = self.layout.site(
-                    self.layout
-                        .machines_with_role(MachineRole::Node)
-                        .nth(node.index())?,
-                )?;
-                Some(self.with_names(Cause::OnlyThere, site))
+                let machine = self
+                    .layout
+                    .machines_with_role(MachineRole::Node)
+                    .nth(node.index())?;
+                let site = self.layout.site(machine)?;
+                Some(self.with_names(Cause::VolumeNodeAffinity, site))
             }
-            cluster::Rule::TaintTolerated => Some(Cause::Tolerated.text(self.lang).into()),
+            cluster::Rule::TaintTolerated => Some(Cause::TaintTolerated.text(self.lang).into()),
             _ => None,
         }
     }

@@ -4,7 +4,9 @@ use super::messages::AnswerText;
 use super::{TemplateArgs, advice, single_points};
 use crate::Lang;
 use tsunagu_model::Model;
-use tsunagu_model::quorum::{CACHED_READS, Command, DomainId, DomainKind, Domains, Members, World};
+use tsunagu_model::quorum::{
+    CACHED_READS, Command, DomainId, DomainKind, Domains, EndpointStatus, Members, World,
+};
 
 /// Answers the article's four questions for the current state, in the article's order:
 ///
@@ -15,10 +17,10 @@ use tsunagu_model::quorum::{CACHED_READS, Command, DomainId, DomainKind, Domains
 #[must_use]
 pub fn answers(world: &World, lang: Lang) -> [Vec<String>; 4] {
     [
-        power(world, lang),
-        sites(world, lang),
-        links(world, lang),
-        survivors(world, lang),
+        power_answer(world, lang),
+        site_answer(world, lang),
+        link_answer(world, lang),
+        survivor_answer(world, lang),
     ]
 }
 
@@ -48,13 +50,13 @@ pub fn runbook(world: &World, lang: Lang) -> String {
                 .reachability()
                 .up
                 .intersection(remaining.placement().voters());
-            let sentence = if world.have_all_writes(up) {
-                AnswerText::HasAll
+            let template = if world.have_all_writes(up) {
+                AnswerText::HasAllWrites
             } else {
-                AnswerText::MayLack
+                AnswerText::MayLackWrites
             };
             if !up.is_empty() {
-                add(&render(world, sentence, site, up, lang));
+                add(&render(world, template, site, up, lang));
             }
         }
     }
@@ -76,7 +78,7 @@ fn after_failure(world: &World, domain: DomainId) -> World {
 
 fn render(
     world: &World,
-    sentence: AnswerText,
+    template: AnswerText,
     domain: DomainId,
     members: Members,
     lang: Lang,
@@ -87,10 +89,10 @@ fn render(
         leader: world.leader(),
         ..TemplateArgs::default()
     };
-    args.fill(sentence.text(lang), world, lang)
+    args.fill(template.text(lang), world, lang)
 }
 
-fn power(world: &World, lang: Lang) -> Vec<String> {
+fn power_answer(world: &World, lang: Lang) -> Vec<String> {
     let Some((domain, voters)) = world
         .placement()
         .most_critical_domain(world.failed(), DomainKind::Power)
@@ -102,39 +104,39 @@ fn power(world: &World, lang: Lang) -> Vec<String> {
         count: voters as u32,
         ..TemplateArgs::default()
     };
-    vec![args.fill(AnswerText::PowerOf.text(lang), world, lang)]
+    vec![args.fill(AnswerText::PowerLoss.text(lang), world, lang)]
 }
 
-fn sites(world: &World, lang: Lang) -> Vec<String> {
-    let all = healthy_domains(world, DomainKind::Site);
-    if all.is_empty() {
+fn site_answer(world: &World, lang: Lang) -> Vec<String> {
+    let sites = healthy_domains(world, DomainKind::Site);
+    if sites.is_empty() {
         return vec![AnswerText::SitesUnknown.text(lang).into()];
     }
-    let kept = world
+    let tolerated = world
         .placement()
         .tolerated_domains(world.failed(), DomainKind::Site);
-    let mut output = Vec::new();
-    for (sentence, domains) in [
-        (AnswerText::SitesKept, kept),
-        (AnswerText::SitesFatal, all.difference(kept)),
+    let mut lines = Vec::new();
+    for (template, domains) in [
+        (AnswerText::SitesTolerated, tolerated),
+        (AnswerText::SitesFatal, sites.difference(tolerated)),
     ] {
         let args = TemplateArgs {
             domains,
             ..TemplateArgs::default()
         };
-        output.push(args.fill(sentence.text(lang), world, lang));
+        lines.push(args.fill(template.text(lang), world, lang));
     }
-    output
+    lines
 }
 
-fn links(world: &World, lang: Lang) -> Vec<String> {
+fn link_answer(world: &World, lang: Lang) -> Vec<String> {
     let timers = world.settings().timers;
-    let mut output = Vec::new();
+    let mut lines = Vec::new();
     for link in healthy_domains(world, DomainKind::Link).iter() {
         let remaining = after_failure(world, link);
-        let sentence = match remaining.leader() {
+        let template = match remaining.leader() {
             None => AnswerText::LinkFatal,
-            now if now == world.leader() => AnswerText::LinkKeepsLeader,
+            leader if leader == world.leader() => AnswerText::LinkKeepsLeader,
             _ => AnswerText::LinkCausesElection,
         };
         let args = TemplateArgs {
@@ -143,47 +145,46 @@ fn links(world: &World, lang: Lang) -> Vec<String> {
             timing: Some(remaining.pause().duration(timers)),
             ..TemplateArgs::default()
         };
-        output.push(args.fill(sentence.text(lang), world, lang));
+        lines.push(args.fill(template.text(lang), world, lang));
     }
-    if output.is_empty() {
-        output.push(AnswerText::LinksUnknown.text(lang).into());
+    if lines.is_empty() {
+        lines.push(AnswerText::LinksUnknown.text(lang).into());
     }
-    output
+    lines
 }
 
-fn survivors(world: &World, lang: Lang) -> Vec<String> {
-    let (mut output, mut writes_lost) = (Vec::new(), false);
+fn survivor_answer(world: &World, lang: Lang) -> Vec<String> {
+    let mut lines = Vec::new();
+    let mut writes_lost = false;
     for site in healthy_domains(world, DomainKind::Site).iter() {
         let remaining = after_failure(world, site);
-        let all = |answers: fn(tsunagu_model::quorum::EndpointStatus) -> bool| -> Members {
+        let members_where = |predicate: fn(EndpointStatus) -> bool| -> Members {
             remaining
                 .placement()
                 .current_members()
                 .iter()
-                .filter(|&id| answers(remaining.endpoint(id)))
+                .filter(|&id| predicate(remaining.endpoint(id)))
                 .collect()
         };
-        let (writes, reads) = (
-            all(|endpoint| endpoint.writes),
-            all(|endpoint| endpoint.serializable),
-        );
-        let (sentence, members) = match (writes.is_empty(), reads.is_empty()) {
+        let writes = members_where(|endpoint| endpoint.writes);
+        let reads = members_where(|endpoint| endpoint.serializable);
+        let (template, members) = match (writes.is_empty(), reads.is_empty()) {
             (false, _) => (AnswerText::SurvivorsServe, writes),
             (true, false) => (AnswerText::SurvivorsRead, reads),
             (true, true) => (AnswerText::SurvivorsNone, reads),
         };
         writes_lost |= writes.is_empty();
-        output.push(render(world, sentence, site, members, lang));
+        lines.push(render(world, template, site, members, lang));
     }
     if writes_lost {
         let args = TemplateArgs {
             timing: Some(CACHED_READS),
             ..TemplateArgs::default()
         };
-        output.push(args.fill(AnswerText::CachedReads.text(lang), world, lang));
+        lines.push(args.fill(AnswerText::CachedReads.text(lang), world, lang));
     }
-    if output.is_empty() {
-        output.push(AnswerText::SitesUnknown.text(lang).into());
+    if lines.is_empty() {
+        lines.push(AnswerText::SitesUnknown.text(lang).into());
     }
-    output
+    lines
 }

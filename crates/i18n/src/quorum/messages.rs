@@ -5,46 +5,46 @@ use crate::texts::texts;
 texts! {
     /// The message for each event.
     pub(crate) enum EventText {
-        Failed: "{domain} で障害が発生した。", "{domain} failed.";
+        DomainFailed: "{domain} で障害が発生した。", "{domain} failed.";
         AlreadyFailed: "{domain} はすでに障害中。", "{domain} had already failed.";
-        Repaired: "{domain} が復旧した。", "{domain} recovered.";
+        DomainRepaired: "{domain} が復旧した。", "{domain} recovered.";
         NotFailed: "{domain} に障害は起きていない。", "{domain} had not failed.";
-        Down: "{member} が停止した。", "{member} is down.";
-        Up: "{member} が復帰した。", "{member} is up again.";
+        MemberDown: "{member} が停止した。", "{member} is down.";
+        MemberUp: "{member} が復帰した。", "{member} is up again.";
         DiskLost:
             "{member} のデータが失われた。同じメンバー ID では復帰できない。",
             "{member} lost its data and cannot rejoin with its old member ID.";
-        LeaderDied: "リーダー {member} が停止した。", "The leader, {member}, is down.";
-        LeaderCutOff:
+        LeaderDown: "リーダー {member} が停止した。", "The leader, {member}, is down.";
+        LeaderPartitioned:
             "リーダー {member} は過半数と通信できず、{since}〜{until} 秒で降格する。",
             "The leader, {member}, lost quorum and steps down in {since} to {until} s.";
         Appended:
             "降格前に追加された未コミットのエントリが {members} に残る。",
             "Uncommitted entries from before it stepped down remain on {members}.";
-        ElectedFree:
-            "{member} が選出された。書き込み停止は {earliest}〜{latest} 秒、通常 {usual} 秒。",
-            "{member} was elected. Writes pause for {earliest} to {latest} s, typically {usual} s.";
-        ElectedBlocked:
-            "{member} が選出された。どの過半数にも旧リーダーのハートビートが届いていたため、降格を待った。書き込み停止は {earliest}〜{latest} 秒、通常 {usual} 秒。",
-            "{member} was elected. Every majority still got heartbeats, so the old leader had to step down first. Writes pause for {earliest} to {latest} s, typically {usual} s.";
-        ElectedAgain:
+        Elected:
+            "{member} が選出された。書き込み停止は {earliest}〜{latest} 秒、通常 {typical} 秒。",
+            "{member} was elected. Writes pause for {earliest} to {latest} s, typically {typical} s.";
+        ElectedAfterStepDown:
+            "{member} が選出された。どの過半数にも旧リーダーのハートビートが届いていたため、降格を待った。書き込み停止は {earliest}〜{latest} 秒、通常 {typical} 秒。",
+            "{member} was elected. Every majority still got heartbeats, so the old leader had to step down first. Writes pause for {earliest} to {latest} s, typically {typical} s.";
+        QuorumRestored:
             "クォーラムが回復し、{member} が選出された。",
             "Quorum is restored, and {member} was elected.";
         NoQuorum:
-            "クォーラムを失い、書き込みが止まる。稼働中は {count} 台、相互に通信できる必要があるのは {other} 台。",
-            "Quorum is lost and writes stop: {count} running, {other} must reach each other.";
-        LogsBlock:
+            "クォーラムを失い、書き込みが止まる。稼働中は {count} 台、相互に通信できる必要があるのは {needed} 台。",
+            "Quorum is lost and writes stop: {count} running, {needed} must reach each other.";
+        ElectionBlocked:
             "{members} は過半数と通信できるが、ログが古く選出されない。新しいログを持つメンバーが戻るまで書き込めない。",
             "{members} can reach a quorum but cannot be elected with an outdated log. Writes stop until a member with a newer log is reachable.";
-        Disturbed:
+        LeaderDisrupted:
             "分断中に立候補を繰り返した {member} が大きい term で復帰し、リーダーが降格した。pre-vote があれば防げる。",
             "{member} kept campaigning while partitioned and rejoined with a higher term, so the leader stepped down. Pre-vote prevents this.";
         CaughtUp: "{member} がリーダーのログに追いついた。", "{member} caught up with the leader.";
-        Dropped:
+        EntriesDropped:
             "{member} は未コミットのエントリを {count} 件破棄し、リーダーに追いついた。",
             "{member} caught up with the leader. Uncommitted entries discarded: {count}.";
         Committed: "書き込みがコミットされた。保持しているのは {members}。", "The write is committed on {members}.";
-        HandedOut:
+        Uncommitted:
             "書き込みは未コミット。保持しているのは {members} だけで、過半数に足りない。",
             "The write is not committed: it reached only {members}, short of a quorum.";
         Added:
@@ -55,15 +55,15 @@ texts! {
         AlreadyStarted: "{member} はすでに起動している。", "{member} had already started.";
         Promoted: "{member} が投票メンバーに昇格した。", "{member} was promoted to a voting member.";
         Removed: "{member} をクラスターから削除した。", "{member} was removed from the cluster.";
-        Moved: "リーダーを {member} に移した。", "{member} is now the leader.";
-        AlreadyLeads: "{member} はすでにリーダー。", "{member} is already the leader.";
+        LeaderTransferred: "リーダーを {member} に移した。", "{member} is now the leader.";
+        AlreadyLeader: "{member} はすでにリーダー。", "{member} is already the leader.";
         SnapshotTaken:
             "{member} のスナップショットを取得した。コミット済みの書き込みは {count} 件。",
             "Saved a snapshot of {member}. Committed writes included: {count}.";
-        Forced:
+        NewClusterForced:
             "{member} のデータから 1 台構成のクラスターを強制的に作成した。失われたコミット済みの書き込み：{count} 件。",
             "{member} was forced into a new single-member cluster. Committed writes lost: {count}.";
-        Restored:
+        SnapshotRestored:
             "スナップショットから {members} に新しいクラスターを復元した。失われたコミット済みの書き込み：{count} 件。",
             "The snapshot was restored to a new cluster on {members}. Committed writes lost: {count}.";
         SplitBrain:
@@ -86,9 +86,9 @@ texts! {
             "{member} はラーナーなので、ローカルの読み取りしか処理しない。",
             "{member} is a learner and serves only local reads.";
         NoLeader:
-            "リーダーがいない。投票メンバー {other} 台のうち、稼働中は {count} 台。",
-            "There is no leader. Voting members running: {count} of {other}.";
-        LeaderNotReached:
+            "リーダーがいない。投票メンバー {total} 台のうち、稼働中は {count} 台。",
+            "There is no leader. Voting members running: {count} of {total}.";
+        LeaderUnreachable:
             "{member} はリーダー {leader} と通信できない。Raft はメッセージを中継しない。",
             "{member} cannot reach the leader, {leader}, and Raft does not relay messages.";
         NotALearner: "{member} はラーナーではない。", "{member} is not a learner.";
@@ -98,8 +98,8 @@ texts! {
             "{member} はまだリーダーのログに追いついていない。",
             "{member} has not caught up with the leader yet.";
         NotEnoughStarted:
-            "変更後は起動済みの投票メンバーが {count} 台になり、クォーラムの {other} 台に足りない。",
-            "The change would leave too few started voting members: {count}, with a quorum of {other}.";
+            "変更後は起動済みの投票メンバーが {count} 台になり、クォーラムの {needed} 台に足りない。",
+            "The change would leave too few started voting members: {count}, with a quorum of {needed}.";
         UnhealthyCluster:
             "{members} が応答しないため、いまメンバーを変更するとクォーラムを失うおそれがある。",
             "{members} cannot be reached, so a membership change could break quorum.";
@@ -123,7 +123,7 @@ texts! {
         NoLeader:
             "書き込みとメンバー変更には、クォーラムを持つリーダーが必要。クォーラムは登録済みの投票メンバー数で決まり、停止しても減らない。",
             "Writes and membership changes need a leader with quorum. Stopped voting members still count, so the quorum size does not shrink.";
-        LeaderNotReached:
+        LeaderUnreachable:
             "書き込みを受け付けるのは、リーダーと直接通信できるメンバーだけ。",
             "A member accepts writes only while it can reach the leader directly.";
         NotALearner: "昇格できるのはラーナーだけ。", "Only a learner can be promoted.";
@@ -147,19 +147,19 @@ texts! {
 texts! {
     /// Status messages for the cluster, and separators.
     pub(crate) enum StatusText {
-        Healthy: "etcd は {all} 台中 {needed} 台がそろえば書き込める。", "etcd needs {needed} of {all} members to accept writes.";
+        Healthy: "etcd は {total} 台中 {needed} 台がそろえば書き込める。", "etcd needs {needed} of {total} members to accept writes.";
         WritesContinue:
             "書き込める。残り {count} 台、必要 {needed} 台。",
-            "Writes continue: {count} of {all} left, {needed} needed.";
+            "Writes continue: {count} of {total} left, {needed} needed.";
         WritesStop:
             "書き込めない。残り {count} 台、必要 {needed} 台。",
-            "Writes stop: {count} of {all} left, {needed} needed.";
-        NoVote: "書き込めない。全投票者が停止。", "Writes stop: all voters are down.";
-        OnlyAt: "書き込めるのは {members} だけ。", "Only {members} can write.";
-        Apart:
+            "Writes stop: {count} of {total} left, {needed} needed.";
+        AllDown: "書き込めない。全投票者が停止。", "Writes stop: all voters are down.";
+        SomeWritable: "書き込めるのは {members} だけ。", "Only {members} can write.";
+        Partitioned:
             "書き込めない。{count} 台が稼働中だが、相互に通信できる数が不足。",
             "Writes stop: {count} running, but too few reach each other.";
-        Blocked:
+        StaleLogs:
             "書き込めない。過半数と通信できるメンバーのログが古い。",
             "Writes stop: members that reach a quorum have stale logs.";
         SplitBrain:
@@ -168,20 +168,19 @@ texts! {
         Margin: "あと {count} 台まで失える。", "You can lose {count} more.";
         NoMargin: "あと 1 台でも失うと止まる。", "Lose one more, and writes stop.";
         StaleReads: "{members} からは読めるが、値が古い可能性がある。", "{members} can still serve reads, but they may be stale.";
-        WentWith: "全メンバーが {domains} に依存していた。", "All of them depended on {domains}.";
-        Together: "稼働台数ではなく、相互に通信できる台数で決まる。", "Only members that reach each other count.";
+        SharedDependency: "全メンバーが {domains} に依存していた。", "All of them depended on {domains}.";
+        ConnectivityCounts: "稼働台数ではなく、相互に通信できる台数で決まる。", "Only members that reach each other count.";
         WeakPoint: "{domains} の障害で停止", "stops without {domains}";
         WeakPoints: "{count} か所の障害で停止", "stops after {count} failures";
         Needed: "必要 {needed} 台", "{needed} needed";
         Intro:
             "etcd のメンバー {members} に 1 票ずつ。リーダーは {leader}。",
             "etcd members {members} each have a vote; {leader} is leader.";
-        Single: "単一障害点：{domains}。", "Single points of failure: {domains}.";
+        SinglePoints: "単一障害点：{domains}。", "Single points of failure: {domains}.";
         Space: "", " ";
         Comma: "、", ", ";
         And: " と ", " and ";
-        Nobody: "なし", "none";
-        Next: "。", "; ";
+        EmptyList: "なし", "none";
     }
 }
 
@@ -191,15 +190,15 @@ texts! {
         WritesContinue: "{other}では、同じ障害で止まった。", "With {other}, this failure stopped writes.";
         WritesStop: "{other}なら、同じ障害でも書き込めた。", "With {other}, writes survived the same failure.";
         MoreNeeded:
-            "1 台足すと、クォーラムも {all} から {needed} に増える。",
-            "One more member raises the quorum from {all} to {needed}.";
+            "1 台足すと、クォーラムも {needed_before} から {needed} に増える。",
+            "One more member raises the quorum from {needed_before} to {needed}.";
     }
 }
 
 texts! {
     /// Names of actors, kinds of failure domain, example placements and cluster functions.
     pub(crate) enum Name {
-        Failure: "障害", "Failure";
+        Environment: "障害", "Failure";
         Client: "クライアント", "Client";
         Operator: "運用者", "Operator";
         Site: "拠点", "site";
@@ -218,12 +217,12 @@ texts! {
         FourVoters: "3 拠点に 4 台", "four members";
         RunningPods: "実行中の Pod は動き続ける", "existing pods keep running";
         ContainerRestarts: "クラッシュしたコンテナは同じノードで再起動する", "crashed containers restart on the same node";
-        ServicesAsTheyStood: "Service と DNS は最後の状態のまま応答する", "Services and DNS keep serving their last known state";
+        ExistingServices: "Service と DNS は最後の状態のまま応答する", "Services and DNS keep serving their last known state";
         NewPods: "Pod の作成、スケール、ロールアウト", "new pods, scaling, rollouts";
         EndpointUpdates: "Pod の増減や障害に応じたエンドポイントの更新", "endpoints are updated as pods start, stop or fail";
         NodeFailures: "ノード障害の検知と Pod の再作成", "node failures are detected and pods are replaced";
-        Volumes: "ボリュームのプロビジョニング、アタッチ、デタッチ", "volumes are provisioned, attached and detached";
-        Credentials: "証明書とトークンの更新", "certificates and tokens are renewed";
+        VolumeOperations: "ボリュームのプロビジョニング、アタッチ、デタッチ", "volumes are provisioned, attached and detached";
+        CredentialRenewal: "証明書とトークンの更新", "certificates and tokens are renewed";
     }
 }
 
@@ -241,8 +240,8 @@ texts! {
             "Move {count} of the voting members to another {kind}.";
         Add: "投票メンバーを {count} 台追加する。", "Increase the number of voting members by {count}.";
         Remove: "投票メンバーを {count} 台削除する。", "Remove {count} of the voting members.";
-        New: "{kind}を {count} つ追加する。", "Increase the {kind} count by {count}.";
-        Carrying:
+        AddDomains: "{kind}を {count} つ追加する。", "Increase the {kind} count by {count}.";
+        BypassTransit:
             "{domains} を経由しない経路を、ほかのメンバー間に用意する。メンバーは分散しているが、ネットワーク経路が分散していない。",
             "Connect the others by routes that bypass {domains}: the members are spread out, but the network paths are not.";
     }
@@ -258,7 +257,7 @@ texts! {
         /// Which writes cross the tunnel.
         EveryCommitCrosses:
             "すべてのコミットが回線を経由するわけではない。リーダーが 2 台の側にいれば、同じ拠点のもう 1 台の応答でコミットできる。経由するのは、リーダーかクライアントが 1 台の側にいるとき。",
-            "Not every commit crosses the link. If the leader is in the two-member site, an acknowledgement from its neighbor is enough. A commit crosses only when the leader or the client is in the one-member site.";
+            "Not every commit crosses the link. If the leader is in the two-member site, an acknowledgment from its neighbor is enough. A commit crosses only when the leader or the client is in the one-member site.";
         /// When the old leader steps down.
         StepDown:
             "旧リーダーが降格するのは、分断から選挙タイムアウトの 1〜2 倍の時間が経過した後。デフォルトでは 1〜2 秒。",
@@ -293,13 +292,13 @@ texts! {
 texts! {
     /// Answers to the article's four questions, and the runbook entries.
     pub(crate) enum AnswerText {
-        PowerOf:
+        PowerLoss:
             "同時に電源を失う投票メンバーは最大 {count} 台（{domain}）。",
             "Most voting members that lose power together: {count} ({domain}).";
         PowerUnknown:
             "電源が定義されていないため、同時に電源を失う台数は分からない。",
             "No power domains are defined, so the number of members that lose power together is unknown.";
-        SitesKept:
+        SitesTolerated:
             "失ってもクォーラムを維持できる拠点：{domains}。",
             "Sites that can be lost without losing quorum: {domains}.";
         SitesFatal: "失うと書き込めなくなる拠点：{domains}。", "Sites whose loss stops all writes: {domains}.";
@@ -334,10 +333,10 @@ texts! {
         Recover:
             "まずスナップショットからの復元を検討し、残った 1 台で強制的にクラスターを作るのは最後の手段にする。どちらも、それ以降の書き込みを失う。",
             "Prefer restoring a snapshot to forcing a new cluster from the surviving member. Both lose writes.";
-        MayLack:
+        MayLackWrites:
             "{domain} を失った後に残る {members} には、コミット済みの書き込みが欠けている可能性がある。欠ける量はレプリケーションの遅延で決まり、上限はない。",
             "Without {domain}, committed writes may be missing from {members}. How many depends on replication lag, which is unbounded.";
-        HasAll:
+        HasAllWrites:
             "{domain} を失った後に残る {members} には、コミット済みの書き込みがすべてある。",
             "Without {domain}, every committed write survives on {members}.";
         Replace:

@@ -11,22 +11,23 @@ use tsunagu_model::quorum::{Domains, Members, VoteCount, World, fault_tolerance}
 /// Reports whether and where writes are accepted, and why.
 #[must_use]
 pub fn verdict(world: &World, lang: Lang) -> Verdict {
-    let (votes, voters) = (world.votes(), world.placement().voters());
-    let (all, needed) = (votes.total.to_string(), votes.needed.to_string());
+    let votes = world.votes();
+    let voters = world.placement().voters();
     let render = |status: StatusText, members: Members, count: usize| {
         let args = TemplateArgs {
             domains: world.failed(),
             members,
             count: count as u32,
-            all: &all,
-            needed: &needed,
+            total: votes.total,
+            needed: votes.needed,
             ..TemplateArgs::default()
         };
         args.fill(status.text(lang), world, lang)
     };
+
     let connected = votes.connected.len();
     let alive = votes.connected.union(votes.isolated);
-    let (sentence, reason) = if world.leader().is_some() {
+    let (summary, reason) = if world.leader().is_some() {
         let spare = connected + fault_tolerance(votes.total) - votes.total;
         let margin = match spare {
             0 => render(StatusText::NoMargin, Members::EMPTY, 0),
@@ -34,12 +35,12 @@ pub fn verdict(world: &World, lang: Lang) -> Verdict {
         };
         match (votes.isolated.is_empty(), connected == votes.total) {
             (false, _) => {
-                let writes = voters
+                let writable = voters
                     .iter()
                     .filter(|&id| world.endpoint(id).writes)
                     .collect();
                 (
-                    render(StatusText::OnlyAt, writes, 0),
+                    render(StatusText::SomeWritable, writable, 0),
                     render(StatusText::StaleReads, votes.isolated, 0),
                 )
             }
@@ -51,18 +52,18 @@ pub fn verdict(world: &World, lang: Lang) -> Verdict {
         }
     } else if alive.is_empty() {
         (
-            render(StatusText::NoVote, voters, 0),
-            render(StatusText::WentWith, voters, 0),
+            render(StatusText::AllDown, voters, 0),
+            render(StatusText::SharedDependency, voters, 0),
         )
     } else if connected >= votes.needed {
         (
-            render(StatusText::Blocked, voters, connected),
+            render(StatusText::StaleLogs, voters, connected),
             render(StatusText::StaleReads, alive, 0),
         )
     } else if alive.len() >= votes.needed {
         (
-            render(StatusText::Apart, voters, alive.len()),
-            render(StatusText::Together, voters, 0),
+            render(StatusText::Partitioned, voters, alive.len()),
+            render(StatusText::ConnectivityCounts, voters, 0),
         )
     } else {
         (
@@ -70,11 +71,12 @@ pub fn verdict(world: &World, lang: Lang) -> Verdict {
             render(StatusText::StaleReads, alive, 0),
         )
     };
+
     if !world.split_brain_leaders().is_empty() {
-        let sentence = render(StatusText::SplitBrain, voters, 0);
+        let summary = render(StatusText::SplitBrain, voters, 0);
         return Verdict {
             tone: Tone::Danger,
-            sentence,
+            summary,
             reason: String::new(),
         };
     }
@@ -85,7 +87,7 @@ pub fn verdict(world: &World, lang: Lang) -> Verdict {
     };
     Verdict {
         tone,
-        sentence,
+        summary,
         reason,
     }
 }
@@ -93,7 +95,7 @@ pub fn verdict(world: &World, lang: Lang) -> Verdict {
 /// Like `verdict`, after switching to another placement with the same failures. The reason compares
 /// the two placements.
 #[must_use]
-pub fn changed(before: (Preset, &World), now: &World, lang: Lang) -> Verdict {
+pub fn verdict_after_change(before: (Preset, &World), now: &World, lang: Lang) -> Verdict {
     let (preset, before) = before;
     let mut verdict = verdict(now, lang);
     let (needed_before, needed) = (before.votes().needed, now.votes().needed);
@@ -103,11 +105,11 @@ pub fn changed(before: (Preset, &World), now: &World, lang: Lang) -> Verdict {
         (Some(_), None) => Changed::WritesStop,
         _ => return verdict,
     };
-    let (needed_before, needed) = (needed_before.to_string(), needed.to_string());
+
     let args = TemplateArgs {
         other: placement_name(preset, lang),
-        all: &needed_before,
-        needed: &needed,
+        needed_before,
+        needed,
         ..TemplateArgs::default()
     };
     verdict.reason = args.fill(reason.text(lang), now, lang);
@@ -134,7 +136,7 @@ pub fn weakness(world: &World, lang: Lang) -> String {
 
 /// Formats the quorum size.
 #[must_use]
-pub fn needed(votes: VoteCount, lang: Lang) -> String {
+pub fn quorum_label(votes: VoteCount, lang: Lang) -> String {
     fill(
         StatusText::Needed.text(lang),
         &[("needed", &votes.needed.to_string())],

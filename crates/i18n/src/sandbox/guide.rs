@@ -14,8 +14,8 @@ texts! {
     pub enum Label {
         Title: "実行中の Pod に、後からディスクを", "Adding a disk to a running pod";
         Steps: "手順。クリックで省略", "Steps. Click one to skip it";
-        Runs: "起動済み", "running";
-        Next: "次の\nセッション", "next\nsession";
+        Running: "起動済み", "running";
+        NextSession: "次の\nセッション", "next\nsession";
         Drain: "ノードを drain", "Drain the node";
     }
 }
@@ -113,19 +113,19 @@ texts! {
     /// Headings and table cells for the article below the lesson.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Note {
-        Differs: "GKE のガイドとの違い", "Where GKE's guide is wrong";
-        Ends: "処理中に Pod が終了すると", "When the pod terminates mid-session";
-        End: "終了の原因", "Cause";
+        Discrepancies: "GKE のガイドとの違い", "Where GKE's guide is wrong";
+        Termination: "処理中に Pod が終了すると", "When the pod terminates mid-session";
+        Cause: "終了の原因", "Cause";
         ClaimFinalizer: "クレームの finalizer", "Claim finalizer";
         PodFinalizer: "Pod の finalizer", "Pod finalizer";
         Files: "ファイル", "Files";
         Kept: "残る", "kept";
-        Lost: "消える。先に umount すれば残る", "lost unless unmounted first";
-        Gone: "先に umount しても消える", "lost even if unmounted first";
+        LostUnlessUnmounted: "消える。先に umount すれば残る", "lost unless unmounted first";
+        AlwaysLost: "先に umount しても消える", "lost even if unmounted first";
         Speed: "遅延バインディングでどれだけ速くなるか", "How much faster late binding is";
         Warm: "実行中の Pod にマウント", "Mounting into a running pod";
         Cold: "Pod を新たに起動", "Starting a new pod";
-        Part: "フェーズ", "Phase";
+        Phase: "フェーズ", "Phase";
         Duration: "標準（範囲）", "Typical (range)";
         Basis: "根拠", "Basis";
     }
@@ -142,11 +142,11 @@ pub fn step(step: GuideStep, lang: Lang) -> &'static str {
 #[must_use]
 pub fn outcome(run: &GuideRun, next: Option<Variation>, lang: Lang) -> Verdict {
     let result = run.outcome();
-    let (sentence, reason) = match run.variation {
+    let (summary, reason) = match run.variation {
         Variation::None => (OutcomeText::Kept, prompt(next).text(lang)),
         Variation::Drained => (OutcomeText::DrainedAnyway, OutcomeText::Drained.text(lang)),
         Variation::Skipped(step) => {
-            let sentence = match result {
+            let summary = match result {
                 Outcome::FilesKept => OutcomeText::Unnecessary,
                 Outcome::FilesWiped => OutcomeText::Wiped,
                 Outcome::ConcurrentWriters => OutcomeText::TwoWriters,
@@ -163,7 +163,7 @@ pub fn outcome(run: &GuideRun, next: Option<Variation>, lang: Lang) -> Verdict {
                 GuideStep::Unmount => OutcomeText::Unmount,
                 GuideStep::Release => OutcomeText::Release,
             };
-            (sentence, reason.text(lang))
+            (summary, reason.text(lang))
         }
     };
     let world = run.final_state();
@@ -179,7 +179,7 @@ pub fn outcome(run: &GuideRun, next: Option<Variation>, lang: Lang) -> Verdict {
     };
     Verdict {
         tone,
-        sentence: fill(sentence.text(lang), &values),
+        summary: fill(summary.text(lang), &values),
         reason: reason.to_owned(),
     }
 }

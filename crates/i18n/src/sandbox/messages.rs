@@ -9,7 +9,7 @@ texts! {
         GuardEnabled: "ガード {guard} を有効に戻した", "guard {guard} was enabled again";
         GuardBypassed: "ガード {guard} を無視した", "guard {guard} was bypassed";
         NothingToDo: "変更はない", "there was nothing to do";
-        TemplateRolls:
+        TemplateOutdatedPool:
             "テンプレートを変更した。プール内のサンドボックスは古い版になった",
             "the template changed, so the pool's members are now outdated";
         TemplateEdited:
@@ -17,48 +17,48 @@ texts! {
             "a template annotation changed, which leaves the pool's members as they are";
         PoolEdited: "プールのサイズを {count} にした", "the pool was scaled to {count}";
         PoolDeleted: "プール {pool} を削除した", "pool {pool} was deleted";
-        MemberCreated: "プールが {sandbox} を作成した", "the pool created {sandbox}";
+        PoolMemberCreated: "プールが {sandbox} を作成した", "the pool created {sandbox}";
         DiskProvisioned:
             "{sandbox} 専用のディスク {volume} を作成した",
             "{sandbox} got its own disk, {volume}";
-        MemberDropped: "プールが {sandbox} を削除した", "the pool removed {sandbox}";
+        PoolMemberDeleted: "プールが {sandbox} を削除した", "the pool removed {sandbox}";
         ClaimCreated: "クレーム {claim} を作成した", "claim {claim} was created";
-        WaitsForMember:
+        WaitingForPoolMember:
             "{claim} は起動中のサンドボックスを最大 2 秒待つ",
             "{claim} waits up to two seconds for a sandbox that is starting";
-        Picked: "{claim} 用に {sandbox} を選択した", "{sandbox} was selected for {claim}";
-        Adopted: "{sandbox} が {claim} に割り当てられた", "{claim} adopted {sandbox}";
+        SandboxPicked: "{claim} 用に {sandbox} を選択した", "{sandbox} was selected for {claim}";
+        SandboxAdopted: "{sandbox} が {claim} に割り当てられた", "{claim} adopted {sandbox}";
         AdoptionConflict:
             "{sandbox} は割り当て済みだったため、{claim} は選び直す",
             "{sandbox} was already taken, so {claim} retries";
         ColdStarted:
             "空きがないため、{claim} 用に {sandbox} をコールドスタートする",
             "no sandbox is free, so {sandbox} is cold-started for {claim}";
-        ClaimDeleting: "クレーム {claim} は削除中", "claim {claim} is being deleted";
-        ClaimGoesLast:
+        ClaimTerminating: "クレーム {claim} は削除中", "claim {claim} is being deleted";
+        ClaimTerminatingForeground:
             "クレーム {claim} は、サンドボックスと Pod の後に削除される",
             "claim {claim} will be deleted after its sandbox and pod";
-        ClaimReleased: "{claim} のファイナライザーを外した", "the finalizer of {claim} was removed";
-        ClaimGone: "クレーム {claim} が削除された", "claim {claim} was deleted";
+        ClaimFinalizerRemoved: "{claim} のファイナライザーを外した", "the finalizer of {claim} was removed";
+        ClaimDeleted: "クレーム {claim} が削除された", "claim {claim} was deleted";
         ClaimExpired: "クレーム {claim} が期限切れになった", "claim {claim} expired";
         VolumeRequested: "ボリューム {volume} を要求した", "volume {volume} was requested";
-        VolumeWaits:
+        WaitForFirstConsumer:
             "{volume} は最初の利用者を待つが、参照する Pod は現れない",
             "{volume} waits for a pod to reference it, which will never happen";
         VolumeBound: "{volume} がバインドされた", "{volume} is bound";
-        Selected: "{claim} には {volume} を使う", "{volume} was selected for {claim}";
+        VolumeSelected: "{claim} には {volume} を使う", "{volume} was selected for {claim}";
         VolumeReleased: "{volume} はデータごと保持された", "{volume} and its data were retained";
         VolumeDeleted: "{volume} をデータごと削除した", "{volume} and its data were deleted";
-        VolumeDestroyed:
+        VolumeDeletedWhileMounted:
             "{volume} をマウント中のままデータごと削除した",
             "{volume} and its data were deleted while still mounted";
         PodCreated: "{sandbox} の Pod が作成された", "a pod was created for {sandbox}";
         PodScheduled: "{pod} が {node} にスケジュールされた", "{pod} was scheduled on {node}";
-        PodRuns: "{pod} が起動した", "{pod} is running";
-        Protected: "{pod} にファイナライザーを付けた", "the finalizer was added to {pod}";
-        PodReleased: "{pod} のファイナライザーを外した", "the finalizer of {pod} was removed";
-        PodDeleting: "Pod {pod} は削除中", "pod {pod} is being deleted";
-        Failed:
+        PodRunning: "{pod} が起動した", "{pod} is running";
+        PodFinalizerAdded: "{pod} にファイナライザーを付けた", "the finalizer was added to {pod}";
+        PodFinalizerRemoved: "{pod} のファイナライザーを外した", "the finalizer of {pod} was removed";
+        PodTerminating: "Pod {pod} は削除中", "pod {pod} is being deleted";
+        PodFailed:
             "{pod} のコンテナが終了した。Pod は Failed のまま残る",
             "the containers of {pod} were terminated, and the pod remains as Failed";
         Restarted: "{pod} のコンテナが再起動した", "the container of {pod} restarted";
@@ -66,9 +66,9 @@ texts! {
             "{pod} のコンテナが再起動し、現在のマウントのコピーを保持した",
             "the container of {pod} restarted with its own copy of the mount";
         Stopped: "{pod} のコンテナが停止した", "the containers of {pod} stopped";
-        PodGone: "Pod {pod} が削除された", "pod {pod} was deleted";
+        PodDeleted: "Pod {pod} が削除された", "pod {pod} was deleted";
         Mounted: "{volume} を {pod} の user_data にマウントした", "{volume} was mounted at user_data in {pod}";
-        MountedOver:
+        MountedOnRoot:
             "{volume} を {pod} の emptyDir に重ねてマウントした",
             "{volume} was mounted over the emptyDir of {pod}";
         MountedOnHost:
@@ -79,32 +79,32 @@ texts! {
         ChownedFiles:
             "{volume} の所有者をエージェントに変更した（ファイル {count} 個）",
             "the agent now owns {volume} (files: {count})";
-        ChownRefused:
+        ChownDenied:
             "{volume} の所有者を変更できなかった。マウントは残る",
             "chown failed on {volume}, which stays mounted";
-        Signalled: "{pod} に .ready を書き込んだ", ".ready was written for {pod}";
-        SignalledNowhere:
+        ReadySignaled: "{pod} に .ready を書き込んだ", ".ready was written for {pod}";
+        ReadyWithoutVolume:
             ".ready を {pod} の user_data に書き込んだが、ボリュームは未マウント",
             ".ready was written to user_data in {pod}, where no volume is mounted";
-        SignalledOnto:
+        ReadyOnVolume:
             ".ready が {volume} の中に書き込まれた",
             ".ready was written into {volume}";
-        Woke:
+        AgentStarted:
             "{pod} のエージェントが {volume} で処理を開始した",
             "the agent in {pod} started working on {volume}";
-        WokeLate:
+        AgentStartedLate:
             "{pod} のエージェントが、30 秒近く遅れて {volume} で処理を開始した",
             "the agent in {pod} started working on {volume}, nearly 30 seconds late";
-        WokeBeside:
+        AgentStartedWithoutVolume:
             "{pod} のエージェントが、ボリュームなしで処理を開始した",
             "the agent in {pod} started working without a volume";
-        Verified: "{pod} の中から {volume} が見える", "{volume} is visible inside {pod}";
-        AgentEnded: "{pod} のエージェントが終了した", "the agent in {pod} exited";
+        MountVerified: "{pod} の中から {volume} が見える", "{volume} is visible inside {pod}";
+        AgentExited: "{pod} のエージェントが終了した", "the agent in {pod} exited";
         Unmounted: "{volume} を {pod} からアンマウントした", "{volume} was unmounted from {pod}";
-        UnmountedTop:
+        UnmountedOneOfMany:
             "{volume} のマウントを 1 つ解除した。{pod} にはあと {count} 個残っている",
             "one mount of {volume} was removed; {pod} has {count} more";
-        UnmountedUnder:
+        UnmountedWhileInUse:
             "{volume} をアンマウントしたが、{pod} のエージェントは使い続けている",
             "{volume} was unmounted, but the agent in {pod} is still using it";
         NothingMounted: "{pod} には何もマウントされていない", "nothing is mounted in {pod}";
@@ -112,12 +112,12 @@ texts! {
         WroteLocally:
             "{pod} が emptyDir に書き込んだ。ボリュームには残らない",
             "{pod} wrote to its emptyDir instead of the volume";
-        Hangs: "{pod} の書き込みがハングしている", "a write by {pod} hangs";
+        WriteBlocked: "{pod} の書き込みがハングしている", "a write by {pod} hangs";
         FilesRemoved: "{pod} が {volume} のファイルを削除した", "{pod} deleted the files on {volume}";
-        Linked:
+        ReplacedWithSymlink:
             "{pod} のエージェントが user_data をシンボリックリンクに置き換えた",
             "the agent in {pod} replaced user_data with a symlink";
-        Owned:
+        ReplacedWithDirectory:
             "{pod} のエージェントが user_data を自分のディレクトリに置き換えた",
             "the agent in {pod} replaced user_data with its own directory";
         RemovedMountPoint:
@@ -132,26 +132,26 @@ texts! {
         Suspended: "{sandbox} を一時停止した", "{sandbox} was suspended";
         Resumed: "{sandbox} を再開した", "{sandbox} was resumed";
         SandboxExpired: "{sandbox} が期限切れになった", "{sandbox} expired";
-        SandboxGone: "サンドボックス {sandbox} が削除された", "sandbox {sandbox} was deleted";
-        RemovalBegan: "kubelet が {pod} の emptyDir の削除を始めた", "the kubelet started deleting the emptyDir of {pod}";
-        RemovalInside:
+        SandboxDeleted: "サンドボックス {sandbox} が削除された", "sandbox {sandbox} was deleted";
+        RemovalStarted: "kubelet が {pod} の emptyDir の削除を始めた", "the kubelet started deleting the emptyDir of {pod}";
+        RemovalEnteredVolume:
             "kubelet が {pod} の emptyDir の削除を始め、{volume} の中まで進んだ",
             "the kubelet started deleting the emptyDir of {pod} and descended into {volume}";
         Wiped: "kubelet が {volume} のファイルをすべて削除した", "the kubelet deleted all files on {volume}";
         PartlyWiped:
             "kubelet が {volume} のファイルの一部を削除した",
             "the kubelet deleted some of the files on {volume}";
-        Spared: "kubelet は {volume} のファイルを削除できなかった", "the kubelet could not delete the files on {volume}";
+        NotWiped: "kubelet は {volume} のファイルを削除できなかった", "the kubelet could not delete the files on {volume}";
         RemovalStuck:
             "{pod} の emptyDir は、マウントが残っていて削除できない",
             "the emptyDir of {pod} cannot be deleted while it contains a mount";
-        Removed: "{pod} の emptyDir が削除された", "the emptyDir of {pod} was deleted";
-        RemovedWithWork:
+        EmptyDirRemoved: "{pod} の emptyDir が削除された", "the emptyDir of {pod} was deleted";
+        EmptyDirRemovedWithData:
             "{pod} の emptyDir が作業データごと削除された",
             "the emptyDir of {pod} was deleted with the agent's data";
-        NodeDied: "{node} の電源が落ちた", "{node} lost power";
-        NodeCutOff: "{node} に到達できなくなった", "{node} is unreachable";
-        NodeRevived: "{node} が復帰した", "{node} is back";
+        NodePoweredOff: "{node} の電源が落ちた", "{node} lost power";
+        NodeDisconnected: "{node} に到達できなくなった", "{node} is unreachable";
+        NodeRestored: "{node} が復帰した", "{node} is back";
         Fenced: "{node} をフェンシングした", "{node} was fenced";
         Cordoned: "{node} を cordon した", "{node} was cordoned";
         DaemonStopped: "{node} のデーモンが停止した", "the daemon on {node} stopped";
@@ -176,26 +176,26 @@ texts! {
         UnknownNode: "そのノードは存在しない。", "The node does not exist.";
         ClaimExists: "クレーム {claim} はすでに存在する。", "Claim {claim} already exists.";
         VolumeExists: "{volume} はすでに存在する。", "{volume} already exists.";
-        NoBidirectional:
+        BidirectionalUnsupported:
             "gVisor のサンドボックスで Bidirectional は使えない。",
             "gVisor sandboxes do not support Bidirectional mounts.";
-        PoolMissing:
+        PoolNotFound:
             "{claim} が指定したプール {pool} が存在しない。",
             "Pool {pool}, named by {claim}, does not exist.";
         NotDue: "現時点では実行する必要がない。", "There is nothing to reconcile yet.";
         PoolNotProgressing:
             "{sandbox} はスケジュールできるノードを待っている。再作成しても変わらない。",
             "{sandbox} is unschedulable, and a replacement would be too.";
-        PodDeleting:
+        PodTerminating:
             "{pod} は削除中のため、ファイナライザーを追加できない。",
             "{pod} is being deleted, so no finalizer can be added.";
         PvcNotBound:
             "{volume} は未バインドで、マウント元のアドレスが分からない。",
             "{volume} is not bound yet, so it has no address to mount.";
         NodeUnreachable: "{node} が応答しない。", "{node} is unreachable.";
-        NodeReachable: "{node} は応答している。", "{node} is reachable.";
+        NodeStillReachable: "{node} は応答している。", "{node} is reachable.";
         NoDaemonOnNode: "{node} でデーモンが動いていない。", "No daemon is running on {node}.";
-        NoNodeYet: "{pod} はまだスケジュールされていない。", "{pod} is not scheduled yet.";
+        NotScheduled: "{pod} はまだスケジュールされていない。", "{pod} is not scheduled yet.";
         StorageUnreachable:
             "ファイルサーバーが応答しないため、{volume} を操作できない。",
             "The file server for {volume} is not responding.";
@@ -207,7 +207,7 @@ texts! {
         PermissionDenied:
             "{pod} のエージェントには、そのディレクトリを変更する権限がない。",
             "The agent in {pod} has no permission to change that directory.";
-        NotItsFiles:
+        VolumeOwnedByRoot:
             "{volume} の所有者は root で、{pod} のエージェントは書き込めない。",
             "{volume} is owned by root, so the agent in {pod} cannot write to it.";
         Busy:
@@ -233,7 +233,7 @@ texts! {
         MountPointOutside:
             "{pod} のマウントポイントは、デーモンが作成したディレクトリではない。",
             "The mount point in {pod} was not created by the daemon.";
-        UnfitTemplate:
+        IncompatibleTemplate:
             "{pod} のテンプレートでは、後からのマウントが伝播しないか、エージェントが解除できてしまう。",
             "The template of {pod} blocks later mounts, or lets the agent undo them.";
         AlreadyMounted:
@@ -278,10 +278,10 @@ texts! {
         UnknownNode: "対象のノードが存在する必要がある。", "The node must exist.";
         ClaimExists: "クレームの名前は一意。", "Claim names are unique.";
         VolumeExists: "ボリュームの名前は一意。", "Volume names are unique.";
-        NoBidirectional:
+        BidirectionalUnsupported:
             "サンドボックス内のマウントは外に伝播しない。そのためデーモンはノード側で動く。",
             "Mounts do not propagate out of such a sandbox, which is why the daemon runs on the node.";
-        PoolMissing:
+        PoolNotFound:
             "クレームはプールを名前で指定し、存在しなければ作成されるまで待つ。",
             "A claim names its pool and waits until that pool exists.";
         NotDue:
@@ -290,14 +290,14 @@ texts! {
         PoolNotProgressing:
             "スケジュールできない Pod を再作成しても同じ結果になるため、プールは待つ。",
             "Replacing an unschedulable pod would only create more of them, so the pool waits.";
-        PodDeleting:
+        PodTerminating:
             "削除が始まったオブジェクトには、ファイナライザーを追加できない。",
             "Finalizers cannot be added to an object that is being deleted.";
         PvcNotBound:
             "WaitForFirstConsumer は、PVC を参照する Pod がスケジュールされるまでプロビジョニングしない。遅延バインディングにはその Pod がないため、Immediate にする。",
             "WaitForFirstConsumer provisions nothing until a pod that references the PVC is scheduled. Late binding has no such pod, so the StorageClass must use Immediate.";
         NodeUnreachable: "マウントもアンマウントも、そのノード上で実行する。", "Mounting and unmounting happen on the node itself.";
-        NodeReachable:
+        NodeStillReachable:
             "フェンシングするのは応答しないノードだけ。応答するノードには停止を指示できる。",
             "Only an unreachable node is fenced. A reachable one can simply be asked.";
         NoDaemonOnNode:
@@ -337,7 +337,7 @@ texts! {
         MountPointOutside:
             "エージェントは user_data をシンボリックリンクに置き換えられる。root がそれをたどると、ノード上の任意の場所にマウントされる。",
             "An agent can replace user_data with a symlink. Root would follow it and mount anywhere on the node.";
-        UnfitTemplate:
+        IncompatibleTemplate:
             "後からのマウントが伝播するには、HostToContainer、force-shared、ノード側の共有マウントがすべて必要。特権を持つエージェントはそれを解除できる。",
             "A later mount propagates only with HostToContainer, force-shared and a shared mount on the node. A privileged agent can undo it.";
         AlreadyMounted:
@@ -376,10 +376,10 @@ texts! {
         FilesWiped:
             "{volume} のファイルは kubelet に削除された。アンマウントしても戻らない。",
             "The kubelet deleted the files on {volume}. Unmounting does not bring them back.";
-        Destroyed:
+        DeletedWhileMounted:
             "{volume} は使用中に削除された。",
             "{volume} was deleted while it was in use.";
-        TwoWriters:
+        ConcurrentWriters:
             "2 つの Pod が、互いを知らずに {volume} に書き込める。",
             "Two pods can write to {volume} without coordination.";
         StaleReady:
@@ -388,20 +388,20 @@ texts! {
         ForeignVolume:
             "{pod} から、他者のボリュームが見える。",
             "{pod} can access someone else's volume.";
-        Stacked: "{pod} のマウントが二重になっている。", "{pod} has two stacked mounts.";
-        Astray:
+        StackedMounts: "{pod} のマウントが二重になっている。", "{pod} has two stacked mounts.";
+        MountOutsidePod:
             "{pod} 用のマウントが、ノード上の別のパスを覆っている。",
             "The mount for {pod} covers a different path on the node.";
-        BesideVolume:
+        WorkingOutsideVolume:
             "{pod} のエージェントは、気づかずにボリュームの外で処理している。",
             "The agent in {pod} is unknowingly working outside its volume.";
-        WaitsForever:
+        ReadyNotVisible:
             "{pod} のエージェントには .ready が見えず、待ち続ける。",
             "The agent in {pod} cannot see .ready and waits forever.";
         WorkLost:
             "{pod} のデータは emptyDir とともに失われた。",
             "The data of {pod} was lost with its emptyDir.";
-        Stuck:
+        EmptyDirStuck:
             "{pod} のクリーンアップは、マウントがある限り完了しない。",
             "Cleanup of {pod} cannot finish while the mount exists.";
     }
@@ -410,7 +410,7 @@ texts! {
 texts! {
     /// The status messages of a session.
     pub(crate) enum StatusText {
-        Nothing: "クレームはない。", "There is no claim.";
+        NoClaim: "クレームはない。", "There is no claim.";
         Claiming: "{claim} はサンドボックスを待っている。", "{claim} is waiting for a sandbox.";
         Starting: "{claim} の {pod} はまだ起動していない。", "{pod} of {claim} is not running yet.";
         Stopped: "{claim} の {pod} は停止した。", "{pod} of {claim} has stopped.";
@@ -422,40 +422,40 @@ texts! {
         Mounted:
             "{volume} は {pod} にマウントされた。エージェントには未通知。",
             "{volume} is mounted in {pod}; the agent has not been signaled.";
-        Signalled: "{pod} に .ready を書き込んだ。エージェントがまもなく動き出す。", ".ready was written for {pod}; the agent is about to start.";
+        Signaled: "{pod} に .ready を書き込んだ。エージェントがまもなく動き出す。", ".ready was written for {pod}; the agent is about to start.";
         Working: "{pod} が {volume} で処理中。", "{pod} is working on {volume}.";
-        Hanging: "{pod} は {volume} への書き込みでハングしている。", "{pod} is blocked writing to {volume}.";
-        EndsMounted:
+        WriteBlocked: "{pod} は {volume} への書き込みでハングしている。", "{pod} is blocked writing to {volume}.";
+        TerminatingMounted:
             "{claim} は削除中。{volume} はまだ {pod} にマウントされている。",
             "{claim} is being deleted; {volume} is still mounted in {pod}.";
-        EndsUnmounted:
+        TerminatingUnmounted:
             "{claim} は削除中。ボリュームはアンマウント済み。",
             "{claim} is being deleted; nothing is mounted.";
         Expired: "{claim} は期限切れで、サンドボックスを失った。", "{claim} has expired and lost its sandbox.";
-        Over: "{claim} は終了した。", "{claim} has ended.";
-        OverKept:
+        Ended: "{claim} は終了した。", "{claim} has ended.";
+        EndedVolumeKept:
             "{claim} は終了し、{volume} はファイルごと残った。次のクレームが別の Pod で再開できる。",
             "{claim} has ended, and {volume} keeps its files. The next claim can resume with it in another pod.";
         /// The separator between two events.
-        Next: "。", "; ";
+        Separator: "。", "; ";
     }
 }
 
 texts! {
     /// The actor names.
     pub(crate) enum ActorName {
-        Everybody: "該当するコンポーネント", "whichever component is next";
-        Person: "ユーザー", "the user";
+        Any: "該当するコンポーネント", "whichever component is next";
+        User: "ユーザー", "the user";
         Orchestrator: "オーケストレーター", "the orchestrator";
         Agent: "サンドボックス内のエージェント", "the agent in the sandbox";
-        Fault: "障害", "a fault";
+        Environment: "障害", "a fault";
         Provisioner: "プロビジョナー", "the provisioner";
         ClaimController: "クレームコントローラー", "the claim controller";
         PoolController: "プールコントローラー", "the pool controller";
         SandboxController: "サンドボックスコントローラー", "the sandbox controller";
         Scheduler: "スケジューラー", "the scheduler";
         Kubelet: "kubelet", "the kubelet";
-        Collector: "ガベージコレクター", "the garbage collector";
+        GarbageCollector: "ガベージコレクター", "the garbage collector";
     }
 }
 
@@ -473,7 +473,7 @@ texts! {
         DeletePod: "Pod の削除", "the pod is deleted";
         Drain: "ノードの drain", "the node is drained";
         Evict: "ノードの圧迫による退避、再起動なしの終了", "node-pressure eviction, or exit without restart";
-        NodeDeath: "ノード障害とフェンシング", "the node fails and is fenced";
+        NodeFailure: "ノード障害とフェンシング", "the node fails and is fenced";
         Restart: "コンテナのクラッシュと再起動", "the container crashes and restarts";
     }
 }
@@ -481,9 +481,9 @@ texts! {
 texts! {
     /// The effect of a finalizer on a termination path.
     pub(crate) enum FinalizerEffectText {
-        Yes: "有効。Pod は動き続ける", "keeps the pod running";
-        ObjectOnly: "オブジェクトが残るだけ", "keeps only the object";
-        No: "効果なし", "no effect";
+        KeepsRunning: "有効。Pod は動き続ける", "keeps the pod running";
+        KeepsObject: "オブジェクトが残るだけ", "keeps only the object";
+        NoEffect: "効果なし", "no effect";
         NotNeeded: "不要", "not needed";
     }
 }
@@ -496,12 +496,12 @@ texts! {
         Pull: "イメージの取得", "pulling the image";
         Start: "サンドボックスの起動", "starting the sandbox";
         Adopt: "ウォームアップ済みサンドボックスの割り当て", "adopting a warm sandbox";
-        Protect: "ファイナライザーの追加", "adding the finalizer";
-        Call: "デーモンの呼び出し", "calling the daemon";
+        AddFinalizer: "ファイナライザーの追加", "adding the finalizer";
+        CallDaemon: "デーモンの呼び出し", "calling the daemon";
         Mount: "マウント", "mounting";
         Chown: "ファイルの所有者の変更", "changing file ownership";
         Poll: ".ready の検知", "detecting .ready";
-        Cache: "キャッシュの期限切れ待ち", "waiting for the cache to expire";
+        NegativeCache: "キャッシュの期限切れ待ち", "waiting for the cache to expire";
     }
 }
 

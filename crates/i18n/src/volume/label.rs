@@ -31,7 +31,7 @@ texts! {
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum StoryLabel {
         Expected: "期待する結果", "Expected";
-        Holds: "一致", "passed";
-        Fails: "不一致", "failed";
+        Passed: "一致", "passed";
+        Failed: "不一致", "failed";
     }
 }

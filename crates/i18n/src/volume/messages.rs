@@ -10,10 +10,10 @@ texts! {
         ClaimCreated:
             "要求 {claim} が {count} GiB、{mode} を求めた",
             "PVC {claim} requested {count} GiB, {mode}";
-        WaitsForFirstConsumer:
+        WaitForFirstConsumer:
             "要求 {claim} は、使う Pod の置き場所が決まるまで待つ",
             "PVC {claim} waits until a pod that uses it has a node";
-        ProvisionedIn: "{volume} を {zone} に作った", "{volume} was provisioned in {zone}";
+        ProvisionedInZone: "{volume} を {zone} に作った", "{volume} was provisioned in {zone}";
         Provisioned: "{volume} を作った", "{volume} was provisioned";
         Bound:
             "空いていた {volume} を {claim} に渡した。中身は前のまま",
@@ -23,19 +23,19 @@ texts! {
             "{volume} はもう {node} に繋がっている",
             "{volume} is already attached to {node}";
         Mounted: "{volume} を {pod} に見せた", "{volume} was mounted in {pod}";
-        MountedAsWell:
+        MountedShared:
             "{volume} を {pod} にも見せた。{node} の Pod {count} 個で共有している",
             "{volume} was also mounted in {pod}: {count} pods on {node} share it";
         AlreadyMounted:
             "{volume} はもう {pod} から見えている",
             "{pod} already mounts {volume}";
-        OneRival:
+        OneOtherWriter:
             "{volume} に書くのは {pod} だけとは限らない。止まったと確かめていない Pod が {count} 個ある",
             "{pod} may not be the only writer to {volume}: one pod may still be running";
-        Rivals:
+        ManyOtherWriters:
             "{volume} に書くのは {pod} だけとは限らない。止まったと確かめていない Pod が {count} 個ある",
             "{pod} may not be the only writer to {volume}: {count} pods may still be running";
-        Answered: "{node} が {pod} の状態を報告した", "{node} reported on {pod}";
+        PodConfirmed: "{node} が {pod} の状態を報告した", "{node} reported on {pod}";
         Unmounted:
             "{volume} を {pod} から見えなくした",
             "{volume} was unmounted from {pod}";
@@ -46,16 +46,16 @@ texts! {
         ForceDetached:
             "{volume} を、{node} の応答を待たずに外した",
             "{volume} was force detached from {node}";
-        LeftUnconfirmed:
+        PodUnconfirmed:
             "{node} の {pod} が止まったかは、確かめていない",
             "{pod} on {node} may still be running";
         NothingAttached:
             "{volume} はどのノードにも繋がっていない",
             "{volume} is not attached";
-        KeptByOne:
+        TerminatingOnePod:
             "要求 {claim} は削除中。{count} 個の Pod が使っているあいだは残る",
             "PVC {claim} stays Terminating while one pod uses it";
-        KeptByMany:
+        TerminatingManyPods:
             "要求 {claim} は削除中。{count} 個の Pod が使っているあいだは残る",
             "PVC {claim} stays Terminating while {count} pods use it";
         ClaimDeleted: "要求 {claim} が消えた", "PVC {claim} was deleted";
@@ -73,7 +73,7 @@ texts! {
 texts! {
     /// The message for each rejection.
     pub(crate) enum RejectionText {
-        UnknownClass:
+        UnknownStorageClass:
             "class {other} は存在しない。",
             "StorageClass {other} does not exist.";
         InvalidSize:
@@ -100,13 +100,13 @@ texts! {
         AttachedElsewhere:
             "{node} には繋がらない。{volume} は {holder} に繋がっていて、{mode} はノード 1 台まで。",
             "{volume} cannot be attached to {node}: {holder} has it, and {mode} allows one node.";
-        AttachedThere:
+        AttachedToOtherNode:
             "{node} の Pod には見せられない。{volume} が繋がっているのは {holder}。",
             "No pod on {node} can mount {volume}: it is attached to {holder}.";
-        AttachedNowhere:
+        NotAttached:
             "{node} の Pod には見せられない。{volume} はどのノードにも繋がっていない。",
             "No pod on {node} can mount {volume}: it is not attached yet.";
-        SinglePodOnly:
+        ReadWriteOncePodConflict:
             "{pod} には見せられない。{volume} は {other} が使っていて、ReadWriteOncePod は Pod 1 個まで。",
             "{pod} cannot mount {volume}: {other} uses it, and ReadWriteOncePod allows one pod.";
         MountedByOne:
@@ -124,7 +124,7 @@ texts! {
 texts! {
     /// The rationale for each rule.
     pub(crate) enum Reason {
-        UnknownClass:
+        UnknownStorageClass:
             "作り方を決める class（StorageClass）が必要。実際のクラスターは要求を受け付け、Pending のままにする。",
             "The StorageClass defines how PVs are provisioned, so it must exist. A real cluster accepts the PVC and leaves it Pending.";
         InvalidSize: "要求の大きさは 0 より大きい。", "A PVC must request more than 0 GiB.";
@@ -152,10 +152,10 @@ texts! {
         AttachedElsewhere:
             "二つのノードが別々に書くと、中身が壊れる。",
             "Uncoordinated writes from two nodes corrupt the data.";
-        NotAttachedHere:
+        NotAttachedToNode:
             "見せるのはノードの kubelet。ノードにないものは見せられない。",
             "The kubelet mounts only volumes attached to its node.";
-        SinglePodOnly:
+        ReadWriteOncePodConflict:
             "ReadWriteOncePod だけが Pod を数える。ほかのモードが数えるのはノード。",
             "Only ReadWriteOncePod counts pods. The other modes count nodes.";
         StillMounted:
@@ -170,14 +170,14 @@ texts! {
 texts! {
     /// Status messages for a PVC: full sentences, badges, and pod lists or counts.
     pub(crate) enum StatusText {
-        Nothing: "要求がない。", "There is no PVC.";
+        NoClaim: "要求がない。", "There is no PVC.";
         Waiting:
             "要求 {claim} は、使う Pod を待っている。",
             "PVC {claim} is waiting for its first pod.";
         Terminating:
             "要求 {claim} は削除中。",
             "PVC {claim} is being deleted.";
-        TwoMayWrite:
+        ConcurrentWriters:
             "{volume} に二重に書き込んでいるかもしれない。",
             "{volume} may have two writers.";
         Unconfirmed:
@@ -204,22 +204,19 @@ texts! {
         SharedMultiNode:
             "{nodes} の {count} 個の Pod が {volume} を共有している。",
             "{count} pods on {nodes} share {volume}.";
-        Gone:
+        Deleted:
             "要求 {claim} は消え、{volume} も中身ごと消えた。",
             "PVC {claim} was deleted, along with {volume} and its data.";
-        GoneUnprovisioned:
+        DeletedUnprovisioned:
             "要求 {claim} は消えた。実体は作られていなかった。",
             "PVC {claim} was deleted. No PV was provisioned.";
-        Kept:
+        Retained:
             "要求 {claim} は消えたが、{volume} は中身ごと残っている。Retain だから。",
             "PVC {claim} was deleted, but Retain keeps {volume} and its data.";
         Available:
             "要求 {claim} は消え、{volume} は次の要求を待っている。中身は残っている。",
             "PVC {claim} was deleted, and {volume} is Available for the next PVC, data included.";
-        UnconfirmedStop:
-            "{unreachable} の {unconfirmed}が止まったかは、確かめられていない。",
-            "{unconfirmed} on {unreachable} may still be running.";
-        KeptOnNodes:
+        RetainedAttached:
             "要求 {claim} は消えた。{volume} は {nodes} に繋がったまま残る。",
             "PVC {claim} was deleted. {volume} stays attached to {nodes}.";
         DeletedAfterDetach:
@@ -228,8 +225,8 @@ texts! {
 
         NoVolume: "実体なし", "no PV";
         NoVolumeYet: "実体なし ・ 待っている", "no PV · waiting";
-        VolumeGone: "{volume} ・ 消えた", "{volume} · deleted";
-        VolumeFree:
+        VolumeDeleted: "{volume} ・ 消えた", "{volume} · deleted";
+        VolumeDetached:
             "{volume} ・ 未接続",
             "{volume} · not attached";
         VolumeOnNodes:
@@ -251,7 +248,7 @@ texts! {
         Terminating:
             "{pods}が使っているあいだ、pvc-protection が残す。",
             "pvc-protection keeps it while used by {pods}.";
-        TwoMayWrite:
+        ConcurrentWriters:
             "{unreachable} の {unconfirmed}の停止を確認できていない。",
             "{unconfirmed} on {unreachable} may still be running.";
         Unconfirmed:
@@ -294,16 +291,16 @@ texts! {
         Space: "", " ";
         Comma: "、", ", ";
         And: " と ", " and ";
-        Next: "。", "; ";
-        End: "。", ".";
+        Separator: "。", "; ";
+        Period: "。", ".";
     }
 }
 
 texts! {
     /// The actor names.
     pub(super) enum ActorName {
-        Person: "ユーザー", "the user";
-        AttachDetach: "attach/detach コントローラー", "the attach/detach controller";
+        User: "ユーザー", "the user";
+        AttachDetachController: "attach/detach コントローラー", "the attach/detach controller";
         Kubelet: "kubelet", "the kubelet";
     }
 }

@@ -8,16 +8,17 @@ use tsunagu_model::volume::{
     AccessMode, ClaimId, ClaimPhase, ReclaimPolicy, Volume, VolumePhase, World,
 };
 
+/// The status of a PVC, and the names that its messages refer to.
 pub(super) struct State<'w> {
-    pub(super) sentence: StatusText,
+    pub(super) status: StatusText,
     pub(super) badge: StatusText,
     pub(super) tone: Tone,
     claim: &'w str,
-    facts: Option<Facts<'w>>,
+    usage: Option<VolumeUsage<'w>>,
 }
 
 /// A volume, with the nodes and pods that use it.
-struct Facts<'w> {
+struct VolumeUsage<'w> {
     volume: &'w Volume,
     /// The nodes that the volume is attached to.
     nodes: Vec<&'w str>,
@@ -31,15 +32,15 @@ struct Facts<'w> {
 
 impl<'w> State<'w> {
     pub(super) fn new(world: &'w World, id: ClaimId) -> State<'w> {
-        let without_volume = |sentence, badge, claim| State {
-            sentence,
+        let without_volume = |status, badge, claim| State {
+            status,
             badge,
             tone: Tone::Plain,
             claim,
-            facts: None,
+            usage: None,
         };
         let Some(claim) = world.claim(id) else {
-            return without_volume(StatusText::Nothing, StatusText::NoVolume, "");
+            return without_volume(StatusText::NoClaim, StatusText::NoVolume, "");
         };
         let name = claim.spec.name.as_str();
         let volume = match claim.phase {
@@ -50,65 +51,67 @@ impl<'w> State<'w> {
             phase => phase.volume(),
         };
         let Some(volume) = volume.and_then(|id| world.volume(id)) else {
-            return without_volume(StatusText::GoneUnprovisioned, StatusText::NoVolume, name);
+            return without_volume(StatusText::DeletedUnprovisioned, StatusText::NoVolume, name);
         };
-        let facts = Facts::new(world, volume);
-        let free = facts.nodes.is_empty();
-        let badge = if free {
-            StatusText::VolumeFree
+
+        let usage = VolumeUsage::new(world, volume);
+        let is_detached = usage.nodes.is_empty();
+        let badge = if is_detached {
+            StatusText::VolumeDetached
         } else {
             StatusText::VolumeOnNodes
         };
-        let (sentence, badge) = match claim.phase {
-            ClaimPhase::Bound { .. } => (facts.bound(), badge),
+        let (status, badge) = match claim.phase {
+            ClaimPhase::Bound { .. } => (usage.bound_status(), badge),
             ClaimPhase::Terminating { .. } => (StatusText::Terminating, badge),
-            _ if volume.phase == VolumePhase::Deleted => (StatusText::Gone, StatusText::VolumeGone),
+            _ if volume.phase == VolumePhase::Deleted => {
+                (StatusText::Deleted, StatusText::VolumeDeleted)
+            }
             _ if matches!(volume.phase, VolumePhase::Available { .. }) => {
                 (StatusText::Available, badge)
             }
-            _ if free => (StatusText::Kept, badge),
-            _ if volume.reclaim == ReclaimPolicy::Retain => (StatusText::KeptOnNodes, badge),
+            _ if is_detached => (StatusText::Retained, badge),
+            _ if volume.reclaim == ReclaimPolicy::Retain => (StatusText::RetainedAttached, badge),
             _ => (StatusText::DeletedAfterDetach, badge),
         };
         let tone = match claim.phase {
             _ if volume.phase == VolumePhase::Deleted => Tone::Plain,
-            _ if !facts.unconfirmed.is_empty() && !volume.mode.is_multi_attach_allowed() => {
+            _ if !usage.unconfirmed.is_empty() && !volume.mode.is_multi_attach_allowed() => {
                 Tone::Danger
             }
             ClaimPhase::Deleted { .. } => Tone::Plain,
-            _ if facts.pods.is_empty() => Tone::Plain,
+            _ if usage.pods.is_empty() => Tone::Plain,
             _ => Tone::Works,
         };
         State {
-            sentence,
+            status,
             badge,
             tone,
             claim: name,
-            facts: Some(facts),
+            usage: Some(usage),
         }
     }
 
-    /// Returns the reason for the status, or an empty string if the sentence needs none.
+    /// Returns the reason for the status, or an empty string if the status needs none.
     pub(super) fn reason(&self, lang: Lang) -> String {
-        let Some(facts) = &self.facts else {
-            let waits = self.sentence == StatusText::Waiting;
-            return if waits {
+        let Some(usage) = &self.usage else {
+            return if self.status == StatusText::Waiting {
                 StatusReason::Waiting.text(lang).to_owned()
             } else {
                 String::new()
             };
         };
-        let reason = match self.sentence {
+        let reason = match self.status {
             StatusText::Terminating => StatusReason::Terminating,
-            StatusText::TwoMayWrite => StatusReason::TwoMayWrite,
+            StatusText::ConcurrentWriters => StatusReason::ConcurrentWriters,
             StatusText::Unconfirmed => StatusReason::Unconfirmed,
             // Unconfirmed pods take precedence over any other reason, unless the volume is deleted.
-            StatusText::Gone => return String::new(),
-            _ if !facts.unconfirmed.is_empty() => StatusReason::TwoMayWrite,
+            StatusText::Deleted => return String::new(),
+            _ if !usage.unconfirmed.is_empty() => StatusReason::ConcurrentWriters,
             StatusText::Zoned => StatusReason::Zoned,
             StatusText::Unattached => StatusReason::Unattached,
             StatusText::Attached => StatusReason::Attached,
-            StatusText::Used if facts.volume.mode == AccessMode::ReadWriteOncePod => {
+            StatusText::Used if usage.volume.mode == AccessMode::ReadWriteOncePod => {
                 StatusReason::OnePod
             }
             StatusText::Used => StatusReason::OneNode,
@@ -119,12 +122,12 @@ impl<'w> State<'w> {
         self.fill(reason.text(lang), lang)
     }
 
-    pub(super) fn render(&self, sentence: StatusText, lang: Lang) -> String {
-        self.fill(sentence.text(lang), lang)
+    pub(super) fn render(&self, status: StatusText, lang: Lang) -> String {
+        self.fill(status.text(lang), lang)
     }
 
     fn fill(&self, template: &str, lang: Lang) -> String {
-        let Some(facts) = &self.facts else {
+        let Some(usage) = &self.usage else {
             return fill(template, &[("claim", self.claim)]);
         };
         let join = |names: &[&str]| {
@@ -138,7 +141,7 @@ impl<'w> State<'w> {
         let pods = |names: &[&str]| {
             // Pods on different nodes may share a name, so those are counted too.
             let template = match names.len() {
-                0..=3 if facts.nodes.len() <= 1 => StatusText::FewPods,
+                0..=3 if usage.nodes.len() <= 1 => StatusText::FewPods,
                 1 => StatusText::OnePod,
                 _ => StatusText::ManyPods,
             };
@@ -162,28 +165,31 @@ impl<'w> State<'w> {
             ],
             [
                 self.claim,
-                facts.volume.name.as_str(),
-                facts.volume.zone.as_ref().map_or("", Zone::as_str),
-                facts.volume.mode.as_str(),
-                &join(&facts.nodes),
-                &pods(&facts.pods),
-                &pods(&facts.unconfirmed),
-                &join(&facts.unreachable_nodes),
-                &facts.pods.len().to_string(),
+                usage.volume.name.as_str(),
+                usage.volume.zone.as_ref().map_or("", Zone::as_str),
+                usage.volume.mode.as_str(),
+                &join(&usage.nodes),
+                &pods(&usage.pods),
+                &pods(&usage.unconfirmed),
+                &join(&usage.unreachable_nodes),
+                &usage.pods.len().to_string(),
             ],
         )
     }
 }
 
-impl<'w> Facts<'w> {
-    fn new(world: &'w World, volume: &'w Volume) -> Facts<'w> {
-        let (mut nodes, mut pods, mut unconfirmed) = (Vec::new(), Vec::new(), Vec::new());
+impl<'w> VolumeUsage<'w> {
+    fn new(world: &'w World, volume: &'w Volume) -> VolumeUsage<'w> {
+        let mut nodes = Vec::new();
+        let mut pods = Vec::new();
         for attachment in &volume.attachments {
             nodes.extend(world.node(attachment.node).map(|node| node.name.as_str()));
             for pod in &attachment.pods {
                 pods.push(pod.as_str());
             }
         }
+
+        let mut unconfirmed = Vec::new();
         let mut unreachable_nodes = Vec::new();
         for other in &volume.unconfirmed {
             unconfirmed.push(other.pod.as_str());
@@ -192,7 +198,7 @@ impl<'w> Facts<'w> {
                 unreachable_nodes.push(node);
             }
         }
-        Facts {
+        VolumeUsage {
             volume,
             nodes,
             pods,
@@ -202,9 +208,9 @@ impl<'w> Facts<'w> {
     }
 
     /// Selects the status message for a bound volume.
-    fn bound(&self) -> StatusText {
+    fn bound_status(&self) -> StatusText {
         match (self.nodes.len(), self.pods.len()) {
-            _ if self.volume.may_have_concurrent_writers() => StatusText::TwoMayWrite,
+            _ if self.volume.may_have_concurrent_writers() => StatusText::ConcurrentWriters,
             (0, _) if !self.unconfirmed.is_empty() => StatusText::Unconfirmed,
             (0, _) if self.volume.zone.is_some() => StatusText::Zoned,
             (0, _) => StatusText::Unattached,

@@ -14,8 +14,8 @@
 //!   otherwise for as long as writes fail.
 //! - web with one node down: 340 to 360 s plus 1 to 10 s of startup; 10 s more if a second node in
 //!   the zone is tainted first.
-//! - db: never recovers without an operator or the node. wiki: never recovers, because of Multi-
-//!   Attach while the old pod is still in the desired state if its zone has another node, and
+//! - db: never recovers without an operator or the node. wiki: never recovers, because of
+//!   Multi-Attach while the old pod is still in the desired state if its zone has another node, and
 //!   otherwise because of volume-affinity. The same applies to shop.
 //! - `for 1 minute`: no eviction, because 50 + 300 s have not elapsed; pods restart on the same
 //!   nodes.
@@ -37,9 +37,10 @@ use std::fmt::Write;
 use tsunagu_i18n::{Lang, blackout as messages};
 use tsunagu_lessons::blackout::{
     Availability, Command, Example, Layout, MachineRole, Outage, OutageReport, Recovery, Risk,
-    RunbookStep,
+    RunbookStep, SessionStatus,
 };
 use tsunagu_model::Model;
+use tsunagu_model::cluster::VolumeId;
 use tsunagu_model::place::NodeId;
 use tsunagu_model::time::Millis;
 
@@ -74,190 +75,227 @@ fn format_availability(availability: Availability) -> String {
     })
 }
 
-/// Formats everything that changed, one line each.
+fn format_session_status(status: SessionStatus) -> String {
+    match status.rule() {
+        Some(rule) => format!("{} ({})", status.as_str(), rule.as_str()),
+        None => status.as_str().to_string(),
+    }
+}
+
+/// Formats everything that an outage changed, one line each.
 fn format_changes(layout: &Layout, report: &OutageReport) -> String {
-    let mut text = String::new();
-    let mut line = |label: &str, summary: String| writeln!(text, "  {label:<10}{summary}").unwrap();
-    let machine = |at: usize| layout.machines()[at].name.as_str();
-    let world = &report.end.cluster;
-    let node = |id: &NodeId| world.node(*id).unwrap().spec.name.to_string();
-    // Lists the nodes, with the pod count if it is more than one.
-    let nodes = |ids: &[NodeId]| {
-        let mut summary: Vec<(String, usize)> = Vec::new();
-        for name in ids.iter().map(node) {
-            match summary.iter_mut().find(|(other, _)| *other == name) {
-                Some((_, count)) => *count += 1,
-                None => summary.push((name, 1)),
-            }
-        }
-        let item = |(name, count): &(String, usize)| {
-            if *count == 1 {
-                name.clone()
-            } else {
-                format!("{name} x{count}")
-            }
-        };
-        if summary.is_empty() {
-            "none".into()
-        } else {
-            summary.iter().map(item).collect::<Vec<_>>().join(" ")
-        }
+    let mut changes = Changes {
+        layout,
+        report,
+        text: String::new(),
     };
-    if report.write_recovery != Recovery::Unaffected {
-        line("writes", format_recovery(report.write_recovery));
-    }
-    let unavailable_servers =
-        |serves: fn(&tsunagu_lessons::blackout::AtCheckpoints<bool>) -> bool| {
-            let at = layout
-                .machines_with_role(MachineRole::ControlPlane)
-                .zip(&report.api_servers)
-                .filter(move |(_, item)| !serves(item));
-            at.map(|(at, _)| machine(at)).collect::<Vec<_>>().join(" ")
-        };
-    let (during_outage, end) = (
-        unavailable_servers(|item| item.during_outage),
-        unavailable_servers(|item| item.end),
-    );
-    if !during_outage.is_empty() {
-        line(
-            "api",
-            format!(
-                "unavailable on {during_outage}; finally {}",
-                if end.is_empty() {
-                    "available"
-                } else {
-                    "still unavailable"
-                }
-            ),
-        );
-    }
-    for balancer in &report.balancers {
-        for (workload, history) in layout.workloads().iter().zip(&balancer.served) {
-            if history.iter().any(|(_, item)| *item != Availability::All) {
-                let all = history.iter().map(|&(at, item)| {
-                    format!("{} {}", format_time(at), format_availability(item))
-                });
-                line(
-                    machine(balancer.machine),
-                    format!("{}: {}", workload.name, all.collect::<Vec<_>>().join(", ")),
-                );
-            }
-        }
-    }
-    for (workload, app) in layout.workloads().iter().zip(&report.apps) {
-        if app.all_pods_recovery == Recovery::Unaffected && app.working.len() == 1 {
-            continue;
-        }
-        let min_working = app
-            .working
-            .iter()
-            .map(|(_, working)| *working)
-            .min()
-            .unwrap();
-        let mut summary = format!("{} of {}", min_working, workload.replicas);
-        if min_working == 0 {
-            write!(
-                summary,
-                ", first pod recovers {}",
-                format_recovery(app.first_pod_recovery)
-            )
-            .unwrap();
-        }
-        write!(
-            summary,
-            ", all pods recover {}, finally on {}",
-            format_recovery(app.all_pods_recovery),
-            nodes(&app.nodes.end)
-        )
-        .unwrap();
-        if !app.all_pods_recovery.is_guaranteed() || report.outage.duration.is_some() {
-            let rules = app
-                .blockers
-                .during_outage
-                .iter()
-                .map(|blocker| blocker.rule.as_str())
-                .collect::<Vec<_>>();
-            if !rules.is_empty() {
-                write!(summary, "; blocked by {}", rules.join(" > ")).unwrap();
-            }
-        }
-        line(workload.name.as_str(), summary);
-    }
-    for volume in &report.volumes {
-        if volume.risk.during_outage != Risk::None || volume.risk.end != Risk::None {
-            let name = world.volume(volume.volume).unwrap().spec.name.as_str();
-            let summary = |risk: Risk, at: &[NodeId]| format!("{} on {}", risk.as_str(), nodes(at));
-            let (during_outage, end) = (
-                summary(volume.risk.during_outage, &volume.attached.during_outage),
-                summary(volume.risk.end, &volume.attached.end),
-            );
-            line(name, format!("{during_outage}; finally {end}"));
-        }
-    }
-    for (at, session) in report.sessions.iter().enumerate() {
-        let summary = |item: tsunagu_lessons::blackout::SessionStatus| match item.rule() {
-            Some(rule) => format!("{} ({})", item.as_str(), rule.as_str()),
-            None => item.as_str().to_string(),
-        };
-        let (during_outage, end) = (
-            summary(session.status.during_outage),
-            summary(session.status.end),
-        );
-        if during_outage != "works" || end != "works" {
-            line(
-                &format!("session-{}", at + 1),
-                format!("{during_outage}; finally {end}"),
-            );
-        }
-    }
+    changes.add_control_plane();
+    changes.add_balancers();
+    changes.add_apps();
+    changes.add_volumes();
+    changes.add_sessions();
     for step in &report.steps {
-        let summary = match step {
+        changes.add_line("runbook", &changes.format_step(step));
+    }
+    if changes.text.is_empty() {
+        "  no impact\n".into()
+    } else {
+        changes.text
+    }
+}
+
+/// The lines of one table entry.
+struct Changes<'a> {
+    layout: &'a Layout,
+    report: &'a OutageReport,
+    text: String,
+}
+
+impl<'a> Changes<'a> {
+    fn add_line(&mut self, label: &str, summary: &str) {
+        writeln!(self.text, "  {label:<10}{summary}").unwrap();
+    }
+
+    fn machine_name(&self, index: usize) -> &'a str {
+        self.layout.machines()[index].name.as_str()
+    }
+
+    fn node_name(&self, id: NodeId) -> &'a str {
+        self.report.end.cluster.node(id).unwrap().spec.name.as_str()
+    }
+
+    fn volume_name(&self, id: VolumeId) -> &'a str {
+        self.report
+            .end
+            .cluster
+            .volume(id)
+            .unwrap()
+            .spec
+            .name
+            .as_str()
+    }
+
+    /// Lists the nodes, with the pod count if it is more than one.
+    fn format_nodes(&self, ids: &[NodeId]) -> String {
+        if ids.is_empty() {
+            return "none".into();
+        }
+        let mut counts: Vec<(&str, usize)> = Vec::new();
+        for name in ids.iter().map(|&id| self.node_name(id)) {
+            match counts.iter_mut().find(|(other, _)| *other == name) {
+                Some((_, count)) => *count += 1,
+                None => counts.push((name, 1)),
+            }
+        }
+        let labels = counts.into_iter().map(|(name, count)| match count {
+            1 => name.to_owned(),
+            _ => format!("{name} x{count}"),
+        });
+        labels.collect::<Vec<_>>().join(" ")
+    }
+
+    fn add_control_plane(&mut self) {
+        if self.report.write_recovery != Recovery::Unaffected {
+            self.add_line("writes", &format_recovery(self.report.write_recovery));
+        }
+
+        let mut unavailable = Vec::new();
+        let mut final_state = "available";
+        let machines = self.layout.machines_with_role(MachineRole::ControlPlane);
+        for (index, serving) in machines.zip(&self.report.api_servers) {
+            if !serving.during_outage {
+                unavailable.push(self.machine_name(index));
+            }
+            if !serving.end {
+                final_state = "still unavailable";
+            }
+        }
+        if !unavailable.is_empty() {
+            let machines = unavailable.join(" ");
+            self.add_line(
+                "api",
+                &format!("unavailable on {machines}; finally {final_state}"),
+            );
+        }
+    }
+
+    fn add_balancers(&mut self) {
+        for balancer in &self.report.balancers {
+            for (workload, history) in self.layout.workloads().iter().zip(&balancer.served) {
+                if history
+                    .iter()
+                    .all(|(_, availability)| *availability == Availability::All)
+                {
+                    continue;
+                }
+                let changes: Vec<_> = history
+                    .iter()
+                    .map(|&(time, availability)| {
+                        format!(
+                            "{} {}",
+                            format_time(time),
+                            format_availability(availability)
+                        )
+                    })
+                    .collect();
+                let summary = format!("{}: {}", workload.name, changes.join(", "));
+                self.add_line(self.machine_name(balancer.machine), &summary);
+            }
+        }
+    }
+
+    fn add_apps(&mut self) {
+        for (workload, app) in self.layout.workloads().iter().zip(&self.report.apps) {
+            if app.all_pods_recovery == Recovery::Unaffected && app.working.len() == 1 {
+                continue;
+            }
+
+            let min_working = app.working.iter().map(|(_, count)| *count).min().unwrap();
+            let mut summary = format!("{min_working} of {}", workload.replicas);
+            if min_working == 0 {
+                let recovery = format_recovery(app.first_pod_recovery);
+                write!(summary, ", first pod recovers {recovery}").unwrap();
+            }
+            let recovery = format_recovery(app.all_pods_recovery);
+            let nodes = self.format_nodes(&app.nodes.end);
+            write!(summary, ", all pods recover {recovery}, finally on {nodes}").unwrap();
+
+            if !app.all_pods_recovery.is_guaranteed() || self.report.outage.duration.is_some() {
+                let blockers = app.blockers.during_outage.iter();
+                let rules: Vec<_> = blockers.map(|blocker| blocker.rule.as_str()).collect();
+                if !rules.is_empty() {
+                    write!(summary, "; blocked by {}", rules.join(" > ")).unwrap();
+                }
+            }
+            self.add_line(workload.name.as_str(), &summary);
+        }
+    }
+
+    fn add_volumes(&mut self) {
+        for volume in &self.report.volumes {
+            if volume.risk.during_outage == Risk::None && volume.risk.end == Risk::None {
+                continue;
+            }
+            let describe = |risk: Risk, nodes: &[NodeId]| {
+                format!("{} on {}", risk.as_str(), self.format_nodes(nodes))
+            };
+            let during = describe(volume.risk.during_outage, &volume.attached.during_outage);
+            let end = describe(volume.risk.end, &volume.attached.end);
+            let name = self.volume_name(volume.volume);
+            self.add_line(name, &format!("{during}; finally {end}"));
+        }
+    }
+
+    fn add_sessions(&mut self) {
+        for (index, session) in self.report.sessions.iter().enumerate() {
+            let during = format_session_status(session.status.during_outage);
+            let end = format_session_status(session.status.end);
+            if during != "works" || end != "works" {
+                let label = format!("session-{}", index + 1);
+                self.add_line(&label, &format!("{during}; finally {end}"));
+            }
+        }
+    }
+
+    fn format_step(&self, step: &RunbookStep) -> String {
+        match step {
             RunbookStep::WaitForQuorum => "wait for quorum".into(),
             RunbookStep::RestoreQuorum {
                 from,
                 has_all_writes,
             } => {
-                let from = &layout.etcd_placement().member(*from).unwrap().name;
-                format!(
-                    "restore from {from}, {}",
-                    if *has_all_writes {
-                        "has all writes"
-                    } else {
-                        "may lack writes"
-                    }
-                )
+                let from = &self.layout.etcd_placement().member(*from).unwrap().name;
+                let writes = if *has_all_writes {
+                    "has all writes"
+                } else {
+                    "may lack writes"
+                };
+                format!("restore from {from}, {writes}")
             }
             RunbookStep::BypassLoadBalancers => "bypass the load balancers".into(),
             RunbookStep::Taint {
-                node: id,
+                node,
                 recovered_workloads,
                 sessions,
             } => {
+                let cluster = &self.report.end.cluster;
                 let workloads = recovered_workloads
                     .iter()
-                    .map(|id| world.workload(*id).unwrap().name().to_string());
-                let sessions = sessions.iter().map(|at| format!("session-{}", at + 1));
-                format!(
-                    "taint {}: {}",
-                    node(id),
-                    workloads.chain(sessions).collect::<Vec<_>>().join(" ")
-                )
+                    .map(|id| cluster.workload(*id).unwrap().name().to_string());
+                let sessions = sessions
+                    .iter()
+                    .map(|index| format!("session-{}", index + 1));
+                let recovered: Vec<_> = workloads.chain(sessions).collect();
+                format!("taint {}: {}", self.node_name(*node), recovered.join(" "))
             }
-            RunbookStep::DoNotTaint(id) => format!("do not taint {}", node(id)),
-            RunbookStep::RepairStorage { machine: at } => format!("repair {}", machine(*at)),
+            RunbookStep::DoNotTaint(id) => format!("do not taint {}", self.node_name(*id)),
+            RunbookStep::RepairStorage { machine } => {
+                format!("repair {}", self.machine_name(*machine))
+            }
             RunbookStep::CheckFilesystem(id) => {
-                format!(
-                    "check the file system of {}",
-                    world.volume(*id).unwrap().spec.name
-                )
+                format!("check the file system of {}", self.volume_name(*id))
             }
-        };
-        line("runbook", summary);
-    }
-    if text.is_empty() {
-        "  no impact\n".into()
-    } else {
-        text
+        }
     }
 }
 
@@ -313,7 +351,7 @@ fn every_result_renders_in_both_languages() {
                     .iter()
                     .map(|step| messages::step(&world, report, step, lang));
                 let verdict = messages::verdict(world.layout(), report, lang);
-                let verdict = [verdict.sentence, verdict.reason];
+                let verdict = [verdict.summary, verdict.reason];
                 for text in rendered
                     .chain(messages::report(&world, lang))
                     .chain(steps)

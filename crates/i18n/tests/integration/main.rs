@@ -5,3 +5,25 @@ mod blackout;
 mod quorum;
 mod sandbox;
 mod volume;
+
+use tsunagu_i18n::Lang;
+
+/// Asserts that a message is complete and is written in `lang`.
+#[track_caller]
+fn assert_well_formed(text: &str, lang: Lang) {
+    let is_japanese = |c: char| matches!(c, '\u{3040}'..='\u{30ff}' | '\u{4e00}'..='\u{9fff}');
+    assert!(!text.trim().is_empty(), "empty message in {}", lang.tag());
+    assert!(
+        !text.contains('?') || text.ends_with('?'),
+        "a name is missing: {text}"
+    );
+    assert!(!text.contains(['{', '}']), "unfilled placeholder: {text}");
+    assert!(
+        !text.contains("  ") && text.trim() == text,
+        "stray space: {text:?}"
+    );
+    match lang {
+        Lang::Ja => assert!(text.chars().any(is_japanese), "no Japanese: {text}"),
+        Lang::En => assert!(!text.chars().any(is_japanese), "not English: {text}"),
+    }
+}

@@ -1,6 +1,7 @@
 //! Checks that every event, rejection, rule and state of `quorum` renders in both languages, with
 //! the names that it refers to.
 
+use crate::assert_well_formed;
 use std::collections::BTreeSet;
 use tsunagu_i18n::quorum::{self as messages, Discrepancy};
 use tsunagu_i18n::{Lang, Tone};
@@ -11,24 +12,6 @@ use tsunagu_model::quorum::{
     Rule, World, WritePause,
 };
 use tsunagu_tests::placements::{domain, member};
-
-fn assert_well_formed(text: &str, lang: Lang) {
-    let japanese = |c: char| matches!(c, '\u{3040}'..='\u{30ff}' | '\u{4e00}'..='\u{9fff}');
-    assert!(!text.trim().is_empty(), "empty sentence in {}", lang.tag());
-    assert!(
-        !text.contains('?') || text.ends_with('?'),
-        "a name is missing: {text}"
-    );
-    assert!(!text.contains(['{', '}']), "unfilled placeholder: {text}");
-    assert!(
-        !text.contains("  ") && text.trim() == text,
-        "stray space: {text:?}"
-    );
-    match lang {
-        Lang::Ja => assert!(text.chars().any(japanese), "no Japanese: {text}"),
-        Lang::En => assert!(!text.chars().any(japanese), "not English: {text}"),
-    }
-}
 
 /// Returns every kind of event, with members and domains from the article's placement.
 fn events() -> Vec<Event> {
@@ -135,27 +118,25 @@ fn rejections() -> Vec<Rejection> {
 fn events_and_rejections_have_distinct_messages() {
     let world = Preset::TwoSites.world();
     for lang in Lang::ALL {
-        let mut sentences = BTreeSet::new();
+        let mut rendered = BTreeSet::new();
         for event in events() {
-            let sentence = messages::event(&world, &event, lang);
-            assert_well_formed(&sentence, lang);
+            let message = messages::event(&world, &event, lang);
+            assert_well_formed(&message, lang);
             let subjects = ["m1", "site-a", "クォーラム", "quorum", "Quorum"];
             assert!(
-                subjects.iter().any(|name| sentence.contains(name)),
-                "{event:?}: {sentence}"
+                subjects.iter().any(|name| message.contains(name)),
+                "{event:?}: {message}"
             );
-            println!("{sentence}");
-            sentences.insert(sentence);
+            rendered.insert(message);
         }
         // `Election` and `Disrupted` have the same text with different times; `LeaderKept` and
         // `QuorumRestored` are identical.
-        assert_eq!(sentences.len(), events().len() - 1, "messages are distinct");
+        assert_eq!(rendered.len(), events().len() - 1, "messages are distinct");
         for rejection in rejections() {
-            let sentence = messages::rejection(&world, &rejection, lang);
-            assert_well_formed(&sentence, lang);
-            println!("{sentence}");
+            let message = messages::rejection(&world, &rejection, lang);
+            assert_well_formed(&message, lang);
             assert!(
-                sentences.insert(sentence),
+                rendered.insert(message),
                 "{rejection:?} duplicates another message"
             );
         }
@@ -207,7 +188,7 @@ fn every_state_has_a_verdict() {
                     .unwrap();
                 for lang in Lang::ALL {
                     let verdict = messages::verdict(&world, lang);
-                    assert_well_formed(&verdict.sentence, lang);
+                    assert_well_formed(&verdict.summary, lang);
                     assert_well_formed(&verdict.reason, lang);
                     assert_eq!(
                         verdict.tone == Tone::Danger,
@@ -271,14 +252,13 @@ fn every_placement_has_answers_and_a_runbook() {
             for lang in Lang::ALL {
                 let answers = messages::answers(&world, lang);
                 assert!(answers.iter().all(|lines| !lines.is_empty()));
-                answers
-                    .iter()
-                    .flatten()
-                    .for_each(|line| assert_well_formed(line, lang));
+                for line in answers.iter().flatten() {
+                    assert_well_formed(line, lang);
+                }
                 let runbook = messages::runbook(&world, lang);
-                runbook
-                    .lines()
-                    .for_each(|line| assert_well_formed(line, lang));
+                for line in runbook.lines() {
+                    assert_well_formed(line, lang);
+                }
                 assert!(runbook.lines().count() >= 8, "{runbook}");
             }
         }
@@ -305,8 +285,7 @@ fn article_placement_has_the_expected_answers() {
     );
     world.apply(&Command::MoveLeader(member(3))).unwrap();
     let [_, _, links, _] = messages::answers(&world, Lang::En);
-    let cut = "If vpn goes down, the leader, m3, steps down in 0.9 to 2 s, and writes pause for 0.8 to 4 s.";
-    assert_eq!(links, [cut]);
+    let expected = "If vpn goes down, the leader, m3, steps down in 0.9 to 2 s, and writes pause for 0.8 to 4 s.";
+    assert_eq!(links, [expected]);
     assert!(messages::runbook(&world, Lang::En).contains("every committed write survives on m3"));
-    println!("{}", messages::runbook(&world, Lang::Ja));
 }

@@ -24,7 +24,9 @@ fn claim_id(world: &World, text: &str) -> ClaimId {
 }
 
 /// The state after a sequence of commands.
-struct Fixture(World);
+struct Fixture {
+    world: World,
+}
 
 impl Fixture {
     fn after(commands: &[Command]) -> Fixture {
@@ -32,7 +34,7 @@ impl Fixture {
     }
 
     fn with_world(world: World, commands: &[Command]) -> Fixture {
-        let mut fixture = Fixture(world);
+        let mut fixture = Fixture { world };
         for command in commands {
             fixture.apply(command.clone());
         }
@@ -41,7 +43,7 @@ impl Fixture {
 
     #[track_caller]
     fn apply(&mut self, command: Command) {
-        self.0
+        self.world
             .apply(&command)
             .unwrap_or_else(|rejection| panic!("{command:?}: {rejection:?}"));
     }
@@ -70,7 +72,7 @@ fn signal() -> Command {
 }
 
 /// A session whose pod has the finalizer.
-fn protected() -> Vec<Command> {
+fn protected_session() -> Vec<Command> {
     vec![
         presets::claim(1),
         presets::volume(1),
@@ -83,12 +85,14 @@ fn protected() -> Vec<Command> {
     ]
 }
 
-fn bound() -> Vec<Command> {
-    [protected(), vec![bind()]].concat()
+/// A session whose volume is mounted.
+fn mounted_session() -> Vec<Command> {
+    [protected_session(), vec![bind()]].concat()
 }
 
-fn working() -> Vec<Command> {
-    [bound(), vec![signal(), Command::Settle]].concat()
+/// A session whose agent is working on its volume.
+fn working_session() -> Vec<Command> {
+    [mounted_session(), vec![signal(), Command::Settle]].concat()
 }
 
 /// Returns a scenario that triggers `rule`. There is no wildcard arm, so a new rule does not
@@ -102,7 +106,7 @@ fn scenario(rule: Rule) -> (Fixture, Command) {
         world.run_until_stable();
         Fixture::with_world(world, commands)
     };
-    let then = |mut commands: Vec<Command>, more: &[Command]| {
+    let after_both = |mut commands: Vec<Command>, more: &[Command]| {
         commands.extend_from_slice(more);
         Fixture::after(&commands)
     };
@@ -173,22 +177,34 @@ fn scenario(rule: Rule) -> (Fixture, Command) {
                 binding,
                 ..VolumeSpec::new(name("data-1"))
             };
-            let mut commands = protected();
+            let mut commands = protected_session();
             commands[1] = Command::CreateVolume { spec };
             (Fixture::after(&commands), bind())
         }
-        Rule::NodeUnreachable => (then(protected(), &[Command::Disconnect { node }]), bind()),
+        Rule::NodeUnreachable => (
+            after_both(protected_session(), &[Command::Disconnect { node }]),
+            bind(),
+        ),
         Rule::NodeStillReachable => (Fixture::after(&[]), Command::Fence { node }),
-        Rule::NoDaemonOnNode => (then(protected(), &[Command::StopDaemon { node }]), bind()),
-        Rule::StorageUnreachable => (then(protected(), &[Command::StorageDown]), bind()),
-        Rule::AgentNotRunning => (Fixture::after(&protected()), Command::Write { pod: POD }),
+        Rule::NoDaemonOnNode => (
+            after_both(protected_session(), &[Command::StopDaemon { node }]),
+            bind(),
+        ),
+        Rule::StorageUnreachable => (
+            after_both(protected_session(), &[Command::StorageDown]),
+            bind(),
+        ),
+        Rule::AgentNotRunning => (
+            Fixture::after(&protected_session()),
+            Command::Write { pod: POD },
+        ),
         Rule::StaleHandle => {
             let bypass = Command::BypassGuard {
                 guard: Rule::VolumeInUse,
                 bypass: true,
             };
-            let fixture = then(
-                working(),
+            let fixture = after_both(
+                working_session(),
                 &[bypass, Command::DeleteVolume { volume: VOLUME }],
             );
             (fixture, Command::Write { pod: POD })
@@ -201,11 +217,11 @@ fn scenario(rule: Rule) -> (Fixture, Command) {
                 mode,
                 target,
             };
-            let fixture = then(protected(), &[bind, signal(), Command::Settle]);
+            let fixture = after_both(protected_session(), &[bind, signal(), Command::Settle]);
             (fixture, Command::Write { pod: POD })
         }
         Rule::PermissionDenied => (
-            Fixture::after(&working()),
+            Fixture::after(&working_session()),
             Command::UnmountInside { pod: POD },
         ),
         Rule::Busy => {
@@ -214,7 +230,7 @@ fn scenario(rule: Rule) -> (Fixture, Command) {
                 bypass: true,
             };
             (
-                then(working(), &[bypass]),
+                after_both(working_session(), &[bypass]),
                 Command::Unmount {
                     pod: POD,
                     lazy: false,
@@ -222,7 +238,7 @@ fn scenario(rule: Rule) -> (Fixture, Command) {
             )
         }
         Rule::NotVisible => (
-            Fixture::after(&protected()),
+            Fixture::after(&protected_session()),
             Command::VerifyMount { pod: POD },
         ),
         Rule::ClaimFinalizer => {
@@ -241,14 +257,14 @@ fn scenario(rule: Rule) -> (Fixture, Command) {
             bind(),
         ),
         Rule::PodUnprotected => {
-            let mut commands = protected();
+            let mut commands = protected_session();
             commands.pop();
             (Fixture::after(&commands), bind())
         }
         Rule::MountOnRoot => {
             let (mode, target) = (MountMode::ReadWrite, MountTarget::Root);
             (
-                Fixture::after(&protected()),
+                Fixture::after(&protected_session()),
                 Command::BindMount {
                     pod: POD,
                     volume: VOLUME,
@@ -258,8 +274,8 @@ fn scenario(rule: Rule) -> (Fixture, Command) {
             )
         }
         Rule::MountPointOutside => (
-            then(
-                protected(),
+            after_both(
+                protected_session(),
                 &[Command::Tamper {
                     pod: POD,
                     action: TamperAction::Symlink,
@@ -273,21 +289,21 @@ fn scenario(rule: Rule) -> (Fixture, Command) {
                     propagation: MountPropagation::None,
                     ..Template::LATE_BINDING
                 },
-                &protected(),
+                &protected_session(),
             ),
             bind(),
         ),
-        Rule::AlreadyMounted => (Fixture::after(&bound()), bind()),
+        Rule::AlreadyMounted => (Fixture::after(&mounted_session()), bind()),
         Rule::VolumeHasLiveWriter => {
-            let mut fixture = Fixture::after(&bound());
+            let mut fixture = Fixture::after(&mounted_session());
             fixture.apply(presets::claim(2));
-            let claim = claim_id(&fixture.0, "session-2");
+            let claim = claim_id(&fixture.world, "session-2");
             fixture.apply(Command::SelectVolume {
                 claim,
                 volume: VOLUME,
             });
             fixture.apply(Command::Settle);
-            let pod = fixture.0.pod_of(claim).unwrap();
+            let pod = fixture.world.pod_of(claim).unwrap();
             fixture.apply(Command::AddFinalizer { pod });
             let (mode, target) = (MountMode::ReadWrite, MountTarget::Subdirectory);
             (
@@ -300,32 +316,32 @@ fn scenario(rule: Rule) -> (Fixture, Command) {
                 },
             )
         }
-        Rule::SignalBeforeMount => (Fixture::after(&protected()), signal()),
+        Rule::SignalBeforeMount => (Fixture::after(&protected_session()), signal()),
         Rule::ReadyOnVolume => (
-            Fixture::after(&bound()),
+            Fixture::after(&mounted_session()),
             Command::SignalReady {
                 pod: POD,
                 location: ReadyLocation::Volume,
             },
         ),
         Rule::StopWritersFirst => (
-            Fixture::after(&working()),
+            Fixture::after(&working_session()),
             Command::Unmount {
                 pod: POD,
                 lazy: true,
             },
         ),
         Rule::FinalizerBeforeUnmount => (
-            Fixture::after(&bound()),
+            Fixture::after(&mounted_session()),
             Command::RemoveFinalizers { claim: CLAIM },
         ),
-        Rule::UnmountFirst => (Fixture::after(&bound()), Command::Drain { node }),
+        Rule::UnmountFirst => (Fixture::after(&mounted_session()), Command::Drain { node }),
         Rule::NodeNotFenced => (
-            then(bound(), &[Command::PowerOff { node }]),
+            after_both(mounted_session(), &[Command::PowerOff { node }]),
             Command::RemoveFinalizers { claim: CLAIM },
         ),
         Rule::VolumeInUse => (
-            Fixture::after(&bound()),
+            Fixture::after(&mounted_session()),
             Command::DeleteVolume { volume: VOLUME },
         ),
     }
@@ -335,14 +351,14 @@ fn scenario(rule: Rule) -> (Fixture, Command) {
 fn every_rule_is_triggered_and_guards_can_be_bypassed() {
     for rule in Rule::ALL {
         let (mut fixture, command) = scenario(*rule);
-        let before = fixture.0.clone();
+        let before = fixture.world.clone();
         let result = fixture
-            .0
+            .world
             .apply(&command)
             .map_err(|rejection| rejection.rule);
         assert_eq!(result, Err(*rule), "{command:?}");
         assert_eq!(
-            fixture.0, before,
+            fixture.world, before,
             "a rejected command changed the state: {command:?}"
         );
         if rule.is_guard() {
@@ -351,7 +367,7 @@ fn every_rule_is_triggered_and_guards_can_be_bypassed() {
                 bypass: true,
             });
             let events = fixture
-                .0
+                .world
                 .apply(&command)
                 .unwrap_or_else(|rejection| panic!("{rule:?}: {rejection:?}"));
             assert_eq!(events[0], Event::GuardBypassed { guard: *rule });
@@ -382,7 +398,7 @@ fn bind_is_rejected_in_order_of_precedence() {
     let mut setup = presets::setup();
     setup.template.propagation = MountPropagation::None;
     let mut fixture = Fixture::with_world(World::new(setup), &[Command::Settle]);
-    let node = fixture.0.node_ids().next().unwrap();
+    let node = fixture.world.node_ids().next().unwrap();
     let spec = ClaimSpec {
         finalizer: false,
         ..ClaimSpec::new(name("session-1"))
@@ -408,15 +424,15 @@ fn bind_is_rejected_in_order_of_precedence() {
     ] {
         fixture.apply(command);
     }
-    let (mode, root) = (MountMode::ReadWrite, MountTarget::Root);
+
     let bind_on_root = Command::BindMount {
         pod: POD,
         volume: VOLUME,
-        mode,
-        target: root,
+        mode: MountMode::ReadWrite,
+        target: MountTarget::Root,
     };
     let rejecting_rule =
-        |fixture: &Fixture, command: &Command| fixture.0.decide(command).unwrap_err().rule;
+        |fixture: &Fixture, command: &Command| fixture.world.decide(command).unwrap_err().rule;
     let bypass = |guard| Command::BypassGuard {
         guard,
         bypass: true,
@@ -467,9 +483,10 @@ fn bind_is_rejected_in_order_of_precedence() {
     );
 }
 
+/// Like the shared check, but rejects any `?` and accepts the untranslated name `kubelet`.
 fn assert_well_formed(text: &str, lang: Lang) {
     let japanese = |c: char| matches!(c, '\u{3040}'..='\u{30ff}' | '\u{4e00}'..='\u{9fff}');
-    assert!(!text.trim().is_empty(), "empty sentence in {}", lang.tag());
+    assert!(!text.trim().is_empty(), "empty message in {}", lang.tag());
     assert!(!text.contains('?'), "a name is missing: {text}");
     assert!(!text.contains(['{', '}']), "unfilled placeholder: {text}");
     assert!(
@@ -488,10 +505,11 @@ fn assert_well_formed(text: &str, lang: Lang) {
 /// Visits every state of a long random walk over the candidate commands, with guards both bypassed
 /// and enforced.
 fn walk(mut observe: impl FnMut(&World, &Command, Result<&[Event], &Rejection>)) {
-    let mut number = 1_u32;
-    let mut below = |limit: usize| {
-        number = number.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
-        (number >> 8) as usize % limit.max(1)
+    // A linear congruential generator keeps the walk deterministic.
+    let mut seed = 1_u32;
+    let mut random_below = |limit: usize| {
+        seed = seed.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
+        (seed >> 8) as usize % limit.max(1)
     };
     for round in 0..600 {
         let mut setup = presets::setup();
@@ -504,18 +522,23 @@ fn walk(mut observe: impl FnMut(&World, &Command, Result<&[Event], &Rejection>))
             (round % 7 == 6).then_some(tsunagu_model::volume::ReclaimPolicy::Delete);
         let mut world = World::new(setup);
         world.run_until_stable();
-        for guard in Rule::GUARDS.iter().filter(|_| round % 4 > 0) {
-            world
-                .apply(&Command::BypassGuard {
-                    guard: *guard,
-                    bypass: true,
-                })
-                .unwrap();
+        if round % 4 > 0 {
+            for &guard in Rule::GUARDS.iter() {
+                world
+                    .apply(&Command::BypassGuard {
+                        guard,
+                        bypass: true,
+                    })
+                    .unwrap();
+            }
         }
-        for command in working().into_iter().filter(|_| round % 2 > 0) {
-            // If the setup rejects the command, start the walk without it.
-            let _ = world.apply(&command);
+        if round % 2 > 0 {
+            for command in working_session() {
+                // If the setup rejects the command, start the walk without it.
+                let _ = world.apply(&command);
+            }
         }
+
         for step in 0..80 {
             let mut commands = world.candidate_commands();
             if step % 6 > 0 {
@@ -524,7 +547,7 @@ fn walk(mut observe: impl FnMut(&World, &Command, Result<&[Event], &Rejection>))
             }
             commands.push(Command::Settle);
             commands.extend(parameterized_commands(&world, step));
-            let command = commands[below(commands.len())].clone();
+            let command = commands[random_below(commands.len())].clone();
             let outcome = world.apply(&command);
             assert_eq!(world.violated_invariant(), None, "{command:?}");
             observe(&world, &command, outcome.as_deref());
@@ -665,8 +688,8 @@ fn rules_and_labels_render_in_both_languages() {
         for rule in Rule::ALL {
             assert_well_formed(messages::rule(*rule, lang), lang);
             let (fixture, command) = scenario(*rule);
-            let rejection = fixture.0.decide(&command).unwrap_err();
-            assert_well_formed(&messages::rejection(&fixture.0, &rejection, lang), lang);
+            let rejection = fixture.world.decide(&command).unwrap_err();
+            assert_well_formed(&messages::rejection(&fixture.world, &rejection, lang), lang);
         }
         for path in TerminationPath::ALL {
             assert_well_formed(messages::termination_path(path, lang), lang);
@@ -679,12 +702,9 @@ fn rules_and_labels_render_in_both_languages() {
         ] {
             assert_well_formed(messages::finalizer_effect(effect, lang), lang);
         }
-        for part in
-            cold_start()
-                .iter()
-                .chain(&warm_start(MountMethod::Nfs, 1, ReadyLocation::Server))
-        {
-            assert_well_formed(messages::phase_name(part.phase, lang), lang);
+        let warm = warm_start(MountMethod::Nfs, 1, ReadyLocation::Server);
+        for latency in cold_start().iter().chain(&warm) {
+            assert_well_formed(messages::phase_name(latency.phase, lang), lang);
         }
         for discrepancy in messages::Discrepancy::ALL {
             assert_well_formed(discrepancy.text(lang), lang);

@@ -1,6 +1,7 @@
 //! Checks that every event, rejection, rule, state and label renders in both languages, with the
 //! names that it refers to.
 
+use crate::assert_well_formed;
 use std::collections::{BTreeMap, BTreeSet};
 use tsunagu_i18n::volume::{self, Discrepancy};
 use tsunagu_i18n::{Label, Lang, Tone, invalid_link, unknown_lesson};
@@ -70,24 +71,6 @@ fn walk(mut observe: impl FnMut(&Timeline<World, InitialState>)) {
                 }
             }
         }
-    }
-}
-
-fn assert_well_formed(text: &str, lang: Lang) {
-    let japanese = |c: char| matches!(c, '\u{3040}'..='\u{30ff}' | '\u{4e00}'..='\u{9fff}');
-    assert!(!text.trim().is_empty(), "empty sentence in {}", lang.tag());
-    assert!(
-        !text.contains('?') || text.ends_with('?'),
-        "a name is missing: {text}"
-    );
-    assert!(!text.contains(['{', '}']), "unfilled placeholder: {text}");
-    assert!(
-        !text.contains("  ") && text.trim() == text,
-        "stray space: {text:?}"
-    );
-    match lang {
-        Lang::Ja => assert!(text.chars().any(japanese), "no Japanese: {text}"),
-        Lang::En => assert!(!text.chars().any(japanese), "not English: {text}"),
     }
 }
 
@@ -192,9 +175,9 @@ fn model_only_events_render() {
     assert_eq!(names, ["AlreadyMounted", "PodConfirmed", "Unmounted"]);
     for event in repeated.iter().chain(&confirmed) {
         for lang in Lang::ALL {
-            let sentence = volume::event(&fixture.world, event, lang);
-            assert_well_formed(&sentence, lang);
-            assert!(sentence.contains("web-1"), "{sentence}");
+            let message = volume::event(&fixture.world, event, lang);
+            assert_well_formed(&message, lang);
+            assert!(message.contains("web-1"), "{message}");
         }
     }
 }
@@ -228,11 +211,11 @@ fn story_only_rejections_include_the_requested_name() {
         ),
         (Rejection::UnknownVolume { volume: None }, false),
     ];
-    for (rejection, named) in rejections {
+    for (rejection, has_name) in rejections {
         for lang in Lang::ALL {
-            let sentence = volume::rejection(&fixture.world, &rejection, lang);
-            assert_well_formed(&sentence, lang);
-            assert_eq!(sentence.contains("something"), named, "{sentence}");
+            let message = volume::rejection(&fixture.world, &rejection, lang);
+            assert_well_formed(&message, lang);
+            assert_eq!(message.contains("something"), has_name, "{message}");
         }
     }
 }
@@ -246,19 +229,19 @@ fn link_errors_render_with_their_numbers() {
         (LinkError::ChecksumMismatch, None),
         (LinkError::InvalidState, None),
     ];
-    let mut sentences = BTreeSet::new();
+    let mut rendered = BTreeSet::new();
     for (error, number) in errors {
         for lang in Lang::ALL {
-            let sentence = invalid_link(&error, lang);
-            assert_well_formed(&sentence, lang);
+            let message = invalid_link(&error, lang);
+            assert_well_formed(&message, lang);
             assert!(
-                number.is_none_or(|number| sentence.contains(number)),
-                "{sentence}"
+                number.is_none_or(|number| message.contains(number)),
+                "{message}"
             );
-            sentences.insert(sentence);
+            rendered.insert(message);
         }
     }
-    assert_eq!(sentences.len(), 10, "messages are distinct");
+    assert_eq!(rendered.len(), 10, "messages are distinct");
     for lang in Lang::ALL {
         assert_well_formed(&unknown_lesson("nowhere", lang), lang);
         assert!(unknown_lesson("nowhere", lang).contains("nowhere"));
@@ -273,7 +256,7 @@ fn every_state_has_a_verdict_and_a_badge() {
         for claim in world.claim_ids() {
             for lang in Lang::ALL {
                 let verdict = volume::verdict(world, claim, lang);
-                assert_well_formed(&verdict.sentence, lang);
+                assert_well_formed(&verdict.summary, lang);
                 tones.insert(verdict.tone as u8);
                 assert_well_formed(&volume::badge(world, claim, lang), lang);
             }

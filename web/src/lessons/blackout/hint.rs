@@ -20,23 +20,23 @@ const TOUR: [UserAction; 6] = [
 
 /// Returns the next step of the tour, after the last of its failures that the reader has tried.
 #[must_use]
-pub(super) fn next(demo: &Demo) -> Option<UserAction> {
+pub(super) fn suggest(demo: &Demo) -> Option<UserAction> {
     let scenario = demo.scenario();
     let is_tried_failure = |click: &UserAction| {
         matches!(click, UserAction::ToggleFailure(_)) && demo.clicks().contains(click)
     };
-    let from = TOUR
+    let start = TOUR
         .iter()
         .rposition(is_tried_failure)
         .map_or(0, |index| index + 1);
-    let already_set = |click: &&UserAction| match **click {
+    let is_already_set = |click: &&UserAction| match **click {
         UserAction::SelectExample(example) => scenario.example == example,
         UserAction::SetDuration(duration) => scenario.duration == duration,
         UserAction::ToggleFailure(_) => false,
     };
-    TOUR[from..]
+    TOUR[start..]
         .iter()
-        .find(|click| !already_set(click))
+        .find(|click| !is_already_set(click))
         .copied()
 }
 
@@ -53,14 +53,14 @@ mod tests {
     fn suggested_clicks_reach_every_outcome() {
         let mut demo = Rc::new(Demo::open(""));
         let mut observed = Vec::new();
-        while let Some(click) = next(&demo) {
+        while let Some(click) = suggest(&demo) {
             demo = demo.reduce(Action::Click(click));
             let verdict = demo
                 .report()
-                .map(|report| messages::verdict(demo.layout(), report, Lang::En).sentence);
+                .map(|report| messages::verdict(demo.layout(), report, Lang::En).summary);
             observed.push((demo.outcome(), verdict.unwrap_or_default()));
         }
-        let down = "Changes still work, but users cannot use db and wiki.";
+        let both_down = "Changes still work, but users cannot use db and wiki.";
         let expected = [
             (
                 "no-quorum",
@@ -71,8 +71,8 @@ mod tests {
                 "The control plane is healthy, but no app is usable.",
             ),
             ("neither", "Changes are blocked, and no app is usable."),
-            ("service-in-part", down),
-            ("service-in-part", down),
+            ("service-in-part", both_down),
+            ("service-in-part", both_down),
             (
                 "service-in-part",
                 "Changes still work, but users cannot use wiki.",

@@ -1,8 +1,9 @@
+//! The status cards for etcd and each app.
+
 use super::reducer::Demo;
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::blackout::{self as messages, Label};
 use tsunagu_lessons::blackout::Availability;
-use tsunagu_model::quorum::Members;
 use tsunagu_ui::components::{Icon, Shape};
 use yew::prelude::*;
 
@@ -18,8 +19,9 @@ pub(super) struct ImpactProps {
 /// The status of etcd or of one app.
 struct Status<'a> {
     name: &'a str,
-    /// The number of running members or pods, and the total.
-    count: [usize; 2],
+    /// The number of running members or pods.
+    running: usize,
+    total: usize,
     shape: Shape,
     /// The tone, as named in the style sheet.
     tone: &'static str,
@@ -31,18 +33,20 @@ struct Status<'a> {
 #[component]
 pub(super) fn Impact(ImpactProps { lang, demo }: &ImpactProps) -> Html {
     let lang = *lang;
-    let apps = (0..demo.layout().workloads().len()).map(|index| app(demo, index, lang));
-    let card = |Status {
-                    name,
-                    count: [up, total],
-                    shape,
-                    tone,
-                    label,
-                    recovery,
-                }: Status<'_>| {
+    let apps = (0..demo.layout().workloads().len()).map(|index| app_status(demo, index, lang));
+    let card = |status: Status<'_>| {
+        let Status {
+            name,
+            running,
+            total,
+            shape,
+            tone,
+            label,
+            recovery,
+        } = status;
         html! {
             <li key={name.to_owned()} data-name={name.to_owned()} data-tone={tone}>
-                <header><b>{ name }</b><span>{ format!("{up}/{total}") }</span></header>
+                <header><b>{ name }</b><span>{ format!("{running}/{total}") }</span></header>
                 <strong><Icon {shape} />{ label }</strong>
                 <span>{ recovery }</span>
             </li>
@@ -50,25 +54,27 @@ pub(super) fn Impact(ImpactProps { lang, demo }: &ImpactProps) -> Html {
     };
     html! {
         <ul class="impact" aria-label={Label::Impact.text(lang)} data-role="impact">
-            { for std::iter::once(etcd(demo, lang)).chain(apps).map(card) }
+            { for std::iter::once(etcd_status(demo, lang)).chain(apps).map(card) }
         </ul>
     }
 }
 
-fn etcd(demo: &Demo, lang: Lang) -> Status<'static> {
+fn etcd_status(demo: &Demo, lang: Lang) -> Status<'static> {
     let quorum = &demo.now().quorum;
     let voters = quorum.placement().voters();
-    let writes = quorum.leader().is_some();
-    let (shape, tone, label) = match writes {
-        true => (Shape::Check, "works", Label::Writable),
-        false => (Shape::Cross, "refused", Label::ReadOnly),
+    let writable = quorum.leader().is_some();
+    let (shape, tone, label) = if writable {
+        (Shape::Check, "works", Label::Writable)
+    } else {
+        (Shape::Cross, "refused", Label::ReadOnly)
     };
     let recovery = demo
         .report()
-        .map(|report| messages::recovery(report.write_recovery, writes, lang));
+        .map(|report| messages::recovery_label(report.write_recovery, writable, lang));
     Status {
         name: "etcd",
-        count: [quorum.reachability().up.intersection(voters), voters].map(Members::len),
+        running: quorum.reachability().up.intersection(voters).len(),
+        total: voters.len(),
         shape,
         tone,
         label: label.text(lang).into(),
@@ -76,16 +82,16 @@ fn etcd(demo: &Demo, lang: Lang) -> Status<'static> {
     }
 }
 
-fn app(demo: &Demo, index: usize, lang: Lang) -> Status<'_> {
+fn app_status(demo: &Demo, index: usize, lang: Lang) -> Status<'_> {
     let workload = &demo.layout().workloads()[index];
     let report = demo.report();
     // A partitioned pod may still be running after it was replaced, so cap the count.
     let working = report.map_or(workload.replicas, |report| {
         report.working(index).min(workload.replicas)
     });
-    let served = report.map_or(Availability::All, |report| report.service(index));
+    let availability = report.map_or(Availability::All, |report| report.service(index));
     let missing = workload.replicas - working;
-    let (shape, tone) = match served {
+    let (shape, tone) = match availability {
         Availability::All if missing == 0 => (Shape::Check, "works"),
         Availability::All => (Shape::Dot, "plain"),
         Availability::Some(_) => (Shape::Question, "danger"),
@@ -96,12 +102,13 @@ fn app(demo: &Demo, index: usize, lang: Lang) -> Status<'_> {
         .map(|app| app.service_recovery);
     Status {
         name: workload.name.as_str(),
-        count: [working, workload.replicas].map(|count| count as usize),
+        running: working as usize,
+        total: workload.replicas as usize,
         shape,
         tone,
-        label: messages::service(served, missing, lang).into(),
+        label: messages::availability_label(availability, missing, lang).into(),
         recovery: full_recovery
-            .map(|recovery| messages::recovery(recovery, tone == "works", lang))
+            .map(|recovery| messages::recovery_label(recovery, tone == "works", lang))
             .unwrap_or_default()
             .into(),
     }

@@ -1,4 +1,6 @@
-use crate::article::code;
+//! The table of single failures below the lesson.
+
+use crate::article::inline_code;
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::blackout::{self as messages, Losses as Label};
 use tsunagu_lessons::blackout::state::OutageDuration;
@@ -27,14 +29,13 @@ pub(super) fn Losses(LossesProps { lang }: &LossesProps) -> Html {
             duration: OutageDuration::FifteenMinutes.to_millis(),
         }));
         let report = world.report()?;
-        let steps = report
-            .steps
-            .iter()
-            .map(|step| html! { <p>{ code(&messages::step(&world, report, step, lang)) }</p> });
+        let steps = report.steps.iter().map(
+            |step| html! { <p>{ inline_code(&messages::step(&world, report, step, lang)) }</p> },
+        );
         Some(html! {
             <tr key={id.index()}>
                 <td><code>{ &*layout.domains()[id.index()].name }</code></td>
-                <td>{ messages::verdict(&layout, report, lang).sentence }</td>
+                <td>{ messages::verdict(&layout, report, lang).summary }</td>
                 <td>
                     { for steps }
                     if report.steps.is_empty() {

@@ -1,3 +1,5 @@
+//! The diagram of the failure domains.
+
 use super::reducer::Demo;
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::blackout::Label;
@@ -21,17 +23,21 @@ pub(super) struct PlanProps {
 /// A diagram of the cluster as nested failure domains. Clicking a domain makes it fail.
 #[component]
 pub(super) fn Plan(props: &PlanProps) -> Html {
+    let demo = &props.demo;
+    let failed = demo.now().failed.union(failed_domains(demo));
     let diagram = Diagram {
-        off: props
-            .demo
-            .layout()
-            .affected_by(props.demo.now().failed.union(failed_domains(&props.demo))),
         props,
+        down: demo.layout().affected_by(failed),
     };
-    let example = props.demo.scenario().example.as_str();
+    let example = demo.scenario().example.as_str();
     html! {
-        <div class={classes!("plan", example)} role="group" aria-label={Label::Plan.text(props.lang)} data-role="plan">
-            { for props.demo.layout().children(None).into_iter().map(|id| diagram.domain_group(id)) }
+        <div
+            class={classes!("plan", example)}
+            role="group"
+            aria-label={Label::Plan.text(props.lang)}
+            data-role="plan"
+        >
+            { for demo.layout().children(None).into_iter().map(|id| diagram.domain_group(id)) }
         </div>
     }
 }
@@ -43,22 +49,23 @@ fn failed_domains(demo: &Demo) -> Domains {
 
 struct Diagram<'a> {
     props: &'a PlanProps,
-    off: Domains,
+    /// The domains that failed, and those that depend on them.
+    down: Domains,
 }
 
 impl Diagram<'_> {
     /// Renders a domain and everything nested in it.
     fn domain_group(&self, id: DomainId) -> Html {
         let layout = self.props.demo.layout();
-        let inside = layout.children(Some(id));
-        if inside.is_empty() {
+        let children = layout.children(Some(id));
+        if children.is_empty() {
             return self.domain_button(id);
         }
         let kind = layout.domains()[id.index()].kind.as_str();
         html! {
             <div key={id.index()} class={classes!("place", kind)}>
                 { self.domain_button(id) }
-                { for inside.into_iter().map(|id| self.domain_group(id)) }
+                { for children.into_iter().map(|id| self.domain_group(id)) }
             </div>
         }
     }
@@ -70,33 +77,37 @@ impl Diagram<'_> {
             next,
             ontoggle,
         } = self.props;
-        let domain = &demo.layout().domains()[id.index()];
+        let layout = demo.layout();
+        let domain = &layout.domains()[id.index()];
         let Some(name) = demo.scenario().example.domains().nth(id.index()) else {
             return Html::default();
         };
-        let off = self.off.contains(id);
-        let machine = demo.layout().machine_of(id);
-        let role = machine.map(|index| demo.layout().machines()[index].role);
+        let is_down = self.down.contains(id);
+        let machine = layout.machine_of(id);
+        let role = machine.map(|index| layout.machines()[index].role);
         let kind = role.map_or(domain.kind.as_str(), MachineRole::as_str);
-        let next = next.as_deref() == Some(name);
+        let is_next = next.as_deref() == Some(name);
         // A power feed is drawn long enough to span the racks that it supplies.
-        let racks = demo
-            .layout()
-            .domain_ids()
-            .iter()
-            .filter(|rack| demo.layout().domains()[rack.index()].kind == DomainKind::Rack);
-        let long = domain.kind == DomainKind::Power
-            && racks
-                .into_iter()
-                .all(|rack| demo.layout().contains(id, rack));
+        let spans_all_racks = domain.kind == DomainKind::Power
+            && layout
+                .domain_ids()
+                .iter()
+                .filter(|rack| layout.domains()[rack.index()].kind == DomainKind::Rack)
+                .all(|rack| layout.contains(id, rack));
+        let class = classes!(
+            "thing",
+            kind,
+            spans_all_racks.then_some("long"),
+            is_next.then_some("next")
+        );
         html! {
             <button
                 key={id.index()}
                 type="button"
-                class={classes!("thing", kind, long.then_some("long"), next.then_some("next"))}
+                {class}
                 data-action="lose"
                 data-domain={name}
-                data-failed={off.to_string()}
+                data-failed={is_down.to_string()}
                 aria-pressed={failed_domains(demo).contains(id).to_string()}
                 onclick={ontoggle.reform(move |_: MouseEvent| name)}
             >
@@ -114,33 +125,28 @@ impl Diagram<'_> {
                 .machines_with_role(role)
                 .position(|other| other == machine)
         };
-        let label = match layout
+        let machine = layout
             .machine_of(id)
-            .map(|index| (layout.machines()[index].role, index))
-        {
+            .map(|index| (layout.machines()[index].role, index));
+        let label = match machine {
             Some((MachineRole::Node, index)) => {
                 return self.pods(position(MachineRole::Node, index));
             }
-            _ if self.off.contains(id) => {
+            _ if self.down.contains(id) => {
                 return html! { <span class="unseen">{ Label::Off.text(lang) }</span> };
             }
             Some((MachineRole::ControlPlane, index)) => {
-                let serves = position(MachineRole::ControlPlane, index).is_some_and(|index| {
-                    self.props
-                        .demo
-                        .now()
-                        .quorum
-                        .api_server_status(index)
-                        .serving
-                });
-                if serves {
+                let quorum = &self.props.demo.now().quorum;
+                let is_serving = position(MachineRole::ControlPlane, index)
+                    .is_some_and(|index| quorum.api_server_status(index).serving);
+                if is_serving {
                     Label::Member
                 } else {
                     Label::ReadOnly
                 }
             }
             Some((MachineRole::LoadBalancer, _)) => Label::Balancer,
-            Some((MachineRole::Storage, _)) => Label::Store,
+            Some((MachineRole::Storage, _)) => Label::Storage,
             None if layout.domains()[id.index()].kind == DomainKind::Host => Label::Hypervisor,
             None => return Html::default(),
         };
@@ -157,16 +163,19 @@ impl Diagram<'_> {
             checkpoint
                 .running_nodes(workload)
                 .into_iter()
-                .filter(|&on| on == node)
+                .filter(|&other| other == node)
                 .count()
         };
         let pods = demo.before.cluster.workloads().flat_map(|(id, workload)| {
-            let (before, now) = (pods_on_node(&demo.before, id), pods_on_node(demo.now(), id));
+            let before = pods_on_node(&demo.before, id);
+            let now = pods_on_node(demo.now(), id);
             (0..before.max(now)).map(move |index| {
-                let class = match index {
-                    _ if index >= now => "gone",
-                    _ if index >= before => "new",
-                    _ => "",
+                let class = if index >= now {
+                    "gone"
+                } else if index >= before {
+                    "new"
+                } else {
+                    ""
                 };
                 html! { <i {class}>{ workload.name().as_str() }</i> }
             })

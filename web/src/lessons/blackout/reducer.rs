@@ -66,7 +66,7 @@ impl Demo {
     }
 
     fn new(state: LessonState, applied: usize) -> Demo {
-        let world = world(state.scenario(applied));
+        let world = simulate(state.scenario(applied));
         Demo {
             before: world.healthy_checkpoint(),
             state,
@@ -121,13 +121,12 @@ impl Demo {
 }
 
 /// Builds the example cluster and simulates the scenario in it.
-pub(crate) fn world(
-    Scenario {
+pub(crate) fn simulate(scenario: Scenario) -> World {
+    let Scenario {
         example,
         failed_domain,
         duration,
-    }: Scenario,
-) -> World {
+    } = scenario;
     let mut world = example.world();
     if let Some(failed_domain) = failed_domain.and_then(|index| u8::try_from(index).ok()) {
         let outage = Outage {
@@ -153,14 +152,14 @@ mod tests {
 
     #[test]
     fn redo_is_available_until_the_next_click() {
-        let lose = |name| Action::Click(UserAction::ToggleFailure(name));
-        let demo = apply_all(Rc::new(Demo::open("")), &[lose("hv-a"), lose("lb-a")]);
+        let fail = |name| Action::Click(UserAction::ToggleFailure(name));
+        let demo = apply_all(Rc::new(Demo::open("")), &[fail("hv-a"), fail("lb-a")]);
         assert_eq!((demo.outcome(), demo.clicks().len()), ("no-service", 2));
         let demo = apply_all(demo, &[Action::Undo]);
         assert_eq!(demo.outcome(), "no-quorum");
         let redone = apply_all(demo.clone(), &[Action::Redo, Action::Redo]);
         assert_eq!(redone.outcome(), "no-service");
-        let other = apply_all(demo, &[lose("site-a"), Action::Redo]);
+        let other = apply_all(demo, &[fail("site-a"), Action::Redo]);
         assert_eq!((other.outcome(), other.clicks().len()), ("neither", 2));
         assert_eq!(apply_all(other, &[Action::Reset]).outcome(), "ok");
     }

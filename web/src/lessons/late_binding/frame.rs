@@ -1,3 +1,5 @@
+//! One frame of the diagram, which shows the state after a step.
+
 use super::volume::Volume;
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
@@ -54,23 +56,23 @@ impl Location {
 /// One frame of the run: both pods and the location of the volume, with a text version for screen
 /// readers.
 #[component]
-pub(super) fn Frame(
-    FrameProps {
+pub(super) fn Frame(props: &FrameProps) -> Html {
+    let FrameProps {
         lang,
         run,
         index,
         children,
-    }: &FrameProps,
-) -> Html {
+    } = props;
     let frame = &run.frames[*index];
     let world = &frame.world;
     let before = index.checked_sub(1).map(|index| &run.frames[index].world);
-    let next = run.next_pod();
-    let now = locations(world, next);
-    let previous = before.map_or(Vec::new(), |before| locations(before, next));
+    let next_pod = run.next_pod();
+    let current = locations(world, next_pod);
+    let previous = before.map_or(Vec::new(), |before| locations(before, next_pod));
     let files = |world: &World| world.volumes()[VOLUME.index()].files();
-    let changed = before.is_none_or(|before| files(before) != files(world));
+    let files_changed = before.is_none_or(|before| files(before) != files(world));
     let volume = world.volumes()[VOLUME.index()].spec.name.to_string();
+
     let pod = |location: Location, id: PodId| {
         let pod = &world.pods()[id.index()];
         let state = match pod.containers {
@@ -85,7 +87,7 @@ pub(super) fn Frame(
                 if *index == 0 {
                     <p class={classes!("name", location.as_str())}>
                         <b>{ world.pod_name(id).as_str() }</b>
-                        <span>{ Label::Runs.text(*lang) }</span>
+                        <span>{ Label::Running.text(*lang) }</span>
                     </p>
                 }
             </>
@@ -93,23 +95,30 @@ pub(super) fn Frame(
     };
     let lane = |location: Location| {
         let id = if location == Location::Next {
-            next
+            next_pod
         } else {
             POD
         };
         let pod = &world.pods()[id.index()];
         // The volume was unmounted, but a process still has it open.
-        let lingers = location != Location::Free && pod.mounts.is_empty();
+        let still_open = location != Location::Free && pod.mounts.is_empty();
         // The kubelet's removal of the pod directory is stuck inside the volume.
-        let removed = location != Location::Free && pod.containers == ContainerState::Stopped;
-        let from = previous.iter().find(|_| !previous.contains(&location));
+        let being_removed = location != Location::Free && pod.containers == ContainerState::Stopped;
+        let is_new = !previous.contains(&location);
+        let from = previous.first().filter(|_| is_new);
+        let class = classes!(
+            "way",
+            location.as_str(),
+            still_open.then_some("lingers"),
+            being_removed.then_some("removed")
+        );
         html! {
             <>
                 if let Some(from) = from {
                     <i class={classes!("turn", from.lanes_to(location))} />
                 }
-                <div class={classes!("way", location.as_str(), lingers.then_some("lingers"), removed.then_some("removed"))}>
-                    if changed || !previous.contains(&location) {
+                <div {class}>
+                    if files_changed || is_new {
                         <Volume name={volume.clone()} files={files(world)} />
                     }
                 </div>
@@ -119,21 +128,24 @@ pub(super) fn Frame(
             </>
         }
     };
-    let writes = |(location, id): (Location, PodId)| {
+    let write_icon = |(location, id): (Location, PodId)| {
         let pod = &world.pods()[id.index()];
-        let writes = world.is_running(pod) && matches!(pod.agent, Agent::Working(_));
-        writes.then(
-            || html! { <i class={classes!("writes", location.as_str())}><Icon shape={Shape::Pencil} /></i> },
-        )
+        let is_writing = world.is_running(pod) && matches!(pod.agent, Agent::Working(_));
+        is_writing.then(|| {
+            html! {
+                <i class={classes!("writes", location.as_str())}><Icon shape={Shape::Pencil} /></i>
+            }
+        })
     };
-    let pods = [(Location::First, POD), (Location::Next, next)];
+
+    let pods = [(Location::First, POD), (Location::Next, next_pod)];
     html! {
         <li class={classes!((world.writers(VOLUME).count() > 1).then_some("two"))}>
             { children.clone() }
             <p class="unseen">{ messages::events(world, &frame.events, *lang) }</p>
             { for pods.map(|(location, id)| pod(location, id)) }
-            { for now.into_iter().map(lane) }
-            { for pods.into_iter().filter_map(writes) }
+            { for current.into_iter().map(lane) }
+            { for pods.into_iter().filter_map(write_icon) }
         </li>
     }
 }

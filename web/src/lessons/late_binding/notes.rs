@@ -1,3 +1,5 @@
+//! The article below the lesson.
+
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::sandbox::{self as messages, Discrepancy, Note};
 use tsunagu_lessons::late_binding::latency::{self, PhaseLatency};
@@ -18,8 +20,13 @@ pub(super) struct NotesProps {
 #[component]
 pub(super) fn Notes(NotesProps { lang }: &NotesProps) -> Html {
     let lang = *lang;
-    let head = |columns: &[Note]| html! { <thead><tr>{ for columns.iter().map(|item| html! { <th>{ item.text(lang) }</th> }) }</tr></thead> };
-    let path = |path: TerminationPath| {
+    let table_head = |columns: &[Note]| {
+        let cells = columns
+            .iter()
+            .map(|column| html! { <th>{ column.text(lang) }</th> });
+        html! { <thead><tr>{ for cells }</tr></thead> }
+    };
+    let path_row = |path: TerminationPath| {
         let MatrixRow {
             claim,
             pod,
@@ -29,54 +36,74 @@ pub(super) fn Notes(NotesProps { lang }: &NotesProps) -> Html {
         } = path.row();
         let files = match (wiped, wiped_unmounted) {
             (false, _) => Note::Kept,
-            (true, false) => Note::Lost,
-            (true, true) => Note::Gone,
+            (true, false) => Note::LostUnlessUnmounted,
+            (true, true) => Note::AlwaysLost,
         };
         html! {
             <tr>
                 <td>{ messages::termination_path(path, lang) }</td>
-                <td data-head={Note::ClaimFinalizer.text(lang)}>{ messages::finalizer_effect(claim, lang) }</td>
-                <td data-head={Note::PodFinalizer.text(lang)}>{ messages::finalizer_effect(pod, lang) }</td>
+                <td data-head={Note::ClaimFinalizer.text(lang)}>
+                    { messages::finalizer_effect(claim, lang) }
+                </td>
+                <td data-head={Note::PodFinalizer.text(lang)}>
+                    { messages::finalizer_effect(pod, lang) }
+                </td>
                 <td data-head={Note::Files.text(lang)}>{ files.text(lang) }</td>
             </tr>
         }
     };
-    let phase_row = |PhaseLatency {
-                         phase,
-                         duration,
-                         basis,
-                         source,
-                     }: PhaseLatency| {
+    let phase_row = |latency: PhaseLatency| {
+        let PhaseLatency {
+            phase,
+            duration,
+            basis,
+            source,
+        } = latency;
         html! {
             <tr>
                 <td>{ messages::phase_name(phase, lang) }</td>
-                <td>{ range(duration) }</td>
-                <td>{ messages::basis(basis, lang) }{ ": " }{ source.document }{ ", " }{ source.location }</td>
+                <td>{ format_timing(duration) }</td>
+                <td>
+                    { messages::basis(basis, lang) }
+                    { ": " }
+                    { source.document }
+                    { ", " }
+                    { source.location }
+                </td>
             </tr>
         }
     };
     let section = |name: Note, phases: Vec<PhaseLatency>| {
-        let sum = range(latency::total(&phases));
+        let total = format_timing(latency::total(&phases));
         html! {
             <tbody>
-                <tr><th>{ name.text(lang) }</th><th>{ sum }</th><th /></tr>
+                <tr><th>{ name.text(lang) }</th><th>{ total }</th><th /></tr>
                 { for phases.into_iter().map(phase_row) }
             </tbody>
         }
     };
+    let path_columns = [
+        Note::Cause,
+        Note::ClaimFinalizer,
+        Note::PodFinalizer,
+        Note::Files,
+    ];
+    let warm_start = latency::warm_start(MountMethod::Nfs, 0, ReadyLocation::Directory);
     html! {
         <>
-            <h2>{ Note::Differs.text(lang) }</h2>
-            <ul>{ for Discrepancy::ALL.iter().map(|item| html! { <li>{ item.text(lang) }</li> }) }</ul>
-            <h2>{ Note::Ends.text(lang) }</h2>
+            <h2>{ Note::Discrepancies.text(lang) }</h2>
+            <ul>
+                { for Discrepancy::ALL.iter().map(|item| html! { <li>{ item.text(lang) }</li> }) }
+            </ul>
+            <h2>{ Note::Termination.text(lang) }</h2>
             <table>
-                { head(&[Note::End, Note::ClaimFinalizer, Note::PodFinalizer, Note::Files]) }
-                <tbody>{ for TerminationPath::ALL.map(path) }</tbody>
+                { table_head(&path_columns) }
+                <tbody>{ for TerminationPath::ALL.map(path_row) }</tbody>
             </table>
             <h2>{ Note::Speed.text(lang) }</h2>
             <table>
-                { head(&[Note::Part, Note::Duration, Note::Basis]) }
-                { section(Note::Warm, latency::warm_start(MountMethod::Nfs, 0, ReadyLocation::Directory)) }
+                { table_head(&[Note::Phase, Note::Duration, Note::Basis]) }
+                { section(Note::Warm, warm_start) }
                 { section(Note::Cold, latency::cold_start()) }
             </table>
         </>
@@ -84,7 +111,7 @@ pub(super) fn Notes(NotesProps { lang }: &NotesProps) -> Html {
 }
 
 /// Formats a timing in seconds, as the typical value followed by its range.
-fn range(duration: Timing) -> String {
+fn format_timing(duration: Timing) -> String {
     let [early, typical, late] = [duration.earliest, duration.typical, duration.latest]
         .map(|Millis(time)| time as f64 / 1000.0);
     format!("{typical} s ({early} – {late})")

@@ -20,7 +20,9 @@ pub(super) enum Action {
 
 /// The history of runs.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Demo(pub(super) Timeline<GuideRun>);
+pub(super) struct Demo {
+    pub(super) timeline: Timeline<GuideRun>,
+}
 
 impl Reducible for Demo {
     type Action = Action;
@@ -30,23 +32,30 @@ impl Reducible for Demo {
         match action {
             Action::Toggle(variation) => {
                 let already_selected = variation == demo.run().variation;
-                demo.0.apply(if already_selected {
+                demo.timeline.apply(if already_selected {
                     Variation::None
                 } else {
                     variation
                 });
             }
-            Action::Undo => drop(demo.0.undo()),
-            Action::Redo => drop(demo.0.redo()),
+            Action::Undo => {
+                demo.timeline.undo();
+            }
+            Action::Redo => {
+                demo.timeline.redo();
+            }
             Action::Reset => demo = Demo::open(""),
         }
         Rc::new(demo)
     }
 }
 
-/// The suggested runs, in order: the omission that a persistent volume is assumed to survive, the
-/// step that the guide lacks, the step that it relies on, and finally the drain, which loses data
-/// even with every step.
+/// The suggested runs, in order:
+///
+/// 1. Skip the unmount, which looks harmless for a persistent volume but wipes it.
+/// 2. Skip stopping the agent, a step that the guide omits.
+/// 3. Skip the pod finalizer, which the guide relies on.
+/// 4. Drain the node, which loses data even when no step is skipped.
 const TOUR: [Variation; 4] = [
     Variation::Skipped(GuideStep::Unmount),
     Variation::Skipped(GuideStep::StopAgent),
@@ -59,27 +68,30 @@ impl Demo {
     #[must_use]
     pub(super) fn open(body: &str) -> Demo {
         let variation = Variation::parse_permalink(body).unwrap_or_default();
-        Demo(Timeline::replay(
-            GuideRun::default(),
-            Some(variation).filter(|&variation| variation != Variation::None),
-        ))
+        let commands = (variation != Variation::None).then_some(variation);
+        Demo {
+            timeline: Timeline::replay(GuideRun::default(), commands),
+        }
     }
 
     /// Returns the current run.
     #[must_use]
     pub(super) fn run(&self) -> &GuideRun {
-        self.0.now()
+        self.timeline.now()
     }
 
     /// Returns whether a run is in the history.
     #[must_use]
     pub(super) fn has_visited(&self, variation: Variation) -> bool {
-        self.0.past().iter().any(|step| step.command == variation)
+        self.timeline
+            .past()
+            .iter()
+            .any(|step| step.command == variation)
     }
 
     /// Returns the suggested next run.
     #[must_use]
-    pub(super) fn next(&self) -> Option<Variation> {
+    pub(super) fn suggestion(&self) -> Option<Variation> {
         TOUR.into_iter()
             .find(|&variation| !self.has_visited(variation))
     }
@@ -91,7 +103,7 @@ mod tests {
     use tsunagu_lessons::late_binding::Outcome;
     use tsunagu_lessons::permalink;
 
-    fn after(actions: impl IntoIterator<Item = Action>) -> Demo {
+    fn demo_after(actions: impl IntoIterator<Item = Action>) -> Demo {
         let demo = actions
             .into_iter()
             .fold(Rc::new(Demo::open("")), |demo, action| demo.reduce(action));
@@ -102,7 +114,7 @@ mod tests {
     fn suggested_clicks_reach_every_outcome() {
         let mut demo = Rc::new(Demo::open(""));
         let mut outcomes = vec![demo.run().outcome()];
-        while let Some(variation) = demo.next() {
+        while let Some(variation) = demo.suggestion() {
             demo = demo.reduce(Action::Toggle(variation));
             outcomes.push(demo.run().outcome());
         }
@@ -125,19 +137,24 @@ mod tests {
     fn clicking_a_skipped_step_restores_it() {
         let unmount = Action::Toggle(Variation::Skipped(GuideStep::Unmount));
         assert_eq!(
-            after([unmount]).run().variation,
+            demo_after([unmount]).run().variation,
             Variation::Skipped(GuideStep::Unmount)
         );
-        assert_eq!(after([unmount, unmount]).run().variation, Variation::None);
         assert_eq!(
-            after([unmount, unmount, Action::Undo]).run().outcome(),
+            demo_after([unmount, unmount]).run().variation,
+            Variation::None
+        );
+        assert_eq!(
+            demo_after([unmount, unmount, Action::Undo]).run().outcome(),
             Outcome::FilesWiped
         );
         assert_eq!(
-            after([unmount, Action::Undo, Action::Redo]).run().outcome(),
+            demo_after([unmount, Action::Undo, Action::Redo])
+                .run()
+                .outcome(),
             Outcome::FilesWiped
         );
-        assert_eq!(after([unmount, Action::Reset]), Demo::open(""));
+        assert_eq!(demo_after([unmount, Action::Reset]), Demo::open(""));
     }
 
     #[test]

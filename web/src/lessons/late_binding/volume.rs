@@ -1,3 +1,5 @@
+//! The icon of the volume and its files.
+
 use yew::prelude::*;
 
 /// Properties for [`Volume`].
@@ -19,7 +21,12 @@ pub(super) fn Volume(VolumeProps { name, files }: &VolumeProps) -> Html {
         html! { <path class="file" d={format!("M{x} 18h6l4 4v9h-10z")} /> }
     };
     html! {
-        <svg class={classes!("volume", (*files == 0).then_some("empty"))} viewBox="0 0 56 40" role="img" aria-label={format!("{name}: {files}")}>
+        <svg
+            class={classes!("volume", (*files == 0).then_some("empty"))}
+            viewBox="0 0 56 40"
+            role="img"
+            aria-label={format!("{name}: {files}")}
+        >
             <path class="body" d="M2 8v24c0 3.5 11.6 6.5 26 6.5s26-3 26-6.5V8z" />
             <ellipse class="lid" cx="28" cy="8" rx="26" ry="6.5" />
             { for (0..*files).map(file) }

@@ -1,3 +1,5 @@
+//! The table of all outcomes below the lesson.
+
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::node_death::{self as messages, Label};
 use tsunagu_lessons::node_death::LessonState;
@@ -24,8 +26,13 @@ pub(super) fn Combinations(CombinationsProps { lang }: &CombinationsProps) -> Ht
             (None, 2..) => " ?",
             _ => "",
         };
-        let head = messages::fix(outage.fix, Failure::Network).text(lang);
-        html! { <td data-head={head}>{ messages::recovery_time(&LessonState { outage, guess: None }, &outcome, lang) }{ mark }</td> }
+        let head = messages::fix_label(outage.fix, Failure::Network).text(lang);
+        let state = LessonState {
+            outage,
+            guess: None,
+        };
+        let time = messages::recovery_time(&state, &outcome, lang);
+        html! { <td data-head={head}>{ time }{ mark }</td> }
     };
     let row = |workload: Workload, shared: bool, failure: Failure| {
         let mode = if shared {
@@ -33,10 +40,22 @@ pub(super) fn Combinations(CombinationsProps { lang }: &CombinationsProps) -> Ht
         } else {
             AccessMode::ReadWriteOnce
         };
+        let cells = Fix::ALL.map(|fix| {
+            cell(Outage {
+                shared,
+                ..Outage::new(workload, failure, fix)
+            })
+        });
         html! {
             <tr>
-                <td>{ workload.as_str() }{ ", " }{ mode.as_str() }{ ", " }{ messages::failure(failure).text(lang) }</td>
-                { for Fix::ALL.map(|fix| cell(Outage { shared, ..Outage::new(workload, failure, fix) })) }
+                <td>
+                    { workload.as_str() }
+                    { ", " }
+                    { mode.as_str() }
+                    { ", " }
+                    { messages::failure_label(failure).text(lang) }
+                </td>
+                { for cells }
             </tr>
         }
     };
@@ -45,15 +64,19 @@ pub(super) fn Combinations(CombinationsProps { lang }: &CombinationsProps) -> Ht
         volumes
             .flat_map(move |shared| Failure::ALL.map(move |failure| row(workload, shared, failure)))
     });
+    let headings = Fix::ALL.map(|fix| {
+        let label = messages::fix_label(fix, Failure::Network);
+        html! { <th>{ label.text(lang) }</th> }
+    });
     html! {
         <>
-            <h2>{ Label::All.text(lang) }</h2>
-            <p>{ Label::AllLead.text(lang) }</p>
+            <h2>{ Label::Combinations.text(lang) }</h2>
+            <p>{ Label::CombinationsLead.text(lang) }</p>
             <table>
                 <thead>
                     <tr>
                         <td></td>
-                        { for Fix::ALL.map(|fix| html! { <th>{ messages::fix(fix, Failure::Network).text(lang) }</th> }) }
+                        { for headings }
                     </tr>
                 </thead>
                 <tbody>{ for rows }</tbody>

@@ -1,4 +1,7 @@
-use super::reducer::Simulation;
+//! The cards for selecting a fix.
+
+use super::reducer::{FixOutcome, Simulation};
+use std::rc::Rc;
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::node_death::{self as messages, Label};
 use tsunagu_lessons::node_death::LessonState;
@@ -12,9 +15,9 @@ pub(super) struct FixesProps {
     /// The display language.
     pub(super) lang: Lang,
     /// The current state of the lesson.
-    pub(super) saved: LessonState,
+    pub(super) state: LessonState,
     /// The simulation result.
-    pub(super) simulation: std::rc::Rc<Simulation>,
+    pub(super) simulation: Rc<Simulation>,
     /// The fix to highlight as the suggested click.
     pub(super) next: Option<Fix>,
     /// Called with the new state when a fix is selected.
@@ -26,22 +29,25 @@ pub(super) struct FixesProps {
 pub(super) fn Fixes(props: &FixesProps) -> Html {
     let FixesProps {
         lang,
-        saved,
+        state,
         simulation,
         next,
         onselect,
     } = props;
     let card = |fix: Fix| {
-        let selected = saved.outage.fix == fix;
-        let [outcome, if_partitioned] = &simulation.fixes[fix as usize];
+        let selected = state.outage.fix == fix;
+        let FixOutcome {
+            outcome,
+            if_partitioned,
+        } = &simulation.fixes[fix as usize];
         let with_fix = LessonState {
             outage: Outage {
                 fix,
-                ..saved.outage
+                ..state.outage
             },
-            ..*saved
+            ..*state
         };
-        let risk = messages::risk(outcome, if_partitioned);
+        let risk = messages::risk_label(outcome, if_partitioned);
         let shape = match risk {
             Label::Safe => Shape::Check,
             Label::SafeIfOff | Label::TwoPods => Shape::Question,
@@ -60,7 +66,7 @@ pub(super) fn Fixes(props: &FixesProps) -> Html {
                 onclick={onselect.reform(move |_: MouseEvent| with_fix)}
             >
                 <strong>{ messages::recovery_time(&with_fix, outcome, *lang) }</strong>
-                <span>{ messages::fix(fix, saved.outage.failure).text(*lang) }</span>
+                <span>{ messages::fix_label(fix, state.outage.failure).text(*lang) }</span>
                 <small class={classes!(outcome.damage.is_some().then_some("damage"))}>
                     <Icon {shape} />{ risk.text(*lang) }
                 </small>

@@ -1,3 +1,5 @@
+//! The timeline of the two nodes.
+
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::node_death::{self as messages, Label};
 use tsunagu_lessons::node_death::history::{OutageTrace, TimeSeries, WaitReason};
@@ -11,6 +13,7 @@ use yew::prelude::*;
 const MINUTES_BEFORE: f64 = 3.0;
 const MINUTES_AFTER: f64 = 20.0;
 const MINUTES_FOREVER: f64 = 2.0;
+const MINUTES_TOTAL: f64 = MINUTES_BEFORE + MINUTES_AFTER + MINUTES_FOREVER;
 
 /// The y coordinates of the bars for node-a and node-b. The node names are drawn above them.
 const BAR_TOPS: [f64; 2] = [20.0, 76.0];
@@ -44,10 +47,11 @@ pub(super) fn Picture(props: &PictureProps) -> Html {
         pod,
     } = props;
     let lang = *lang;
-    let running = messages::with_pod(Label::Runs, pod, lang);
+    let running = messages::with_pod(Label::Running, pod, lang);
     let name = |index: usize, name: &'static str| {
         html! { <text class="name" x="0" y={(BAR_TOPS[index] - 7.0).to_string()}>{ name }</text> }
     };
+    let failed = messages::failed_node_label(outage.failure, false).text(lang);
     html! {
         <svg class="lanes" role="img" aria-label={alt_text(trace.as_ref(), lang)}>
             { name(0, "node-a") }
@@ -56,7 +60,7 @@ pub(super) fn Picture(props: &PictureProps) -> Html {
             { bar("free", 1, -MINUTES_BEFORE, None, "") }
             { bar("runs", 0, -MINUTES_BEFORE, Some(0.0), &running) }
             if let Some(trace) = trace {
-                { mark(outage, lang) }
+                { fix_marker(outage, lang) }
                 { lane(0, outage, trace, pod, lang) }
                 { for spans(&trace.wait_reasons).map(|span| wait_bar(span, lang)) }
                 { lane(1, outage, trace, pod, lang) }
@@ -64,7 +68,7 @@ pub(super) fn Picture(props: &PictureProps) -> Html {
                     { two_writers(trace, lang) }
                 }
             } else {
-                { bar("free", 0, 0.0, None, messages::failed_node_label(outage.failure, false).text(lang)) }
+                { bar("free", 0, 0.0, None, failed) }
                 { bar("free", 1, 0.0, None, &messages::with_pod(Label::Free, pod, lang)) }
             }
         </svg>
@@ -76,7 +80,8 @@ fn alt_text(trace: Option<&OutageTrace>, lang: Lang) -> String {
     let waits = trace
         .into_iter()
         .flat_map(|trace| spans(&trace.wait_reasons));
-    let waits = waits.map(|(from, to, wait)| messages::wait(wait, to.map(|to| to - from), lang));
+    let waits =
+        waits.map(|(from, to, wait)| messages::wait_label(wait, to.map(|to| to - from), lang));
     let alt_text = [Label::Picture.text(lang).to_owned()]
         .into_iter()
         .chain(waits)
@@ -93,6 +98,7 @@ enum NodeContents {
     Nothing,
 }
 
+/// Renders the bars of one node, from the failure onward.
 fn lane(node: u32, outage: &Outage, trace: &OutageTrace, pod: &str, lang: Lang) -> Html {
     let runs = &trace.running[node as usize];
     let mut times: Vec<Millis> = runs
@@ -112,40 +118,25 @@ fn lane(node: u32, outage: &Outage, trace: &OutageTrace, pod: &str, lang: Lang) 
         .map(|time| (time, contents(time)))
         .collect();
     states.dedup_by_key(|state| state.1);
+
+    let failed_node_label = |has_volume| {
+        messages::failed_node_label(outage.failure, has_volume)
+            .text(lang)
+            .to_owned()
+    };
     let bars = spans(&states).map(|(from, to, contents)| {
         let (start, end) = (minutes(from), to.map(minutes));
         let since_failure = node == 0 && from == Millis::ZERO;
-        match contents {
-            NodeContents::Pod if since_failure && outage.failure == Failure::Network => bar(
-                "runs",
-                0,
-                start,
-                end,
-                &messages::with_pod(Label::RunsOn, pod, lang),
-            ),
-            NodeContents::Pod => bar(
-                "runs",
-                node as usize,
-                start,
-                end,
-                &messages::with_pod(Label::Runs, pod, lang),
-            ),
-            NodeContents::Disk if node == 0 => bar(
-                "holds",
-                0,
-                start,
-                end,
-                messages::failed_node_label(outage.failure, true).text(lang),
-            ),
-            NodeContents::Nothing if since_failure => bar(
-                "free",
-                0,
-                start,
-                end,
-                messages::failed_node_label(outage.failure, false).text(lang),
-            ),
-            NodeContents::Disk | NodeContents::Nothing => html! {},
-        }
+        let (class, label) = match contents {
+            NodeContents::Pod if since_failure && outage.failure == Failure::Network => {
+                ("runs", messages::with_pod(Label::StillRunning, pod, lang))
+            }
+            NodeContents::Pod => ("runs", messages::with_pod(Label::Running, pod, lang)),
+            NodeContents::Disk if node == 0 => ("holds", failed_node_label(true)),
+            NodeContents::Nothing if since_failure => ("free", failed_node_label(false)),
+            NodeContents::Disk | NodeContents::Nothing => return html! {},
+        };
+        bar(class, node as usize, start, end, &label)
     });
     bars.collect()
 }
@@ -161,14 +152,23 @@ fn two_writers(trace: &OutageTrace, lang: Lang) -> Html {
     };
     html! {
         <g class="rivals">
-            <rect x={x(from)} width={percent(MINUTES_AFTER + MINUTES_FOREVER - from)} y={(BAR_TOPS[0] - 4.0).to_string()} height={(BAR_TOPS[1] - BAR_TOPS[0] + BAR_HEIGHT + 8.0).to_string()} rx="6" />
-            <text x="100%" dx="-8" y={(BAR_TOPS[1] - 9.0).to_string()}>{ Label::Both.text(lang) }</text>
+            <rect
+                x={x_position(from)}
+                width={percent(MINUTES_AFTER + MINUTES_FOREVER - from)}
+                y={(BAR_TOPS[0] - 4.0).to_string()}
+                height={(BAR_TOPS[1] - BAR_TOPS[0] + BAR_HEIGHT + 8.0).to_string()}
+                rx="6"
+            />
+            <text x="100%" dx="-8" y={(BAR_TOPS[1] - 9.0).to_string()}>
+                { Label::BothRunning.text(lang) }
+            </text>
         </g>
     }
 }
 
+/// Renders the bar for a period in which the pod waits on node-b.
 fn wait_bar((from, to, wait): (Millis, Option<Millis>, WaitReason), lang: Lang) -> Html {
-    let label = messages::wait(wait, to.map(|to| to - from), lang);
+    let label = messages::wait_label(wait, to.map(|to| to - from), lang);
     match (wait, to) {
         (WaitReason::Ready, _) => html! {},
         (_, None) => bar("stuck", 1, minutes(from), None, &label),
@@ -177,8 +177,8 @@ fn wait_bar((from, to, wait): (Millis, Option<Millis>, WaitReason), lang: Lang) 
 }
 
 /// Renders the marker for the time of the fix. Until a fix is selected, only its handle is shown.
-fn mark(outage: &Outage, lang: Lang) -> Html {
-    let position = x(minutes(outage.fix_delay));
+fn fix_marker(outage: &Outage, lang: Lang) -> Html {
+    let position = x_position(minutes(outage.fix_delay));
     let top = if outage.fix == Fix::Wait {
         BAR_TOPS[1] + BAR_HEIGHT
     } else {
@@ -189,7 +189,9 @@ fn mark(outage: &Outage, lang: Lang) -> Html {
             <line x1={position.clone()} x2={position.clone()} y1={top.to_string()} y2="116" />
             <circle cx={position.clone()} cy="130" r="13" />
             <text class="handle" x={position.clone()} y="134.5">{ "‹ ›" }</text>
-            <text x={position} dx="22" y="134.5">{ messages::action_time(outage.fix_delay, lang) }</text>
+            <text x={position} dx="22" y="134.5">
+                { messages::action_time(outage.fix_delay, lang) }
+            </text>
         </g>
     }
 }
@@ -216,44 +218,51 @@ fn minutes(time: Millis) -> f64 {
 }
 
 /// Returns the x coordinate of a minute.
-fn x(minute: f64) -> String {
+fn x_position(minute: f64) -> String {
     percent(minute + MINUTES_BEFORE)
 }
 
+/// Formats a duration as a percentage of the width of the diagram.
 fn percent(minutes: f64) -> String {
-    format!(
-        "{:.2}%",
-        minutes / (MINUTES_BEFORE + MINUTES_AFTER + MINUTES_FOREVER) * 100.0
-    )
+    format!("{:.2}%", minutes / MINUTES_TOTAL * 100.0)
 }
 
 /// Renders a labeled bar in a node's lane, between two minutes or open-ended.
 fn bar(class: &'static str, node: usize, from: f64, to: Option<f64>, label: &str) -> Html {
     let duration = to.unwrap_or(MINUTES_AFTER + MINUTES_FOREVER) - from;
     // Estimate the width of the text.
-    let label_width: f64 = 14.0
-        + label
-            .chars()
-            .map(|ch| if ch.is_ascii() { 6.6 } else { 12.0 })
-            .sum::<f64>();
-    let [fits_book, fits_phone] = WIDTHS.map(|width| {
-        label_width <= width * duration / (MINUTES_BEFORE + MINUTES_AFTER + MINUTES_FOREVER)
-    });
-    let (y, middle) = (
-        (BAR_TOPS[node] + 18.5).to_string(),
-        (BAR_TOPS[node] + BAR_HEIGHT / 2.0).to_string(),
-    );
+    let char_width = |ch: char| if ch.is_ascii() { 6.6 } else { 12.0 };
+    let label_width = 14.0 + label.chars().map(char_width).sum::<f64>();
+    let [fits_book, fits_phone] =
+        WIDTHS.map(|width| label_width <= width * duration / MINUTES_TOTAL);
+    let y = (BAR_TOPS[node] + 18.5).to_string();
+    let middle = (BAR_TOPS[node] + BAR_HEIGHT / 2.0).to_string();
     html! {
         <g {class}>
-            <rect x={x(from)} width={percent(duration)} y={BAR_TOPS[node].to_string()} height={BAR_HEIGHT.to_string()} rx="4" />
+            <rect
+                x={x_position(from)}
+                width={percent(duration)}
+                y={BAR_TOPS[node].to_string()}
+                height={BAR_HEIGHT.to_string()}
+                rx="4"
+            />
             if class == "stuck" {
-                <line x1={x(from)} x2="100%" y1={middle.clone()} y2={middle} />
+                <line x1={x_position(from)} x2="100%" y1={middle.clone()} y2={middle} />
             }
             if fits_book && !label.is_empty() {
-                <text class={(!fits_phone).then_some("wide")} x={x(from)} dx="8" y={y.clone()}>{ label }</text>
+                <text
+                    class={(!fits_phone).then_some("wide")}
+                    x={x_position(from)}
+                    dx="8"
+                    y={y.clone()}
+                >
+                    { label }
+                </text>
             }
             if !fits_phone && label.starts_with(['✓', '✕']) {
-                <text class={fits_book.then_some("narrow")} x={x(from)} dx="8" {y}>{ label.chars().next() }</text>
+                <text class={fits_book.then_some("narrow")} x={x_position(from)} dx="8" {y}>
+                    { label.chars().next() }
+                </text>
             }
         </g>
     }

@@ -24,7 +24,7 @@ pub(super) enum Action {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Demo {
     /// The current state.
-    pub(super) saved: LessonState,
+    pub(super) state: LessonState,
     /// The earlier states, oldest first.
     past: Vec<LessonState>,
     /// The undone states, newest first.
@@ -35,69 +35,24 @@ impl Reducible for Demo {
     type Action = Action;
 
     fn reduce(self: Rc<Demo>, action: Action) -> Rc<Demo> {
-        let Demo {
-            saved,
-            mut past,
-            mut future,
-        } = Rc::unwrap_or_clone(self);
-        let next = match action {
-            Action::Set(next) => next,
-            Action::Reset => LessonState::default(),
+        let mut demo = Rc::unwrap_or_clone(self);
+        match action {
+            Action::Set(state) => demo.set(state),
+            Action::Reset => demo.set(LessonState::default()),
             Action::Undo => {
-                let Some(before) = past.pop() else {
-                    return Rc::new(Demo {
-                        saved,
-                        past,
-                        future,
-                    });
-                };
-                future.push(saved);
-                return Rc::new(Demo {
-                    saved: before,
-                    past,
-                    future,
-                });
+                if let Some(previous) = demo.past.pop() {
+                    demo.future.push(demo.state);
+                    demo.state = previous;
+                }
             }
             Action::Redo => {
-                let Some(after) = future.pop() else {
-                    return Rc::new(Demo {
-                        saved,
-                        past,
-                        future,
-                    });
-                };
-                past.push(saved);
-                return Rc::new(Demo {
-                    saved: after,
-                    past,
-                    future,
-                });
+                if let Some(next) = demo.future.pop() {
+                    demo.past.push(demo.state);
+                    demo.state = next;
+                }
             }
-        };
-        // Consecutive slider movements count as a single undo step.
-        let without_time = |state: &LessonState| LessonState {
-            outage: Outage {
-                fix_delay: Millis::ZERO,
-                ..state.outage
-            },
-            ..*state
-        };
-        let slider_moved = next != saved
-            && without_time(&next) == without_time(&saved)
-            && past
-                .last()
-                .is_some_and(|last| without_time(last) == without_time(&saved));
-        if next != saved && !slider_moved {
-            past.push(saved);
         }
-        if next != saved {
-            future.clear();
-        }
-        Rc::new(Demo {
-            saved: next,
-            past,
-            future,
-        })
+        Rc::new(demo)
     }
 }
 
@@ -106,7 +61,7 @@ impl Demo {
     #[must_use]
     pub(super) fn open(body: &str) -> Demo {
         Demo {
-            saved: LessonState::parse_permalink(body).unwrap_or_default(),
+            state: LessonState::parse_permalink(body).unwrap_or_default(),
             ..Demo::default()
         }
     }
@@ -116,6 +71,40 @@ impl Demo {
     pub(super) fn steps(&self) -> usize {
         self.past.len()
     }
+
+    /// Replaces the state and records the old one for undo.
+    fn set(&mut self, next: LessonState) {
+        if next == self.state {
+            return;
+        }
+
+        // Consecutive slider movements count as a single undo step.
+        let without_delay = |state: &LessonState| LessonState {
+            outage: Outage {
+                fix_delay: Millis::ZERO,
+                ..state.outage
+            },
+            ..*state
+        };
+        let differs_only_in_delay =
+            |other: &LessonState| without_delay(other) == without_delay(&self.state);
+        let is_dragging =
+            differs_only_in_delay(&next) && self.past.last().is_some_and(differs_only_in_delay);
+        if !is_dragging {
+            self.past.push(self.state);
+        }
+        self.future.clear();
+        self.state = next;
+    }
+}
+
+/// The outcome of one fix.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct FixOutcome {
+    /// The outcome for the selected kind of failure.
+    pub(super) outcome: Outcome,
+    /// The outcome if the node is only partitioned, and so is still running.
+    pub(super) if_partitioned: Outcome,
 }
 
 /// The result of simulating an outage.
@@ -123,27 +112,34 @@ impl Demo {
 pub(super) struct Simulation {
     /// The timelines to draw.
     pub(super) trace: OutageTrace,
-    /// For each fix, its outcome and the outcome if the node were still running.
-    pub(super) fixes: [[Outcome; 2]; Fix::ALL.len()],
-    /// The name of the pod on node-a, and of what should run again. They differ for a Deployment,
-    /// whose replacement pod gets a new name.
-    pub(super) names: [String; 2],
+    /// The outcome of each fix, in the order of [`Fix::ALL`].
+    pub(super) fixes: [FixOutcome; Fix::ALL.len()],
+    /// The name of the pod on node-a.
+    pub(super) pod: String,
+    /// The name to show for the replacement pod. For a Deployment, whose pods get new names, this
+    /// is the name of the Deployment.
+    pub(super) replacement: String,
     /// Whether the reader's guess is correct.
-    pub(super) correct: bool,
+    pub(super) guess_is_correct: bool,
 }
 
 impl Simulation {
+    /// Simulates the outage with every fix.
     #[must_use]
-    pub(super) fn new(saved: &LessonState) -> Simulation {
-        let outage = saved.outage;
+    pub(super) fn new(state: &LessonState) -> Simulation {
+        let outage = state.outage;
         let fixes = Fix::ALL.map(|fix| {
             let partitioned = Outage {
                 fix,
                 failure: Failure::Network,
                 ..outage
             };
-            [Outage { fix, ..outage }.outcome(), partitioned.outcome()]
+            FixOutcome {
+                outcome: Outage { fix, ..outage }.outcome(),
+                if_partitioned: partitioned.outcome(),
+            }
         });
+
         let world = outage.world(Pace::Typical);
         let pod = world
             .pods()
@@ -157,8 +153,9 @@ impl Simulation {
                 .map(|(_, workload)| workload.name().to_string()),
             Workload::StatefulSet | Workload::Pod => None,
         };
-        let recovery = fixes[Fix::Wait as usize][0].recovery;
-        let correct = saved.guess.is_some_and(|guess| {
+
+        let recovery = fixes[Fix::Wait as usize].outcome.recovery;
+        let guess_is_correct = state.guess.is_some_and(|guess| {
             match (GUESSES[guess].map(Millis::minutes), recovery) {
                 (None, None) => true,
                 (Some(guess), Some((from, to))) => {
@@ -170,27 +167,28 @@ impl Simulation {
         Simulation {
             trace: history::trace_outage(&outage),
             fixes,
-            names: [pod.clone(), replacement.unwrap_or(pod)],
-            correct,
+            replacement: replacement.unwrap_or_else(|| pod.clone()),
+            pod,
+            guess_is_correct,
         }
     }
 
     /// Returns the outcome of the selected fix.
     #[must_use]
-    pub(super) fn outcome(&self, saved: &LessonState) -> &Outcome {
-        &self.fixes[saved.outage.fix as usize][0]
+    pub(super) fn outcome(&self, state: &LessonState) -> &Outcome {
+        &self.fixes[state.outage.fix as usize].outcome
     }
 
     /// Returns the slug of the outcome: `ok`, the kind of damage, or the rule that blocks recovery.
     #[must_use]
-    pub(super) fn slug(&self, saved: &LessonState) -> &'static str {
-        let outcome = self.outcome(saved);
+    pub(super) fn outcome_slug(&self, state: &LessonState) -> &'static str {
+        let outcome = self.outcome(state);
         match (
             outcome.damage,
             outcome.recovery,
             self.trace.wait_reasons.last(),
         ) {
-            _ if saved.guess.is_none() => "ok",
+            _ if state.guess.is_none() => "ok",
             (Some(damage), ..) => damage.as_str(),
             (None, None, Some((_, WaitReason::Blocked(rule)))) => rule.as_str(),
             (None, None, _) => "unmanaged",
@@ -198,39 +196,25 @@ impl Simulation {
         }
     }
 
-    /// Returns the suggested next click: first the common reflex, then the better fix, then the
-    /// same fix on a node that was still running.
+    /// Returns the suggested next click: first a force delete, then the out-of-service taint, then
+    /// the same taint on a node that is still running.
     #[must_use]
-    pub(super) fn next(&self, saved: &LessonState) -> Option<LessonState> {
-        let outage = saved.outage;
-        let next = |outage| Some(LessonState { outage, ..*saved });
-        saved.guess?;
+    pub(super) fn suggestion(&self, state: &LessonState) -> Option<LessonState> {
+        // Nothing is suggested until the reader has guessed.
+        state.guess?;
+
+        let outcome = self.outcome(state);
+        let mut outage = state.outage;
         match (outage.fix, outage.failure) {
-            _ if outage.workload == Workload::Pod => next(Outage {
-                workload: Workload::StatefulSet,
-                ..outage
-            }),
-            (Fix::Wait, _) if self.outcome(saved).recovery.is_some() => None,
-            (Fix::Wait, _) => next(Outage {
-                fix: Fix::ForceDelete,
-                ..outage
-            }),
-            (Fix::Repair, _) => None,
-            _ if self.outcome(saved).damage.is_some() || self.outcome(saved).writers > 1 => {
-                next(Outage {
-                    fix: Fix::Repair,
-                    ..outage
-                })
-            }
-            (Fix::Taint, Failure::Power) => next(Outage {
-                failure: Failure::Network,
-                ..outage
-            }),
-            _ => next(Outage {
-                fix: Fix::Taint,
-                ..outage
-            }),
+            _ if outage.workload == Workload::Pod => outage.workload = Workload::StatefulSet,
+            (Fix::Wait, _) if outcome.recovery.is_some() => return None,
+            (Fix::Wait, _) => outage.fix = Fix::ForceDelete,
+            (Fix::Repair, _) => return None,
+            _ if outcome.damage.is_some() || outcome.writers > 1 => outage.fix = Fix::Repair,
+            (Fix::Taint, Failure::Power) => outage.failure = Failure::Network,
+            _ => outage.fix = Fix::Taint,
         }
+        Some(LessonState { outage, ..*state })
     }
 }
 
@@ -243,14 +227,14 @@ mod tests {
     use tsunagu_model::cluster::examples::Fix::{ForceDelete, Wait};
     use tsunagu_model::cluster::examples::Workload::{self, Deployment, Pod, StatefulSet};
 
-    fn state(workload: Workload, failure: Failure, fix: Fix, guess: usize) -> LessonState {
+    fn new_state(workload: Workload, failure: Failure, fix: Fix, guess: usize) -> LessonState {
         LessonState {
             outage: Outage::new(workload, failure, fix),
             guess: Some(guess),
         }
     }
 
-    fn shared(state: LessonState) -> LessonState {
+    fn with_shared_volume(state: LessonState) -> LessonState {
         LessonState {
             outage: Outage {
                 shared: true,
@@ -261,13 +245,13 @@ mod tests {
     }
 
     /// Follows the suggested clicks and returns the outcome of each.
-    fn follow(mut saved: LessonState) -> Vec<&'static str> {
-        let mut slugs = vec![Simulation::new(&saved).slug(&saved)];
-        while let Some(next) = Simulation::new(&saved).next(&saved) {
-            saved = next;
-            slugs.push(Simulation::new(&saved).slug(&saved));
+    fn follow(mut state: LessonState) -> Vec<&'static str> {
+        let mut slugs = vec![Simulation::new(&state).outcome_slug(&state)];
+        while let Some(next) = Simulation::new(&state).suggestion(&state) {
+            state = next;
+            slugs.push(Simulation::new(&state).outcome_slug(&state));
             assert_eq!(
-                terminal::cause(&saved.permalink()),
+                terminal::cause(&state.permalink()),
                 Some(Cause::NodeUnreachable)
             );
             assert!(slugs.len() < 10, "the suggestions loop: {slugs:?}");
@@ -278,46 +262,50 @@ mod tests {
     #[test]
     fn suggested_clicks_lead_through_two_writers_to_a_repair() {
         assert_eq!(
-            follow(state(StatefulSet, Power, Wait, 2)),
+            follow(new_state(StatefulSet, Power, Wait, 2)),
             ["unconfirmed-end", "ok", "ok", "two-writers", "ok"]
         );
         assert_eq!(
-            follow(state(Deployment, Network, Wait, 2)),
+            follow(new_state(Deployment, Network, Wait, 2)),
             ["unconfirmed-end", "two-writers", "ok"]
         );
-        assert_eq!(follow(state(Pod, Network, ForceDelete, 2))[0], "cut");
+        assert_eq!(follow(new_state(Pod, Network, ForceDelete, 2))[0], "cut");
     }
 
     #[test]
     fn only_six_minutes_and_never_can_be_correct() {
-        let correct = |state: LessonState| Simulation::new(&state).correct;
-        assert!(correct(state(StatefulSet, Power, Wait, 3)));
-        assert!(correct(state(Deployment, Power, Wait, 3)));
-        assert!(correct(shared(state(Deployment, Power, Wait, 1))));
-        assert!(!correct(state(StatefulSet, Power, Wait, 2)));
-        assert!(!correct(shared(state(Deployment, Power, Wait, 3))));
-        assert!(!correct(state(Pod, Power, Wait, 0)));
+        let correct = |state: LessonState| Simulation::new(&state).guess_is_correct;
+        assert!(correct(new_state(StatefulSet, Power, Wait, 3)));
+        assert!(correct(new_state(Deployment, Power, Wait, 3)));
+        assert!(correct(with_shared_volume(new_state(
+            Deployment, Power, Wait, 1
+        ))));
+        assert!(!correct(new_state(StatefulSet, Power, Wait, 2)));
+        assert!(!correct(with_shared_volume(new_state(
+            Deployment, Power, Wait, 3
+        ))));
+        assert!(!correct(new_state(Pod, Power, Wait, 0)));
     }
 
     #[test]
     fn dragging_the_slider_is_one_undo_step() {
-        let at = |minute| {
-            let saved = state(StatefulSet, Power, ForceDelete, 3);
+        let fix_at = |minute| {
+            let state = new_state(StatefulSet, Power, ForceDelete, 3);
             LessonState {
                 outage: Outage {
                     fix_delay: Millis::minutes(minute),
-                    ..saved.outage
+                    ..state.outage
                 },
-                ..saved
+                ..state
             }
         };
         let mut demo = Rc::new(Demo::default());
-        for saved in [at(10), at(9), at(8), at(2)] {
-            demo = demo.reduce(Action::Set(saved));
+        for state in [10, 9, 8, 2].map(fix_at) {
+            demo = demo.reduce(Action::Set(state));
         }
-        assert_eq!((demo.steps(), demo.saved), (2, at(2)));
+        assert_eq!((demo.steps(), demo.state), (2, fix_at(2)));
         let demo = demo.reduce(Action::Undo);
-        assert_eq!(demo.saved, at(10));
-        assert_eq!(demo.reduce(Action::Redo).saved, at(2));
+        assert_eq!(demo.state, fix_at(10));
+        assert_eq!(demo.reduce(Action::Redo).state, fix_at(2));
     }
 }

@@ -1,3 +1,5 @@
+//! The article below the lesson.
+
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::quorum::{self as messages, Discrepancy, Label};
 use tsunagu_lessons::quorum::{Plan, Preset};
@@ -25,10 +27,22 @@ pub(super) fn Background(BackgroundProps { lang }: &BackgroundProps) -> Html {
         let votes = world.votes();
         html! {
             <tr key={preset.as_str()}>
-                <td><a href={format!("#{}", Plan::from_preset(preset).permalink([]))}>{ messages::placement_name(preset, lang) }</a></td>
-                <td data-head={Label::NeededOfAll.text(lang)}>{ votes.needed }{ " / " }{ votes.total }</td>
-                <td data-head={Label::SmallestCut.text(lang)}>{ messages::weakness(&world, lang) }</td>
-                <td data-head={Label::SparedSites.text(lang)}>{ messages::domains(&world, tolerated, lang) }</td>
+                <td>
+                    <a href={format!("#{}", Plan::from_preset(preset).permalink([]))}>
+                        { messages::placement_name(preset, lang) }
+                    </a>
+                </td>
+                <td data-head={Label::Quorum.text(lang)}>
+                    { votes.needed }
+                    { " / " }
+                    { votes.total }
+                </td>
+                <td data-head={Label::SmallestCut.text(lang)}>
+                    { messages::weakness(&world, lang) }
+                </td>
+                <td data-head={Label::ToleratedSites.text(lang)}>
+                    { messages::domains(&world, tolerated, lang) }
+                </td>
             </tr>
         }
     };
@@ -58,27 +72,31 @@ pub(super) fn Background(BackgroundProps { lang }: &BackgroundProps) -> Html {
     };
     html! {
         <>
-            <p><a href="#why">{ Label::OwnMembers.text(lang) }</a></p>
-            <h2>{ Label::Compared.text(lang) }</h2>
+            <p><a href="#why">{ Label::PasteMembers.text(lang) }</a></p>
+            <h2>{ Label::Comparison.text(lang) }</h2>
             <table>
                 <thead>
                     <tr>
                         <th>{ Label::Placement.text(lang) }</th>
-                        <th>{ Label::NeededOfAll.text(lang) }</th>
+                        <th>{ Label::Quorum.text(lang) }</th>
                         <th>{ Label::SmallestCut.text(lang) }</th>
-                        <th>{ Label::SparedSites.text(lang) }</th>
+                        <th>{ Label::ToleratedSites.text(lang) }</th>
                     </tr>
                 </thead>
                 <tbody>{ for Preset::ALL.iter().map(row) }</tbody>
             </table>
             <h2>{ Label::Questions.text(lang) }</h2>
-            <ul>{ for questions.into_iter().zip(messages::answers(&two_sites, lang)).map(answer) }</ul>
+            <ul>
+                { for questions.into_iter().zip(messages::answers(&two_sites, lang)).map(answer) }
+            </ul>
             <h2>{ Label::KeepsWorking.text(lang) }</h2>
             <ul class="marked">{ for ClusterFunction::ALL.iter().map(function) }</ul>
             <h2>{ Label::Runbook.text(lang) }</h2>
             <pre>{ messages::runbook(&two_sites, lang) }</pre>
             <h2>{ Label::Discrepancies.text(lang) }</h2>
-            <ul>{ for Discrepancy::ALL.iter().map(|item| html! { <li>{ item.text(lang) }</li> }) }</ul>
+            <ul>
+                { for Discrepancy::ALL.iter().map(|item| html! { <li>{ item.text(lang) }</li> }) }
+            </ul>
         </>
     }
 }

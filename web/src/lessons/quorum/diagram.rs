@@ -11,7 +11,7 @@ pub(super) struct ClickTarget {
     /// The domain that fails on a click.
     pub(super) domain: DomainId,
     /// The domains that it depends on. For example, a switch is down when its site is.
-    pub(super) needs: Dependencies,
+    pub(super) dependencies: Dependencies,
 }
 
 /// A member and its dedicated machine.
@@ -20,7 +20,7 @@ pub(super) struct MemberSlot {
     /// The member.
     pub(super) member: MemberId,
     /// The machine that fails on a click, or `None` if all of the member's dependencies are shared.
-    pub(super) own: Option<ClickTarget>,
+    pub(super) machine: Option<ClickTarget>,
 }
 
 /// The members in one site or, if no sites are defined, on one host.
@@ -33,11 +33,11 @@ pub(super) struct Group {
     /// The other domains that the members share.
     pub(super) shared: Vec<ClickTarget>,
     /// The link to the next group.
-    pub(super) line: Option<ClickTarget>,
+    pub(super) link: Option<ClickTarget>,
 }
 
 /// A placement laid out for drawing. Each domain appears exactly once.
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Diagram {
     /// The groups, from left to right.
     pub(super) groups: Vec<Group>,
@@ -46,113 +46,150 @@ pub(super) struct Diagram {
 }
 
 impl Diagram {
+    /// Lays out a placement.
     #[must_use]
     pub(super) fn new(placement: &Placement) -> Diagram {
         let sites = placement.of_kind(DomainKind::Site);
-        let needs = |id: MemberId| placement.member(id).map(|member| &member.dependencies);
-        let bound = |id, domain| needs(id).is_some_and(|needs| needs.requires(domain));
-        let shared = |&host: &DomainId| {
+        let members = placement.current_members();
+        let requires = |id, domain| {
             placement
-                .current_members()
-                .iter()
-                .filter(|&id| bound(id, host))
-                .count()
-                > 1
+                .member(id)
+                .is_some_and(|member| member.dependencies.requires(domain))
         };
-        let homes = if sites.is_empty() {
+        let is_shared =
+            |&host: &DomainId| members.iter().filter(|&id| requires(id, host)).count() > 1;
+        let group_domains = if sites.is_empty() {
             placement
                 .of_kind(DomainKind::Host)
                 .iter()
-                .filter(shared)
+                .filter(is_shared)
                 .collect()
         } else {
             sites
         };
-        let home = |id| homes.iter().find(|&domain| bound(id, domain));
-        let present = placement.current_members();
+        let group_of = |id| group_domains.iter().find(|&domain| requires(id, domain));
+
         let mut unassigned = placement.domain_ids();
-        let mut diagram = Diagram::default();
-        for site in homes.iter().map(Some).chain([None]) {
-            let members: Members = present.iter().filter(|&id| home(id) == site).collect();
-            if members.is_empty() && !site.is_some_and(|site| sites.contains(site)) {
-                continue;
-            }
-            let here: Domains = site.into_iter().collect();
-            unassigned = unassigned.difference(here);
-            let target = |domain| ClickTarget {
-                domain,
-                needs: Dependencies::all(here.with(domain).iter()),
-            };
-            // Find the domains that only this group depends on, and among them those used by a
-            // single member.
-            let users = |domain| -> Members {
-                let uses = |id: &MemberId| {
-                    needs(*id)
-                        .is_some_and(|needs| needs.0.iter().any(|group| group.contains(domain)))
-                };
-                present.iter().filter(uses).collect()
-            };
-            let mut slots = Vec::new();
-            for member in members.iter() {
-                let mut machines = unassigned
-                    .intersection(placement.of_kind(DomainKind::Host))
-                    .iter();
-                let machine = machines.find(|&host| users(host) == Members::singleton(member));
-                unassigned = unassigned.difference(machine.into_iter().collect());
-                let own = machine
-                    .zip(needs(member))
-                    .map(|(domain, needs)| ClickTarget {
-                        domain,
-                        needs: needs.clone(),
-                    });
-                slots.push(MemberSlot { member, own });
-            }
-            let shared: Domains = unassigned
-                .difference(placement.of_kind(DomainKind::Link))
-                .iter()
-                .filter(|&domain| !users(domain).is_empty() && users(domain).is_subset(members))
-                .collect();
-            unassigned = unassigned.difference(shared);
-            let shared = shared.iter().map(target).collect();
-            diagram.groups.push(Group {
-                site: site.map(target),
-                slots,
-                shared,
-                line: None,
-            });
-        }
-        // Draw a link between neighbors if it depends on exactly one domain.
-        for index in 1..diagram.groups.len() {
-            let site = |index: usize| diagram.groups[index].site.as_ref().map(|site| site.domain);
-            let ends = (site(index - 1), site(index));
-            let line = placement.links().iter().find_map(|link| match link.ends {
-                LinkEnds::Domains(a, b) if ends == (Some(a), Some(b)) => {
-                    sole_dependency(&link.dependencies)
-                }
-                _ => None,
-            });
-            if let Some(line) = line.filter(|&line| unassigned.contains(line)) {
-                unassigned = unassigned.difference(Domains::singleton(line));
-                diagram.groups[index - 1].line = Some(ClickTarget {
-                    domain: line,
-                    needs: Dependencies::all([line]),
-                });
+        let mut groups = Vec::new();
+        for site in group_domains.iter().map(Some).chain([None]) {
+            let members: Members = members.iter().filter(|&id| group_of(id) == site).collect();
+            // A site is drawn even if it has no members.
+            if !members.is_empty() || site.is_some_and(|site| sites.contains(site)) {
+                groups.push(Group::new(placement, site, members, &mut unassigned));
             }
         }
-        diagram.rest = unassigned
-            .iter()
-            .map(|domain| ClickTarget {
-                domain,
-                needs: Dependencies::all([domain]),
-            })
-            .collect();
-        diagram
+
+        for index in 1..groups.len() {
+            let link = link_between(placement, &groups[index - 1], &groups[index]);
+            if let Some(link) = link.filter(|&link| unassigned.contains(link)) {
+                unassigned = unassigned.difference(Domains::singleton(link));
+                groups[index - 1].link = Some(ClickTarget::standalone(link));
+            }
+        }
+
+        Diagram {
+            groups,
+            rest: unassigned.iter().map(ClickTarget::standalone).collect(),
+        }
     }
 }
 
+impl ClickTarget {
+    /// Creates a target that depends on no other domain.
+    fn standalone(domain: DomainId) -> ClickTarget {
+        ClickTarget {
+            domain,
+            dependencies: Dependencies::all([domain]),
+        }
+    }
+}
+
+impl Group {
+    /// Creates the group for `members`, and removes the domains that it draws from `unassigned`.
+    fn new(
+        placement: &Placement,
+        site: Option<DomainId>,
+        members: Members,
+        unassigned: &mut Domains,
+    ) -> Group {
+        let site_domains: Domains = site.into_iter().collect();
+        *unassigned = unassigned.difference(site_domains);
+
+        // A host that only one member uses is drawn as that member.
+        let mut slots = Vec::new();
+        for id in members.iter() {
+            let hosts = unassigned.intersection(placement.of_kind(DomainKind::Host));
+            let host = hosts
+                .iter()
+                .find(|&host| dependents(placement, host) == Members::singleton(id));
+            *unassigned = unassigned.difference(host.into_iter().collect());
+            let machine = host
+                .zip(placement.member(id))
+                .map(|(domain, member)| ClickTarget {
+                    domain,
+                    dependencies: member.dependencies.clone(),
+                });
+            slots.push(MemberSlot {
+                member: id,
+                machine,
+            });
+        }
+
+        // Any other domain that only this group uses is drawn inside the group.
+        let is_exclusive = |&domain: &DomainId| {
+            let dependents = dependents(placement, domain);
+            !dependents.is_empty() && dependents.is_subset(members)
+        };
+        let shared: Domains = unassigned
+            .difference(placement.of_kind(DomainKind::Link))
+            .iter()
+            .filter(is_exclusive)
+            .collect();
+        *unassigned = unassigned.difference(shared);
+
+        let target = |domain| ClickTarget {
+            domain,
+            dependencies: Dependencies::all(site_domains.with(domain).iter()),
+        };
+        Group {
+            site: site.map(target),
+            slots,
+            shared: shared.iter().map(target).collect(),
+            link: None,
+        }
+    }
+}
+
+/// Returns the current members that depend on a domain.
+fn dependents(placement: &Placement, domain: DomainId) -> Members {
+    let uses_domain = |&id: &MemberId| {
+        placement.member(id).is_some_and(|member| {
+            member
+                .dependencies
+                .0
+                .iter()
+                .any(|group| group.contains(domain))
+        })
+    };
+    placement
+        .current_members()
+        .iter()
+        .filter(uses_domain)
+        .collect()
+}
+
+/// Returns the domain of the link between two groups, if the link depends on exactly one.
+fn link_between(placement: &Placement, left: &Group, right: &Group) -> Option<DomainId> {
+    let ends = (left.site.as_ref()?.domain, right.site.as_ref()?.domain);
+    placement.links().iter().find_map(|link| match link.ends {
+        LinkEnds::Domains(a, b) if (a, b) == ends => sole_dependency(&link.dependencies),
+        _ => None,
+    })
+}
+
 /// Returns the only required domain, if there is exactly one.
-fn sole_dependency(needs: &Dependencies) -> Option<DomainId> {
-    match needs.0.as_slice() {
+fn sole_dependency(dependencies: &Dependencies) -> Option<DomainId> {
+    match dependencies.0.as_slice() {
         [group] if group.len() == 1 => group.lowest(),
         _ => None,
     }
@@ -166,8 +203,8 @@ mod tests {
     fn domains(diagram: &Diagram) -> Vec<DomainId> {
         let mut all: Vec<&ClickTarget> = diagram.rest.iter().collect();
         for group in &diagram.groups {
-            all.extend(group.site.iter().chain(&group.shared).chain(&group.line));
-            all.extend(group.slots.iter().filter_map(|slot| slot.own.as_ref()));
+            all.extend(group.site.iter().chain(&group.shared).chain(&group.link));
+            all.extend(group.slots.iter().filter_map(|slot| slot.machine.as_ref()));
         }
         let mut domains: Vec<DomainId> = all.into_iter().map(|target| target.domain).collect();
         domains.sort();
@@ -204,6 +241,6 @@ mod tests {
         assert_eq!(diagram.groups.len(), 1);
         let group = &diagram.groups[0];
         assert_eq!((group.slots.len(), group.shared.len()), (3, 1));
-        assert!(group.slots.iter().all(|slot| slot.own.is_some()));
+        assert!(group.slots.iter().all(|slot| slot.machine.is_some()));
     }
 }

@@ -20,7 +20,7 @@ impl Suggestion {
     #[must_use]
     pub(super) fn for_demo(demo: &Demo) -> Option<Suggestion> {
         let world = demo.world();
-        let writes = world.leader().is_some();
+        let writable = world.leader().is_some();
         let tried = |preset| demo.tried.contains(&preset);
         let fail = |name| {
             world
@@ -30,21 +30,21 @@ impl Suggestion {
                 .map(Suggestion::Fail)
         };
         match demo.preset()? {
-            Preset::OneHypervisor if writes => fail("host-1"),
-            Preset::TwoSites if writes => fail("site-a"),
+            Preset::OneHypervisor if writable => fail("host-1"),
+            Preset::TwoSites if writable => fail("site-a"),
             Preset::OneHypervisor if !tried(Preset::TwoSites) => {
                 Some(Suggestion::Choose(Preset::TwoSites))
             }
             Preset::OneHypervisor | Preset::TwoSites => {
                 Some(Suggestion::Choose(Preset::ThreeSites))
             }
-            Preset::ThreeSites if !writes => None,
+            Preset::ThreeSites if !writable => None,
             Preset::ThreeSites if world.failed().is_empty() => fail("site-a"),
             Preset::ThreeSites if tried(Preset::FourVoters) => {
                 fail("line-bc").or_else(|| fail("site-b"))
             }
             Preset::ThreeSites => Some(Suggestion::Choose(Preset::FourVoters)),
-            Preset::FourVoters if writes => fail("site-a"),
+            Preset::FourVoters if writable => fail("site-a"),
             Preset::FourVoters => Some(Suggestion::Choose(Preset::ThreeSites)),
             Preset::SharedHypervisor | Preset::HubAndSpoke => fail("site-a"),
         }
@@ -65,14 +65,14 @@ mod tests {
     fn follow(body: &str) -> Vec<(Option<Preset>, bool)> {
         let mut demo = Rc::new(Demo::open(body));
         let mut observed = Vec::new();
-        while let Some(next) = demo.next() {
+        while let Some(next) = demo.suggestion() {
             demo = demo.reduce(match next {
                 Suggestion::Fail(domain) => Action::Click(domain, Dependencies::all([domain])),
                 Suggestion::Choose(preset) => Action::Choose(preset),
             });
             observed.push((demo.preset(), demo.world().leader().is_some()));
-            let lost = terminal::cause(&demo.permalink()) == Some(Cause::QuorumLost);
-            assert_eq!(lost, demo.world().leader().is_none());
+            let quorum_lost = terminal::cause(&demo.permalink()) == Some(Cause::QuorumLost);
+            assert_eq!(quorum_lost, demo.world().leader().is_none());
             assert!(observed.len() < 20, "the suggestions loop: {observed:?}");
         }
         observed

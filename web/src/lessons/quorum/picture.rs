@@ -1,3 +1,5 @@
+//! The diagram of the sites, their members and the links between them.
+
 use super::diagram::{ClickTarget, Diagram, Group};
 use super::site::{DomainSwitch, Site};
 use super::votes::VoteBar;
@@ -29,15 +31,33 @@ pub(crate) fn Picture(props: &PictureProps) -> Html {
         next,
         onclick,
     } = props.clone();
-    let onclick = onclick.reform(|ClickTarget { domain, needs }| (domain, needs));
-    let line = |target: &ClickTarget| {
-        html! { <DomainSwitch world={world.clone()} target={target.clone()} next={next == Some(target.domain)} onclick={onclick.clone()} /> }
+    let onclick = onclick.reform(
+        |ClickTarget {
+             domain,
+             dependencies,
+         }| (domain, dependencies),
+    );
+    let link = |target: &ClickTarget| {
+        html! {
+            <DomainSwitch
+                world={world.clone()}
+                target={target.clone()}
+                next={next == Some(target.domain)}
+                onclick={onclick.clone()}
+            />
+        }
     };
     let group = |group: &Group| {
         html! {
             <>
-                <Site {lang} world={world.clone()} group={group.clone()} {next} onclick={onclick.clone()} />
-                if let Some(target) = &group.line { <div class="line">{ line(target) }</div> }
+                <Site
+                    {lang}
+                    world={world.clone()}
+                    group={group.clone()}
+                    {next}
+                    onclick={onclick.clone()}
+                />
+                if let Some(target) = &group.link { <div class="line">{ link(target) }</div> }
             </>
         }
     };
@@ -46,7 +66,7 @@ pub(crate) fn Picture(props: &PictureProps) -> Html {
         <>
             <div class="sites">{ for diagram.groups.iter().map(group) }</div>
             if !diagram.rest.is_empty() {
-                <div class="line around">{ for diagram.rest.iter().map(line) }</div>
+                <div class="line around">{ for diagram.rest.iter().map(link) }</div>
             }
             <VoteBar {lang} votes={world.votes()} />
         </>

@@ -32,8 +32,12 @@ pub(super) enum Action {
 }
 
 /// Returns the command for a click on a domain.
-pub(crate) fn toggle(domain: DomainId, needs: &Dependencies, failed: Domains) -> Command {
-    let missing = needs.missing(failed);
+pub(crate) fn toggle_command(
+    domain: DomainId,
+    dependencies: &Dependencies,
+    failed: Domains,
+) -> Command {
+    let missing = dependencies.missing(failed);
     if missing.is_empty() {
         Command::Fail(Domains::singleton(domain))
     } else {
@@ -58,8 +62,8 @@ impl Reducible for Demo {
     fn reduce(self: Rc<Demo>, action: Action) -> Rc<Demo> {
         let mut demo = Rc::unwrap_or_clone(self);
         match action {
-            Action::Click(domain, needs) => {
-                demo.apply(toggle(domain, &needs, demo.world().failed()))
+            Action::Click(domain, dependencies) => {
+                demo.apply(toggle_command(domain, &dependencies, demo.world().failed()))
             }
             Action::Choose(preset) if demo.preset() == Some(preset) => return Rc::new(demo),
             Action::Choose(preset) => {
@@ -72,8 +76,12 @@ impl Reducible for Demo {
                     return Rc::new(demo);
                 }
             }
-            Action::Undo => drop(demo.timeline.undo()),
-            Action::Redo => drop(demo.timeline.redo()),
+            Action::Undo => {
+                demo.timeline.undo();
+            }
+            Action::Redo => {
+                demo.timeline.redo();
+            }
             Action::Reset => demo.timeline.seek(0),
         }
         demo.before = None;
@@ -142,7 +150,7 @@ impl Demo {
 
     /// Returns the suggested next click.
     #[must_use]
-    pub(super) fn next(&self) -> Option<Suggestion> {
+    pub(super) fn suggestion(&self) -> Option<Suggestion> {
         Suggestion::for_demo(self)
     }
 
@@ -192,13 +200,11 @@ mod tests {
     fn repairing_a_host_also_repairs_its_site() {
         let demo = click(Rc::new(Demo::open("")), "site-a");
         let placement = demo.world().placement();
-        let (host, first) = (
-            placement.domain_named("host-1"),
-            placement.members()[0].dependencies.clone(),
-        );
-        let demo = demo
-            .clone()
-            .reduce(Action::Click(host.expect("host-1 should exist"), first));
+        let host = placement
+            .domain_named("host-1")
+            .expect("host-1 should exist");
+        let dependencies = placement.members()[0].dependencies.clone();
+        let demo = demo.reduce(Action::Click(host, dependencies));
         assert!(demo.world().failed().is_empty());
     }
 

@@ -1,3 +1,5 @@
+//! A site with its members, and the switches that fail their domains.
+
 use super::diagram::{ClickTarget, Group, MemberSlot};
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
@@ -34,21 +36,36 @@ pub(super) fn Site(props: &SiteProps) -> Html {
     let is_down = group
         .site
         .as_ref()
-        .is_some_and(|site| !site.needs.is_satisfied(world.failed()));
-    let next_here = group
+        .is_some_and(|site| !site.dependencies.is_satisfied(world.failed()));
+    let is_next = group
         .site
         .as_ref()
         .is_some_and(|site| Some(site.domain) == *next);
     let slot =
         |slot: &MemberSlot| html! { <Voter lang={*lang} {world} slot={slot.clone()} {onclick} /> };
     let shared = |target: &ClickTarget| {
-        html! { <DomainSwitch {world} target={target.clone()} next={Some(target.domain) == *next} {onclick} /> }
+        html! {
+            <DomainSwitch
+                {world}
+                target={target.clone()}
+                next={Some(target.domain) == *next}
+                {onclick}
+            />
+        }
     };
+    let class = classes!(
+        "site",
+        format!("of-{}", group.slots.len().max(1)),
+        is_down.then_some("dark"),
+        is_next.then_some("next")
+    );
     html! {
-        <section class={classes!("site", format!("of-{}", group.slots.len().max(1)), is_down.then_some("dark"), next_here.then_some("next"))}>
+        <section {class}>
             if let Some(site) = &group.site {
                 // This button lies behind everything else in the site.
-                <DomainSwitch {world} target={site.clone()} {onclick}><i class="switch" /></DomainSwitch>
+                <DomainSwitch {world} target={site.clone()} {onclick}>
+                    <i class="switch" />
+                </DomainSwitch>
             }
             <div class="voters">{ for group.slots.iter().map(slot) }</div>
             if !group.shared.is_empty() {
@@ -60,7 +77,7 @@ pub(super) fn Site(props: &SiteProps) -> Html {
 
 /// Returns the name of a domain.
 #[must_use]
-pub(super) fn name(world: &World, domain: DomainId) -> String {
+pub(super) fn domain_name(world: &World, domain: DomainId) -> String {
     world
         .placement()
         .domain(domain)
@@ -94,8 +111,8 @@ pub(super) fn DomainSwitch(props: &DomainSwitchProps) -> Html {
         onclick,
         children,
     } = props;
-    let is_up = target.needs.is_satisfied(world.failed());
-    let name = name(world, target.domain);
+    let is_up = target.dependencies.is_satisfied(world.failed());
+    let name = domain_name(world, target.domain);
     let onclick = {
         let target = target.clone();
         onclick.reform(move |_: MouseEvent| target.clone())
@@ -128,24 +145,29 @@ struct VoterProps {
 
 /// A member and its status. Clicking it fails its machine.
 #[component]
-fn Voter(
-    VoterProps {
+fn Voter(props: &VoterProps) -> Html {
+    let VoterProps {
         lang,
         world,
         slot,
         onclick,
-    }: &VoterProps,
-) -> Html {
+    } = props;
     let (state, shape, label) = member_status(world, slot.member);
     let name = world
         .placement()
         .member(slot.member)
         .map_or_else(String::new, |member| member.name.to_string());
-    let content = html! { <><span class="vote"><Icon {shape} /></span><b>{ name.clone() }</b><small>{ label.text(*lang) }</small></> };
-    let Some(own) = slot.own.clone() else {
+    let content = html! {
+        <>
+            <span class="vote"><Icon {shape} /></span>
+            <b>{ name.clone() }</b>
+            <small>{ label.text(*lang) }</small>
+        </>
+    };
+    let Some(machine) = slot.machine.clone() else {
         return html! { <div class="voter" data-member={name} data-state={state}>{ content }</div> };
     };
-    let is_up = own.needs.is_satisfied(world.failed());
+    let is_up = machine.dependencies.is_satisfied(world.failed());
     html! {
         <button
             type="button"
@@ -155,8 +177,8 @@ fn Voter(
             data-action="lose"
             data-member={name}
             data-state={state}
-            data-domain={self::name(world, own.domain)}
-            onclick={onclick.reform(move |_: MouseEvent| own.clone())}
+            data-domain={domain_name(world, machine.domain)}
+            onclick={onclick.reform(move |_: MouseEvent| machine.clone())}
         >
             { content }
         </button>
@@ -169,18 +191,15 @@ fn member_status(world: &World, id: MemberId) -> (&'static str, Shape, Label) {
     let member = world.placement().member(id);
     if !endpoint.up {
         let unstarted = member.is_some_and(|member| member.process == ProcessState::Unstarted);
-        return (
-            "down",
-            Shape::Cross,
-            if unstarted {
-                Label::NeverStarted
-            } else {
-                Label::Down
-            },
-        );
+        let label = if unstarted {
+            Label::NeverStarted
+        } else {
+            Label::Down
+        };
+        return ("down", Shape::Cross, label);
     }
     if endpoint.writes {
-        return ("writes", Shape::Check, Label::Writes);
+        return ("writes", Shape::Check, Label::Writable);
     }
     let learner = member.is_some_and(|member| member.role == Role::Learner);
     if learner {

@@ -1,3 +1,5 @@
+//! The bar that compares the available votes with the quorum size.
+
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::quorum::{self as messages, Label};
 use tsunagu_model::quorum::VoteCount;
@@ -19,12 +21,14 @@ pub(super) struct VoteBarProps {
 pub(super) fn VoteBar(VoteBarProps { lang, votes }: &VoteBarProps) -> Html {
     let (connected, partitioned) = (votes.connected.len(), votes.isolated.len());
     let cell = |index: usize| {
-        let (state, shape) = match index {
-            _ if index < connected => ("together", Some(Shape::Check)),
-            _ if index < connected + partitioned => ("apart", Some(Shape::Question)),
-            _ => ("gone", None),
+        let (state, shape) = if index < connected {
+            ("together", Some(Shape::Check))
+        } else if index < connected + partitioned {
+            ("apart", Some(Shape::Question))
+        } else {
+            ("gone", None)
         };
-        let needed = (index + 1 == votes.needed).then(|| messages::needed(*votes, *lang));
+        let needed = (index + 1 == votes.needed).then(|| messages::quorum_label(*votes, *lang));
         html! {
             <li key={index} class={state}>
                 if let Some(shape) = shape { <Icon {shape} /> }
@@ -33,5 +37,9 @@ pub(super) fn VoteBar(VoteBarProps { lang, votes }: &VoteBarProps) -> Html {
         }
     };
     let short = (connected < votes.needed).then_some("short");
-    html! { <ol class={classes!("votes", short)} aria-label={Label::Votes.text(*lang)}>{ for (0..votes.total).map(cell) }</ol> }
+    html! {
+        <ol class={classes!("votes", short)} aria-label={Label::Votes.text(*lang)}>
+            { for (0..votes.total).map(cell) }
+        </ol>
+    }
 }

@@ -35,7 +35,7 @@ pub(super) enum Suggestion {
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Demo {
     /// What happens to a PV after its PVC is deleted.
-    pub(super) reclaim: ReclaimPolicy,
+    pub(super) policy: ReclaimPolicy,
     clicks: ClickHistory<UserAction>,
     /// The current state of the cluster.
     pub(super) world: World,
@@ -46,18 +46,18 @@ impl Reducible for Demo {
 
     fn reduce(self: Rc<Demo>, action: Action) -> Rc<Demo> {
         let Demo {
-            mut reclaim,
+            mut policy,
             mut clicks,
             ..
         } = Rc::unwrap_or_clone(self);
         match action {
-            Action::Click(click) => clicks.click(click),
-            Action::Choose(other) => reclaim = other,
+            Action::Click(click) => clicks.push(click),
+            Action::Choose(other) => policy = other,
             Action::Undo => clicks.undo(),
             Action::Redo => clicks.redo(),
             Action::Reset => return Rc::new(Demo::open("")),
         }
-        Rc::new(Demo::replay(reclaim, clicks))
+        Rc::new(Demo::replay(policy, clicks))
     }
 }
 
@@ -65,18 +65,18 @@ impl Demo {
     /// Restores the state from a permalink body. An invalid body gives the initial state.
     #[must_use]
     pub(super) fn open(body: &str) -> Demo {
-        let (reclaim, clicks) =
+        let (policy, clicks) =
             reclaim::parse_permalink(body).unwrap_or((ReclaimPolicy::Delete, Vec::new()));
-        Demo::replay(reclaim, clicks.into())
+        Demo::replay(policy, clicks.into())
     }
 
-    fn replay(reclaim: ReclaimPolicy, clicks: ClickHistory<UserAction>) -> Demo {
-        let mut world = reclaim::world(reclaim);
+    fn replay(policy: ReclaimPolicy, clicks: ClickHistory<UserAction>) -> Demo {
+        let mut world = reclaim::world(policy);
         for click in clicks.applied() {
             click.apply(&mut world);
         }
         Demo {
-            reclaim,
+            policy,
             clicks,
             world,
         }
@@ -103,20 +103,22 @@ impl Demo {
     /// Returns the next step of the tour: delete the PVC, lose the data, retain it instead, get an
     /// empty disk, and finally recover the data.
     #[must_use]
-    pub(super) fn next(&self) -> Option<Suggestion> {
-        let claim = reclaim::current_claim(&self.world).is_some();
-        let pod = reclaim::current_pod(&self.world).is_some();
+    pub(super) fn suggestion(&self) -> Option<Suggestion> {
+        let has_claim = reclaim::current_claim(&self.world).is_some();
+        let has_pod = reclaim::current_pod(&self.world).is_some();
         Some(match DataLocation::from_world(&self.world) {
             DataLocation::Claimed if self.world.claims().count() > 1 => {
-                return (!pod).then_some(Suggestion::Click(UserAction::TogglePod));
+                return (!has_pod).then_some(Suggestion::Click(UserAction::TogglePod));
             }
             DataLocation::Claimed => Suggestion::Click(UserAction::ToggleClaim),
             DataLocation::Terminating => Suggestion::Click(UserAction::TogglePod),
             DataLocation::Deleted => Suggestion::Choose(ReclaimPolicy::Retain),
-            DataLocation::Released if claim => Suggestion::Click(UserAction::ClearClaimRef),
+            DataLocation::Released if has_claim => Suggestion::Click(UserAction::ClearClaimRef),
             DataLocation::Released => Suggestion::Click(UserAction::ToggleClaim),
             // A PVC that is bound to another PV must be deleted first, and so must its pod.
-            DataLocation::Available if claim && pod => Suggestion::Click(UserAction::TogglePod),
+            DataLocation::Available if has_claim && has_pod => {
+                Suggestion::Click(UserAction::TogglePod)
+            }
             DataLocation::Available => Suggestion::Click(UserAction::ToggleClaim),
         })
     }
@@ -132,10 +134,10 @@ mod tests {
     fn suggested_clicks_reach_every_outcome() {
         let mut demo = Rc::new(Demo::open(""));
         let mut outcomes = Vec::new();
-        while let Some(next) = demo.next() {
+        while let Some(next) = demo.suggestion() {
             demo = demo.reduce(match next {
                 Suggestion::Click(click) => Action::Click(click),
-                Suggestion::Choose(reclaim) => Action::Choose(reclaim),
+                Suggestion::Choose(policy) => Action::Choose(policy),
             });
             outcomes.push(demo.outcome());
             let exists = reclaim::current_claim(&demo.world).is_some()
@@ -145,7 +147,7 @@ mod tests {
             } else {
                 Cause::Healthy
             };
-            let code = reclaim::permalink(demo.reclaim, demo.clicks());
+            let code = reclaim::permalink(demo.policy, demo.clicks());
             assert_eq!(terminal::cause(&code), exists.then_some(cause));
             assert!(outcomes.len() < 20, "the suggestions should terminate");
         }

@@ -1,3 +1,5 @@
+//! The card for a PV.
+
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::reclaim::Label;
 use tsunagu_model::cluster::VolumePhase;
@@ -42,12 +44,17 @@ pub(super) fn VolumeCard(props: &VolumeCardProps) -> Html {
     };
     let exists = !phase.is_empty();
     html! {
-        <section class={classes!("volume", claimed.then_some("claimed"))} aria-label={name} data-volume={name} data-phase={phase}>
+        <section
+            class={classes!("volume", claimed.then_some("claimed"))}
+            aria-label={name}
+            data-volume={name}
+            data-phase={phase}
+        >
             <Disk volume={exists.then(|| name.clone())} empty={Label::NoDisk.text(*lang)} />
             <div>
                 <span class="phase">{ if exists { phase } else { name.as_str() } }</span>
                 if !exists {
-                    <span class="contents">{ Label::Lost.text(*lang) }</span>
+                    <span class="contents">{ Label::Gone.text(*lang) }</span>
                 } else if contents.is_empty() {
                     <span class="contents">{ Label::Empty.text(*lang) }</span>
                 } else {

@@ -1,3 +1,5 @@
+//! The editable PVC and its pod.
+
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::rule_book::Label;
 use tsunagu_lessons::rule_book::UserAction;
@@ -57,86 +59,19 @@ pub(super) fn ClaimCard(props: &ClaimCardProps) -> Html {
             }
         };
     let field = |control, field: Field| {
-        let option = |(index, &value): (usize, &&'static str)| {
-            let option = match value {
-                "" => ChoiceOption {
-                    value: "absent".into(),
-                    label: Label::Omitted.text(*lang).into(),
-                },
-                "\"\"" => ChoiceOption {
-                    value: "empty".into(),
-                    label: value.into(),
-                },
-                _ => ChoiceOption {
-                    value: value.into(),
-                    label: value.into(),
-                },
-            };
-            (option, UserAction::SelectOption(field, index))
-        };
-        // Selecting `standard` is equivalent to omitting the class, so it is shown only if a link
-        // sets it.
-        let is_visible = |(option, click): &(ChoiceOption, UserAction)| {
-            option.value != "standard" || is_current(request, click)
-        };
         line(
             control,
             field.as_str(),
-            field
-                .options()
-                .iter()
-                .enumerate()
-                .map(option)
-                .filter(is_visible)
-                .collect(),
+            field_options(request, field, *lang),
         )
     };
-    let size = |value: &'static str, size: &str| {
+    let modes = MODES.map(|mode| {
         (
-            ChoiceOption {
-                value: value.into(),
-                label: size.to_owned().into(),
-            },
-            UserAction::SetSize(size.to_owned()),
-        )
-    };
-    let mut sizes: Vec<_> = SIZES.iter().map(|text| size(text, text)).collect();
-    if !SIZES.contains(&&*request.size) {
-        sizes.push(size("own", &request.size));
-    }
-    let mode = |mode: AccessMode| {
-        (
-            ChoiceOption {
-                value: mode.as_str().into(),
-                label: mode.as_str().into(),
-            },
+            option(mode.as_str(), mode.as_str()),
             UserAction::SetAccessMode(mode as usize),
         )
-    };
-    // Values that only a link can set.
-    let modes = request
-        .modes
-        .iter()
-        .map(|mode| mode.as_str())
-        .collect::<Vec<_>>()
-        .join(", ");
-    let more = [
-        (
-            "accessModes",
-            if modes.is_empty() { "[]" } else { &*modes },
-            MODES.iter().all(|mode| mode.as_str() != modes),
-        ),
-        (
-            "volumeMode",
-            request.value_of(Field::VolumeMode),
-            request.selected_options[Field::VolumeMode as usize] > 0,
-        ),
-        (
-            "selector",
-            request.value_of(Field::Selector),
-            request.selected_options[Field::Selector as usize] > 0,
-        ),
-    ];
+    });
+
     let claim = result.as_ref().map(|result| match result.outcome {
         Outcome::Bound(_) | Outcome::Provisioned => (true, "Bound"),
         Outcome::Pending(_) => (false, "Pending"),
@@ -151,15 +86,88 @@ pub(super) fn ClaimCard(props: &ClaimCardProps) -> Html {
     });
     html! {
         <div class="claim" data-role="claim">
-            <header><span>{ Label::Claim.text(*lang) }{ " " }<b>{ request.value_of(Field::Name) }</b></span>{ status(claim) }</header>
-            { line("size", "storage", sizes) }
-            { line("mode", "accessModes", MODES.map(mode).into()) }
+            <header>
+                <span>
+                    { Label::Claim.text(*lang) }
+                    { " " }
+                    <b>{ request.value_of(Field::Name) }</b>
+                </span>
+                { status(claim) }
+            </header>
+            { line("size", "storage", size_options(request)) }
+            { line("mode", "accessModes", modes.into()) }
             { field("class", Field::Class) }
             { field("binding", Field::Binding) }
-            { for more.into_iter().filter(|more| more.2).map(|(name, value, _)| html! { <code>{ name }{ ": " }<b>{ value }</b></code> }) }
-            <header class="pod"><span>{ "Pod " }<b>{ "web" }</b></span>{ status(pod) }{ field("node", Field::Node) }</header>
+            { for read_only_fields(request) }
+            <header class="pod">
+                <span>{ "Pod " }<b>{ "web" }</b></span>
+                { status(pod) }
+                { field("node", Field::Node) }
+            </header>
         </div>
     }
+}
+
+fn option(value: &'static str, label: &str) -> ChoiceOption {
+    ChoiceOption {
+        value: value.into(),
+        label: label.to_owned().into(),
+    }
+}
+
+/// Returns the options for a field, each with the action that selects it.
+fn field_options(request: &Request, field: Field, lang: Lang) -> Vec<(ChoiceOption, UserAction)> {
+    let mut options = Vec::new();
+    for (index, &value) in field.options().iter().enumerate() {
+        let click = UserAction::SelectOption(field, index);
+        // Selecting `standard` is equivalent to omitting the class, so it is shown only if a link
+        // sets it.
+        if value == "standard" && !is_current(request, &click) {
+            continue;
+        }
+        let option = match value {
+            "" => option("absent", Label::Omitted.text(lang)),
+            "\"\"" => option("empty", value),
+            _ => option(value, value),
+        };
+        options.push((option, click));
+    }
+    options
+}
+
+/// Returns the options for the size, including a custom size that a link has set.
+fn size_options(request: &Request) -> Vec<(ChoiceOption, UserAction)> {
+    let size_option =
+        |value, size: &str| (option(value, size), UserAction::SetSize(size.to_owned()));
+    let mut options: Vec<_> = SIZES.iter().map(|&size| size_option(size, size)).collect();
+    if !SIZES.contains(&&*request.size) {
+        options.push(size_option("own", &request.size));
+    }
+    options
+}
+
+/// Renders the values that only a link can set.
+fn read_only_fields(request: &Request) -> Vec<Html> {
+    let line = |name: &str, value: &str| html! { <code>{ name }{ ": " }<b>{ value }</b></code> };
+    let mut lines = Vec::new();
+
+    let modes: Vec<_> = request.modes.iter().map(|mode| mode.as_str()).collect();
+    let modes = modes.join(", ");
+    if MODES.iter().all(|mode| mode.as_str() != modes) {
+        lines.push(line(
+            "accessModes",
+            if modes.is_empty() { "[]" } else { &modes },
+        ));
+    }
+    for (name, field) in [
+        ("volumeMode", Field::VolumeMode),
+        ("selector", Field::Selector),
+    ] {
+        if request.selected_options[field as usize] > 0 {
+            lines.push(line(name, request.value_of(field)));
+        }
+    }
+    lines
 }
 
 /// Returns whether a click would leave the request unchanged.
@@ -171,9 +179,14 @@ fn is_current(request: &Request, click: &UserAction) -> bool {
 
 /// Renders a phase as `kubectl` names it.
 fn status(phase: Option<(bool, &'static str)>) -> Html {
-    let Some((good, phase)) = phase else {
+    let Some((healthy, phase)) = phase else {
         return Html::default();
     };
-    let shape = if good { Shape::Check } else { Shape::Cross };
-    html! { <span class={classes!("phase", good.then_some("good"))} data-phase={phase}><Icon {shape} />{ phase }</span> }
+    let shape = if healthy { Shape::Check } else { Shape::Cross };
+    html! {
+        <span class={classes!("phase", healthy.then_some("good"))} data-phase={phase}>
+            <Icon {shape} />
+            { phase }
+        </span>
+    }
 }

@@ -11,7 +11,7 @@ const CLASS_OMITTED: usize = 3;
 /// Returns the next step of the tour: 10G is less than 10Gi, a shared volume, an omitted
 /// StorageClass, and finally a bound PVC whose pod cannot start.
 #[must_use]
-pub(super) fn next(clicks: &[UserAction]) -> Option<UserAction> {
+pub(super) fn suggest(clicks: &[UserAction]) -> Option<UserAction> {
     if clicks.is_empty() {
         return Some(UserAction::Guess(0));
     }
@@ -63,7 +63,7 @@ mod tests {
     fn suggested_clicks_reach_every_outcome() {
         let mut demo = Rc::new(Demo::open(""));
         let mut outcomes = Vec::new();
-        while let Some(click) = demo.next() {
+        while let Some(click) = demo.suggestion() {
             demo = demo.reduce(Action::Click(click));
             outcomes.push(demo.outcome());
             let cause = match demo.outcome() {

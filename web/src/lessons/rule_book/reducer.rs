@@ -22,7 +22,9 @@ pub(super) enum Action {
 
 /// The click history.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Demo(ClickHistory<UserAction>);
+pub(super) struct Demo {
+    clicks: ClickHistory<UserAction>,
+}
 
 impl Reducible for Demo {
     type Action = Action;
@@ -30,9 +32,9 @@ impl Reducible for Demo {
     fn reduce(self: Rc<Demo>, action: Action) -> Rc<Demo> {
         let mut demo = Rc::unwrap_or_clone(self);
         match action {
-            Action::Click(click) => demo.0.click(click),
-            Action::Undo => demo.0.undo(),
-            Action::Redo => demo.0.redo(),
+            Action::Click(click) => demo.clicks.push(click),
+            Action::Undo => demo.clicks.undo(),
+            Action::Redo => demo.clicks.redo(),
             Action::Reset => demo = Demo::open(""),
         }
         Rc::new(demo)
@@ -43,13 +45,16 @@ impl Demo {
     /// Restores the state from a permalink body. An invalid body gives the initial state.
     #[must_use]
     pub(super) fn open(body: &str) -> Demo {
-        Demo(rule_book::parse_permalink(body).unwrap_or_default().into())
+        let clicks = rule_book::parse_permalink(body).unwrap_or_default();
+        Demo {
+            clicks: clicks.into(),
+        }
     }
 
     /// Returns the applied clicks.
     #[must_use]
     pub(super) fn clicks(&self) -> &[UserAction] {
-        self.0.applied()
+        self.clicks.applied()
     }
 
     /// Returns the current spec of the PVC and its pod.
@@ -66,8 +71,8 @@ impl Demo {
 
     /// Returns the suggested next click.
     #[must_use]
-    pub(super) fn next(&self) -> Option<UserAction> {
-        hint::next(self.clicks())
+    pub(super) fn suggestion(&self) -> Option<UserAction> {
+        hint::suggest(self.clicks())
     }
 
     /// Returns `ok`, or the slug of the rule that rejects the PV that was asked about, the PVC or

@@ -1,3 +1,5 @@
+//! The list of PVs that the PVC could bind to.
+
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::rule_book::{self as messages, Label};
 use tsunagu_lessons::rule_book::UserAction;
@@ -48,8 +50,10 @@ pub(super) fn VolumeList(props: &VolumeListProps) -> Html {
         .ok()
         .and_then(|size| size.value())
         .filter(|&bytes| bytes > 0);
-    let beyond = requested.is_some_and(|bytes| bytes > largest);
-    let volume = |(index, volume): (usize, &StaticVolume)| {
+    let exceeds_scale = requested.is_some_and(|bytes| bytes > largest);
+    let has_selector = request.selected_options[Field::Selector as usize] > 0;
+
+    let row = |(index, volume): (usize, &StaticVolume)| {
         let volume_match = result.map_or(VolumeMatch::NotChecked, |result| result.matches[index]);
         let (slug, shape, violated_rule) = match volume_match {
             VolumeMatch::NotChecked => ("unseen", None, None),
@@ -67,8 +71,12 @@ pub(super) fn VolumeList(props: &VolumeListProps) -> Html {
             (next.as_ref() == Some(&click)).then_some("next"),
             (*inspected == Some(index)).then_some("asked")
         );
-        let fact = |rule: Rule, text: AttrValue| {
-            html! { <span class={classes!((violated_rule == Some(rule)).then_some("wrong"))}>{ text }</span> }
+        let attribute = |rule: Rule, text: AttrValue| {
+            html! {
+                <span class={classes!((violated_rule == Some(rule)).then_some("wrong"))}>
+                    { text }
+                </span>
+            }
         };
         let modes = volume
             .modes
@@ -76,10 +84,24 @@ pub(super) fn VolumeList(props: &VolumeListProps) -> Html {
             .map(|mode| mode.as_str())
             .collect::<Vec<_>>()
             .join(", ");
+        let storage_class = if volume.class.is_empty() {
+            Label::NoClass.text(*lang)
+        } else {
+            volume.class
+        };
+        let claim_ref = format!("claimRef: {}", volume.claim);
         html! {
             <li key={volume.name} data-volume={volume.name} data-outcome={slug}>
-                <button type="button" {class} data-action="ask" onclick={onclick.reform(move |_: MouseEvent| click.clone())}>
-                    <span class="name"><b>{ volume.name }</b>{ fact(Rule::VolumeTooSmall, volume.size.into()) }</span>
+                <button
+                    type="button"
+                    {class}
+                    data-action="ask"
+                    onclick={onclick.reform(move |_: MouseEvent| click.clone())}
+                >
+                    <span class="name">
+                        <b>{ volume.name }</b>
+                        { attribute(Rule::VolumeTooSmall, volume.size.into()) }
+                    </span>
                     <span class="said">
                         if let Some(shape) = shape {
                             <Icon {shape} />
@@ -87,22 +109,28 @@ pub(super) fn VolumeList(props: &VolumeListProps) -> Html {
                         { messages::note(volume_match, *lang) }
                     </span>
                     <span class="facts">
-                        { fact(Rule::AccessModesMismatch, modes.into()) }
-                        { fact(Rule::StorageClassMismatch, if volume.class.is_empty() { Label::NoClass.text(*lang) } else { volume.class }.into()) }
+                        { attribute(Rule::AccessModesMismatch, modes.into()) }
+                        { attribute(Rule::StorageClassMismatch, storage_class.into()) }
                         if !volume.node.is_empty() {
-                            { fact(Rule::VolumeNodeAffinityConflict, volume.node.into()) }
+                            { attribute(Rule::VolumeNodeAffinityConflict, volume.node.into()) }
                         }
                         if !volume.claim.is_empty() {
-                            { fact(Rule::VolumeAlreadyBound, format!("claimRef: {}", volume.claim).into()) }
+                            { attribute(Rule::VolumeAlreadyBound, claim_ref.into()) }
                         }
-                        if request.selected_options[Field::Selector as usize] > 0 && !volume.disk.is_empty() {
+                        if has_selector && !volume.disk.is_empty() {
                             <span>{ "disk: " }{ volume.disk }</span>
                         }
                     </span>
                     <svg class="size" aria-hidden="true">
                         <rect class="room" y="4" width="100%" height="6" rx="3" />
-                        <rect class="has" y="4" width={percent(volume.quantity().value().unwrap_or_default())} height="6" rx="3" />
-                        if let Some(requested) = requested.filter(|_| !beyond) {
+                        <rect
+                            class="has"
+                            y="4"
+                            width={percent(volume.quantity().value().unwrap_or_default())}
+                            height="6"
+                            rx="3"
+                        />
+                        if let Some(requested) = requested.filter(|_| !exceeds_scale) {
                             <rect class="asks" x={percent(requested)} width="2" height="14" />
                         }
                     </svg>
@@ -110,6 +138,7 @@ pub(super) fn VolumeList(props: &VolumeListProps) -> Html {
             </li>
         }
     };
+
     let outcome = result.map(|result| result.outcome);
     let provisioned = outcome == Some(Outcome::Provisioned);
     html! {
@@ -117,15 +146,27 @@ pub(super) fn VolumeList(props: &VolumeListProps) -> Html {
             <li key="scale" class="scale" aria-hidden="true">
                 if let Some(requested) = requested {
                     <svg>
-                        <text class={classes!(beyond.then_some("beyond"))} x={percent(requested)} y="12">{ request.size.trim() }{ if beyond { " →" } else { "" } }</text>
-                        if !beyond {
+                        <text
+                            class={classes!(exceeds_scale.then_some("beyond"))}
+                            x={percent(requested)}
+                            y="12"
+                        >
+                            { request.size.trim() }
+                            { if exceeds_scale { " →" } else { "" } }
+                        </text>
+                        if !exceeds_scale {
                             <rect class="asks" x={percent(requested)} y="16" width="2" height="6" />
                         }
                     </svg>
                 }
             </li>
-            { for VOLUMES.iter().enumerate().map(volume) }
-            <li key="new" class="new" data-volume="new" data-outcome={if provisioned { "ok" } else { "unseen" }}>
+            { for VOLUMES.iter().enumerate().map(row) }
+            <li
+                key="new"
+                class="new"
+                data-volume="new"
+                data-outcome={if provisioned { "ok" } else { "unseen" }}
+            >
                 <span class="name">{ Label::NewDisk.text(*lang) }<span>{ "standard" }</span></span>
                 <span class="said">
                     if provisioned {

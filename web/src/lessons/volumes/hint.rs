@@ -16,63 +16,18 @@ pub(super) enum Suggestion {
 }
 
 impl Suggestion {
-    /// Returns the next step of the chapter's tour: a second node is rejected but a second pod is
-    /// not, a volume in use cannot be detached, and a force detach can leave two writers.
+    /// Returns the next step of the tour: a second node is rejected but a second pod is not, a
+    /// volume in use cannot be detached, and a force detach can leave two writers.
     #[must_use]
     pub(super) fn for_demo(demo: &Demo) -> Option<Suggestion> {
-        let settings = demo.settings;
-        let was_rejected = |rule| {
-            demo.timeline
-                .past()
-                .iter()
-                .any(|step| step.rejection().map(Rejection::rule) == Some(rule))
-        };
-        let blocked = was_rejected(Rule::AttachedElsewhere);
-        match demo.rejection() {
-            Some(Rejection::StillMounted { .. }) => {
-                return Some(Suggestion::Click(UserAction::UnmountAll));
-            }
-            Some(Rejection::NotAttachedToNode {
-                node,
-                attached_node: None,
-                ..
-            }) => {
-                return Some(Suggestion::Click(UserAction::Attach(*node)));
-            }
-            Some(Rejection::NotProvisioned { .. }) => {
-                return Some(Suggestion::Click(UserAction::Attach(NODE_A)));
-            }
-            Some(Rejection::ReadWriteOncePodConflict { .. }) => {
-                return Some(Suggestion::Choose(Settings {
-                    mode: AccessMode::ReadWriteOnce,
-                    ..settings
-                }));
-            }
-            Some(Rejection::ZoneMismatch { .. }) => {
-                // WaitForFirstConsumer does not help if an earlier pod is the reason that the disk
-                // is in that zone.
-                let waiting = Settings {
-                    binding: VolumeBindingMode::WaitForFirstConsumer,
-                    ..settings
-                };
-                let replayed = UserAction::replay(waiting, demo.clicks());
-                let helps = replayed
-                    .last()
-                    .is_some_and(|step| step.rejection().is_none());
-                return Some(if helps {
-                    Suggestion::Choose(waiting)
-                } else {
-                    Suggestion::Reset
-                });
-            }
-            _ => {}
+        if let Some(suggestion) = Suggestion::for_rejection(demo) {
+            return Some(suggestion);
         }
+
+        let settings = demo.settings;
         let Some(volume) = demo.volume() else {
-            return Some(Suggestion::Click(UserAction::Attach(if settings.zones {
-                NODE_B
-            } else {
-                NODE_A
-            })));
+            let node = if settings.zones { NODE_B } else { NODE_A };
+            return Some(Suggestion::Click(UserAction::Attach(node)));
         };
         if volume.may_have_concurrent_writers() {
             return Some(Suggestion::Choose(Settings {
@@ -80,25 +35,70 @@ impl Suggestion {
                 ..settings
             }));
         }
+
+        let saw_multi_attach = demo
+            .timeline
+            .past()
+            .iter()
+            .any(|step| step.rejection().map(Rejection::rule) == Some(Rule::AttachedElsewhere));
         let click = match volume.attachments.as_slice() {
             [] if !volume.unconfirmed.is_empty() => UserAction::Attach(NODE_A),
-            [] if blocked || settings.zones => UserAction::Attach(NODE_B),
+            [] if saw_multi_attach || settings.zones => UserAction::Attach(NODE_B),
             [] => UserAction::Attach(NODE_A),
             [attachment] => match (attachment.node, attachment.pods.len()) {
-                (NODE_A, 0) if blocked && volume.unconfirmed.is_empty() => UserAction::Detach,
+                (NODE_A, 0) if saw_multi_attach && volume.unconfirmed.is_empty() => {
+                    UserAction::Detach
+                }
                 (node, 0) => UserAction::Mount(node),
-                (NODE_A, 1) if !blocked => UserAction::Attach(NODE_B),
+                (NODE_A, 1) if !saw_multi_attach => UserAction::Attach(NODE_B),
                 (NODE_A, 1) => UserAction::Mount(NODE_A),
                 (NODE_A, _) => UserAction::Detach,
                 _ => UserAction::ForceDetach,
             },
-            many => UserAction::Mount(
-                many.iter()
-                    .find(|attachment| attachment.pods.is_empty())?
-                    .node,
-            ),
+            attachments => {
+                let unused = attachments
+                    .iter()
+                    .find(|attachment| attachment.pods.is_empty())?;
+                UserAction::Mount(unused.node)
+            }
         };
         Some(Suggestion::Click(click))
+    }
+
+    /// Returns the step that resolves the rejection of the last click, if there is one.
+    fn for_rejection(demo: &Demo) -> Option<Suggestion> {
+        let suggestion = match demo.rejection()? {
+            Rejection::StillMounted { .. } => Suggestion::Click(UserAction::UnmountAll),
+            Rejection::NotAttachedToNode {
+                node,
+                attached_node: None,
+                ..
+            } => Suggestion::Click(UserAction::Attach(*node)),
+            Rejection::NotProvisioned { .. } => Suggestion::Click(UserAction::Attach(NODE_A)),
+            Rejection::ReadWriteOncePodConflict { .. } => Suggestion::Choose(Settings {
+                mode: AccessMode::ReadWriteOnce,
+                ..demo.settings
+            }),
+            Rejection::ZoneMismatch { .. } => {
+                // WaitForFirstConsumer does not help if an earlier pod is the reason that the disk
+                // is in that zone.
+                let delayed = Settings {
+                    binding: VolumeBindingMode::WaitForFirstConsumer,
+                    ..demo.settings
+                };
+                let replayed = UserAction::replay(delayed, demo.clicks());
+                if replayed
+                    .last()
+                    .is_some_and(|step| step.rejection().is_none())
+                {
+                    Suggestion::Choose(delayed)
+                } else {
+                    Suggestion::Reset
+                }
+            }
+            _ => return None,
+        };
+        Some(suggestion)
     }
 }
 
@@ -128,7 +128,7 @@ mod tests {
         let mut demo = Rc::new(Demo::open(body));
         let mut outcomes = Vec::new();
         for _ in 0..steps {
-            demo = match demo.next() {
+            demo = match demo.suggestion() {
                 Some(Suggestion::Click(click)) => demo.reduce(Action::Click(click)),
                 Some(Suggestion::Choose(settings)) => demo.reduce(Action::Choose(settings)),
                 Some(Suggestion::Reset) => demo.reduce(Action::Reset),
@@ -146,7 +146,7 @@ mod tests {
     }
 
     #[test]
-    fn suggested_clicks_reach_every_outcome_of_the_chapter() {
+    fn suggested_clicks_reach_every_outcome() {
         let outcomes = follow("", 10);
         assert_eq!(
             outcomes,
@@ -183,7 +183,7 @@ mod tests {
             &actions,
         ));
         assert_eq!(
-            (demo.outcome(), demo.next()),
+            (demo.outcome(), demo.suggestion()),
             ("zone-mismatch", Some(Suggestion::Reset))
         );
     }

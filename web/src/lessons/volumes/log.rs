@@ -1,5 +1,6 @@
 //! The event log of the lesson.
 
+use std::cell::RefCell;
 use std::collections::VecDeque;
 use tsunagu_i18n::{Lang, volume as messages};
 use tsunagu_model::volume::{InitialState, World};
@@ -15,7 +16,9 @@ const MAX_LOGGED_STEPS: usize = 50;
 #[hook]
 pub(super) fn use_log(timeline: &Timeline<World, InitialState>, lang: Lang) -> Vec<LogLine> {
     let world = timeline.now();
-    let start = use_memo((timeline.start().clone(), lang), |(initial_state, lang)| {
+    // The first line, and the cache of formatted steps. Both are reset when the settings or the
+    // language change.
+    let memo = use_memo((timeline.start().clone(), lang), |(initial_state, lang)| {
         let line = LogLine {
             step: 0,
             text: messages::events(world, &initial_state.initial_events(), *lang).into(),
@@ -23,10 +26,13 @@ pub(super) fn use_log(timeline: &Timeline<World, InitialState>, lang: Lang) -> V
         };
         (
             line,
-            std::cell::RefCell::new(VecDeque::<(Step<World>, LogLine)>::new()),
+            RefCell::new(VecDeque::<(Step<World>, LogLine)>::new()),
         )
     });
-    let mut cache = start.1.borrow_mut();
+    let (initial_line, cache) = &*memo;
+    let mut cache = cache.borrow_mut();
+
+    // Evict the step that has scrolled out of the log, and any that were undone or replaced.
     let past = timeline.past();
     let first = past.len().saturating_sub(MAX_LOGGED_STEPS);
     if cache.front().is_some_and(|(_, line)| line.step == first) {
@@ -38,25 +44,24 @@ pub(super) fn use_log(timeline: &Timeline<World, InitialState>, lang: Lang) -> V
         .take_while(|(now, (step, line))| *now == (step, line.step))
         .count();
     cache.truncate(unchanged);
+
     for (step, number) in steps().skip(unchanged) {
         let text = match &step.outcome {
             Ok(events) => messages::events(world, events, lang),
             Err(rejection) => messages::rejection(world, rejection, lang),
         };
-        cache.push_back((
-            step.clone(),
-            LogLine {
-                step: number,
-                text: text.into(),
-                outcome: step.slug(),
-            },
-        ));
+        let line = LogLine {
+            step: number,
+            text: text.into(),
+            outcome: step.slug(),
+        };
+        cache.push_back((step.clone(), line));
     }
     cache
         .iter()
         .rev()
         .map(|(_, line)| line)
-        .chain((first == 0).then_some(&start.0))
+        .chain((first == 0).then_some(initial_line))
         .cloned()
         .collect()
 }

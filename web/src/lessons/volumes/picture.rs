@@ -49,11 +49,18 @@ impl<S: Start<World>> Picture<'_, S> {
     fn button(&self, action: &'static str, click: UserAction, label: Label) -> Html {
         let world = self.timeline.now();
         let note = self
-            .noop(click)
+            .noop_events(click)
             .map(|events| AttrValue::from(messages::events(world, events, self.lang)));
         let next = self.next == Some(Suggestion::Click(click));
         html! {
-            <ActionButton {action} {note} {next} {click} onclick={&self.on_click} label={label.text(self.lang)} />
+            <ActionButton
+                {action}
+                {note}
+                {next}
+                {click}
+                onclick={&self.on_click}
+                label={label.text(self.lang)}
+            />
         }
     }
 
@@ -61,15 +68,15 @@ impl<S: Start<World>> Picture<'_, S> {
         let world = self.timeline.now();
         let node = world.node(id)?;
         let volume = world.volume_of(self.claim).ok();
-        let attachment =
-            volume.and_then(|volume| volume.attachments.iter().find(|entry| entry.node == id));
+        let attached =
+            volume.filter(|volume| volume.attachments.iter().any(|entry| entry.node == id));
         Some(html! {
             <NodeCard
                 key={node.name.as_str()}
                 lang={self.lang}
                 name={node.name.to_string()}
                 zone={node.zone.as_ref().map(ToString::to_string)}
-                volume={volume.filter(|_| attachment.is_some()).map(|volume| volume.name.to_string())}
+                volume={attached.map(|volume| volume.name.to_string())}
                 pods={volume.map(|volume| pods(volume, id)).unwrap_or_default()}
             >
                 { self.button("attach", UserAction::Attach(id), Label::Attach) }
@@ -79,10 +86,10 @@ impl<S: Start<World>> Picture<'_, S> {
     }
 
     /// Returns the events of the last step if it was this click and changed nothing.
-    fn noop(&self, click: UserAction) -> Option<&[Event]> {
+    fn noop_events(&self, click: UserAction) -> Option<&[Event]> {
         let step = self.timeline.last()?;
         let events = step.outcome.as_ref().ok()?;
-        let noop = |event: &Event| {
+        let is_noop = |event: &Event| {
             matches!(
                 event,
                 Event::AlreadyAttached { .. }
@@ -90,7 +97,7 @@ impl<S: Start<World>> Picture<'_, S> {
                     | Event::NothingAttached { .. }
             )
         };
-        (UserAction::from_command(&step.command) == Some(click) && events.iter().all(noop))
+        (UserAction::from_command(&step.command) == Some(click) && events.iter().all(is_noop))
             .then_some(events)
     }
 }
@@ -116,7 +123,11 @@ fn ActionButton(props: &ActionButtonProps) -> Html {
         click,
         ..
     } = *props;
-    html! { <Button {action} note={&props.note} {next} onclick={props.onclick.reform(move |()| click)}>{ label }</Button> }
+    html! {
+        <Button {action} note={&props.note} {next} onclick={props.onclick.reform(move |()| click)}>
+            { label }
+        </Button>
+    }
 }
 
 /// Returns the pods on a node that mount the volume, and those whose termination is unconfirmed.

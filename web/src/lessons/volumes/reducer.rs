@@ -56,8 +56,12 @@ impl Reducible for Demo {
                 demo.timeline.apply(click.command(demo.timeline.now()));
             }
             Action::Choose(settings) => return Rc::new(demo.with_settings(settings)),
-            Action::Undo => drop(demo.timeline.undo()),
-            Action::Redo => drop(demo.timeline.redo()),
+            Action::Undo => {
+                demo.timeline.undo();
+            }
+            Action::Redo => {
+                demo.timeline.redo();
+            }
             Action::Reset => demo.timeline = Timeline::from_start(demo.settings.initial_state()),
         }
         demo.change = None;
@@ -84,11 +88,10 @@ impl Demo {
             return self.clone();
         }
         let timeline = UserAction::replay(settings, self.clicks());
-        let steps = self.timeline.past().iter().zip(timeline.past());
+        let mut steps = self.timeline.past().iter().zip(timeline.past());
         let step = steps
-            .filter(|(before, after)| before.slug() != after.slug())
-            .map(|(before, after)| (before.clone(), after.clone()))
-            .next();
+            .find(|(before, after)| before.slug() != after.slug())
+            .map(|(before, after)| (before.clone(), after.clone()));
         Demo {
             settings,
             timeline,
@@ -145,7 +148,7 @@ impl Demo {
 
     /// Returns the suggested next click.
     #[must_use]
-    pub(super) fn next(&self) -> Option<Suggestion> {
+    pub(super) fn suggestion(&self) -> Option<Suggestion> {
         Suggestion::for_demo(self)
     }
 }

@@ -1,3 +1,5 @@
+//! The controls for the access mode, binding mode and zones.
+
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::volume::Label;
 use tsunagu_lessons::volumes::Settings;
@@ -60,12 +62,21 @@ pub(super) fn SettingsRows(props: &SettingsRowsProps) -> Html {
         let next = next
             .map(|next| next[index])
             .filter(|&option| option != chosen[index]);
-        html! { <Choice {control} legend={legend.text(*lang)} {options} chosen={chosen[index]} {onchoose} {next} /> }
+        html! {
+            <Choice
+                {control}
+                legend={legend.text(*lang)}
+                {options}
+                chosen={chosen[index]}
+                {onchoose}
+                {next}
+            />
+        }
     };
     html! {
         <div class="settings">
             { choice(0, "mode", Label::Mode, |value, _| value) }
-            { choice(2, "zones", Label::Zones, zones) }
+            { choice(2, "zones", Label::Zones, zones_label) }
             <div class="way">
                 <span>{ Label::Claim.text(*lang) }{ " " }<b>{ claim }</b></span>
                 <i class="line" />
@@ -79,7 +90,7 @@ pub(super) fn SettingsRows(props: &SettingsRowsProps) -> Html {
 
 /// Returns the label of a zone option, which the verdict also uses.
 #[must_use]
-pub(super) fn zones(value: &'static str, lang: Lang) -> &'static str {
+pub(super) fn zones_label(value: &'static str, lang: Lang) -> &'static str {
     let label = if value == "on" {
         Label::ZonesOn
     } else {

@@ -24,6 +24,7 @@ enum Action {
     Reset,
 }
 
+/// A story, and the position that the reader has reached in it.
 #[derive(Clone)]
 struct Playback {
     title: Title,
@@ -31,7 +32,7 @@ struct Playback {
     timeline: Timeline<World, InitialState>,
     /// The number of steps that still match the story. If the reader diverges after step three, the
     /// expectations for step four are hidden.
-    own_steps: usize,
+    matching_steps: usize,
     /// The selected PVC.
     claim: ClaimId,
 }
@@ -50,12 +51,13 @@ impl Playback {
         for command in steps {
             timeline.apply(command);
         }
-        let (own_steps, claim) = (timeline.past().len(), current_claim(&timeline));
+        let matching_steps = timeline.past().len();
+        let claim = current_claim(&timeline);
         Playback {
             title,
             expectations,
             timeline,
-            own_steps,
+            matching_steps,
             claim,
         }
     }
@@ -72,7 +74,7 @@ impl Playback {
                 .collect(),
             expectations: self.expectations.clone(),
         };
-        script.diverged_after(self.own_steps).permalink()
+        script.diverged_after(self.matching_steps).permalink()
     }
 }
 
@@ -87,7 +89,7 @@ impl Reducible for Playback {
                 return Rc::new(story);
             }
             Action::Click(click) => {
-                story.own_steps = story.own_steps.min(story.timeline.past().len());
+                story.matching_steps = story.matching_steps.min(story.timeline.past().len());
                 let command = click.command_for(story.claim, story.timeline.now());
                 story.timeline.apply(command);
                 return Rc::new(story);
@@ -142,6 +144,7 @@ pub(super) fn Story(props: &LessonProps) -> Html {
             })
         },
     );
+
     let dispatcher = story.dispatcher();
     let world = story.timeline.now();
     let title = match lang {
@@ -159,10 +162,11 @@ pub(super) fn Story(props: &LessonProps) -> Html {
         None => messages::verdict(world, story.claim, lang),
         Some(rejection) => messages::Verdict {
             tone: Tone::Plain,
-            sentence: messages::rejection(world, rejection, lang),
+            summary: messages::rejection(world, rejection, lang),
             reason: messages::rule(rejection.rule(), lang).to_owned(),
         },
     };
+
     let picture = Picture {
         timeline: &story.timeline,
         claim: story.claim,
@@ -173,11 +177,14 @@ pub(super) fn Story(props: &LessonProps) -> Html {
         },
         lang,
     };
-    let action = |action: fn() -> Action| {
+    let dispatch = |action: fn() -> Action| {
         let story = dispatcher.clone();
         Callback::from(move |()| story.dispatch(action()))
     };
     let volume = world.volume_of(story.claim).ok();
+    let zone = volume
+        .and_then(|volume| volume.zone.as_ref())
+        .map(ToString::to_string);
     html! {
         <section
             class="lesson volumes"
@@ -185,7 +192,7 @@ pub(super) fn Story(props: &LessonProps) -> Html {
             data-lesson={LESSON}
             data-outcome={outcome}
             data-provisioned={volume.is_some().to_string()}
-            data-volume-zone={volume.and_then(|volume| volume.zone.as_ref()).map(ToString::to_string)}
+            data-volume-zone={zone}
         >
             <header class="top">
                 <h2 data-role="story">{ title }</h2>
@@ -193,22 +200,28 @@ pub(super) fn Story(props: &LessonProps) -> Html {
                     {lang}
                     {full}
                     code={story.permalink()}
-                    onundo={action(|| Action::Undo)}
-                    onredo={action(|| Action::Redo)}
-                    onreset={action(|| Action::Reset)}
+                    onundo={dispatch(|| Action::Undo)}
+                    onredo={dispatch(|| Action::Redo)}
+                    onreset={dispatch(|| Action::Reset)}
                 />
             </header>
             if claims.len() > 1 {
                 { claim_choice(world, &claims, story.claim, &dispatcher, lang) }
             }
             { picture.render() }
-            <Verdict rejected={outcome != "ok"} tone={verdict.tone} sentence={verdict.sentence} reason={verdict.reason} />
+            <Verdict
+                rejected={outcome != "ok"}
+                tone={verdict.tone}
+                summary={verdict.summary}
+                reason={verdict.reason}
+            />
             <Log {lang} {lines} />
-            { expected(&story, lang) }
+            { expectation_list(&story, lang) }
         </section>
     }
 }
 
+/// Renders the control that selects which PVC the diagram shows.
 fn claim_choice(
     world: &World,
     claims: &[ClaimId],
@@ -236,11 +249,13 @@ fn claim_choice(
     };
     let options = claims.iter().map(option).collect::<Vec<_>>();
     let chosen = claims.iter().position(|&id| id == chosen).unwrap_or(0);
-    html! { <Choice control="claim" legend={Label::Claim.text(lang)} {options} {chosen} {onchoose} /> }
+    html! {
+        <Choice control="claim" legend={Label::Claim.text(lang)} {options} {chosen} {onchoose} />
+    }
 }
 
 /// Renders the expectations for each step. Expected outcomes are checked against the actual step.
-fn expected(story: &Playback, lang: Lang) -> Html {
+fn expectation_list(story: &Playback, lang: Lang) -> Html {
     let item = |(index, expectation): (usize, &Expectation)| {
         let recorded = expectation
             .step
@@ -249,16 +264,18 @@ fn expected(story: &Playback, lang: Lang) -> Html {
         let holds = recorded.and_then(|step| expectation.matches_outcome(step.slug()));
         let label = holds.map(|holds| {
             if holds {
-                StoryLabel::Holds
+                StoryLabel::Passed
             } else {
-                StoryLabel::Fails
+                StoryLabel::Failed
             }
         });
         html! {
             <li key={index} data-holds={holds.map(|holds| holds.to_string())}>
                 { expectation.step }{ ". " }{ &expectation.text }
                 if let Some(label) = label {
-                    { " " }<Icon shape={if holds == Some(true) { Shape::Check } else { Shape::Cross }} />{ label.text(lang) }
+                    { " " }
+                    <Icon shape={if holds == Some(true) { Shape::Check } else { Shape::Cross }} />
+                    { label.text(lang) }
                 }
             </li>
         }
@@ -266,7 +283,7 @@ fn expected(story: &Playback, lang: Lang) -> Html {
     let expectations: Vec<_> = story
         .expectations
         .iter()
-        .filter(|expectation| expectation.step <= story.own_steps)
+        .filter(|expectation| expectation.step <= story.matching_steps)
         .collect();
     if expectations.is_empty() {
         return Html::default();

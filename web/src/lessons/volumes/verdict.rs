@@ -1,7 +1,7 @@
 //! The lesson's verdict on the current state.
 
 use super::reducer::{Change, Demo};
-use super::settings::zones;
+use super::settings::zones_label;
 use tsunagu_i18n::volume::{self as messages, Label, Verdict};
 use tsunagu_i18n::{Lang, Tone};
 use tsunagu_lessons::volumes::{NODE_B, Settings, UserAction};
@@ -11,50 +11,44 @@ use tsunagu_lessons::volumes::{NODE_B, Settings, UserAction};
 #[must_use]
 pub(super) fn verdict(demo: &Demo, lang: Lang) -> (bool, Verdict) {
     let world = demo.world();
-    if let Some(change) = demo
-        .change
-        .as_ref()
-        .filter(|_| !demo.timeline.past().is_empty())
+    if let Some(change) = &demo.change
+        && !demo.timeline.past().is_empty()
     {
-        return changed(demo, change, lang);
+        return verdict_after_change(demo, change, lang);
     }
     if let Some(rejection) = demo.rejection() {
-        let sentence = messages::rejection(world, rejection, lang);
-        let reason = messages::rule(rejection.rule(), lang).to_owned();
-        return (
-            true,
-            Verdict {
-                tone: Tone::Plain,
-                sentence,
-                reason,
-            },
-        );
+        let verdict = Verdict {
+            tone: Tone::Plain,
+            summary: messages::rejection(world, rejection, lang),
+            reason: messages::rule(rejection.rule(), lang).to_owned(),
+        };
+        return (true, verdict);
     }
     let mut verdict = messages::verdict(world, demo.claim(), lang);
-    let untried = demo
+    let second_node_untried = demo
         .clicks()
         .all(|click| click != UserAction::Attach(NODE_B));
-    if untried && verdict.tone == Tone::Works {
+    if second_node_untried && verdict.tone == Tone::Works {
         Label::Question.text(lang).clone_into(&mut verdict.reason);
     }
     (false, verdict)
 }
 
-fn changed(demo: &Demo, change: &Change, lang: Lang) -> (bool, Verdict) {
+fn verdict_after_change(demo: &Demo, change: &Change, lang: Lang) -> (bool, Verdict) {
     let steps = change.step.as_ref().map(|(before, after)| (before, after));
     let names = changed_values(change.before, demo.settings, lang);
-    let mut verdict = messages::changed(demo.world(), steps, names, lang);
-    let rejected = match steps {
+    let mut verdict = messages::verdict_after_change(demo.world(), steps, names, lang);
+    let rejection = match steps {
         Some((_, after)) => after.rejection(),
         None => demo.rejection(),
     };
     if verdict.reason.is_empty() {
-        verdict.reason = match rejected {
+        verdict.reason = match rejection {
             Some(rejection) => messages::rejection(demo.world(), rejection, lang),
-            None => messages::verdict(demo.world(), demo.claim(), lang).sentence,
+            None => messages::verdict(demo.world(), demo.claim(), lang).summary,
         };
     }
-    (rejected.is_some(), verdict)
+    (rejection.is_some(), verdict)
 }
 
 /// Returns the value of the changed setting, before and after.
@@ -65,7 +59,7 @@ fn changed_values(before: Settings, after: Settings, lang: Lang) -> [&'static st
         .unwrap_or(0);
     [before, after].map(
         |chosen| match (index, Settings::CHOICES[index][chosen[index]]) {
-            (2, value) => zones(value, lang),
+            (2, value) => zones_label(value, lang),
             (_, value) => value,
         },
     )

@@ -1,3 +1,5 @@
+//! The button for an action in a lesson.
+
 use yew::prelude::*;
 
 /// Properties for [`Button`].

@@ -1,3 +1,5 @@
+//! A group of radio buttons.
+
 use yew::prelude::*;
 
 /// One option of a [`Choice`].
@@ -47,8 +49,17 @@ pub fn Choice(props: &ChoiceProps) -> Html {
     let option = |(index, option): (usize, &ChoiceOption)| {
         let onchange = onchoose.reform(move |_: Event| index);
         html! {
-            <label key={option.value.to_string()} class={classes!((*next == Some(index)).then_some("next"))}>
-                <input type="radio" name={group.to_string()} data-value={&option.value} checked={index == *chosen} {onchange} />
+            <label
+                key={option.value.to_string()}
+                class={classes!((*next == Some(index)).then_some("next"))}
+            >
+                <input
+                    type="radio"
+                    name={group.to_string()}
+                    data-value={&option.value}
+                    checked={index == *chosen}
+                    {onchange}
+                />
                 <span>{ &option.label }</span>
                 if let Some(note) = notes.get(index) {
                     <small>{ note }</small>

@@ -1,3 +1,5 @@
+//! A shell command that can be copied.
+
 use super::icon::{Icon, Shape};
 use crate::clipboard;
 use tsunagu_i18n::{Label, Lang};
@@ -30,17 +32,23 @@ pub fn Command(CommandProps { lang, line }: &CommandProps) -> Html {
             });
         })
     };
-    let label = if is_copied {
-        Label::Copied
+    let (shape, label) = if is_copied {
+        (Shape::Check, Label::Copied)
     } else {
-        Label::Copy
-    }
-    .text(*lang);
+        (Shape::Copy, Label::Copy)
+    };
+    let label = label.text(*lang);
     html! {
         <div class="command">
             <code>{ line }</code>
-            <button type="button" data-action="copy-command" title={label} aria-label={label} {onclick}>
-                <Icon shape={if is_copied { Shape::Check } else { Shape::Copy }} />
+            <button
+                type="button"
+                data-action="copy-command"
+                title={label}
+                aria-label={label}
+                {onclick}
+            >
+                <Icon {shape} />
             </button>
         </div>
     }

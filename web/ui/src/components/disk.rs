@@ -1,4 +1,9 @@
+//! The drawing of a disk.
+
 use yew::prelude::*;
+
+/// The number of characters that fit on a disk.
+const MAX_LABEL_CHARS: usize = 11;
 
 /// Properties for [`Disk`].
 #[derive(Clone, PartialEq, Properties)]
@@ -12,21 +17,15 @@ pub struct DiskProps {
 /// A node's disk slot, with or without a disk in it.
 #[component]
 pub fn Disk(DiskProps { volume, empty }: &DiskProps) -> Html {
-    /// The number of characters that fit on a disk.
-    const MAX_LABEL_CHARS: usize = 11;
     let label = volume.as_ref().unwrap_or(empty);
-    let truncated = volume
-        .as_ref()
-        .map(|name| match name.char_indices().nth(MAX_LABEL_CHARS) {
-            Some(_) => name
-                .chars()
-                .take(MAX_LABEL_CHARS - 1)
-                .chain(['…'])
-                .collect(),
-            None => name.to_string(),
-        });
+    let truncated = volume.as_deref().map(truncate);
     html! {
-        <svg class={classes!("disk", volume.is_some().then_some("there"))} viewBox="0 0 128 66" role="img" aria-label={label}>
+        <svg
+            class={classes!("disk", volume.is_some().then_some("there"))}
+            viewBox="0 0 128 66"
+            role="img"
+            aria-label={label}
+        >
             <path class="tray" d="M4 34v22a8 8 0 0 0 8 8h104a8 8 0 0 0 8-8V34" />
             <g class="ghost">
                 <path d="M14 14v34c0 5.5 22 10 50 10s50-4.5 50-10V14" />
@@ -41,4 +40,15 @@ pub fn Disk(DiskProps { volume, empty }: &DiskProps) -> Html {
             </g>
         </svg>
     }
+}
+
+/// Shortens a name to fit on a disk.
+fn truncate(name: &str) -> String {
+    if name.chars().count() <= MAX_LABEL_CHARS {
+        return name.to_owned();
+    }
+    name.chars()
+        .take(MAX_LABEL_CHARS - 1)
+        .chain(['…'])
+        .collect()
 }

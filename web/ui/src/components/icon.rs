@@ -1,3 +1,5 @@
+//! Inline SVG icons.
+
 use yew::prelude::*;
 
 /// The shape of an icon in a line of text or on a button.

@@ -1,3 +1,5 @@
+//! The event log of a lesson.
+
 use super::icon::{Icon, Shape};
 use tsunagu_i18n::{Label, Lang};
 use yew::prelude::*;
@@ -28,7 +30,13 @@ pub fn Log(LogProps { lang, lines }: &LogProps) -> Html {
     let line = |line: &LogLine| html! { <Line key={line.step} ..line.clone() /> };
     html! {
         // A scrollable region must be reachable by keyboard.
-        <div class="log" data-role="log" role="log" aria-label={Label::Log.text(*lang)} tabindex="0">
+        <div
+            class="log"
+            data-role="log"
+            role="log"
+            aria-label={Label::Log.text(*lang)}
+            tabindex="0"
+        >
             <ol reversed=true>{ for lines.iter().map(line) }</ol>
         </div>
     }
@@ -36,13 +44,12 @@ pub fn Log(LogProps { lang, lines }: &LogProps) -> Html {
 
 /// One log line. It is a separate component so that it renders only once.
 #[component]
-fn Line(
-    LogLine {
+fn Line(props: &LogLine) -> Html {
+    let LogLine {
         step,
         text,
         outcome,
-    }: &LogLine,
-) -> Html {
+    } = props;
     let shape = if *outcome == "ok" {
         Shape::Check
     } else {

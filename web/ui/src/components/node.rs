@@ -1,3 +1,5 @@
+//! The card for a node.
+
 use super::disk::Disk;
 use super::pods::Pods;
 use tsunagu_diagnose::PodPicture;
@@ -17,7 +19,7 @@ pub struct NodeCardProps {
     pub zone: Option<AttrValue>,
     /// A label for what is wrong with the node, if anything.
     #[prop_or_default]
-    pub trouble: Option<AttrValue>,
+    pub problem: Option<AttrValue>,
     /// The volume attached to the node.
     pub volume: Option<AttrValue>,
     /// The pods on the node that use the volume, may still be using it, or are waiting for it.
@@ -34,20 +36,29 @@ pub fn NodeCard(props: &NodeCardProps) -> Html {
         lang,
         name,
         zone,
-        trouble,
+        problem,
         volume,
         pods,
         children,
     } = props;
     html! {
-        <section class="node" role="group" aria-label={name} data-node={name} data-attached={volume.is_some().to_string()} data-zone={zone}>
-            <header><b>{ name }</b><span>{ zone.clone() }</span>
-                if let Some(trouble) = trouble {
-                    <em>{ trouble }</em>
+        <section
+            class="node"
+            role="group"
+            aria-label={name}
+            data-node={name}
+            data-attached={volume.is_some().to_string()}
+            data-zone={zone}
+        >
+            <header>
+                <b>{ name }</b>
+                <span>{ zone.clone() }</span>
+                if let Some(problem) = problem {
+                    <em>{ problem }</em>
                 }
             </header>
             <Disk volume={volume} empty={Label::NoDisk.text(*lang)} />
-            <Pods lang={*lang} pods={pods.clone()} wired={volume.is_some()} />
+            <Pods lang={*lang} pods={pods.clone()} attached={volume.is_some()} />
             <div class="moves">{ children.clone() }</div>
         </section>
     }

@@ -1,3 +1,5 @@
+//! The list of pods that use a disk.
+
 use super::icon::{Icon, Shape};
 use tsunagu_diagnose::{PodPicture, PodState};
 use tsunagu_i18n::Lang;
@@ -15,12 +17,18 @@ pub struct PodsProps {
     /// The pods that use the disk, may still be using it, or are waiting for it.
     pub pods: Vec<PodPicture>,
     /// Whether the disk is attached.
-    pub wired: bool,
+    pub attached: bool,
 }
 
 /// The list of pods below a disk, connected to it by a line.
 #[component]
-pub fn Pods(PodsProps { lang, pods, wired }: &PodsProps) -> Html {
+pub fn Pods(
+    PodsProps {
+        lang,
+        pods,
+        attached,
+    }: &PodsProps,
+) -> Html {
     let hidden = pods.len().saturating_sub(MAX_VISIBLE_PODS);
     let pod = |(index, pod): (usize, &PodPicture)| {
         let (shape, class, label) = match pod.state {
@@ -47,7 +55,10 @@ pub fn Pods(PodsProps { lang, pods, wired }: &PodsProps) -> Html {
         }
     };
     html! {
-        <ul class={classes!("pods", wired.then_some("wired"))} aria-label={Label::Pods.text(*lang)}>
+        <ul
+            class={classes!("pods", attached.then_some("wired"))}
+            aria-label={Label::Pods.text(*lang)}
+        >
             { for pods.iter().enumerate().map(pod) }
             if hidden > 0 {
                 <li key="more" class="more" aria-hidden="true">{ "+" }{ hidden }</li>

@@ -1,3 +1,5 @@
+//! The toolbar of a lesson.
+
 use super::icon::{Icon, Shape};
 use crate::clipboard;
 use gloo::utils::window;
@@ -57,6 +59,7 @@ pub fn Tools(props: &ToolsProps) -> Html {
             .as_ref()
             .is_some_and(|terminal| terminal.emit(code.clone()))
     });
+
     let oncopy = {
         let (copied, code) = (copied.clone(), code.clone());
         Callback::from(move |()| {
@@ -85,11 +88,24 @@ pub fn Tools(props: &ToolsProps) -> Html {
         Some(CopyResult::Manual(old, url)) if *old == code => Some(url.clone()),
         _ => None,
     };
+    let (copy_label, copy_shape) = if is_copied {
+        (Label::Copied, Shape::Check)
+    } else {
+        (Label::CopyLink, Shape::Link)
+    };
+
     let tool = |action: &'static str, label: Label, shape: Shape, callback: Callback<()>| {
         let label = label.text(lang);
         let class = (next && action == "reset").then_some("next");
         html! {
-            <button type="button" {class} data-action={action} title={label} aria-label={label} onclick={callback.reform(|_: MouseEvent| ())}>
+            <button
+                type="button"
+                {class}
+                data-action={action}
+                title={label}
+                aria-label={label}
+                onclick={callback.reform(|_: MouseEvent| ())}
+            >
                 <Icon {shape} />
             </button>
         }
@@ -102,15 +118,26 @@ pub fn Tools(props: &ToolsProps) -> Html {
             }
             { tool("reset", Label::Reset, Shape::Reset, onreset) }
             if full {
-                { tool("copy-link", if is_copied { Label::Copied } else { Label::CopyLink }, if is_copied { Shape::Check } else { Shape::Link }, oncopy) }
+                { tool("copy-link", copy_label, copy_shape, oncopy) }
             }
             if *has_terminal_view {
-                <a href={format!("#why.{code}")} data-action="terminal" onclick={onleave} title={Label::Terminal.text(lang)} aria-label={Label::Terminal.text(lang)}>
+                <a
+                    href={format!("#why.{code}")}
+                    data-action="terminal"
+                    onclick={onleave}
+                    title={Label::Terminal.text(lang)}
+                    aria-label={Label::Terminal.text(lang)}
+                >
                     <Icon shape={Shape::Prompt} />
                 </a>
             }
             if let Some(url) = manual_url {
-                <input class="address" readonly=true value={url} aria-label={Label::CopyManually.text(lang)} />
+                <input
+                    class="address"
+                    readonly=true
+                    value={url}
+                    aria-label={Label::CopyManually.text(lang)}
+                />
             }
         </div>
     }

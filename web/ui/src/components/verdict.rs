@@ -1,3 +1,5 @@
+//! The status message of a lesson.
+
 use super::icon::{Icon, Shape};
 use tsunagu_i18n::Tone;
 use yew::prelude::*;
@@ -10,21 +12,20 @@ pub struct VerdictProps {
     /// The emphasis with which the verdict is displayed.
     pub tone: Tone,
     /// The one-sentence summary, shown in bold.
-    pub sentence: AttrValue,
+    pub summary: AttrValue,
     /// The reason.
     pub reason: AttrValue,
 }
 
 /// The current status as a bold sentence and a reason. Screen readers announce changes.
 #[component]
-pub fn Verdict(
-    VerdictProps {
+pub fn Verdict(props: &VerdictProps) -> Html {
+    let VerdictProps {
         rejected,
         tone,
-        sentence,
+        summary,
         reason,
-    }: &VerdictProps,
-) -> Html {
+    } = props;
     let shape = match tone {
         _ if *rejected => Shape::Cross,
         Tone::Danger => Shape::Question,
@@ -35,7 +36,7 @@ pub fn Verdict(
     html! {
         <div class="verdict" data-role="verdict" data-tone={data_tone} role="status">
             <Icon {shape} />
-            <strong>{ sentence }</strong>
+            <strong>{ summary }</strong>
             <p>{ reason }</p>
         </div>
     }

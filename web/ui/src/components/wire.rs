@@ -1,3 +1,5 @@
+//! The blocked connection between two nodes.
+
 use super::icon::{Icon, Shape};
 use yew::prelude::*;
 
@@ -24,5 +26,7 @@ pub fn Wire(props: &WireProps) -> Html {
         Barrier::Mode => "mode",
         Barrier::Zone => "zone",
     };
-    html! { <div class={classes!("wire", class)} aria-hidden="true"><Icon shape={Shape::Cross} /></div> }
+    html! {
+        <div class={classes!("wire", class)} aria-hidden="true"><Icon shape={Shape::Cross} /></div>
+    }
 }

@@ -1,5 +1,9 @@
+//! The diagram of a diagnosis, with a slider to step through its predicted states.
+
 use crate::components::{Barrier, NodeCard, Wire};
 use gloo::utils::window;
+use std::cell::RefCell;
+use std::rc::Rc;
 use std::time::Duration;
 use tsunagu_diagnose::{Frame, NodePicture, NodeState, Picture, PodPicture, PodState};
 use tsunagu_i18n::Lang;
@@ -23,7 +27,7 @@ pub struct TimelineViewProps {
     pub frames: Vec<Frame>,
     /// Whether the state will not change without action.
     #[prop_or_default]
-    pub never: bool,
+    pub never_recovers: bool,
     /// The minimum length of the timeline in seconds, so that several timelines share one scale.
     #[prop_or_default]
     pub span: u64,
@@ -34,67 +38,48 @@ pub struct TimelineViewProps {
 
 /// The reader's own nodes, disk and pods, with a timeline to scrub through.
 #[component]
-pub fn TimelineView(
-    TimelineViewProps {
+pub fn TimelineView(props: &TimelineViewProps) -> Html {
+    let TimelineViewProps {
         lang,
         now,
         frames,
-        never,
+        never_recovers,
         span,
         play,
-    }: &TimelineViewProps,
-) -> Html {
+    } = props;
     let lang = *lang;
     let time = use_state(|| 0);
     let scrubbed = use_mut_ref(|| false);
-    use_effect_with(
-        (
-            *play,
-            frames.iter().map(|frame| frame.at).collect::<Vec<_>>(),
-        ),
-        {
-            let (time, scrubbed) = (time.setter(), scrubbed.clone());
-            move |(play, times)| {
-                let reduced_motion = window()
-                    .match_media("(prefers-reduced-motion)")
-                    .ok()
-                    .flatten()
-                    .is_some_and(|query| query.matches());
-                let times = if *play { times.clone() } else { Vec::new() };
-                spawn_local(async move {
-                    for at in times {
-                        if !reduced_motion {
-                            sleep(FRAME_DURATION).await;
-                        }
-                        if !*scrubbed.borrow() {
-                            time.set(at);
-                        }
-                    }
-                });
+    let times: Vec<_> = frames.iter().map(|frame| frame.at).collect();
+    use_effect_with((*play, times), {
+        let (time, scrubbed) = (time.setter(), scrubbed.clone());
+        move |(play, times)| {
+            if *play {
+                spawn_local(play_frames(times.clone(), time, scrubbed));
             }
-        },
-    );
+        }
+    });
+
     let picture = frames
         .iter()
         .rfind(|frame| frame.at <= *time)
         .map_or(now, |frame| &frame.picture);
-    let waits = |node: &NodePicture| {
+    let is_waiting = |node: &NodePicture| {
         node.volume.is_none() && node.pods.iter().any(|pod| pod.state == PodState::Waiting)
     };
-    let blocked =
-        matches!(&picture.nodes[..], [from, to] if waits(to) && (*never || from.volume.is_some()));
+    let blocked = match &picture.nodes[..] {
+        [from, to] => is_waiting(to) && (*never_recovers || from.volume.is_some()),
+        _ => false,
+    };
     let oninput = {
         let time = time.setter();
         move |event: InputEvent| {
             scrubbed.replace(true);
-            time.set(
-                event
-                    .target_unchecked_into::<HtmlInputElement>()
-                    .value_as_number() as u64,
-            );
+            let slider: HtmlInputElement = event.target_unchecked_into();
+            time.set(slider.value_as_number() as u64);
         }
     };
-    let line = frames.last().map(|end| {
+    let timeline = frames.last().map(|end| {
         // The last quarter shows the state after the longest wait.
         let total = end.at.max(*span) * 4 / 3 + 1;
         let percent = |at: u64| format!("{}%", at * 100 / total);
@@ -104,36 +89,71 @@ pub fn TimelineView(
                     <svg aria-hidden="true">
                         <rect class="runs" width="100%" height="100%" />
                         <rect class="waits" width={percent(end.at)} height="100%" />
-                        <text x="98%" y="17">{ Label::Runs.text(lang) }</text>
+                        <text x="98%" y="17">{ Label::Running.text(lang) }</text>
                     </svg>
-                    <input type="range" min="0" max={total.to_string()} value={time.to_string()} aria-label={Label::Time.text(lang)} aria-valuetext={time_offset(*time, lang)} {oninput} />
+                    <input
+                        type="range"
+                        min="0"
+                        max={total.to_string()}
+                        value={time.to_string()}
+                        aria-label={Label::Time.text(lang)}
+                        aria-valuetext={time_offset(*time, lang)}
+                        {oninput}
+                    />
                 </div>
                 <p class="scale"><strong>{ time_offset(*time, lang) }</strong></p>
             </>
         }
     });
+    let label = if *play { Label::Simulate } else { Label::Now };
+    let cards = picture
+        .nodes
+        .iter()
+        .enumerate()
+        .map(|(index, node)| node_card(node, index, picture, lang));
+
     html! {
-        <div class="happen" role="group" aria-label={if *play { Label::Simulate } else { Label::Now }.text(lang)}>
+        <div class="happen" role="group" aria-label={label.text(lang)}>
             <div class="nodes">
-                { for picture.nodes.iter().enumerate().map(|(at, item)| node(item, at, picture, lang)) }
+                { for cards }
                 if blocked {
                     <Wire key="wire" barrier={Barrier::Mode} />
                 }
             </div>
-            if *never {
-                <p class="time never"><span>{ Label::NeverRecovers.text(lang) }</span><b aria-hidden="true">{ "∞" }</b></p>
+            if *never_recovers {
+                <p class="time never">
+                    <span>{ Label::NeverRecovers.text(lang) }</span>
+                    <b aria-hidden="true">{ "∞" }</b>
+                </p>
             }
-            { line }
+            { timeline }
         </div>
     }
 }
 
+/// Advances `time` through `times`, unless the reader has moved the slider.
+async fn play_frames(times: Vec<u64>, time: UseStateSetter<u64>, scrubbed: Rc<RefCell<bool>>) {
+    let reduced_motion = window()
+        .match_media("(prefers-reduced-motion)")
+        .ok()
+        .flatten()
+        .is_some_and(|query| query.matches());
+    for frame_time in times {
+        if !reduced_motion {
+            sleep(FRAME_DURATION).await;
+        }
+        if !*scrubbed.borrow() {
+            time.set(frame_time);
+        }
+    }
+}
+
 /// Renders a node. Objects that the input does not name are labeled with their kind.
-fn node(node: &NodePicture, index: usize, picture: &Picture, lang: Lang) -> Html {
+fn node_card(node: &NodePicture, index: usize, picture: &Picture, lang: Lang) -> Html {
     let name_or = |name: &str, kind: &str| if name.is_empty() { kind } else { name }.to_owned();
-    let (kind, trouble) = match node.state {
+    let (kind, problem) = match node.state {
         NodeState::Healthy if picture.nodes.iter().any(|other| !other.name.is_empty()) => {
-            (Label::Elsewhere, None)
+            (Label::OtherNode, None)
         }
         NodeState::Healthy => (Label::SomeNode, None),
         NodeState::Unreachable => (Label::SomeNode, Some(Label::Unreachable.text(lang))),
@@ -150,5 +170,14 @@ fn node(node: &NodePicture, index: usize, picture: &Picture, lang: Lang) -> Html
         })
         .collect();
     let volume = node.volume.as_ref().map(|disk| name_or(disk, "PV"));
-    html! { <NodeCard key={index} {lang} name={name_or(&node.name, kind.text(lang))} {trouble} {volume} {pods} /> }
+    html! {
+        <NodeCard
+            key={index}
+            {lang}
+            name={name_or(&node.name, kind.text(lang))}
+            {problem}
+            {volume}
+            {pods}
+        />
+    }
 }
