@@ -12,16 +12,21 @@ mod workloads;
 pub(crate) use index::{Index, Slice};
 pub(crate) use objects::{affinity, is_accessible, name, namespace};
 pub(crate) use placement::AffinityScope;
-pub(crate) use workloads::{key as workload_key, ordinal};
+pub(crate) use workloads::{ordinal, workload_key};
 
 use objects::{NOW, driver_name, model_time};
 use tsunagu_kubectl::observed::{self, NO_PROVISIONER, ObservedState, text};
+use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::observed::{Attachment, Claim, ClaimOwner, ClusterSnapshot, Node, Pod};
 use tsunagu_model::cluster::{
     ClaimRef, CsiDriver, Forecast, MultiNodeSupport, PodId, PodPhase, VolumePhase,
 };
 use tsunagu_model::place::Name;
 use tsunagu_model::time::Millis;
+use workloads::add_workloads;
+
+/// The driver name for volumes without a CSI driver.
+const NO_CSI: &str = "in-tree";
 
 /// Converts the whole observed state for the model. Returns `None` if a name is empty.
 pub(crate) fn snapshot(observed: &ObservedState) -> Option<ClusterSnapshot> {
@@ -39,8 +44,9 @@ impl<'s> Index<'s> {
     /// Converts a slice for the model. Returns `None` if a name is empty.
     pub(crate) fn snapshot(&self, slice: &Slice<'s>) -> Option<ClusterSnapshot> {
         let mut snapshot = ClusterSnapshot::empty_at(NOW);
-        self.storage(slice, &mut snapshot)?;
-        let owners = workloads::add(self, slice, &mut snapshot.workloads)?;
+        self.add_storage(slice, &mut snapshot)?;
+
+        let owners = add_workloads(self, slice, &mut snapshot.workloads)?;
         for (pod, owner) in slice.pods.iter().zip(owners) {
             let node_ready = pod
                 .node_name()
@@ -48,29 +54,29 @@ impl<'s> Index<'s> {
                 .is_some_and(observed::Node::ready);
             snapshot.pods.push(Pod {
                 owner,
-                ..objects::pod(pod, self.spec(pod)?, node_ready)?
+                ..objects::pod(pod, self.pod_spec(pod)?, node_ready)?
             });
         }
-        for attachment in slice
-            .volumes
-            .iter()
-            .flat_map(|volume| self.attachments(&volume.meta.name))
-        {
-            let converted = self.attachment(attachment, &snapshot)?;
-            snapshot.attachments.push(converted);
+
+        for volume in &slice.volumes {
+            for attachment in self.attachments(&volume.meta.name) {
+                let converted = self.convert_attachment(attachment, &snapshot)?;
+                snapshot.attachments.push(converted);
+            }
         }
-        snapshot.nodes = self.nodes(slice, &snapshot);
-        snapshot.quotas = self.quotas(&snapshot);
+        snapshot.nodes = self.convert_nodes(slice, &snapshot);
+        snapshot.quotas = self.convert_quotas(&snapshot);
+
+        // A node that only a pod or a VolumeAttachment names has been deleted.
         let pod_nodes = snapshot
             .pods
             .iter()
             .filter_map(|pod| Some(&pod.node.as_ref()?.0));
-        for node in pod_nodes.chain(
-            snapshot
-                .attachments
-                .iter()
-                .map(|attachment| &attachment.node),
-        ) {
+        let attachment_nodes = snapshot
+            .attachments
+            .iter()
+            .map(|attachment| &attachment.node);
+        for node in pod_nodes.chain(attachment_nodes) {
             if !snapshot.nodes.iter().any(|known| known.spec.name == *node) {
                 snapshot
                     .nodes
@@ -81,27 +87,26 @@ impl<'s> Index<'s> {
     }
 
     /// Converts the drivers, StorageClasses, PVs and PVCs.
-    fn storage(&self, slice: &Slice<'s>, snapshot: &mut ClusterSnapshot) -> Option<()> {
-        self.driver(tsunagu_kubectl::placeholder::DRIVER, snapshot)?;
+    fn add_storage(&self, slice: &Slice<'s>, snapshot: &mut ClusterSnapshot) -> Option<()> {
+        self.add_driver(placeholder::DRIVER, snapshot)?;
         for volume in &slice.volumes {
             // A complete manifest without `csi` describes NFS, a local volume or similar, which is
             // not attached.
             let non_csi =
                 volume.provisioned.is_some() && self.attachments(&volume.meta.name).is_empty();
-            let driver = text(&volume.driver).unwrap_or(if non_csi {
-                NO_CSI
-            } else {
-                tsunagu_kubectl::placeholder::DRIVER
-            });
-            let driver = self.driver(driver, snapshot)?;
+            let default_driver = if non_csi { NO_CSI } else { placeholder::DRIVER };
+            let driver =
+                self.add_driver(text(&volume.driver).unwrap_or(default_driver), snapshot)?;
             snapshot.volumes.push(objects::volume(volume, driver)?);
         }
+
         for class in self.observed.classes.iter() {
             if let Some(converted) = objects::class(class) {
-                self.driver(text(&class.provisioner)?, snapshot);
+                self.add_driver(text(&class.provisioner)?, snapshot);
                 snapshot.classes.push(converted);
             }
         }
+
         for claim in &slice.claims {
             let volume = self
                 .volume_of(claim)
@@ -119,6 +124,7 @@ impl<'s> Index<'s> {
                 converted.owner = name(&pod.meta.name).map(ClaimOwner::Pod);
             }
         }
+
         // Add the PVCs that only their PV names.
         for volume in snapshot
             .volumes
@@ -143,17 +149,15 @@ impl<'s> Index<'s> {
 
     /// Adds a driver if it is new. No object shows a driver's capabilities, so it is assumed to
     /// support every request.
-    fn driver(&self, text: &str, snapshot: &mut ClusterSnapshot) -> Option<Name> {
-        let name = driver_name(text)?;
+    fn add_driver(&self, driver: &str, snapshot: &mut ClusterSnapshot) -> Option<Name> {
+        let name = driver_name(driver)?;
         if !snapshot.drivers.iter().any(|known| known.name == name) {
+            let object = self.observed.drivers.get("", driver);
             snapshot.drivers.push(CsiDriver {
-                attach_required: self
-                    .observed
-                    .drivers
-                    .get("", text)
-                    .and_then(|driver| driver.attach_required)
-                    .unwrap_or(text != NO_CSI),
-                has_provisioner: text != NO_PROVISIONER,
+                attach_required: object
+                    .and_then(|object| object.attach_required)
+                    .unwrap_or(driver != NO_CSI),
+                has_provisioner: driver != NO_PROVISIONER,
                 multi_node: MultiNodeSupport::Always,
                 topology_key: None,
                 ..CsiDriver::disk(name.clone())
@@ -162,12 +166,14 @@ impl<'s> Index<'s> {
         Some(name)
     }
 
-    fn attachment(
+    /// Converts a VolumeAttachment for a `snapshot` that already has its pods and PVCs.
+    fn convert_attachment(
         &self,
         observed: &observed::Attachment,
         snapshot: &ClusterSnapshot,
     ) -> Option<Attachment> {
-        let (volume, node) = (name(text(&observed.volume)?)?, name(text(&observed.node)?)?);
+        let volume = name(text(&observed.volume)?)?;
+        let node = name(text(&observed.node)?)?;
         let mut converted = match &observed.meta.deleted {
             Some(deleted) => Attachment::detaching(volume, node, model_time(deleted.value)),
             None if observed.is_attached() => Attachment::attached(volume, node),
@@ -193,9 +199,6 @@ impl<'s> Index<'s> {
     }
 }
 
-/// The driver name for volumes without a CSI driver.
-const NO_CSI: &str = "in-tree";
-
 /// Returns the time since which no pod has needed a volume on a node, based on a pod that is being
 /// deleted there or whose deletion was observed.
 fn unneeded_since(
@@ -216,17 +219,18 @@ fn unneeded_since(
             && pod.spec.namespace == claim.spec.namespace
             && pod.spec.claims.contains(&claim.spec.name)
     };
-    let wants = |pod: &Pod| pod.deletion_requested_at.is_none() || pod.phase == PodPhase::Running;
+    let needs_volume =
+        |pod: &Pod| pod.deletion_requested_at.is_none() || pod.phase == PodPhase::Running;
     let mut pods = snapshot.pods.iter().filter(uses);
-    match pods.clone().any(wants) {
-        true => None,
-        false => pods
-            .next()
-            .and_then(|pod| pod.deletion_requested_at)
-            .or(released),
+    if pods.clone().any(needs_volume) {
+        return None;
     }
+    pods.next()
+        .and_then(|pod| pod.deletion_requested_at)
+        .or(released)
 }
 
+/// Returns the ID that an observed pod has in the simulation.
 pub(crate) fn pod_id(forecast: &Forecast, pod: &observed::Pod) -> Option<PodId> {
     forecast
         .world()

@@ -7,7 +7,7 @@ mod pod;
 
 pub(crate) use claim::{ClaimState, Expansion};
 pub(crate) use node::NodeHealth;
-pub(crate) use pod::{PodLifecycle, may_finish, owner, workload_of};
+pub(crate) use pod::{PodLifecycle, infer_owner, may_finish, workload_of};
 
 use crate::convert::Index;
 use std::cmp::Reverse;
@@ -84,23 +84,22 @@ impl<'s> Evidence<'s> {
                 observed
                     .workloads(kind)
                     .iter()
-                    .map(move |item| (kind, item))
+                    .map(move |workload| (kind, workload))
             });
-        let workloads = manifests
-            .chain(
-                observed
-                    .workload_rows
-                    .iter()
-                    .map(|(kind, item)| (*kind, item)),
-            )
-            .filter(|(_, item)| item.ready_replicas.is_some())
-            .map(|(kind, item)| {
-                (
-                    (kind, item.meta.namespace.as_str(), item.meta.name.as_str()),
-                    item,
-                )
-            })
-            .collect();
+        let rows = observed
+            .workload_rows
+            .iter()
+            .map(|(kind, workload)| (*kind, workload));
+        let mut workloads = BTreeMap::new();
+        for (kind, workload) in manifests.chain(rows) {
+            if workload.ready_replicas.is_some() {
+                let Meta {
+                    namespace, name, ..
+                } = &workload.meta;
+                workloads.insert((kind, namespace.as_str(), name.as_str()), workload);
+            }
+        }
+
         let mut evidence = Evidence {
             observed,
             workloads,
@@ -114,28 +113,10 @@ impl<'s> Evidence<'s> {
                 .or_default()
                 .push(event);
         }
-        // A log can repeat a message thousands of times. Keep only its first and most recent
-        // occurrences.
-        for events in evidence
-            .events
-            .values_mut()
-            .filter(|events| events.len() > MAX_SIMILAR_EVENTS)
-        {
-            events.sort_by_key(|event| {
-                (
-                    event.message.kind as u8,
-                    Reverse(event.last_seen.min_age_secs),
-                )
-            });
-            let groups = events.chunk_by(|item, other| item.message.kind == other.message.kind);
-            *events = groups
-                .flat_map(|group| {
-                    group[..1]
-                        .iter()
-                        .chain(&group[group.len().saturating_sub(MAX_SIMILAR_EVENTS).max(1)..])
-                })
-                .copied()
-                .collect();
+        for events in evidence.events.values_mut() {
+            if events.len() > MAX_SIMILAR_EVENTS {
+                drop_excess_events(events);
+            }
         }
         evidence
     }
@@ -210,20 +191,20 @@ impl<'s> Evidence<'s> {
             name
         };
         // An unknown namespace matches any namespace.
-        let named = self.events.range((T::KIND, name, "")..).take_while(
+        let wildcard_matches = self.events.range((T::KIND, name, "")..).take_while(
             move |((kind, event_name, event_namespace), _)| {
                 (*kind, *event_name) == (T::KIND, name)
                     && (namespace.is_empty() || event_namespace.is_empty())
             },
         );
-        let own = self
+        let exact_match = self
             .events
             .get(&(T::KIND, name, namespace))
             .filter(|_| !namespace.is_empty());
 
-        named
+        wildcard_matches
             .map(|(_, events)| events)
-            .chain(own)
+            .chain(exact_match)
             .flatten()
             .copied()
     }
@@ -265,27 +246,33 @@ impl<'s> Evidence<'s> {
             .claims
             .get(namespace, name)
             .filter(|_| event.kind == Kind::Pvc);
-        let all = pod
+
+        let events = pod
             .into_iter()
             .flat_map(|pod| self.events_of(pod))
             .chain(claim.into_iter().flat_map(|claim| self.events_of(claim)));
-        let same = |other: &Message| {
+        let is_same_error = |other: &Message| {
             (other.kind, other.fault, other.get("volume"))
                 == (message.kind, message.fault, message.get("volume"))
         };
-        let mut found: Vec<&Event> = all.filter(|other| same(&other.message)).collect();
+        let mut occurrences: Vec<&Event> = events
+            .filter(|other| is_same_error(&other.message))
+            .collect();
+
         // Occurrences before a longer gap belong to a separate incident.
-        found.sort_by_key(|occurrence| occurrence.last_seen.min_age_secs);
-        let mut began = event.first_seen.min_age_secs;
-        found.retain(|occurrence| {
-            let continuous = began.is_none_or(|began| {
-                occurrence.last_seen.min_age_secs <= Some(began.saturating_add(REPEAT_INTERVAL))
+        occurrences.sort_by_key(|occurrence| occurrence.last_seen.min_age_secs);
+        let mut incident_age = event.first_seen.min_age_secs;
+        occurrences.retain(|occurrence| {
+            let continuous = incident_age.is_none_or(|incident_age| {
+                occurrence.last_seen.min_age_secs
+                    <= Some(incident_age.saturating_add(REPEAT_INTERVAL))
             });
-            began = began.max(occurrence.first_seen.min_age_secs.filter(|_| continuous));
+            incident_age =
+                incident_age.max(occurrence.first_seen.min_age_secs.filter(|_| continuous));
             continuous
         });
-        found.push(event);
-        found
+        occurrences.push(event);
+        occurrences
     }
 
     /// Returns whether a PV may need a VolumeAttachment. A complete manifest without `csi`
@@ -311,38 +298,58 @@ impl<'s> Evidence<'s> {
 
     /// Returns the VolumeAttachment of a PV to a node other than `node`.
     pub(crate) fn attached_elsewhere(&self, volume: &str, node: &str) -> Option<&'s Attachment> {
-        let all = self.index.attachments(volume).iter().copied();
-        all.filter(|attachment| {
-            text(&attachment.node) != Some(node)
-                && (attachment.attached.is_none() || attachment.is_attached())
-        })
-        .max_by_key(|attachment| attachment.detach_error.is_some())
+        let attachments = self.index.attachments(volume).iter().copied();
+        attachments
+            .filter(|attachment| {
+                text(&attachment.node) != Some(node)
+                    && (attachment.attached.is_none() || attachment.is_attached())
+            })
+            .max_by_key(|attachment| attachment.detach_error.is_some())
     }
 
     /// Returns a VolumeAttachment whose detach has failed. That is the only way for a single-node
     /// volume to be attached to a second node.
     pub(crate) fn stale_attachment(&self, volume: &Volume) -> Option<&'s Attachment> {
-        let all = || self.index.attachments(&volume.meta.name).iter().copied();
-        all()
-            .find(|attachment| attachment.detach_error.is_some())
-            .or_else(|| {
-                let attached = all().filter(|attachment| attachment.is_attached());
-                let multi_attached = volume.modes.value().is_some_and(|modes| !modes.is_empty())
-                    && !is_multi_node(&volume.modes)
-                    && attached.clone().count() > 1;
-                let claim = volume.claim_ref();
-                let used = |attachment: &Attachment| {
-                    claim.is_some_and(|(namespace, name)| {
-                        self.index
-                            .consumers(namespace, name)
-                            .any(|pod| pod.node_name() == text(&attachment.node))
-                    })
-                };
-                attached
-                    .filter(|attachment| multi_attached && !used(attachment))
-                    .max_by_key(|attachment| attachment.meta.creation_timestamp.min_age_secs)
+        let attachments = || self.index.attachments(&volume.meta.name).iter().copied();
+        if let Some(failed) = attachments().find(|attachment| attachment.detach_error.is_some()) {
+            return Some(failed);
+        }
+
+        let attached = attachments().filter(|attachment| attachment.is_attached());
+        let is_single_node = volume.modes.value().is_some_and(|modes| !modes.is_empty())
+            && !is_multi_node(&volume.modes);
+        if !is_single_node || attached.clone().count() <= 1 {
+            return None;
+        }
+        let is_in_use = |attachment: &Attachment| {
+            volume.claim_ref().is_some_and(|(namespace, name)| {
+                self.index
+                    .consumers(namespace, name)
+                    .any(|pod| pod.node_name() == text(&attachment.node))
             })
+        };
+        attached
+            .filter(|attachment| !is_in_use(attachment))
+            .max_by_key(|attachment| attachment.meta.creation_timestamp.min_age_secs)
     }
+}
+
+/// Keeps only the first and the most recent events of each message kind. A log can repeat a message
+/// thousands of times.
+fn drop_excess_events(events: &mut Vec<&Event>) {
+    events.sort_by_key(|event| {
+        (
+            event.message.kind as u8,
+            Reverse(event.last_seen.min_age_secs),
+        )
+    });
+    let mut kept = Vec::new();
+    for group in events.chunk_by(|a, b| a.message.kind == b.message.kind) {
+        let recent_start = group.len().saturating_sub(MAX_SIMILAR_EVENTS).max(1);
+        kept.push(group[0]);
+        kept.extend_from_slice(&group[recent_start..]);
+    }
+    *events = kept;
 }
 
 /// Returns the newest event. Ties go to the one that appears last in the input.

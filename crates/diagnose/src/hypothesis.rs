@@ -60,7 +60,15 @@ pub(crate) struct Hypothesis {
     /// An inference that all evidence supports, but that the user should verify before acting.
     pub(crate) inferred: Option<Question>,
     /// The messages from which the states of objects were derived.
-    messages: Vec<(Kind, String, Message, Lines)>,
+    messages: Vec<CitedMessage>,
+}
+
+/// A message in the input that determined the state of an object.
+struct CitedMessage {
+    kind: Kind,
+    name: String,
+    message: Message,
+    lines: Lines,
 }
 
 /// An operation that fails for a reason outside the rules of the controllers.
@@ -95,7 +103,8 @@ impl Hypothesis {
         evidence: &Evidence<'_>,
         subject: Subject<'_>,
     ) -> Vec<(Hypothesis, Goal)> {
-        let (mut hypotheses, mut pending) = (Vec::new(), vec![Vec::new()]);
+        let mut hypotheses = Vec::new();
+        let mut pending = vec![Vec::new()];
         while let Some(preset_answers) = pending.pop() {
             let mut builder = HypothesisBuilder {
                 evidence,
@@ -106,11 +115,12 @@ impl Hypothesis {
                 hypothesis: Hypothesis::default(),
             };
             let goal = match subject {
-                Subject::Pod(pod) => Goal::Pod(builder.blocked_pod(pod)),
-                Subject::Claim(claim) => Goal::Claim(builder.blocked_claim(claim)),
-                Subject::Volume(volume) => Goal::Volume(builder.blocked_volume(volume)),
+                Subject::Pod(pod) => Goal::Pod(builder.add_blocked_pod(pod)),
+                Subject::Claim(claim) => Goal::Claim(builder.add_blocked_claim(claim)),
+                Subject::Volume(volume) => Goal::Volume(builder.add_blocked_volume(volume)),
             };
             builder.add_surroundings();
+
             // Queue the opposite answer to each question that came up for the first time.
             let answers: Vec<bool> = builder
                 .hypothesis
@@ -118,10 +128,9 @@ impl Hypothesis {
                 .iter()
                 .map(|(_, answer)| *answer)
                 .collect();
-            pending.extend(
-                (preset_answers.len()..answers.len())
-                    .map(|index| [&answers[..index], &[!answers[index]]].concat()),
-            );
+            for index in preset_answers.len()..answers.len() {
+                pending.push([&answers[..index], &[!answers[index]]].concat());
+            }
             hypotheses.push((builder.hypothesis, goal));
         }
         hypotheses
@@ -134,14 +143,12 @@ impl Hypothesis {
             .map(|(_, answer)| *answer)
     }
 
+    /// Returns the message from which the state of an object was derived.
     pub(crate) fn message(&self, kind: Kind, name: &str) -> Option<(&Message, Lines)> {
-        let (.., message, lines) =
-            self.messages
-                .iter()
-                .find(|(message_kind, message_name, ..)| {
-                    *message_kind == kind && message_name == name
-                })?;
-        Some((message, *lines))
+        self.messages
+            .iter()
+            .find(|cited| cited.kind == kind && cited.name == name)
+            .map(|cited| (&cited.message, cited.lines))
     }
 
     pub(crate) fn failure(&self, operation: Operation) -> Option<&Failure> {
@@ -174,6 +181,8 @@ impl HypothesisBuilder<'_> {
         self.branch(question, false)
     }
 
+    /// Returns the answer to a question in this hypothesis, and records it so that a later
+    /// hypothesis takes the opposite one.
     fn branch(&mut self, question: Question, default_answer: bool) -> bool {
         if let Some(answer) = self.hypothesis.answer_to(&question) {
             return answer;
@@ -192,7 +201,8 @@ impl HypothesisBuilder<'_> {
         answer
     }
 
-    fn failure(&mut self, operation: Operation, symptom: Symptom, persistent: bool) {
+    /// Records a failure, unless the operation already has one.
+    fn add_failure(&mut self, operation: Operation, symptom: Symptom, persistent: bool) {
         if self.hypothesis.failure(operation).is_none() {
             self.hypothesis.failures.push(Failure {
                 operation,
@@ -202,19 +212,19 @@ impl HypothesisBuilder<'_> {
         }
     }
 
-    fn fails(&mut self, operation: Operation, symptom: Symptom) {
-        self.failure(operation, symptom, true);
+    fn add_persistent_failure(&mut self, operation: Operation, symptom: Symptom) {
+        self.add_failure(operation, symptom, true);
     }
 
     /// Adds a hypothesis in which an operation fails, because the input does not show that it
     /// works.
-    fn may_fail(&mut self, operation: Operation, question: Question) {
+    fn add_possible_failure(&mut self, operation: Operation, question: Question) {
         if self.assume_unlikely(question) {
-            self.fails(operation, Symptom::Unobserved);
+            self.add_persistent_failure(operation, Symptom::Unobserved);
         }
     }
 
-    /// Whether the error in an event may have cleared, or may clear on a retry.
+    /// Returns whether the error in an event may have cleared, or may clear on a retry.
     fn may_be_transient(&self, operation: Operation, event: &Event) -> bool {
         let occurrences = self.evidence.occurrences(event);
         let age = occurrences
@@ -227,21 +237,20 @@ impl HypothesisBuilder<'_> {
             .iter()
             .filter_map(|occurrence| occurrence.count)
             .max();
-        let subject = Subject::find(
-            self.observed,
-            &event.namespace,
-            &event.kind.object(&event.name),
-        );
-        // Without a count, the age of the object shows whether there was time for a retry.
-        let retried = count.map_or_else(
-            || {
-                subject.and_then(|subject| self.evidence.blocked_since(subject)?.min_age_secs)
-                    > age.map(|age| age.saturating_add(FIRST_ATTEMPT_SECS))
-            },
-            |count| count > 1,
-        );
+
+        let retried = match count {
+            Some(count) => count > 1,
+            // Without a count, the age of the object shows whether there was time for a retry.
+            None => {
+                let object = event.kind.object(&event.name);
+                let blocked_secs = Subject::find(self.observed, &event.namespace, &object)
+                    .and_then(|subject| self.evidence.blocked_since(subject)?.min_age_secs);
+                blocked_secs > age.map(|age| age.saturating_add(FIRST_ATTEMPT_SECS))
+            }
+        };
         let first_attempt =
             !retried && duration <= Some(1) && age.is_some_and(|age| age < SLOW_CALL_SECS);
+
         match event.message.fault {
             _ if event.is_outdated() => true,
             Fault::Timeout | Fault::Transient | Fault::Busy | Fault::HeldElsewhere => brief,
@@ -257,7 +266,7 @@ impl HypothesisBuilder<'_> {
         }
     }
 
-    /// Whether the node of an attach or a mount may still be starting its DaemonSet pods.
+    /// Returns whether the node of an attach or a mount may still be starting its DaemonSet pods.
     fn node_may_be_new(&self, operation: Operation) -> bool {
         let cluster = &self.hypothesis.cluster;
         let node = match operation {
@@ -273,7 +282,7 @@ impl HypothesisBuilder<'_> {
     }
 
     /// Records the error in an event. An error that may be transient is explored both ways.
-    fn error(&mut self, operation: Operation, event: &Event) {
+    fn add_error(&mut self, operation: Operation, event: &Event) {
         let question = match operation {
             Operation::Attach(..) | Operation::Detach(_) => {
                 Question::KeepsFailing(Kind::VolumeAttachment, String::new())
@@ -283,14 +292,15 @@ impl HypothesisBuilder<'_> {
         let persistent = !self.may_be_transient(operation, event) || self.assume_likely(question);
         if !persistent && event.is_outdated() {
             // It would have been retried long ago, so any remaining delay has another cause.
-            return self.may_fail(operation, Question::Blocked(event.kind, event.name.clone()));
+            self.add_possible_failure(operation, Question::Blocked(event.kind, event.name.clone()));
+            return;
         }
-        self.failure(operation, event.into(), persistent);
+        self.add_failure(operation, event.into(), persistent);
     }
 
     /// Records that a finalizer blocks the deletion of an object. Built-in finalizers, such as
     /// those for snapshots, are usually removed within a minute.
-    fn finalizer<T: Object>(&mut self, operation: Operation, object: &T) {
+    fn add_finalizer_failure<T: Object>(&mut self, operation: Operation, object: &T) {
         let Meta { name, deleted, .. } = object.meta();
         let recent = deleted
             .as_ref()
@@ -306,12 +316,16 @@ impl HypothesisBuilder<'_> {
             });
         let persistent =
             !(recent && builtin) || self.assume_likely(Question::Blocked(T::KIND, name.clone()));
-        self.failure(operation, Symptom::State, persistent);
+        self.add_failure(operation, Symptom::State, persistent);
     }
 
+    /// Records the message from which the state of an object is derived.
     fn cite(&mut self, kind: Kind, name: &str, message: &Message, lines: Lines) {
-        self.hypothesis
-            .messages
-            .push((kind, name.into(), message.clone(), lines));
+        self.hypothesis.messages.push(CitedMessage {
+            kind,
+            name: name.into(),
+            message: message.clone(),
+            lines,
+        });
     }
 }

@@ -80,20 +80,19 @@ impl Outcome {
                 forecast = forecast.with_command(&Command::Repair(failure.operation))?;
             }
         }
+
         let (resolution, within) = match forecast.eta(goal) {
             Eta::Never => (Resolution::Never, None),
-            Eta::Uncertain(from, to) => (
-                Resolution::Unknown,
-                Some([from.as_secs_ceil(), to.as_secs_ceil()]),
-            ),
-            Eta::Within(from, to) => (
-                Resolution::Automatic,
-                Some([
-                    from.as_secs_ceil().saturating_sub(hypothesis.head_start),
-                    to.as_secs_ceil(),
-                ]),
-            ),
+            Eta::Uncertain(from, to) => {
+                let range = [from.as_secs_ceil(), to.as_secs_ceil()];
+                (Resolution::Unknown, Some(range))
+            }
+            Eta::Within(from, to) => {
+                let earliest = from.as_secs_ceil().saturating_sub(hypothesis.head_start);
+                (Resolution::Automatic, Some([earliest, to.as_secs_ceil()]))
+            }
         };
+
         let mut world = forecast.world().clone();
         let mut chain = world.goal_blockers(goal);
         // Some blockers appear only once the controllers have started, but `WaitForFirstConsumer`
@@ -113,6 +112,7 @@ impl Outcome {
                     Rule::StorageClassNotFound | Rule::NoStorageClass | Rule::NoProvisioner
                 )
         });
+
         // The current blocker is not yet the permanent one.
         if resolution == Resolution::Never
             && !chain
@@ -139,7 +139,8 @@ impl Outcome {
 
     /// Returns the outcome for a goal in a later state of this simulation.
     pub(crate) fn with_state(&self, world: World, goal: Goal) -> Outcome {
-        let (hypothesis, forecast) = (self.hypothesis.clone(), self.forecast.clone());
+        let hypothesis = self.hypothesis.clone();
+        let forecast = self.forecast.clone();
         let mut chain = world.goal_blockers(goal);
         // The pod itself may run while its workload lacks replicas.
         if let (Goal::Pod(id), []) = (goal, &chain[..])
@@ -206,11 +207,8 @@ impl Outcome {
         // Ignore PVs that were provisioned during the simulation.
         let lookup = |name, rule| {
             let id = self.world.volume_named(name)?;
-            Some((
-                id,
-                self.hypothesis.cluster.volumes.iter().nth(id.index())?,
-                rule,
-            ))
+            let volume = self.hypothesis.cluster.volumes.iter().nth(id.index())?;
+            Some((id, volume, rule))
         };
         let unbound = |id: &ClaimId| {
             blocker.rule == Rule::NoVolumeToBind
@@ -227,6 +225,7 @@ impl Outcome {
         if let Some(name) = &claim.spec.volume_name {
             return lookup(name, blocker.rule);
         }
+
         // The scheduler also rejects an available PV because of its node affinity, which the PV
         // controller does not check.
         let released = |volume: &cluster::Volume| {
@@ -238,12 +237,12 @@ impl Outcome {
             blocker.rule,
             Rule::StorageClassNotFound | Rule::NoStorageClass | Rule::NoProvisioner
         );
-        let others = self.world.mismatched_volumes(id).filter(|(volume, _)| {
+        let candidates = self.world.mismatched_volumes(id).filter(|(volume, _)| {
             released(volume) || static_provisioning && volume.phase != VolumePhase::Bound
         });
         // A PV of another StorageClass may be meant for someone else. The later the failed check,
         // the closer the match.
-        let (volume, rule) = others
+        let (volume, rule) = candidates
             .filter(|(volume, _)| volume.spec.class == claim.spec.class)
             .max_by_key(|(_, rule)| *rule)?;
         lookup(&volume.spec.name, rule)
@@ -253,19 +252,17 @@ impl Outcome {
     /// simulation have no name.
     pub(crate) fn objects(&self, refs: &ObjectRefs) -> Objects {
         let cluster = &self.hypothesis.cluster;
-        let pod = refs.pod.map(|id| cluster.pods.iter().nth(id.index()));
+        let pod = refs.pod.and_then(|id| cluster.pods.iter().nth(id.index()));
+        let claim = refs
+            .claim
+            .and_then(|id| cluster.claims.iter().nth(id.index()));
+        let volume = refs
+            .volume
+            .and_then(|id| cluster.volumes.iter().nth(id.index()));
         let mut objects = Objects {
-            pod: pod.flatten().cloned().unwrap_or_default(),
-            claim: refs
-                .claim
-                .and_then(|id| cluster.claims.iter().nth(id.index()))
-                .cloned()
-                .unwrap_or_default(),
-            volume: refs
-                .volume
-                .and_then(|id| cluster.volumes.iter().nth(id.index()))
-                .cloned()
-                .unwrap_or_default(),
+            pod: pod.cloned().unwrap_or_default(),
+            claim: claim.cloned().unwrap_or_default(),
+            volume: volume.cloned().unwrap_or_default(),
             node: refs.node.map(|id| self.node(id)).unwrap_or_default(),
         };
         objects.pod.meta.name =
@@ -279,25 +276,20 @@ impl Outcome {
     /// VolumeAttachment.
     pub(crate) fn node(&self, id: NodeId) -> Node {
         let cluster = &self.hypothesis.cluster;
-        cluster
-            .nodes
+        if let Some(node) = cluster.nodes.iter().nth(id.index()) {
+            return node.clone();
+        }
+        let pod_nodes = cluster.pods.iter().filter_map(Pod::node_name);
+        let attachment_nodes = cluster
+            .attachments
             .iter()
-            .nth(id.index())
-            .cloned()
-            .unwrap_or_else(|| {
-                let mut names = cluster.pods.iter().filter_map(Pod::node_name).chain(
-                    cluster
-                        .attachments
-                        .iter()
-                        .filter_map(|attachment| non_empty(&attachment.node)),
-                );
-                let name = names.find(|name| {
-                    convert::name(name).and_then(|name| self.world.node_named(&name)) == Some(id)
-                });
-                let mut node = Node::default();
-                node.meta.name = name.unwrap_or(placeholder::SPARE_NODE).into();
-                node
-            })
+            .filter_map(|attachment| non_empty(&attachment.node));
+        let name = pod_nodes.chain(attachment_nodes).find(|name| {
+            convert::name(name).and_then(|name| self.world.node_named(&name)) == Some(id)
+        });
+        let mut node = Node::default();
+        node.meta.name = name.unwrap_or(placeholder::SPARE_NODE).into();
+        node
     }
 
     /// Returns the blocker's node if it is NotReady, out of service or deleted.
@@ -363,12 +355,12 @@ pub(crate) struct Diagnosis {
 
 impl Diagnosis {
     pub(crate) fn new(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagnosis {
-        let all = Hypothesis::enumerate(evidence, subject).into_iter();
+        let outcomes: Option<Vec<Outcome>> = Hypothesis::enumerate(evidence, subject)
+            .into_iter()
+            .map(|(hypothesis, goal)| Outcome::new(hypothesis, goal))
+            .collect();
         Diagnosis {
-            outcomes: all
-                .map(|(hypothesis, goal)| Outcome::new(hypothesis, goal))
-                .collect::<Option<_>>()
-                .unwrap_or_default(),
+            outcomes: outcomes.unwrap_or_default(),
         }
     }
 
@@ -394,15 +386,14 @@ impl Diagnosis {
         property: impl Fn(&Outcome) -> T,
     ) -> Vec<&Question> {
         let mut questions: Vec<&Question> = Vec::new();
-        for (question, _) in self
-            .outcomes
-            .iter()
-            .flat_map(|outcome| &outcome.hypothesis.assumed)
-        {
-            if !questions.contains(&question) {
-                questions.push(question);
+        for outcome in &self.outcomes {
+            for (question, _) in &outcome.hypothesis.assumed {
+                if !questions.contains(&question) {
+                    questions.push(question);
+                }
             }
         }
+
         let most_likely =
             |question: &Question, answer| self.assuming(question, answer).next().map(&property);
         let decides_most_likely =
@@ -415,8 +406,8 @@ impl Diagnosis {
                     .collect::<Vec<_>>()
             });
             decides_most_likely(question)
-                || yes.iter().any(|outcome| !no.contains(outcome))
-                || no.iter().any(|outcome| !yes.contains(outcome))
+                || yes.iter().any(|value| !no.contains(value))
+                || no.iter().any(|value| !yes.contains(value))
         });
         questions
     }
@@ -430,22 +421,18 @@ impl Diagnosis {
         else {
             return &[];
         };
-        let shared = |(index, blocker): &(usize, &Blocker)| {
+        let is_shared = |(index, blocker): &(usize, &Blocker)| {
+            let node_unavailable = first.unavailable_node(blocker).is_some();
             self.outcomes.iter().all(|other| {
                 other.chain.get(*index).is_some_and(|candidate| {
-                    (
-                        candidate.rule,
-                        candidate.refs.operation,
-                        other.unavailable_node(candidate).is_some(),
-                    ) == (
-                        blocker.rule,
-                        blocker.refs.operation,
-                        first.unavailable_node(blocker).is_some(),
-                    )
+                    candidate.rule == blocker.rule
+                        && candidate.refs.operation == blocker.refs.operation
+                        && other.unavailable_node(candidate).is_some() == node_unavailable
                 })
             })
         };
-        &first.chain[..first.chain.iter().enumerate().take_while(shared).count()]
+        let len = first.chain.iter().enumerate().take_while(is_shared).count();
+        &first.chain[..len]
     }
 }
 
@@ -454,24 +441,20 @@ impl Diagnosis {
 pub(crate) fn consensus<'o>(
     outcomes: impl IntoIterator<Item = &'o Outcome> + Clone,
 ) -> (Resolution, Option<[u64; 2]>) {
-    let resolution = outcomes.clone().into_iter().map(|outcome| {
+    let mut resolutions = outcomes.clone().into_iter().map(|outcome| {
         if outcome.hypothesis.unexplored.is_some() {
             Resolution::Unknown
         } else {
             outcome.resolution
         }
     });
-    let within = outcomes.into_iter().filter_map(|outcome| outcome.within);
-    (
-        resolution
-            .reduce(|merged, outcome| {
-                if merged == outcome {
-                    merged
-                } else {
-                    Resolution::Unknown
-                }
-            })
-            .unwrap_or_default(),
-        within.reduce(|merged, outcome| [merged[0].min(outcome[0]), merged[1].max(outcome[1])]),
-    )
+    let resolution = match resolutions.next() {
+        Some(first) if resolutions.all(|other| other == first) => first,
+        _ => Resolution::Unknown,
+    };
+    let within = outcomes
+        .into_iter()
+        .filter_map(|outcome| outcome.within)
+        .reduce(|[from, to], [other_from, other_to]| [from.min(other_from), to.max(other_to)]);
+    (resolution, within)
 }

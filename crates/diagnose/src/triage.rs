@@ -21,42 +21,43 @@ const MAX_DIAGNOSTICS: usize = 200;
 /// Diagnoses every blocked object. If there is none, reports what is healthy.
 pub(crate) fn diagnostics(observed: &ObservedState) -> Vec<Diagnostic> {
     let evidence = Evidence::new(observed);
-    let mut diagnostics = etcd::diagnostics(&evidence);
+    let mut diagnostics = Vec::from_iter(etcd::diagnose(&evidence));
+
+    // Pods that may use storage come first, in case the limit is reached.
     let (without_claims, others): (Vec<_>, Vec<_>) = observed
         .pods
         .iter()
         .partition(|pod| pod.claims.as_ref().is_some_and(Vec::is_empty));
-    diagnostics.extend(blocked(
-        &evidence,
-        others.into_iter().chain(without_claims),
-        MAX_DIAGNOSTICS,
-    ));
+    let pods = others.into_iter().chain(without_claims);
+    diagnostics.extend(diagnose_blocked(&evidence, pods, MAX_DIAGNOSTICS));
+
     let count = observed
         .pods
         .iter()
         .filter(|pod| evidence.is_blocked(Subject::Pod(pod)))
         .count();
     if count > MAX_DIAGNOSTICS {
-        let sentence = localized!(
+        let summary = localized!(
             "ブロックされている Pod が {count} 個あります。最初の {MAX_DIAGNOSTICS} 個だけを診断しました。",
             "{count} pods are blocked. Only the first {MAX_DIAGNOSTICS} were diagnosed."
         );
+        let outlook = localized!(
+            "ほかの Pod を診断するには、名前を指定してください。",
+            "To diagnose another pod, specify its name."
+        );
         diagnostics.push(
-            Diagnostic::new("pods".into(), Resolution::Unknown, Cause::Unknown, sentence).outlook(
-                localized!(
-                    "ほかの Pod を診断するには、名前を指定してください。",
-                    "To diagnose another pod, specify its name."
-                ),
-            ),
+            Diagnostic::new("pods".into(), Resolution::Unknown, Cause::Unknown, summary)
+                .outlook(outlook),
         );
     }
-    diagnostics.extend(rejected::failed_creations(&evidence).take(MAX_DIAGNOSTICS));
-    diagnostics.extend(inconclusive::unexplained(&evidence, &diagnostics));
-    ranked(if diagnostics.is_empty() {
-        healthy::healthy(&evidence)
-    } else {
-        diagnostics
-    })
+
+    diagnostics.extend(rejected::diagnose_failed_creations(&evidence).take(MAX_DIAGNOSTICS));
+    diagnostics.extend(inconclusive::diagnose_unexplained(&evidence, &diagnostics));
+    if diagnostics.is_empty() {
+        diagnostics = healthy::diagnostics(&evidence);
+    }
+    sort_by_severity(&mut diagnostics);
+    diagnostics
 }
 
 /// Diagnoses every object that is blocked on storage, with no limit on the count.
@@ -65,25 +66,32 @@ pub(crate) fn storage_diagnostics(observed: &ObservedState) -> Vec<Diagnostic> {
     let pods = observed.pods.iter().filter(|pod| {
         pod.claim_names().next().is_some() && evidence.lifecycle(pod) != PodLifecycle::Failing
     });
-    let mut diagnostics = blocked(&evidence, pods, usize::MAX);
+    let mut diagnostics = diagnose_blocked(&evidence, pods, usize::MAX);
     diagnostics.retain(|diagnostic| {
         diagnostic.resolution != Resolution::Healthy
             && diagnostic.cause != Cause::WaitsForFirstConsumer
     });
-    ranked(diagnostics)
+    sort_by_severity(&mut diagnostics);
+    diagnostics
 }
 
 /// Diagnoses one object, such as `pod/web-0`. Returns `None` if it is not in the input.
 pub(crate) fn diagnose_object(observed: &ObservedState, object: &str) -> Option<Diagnostic> {
-    let (evidence, subject) = (
-        Evidence::new(observed),
-        Subject::find(observed, "", object)?,
-    );
-    let diagnostic = diagnose(&evidence, subject).unwrap_or_else(|| match subject {
+    let subject = Subject::find(observed, "", object)?;
+    let evidence = Evidence::new(observed);
+    let diagnostic =
+        diagnose(&evidence, subject).unwrap_or_else(|| diagnose_unblocked(&evidence, subject));
+    Some(with_namespace(subject.meta(), diagnostic))
+}
+
+/// Reports on an object that is not blocked: a problem with its storage, an inconclusive state, or
+/// that it is healthy.
+fn diagnose_unblocked(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagnostic {
+    match subject {
         Subject::Pod(pod) => {
-            // The pod runs only until its next restart.
+            // With such a PVC, the pod runs only until its next restart.
             let at_risk = |claim: &Claim| {
-                let diagnostic = diagnose(&evidence, Subject::Claim(claim))?;
+                let diagnostic = diagnose(evidence, Subject::Claim(claim))?;
                 (is_terminating_or_lost(claim) || !diagnostic.deletes.is_empty())
                     .then_some(diagnostic)
             };
@@ -91,30 +99,26 @@ pub(crate) fn diagnose_object(observed: &ObservedState, object: &str) -> Option<
                 .claims_of(pod)
                 .into_iter()
                 .find_map(at_risk)
-                .or_else(|| inconclusive::pod(&evidence, pod))
-                .unwrap_or_else(|| healthy::running(&evidence, pod))
+                .or_else(|| inconclusive::diagnose_pod(evidence, pod))
+                .unwrap_or_else(|| healthy::diagnose_pod(evidence, pod))
         }
-        Subject::Claim(claim) => {
-            let volume = evidence
-                .index
-                .volume_of(claim)
-                .and_then(|volume| diagnose(&evidence, Subject::Volume(volume)));
-            volume
-                .or_else(|| inconclusive::claim(&evidence, claim))
-                .unwrap_or_else(|| healthy::bound_claim(claim))
-        }
-        Subject::Volume(volume) => inconclusive::volume(volume).unwrap_or_else(|| {
-            healthy::not_blocked(Kind::Pv, &volume.meta.name, volume.status.display())
+        Subject::Claim(claim) => evidence
+            .index
+            .volume_of(claim)
+            .and_then(|volume| diagnose(evidence, Subject::Volume(volume)))
+            .or_else(|| inconclusive::diagnose_claim(evidence, claim))
+            .unwrap_or_else(|| healthy::report_bound_claim(claim)),
+        Subject::Volume(volume) => inconclusive::diagnose_volume(volume).unwrap_or_else(|| {
+            healthy::report_not_blocked(Kind::Pv, &volume.meta.name, volume.status.display())
         }),
-    });
-    Some(with_namespace(subject.meta(), diagnostic))
+    }
 }
 
 /// Diagnoses an object. Returns `None` if it has no problem.
 fn diagnose(evidence: &Evidence<'_>, subject: Subject<'_>) -> Option<Diagnostic> {
     let diagnostic = match subject {
         _ if evidence.is_blocked(subject) => explain::diagnostic(evidence, subject),
-        Subject::Claim(claim) => rejected::resize(evidence, claim)?,
+        Subject::Claim(claim) => rejected::diagnose_resize(evidence, claim)?,
         _ => return None,
     };
     Some(with_namespace(subject.meta(), diagnostic))
@@ -137,121 +141,115 @@ fn with_namespace(object: &Meta, diagnostic: Diagnostic) -> Diagnostic {
 
 /// Diagnoses the blocked pods among `pods`, then the PVCs and PVs that their diagnostics do not
 /// mention.
-fn blocked<'s>(
+fn diagnose_blocked<'s>(
     evidence: &Evidence<'s>,
     pods: impl Iterator<Item = &'s Pod>,
     limit: usize,
 ) -> Vec<Diagnostic> {
-    let (blocked, mut diagnostics): (Vec<&Pod>, Vec<Diagnostic>) = pods
+    let (blocked_pods, mut diagnostics): (Vec<&Pod>, Vec<Diagnostic>) = pods
         .filter_map(|pod| Some((pod, diagnose(evidence, Subject::Pod(pod))?)))
         .take(limit)
         .unzip();
+
     // Maps each object that a diagnostic mentions to the namespaces in which it is mentioned.
     let mut mentioned: HashMap<String, Vec<&str>> = HashMap::new();
-    for (pod, diagnostic) in blocked.iter().zip(&diagnostics) {
-        let linked = diagnostic
-            .because
-            .iter()
-            .flat_map(|reason| &reason.objects)
-            .filter(|object| **object != diagnostic.object);
-        // A Lost or Terminating PVC is a problem of its own.
-        let has_own_problem = |name: &&str| {
-            evidence
-                .observed
-                .claims
-                .get(&pod.meta.namespace, name)
-                .is_some_and(is_terminating_or_lost)
-        };
-        let claims = pod
-            .claim_names()
-            .filter(|name| !has_own_problem(name))
-            .map(|claim| Kind::Pvc.object(claim));
-        let volumes = evidence
-            .claims_of(pod)
-            .into_iter()
-            .filter_map(|claim| Some(Kind::Pv.object(text(&claim.volume)?)));
-        linked
-            .cloned()
-            .chain(claims)
-            .chain(volumes)
-            .for_each(|object| {
-                mentioned
-                    .entry(object)
-                    .or_default()
-                    .push(&pod.meta.namespace)
-            });
+    for (pod, diagnostic) in blocked_pods.iter().zip(&diagnostics) {
+        for object in related_objects(evidence, pod, diagnostic) {
+            mentioned
+                .entry(object)
+                .or_default()
+                .push(&pod.meta.namespace);
+        }
     }
-    let explained = |object: &str, namespace: &str| {
-        let same = |other: &&str| other.is_empty() || namespace.is_empty() || *other == namespace;
-        mentioned
-            .get(object)
-            .is_some_and(|namespaces| namespaces.iter().any(same))
-    };
-    let covered_by_pod = |diagnostic: &Diagnostic| {
-        let named = |pod: &&Pod| {
-            diagnostic
-                .because
-                .iter()
-                .any(|reason| reason.objects.contains(&Kind::Pod.object(&pod.meta.name)))
-        };
-        matches!(
-            diagnostic.cause,
-            Cause::WaitsForFirstConsumer | Cause::Unknown
-        ) && blocked
-            .iter()
-            .any(|pod| pod.meta.name.is_empty() || named(pod))
+    let is_mentioned = |object: &str, namespace: &str| {
+        let mut namespaces = mentioned.get(object).into_iter().flatten();
+        namespaces.any(|other| other.is_empty() || namespace.is_empty() || *other == namespace)
     };
     diagnostics.retain(|diagnostic| {
-        !matches!(
+        let is_about_node = matches!(
             diagnostic.cause,
             Cause::NodeUnreachable | Cause::ForceDetachWait
-        ) || !explained(&diagnostic.object, &diagnostic.namespace)
+        );
+        !(is_about_node && is_mentioned(&diagnostic.object, &diagnostic.namespace))
     });
 
-    let unmentioned = |subject: &Subject<'_>| {
-        let Meta {
-            name, namespace, ..
-        } = subject.meta();
-        !explained(&subject.kind().object(name), namespace)
+    let is_unmentioned = |subject: &Subject<'_>| {
+        let meta = subject.meta();
+        !is_mentioned(&subject.kind().object(&meta.name), &meta.namespace)
     };
-    let claims = evidence
+    let claim_diagnostics = evidence
         .observed
         .claims
         .iter()
         .map(Subject::Claim)
-        .filter(unmentioned);
-    let claims = claims.filter_map(|claim| diagnose(evidence, claim));
-    diagnostics.extend(
-        claims
-            .filter(|diagnostic| !covered_by_pod(diagnostic))
-            .take(limit),
-    );
+        .filter(is_unmentioned)
+        .filter_map(|claim| diagnose(evidence, claim))
+        .filter(|diagnostic| !is_covered_by_pod(diagnostic, &blocked_pods));
+    diagnostics.extend(claim_diagnostics.take(limit));
+
     // A Terminating PV is a problem of its own, whatever its pod is waiting for.
-    let volumes = evidence.observed.volumes.iter().map(Subject::Volume);
-    let volumes = volumes.filter(|volume| unmentioned(volume) || volume.meta().deleted.is_some());
-    diagnostics.extend(
-        volumes
-            .filter_map(|volume| diagnose(evidence, volume))
-            .take(limit),
-    );
+    let volume_diagnostics = evidence
+        .observed
+        .volumes
+        .iter()
+        .map(Subject::Volume)
+        .filter(|volume| is_unmentioned(volume) || volume.meta().deleted.is_some())
+        .filter_map(|volume| diagnose(evidence, volume));
+    diagnostics.extend(volume_diagnostics.take(limit));
     diagnostics
 }
 
+/// Returns the other objects that the diagnostic of a pod covers: those in its reasons, and the
+/// pod's PVCs and PVs.
+fn related_objects(evidence: &Evidence<'_>, pod: &Pod, diagnostic: &Diagnostic) -> Vec<String> {
+    let mut objects: Vec<String> = diagnostic
+        .because
+        .iter()
+        .flat_map(|reason| &reason.objects)
+        .filter(|object| **object != diagnostic.object)
+        .cloned()
+        .collect();
+    for name in pod.claim_names() {
+        // A Lost or Terminating PVC is a problem of its own.
+        let claim = evidence.observed.claims.get(&pod.meta.namespace, name);
+        if !claim.is_some_and(is_terminating_or_lost) {
+            objects.push(Kind::Pvc.object(name));
+        }
+    }
+    for claim in evidence.claims_of(pod) {
+        if let Some(volume) = text(&claim.volume) {
+            objects.push(Kind::Pv.object(volume));
+        }
+    }
+    objects
+}
+
+/// Returns whether the diagnostic of a PVC adds nothing to that of one of `blocked_pods`.
+fn is_covered_by_pod(diagnostic: &Diagnostic, blocked_pods: &[&Pod]) -> bool {
+    let mentions = |pod: &Pod| {
+        let object = Kind::Pod.object(&pod.meta.name);
+        diagnostic
+            .because
+            .iter()
+            .any(|reason| reason.objects.contains(&object))
+    };
+    matches!(
+        diagnostic.cause,
+        Cause::WaitsForFirstConsumer | Cause::Unknown
+    ) && blocked_pods
+        .iter()
+        .any(|pod| pod.meta.name.is_empty() || mentions(pod))
+}
+
 /// Sorts diagnostics: data loss first, then certain diagnoses, uncertain ones, and healthy objects.
-fn ranked(mut diagnostics: Vec<Diagnostic>) -> Vec<Diagnostic> {
-    let order = [
-        Resolution::Never,
-        Resolution::Automatic,
-        Resolution::Unknown,
-        Resolution::Healthy,
-    ];
+fn sort_by_severity(diagnostics: &mut [Diagnostic]) {
     diagnostics.sort_by_key(|diagnostic| {
-        (
-            diagnostic.deletes.is_empty(),
-            order
-                .iter()
-                .position(|resolution| *resolution == diagnostic.resolution),
-        )
+        let rank = match diagnostic.resolution {
+            Resolution::Never => 0,
+            Resolution::Automatic => 1,
+            Resolution::Unknown => 2,
+            Resolution::Healthy => 3,
+        };
+        (diagnostic.deletes.is_empty(), rank)
     });
-    diagnostics
 }

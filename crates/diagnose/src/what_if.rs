@@ -80,7 +80,8 @@ pub enum Verdict {
 pub struct WhatIf {
     /// The overall result.
     pub verdict: Verdict,
-    /// The headline.
+    /// The verdict and its main reason, in one sentence.
+    #[serde(rename = "sentence")]
     pub sentence: String,
     /// The PVs that would be deleted, as `pv/NAME`.
     pub deletes: Vec<String>,
@@ -119,6 +120,7 @@ pub struct PodOutcome {
     /// known.
     pub within: Option<[u64; 2]>,
     /// Why it would not, or might not, run.
+    #[serde(rename = "because")]
     pub because: Vec<String>,
 }
 
@@ -137,6 +139,18 @@ pub enum Runs {
 }
 
 impl Action {
+    /// Returns the object that the action applies to, as `kind/name`.
+    fn object(&self) -> String {
+        match self {
+            Action::Drain(name, _) | Action::Cordon(name) | Action::LoseNode(name) => {
+                Kind::Node.object(name)
+            }
+            Action::LoseZone(name) => format!("zone/{name}"),
+            Action::Delete { pod, .. } => Kind::Pod.object(pod),
+            Action::Scale { kind, name, .. } => kind.object(name),
+        }
+    }
+
     fn is_outage(&self) -> bool {
         matches!(self, Action::LoseNode(_) | Action::LoseZone(_))
     }
@@ -168,41 +182,46 @@ impl PodOutcome {
 /// missing or ambiguous.
 pub fn what_if(observed: &ObservedState, action: &Action, lang: Lang) -> Result<WhatIf, String> {
     if observed.is_empty() && observed.listed.is_empty() {
-        return Err(localized!(
+        let error = localized!(
             "入力に Pod もノードもありません。",
             "the input contains no pods or nodes"
-        )
-        .get(lang)
-        .into());
+        );
+        return Err(error.get(lang).into());
     }
-    let missing = gaps::prerequisites(observed, action);
-    let prediction = if missing.is_empty() {
-        let index = &Index::new(observed);
-        let target = &Target::resolve(index, action).map_err(|error| error.get(lang).to_owned())?;
-        match &Simulation::run(index, action, target) {
-            Ok(simulation) => Report {
-                index,
-                action,
-                target,
-                simulation,
-                lang,
-            }
-            .build(),
-            Err(gaps) => incomplete(gaps, lang),
-        }
-    } else {
-        incomplete(&missing, lang)
-    };
+    let prediction = predict(observed, action, lang).map_err(|error| error.get(lang).to_owned())?;
     Ok(WhatIf {
         namespaces: namespaces(observed).into_iter().map(Into::into).collect(),
         ..prediction
     })
 }
 
-fn incomplete(gaps: &[Gap], lang: Lang) -> WhatIf {
+fn predict(observed: &ObservedState, action: &Action, lang: Lang) -> Result<WhatIf, Text> {
+    let missing = gaps::prerequisites(observed, action);
+    if !missing.is_empty() {
+        return Ok(incomplete_prediction(&missing, lang));
+    }
+    let index = Index::new(observed);
+    let target = Target::resolve(&index, action)?;
+    let simulation = match Simulation::run(&index, action, &target) {
+        Ok(simulation) => simulation,
+        Err(gaps) => return Ok(incomplete_prediction(&gaps, lang)),
+    };
+    let report = Report {
+        index: &index,
+        action,
+        target: &target,
+        simulation: &simulation,
+        lang,
+    };
+    Ok(report.build())
+}
+
+/// Returns the prediction for an input whose gaps rule out a simulation.
+fn incomplete_prediction(gaps: &[Gap], lang: Lang) -> WhatIf {
+    let gaps: BTreeSet<&Gap> = gaps.iter().collect();
     WhatIf {
-        sentence: incomplete_input().get(lang).into(),
-        unknown: BTreeSet::from_iter(gaps)
+        sentence: incomplete_input_headline().get(lang).into(),
+        unknown: gaps
             .iter()
             .map(|gap| gap.sentence().get(lang).into())
             .collect(),
@@ -210,19 +229,19 @@ fn incomplete(gaps: &[Gap], lang: Lang) -> WhatIf {
     }
 }
 
-fn incomplete_input() -> Text {
+fn incomplete_input_headline() -> Text {
     localized!(
         "判定不能: 入力が不完全です。",
         "Inconclusive: the input is incomplete."
     )
 }
 
+/// Returns the namespaces that have pods in the input, sorted.
 fn namespaces(observed: &ObservedState) -> Vec<&str> {
-    Vec::from_iter(
-        observed
-            .pods
-            .iter()
-            .map(|pod| pod.meta.namespace_or_default())
-            .collect::<BTreeSet<_>>(),
-    )
+    let namespaces: BTreeSet<&str> = observed
+        .pods
+        .iter()
+        .map(|pod| pod.meta.namespace_or_default())
+        .collect();
+    namespaces.into_iter().collect()
 }

@@ -20,6 +20,10 @@ const PAGE_SIZE: u32 = 500;
 const PING_TIMEOUT: Duration = Duration::from_secs(10);
 /// The timeout for one list page.
 const LIST_TIMEOUT: Duration = Duration::from_secs(60);
+/// The interval between version requests during a watch.
+const PING_INTERVAL: Duration = Duration::from_secs(2);
+/// The largest clock skew that is ignored, in milliseconds.
+const MAX_IGNORED_SKEW: Time = 3000;
 
 /// A connection to a cluster whose API server has responded.
 #[derive(Clone)]
@@ -45,26 +49,7 @@ impl Cluster {
     /// If the configuration cannot be loaded or the API server does not respond.
     pub async fn connect(kubeconfig: Option<&Path>, context: Option<&str>) -> Result<Cluster> {
         let explicit_context = context.is_some();
-        let (config, context) =
-            match kubeconfig.map_or_else(Kubeconfig::read, Kubeconfig::read_from) {
-                Ok(file) => {
-                    let context = context.map(String::from).or(file.current_context.clone());
-                    let options = KubeConfigOptions {
-                        context: context.clone(),
-                        ..KubeConfigOptions::default()
-                    };
-                    (
-                        Config::from_custom_kubeconfig(file, &options).await?,
-                        context.unwrap_or_default(),
-                    )
-                }
-                Err(error) => match Config::incluster() {
-                    Ok(config) if kubeconfig.is_none() && context.is_none() => {
-                        (config, "in-cluster".into())
-                    }
-                    _ => bail!("{error}"),
-                },
-            };
+        let (config, context) = load_config(kubeconfig, context).await?;
         let address = config.cluster_url.clone();
         let kubeconfig = kubeconfig.map(|path| path.display().to_string());
         let source = Source {
@@ -78,6 +63,7 @@ impl Cluster {
             source,
             skew: 0,
         };
+
         let date = cluster
             .ping()
             .await
@@ -86,7 +72,7 @@ impl Cluster {
         // took time to arrive.
         cluster.skew = date
             .map(|date| date - cluster.now())
-            .filter(|skew| skew.abs() > 3000)
+            .filter(|skew| skew.abs() > MAX_IGNORED_SKEW)
             .unwrap_or(0);
         Ok(cluster)
     }
@@ -97,8 +83,9 @@ impl Cluster {
         self.client.default_namespace()
     }
 
+    /// Returns the current time according to the cluster's clock.
     pub(crate) fn now(&self) -> Time {
-        millis(SystemTime::now()) + self.skew
+        unix_millis(SystemTime::now()) + self.skew
     }
 
     /// Pings the API server and returns its time from the `Date` header, if present.
@@ -113,7 +100,7 @@ impl Cluster {
             .and_then(|date| date.to_str().ok());
         Ok(date
             .and_then(|date| httpdate::parse_http_date(date).ok())
-            .map(millis))
+            .map(unix_millis))
     }
 
     fn api(&self, kind: &WatchedKind, namespace: Option<&str>) -> Api<DynamicObject> {
@@ -132,7 +119,8 @@ impl Cluster {
     /// If a request fails, or if the user may not list pods.
     pub async fn read(&self, namespace: Option<&str>) -> Result<Recording> {
         let lists = future::join_all(WATCHED.iter().map(|kind| self.list(kind, namespace))).await;
-        let (mut objects, mut forbidden) = (Vec::new(), Vec::new());
+        let mut objects = Vec::new();
+        let mut forbidden = Vec::new();
         for (kind, list) in WATCHED.iter().zip(lists) {
             match list? {
                 Ok(list) => objects.extend(list),
@@ -159,20 +147,18 @@ impl Cluster {
         kind: &WatchedKind,
         namespace: Option<&str>,
     ) -> Result<kube::Result<Vec<Object>>> {
-        let (api, mut params, mut objects) = (
-            self.api(kind, namespace),
-            ListParams::default().limit(PAGE_SIZE),
-            Vec::new(),
-        );
+        let api = self.api(kind, namespace);
+        let mut params = ListParams::default().limit(PAGE_SIZE);
+        let mut objects = Vec::new();
         loop {
-            let page = match timeout(LIST_TIMEOUT, api.list(&params))
+            let response = timeout(LIST_TIMEOUT, api.list(&params))
                 .await
-                .with_context(|| format!("cannot list {}", kind.plural))?
-            {
+                .with_context(|| format!("cannot list {}", kind.plural))?;
+            let page = match response {
                 Ok(page) => page,
                 Err(error) => return Ok(Err(error)),
             };
-            objects.extend(page.items.into_iter().filter_map(|item| kind.object(item)));
+            objects.extend(page.items.into_iter().filter_map(|item| kind.convert(item)));
             params.continue_token = page.metadata.continue_.filter(|token| !token.is_empty());
             if params.continue_token.is_none() {
                 return Ok(Ok(objects));
@@ -191,38 +177,42 @@ impl Cluster {
         // cluster.
         let pings = async {
             loop {
-                sleep(Duration::from_secs(2)).await;
+                sleep(PING_INTERVAL).await;
                 if let Err(error) = self.ping().await {
                     return error;
                 }
             }
         };
         tokio::select! {
-            Err(error) = self.updates(source, on_update) => error,
+            Err(error) = self.stream_updates(source, on_update) => error,
             error = pings => error,
         }
     }
 
-    async fn updates(
+    /// Watches every allowed kind until one of the watches fails or restarts.
+    async fn stream_updates(
         &self,
         source: &Source,
         mut on_update: impl FnMut(Update),
     ) -> Result<Infallible> {
         let mut events = stream::SelectAll::new();
-        for kind in source.allowed() {
+        for kind in source.allowed_kinds() {
             let watch = watcher::watcher(
                 self.api(kind, source.namespace.as_deref()),
                 watcher::Config::default().page_size(PAGE_SIZE),
             );
             events.push(watch.map(move |event| (kind, event)).boxed());
         }
+
         // A partial state would give wrong diagnoses, so report nothing until every kind has been
         // listed.
-        let (mut pending_lists, mut listed, mut changes) = (events.len(), Vec::new(), Vec::new());
+        let mut pending_lists = events.len();
+        let mut listed = Vec::new();
+        let mut changes = Vec::new();
         while let Some((kind, event)) = events.next().await {
             match event.map_err(root_cause)? {
                 Event::Init => {}
-                Event::InitApply(object) => listed.extend(kind.object(object)),
+                Event::InitApply(object) => listed.extend(kind.convert(object)),
                 Event::InitDone if pending_lists == 0 => break,
                 Event::InitDone => {
                     pending_lists -= 1;
@@ -230,8 +220,8 @@ impl Cluster {
                         on_update(Update::Listed(std::mem::take(&mut listed)));
                     }
                 }
-                Event::Apply(object) => changes.extend(kind.object(object).map(Update::Applied)),
-                Event::Delete(object) => changes.extend(kind.object(object).map(Update::Deleted)),
+                Event::Apply(object) => changes.extend(kind.convert(object).map(Update::Applied)),
+                Event::Delete(object) => changes.extend(kind.convert(object).map(Update::Deleted)),
             }
             if pending_lists == 0 {
                 changes.drain(..).for_each(&mut on_update);
@@ -241,13 +231,37 @@ impl Cluster {
     }
 }
 
+/// Loads the client configuration, and returns it with the name of its context. Falls back to the
+/// in-cluster configuration if there is no kubeconfig and none was requested.
+async fn load_config(kubeconfig: Option<&Path>, context: Option<&str>) -> Result<(Config, String)> {
+    let file = match kubeconfig.map_or_else(Kubeconfig::read, Kubeconfig::read_from) {
+        Ok(file) => file,
+        Err(error) => {
+            if kubeconfig.is_none()
+                && context.is_none()
+                && let Ok(config) = Config::incluster()
+            {
+                return Ok((config, "in-cluster".into()));
+            }
+            bail!("{error}");
+        }
+    };
+    let context = context.map(String::from).or(file.current_context.clone());
+    let options = KubeConfigOptions {
+        context: context.clone(),
+        ..KubeConfigOptions::default()
+    };
+    let config = Config::from_custom_kubeconfig(file, &options).await?;
+    Ok((config, context.unwrap_or_default()))
+}
+
 /// Keeps only the root cause, because each layer of the client repeats the message of the layer
 /// below.
 fn root_cause(error: impl Into<anyhow::Error>) -> anyhow::Error {
     anyhow::Error::msg(error.into().root_cause().to_string())
 }
 
-fn millis(time: SystemTime) -> Time {
+fn unix_millis(time: SystemTime) -> Time {
     time.duration_since(UNIX_EPOCH)
         .map_or(0, |elapsed| elapsed.as_millis() as Time)
 }

@@ -14,112 +14,47 @@ pub(crate) struct WatchedKind {
     pub(crate) namespaced: bool,
 }
 
-const STORAGE: &str = "storage.k8s.io";
-
 pub(crate) static WATCHED: [WatchedKind; 17] = [
-    WatchedKind {
-        group: "",
-        name: "Pod",
-        plural: "pods",
-        namespaced: true,
-    },
-    WatchedKind {
-        group: "",
-        name: "PersistentVolumeClaim",
-        plural: "persistentvolumeclaims",
-        namespaced: true,
-    },
-    WatchedKind {
-        group: "",
-        name: "Event",
-        plural: "events",
-        namespaced: true,
-    },
-    WatchedKind {
-        group: "apps",
-        name: "Deployment",
-        plural: "deployments",
-        namespaced: true,
-    },
-    WatchedKind {
-        group: "apps",
-        name: "StatefulSet",
-        plural: "statefulsets",
-        namespaced: true,
-    },
-    WatchedKind {
-        group: "apps",
-        name: "ReplicaSet",
-        plural: "replicasets",
-        namespaced: true,
-    },
-    WatchedKind {
-        group: "apps",
-        name: "DaemonSet",
-        plural: "daemonsets",
-        namespaced: true,
-    },
-    WatchedKind {
-        group: "batch",
-        name: "Job",
-        plural: "jobs",
-        namespaced: true,
-    },
-    WatchedKind {
-        group: "policy",
-        name: "PodDisruptionBudget",
-        plural: "poddisruptionbudgets",
-        namespaced: true,
-    },
-    WatchedKind {
-        group: "",
-        name: "ResourceQuota",
-        plural: "resourcequotas",
-        namespaced: true,
-    },
-    WatchedKind {
-        group: "",
-        name: "LimitRange",
-        plural: "limitranges",
-        namespaced: true,
-    },
-    WatchedKind {
-        group: "",
-        name: "Node",
-        plural: "nodes",
-        namespaced: false,
-    },
-    WatchedKind {
-        group: "",
-        name: "PersistentVolume",
-        plural: "persistentvolumes",
-        namespaced: false,
-    },
-    WatchedKind {
-        group: STORAGE,
-        name: "VolumeAttachment",
-        plural: "volumeattachments",
-        namespaced: false,
-    },
-    WatchedKind {
-        group: STORAGE,
-        name: "StorageClass",
-        plural: "storageclasses",
-        namespaced: false,
-    },
-    WatchedKind {
-        group: STORAGE,
-        name: "CSINode",
-        plural: "csinodes",
-        namespaced: false,
-    },
-    WatchedKind {
-        group: STORAGE,
-        name: "CSIDriver",
-        plural: "csidrivers",
-        namespaced: false,
-    },
+    namespaced("", "Pod", "pods"),
+    namespaced("", "PersistentVolumeClaim", "persistentvolumeclaims"),
+    namespaced("", "Event", "events"),
+    namespaced("apps", "Deployment", "deployments"),
+    namespaced("apps", "StatefulSet", "statefulsets"),
+    namespaced("apps", "ReplicaSet", "replicasets"),
+    namespaced("apps", "DaemonSet", "daemonsets"),
+    namespaced("batch", "Job", "jobs"),
+    namespaced("policy", "PodDisruptionBudget", "poddisruptionbudgets"),
+    namespaced("", "ResourceQuota", "resourcequotas"),
+    namespaced("", "LimitRange", "limitranges"),
+    cluster_scoped("", "Node", "nodes"),
+    cluster_scoped("", "PersistentVolume", "persistentvolumes"),
+    cluster_scoped("storage.k8s.io", "VolumeAttachment", "volumeattachments"),
+    cluster_scoped("storage.k8s.io", "StorageClass", "storageclasses"),
+    cluster_scoped("storage.k8s.io", "CSINode", "csinodes"),
+    cluster_scoped("storage.k8s.io", "CSIDriver", "csidrivers"),
 ];
+
+const fn namespaced(group: &'static str, name: &'static str, plural: &'static str) -> WatchedKind {
+    WatchedKind {
+        group,
+        name,
+        plural,
+        namespaced: true,
+    }
+}
+
+const fn cluster_scoped(
+    group: &'static str,
+    name: &'static str,
+    plural: &'static str,
+) -> WatchedKind {
+    WatchedKind {
+        group,
+        name,
+        plural,
+        namespaced: false,
+    }
+}
 
 impl WatchedKind {
     pub(crate) fn resource(&self) -> ApiResource {
@@ -129,7 +64,8 @@ impl WatchedKind {
         )
     }
 
-    pub(crate) fn object(&self, mut object: DynamicObject) -> Option<Object> {
+    /// Converts an object of this kind. Returns `None` if it is of no use for a diagnosis.
+    pub(crate) fn convert(&self, mut object: DynamicObject) -> Option<Object> {
         object.metadata.managed_fields = None;
         let fields = object.data.as_object_mut()?;
         // List items do not include their kind.
@@ -180,16 +116,16 @@ impl Object {
 /// that they do not count as changes.
 static FIELDS: LazyLock<Value> = LazyLock::new(|| {
     let mut fields = Value::Object(Map::new());
-    for (path, names) in include_str!("fields.txt")
-        .lines()
-        .filter_map(|line| line.split_once(':'))
-    {
+    for line in include_str!("fields.txt").lines() {
+        let Some((path, names)) = line.split_once(':') else {
+            continue;
+        };
         let parent = path
             .split_whitespace()
             .fold(&mut fields, |fields, name| &mut fields[name]);
-        names
-            .split_whitespace()
-            .for_each(|name| parent[name] = true.into());
+        for name in names.split_whitespace() {
+            parent[name] = true.into();
+        }
     }
     // Templates embed whole objects, so the same fields apply inside them.
     let object = fields.clone();
@@ -198,11 +134,15 @@ static FIELDS: LazyLock<Value> = LazyLock::new(|| {
     fields
 });
 
+/// Removes the fields that are not in the tree `fields`. Where it has `*`, other keys are kept with
+/// an empty value.
 fn retain_fields(value: &mut Value, fields: &Value) {
     match (value, fields) {
-        (Value::Array(items), _) => items
-            .iter_mut()
-            .for_each(|item| retain_fields(item, fields)),
+        (Value::Array(items), _) => {
+            for item in items {
+                retain_fields(item, fields);
+            }
+        }
         (Value::Object(map), Value::Object(fields)) => {
             map.retain(|name, _| fields.contains_key(name) || fields.contains_key("*"));
             for (name, value) in map {

@@ -7,6 +7,7 @@ use crate::transitions::Transition;
 use anyhow::{Context, Result, ensure};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
+use std::borrow::Cow;
 use std::collections::{BTreeMap, HashSet, VecDeque};
 use std::fmt::Write;
 use std::sync::Arc;
@@ -17,6 +18,8 @@ use tsunagu_kubectl::observed::Kind;
 const MAX_CHANGES: usize = 30_000;
 /// How long a deleted pod can still affect when its volume is detached, in milliseconds.
 const DELETION_RETENTION: Time = 7 * 60 * 1000;
+/// The latest time that a recording file may contain, so that time arithmetic cannot overflow.
+const MAX_TIME: Time = (1 << 47) - 1;
 const FORMAT: &str = "tsunagu-recording/1";
 
 /// The cluster and scope that a recording was taken from.
@@ -37,7 +40,8 @@ pub struct Source {
 }
 
 impl Source {
-    pub(crate) fn allowed(&self) -> impl Iterator<Item = &'static WatchedKind> {
+    /// Returns the watched kinds that the user may list.
+    pub(crate) fn allowed_kinds(&self) -> impl Iterator<Item = &'static WatchedKind> {
         WATCHED
             .iter()
             .filter(|kind| !self.forbidden.iter().any(|name| name == kind.plural))
@@ -65,15 +69,17 @@ pub(crate) struct Header {
     pub(crate) transitions: Vec<Transition>,
 }
 
+/// A change to one object. `O` is the parsed object, or its JSON while a file is being read.
 #[derive(Debug, Deserialize)]
 struct Change<O> {
     at: Time,
-    change: Verb,
+    #[serde(rename = "change")]
+    kind: ChangeKind,
     object: O,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
-enum Verb {
+enum ChangeKind {
     Applied,
     Deleted,
     /// The object was deleted at an unknown time while the connection was lost.
@@ -82,9 +88,11 @@ enum Verb {
 
 impl Change<Arc<Object>> {
     fn apply(&self, objects: &mut Objects) {
-        match self.change {
-            Verb::Applied => objects.insert(self.object.key.clone(), Arc::clone(&self.object)),
-            Verb::Deleted | Verb::Missing => objects.remove(&self.object.key),
+        match self.kind {
+            ChangeKind::Applied => {
+                objects.insert(self.object.key.clone(), Arc::clone(&self.object))
+            }
+            ChangeKind::Deleted | ChangeKind::Missing => objects.remove(&self.object.key),
         };
     }
 }
@@ -131,8 +139,8 @@ impl Recording {
     /// Applies an update. Returns `false` if none of the retained fields changed.
     pub(crate) fn update(&mut self, at: Time, update: Update) -> bool {
         match update {
-            Update::Applied(object) => self.push(at, Verb::Applied, object.into()),
-            Update::Deleted(object) => self.push(at, Verb::Deleted, object.into()),
+            Update::Applied(object) => self.push(at, ChangeKind::Applied, object.into()),
+            Update::Deleted(object) => self.push(at, ChangeKind::Deleted, object.into()),
             Update::Listed(objects) => {
                 let keys: HashSet<&Key> = objects.iter().map(|object| &object.key).collect();
                 let missing: Vec<_> = self
@@ -141,23 +149,21 @@ impl Recording {
                     .filter(|object| !keys.contains(&object.key))
                     .cloned()
                     .collect();
-                missing
-                    .into_iter()
-                    .for_each(|object| _ = self.push(at, Verb::Missing, object));
-                objects
-                    .into_iter()
-                    .for_each(|object| _ = self.push(at, Verb::Applied, object.into()));
+                for object in missing {
+                    self.push(at, ChangeKind::Missing, object);
+                }
+                for object in objects {
+                    self.push(at, ChangeKind::Applied, object.into());
+                }
                 true
             }
         }
     }
 
-    fn push(&mut self, at: Time, change: Verb, object: Arc<Object>) -> bool {
-        if change == Verb::Applied
-            && self
-                .current
-                .get(&object.key)
-                .is_some_and(|known| known.json == object.json)
+    /// Appends a change. Returns `false`, and does nothing, if the object is unchanged.
+    fn push(&mut self, at: Time, kind: ChangeKind, object: Arc<Object>) -> bool {
+        let current = self.current.get(&object.key);
+        if kind == ChangeKind::Applied && current.is_some_and(|current| current.json == object.json)
         {
             return false;
         }
@@ -165,7 +171,7 @@ impl Recording {
         self.header.to = self.header.to.max(at);
         let change = Change {
             at: self.header.to,
-            change,
+            kind,
             object,
         };
         change.apply(&mut self.current);
@@ -184,40 +190,37 @@ impl Recording {
     pub fn state_at(&self, at: Time) -> ObservedState {
         let source = self.source();
         let past = || self.changes.iter().take_while(|change| change.at <= at);
-        let replayed = (at < self.header.to).then(|| {
-            let mut objects = self.initial.clone();
-            past().for_each(|change| change.apply(&mut objects));
-            objects
-        });
-        let removed = past()
-            .filter(|change| change.change == Verb::Deleted && at - change.at < DELETION_RETENTION);
-        let listed: Vec<Kind> = self
-            .source()
-            .allowed()
+        let mut objects = Cow::Borrowed(&self.current);
+        if at < self.header.to {
+            let mut replayed = self.initial.clone();
+            for change in past() {
+                change.apply(&mut replayed);
+            }
+            objects = Cow::Owned(replayed);
+        }
+
+        let in_scope = objects
+            .values()
+            .map(|object| &object.resource)
+            .filter(|resource| {
+                let namespace = source.namespace.as_ref();
+                namespace.is_none_or(|namespace| resource.is_relevant_to(namespace))
+            });
+        let recently_deleted = past()
+            .filter(|change| {
+                change.kind == ChangeKind::Deleted && at - change.at < DELETION_RETENTION
+            })
+            .map(|change| (change.at / 1000, &change.object.resource));
+        let listed: Vec<Kind> = source
+            .allowed_kinds()
             .map(|kind| Kind::from_name(kind.plural))
             .collect();
-        let objects = replayed
-            .as_ref()
-            .unwrap_or(&self.current)
-            .values()
-            .map(|object| &object.resource);
-        let in_scope = objects.filter(|resource| {
-            self.source()
-                .namespace
-                .as_ref()
-                .is_none_or(|namespace| resource.is_relevant_to(namespace))
-        });
-        let mut state = ObservedState::from_resources(
-            in_scope,
-            removed.map(|change| (change.at / 1000, &change.object.resource)),
-            &listed,
-            at / 1000,
-        );
-        (state.context, state.kubeconfig) = (
-            source.explicit_context.then(|| source.context.clone()),
-            source.kubeconfig.clone(),
-        );
-        state.scope.clone_from(&self.source().namespace);
+
+        let mut state =
+            ObservedState::from_resources(in_scope, recently_deleted, &listed, at / 1000);
+        state.context = source.explicit_context.then(|| source.context.clone());
+        state.kubeconfig.clone_from(&source.kubeconfig);
+        state.scope.clone_from(&source.namespace);
         state
     }
 
@@ -234,15 +237,15 @@ impl Recording {
         let initial = self
             .initial
             .values()
-            .map(|object| (self.header.from, Verb::Applied, object));
-        for (at, verb, object) in initial.chain(
-            self.changes
-                .iter()
-                .map(|change| (change.at, change.change, &change.object)),
-        ) {
+            .map(|object| (self.header.from, ChangeKind::Applied, object));
+        let changes = self
+            .changes
+            .iter()
+            .map(|change| (change.at, change.kind, &change.object));
+        for (at, kind, object) in initial.chain(changes) {
             let _ = writeln!(
                 text,
-                r#"{{"at":{at},"change":"{verb:?}","object":{}}}"#,
+                r#"{{"at":{at},"change":"{kind:?}","object":{}}}"#,
                 object.json
             );
         }
@@ -275,36 +278,34 @@ impl Recording {
             header.format
         );
         let times = header.from..=header.to;
-        let valid_range = header.from >= 0 && !times.is_empty() && header.to < 1 << 47;
+        let valid_range = header.from >= 0 && !times.is_empty() && header.to <= MAX_TIME;
+        let valid_transitions = header
+            .transitions
+            .iter()
+            .all(|transition| (0..=header.to).contains(&transition.at));
         ensure!(
-            valid_range
-                && header
-                    .transitions
-                    .iter()
-                    .all(|transition| (0..=header.to).contains(&transition.at)),
+            valid_range && valid_transitions,
             "line 1: invalid timestamps"
         );
+
         // Whoever opens the file may have a different current context.
         header.source.explicit_context = true;
         let mut recording = Recording::new(header.source.clone(), header.from, Vec::new());
         for (number, line) in (2..).zip(lines).filter(|(_, line)| !line.is_empty()) {
-            let Change { at, change, object } = serde_json::from_str::<Change<Value>>(line)
+            let Change { at, kind, object } = serde_json::from_str::<Change<Value>>(line)
                 .with_context(|| format!("line {number}"))?;
             ensure!(
                 times.contains(&at),
                 "line {number}: timestamp is outside the recorded period"
             );
             if let Some(object) = Object::new(object) {
-                recording.push(at, change, object.into());
+                recording.push(at, kind, object.into());
             }
         }
-        Ok(Recording {
-            header: Header {
-                from: recording.header.from,
-                ..header
-            },
-            ..recording
-        })
+        // The start moves forward if old changes were folded into the initial state.
+        header.from = recording.header.from;
+        recording.header = header;
+        Ok(recording)
     }
 }
 
@@ -321,9 +322,12 @@ mod tests {
             json!({"name": name, "labels": {"v": version}, "annotations": {"note": "hunter2"}});
         let spec =
             json!({"containers": [container], "template": {"spec": {"containers": [container]}}});
-        Object::new(
-            json!({"kind": "Pod", "metadata": metadata, "spec": spec, "status": {"phase": "Pending"}}),
-        )
+        Object::new(json!({
+            "kind": "Pod",
+            "metadata": metadata,
+            "spec": spec,
+            "status": {"phase": "Pending"},
+        }))
         .expect("valid pod")
     }
 
@@ -363,19 +367,21 @@ mod tests {
             "MountVolume.SetUp failed for volume \"v\" : mount -o user=bob,password=hunter2";
         let objects = [
             json!({"kind": "Event", "metadata": {"name": "e"}, "message": error}),
-            json!({"kind": "VolumeAttachment", "metadata": {"name": "a"}, "status": {"attachError": {"message": error}}}),
-            json!({"kind": "PersistentVolume", "metadata": {"name": "v"}, "spec": {"csi": {"volumeHandle": "smb://bob:hunter2@files"}}}),
+            json!({
+                "kind": "VolumeAttachment",
+                "metadata": {"name": "a"},
+                "status": {"attachError": {"message": error}},
+            }),
+            json!({
+                "kind": "PersistentVolume",
+                "metadata": {"name": "v"},
+                "spec": {"csi": {"volumeHandle": "smb://bob:hunter2@files"}},
+            }),
         ];
-        let text = Recording::new(
-            Source::default(),
-            0,
-            objects.into_iter().filter_map(Object::new).collect(),
-        )
-        .to_jsonl();
-        assert!(
-            !text.contains("hunter2") && text.matches("[REDACTED]").count() == 3,
-            "{text}"
-        );
+        let objects = objects.into_iter().filter_map(Object::new).collect();
+        let text = Recording::new(Source::default(), 0, objects).to_jsonl();
+        assert!(!text.contains("hunter2"), "{text}");
+        assert_eq!(text.matches("[REDACTED]").count(), 3, "{text}");
     }
 
     #[test]
@@ -383,13 +389,15 @@ mod tests {
         let mut recording = Recording::new(Source::default(), 0, Vec::new());
         recording.update(1, Update::Applied(pod("old", 0)));
         let versions = [0, 1].map(|version| Arc::new(pod("busy", version)));
-        (0..MAX_CHANGES).for_each(|at| {
-            _ = recording.push(at as Time + 2, Verb::Applied, versions[at % 2].clone())
-        });
-        assert_eq!(
-            (recording.changes.len(), recording.span().0),
-            (MAX_CHANGES, 1)
-        );
+        for index in 0..MAX_CHANGES {
+            recording.push(
+                index as Time + 2,
+                ChangeKind::Applied,
+                versions[index % 2].clone(),
+            );
+        }
+        assert_eq!(recording.changes.len(), MAX_CHANGES);
+        assert_eq!(recording.span().0, 1);
         assert_eq!(stuck_objects(&recording, 1), ["pod/old"]);
     }
 }

@@ -17,8 +17,10 @@ use tsunagu_kubectl::ObservedState;
 const TICK: Duration = Duration::from_secs(2);
 /// Changes that arrive within this interval are diagnosed together.
 const DEBOUNCE: Duration = Duration::from_millis(100);
-/// The initial and the maximum delay between connection attempts.
-const RECONNECT_BACKOFF: [Duration; 2] = [Duration::from_millis(500), Duration::from_secs(8)];
+/// The initial delay between connection attempts.
+const MIN_RECONNECT_DELAY: Duration = Duration::from_millis(500);
+/// The maximum delay between connection attempts.
+const MAX_RECONNECT_DELAY: Duration = Duration::from_secs(8);
 
 /// The state of a cluster at one point in time, with its diagnoses.
 #[derive(Debug)]
@@ -38,9 +40,10 @@ impl Snapshot {
     /// healthy, because its name may be a typo.
     #[must_use]
     pub fn headline(&self, lang: Lang) -> String {
-        match self.state.pods.is_empty() && self.diagnoses.is_empty() {
-            true => messages::empty(self.state.scope.as_deref(), lang),
-            false => messages::waiting(self.diagnoses.len(), lang),
+        if self.state.pods.is_empty() && self.diagnoses.is_empty() {
+            messages::empty(self.state.scope.as_deref(), lang)
+        } else {
+            messages::waiting(self.diagnoses.len(), lang)
         }
     }
 
@@ -144,9 +147,10 @@ impl Session {
         });
     }
 
+    /// Appends updates to the recording and notifies `changed`. Reconnects with backoff.
     async fn record(&self, cluster: &Cluster, changed: &Notify) {
         let source = self.recording().source().clone();
-        let [mut delay, max_delay] = RECONNECT_BACKOFF;
+        let mut delay = MIN_RECONNECT_DELAY;
         loop {
             let started = Instant::now();
             let on_update = |update| {
@@ -160,15 +164,16 @@ impl Session {
             };
             let error = cluster.watch(&source, on_update).await;
             self.publish(|status| status.connection = Connection::Lost(format!("{error:#}")));
-            delay = if started.elapsed() > 4 * max_delay {
-                RECONNECT_BACKOFF[0]
+            delay = if started.elapsed() > 4 * MAX_RECONNECT_DELAY {
+                MIN_RECONNECT_DELAY
             } else {
-                (delay * 2).min(max_delay)
+                (delay * 2).min(MAX_RECONNECT_DELAY)
             };
             sleep(delay).await;
         }
     }
 
+    /// Publishes a new snapshot after each change, and at least once per `TICK`.
     async fn diagnose(
         self: &Arc<Self>,
         cluster: &Cluster,
@@ -179,6 +184,7 @@ impl Session {
         let first = self.status.borrow().snapshot.clone();
         tracker.observe(first.at, &first.diagnoses);
         drop(first);
+
         loop {
             let _ = timeout(TICK, changed.notified()).await;
             sleep(DEBOUNCE).await;
@@ -194,6 +200,7 @@ impl Session {
             let snapshot = spawn_blocking(move || session.snapshot_at(Time::MAX))
                 .await
                 .expect("diagnosis does not panic");
+
             let transitions = tracker.observe(snapshot.at, &snapshot.diagnoses);
             transitions.iter().for_each(&mut on_transition);
             let header = &mut self.recording().header;

@@ -26,6 +26,7 @@ pub struct Transition {
     pub object: String,
     /// What the object is waiting for and whether it will recover; empty once it is no longer
     /// stuck.
+    #[serde(rename = "sentence")]
     pub sentence: String,
 }
 
@@ -42,22 +43,27 @@ pub enum TransitionKind {
 
 /// Compares the current diagnoses with the previous ones.
 #[derive(Default)]
-pub(crate) struct Tracker(BTreeMap<(String, String), Tracked>);
+pub(crate) struct Tracker {
+    /// The objects that are stuck, by namespace and `kind/name`.
+    objects: BTreeMap<(String, String), TrackedObject>,
+}
 
-struct Tracked {
-    began: Time,
+struct TrackedObject {
+    stuck_since: Time,
     diagnosis: (Cause, Resolution),
-    since: Time,
+    diagnosis_since: Time,
+    /// The diagnosis that was last reported, if any.
     reported: Option<(Cause, Resolution)>,
 }
 
 impl Tracker {
+    /// Records the current diagnoses, and returns the transitions that are now stable.
     pub(crate) fn observe(
         &mut self,
         now: Time,
         diagnoses: &[LocalizedDiagnostic],
     ) -> Vec<Transition> {
-        let mut before = std::mem::take(&mut self.0);
+        let mut previous = std::mem::take(&mut self.objects);
         let mut transitions = Vec::new();
         let mut emit = |at, kind, (namespace, object), sentence| {
             transitions.push(Transition {
@@ -69,41 +75,39 @@ impl Tracker {
                 sentence,
             })
         };
-        for item in diagnoses {
-            let (key, diagnosis) = (
-                (item.namespace.clone(), item.object.clone()),
-                (item.cause, item.resolution),
-            );
-            let mut tracked = before.remove(&key).unwrap_or(Tracked {
-                began: now,
+
+        for diagnostic in diagnoses {
+            let key = (diagnostic.namespace.clone(), diagnostic.object.clone());
+            let diagnosis = (diagnostic.cause, diagnostic.resolution);
+            let mut tracked = previous.remove(&key).unwrap_or(TrackedObject {
+                stuck_since: now,
                 diagnosis,
-                since: now,
+                diagnosis_since: now,
                 reported: None,
             });
             if tracked.diagnosis != diagnosis {
-                (tracked.diagnosis, tracked.since) = (diagnosis, now);
+                tracked.diagnosis = diagnosis;
+                tracked.diagnosis_since = now;
             }
-            if tracked.reported != Some(diagnosis) && now - tracked.since >= MIN_STABLE_TIME {
+            if tracked.reported != Some(diagnosis)
+                && now - tracked.diagnosis_since >= MIN_STABLE_TIME
+            {
                 let (at, kind) = if tracked.reported.is_none() {
-                    (tracked.began, TransitionKind::Began)
+                    (tracked.stuck_since, TransitionKind::Began)
                 } else {
-                    (tracked.since, TransitionKind::Changed)
+                    (tracked.diagnosis_since, TransitionKind::Changed)
                 };
-                emit(
-                    at,
-                    kind,
-                    key.clone(),
-                    format!("{} {}", item.sentence, item.outlook),
-                );
+                let summary = format!("{} {}", diagnostic.sentence, diagnostic.outlook);
+                emit(at, kind, key.clone(), summary);
                 tracked.reported = Some(diagnosis);
             }
-            self.0.insert(key, tracked);
+            self.objects.insert(key, tracked);
         }
-        for (key, _) in before
-            .into_iter()
-            .filter(|(_, tracked)| tracked.reported.is_some())
-        {
-            emit(now, TransitionKind::Ceased, key, String::new());
+
+        for (key, tracked) in previous {
+            if tracked.reported.is_some() {
+                emit(now, TransitionKind::Ceased, key, String::new());
+            }
         }
         transitions
     }
@@ -117,12 +121,10 @@ mod tests {
 
     #[test]
     fn reports_a_lasting_wait_once_and_ignores_a_transient_one() {
-        let diagnoses = diagnose_all(
-            &read("web-0   0/1   Pending   0   5m\n"),
-            tsunagu_i18n::Lang::En,
-        )
-        .items;
+        let observed = read("web-0   0/1   Pending   0   5m\n");
+        let diagnoses = diagnose_all(&observed, tsunagu_i18n::Lang::En).items;
         let mut tracker = Tracker::default();
+        // Each sample is a time and the number of stuck objects.
         let samples = [
             (0, 1),
             (1000, 0),
@@ -131,13 +133,13 @@ mod tests {
             (9000, 1),
             (9500, 0),
         ];
-        let reported = samples
+        let transitions: Vec<_> = samples
             .into_iter()
-            .flat_map(|(at, count)| tracker.observe(at, &diagnoses[..count]));
+            .flat_map(|(at, count)| tracker.observe(at, &diagnoses[..count]))
+            .map(|transition| (transition.at, transition.kind))
+            .collect();
         assert_eq!(
-            reported
-                .map(|item| (item.at, item.kind))
-                .collect::<Vec<_>>(),
+            transitions,
             [
                 (2000, TransitionKind::Began),
                 (9500, TransitionKind::Ceased)

@@ -1,7 +1,7 @@
 //! Indexes the references between observed objects, and finds the part of the cluster that some
 //! pods depend on.
 
-use super::workloads::key;
+use super::workload_key;
 use std::collections::{HashMap, HashSet};
 use std::ptr;
 use tsunagu_kubectl::message::MessageKind;
@@ -25,7 +25,7 @@ pub(crate) struct Index<'s> {
     /// The ReplicaSet with the highest revision, by the namespace and name of its Deployment.
     newest_sets: HashMap<(&'s str, &'s str), &'s Workload>,
     /// How many volumes are attached, by node and driver.
-    attached: HashMap<(&'s str, &'s str), u32>,
+    attachment_counts: HashMap<(&'s str, &'s str), u32>,
     /// When an event last reported each node as NotReady.
     pub(super) not_ready_since: HashMap<&'s str, When>,
 }
@@ -58,26 +58,29 @@ impl<'s> Index<'s> {
             owned_claims: owned_claims(observed),
             attachments: HashMap::new(),
             newest_sets: HashMap::new(),
-            attached: HashMap::new(),
+            attachment_counts: HashMap::new(),
             pods_on: HashMap::new(),
             not_ready_since: HashMap::new(),
         };
         for pod in observed.pods.iter() {
-            pod.claim_names()
-                .for_each(|claim| index.consumers.entry(claim).or_default().push(pod));
-            if let Some(key) = key(pod).filter(|_| !pod.finished()) {
+            for claim in pod.claim_names() {
+                index.consumers.entry(claim).or_default().push(pod);
+            }
+            if pod.finished() {
+                continue;
+            }
+            if let Some(key) = workload_key(pod) {
                 index.replicas.entry(key).or_default().push(pod);
             }
-            if let Some(node) = pod.node_name().filter(|_| !pod.finished()) {
+            if let Some(node) = pod.node_name() {
                 index.pods_on.entry(node).or_default().push(pod);
             }
         }
-        for set in observed
-            .replica_sets
-            .iter()
-            .filter(|set| set.revision.is_some())
-        {
-            if let Some(deployment) = set.deployment() {
+
+        for set in observed.replica_sets.iter() {
+            if set.revision.is_some()
+                && let Some(deployment) = set.deployment()
+            {
                 let newest = index
                     .newest_sets
                     .entry((&set.meta.namespace, deployment))
@@ -85,6 +88,7 @@ impl<'s> Index<'s> {
                 *newest = std::cmp::max_by_key(*newest, set, |set| set.revision);
             }
         }
+
         for claim in observed.claims.iter() {
             let names = claim.used_by.iter().flat_map(|consumers| &consumers.value);
             let consumers = names.filter_map(|name| observed.pods.get(&claim.meta.namespace, name));
@@ -96,6 +100,7 @@ impl<'s> Index<'s> {
                     .push(pod);
             }
         }
+
         for attachment in observed.attachments.iter() {
             if let Some(volume) = text(&attachment.volume) {
                 index
@@ -105,18 +110,14 @@ impl<'s> Index<'s> {
                     .push(attachment);
             }
             if let Some(key) = text(&attachment.node).zip(text(&attachment.driver)) {
-                *index.attached.entry(key).or_default() += 1;
+                *index.attachment_counts.entry(key).or_default() += 1;
             }
         }
-        for event in observed
-            .events
-            .iter()
-            .filter(|event| event.message.kind == MessageKind::NodeNotReady)
-        {
-            if let Some(node) = observed
-                .pods
-                .get(&event.namespace, &event.name)
-                .and_then(Pod::node_name)
+
+        for event in &observed.events {
+            if event.message.kind == MessageKind::NodeNotReady
+                && let Some(pod) = observed.pods.get(&event.namespace, &event.name)
+                && let Some(node) = pod.node_name()
             {
                 let last = index.not_ready_since.entry(node).or_insert(event.last_seen);
                 *last = std::cmp::min_by_key(*last, event.last_seen, |when| when.min_age_secs);
@@ -142,15 +143,15 @@ impl<'s> Index<'s> {
         self.pods_on.get(node).map_or(&[], Vec::as_slice)
     }
 
-    /// Whether a pod's requests fit next to the other pods on a node. True if the capacity is
-    /// unknown.
+    /// Returns whether a pod's requests fit next to the other pods on a node. They are assumed to
+    /// if the capacity is unknown.
     pub(crate) fn has_room(&self, node: &Node, pod: &Pod) -> bool {
         let Some(mut free) = node.allocatable.clone() else {
             return true;
         };
-        self.pods_on(&node.meta.name)
-            .iter()
-            .for_each(|other| free.subtract(&other.constraints.scheduling.requests));
+        for other in self.pods_on(&node.meta.name) {
+            free.subtract(&other.constraints.scheduling.requests);
+        }
         pod.constraints
             .scheduling
             .requests
@@ -171,30 +172,29 @@ impl<'s> Index<'s> {
 
     /// Returns the PVCs that a new pod of a workload could mount. Those of a StatefulSet outlive
     /// its pods.
-    fn claims_for(
-        &self,
-        workload: &'s Workload,
-    ) -> impl Iterator<Item = (&'s str, &'s str)> + use<'s> {
+    fn claims_for(&self, workload: &'s Workload) -> Vec<(&'s str, &'s str)> {
         let namespace = workload.meta.namespace.as_str();
-        let candidates = (!workload.claim_templates.is_empty())
-            .then(|| self.observed.claims.in_namespace(namespace));
-        let own = candidates
-            .into_iter()
-            .flatten()
-            .map(Claim::name)
-            .filter(|name| workload.creates_claim(name));
-        workload
-            .template
-            .claim_names()
-            .chain(own)
-            .map(move |name| (namespace, name))
+        let mut names: Vec<&str> = workload.template.claim_names().collect();
+        if !workload.claim_templates.is_empty() {
+            let existing = self
+                .observed
+                .claims
+                .in_namespace(namespace)
+                .map(Claim::name);
+            names.extend(existing.filter(|name| workload.creates_claim(name)));
+        }
+        names.into_iter().map(|name| (namespace, name)).collect()
     }
 
     /// Returns how many volumes of a driver are attached to a node.
-    pub(crate) fn attached(&self, node: &str, driver: &str) -> u32 {
-        self.attached.get(&(node, driver)).copied().unwrap_or(0)
+    pub(crate) fn attachment_count(&self, node: &str, driver: &str) -> u32 {
+        self.attachment_counts
+            .get(&(node, driver))
+            .copied()
+            .unwrap_or(0)
     }
 
+    /// Returns the pods of a workload that have not terminated.
     pub(crate) fn replicas(&self, key: WorkloadKey<'s>) -> &[&'s Pod] {
         self.replicas.get(&key).map_or(&[], Vec::as_slice)
     }
@@ -217,12 +217,11 @@ impl<'s> Index<'s> {
 
     /// Returns when the last pod that used a VolumeAttachment was observed to be deleted.
     pub(crate) fn released(&self, attachment: &Attachment) -> Option<When> {
+        let volume = text(&attachment.volume)?;
+        let node = text(&attachment.node)?;
         self.observed
             .released
-            .get(&(
-                text(&attachment.volume)?.into(),
-                text(&attachment.node)?.into(),
-            ))
+            .get(&(volume.into(), node.into()))
             .copied()
     }
 
@@ -230,7 +229,7 @@ impl<'s> Index<'s> {
     /// with them, their storage, and all nodes.
     pub(crate) fn slice(
         &self,
-        mut wanted: Vec<&'s Pod>,
+        mut pod_queue: Vec<&'s Pod>,
         scaled: Option<&'s Workload>,
     ) -> Slice<'s> {
         let mut slice = Slice {
@@ -238,77 +237,81 @@ impl<'s> Index<'s> {
             scaled,
             ..Slice::default()
         };
-        let mut names: Vec<(&str, &str)> = Vec::new();
+        let mut claim_queue: Vec<(&str, &str)> = Vec::new();
         if let Some(workload) = scaled {
-            wanted.extend(self.replicas(workload.key()));
-            names.extend(self.claims_for(workload));
+            pod_queue.extend(self.replicas(workload.key()));
+            claim_queue.extend(self.claims_for(workload));
         }
-        let (mut pods, mut claims, mut workloads) =
-            (HashSet::new(), HashSet::new(), HashSet::new());
-        while !wanted.is_empty() || !names.is_empty() {
-            for pod in std::mem::take(&mut wanted)
-                .into_iter()
-                .filter(|pod| pods.insert(ptr::from_ref(*pod)))
-            {
+
+        let mut seen_pods = HashSet::new();
+        let mut seen_claims = HashSet::new();
+        let mut seen_workloads = HashSet::new();
+        while !pod_queue.is_empty() || !claim_queue.is_empty() {
+            for pod in std::mem::take(&mut pod_queue) {
+                if !seen_pods.insert(ptr::from_ref(pod)) {
+                    continue;
+                }
                 slice.pods.push(pod);
-                names.extend(
-                    pod.claim_names()
-                        .map(|name| (pod.meta.namespace.as_str(), name)),
-                );
-                if let Some(key) = key(pod).filter(|key| workloads.insert(*key)) {
-                    wanted.extend(self.replicas(key));
-                    let templates = self
-                        .newest_set(key)
-                        .into_iter()
-                        .chain(self.observed.controller_of(pod));
-                    names.extend(templates.flat_map(|workload| self.claims_for(workload)));
-                } else if let Some(owner) = self.observed.controller_of(pod) {
-                    names.extend(
-                        owner
+                let namespace = pod.meta.namespace.as_str();
+                claim_queue.extend(pod.claim_names().map(|name| (namespace, name)));
+                let controller = self.observed.controller_of(pod);
+                if let Some(key) = workload_key(pod)
+                    && seen_workloads.insert(key)
+                {
+                    pod_queue.extend(self.replicas(key));
+                    for workload in self.newest_set(key).into_iter().chain(controller) {
+                        claim_queue.extend(self.claims_for(workload));
+                    }
+                } else if let Some(controller) = controller {
+                    claim_queue.extend(
+                        controller
                             .template
                             .claim_names()
-                            .map(|name| (pod.meta.namespace.as_str(), name)),
+                            .map(|name| (namespace, name)),
                     );
                 }
             }
-            let found = names
-                .drain(..)
-                .filter_map(|(namespace, name)| self.observed.claims.get(namespace, name));
-            for claim in found.filter(|claim| claims.insert(ptr::from_ref(*claim))) {
-                slice.claims.push(claim);
-                // A terminated pod still blocks the deletion of a PVC.
-                let consumers = self.consumers(&claim.meta.namespace, &claim.meta.name);
-                wanted.extend(
-                    consumers.filter(|pod| !pod.finished() || claim.meta.deleted.is_some()),
-                );
+            for (namespace, name) in claim_queue.drain(..) {
+                if let Some(claim) = self.observed.claims.get(namespace, name)
+                    && seen_claims.insert(ptr::from_ref(claim))
+                {
+                    slice.claims.push(claim);
+                    // A terminated pod still blocks the deletion of a PVC.
+                    let consumers = self.consumers(&claim.meta.namespace, &claim.meta.name);
+                    pod_queue.extend(
+                        consumers.filter(|pod| !pod.finished() || claim.meta.deleted.is_some()),
+                    );
+                }
             }
         }
+
         // A PVC is garbage-collected with the pod that owns it, even if that pod does not mount it.
         for &(claim, ref owners) in &self.owned_claims {
-            if owners.iter().any(|pod| pods.contains(&ptr::from_ref(*pod)))
-                && claims.insert(ptr::from_ref(claim))
+            if owners
+                .iter()
+                .any(|pod| seen_pods.contains(&ptr::from_ref(*pod)))
+                && seen_claims.insert(ptr::from_ref(claim))
             {
                 slice.claims.push(claim);
             }
         }
-        slice.volumes.extend(
-            slice
-                .claims
-                .iter()
-                .filter_map(|claim| self.volume_of(claim)),
-        );
+
+        let bound = slice
+            .claims
+            .iter()
+            .filter_map(|claim| self.volume_of(claim));
+        slice.volumes.extend(bound);
+        // A new or unbound PVC may bind to any available PV.
         if scaled.is_some() || slice.volumes.len() < slice.claims.len() {
-            slice.volumes.extend(
-                self.observed
-                    .volumes
-                    .iter()
-                    .filter(|volume| volume.status.is(VolumeStatus::Available)),
-            );
+            let volumes = self.observed.volumes.iter();
+            slice
+                .volumes
+                .extend(volumes.filter(|volume| volume.status.is(VolumeStatus::Available)));
         }
-        let mut volumes = HashSet::new();
+        let mut seen_volumes = HashSet::new();
         slice
             .volumes
-            .retain(|volume| volumes.insert(&volume.meta.name));
+            .retain(|volume| seen_volumes.insert(&volume.meta.name));
         slice
     }
 }
@@ -320,11 +323,9 @@ fn owned_claims(observed: &ObservedState) -> Vec<(&Claim, Vec<&Pod>)> {
     let mut by_ephemeral_claim = HashMap::new();
     for pod in observed.pods.iter() {
         let namespace = pod.meta.namespace.as_str();
-        by_ephemeral_claim.extend(
-            pod.ephemeral
-                .iter()
-                .map(|claim| ((namespace, claim.as_str()), pod)),
-        );
+        for claim in &pod.ephemeral {
+            by_ephemeral_claim.insert((namespace, claim.as_str()), pod);
+        }
         let job = observed
             .controller_of(pod)
             .filter(|owner| owner.job.is_some_and(|job| job.deleted_when_finished));
@@ -335,19 +336,17 @@ fn owned_claims(observed: &ObservedState) -> Vec<(&Claim, Vec<&Pod>)> {
                 .push(pod);
         }
     }
+
     let owners = |claim: &Claim| {
         let namespace = claim.meta.namespace.as_str();
-        match claim
-            .owner
-            .value()
-            .map(|owner| (owner.kind, owner.name.as_str()))
-        {
-            None => Some(vec![
-                *by_ephemeral_claim.get(&(namespace, claim.meta.name.as_str()))?,
-            ]),
-            Some((Kind::Pod, pod)) => Some(vec![observed.pods.get(namespace, pod)?]),
-            Some((Kind::Job, job)) => by_job.get(&(namespace, job)).cloned(),
-            Some(_) => None,
+        let Some(owner) = claim.owner.value() else {
+            let pod = by_ephemeral_claim.get(&(namespace, claim.meta.name.as_str()))?;
+            return Some(vec![*pod]);
+        };
+        match owner.kind {
+            Kind::Pod => Some(vec![observed.pods.get(namespace, &owner.name)?]),
+            Kind::Job => by_job.get(&(namespace, owner.name.as_str())).cloned(),
+            _ => None,
         }
     };
     observed

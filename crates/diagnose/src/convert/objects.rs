@@ -17,25 +17,32 @@ use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 /// The model time at which the input was captured, long after everything in it.
 pub(super) const NOW: Millis = Millis::hours(24 * 3650);
 /// The age in seconds that is used for unknown times, and the upper limit for known ones.
-const LONG_AGO: u64 = 30 * 24 * 3600;
+const MAX_AGE_SECS: u64 = 30 * 24 * 3600;
 
+/// Converts an age to a time in the model.
 pub(super) fn model_time(when: observed::When) -> Millis {
-    NOW - Millis::secs(when.min_age_secs.map_or(LONG_AGO, |ago| ago.min(LONG_AGO)))
+    NOW - Millis::secs(
+        when.min_age_secs
+            .map_or(MAX_AGE_SECS, |age| age.min(MAX_AGE_SECS)),
+    )
+}
+
+/// Returns the model time at which the deletion of an object was requested.
+fn deletion_time(object: &impl Object) -> Option<Millis> {
+    let deleted = object.meta().deleted.as_ref()?;
+    Some(model_time(deleted.value))
 }
 
 /// Converts a name, or returns `None` if it is empty. The model accepts only valid names, so a
 /// redacted or truncated one is replaced by its hash.
 pub(crate) fn name(text: &str) -> Option<Name> {
-    let hashed = |_| {
-        Name::new(&format!(
-            "x{:x}",
-            BuildHasherDefault::<DefaultHasher>::new().hash_one(text)
-        ))
-    };
-    Name::new(text)
-        .or_else(hashed)
-        .ok()
-        .filter(|_| !text.is_empty())
+    if text.is_empty() {
+        return None;
+    }
+    Name::new(text).ok().or_else(|| {
+        let hash = BuildHasherDefault::<DefaultHasher>::new().hash_one(text);
+        Name::new(&format!("x{hash:x}")).ok()
+    })
 }
 
 pub(crate) fn namespace(object: &impl Object) -> Option<Name> {
@@ -63,16 +70,15 @@ pub(super) fn policy(policy: Option<&Parsed<ReclaimPolicy>>) -> ReclaimPolicy {
 
 pub(super) fn volume(volume: &observed::Volume, driver: Name) -> Option<Volume> {
     let name = name(&volume.meta.name)?;
-    let (namespace, claim) = volume.claim_ref().unzip();
-    let claim_ref = namespace.zip(claim).and_then(|(namespace, name)| {
-        let namespace = self::name(if namespace.is_empty() {
+    let claim_ref = volume.claim_ref().and_then(|(namespace, claim)| {
+        let namespace = if namespace.is_empty() {
             "default"
         } else {
             namespace
-        })?;
+        };
         Some(ClaimRef {
-            namespace,
-            name: self::name(name)?,
+            namespace: self::name(namespace)?,
+            name: self::name(claim)?,
         })
     });
     let phase = match volume.status.value() {
@@ -86,13 +92,11 @@ pub(super) fn volume(volume: &observed::Volume, driver: Name) -> Option<Volume> 
         phase,
         ..Volume::bound(name.clone(), driver, name.clone(), name)
     };
-    converted.deletion_timestamp = volume
-        .meta
-        .deleted
-        .as_ref()
-        .map(|deleted| model_time(deleted.value));
+    converted.deletion_timestamp = deletion_time(volume);
+
     let spec = &mut converted.spec;
-    (spec.claim_ref, spec.access_modes) = (claim_ref, modes(volume.modes.value()));
+    spec.claim_ref = claim_ref;
+    spec.access_modes = modes(volume.modes.value());
     spec.block = volume.volume_mode.is(VolumeMode::Block);
     spec.reclaim_policy = policy(volume.reclaim.value());
     if let Some(handle) = text(&volume.handle) {
@@ -138,6 +142,7 @@ pub(crate) fn is_accessible(volume: &observed::Volume, node: &observed::Node) ->
     affinity(volume).is_none_or(|terms| terms.iter().any(|term| term.matches(&node.model_labels())))
 }
 
+/// Converts a PVC. `volume` is the PV that it is bound to.
 pub(super) fn claim(claim: &observed::Claim, volume: Option<Name>) -> Option<Claim> {
     let mut converted = match volume {
         Some(volume) => Claim::bound(namespace(claim)?, name(&claim.meta.name)?, volume),
@@ -151,11 +156,7 @@ pub(super) fn claim(claim: &observed::Claim, volume: Option<Name>) -> Option<Cla
             ClaimPhase::Pending
         };
     }
-    converted.deletion_timestamp = claim
-        .meta
-        .deleted
-        .as_ref()
-        .map(|deleted| model_time(deleted.value));
+    converted.deletion_timestamp = deletion_time(claim);
     converted.spec.access_modes = modes(claim.modes.value());
     converted.spec.class = text(&claim.class).and_then(name);
     converted.owner = match claim.owner.value() {
@@ -170,6 +171,7 @@ pub(super) fn claim(claim: &observed::Claim, volume: Option<Name>) -> Option<Cla
     if converted.spec.volume_name.is_none() {
         converted.selected_node = text(&claim.selected_node).and_then(name);
     }
+
     let size = |size: &Option<Fact<Size>>| {
         size.value()?
             .quantity()
@@ -185,12 +187,12 @@ pub(super) fn claim(claim: &observed::Claim, volume: Option<Name>) -> Option<Cla
         .iter()
         .flat_map(|selector| selector.value.clone())
         .collect();
-    let on_node = claim.conditions.iter().any(|condition| {
+    let fs_resize_pending = claim.conditions.iter().any(|condition| {
         condition
             .value
             .contains(ResizeCondition::FileSystemResizePending.as_str())
     });
-    converted.fs_resize_pending_since = on_node.then_some(NOW);
+    converted.fs_resize_pending_since = fs_resize_pending.then_some(NOW);
     Some(converted)
 }
 
@@ -218,28 +220,25 @@ pub(super) fn class(class: &observed::StorageClass) -> Option<StorageClass> {
 pub(super) fn node(node: &observed::Node, not_ready_since: observed::When) -> Option<Node> {
     let name = name(&node.meta.name)?;
     let status = node.status.value()?;
-    let mut converted = match !node.is_not_ready() {
-        true => Node::ready(name),
-        false => Node::unreachable(
-            name,
-            model_time(if node.last_transition.min_age_secs.is_some() {
-                node.last_transition
-            } else {
-                not_ready_since
-            }),
-        ),
+    let mut converted = if !node.is_not_ready() {
+        Node::ready(name)
+    } else if node.last_transition.min_age_secs.is_some() {
+        Node::unreachable(name, model_time(node.last_transition))
+    } else {
+        Node::unreachable(name, model_time(not_ready_since))
     };
     converted.cordoned = status.cordoned;
+
     let effect = |key: &str| {
         let taints = node
             .taints
             .iter()
             .flatten()
             .filter(|taint| taint.value.key == key);
-        let executes = taints
+        let no_execute = taints
             .map(|taint| taint.value.effect == ObservedEffect::NoExecute)
             .max()?;
-        Some(if executes {
+        Some(if no_execute {
             TaintEffect::NoExecute
         } else {
             TaintEffect::NoSchedule
@@ -253,6 +252,7 @@ pub(super) fn node(node: &observed::Node, not_ready_since: observed::When) -> Op
     {
         converted.no_execute_since = None;
     }
+
     converted.spec.labels = node.model_labels();
     converted.spec.zone =
         Label::find(&converted.spec.labels, ZONE).and_then(|zone| Zone::new(zone).ok());
@@ -262,11 +262,7 @@ pub(super) fn node(node: &observed::Node, not_ready_since: observed::When) -> Op
 /// Converts a pod. `node_ready` is whether its node is Ready.
 pub(super) fn pod(pod: &observed::Pod, spec: PodSpec, node_ready: bool) -> Option<Pod> {
     let mut converted = Pod::pending(spec);
-    converted.deletion_requested_at = pod
-        .meta
-        .deleted
-        .as_ref()
-        .map(|deleted| model_time(deleted.value));
+    converted.deletion_requested_at = deletion_time(pod);
     let Some(node) = pod.node_name() else {
         return Some(converted);
     };

@@ -3,6 +3,7 @@
 
 use super::objects::{self, driver_name, name, namespace};
 use super::{Index, Slice};
+use std::collections::HashSet;
 use std::sync::Arc;
 use tsunagu_kubectl::observed::{Node, Pod, text};
 use tsunagu_model::cluster::observed::{self, ClusterSnapshot};
@@ -21,14 +22,10 @@ pub(crate) struct AffinityScope<'a> {
 
 impl<'a> AffinityScope<'a> {
     pub(crate) fn new(pods: Vec<(&'a str, &'a Scheduling)>) -> AffinityScope<'a> {
-        let mut selectors = std::collections::HashSet::new();
+        let mut selectors = HashSet::new();
         for (_, pod) in &pods {
-            selectors.extend(
-                pod.pod_affinity
-                    .iter()
-                    .chain(&pod.pod_anti_affinity)
-                    .map(|term| &term.pods),
-            );
+            let terms = pod.pod_affinity.iter().chain(&pod.pod_anti_affinity);
+            selectors.extend(terms.map(|term| &term.pods));
             selectors.extend(pod.spread.iter().map(|constraint| &constraint.pods));
         }
         AffinityScope {
@@ -37,6 +34,7 @@ impl<'a> AffinityScope<'a> {
         }
     }
 
+    /// Returns whether a pod can affect where the simulated pods are scheduled.
     pub(crate) fn includes(&self, pod: &Pod) -> bool {
         let other = &pod.constraints.scheduling;
         let conflicts_with = |(namespace, simulated): &(&str, &Scheduling)| {
@@ -83,7 +81,7 @@ impl<'s> Index<'s> {
     }
 
     /// Converts the nodes of a slice whose pods and workloads are already in `snapshot`.
-    pub(super) fn nodes(
+    pub(super) fn convert_nodes(
         &self,
         slice: &Slice<'s>,
         snapshot: &ClusterSnapshot,
@@ -106,13 +104,8 @@ impl<'s> Index<'s> {
             .collect();
         let convert = |node: &&Node| {
             let node_name = node.meta.name.as_str();
-            let mut converted = objects::node(
-                node,
-                self.not_ready_since
-                    .get(node_name)
-                    .copied()
-                    .unwrap_or_default(),
-            )?;
+            let not_ready_since = self.not_ready_since.get(node_name).copied();
+            let mut converted = objects::node(node, not_ready_since.unwrap_or_default())?;
             let spec = &mut converted.spec;
             spec.allocatable.clone_from(&node.allocatable);
             spec.taints = node.custom_taints().collect();
@@ -123,15 +116,17 @@ impl<'s> Index<'s> {
                         && text(&attachment.driver) == Some(driver)
                 });
                 let others = self
-                    .attached(node_name, driver)
+                    .attachment_count(node_name, driver)
                     .saturating_sub(simulated_attachments.count() as u32);
-                let reported = count.map(|count| count.saturating_sub(others));
-                let limit = driver_name(driver).map(|driver| VolumeLimit {
-                    driver,
-                    advertised: reported,
-                    actual: None,
-                });
-                spec.limits.extend(limit.filter(|_| reported.is_some()));
+                if let Some(count) = count
+                    && let Some(driver) = driver_name(driver)
+                {
+                    spec.limits.push(VolumeLimit {
+                        driver,
+                        advertised: Some(count.saturating_sub(others)),
+                        actual: None,
+                    });
+                }
             }
             Some(converted)
         };
@@ -139,7 +134,7 @@ impl<'s> Index<'s> {
     }
 
     /// Converts the quotas for a `snapshot` that already has its pods and PVCs.
-    pub(super) fn quotas(&self, snapshot: &ClusterSnapshot) -> Vec<ResourceQuota> {
+    pub(super) fn convert_quotas(&self, snapshot: &ClusterSnapshot) -> Vec<ResourceQuota> {
         let convert = |quota: &tsunagu_kubectl::observed::ResourceQuota| {
             let mut converted = ResourceQuota {
                 namespace: namespace(quota)?,
@@ -163,7 +158,7 @@ impl<'s> Index<'s> {
     }
 
     /// Converts the spec of an existing pod.
-    pub(super) fn spec(&self, pod: &Pod) -> Option<PodSpec> {
+    pub(super) fn pod_spec(&self, pod: &Pod) -> Option<PodSpec> {
         let constraints = &pod.constraints;
         let mut spec = PodSpec {
             namespace: namespace(pod)?,
@@ -188,10 +183,10 @@ impl<'s> Index<'s> {
 
     /// Converts the spec of a pod that has yet to be created. It cannot start on a node that lacks
     /// one of `drivers`.
-    pub(super) fn template(&self, pod: &Pod, drivers: &[&str]) -> Option<PodSpec> {
+    pub(super) fn template_spec(&self, pod: &Pod, drivers: &[&str]) -> Option<PodSpec> {
         let mut spec = PodSpec {
             node_name: pod.node_name().and_then(name),
-            ..self.spec(pod)?
+            ..self.pod_spec(pod)?
         };
         self.exclude_nodes(&mut spec, |node| {
             drivers.iter().any(|driver| node.lacks_driver(driver))

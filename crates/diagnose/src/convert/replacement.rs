@@ -23,108 +23,109 @@ impl Index<'_> {
         else {
             return self.copy_of(pod);
         };
-        let mut new = self.new_pod(owner, Some(pod));
-        new.meta.name.clone_from(&pod.meta.name);
-        let own = pod
+        let mut new_pod = self.new_pod(owner, Some(pod));
+        new_pod.meta.name.clone_from(&pod.meta.name);
+        let own_claims = pod
             .claims
             .iter()
             .flatten()
             .filter(|claim| owner.creates_claim(&claim.value));
-        new.claims.get_or_insert_default().extend(own.cloned());
+        new_pod
+            .claims
+            .get_or_insert_default()
+            .extend(own_claims.cloned());
         if let (Some((Kind::DaemonSet, _)), Some(node)) = (pod.controller(), pod.node_name()) {
-            let terms = Arc::make_mut(&mut new.constraints.scheduling)
+            let terms = Arc::make_mut(&mut new_pod.constraints.scheduling)
                 .node_affinity
                 .get_or_insert(vec![NodeSelectorTerm::default()]);
-            terms.iter_mut().for_each(|term| {
+            for term in terms {
                 term.expressions
-                    .push(Requirement::from_label(Label::new(NODE_NAME_FIELD, node)))
-            });
+                    .push(Requirement::from_label(Label::new(NODE_NAME_FIELD, node)));
+            }
         }
-        new
+        new_pod
     }
 
     /// Returns an unscheduled copy of a pod. DaemonSet and static pods stay on their node.
     pub(crate) fn copy_of(&self, pod: &Pod) -> Pod {
         let pinned = matches!(pod.controller(), Some((Kind::DaemonSet | Kind::Node, _)));
-        self.admit(
-            Pod {
-                node: pod.node.clone().filter(|_| pinned),
-                ..pod.clone()
-            },
-            None,
-        )
+        let mut copy = pod.clone();
+        if !pinned {
+            copy.node = None;
+        }
+        self.admit(copy, None)
     }
 
     /// Builds a new pod from the template of `owner`. `sibling` is an existing pod of the same
     /// workload.
     pub(crate) fn new_pod(&self, owner: &Workload, sibling: Option<&Pod>) -> Pod {
-        let mut new = owner.template.clone();
+        let mut pod = owner.template.clone();
         let sibling = sibling.filter(|pod| pod.constraints.from_manifest);
-        let twin = sibling.filter(|pod| owner.is_source_of(pod));
+        let same_revision = sibling.filter(|sibling| owner.is_source_of(sibling));
         if let Some(sibling) = sibling {
-            inherit_tolerations(&mut new, sibling, twin.is_some());
+            inherit_tolerations(&mut pod, sibling, same_revision.is_some());
         }
-        match twin {
-            Some(twin) => inherit_immutable_fields(&mut new, twin),
-            None => self.resolve_classes(&mut new),
+        match same_revision {
+            Some(sibling) => inherit_immutable_fields(&mut pod, sibling),
+            None => self.resolve_classes(&mut pod),
         }
-        self.admit(new, twin)
+        self.admit(pod, same_revision)
     }
 
     /// Copies the effect of a PriorityClass from any pod that uses it. The effect of a RuntimeClass
     /// is unknown.
-    fn resolve_classes(&self, new: &mut Pod) {
-        let new = &mut new.constraints;
+    fn resolve_classes(&self, pod: &mut Pod) {
+        let constraints = &mut pod.constraints;
         let mut existing = self.observed.pods.iter().map(|pod| &pod.constraints);
-        match existing.find(|other| other.priority_class == new.priority_class) {
-            Some(other) => {
-                new.priority = other.priority;
-                Arc::make_mut(&mut new.scheduling).never_preempts = other.scheduling.never_preempts;
-            }
-            None => new.unmodeled.extend(
-                new.priority_class
-                    .as_ref()
-                    .map(|_| "spec.priorityClassName".into()),
-            ),
+        if let Some(other) =
+            existing.find(|other| other.priority_class == constraints.priority_class)
+        {
+            constraints.priority = other.priority;
+            Arc::make_mut(&mut constraints.scheduling).never_preempts =
+                other.scheduling.never_preempts;
+        } else if constraints.priority_class.is_some() {
+            constraints.unmodeled.push("spec.priorityClassName".into());
         }
-        new.unmodeled.extend(
-            new.has_runtime_class
-                .then(|| "spec.runtimeClassName".into()),
-        );
+        if constraints.has_runtime_class {
+            constraints.unmodeled.push("spec.runtimeClassName".into());
+        }
     }
 
-    /// Applies the current LimitRange defaults. Whatever else `twin` has beyond its template is
-    /// taken to come from an admission webhook, which will add it again.
-    fn admit(&self, mut new: Pod, twin: Option<&Pod>) -> Pod {
-        let resources = &mut new.constraints.resources;
+    /// Applies the current LimitRange defaults. `sibling` is an existing pod from the same
+    /// template. Whatever else it has beyond that template is taken to come from an admission
+    /// webhook, which will add it again.
+    fn admit(&self, mut pod: Pod, sibling: Option<&Pod>) -> Pod {
+        let resources = &mut pod.constraints.resources;
         let template = resources.containers.clone();
-        self.observed
-            .limit_ranges
-            .in_namespace(&new.meta.namespace)
-            .for_each(|range| range.apply_defaults(resources));
-        if let Some(twin) = twin.map(|twin| &twin.constraints) {
-            let ranges_known = self.observed.lists(Kind::LimitRange);
-            new.constraints.has_limit_range_defaults = twin.has_limit_range_defaults;
-            for old in &twin.resources.containers {
+        for range in self.observed.limit_ranges.in_namespace(&pod.meta.namespace) {
+            range.apply_defaults(resources);
+        }
+
+        if let Some(sibling) = sibling.map(|sibling| &sibling.constraints) {
+            pod.constraints.has_limit_range_defaults = sibling.has_limit_range_defaults;
+            let defaults_known =
+                sibling.has_limit_range_defaults && self.observed.lists(Kind::LimitRange);
+            for old in &sibling.resources.containers {
                 // What the template omits came from a LimitRange, which may have changed since.
-                let specified = template.iter().find(|container| container.name == old.name);
-                let inherited =
-                    match specified.filter(|_| twin.has_limit_range_defaults && ranges_known) {
-                        Some(specified) => old.resources.restricted_to(&specified.resources),
-                        None => old.resources.clone(),
-                    };
-                match resources
+                let inherited = match template.iter().find(|container| container.name == old.name) {
+                    Some(specified) if defaults_known => {
+                        old.resources.restricted_to(&specified.resources)
+                    }
+                    _ => old.resources.clone(),
+                };
+                let container = resources
                     .containers
                     .iter_mut()
-                    .find(|container| container.name == old.name)
-                {
+                    .find(|container| container.name == old.name);
+                match container {
                     None => resources.containers.push(old.clone()),
                     // After an in-place resize, what admission had set is no longer visible.
-                    Some(container) if twin.edited => {
-                        let resized = container.resources.requests != old.resources.requests;
-                        new.constraints
-                            .unmodeled
-                            .extend(resized.then(|| "spec.containers.resources".into()));
+                    Some(container) if sibling.edited => {
+                        if container.resources.requests != old.resources.requests {
+                            pod.constraints
+                                .unmodeled
+                                .push("spec.containers.resources".into());
+                        }
                     }
                     Some(container) => {
                         container.resources.default_to(&inherited);
@@ -134,12 +135,13 @@ impl Index<'_> {
                 }
             }
         }
-        Arc::make_mut(&mut new.constraints.scheduling).requests = resources.node_requests();
+
+        Arc::make_mut(&mut pod.constraints.scheduling).requests = resources.node_requests();
         // Each pod gets its own ephemeral volumes, wherever it runs.
-        new.claims
+        pod.claims
             .get_or_insert_default()
-            .retain(|claim| !new.ephemeral.contains(&claim.value));
-        new
+            .retain(|claim| !pod.ephemeral.contains(&claim.value));
+        pod
     }
 
     /// Returns the CSI drivers that a pod's existing volumes need on its node.
@@ -154,9 +156,9 @@ impl Index<'_> {
 
 /// Copies the fields that cannot be edited on a pod, because any difference from the template was
 /// made by admission.
-fn inherit_immutable_fields(new: &mut Pod, twin: &Pod) {
-    new.selector.clone_from(&twin.selector);
-    let (new, old) = (&mut new.constraints, &twin.constraints);
+fn inherit_immutable_fields(new: &mut Pod, old: &Pod) {
+    new.selector.clone_from(&old.selector);
+    let (new, old) = (&mut new.constraints, &old.constraints);
     let template = std::mem::replace(&mut new.scheduling, old.scheduling.clone());
     let scheduling = Arc::make_mut(&mut new.scheduling);
     scheduling.labels.clone_from(&template.labels);
@@ -171,23 +173,20 @@ fn inherit_immutable_fields(new: &mut Pod, twin: &Pod) {
 /// resources, and those that came with an injected selector. Others may have been added to the
 /// running pod manually.
 fn inherit_tolerations(new: &mut Pod, old: &Pod, same_template: bool) {
-    let (requests, injected) = (
-        &old.constraints.scheduling.requests,
-        old.selector.len() > new.selector.len(),
-    );
-    let daemon = matches!(old.controller(), Some((Kind::DaemonSet, _)));
-    let all = same_template && (injected || new.constraints.has_runtime_class);
-    let automatic = |toleration: &&Toleration| {
+    let scheduling = &old.constraints.scheduling;
+    let selector_injected = old.selector.len() > new.selector.len();
+    let is_daemon = matches!(old.controller(), Some((Kind::DaemonSet, _)));
+    let inherit_all = same_template && (selector_injected || new.constraints.has_runtime_class);
+    let is_from_admission = |toleration: &&Toleration| {
         let key = toleration.key.as_deref().unwrap_or_default();
-        all || requests.get(key).is_some()
-            || (same_template || daemon) && key.starts_with("node.kubernetes.io/")
+        inherit_all
+            || scheduling.requests.get(key).is_some()
+            || ((same_template || is_daemon) && key.starts_with("node.kubernetes.io/"))
     };
-    let inherited = old
-        .constraints
-        .scheduling
+    let inherited = scheduling
         .tolerations
         .iter()
-        .filter(automatic)
+        .filter(is_from_admission)
         .cloned();
     Arc::make_mut(&mut new.constraints.scheduling)
         .tolerations

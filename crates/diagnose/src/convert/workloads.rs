@@ -14,7 +14,8 @@ use tsunagu_model::volume::ReclaimPolicy;
 /// Larger workloads are not simulated.
 const MAX_REPLICAS: u32 = 5000;
 
-pub(crate) fn key(pod: &observed::Pod) -> Option<WorkloadKey<'_>> {
+/// Returns the Deployment or StatefulSet that a pod belongs to.
+pub(crate) fn workload_key(pod: &Pod) -> Option<WorkloadKey<'_>> {
     match pod.controller()? {
         // A ReplicaSet is named after its Deployment, plus a hash.
         (Kind::ReplicaSet, set) => Some((
@@ -28,33 +29,35 @@ pub(crate) fn key(pod: &observed::Pod) -> Option<WorkloadKey<'_>> {
 }
 
 impl<'s> Index<'s> {
+    /// Returns a workload if the input shows its update strategy.
     fn workload(&self, (kind, namespace, name): WorkloadKey<'_>) -> Option<&'s observed::Workload> {
         self.observed
             .workloads(kind)
             .get(namespace, name)
-            .filter(|item| item.strategy.is_some())
+            .filter(|workload| workload.strategy.is_some())
     }
 
-    /// Whether a Deployment has pods of more than one revision, or none of its latest.
+    /// Returns whether a Deployment has pods of more than one revision, or none of its latest.
     pub(crate) fn is_rolling_out(&self, key: WorkloadKey<'s>) -> bool {
         key.0 == Kind::Deployment && self.revisions(key).len() > 1
     }
 
-    /// Whether a pod is replaced without regard to any other: one of a Job, a DaemonSet, an
+    /// Returns whether a pod is replaced without regard to any other: one of a Job, a DaemonSet, an
     /// operator, or a ReplicaSet that no Deployment is resizing. It is simulated as a workload with
     /// one replica.
     fn is_independent(&self, pod: &'s Pod) -> bool {
-        let Some(key) = key(pod) else {
+        let Some(key) = workload_key(pod) else {
             return pod.controller().is_some();
         };
         let standalone =
             |set: &observed::Workload| key.0 == Kind::Deployment && set.deployment().is_none();
         self.observed.controller_of(pod).is_some_and(standalone)
-            || self
-                .workload(key)
-                .is_some_and(|item| item.partial || item.paused && self.is_rolling_out(key))
+            || self.workload(key).is_some_and(|workload| {
+                workload.partial || workload.paused && self.is_rolling_out(key)
+            })
     }
 
+    /// Builds the single-replica workload that replaces an independent pod.
     fn independent_workload(&self, pod: &Pod) -> Option<Workload> {
         let waits_for_termination = match pod.controller()?.0 {
             Kind::ReplicaSet => false,
@@ -72,10 +75,8 @@ impl<'s> Index<'s> {
                 max_unavailable: 0,
             }
         };
-        let template = self.template(
-            &self.replacement(pod),
-            &Vec::from_iter(self.drivers_of(pod)),
-        )?;
+        let drivers: Vec<&str> = self.drivers_of(pod).collect();
+        let template = self.template_spec(&self.replacement(pod), &drivers)?;
         Some(new_workload(kind, 1, template, Vec::new()))
     }
 
@@ -86,55 +87,52 @@ impl<'s> Index<'s> {
             .observed
             .controller_of(pod)
             .and_then(|owner| owner.update_revision.as_deref());
-        latest
-            .map(|latest| pod.revision_hash().unwrap_or(latest))
-            .or(pod.controller().unzip().1)
-            .unwrap_or_default()
+        match latest {
+            Some(latest) => pod.revision_hash().unwrap_or(latest),
+            None => pod.controller().map_or("", |(_, name)| name),
+        }
     }
 
     /// Returns the revisions that have pods, plus the latest, oldest first. Without manifests, the
     /// latest is the youngest that still has an active pod.
     pub(crate) fn revisions(&self, key: WorkloadKey<'s>) -> Vec<&'s str> {
-        let (pods, manifest) = (self.replicas(key), self.workload(key));
+        let pods = self.replicas(key);
+        let manifest = self.workload(key);
         let latest = self
             .newest_set(key)
             .map(|set| set.meta.name.as_str())
             .or_else(|| manifest?.update_revision.as_deref());
-        let base = manifest.and_then(|item| item.current_revision.as_deref());
-        let mut all: Vec<&str> = pods
+        let current = manifest.and_then(|workload| workload.current_revision.as_deref());
+        let mut revisions: Vec<&str> = pods
             .iter()
             .map(|pod| self.revision(pod))
             .chain(latest)
             .collect();
-        all.sort_unstable();
-        all.dedup();
-        all.sort_by_cached_key(|&revision| {
+        revisions.sort_unstable();
+        revisions.dedup();
+        revisions.sort_by_cached_key(|&revision| {
             let pods = || pods.iter().filter(|pod| self.revision(pod) == revision);
-            let (active, age) = (
-                pods().any(|pod| pod.meta.deleted.is_none()),
-                pods()
-                    .map(|pod| pod.meta.creation_timestamp.min_age_secs)
-                    .max(),
-            );
+            let active = pods().any(|pod| pod.meta.deleted.is_none());
+            let age = pods()
+                .map(|pod| pod.meta.creation_timestamp.min_age_secs)
+                .max();
             (
                 Some(revision) == latest,
-                Some(revision) != base,
+                Some(revision) != current,
                 active,
                 Reverse(age),
             )
         });
-        all
+        revisions
     }
 
     /// Builds a new pod of a workload's latest revision.
     pub(crate) fn latest_pod(&self, key: WorkloadKey<'s>) -> Option<Pod> {
-        self.pod_of_revision(
-            key,
-            self.revisions(key).last().copied().unwrap_or_default(),
-            true,
-        )
+        let latest = self.revisions(key).last().copied().unwrap_or_default();
+        self.pod_of_revision(key, latest, true)
     }
 
+    /// Builds a new pod of a revision from its template, or else by copying an existing pod.
     fn pod_of_revision(&self, key: WorkloadKey<'s>, revision: &str, latest: bool) -> Option<Pod> {
         let (kind, namespace, name) = key;
         let existing = self
@@ -156,95 +154,82 @@ impl<'s> Index<'s> {
         if let Some(owner) = owner {
             return Some(self.new_pod(owner, existing.or(self.replicas(key).first().copied())));
         }
+
         let mut copy = self.copy_of(existing?);
-        copy.node = manifest.and_then(|item| item.template.node.clone());
-        let suffix = format!("-{}", copy.meta.name);
-        copy.claims
-            .get_or_insert_default()
-            .retain(|claim| kind != Kind::StatefulSet || !claim.value.ends_with(&suffix));
+        copy.node = manifest.and_then(|workload| workload.template.node.clone());
+        let claims = copy.claims.get_or_insert_default();
+        if kind == Kind::StatefulSet {
+            // PVCs from `volumeClaimTemplates` belong to one ordinal only.
+            let suffix = format!("-{}", copy.meta.name);
+            claims.retain(|claim| !claim.value.ends_with(&suffix));
+        }
         Some(copy)
     }
 
     /// Returns the `volumeClaimTemplates`. Without a manifest, they are inferred from PVCs named
     /// after a pod.
     fn claim_templates(&self, key: WorkloadKey<'s>) -> Vec<ClaimSpec> {
-        if let Some(manifest) = self.observed.manifest(key.0, key.1, key.2) {
+        let (kind, namespace, workload_name) = key;
+        if let Some(manifest) = self.observed.manifest(kind, namespace, workload_name) {
             return manifest
                 .claim_templates
                 .iter()
-                .filter_map(|item| Some(objects::claim(item, None)?.spec))
+                .filter_map(|template| Some(objects::claim(template, None)?.spec))
                 .collect();
         }
-        let Some(&pod) = self
-            .replicas(key)
-            .first()
-            .filter(|_| key.0 == Kind::StatefulSet)
-        else {
+        let (Kind::StatefulSet, Some(&pod)) = (kind, self.replicas(key).first()) else {
             return Vec::new();
         };
         let suffix = format!("-{}", pod.meta.name);
         let infer = |claim: &str| {
-            Some(
-                Claim::pending(
-                    objects::namespace(pod)?,
-                    name(claim.strip_suffix(&suffix)?)?,
-                )
-                .spec,
-            )
+            let template_name = name(claim.strip_suffix(&suffix)?)?;
+            Some(Claim::pending(objects::namespace(pod)?, template_name).spec)
         };
         pod.claim_names().filter_map(infer).collect()
     }
 
     /// Returns the strategy and replica count. Without a manifest, they are inferred from the pods.
     fn strategy(&self, key: WorkloadKey<'s>, revisions: &[&str]) -> Option<(WorkloadKind, u32)> {
+        if let Some(manifest) = self.workload(key) {
+            return Some((manifest.strategy?, manifest.replicas));
+        }
         let pods = self.replicas(key);
-        Some(match self.workload(key) {
-            Some(manifest) => (manifest.strategy?, manifest.replicas),
-            None if key.0 == Kind::StatefulSet => (
-                WorkloadKind::StatefulSet,
-                pods.iter()
-                    .filter_map(|pod| ordinal(pod))
-                    .max()
-                    .unwrap_or(0)
-                    + 1,
-            ),
-            None => {
-                let count = |revision: &&str| {
-                    pods.iter()
-                        .filter(|pod| self.revision(pod) == *revision && pod.meta.deleted.is_none())
-                        .count()
-                };
-                let replicas = revisions.iter().map(count).max().unwrap_or(1).max(1) as u32;
-                (
-                    WorkloadKind::RollingUpdate {
-                        max_surge: replicas.div_ceil(4),
-                        max_unavailable: replicas / 4,
-                    },
-                    replicas,
-                )
-            }
-        })
+        if key.0 == Kind::StatefulSet {
+            let last_ordinal = pods.iter().filter_map(|pod| ordinal(pod)).max();
+            return Some((WorkloadKind::StatefulSet, last_ordinal.unwrap_or(0) + 1));
+        }
+        let count = |revision: &&str| {
+            pods.iter()
+                .filter(|pod| self.revision(pod) == *revision && pod.meta.deleted.is_none())
+                .count()
+        };
+        let replicas = revisions.iter().map(count).max().unwrap_or(1).max(1) as u32;
+        // Both limits default to 25%.
+        let kind = WorkloadKind::RollingUpdate {
+            max_surge: replicas.div_ceil(4),
+            max_unavailable: replicas / 4,
+        };
+        Some((kind, replicas))
     }
 
     /// Converts a Deployment or StatefulSet, which the model will know as `model_name`.
-    fn convert(
+    fn convert_workload(
         &self,
         key: WorkloadKey<'s>,
         revisions: &[&str],
         model_name: &Name,
     ) -> Option<Workload> {
-        let drivers = Vec::from_iter(
-            self.replicas(key)
-                .iter()
-                .take(1)
-                .flat_map(|pod| self.drivers_of(pod)),
-        );
+        let drivers: Vec<&str> = match self.replicas(key).first() {
+            Some(pod) => self.drivers_of(pod).collect(),
+            None => Vec::new(),
+        };
         let template = |revision: &str, latest| {
             Some(PodSpec {
                 name: model_name.clone(),
-                ..self.template(&self.pod_of_revision(key, revision, latest)?, &drivers)?
+                ..self.template_spec(&self.pod_of_revision(key, revision, latest)?, &drivers)?
             })
         };
+
         let (latest, older) = revisions.split_last().unwrap_or((&"", &[]));
         let (kind, replicas) = self
             .strategy(key, revisions)
@@ -261,19 +246,22 @@ impl<'s> Index<'s> {
                 .old_templates
                 .push((number, template(revision, false)?.into()));
         }
+
         let manifest = self.workload(key);
-        workload.spec.stateful_set_policy = manifest.map(|item| item.stateful).unwrap_or_default();
+        workload.spec.stateful_set_policy = manifest
+            .map(|manifest| manifest.stateful)
+            .unwrap_or_default();
         workload.spec.when_scaled =
-            objects::policy(manifest.and_then(|item| item.when_scaled.value()));
+            objects::policy(manifest.and_then(|manifest| manifest.when_scaled.value()));
         workload.spec.when_deleted =
-            objects::policy(manifest.and_then(|item| item.when_deleted.value()));
+            objects::policy(manifest.and_then(|manifest| manifest.when_deleted.value()));
         Some(workload)
     }
 }
 
 /// Appends the workloads of a slice, the scaled one first, and returns the owner of each of its
 /// pods.
-pub(super) fn add<'s>(
+pub(super) fn add_workloads<'s>(
     index: &Index<'s>,
     slice: &Slice<'s>,
     workloads: &mut Vec<Workload>,
@@ -283,28 +271,29 @@ pub(super) fn add<'s>(
         .pods
         .iter()
         .filter(|pod| !index.is_independent(pod) && !pod.finished());
-    for key in slice
-        .scaled
-        .map(observed::Workload::key)
+    let scaled = slice.scaled.map(observed::Workload::key);
+    for key in scaled
         .into_iter()
-        .chain(managed.filter_map(|pod| key(pod)))
+        .chain(managed.filter_map(|pod| workload_key(pod)))
     {
         if added.contains_key(&key) {
             continue;
         }
         // In the model a Deployment and a StatefulSet cannot share a name.
-        let taken = key.0 == Kind::Deployment
-            && (index.workload((Kind::StatefulSet, key.1, key.2)).is_some()
-                || !index.replicas((Kind::StatefulSet, key.1, key.2)).is_empty());
-        let model_name = if taken {
-            name(&format!("{}.deployment", key.2))
+        let (kind, namespace, workload_name) = key;
+        let stateful_set = (Kind::StatefulSet, namespace, workload_name);
+        let name_taken = kind == Kind::Deployment
+            && (index.workload(stateful_set).is_some() || !index.replicas(stateful_set).is_empty());
+        let model_name = if name_taken {
+            name(&format!("{workload_name}.deployment"))?
         } else {
-            name(key.2)
-        }?;
+            name(workload_name)?
+        };
         let revisions = index.revisions(key);
-        workloads.push(index.convert(key, &revisions, &model_name)?);
+        workloads.push(index.convert_workload(key, &revisions, &model_name)?);
         added.insert(key, (model_name, revisions));
     }
+
     let owner = |&pod: &&'s Pod| {
         if pod.finished() || index.observed.last_attempt(pod).is_some() {
             return None;
@@ -317,11 +306,11 @@ pub(super) fn add<'s>(
                 ordinal: 0,
             });
         }
-        let key = key(pod)?;
+        let key = workload_key(pod)?;
         let (workload, revisions) = added.get(&key)?;
         let revision = revisions
             .iter()
-            .position(|item| *item == index.revision(pod))? as u32;
+            .position(|revision| *revision == index.revision(pod))? as u32;
         let ordinal = ordinal(pod)
             .filter(|_| key.0 == Kind::StatefulSet)
             .unwrap_or(0);
@@ -338,13 +327,13 @@ fn new_workload(
     kind: WorkloadKind,
     replicas: u32,
     template: PodSpec,
-    claims: Vec<ClaimSpec>,
+    claim_templates: Vec<ClaimSpec>,
 ) -> Workload {
     let spec = WorkloadSpec {
         kind,
         replicas,
         template,
-        claim_templates: claims,
+        claim_templates,
         when_scaled: ReclaimPolicy::Retain,
         when_deleted: ReclaimPolicy::Retain,
         stateful_set_policy: Default::default(),
@@ -359,12 +348,7 @@ fn new_workload(
 }
 
 /// Returns the ordinal at the end of a pod's name.
-pub(crate) fn ordinal(pod: &observed::Pod) -> Option<u32> {
-    pod.meta
-        .name
-        .rsplit('-')
-        .next()?
-        .parse::<u16>()
-        .ok()
-        .map(u32::from)
+pub(crate) fn ordinal(pod: &Pod) -> Option<u32> {
+    let suffix = pod.meta.name.rsplit('-').next()?;
+    suffix.parse::<u16>().ok().map(u32::from)
 }

@@ -14,6 +14,7 @@ const BINDER_QUIET_SECS: u64 = 45;
 /// `EventCorrelator`).
 const THROTTLED_INTERVAL_SECS: u64 = 330;
 
+/// The lifecycle state of a PVC.
 pub(crate) enum ClaimState<'s> {
     Pending,
     Bound,
@@ -26,11 +27,13 @@ pub(crate) enum ClaimState<'s> {
 pub(crate) struct Expansion<'s> {
     /// Whether only the file system resize remains.
     pub(crate) controller_expanded: bool,
+    /// The latest event that reports a failed resize.
     pub(crate) failed: Option<&'s Event>,
     /// A PVC condition that reports a resize error.
     pub(crate) error_condition: Option<&'s Fact<String>>,
     /// Seconds since an event first reported the expansion.
-    pub(crate) since: Option<u64>,
+    pub(crate) age_secs: Option<u64>,
+    /// The input line that shows the expansion.
     pub(crate) line: u32,
 }
 
@@ -65,7 +68,7 @@ impl Evidence<'_> {
             VolumeTaken,
             VolumeMismatch,
         ];
-        let bound = [
+        let implies_bound = [
             Provisioned,
             ResizeFailed,
             ResizeOnNode,
@@ -73,26 +76,28 @@ impl Evidence<'_> {
             Resizing,
             ResizeRejected,
         ];
-        if let Some(last) = self.latest_event(claim, &[&failures[..], &bound].concat()) {
+        if let Some(last) = self.latest_event(claim, &[&failures[..], &implies_bound].concat()) {
             return failures.contains(&last.message.kind);
         }
+
         // The PV controller repeats this event every 15 s while it waits. If it has stopped, the
         // volume was provisioned.
-        self.latest_event(claim, &[ExternalProvisioning])
-            .is_none_or(|request_event| {
-                request_event.last_seen.min_age_secs.is_none_or(|ago| {
-                    ago < BINDER_QUIET_SECS
-                        || ago < THROTTLED_INTERVAL_SECS
-                            && request_event.first_seen.min_age_secs > Some(ago + 60)
-                })
-            })
+        let Some(request) = self.latest_event(claim, &[ExternalProvisioning]) else {
+            return true;
+        };
+        request.last_seen.min_age_secs.is_none_or(|age| {
+            age < BINDER_QUIET_SECS
+                || (age < THROTTLED_INTERVAL_SECS
+                    && request.first_seen.min_age_secs > Some(age + 60))
+        })
     }
 
+    /// Returns the expansion of a PVC that is in progress, if any.
     fn expansion<'a>(&'a self, claim: &'a Claim) -> Option<Expansion<'a>> {
-        let done = self.latest_event(claim, &[MessageKind::Resized]);
+        let resized = self.latest_event(claim, &[MessageKind::Resized]);
         let event = |kind| {
             self.latest_event(claim, &[kind])
-                .filter(|event| done.is_none_or(|done| done.is_older_than(event)))
+                .filter(|event| resized.is_none_or(|resized| resized.is_older_than(event)))
         };
         let condition = |name| {
             claim
@@ -100,48 +105,55 @@ impl Evidence<'_> {
                 .iter()
                 .find(|fact| fact.value.contains(name))
         };
-        let larger = |size: &&Fact<Size>| {
+        let exceeds_capacity = |size: &&Fact<Size>| {
             let capacity = claim.capacity.value().and_then(Size::quantity);
             capacity
                 .zip(size.value.quantity())
                 .is_some_and(|(capacity, size)| size > capacity)
         };
-        let volume = self
+
+        let volume_capacity = self
             .index
             .volume_of(claim)
-            .filter(|volume| volume.provisioned != Some(false));
-        let expanded = (condition(ResizeCondition::FileSystemResizePending.as_str())
-            .map(|fact| fact.line))
-        .or(event(MessageKind::ResizeOnNode).map(|event| event.lines.0))
-        .or(volume
-            .and_then(|volume| volume.capacity.as_ref())
-            .filter(larger)
-            .map(|size| size.line));
-        let (failed, error_condition) =
-            (event(MessageKind::ResizeFailed), condition("ResizeError"));
-        let requested = claim.request.as_ref().filter(larger).map(|size| size.line);
-        let requested = requested.or(error_condition
-            .or(condition(ResizeCondition::Resizing.as_str()))
-            .map(|fact| fact.line));
-        let reported = failed.or(event(MessageKind::Resizing));
-        let line = expanded
-            .or(requested)
-            .or(reported.map(|event| event.lines.0))?;
+            .filter(|volume| volume.provisioned != Some(false))
+            .and_then(|volume| volume.capacity.as_ref());
+        let expanded_line = condition(ResizeCondition::FileSystemResizePending.as_str())
+            .map(|fact| fact.line)
+            .or(event(MessageKind::ResizeOnNode).map(|event| event.lines.0))
+            .or(volume_capacity
+                .filter(exceeds_capacity)
+                .map(|size| size.line));
+
+        let error_condition = condition("ResizeError");
+        let resize_condition = error_condition.or(condition(ResizeCondition::Resizing.as_str()));
+        let requested_line = claim
+            .request
+            .as_ref()
+            .filter(exceeds_capacity)
+            .map(|size| size.line)
+            .or(resize_condition.map(|fact| fact.line));
+
+        let failed = event(MessageKind::ResizeFailed);
+        let event_line = failed
+            .or(event(MessageKind::Resizing))
+            .map(|event| event.lines.0);
+        let line = expanded_line.or(requested_line).or(event_line)?;
+
         // Events remain for an hour after the expansion has finished.
-        if requested.is_none()
+        if requested_line.is_none()
             && claim.request.is_some()
             && claim.capacity.value().is_some_and(|size| !size.is_blank())
         {
             return None;
         }
-        let since = event(MessageKind::ResizeOnNode)
+        let age_secs = event(MessageKind::ResizeOnNode)
             .or(event(MessageKind::Resizing))
             .and_then(|event| event.first_seen.min_age_secs);
         Some(Expansion {
-            controller_expanded: expanded.is_some(),
+            controller_expanded: expanded_line.is_some(),
             failed,
             error_condition,
-            since,
+            age_secs,
             line,
         })
     }
@@ -164,7 +176,7 @@ impl Evidence<'_> {
     /// Like `is_known_unused`, but for running consumers, which a node's `volumesInUse` also
     /// reveals.
     pub(crate) fn is_known_idle(&self, claim: &Claim) -> bool {
-        let uses = |handle: &str, node: &Node| {
+        let may_use = |handle: &str, node: &Node| {
             node.volumes_in_use.as_ref().is_none_or(|in_use| {
                 in_use
                     .iter()
@@ -178,7 +190,7 @@ impl Evidence<'_> {
         self.is_known_unused(claim)
             || handle.is_some_and(|handle| {
                 !self.observed.nodes.is_empty()
-                    && !self.observed.nodes.iter().any(|node| uses(handle, node))
+                    && !self.observed.nodes.iter().any(|node| may_use(handle, node))
             })
     }
 }

@@ -47,43 +47,42 @@ impl Evidence<'_> {
                 && self
                     .latest_event(pod, &[MessageKind::NodeNotReady])
                     .is_some();
-            return (
-                name.into(),
-                if health == NodeHealth::Unknown && unreachable {
-                    NodeHealth::NotReady
-                } else {
-                    health
-                },
-            );
+            if health == NodeHealth::Unknown && unreachable {
+                return (name.into(), NodeHealth::NotReady);
+            }
+            return (name.into(), health);
         }
-        let may_hold = |node: &str| {
-            let mut volumes = self
-                .observed
-                .events
-                .iter()
-                .filter_map(|event| event.message.get("volume"));
-            let shown = self.observed.lists(Kind::VolumeAttachment)
-                && !self.observed.attachments.is_empty()
-                || volumes.any(|volume| !self.index.attachments(volume).is_empty());
-            !shown
-                || self
-                    .observed
-                    .attachments
-                    .iter()
-                    .any(|attachment| text(&attachment.node) == Some(node))
-        };
-        if pod.status.is(PodStatus::Terminating)
-            && let [node] = self
+
+        if pod.status.is(PodStatus::Terminating) {
+            let mut not_ready = self
                 .observed
                 .nodes
                 .iter()
-                .filter(|node| node.is_not_ready())
-                .collect::<Vec<_>>()[..]
-            && may_hold(&node.meta.name)
-        {
-            return (node.meta.name.clone(), NodeHealth::NotReady);
+                .filter(|node| node.is_not_ready());
+            if let (Some(node), None) = (not_ready.next(), not_ready.next())
+                && self.may_have_attachments(&node.meta.name)
+            {
+                return (node.meta.name.clone(), NodeHealth::NotReady);
+            }
         }
         (String::new(), NodeHealth::Unknown)
+    }
+
+    /// Returns `false` if the input shows the relevant VolumeAttachments and none is to this node.
+    fn may_have_attachments(&self, node: &str) -> bool {
+        let attachments = &self.observed.attachments;
+        let mut volumes_in_events = self
+            .observed
+            .events
+            .iter()
+            .filter_map(|event| event.message.get("volume"));
+        let attachments_known = (self.observed.lists(Kind::VolumeAttachment)
+            && !attachments.is_empty())
+            || volumes_in_events.any(|volume| !self.index.attachments(volume).is_empty());
+        !attachments_known
+            || attachments
+                .iter()
+                .any(|attachment| text(&attachment.node) == Some(node))
     }
 
     /// Returns the lines about a pod that show that its node was unreachable at some point.
@@ -106,37 +105,35 @@ impl Evidence<'_> {
     }
 
     /// Returns whether a pod on an unreachable node was just deleted for a reason other than its
-    /// toleration expiring, which means that someone is intervening. `replaced` is the age in
-    /// seconds of its replacement, if there is one.
-    pub(crate) fn deleted_early(&self, pod: &Pod, replaced: Option<u64>) -> bool {
-        let marked = self
+    /// toleration expiring, which means that someone is intervening. `replacement_age` is the age
+    /// in seconds of its replacement, if there is one.
+    pub(crate) fn was_deleted_early(&self, pod: &Pod, replacement_age: Option<u64>) -> bool {
+        let deletion = pod.meta.deleted.as_ref();
+        let deletion_age = self
             .latest_event(pod, &[MessageKind::Evicting])
-            .and_then(|event| event.last_seen.min_age_secs);
-        let deleted = marked
-            .or(pod
-                .meta
-                .deleted
-                .as_ref()
-                .and_then(|deleted| deleted.value.min_age_secs))
-            .or(replaced);
-        let Some(deleted) =
-            deleted.filter(|ago| *ago < 60 && self.lifecycle(pod) == PodLifecycle::Terminating)
-        else {
+            .and_then(|event| event.last_seen.min_age_secs)
+            .or(deletion.and_then(|deleted| deleted.value.min_age_secs))
+            .or(replacement_age);
+        let Some(deletion_age) = deletion_age else {
             return false;
         };
+        if deletion_age >= 60 || self.lifecycle(pod) != PodLifecycle::Terminating {
+            return false;
+        }
         let NoExecuteToleration::For(tolerated) = pod.constraints.unreachable_toleration() else {
             return true;
         };
+
         // The toleration period starts when the node is marked NotReady, and restarts with each new
         // controller.
-        let starts = self.events_of(pod).filter(|event| {
+        let timer_starts = self.events_of(pod).filter(|event| {
             matches!(
                 event.message.kind,
                 MessageKind::NodeNotReady | MessageKind::EvictionCancelled
             )
         });
-        !starts
-            .filter_map(|event| event.last_seen.min_age_secs?.checked_sub(deleted))
-            .any(|stayed| stayed.abs_diff(tolerated.as_secs_ceil()) <= 30)
+        !timer_starts
+            .filter_map(|event| event.last_seen.min_age_secs?.checked_sub(deletion_age))
+            .any(|waited| waited.abs_diff(tolerated.as_secs_ceil()) <= 30)
     }
 }

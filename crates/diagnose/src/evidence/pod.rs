@@ -77,8 +77,7 @@ impl<'s> Evidence<'s> {
                 PodLifecycle::Unscheduled
             }
             (Some(MessageKind::Unschedulable | MessageKind::BindingFailed), Some(scheduled)) => {
-                let last = last.filter(|last| scheduled.is_older_than(last));
-                if last.is_some() {
+                if last.is_some_and(|last| scheduled.is_older_than(last)) {
                     PodLifecycle::Unscheduled
                 } else {
                     PodLifecycle::Scheduled
@@ -95,7 +94,7 @@ impl<'s> Evidence<'s> {
                             | MessageKind::ClaimLost
                     )
                 };
-                let mounts = |event: &Event| {
+                let implies_scheduled = |event: &Event| {
                     !is_claim_error(event)
                         && !matches!(
                             event.message.kind,
@@ -104,7 +103,10 @@ impl<'s> Evidence<'s> {
                                 | MessageKind::PodCreated
                         )
                 };
-                match (self.newest(pod, is_claim_error), self.newest(pod, mounts)) {
+                match (
+                    self.newest(pod, is_claim_error),
+                    self.newest(pod, implies_scheduled),
+                ) {
                     (_, Some(_)) => PodLifecycle::Scheduled,
                     (Some(_), None) => PodLifecycle::Unscheduled,
                     (None, None) => PodLifecycle::Unknown,
@@ -122,8 +124,8 @@ impl<'s> Evidence<'s> {
         let confirmed = pod.status.is_some()
             || self.observed.has_all_events(Kind::Pod, &pod.meta.name)
                 && self.node_lost_evidence(pod).is_none();
-        Some(self.lifecycle(pod)).filter(|state| {
-            confirmed && !matches!(state, PodLifecycle::Unscheduled | PodLifecycle::Unknown)
+        Some(self.lifecycle(pod)).filter(|lifecycle| {
+            confirmed && !matches!(lifecycle, PodLifecycle::Unscheduled | PodLifecycle::Unknown)
         })
     }
 
@@ -171,7 +173,7 @@ impl<'s> Evidence<'s> {
     /// Returns the latest unresolved error for each volume of a scheduled pod, newest first.
     pub(crate) fn volume_errors(&self, pod: &Pod) -> Vec<&'s Event> {
         let mounted = self.mounted(pod);
-        let mut last: BTreeMap<Option<&str>, &Event> = BTreeMap::new();
+        let mut latest: BTreeMap<Option<&str>, &Event> = BTreeMap::new();
         for event in self.events_of(pod) {
             let kind = event.message.kind;
             let about_volume = kind.is_multi_attach()
@@ -179,24 +181,25 @@ impl<'s> Evidence<'s> {
                     kind,
                     MessageKind::Attached | MessageKind::AttachFailed | MessageKind::MountFailed
                 );
-            if kind == MessageKind::ConfigMissing
-                || about_volume && mounted.is_none_or(|mounted| !event.is_older_than(mounted))
-            {
+            let is_unresolved =
+                about_volume && mounted.is_none_or(|mounted| !event.is_older_than(mounted));
+            if kind == MessageKind::ConfigMissing || is_unresolved {
                 // On a tie, prefer the event of the later step.
                 let step = |event: &Event| {
                     [MessageKind::Attached, MessageKind::MountFailed]
                         .iter()
                         .position(|kind| *kind == event.message.kind)
                 };
-                let known = last.entry(event.message.get("volume")).or_insert(event);
-                if known.is_older_than(event)
-                    || !event.is_older_than(known) && step(event) >= step(known)
+                let current = latest.entry(event.message.get("volume")).or_insert(event);
+                if current.is_older_than(event)
+                    || !event.is_older_than(current) && step(event) >= step(current)
                 {
-                    *known = event;
+                    *current = event;
                 }
             }
         }
-        last.retain(|volume, event| {
+
+        latest.retain(|volume, event| {
             let attachment = volume
                 .zip(pod.node_name())
                 .and_then(|(volume, node)| self.attachment(volume, node));
@@ -206,7 +209,8 @@ impl<'s> Evidence<'s> {
                 });
             event.message.kind != MessageKind::Attached && !attached
         });
-        let mut errors: Vec<&Event> = last.into_values().collect();
+
+        let mut errors: Vec<&Event> = latest.into_values().collect();
         if errors.iter().any(|event| !event.is_outdated()) {
             // Multi-Attach is reported only once, whereas other errors repeat while they last.
             errors.retain(|event| !event.is_outdated() || event.message.kind.is_multi_attach());
@@ -226,28 +230,27 @@ impl<'s> Evidence<'s> {
 
     /// Returns another pod that uses this PVC on a different node.
     pub(crate) fn consumer_on_other_node(&self, pod: &Pod, claim: &str) -> Option<&'s Pod> {
-        let users = self.index.consumers(&pod.meta.namespace, claim);
-        let others = users.filter(|user| {
-            user.meta.name != pod.meta.name
-                && user.node_name().is_some()
-                && user.node_name() != pod.node_name()
-        });
-        let order = [
+        const PREFERENCE: [PodLifecycle; 5] = [
             PodLifecycle::Running,
             PodLifecycle::Failing,
             PodLifecycle::Terminating,
             PodLifecycle::Scheduled,
             PodLifecycle::Finished,
         ];
-        let ranked = others.filter_map(|user| {
-            Some((
-                order
-                    .iter()
-                    .position(|state| *state == self.lifecycle(user))?,
-                user,
-            ))
-        });
-        ranked.min_by_key(|(rank, _)| *rank).map(|(_, user)| user)
+        self.index
+            .consumers(&pod.meta.namespace, claim)
+            .filter(|other| {
+                other.meta.name != pod.meta.name
+                    && other.node_name().is_some()
+                    && other.node_name() != pod.node_name()
+            })
+            .filter_map(|other| {
+                let lifecycle = self.lifecycle(other);
+                let rank = PREFERENCE.iter().position(|state| *state == lifecycle)?;
+                Some((rank, other))
+            })
+            .min_by_key(|(rank, _)| *rank)
+            .map(|(_, other)| other)
     }
 
     /// Returns the PVCs that a pod mounts, according to its spec or to the PVCs, or inferred
@@ -259,27 +262,25 @@ impl<'s> Evidence<'s> {
                 .filter_map(|name| self.observed.claims.get(&pod.meta.namespace, name))
                 .collect();
         }
-        let all = || {
+
+        let candidates = || {
             self.observed
                 .claims
                 .iter()
                 .filter(|claim| claim.meta.may_be_in(&pod.meta.namespace))
         };
-        let uses = |claim: &&Claim| {
-            claim
-                .used_by
-                .as_ref()
-                .is_some_and(|users| users.value.contains(&pod.meta.name))
+        let names_pod = |claim: &&Claim| {
+            let used_by = claim.used_by.as_ref();
+            used_by.is_some_and(|pods| pods.value.contains(&pod.meta.name))
                 || self
-                    .newest(*claim, |event| {
-                        event.message.get("pod") == Some(&pod.meta.name)
-                    })
-                    .is_some()
+                    .events_of(*claim)
+                    .any(|event| event.message.get("pod") == Some(&pod.meta.name))
         };
-        let using: Vec<&Claim> = all().filter(uses).collect();
-        if !using.is_empty() || self.observed.pods.get("", &pod.meta.name).is_none() {
-            return using;
+        let claims: Vec<&Claim> = candidates().filter(names_pod).collect();
+        if !claims.is_empty() || self.observed.pods.get("", &pod.meta.name).is_none() {
+            return claims;
         }
+
         let mut others = self
             .observed
             .pods
@@ -302,8 +303,9 @@ impl<'s> Evidence<'s> {
                 }
                 (_, None) => true,
             };
-            return all().filter(fits).take(2).collect();
+            return candidates().filter(fits).take(2).collect();
         }
+
         // A pod that has started does not use a pending PVC.
         let unbound = self.scheduler_message(pod).is_some_and(|(message, _)| {
             reasons(&message.text)
@@ -314,7 +316,7 @@ impl<'s> Evidence<'s> {
             && self.lifecycle(pod) == PodLifecycle::Unscheduled
             && others.all(|other| self.lifecycle(other) != PodLifecycle::Unscheduled)
         {
-            return all()
+            return candidates()
                 .filter(|claim| claim.used_by.is_none() && self.is_pending(claim))
                 .take(2)
                 .collect();
@@ -329,7 +331,7 @@ pub(crate) fn may_finish(pod: &Pod) -> bool {
     match pod.owner.value() {
         Some(owner) => owner.as_ref().is_some_and(|owner| owner.kind == Kind::Job),
         None => {
-            owner(&pod.meta.name).is_none()
+            infer_owner(&pod.meta.name).is_none()
                 && pod
                     .meta
                     .name
@@ -347,20 +349,17 @@ fn is_generated(part: &str) -> bool {
 }
 
 /// Infers the owning StatefulSet or ReplicaSet from the name of a pod.
-pub(crate) fn owner(pod: &str) -> Option<Owner> {
+pub(crate) fn infer_owner(pod: &str) -> Option<Owner> {
     let (rest, suffix) = pod.rsplit_once('-')?;
     if suffix.len() < 4 && suffix.parse::<u16>().is_ok() {
         return Some(Owner::new(Kind::StatefulSet, rest));
     }
     let (_, hash) = rest.rsplit_once('-')?;
     // The pods of a CronJob have the minutes since 1970 where those of a Deployment have a hash.
-    let minutes = hash.len() == 8 && hash.parse::<u32>().is_ok();
-    (!minutes
-        && suffix.len() == 5
-        && is_generated(suffix)
-        && (8..=10).contains(&hash.len())
-        && is_generated(hash))
-    .then(|| Owner::new(Kind::ReplicaSet, rest))
+    let is_timestamp = hash.len() == 8 && hash.parse::<u32>().is_ok();
+    let is_template_hash = !is_timestamp && (8..=10).contains(&hash.len()) && is_generated(hash);
+    (is_template_hash && suffix.len() == 5 && is_generated(suffix))
+        .then(|| Owner::new(Kind::ReplicaSet, rest))
 }
 
 /// Returns the Deployment or StatefulSet behind an object such as `pod/web-0` or
@@ -371,14 +370,13 @@ pub(crate) fn workload_of(
     object: &str,
 ) -> Option<(Kind, String)> {
     let controller = match object.strip_prefix("pod/") {
-        Some(name) => match observed
-            .pods
-            .get(namespace, name)
-            .and_then(|pod| pod.owner.value())
-        {
-            Some(observed) => observed.clone()?,
-            None => owner(name)?,
-        },
+        Some(name) => {
+            let pod = observed.pods.get(namespace, name);
+            match pod.and_then(|pod| pod.owner.value()) {
+                Some(owner) => owner.clone()?,
+                None => infer_owner(name)?,
+            }
+        }
         None => Owner::parse(object)?,
     };
     match controller.kind {

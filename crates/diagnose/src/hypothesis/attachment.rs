@@ -2,9 +2,10 @@
 //! pod uses it there.
 
 use super::objects::{assume, assumed, observed_or_default};
+use super::pod::unmounting_since;
 use super::question::Question;
-use super::{HypothesisBuilder, MAX_NEIGHBORS, Symptom};
-use crate::evidence::{NodeHealth, PodLifecycle, may_finish, owner};
+use super::{HypothesisBuilder, MAX_NEIGHBORS, PERSISTENT_ERROR_SECS, SLOW_CALL_SECS, Symptom};
+use crate::evidence::{NodeHealth, PodLifecycle, infer_owner, may_finish};
 use tsunagu_kubectl::message::{Fault, MessageKind};
 use tsunagu_kubectl::observed::{
     AccessModeList, Event, Kind, Pod, Volume, VolumeStatus, When, non_empty,
@@ -25,8 +26,22 @@ struct HeldVolume<'s> {
     event: Option<&'s Event>,
 }
 
+impl HeldVolume<'_> {
+    /// Returns whether the event says that another pod used the volume. That pod was deleted at
+    /// some point since, possibly just now.
+    fn was_in_use(&self) -> bool {
+        self.event.is_some_and(|event| {
+            matches!(
+                event.message.kind,
+                MessageKind::UsedByPods | MessageKind::UsedByOthers
+            )
+        })
+    }
+}
+
 impl HypothesisBuilder<'_> {
-    pub(super) fn held_by_other_node(
+    /// Attaches a volume of `pod` to another node, and adds the pods that use it there.
+    pub(super) fn add_volume_on_other_node(
         &mut self,
         pod: &Pod,
         id: PodId,
@@ -40,11 +55,12 @@ impl HypothesisBuilder<'_> {
             &mut self.volume(volume).modes,
             AccessModeList::of([AccessMode::ReadWriteOnce]),
         );
-        let attached = evidence
+        let attached_node = evidence
             .attached_elsewhere(&self.volume(volume).meta.name, own_node)
             .and_then(|attachment| non_empty(&attachment.node));
-        let holder = self.holder(pod, &claim, attached, event);
-        let node = match (attached, &holder) {
+
+        let holder = self.find_holder(pod, &claim, attached_node, event);
+        let node = match (attached_node, &holder) {
             (Some(node), _) => node.into(),
             (None, Some((holder, _)))
                 if own_node.is_empty() || evidence.node_of(holder).0 != own_node =>
@@ -52,8 +68,8 @@ impl HypothesisBuilder<'_> {
                 self.resolve_node(holder, placeholder::OTHER_NODE)
             }
             _ => {
-                let named = event.map(|event| event.message.pods()).unwrap_or_default();
-                let mut nodes = named
+                let pod_names = event.map(|event| event.message.pods()).unwrap_or_default();
+                let mut nodes = pod_names
                     .iter()
                     .filter_map(|name| self.observed.pods.get(self.namespace, name)?.node_name());
                 nodes
@@ -63,6 +79,7 @@ impl HypothesisBuilder<'_> {
             }
         };
         self.attach(volume, &node);
+
         let held = HeldVolume {
             pod,
             volume,
@@ -70,11 +87,13 @@ impl HypothesisBuilder<'_> {
             event,
         };
         let Some((holder, mut state)) = holder else {
-            return self.released(&held, None);
+            self.add_pending_detach(&held, None);
+            return;
         };
+
         let in_doubt =
             state != PodLifecycle::Running || evidence.node_lost_evidence(&holder).is_some();
-        let reachable = self.node_reachable(&held.node, Some(&holder), in_doubt);
+        let reachable = self.resolve_node_reachability(&held.node, Some(&holder), in_doubt);
         let finishes = reachable
             && state == PodLifecycle::Running
             && may_finish(&holder)
@@ -94,19 +113,20 @@ impl HypothesisBuilder<'_> {
             let other = self.add_neighbor(other);
             self.mount(other, &claim);
         }
+
         match state {
             PodLifecycle::Terminating if !reachable && holder.running != Some(false) => {
-                let replaced = pod
+                let replacement_age = pod
                     .meta
                     .creation_timestamp
                     .max_age()
                     .or(event.and_then(|event| event.first_seen.max_age()));
-                self.maybe_out_of_service(&holder, &held.node, replaced);
+                self.add_possible_out_of_service_taint(&holder, &held.node, replacement_age);
             }
             PodLifecycle::Terminating | PodLifecycle::Finished | PodLifecycle::Stopped
                 if !finishes =>
             {
-                self.released(&held, Some((&holder, holder_id)))
+                self.add_pending_detach(&held, Some((&holder, holder_id)))
             }
             _ => {}
         }
@@ -115,46 +135,48 @@ impl HypothesisBuilder<'_> {
     /// Returns the pod that uses the volume on the other node, or used it last. Each variant of the
     /// Multi-Attach message implies something different about that pod, and all of them describe
     /// the past.
-    fn holder(
+    fn find_holder(
         &mut self,
         pod: &Pod,
         claim: &str,
         node: Option<&str>,
         event: Option<&Event>,
     ) -> Option<(Pod, PodLifecycle)> {
-        let (evidence, observed) = (self.evidence, self.observed);
-        let mut named = event.map(|event| event.message.pods()).unwrap_or_default();
+        let evidence = self.evidence;
+        let observed = self.observed;
+        let mut pod_names = event.map(|event| event.message.pods()).unwrap_or_default();
         // The replacement pod of a StatefulSet has the same name as the old one.
-        named.retain(|name| *name != pod.meta.name);
-        let on_that_node = |other: &&Pod| {
+        pod_names.retain(|name| *name != pod.meta.name);
+        let is_on_node = |other: &&Pod| {
             other
                 .node_name()
                 .zip(node)
                 .is_none_or(|(other_node, node)| other_node == node)
         };
-        let known = named
+        let named_pods = pod_names
             .iter()
             .filter_map(|name| observed.pods.get(self.namespace, name));
         // The pod that the event names may have been replaced by its ReplicaSet.
-        let set = named
+        let replica_set = pod_names
             .iter()
             .filter(|name| observed.pods.get(self.namespace, name).is_none())
-            .find_map(|name| owner(name).filter(|set| set.kind == Kind::ReplicaSet));
-        let successor = set.and_then(|set| {
+            .find_map(|name| infer_owner(name).filter(|owner| owner.kind == Kind::ReplicaSet));
+        let successor = replica_set.and_then(|replica_set| {
             observed.pods.iter().find(|other| {
                 node.is_some()
                     && other.node_name() == node
                     && other.claims.is_none()
-                    && owner(other.name()).as_ref() == Some(&set)
+                    && infer_owner(other.name()).as_ref() == Some(&replica_set)
             })
         });
-        let known = known
+        let candidate = named_pods
             .chain(evidence.consumer_on_other_node(pod, claim))
             .chain(successor)
-            .filter(on_that_node);
-        let known = known.min_by_key(|other| evidence.lifecycle(other) != PodLifecycle::Running);
-        if let Some((holder, state)) =
-            known.and_then(|holder| Some((holder, evidence.confirmed_lifecycle(holder)?)))
+            .filter(is_on_node)
+            .min_by_key(|other| evidence.lifecycle(other) != PodLifecycle::Running);
+
+        if let Some(holder) = candidate
+            && let Some(state) = evidence.confirmed_lifecycle(holder)
         {
             // The pod list has the holder but no starting pod, so the event may be from another
             // time.
@@ -163,13 +185,14 @@ impl HypothesisBuilder<'_> {
                 && !observed.pods.iter().any(|other| {
                     other.status.is_some() && evidence.lifecycle(other) == PodLifecycle::Scheduled
                 });
-            let stays = state != PodLifecycle::Terminating
+            let still_exists = state != PodLifecycle::Terminating
                 || !no_pod_is_starting
                 || self.assume_likely(Question::PodRuns(holder.name().into()));
-            return stays.then(|| (holder.clone(), state));
+            return still_exists.then(|| (holder.clone(), state));
         }
+
         // A pod on that node whose PVCs are unknown may be the holder.
-        let unchecked = || {
+        let pod_with_unknown_claims = || {
             observed.pods.iter().find(|other| {
                 other.claims.is_none()
                     && node.is_some()
@@ -187,152 +210,175 @@ impl HypothesisBuilder<'_> {
                 .iter()
                 .any(|other| other.meta.name.starts_with(name))
         };
-        let name = match (event.map(|event| event.message.kind), named.first()) {
+        let name = match (event.map(|event| event.message.kind), pod_names.first()) {
             (Some(MessageKind::AttachedElsewhere), _) => None,
             (Some(MessageKind::UsedByOthers), _) => Some(placeholder::OTHER_POD),
             (_, Some(name)) => {
                 (!observed.would_list(Kind::Pod, name) || is_truncated(name)).then_some(*name)
             }
-            (_, None) => unchecked()
+            (_, None) => pod_with_unknown_claims()
                 .map(Pod::name)
                 .or((!observed.lists(Kind::Pod)).then_some(placeholder::OTHER_POD)),
         }?;
-        self.assume_likely(Question::PodRuns(name.into())).then(|| {
-            (
-                observed_or_default(&observed.pods, self.namespace, name),
-                PodLifecycle::Running,
-            )
-        })
+        if !self.assume_likely(Question::PodRuns(name.into())) {
+            return None;
+        }
+        let holder = observed_or_default(&observed.pods, self.namespace, name);
+        Some((holder, PodLifecycle::Running))
     }
 
-    /// Handles a volume that no pod on the other node needs any more, or soon will not. The elapsed
+    /// Handles a volume that no pod on the other node needs anymore, or soon will not. The elapsed
     /// time shows whether the detach is progressing.
-    fn released(&mut self, held: &HeldVolume<'_>, holder: Option<(&Pod, PodId)>) {
-        let &HeldVolume {
-            pod, volume, event, ..
-        } = held;
-        let key = (self.volume(volume).meta.name.clone(), held.node.clone());
-        let watched = self.observed.released.get(&key).copied();
-        // The pod that the event names was deleted at some point since, possibly just now.
-        let was_in_use = event.is_some_and(|event| {
-            matches!(
-                event.message.kind,
-                MessageKind::UsedByPods | MessageKind::UsedByOthers
-            )
-        });
+    fn add_pending_detach(&mut self, held: &HeldVolume<'_>, holder: Option<(&Pod, PodId)>) {
+        let evidence = self.evidence;
+        let volume_name = self.volume(held.volume).meta.name.clone();
+        let key = (volume_name.clone(), held.node.clone());
+        let released_at = self.observed.released.get(&key).copied();
+
         // The controller attempts to attach to the new node only after a detach from the old node
         // has failed.
-        let tried = pod
+        let new_attachment = held
+            .pod
             .node_name()
-            .and_then(|own_node| self.evidence.attachment(&key.0, own_node));
-        if tried.is_some_and(|attachment| {
-            attachment.meta.creation_timestamp.min_age_secs > Some(super::PERSISTENT_ERROR_SECS)
+            .and_then(|own_node| evidence.attachment(&volume_name, own_node));
+        if new_attachment.is_some_and(|attachment| {
+            attachment.meta.creation_timestamp.min_age_secs > Some(PERSISTENT_ERROR_SECS)
         }) {
-            self.fails(Operation::Detach(volume), Symptom::State);
+            self.add_persistent_failure(Operation::Detach(held.volume), Symptom::State);
         }
-        if !self.node_reachable(&held.node, holder.map(|(pod, _)| pod), true) {
-            let since = event
-                .and_then(|event| event.last_seen.max_age())
-                .or(pod.meta.creation_timestamp.max_age());
-            let forced = MAX_WAIT_FOR_UNMOUNT.as_secs_ceil();
-            if watched.is_none() {
-                self.hypothesis.head_start += since.unwrap_or(forced).min(forced);
-            }
-            let since = watched.map_or(since.filter(|_| !was_in_use), |when| when.min_age_secs);
-            if since.is_some_and(|since| since > forced + super::SLOW_CALL_SECS) {
-                self.may_fail(Operation::Detach(volume), Question::DetachFails);
-            }
-            return;
-        }
-        let terminating = holder
-            .filter(|(holder, _)| self.evidence.lifecycle(holder) == PodLifecycle::Terminating);
-        // The detach has been requested, but the driver may be slow.
-        let detaching = self
-            .evidence
-            .attachment(&key.0, &key.1)
-            .and_then(|attachment| Some(attachment.meta.deleted.as_ref()?.value));
-        if let Some(requested) = detaching
-            .filter(|requested| requested.min_age_secs <= Some(super::PERSISTENT_ERROR_SECS))
+
+        let detach_requested_at = evidence
+            .attachment(&volume_name, &held.node)
+            .and_then(|attachment| attachment.meta.deleted.as_ref())
+            .map(|deleted| deleted.value);
+        if !self.resolve_node_reachability(&held.node, holder.map(|(pod, _)| pod), true) {
+            self.add_force_detach(held, released_at);
+        } else if let Some(requested_at) = detach_requested_at
+            && requested_at.min_age_secs <= Some(PERSISTENT_ERROR_SECS)
         {
-            let detach = &mut self.hypothesis.timings.detach;
-            (detach.typical, detach.latest) = (
-                Millis::secs(super::SLOW_CALL_SECS),
-                Millis::secs(super::SLOW_CALL_SECS),
-            );
-            if requested
-                .max_age()
-                .is_none_or(|max_age| max_age > super::SLOW_CALL_SECS)
-            {
-                self.may_fail(Operation::Detach(volume), Question::DetachFails);
-            }
-            return;
+            self.add_requested_detach(held.volume, requested_at);
+        } else {
+            self.add_unobserved_detach(held, holder, released_at, new_attachment.is_some());
         }
+    }
+
+    /// Handles a volume on an unreachable node, which the controller force detaches after a
+    /// timeout. `released_at` is when its last pod went away, if a recording shows that.
+    fn add_force_detach(&mut self, held: &HeldVolume<'_>, released_at: Option<When>) {
+        let timeout_secs = MAX_WAIT_FOR_UNMOUNT.as_secs_ceil();
+        let waited_secs = match released_at {
+            Some(released_at) => released_at.min_age_secs,
+            None => {
+                let max_age = held
+                    .event
+                    .and_then(|event| event.last_seen.max_age())
+                    .or(held.pod.meta.creation_timestamp.max_age());
+                self.hypothesis.head_start += max_age.unwrap_or(timeout_secs).min(timeout_secs);
+                max_age.filter(|_| !held.was_in_use())
+            }
+        };
+        if waited_secs.is_some_and(|secs| secs > timeout_secs + SLOW_CALL_SECS) {
+            self.add_possible_failure(Operation::Detach(held.volume), Question::DetachFails);
+        }
+    }
+
+    /// Handles a detach that was requested recently. The driver may just be slow.
+    fn add_requested_detach(&mut self, volume: VolumeId, requested_at: When) {
+        let detach = &mut self.hypothesis.timings.detach;
+        detach.typical = Millis::secs(SLOW_CALL_SECS);
+        detach.latest = Millis::secs(SLOW_CALL_SECS);
+        if requested_at
+            .max_age()
+            .is_none_or(|age| age > SLOW_CALL_SECS)
+        {
+            self.add_possible_failure(Operation::Detach(volume), Question::DetachFails);
+        }
+    }
+
+    /// Handles a volume on a reachable node when the input shows no recent detach request. If the
+    /// volume should have been released by now, its unmount or its detach is failing.
+    fn add_unobserved_detach(
+        &mut self,
+        held: &HeldVolume<'_>,
+        holder: Option<(&Pod, PodId)>,
+        released_at: Option<When>,
+        attach_attempted: bool,
+    ) {
+        let evidence = self.evidence;
+        let terminating =
+            holder.filter(|(holder, _)| evidence.lifecycle(holder) == PodLifecycle::Terminating);
+        let terminating_pod = terminating.map(|(pod, _)| pod);
+
         // A table does not show whether the detach was requested. After this long it has been, and
         // most drivers have finished.
         let limit =
-            terminating.map_or(0, |(holder, _)| self.grace_period(holder)) + self.release_secs();
-        let unwanted = |event: &&Event| {
-            event.message.kind == MessageKind::AttachedElsewhere
-                || event.message.fault == Fault::HeldElsewhere
-        };
-        let timestamps = [
-            terminating.and_then(|(holder, _)| Some(holder.meta.deleted.as_ref()?.value)),
-            watched,
-            self.evidence
-                .events_of(pod)
-                .filter(unwanted)
-                .map(|event| event.first_seen)
-                .max_by_key(|first| first.min_age_secs),
-            holder
-                .and_then(|(holder, _)| self.evidence.latest_event(holder, &[MessageKind::Killing]))
-                .map(|event| event.last_seen),
-            Some(pod.meta.creation_timestamp)
-                .filter(|created| !was_in_use || created.min_age_secs <= Some(limit)),
-        ];
-        let since = timestamps
-            .into_iter()
-            .flatten()
-            .find(|since| since.min_age_secs.is_some())
-            .unwrap_or_default();
-        let unmounting =
-            terminating.and_then(|(holder, _)| super::pod::unmounting_since(holder)?.min_age_secs);
-        let overdue = since
-            .min_age_secs
-            .unwrap_or(0)
+            terminating_pod.map_or(0, |pod| self.allow_grace_period(pod)) + self.release_secs();
+
+        // The wait began at the first of these times that is known.
+        let deleted_at = terminating_pod.and_then(|pod| Some(pod.meta.deleted.as_ref()?.value));
+        let first_error_at = evidence
+            .events_of(held.pod)
+            .filter(|event| {
+                event.message.kind == MessageKind::AttachedElsewhere
+                    || event.message.fault == Fault::HeldElsewhere
+            })
+            .map(|event| event.first_seen)
+            .max_by_key(|first| first.min_age_secs);
+        let killed_at = holder
+            .and_then(|(holder, _)| evidence.latest_event(holder, &[MessageKind::Killing]))
+            .map(|event| event.last_seen);
+        let created_at = Some(held.pod.meta.creation_timestamp)
+            .filter(|created| !held.was_in_use() || created.min_age_secs <= Some(limit));
+        let since = [
+            deleted_at,
+            released_at,
+            first_error_at,
+            killed_at,
+            created_at,
+        ]
+        .into_iter()
+        .flatten()
+        .find(|since| since.min_age_secs.is_some())
+        .unwrap_or_default();
+
+        let waited_secs = since.min_age_secs.unwrap_or(0);
+        let unmounting_secs = terminating_pod
+            .and_then(|pod| unmounting_since(pod)?.min_age_secs)
+            .unwrap_or(0);
+        let overdue_secs = waited_secs
             .saturating_sub(limit)
-            .max(unmounting.unwrap_or(0).saturating_sub(self.release_secs()));
+            .max(unmounting_secs.saturating_sub(self.release_secs()));
+
         // An unmount times out after two minutes, whereas some cloud disks take several to detach.
-        let (timeout, question) = match terminating {
-            Some((holder, _)) => (
-                super::SLOW_CALL_SECS,
-                Question::UnmountFails(holder.name().into()),
+        let (operation, timeout_secs, question) = match terminating {
+            Some((pod, id)) => {
+                self.pod(id).finished_at.get_or_insert_default();
+                let question = Question::UnmountFails(pod.name().into());
+                (Operation::Unmount(id), SLOW_CALL_SECS, question)
+            }
+            None => (
+                Operation::Detach(held.volume),
+                PERSISTENT_ERROR_SECS,
+                Question::DetachFails,
             ),
-            None => (super::PERSISTENT_ERROR_SECS, Question::DetachFails),
         };
-        let operation =
-            terminating.map_or(Operation::Detach(volume), |(_, id)| Operation::Unmount(id));
-        if let Some((_, id)) = terminating {
-            self.pod(id).finished_at.get_or_insert_default();
-        }
+
         // Elapsed time is evidence only if both the node and the pod are in the input.
-        let confirmed = self.evidence.node_health(&held.node) == NodeHealth::Ready
-            && !self
-                .hypothesis
-                .assumed
-                .iter()
-                .any(|(question, _)| matches!(question, Question::PodRuns(_)));
-        if let Some(event) = terminating.and_then(|(holder, _)| {
-            self.evidence
-                .latest_event(holder, &[MessageKind::UnmountFailed])
-        }) {
-            self.fails(operation, event.into());
-        } else if confirmed && overdue > 0 {
-            if overdue > timeout || tried.is_some() || self.assume_likely(question) {
-                self.fails(operation, Symptom::State);
+        let mut assumptions = self.hypothesis.assumed.iter();
+        let confirmed = evidence.node_health(&held.node) == NodeHealth::Ready
+            && !assumptions.any(|(question, _)| matches!(question, Question::PodRuns(_)));
+        let unmount_error = terminating_pod
+            .and_then(|pod| evidence.latest_event(pod, &[MessageKind::UnmountFailed]));
+        if let Some(event) = unmount_error {
+            self.add_persistent_failure(operation, event.into());
+        } else if confirmed && overdue_secs > 0 {
+            if overdue_secs > timeout_secs || attach_attempted || self.assume_likely(question) {
+                self.add_persistent_failure(operation, Symptom::State);
             }
         } else if !confirmed || since.max_age().is_none_or(|max_age| max_age > limit) {
-            self.may_fail(operation, Question::DetachFails);
+            self.add_possible_failure(operation, Question::DetachFails);
         }
+
         // The kubelet may still have to unmount the volume and update the node status.
         if terminating.is_none() {
             let timings = &mut self.hypothesis.timings;
@@ -341,7 +387,7 @@ impl HypothesisBuilder<'_> {
     }
 
     /// Adds a PV that is stuck in deletion or stuck attached to a node.
-    pub(super) fn blocked_volume(&mut self, volume: &Volume) -> VolumeId {
+    pub(super) fn add_blocked_volume(&mut self, volume: &Volume) -> VolumeId {
         let name = &volume.meta.name;
         let id = self.add_volume(name);
         if let Some(stale) = self.evidence.stale_attachment(volume) {
@@ -349,43 +395,43 @@ impl HypothesisBuilder<'_> {
                 .cluster
                 .attachments
                 .retain(|attachment| attachment.name == stale.meta.name);
-            self.fails(Operation::Detach(id), Symptom::State);
+            self.add_persistent_failure(Operation::Detach(id), Symptom::State);
         } else if let Some(event) = self
             .evidence
             .latest_event(volume, &[MessageKind::DeleteFailed])
         {
-            let found = self.volume(id);
-            assume(&mut found.status, VolumeStatus::Released);
-            found.claim = found
-                .claim
-                .take()
-                .or(assumed(format!("/{}", placeholder::CLAIM)));
-            found.meta.deleted = assumed(When::default());
+            let released = self.volume(id);
+            assume(&mut released.status, VolumeStatus::Released);
+            if released.claim.is_none() {
+                released.claim = assumed(format!("/{}", placeholder::CLAIM));
+            }
+            released.meta.deleted = assumed(When::default());
             match event.message.get("node") {
                 Some(node) => {
                     self.attach(id, node).meta.line = event.lines.0;
-                    self.may_fail(Operation::Detach(id), Question::DetachFails);
+                    self.add_possible_failure(Operation::Detach(id), Question::DetachFails);
                 }
-                None => self.error(Operation::FinalizeVolume(id), event),
+                None => self.add_error(Operation::FinalizeVolume(id), event),
             }
         } else {
-            let owner = volume.claim_ref();
-            let gone = owner.is_some_and(|(namespace, claim)| {
+            let claim_ref = volume.claim_ref();
+            let claim_deleted = claim_ref.is_some_and(|(namespace, claim)| {
                 self.observed.claims.get(namespace, claim).is_none()
                     && (self.observed.lacks_claim(namespace, claim)
                         || !self.assume_likely(Question::ClaimExists(claim.into())))
             });
-            if gone {
+            if claim_deleted {
                 assume(&mut self.volume(id).status, VolumeStatus::Released);
             }
-            let overdue =
-                volume.meta.deleted.as_ref().is_some_and(|since| {
-                    since.value.min_age_secs > Some(super::PERSISTENT_ERROR_SECS)
-                });
-            if gone || owner.is_none() {
+            let overdue = volume
+                .meta
+                .deleted
+                .as_ref()
+                .is_some_and(|since| since.value.min_age_secs > Some(PERSISTENT_ERROR_SECS));
+            if claim_deleted || claim_ref.is_none() {
                 let persistent =
                     overdue || self.assume_likely(Question::Blocked(Kind::Pv, name.clone()));
-                self.failure(Operation::FinalizeVolume(id), Symptom::State, persistent);
+                self.add_failure(Operation::FinalizeVolume(id), Symptom::State, persistent);
             }
         }
         id

@@ -1,9 +1,9 @@
 //! Builds hypotheses for a PVC that is stuck Terminating, is expanding or is Lost, and for the pods
 //! that use it.
 
-use super::objects::{assume, observed_or_default, reported};
+use super::objects::{assume, observed_or_default, symptom_from_status};
 use super::question::Question;
-use super::{HypothesisBuilder, Symptom};
+use super::{HypothesisBuilder, SLOW_CALL_SECS, Symptom};
 use crate::evidence::{ClaimState, Expansion, PodLifecycle};
 use tsunagu_kubectl::message::MessageKind;
 use tsunagu_kubectl::observed::{Claim, ClaimStatus, Fact, Kind, Pod, fact, non_empty};
@@ -11,24 +11,25 @@ use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{ClaimId, Operation, ResizeCondition};
 
 impl HypothesisBuilder<'_> {
-    pub(super) fn blocked_claim(&mut self, claim: &Claim) -> ClaimId {
+    /// Adds the PVC that is being diagnosed.
+    pub(super) fn add_blocked_claim(&mut self, claim: &Claim) -> ClaimId {
         match self.evidence.claim_state(claim) {
-            ClaimState::Pending => self.pending_subject(claim),
-            ClaimState::Lost => self.lost_claim(claim.name(), None),
-            ClaimState::Terminating => self.terminating_claim(claim),
-            ClaimState::Expanding(expansion) => self.expanding_claim(claim, &expansion),
+            ClaimState::Pending => self.add_pending_claim_and_consumer(claim),
+            ClaimState::Lost => self.add_lost_claim(claim.name(), None),
+            ClaimState::Terminating => self.add_terminating_claim_and_consumers(claim),
+            ClaimState::Expanding(expansion) => self.add_expanding_claim(claim, &expansion),
             ClaimState::Bound => self.add_bound_claim(claim.name(), None).0,
         }
     }
 
     /// Returns the pods that mount a PVC, whether they are in the input or only named.
     pub(super) fn consumers(&self, claim: &str) -> Vec<Pod> {
-        let named = self
+        let used_by = self
             .observed
             .claims
             .get(self.namespace, placeholder::observed_name(claim))
             .and_then(|claim| claim.used_by.as_ref());
-        let Some(named) = named.filter(|named| !named.value.is_empty()) else {
+        let Some(used_by) = used_by.filter(|used_by| !used_by.value.is_empty()) else {
             return self
                 .evidence
                 .index
@@ -38,16 +39,21 @@ impl HypothesisBuilder<'_> {
         };
         let consumer = |name: &String| {
             let mut pod = observed_or_default(&self.observed.pods, self.namespace, name);
-            pod.meta.line = named.line;
+            pod.meta.line = used_by.line;
             pod
         };
-        named.value.iter().map(consumer).collect()
+        used_by.value.iter().map(consumer).collect()
+    }
+
+    /// Returns a placeholder for a consumer that the input does not name.
+    fn unknown_consumer(&self) -> Pod {
+        observed_or_default(&self.observed.pods, self.namespace, placeholder::OTHER_POD)
     }
 
     /// Adds a Pending PVC that is itself the subject, and the pod that it may be waiting for.
-    fn pending_subject(&mut self, claim: &Claim) -> ClaimId {
+    fn add_pending_claim_and_consumer(&mut self, claim: &Claim) -> ClaimId {
         let name = claim.name();
-        let id = self.pending_claim(name, None);
+        let id = self.add_pending_claim(name, None);
         if !self.has_delayed_binding(id) {
             return id;
         }
@@ -59,28 +65,24 @@ impl HypothesisBuilder<'_> {
             ],
         );
         // Every such PVC gets one `WaitForFirstConsumer` event when it is created.
+        let reported_once = event
+            .is_some_and(|event| event.first_seen.min_age_secs <= event.last_seen.min_age_secs);
         let outdated = claim.status.is_none()
-            && (self.observed.truncated
-                || !claim.meta.name.is_empty()
-                    && event.is_some_and(|event| {
-                        event.first_seen.min_age_secs <= event.last_seen.min_age_secs
-                    }));
-        let consumer = self
-            .consumers(name)
-            .into_iter()
-            .find(|pod| !pod.finished())
-            .or_else(|| {
-                let named = event.and_then(|event| event.message.get("pod"));
-                let named = named.or_else(|| {
-                    (outdated && self.assume_unlikely(Question::ClaimUsed(name.into())))
-                        .then_some(placeholder::OTHER_POD)
-                });
-                Some(observed_or_default(
+            && (self.observed.truncated || (!claim.meta.name.is_empty() && reported_once));
+
+        let mut consumer = self.consumers(name).into_iter().find(|pod| !pod.finished());
+        if consumer.is_none() {
+            if let Some(pod_name) = event.and_then(|event| event.message.get("pod")) {
+                consumer = Some(observed_or_default(
                     &self.observed.pods,
                     self.namespace,
-                    named?,
-                ))
-            });
+                    pod_name,
+                ));
+            } else if outdated && self.assume_unlikely(Question::ClaimUsed(name.into())) {
+                consumer = Some(self.unknown_consumer());
+            }
+        }
+
         if let Some(mut consumer) = consumer {
             consumer.claims = consumer.claims.or(Some(Vec::from_iter(fact(name, 0))));
             let bypasses_scheduler = self.evidence.lifecycle(&consumer) == PodLifecycle::Scheduled
@@ -91,14 +93,14 @@ impl HypothesisBuilder<'_> {
             let pod = if bypasses_scheduler {
                 self.add_neighbor(&consumer)
             } else {
-                self.unscheduled(&consumer)
+                self.add_unscheduled_pod(&consumer)
             };
             self.mount(pod, name);
         }
         id
     }
 
-    pub(super) fn lost_claim(&mut self, name: &str, volume: Option<&str>) -> ClaimId {
+    pub(super) fn add_lost_claim(&mut self, name: &str, volume: Option<&str>) -> ClaimId {
         let id = self.add_claim(name, ClaimStatus::Lost);
         let claim = self.claim(id);
         if non_empty(&claim.volume).is_none() {
@@ -107,7 +109,7 @@ impl HypothesisBuilder<'_> {
         id
     }
 
-    fn terminating_claim(&mut self, claim: &Claim) -> ClaimId {
+    fn add_terminating_claim_and_consumers(&mut self, claim: &Claim) -> ClaimId {
         let name = claim.name();
         let (id, _) = self.add_bound_claim(name, None);
         let mut consumers = self.consumers(name);
@@ -118,29 +120,28 @@ impl HypothesisBuilder<'_> {
                 consumer.finished(),
             )
         });
+
         if consumers.is_empty() {
             if claim.meta.foreign_finalizers().is_some() {
-                self.finalizer(Operation::FinalizeClaim(id), claim);
+                self.add_finalizer_failure(Operation::FinalizeClaim(id), claim);
             } else if !self.evidence.is_known_unused(claim)
                 && self.assume_likely(Question::ClaimUsed(name.into()))
             {
-                consumers.push(observed_or_default(
-                    &self.observed.pods,
-                    self.namespace,
-                    placeholder::OTHER_POD,
-                ));
+                consumers.push(self.unknown_consumer());
             } else {
-                self.may_fail(
+                self.add_possible_failure(
                     Operation::FinalizeClaim(id),
                     Question::Blocked(Kind::Pvc, name.into()),
                 );
             }
         }
+
         for (index, consumer) in consumers.iter().enumerate() {
+            // Terminating pods sort last, so if the first one is Terminating, they all are.
             let all_terminating =
                 index == 0 && self.evidence.lifecycle(consumer) == PodLifecycle::Terminating;
             let pod = if all_terminating {
-                self.blocked_pod(consumer)
+                self.add_blocked_pod(consumer)
             } else {
                 self.add_neighbor(consumer)
             };
@@ -149,31 +150,32 @@ impl HypothesisBuilder<'_> {
         id
     }
 
-    fn expanding_claim(&mut self, claim: &Claim, expansion: &Expansion<'_>) -> ClaimId {
+    fn add_expanding_claim(&mut self, claim: &Claim, expansion: &Expansion<'_>) -> ClaimId {
         let name = claim.name();
         let (id, volume) = self.add_bound_claim(name, None);
+
         // The sizes may be unknown, and only their order matters.
         let (small, large) = ("1Gi", "2Gi");
-        assume(
-            &mut self.volume(volume).capacity,
-            if expansion.controller_expanded {
-                large
-            } else {
-                small
-            },
-        );
+        let volume = self.volume(volume);
+        let capacity = if expansion.controller_expanded {
+            large
+        } else {
+            small
+        };
+        assume(&mut volume.capacity, capacity);
         // The topology of the PV is irrelevant to expansion.
-        (self.volume(volume).affinity, self.volume(volume).topology) = (None, None);
-        let found = self.claim(id);
-        found.capacity = Some(Fact::new(small.into(), 0));
-        found.request = Some(Fact::new(large.into(), expansion.line));
-        found.conditions = Vec::from_iter(
-            fact(
-                ResizeCondition::FileSystemResizePending.as_str(),
-                expansion.line,
-            )
-            .filter(|_| expansion.controller_expanded),
-        );
+        volume.affinity = None;
+        volume.topology = None;
+
+        let expanding = self.claim(id);
+        expanding.capacity = Some(Fact::new(small.into(), 0));
+        expanding.request = Some(Fact::new(large.into(), expansion.line));
+        expanding.conditions.clear();
+        if expansion.controller_expanded {
+            let condition = ResizeCondition::FileSystemResizePending.as_str();
+            expanding.conditions.extend(fact(condition, expansion.line));
+        }
+
         let mut consumers = self.consumers(name);
         let terminating = consumers
             .iter()
@@ -187,40 +189,30 @@ impl HypothesisBuilder<'_> {
         let any_running = consumers
             .iter()
             .any(|consumer| self.evidence.lifecycle(consumer) == PodLifecycle::Running);
+
         if let Some(symptom) = expansion
             .failed
             .map(Symptom::from)
-            .or(expansion.error_condition.map(reported))
+            .or(expansion.error_condition.map(symptom_from_status))
         {
             // Some drivers reject expansion only while the volume is in use.
             let freed = terminating && consumers.is_empty();
             let persistent =
                 !freed || self.assume_likely(Question::KeepsFailing(Kind::Pvc, name.into()));
-            self.failure(Operation::Expand(id), symptom, persistent);
-            consumers.clear();
-            consumers.push(observed_or_default(
-                &self.observed.pods,
-                self.namespace,
-                placeholder::OTHER_POD,
-            ));
+            self.add_failure(Operation::Expand(id), symptom, persistent);
+            consumers = vec![self.unknown_consumer()];
         } else if consumers.is_empty()
             && expansion.controller_expanded
             && self.evidence.is_known_idle(claim)
         {
             return id;
         } else if consumers.is_empty() && self.assume_likely(Question::ClaimUsed(name.into())) {
-            consumers.push(observed_or_default(
-                &self.observed.pods,
-                self.namespace,
-                placeholder::OTHER_POD,
-            ));
+            consumers.push(self.unknown_consumer());
         } else if !any_running
-            || expansion
-                .since
-                .is_none_or(|since| since > super::SLOW_CALL_SECS)
+            || expansion.age_secs.is_none_or(|age| age > SLOW_CALL_SECS)
             || !self.observed.has_all_events(Kind::Pvc, &claim.meta.name)
         {
-            self.may_fail(
+            self.add_possible_failure(
                 Operation::Expand(id),
                 Question::Blocked(Kind::Pvc, name.into()),
             );

@@ -27,26 +27,45 @@ impl Hypothesis {
         let slice = self
             .slice(index)
             .filter(|slice| has_manifests(index, slice))?;
-        let sets = slice.pods.iter().filter_map(|pod| {
-            index
-                .observed
-                .stateful_sets
-                .get(&pod.meta.namespace, pod.controller()?.1)
-        });
+        let stateful_sets: Vec<_> = slice
+            .pods
+            .iter()
+            .filter_map(|pod| {
+                index
+                    .observed
+                    .stateful_sets
+                    .get(&pod.meta.namespace, pod.controller()?.1)
+            })
+            .collect();
         let cluster = ObservedState {
-            pods: table(&slice.pods),
-            claims: table(&slice.claims),
-            volumes: table(&slice.volumes),
-            nodes: table(&slice.nodes),
+            pods: to_table(&slice.pods),
+            claims: to_table(&slice.claims),
+            volumes: to_table(&slice.volumes),
+            nodes: to_table(&slice.nodes),
             classes: index.observed.classes.clone(),
-            stateful_sets: table(&sets.collect::<Vec<_>>()),
+            stateful_sets: to_table(&stateful_sets),
             attachments: self.cluster.attachments.clone(),
             ..ObservedState::default()
         };
-        let failures = self
+        let observed_failures = self
             .failures
             .iter()
-            .filter(|failure| !matches!(failure.symptom, Symptom::Unobserved));
+            .filter(|failure| !matches!(failure.symptom, Symptom::Unobserved))
+            .cloned();
+        let hypothesis = Hypothesis {
+            cluster,
+            failures: observed_failures
+                .chain(self.sibling_failures(&slice))
+                .collect(),
+            timings: self.timings.clone(),
+            head_start: self.head_start,
+            ..Hypothesis::default()
+        };
+        Some((hypothesis, index.snapshot(&slice)?))
+    }
+
+    /// Returns the failures that the pods of `slice` show and that this hypothesis lacks.
+    fn sibling_failures(&self, slice: &Slice<'_>) -> Vec<Failure> {
         // The simulator would otherwise let a sibling start whose containers keep failing.
         let crashing = (0..).zip(&slice.pods).filter(|(_, pod)| {
             pod.status
@@ -54,6 +73,7 @@ impl Hypothesis {
                 .is_some_and(PodStatus::is_error_or_backoff)
                 && !pod.finished()
         });
+
         // It would also let a pod terminate whose unmount is long overdue.
         let limit = (self.timings.unmount.latest + self.timings.node_status_update.latest)
             .as_secs_ceil()
@@ -65,50 +85,43 @@ impl Hypothesis {
                     .iter()
                     .any(|node| !node.is_not_ready() && pod.node_name() == Some(&node.meta.name))
         });
-        let stuck = crashing
-            .map(|(position, _)| Operation::Start(PodId::from_index(position)))
-            .chain(
-                unmounting
-                    .map(|(position, _)| PodId::from_index(position))
-                    .filter(|id| self.failure(Operation::FinalizePod(*id)).is_none())
-                    .map(Operation::Unmount),
-            )
+
+        let starts = crashing.map(|(position, _)| Operation::Start(PodId::from_index(position)));
+        let unmounts = unmounting
+            .map(|(position, _)| PodId::from_index(position))
+            .filter(|id| self.failure(Operation::FinalizePod(*id)).is_none())
+            .map(Operation::Unmount);
+        starts
+            .chain(unmounts)
             .filter(|operation| self.failure(*operation).is_none())
             .map(|operation| Failure {
                 operation,
                 symptom: Symptom::State,
                 persistent: true,
-            });
-        let hypothesis = Hypothesis {
-            cluster,
-            failures: failures.cloned().chain(stuck).collect(),
-            timings: self.timings.clone(),
-            head_start: self.head_start,
-            ..Hypothesis::default()
-        };
-        Some((hypothesis, index.snapshot(&slice)?))
+            })
+            .collect()
     }
 
+    /// Selects the objects of the input that correspond to this hypothesis or depend on it.
     fn slice<'s>(&self, index: &Index<'s>) -> Option<Slice<'s>> {
-        let (input, cluster) = (index.observed, &self.cluster);
+        let input = index.observed;
+        let cluster = &self.cluster;
         let pods = originals(cluster.pods.iter(), &input.pods)?;
         let claims = originals(cluster.claims.iter(), &input.claims)?;
         let volumes = originals(cluster.volumes.iter(), &input.volumes)?;
-        let nodes = originals(
-            cluster
-                .nodes
-                .iter()
-                .filter(|node| !placeholder::is_placeholder(&node.meta.name)),
-            &input.nodes,
-        )?;
-        // Such a pod is not expected to recover on another node.
+        let real_nodes = cluster
+            .nodes
+            .iter()
+            .filter(|node| !placeholder::is_placeholder(&node.meta.name));
+        let nodes = originals(real_nodes, &input.nodes)?;
+        // A DaemonSet pod or a static pod is not expected to recover on another node.
         if let Some((Kind::DaemonSet | Kind::Node, _)) =
             pods.first().and_then(|pod| pod.controller())
         {
             return None;
         }
 
-        let users = |claim: &'s Claim| index.consumers(&claim.meta.namespace, &claim.meta.name);
+        let consumers = |claim: &'s Claim| index.consumers(&claim.meta.namespace, &claim.meta.name);
         // Fencing or restarting a node also ends the unrelated pods that keep a PVC from being
         // deleted.
         let unreachable = |pod: &&Pod| {
@@ -121,16 +134,20 @@ impl Hypothesis {
             .iter()
             .filter(|claim| claim.meta.deleted.is_some());
         let owned = index.owned_claims.iter().map(|(claim, _)| *claim);
-        let bystanders = terminating.chain(owned).flat_map(users).filter(unreachable);
+        let bystanders = terminating
+            .chain(owned)
+            .flat_map(consumers)
+            .filter(unreachable);
         let wanted = pods
             .iter()
             .copied()
-            .chain(claims.iter().copied().flat_map(users))
+            .chain(claims.iter().copied().flat_map(consumers))
             .chain(bystanders);
         let mut slice = index.slice(wanted.collect(), None);
         if slice.pods.len() > MAX_PODS {
             return None;
         }
+
         let released = pods.iter().flat_map(|pod| {
             pod.claim_names()
                 .filter_map(|claim| input.former_volume(&pod.meta.namespace, claim))
@@ -150,6 +167,7 @@ impl Hypothesis {
                 })
         });
         put_first(volumes, &mut slice.volumes);
+
         if slice.nodes.len() > MAX_NODES {
             let attachments = slice
                 .volumes
@@ -171,6 +189,7 @@ impl Hypothesis {
     }
 }
 
+/// Returns whether the input has the full manifest of every object in `slice`.
 fn has_manifests(index: &Index<'_>, slice: &Slice<'_>) -> bool {
     let claim_is_complete = |claim: &&Claim| match index.volume_of(claim) {
         Some(volume) => volume.provisioned.is_some(),
@@ -192,6 +211,7 @@ fn has_manifests(index: &Index<'_>, slice: &Slice<'_>) -> bool {
             .all(|claim| claim.request.is_some() && claim_is_complete(claim))
 }
 
+/// Looks up each of `copies` in the input. Returns `None` if any is missing.
 fn originals<'a, 's, T: Object + 'a>(
     copies: impl Iterator<Item = &'a T>,
     input: &'s Table<T>,
@@ -201,12 +221,13 @@ fn originals<'a, 's, T: Object + 'a>(
         .collect()
 }
 
+/// Moves or inserts the objects in `first` at the front of `all`.
 fn put_first<'s, T>(first: Vec<&'s T>, all: &mut Vec<&'s T>) {
     all.retain(|item| !first.iter().any(|other| std::ptr::eq(*item, *other)));
     all.splice(..0, first);
 }
 
-fn table<T: Object>(objects: &[&T]) -> Table<T> {
+fn to_table<T: Object>(objects: &[&T]) -> Table<T> {
     let mut table = Table::default();
     for &object in objects {
         table.insert(object.clone());

@@ -13,6 +13,7 @@ use tsunagu_model::cluster::{HOSTNAME, Operator, PodId, WorkloadKind};
 const MAX_NODES: usize = 3;
 
 impl HypothesisBuilder<'_> {
+    /// Completes the hypothesis with the workloads, attachments and nodes around its pods.
     pub(super) fn add_surroundings(&mut self) {
         for pod in self.pod_ids() {
             self.add_workload(pod);
@@ -35,7 +36,8 @@ impl HypothesisBuilder<'_> {
 
     /// Adds what determines a replacement pod and whether it is admitted.
     fn add_templates_and_policies(&mut self) {
-        let (cluster, observed) = (&mut self.hypothesis.cluster, self.observed);
+        let cluster = &mut self.hypothesis.cluster;
+        let observed = self.observed;
         let owners = cluster
             .pods
             .iter()
@@ -43,37 +45,38 @@ impl HypothesisBuilder<'_> {
         for (kind, owner) in Vec::from_iter(owners.filter(|(kind, _)| *kind != Kind::StatefulSet)) {
             cluster.workloads_mut(kind).insert(owner.clone());
         }
-        observed
-            .quotas
-            .in_namespace(self.namespace)
-            .for_each(|quota| _ = cluster.quotas.insert(quota.clone()));
-        observed
-            .limit_ranges
-            .in_namespace(self.namespace)
-            .for_each(|range| _ = cluster.limit_ranges.insert(range.clone()));
+        for quota in observed.quotas.in_namespace(self.namespace) {
+            cluster.quotas.insert(quota.clone());
+        }
+        for range in observed.limit_ranges.in_namespace(self.namespace) {
+            cluster.limit_ranges.insert(range.clone());
+        }
     }
 
     /// Adds the pods outside the hypothesis as background load. They still use resources and count
     /// for affinity and topology spread.
     fn add_background_pods(&mut self) {
-        let (cluster, index) = (&mut self.hypothesis.cluster, &self.evidence.index);
+        let cluster = &mut self.hypothesis.cluster;
+        let index = &self.evidence.index;
         let templates = cluster
             .pods
             .iter()
             .filter_map(|pod| Some(&self.observed.controller_of(pod)?.template));
-        let pods = cluster.pods.iter().chain(templates);
-        let neighborhood = AffinityScope::new(
-            pods.map(|pod| {
+        let constraints = cluster
+            .pods
+            .iter()
+            .chain(templates)
+            .map(|pod| {
                 (
                     pod.meta.namespace_or_default(),
                     &*pod.constraints.scheduling,
                 )
             })
-            .collect(),
-        );
-        let simulated = |pod: &Pod| cluster.pods.get(&pod.meta.namespace, pod.name()).is_some();
+            .collect();
+        let scope = AffinityScope::new(constraints);
+        let is_simulated = |pod: &Pod| cluster.pods.get(&pod.meta.namespace, pod.name()).is_some();
         for node in cluster.nodes.iter_mut() {
-            node.background = index.background(node, simulated, &neighborhood);
+            node.background = index.background(node, is_simulated, &scope);
         }
     }
 
@@ -83,18 +86,11 @@ impl HypothesisBuilder<'_> {
 
     /// Adds a pod as it was observed. Its node is healthy unless the input shows otherwise.
     pub(super) fn add_neighbor(&mut self, pod: &Pod) -> PodId {
+        let node = pod.node_name().unwrap_or(placeholder::OTHER_NODE);
         match self.evidence.lifecycle(pod) {
             PodLifecycle::Unscheduled => self.add_pod(pod, PodLifecycle::Unscheduled, ""),
-            PodLifecycle::Unknown => self.add_pod(
-                pod,
-                PodLifecycle::Running,
-                pod.node_name().unwrap_or(placeholder::OTHER_NODE),
-            ),
-            state => self.add_pod(
-                pod,
-                state,
-                pod.node_name().unwrap_or(placeholder::OTHER_NODE),
-            ),
+            PodLifecycle::Unknown => self.add_pod(pod, PodLifecycle::Running, node),
+            state => self.add_pod(pod, state, node),
         }
     }
 
@@ -103,34 +99,46 @@ impl HypothesisBuilder<'_> {
         self.pod(id).owner = assumed(Some(Owner::new(Kind::Other, "?")));
     }
 
+    /// Returns whether the input shows that the node of a pod is down or deleted.
+    fn is_node_down(&self, pod: &Pod) -> bool {
+        !matches!(
+            self.evidence.node_of(pod).1,
+            NodeHealth::Ready | NodeHealth::Unknown
+        )
+    }
+
+    /// Adds the workload of a pod and a sample of its replicas. Removes the pod's owner instead if
+    /// no replacement is expected.
     fn add_workload(&mut self, id: PodId) {
         let pod = self.pod(id).clone();
         let key = workload_key(&pod);
         let manifest =
             key.and_then(|(kind, _, name)| self.observed.workloads(kind).get(self.namespace, name));
+
         // Whether a deleted pod will be replaced is unknown, unless a replacement already exists.
-        let mut pods = self.hypothesis.cluster.pods.iter();
-        let wanted = pod.meta.deleted.is_none()
-            || id.index() == 0
-                && !matches!(
-                    self.evidence.node_of(&pod).1,
-                    NodeHealth::Ready | NodeHealth::Unknown
-                )
-            || id.index() > 0 && manifest.is_some()
-            || id.index() > 0
-                && key.is_some()
-                && pods.any(|other| other.meta.deleted.is_none() && workload_key(other) == key);
-        let first = id.index() == 0;
-        if !wanted || first && matches!(pod.controller(), Some((Kind::DaemonSet | Kind::Node, _))) {
+        let is_first = id.index() == 0;
+        let is_replaceable = if pod.meta.deleted.is_none() {
+            true
+        } else if is_first {
+            self.is_node_down(&pod)
+        } else {
+            let is_replacement =
+                |other: &Pod| other.meta.deleted.is_none() && workload_key(other) == key;
+            manifest.is_some()
+                || (key.is_some() && self.hypothesis.cluster.pods.iter().any(is_replacement))
+        };
+        let is_tied_to_node = matches!(pod.controller(), Some((Kind::DaemonSet | Kind::Node, _)));
+        if !is_replaceable || (is_first && is_tied_to_node) {
             self.pod(id).owner = None;
             return;
         }
+
         match key {
-            Some((Kind::StatefulSet, _, name)) => self.add_stateful_set(
-                &pod,
-                name,
-                first && manifest.is_none_or(|workload| !workload.stateful.parallel),
-            ),
+            Some((Kind::StatefulSet, _, name)) => {
+                let ordered =
+                    is_first && manifest.is_none_or(|workload| !workload.stateful.parallel);
+                self.add_stateful_set(&pod, name, ordered);
+            }
             // The nodes for an unscheduled pod must match the scheduler's message, so other
             // replicas must not add any.
             Some((kind, _, name)) if self.hypothesis.cluster.pods[0].node_name().is_some() => {
@@ -140,9 +148,9 @@ impl HypothesisBuilder<'_> {
                 let scheduled = replicas
                     .iter()
                     .filter(|other| other.node_name().is_some() && other.status.is_some());
-                scheduled
-                    .take(MAX_NEIGHBORS)
-                    .for_each(|other| _ = self.add_neighbor(other));
+                for other in scheduled.take(MAX_NEIGHBORS) {
+                    self.add_neighbor(other);
+                }
                 if let Some(manifest) = manifest {
                     let simulated = self
                         .hypothesis
@@ -165,17 +173,14 @@ impl HypothesisBuilder<'_> {
     /// ordinals are running. This is simulated if they are all in the input, each with its own
     /// PVCs. Otherwise each pod of the StatefulSet is treated independently.
     fn add_stateful_set(&mut self, pod: &Pod, name: &str, ordered: bool) {
-        let node_down = !matches!(
-            self.evidence.node_of(pod).1,
-            NodeHealth::Ready | NodeHealth::Unknown
-        );
+        let node_down = self.is_node_down(pod);
         let last = ordinal(pod).filter(|last| {
             ordered
                 && node_down
                 && *last as usize <= MAX_NEIGHBORS
                 && pod.claim_names().all(|claim| claim.ends_with(pod.name()))
         });
-        let before = last.and_then(|last| {
+        let predecessors = last.and_then(|last| {
             (0..last)
                 .map(|index| {
                     self.observed
@@ -188,20 +193,24 @@ impl HypothesisBuilder<'_> {
             .observed
             .manifest(Kind::StatefulSet, self.namespace, name)
             .cloned();
+
         let sets = &mut self.hypothesis.cluster.stateful_sets;
-        let Some(before) = before else {
-            manifest.into_iter().for_each(|set| _ = sets.insert(set));
+        let Some(predecessors) = predecessors else {
+            if let Some(set) = manifest {
+                sets.insert(set);
+            }
             let set = sets.entry(self.namespace, name, 0);
-            (set.strategy, set.partial) = (Some(WorkloadKind::StatefulSet), true);
+            set.strategy = Some(WorkloadKind::StatefulSet);
+            set.partial = true;
             return;
         };
         if let Some(set) = manifest {
             sets.insert(Workload {
-                replicas: set.replicas.min(before.len() as u32 + 1),
+                replicas: set.replicas.min(predecessors.len() as u32 + 1),
                 ..set
             });
         }
-        for other in before {
+        for other in predecessors {
             self.add_neighbor(&Pod {
                 owner: pod.owner.clone(),
                 ..other.clone()
@@ -244,52 +253,51 @@ impl HypothesisBuilder<'_> {
             .into_iter()
             .map(|volume_id| self.volume(volume_id).clone())
             .collect();
-        let (pod, observed, index) = (self.pod(id).clone(), self.observed, &self.evidence.index);
+        let pod = self.pod(id).clone();
+        let observed = self.observed;
+        let index = &self.evidence.index;
         let accessible = |node: &&Node| {
             node.labels.is_empty() || volumes.iter().all(|volume| is_accessible(volume, node))
         };
-        let next = if pod.node_name().is_some() {
+        let next_pod = if pod.node_name().is_some() {
             index.replacement(&pod)
         } else {
             pod
         };
-        let fits = |node: &&Node| next.allows(node) && index.has_room(node, &next);
+        let fits = |node: &&Node| next_pod.allows(node) && index.has_room(node, &next_pod);
+
         // Topology domains cannot be sampled: any node may change the result.
-        let neighborhood = AffinityScope::new(vec![(
-            next.meta.namespace_or_default(),
-            &next.constraints.scheduling,
+        let scope = AffinityScope::new(vec![(
+            next_pod.meta.namespace_or_default(),
+            &next_pod.constraints.scheduling,
         )]);
-        if next.constraints.scheduling.depends_on_other_pods()
-            || next.constraints.from_manifest
-                && observed
-                    .pods
-                    .iter()
-                    .any(|other| neighborhood.includes(other))
-        {
-            observed
-                .nodes
-                .iter()
-                .filter(|node| node.status.is_some())
-                .for_each(|node| _ = self.add_node(&node.meta.name));
+        let depends_on_topology = next_pod.constraints.scheduling.depends_on_other_pods()
+            || (next_pod.constraints.from_manifest
+                && observed.pods.iter().any(|other| scope.includes(other)));
+        if depends_on_topology {
+            for node in observed.nodes.iter().filter(|node| node.status.is_some()) {
+                self.add_node(&node.meta.name);
+            }
         }
+
         let schedulable = || observed.nodes.iter().filter(|node| node.is_schedulable());
         let unavailable = observed
             .nodes
             .iter()
             .filter(|node| node.status.is_some() && !node.is_schedulable());
+        let inaccessible = schedulable()
+            .filter(|node| !accessible(node))
+            .min_by_key(|node| !fits(node));
         let nodes = schedulable()
             .filter(accessible)
             .filter(fits)
             .take(MAX_NODES)
             .chain(schedulable().find(accessible))
-            .chain(
-                schedulable()
-                    .filter(|node| !accessible(node))
-                    .min_by_key(|node| !fits(node)),
-            );
+            .chain(inaccessible);
         for node in nodes.chain(unavailable.filter(accessible).take(MAX_NODES)) {
             self.add_node(&node.meta.name);
         }
+
         // A list with a single node that is down is more likely part of a cluster than all of it.
         if !observed.lists(Kind::Node)
             || observed.nodes.iter().len() <= 1 && !observed.nodes.iter().any(Node::ready)
@@ -300,7 +308,8 @@ impl HypothesisBuilder<'_> {
 
     /// Reduces the attach limit of each node by its volumes outside the hypothesis.
     fn reserve_attachments(&mut self) {
-        let (cluster, index) = (&mut self.hypothesis.cluster, &self.evidence.index);
+        let cluster = &mut self.hypothesis.cluster;
+        let index = &self.evidence.index;
         for node in cluster.nodes.iter_mut() {
             let node_name = Some(node.meta.name.as_str());
             for (driver, limit) in node
@@ -316,10 +325,10 @@ impl HypothesisBuilder<'_> {
                             && text(&attachment.driver) == Some(driver)
                     })
                     .count() as u32;
-                let rest = index
-                    .attached(&node.meta.name, driver)
+                let outside = index
+                    .attachment_count(&node.meta.name, driver)
                     .saturating_sub(simulated);
-                *limit = limit.map(|limit| limit.saturating_sub(rest));
+                *limit = limit.map(|limit| limit.saturating_sub(outside));
             }
         }
     }
@@ -330,7 +339,7 @@ impl HypothesisBuilder<'_> {
             .pod(id)
             .selector
             .iter()
-            .map(|item| item.value.clone())
+            .map(|label| label.value.clone())
             .collect();
         let terms = self
             .volumes_of(id)
@@ -338,42 +347,41 @@ impl HypothesisBuilder<'_> {
             .filter_map(|volume_id| affinity(self.volume(volume_id))?.into_iter().next());
         let required = terms
             .flat_map(|term| term.expressions)
-            .filter(|item| item.operator == Operator::In);
-        wanted.extend(
-            required
-                .filter_map(|item| Some((item.key.to_string(), item.values.first()?.to_string()))),
-        );
+            .filter(|requirement| requirement.operator == Operator::In);
+        for requirement in required {
+            if let Some(value) = requirement.values.first() {
+                wanted.push((requirement.key.to_string(), value.to_string()));
+            }
+        }
         wanted.retain(|(_, value)| !placeholder::is_placeholder(value));
+
         let cluster = &mut self.hypothesis.cluster;
         for node in cluster
             .nodes
             .iter_mut()
             .filter(|node| node.labels.is_empty())
         {
-            let own = cluster.pods[id.index()].node_name() == Some(&node.meta.name);
+            let hosts_pod = cluster.pods[id.index()].node_name() == Some(&node.meta.name);
             node.labels = wanted
                 .iter()
-                .filter(|(key, _)| own || key != HOSTNAME)
+                .filter(|(key, _)| hosts_pod || key != HOSTNAME)
                 .cloned()
                 .collect();
-            cluster
-                .pods
-                .iter_mut()
-                .for_each(|pod| pod.constraints.clear_label_constraints());
+            for pod in cluster.pods.iter_mut() {
+                pod.constraints.clear_label_constraints();
+            }
+            if !hosts_pod {
+                continue;
+            }
             // If these labels do not satisfy the affinity, it was truncated or is more complex than
             // they can express.
-            for volume in cluster
-                .volumes
-                .iter_mut()
-                .filter(|volume| own && !is_accessible(volume, node))
-            {
-                if self
-                    .observed
-                    .volumes
-                    .get("", &volume.meta.name)
-                    .is_some_and(|original| original.affinity == volume.affinity)
+            for volume in cluster.volumes.iter_mut() {
+                let original = self.observed.volumes.get("", &volume.meta.name);
+                if !is_accessible(volume, node)
+                    && original.is_some_and(|original| original.affinity == volume.affinity)
                 {
-                    (volume.affinity, volume.topology) = (None, None);
+                    volume.affinity = None;
+                    volume.topology = None;
                 }
             }
         }

@@ -1,9 +1,9 @@
 //! Adds objects to a hypothesis as they were observed, with typical values for what is missing.
 
 use super::question::Question;
-use super::{HypothesisBuilder, Symptom};
+use super::{FIRST_ATTEMPT_SECS, HypothesisBuilder, MAX_NEIGHBORS, Symptom};
 use crate::convert::affinity;
-use crate::evidence::{NodeHealth, PodLifecycle, owner};
+use crate::evidence::{NodeHealth, PodLifecycle, infer_owner};
 use tsunagu_kubectl::message::Message;
 use tsunagu_kubectl::observed::{
     Attachment, Claim, ClaimStatus, Fact, Kind, Node, NodeStatus, Object, Observation, Owner, Pod,
@@ -41,12 +41,13 @@ pub(super) fn observed_or_default<T: Object>(table: &Table<T>, namespace: &str, 
         .cloned()
         .unwrap_or_default();
     let meta = object.meta_mut();
-    (meta.namespace, meta.name) = (namespace.into(), name.into());
+    meta.namespace = namespace.into();
+    meta.name = name.into();
     object
 }
 
 /// Converts an error in the status of an object into a symptom.
-pub(super) fn reported(error: &Fact<String>) -> Symptom {
+pub(super) fn symptom_from_status(error: &Fact<String>) -> Symptom {
     Symptom::Message(Message::parse(&error.value), (error.line, error.line))
 }
 
@@ -73,12 +74,14 @@ impl HypothesisBuilder<'_> {
             return PodId::from_index(index);
         }
         let mut pod = observed.clone();
-        (pod.meta.namespace, pod.meta.name) = (self.namespace.into(), observed.name().into());
+        pod.meta.namespace = self.namespace.into();
+        pod.meta.name = observed.name().into();
         pod.meta.line = observed.lines().0;
+
         // Many names end in a number. Assume a StatefulSet, which fixes may scale, only if a PVC is
         // also named after the pod.
         let cluster = &self.hypothesis.cluster;
-        let likely = |owner: &Owner| {
+        let is_plausible = |owner: &Owner| {
             owner.kind != Kind::StatefulSet
                 || cluster.pods.is_empty()
                 || cluster
@@ -86,24 +89,19 @@ impl HypothesisBuilder<'_> {
                     .iter()
                     .any(|claim| claim.name().ends_with(observed.name()))
         };
-        pod.owner = pod
-            .owner
-            .or_else(|| assumed(Some(owner(observed.name()).filter(likely)?)));
+        if pod.owner.is_none()
+            && let Some(owner) = infer_owner(observed.name()).filter(is_plausible)
+        {
+            pod.owner = assumed(Some(owner));
+        }
+
         // The blocked pod is of the newest revision, even if a pod of the old revision was created
         // after it.
-        let same_version = self
-            .hypothesis
-            .cluster
-            .pods
-            .iter()
-            .next()
-            .is_none_or(|first| first.owner.value() == pod.owner.value());
-        pod.meta.creation_timestamp.min_age_secs = Some(if same_version {
-            pod.meta
-                .creation_timestamp
-                .min_age_secs
-                .unwrap_or(0)
-                .min(u32::MAX.into())
+        let first = cluster.pods.iter().next();
+        let same_revision = first.is_none_or(|first| first.owner.value() == pod.owner.value());
+        let age = &mut pod.meta.creation_timestamp.min_age_secs;
+        *age = Some(if same_revision {
+            age.unwrap_or(0).min(u32::MAX.into())
         } else {
             u64::MAX
         });
@@ -117,28 +115,31 @@ impl HypothesisBuilder<'_> {
         });
         assume(&mut pod.node, node);
         match state {
-            PodLifecycle::Running => (pod.running, pod.ready) = (Some(true), assumed(true)),
+            PodLifecycle::Running => {
+                pod.running = Some(true);
+                pod.ready = assumed(true);
+            }
             PodLifecycle::Terminating => {
                 pod.running.get_or_insert(true);
                 pod.terminal = None;
-                pod.meta
-                    .deleted
-                    .get_or_insert(Fact {
-                        value: When::default(),
-                        line: 0,
-                    })
-                    .value
-                    .min_age_secs
-                    .get_or_insert(0);
+                let deleted = pod.meta.deleted.get_or_insert(Fact {
+                    value: When::default(),
+                    line: 0,
+                });
+                deleted.value.min_age_secs.get_or_insert(0);
             }
             PodLifecycle::Finished | PodLifecycle::Stopped => pod.terminal = Some(true),
-            _ => (pod.running, pod.ready) = (Some(false), None),
+            _ => {
+                pod.running = Some(false);
+                pod.ready = None;
+            }
         }
 
         self.add_node(node);
         PodId::from_index(self.hypothesis.cluster.pods.insert(pod))
     }
 
+    /// Adds a PVC to the volumes of a pod, unless it is already there.
     pub(super) fn mount(&mut self, pod: PodId, claim: &str) {
         let pod = self.pod(pod);
         if !pod.mounts(claim) {
@@ -156,15 +157,12 @@ impl HypothesisBuilder<'_> {
             return None;
         }
         let nodes = &mut self.hypothesis.cluster.nodes;
-        Some(NodeId::from_index(nodes.position(name).unwrap_or_else(
-            || {
-                let node = observed_or_default(&self.observed.nodes, "", name);
-                nodes.insert(Node {
-                    status: node.status.clone().or(assumed(NodeStatus::READY)),
-                    ..node
-                })
-            },
-        )))
+        let index = nodes.position(name).unwrap_or_else(|| {
+            let mut node = observed_or_default(&self.observed.nodes, "", name);
+            node.status = node.status.or(assumed(NodeStatus::READY));
+            nodes.insert(node)
+        });
+        Some(NodeId::from_index(index))
     }
 
     pub(super) fn add_claim(&mut self, name: &str, status: ClaimStatus) -> ClaimId {
@@ -199,11 +197,13 @@ impl HypothesisBuilder<'_> {
             .or(volume)
             .map_or(placeholder, Into::into);
         assume(&mut claim.volume, &volume);
-        let (modes, owner) = (claim.modes.clone(), format!("{}/{name}", self.namespace));
+        let modes = claim.modes.clone();
+        let claim_ref = format!("{}/{name}", self.namespace);
+
         let volume_id = self.add_volume(&volume);
         let volume = self.volume(volume_id);
         assume(&mut volume.status, VolumeStatus::Bound);
-        assume(&mut volume.claim, &owner);
+        assume(&mut volume.claim, &claim_ref);
         volume.modes = volume.modes.take().or(modes);
         (id, volume_id)
     }
@@ -219,24 +219,23 @@ impl HypothesisBuilder<'_> {
         }
         // Assume that the claimRef is to this namespace, unless both namespaces are known and
         // differ.
-        if let Some(owner) = volume
+        if let Some(claim_ref) = volume
             .claim
             .as_mut()
-            .filter(|owner| !owner.value.is_empty())
+            .filter(|claim_ref| !claim_ref.value.is_empty())
         {
-            let (namespace, claim) = owner.value.split_once('/').unwrap_or(("", &owner.value));
+            let (namespace, claim) = claim_ref
+                .value
+                .split_once('/')
+                .unwrap_or(("", &claim_ref.value));
             if namespace.is_empty() || self.namespace.is_empty() {
-                owner.value = format!("{}/{claim}", self.namespace);
+                claim_ref.value = format!("{}/{claim}", self.namespace);
             }
         }
         let id = VolumeId::from_index(self.hypothesis.cluster.volumes.insert(volume));
-        for attachment in self
-            .evidence
-            .index
-            .attachments(name)
-            .iter()
-            .take(super::MAX_NEIGHBORS)
-        {
+
+        let attachments = self.evidence.index.attachments(name);
+        for attachment in attachments.iter().take(MAX_NEIGHBORS) {
             let Some(node) = non_empty(&attachment.node) else {
                 continue;
             };
@@ -253,9 +252,13 @@ impl HypothesisBuilder<'_> {
                     .deleted
                     .as_ref()
                     .and_then(|since| since.value.max_age());
-                let persistent = age.is_none_or(|age| age > super::FIRST_ATTEMPT_SECS)
+                let persistent = age.is_none_or(|age| age > FIRST_ATTEMPT_SECS)
                     || self.assume_likely(Question::DetachFails);
-                self.failure(Operation::Detach(id), reported(error), persistent);
+                self.add_failure(
+                    Operation::Detach(id),
+                    symptom_from_status(error),
+                    persistent,
+                );
             }
         }
         id
@@ -291,7 +294,8 @@ impl HypothesisBuilder<'_> {
             .collect()
     }
 
-    /// Returns the PV that a message about a pod refers to, and the name of its PVC.
+    /// Returns the name of the PVC and the PV that a message about a pod refers to. Adds them if
+    /// necessary.
     pub(super) fn referenced_volume(
         &mut self,
         pod: PodId,
@@ -299,15 +303,9 @@ impl HypothesisBuilder<'_> {
     ) -> (String, VolumeId) {
         let names = self.mounted_claims(pod);
         let volume_name = |name: &str| {
-            non_empty(
-                &self
-                    .hypothesis
-                    .cluster
-                    .claims
-                    .get("", name)
-                    .or(self.observed.claims.get(self.namespace, name))?
-                    .volume,
-            )
+            let simulated = self.hypothesis.cluster.claims.get("", name);
+            let claim = simulated.or(self.observed.claims.get(self.namespace, name))?;
+            non_empty(&claim.volume)
         };
         let placeholder = placeholder::numbered(
             placeholder::CLAIM,
@@ -319,34 +317,24 @@ impl HypothesisBuilder<'_> {
                 .iter()
                 .find(|claim| volume.is_some() && text(&claim.volume) == volume)
         };
-        let claim = (names
-            .iter()
-            .map(String::as_str)
-            .find(|name| volume.is_none() || volume_name(name) == volume))
-        .or_else(|| by_volume().map(Claim::name))
-        .or_else(|| {
-            names
-                .iter()
-                .map(String::as_str)
-                .find(|name| volume_name(name).is_none())
-        })
-        .unwrap_or(&placeholder);
+        let mounted = || names.iter().map(String::as_str);
+        let claim = mounted()
+            .find(|name| volume.is_none() || volume_name(name) == volume)
+            .or_else(|| by_volume().map(Claim::name))
+            .or_else(|| mounted().find(|name| volume_name(name).is_none()))
+            .unwrap_or(&placeholder);
         self.mount(pod, claim);
         (claim.into(), self.add_bound_claim(claim, volume).1)
     }
 
     /// Makes the PV accessible only from this node.
-    pub(super) fn pin(&mut self, volume: VolumeId, node: &str) {
-        let labels = self
+    pub(super) fn pin_to_node(&mut self, volume: VolumeId, node: &str) {
+        let hostname = self
             .observed
             .nodes
             .get("", node)
-            .into_iter()
-            .flat_map(|node| &node.labels);
-        let host = labels
-            .filter(|(key, _)| key == HOSTNAME)
-            .map(|(_, host)| host.as_str())
-            .next();
+            .and_then(|node| node.labels.iter().find(|(key, _)| key == HOSTNAME))
+            .map_or(node, |(_, hostname)| hostname.as_str());
         let volume = self.volume(volume);
         let existing = affinity(volume)
             .into_iter()
@@ -355,10 +343,7 @@ impl HypothesisBuilder<'_> {
             .flat_map(|term| term.expressions);
         let expressions = existing
             .filter(|requirement| *requirement.key != *HOSTNAME)
-            .chain([Requirement::from_label(Label::new(
-                HOSTNAME,
-                host.unwrap_or(node),
-            ))]);
+            .chain([Requirement::from_label(Label::new(HOSTNAME, hostname))]);
         volume.affinity = Some(vec![NodeSelectorTerm {
             expressions: expressions.collect(),
             has_match_fields: false,

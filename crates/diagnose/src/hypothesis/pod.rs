@@ -22,10 +22,11 @@ const SLOW_START_SECS: u64 = 60;
 const MAX_GRACE_PERIOD: Millis = Millis::hours(12);
 
 impl HypothesisBuilder<'_> {
-    pub(super) fn blocked_pod(&mut self, pod: &Pod) -> PodId {
+    /// Adds a pod that is being diagnosed, and whatever may be blocking it.
+    pub(super) fn add_blocked_pod(&mut self, pod: &Pod) -> PodId {
         let state = self.evidence.lifecycle(pod);
         if state == PodLifecycle::Unscheduled {
-            return self.unscheduled(pod);
+            return self.add_unscheduled_pod(pod);
         }
         let node = self.resolve_node(pod, placeholder::NODE);
         let id = self.add_pod(pod, state, &node);
@@ -33,12 +34,13 @@ impl HypothesisBuilder<'_> {
             && pod.running == Some(false)
             && pod.meta.foreign_finalizers().is_some()
         {
-            self.finalizer(Operation::FinalizePod(id), pod);
+            self.add_finalizer_failure(Operation::FinalizePod(id), pod);
             return id;
         }
+
         let in_doubt = state == PodLifecycle::Terminating
             || state == PodLifecycle::Running && self.evidence.node_lost_evidence(pod).is_some();
-        if !self.node_reachable(&node, Some(pod), in_doubt) {
+        if !self.resolve_node_reachability(&node, Some(pod), in_doubt) {
             // Most pods with a PVC have a controller.
             if self.pod(id).owner.is_none() {
                 self.assume_controller(id);
@@ -46,13 +48,14 @@ impl HypothesisBuilder<'_> {
             if pod.claims.is_none() {
                 self.referenced_volume(id, None);
             }
-            self.maybe_out_of_service(pod, &node, None);
+            self.add_possible_out_of_service_taint(pod, &node, None);
             return id;
         }
+
         match (state, self.add_node(&node)) {
-            (PodLifecycle::Scheduled, Some(node)) => self.starting(pod, id, node),
-            (PodLifecycle::Terminating, _) => self.terminating(pod, id),
-            (PodLifecycle::Failing, _) => self.container_failure(pod, id),
+            (PodLifecycle::Scheduled, Some(node)) => self.handle_starting_pod(pod, id, node),
+            (PodLifecycle::Terminating, _) => self.handle_terminating_pod(pod, id),
+            (PodLifecycle::Failing, _) => self.add_container_failure(pod, id),
             _ => {}
         }
         id
@@ -69,17 +72,18 @@ impl HypothesisBuilder<'_> {
 
     /// Returns whether the node of `pod` is reachable. A node that is not in the input is assumed
     /// to be, unless it is `in_doubt`.
-    pub(super) fn node_reachable(&mut self, name: &str, pod: Option<&Pod>, in_doubt: bool) -> bool {
+    pub(super) fn resolve_node_reachability(
+        &mut self,
+        name: &str,
+        pod: Option<&Pod>,
+        in_doubt: bool,
+    ) -> bool {
         let Some(id) = self.add_node(name) else {
-            self.hypothesis.head_start += self
-                .hypothesis
-                .timings
-                .orphaned_pod_gc
-                .earliest
-                .as_secs_ceil();
+            let gc_delay = self.hypothesis.timings.orphaned_pod_gc.earliest;
+            self.hypothesis.head_start += gc_delay.as_secs_ceil();
             return false;
         };
-        let lost = pod.and_then(|pod| self.evidence.node_lost_evidence(pod));
+        let node_lost_lines = pod.and_then(|pod| self.evidence.node_lost_evidence(pod));
         let reachable = match self.evidence.node_health(name) {
             NodeHealth::Unknown
                 if pod.is_some_and(|pod| self.evidence.node_of(pod).1 == NodeHealth::NotReady) =>
@@ -87,14 +91,21 @@ impl HypothesisBuilder<'_> {
                 false
             }
             NodeHealth::Unknown => {
-                !in_doubt || self.branch(Question::NodeReachable(name.into()), lost.is_none())
+                !in_doubt
+                    || self.branch(
+                        Question::NodeReachable(name.into()),
+                        node_lost_lines.is_none(),
+                    )
             }
-            state => state == NodeHealth::Ready,
+            health => health == NodeHealth::Ready,
         };
         if !reachable {
             let node = self.node(id);
             if node.status.as_ref().is_some_and(|status| status.line == 0) && node.ready() {
-                node.status = Some(Fact::new(NodeStatus::NOT_READY, lost.unwrap_or_default().0));
+                node.status = Some(Fact::new(
+                    NodeStatus::NOT_READY,
+                    node_lost_lines.unwrap_or_default().0,
+                ));
             }
             // Do not evict pods unless the input shows their eviction.
             node.last_transition.min_age_secs.get_or_insert(0);
@@ -102,12 +113,17 @@ impl HypothesisBuilder<'_> {
         reachable
     }
 
-    /// Considers an out-of-service taint, because a table of nodes does not show taints. `replaced`
-    /// is the age of the pod's replacement in seconds.
-    pub(super) fn maybe_out_of_service(&mut self, pod: &Pod, node: &str, replaced: Option<u64>) {
+    /// Explores an out-of-service taint, because a table of nodes does not show taints.
+    /// `replacement_age` is the age of the pod's replacement in seconds.
+    pub(super) fn add_possible_out_of_service_taint(
+        &mut self,
+        pod: &Pod,
+        node: &str,
+        replacement_age: Option<u64>,
+    ) {
         if let Some(id) = self.add_node(node)
             && self.node(id).taints.is_none()
-            && (self.evidence.deleted_early(pod, replaced)
+            && (self.evidence.was_deleted_early(pod, replacement_age)
                 || self
                     .hypothesis
                     .answer_to(&Question::NodeReachable(node.into()))
@@ -123,39 +139,41 @@ impl HypothesisBuilder<'_> {
         }
     }
 
-    fn terminating(&mut self, pod: &Pod, id: PodId) {
-        let deleted = pod
+    /// Handles a Terminating pod on a reachable node, whose unmount may be failing.
+    fn handle_terminating_pod(&mut self, pod: &Pod, id: PodId) {
+        let deletion_age = pod
             .meta
             .deleted
             .as_ref()
             .and_then(|deleted| deleted.value.max_age());
-        let limit = self.grace_period(pod) + self.release_secs();
+        let limit = self.allow_grace_period(pod) + self.release_secs();
         if let Some(event) = self
             .evidence
             .latest_event(pod, &[MessageKind::UnmountFailed])
         {
-            self.fails(Operation::Unmount(id), event.into());
-        } else if let Some(since) = unmounting_since(pod).filter(|since| {
-            since.min_age_secs > Some(self.hypothesis.timings.unmount.latest.as_secs_ceil())
-        }) {
+            self.add_persistent_failure(Operation::Unmount(id), event.into());
+        } else if let Some(since) = unmounting_since(pod)
+            && since.min_age_secs > Some(self.hypothesis.timings.unmount.latest.as_secs_ceil())
+        {
             if since.min_age_secs > Some(self.release_secs() + SLOW_CALL_SECS)
                 || self.assume_likely(Question::UnmountFails(pod.name().into()))
             {
-                self.fails(Operation::Unmount(id), Symptom::State);
+                self.add_persistent_failure(Operation::Unmount(id), Symptom::State);
             }
-        } else if deleted.is_none_or(|ago| ago > limit)
+        } else if deletion_age.is_none_or(|age| age > limit)
             // The latest timestamp in a dump may be this pod's own, however old it is.
             || unmounting_since(pod).is_some_and(|since| since.max_age() != since.min_age_secs)
         {
-            self.may_fail(
+            self.add_possible_failure(
                 Operation::Unmount(id),
                 Question::Blocked(Kind::Pod, pod.name().into()),
             );
         }
     }
 
-    /// Returns how many seconds the containers of a terminating pod may take to stop.
-    pub(super) fn grace_period(&mut self, pod: &Pod) -> u64 {
+    /// Allows for the grace period of a terminating pod in the timings. Returns how many seconds
+    /// its containers may take to stop.
+    pub(super) fn allow_grace_period(&mut self, pod: &Pod) -> u64 {
         let grace = Millis::secs(pod.constraints.grace_period_seconds.into());
         if grace > MAX_GRACE_PERIOD {
             self.hypothesis.unexplored = Some(Question::PodRuns(pod.name().into()));
@@ -172,21 +190,22 @@ impl HypothesisBuilder<'_> {
             .as_secs_ceil()
     }
 
-    fn container_failure(&mut self, pod: &Pod, id: PodId) {
+    /// Handles a pod whose containers fail for a reason other than its volumes.
+    fn add_container_failure(&mut self, pod: &Pod, id: PodId) {
         let image = || {
             self.evidence
                 .newest(pod, |event| event.message.get("image").is_some())
         };
         // A crashing container already has its image and its configuration, whatever older events
         // say.
-        let ran = pod.status.value().is_some_and(PodStatus::is_crash_loop);
+        let has_started = pod.status.value().is_some_and(PodStatus::is_crash_loop);
         let event = self
             .evidence
             .latest_event(pod, &[MessageKind::ConfigMissing])
             .or_else(image)
-            .filter(|_| !ran);
+            .filter(|_| !has_started);
         self.assume_attached(id);
-        self.fails(
+        self.add_persistent_failure(
             Operation::Start(id),
             event.map_or(Symptom::State, Symptom::from),
         );
@@ -208,7 +227,8 @@ impl HypothesisBuilder<'_> {
         }
     }
 
-    fn starting(&mut self, pod: &Pod, id: PodId, node: NodeId) {
+    /// Handles a pod that is scheduled to a reachable node but has not started.
+    fn handle_starting_pod(&mut self, pod: &Pod, id: PodId, node: NodeId) {
         let mut errors = self.evidence.volume_errors(pod);
         errors.truncate(MAX_NEIGHBORS);
         // Handle attach errors first, because a mount error assumes that the volume is attached. A
@@ -222,11 +242,11 @@ impl HypothesisBuilder<'_> {
                 event.message.missing_object().is_some(),
             )
         });
-        errors
-            .iter()
-            .for_each(|event| self.volume_error(pod, id, node, event));
+        for event in &errors {
+            self.handle_volume_error(pod, id, node, event);
+        }
         if !self.check_attachments(pod, id, node, &errors) && errors.is_empty() {
-            self.no_errors(pod, id, node);
+            self.handle_no_volume_errors(pod, id, node);
         }
     }
 
@@ -239,7 +259,8 @@ impl HypothesisBuilder<'_> {
         node: NodeId,
         reported: &[&Event],
     ) -> bool {
-        let (evidence, mut found_error) = (self.evidence, false);
+        let evidence = self.evidence;
+        let mut found_error = false;
         let Some(node_name) = pod.node_name() else {
             return false;
         };
@@ -247,40 +268,30 @@ impl HypothesisBuilder<'_> {
             let Some(name) = non_empty(&claim.volume) else {
                 continue;
             };
-            let shared = is_multi_node(
-                evidence
-                    .index
-                    .volume_of(claim)
-                    .map_or(&claim.modes, |volume| &volume.modes),
-            );
+            let is_reported = reported.iter().any(|event| {
+                event
+                    .message
+                    .get("volume")
+                    .is_none_or(|volume| volume == name)
+            });
+            if is_reported {
+                continue;
+            }
+            let volume = evidence.index.volume_of(claim);
+            let shared = is_multi_node(volume.map_or(&claim.modes, |volume| &volume.modes));
             match evidence.attachment(name, node_name) {
-                _ if reported.iter().any(|event| {
-                    event
-                        .message
-                        .get("volume")
-                        .is_none_or(|volume| volume == name)
-                }) =>
-                {
-                    continue;
-                }
                 None if !shared && evidence.attached_elsewhere(name, node_name).is_some() => {
-                    self.held_by_other_node(pod, id, Some(name), None)
+                    self.add_volume_on_other_node(pod, id, Some(name), None)
                 }
                 Some(attachment) if let Some(error) = &attachment.attach_error => {
-                    let (message, lines) = (
-                        Message::parse(&error.value),
-                        lines(&attachment.attach_error),
-                    );
+                    let event = Event {
+                        message: Message::parse(&error.value),
+                        lines: lines(&attachment.attach_error),
+                        first_seen: attachment.meta.creation_timestamp,
+                        ..Event::default()
+                    };
                     let (_, volume) = self.referenced_volume(id, Some(name));
-                    self.error(
-                        Operation::Attach(volume, node),
-                        &Event {
-                            message,
-                            lines,
-                            first_seen: attachment.meta.creation_timestamp,
-                            ..Event::default()
-                        },
-                    );
+                    self.add_error(Operation::Attach(volume, node), &event);
                 }
                 _ => continue,
             }
@@ -289,8 +300,10 @@ impl HypothesisBuilder<'_> {
         found_error
     }
 
-    fn volume_error(&mut self, pod: &Pod, id: PodId, node: NodeId, event: &Event) {
-        let (message, node_name) = (&event.message, self.node(node).meta.name.clone());
+    /// Adds the state that a volume error of a starting pod implies.
+    fn handle_volume_error(&mut self, pod: &Pod, id: PodId, node: NodeId, event: &Event) {
+        let message = &event.message;
+        let node_name = self.node(node).meta.name.clone();
         self.cite(Kind::Pod, pod.name(), message, event.lines);
         let volume = message.get("volume");
         let exclusive = self
@@ -298,122 +311,130 @@ impl HypothesisBuilder<'_> {
             .volumes
             .get("", volume.unwrap_or_default())
             .is_some_and(|pv| pv.modes.is_some() && !is_multi_node(&pv.modes));
-        let held = message.kind.is_multi_attach()
-            || message.kind == MessageKind::AttachFailed
-                && (message.fault == Fault::HeldElsewhere
-                    || exclusive && pod.node_name().is_some())
-                && self
-                    .evidence
-                    .attached_elsewhere(volume.unwrap_or_default(), &node_name)
-                    .is_some();
+        let may_conflict = message.kind == MessageKind::AttachFailed
+            && (message.fault == Fault::HeldElsewhere || (exclusive && pod.node_name().is_some()));
+        let other_attachment = self
+            .evidence
+            .attached_elsewhere(volume.unwrap_or_default(), &node_name);
+        let is_multi_attach =
+            message.kind.is_multi_attach() || (may_conflict && other_attachment.is_some());
+
         match (message.kind, message.fault) {
-            _ if held => self.held_by_other_node(pod, id, volume, Some(event)),
-            (MessageKind::ConfigMissing, _) => self.container_failure(pod, id),
+            _ if is_multi_attach => self.add_volume_on_other_node(pod, id, volume, Some(event)),
+            (MessageKind::ConfigMissing, _) => self.add_container_failure(pod, id),
             (_, Fault::ClaimUnbound) if let Some(claim) = message.get("claim") => {
                 self.mount(id, claim);
                 if self.observed.claims.get(self.namespace, claim).is_none() {
-                    self.pending_claim(claim, Some(VolumeBindingMode::WaitForFirstConsumer));
+                    self.add_pending_claim(claim, Some(VolumeBindingMode::WaitForFirstConsumer));
                 }
-                self.no_errors(pod, id, node);
+                self.handle_no_volume_errors(pod, id, node);
             }
             (_, Fault::SinglePod) => {
-                self.single_pod_claim(pod, id);
+                self.add_single_pod_claim(pod, id);
                 self.assume_attached(id);
             }
             (_, Fault::WrongTopology) => {
                 let (_, volume) = self.referenced_volume(id, volume);
                 self.add_node(placeholder::OTHER_NODE);
-                self.pin(volume, placeholder::OTHER_NODE);
+                self.pin_to_node(volume, placeholder::OTHER_NODE);
             }
             (_, Fault::AttachmentDeleted) => {
                 let (_, volume) = self.referenced_volume(id, volume);
                 self.attach(volume, &node_name).meta.deleted = assumed(When::default());
-                self.error(Operation::Detach(volume), event);
+                self.add_error(Operation::Detach(volume), event);
             }
             (MessageKind::AttachFailed, _) => {
                 let (_, volume) = self.referenced_volume(id, volume);
                 self.attach(volume, &node_name).attached = assumed(false);
-                self.error(Operation::Attach(volume, node), event);
+                self.add_error(Operation::Attach(volume, node), event);
             }
             _ => {
                 self.assume_attached(id);
-                self.error(Operation::Mount(id), event);
+                self.add_error(Operation::Mount(id), event);
             }
         }
     }
 
     /// Handles a starting pod for which no event reports a volume error.
-    fn no_errors(&mut self, pod: &Pod, id: PodId, node: NodeId) {
-        let (evidence, node_name) = (self.evidence, self.node(node).meta.name.clone());
+    fn handle_no_volume_errors(&mut self, pod: &Pod, id: PodId, node: NodeId) {
+        let evidence = self.evidence;
         let scheduled = evidence.latest_event(pod, &[MessageKind::Scheduled]);
         let claims = evidence.claims_of(pod);
         // The scheduler does not bind a pod until its PVCs are bound.
-        for claim in claims
-            .iter()
-            .filter(|claim| scheduled.is_none() && claim.status.is(ClaimStatus::Pending))
-        {
-            self.pending_claim(claim.name(), Some(VolumeBindingMode::WaitForFirstConsumer));
+        for claim in &claims {
+            if scheduled.is_none() && claim.status.is(ClaimStatus::Pending) {
+                self.add_pending_claim(claim.name(), Some(VolumeBindingMode::WaitForFirstConsumer));
+            }
         }
+
         let mounted = evidence.mounted(pod);
-        if let Some(event) =
-            mounted.filter(|event| event.message.kind == MessageKind::SandboxFailed)
+        if let Some(event) = mounted
+            && event.message.kind == MessageKind::SandboxFailed
         {
             self.assume_attached(id);
-            return self.error(Operation::Start(id), event);
-        }
-        if let Some(event) = evidence
-            .latest_event(pod, &[MessageKind::ChangingOwnership])
-            .filter(|_| mounted.is_none())
+            self.add_error(Operation::Start(id), event);
+        } else if mounted.is_none()
+            && let Some(event) = evidence.latest_event(pod, &[MessageKind::ChangingOwnership])
         {
             self.assume_attached(id);
             // The kubelet reports its progress every minute while it is changing ownership.
             let stalled = event.is_outdated()
                 && self.assume_unlikely(Question::Blocked(Kind::Pod, pod.name().into()));
-            return self.failure(
-                Operation::Mount(id),
-                if stalled {
-                    Symptom::Unobserved
-                } else {
-                    event.into()
-                },
-                stalled,
-            );
+            let symptom = if stalled {
+                Symptom::Unobserved
+            } else {
+                event.into()
+            };
+            self.add_failure(Operation::Mount(id), symptom, stalled);
+        } else {
+            self.add_unexplained_wait(pod, id, node);
         }
-        let mut attachments = claims
+    }
+
+    /// Handles a starting pod whose events do not say what it is waiting for. It may be slow, wait
+    /// for a volume on another node, or be blocked by something that the input does not show.
+    fn add_unexplained_wait(&mut self, pod: &Pod, id: PodId, node: NodeId) {
+        let evidence = self.evidence;
+        let node_name = self.node(node).meta.name.clone();
+        let scheduled = evidence.latest_event(pod, &[MessageKind::Scheduled]);
+        let claims = evidence.claims_of(pod);
+        let attachments: Vec<_> = claims
             .iter()
-            .filter_map(|claim| evidence.attachment(text(&claim.volume)?, &node_name));
-        let (attachment, attaching) = (
-            attachments.clone().next().is_some(),
-            attachments.any(|attachment| !attachment.is_attached()),
-        );
+            .filter_map(|claim| evidence.attachment(text(&claim.volume)?, &node_name))
+            .collect();
+        let attaching = attachments
+            .iter()
+            .any(|attachment| !attachment.is_attached());
         let timeout = evidence.latest_event(pod, &[MessageKind::MountTimeout]);
         if let Some(event) = timeout {
             self.cite(Kind::Pod, pod.name(), &event.message, event.lines);
         }
+
         let timings = &mut self.hypothesis.timings;
-        let (slow, slow_after_secs) = if attaching {
+        let (timing, slow_after_secs) = if attaching {
             (&mut timings.attach, SLOW_CALL_SECS)
         } else {
             (&mut timings.container_start, SLOW_START_SECS)
         };
-        (slow.typical, slow.latest) =
-            (Millis::secs(slow_after_secs), Millis::secs(slow_after_secs));
-        let since = scheduled
+        timing.typical = Millis::secs(slow_after_secs);
+        timing.latest = Millis::secs(slow_after_secs);
+
+        let age = scheduled
             .and_then(|event| event.last_seen.max_age())
             .or(pod.meta.creation_timestamp.max_age());
         let warning = evidence.newest(pod, |event| {
             event.is_unrecognized_failure() && event.reason != "FailedScheduling"
         });
-        let recent =
-            timeout.or(warning).is_none() && since.is_some_and(|since| since < slow_after_secs);
+        let recent = timeout.or(warning).is_none() && age.is_some_and(|age| age < slow_after_secs);
         if let Some(event) = scheduled.filter(|_| recent) {
             self.cite(Kind::Pod, pod.name(), &event.message, event.lines);
         }
+
         // The absence of errors counts only if the input has all of the pod's events.
         let all_events = self.observed.has_all_events(Kind::Pod, &pod.meta.name);
         let attached = evidence
             .latest_event(pod, &[MessageKind::Attached])
-            .or(mounted)
+            .or(evidence.mounted(pod))
             .is_some();
         // The Multi-Attach event is emitted once, and expires after an hour.
         if let [claim] = claims[..]
@@ -422,13 +443,16 @@ impl HypothesisBuilder<'_> {
                 .index
                 .volume_of(claim)
                 .is_none_or(|volume| evidence.attachable(volume))
-            && !(recent || attached || attachment || self.observed.lists(Kind::VolumeAttachment))
+            && !(recent || attached || self.observed.lists(Kind::VolumeAttachment))
+            && attachments.is_empty()
             && pod.node_name().is_some()
             && evidence.consumer_on_other_node(pod, claim.name()).is_some()
             && (all_events || self.assume_likely(Question::AttachedElsewhere))
         {
-            return self.held_by_other_node(pod, id, non_empty(&claim.volume), None);
+            self.add_volume_on_other_node(pod, id, non_empty(&claim.volume), None);
+            return;
         }
+
         // There is no evidence that an attachment to another node blocks these volumes.
         for volume in self.volumes_of(id) {
             assume(
@@ -441,9 +465,9 @@ impl HypothesisBuilder<'_> {
         }
         // If the pod bypassed the scheduler, nothing has checked that the volumes are accessible
         // from the node.
-        let checked = scheduled.is_some() || !self.node(node).labels.is_empty();
-        if !(recent && all_events && checked) {
-            self.may_fail(
+        let topology_checked = scheduled.is_some() || !self.node(node).labels.is_empty();
+        if !(recent && all_events && topology_checked) {
+            self.add_possible_failure(
                 Operation::Start(id),
                 Question::Blocked(Kind::Pod, pod.name().into()),
             );

@@ -23,7 +23,7 @@ const PROMPT_RESPONSE_SECS: u64 = 20;
 impl HypothesisBuilder<'_> {
     /// Adds a Pending PVC. `binding` is the binding mode of its StorageClass, if the state of a pod
     /// implies it.
-    pub(super) fn pending_claim(
+    pub(super) fn add_pending_claim(
         &mut self,
         name: &str,
         binding: Option<VolumeBindingMode>,
@@ -31,15 +31,14 @@ impl HypothesisBuilder<'_> {
         if let Some(index) = self.hypothesis.cluster.claims.position(name) {
             return ClaimId::from_index(index);
         }
-        let (evidence, claim) = (
-            self.evidence,
-            observed_or_default(&self.observed.claims, self.namespace, name),
-        );
+
+        let evidence = self.evidence;
+        let claim = observed_or_default(&self.observed.claims, self.namespace, name);
         let rejection = evidence.latest_event(
             &claim,
             &[MessageKind::VolumeTaken, MessageKind::VolumeMismatch],
         );
-        let provisioner = evidence.latest_event(
+        let provisioning_event = evidence.latest_event(
             &claim,
             &[
                 MessageKind::ExternalProvisioning,
@@ -54,61 +53,66 @@ impl HypothesisBuilder<'_> {
                 MessageKind::WaitForPodScheduled,
             ],
         );
-        let classless =
+        let class_error =
             evidence.latest_event(&claim, &[MessageKind::ClassMissing, MessageKind::NoClass]);
-        let classless = classless.filter(|event| {
-            !provisioner
+        let class_error = class_error.filter(|event| {
+            !provisioning_event
                 .into_iter()
                 .chain(first_consumer)
                 .any(|other| event.is_older_than(other))
         });
+
         // The PV controller's error stays in the event list for an hour after the PVC is bound.
         let outdated = claim.status.is_none()
             && !placeholder::is_placeholder(name)
-            && classless.is_some_and(|event| {
+            && class_error.is_some_and(|event| {
                 event.last_seen.min_age_secs.is_some() && event.first_seen == event.last_seen
             });
         if outdated && !self.assume_likely(Question::ClaimPending(name.into())) {
             return self.add_bound_claim(name, None).0;
         }
+
         let id = self.add_claim(name, ClaimStatus::Pending);
         self.claim(id).selected_node = None;
-        if let Some(event) = rejection.or(classless).or(provisioner).or(first_consumer) {
+        if let Some(event) = rejection
+            .or(class_error)
+            .or(provisioning_event)
+            .or(first_consumer)
+        {
             self.cite(Kind::Pvc, name, &event.message, event.lines);
         }
         let blocked = Question::Blocked(Kind::Pvc, name.into());
         if let Some(volume) = non_empty(&claim.volume).or_else(|| rejection?.message.get("volume"))
         {
-            self.named_volume(id, volume, rejection);
-            self.may_fail(Operation::Provision(id), blocked);
+            self.add_named_volume(id, volume, rejection);
+            self.add_possible_failure(Operation::Provision(id), blocked);
             return id;
         }
+
         // Once provisioning is requested, a node has already been selected.
-        let requested = provisioner.is_some() || claim.selected_node.is_some();
-        self.add_class(
-            id,
-            classless,
-            first_consumer
-                .map(|_| VolumeBindingMode::WaitForFirstConsumer)
-                .or(binding),
-        );
-        if let Some(class) = self.class_of(id).filter(|_| requested) {
+        let requested = provisioning_event.is_some() || claim.selected_node.is_some();
+        let binding = first_consumer
+            .map(|_| VolumeBindingMode::WaitForFirstConsumer)
+            .or(binding);
+        self.add_class(id, class_error, binding);
+        if requested && let Some(class) = self.class_of(id) {
             assume(
                 &mut class.binding,
                 Parsed::Known(VolumeBindingMode::Immediate),
             );
-            if provisioner.is_some_and(|event| event.message.text.contains(NO_PROVISIONER)) {
+            if provisioning_event.is_some_and(|event| event.message.text.contains(NO_PROVISIONER)) {
                 assume(&mut class.provisioner, NO_PROVISIONER);
             }
         }
+
         let dynamic = self.class_of(id).is_some_and(|class| !class.is_static());
         if !dynamic {
             self.add_candidates(id);
         }
-        match provisioner {
-            Some(event) if dynamic => self.provisioning(&claim, id, event),
+        match provisioning_event {
+            Some(event) if dynamic => self.handle_provisioning(&claim, id, event),
             _ if self.has_delayed_binding(id) => {}
-            _ => self.may_fail(Operation::Provision(id), blocked),
+            _ => self.add_possible_failure(Operation::Provision(id), blocked),
         }
         id
     }
@@ -133,35 +137,35 @@ impl HypothesisBuilder<'_> {
         error: Option<&Event>,
         binding: Option<VolumeBindingMode>,
     ) {
-        let (observed, claim) = (self.observed, self.claim(id).clone());
-        let in_event = self
+        let observed = self.observed;
+        let claim = self.claim(id).clone();
+        let class_in_event = self
             .evidence
             .events_of(&claim)
             .find_map(|event| event.message.get("class"));
         // A StorageClass that was fetched by name need not be the only one, nor that of this PVC.
-        let fits = |class: &&StorageClass| {
-            !observed
+        let is_candidate = |class: &&StorageClass| {
+            let fetched_by_name = observed
                 .commands
                 .iter()
-                .any(|command| KubectlArgs::parse(command).name == class.meta.name)
-                && binding
-                    .zip(class.binding.value())
-                    .is_none_or(|(wanted, actual)| *actual == wanted)
+                .any(|command| KubectlArgs::parse(command).name == class.meta.name);
+            let binding_matches = binding
+                .zip(class.binding.value())
+                .is_none_or(|(wanted, actual)| *actual == wanted);
+            claim.class.is_none() && !fetched_by_name && binding_matches
         };
-        let mut classes = observed
-            .classes
-            .iter()
-            .filter(|_| claim.class.is_none())
-            .filter(fits);
-        let only = classes.next().filter(|_| classes.next().is_none());
+        let mut candidates = observed.classes.iter().filter(is_candidate);
+        let only_candidate = candidates.next().filter(|_| candidates.next().is_none());
+
         // The default StorageClass is set when a PVC is created, and a matching PV is bound soon
         // after.
         let settled = lines(&claim.status).0 > 0
             && (claim.meta.creation_timestamp.min_age_secs >= Some(PROMPT_RESPONSE_SECS)
                 || observed.lists(Kind::Pv) && claim.request.is_some());
-        let name = non_empty(&claim.class).or(in_event);
+        let name = non_empty(&claim.class).or(class_in_event);
         if name.is_none() && (error.is_some() || claim.class.is_some() && settled) {
-            return assume(&mut self.claim(id).class, "");
+            assume(&mut self.claim(id).class, "");
+            return;
         }
         // Whether a selector is an error depends on the StorageClass, which would be a guess.
         if name.is_none()
@@ -173,9 +177,10 @@ impl HypothesisBuilder<'_> {
             self.hypothesis.unexplored = Some(Question::DefaultClass);
         }
         let name = name
-            .or(only.map(|class| class.meta.name.as_str()))
+            .or(only_candidate.map(|class| class.meta.name.as_str()))
             .unwrap_or(placeholder::CLASS);
         assume(&mut self.claim(id).class, name);
+
         let missing = error.is_some_and(|event| event.message.kind == MessageKind::ClassMissing)
             || !placeholder::is_placeholder(name)
                 && observed.lists(Kind::StorageClass)
@@ -183,6 +188,7 @@ impl HypothesisBuilder<'_> {
         if observed.classes.get("", name).is_none() && missing {
             return;
         }
+
         let mut class = observed_or_default(&observed.classes, "", name);
         class.provisioner = class
             .provisioner
@@ -220,7 +226,7 @@ impl HypothesisBuilder<'_> {
     }
 
     /// Adds the PV that a PVC names in `volumeName`, as the PV controller's error describes it.
-    fn named_volume(&mut self, id: ClaimId, name: &str, rejection: Option<&Event>) {
+    fn add_named_volume(&mut self, id: ClaimId, name: &str, rejection: Option<&Event>) {
         assume(&mut self.claim(id).volume, name);
         let observed_volume = self.observed.volumes.get("", name);
         if observed_volume.is_none() && self.observed.would_list(Kind::Pv, name) {
@@ -241,12 +247,13 @@ impl HypothesisBuilder<'_> {
             }
             return;
         }
-        let block = self.claim(id).volume_mode.is(VolumeMode::Block);
+
+        let is_block = self.claim(id).volume_mode.is(VolumeMode::Block);
         let class = text(&self.claim(id).class).map(String::from);
         match event.message.fault {
             Fault::TooSmall => self.claim(id).request = assumed(Size::from("1Ei")),
             Fault::VolumeMode => {
-                let other = if block {
+                let other = if is_block {
                     VolumeMode::Filesystem
                 } else {
                     VolumeMode::Block
@@ -282,42 +289,43 @@ impl HypothesisBuilder<'_> {
         };
         // A PV of another StorageClass may be meant for someone else, unless it is reserved for
         // this PVC.
-        let related = |volume: &&Volume| {
+        let is_related = |volume: &&Volume| {
             text(&volume.class)
                 .zip(text(&claim.class))
                 .is_none_or(|(actual, wanted)| {
                     actual == wanted || placeholder::is_placeholder(wanted)
                 })
-                || text(&volume.claim)
-                    .is_some_and(|owner| owner == format!("{}/{}", self.namespace, claim.name()))
+                || text(&volume.claim).is_some_and(|claim_ref| {
+                    claim_ref == format!("{}/{}", self.namespace, claim.name())
+                })
         };
         let mut volumes: Vec<&Volume> = self
             .observed
             .volumes
             .iter()
             .filter(is_static)
-            .filter(related)
+            .filter(is_related)
             .collect();
         volumes.sort_by_key(|volume| non_empty(&volume.claim).is_some());
+
         if volumes.len() > MAX_NEIGHBORS
             && claim.meta.creation_timestamp.min_age_secs < Some(PROMPT_RESPONSE_SECS)
             && !self.has_delayed_binding(id)
         {
             self.hypothesis.unexplored = Some(Question::ClaimPending(claim.name().into()));
         }
+
         // A matching PV would have been bound by now, so the PVC has a requirement that the input
         // does not show.
+        let is_settled = |volume: &&Volume| {
+            let age = volume.meta.creation_timestamp.min_age_secs;
+            age.is_none_or(|age| age >= PROMPT_RESPONSE_SECS)
+        };
         if claim.selector.is_none()
             && claim.meta.creation_timestamp.min_age_secs >= Some(PROMPT_RESPONSE_SECS)
             && !self.has_delayed_binding(id)
             && !volumes.is_empty()
-            && volumes.iter().all(|volume| {
-                volume
-                    .meta
-                    .creation_timestamp
-                    .min_age_secs
-                    .is_none_or(|ago| ago >= PROMPT_RESPONSE_SECS)
-            })
+            && volumes.iter().all(is_settled)
         {
             self.claim(id).selector =
                 assumed(vec![Requirement::from_label(Label::new(HOSTNAME, NOWHERE))]);
@@ -330,7 +338,7 @@ impl HypothesisBuilder<'_> {
     }
 
     /// Handles a PVC for which the scheduler could not find or provision a PV on any node.
-    pub(super) fn no_volume_to_bind(&mut self, id: ClaimId) {
+    pub(super) fn handle_no_volume_to_bind(&mut self, id: ClaimId) {
         let Some(class) = self.class_of(id).cloned() else {
             return;
         };
@@ -358,50 +366,22 @@ impl HypothesisBuilder<'_> {
         let claim_is_complete = self.claim(id).selector.is_some();
         for volume in self.add_candidates(id) {
             if !claim_is_complete || affinity(self.volume(volume)).is_none() {
-                self.pin(volume, NOWHERE);
+                self.pin_to_node(volume, NOWHERE);
             }
         }
     }
 
     /// Handles a PVC whose provisioning was requested. The provisioner's events and the elapsed
     /// time show whether it works.
-    fn provisioning(&mut self, claim: &Claim, id: ClaimId, requested: &Event) {
-        let (evidence, operation) = (self.evidence, Operation::Provision(id));
+    fn handle_provisioning(&mut self, claim: &Claim, id: ClaimId, requested: &Event) {
+        let evidence = self.evidence;
+        let operation = Operation::Provision(id);
         if let Some(failed) = evidence.latest_event(claim, &[MessageKind::ProvisioningFailed]) {
-            return self.error(operation, failed);
+            self.add_error(operation, failed);
+            return;
         }
-        // The pod that uses the PVC has been unschedulable for just as long.
-        let unbound = || {
-            evidence
-                .events_of(self.hypothesis.cluster.pods.iter().next().and_then(|pod| {
-                    self.observed
-                        .pods
-                        .get(self.namespace, placeholder::observed_name(pod.name()))
-                })?)
-                .filter(|event| event.message.kind == MessageKind::Unschedulable)
-                .filter_map(|event| event.first_seen.min_age_secs)
-                .max()
-        };
-        let (own, before): (Vec<_>, Vec<_>) = evidence.events_of(claim).partition(|event| {
-            matches!(
-                event.message.kind,
-                MessageKind::ExternalProvisioning | MessageKind::Provisioning
-            )
-        });
-        // A PVC that waited for a pod or a StorageClass is older than the provisioning request.
-        let at_once = before.is_empty() && claim.selected_node.is_none();
-        let since = own
-            .iter()
-            .filter_map(|event| event.first_seen.min_age_secs)
-            .max()
-            .max(
-                claim
-                    .meta
-                    .creation_timestamp
-                    .min_age_secs
-                    .or_else(unbound)
-                    .filter(|_| at_once),
-            );
+
+        let since = self.provisioning_secs(claim);
         let all_events = (claim.status.is_some() || placeholder::is_placeholder(claim.name()))
             && self
                 .observed
@@ -411,7 +391,7 @@ impl HypothesisBuilder<'_> {
             .last_seen
             .min_age_secs
             .is_none_or(|last| requested.first_seen.min_age_secs > Some(last.saturating_add(60)));
-        let works = match since {
+        let is_working = match since {
             _ if started.is_some() => {
                 (all_events && since.is_some_and(|since| since <= SLOW_CALL_SECS)).then_some(true)
             }
@@ -428,13 +408,49 @@ impl HypothesisBuilder<'_> {
                 .then_some(true),
             _ => Some(false),
         };
-        if works == Some(true) {
+
+        if is_working == Some(true) {
             self.hypothesis.timings.provision.latest = Millis::secs(SLOW_CALL_SECS);
         } else {
-            let persistent = works.is_some()
+            let persistent = is_working.is_some()
                 || self.assume_unlikely(Question::Blocked(Kind::Pvc, claim.name().into()));
-            self.failure(operation, started.unwrap_or(requested).into(), persistent);
+            self.add_failure(operation, started.unwrap_or(requested).into(), persistent);
         }
+    }
+
+    /// Returns how many seconds ago the provisioning of a PVC was requested, at least.
+    fn provisioning_secs(&self, claim: &Claim) -> Option<u64> {
+        let (requests, other_events): (Vec<_>, Vec<_>) =
+            self.evidence.events_of(claim).partition(|event| {
+                matches!(
+                    event.message.kind,
+                    MessageKind::ExternalProvisioning | MessageKind::Provisioning
+                )
+            });
+        let request_age = requests
+            .iter()
+            .filter_map(|event| event.first_seen.min_age_secs)
+            .max();
+        // A PVC that waited for a pod or a StorageClass is older than the provisioning request.
+        if !other_events.is_empty() || claim.selected_node.is_some() {
+            return request_age;
+        }
+
+        // The pod that uses the PVC has been unschedulable for just as long.
+        let unschedulable_secs = || {
+            let name = self.hypothesis.cluster.pods.iter().next()?.name();
+            let pod = self
+                .observed
+                .pods
+                .get(self.namespace, placeholder::observed_name(name))?;
+            self.evidence
+                .events_of(pod)
+                .filter(|event| event.message.kind == MessageKind::Unschedulable)
+                .filter_map(|event| event.first_seen.min_age_secs)
+                .max()
+        };
+        let claim_age = claim.meta.creation_timestamp.min_age_secs;
+        request_age.max(claim_age.or_else(unschedulable_secs))
     }
 }
 

@@ -5,22 +5,39 @@ use tsunagu_kubectl::observed::Kind;
 /// A yes-or-no question, with the name of the object that it is about.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Question {
+    /// Whether the node is reachable.
     NodeReachable(String),
+    /// Whether the node has the out-of-service taint.
     OutOfService(String),
+    /// Whether a new node joins the cluster.
     NodeJoins,
+    /// Whether the pod is still running.
     PodRuns(String),
+    /// Whether the pod runs to completion.
     PodFinishes(String),
+    /// Whether the pod (first) is on the node (second).
     PodOnNode(String, String),
+    /// Whether the pod frees enough capacity when it terminates.
     FreesCapacity(String),
+    /// Whether the volume is attached to another node.
     AttachedElsewhere,
+    /// Whether the detach from the old node is failing.
     DetachFails,
+    /// Whether the volume is accessible from the node.
     VolumeAtNode(String),
+    /// Whether the PVC is still Pending.
     ClaimPending(String),
+    /// Whether a pod uses the PVC.
     ClaimUsed(String),
+    /// Whether the PVC still exists.
     ClaimExists(String),
+    /// Whether the PVC uses a default StorageClass.
     DefaultClass,
+    /// Whether the kubelet is failing to unmount the volumes of the pod.
     UnmountFails(String),
+    /// Whether the StorageClass provisions volumes dynamically.
     ClassProvisions(String),
+    /// Whether the PV is Released, as opposed to bound to another PVC.
     VolumeReleased(String),
     /// Whether an error that is often transient persists.
     KeepsFailing(Kind, String),

@@ -3,7 +3,7 @@
 
 use super::objects::{assume, assumed, observed_or_default};
 use super::question::Question;
-use super::{HypothesisBuilder, Symptom};
+use super::{HypothesisBuilder, PERSISTENT_ERROR_SECS, Symptom};
 use crate::convert::{affinity, is_accessible};
 use crate::evidence::{NodeHealth, PodLifecycle, Subject, may_finish};
 use tsunagu_kubectl::message::{FilterReason, Message, MessageKind, reasons};
@@ -22,97 +22,109 @@ const SCHEDULER_LATENCY_SECS: u64 = 10;
 const AUTOSCALER_SCAN_SECS: u64 = 10;
 
 impl HypothesisBuilder<'_> {
-    pub(super) fn unscheduled(&mut self, pod: &Pod) -> PodId {
+    /// Adds an unscheduled pod, and the PVCs and nodes that explain why it is not scheduled.
+    pub(super) fn add_unscheduled_pod(&mut self, pod: &Pod) -> PodId {
         let id = self.add_pod(pod, PodLifecycle::Unscheduled, "");
         let reported = self
             .evidence
             .scheduler_message(pod)
             .filter(|_| pod.nominated.is_none());
-        let (message, source_lines) = reported.clone().unwrap_or_default();
+        let has_message = reported.is_some();
+        let (message, source_lines) = reported.unwrap_or_default();
         self.cite(Kind::Pod, pod.name(), &message, source_lines);
         self.check_scheduler_event_age(pod, &message);
-        let counted = if message.kind == MessageKind::Unschedulable {
-            reasons(&message.text)
-        } else {
-            Vec::new()
-        };
-        let mut reasons: Vec<FilterReason> = counted.iter().map(|(reason, ..)| *reason).collect();
-        if reasons.iter().any(|reason| reason.is_unmodeled()) {
-            self.fails(
-                Operation::Schedule(id),
-                Symptom::Message(message.clone(), source_lines),
-            );
-            reasons.retain(|reason| reason.is_unmodeled());
-        }
-        // The message is outdated: the cordoned node has since been uncordoned.
-        // An incomplete list shows that too, if it has as many nodes as the message counts.
-        if reasons.contains(&FilterReason::Cordoned)
-            && (self.observed.lists(Kind::Node) || self.observed.has_incomplete_document)
-            && !self.observed.nodes.iter().any(Node::cordoned)
-            && counted
-                .iter()
-                .map(|(_, count, _)| *count as usize)
-                .sum::<usize>()
-                <= self.observed.nodes.iter().len()
-        {
-            reasons.clear();
-        }
-        // Newer schedulers do not name the taint, so it may be that of an unreachable node.
-        let any_taint = counted
-            .iter()
-            .any(|(reason, _, wording)| *reason == FilterReason::Taint && !wording.contains('{'));
-        if any_taint
-            && !self.observed.lists(Kind::Node)
-            && !reasons.iter().any(|reason| reason.is_storage_related())
-        {
-            reasons.push(FilterReason::Unreachable);
-        }
-        let pending = self.add_claims_from_message(pod, id, (&message, source_lines), &reasons);
+
+        let (reasons, crowded) = self.interpret_filter_reasons(id, &message, source_lines);
+        let has_pending_claim =
+            self.add_claims_from_message(pod, id, &message, source_lines, &reasons);
         let holder_terminating =
-            reasons.contains(&FilterReason::SinglePod) && self.single_pod_claim(pod, id);
-        self.add_nodes_from_reasons(
-            id,
-            &reasons,
-            counted
-                .iter()
-                .any(|(reason, _, wording)| reason.caused_by_other_pods(wording)),
-        );
+            reasons.contains(&FilterReason::SinglePod) && self.add_single_pod_claim(pod, id);
+        self.add_nodes_from_reasons(id, &reasons, crowded);
+
         let schedule = Operation::Schedule(id);
         let node_selected = self
             .evidence
             .claims_of(pod)
             .iter()
             .any(|claim| claim.selected_node.is_some())
-            && pending;
+            && has_pending_claim;
         if pod.nominated.is_some() {
-            let departing = Millis::secs(self.grace_period(pod) + self.release_secs());
-            self.hypothesis.timings.container_start.latest += departing;
-            if pod
-                .meta
-                .creation_timestamp
-                .max_age()
-                .is_none_or(|age| age > super::PERSISTENT_ERROR_SECS)
-            {
+            let preemption_delay = Millis::secs(self.allow_grace_period(pod) + self.release_secs());
+            self.hypothesis.timings.container_start.latest += preemption_delay;
+            let age = pod.meta.creation_timestamp.max_age();
+            if age.is_none_or(|age| age > PERSISTENT_ERROR_SECS) {
                 // The preempted pods may be stuck terminating.
-                self.may_fail(schedule, Question::Blocked(Kind::Pod, pod.name().into()));
+                self.add_possible_failure(
+                    schedule,
+                    Question::Blocked(Kind::Pod, pod.name().into()),
+                );
             }
-            self.failure(schedule, Symptom::State, false);
+            self.add_failure(schedule, Symptom::State, false);
         } else if message.kind == MessageKind::ScaleUp {
             // The autoscaler requests a node that fits the pod.
             self.add_node(placeholder::SPARE_NODE);
             let joins = self.assume_likely(Question::NodeJoins);
-            self.failure(schedule, Symptom::Message(message, source_lines), !joins);
-        } else if reported.is_none() && !node_selected && self.is_ignored_by_scheduler(pod) {
-            self.fails(schedule, Symptom::State);
+            self.add_failure(schedule, Symptom::Message(message, source_lines), !joins);
+        } else if !has_message && !node_selected && self.is_ignored_by_scheduler(pod) {
+            self.add_persistent_failure(schedule, Symptom::State);
         } else if !(node_selected
             || holder_terminating
-            || pending && reasons.contains(&FilterReason::Unbound))
+            || has_pending_claim && reasons.contains(&FilterReason::Unbound))
         {
             // Even if the model finds a node, the real scheduler may reject it for a reason that is
             // not modeled.
-            self.may_fail(schedule, Question::Blocked(Kind::Pod, pod.name().into()));
+            self.add_possible_failure(schedule, Question::Blocked(Kind::Pod, pod.name().into()));
         }
         id
+    }
+
+    /// Returns the reasons in a scheduler message that still apply, and whether any reported reason
+    /// can clear when another pod leaves. A reason that is not modeled is recorded as a failure.
+    fn interpret_filter_reasons(
+        &mut self,
+        id: PodId,
+        message: &Message,
+        source_lines: Lines,
+    ) -> (Vec<FilterReason>, bool) {
+        if message.kind != MessageKind::Unschedulable {
+            return (Vec::new(), false);
+        }
+        let reported = reasons(&message.text);
+        let mut reasons: Vec<FilterReason> = reported.iter().map(|(reason, ..)| *reason).collect();
+        if reasons.iter().any(|reason| reason.is_unmodeled()) {
+            self.add_persistent_failure(
+                Operation::Schedule(id),
+                Symptom::Message(message.clone(), source_lines),
+            );
+            reasons.retain(|reason| reason.is_unmodeled());
+        }
+
+        // The message is outdated: the cordoned node has since been uncordoned.
+        // An incomplete list shows that too, if it has as many nodes as the message counts.
+        let node_count: usize = reported.iter().map(|(_, count, _)| *count as usize).sum();
+        if reasons.contains(&FilterReason::Cordoned)
+            && (self.observed.lists(Kind::Node) || self.observed.has_incomplete_document)
+            && !self.observed.nodes.iter().any(Node::cordoned)
+            && node_count <= self.observed.nodes.iter().len()
+        {
+            reasons.clear();
+        }
+
+        // Newer schedulers do not name the taint, so it may be that of an unreachable node.
+        let has_unnamed_taint = reported
+            .iter()
+            .any(|(reason, _, wording)| *reason == FilterReason::Taint && !wording.contains('{'));
+        if has_unnamed_taint
+            && !self.observed.lists(Kind::Node)
+            && !reasons.iter().any(|reason| reason.is_storage_related())
+        {
+            reasons.push(FilterReason::Unreachable);
+        }
+
+        let crowded = reported
+            .iter()
+            .any(|(reason, _, wording)| reason.caused_by_other_pods(wording));
+        (reasons, crowded)
     }
 
     /// Leaves the diagnosis unknown if a FailedScheduling event is too old or too recent to prove
@@ -151,10 +163,9 @@ impl HypothesisBuilder<'_> {
                 .get(self.namespace, name)
                 .is_some_and(|claim| claim.used_by.is_some() || claim.request.is_some())
         });
-        gated
-            || pod.meta.creation_timestamp.min_age_secs > Some(SCHEDULER_LATENCY_SECS)
-                && (pod.other_scheduler().is_some()
-                    || pod.seen_by_scheduler == Some(false) && claims_known)
+        let is_overdue = pod.meta.creation_timestamp.min_age_secs > Some(SCHEDULER_LATENCY_SECS);
+        let is_unprocessed = pod.seen_by_scheduler == Some(false) && claims_known;
+        gated || (is_overdue && (pod.other_scheduler().is_some() || is_unprocessed))
     }
 
     /// Adds the PVCs of a pod and returns whether any is Pending. The observed status of a PVC
@@ -163,10 +174,12 @@ impl HypothesisBuilder<'_> {
         &mut self,
         pod: &Pod,
         id: PodId,
-        (message, source_lines): (&Message, Lines),
+        message: &Message,
+        source_lines: Lines,
         reasons: &[FilterReason],
     ) -> bool {
-        let (observed, namespace) = (self.observed, self.namespace);
+        let observed = self.observed;
+        let namespace = self.namespace;
         let has = |reason| reasons.contains(&reason);
         let status = |name: &str| observed.claims.get(namespace, name)?.status.value();
         if let Some(name) = message.get("claim") {
@@ -175,104 +188,114 @@ impl HypothesisBuilder<'_> {
             }
             self.mount(id, name);
         }
-        let binding = match has(FilterReason::Unbound) {
-            true => Some(VolumeBindingMode::Immediate),
-            false => (!reasons.is_empty() || self.is_ignored_by_scheduler(pod))
-                .then_some(VolumeBindingMode::WaitForFirstConsumer),
+        let binding = if has(FilterReason::Unbound) {
+            Some(VolumeBindingMode::Immediate)
+        } else if !reasons.is_empty() || self.is_ignored_by_scheduler(pod) {
+            Some(VolumeBindingMode::WaitForFirstConsumer)
+        } else {
+            None
         };
-        let (mut pending, mut unobserved, mut lost): (Vec<ClaimId>, _, _) =
-            (Vec::new(), None, false);
+
+        let mut pending = Vec::new();
+        let mut unobserved = None;
+        let mut has_lost_claim = false;
         for name in self.mounted_claims(id) {
-            let named = message.get("claim") == Some(&name);
-            let by_events = observed
+            let in_message = message.get("claim") == Some(&name);
+            let is_pending = observed
                 .claims
                 .get(namespace, placeholder::observed_name(&name))
                 .is_some_and(|claim| self.evidence.is_pending(claim));
             match (status(&name), message.kind) {
-                (None, MessageKind::ClaimMissing) if named => self.missing_claim = Some(name),
+                (None, MessageKind::ClaimMissing) if in_message => self.missing_claim = Some(name),
                 (None, MessageKind::Other)
                     if !observed.truncated && observed.lacks_claim(namespace, &name) =>
                 {
                     self.missing_claim = Some(name)
                 }
                 (Some(ClaimStatus::Terminating), _) => self.add_terminating_claim(&name),
-                (None, MessageKind::ClaimDeleted) if named => self.add_terminating_claim(&name),
-                (Some(ClaimStatus::Lost), _) => {
-                    self.lost_claim(&name, None);
-                    lost = true;
+                (None, MessageKind::ClaimDeleted) if in_message => {
+                    self.add_terminating_claim(&name)
                 }
-                _ if by_events => pending.push(self.pending_claim(&name, binding)),
-                (None, _) if named || unobserved.is_none() => unobserved = Some(name),
+                (Some(ClaimStatus::Lost), _) => {
+                    self.add_lost_claim(&name, None);
+                    has_lost_claim = true;
+                }
+                _ if is_pending => pending.push(self.add_pending_claim(&name, binding)),
+                (None, _) if in_message || unobserved.is_none() => unobserved = Some(name),
                 _ => {}
             }
         }
+
         // If a PVC may be missing from the input, assume that the message refers to it.
-        let unobserved =
-            unobserved.or((pod.claim_names().next().is_none()).then(|| placeholder::CLAIM.into()));
+        if unobserved.is_none() && pod.claim_names().next().is_none() {
+            unobserved = Some(placeholder::CLAIM.into());
+        }
         let unbound = has(FilterReason::Unbound)
             || has(FilterReason::NoVolume)
             || has(FilterReason::Full)
             || message.kind == MessageKind::BindingFailed;
         match unobserved {
             Some(name)
-                if !lost && (has(FilterReason::Lost) || message.kind == MessageKind::ClaimLost) =>
+                if !has_lost_claim
+                    && (has(FilterReason::Lost) || message.kind == MessageKind::ClaimLost) =>
             {
                 self.mount(id, &name);
-                self.lost_claim(&name, message.get("volume"));
+                self.add_lost_claim(&name, message.get("volume"));
             }
             Some(name) if unbound && pending.is_empty() => {
                 self.mount(id, &name);
-                pending.push(self.pending_claim(&name, binding));
+                pending.push(self.add_pending_claim(&name, binding));
             }
             _ => {}
         }
-        // Of several PVCs, prefer one whose StorageClass cannot provision everywhere.
-        pending.sort_by_key(|claim| {
-            let name =
-                text(&self.hypothesis.cluster.claims[claim.index()].class).unwrap_or_default();
-            !observed
-                .classes
-                .get("", name)
-                .map_or(name.contains("local"), |class| {
-                    class.topology.is_some() || class.is_static()
-                })
-        });
-        if let Some(first) = pending
-            .first()
-            .map(|claim| self.claim(*claim).name().to_owned())
-        {
-            self.pod(id)
-                .claims
-                .iter_mut()
-                .for_each(|claims| claims.sort_by_key(|claim| claim.value != first));
+
+        let Some(claim) = self.prioritize_pending_claim(id, &pending) else {
+            return false;
+        };
+        if has(FilterReason::Full) {
+            self.hypothesis
+                .failures
+                .retain(|failure| !matches!(failure.symptom, Symptom::Unobserved));
+            self.add_persistent_failure(
+                Operation::Provision(claim),
+                Symptom::Message(message.clone(), source_lines),
+            );
+        } else if has(FilterReason::NoVolume) {
+            self.handle_no_volume_to_bind(claim);
         }
-        match pending.first() {
-            Some(&claim) if has(FilterReason::Full) => {
-                self.hypothesis
-                    .failures
-                    .retain(|failure| !matches!(failure.symptom, Symptom::Unobserved));
-                self.fails(
-                    Operation::Provision(claim),
-                    Symptom::Message(message.clone(), source_lines),
-                );
+        true
+    }
+
+    /// Picks the Pending PVC that most likely blocks a pod, and moves it to the front of the pod's
+    /// volumes. Prefers one whose StorageClass cannot provision everywhere.
+    fn prioritize_pending_claim(&mut self, pod: PodId, pending: &[ClaimId]) -> Option<ClaimId> {
+        let is_restricted = |id: &&ClaimId| {
+            let name = text(&self.hypothesis.cluster.claims[id.index()].class).unwrap_or_default();
+            match self.observed.classes.get("", name) {
+                Some(class) => class.topology.is_some() || class.is_static(),
+                None => name.contains("local"),
             }
-            Some(&claim) if has(FilterReason::NoVolume) => self.no_volume_to_bind(claim),
-            _ => {}
+        };
+        let id = *pending.iter().find(is_restricted).or(pending.first())?;
+        let name = self.claim(id).name().to_owned();
+        if let Some(claims) = &mut self.pod(pod).claims {
+            claims.sort_by_key(|claim| claim.value != name);
         }
-        !pending.is_empty()
+        Some(id)
     }
 
     /// Adds a PVC that is being deleted. It still exists, so something blocks its deletion.
     fn add_terminating_claim(&mut self, name: &str) {
         let (claim, _) = self.add_bound_claim(name, None);
         self.claim(claim).meta.deleted = assumed(When::default());
-        self.fails(Operation::FinalizeClaim(claim), Symptom::Unobserved);
+        self.add_persistent_failure(Operation::FinalizeClaim(claim), Symptom::Unobserved);
     }
 
     /// Adds another pod that uses a ReadWriteOncePod PVC of this one. Returns whether that pod is
     /// terminating.
-    pub(super) fn single_pod_claim(&mut self, pod: &Pod, id: PodId) -> bool {
-        let (evidence, observed) = (self.evidence, self.observed);
+    pub(super) fn add_single_pod_claim(&mut self, pod: &Pod, id: PodId) -> bool {
+        let evidence = self.evidence;
+        let observed = self.observed;
         let modes = |name: &str| {
             observed
                 .claims
@@ -294,6 +317,7 @@ impl HypothesisBuilder<'_> {
             &mut self.volume(volume).modes,
             AccessModeList::of([AccessMode::ReadWriteOncePod]),
         );
+
         let may_hold = |other: &Pod| {
             other.name() != pod.name()
                 && other.meta.may_be_in(&pod.meta.namespace)
@@ -319,9 +343,10 @@ impl HypothesisBuilder<'_> {
             [] if evidence.all_consumers_known(self.namespace) => return false,
             _ => observed_or_default(&observed.pods, self.namespace, placeholder::OTHER_POD),
         };
+
         let terminating = evidence.lifecycle(&holder) == PodLifecycle::Terminating;
         let holder = match self.pod(id).node_name().map(String::from) {
-            _ if terminating => self.blocked_pod(&holder),
+            _ if terminating => self.add_blocked_pod(&holder),
             _ if may_finish(&holder)
                 && self.assume_unlikely(Question::PodFinishes(holder.name().into())) =>
             {
@@ -344,141 +369,149 @@ impl HypothesisBuilder<'_> {
             self.mount(id, placeholder::CLAIM);
         }
         self.add_nodes_for(id);
+
         let nodes = &self.hypothesis.cluster.nodes;
-        let unlisted = |reason, predicate: fn(&Node) -> bool| {
+        let is_unlisted = |reason, predicate: fn(&Node) -> bool| {
             has(reason) && !self.observed.lists(Kind::Node) && !nodes.iter().any(predicate)
         };
-        let (not_ready, cordoned) = (
-            unlisted(FilterReason::Unreachable, Node::is_not_ready),
-            unlisted(FilterReason::Cordoned, Node::cordoned),
-        );
-        for (missing, name, status) in [
-            (not_ready, placeholder::LOST_NODE, NodeStatus::NOT_READY),
-            (cordoned, placeholder::CORDONED_NODE, NodeStatus::CORDONED),
-        ] {
-            if let Some(node) = missing.then(|| self.add_node(name)).flatten() {
-                self.node(node).status = assumed(status);
-            }
+        let needs_lost_node = is_unlisted(FilterReason::Unreachable, Node::is_not_ready);
+        let needs_cordoned_node = is_unlisted(FilterReason::Cordoned, Node::cordoned);
+        if needs_lost_node && let Some(node) = self.add_node(placeholder::LOST_NODE) {
+            self.node(node).status = assumed(NodeStatus::NOT_READY);
         }
+        if needs_cordoned_node && let Some(node) = self.add_node(placeholder::CORDONED_NODE) {
+            self.node(node).status = assumed(NodeStatus::CORDONED);
+        }
+
         let volumes = self.volumes_of(id);
         self.infer_volume_topology(id, &volumes, reasons);
+
+        let capacity_freed = crowded
+            && (has(FilterReason::TooMany) || has(FilterReason::Other))
+            && self.assume_capacity_freed(&volumes);
+        let pod_does_not_fit =
+            (has(FilterReason::Other) || has(FilterReason::Taint)) && !capacity_freed;
+        self.override_node_limits(has(FilterReason::TooMany) && !capacity_freed);
+        self.filter_out_nodes(&volumes, reasons, pod_does_not_fit);
+
+        // A storage reason comes from a node that satisfies the pod's own constraints.
+        let labels_known = self
+            .hypothesis
+            .cluster
+            .nodes
+            .iter()
+            .any(|node| !node.labels.is_empty());
+        if !labels_known || !pod_does_not_fit {
+            let pod = self.pod(id);
+            pod.selector
+                .retain(|label| pod_does_not_fit && label.value.0 != HOSTNAME);
+            pod.constraints.clear_node_affinity();
+        }
+
+        let any_schedulable = self
+            .hypothesis
+            .cluster
+            .nodes
+            .iter()
+            .any(Node::is_schedulable);
+        let reports_unavailable_node = has(FilterReason::Unreachable)
+            || has(FilterReason::Cordoned)
+            || has(FilterReason::Taint);
+        if !any_schedulable && !reports_unavailable_node {
+            self.add_node(placeholder::SPARE_NODE);
+        }
+
+        if needs_lost_node
+            && self.assume_unlikely(Question::NodeReachable(placeholder::LOST_NODE.into()))
+        {
+            let node = self
+                .hypothesis
+                .cluster
+                .nodes
+                .entry("", placeholder::LOST_NODE, 0);
+            node.status = assumed(NodeStatus::READY);
+        }
+    }
+
+    /// Returns whether, in this hypothesis, a Terminating pod makes room on a node that can access
+    /// `volumes`.
+    fn assume_capacity_freed(&mut self, volumes: &[VolumeId]) -> bool {
         let cluster = &self.hypothesis.cluster;
-        let accessible = |node: &Node| {
+        let is_usable = |node: &Node| {
             node.is_schedulable()
                 && (node.labels.is_empty()
                     || volumes
                         .iter()
-                        .all(|volume_id| is_accessible(&cluster.volumes[volume_id.index()], node)))
+                        .all(|id| is_accessible(&cluster.volumes[id.index()], node)))
         };
-        let departing = self
-            .observed
-            .pods
-            .iter()
-            .filter(|pod| pod.status.is(PodStatus::Terminating))
-            .find(|pod| {
-                pod.node_name()
-                    .and_then(|node| cluster.nodes.get("", node))
-                    .is_some_and(accessible)
-            });
-        let room = crowded
-            && (has(FilterReason::TooMany) || has(FilterReason::Other))
-            && departing.is_some_and(|pod| {
-                self.assume_unlikely(Question::FreesCapacity(pod.name().into()))
-            });
-        let (unfit, full) = (
-            (has(FilterReason::Other) || has(FilterReason::Taint)) && !room,
-            has(FilterReason::TooMany) && !room,
-        );
+        let terminating = self.observed.pods.iter().find(|pod| {
+            let node = pod.node_name().and_then(|node| cluster.nodes.get("", node));
+            pod.status.is(PodStatus::Terminating) && node.is_some_and(is_usable)
+        });
+        terminating
+            .is_some_and(|pod| self.assume_unlikely(Question::FreesCapacity(pod.name().into())))
+    }
+
+    /// Discards the observed capacity and attach limits of the nodes, because the scheduler knows
+    /// more about them than any input shows. If `at_attach_limit`, no node can attach a volume.
+    fn override_node_limits(&mut self, at_attach_limit: bool) {
         let cluster = &mut self.hypothesis.cluster;
-        let classes = cluster.classes.iter().map(|class| &class.provisioner);
-        let drivers = cluster
-            .volumes
-            .iter()
-            .map(|volume| &volume.driver)
-            .chain(classes);
-        let zero_limits: Vec<_> = drivers
-            .map(|driver| {
-                (
-                    non_empty(driver).unwrap_or(placeholder::DRIVER).to_owned(),
-                    Some(0),
-                )
-            })
+        let volume_drivers = cluster.volumes.iter().map(|volume| &volume.driver);
+        let provisioners = cluster.classes.iter().map(|class| &class.provisioner);
+        let zero_limits: Vec<_> = volume_drivers
+            .chain(provisioners)
+            .map(|driver| non_empty(driver).unwrap_or(placeholder::DRIVER))
+            .map(|driver| (driver.to_owned(), Some(0)))
             .collect();
         for node in cluster.nodes.iter_mut() {
-            // The scheduler knows more about capacity and limits than any input shows.
-            node.drivers = assumed(zero_limits.clone()).filter(|_| full);
+            node.drivers = if at_attach_limit {
+                assumed(zero_limits.clone())
+            } else {
+                None
+            };
             if node.is_schedulable() {
                 node.allocatable = None;
             }
-            let accessible = |volume| {
-                is_accessible(volume, node)
-                    || node.labels.is_empty() && !has(FilterReason::VolumeAffinity)
+        }
+    }
+
+    /// Marks the nodes that storage does not rule out. They must be the ones that the message rules
+    /// out for CPU, taints, labels or other pods.
+    fn filter_out_nodes(
+        &mut self,
+        volumes: &[VolumeId],
+        reasons: &[FilterReason],
+        pod_does_not_fit: bool,
+    ) {
+        let has = |reason| reasons.contains(&reason);
+        let cluster = &mut self.hypothesis.cluster;
+        for node in cluster.nodes.iter_mut() {
+            let volumes_accessible = volumes.iter().all(|id| {
+                is_accessible(&cluster.volumes[id.index()], node)
+                    || (node.labels.is_empty() && !has(FilterReason::VolumeAffinity))
+            });
+            let storage_allows = if has(FilterReason::NoVolume) {
+                cluster.volumes.iter().any(|volume| {
+                    volume.status.is(VolumeStatus::Available) && is_accessible(volume, node)
+                })
+            } else {
+                !(has(FilterReason::TooMany)
+                    || has(FilterReason::SinglePod)
+                    || has(FilterReason::Full))
             };
-            let storage_allows = match has(FilterReason::NoVolume) {
-                true => cluster.volumes.iter().any(|item| {
-                    item.status.is(VolumeStatus::Available) && is_accessible(item, node)
-                }),
-                false => {
-                    !(has(FilterReason::TooMany)
-                        || has(FilterReason::SinglePod)
-                        || has(FilterReason::Full))
-                }
-            };
-            // This must be one of the nodes that the message rules out for CPU, taints, labels or
-            // other pods.
-            let ruled_out = unfit
-                || placeholder::is_placeholder(&node.meta.name)
-                    && (has(FilterReason::Unreachable) || has(FilterReason::Cordoned));
-            node.filtered_out = ruled_out
-                && node.is_schedulable()
-                && storage_allows
-                && volumes
-                    .iter()
-                    .all(|volume_id| accessible(&cluster.volumes[volume_id.index()]));
-        }
-        // A storage reason comes from a node that satisfies the pod's own constraints.
-        if !self
-            .hypothesis
-            .cluster
-            .nodes
-            .iter()
-            .any(|node| !node.labels.is_empty())
-            || !unfit
-        {
-            let pod = self.pod(id);
-            pod.selector
-                .retain(|item| unfit && item.value.0 != HOSTNAME);
-            pod.constraints.clear_node_affinity();
-        }
-        if !self
-            .hypothesis
-            .cluster
-            .nodes
-            .iter()
-            .any(Node::is_schedulable)
-            && reasons.iter().all(|item| {
-                !matches!(
-                    item,
-                    FilterReason::Unreachable | FilterReason::Cordoned | FilterReason::Taint
-                )
-            })
-        {
-            self.add_node(placeholder::SPARE_NODE);
-        }
-        if not_ready && self.assume_unlikely(Question::NodeReachable(placeholder::LOST_NODE.into()))
-        {
-            self.hypothesis
-                .cluster
-                .nodes
-                .entry("", placeholder::LOST_NODE, 0)
-                .status = assumed(NodeStatus::READY);
+            let ruled_out = pod_does_not_fit
+                || (placeholder::is_placeholder(&node.meta.name)
+                    && (has(FilterReason::Unreachable) || has(FilterReason::Cordoned)));
+            node.filtered_out =
+                ruled_out && node.is_schedulable() && storage_allows && volumes_accessible;
         }
     }
 
     /// Infers which nodes can access a pod's PV, when the scheduler reports that some cannot and no
     /// labels show which.
     fn infer_volume_topology(&mut self, id: PodId, volumes: &[VolumeId], reasons: &[FilterReason]) {
-        let (cluster, evidence) = (&self.hypothesis.cluster, self.evidence);
+        let cluster = &self.hypothesis.cluster;
+        let evidence = self.evidence;
         let labeled = cluster
             .nodes
             .iter()
@@ -488,58 +521,63 @@ impl HypothesisBuilder<'_> {
                 && self.observed.lists(Kind::Node)
                 && affinity(&cluster.volumes[id.index()]).is_some()
         };
-        let Some(&volume) = volumes
-            .last()
-            .filter(|_| !volumes.iter().any(topology_known))
-        else {
+        let Some(&volume_id) = volumes.last() else {
             return;
         };
-        let found = &cluster.volumes[volume.index()];
-        let reached = cluster
-            .nodes
-            .iter()
-            .find(|node| affinity(found).is_some() && is_accessible(found, node))
-            .map(|node| node.meta.name.as_str());
-        // The volume is where it was provisioned, and where it was last attached.
-        let attached = evidence
-            .index
-            .attachments(&found.meta.name)
-            .iter()
-            .find_map(|attachment| non_empty(&attachment.node));
-        let claims = cluster.pods[id.index()]
-            .claim_names()
-            .filter_map(|name| cluster.claims.get("", name));
-        let hint = reached
-            .or(attached)
-            .or(claims
-                .filter_map(|claim| non_empty(&claim.selected_node))
-                .next())
-            .map(String::from);
-        let unavailable = cluster.nodes.iter().filter(|node| !node.is_schedulable());
-        let unavailable: Vec<String> = unavailable.map(|node| node.meta.name.clone()).collect();
-        let not_ready = hint
-            .as_ref()
-            .is_some_and(|node| evidence.node_health(node) == NodeHealth::NotReady);
-        if !reasons.contains(&FilterReason::VolumeAffinity)
-            && !(not_ready
-                && (reasons.contains(&FilterReason::Unreachable)
-                    || reasons.contains(&FilterReason::Taint)))
-        {
+        if volumes.iter().any(topology_known) {
             return;
         }
-        let volume_node =
-            match hint.filter(|node| evidence.node_health(node) != NodeHealth::Unknown) {
-                Some(node) => self
-                    .add_node(&node)
-                    .is_some_and(|id| !self.node(id).is_schedulable())
-                    .then_some(node),
-                None => unavailable
-                    .into_iter()
-                    .take(2)
-                    .find(|node| self.assume_likely(Question::VolumeAtNode(node.clone()))),
-            };
-        self.pin(
-            volume,
+
+        let volume = &cluster.volumes[volume_id.index()];
+        let matching_node = cluster
+            .nodes
+            .iter()
+            .find(|node| affinity(volume).is_some() && is_accessible(volume, node))
+            .map(|node| node.meta.name.as_str());
+        // The volume is where it was provisioned, and where it was last attached.
+        let attached_node = evidence
+            .index
+            .attachments(&volume.meta.name)
+            .iter()
+            .find_map(|attachment| non_empty(&attachment.node));
+        let selected_node = cluster.pods[id.index()]
+            .claim_names()
+            .filter_map(|name| cluster.claims.get("", name))
+            .find_map(|claim| non_empty(&claim.selected_node));
+        let hint = matching_node
+            .or(attached_node)
+            .or(selected_node)
+            .map(String::from);
+
+        let has = |reason| reasons.contains(&reason);
+        let hint_not_ready = hint
+            .as_ref()
+            .is_some_and(|node| evidence.node_health(node) == NodeHealth::NotReady);
+        let is_topology_conflict = has(FilterReason::VolumeAffinity)
+            || (hint_not_ready && (has(FilterReason::Unreachable) || has(FilterReason::Taint)));
+        if !is_topology_conflict {
+            return;
+        }
+
+        let unavailable: Vec<String> = cluster
+            .nodes
+            .iter()
+            .filter(|node| !node.is_schedulable())
+            .map(|node| node.meta.name.clone())
+            .collect();
+        let known_hint = hint.filter(|node| evidence.node_health(node) != NodeHealth::Unknown);
+        let volume_node = match known_hint {
+            Some(node) => self
+                .add_node(&node)
+                .is_some_and(|id| !self.node(id).is_schedulable())
+                .then_some(node),
+            None => unavailable
+                .into_iter()
+                .take(2)
+                .find(|node| self.assume_likely(Question::VolumeAtNode(node.clone()))),
+        };
+        self.pin_to_node(
+            volume_id,
             volume_node.as_deref().unwrap_or(placeholder::NOWHERE),
         );
     }

@@ -27,48 +27,37 @@ pub(crate) enum Gap {
     NoManifests,
     /// The state of this object contradicts the rest of the input.
     Inconsistent(String),
-    Field {
-        object: String,
-        path: String,
-    },
-    CustomController {
-        pod: String,
-        owner: String,
-    },
+    /// The object sets a field that is not simulated.
+    Field { object: String, path: String },
+    /// The pod is owned by a kind of controller that is not simulated.
+    CustomController { pod: String, owner: String },
     /// The workload `object` is owned by a custom resource, whose operator may revert a change.
-    Operator {
-        object: String,
-        owner: String,
-    },
+    Operator { object: String, owner: String },
     /// This pod is about to be scheduled, and competes for the same nodes.
     Pending(String),
+    /// The status of this object is missing or out of date.
     OutdatedStatus(String),
     /// This object is already failing, for a reason outside the simulation.
     Unhealthy(String),
-    LimitRange {
-        range: String,
-        pod: String,
-    },
-    MissingDriver {
-        node: String,
-        driver: String,
-    },
-    Provisioning {
-        class: String,
-    },
+    /// The new pod violates a LimitRange.
+    LimitRange { range: String, pod: String },
+    /// The new pod may be scheduled to a node that lacks a CSI driver that it needs.
+    MissingDriver { node: String, driver: String },
+    /// Nothing shows that the StorageClass can provision the new volume.
+    Provisioning { class: String },
+    /// A new pod may preempt others.
     Preemption,
     /// The result depends on which feasible node the scheduler picks.
     Scoring,
-    ControlPlane {
-        node: String,
-    },
+    /// The action affects a control plane node.
+    ControlPlane { node: String },
+    /// This Deployment is scaled in the middle of a rollout.
     ProportionalScaling(String),
     /// A ResourceQuota rejects the pods of this workload, which may get the quota that the action
     /// frees.
     QuotaContender(String),
-    QuotaResync {
-        pod: String,
-    },
+    /// The Terminating pod counts against a ResourceQuota until the next resync.
+    QuotaResync { pod: String },
 }
 
 impl Gap {
@@ -83,7 +72,7 @@ impl Gap {
         paths.iter().map(move |path| Gap::field(kind, name, path))
     }
 
-    /// Whether a more complete input would close it.
+    /// Returns whether a more complete input would close this gap.
     pub(crate) fn is_omission(&self) -> bool {
         matches!(
             self,
@@ -95,6 +84,7 @@ impl Gap {
         )
     }
 
+    /// Describes the gap to the user.
     pub(crate) fn sentence(&self) -> Text {
         match self {
             Gap::MissingKind(kind) => {
@@ -213,32 +203,32 @@ impl<'a, 's> Coverage<'a, 's> {
         let Some((kind, name)) = pod.controller() else {
             return;
         };
-        let new = self.index.replacement(pod);
+        let replacement = self.index.replacement(pod);
         match self.index.observed.controller_of(pod) {
             Some(owner) => self
                 .gaps
                 .extend(Gap::fields(kind, name, &owner.meta.unmodeled)),
-            None if Kind::WORKLOADS.contains(&kind) => self.missing(kind, name),
+            None if Kind::WORKLOADS.contains(&kind) => self.add_missing(kind, name),
             None => self.gaps.push(Gap::CustomController {
                 pod: pod.name().into(),
                 owner: name.into(),
             }),
         }
         if let Some(key) = workload_key(pod).filter(|key| self.index.is_rolling_out(*key)) {
-            match self.index.observed.manifest(key.0, key.1, key.2) {
+            let (kind, namespace, name) = key;
+            match self.index.observed.manifest(kind, namespace, name) {
                 Some(deployment) => {
                     self.gaps
-                        .extend(Gap::fields(key.0, key.2, &deployment.meta.unmodeled))
+                        .extend(Gap::fields(kind, name, &deployment.meta.unmodeled))
                 }
-                None => self.missing(key.0, key.2),
+                None => self.add_missing(kind, name),
             }
-            self.index
-                .latest_pod(key)
-                .iter()
-                .for_each(|latest| self.check_new_pod(latest));
+            if let Some(latest) = self.index.latest_pod(key) {
+                self.check_new_pod(&latest);
+            }
         }
-        self.check_host_path(&new, pod.node_name());
-        self.check_new_pod(&new);
+        self.check_host_path(&replacement, pod.node_name());
+        self.check_new_pod(&replacement);
     }
 
     /// Checks the `hostPath` volumes of a pod. Only `proven_node`, where its predecessor runs, is
@@ -254,11 +244,12 @@ impl<'a, 's> Coverage<'a, 's> {
         }
     }
 
+    /// Checks for finalizers that could delay the deletion of a pod.
     pub(crate) fn check_finalizers(&mut self, pod: &Pod) {
         if pod
             .meta
             .foreign_finalizers()
-            .is_some_and(|all| all != "batch.kubernetes.io/job-tracking")
+            .is_some_and(|finalizers| finalizers != "batch.kubernetes.io/job-tracking")
         {
             self.gaps
                 .push(Gap::field(Kind::Pod, pod.name(), "metadata.finalizers"));
@@ -279,18 +270,20 @@ impl<'a, 's> Coverage<'a, 's> {
         }
         self.check_admission(pod);
         self.check_nodes(pod);
+        self.check_anti_affinity(pod);
         for claim in self.claims(pod) {
             match self.index.volume_of(claim) {
                 Some(volume) => self.check_volume(volume),
                 None => self.check_provisioning(claim, pod),
             }
         }
-        pod.ephemeral_templates
-            .iter()
-            .for_each(|template| self.check_ephemeral(template, pod));
+        for template in &pod.ephemeral_templates {
+            self.check_ephemeral(template, pod);
+        }
     }
 
-    fn missing(&mut self, kind: Kind, name: &str) {
+    /// Records that an object is not in the input.
+    fn add_missing(&mut self, kind: Kind, name: &str) {
         let listed = self.index.observed.lists(kind);
         self.gaps.push(if listed {
             Gap::MissingObject(kind.object(name))
@@ -301,14 +294,15 @@ impl<'a, 's> Coverage<'a, 's> {
 
     /// Checks that the input has the PV of a bound PVC.
     pub(crate) fn check_volume_is_present(&mut self, claim: &Claim) {
-        let name = non_empty(&claim.volume).filter(|_| {
-            !matches!(
-                claim.status.value(),
-                Some(ClaimStatus::Pending | ClaimStatus::Lost)
-            )
-        });
-        if let Some(name) = name.filter(|_| self.index.volume_of(claim).is_none()) {
-            self.missing(Kind::Pv, name);
+        let is_unbound = matches!(
+            claim.status.value(),
+            Some(ClaimStatus::Pending | ClaimStatus::Lost)
+        );
+        if !is_unbound
+            && self.index.volume_of(claim).is_none()
+            && let Some(name) = non_empty(&claim.volume)
+        {
+            self.add_missing(Kind::Pv, name);
         }
     }
 
@@ -323,27 +317,27 @@ impl<'a, 's> Coverage<'a, 's> {
                 .filter(|_| observed.lists(Kind::Pvc))
             else {
                 if pod.phase_running || pod.node_name().is_some() && !observed.lists(Kind::Pvc) {
-                    self.missing(Kind::Pvc, name);
+                    self.add_missing(Kind::Pvc, name);
                 }
                 continue;
             };
             let Some(volume) = self.index.volume_of(claim) else {
                 continue;
             };
-            let attaches = |driver| {
+            let requires_attach = |driver| {
                 observed
                     .drivers
                     .get("", driver)
                     .is_none_or(|driver| driver.attach_required != Some(false))
             };
             if pod.is_ready()
-                && text(&volume.driver).is_some_and(attaches)
+                && text(&volume.driver).is_some_and(requires_attach)
                 && self.index.attachments(&volume.meta.name).is_empty()
             {
                 self.gaps.push(Gap::MissingKind(Kind::VolumeAttachment));
-                self.gaps.extend(
-                    (!observed.lists(Kind::CsiDriver)).then_some(Gap::MissingKind(Kind::CsiDriver)),
-                );
+                if !observed.lists(Kind::CsiDriver) {
+                    self.gaps.push(Gap::MissingKind(Kind::CsiDriver));
+                }
             }
         }
     }
@@ -354,13 +348,13 @@ impl<'a, 's> Coverage<'a, 's> {
             .collect()
     }
 
-    /// The schedulable nodes that a pod's own constraints and its volumes allow.
+    /// Returns the schedulable nodes that a pod's own constraints and its volumes allow.
     fn feasible_nodes<'p>(&self, pod: &'p Pod) -> impl Iterator<Item = &'s Node> + use<'p, 's> {
-        let volumes = Vec::from_iter(
-            self.claims(pod)
-                .into_iter()
-                .filter_map(|claim| self.index.volume_of(claim)),
-        );
+        let volumes: Vec<_> = self
+            .claims(pod)
+            .into_iter()
+            .filter_map(|claim| self.index.volume_of(claim))
+            .collect();
         self.index.observed.nodes.iter().filter(move |node| {
             node.is_schedulable()
                 && pod.allows(node)
@@ -368,6 +362,7 @@ impl<'a, 's> Coverage<'a, 's> {
         })
     }
 
+    /// Checks the ResourceQuotas and LimitRanges that apply to a new pod.
     fn check_admission(&mut self, pod: &Pod) {
         let observed = self.index.observed;
         for quota in observed.quotas.in_namespace(&pod.meta.namespace) {
@@ -408,9 +403,11 @@ impl<'a, 's> Coverage<'a, 's> {
         }
     }
 
+    /// Checks the drivers, status and taints of the nodes that a new pod may be scheduled to.
     fn check_nodes(&mut self, pod: &Pod) {
-        let (index, scheduling) = (self.index, &pod.constraints.scheduling);
-        let drivers = Vec::from_iter(index.drivers_of(pod));
+        let index = self.index;
+        let scheduling = &pod.constraints.scheduling;
+        let drivers: Vec<&str> = index.drivers_of(pod).collect();
         if !drivers.is_empty() && !index.observed.lists(Kind::CsiNode) {
             self.gaps.push(Gap::MissingKind(Kind::CsiNode));
         }
@@ -431,7 +428,7 @@ impl<'a, 's> Coverage<'a, 's> {
             if evicting.any(|taint| {
                 scheduling
                     .toleration(&taint.key, &taint.value, taint.effect)
-                    .is_some_and(|item| item.seconds.is_some())
+                    .is_some_and(|toleration| toleration.seconds.is_some())
             }) {
                 self.gaps.push(Gap::field(
                     Kind::Pod,
@@ -440,26 +437,24 @@ impl<'a, 's> Coverage<'a, 's> {
                 ));
             }
         }
-        // Anti-affinity is symmetric, so the unmodeled terms of other pods apply too.
-        for other in index
-            .observed
-            .pods
-            .iter()
-            .filter(|other| !other.constraints.unmodeled.is_empty())
-        {
-            let mut selectors = other
-                .constraints
-                .scheduling
-                .pod_anti_affinity
-                .iter()
-                .filter_map(|term| term.pods.labels.as_ref());
-            let may_hold = |item: &Requirement| {
-                item.matches(&scheduling.labels) || PER_POD_LABELS.contains(&&*item.key)
-            };
-            if selectors.any(|selector| selector.iter().all(may_hold)) {
-                let paths = other
-                    .constraints
-                    .unmodeled
+    }
+
+    /// Checks the unmodeled anti-affinity terms of other pods. Anti-affinity is symmetric, so they
+    /// apply to a new pod too.
+    fn check_anti_affinity(&mut self, pod: &Pod) {
+        let may_match = |requirement: &Requirement| {
+            requirement.matches(&pod.constraints.scheduling.labels)
+                || PER_POD_LABELS.contains(&&*requirement.key)
+        };
+        for other in self.index.observed.pods.iter() {
+            let unmodeled = &other.constraints.unmodeled;
+            if unmodeled.is_empty() {
+                continue;
+            }
+            let terms = &other.constraints.scheduling.pod_anti_affinity;
+            let mut selectors = terms.iter().filter_map(|term| term.pods.labels.as_ref());
+            if selectors.any(|selector| selector.iter().all(may_match)) {
+                let paths = unmodeled
                     .iter()
                     .filter(|path| path.contains("podAntiAffinity"));
                 self.gaps
@@ -469,7 +464,8 @@ impl<'a, 's> Coverage<'a, 's> {
     }
 
     fn check_volume(&mut self, volume: &Volume) {
-        let (name, attachments) = (&volume.meta.name, self.index.attachments(&volume.meta.name));
+        let name = &volume.meta.name;
+        let attachments = self.index.attachments(name);
         // With node affinity, a hostPath PV behaves like a local one.
         let local = volume.affinity.is_some() && volume.meta.unmodeled == ["spec.hostPath"];
         if attachments.is_empty() && !local {
@@ -485,10 +481,11 @@ impl<'a, 's> Coverage<'a, 's> {
 
     fn class_of(&self, claim: &Claim) -> Option<&'s StorageClass> {
         let observed = self.index.observed;
-        non_empty(&claim.class).map_or(
-            observed.default_class().filter(|_| !claim.classless),
-            |name| observed.classes.get("", name),
-        )
+        match non_empty(&claim.class) {
+            Some(name) => observed.classes.get("", name),
+            None if claim.classless => None,
+            None => observed.default_class(),
+        }
     }
 
     /// Looks for evidence that the real driver can provision the PVC. The simulated driver
@@ -508,20 +505,20 @@ impl<'a, 's> Coverage<'a, 's> {
                 "spec.limits (PersistentVolumeClaim)",
             ));
         }
+
         let Some(class) = self.class_of(claim).filter(|class| !class.is_static()) else {
             return;
         };
-        let (name, driver) = (
-            &class.meta.name,
-            text(&class.provisioner).unwrap_or_default(),
-        );
+        let name = &class.meta.name;
+        let driver = text(&class.provisioner).unwrap_or_default();
         self.gaps
             .extend(Gap::fields(Kind::StorageClass, name, &class.meta.unmodeled));
         if let Some(object) = observed.drivers.get("", driver) {
             self.gaps
                 .extend(Gap::fields(Kind::CsiDriver, driver, &object.meta.unmodeled));
         }
-        let precedents = || {
+
+        let existing_volumes = || {
             observed
                 .volumes
                 .iter()
@@ -529,7 +526,7 @@ impl<'a, 's> Coverage<'a, 's> {
         };
         let registered = |node: &Node| node.drivers.is_some() && !node.lacks_driver(driver);
         let is_csi = observed.nodes.iter().any(registered);
-        let proven = precedents().any(|volume| volume.modes.value() == claim.modes.value())
+        let proven = existing_volumes().any(|volume| volume.modes.value() == claim.modes.value())
             || is_csi && claim.modes.is(AccessMode::ReadWriteOnce);
         // An existing PVC that was already handed to the provisioner is evidence to the contrary.
         if !proven || claim.provisioner.is_some() {
@@ -546,8 +543,9 @@ impl<'a, 's> Coverage<'a, 's> {
                 driver: driver.into(),
             });
         }
+
         // With Immediate binding the provisioner picks a zone without knowing the pod.
-        let zonal = precedents().all(|volume| volume.affinity.is_some());
+        let zonal = existing_volumes().all(|volume| volume.affinity.is_some());
         let fits = |node: &Node| {
             node.is_schedulable() && pod.allows(node) && self.index.has_room(node, pod)
         };
@@ -584,7 +582,7 @@ impl<'a, 's> Coverage<'a, 's> {
             .len()
             .max(self.new_ephemeral_volumes) as u32;
         let lacks_slots = |node: &Node| {
-            let attached = self.index.attached(&node.meta.name, driver);
+            let attached = self.index.attachment_count(&node.meta.name, driver);
             node.attach_limit(driver)
                 .is_some_and(|limit| attached.saturating_add(needed) > limit)
         };

@@ -39,21 +39,22 @@ impl Loss {
             claim: claim.map_or(placeholder::CLAIM, Claim::name).into(),
             ephemeral: claim.is_some_and(|claim| is_ephemeral(input, claim)),
             reclaim_assumed: volume.is_none_or(|volume| volume.reclaim.is_none()),
-            retention_assumed: claim.is_some_and(|claim| retention_unknown(input, claim)),
+            retention_assumed: claim.is_some_and(|claim| has_unknown_retention(input, claim)),
         }
     }
 
-    /// `pv/NAME` if the PV is deleted, now or later; `pv/?` if the input does not name it.
+    /// Returns `pv/NAME` if the PV is deleted, now or later, or `pv/?` if the input does not name
+    /// it.
     pub(crate) fn deletes(&self) -> Option<String> {
         self.kind
             .is_deletion()
             .then(|| Kind::Pv.object(&self.volume))
     }
 
-    /// What is lost, followed by the policies that had to be assumed.
+    /// Describes what is lost, followed by the policies that had to be assumed.
     pub(crate) fn sentence(&self) -> Text {
         let Text { ja, en } = self.subject();
-        let sentence = match self.kind {
+        let description = match self.kind {
             LossKind::Deleted => localized!(
                 "{ja} はデータごと削除されます。",
                 "This deletes {en} and its data."
@@ -72,7 +73,7 @@ impl Loss {
             ),
         };
         self.assumptions()
-            .fold(sentence, |all, next| all.and(&next))
+            .fold(description, |all, next| all.and(&next))
     }
 
     /// Returns the warning about a deletion that happens even if no action is taken.
@@ -99,7 +100,7 @@ impl Loss {
         }
     }
 
-    /// One sentence for each policy behind a deletion that the input does not show.
+    /// Returns one sentence for each policy behind a deletion that the input does not show.
     pub(crate) fn assumptions(&self) -> impl Iterator<Item = Text> {
         let reclaim = self.reclaim_assumed.then(|| {
             localized!(
@@ -120,6 +121,7 @@ impl Loss {
     }
 }
 
+/// Returns whether a PVC belongs to a generic ephemeral volume.
 fn is_ephemeral(input: &ObservedState, claim: &Claim) -> bool {
     let mut pods = input
         .pods
@@ -128,15 +130,15 @@ fn is_ephemeral(input: &ObservedState, claim: &Claim) -> bool {
     pods.any(|pod| pod.ephemeral.contains(&claim.meta.name))
 }
 
-/// Whether a PVC that is not yet Terminating belongs to a StatefulSet with an unknown retention
-/// policy.
-fn retention_unknown(input: &ObservedState, claim: &Claim) -> bool {
+/// Returns whether a PVC that is not yet Terminating belongs to a StatefulSet with an unknown
+/// retention policy.
+fn has_unknown_retention(input: &ObservedState, claim: &Claim) -> bool {
     let namespace = &claim.meta.namespace;
-    let users = input
+    let consumers = input
         .pods
         .iter()
         .filter(|pod| pod.meta.namespace == *namespace && pod.mounts(claim.name()));
-    let mut owners = users
+    let mut owners = consumers
         .filter(|pod| claim.name().ends_with(pod.name()))
         .filter_map(|pod| pod.controller());
     let unknown = |name| {

@@ -5,27 +5,98 @@ use crate::diagnostic::{Cause, Diagnostic};
 use crate::evidence::{Evidence, NodeHealth};
 use crate::simulation::Resolution;
 use crate::text::localized;
+use tsunagu_kubectl::Lines;
 use tsunagu_kubectl::etcdctl::{Endpoint, Etcd, Symptom};
 use tsunagu_model::quorum::quorum;
 
-pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
+/// The object that every diagnostic in this module is about.
+const OBJECT: &str = "etcd";
+
+/// Diagnoses the etcd output in the input, if there is any. The first check that applies wins.
+pub(super) fn diagnose(evidence: &Evidence<'_>) -> Option<Diagnostic> {
     let etcd = &evidence.observed.etcd;
     if etcd.is_empty() {
-        return Vec::new();
+        return None;
     }
-    let object = || "etcd".to_owned();
-    let found = |symptom: Symptom| {
-        etcd.symptoms
+    let voters = Voters::new(etcd);
+    diagnose_member_mismatch(etcd)
+        .or_else(|| diagnose_stale_member(evidence, etcd))
+        .or_else(|| diagnose_quorum(etcd, &voters))
+        .or_else(|| diagnose_rejected_reconfiguration(etcd))
+        .or_else(|| diagnose_unstarted_member(etcd, voters.listed))
+        .or_else(|| diagnose_timeout(etcd))
+        .or_else(|| diagnose_unknown_health(&voters))
+}
+
+/// What the input shows about the voting members.
+struct Voters<'a> {
+    /// The endpoints whose status or health was reported.
+    endpoints: Vec<&'a Endpoint>,
+    /// The number of voting members in the member list, or 0 if there is no list.
+    listed: usize,
+    /// The best estimate of the number of voting members.
+    total: usize,
+    /// The number of endpoints that responded.
+    up: usize,
+}
+
+impl<'a> Voters<'a> {
+    fn new(etcd: &'a Etcd) -> Voters<'a> {
+        let endpoints: Vec<&Endpoint> = etcd
+            .endpoints
             .iter()
-            .find(|(known, _)| *known == symptom)
-            .map(|(_, line)| (*line, *line))
-    };
+            .filter(|endpoint| !endpoint.learner)
+            .collect();
+        let listed = etcd.members.iter().filter(|member| !member.learner).count();
+        Voters {
+            listed,
+            total: listed.max(endpoints.len()).max(etcd.requested_endpoints),
+            up: endpoints.iter().filter(|endpoint| endpoint.up).count(),
+            endpoints,
+        }
+    }
+
+    /// Returns the comma-separated addresses of the endpoints that are down, and their input lines.
+    /// Returns `None` if all are up.
+    fn unreachable(&self) -> Option<(String, Vec<Lines>)> {
+        let (addresses, lines): (Vec<&str>, Vec<Lines>) = self
+            .endpoints
+            .iter()
+            .filter(|endpoint| !endpoint.up)
+            .map(|endpoint| (endpoint.address.as_str(), (endpoint.line, endpoint.line)))
+            .unzip();
+        (!addresses.is_empty()).then(|| (addresses.join(", "), lines))
+    }
+
+    /// Adds the endpoints that are down, if any, as a reason of `diagnostic`.
+    fn cite_unreachable(&self, diagnostic: Diagnostic) -> Diagnostic {
+        let Some((unreachable, source_lines)) = self.unreachable() else {
+            return diagnostic;
+        };
+        let reason = localized!(
+            "到達できないメンバー: {unreachable}",
+            "Unreachable members: {unreachable}."
+        );
+        diagnostic.because(reason, &[], &source_lines)
+    }
+}
+
+/// Returns the input line that shows a symptom.
+fn find_symptom(etcd: &Etcd, symptom: Symptom) -> Option<Lines> {
+    etcd.symptoms
+        .iter()
+        .find(|(found, _)| *found == symptom)
+        .map(|(_, line)| (*line, *line))
+}
+
+/// Diagnoses a member that disagrees with the rest of the cluster about its identity or its data.
+fn diagnose_member_mismatch(etcd: &Etcd) -> Option<Diagnostic> {
     let names = if etcd.mentioned_members.is_empty() {
         String::new()
     } else {
         format!(" ({})", etcd.mentioned_members.join(", "))
     };
-    let mismatch = [
+    let mismatches = [
         (
             Symptom::ClusterIdMismatch,
             localized!(
@@ -71,400 +142,371 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
             ),
         ),
     ];
-    for (symptom, sentence, reason) in mismatch {
-        let Some(source_lines) = found(symptom) else {
-            continue;
-        };
-        return vec![
-            Diagnostic::new(object(), Resolution::Never, Cause::MemberMismatch, sentence)
-                .because(reason, &[], &[source_lines])
-                .advice(
-                    localized!(
-                        "どちらが正しいデータを持っているかを確認する。もう一方のメンバーのデータディレクトリを空にし、正しい側のクラスターに対して member remove と member add を実行してから、そのメンバーを --initial-cluster-state existing で起動する。",
-                        "Determine whether the mismatched member or the rest of the cluster has the correct data. On the member with the incorrect data, empty the data directory. Run \"etcdctl member remove\" and \"etcdctl member add\" against the correct cluster, then start that member with --initial-cluster-state existing."
-                    ),
-                    &[
-                        "etcdctl member list".into(),
-                        "etcdctl endpoint status --cluster -w table".into(),
-                    ],
-                    Some(localized!(
-                        "空にする側を間違えると、データが失われます。先にスナップショットを取得してください。",
-                        "If you empty the data directory of the wrong member, its data is lost. Take a snapshot first."
-                    )),
-                )
-                .next_steps(
-                    "etcdctl endpoint status --cluster -w json".into(),
-                    localized!(
-                        "各メンバーのクラスター ID とリビジョン",
-                        "the cluster ID and revision of each member"
-                    ),
-                ),
-        ];
+
+    let (source_lines, summary, reason) =
+        mismatches
+            .into_iter()
+            .find_map(|(symptom, summary, reason)| {
+                Some((find_symptom(etcd, symptom)?, summary, reason))
+            })?;
+    let fix = localized!(
+        "どちらが正しいデータを持っているかを確認する。もう一方のメンバーのデータディレクトリを空にし、正しい側のクラスターに対して member remove と member add を実行してから、そのメンバーを --initial-cluster-state existing で起動する。",
+        "Determine whether the mismatched member or the rest of the cluster has the correct data. On the member with the incorrect data, empty the data directory. Run \"etcdctl member remove\" and \"etcdctl member add\" against the correct cluster, then start that member with --initial-cluster-state existing."
+    );
+    let warning = localized!(
+        "空にする側を間違えると、データが失われます。先にスナップショットを取得してください。",
+        "If you empty the data directory of the wrong member, its data is lost. Take a snapshot first."
+    );
+    let diagnostic = Diagnostic::new(
+        OBJECT.into(),
+        Resolution::Never,
+        Cause::MemberMismatch,
+        summary,
+    )
+    .because(reason, &[], &[source_lines])
+    .advice(
+        fix,
+        &[
+            "etcdctl member list".into(),
+            "etcdctl endpoint status --cluster -w table".into(),
+        ],
+        Some(warning),
+    )
+    .next_steps(
+        "etcdctl endpoint status --cluster -w json".into(),
+        localized!(
+            "各メンバーのクラスター ID とリビジョン",
+            "the cluster ID and revision of each member"
+        ),
+    );
+    Some(diagnostic)
+}
+
+/// Diagnoses whether there is a quorum. Returns `None` if the endpoints in the input do not show
+/// that.
+fn diagnose_quorum(etcd: &Etcd, voters: &Voters<'_>) -> Option<Diagnostic> {
+    let Voters { total, up, .. } = *voters;
+    let endpoints = &voters.endpoints;
+    if endpoints.len() <= 1 && up == 0 {
+        return None;
     }
-    if let Some(diagnostic) = stale_member(evidence, etcd) {
-        return vec![diagnostic];
-    }
-    let voters: Vec<&Endpoint> = etcd
-        .endpoints
-        .iter()
-        .filter(|endpoint| !endpoint.learner)
-        .collect();
-    let members = etcd.members.iter().filter(|member| !member.learner).count();
-    let total = members.max(voters.len()).max(etcd.requested_endpoints);
-    let up = voters.iter().filter(|endpoint| endpoint.up).count();
+
     let needed = quorum(total);
-    let has_leader = voters
+    let has_leader = endpoints
         .iter()
         .any(|endpoint| endpoint.is_leader || endpoint.healthy);
+    let leaderless = endpoints
+        .iter()
+        .copied()
+        .find(|endpoint| endpoint.leaderless);
     // Without the full member list, other members may be reachable.
-    let list_complete = members > 0 || etcd.requested_endpoints > 0 || voters.len() > 2;
-    let leaderless = voters.iter().find(|endpoint| endpoint.leaderless);
-    let down: Vec<&str> = voters
-        .iter()
-        .filter(|endpoint| !endpoint.up)
-        .map(|endpoint| endpoint.address.as_str())
-        .collect();
-    let unreachable = down.join(", ");
-    let source_lines: Vec<tsunagu_kubectl::Lines> = voters
-        .iter()
-        .filter(|endpoint| !endpoint.up)
-        .map(|endpoint| (endpoint.line, endpoint.line))
-        .collect();
-    if voters.len() > 1 || (voters.len() == 1 && up == 1) {
-        let lost = !has_leader
-            && (leaderless.is_some()
-                || (list_complete && up < needed && voters.len() - up > total - needed));
-        if let Some(endpoint) = leaderless.filter(|_| lost && !list_complete) {
-            let address = &endpoint.address;
-            let sentence = localized!(
-                "etcd は書き込みを受け付けられません。{address} は応答していますが、リーダーがいません。",
-                "etcd cannot accept writes: {address} responds, but there is no leader."
-            );
-            return vec![
-                Diagnostic::new(object(), Resolution::Never, Cause::QuorumLost, sentence)
-                    .because(
-                        localized!(
-                            "過半数のメンバーがそろわず、クォーラムを失っています。",
-                            "Quorum is lost: a majority of the members is not available."
-                        ),
-                        &[],
-                        &[(endpoint.line, endpoint.line)],
-                    )
-                    .advice(
-                        localized!(
-                            "停止しているメンバーを起動する。",
-                            "Start the members that are down."
-                        ),
-                        &[],
-                        None,
-                    )
-                    .next_steps(
-                        "etcdctl member list".into(),
-                        localized!(
-                            "メンバーの数と、到達できないメンバー",
-                            "how many members there are, and which are unreachable"
-                        ),
-                    ),
-            ];
-        }
-        if lost {
-            let sentence = localized!(
-                "etcd はクォーラムを失い、書き込みを受け付けられません。{total} メンバーのうち {needed} が必要ですが、到達できるのは {up} だけです。",
-                "etcd has lost quorum and cannot accept writes: it needs {needed} of {total} members, but only {up} can be reached."
-            );
-            let line = leaderless.map_or((0, 0), |endpoint| (endpoint.line, endpoint.line));
-            let diagnostic =
-                Diagnostic::new(object(), Resolution::Never, Cause::QuorumLost, sentence);
-            let diagnostic = if down.is_empty() {
-                diagnostic.because(
-                    localized!("リーダーがいません。", "There is no leader."),
-                    &[],
-                    &[line],
-                )
-            } else {
-                diagnostic.because(
-                    localized!(
-                        "到達できないメンバー: {unreachable}",
-                        "Unreachable members: {unreachable}."
-                    ),
-                    &[],
-                    &source_lines,
-                )
-            };
-            return vec![
-                diagnostic
-                    .advice(
-                        localized!(
-                            "停止しているメンバーを起動する。データが残っていれば、それだけで復旧します。",
-                            "Start the members that are down. If their data is intact, nothing else is needed."
-                        ),
-                        &[],
-                        None,
-                    )
-                    .advice(
-                        localized!(
-                            "データが失われている場合は、スナップショットから新しいクラスターを復元する。",
-                            "If their data is lost, restore a new cluster from a snapshot."
-                        ),
-                        &[],
-                        Some(localized!(
-                            "スナップショット以降の書き込みは失われます。元のメンバーが復帰する可能性がある間は、実行しないでください。",
-                            "All writes made after the snapshot was taken are lost. Never do this while an old member might come back."
-                        )),
-                    ),
-            ];
-        }
-        if up <= needed && has_leader && total > 1 {
-            let sentence = localized!(
-                "etcd は稼働していますが、これ以上の障害には耐えられません。{total} メンバーのうち {up} が応答しており、クォーラムは {needed} です。",
-                "etcd is available but cannot tolerate another failure: {up} of {total} members are reachable, and quorum is {needed}."
-            );
-            let diagnostic =
-                Diagnostic::new(object(), Resolution::Healthy, Cause::QuorumAtRisk, sentence)
-                    .outlook(localized!(
-                        "あと 1 メンバーが停止すると、書き込みができなくなります。",
-                        "If one more member fails, etcd stops accepting writes."
-                    ));
-            let diagnostic = if down.is_empty() {
-                diagnostic
-            } else {
-                diagnostic.because(
-                    localized!(
-                        "到達できないメンバー: {unreachable}",
-                        "Unreachable members: {unreachable}."
-                    ),
-                    &[],
-                    &source_lines,
-                )
-            };
-            return vec![diagnostic.advice(
-                localized!(
-                    "停止しているメンバーをすぐに起動する。データを失ったメンバーは、member remove、member add の順で置き換える。",
-                    "Start the members that are down as soon as possible. To replace a member whose data is lost, run \"etcdctl member remove\" before \"etcdctl member add\"."
-                ),
-                &["etcdctl member list".into()],
-                None,
-            )];
-        }
-        if up >= needed && (has_leader || list_complete) {
-            let sentence = localized!(
-                "etcd は稼働しています。{total} メンバーのうち {up} が応答しています。",
-                "etcd has quorum: {up} of {total} members are reachable."
-            );
-            let diagnostic =
-                Diagnostic::new(object(), Resolution::Healthy, Cause::Healthy, sentence);
-            return vec![if down.is_empty() {
-                diagnostic
-            } else {
-                diagnostic.because(
-                    localized!(
-                        "到達できないメンバー: {unreachable}",
-                        "Unreachable members: {unreachable}."
-                    ),
-                    &[],
-                    &source_lines,
-                )
-            }];
-        }
-    }
-    if let Some(source_lines) = found(Symptom::ReconfigurationRejected) {
-        let sentence = localized!(
-            "起動済みのメンバーが不足するため、etcd はメンバーの変更を拒否しました。",
-            "etcd rejected the membership change because there would not be enough started members."
+    let list_complete = voters.listed > 0 || etcd.requested_endpoints > 0 || endpoints.len() > 2;
+    let too_many_down = list_complete && up < needed && endpoints.len() - up > total - needed;
+
+    if !has_leader && (leaderless.is_some() || too_many_down) {
+        Some(match leaderless {
+            Some(endpoint) if !list_complete => report_no_leader(endpoint),
+            _ => report_quorum_lost(voters, leaderless),
+        })
+    } else if up <= needed && has_leader && total > 1 {
+        Some(report_quorum_at_risk(voters))
+    } else if up >= needed && (has_leader || list_complete) {
+        let summary = localized!(
+            "etcd は稼働しています。{total} メンバーのうち {up} が応答しています。",
+            "etcd has quorum: {up} of {total} members are reachable."
         );
-        return vec![
-            Diagnostic::new(object(), Resolution::Unknown, Cause::QuorumAtRisk, sentence)
-                .outlook(localized!(
-                    "何も変更されていません。",
-                    "Nothing was changed."
-                ))
-                .because(
-                    localized!(
-                        "変更後のメンバーでは、クォーラムを満たせません。",
-                        "The remaining members would not form a quorum."
-                    ),
-                    &[],
-                    &[source_lines],
-                )
-                .next_steps(
-                    "etcdctl member list".into(),
-                    localized!(
-                        "先に起動または削除する必要のある unstarted のメンバーがあるか",
-                        "whether there is an unstarted member that must be started or removed first"
-                    ),
-                ),
-        ];
+        let diagnostic =
+            Diagnostic::new(OBJECT.into(), Resolution::Healthy, Cause::Healthy, summary);
+        Some(voters.cite_unreachable(diagnostic))
+    } else {
+        None
     }
-    let started = etcd
-        .members
-        .iter()
-        .filter(|member| !member.learner && member.started)
-        .count();
-    if members > 0 {
-        let unstarted = etcd
-            .members
-            .iter()
-            .find(|member| !member.learner && !member.started);
-        if let Some(unstarted) = unstarted {
-            let (name, line) = (&unstarted.name, (unstarted.line, unstarted.line));
-            let (resolution, cause) = if started < quorum(members) {
-                (Resolution::Never, Cause::QuorumLost)
-            } else {
-                (Resolution::Unknown, Cause::QuorumAtRisk)
-            };
-            let (fix, commands) = match resolution {
-                Resolution::Never => (
-                    localized!(
-                        "{name} を起動する。クォーラムがない間は、メンバーを削除できません。",
-                        "Start member {name}. It cannot be removed without quorum."
-                    ),
-                    vec![],
-                ),
-                _ => (
-                    localized!(
-                        "{name} を起動するか、クラスターから削除する。",
-                        "Start member {name}, or remove it from the cluster."
-                    ),
-                    vec![format!("etcdctl member remove {name}")],
-                ),
-            };
-            let needed = quorum(members);
-            let sentence = localized!(
-                "etcd のメンバー {name} は一度も起動していません。メンバー数が {members} になったため、クォーラムは {needed} です。",
-                "etcd member {name} was added but never started. With {members} members, quorum is {needed}."
-            );
-            return vec![
-                Diagnostic::new(object(), resolution, cause, sentence)
-                    .because(
-                        localized!(
-                            "起動していないメンバーも、クォーラムの計算に含まれます。",
-                            "An unstarted member still counts toward the quorum size."
-                        ),
-                        &[],
-                        &[line],
-                    )
-                    .advice(fix, &commands, None)
-                    .next_steps(
-                        "etcdctl endpoint health --cluster".into(),
-                        localized!(
-                            "ほかのメンバーが応答しているか",
-                            "whether the other members are reachable"
-                        ),
-                    ),
-            ];
-        }
-    }
-    if let Some(source_lines) = found(Symptom::Unavailable) {
-        let sentence = localized!(
-            "etcd へのリクエストがタイムアウトしています。",
-            "Requests to etcd are timing out."
+}
+
+/// Reports a member without a leader, when the size of its cluster is unknown.
+fn report_no_leader(endpoint: &Endpoint) -> Diagnostic {
+    let address = &endpoint.address;
+    let summary = localized!(
+        "etcd は書き込みを受け付けられません。{address} は応答していますが、リーダーがいません。",
+        "etcd cannot accept writes: {address} responds, but there is no leader."
+    );
+    Diagnostic::new(OBJECT.into(), Resolution::Never, Cause::QuorumLost, summary)
+        .because(
+            localized!(
+                "過半数のメンバーがそろわず、クォーラムを失っています。",
+                "Quorum is lost: a majority of the members is not available."
+            ),
+            &[],
+            &[(endpoint.line, endpoint.line)],
+        )
+        .advice(
+            localized!(
+                "停止しているメンバーを起動する。",
+                "Start the members that are down."
+            ),
+            &[],
+            None,
+        )
+        .next_steps(
+            "etcdctl member list".into(),
+            localized!(
+                "メンバーの数と、到達できないメンバー",
+                "how many members there are, and which are unreachable"
+            ),
+        )
+}
+
+fn report_quorum_lost(voters: &Voters<'_>, leaderless: Option<&Endpoint>) -> Diagnostic {
+    let Voters { total, up, .. } = *voters;
+    let needed = quorum(total);
+    let summary = localized!(
+        "etcd はクォーラムを失い、書き込みを受け付けられません。{total} メンバーのうち {needed} が必要ですが、到達できるのは {up} だけです。",
+        "etcd has lost quorum and cannot accept writes: it needs {needed} of {total} members, but only {up} can be reached."
+    );
+    let diagnostic = Diagnostic::new(OBJECT.into(), Resolution::Never, Cause::QuorumLost, summary);
+    let diagnostic = if voters.unreachable().is_some() {
+        voters.cite_unreachable(diagnostic)
+    } else {
+        let line = leaderless.map_or(0, |endpoint| endpoint.line);
+        let reason = localized!("リーダーがいません。", "There is no leader.");
+        diagnostic.because(reason, &[], &[(line, line)])
+    };
+
+    let restart = localized!(
+        "停止しているメンバーを起動する。データが残っていれば、それだけで復旧します。",
+        "Start the members that are down. If their data is intact, nothing else is needed."
+    );
+    let restore = localized!(
+        "データが失われている場合は、スナップショットから新しいクラスターを復元する。",
+        "If their data is lost, restore a new cluster from a snapshot."
+    );
+    let warning = localized!(
+        "スナップショット以降の書き込みは失われます。元のメンバーが復帰する可能性がある間は、実行しないでください。",
+        "All writes made after the snapshot was taken are lost. Never do this while an old member might come back."
+    );
+    diagnostic
+        .advice(restart, &[], None)
+        .advice(restore, &[], Some(warning))
+}
+
+fn report_quorum_at_risk(voters: &Voters<'_>) -> Diagnostic {
+    let Voters { total, up, .. } = *voters;
+    let needed = quorum(total);
+    let summary = localized!(
+        "etcd は稼働していますが、これ以上の障害には耐えられません。{total} メンバーのうち {up} が応答しており、クォーラムは {needed} です。",
+        "etcd is available but cannot tolerate another failure: {up} of {total} members are reachable, and quorum is {needed}."
+    );
+    let outlook = localized!(
+        "あと 1 メンバーが停止すると、書き込みができなくなります。",
+        "If one more member fails, etcd stops accepting writes."
+    );
+    let fix = localized!(
+        "停止しているメンバーをすぐに起動する。データを失ったメンバーは、member remove、member add の順で置き換える。",
+        "Start the members that are down as soon as possible. To replace a member whose data is lost, run \"etcdctl member remove\" before \"etcdctl member add\"."
+    );
+    let diagnostic = Diagnostic::new(
+        OBJECT.into(),
+        Resolution::Healthy,
+        Cause::QuorumAtRisk,
+        summary,
+    )
+    .outlook(outlook);
+    voters
+        .cite_unreachable(diagnostic)
+        .advice(fix, &["etcdctl member list".into()], None)
+}
+
+/// Diagnoses a membership change that etcd rejected to protect its quorum.
+fn diagnose_rejected_reconfiguration(etcd: &Etcd) -> Option<Diagnostic> {
+    let source_lines = find_symptom(etcd, Symptom::ReconfigurationRejected)?;
+    let summary = localized!(
+        "起動済みのメンバーが不足するため、etcd はメンバーの変更を拒否しました。",
+        "etcd rejected the membership change because there would not be enough started members."
+    );
+    let diagnostic = Diagnostic::new(
+        OBJECT.into(),
+        Resolution::Unknown,
+        Cause::QuorumAtRisk,
+        summary,
+    )
+    .outlook(localized!(
+        "何も変更されていません。",
+        "Nothing was changed."
+    ))
+    .because(
+        localized!(
+            "変更後のメンバーでは、クォーラムを満たせません。",
+            "The remaining members would not form a quorum."
+        ),
+        &[],
+        &[source_lines],
+    )
+    .next_steps(
+        "etcdctl member list".into(),
+        localized!(
+            "先に起動または削除する必要のある unstarted のメンバーがあるか",
+            "whether there is an unstarted member that must be started or removed first"
+        ),
+    );
+    Some(diagnostic)
+}
+
+/// Diagnoses a member that was added but never started. `members` is the number of voting members.
+fn diagnose_unstarted_member(etcd: &Etcd, members: usize) -> Option<Diagnostic> {
+    let voting_members = || etcd.members.iter().filter(|member| !member.learner);
+    let unstarted = voting_members().find(|member| !member.started)?;
+    let started = voting_members().filter(|member| member.started).count();
+    let name = &unstarted.name;
+    let needed = quorum(members);
+
+    let summary = localized!(
+        "etcd のメンバー {name} は一度も起動していません。メンバー数が {members} になったため、クォーラムは {needed} です。",
+        "etcd member {name} was added but never started. With {members} members, quorum is {needed}."
+    );
+    let (resolution, cause, fix, commands) = if started < needed {
+        let fix = localized!(
+            "{name} を起動する。クォーラムがない間は、メンバーを削除できません。",
+            "Start member {name}. It cannot be removed without quorum."
         );
-        return vec![
-            Diagnostic::new(object(), Resolution::Unknown, Cause::QuorumLost, sentence)
-                .because(
-                    localized!(
-                        "クォーラムを失っているか、応答が遅すぎます。",
-                        "Either quorum is lost, or the members are too slow."
-                    ),
-                    &[],
-                    &[source_lines],
-                )
-                .next_steps(
-                    "etcdctl endpoint health --cluster".into(),
-                    localized!(
-                        "いくつのメンバーが応答しているか",
-                        "how many members are reachable"
-                    ),
-                ),
-        ];
-    }
-    if members == 0 && !down.is_empty() {
-        let sentence = localized!(
+        (Resolution::Never, Cause::QuorumLost, fix, vec![])
+    } else {
+        let fix = localized!(
+            "{name} を起動するか、クラスターから削除する。",
+            "Start member {name}, or remove it from the cluster."
+        );
+        let command = format!("etcdctl member remove {name}");
+        (Resolution::Unknown, Cause::QuorumAtRisk, fix, vec![command])
+    };
+    let diagnostic = Diagnostic::new(OBJECT.into(), resolution, cause, summary)
+        .because(
+            localized!(
+                "起動していないメンバーも、クォーラムの計算に含まれます。",
+                "An unstarted member still counts toward the quorum size."
+            ),
+            &[],
+            &[(unstarted.line, unstarted.line)],
+        )
+        .advice(fix, &commands, None)
+        .next_steps(
+            "etcdctl endpoint health --cluster".into(),
+            localized!(
+                "ほかのメンバーが応答しているか",
+                "whether the other members are reachable"
+            ),
+        );
+    Some(diagnostic)
+}
+
+/// Diagnoses requests that time out.
+fn diagnose_timeout(etcd: &Etcd) -> Option<Diagnostic> {
+    let source_lines = find_symptom(etcd, Symptom::Unavailable)?;
+    let summary = localized!(
+        "etcd へのリクエストがタイムアウトしています。",
+        "Requests to etcd are timing out."
+    );
+    let reason = localized!(
+        "クォーラムを失っているか、応答が遅すぎます。",
+        "Either quorum is lost, or the members are too slow."
+    );
+    let diagnostic = Diagnostic::new(
+        OBJECT.into(),
+        Resolution::Unknown,
+        Cause::QuorumLost,
+        summary,
+    )
+    .because(reason, &[], &[source_lines]);
+    Some(with_health_check(diagnostic))
+}
+
+/// Reports what little the input shows when it does not reveal whether there is a quorum.
+fn diagnose_unknown_health(voters: &Voters<'_>) -> Option<Diagnostic> {
+    if voters.listed == 0
+        && let Some((unreachable, source_lines)) = voters.unreachable()
+    {
+        let summary = localized!(
             "etcd のエンドポイント {unreachable} に到達できません。",
             "etcd is unreachable at {unreachable}."
         );
-        return vec![
-            Diagnostic::new(object(), Resolution::Unknown, Cause::QuorumLost, sentence)
-                .because(
-                    localized!(
-                        "ほかのメンバーは入力に含まれていません。",
-                        "The input does not show the other members."
-                    ),
-                    &[],
-                    &source_lines,
-                )
-                .next_steps(
-                    "etcdctl endpoint health --cluster".into(),
-                    localized!(
-                        "いくつのメンバーが応答しているか",
-                        "how many members are reachable"
-                    ),
-                ),
-        ];
+        let reason = localized!(
+            "ほかのメンバーは入力に含まれていません。",
+            "The input does not show the other members."
+        );
+        let diagnostic = Diagnostic::new(
+            OBJECT.into(),
+            Resolution::Unknown,
+            Cause::QuorumLost,
+            summary,
+        )
+        .because(reason, &[], &source_lines);
+        return Some(with_health_check(diagnostic));
     }
-    if members == 0 && voters.is_empty() {
-        return Vec::new();
+    if voters.listed == 0 && voters.endpoints.is_empty() {
+        return None;
     }
-    let sentence = localized!(
+
+    let total = voters.total;
+    let needed = quorum(total);
+    let summary = localized!(
         "etcd のメンバー数は {total} で、クォーラムは {needed} です。",
         "The etcd cluster size is {total}, and quorum is {needed}."
     );
-    vec![
-        Diagnostic::new(object(), Resolution::Unknown, Cause::Unknown, sentence)
-            .outlook(localized!(
-                "現在応答しているかどうかは、入力からは分かりません。",
-                "The input does not show whether the members are reachable."
-            ))
-            .next_steps(
-                "etcdctl endpoint health --cluster".into(),
-                localized!(
-                    "いくつのメンバーが応答しているか",
-                    "how many members are reachable"
-                ),
-            ),
-    ]
+    let outlook = localized!(
+        "現在応答しているかどうかは、入力からは分かりません。",
+        "The input does not show whether the members are reachable."
+    );
+    let diagnostic = Diagnostic::new(OBJECT.into(), Resolution::Unknown, Cause::Unknown, summary)
+        .outlook(outlook);
+    Some(with_health_check(diagnostic))
+}
+
+/// Adds the next step that shows how many members are reachable.
+fn with_health_check(diagnostic: Diagnostic) -> Diagnostic {
+    diagnostic.next_steps(
+        "etcdctl endpoint health --cluster".into(),
+        localized!(
+            "いくつのメンバーが応答しているか",
+            "how many members are reachable"
+        ),
+    )
 }
 
 /// Diagnoses a member whose node no longer exists, given that the other members are named after
 /// nodes.
-fn stale_member(evidence: &Evidence<'_>, etcd: &Etcd) -> Option<Diagnostic> {
-    let known = |name: &str| evidence.observed.nodes.get("", name).is_some();
-    let (present, gone): (Vec<_>, Vec<_>) =
-        etcd.members.iter().partition(|member| known(&member.name));
-    let gone = gone
-        .into_iter()
-        .find(|member| member.started && !present.is_empty())?;
-    if !matches!(evidence.node_health(&gone.name), NodeHealth::Deleted) {
+fn diagnose_stale_member(evidence: &Evidence<'_>, etcd: &Etcd) -> Option<Diagnostic> {
+    let has_node = |name: &str| evidence.observed.nodes.get("", name).is_some();
+    if !etcd.members.iter().any(|member| has_node(&member.name)) {
         return None;
     }
-    let (name, count) = (&gone.name, etcd.members.len());
+    let stale = etcd
+        .members
+        .iter()
+        .find(|member| member.started && !has_node(&member.name))?;
+    if evidence.node_health(&stale.name) != NodeHealth::Deleted {
+        return None;
+    }
+
+    let name = &stale.name;
+    let count = etcd.members.len();
     let needed = quorum(count);
-    let sentence = localized!(
+    let summary = localized!(
         "etcd のメンバーリストに {name} が残っていますが、そのノードはすでに存在しません。",
         "The etcd member list still includes {name}, whose node no longer exists."
     );
-    Some(
-        Diagnostic::new(
-            "etcd".into(),
-            Resolution::Never,
-            Cause::MemberMismatch,
-            sentence,
-        )
-        .because(
-            localized!(
-                "ノードがなくなったメンバーも計算に含まれるため、クォーラムは {count} のうち {needed} です。",
-                "A stale member still counts toward the cluster size, so quorum is {needed} of {count}."
-            ),
-            &[],
-            &[(gone.line, gone.line)],
-        )
-        .advice(
-            localized!(
-                "member remove で {name} を削除する(ID は member list の最初の列)。",
-                "Remove {name} with \"etcdctl member remove\". Its ID is in the first column of the member list."
-            ),
-            &["etcdctl member list".into()],
-            None,
-        ),
+    let reason = localized!(
+        "ノードがなくなったメンバーも計算に含まれるため、クォーラムは {count} のうち {needed} です。",
+        "A stale member still counts toward the cluster size, so quorum is {needed} of {count}."
+    );
+    let fix = localized!(
+        "member remove で {name} を削除する(ID は member list の最初の列)。",
+        "Remove {name} with \"etcdctl member remove\". Its ID is in the first column of the member list."
+    );
+    let diagnostic = Diagnostic::new(
+        OBJECT.into(),
+        Resolution::Never,
+        Cause::MemberMismatch,
+        summary,
     )
+    .because(reason, &[], &[(stale.line, stale.line)])
+    .advice(fix, &["etcdctl member list".into()], None);
+    Some(diagnostic)
 }

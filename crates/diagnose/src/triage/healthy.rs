@@ -6,132 +6,52 @@ use crate::evidence::{Evidence, PodLifecycle};
 use crate::shell::in_namespace;
 use crate::simulation::Resolution;
 use crate::text::{Text, localized};
+use std::collections::HashSet;
 use tsunagu_kubectl::message::MessageKind;
-use tsunagu_kubectl::observed::{Claim, ClaimStatus, Kind, Observation, Pod, VolumeStatus, lines};
+use tsunagu_kubectl::observed::{
+    Claim, ClaimStatus, Event, Kind, Observation, Pod, VolumeStatus, lines,
+};
 
 /// How long after a volume moves its old node is still worth checking, in seconds.
 const RECENT_MOVE_SECS: u64 = 120;
 
 /// Reports healthy objects when nothing is blocked. A PVC whose status is not in the input is
 /// reported as unknown.
-pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
+pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
+    let observed = evidence.observed;
+    let report_pod = |pod: &Pod| with_namespace(&pod.meta, diagnose_pod(evidence, pod));
     let mut diagnostics = Vec::new();
-    // A PV stays Bound while its PVC is being deleted.
-    let inferred = |claim: &Claim| {
-        evidence.index.volume_of(claim).is_some_and(|volume| {
-            claim.meta.line > 0
-                && claim.capacity.is_none()
-                && volume.status.is(VolumeStatus::Bound)
-                && claim.status.is(ClaimStatus::Bound)
-                && lines(&volume.status) == lines(&claim.status)
-        })
-    };
+
     // Report one running pod only, preferring one whose volume has just moved between nodes.
-    let pods = evidence
-        .observed
+    let running_pod = observed
         .pods
         .iter()
-        .filter(|pod| evidence.lifecycle(pod) == PodLifecycle::Running);
-    diagnostics.extend(
-        pods.map(|pod| with_namespace(&pod.meta, running(evidence, pod)))
-            .min_by_key(|diagnostic| diagnostic.cause != Cause::SlowButNormal),
-    );
-    if let Some(bound) = evidence
-        .observed
-        .claims
-        .iter()
-        .find(|claim| claim.status.is(ClaimStatus::Bound) && !inferred(claim))
-        && diagnostics.is_empty()
-    {
-        diagnostics.push(with_namespace(&bound.meta, bound_claim(bound)));
+        .filter(|pod| evidence.lifecycle(pod) == PodLifecycle::Running)
+        .map(report_pod)
+        .min_by_key(|diagnostic| diagnostic.cause != Cause::SlowButNormal);
+    let is_bound = |claim: &&Claim| {
+        claim.status.is(ClaimStatus::Bound) && !is_inferred_from_volume(evidence, claim)
+    };
+    if let Some(diagnostic) = running_pod {
+        diagnostics.push(diagnostic);
+    } else if let Some(claim) = observed.claims.iter().find(is_bound) {
+        diagnostics.push(with_namespace(&claim.meta, report_bound_claim(claim)));
     }
-    let unrecognized =
-        |pod: &&Pod| pod.status.is_some() && evidence.lifecycle(pod) == PodLifecycle::Unknown;
-    diagnostics.extend(
-        evidence
-            .observed
-            .pods
-            .iter()
-            .filter(unrecognized)
-            .take(MAX_DIAGNOSTICS)
-            .map(|pod| with_namespace(&pod.meta, running(evidence, pod))),
-    );
-    let mentioned = evidence.observed.pods.iter().flat_map(|pod| {
-        pod.claims
-            .iter()
-            .flatten()
-            .map(move |claim| (&pod.meta.namespace, &claim.value, claim.line))
-    });
-    let only_events = evidence
-        .observed
-        .claims
+
+    let unrecognized_pods = observed
+        .pods
         .iter()
-        .map(|claim| (&claim.meta.namespace, &claim.meta.name, claim.meta.line));
-    let mut unobserved: Vec<&str> = Vec::new();
-    for (namespace, name, line) in mentioned.chain(only_events).take(MAX_DIAGNOSTICS) {
-        let status = evidence
-            .observed
-            .claims
-            .get(namespace, name)
-            .filter(|claim| !inferred(claim))
-            .and_then(|claim| claim.status.as_ref());
-        if status.is_some() || name.is_empty() || unobserved.contains(&name.as_str()) {
-            continue;
-        }
-        unobserved.push(name);
-        let namespace_flag = in_namespace(namespace);
-        let sentence = localized!(
-            "PVC {name} の現在のステータスは入力に含まれていません。",
-            "The current status of PVC {name} is not in the input."
-        );
-        diagnostics.push(
-            Diagnostic {
-                namespace: namespace.clone(),
-                ..Diagnostic::new(
-                    Kind::Pvc.object(name),
-                    Resolution::Unknown,
-                    Cause::Unknown,
-                    sentence,
-                )
-            }
-            .outlook(Text::default())
-            .because(
-                localized!(
-                    "入力には名前しかありません。",
-                    "Only its name appears in the input."
-                ),
-                &[],
-                &[(line, line)],
-            )
-            .next_steps(
-                format!("kubectl get pvc {name}{namespace_flag}"),
-                localized!("PVC {name} のステータス", "the status of PVC {name}"),
-            ),
-        );
-    }
+        .filter(|pod| pod.status.is_some() && evidence.lifecycle(pod) == PodLifecycle::Unknown);
+    diagnostics.extend(unrecognized_pods.take(MAX_DIAGNOSTICS).map(report_pod));
+    diagnostics.extend(report_claims_without_status(evidence));
+
     // A pod stays Running and a PVC stays Bound for a while after their node fails or their PV is
     // deleted.
-    let observed = evidence.observed;
-    let complete = [Kind::Pod, Kind::Node, Kind::Pv, Kind::VolumeAttachment]
-        .into_iter()
-        .all(|kind| observed.lists(kind))
-        && observed.claims.iter().all(|claim| {
-            evidence
-                .index
-                .volume_of(claim)
-                .is_some_and(|volume| volume.modes.is_some())
-        })
-        && !observed.truncated
-        && observed.last_row.is_none();
-    if let [
-        only @ Diagnostic {
-            resolution: Resolution::Healthy,
-            ..
-        },
-    ] = &mut diagnostics[..]
-        && !complete
+    if let [diagnostic] = &mut diagnostics[..]
+        && diagnostic.resolution == Resolution::Healthy
+        && !is_input_complete(evidence)
     {
-        only.next_steps.extend(NextStep::new(
+        diagnostic.next_steps.extend(NextStep::new(
             "kubectl get node,pv,volumeattachment",
             localized!(
                 "ノードと PV にも問題がないか",
@@ -139,6 +59,7 @@ pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
             ),
         ));
     }
+
     if observed.has_incomplete_document {
         let healthy = diagnostics
             .iter_mut()
@@ -155,31 +76,102 @@ pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
     diagnostics
 }
 
-/// Reports a running pod. Right after its volume has moved, the detach from the old node may still
-/// be failing.
-pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
+/// Returns whether a PVC is known to be Bound only from its PV. That proves little, because a PV
+/// stays Bound while its PVC is being deleted.
+fn is_inferred_from_volume(evidence: &Evidence<'_>, claim: &Claim) -> bool {
+    evidence.index.volume_of(claim).is_some_and(|volume| {
+        claim.meta.line > 0
+            && claim.capacity.is_none()
+            && volume.status.is(VolumeStatus::Bound)
+            && claim.status.is(ClaimStatus::Bound)
+            && lines(&volume.status) == lines(&claim.status)
+    })
+}
+
+/// Returns whether the input lists all pods, nodes, PVs and VolumeAttachments.
+fn is_input_complete(evidence: &Evidence<'_>) -> bool {
+    let observed = evidence.observed;
+    let has_volume = |claim: &Claim| {
+        evidence
+            .index
+            .volume_of(claim)
+            .is_some_and(|volume| volume.modes.is_some())
+    };
+    [Kind::Pod, Kind::Node, Kind::Pv, Kind::VolumeAttachment]
+        .into_iter()
+        .all(|kind| observed.lists(kind))
+        && observed.claims.iter().all(has_volume)
+        && !observed.truncated
+        && observed.last_row.is_none()
+}
+
+/// Reports the PVCs that the input names without showing their status.
+fn report_claims_without_status(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
+    let observed = evidence.observed;
+    let from_pods = observed.pods.iter().flat_map(|pod| {
+        let claims = pod.claims.iter().flatten();
+        claims.map(move |claim| (&pod.meta.namespace, &claim.value, claim.line))
+    });
+    let from_claims = observed
+        .claims
+        .iter()
+        .map(|claim| (&claim.meta.namespace, &claim.meta.name, claim.meta.line));
+
+    let mut diagnostics = Vec::new();
+    let mut reported = HashSet::new();
+    for (namespace, name, line) in from_pods.chain(from_claims).take(MAX_DIAGNOSTICS) {
+        let has_status = observed.claims.get(namespace, name).is_some_and(|claim| {
+            claim.status.is_some() && !is_inferred_from_volume(evidence, claim)
+        });
+        if has_status || name.is_empty() || !reported.insert(name) {
+            continue;
+        }
+        let summary = localized!(
+            "PVC {name} の現在のステータスは入力に含まれていません。",
+            "The current status of PVC {name} is not in the input."
+        );
+        let reason = localized!(
+            "入力には名前しかありません。",
+            "Only its name appears in the input."
+        );
+        let object = Kind::Pvc.object(name);
+        let mut diagnostic = Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, summary)
+            .outlook(Text::default())
+            .because(reason, &[], &[(line, line)])
+            .next_steps(
+                format!("kubectl get pvc {name}{}", in_namespace(namespace)),
+                localized!("PVC {name} のステータス", "the status of PVC {name}"),
+            );
+        diagnostic.namespace.clone_from(namespace);
+        diagnostics.push(diagnostic);
+    }
+    diagnostics
+}
+
+/// Diagnoses a pod that is not blocked. It is reported as healthy only if the input confirms that.
+pub(super) fn diagnose_pod(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
     let name = pod.name();
     if pod.finished() {
-        return not_blocked(Kind::Pod, name, pod.status.display());
+        return report_not_blocked(Kind::Pod, name, pod.status.display());
     }
     let (line, _) = pod.lines();
     let object = Kind::Pod.object(&pod.meta.name);
+    let namespace_flag = in_namespace(&pod.meta.namespace);
+
     if evidence.lifecycle(pod) != PodLifecycle::Running {
-        let sentence = localized!(
+        let summary = localized!(
             "{name} の状態は、入力からは判断できません。",
             "The state of Pod {name} cannot be determined from the input."
         );
-        let command = format!(
-            "kubectl describe pod {name}{}",
-            in_namespace(&pod.meta.namespace)
-        );
-        return Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, sentence)
+        let command = format!("kubectl describe pod {name}{namespace_flag}");
+        return Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, summary)
             .outlook(Text::default())
             .next_steps(
                 command,
                 localized!("最新のイベント", "the pod's latest events"),
             );
     }
+
     let warning = evidence.newest(pod, |event| {
         use MessageKind::{AttachFailed, AttachedElsewhere, MountFailed, MountTimeout, UsedByPods};
         matches!(
@@ -187,39 +179,10 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
             UsedByPods | AttachedElsewhere | AttachFailed | MountFailed | MountTimeout
         )
     });
-    let moved = warning.filter(|event| {
-        event.message.kind == MessageKind::AttachedElsewhere
-            && event
-                .last_seen
-                .min_age_secs
-                .is_some_and(|ago| ago < RECENT_MOVE_SECS)
-    });
-    let has_attachments = |volume: &str| !evidence.index.attachments(volume).is_empty();
-    if let Some(event) =
-        moved.filter(|event| !event.message.get("volume").is_some_and(has_attachments))
-    {
-        let sentence = localized!("{name} は実行中です。", "Pod {name} is running.");
-        return Diagnostic::new(object, Resolution::Unknown, Cause::SlowButNormal, sentence)
-            .outlook(localized!(
-                "ボリュームが以前のノードからデタッチされたかどうかは、まだ分かりません。",
-                "The input does not show whether the volume has been detached from the old node."
-            ))
-            .because(
-                localized!(
-                    "ボリュームは少し前まで、別のノードにアタッチされていました。",
-                    "The volume was recently reported as attached to another node."
-                ),
-                &[],
-                &[event.lines],
-            )
-            .next_steps(
-                "kubectl get volumeattachments".into(),
-                localized!(
-                    "ボリュームが以前のノードにもアタッチされたままか",
-                    "whether the volume is also still attached to the old node"
-                ),
-            );
+    if let Some(diagnostic) = warning.and_then(|event| diagnose_recent_move(evidence, pod, event)) {
+        return diagnostic;
     }
+
     if pod.node_name().is_none()
         && let Some(node) = evidence
             .observed
@@ -227,12 +190,13 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
             .iter()
             .find(|node| node.is_not_ready())
     {
-        let (source_lines, node) = (lines(&node.status), &node.meta.name);
-        let sentence = localized!(
+        let source_lines = lines(&node.status);
+        let node = &node.meta.name;
+        let summary = localized!(
             "{name} は Running と表示されていますが、{node} は NotReady です。",
             "Pod {name} is shown as Running, but {node} is NotReady."
         );
-        return Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, sentence)
+        return Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, summary)
             .outlook(Text::default())
             .because(
                 localized!(
@@ -243,13 +207,11 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
                 &[source_lines],
             )
             .next_steps(
-                format!(
-                    "kubectl get pod{} -o wide",
-                    in_namespace(&pod.meta.namespace)
-                ),
+                format!("kubectl get pod{namespace_flag} -o wide"),
                 localized!("{node} にある Pod", "which pods are on {node}"),
             );
     }
+
     let started = pod.status.is_some()
         && evidence
             .latest_event(pod, &[MessageKind::Started])
@@ -258,11 +220,11 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
         || started
         || evidence.observed.has_all_events(Kind::Pod, &pod.meta.name);
     if !confirmed {
-        let sentence = localized!(
+        let summary = localized!(
             "{name} は実行中のようです。",
             "Pod {name} appears to be running."
         );
-        return Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, sentence)
+        return Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, summary)
             .outlook(localized!(
                 "入力には一部の情報しかありません。",
                 "The input is incomplete."
@@ -273,26 +235,23 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
                 &[(line, line)],
             )
             .next_steps(
-                format!(
-                    "kubectl get pod {name}{} -o wide",
-                    in_namespace(&pod.meta.namespace)
-                ),
+                format!("kubectl get pod {name}{namespace_flag} -o wide"),
                 localized!(
                     "{name} が現在も実行中か",
                     "whether Pod {name} is still running"
                 ),
             );
     }
-    let sentence = localized!(
+
+    let summary = localized!(
         "{name} は実行中で、ボリュームを待っていません。",
         "Pod {name} is running and is not waiting for a volume."
     );
-    let diagnostic = Diagnostic::new(object, Resolution::Healthy, Cause::Healthy, sentence)
-        .because(
-            localized!("{name} は Running です。", "Pod {name} is Running."),
-            &[],
-            &[(line, line)],
-        );
+    let diagnostic = Diagnostic::new(object, Resolution::Healthy, Cause::Healthy, summary).because(
+        localized!("{name} は Running です。", "Pod {name} is Running."),
+        &[],
+        &[(line, line)],
+    );
     match warning {
         Some(event) => diagnostic.because(
             localized!(
@@ -306,10 +265,50 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
     }
 }
 
+/// Diagnoses a running pod whose volume has just moved between nodes, because the detach from the
+/// old node may still be failing. Returns `None` if `warning` shows no such move, or if the input
+/// has the VolumeAttachments.
+fn diagnose_recent_move(evidence: &Evidence<'_>, pod: &Pod, warning: &Event) -> Option<Diagnostic> {
+    let just_moved = warning.message.kind == MessageKind::AttachedElsewhere
+        && warning
+            .last_seen
+            .min_age_secs
+            .is_some_and(|age| age < RECENT_MOVE_SECS);
+    let has_attachments = |volume: &str| !evidence.index.attachments(volume).is_empty();
+    if !just_moved || warning.message.get("volume").is_some_and(has_attachments) {
+        return None;
+    }
+
+    let name = pod.name();
+    let object = Kind::Pod.object(&pod.meta.name);
+    let summary = localized!("{name} は実行中です。", "Pod {name} is running.");
+    let diagnostic = Diagnostic::new(object, Resolution::Unknown, Cause::SlowButNormal, summary)
+        .outlook(localized!(
+            "ボリュームが以前のノードからデタッチされたかどうかは、まだ分かりません。",
+            "The input does not show whether the volume has been detached from the old node."
+        ))
+        .because(
+            localized!(
+                "ボリュームは少し前まで、別のノードにアタッチされていました。",
+                "The volume was recently reported as attached to another node."
+            ),
+            &[],
+            &[warning.lines],
+        )
+        .next_steps(
+            "kubectl get volumeattachments".into(),
+            localized!(
+                "ボリュームが以前のノードにもアタッチされたままか",
+                "whether the volume is also still attached to the old node"
+            ),
+        );
+    Some(diagnostic)
+}
+
 /// Reports a terminated pod or a healthy PV.
-pub(super) fn not_blocked(kind: Kind, name: &str, status: Option<String>) -> Diagnostic {
+pub(super) fn report_not_blocked(kind: Kind, name: &str, status: Option<String>) -> Diagnostic {
     let status = status.unwrap_or_default();
-    let sentence = localized!(
+    let summary = localized!(
         "{name} は {status} で、ブロックされていません。",
         "{name} is {status} and is not blocked."
     );
@@ -317,14 +316,14 @@ pub(super) fn not_blocked(kind: Kind, name: &str, status: Option<String>) -> Dia
         kind.object(name),
         Resolution::Healthy,
         Cause::Healthy,
-        sentence,
+        summary,
     )
 }
 
 /// Reports a healthy, bound PVC.
-pub(super) fn bound_claim(claim: &Claim) -> Diagnostic {
+pub(super) fn report_bound_claim(claim: &Claim) -> Diagnostic {
     let name = claim.name();
-    let sentence = localized!(
+    let summary = localized!(
         "PVC {name} は PV にバインドされています。",
         "PVC {name} is bound to a PV."
     );
@@ -332,7 +331,7 @@ pub(super) fn bound_claim(claim: &Claim) -> Diagnostic {
         Kind::Pvc.object(&claim.meta.name),
         Resolution::Healthy,
         Cause::Healthy,
-        sentence,
+        summary,
     )
     .because(
         localized!("PVC {name} は Bound です。", "PVC {name} is Bound."),

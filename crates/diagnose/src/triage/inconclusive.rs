@@ -1,4 +1,5 @@
-//! Objects that are not visibly waiting, but that the evidence does not show to be healthy either.
+//! Diagnoses objects that are not visibly waiting, but that the evidence does not show to be
+//! healthy either.
 
 use super::{MAX_DIAGNOSTICS, with_namespace};
 use crate::diagnostic::{Cause, Diagnostic};
@@ -17,162 +18,153 @@ use tsunagu_kubectl::observed::{
 use tsunagu_model::volume::ReclaimPolicy;
 
 /// Diagnoses the suspect objects that `diagnostics` do not mention yet.
-pub(super) fn unexplained(evidence: &Evidence<'_>, diagnostics: &[Diagnostic]) -> Vec<Diagnostic> {
+pub(super) fn diagnose_unexplained(
+    evidence: &Evidence<'_>,
+    diagnostics: &[Diagnostic],
+) -> Vec<Diagnostic> {
     let observed = evidence.observed;
-    let mentioned: HashSet<(&str, &str)> = diagnostics
-        .iter()
-        .flat_map(|diagnostic| {
-            let objects = diagnostic
-                .because
-                .iter()
-                .flat_map(|reason| &reason.objects)
-                .chain([&diagnostic.object]);
-            objects.flat_map(|object| {
-                [
-                    (diagnostic.namespace.as_str(), object.as_str()),
-                    ("", object.as_str()),
-                ]
-            })
-        })
-        .collect();
+    let mut mentioned: HashSet<(&str, &str)> = HashSet::new();
+    for diagnostic in diagnostics {
+        let objects = diagnostic.because.iter().flat_map(|reason| &reason.objects);
+        for object in objects.chain([&diagnostic.object]) {
+            mentioned.insert((diagnostic.namespace.as_str(), object.as_str()));
+            mentioned.insert(("", object.as_str()));
+        }
+    }
 
     let pods = observed
         .pods
         .iter()
-        .filter(|item| !is_leftover(evidence, item) && !evidence.is_blocked(Subject::Pod(item)))
-        .filter_map(|item| pod(evidence, item));
+        .filter(|pod| !is_leftover(evidence, pod) && !evidence.is_blocked(Subject::Pod(pod)))
+        .filter_map(|pod| diagnose_pod(evidence, pod));
     let claims = observed
         .claims
         .iter()
-        .filter_map(|item| abnormal(evidence, item));
+        .filter_map(|claim| diagnose_volume_warning(evidence, claim));
     let volumes = observed
         .volumes
         .iter()
-        .filter(|item| item.status.is(VolumeStatus::Failed))
-        .filter_map(volume);
-    let mut found: Vec<Diagnostic> = pods
+        .filter(|volume| volume.status.is(VolumeStatus::Failed))
+        .filter_map(diagnose_volume);
+    let mut unexplained: Vec<Diagnostic> = pods
         .chain(claims)
         .chain(volumes)
-        .filter(|item| !mentioned.contains(&(&item.namespace, &item.object)))
+        .filter(|diagnostic| !mentioned.contains(&(&diagnostic.namespace, &diagnostic.object)))
         .take(MAX_DIAGNOSTICS)
         .collect();
 
     if diagnostics.is_empty() {
-        found.extend(
-            observed
-                .attachments
-                .iter()
-                .filter_map(|item| attachment(evidence, item))
-                .take(MAX_DIAGNOSTICS),
-        );
+        let attachments = observed
+            .attachments
+            .iter()
+            .filter_map(|attachment| diagnose_attachment(evidence, attachment));
+        unexplained.extend(attachments.take(MAX_DIAGNOSTICS));
     }
-    found.extend(workloads(evidence, diagnostics.iter().chain(&found)));
-    found
+    let workloads = diagnose_workloads(evidence, diagnostics.iter().chain(&unexplained));
+    unexplained.extend(workloads);
+    unexplained
 }
 
-/// Whether a terminated pod is only a record. A StatefulSet cannot replace a pod while it exists.
+/// Returns whether a pod has terminated and can be ignored. A terminated StatefulSet pod cannot,
+/// because it is not replaced while it exists.
 fn is_leftover(evidence: &Evidence<'_>, pod: &Pod) -> bool {
-    let owner = || {
-        workload_of(
-            evidence.observed,
-            &pod.meta.namespace,
-            &Kind::Pod.object(pod.name()),
-        )
-    };
     // In a table, these two are also shown for a container that is about to restart.
     let ambiguous = pod.terminal.is_none()
         && matches!(
             pod.status.value(),
             Some(PodStatus::Completed | PodStatus::Error)
         );
-    pod.finished() && !ambiguous && !matches!(owner(), Some((Kind::StatefulSet, _)))
+    if !pod.finished() || ambiguous {
+        return false;
+    }
+    let object = Kind::Pod.object(pod.name());
+    let workload = workload_of(evidence.observed, &pod.meta.namespace, &object);
+    !matches!(workload, Some((Kind::StatefulSet, _)))
 }
 
 /// Diagnoses the workloads that lack ready replicas, unless one of their pods explains that.
-fn workloads<'a>(
+fn diagnose_workloads<'a>(
     evidence: &Evidence<'a>,
     diagnostics: impl Iterator<Item = &'a Diagnostic>,
 ) -> Vec<Diagnostic> {
     let observed = evidence.observed;
-    let waiting = observed
+    let blocked_pods = observed
         .pods
         .iter()
-        .filter(|item| evidence.is_blocked(Subject::Pod(item)))
-        .map(|item| (&item.meta.namespace, Kind::Pod.object(&item.meta.name)));
-    let diagnosed = waiting.chain(diagnostics.map(|item| (&item.namespace, item.object.clone())));
-    let explained: HashSet<_> = diagnosed
-        .filter_map(|(namespace, object)| {
-            let (kind, name) = workload_of(observed, namespace, &object)?;
-            Some([
-                (kind, namespace.clone(), name.clone()),
-                (kind, String::new(), name),
-            ])
-        })
-        .flatten()
-        .collect();
-    let workloads = evidence
+        .filter(|pod| evidence.is_blocked(Subject::Pod(pod)))
+        .map(|pod| (&pod.meta.namespace, Kind::Pod.object(&pod.meta.name)));
+    let diagnosed =
+        diagnostics.map(|diagnostic| (&diagnostic.namespace, diagnostic.object.clone()));
+    let mut explained = HashSet::new();
+    for (namespace, object) in blocked_pods.chain(diagnosed) {
+        if let Some((kind, name)) = workload_of(observed, namespace, &object) {
+            explained.insert((kind, namespace.clone(), name.clone()));
+            explained.insert((kind, String::new(), name));
+        }
+    }
+
+    evidence
         .workloads
         .iter()
         .filter(|((kind, namespace, name), _)| {
-            !explained.contains(&(*kind, (*namespace).into(), (*name).into()))
-        });
-    workloads
-        .filter_map(|((kind, ..), item)| workload(*kind, item))
+            !explained.contains(&(*kind, namespace.to_string(), name.to_string()))
+        })
+        .filter_map(|((kind, ..), workload)| diagnose_workload(*kind, workload))
         .take(MAX_DIAGNOSTICS)
         .collect()
 }
 
 /// Diagnoses an attach that has failed or is overdue, although no blocked pod is in the input.
-fn attachment(evidence: &Evidence<'_>, attachment: &Attachment) -> Option<Diagnostic> {
-    let (volume, node) = (text(&attachment.volume)?, text(&attachment.node)?);
+fn diagnose_attachment(evidence: &Evidence<'_>, attachment: &Attachment) -> Option<Diagnostic> {
+    let volume = text(&attachment.volume)?;
+    let node = text(&attachment.node)?;
     let in_scope =
         evidence.observed.scope.is_none() || evidence.observed.volumes.get("", volume).is_some();
     let stuck = attachment.attach_error.is_some()
         || attachment.meta.creation_timestamp.min_age_secs > Some(SLOW_CALL_SECS);
-    (in_scope && stuck && !attachment.attached.as_ref()?.value).then(|| {
-        inconclusive(
-            Kind::VolumeAttachment,
-            &attachment.meta,
-            localized!(
-                "PV {volume} が {node} にアタッチされていません。",
-                "PV {volume} is not attached to {node}."
-            ),
-            localized!(
-                "VolumeAttachment は attached: false のままです。",
-                "Its VolumeAttachment still has attached: false."
-            ),
-            lines(&attachment.attached),
-        )
-    })
+    let attached = attachment.attached.as_ref()?.value;
+    if attached || !in_scope || !stuck {
+        return None;
+    }
+    Some(inconclusive(
+        Kind::VolumeAttachment,
+        &attachment.meta,
+        localized!(
+            "PV {volume} が {node} にアタッチされていません。",
+            "PV {volume} is not attached to {node}."
+        ),
+        localized!(
+            "VolumeAttachment は attached: false のままです。",
+            "Its VolumeAttachment still has attached: false."
+        ),
+        lines(&attachment.attached),
+    ))
 }
 
 /// Diagnoses a running or terminated pod that cannot be called healthy. Returns `None` if there is
 /// no reason for doubt.
-pub(super) fn pod(evidence: &Evidence<'_>, pod: &Pod) -> Option<Diagnostic> {
-    let (name, status) = (pod.name(), pod.status.display().unwrap_or_default());
-    let diagnostic = |sentence, reason, source_lines| {
+pub(super) fn diagnose_pod(evidence: &Evidence<'_>, pod: &Pod) -> Option<Diagnostic> {
+    let name = pod.name();
+    let status = pod.status.display().unwrap_or_default();
+    let succeeded = matches!(
+        pod.status.value(),
+        Some(PodStatus::Completed | PodStatus::Succeeded)
+    );
+    let diagnostic = |summary, reason, source_lines| {
         Some(inconclusive(
             Kind::Pod,
             &pod.meta,
-            sentence,
+            summary,
             reason,
             source_lines,
         ))
     };
-    let has_status = || localized!("ステータスは {status} です。", "Its status is {status}.");
     match evidence.lifecycle(pod) {
-        PodLifecycle::Finished
-            if !matches!(
-                pod.status.value(),
-                Some(PodStatus::Completed | PodStatus::Succeeded)
-            ) =>
-        {
-            diagnostic(
-                localized!("{name} は異常終了しました。", "Pod {name} has failed."),
-                has_status(),
-                pod.lines(),
-            )
-        }
+        PodLifecycle::Finished if !succeeded => diagnostic(
+            localized!("{name} は異常終了しました。", "Pod {name} has failed."),
+            localized!("ステータスは {status} です。", "Its status is {status}."),
+            pod.lines(),
+        ),
         PodLifecycle::Finished if pod.terminal.is_none() => {
             let (kind, owner) = workload_of(
                 evidence.observed,
@@ -180,7 +172,7 @@ pub(super) fn pod(evidence: &Evidence<'_>, pod: &Pod) -> Option<Diagnostic> {
                 &Kind::Pod.object(name),
             )?;
             let owner = kind.object(&owner);
-            let mut found = diagnostic(
+            let mut completed = diagnostic(
                 localized!(
                     "{name} は Completed ですが、削除が止まっている可能性があります。",
                     "Pod {name} is Completed, but may be stuck Terminating."
@@ -191,8 +183,8 @@ pub(super) fn pod(evidence: &Evidence<'_>, pod: &Pod) -> Option<Diagnostic> {
                 ),
                 pod.lines(),
             )?;
-            found.next_steps.clear();
-            Some(found.next_steps(
+            completed.next_steps.clear();
+            Some(completed.next_steps(
                 format!(
                     "kubectl get pod {name}{} -o yaml",
                     in_namespace(&pod.meta.namespace)
@@ -203,8 +195,8 @@ pub(super) fn pod(evidence: &Evidence<'_>, pod: &Pod) -> Option<Diagnostic> {
                 ),
             ))
         }
-        PodLifecycle::Running if let Some(found) = evidence.io_error(pod) => {
-            let error = found.value;
+        PodLifecycle::Running if let Some(io_error) = evidence.io_error(pod) => {
+            let error = io_error.value;
             diagnostic(
                 localized!(
                     "{name} は実行中ですが、ボリュームに障害がある可能性があります。",
@@ -214,39 +206,38 @@ pub(super) fn pod(evidence: &Evidence<'_>, pod: &Pod) -> Option<Diagnostic> {
                     "ログに I/O エラーがあります: {error}",
                     "The logs show an I/O error: {error}"
                 ),
-                (found.line, found.line),
+                (io_error.line, io_error.line),
             )
         }
-        PodLifecycle::Running => abnormal(evidence, pod).or_else(|| {
-            pod.ready.as_ref().filter(|ready| !ready.value)?;
-            diagnostic(
-                localized!(
-                    "{name} は実行中ですが、Ready ではありません。",
-                    "Pod {name} is running but not Ready."
-                ),
-                localized!(
-                    "Ready でないコンテナがあります。",
-                    "At least one container is not ready."
-                ),
-                lines(&pod.ready),
-            )
-        }),
+        PodLifecycle::Running if let Some(warning) = diagnose_volume_warning(evidence, pod) => {
+            Some(warning)
+        }
+        PodLifecycle::Running if pod.ready.value() == Some(&false) => diagnostic(
+            localized!(
+                "{name} は実行中ですが、Ready ではありません。",
+                "Pod {name} is running but not Ready."
+            ),
+            localized!(
+                "Ready でないコンテナがあります。",
+                "At least one container is not ready."
+            ),
+            lines(&pod.ready),
+        ),
         _ => None,
     }
 }
 
 /// Diagnoses a PVC that is not Pending but cannot be called healthy.
-pub(super) fn claim(evidence: &Evidence<'_>, claim: &Claim) -> Option<Diagnostic> {
-    abnormal(evidence, claim).or_else(|| {
-        claim
-            .status
-            .is_none()
-            .then(|| no_status(Kind::Pvc, &claim.meta))
-    })
+pub(super) fn diagnose_claim(evidence: &Evidence<'_>, claim: &Claim) -> Option<Diagnostic> {
+    let warning = diagnose_volume_warning(evidence, claim);
+    if warning.is_none() && claim.status.is_none() {
+        return Some(report_missing_status(Kind::Pvc, &claim.meta));
+    }
+    warning
 }
 
 /// Diagnoses a PV that is not Terminating but cannot be called healthy.
-pub(super) fn volume(volume: &Volume) -> Option<Diagnostic> {
+pub(super) fn diagnose_volume(volume: &Volume) -> Option<Diagnostic> {
     let name = &volume.meta.name;
     match volume.status.value() {
         Some(VolumeStatus::Bound | VolumeStatus::Available) => None,
@@ -261,12 +252,14 @@ pub(super) fn volume(volume: &Volume) -> Option<Diagnostic> {
             localized!("ステータスは {status} です。", "Its status is {status}."),
             lines(&volume.status),
         )),
-        None => Some(no_status(Kind::Pv, &volume.meta)),
+        None => Some(report_missing_status(Kind::Pv, &volume.meta)),
     }
 }
 
-fn workload(kind: Kind, workload: &Workload) -> Option<Diagnostic> {
-    let (object, desired) = (kind.object(&workload.meta.name), workload.replicas);
+/// Diagnoses a workload that has fewer ready replicas than desired.
+fn diagnose_workload(kind: Kind, workload: &Workload) -> Option<Diagnostic> {
+    let object = kind.object(&workload.meta.name);
+    let desired = workload.replicas;
     let ready = workload.ready_replicas.as_ref()?.value;
     (ready < desired).then(|| {
         inconclusive(
@@ -286,7 +279,7 @@ fn workload(kind: Kind, workload: &Workload) -> Option<Diagnostic> {
 }
 
 /// Diagnoses a recent volume warning that no later event resolves.
-fn abnormal<T: Object>(evidence: &Evidence<'_>, object: &T) -> Option<Diagnostic> {
+fn diagnose_volume_warning<T: Object>(evidence: &Evidence<'_>, object: &T) -> Option<Diagnostic> {
     let started = evidence.latest_event(object, &[MessageKind::Started]);
     let remount_failed = |event: &Event| {
         (event.message.kind == MessageKind::MountFailed || event.reason == "FailedMount")
@@ -295,22 +288,24 @@ fn abnormal<T: Object>(evidence: &Evidence<'_>, object: &T) -> Option<Diagnostic
     let event = evidence.newest(object, |event| {
         event.reason.starts_with("VolumeCondition") || remount_failed(event)
     })?;
-    let (name, message) = (T::KIND.object(&object.meta().name), &event.message.text);
-    (event.reason != "VolumeConditionNormal" && !event.is_outdated()).then(|| {
-        inconclusive(
-            T::KIND,
-            object.meta(),
-            localized!(
-                "{name} に、ボリュームに関する最近の警告があります。",
-                "{name} has a recent warning about a volume."
-            ),
-            localized!("イベント: {message}", "Event: {message}"),
-            event.lines,
-        )
-    })
+    if event.reason == "VolumeConditionNormal" || event.is_outdated() {
+        return None;
+    }
+    let name = T::KIND.object(&object.meta().name);
+    let message = &event.message.text;
+    Some(inconclusive(
+        T::KIND,
+        object.meta(),
+        localized!(
+            "{name} に、ボリュームに関する最近の警告があります。",
+            "{name} has a recent warning about a volume."
+        ),
+        localized!("イベント: {message}", "Event: {message}"),
+        event.lines,
+    ))
 }
 
-fn no_status(kind: Kind, meta: &Meta) -> Diagnostic {
+fn report_missing_status(kind: Kind, meta: &Meta) -> Diagnostic {
     let object = kind.object(&meta.name);
     inconclusive(
         kind,
@@ -327,10 +322,11 @@ fn no_status(kind: Kind, meta: &Meta) -> Diagnostic {
     )
 }
 
+/// Creates a diagnostic with an unknown resolution, whose next step is `kubectl describe`.
 fn inconclusive(
     kind: Kind,
     meta: &Meta,
-    sentence: Text,
+    summary: Text,
     reason: Text,
     source_lines: Lines,
 ) -> Diagnostic {
@@ -340,22 +336,16 @@ fn inconclusive(
         meta.name,
         in_namespace(&meta.namespace)
     );
-    with_namespace(
-        meta,
-        Diagnostic::new(
-            kind.object(&meta.name),
-            Resolution::Unknown,
-            Cause::Unknown,
-            sentence,
-        ),
-    )
-    .outlook(Text::default())
-    .because(reason, &[], &[source_lines])
-    .next_steps(
-        command,
-        localized!(
-            "現在の状態とイベント",
-            "the object's current status and events"
-        ),
-    )
+    let object = kind.object(&meta.name);
+    let diagnostic = Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, summary);
+    with_namespace(meta, diagnostic)
+        .outlook(Text::default())
+        .because(reason, &[], &[source_lines])
+        .next_steps(
+            command,
+            localized!(
+                "現在の状態とイベント",
+                "the object's current status and events"
+            ),
+        )
 }

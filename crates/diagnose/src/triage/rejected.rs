@@ -8,18 +8,17 @@ use crate::simulation::Resolution;
 use crate::text::localized;
 use tsunagu_kubectl::message::MessageKind;
 use tsunagu_kubectl::observed::{Claim, Event, Kind, non_empty};
+use tsunagu_kubectl::placeholder;
 
 /// The longest delay between retries of a workload controller, in seconds (client-go
 /// `DefaultTypedControllerRateLimiter`).
-const MAX_BACKOFF: u64 = 1000;
+const MAX_BACKOFF_SECS: u64 = 1000;
 
 /// Diagnoses a PVC whose resize request was rejected.
-pub(super) fn resize(evidence: &Evidence<'_>, claim: &Claim) -> Option<Diagnostic> {
-    let (event, name) = (
-        evidence.latest_event(claim, &[MessageKind::ResizeRejected])?,
-        claim.name(),
-    );
-    let sentence = localized!(
+pub(super) fn diagnose_resize(evidence: &Evidence<'_>, claim: &Claim) -> Option<Diagnostic> {
+    let event = evidence.latest_event(claim, &[MessageKind::ResizeRejected])?;
+    let name = claim.name();
+    let summary = localized!(
         "PVC {name} のサイズ変更は拒否されました。何も変更されておらず、ブロックされているものもありません。",
         "The resize of PVC {name} was rejected. Nothing was changed, and nothing is blocked."
     );
@@ -33,20 +32,21 @@ pub(super) fn resize(evidence: &Evidence<'_>, claim: &Claim) -> Option<Diagnosti
         "拡張するには、StorageClass に allowVolumeExpansion: true を設定する。縮小するには、新しい PVC にデータをコピーする。",
         "To expand the PVC, set allowVolumeExpansion: true on the StorageClass. To use a smaller volume, copy the data to a new PVC."
     );
-    Some(
-        Diagnostic::new(
-            Kind::Pvc.object(name),
-            Resolution::Healthy,
-            Cause::Resize,
-            sentence,
-        )
-        .because(rule, &class, &[event.lines])
-        .advice(fix, &[], None),
+    let diagnostic = Diagnostic::new(
+        Kind::Pvc.object(name),
+        Resolution::Healthy,
+        Cause::Resize,
+        summary,
     )
+    .because(rule, &class, &[event.lines])
+    .advice(fix, &[], None);
+    Some(diagnostic)
 }
 
 /// Diagnoses the objects that controllers failed to create.
-pub(super) fn failed_creations(evidence: &Evidence<'_>) -> impl Iterator<Item = Diagnostic> {
+pub(super) fn diagnose_failed_creations(
+    evidence: &Evidence<'_>,
+) -> impl Iterator<Item = Diagnostic> {
     let controllers = [
         Kind::StatefulSet,
         Kind::ReplicaSet,
@@ -54,7 +54,7 @@ pub(super) fn failed_creations(evidence: &Evidence<'_>) -> impl Iterator<Item = 
         Kind::DaemonSet,
         Kind::Pod,
     ];
-    let creates = |event: &&Event| {
+    let is_creation = |event: &&Event| {
         matches!(
             event.message.kind,
             MessageKind::CreateFailed | MessageKind::PodCreated
@@ -65,22 +65,23 @@ pub(super) fn failed_creations(evidence: &Evidence<'_>) -> impl Iterator<Item = 
         .iter()
         .filter(move |((kind, ..), _)| controllers.contains(kind));
     objects.filter_map(move |(_, events)| {
-        let failed = |event: &&Event| event.message.kind == MessageKind::CreateFailed;
-        let last = newest(events.iter().copied().filter(creates)).filter(failed)?;
+        let is_failure = |event: &&Event| event.message.kind == MessageKind::CreateFailed;
+        let last = newest(events.iter().copied().filter(is_creation)).filter(is_failure)?;
         // Each retry of a ReplicaSet names another pod, and so is a separate event.
         let recent = events
             .iter()
             .copied()
-            .filter(failed)
-            .filter(|event| event.last_seen.min_age_secs <= Some(MAX_BACKOFF));
+            .filter(is_failure)
+            .filter(|event| event.last_seen.min_age_secs <= Some(MAX_BACKOFF_SECS));
         let repeated = last.count != Some(1) || recent.count() > 1;
-        (!resolved(evidence, last)).then(|| not_created(last, repeated))
+        (!is_resolved(evidence, last)).then(|| report_failed_creation(last, repeated))
     })
 }
 
-/// Whether the objects show that a FailedCreate event no longer applies.
-fn resolved(evidence: &Evidence<'_>, event: &Event) -> bool {
-    let (observed, namespace) = (evidence.observed, event.namespace.as_str());
+/// Returns whether the objects show that a FailedCreate event no longer applies.
+fn is_resolved(evidence: &Evidence<'_>, event: &Event) -> bool {
+    let observed = evidence.observed;
+    let namespace = event.namespace.as_str();
     let pod = event
         .message
         .get("pod")
@@ -92,45 +93,39 @@ fn resolved(evidence: &Evidence<'_>, event: &Event) -> bool {
     else {
         return false;
     };
-    match [namespace, ""]
+    let workload = [namespace, ""]
         .into_iter()
-        .find_map(|namespace| evidence.workloads.get(&(kind, namespace, name.as_str())))
-    {
-        // During a blocked rollout, the ready replicas are those of the old ReplicaSet.
-        Some(workload) => {
-            workload
-                .ready_replicas
-                .as_ref()
-                .is_some_and(|ready| ready.value >= workload.replicas)
-                && (kind == Kind::StatefulSet
-                    || workload.replicas == 0
-                    || event.last_seen.min_age_secs > Some(MAX_BACKOFF))
-        }
-        None => {
-            kind == Kind::StatefulSet
-                && observed.lists(kind)
-                && observed.workloads(kind).get(namespace, &name).is_none()
-        }
-    }
+        .find_map(|namespace| evidence.workloads.get(&(kind, namespace, name.as_str())));
+    let Some(workload) = workload else {
+        // The StatefulSet has been deleted.
+        return kind == Kind::StatefulSet
+            && observed.lists(kind)
+            && observed.workloads(kind).get(namespace, &name).is_none();
+    };
+    let all_ready = workload
+        .ready_replicas
+        .as_ref()
+        .is_some_and(|ready| ready.value >= workload.replicas);
+    // During a blocked rollout, the ready replicas are those of the old ReplicaSet.
+    let may_be_rolling_out = kind != Kind::StatefulSet
+        && workload.replicas > 0
+        && event.last_seen.min_age_secs <= Some(MAX_BACKOFF_SECS);
+    all_ready && !may_be_rolling_out
 }
 
-fn not_created(last: &Event, repeated: bool) -> Diagnostic {
-    let (kind, name) = (last.kind, last.name.as_str());
-    let named = |key: &str| last.message.get(key).filter(|name| !name.contains(' '));
+/// Reports the latest FailedCreate event of a controller. `repeated` is whether it has recurred.
+fn report_failed_creation(last: &Event, repeated: bool) -> Diagnostic {
+    let kind = last.kind;
+    let name = last.name.as_str();
+    let name_in_message = |key: &str| last.message.get(key).filter(|name| !name.contains(' '));
     let error = last.message.error();
-    let (object, object_name) = match (named("claim"), named("pod")) {
+    let (object, object_name) = match (name_in_message("claim"), name_in_message("pod")) {
         (Some(claim), _) => (Kind::Pvc.object(claim), claim),
         (None, Some(pod)) => (Kind::Pod.object(pod), pod),
-        (None, None) => (
-            kind.object(name),
-            if name.is_empty() {
-                tsunagu_kubectl::placeholder::POD
-            } else {
-                name
-            },
-        ),
+        (None, None) if name.is_empty() => (kind.object(name), placeholder::POD),
+        (None, None) => (kind.object(name), name),
     };
-    let sentence = if object_name == name {
+    let summary = if object_name == name {
         localized!(
             "API サーバーが、{object_name} の Pod の作成を拒否しています。",
             "The API server is rejecting new pods for {object_name}."
@@ -141,9 +136,10 @@ fn not_created(last: &Event, repeated: bool) -> Diagnostic {
             "The API server is rejecting the creation of {object_name}."
         )
     };
+
     let cause = if error.starts_with("pvc ") && error.contains("is being deleted") {
         Cause::InUseProtection
-    } else if named("claim").is_some()
+    } else if name_in_message("claim").is_some()
         || ["pvc", "volume", "storage"]
             .iter()
             .any(|word| error.to_ascii_lowercase().contains(word))
@@ -152,28 +148,20 @@ fn not_created(last: &Event, repeated: bool) -> Diagnostic {
     } else {
         Cause::NotStorage
     };
+
     // A controller retries at once, so an error that occurred only once has not been confirmed.
-    let ongoing = last.last_seen.min_age_secs <= Some(MAX_BACKOFF)
+    let ongoing = last.last_seen.min_age_secs <= Some(MAX_BACKOFF_SECS)
         && repeated
         && cause != Cause::InUseProtection;
-    let diagnostic = Diagnostic {
-        namespace: last.namespace.clone(),
-        ..Diagnostic::new(
-            object,
-            if ongoing {
-                Resolution::Never
-            } else {
-                Resolution::Unknown
-            },
-            cause,
-            sentence,
-        )
-    }
-    .because(
-        localized!("API サーバーのエラー: {error}", "API server error: {error}"),
-        &[],
-        &[last.lines],
-    );
+    let resolution = if ongoing {
+        Resolution::Never
+    } else {
+        Resolution::Unknown
+    };
+    let reason = localized!("API サーバーのエラー: {error}", "API server error: {error}");
+    let mut diagnostic =
+        Diagnostic::new(object, resolution, cause, summary).because(reason, &[], &[last.lines]);
+    diagnostic.namespace.clone_from(&last.namespace);
     if !ongoing {
         return diagnostic
             .outlook(localized!(
@@ -191,6 +179,7 @@ fn not_created(last: &Event, repeated: bool) -> Diagnostic {
                 ),
             );
     }
+
     let fix = Fix {
         sentence: localized!(
             "エラーが示すクォータやポリシーを修正する。コントローラーは自動で再試行します。",
@@ -204,8 +193,6 @@ fn not_created(last: &Event, repeated: bool) -> Diagnostic {
         }],
         ..Fix::default()
     };
-    Diagnostic {
-        fixes: vec![fix],
-        ..diagnostic
-    }
+    diagnostic.fixes = vec![fix];
+    diagnostic
 }

@@ -3,10 +3,10 @@
 use super::Action;
 use super::simulation::{Simulation, covering_budgets};
 use super::target::Target;
-use crate::convert::Index;
+use crate::convert::{Index, workload_key};
 use crate::simulation::coverage::{Coverage, Gap};
 use tsunagu_kubectl::observed::{
-    Kind, Observation, ObservedState, Pod, ResourceQuota, VolumeStatus, Workload,
+    Kind, Node, Observation, ObservedState, Pod, ResourceQuota, VolumeStatus, Workload, fact,
 };
 use tsunagu_kubectl::parse::KubectlArgs;
 use tsunagu_model::cluster::PodImpact;
@@ -30,25 +30,30 @@ pub(super) fn prerequisites(observed: &ObservedState, action: &Action) -> Vec<Ga
         let provisions =
             |set: &Workload| *replicas > set.replicas && !set.claim_templates.is_empty();
         kinds.push(*kind);
-        kinds.extend(
-            observed
-                .manifest(*kind, namespace, name)
-                .is_some_and(provisions)
-                .then_some(Kind::StorageClass),
-        );
+        if observed
+            .manifest(*kind, namespace, name)
+            .is_some_and(provisions)
+        {
+            kinds.push(Kind::StorageClass);
+        }
     }
     // A pod can own a PVC without mounting it.
     let has_bound_volumes = observed
         .volumes
         .iter()
         .any(|volume| volume.status.is(VolumeStatus::Bound));
-    kinds.extend(has_bound_volumes.then_some(Kind::Pvc));
+    if has_bound_volumes {
+        kinds.push(Kind::Pvc);
+    }
+
     let mut gaps: Vec<Gap> = kinds
         .into_iter()
         .filter(|kind| !observed.lists(*kind))
         .map(Gap::MissingKind)
         .collect();
-    gaps.extend(observed.has_incomplete_document.then_some(Gap::Truncated));
+    if observed.has_incomplete_document {
+        gaps.push(Gap::Truncated);
+    }
     if observed
         .pods
         .iter()
@@ -77,118 +82,109 @@ pub(super) fn action_gaps<'s>(
     simulation: &Simulation<'s>,
 ) -> Vec<Gap> {
     let observed = index.observed;
+    let mut gaps = Vec::new();
+    if let Some(namespaces) = limited_scope(observed) {
+        gaps.push(Gap::LimitedScope(namespaces));
+    }
+    gaps.extend(policy_gaps(index, action, target));
+    gaps.extend(quota_contenders(index, target, simulation));
+    if let Some(workload) = target.scaled {
+        gaps.extend(scale_gaps(index, action, workload));
+    }
+
     let mut coverage = Coverage::new(index);
-    coverage
-        .gaps
-        .extend(limited_scope(observed).map(Gap::LimitedScope));
-    if observed.request_known {
-        coverage.gaps.extend(
-            unlisted_policies(observed, action)
-                .into_iter()
-                .map(Gap::MissingKind),
-        );
-    }
-    let forbidden = unlisted_policies(observed, action)
-        .into_iter()
-        .filter(|kind| observed.forbidden.contains(kind));
-    coverage.gaps.extend(forbidden.map(Gap::MissingKind));
-    for budget in covering_budgets(index, target).filter(|_| action.uses_eviction()) {
-        let (kind, name) = (Kind::DisruptionBudget, &budget.meta.name);
-        coverage
-            .gaps
-            .extend(Gap::fields(kind, name, &budget.meta.unmodeled));
-        coverage.gaps.extend(
-            budget
-                .status_outdated
-                .then(|| Gap::OutdatedStatus(kind.object(name))),
-        );
-    }
-    for node in target.nodes.iter().filter(|_| action.is_outage()) {
-        if node
-            .labels
-            .iter()
-            .any(|(key, _)| CONTROL_PLANE_LABELS.contains(&key.as_str()))
-        {
-            coverage.gaps.push(Gap::ControlPlane {
+    if action.is_outage() {
+        for node in target.nodes.iter().filter(|node| is_control_plane(node)) {
+            gaps.push(Gap::ControlPlane {
                 node: node.meta.name.clone(),
             });
         }
-    }
-    if let Some(workload) = target.scaled {
-        coverage.gaps.extend(Gap::fields(
-            workload.key().0,
-            &workload.meta.name,
-            &workload.meta.unmodeled,
-        ));
-        coverage.gaps.extend(
-            index
-                .is_rolling_out(workload.key())
-                .then(|| Gap::ProportionalScaling(action.object())),
-        );
-        coverage
-            .gaps
-            .extend(workload.operator().map(|owner| Gap::Operator {
-                object: action.object(),
-                owner: owner.into(),
-            }));
-        // A paused Deployment resizes its ReplicaSets, but creates none.
-        if workload.paused && index.newest_set(workload.key()).is_none() {
-            coverage.gaps.push(Gap::field(
-                Kind::Deployment,
-                &workload.meta.name,
-                "spec.paused",
-            ));
-        }
-        if matches!(action, Action::Scale { replicas, .. } if *replicas < workload.replicas) {
-            index
-                .replicas(workload.key())
-                .iter()
-                .for_each(|pod| coverage.check_finalizers(pod));
+    } else {
+        for pod in &target.pods {
+            coverage.check_finalizers(pod);
         }
     }
-    target
-        .pods
-        .iter()
-        .filter(|_| !action.is_outage())
-        .for_each(|pod| coverage.check_finalizers(pod));
-    for pod in simulation
-        .slice
-        .pods
-        .iter()
-        .filter(|pod| pod.meta.deleted.is_some())
-    {
-        coverage.check_finalizers(pod);
-        coverage.gaps.extend(
-            is_overdue(observed, pod).then(|| Gap::Unhealthy(Kind::Pod.object(pod.name()))),
-        );
+    for pod in &simulation.slice.pods {
+        if pod.meta.deleted.is_some() {
+            coverage.check_finalizers(pod);
+            if is_overdue(observed, pod) {
+                gaps.push(Gap::Unhealthy(Kind::Pod.object(pod.name())));
+            }
+        }
     }
+    gaps.extend(coverage.gaps);
+
     if !simulation.likely.pods.is_empty() {
-        let stalled = simulation
-            .unhealthy
-            .iter()
-            .filter_map(|id| simulation.pod(*id));
-        coverage.gaps.extend(
-            stalled
-                .filter(|pod| is_being_scheduled(pod))
-                .map(|pod| Gap::Pending(pod.name().into())),
-        );
+        for pod in simulation
+            .unhealthy_pods()
+            .filter(|pod| is_being_scheduled(pod))
+        {
+            gaps.push(Gap::Pending(pod.name().into()));
+        }
     }
-    coverage
-        .gaps
-        .extend(quota_contenders(index, target, simulation));
-    let simulated = simulation.slice.membership();
-    let preempts = [&simulation.likely, &simulation.arbitrary]
+
+    let is_simulated = simulation.slice.membership();
+    let preempts =
+        !simulation.likely.preempted.is_empty() || !simulation.arbitrary.preempted.is_empty();
+    let is_unsimulated_victim = |pod: &Pod| simulation.may_preempt(pod) && !is_simulated(pod);
+    if preempts || observed.pods.iter().any(is_unsimulated_victim) {
+        gaps.push(Gap::Preemption);
+    }
+    gaps
+}
+
+/// Returns the gaps in the PodDisruptionBudgets, ResourceQuotas and LimitRanges.
+fn policy_gaps(index: &Index<'_>, action: &Action, target: &Target<'_>) -> Vec<Gap> {
+    let observed = index.observed;
+    let mut gaps: Vec<Gap> = unlisted_policies(observed, action)
+        .into_iter()
+        .filter(|kind| observed.request_known || observed.forbidden.contains(kind))
+        .map(Gap::MissingKind)
+        .collect();
+    if action.uses_eviction() {
+        let kind = Kind::DisruptionBudget;
+        for budget in covering_budgets(index, target) {
+            gaps.extend(Gap::fields(kind, &budget.meta.name, &budget.meta.unmodeled));
+            if budget.status_outdated {
+                gaps.push(Gap::OutdatedStatus(kind.object(&budget.meta.name)));
+            }
+        }
+    }
+    gaps
+}
+
+/// Returns the gaps that concern the workload that is being scaled.
+fn scale_gaps<'s>(index: &Index<'s>, action: &Action, workload: &'s Workload) -> Vec<Gap> {
+    let key = workload.key();
+    let name = &workload.meta.name;
+    let mut gaps: Vec<Gap> = Gap::fields(key.0, name, &workload.meta.unmodeled).collect();
+    if index.is_rolling_out(key) {
+        gaps.push(Gap::ProportionalScaling(action.object()));
+    }
+    if let Some(owner) = workload.operator() {
+        gaps.push(Gap::Operator {
+            object: action.object(),
+            owner: owner.into(),
+        });
+    }
+    // A paused Deployment resizes its ReplicaSets, but creates none.
+    if workload.paused && index.newest_set(key).is_none() {
+        gaps.push(Gap::field(Kind::Deployment, name, "spec.paused"));
+    }
+    if matches!(action, Action::Scale { replicas, .. } if *replicas < workload.replicas) {
+        let mut coverage = Coverage::new(index);
+        for pod in index.replicas(key) {
+            coverage.check_finalizers(pod);
+        }
+        gaps.extend(coverage.gaps);
+    }
+    gaps
+}
+
+fn is_control_plane(node: &Node) -> bool {
+    node.labels
         .iter()
-        .any(|impact| !impact.preempted.is_empty());
-    if preempts
-        || observed
-            .pods
-            .iter()
-            .any(|pod| simulation.may_preempt(pod) && !simulated(pod))
-    {
-        coverage.gaps.push(Gap::Preemption);
-    }
-    coverage.gaps
+        .any(|(key, _)| CONTROL_PLANE_LABELS.contains(&key.as_str()))
 }
 
 /// Returns the gaps that concern one pod that is stopped or added.
@@ -200,11 +196,9 @@ pub(super) fn pod_gaps<'s>(
 ) -> Vec<Gap> {
     let mut coverage = Coverage::new(index);
     coverage.new_ephemeral_volumes = simulation.new_ephemeral_volumes;
-    let unhealthy = simulation
-        .unhealthy
-        .iter()
-        .filter_map(|id| simulation.pod(*id));
-    let failing = |pod: &Pod| Gap::Unhealthy(Kind::Pod.object(pod.name()));
+    let unhealthy = simulation.unhealthy_pods();
+    let unhealthy_gap = |pod: &Pod| Gap::Unhealthy(Kind::Pod.object(pod.name()));
+
     if let Some(pod) = simulation.pod(impact.pod) {
         coverage.check_replacement(pod);
         // A replacement is likely to fail as other pods from its template do, unless the old pod
@@ -217,42 +211,38 @@ pub(super) fn pod_gaps<'s>(
         let same_owner = |other: &&Pod| {
             other.meta.namespace == pod.meta.namespace && other.controller() == pod.controller()
         };
-        coverage.gaps.extend(
-            unhealthy
-                .filter(|_| !proven && pod.controller().is_some())
-                .filter(same_owner)
-                .map(failing),
-        );
+        if !proven && pod.controller().is_some() {
+            coverage
+                .gaps
+                .extend(unhealthy.filter(same_owner).map(unhealthy_gap));
+        }
     } else if let Some(workload) = target.scaled
-        && let Some(mut new) = index.latest_pod(workload.key())
+        && let Some(mut pod) = index.latest_pod(workload.key())
     {
-        let mounted = impact
-            .end
-            .pod(impact.pod)
-            .into_iter()
-            .flat_map(|pod| &pod.spec.claims);
-        new.claims = Some(
-            mounted
-                .filter_map(|name| tsunagu_kubectl::observed::fact(name.as_str(), 0))
+        let simulated = impact.end.pod(impact.pod);
+        let claim_names = simulated.into_iter().flat_map(|pod| &pod.spec.claims);
+        pod.claims = Some(
+            claim_names
+                .filter_map(|name| fact(name.as_str(), 0))
                 .collect(),
         );
-        coverage.check_new_pod(&new);
-        coverage.check_host_path(&new, None);
-        if new.claim_names().any(|name| {
+        coverage.check_new_pod(&pod);
+        coverage.check_host_path(&pod, None);
+
+        let is_new_claim = |name: &str| {
             index
                 .observed
                 .claims
-                .get(&new.meta.namespace, name)
+                .get(&pod.meta.namespace, name)
                 .is_none()
-        }) {
-            workload
-                .claim_templates
-                .iter()
-                .for_each(|template| coverage.check_provisioning(template, &new));
+        };
+        if pod.claim_names().any(is_new_claim) {
+            for template in &workload.claim_templates {
+                coverage.check_provisioning(template, &pod);
+            }
         }
-        let siblings =
-            unhealthy.filter(|pod| crate::convert::workload_key(pod) == Some(workload.key()));
-        coverage.gaps.extend(siblings.map(failing));
+        let siblings = unhealthy.filter(|other| workload_key(other) == Some(workload.key()));
+        coverage.gaps.extend(siblings.map(unhealthy_gap));
     }
     coverage.gaps
 }
@@ -268,12 +258,13 @@ fn quota_contenders(
     let observed = index.observed;
     let is_contender = |workload: &&Workload| {
         let namespace = &workload.meta.namespace;
-        if !workload.lacks_pods
-            || !target
+        let frees_quota = || {
+            target
                 .pods
                 .iter()
                 .any(|pod| pod.meta.namespace == *namespace)
-        {
+        };
+        if !workload.lacks_pods || !frees_quota() {
             return false;
         }
         let needed = index
@@ -300,14 +291,13 @@ fn quota_contenders(
         Kind::DaemonSet,
         Kind::Job,
     ];
-    let contenders = kinds.into_iter().flat_map(|kind| {
-        observed
-            .workloads(kind)
-            .iter()
-            .filter(is_contender)
-            .map(move |workload| Gap::QuotaContender(kind.object(&workload.meta.name)))
-    });
-    contenders.collect()
+    let mut gaps = Vec::new();
+    for kind in kinds {
+        for workload in observed.workloads(kind).iter().filter(is_contender) {
+            gaps.push(Gap::QuotaContender(kind.object(&workload.meta.name)));
+        }
+    }
+    gaps
 }
 
 /// Returns whether the scheduler has yet to process a pod, or is preempting other pods for it.
@@ -317,7 +307,7 @@ fn is_being_scheduled(pod: &Pod) -> bool {
             || pod.seen_by_scheduler == Some(false) && pod.other_scheduler().is_none())
 }
 
-/// Whether a pod on a Ready node is still Terminating after its grace period.
+/// Returns whether a pod on a Ready node is still Terminating after its grace period.
 fn is_overdue(observed: &ObservedState, pod: &Pod) -> bool {
     let age = pod
         .meta
@@ -338,13 +328,15 @@ fn limited_scope(observed: &ObservedState) -> Option<String> {
         return observed.scope.clone();
     }
     let namespaces = super::namespaces(observed);
-    let commands = observed
+    let pod_listings: Vec<_> = observed
         .commands
         .iter()
-        .map(|command| KubectlArgs::parse(command));
-    let listings =
-        Vec::from_iter(commands.filter(|get| get.verb == "get" && get.kinds.contains(&Kind::Pod)));
-    let namespaced = !listings.is_empty() && listings.iter().all(|get| !get.all_namespaces);
+        .map(|command| KubectlArgs::parse(command))
+        .filter(|args| args.verb == "get" && args.kinds.contains(&Kind::Pod))
+        .collect();
+    let namespaced =
+        !pod_listings.is_empty() && pod_listings.iter().all(|args| !args.all_namespaces);
+
     let bound = observed
         .volumes
         .iter()

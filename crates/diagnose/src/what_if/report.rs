@@ -1,4 +1,4 @@
-//! Turns simulation results into a verdict and sentences.
+//! Turns simulation results into a verdict and its explanation.
 
 use super::simulation::Simulation;
 use super::target::{Target, belongs_to_node};
@@ -7,7 +7,7 @@ use crate::convert::Index;
 use crate::fix;
 use crate::simulation::coverage::Gap;
 use crate::simulation::data_loss::Loss;
-use crate::text::{Text, format_list, format_time_range, localized};
+use crate::text::{Text, format_kind, format_list, format_time_range, localized};
 use std::collections::BTreeSet;
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::observed::Pod;
@@ -17,6 +17,7 @@ use tsunagu_model::cluster::{
 };
 use tsunagu_model::time::Millis;
 
+/// Builds the [`WhatIf`] for a simulated action.
 pub(super) struct Report<'a, 's> {
     pub(super) index: &'a Index<'s>,
     pub(super) action: &'a Action,
@@ -30,30 +31,28 @@ impl Report<'_, '_> {
         let Simulation {
             likely, arbitrary, ..
         } = self.simulation;
-        let mut gaps = BTreeSet::from_iter(gaps::action_gaps(
-            self.index,
-            self.action,
-            self.target,
-            self.simulation,
-        ));
+        let action_gaps = gaps::action_gaps(self.index, self.action, self.target, self.simulation);
+        let mut gaps: BTreeSet<Gap> = action_gaps.into_iter().collect();
         let mut pods: Vec<PodOutcome> = self
-            .reported(likely)
+            .relevant_pods(likely)
             .filter_map(|impact| self.outcome(impact, &mut gaps))
             .collect();
         pods.sort_by(|a, b| (a.runs, &a.namespace, &a.pod).cmp(&(b.runs, &b.namespace, &b.pod)));
+
         if let Action::Cordon(_) = self.action {
             pods.retain(|pod| pod.runs != Runs::Yes);
-            let sentence = self.localize(&localized!(
+            let headline = localized!(
                 "安全: cordon で停止する Pod はありません。",
                 "Safe: cordoning a node does not stop any pods."
-            ));
+            );
             return WhatIf {
                 verdict: Verdict::Safe,
-                sentence,
+                sentence: self.localize(&headline),
                 stranded: pods,
                 ..WhatIf::default()
             };
         }
+
         if !self.fails(likely) && self.fails(arbitrary) {
             gaps.insert(Gap::Scoring);
         }
@@ -64,11 +63,11 @@ impl Report<'_, '_> {
             self.scale_blockers(&pods),
         ]
         .concat();
-        let (verdict, sentence) = match self.unsafe_headline(&losses, &blockers, &pods) {
+        let (verdict, headline) = match self.unsafe_headline(&losses, &blockers, &pods) {
             Some(Text { ja, en }) => (Verdict::Unsafe, localized!("危険: {ja}", "Unsafe: {en}")),
             None if gaps.is_empty() => (Verdict::Safe, self.safe_headline(&pods)),
             None if gaps.iter().all(Gap::is_omission) => {
-                (Verdict::Unknown, super::incomplete_input())
+                (Verdict::Unknown, super::incomplete_input_headline())
             }
             None => (
                 Verdict::Unknown,
@@ -78,34 +77,21 @@ impl Report<'_, '_> {
                 ),
             ),
         };
+
+        let deleted_volumes: BTreeSet<String> = losses.iter().filter_map(Loss::deletes).collect();
         WhatIf {
             verdict,
-            sentence: self.localize(&sentence),
-            deletes: Vec::from_iter(
-                losses
-                    .iter()
-                    .filter_map(Loss::deletes)
-                    .collect::<BTreeSet<_>>(),
-            ),
-            data_loss: losses
-                .iter()
-                .map(|loss| self.localize(&loss.sentence()))
-                .collect(),
+            sentence: self.localize(&headline),
+            deletes: deleted_volumes.into_iter().collect(),
+            data_loss: self.localize_all(losses.iter().map(Loss::sentence)),
             protect: losses
                 .iter()
                 .filter_map(|loss| fix::retain_command(self.index.observed, loss))
                 .collect(),
             rebind: self.rebinding(&losses).map(|text| self.localize(&text)),
-            blockers: blockers.iter().map(|text| self.localize(text)).collect(),
-            unknown: gaps
-                .iter()
-                .map(|gap| self.localize(&gap.sentence()))
-                .collect(),
-            assumes: self
-                .assumptions(&pods)
-                .iter()
-                .map(|text| self.localize(text))
-                .collect(),
+            blockers: self.localize_all(blockers),
+            unknown: self.localize_all(gaps.iter().map(Gap::sentence)),
+            assumes: self.localize_all(self.assumptions(&pods)),
             pods,
             ..WhatIf::default()
         }
@@ -115,23 +101,30 @@ impl Report<'_, '_> {
         text.get(self.lang).into()
     }
 
+    fn localize_all(&self, texts: impl IntoIterator<Item = Text>) -> Vec<String> {
+        texts.into_iter().map(|text| self.localize(&text)).collect()
+    }
+
     /// Returns the affected pods that matter for this action.
-    fn reported<'i>(&self, impact: &'i Impact) -> impl Iterator<Item = &'i PodImpact> {
-        let expected = |pod: &Pod| match self.action {
+    fn relevant_pods<'i>(&self, impact: &'i Impact) -> impl Iterator<Item = &'i PodImpact> {
+        let is_expected_to_stop = |pod: &Pod| match self.action {
             Action::Cordon(_) => pod.controller().is_none(),
             action => action.is_outage() && belongs_to_node(pod),
         };
-        impact
-            .pods
-            .iter()
-            .filter(move |affected| !self.simulation.pod(affected.pod).is_some_and(expected))
+        impact.pods.iter().filter(move |affected| {
+            !self
+                .simulation
+                .pod(affected.pod)
+                .is_some_and(is_expected_to_stop)
+        })
     }
 
+    /// Returns whether the action does not complete, or leaves a pod that may not become Ready.
     fn fails(&self, impact: &Impact) -> bool {
         !impact.blocked.is_empty()
             || impact.incomplete_scale.is_some()
             || self
-                .reported(impact)
+                .relevant_pods(impact)
                 .any(|pod| !matches!(pod.ready, Eta::Within(..)))
     }
 
@@ -144,8 +137,9 @@ impl Report<'_, '_> {
             forecast,
             ..
         } = self.simulation;
-        let all = likely.data_loss.union(&arbitrary.data_loss);
-        all.map(|loss| Loss::new(self.index.observed, forecast.world(), *loss))
+        let losses = likely.data_loss.union(&arbitrary.data_loss);
+        losses
+            .map(|loss| Loss::new(self.index.observed, forecast.world(), *loss))
             .filter(|loss| !loss.ephemeral)
             .collect()
     }
@@ -158,10 +152,11 @@ impl Report<'_, '_> {
             forecast,
             ..
         } = self.simulation;
-        let released = likely.released.union(&arbitrary.released);
-        let released = Vec::from_iter(
-            released.filter_map(|id| Some(forecast.world().volume(*id)?.spec.name.as_str())),
-        );
+        let released: Vec<&str> = likely
+            .released
+            .union(&arbitrary.released)
+            .filter_map(|id| Some(forecast.world().volume(*id)?.spec.name.as_str()))
+            .collect();
         if released.is_empty() {
             return losses
                 .iter()
@@ -179,62 +174,71 @@ impl Report<'_, '_> {
     /// Combines the likely and the arbitrary placement for one pod, and adds its gaps to
     /// `all_gaps`.
     fn outcome(&self, likely: &PodImpact, all_gaps: &mut BTreeSet<Gap>) -> Option<PodOutcome> {
-        let (pod, existing) = (likely.end.pod(likely.pod)?, self.simulation.pod(likely.pod));
-        let other = self
+        let pod = likely.end.pod(likely.pod)?;
+        let existing = self.simulation.pod(likely.pod);
+        let arbitrary = self
             .simulation
             .arbitrary
             .pods
             .iter()
             .find(|other| other.pod == likely.pod)
             .unwrap_or(likely);
+
         let mut gaps = gaps::pod_gaps(self.index, self.target, self.simulation, likely);
         let awaits_resync = !pod.removed
             && likely
                 .blockers
                 .iter()
                 .any(|blocker| blocker.rule == Rule::QuotaExceeded);
-        gaps.extend(awaits_resync.then(|| Gap::QuotaResync {
-            pod: pod.name.to_string(),
-        }));
-        let (runs, within, explained) = match (likely.ready, other.ready) {
-            (Eta::Within(a, b), Eta::Within(c, d)) if gaps.is_empty() => {
-                (Runs::Yes, Some([a.min(c), b.max(d)]), likely)
-            }
-            (Eta::Within(..), _) => (Runs::Unknown, None, other),
+        if awaits_resync {
+            gaps.push(Gap::QuotaResync {
+                pod: pod.name.to_string(),
+            });
+        }
+        let (runs, within, impact_to_explain) = match (likely.ready, arbitrary.ready) {
+            (Eta::Within(from, to), Eta::Within(other_from, other_to)) if gaps.is_empty() => (
+                Runs::Yes,
+                Some([from.min(other_from), to.max(other_to)]),
+                likely,
+            ),
+            (Eta::Within(..), _) => (Runs::Unknown, None, arbitrary),
             _ if awaits_resync => (Runs::Unknown, None, likely),
             (Eta::Never, Eta::Never) => (Runs::Never, None, likely),
             _ => (Runs::Perhaps, None, likely),
         };
         all_gaps.extend(gaps);
+
         // A Job's backoff and `minReadySeconds` add delays that are not simulated.
         let owner = existing.map_or(self.target.scaled, |pod| {
             self.index.observed.controller_of(pod)
         });
-        let timed = owner.is_none_or(|owner| owner.job.is_none() && owner.min_ready_seconds == 0);
+        let timing_known =
+            owner.is_none_or(|owner| owner.job.is_none() && owner.min_ready_seconds == 0);
         let workload = pod
             .owner
             .and_then(|owner| likely.end.workload(owner.workload));
-        let generated = workload.filter(|workload| {
-            existing.is_none() && workload.spec.kind != WorkloadKind::StatefulSet
-        });
+        let name = match workload {
+            // The name of a new Deployment pod is random.
+            Some(workload)
+                if existing.is_none() && workload.spec.kind != WorkloadKind::StatefulSet =>
+            {
+                format!("{}-…", workload.name())
+            }
+            _ => pod.name.to_string(),
+        };
         Some(PodOutcome {
             namespace: pod.spec.namespace.to_string(),
-            pod: generated.map_or(pod.name.to_string(), |workload| {
-                format!("{}-…", workload.name())
-            }),
+            pod: name,
             claims: pod.spec.claims.iter().map(ToString::to_string).collect(),
             runs,
             within: within
-                .filter(|_| timed)
+                .filter(|_| timing_known)
                 .map(|range| range.map(Millis::as_secs_ceil)),
-            because: self
-                .reasons(explained)
-                .iter()
-                .map(|text| self.localize(text))
-                .collect(),
+            because: self.localize_all(self.reasons(impact_to_explain)),
         })
     }
 
+    /// Explains why a pod would not, or might not, run.
     fn reasons(&self, impact: &PodImpact) -> Vec<Text> {
         let mut reasons = Vec::new();
         if self.simulation.likely.preempted.contains(&impact.pod) {
@@ -284,7 +288,7 @@ impl Report<'_, '_> {
             .into_iter()
             .map(|blocker| {
                 self.describe(world, blocker)
-                    .unwrap_or_else(|| generic_sentence(world, blocker))
+                    .unwrap_or_else(|| describe_generic(world, blocker))
             })
             .collect()
     }
@@ -293,17 +297,9 @@ impl Report<'_, '_> {
     fn describe(&self, world: &World, blocker: &Blocker) -> Option<Text> {
         let id = blocker.refs.pod?;
         let pod = world.pod(id)?;
-        let (name, count) = (&pod.name, blocker.refs.count);
-        let claims = || {
-            pod.spec.claims.iter().map(|name| {
-                (
-                    name,
-                    world
-                        .claim_named(&pod.spec.namespace, name)
-                        .and_then(|id| world.claim(id)),
-                )
-            })
-        };
+        let name = &pod.name;
+        let count = blocker.refs.count;
+        let find_claim = |name| world.claim(world.claim_named(&pod.spec.namespace, name)?);
         Some(match blocker.rule {
             Rule::Stalled | Rule::TaintTolerated if self.simulation.unhealthy.contains(&id) => {
                 localized!(
@@ -312,8 +308,8 @@ impl Report<'_, '_> {
                 )
             }
             Rule::ClaimMissing | Rule::ClaimTerminating => {
-                let (claim, _) = claims().find(|(_, claim)| {
-                    claim.is_none_or(|claim| claim.deletion_timestamp.is_some())
+                let claim = pod.spec.claims.iter().find(|&name| {
+                    find_claim(name).is_none_or(|claim| claim.deletion_timestamp.is_some())
                 })?;
                 localized!(
                     "PVC {claim} が存在しないか、削除中です。",
@@ -327,7 +323,11 @@ impl Report<'_, '_> {
                 )
             }
             Rule::VolumeNodeAffinityConflict => {
-                let volumes = claims().filter_map(|(_, claim)| world.volume(claim?.volume?));
+                let volumes = pod
+                    .spec
+                    .claims
+                    .iter()
+                    .filter_map(|name| world.volume(find_claim(name)?.volume?));
                 let required = volumes
                     .flat_map(|volume| volume.spec.requirements())
                     .filter(|requirement| requirement.operator == Operator::In);
@@ -335,8 +335,10 @@ impl Report<'_, '_> {
                     .flat_map(|requirement| &requirement.values)
                     .map(|value| &**value)
                     .collect();
-                let topology = Some(format_list(&Vec::from_iter(topology)))
-                    .filter(|topology| !topology.is_empty())?;
+                let topology = format_list(&Vec::from_iter(topology));
+                if topology.is_empty() {
+                    return None;
+                }
                 localized!(
                     "ボリュームは {topology} にあり、そこにスケジュールできるノードがありません。",
                     "Its PV is restricted to {topology}, where no node can run the pod."
@@ -352,47 +354,51 @@ impl Report<'_, '_> {
         let Action::Drain(_, options) = self.action else {
             return Vec::new();
         };
-        let unmanaged = self
-            .target_pods(|pod| pod.controller().is_none())
-            .filter(|_| !options.force)
-            .map(|pods| {
-                localized!(
-                    "コントローラーのない Pod があるため、kubectl は拒否します: {pods}。--force を付けると削除され、再作成されません。",
-                    "kubectl drain refuses to delete pods that have no controller: {pods}. With --force, they are deleted permanently."
-                )
-            });
-        let local = self
-            .target_pods(|pod| pod.constraints.has_empty_dir)
-            .filter(|_| !options.delete_emptydir_data)
-            .map(|pods| {
-                localized!(
-                    "emptyDir を使う Pod があるため、kubectl は拒否します: {pods}。--delete-emptydir-data を付けると、そのデータは失われます。",
-                    "kubectl drain refuses to delete pods with emptyDir volumes: {pods}. With --delete-emptydir-data, the data in those volumes is lost."
-                )
-            });
-        unmanaged.into_iter().chain(local).collect()
+        let mut rejections = Vec::new();
+        if !options.force
+            && let Some(pods) = self.format_target_pods(|pod| pod.controller().is_none())
+        {
+            rejections.push(localized!(
+                "コントローラーのない Pod があるため、kubectl は拒否します: {pods}。--force を付けると削除され、再作成されません。",
+                "kubectl drain refuses to delete pods that have no controller: {pods}. With --force, they are deleted permanently."
+            ));
+        }
+        if !options.delete_emptydir_data
+            && let Some(pods) = self.format_target_pods(|pod| pod.constraints.has_empty_dir)
+        {
+            rejections.push(localized!(
+                "emptyDir を使う Pod があるため、kubectl は拒否します: {pods}。--delete-emptydir-data を付けると、そのデータは失われます。",
+                "kubectl drain refuses to delete pods with emptyDir volumes: {pods}. With --delete-emptydir-data, the data in those volumes is lost."
+            ));
+        }
+        rejections
     }
 
     /// Returns a short list of the target's live pods that match, or `None` if there are none.
-    fn target_pods(&self, matches: impl Fn(&Pod) -> bool) -> Option<String> {
-        let names = Vec::from_iter(
-            self.target
-                .pods
-                .iter()
-                .filter(|pod| !pod.finished() && matches(pod))
-                .map(|pod| qualified(pod)),
-        );
-        (!names.is_empty()).then(|| format_list(&Vec::from_iter(names.iter().map(String::as_str))))
+    fn format_target_pods(&self, matches: impl Fn(&Pod) -> bool) -> Option<String> {
+        let names: Vec<String> = self
+            .target
+            .pods
+            .iter()
+            .filter(|pod| !pod.finished() && matches(pod))
+            .map(|pod| qualified_name(pod))
+            .collect();
+        if names.is_empty() {
+            return None;
+        }
+        let names: Vec<&str> = names.iter().map(String::as_str).collect();
+        Some(format_list(&names))
     }
 
+    /// Explains why some evictions of a drain would not complete.
     fn drain_blockers(&self) -> Vec<Text> {
         let blocked = self
             .simulation
             .likely
             .blocked
             .iter()
-            .filter_map(|(id, blocker)| Some((qualified(self.simulation.pod(*id)?), blocker)));
-        let sentences = blocked.map(|(pod, blocker)| match blocker {
+            .filter_map(|(id, blocker)| Some((qualified_name(self.simulation.pod(*id)?), blocker)));
+        let messages = blocked.map(|(pod, blocker)| match blocker {
             DrainBlocker::Budget(budget) => localized!(
                 "PodDisruptionBudget {budget} が {pod} の退避を拒否します。",
                 "PodDisruptionBudget {budget} blocks the eviction of {pod}."
@@ -406,27 +412,28 @@ impl Report<'_, '_> {
                 "{pod} stays Terminating because its node is NotReady."
             ),
         });
-        sentences.collect()
+        messages.collect()
     }
 
     /// Explains why a workload does not reach its replica count, unless a stuck pod already
     /// explains it.
     fn scale_blockers(&self, pods: &[PodOutcome]) -> Vec<Text> {
-        let incomplete = self
-            .simulation
-            .likely
-            .incomplete_scale
-            .as_ref()
-            .filter(|_| pods.iter().all(|pod| pod.runs > Runs::Perhaps));
-        let Some((world, blockers)) = incomplete else {
+        let Some((world, blockers)) = &self.simulation.likely.incomplete_scale else {
             return Vec::new();
         };
+        if pods.iter().any(|pod| pod.runs <= Runs::Perhaps) {
+            return Vec::new();
+        }
         let object = self.action.object();
-        let first = localized!(
+        let summary = localized!(
             "{object} は指定したレプリカ数になりません。",
             "{object} does not reach the requested number of replicas."
         );
-        vec![self.explain(world, blockers).iter().fold(first, Text::and)]
+        vec![
+            self.explain(world, blockers)
+                .iter()
+                .fold(summary, Text::and),
+        ]
     }
 
     /// Describes the worst consequence, or returns `None` if there is none.
@@ -510,6 +517,7 @@ impl Report<'_, '_> {
         }
     }
 
+    /// Returns what the prediction assumes but the input cannot confirm.
     fn assumptions(&self, pods: &[PodOutcome]) -> Vec<Text> {
         let observed = self.index.observed;
         let mut assumptions = Vec::new();
@@ -532,12 +540,9 @@ impl Report<'_, '_> {
                 "ConfigMap、Secret、ServiceAccount、PriorityClass、RuntimeClass は、今の Pod の作成時から変わっていないものとします。",
                 "ConfigMaps, Secrets, ServiceAccounts, PriorityClasses and RuntimeClasses have not changed since the current pods were created."
             ));
-            let kinds = Vec::from_iter(
-                gaps::unlisted_policies(observed, self.action)
-                    .into_iter()
-                    .map(crate::text::format_kind),
-            )
-            .join(", ");
+            let unlisted = gaps::unlisted_policies(observed, self.action);
+            let kinds: Vec<_> = unlisted.into_iter().map(format_kind).collect();
+            let kinds = kinds.join(", ");
             if !observed.request_known && !kinds.is_empty() {
                 assumptions.push(localized!(
                     "入力にない次のリソースは、クラスターにもないものとします: {kinds}。",
@@ -551,8 +556,8 @@ impl Report<'_, '_> {
                 "The control plane and CSI controllers keep running, and nothing deletes the Node object or adds the out-of-service taint to it."
             ));
         }
-        if let Some(pods) =
-            self.target_pods(|pod| pod.constraints.has_empty_dir || !pod.ephemeral.is_empty())
+        if let Some(pods) = self
+            .format_target_pods(|pod| pod.constraints.has_empty_dir || !pod.ephemeral.is_empty())
         {
             assumptions.push(localized!(
                 "{pods} の emptyDir とエフェメラルボリュームは、破棄してよいものとします。",
@@ -563,12 +568,13 @@ impl Report<'_, '_> {
     }
 }
 
-fn qualified(pod: &Pod) -> String {
+/// Returns the name of a pod as `namespace/name`.
+fn qualified_name(pod: &Pod) -> String {
     format!("{}/{}", pod.meta.namespace_or_default(), pod.name())
 }
 
 /// Returns the model's sentence for a blocker, without its timing.
-fn generic_sentence(world: &World, blocker: &Blocker) -> Text {
+fn describe_generic(world: &World, blocker: &Blocker) -> Text {
     let untimed = Blocker {
         resolution: Resolution::WithNext,
         ..blocker.clone()

@@ -5,7 +5,7 @@ use super::target::Target;
 use crate::convert::{self, Index, Slice};
 use crate::simulation::coverage::{Coverage, Gap};
 use std::ptr;
-use tsunagu_kubectl::observed::{self, Kind, Pod};
+use tsunagu_kubectl::observed::{self, Pod};
 use tsunagu_model::cluster::observed::{ClaimOwner, ClusterSnapshot};
 use tsunagu_model::cluster::{
     Command, Disruption, DisruptionBudget, Forecast, Impact, Operation, PodId, PodPhase,
@@ -14,9 +14,9 @@ use tsunagu_model::cluster::{
 
 /// The maximum number of pods that are added to a simulation as possible preemption victims.
 const MAX_VICTIMS: usize = 200;
-/// Runs with arbitrary placement are limited to this many, and to about `PLACEMENT_BUDGET` pods in
-/// total.
+/// The maximum number of runs with arbitrary placement.
 const MAX_PLACEMENTS: usize = 48;
+/// The approximate maximum number of pods in all of those runs together.
 const PLACEMENT_BUDGET: usize = 2000;
 
 /// The results of simulating an action.
@@ -47,13 +47,14 @@ impl<'s> Simulation<'s> {
         let mut pods = target.pods.clone();
         pods.extend(live().filter(|pod| pod.node_name().is_none()));
         let first = Simulation::run_on(index, action, target, pods.clone())?;
-        let victims = Vec::from_iter(live().filter(|pod| first.may_preempt(pod)));
+        let victims: Vec<&Pod> = live().filter(|pod| first.may_preempt(pod)).collect();
         if victims.is_empty() || victims.len() > MAX_VICTIMS {
             return Ok(first);
         }
         Simulation::run_on(index, action, target, [pods, victims].concat())
     }
 
+    /// Simulates the action on the slice around `pods`.
     fn run_on(
         index: &Index<'s>,
         action: &Action,
@@ -62,38 +63,38 @@ impl<'s> Simulation<'s> {
     ) -> Result<Simulation<'s>, Vec<Gap>> {
         let slice = index.slice(pods, target.scaled);
         let mut coverage = Coverage::new(index);
-        slice
-            .pods
-            .iter()
-            .for_each(|pod| coverage.check_storage_is_complete(pod));
-        slice
-            .claims
-            .iter()
-            .for_each(|claim| coverage.check_volume_is_present(claim));
+        for pod in &slice.pods {
+            coverage.check_storage_is_complete(pod);
+        }
+        for claim in &slice.claims {
+            coverage.check_volume_is_present(claim);
+        }
         if !coverage.gaps.is_empty() {
             return Err(coverage.gaps);
         }
-        let failed = || vec![Gap::Inconsistent(action.object())];
-        let state = initial_state(index, &slice, target).ok_or_else(failed)?;
+
+        let inconsistent = || vec![Gap::Inconsistent(action.object())];
+        let state = initial_state(index, &slice, target).ok_or_else(inconsistent)?;
         let mut forecast = Forecast::from_snapshot(&state)
             .map_err(|error| vec![Gap::Inconsistent(format!("{}/{}", error.kind, error.name))])?;
-        let unhealthy = unhealthy_pods(&forecast);
-        for operation in unhealthy
-            .iter()
-            .flat_map(|&id| [Operation::Schedule(id), Operation::Start(id)])
-        {
-            forecast = forecast
-                .with_command(&Command::Stall(operation))
-                .ok_or_else(failed)?;
+        let unhealthy = find_unhealthy_pods(&forecast);
+        for &id in &unhealthy {
+            for operation in [Operation::Schedule(id), Operation::Start(id)] {
+                forecast = forecast
+                    .with_command(&Command::Stall(operation))
+                    .ok_or_else(inconsistent)?;
+            }
         }
+
         let disruption = disruption(index, &slice, &forecast, action, target);
-        let likely = forecast.impact(&disruption).map_err(|_| failed())?;
+        let likely = forecast.impact(&disruption).map_err(|_| inconsistent())?;
         let runs =
             (PLACEMENT_BUDGET / slice.pods.len().max(likely.pods.len()).max(1)).min(MAX_PLACEMENTS);
         let arbitrary = forecast
             .with_arbitrary_placement(runs as u32)
             .impact(&disruption)
-            .map_err(|_| failed())?;
+            .map_err(|_| inconsistent())?;
+
         let templates = likely.pods.iter().filter_map(|impact| {
             slice
                 .pods
@@ -117,7 +118,12 @@ impl<'s> Simulation<'s> {
         self.slice.pods.get(id.index()).copied()
     }
 
-    /// Whether a new pod that found no node has a higher priority than this scheduled one.
+    /// Returns the input's pods that are not Ready for a reason outside the simulation.
+    pub(super) fn unhealthy_pods(&self) -> impl Iterator<Item = &'s Pod> {
+        self.unhealthy.iter().filter_map(|id| self.pod(*id))
+    }
+
+    /// Returns whether a new pod that found no node has a higher priority than this scheduled one.
     pub(super) fn may_preempt(&self, pod: &Pod) -> bool {
         let highest = self
             .likely
@@ -127,6 +133,7 @@ impl<'s> Simulation<'s> {
     }
 }
 
+/// Converts a slice for the model, allowing for the Jobs that the action makes fail.
 fn initial_state<'s>(
     index: &Index<'s>,
     slice: &Slice<'s>,
@@ -142,39 +149,31 @@ fn initial_state<'s>(
         if exhausts_job(index, pod, target)
             && let Some(owner) = converted.owner.take()
         {
-            let job = (&converted.spec.namespace, &owner.workload);
             state.workloads.retain(|workload| {
-                (
-                    &workload.spec.template.namespace,
-                    &workload.spec.template.name,
-                ) != job
+                let template = &workload.spec.template;
+                template.namespace != converted.spec.namespace || template.name != owner.workload
             });
         }
     }
+
     // If the action makes a Job fail, its PVCs are garbage-collected, whichever of its pods is
     // stopped.
     for (claim, converted) in slice.claims.iter().zip(&mut state.claims) {
-        let stopped = |pod: &&Pod| target.pods.iter().any(|other| ptr::eq(*other, *pod));
-        if let Some(pod) = index
-            .owning_pods(claim)
-            .iter()
-            .copied()
-            .filter(stopped)
-            .find(|pod| exhausts_job(index, pod, target))
-        {
+        let is_stopped = |pod: &Pod| target.pods.iter().any(|other| ptr::eq(*other, pod));
+        let mut owners = index.owning_pods(claim).iter();
+        if let Some(pod) = owners.find(|pod| is_stopped(pod) && exhausts_job(index, pod, target)) {
             converted.owner = convert::name(&pod.meta.name).map(ClaimOwner::Pod);
         }
     }
     Some(state)
 }
 
-/// Whether the action stops more pods of this pod's Job than the Job has retries left.
+/// Returns whether the action stops more pods of this pod's Job than the Job has retries left.
 fn exhausts_job(index: &Index<'_>, pod: &Pod, target: &Target<'_>) -> bool {
-    let Some((job, policy)) = index
-        .observed
-        .controller_of(pod)
-        .and_then(|owner| Some((owner, owner.job?)))
-    else {
+    let Some(job) = index.observed.controller_of(pod) else {
+        return false;
+    };
+    let Some(policy) = job.job else {
         return false;
     };
     let owners = target
@@ -185,7 +184,8 @@ fn exhausts_job(index: &Index<'_>, pod: &Pod, target: &Target<'_>) -> bool {
     owners.filter(|owner| ptr::eq(*owner, job)).count() > policy.retries_left as usize
 }
 
-fn unhealthy_pods(forecast: &Forecast) -> Vec<PodId> {
+/// Returns the pods that are not Ready although nothing in the model blocks them permanently.
+fn find_unhealthy_pods(forecast: &Forecast) -> Vec<PodId> {
     let world = forecast.world();
     let unready = world
         .pods()
@@ -205,6 +205,7 @@ fn unhealthy_pods(forecast: &Forecast) -> Vec<PodId> {
     unexplained.map(|(id, _)| id).collect()
 }
 
+/// Translates an action into commands and evictions for the model.
 fn disruption(
     index: &Index<'_>,
     slice: &Slice<'_>,
@@ -252,6 +253,7 @@ fn disruption(
     }
 }
 
+/// Returns whether a PodDisruptionBudget selects a pod.
 fn covers(budget: &observed::DisruptionBudget, pod: &Pod) -> bool {
     let labels = &pod.constraints.scheduling.labels;
     budget.meta.namespace == pod.meta.namespace
@@ -296,18 +298,4 @@ fn convert_budget(
         background_healthy: healthy.count() as u32,
         always_evicts_unhealthy: budget.always_evicts_unhealthy,
     })
-}
-
-impl Action {
-    /// Returns the object that the action applies to, as `kind/name`.
-    pub(super) fn object(&self) -> String {
-        match self {
-            Action::Drain(name, _) | Action::Cordon(name) | Action::LoseNode(name) => {
-                Kind::Node.object(name)
-            }
-            Action::LoseZone(name) => format!("zone/{name}"),
-            Action::Delete { pod, .. } => Kind::Pod.object(pod),
-            Action::Scale { kind, name, .. } => kind.object(name),
-        }
-    }
 }

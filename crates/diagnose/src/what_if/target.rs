@@ -20,7 +20,8 @@ pub(super) fn belongs_to_node(pod: &Pod) -> bool {
 }
 
 impl<'s> Target<'s> {
-    /// Returns an error message if the object does not exist or is ambiguous.
+    /// Finds the objects that an action applies to. Returns an error message if one does not exist
+    /// or is ambiguous.
     pub(super) fn resolve(index: &Index<'s>, action: &Action) -> Result<Target<'s>, Text> {
         let observed = index.observed;
         let nodes = observed.nodes.iter().filter(|node| node.status.is_some());
@@ -71,6 +72,7 @@ impl<'s> Target<'s> {
     }
 }
 
+/// Returns the only object with this name. An empty namespace matches any namespace.
 fn find<'s, T: Object>(
     objects: impl Iterator<Item = &'s T>,
     kind: Kind,
