@@ -169,7 +169,7 @@ fn simulation_matches_etcd_with_and_without_traffic() {
                     let commits = row["expect"]["commits"].as_bool().unwrap();
                     assert_eq!(world.leader().is_some(), commits, "{id}");
                     assert_eq!(
-                        commits.then(|| world.pause()),
+                        commits.then(|| world.write_pause()),
                         placement.write_pause(start, failed),
                         "{id}"
                     );
@@ -379,7 +379,7 @@ fn real_etcd_agrees_in_every_fault() {
             assert!(!kept_leader && possible.contains(&winner), "{label}");
             assert_within(
                 seconds(&row["new_leader_s"]),
-                world.pause().duration(timers),
+                world.write_pause().duration(timers),
                 &label,
             );
             world
@@ -437,7 +437,7 @@ fn real_etcd_agrees_in_every_fault() {
             let value = seconds(&row["first_new_leader_after_heal_s"]);
             assert_within(
                 value,
-                world.pause().duration(timers),
+                world.write_pause().duration(timers),
                 &format!("{label}: after healing"),
             );
         }
@@ -473,7 +473,7 @@ fn real_etcd_recovers_as_the_model_predicts() {
         if disrupted {
             assert_within(
                 seconds(&row["new_leader_after_heal_s"]),
-                world.pause().duration(timers),
+                world.write_pause().duration(timers),
                 &row.to_string(),
             );
         }

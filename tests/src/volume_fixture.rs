@@ -57,17 +57,17 @@ impl Fixture {
     }
 
     /// Creates a fixture and applies these commands, all of which must be accepted.
-    pub fn after(zones: bool, lines: &[&str]) -> Fixture {
+    pub fn with_commands(zones: bool, lines: &[&str]) -> Fixture {
         let mut fixture = Fixture::new(zones);
         for line in lines {
-            fixture.ok(line);
+            fixture.apply_ok(line);
         }
         fixture
     }
 
     /// Applies a command that must be accepted.
     #[track_caller]
-    pub fn ok(&mut self, line: &str) -> Vec<Event> {
+    pub fn apply_ok(&mut self, line: &str) -> Vec<Event> {
         self.apply(line)
             .unwrap_or_else(|rejection| panic!("{line}: {}", rejection.rule().as_str()))
     }

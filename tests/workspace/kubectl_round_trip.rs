@@ -169,7 +169,7 @@ fn difference(
         (_, resolution) => {
             resolution == Resolution::Automatic
                 && diagnosis
-                    .within
+                    .recovery_secs
                     .is_some_and(|predicted| overlaps(eta, predicted))
         }
     };
@@ -178,8 +178,8 @@ fn difference(
             "{eta:?} {:?}, diagnosed {:?} {:?}: {}",
             last.map(|blocker| blocker.rule),
             diagnosis.resolution,
-            diagnosis.within,
-            diagnosis.sentence
+            diagnosis.recovery_secs,
+            diagnosis.headline
         ));
     }
 
@@ -206,7 +206,7 @@ fn difference(
             continue;
         };
         // A fix without a duration still has to work.
-        let predicted = fix.after.unwrap_or([0, u64::MAX]);
+        let predicted = fix.recovery_secs.unwrap_or([0, u64::MAX]);
         let eta = fix_search::evaluate_fix(&forecast, goal, vec![command])
             .map_or(Eta::Never, |fix| fix.ready);
         *fixes_checked += 1;

@@ -150,7 +150,7 @@ pub fn Why(WhyProps { lang, focus, text }: &WhyProps) -> Html {
     let announcement = analysis
         .as_deref()
         .and_then(Analysis::diagnostic)
-        .map(|item| format!("{} {}", item.sentence, item.outlook));
+        .map(|item| format!("{} {}", item.headline, item.outlook));
 
     html! {
         <section

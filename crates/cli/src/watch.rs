@@ -162,8 +162,8 @@ async fn report_connection(session: &Session) {
 
 fn format_transition(transition: &Transition, lang: Lang) -> String {
     let (mark, style, sentence) = match transition.kind {
-        TransitionKind::Began => ('+', BAD, transition.sentence.as_str()),
-        TransitionKind::Changed => ('~', BOLD, transition.sentence.as_str()),
+        TransitionKind::Began => ('+', BAD, transition.summary.as_str()),
+        TransitionKind::Changed => ('~', BOLD, transition.summary.as_str()),
         TransitionKind::Ceased => ('-', GOOD, Label::StoppedWaiting.text(lang)),
     };
     let namespace = if transition.namespace.is_empty() {

@@ -125,7 +125,7 @@ fn render(prediction: &tsunagu_diagnose::WhatIf, from_file: bool, lang: Lang) ->
     };
     let mut out = format!(
         "{style}{mark}{style:#} {BOLD}{}{BOLD:#}\n",
-        prediction.sentence
+        prediction.headline
     );
     for problem in prediction.data_loss.iter().chain(&prediction.blockers) {
         let _ = writeln!(out, "  {BAD}!{BAD:#} {problem}");
@@ -184,7 +184,7 @@ fn render_pods(out: &mut String, pods: &[PodOutcome], lang: Lang) {
             name(pod),
             pod.when(lang)
         );
-        for reason in &pod.because {
+        for reason in &pod.reasons {
             let _ = writeln!(out, "      {reason}");
         }
     }

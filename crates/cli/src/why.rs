@@ -223,19 +223,19 @@ fn render_diagnosis(
     let _ = writeln!(
         text,
         "{style}{mark}{style:#} {BOLD}{}{BOLD:#}",
-        diagnosis.sentence
+        diagnosis.headline
     );
     if !diagnosis.outlook.is_empty() {
         let _ = writeln!(text, "  {style}{}{style:#}", diagnosis.outlook);
     }
 
-    for (number, reason) in (1..).zip(&diagnosis.because) {
+    for (number, reason) in (1..).zip(&diagnosis.reasons) {
         let lines: Vec<String> = reason
             .lines
             .iter()
             .map(|lines| format_location(*lines, inputs))
             .collect();
-        let _ = write!(text, "  {number}. {}", reason.sentence);
+        let _ = write!(text, "  {number}. {}", reason.message);
         if !lines.is_empty() {
             let prefix = if inputs.len() > 1 {
                 ""
@@ -253,8 +253,8 @@ fn render_diagnosis(
         let _ = writeln!(text, "{BOLD}{}{BOLD:#}", Label::Fixes.text(lang));
     }
     for fix in &diagnosis.fixes {
-        let _ = write!(text, "  - {}", fix.sentence);
-        if let Some([_, latest]) = fix.after {
+        let _ = write!(text, "  - {}", fix.description);
+        if let Some([_, latest]) = fix.recovery_secs {
             let prefix = pick("", "resolves ");
             let _ = write!(text, " {DIM}({prefix}{}){DIM:#}", within(latest, lang));
         }

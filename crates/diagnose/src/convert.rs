@@ -193,7 +193,7 @@ impl<'s> Index<'s> {
         converted.detach_requested_at = unneeded_since(
             snapshot,
             &converted,
-            self.released(observed).map(model_time),
+            self.released_at(observed).map(model_time),
         );
         Some(converted)
     }

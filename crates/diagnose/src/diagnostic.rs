@@ -58,7 +58,7 @@ pub enum Cause {
 #[derive(Clone, Debug)]
 pub(crate) struct Reason {
     /// The explanation of this step.
-    pub(crate) sentence: Text,
+    pub(crate) message: Text,
     /// The objects involved, as `kind/name`.
     pub(crate) objects: Vec<String>,
     /// The input lines that support it.
@@ -69,11 +69,11 @@ pub(crate) struct Reason {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Fix {
     /// The description of the fix.
-    pub(crate) sentence: Text,
+    pub(crate) description: Text,
     /// The commands to run. Empty if the fix cannot be expressed as commands.
     pub(crate) commands: Vec<String>,
     /// The earliest and latest time until recovery, in seconds.
-    pub(crate) after: Option<[u64; 2]>,
+    pub(crate) recovery_secs: Option<[u64; 2]>,
     /// The side effects of the fix, and when it must not be applied.
     pub(crate) risk: Option<Text>,
     /// See [`LocalizedFix::deletes`].
@@ -121,15 +121,15 @@ pub(crate) struct Diagnostic {
     pub(crate) resolution: Resolution,
     /// The earliest and latest time at which it resolves on its own, in seconds after the input was
     /// captured.
-    pub(crate) within: Option<[u64; 2]>,
+    pub(crate) recovery_secs: Option<[u64; 2]>,
     /// The root cause.
     pub(crate) cause: Cause,
     /// The headline, which says what is blocked and by what.
-    pub(crate) sentence: Text,
+    pub(crate) headline: Text,
     /// A sentence that says whether and when the problem resolves.
     pub(crate) outlook: Text,
     /// The causal chain, from the object to the root cause.
-    pub(crate) because: Vec<Reason>,
+    pub(crate) reasons: Vec<Reason>,
     /// See [`LocalizedDiagnostic::deletes`].
     pub(crate) deletes: Vec<String>,
     /// The suggested fixes, least harmful first.
@@ -165,17 +165,17 @@ pub struct LocalizedDiagnostic {
     pub resolution: Resolution,
     /// The earliest and latest time at which it resolves on its own, in seconds.
     #[serde(rename = "within")]
-    pub within: Option<[u64; 2]>,
+    pub recovery_secs: Option<[u64; 2]>,
     /// The root cause.
     pub cause: Cause,
     /// What is blocked, and by what.
     #[serde(rename = "sentence")]
-    pub sentence: String,
+    pub headline: String,
     /// A sentence that says whether and when the problem resolves.
     pub outlook: String,
     /// The causal chain, from the object to the root cause.
     #[serde(rename = "because")]
-    pub because: Vec<LocalizedReason>,
+    pub reasons: Vec<LocalizedReason>,
     /// The PVs that will be deleted even if no action is taken, as `pv/NAME`.
     pub deletes: Vec<String>,
     /// The suggested fixes, least harmful first.
@@ -188,7 +188,7 @@ pub struct LocalizedDiagnostic {
 pub struct LocalizedReason {
     /// The explanation of this step.
     #[serde(rename = "sentence")]
-    pub sentence: String,
+    pub message: String,
     /// The objects involved, as `kind/name`.
     pub objects: Vec<String>,
     /// The input lines that support it.
@@ -200,14 +200,14 @@ pub struct LocalizedReason {
 pub struct LocalizedFix {
     /// What to do.
     #[serde(rename = "sentence")]
-    pub sentence: String,
+    pub description: String,
     /// Commands for `sh -c`, in order. Steps that depend on each other are lines of one entry,
     /// joined with `&&`.
     pub commands: Vec<String>,
     /// Earliest and latest recovery, in seconds. `None` if it depends on manual steps or cannot be
     /// predicted.
     #[serde(rename = "after")]
-    pub after: Option<[u64; 2]>,
+    pub recovery_secs: Option<[u64; 2]>,
     /// Data loss, preconditions and side effects. Must be shown above the commands.
     pub risk: Option<String>,
     /// The PVs that are deleted if the fix is applied, as `pv/NAME` (`pv/?` if the input does not
@@ -269,8 +269,8 @@ impl LocalizedNextStep {
 impl Diagnostic {
     /// Returns the diagnostic in one language.
     pub(crate) fn localized(&self, lang: Lang) -> LocalizedDiagnostic {
-        let reasons = self.because.iter().map(|reason| LocalizedReason {
-            sentence: reason.sentence.get(lang).into(),
+        let reasons = self.reasons.iter().map(|reason| LocalizedReason {
+            message: reason.message.get(lang).into(),
             objects: reason.objects.clone(),
             lines: reason
                 .lines
@@ -280,9 +280,9 @@ impl Diagnostic {
                 .collect(),
         });
         let fixes = self.fixes.iter().map(|fix| LocalizedFix {
-            sentence: fix.sentence.get(lang).into(),
+            description: fix.description.get(lang).into(),
             commands: fix.commands.clone(),
-            after: fix.after,
+            recovery_secs: fix.recovery_secs,
             deletes: fix.deletes.clone(),
             manual: fix.manual,
             manual_steps: fix.manual_steps.clone(),
@@ -292,11 +292,11 @@ impl Diagnostic {
             object: self.object.clone(),
             namespace: self.namespace.clone(),
             resolution: self.resolution,
-            within: self.within,
+            recovery_secs: self.recovery_secs,
             cause: self.cause,
-            sentence: self.sentence.get(lang).into(),
+            headline: self.headline.get(lang).into(),
             outlook: self.outlook.get(lang).into(),
-            because: reasons.collect(),
+            reasons: reasons.collect(),
             deletes: self.deletes.clone(),
             fixes: fixes.collect(),
         }
@@ -314,11 +314,11 @@ impl Diagnostic {
             object,
             namespace: String::new(),
             resolution,
-            within: None,
+            recovery_secs: None,
             cause,
-            sentence: headline,
+            headline: headline,
             outlook,
-            because: Vec::new(),
+            reasons: Vec::new(),
             deletes: Vec::new(),
             fixes: Vec::new(),
             next_steps: Vec::new(),

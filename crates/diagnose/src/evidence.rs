@@ -210,7 +210,7 @@ impl<'s> Evidence<'s> {
     }
 
     /// Returns the newest event of an object that matches `predicate`.
-    pub(crate) fn newest(
+    pub(crate) fn latest_event_matching(
         &self,
         object: &impl Object,
         predicate: impl Fn(&Event) -> bool,
@@ -224,7 +224,7 @@ impl<'s> Evidence<'s> {
         object: &impl Object,
         kinds: &[MessageKind],
     ) -> Option<&'s Event> {
-        self.newest(object, |event| kinds.contains(&event.message.kind))
+        self.latest_event_matching(object, |event| kinds.contains(&event.message.kind))
     }
 
     /// Returns an event and its other occurrences on the same object. Messages that differ only in
@@ -277,7 +277,7 @@ impl<'s> Evidence<'s> {
 
     /// Returns whether a PV may need a VolumeAttachment. A complete manifest without `csi`
     /// describes NFS, a local volume or similar.
-    pub(crate) fn attachable(&self, volume: &Volume) -> bool {
+    pub(crate) fn is_attachable(&self, volume: &Volume) -> bool {
         match text(&volume.driver) {
             Some(driver) => self
                 .observed
@@ -297,7 +297,11 @@ impl<'s> Evidence<'s> {
     }
 
     /// Returns the VolumeAttachment of a PV to a node other than `node`.
-    pub(crate) fn attached_elsewhere(&self, volume: &str, node: &str) -> Option<&'s Attachment> {
+    pub(crate) fn attachment_to_other_node(
+        &self,
+        volume: &str,
+        node: &str,
+    ) -> Option<&'s Attachment> {
         let attachments = self.index.attachments(volume).iter().copied();
         attachments
             .filter(|attachment| {

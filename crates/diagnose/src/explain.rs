@@ -11,7 +11,7 @@ use crate::diagnostic::{Cause, Diagnostic, NextStep, Reason};
 use crate::evidence::{ClaimState, Evidence, PodLifecycle, Subject};
 use crate::fix;
 use crate::hypothesis::{PERSISTENT_ERROR_SECS, Question};
-use crate::shell::in_namespace;
+use crate::shell::namespace_option;
 use crate::simulation::{Diagnosis, Objects, Outcome, Resolution, consensus};
 use crate::text::{Text, format_object, format_time_range, localized};
 use question::next_step;
@@ -74,9 +74,9 @@ fn explain_inconclusive<'d>(
         && worst_case.cause != Cause::NotStorage
     {
         if diagnostic.cause == Cause::Unknown {
-            let Text { ja, en } = worst_case.sentence;
+            let Text { ja, en } = worst_case.headline;
             let reason = localized!("考えられる原因: {ja}", "Possible cause: {en}");
-            diagnostic = diagnostic.because(reason, &[], &[]);
+            diagnostic = diagnostic.with_reason(reason, &[], &[]);
         }
         diagnostic.cause = worst_case.cause;
     }
@@ -125,32 +125,32 @@ fn explain_conclusive<'d>(
     if let Some([earliest, latest]) = within
         && diagnostic.outlook == Diagnostic::default_outlook(resolution)
     {
-        diagnostic = diagnostic.within(earliest, latest);
+        diagnostic = diagnostic.with_recovery_time(earliest, latest);
     }
     diagnostic.fixes = fix::fixes(&evidence.index, most_likely);
 
     // The resolution is certain, but the right fix may not be.
     let headline = |outcome: &Outcome| {
         if is_fully_observed(outcome) {
-            build(outcome).sentence
+            build(outcome).headline
         } else {
-            diagnostic.sentence.clone()
+            diagnostic.headline.clone()
         }
     };
     let mut questions = diagnosis.deciding_questions(headline);
     if !questions.is_empty() {
-        let Text { ja, en } = &diagnostic.sentence;
-        diagnostic.sentence = localized!("最も可能性が高い原因: {ja}", "Most likely cause: {en}");
+        let Text { ja, en } = &diagnostic.headline;
+        diagnostic.headline = localized!("最も可能性が高い原因: {ja}", "Most likely cause: {en}");
     }
 
     questions.extend(&most_likely.hypothesis.inferred);
     if let Some(question) = questions.first() {
-        let Text { ja, en } = question.whether();
+        let Text { ja, en } = question.to_clause();
         let caveat = localized!(
             "{ja}は、入力からは分かりません。対処する前に確認してください。",
             "The input does not show {en}. Check this before you apply a fix."
         );
-        diagnostic = diagnostic.because(caveat, &[], &[]);
+        diagnostic = diagnostic.with_reason(caveat, &[], &[]);
     }
     (diagnostic, questions)
 }
@@ -190,7 +190,7 @@ fn conditional_outlook(diagnosis: &Diagnosis, question: &Question, waited: Optio
 
     let yes = outlook_assuming(diagnosis, question, true);
     let no = outlook_assuming(diagnosis, question, false);
-    let whether = question.whether();
+    let whether = question.to_clause();
     Text {
         ja: format!(
             "結果は、{}によって変わります。該当する場合は、{}。該当しない場合は、{}。",
@@ -331,12 +331,12 @@ fn unexplained(
         Some(Fact {
             value: status,
             line,
-        }) => diagnostic.because(
+        }) => diagnostic.with_reason(
             localized!("ステータスは {status} です。", "Its status is {status}."),
             &[],
             &[(line, line)],
         ),
-        None => diagnostic.because(
+        None => diagnostic.with_reason(
             localized!(
                 "現在のステータスは入力に含まれていません。",
                 "The input does not show its current status."
@@ -369,8 +369,8 @@ impl DiagnosticBuilder<'_> {
         resolution: Resolution,
     ) -> Diagnostic {
         let mut diagnostic = unexplained(evidence, subject, resolution);
-        let status_reasons = std::mem::take(&mut diagnostic.because);
-        let namespace_flag = in_namespace(&subject.meta().namespace);
+        let status_reasons = std::mem::take(&mut diagnostic.reasons);
+        let namespace_flag = namespace_option(&subject.meta().namespace);
         let mut builder = DiagnosticBuilder {
             evidence,
             outcome,
@@ -407,11 +407,11 @@ impl DiagnosticBuilder<'_> {
             }
         }
 
-        if builder.diagnostic.because.is_empty() {
+        if builder.diagnostic.reasons.is_empty() {
             builder.add_latest_message();
         }
-        if builder.diagnostic.because.is_empty() {
-            builder.diagnostic.because = status_reasons;
+        if builder.diagnostic.reasons.is_empty() {
+            builder.diagnostic.reasons = status_reasons;
         }
 
         // The chain may belong to a replacement pod that has not been created yet.
@@ -422,11 +422,11 @@ impl DiagnosticBuilder<'_> {
         if blocks_replacement {
             let name = builder.name;
             let subject = builder.subject();
-            builder.diagnostic.sentence = localized!(
+            builder.diagnostic.headline = localized!(
                 "{name} は再作成されますが、新しい Pod は起動できません。",
                 "{subject} will be replaced, but the new pod will be blocked."
             )
-            .and(&builder.diagnostic.sentence);
+            .and(&builder.diagnostic.headline);
         }
         builder.diagnostic
     }
@@ -505,7 +505,7 @@ impl DiagnosticBuilder<'_> {
     /// Sets the root cause and the headline.
     fn set_cause(&mut self, cause: Cause, headline: Text) {
         self.diagnostic.cause = cause;
-        self.diagnostic.sentence = headline;
+        self.diagnostic.headline = headline;
     }
 
     /// Like `set_cause`, for a sentence about a PVC. If the subject is a pod, first says that it is
@@ -527,8 +527,8 @@ impl DiagnosticBuilder<'_> {
     /// Appends a step to the causal chain, unless it is already there. Objects that the input does
     /// not name are omitted.
     fn add_reason(&mut self, message: Text, objects: &[(Kind, &str)], lines: &[Lines]) {
-        let reasons = &mut self.diagnostic.because;
-        if reasons.iter().any(|reason| reason.sentence == message) {
+        let reasons = &mut self.diagnostic.reasons;
+        if reasons.iter().any(|reason| reason.message == message) {
             return;
         }
 
@@ -541,7 +541,7 @@ impl DiagnosticBuilder<'_> {
         lines.sort_unstable();
         lines.dedup();
         reasons.push(Reason {
-            sentence: message,
+            message: message,
             objects,
             lines,
         });

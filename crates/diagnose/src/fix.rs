@@ -44,7 +44,7 @@ pub(crate) fn fixes(index: &Index<'_>, outcome: &Outcome) -> Vec<Fix> {
     if outcome.resolution != Resolution::Never && assumed.proposals().is_empty() {
         return Vec::new();
     }
-    let observed = outcome.observed(index);
+    let observed = outcome.with_manifests(index);
     let observed = observed
         .as_ref()
         .map(|outcome| Context { outcome, ..assumed });
@@ -95,13 +95,13 @@ pub(crate) fn announce_data_loss(
     };
 
     let headlines = volumes.iter().map(|(_, loss)| loss.headline());
-    diagnostic.sentence = join(headlines.chain([diagnostic.sentence.clone()])).unwrap_or_default();
+    diagnostic.headline = join(headlines.chain([diagnostic.headline.clone()])).unwrap_or_default();
     diagnostic.deletes = volumes
         .iter()
-        .filter_map(|(_, loss)| loss.deletes())
+        .filter_map(|(_, loss)| loss.deleted_volume())
         .collect();
     if diagnostic.fixes.first().is_none_or(|fix| fix.harmful) {
-        retain.warn(rebinding());
+        retain.warn(rebind_instructions());
         let fix = Fix {
             manual: true,
             ..context.build_fix(retain)
@@ -134,7 +134,7 @@ pub(crate) fn note_released_volume(
         let claim = claim.name();
         let object = Kind::Pv.object(&volume.meta.name);
         let is_mentioned = diagnostic
-            .because
+            .reasons
             .iter()
             .any(|reason| reason.objects.contains(&object));
         if is_mentioned {
@@ -150,7 +150,7 @@ pub(crate) fn note_released_volume(
         }
         *diagnostic = diagnostic
             .clone()
-            .because(note, &[object], &[lines(&volume.status)]);
+            .with_reason(note, &[object], &[lines(&volume.status)]);
     }
 }
 
@@ -168,7 +168,7 @@ pub(crate) fn retain_command(input: &ObservedState, loss: &Loss) -> Option<Strin
 }
 
 /// Returns the instructions for using a retained PV again.
-pub(crate) fn rebinding() -> Text {
+pub(crate) fn rebind_instructions() -> Text {
     localized!(
         "保持した PV を再バインドするには、その spec.claimRef を削除し、spec.volumeName にその PV を指定した PVC を作成します。",
         "To rebind a retained PV, remove its spec.claimRef and create a PVC that names it in spec.volumeName."
@@ -199,7 +199,7 @@ enum Intent {
 /// A fix that has not been simulated yet.
 #[derive(Clone)]
 struct Plan {
-    sentence: Text,
+    description: Text,
     actions: Vec<Action>,
     /// Preconditions and side effects outside the simulation.
     warnings: Vec<Text>,
@@ -211,7 +211,7 @@ struct Plan {
 impl Plan {
     fn new(description: Text, actions: impl IntoIterator<Item = Action>) -> Plan {
         Plan {
-            sentence: description,
+            description: description,
             actions: actions.into_iter().collect(),
             warnings: Vec::new(),
             intent: Intent::KeepData,
@@ -232,12 +232,12 @@ impl Plan {
         let starts_with_rollout = next
             .actions
             .first()
-            .is_some_and(|first| first.rolls_out().is_some());
+            .is_some_and(|first| first.rollout_target().is_some());
         if self.actions.iter().all(is_repair) && starts_with_rollout {
             return next.then(self);
         }
 
-        self.sentence = self.sentence.then(&next.sentence);
+        self.description = self.description.then(&next.description);
         self.actions.extend(next.actions);
         self.warnings.extend(next.warnings);
         Plan {
@@ -251,7 +251,7 @@ impl Plan {
         // Which stuck pods a template change has to delete depends on the steps before it.
         let essential = other
             .actions
-            .split_inclusive(|action| action.rolls_out().is_some())
+            .split_inclusive(|action| action.rollout_target().is_some())
             .next();
         let rest = other
             .actions
@@ -502,9 +502,9 @@ impl Context<'_> {
             .iter()
             .partition(|loss| loss.kind == LossKind::ConcurrentWriters);
         plan.warnings
-            .splice(..0, other_losses.into_iter().map(Loss::sentence));
+            .splice(..0, other_losses.into_iter().map(Loss::description));
         plan.warnings
-            .extend(writers.into_iter().map(Loss::sentence));
+            .extend(writers.into_iter().map(Loss::description));
         plan.warnings.extend(self.side_effects(&trial));
 
         let delay = plan
@@ -514,7 +514,7 @@ impl Context<'_> {
             .max()
             .unwrap_or(0);
         let mut fix = self.build_fix(plan);
-        fix.deletes = losses.iter().filter_map(Loss::deletes).collect();
+        fix.deletes = losses.iter().filter_map(Loss::deleted_volume).collect();
         fix.deletes.dedup();
         fix.harmful = trial.stuck.is_some() && !trial.stopped.is_empty()
             || losses
@@ -524,7 +524,7 @@ impl Context<'_> {
         if !fix.manual
             && let Eta::Within(earliest, latest) = trial.ready
         {
-            fix.after = Some([earliest.as_secs_ceil(), latest.as_secs_ceil() + delay]);
+            fix.recovery_secs = Some([earliest.as_secs_ceil(), latest.as_secs_ceil() + delay]);
         }
         fix
     }
@@ -587,7 +587,7 @@ impl Context<'_> {
             ));
         }
         Fix {
-            sentence: plan.sentence,
+            description: plan.description,
             commands: script.text.into_iter().collect(),
             risk: join(plan.warnings),
             manual: !script.manual_steps.is_empty(),

@@ -52,9 +52,9 @@ pub(crate) struct Hypothesis {
     pub(crate) timings: Timings,
     /// How many seconds a timer may be ahead of the model, because timers are not visible in any
     /// object.
-    pub(crate) head_start: u64,
+    pub(crate) head_start_secs: u64,
     /// The assumptions that distinguish it from the other hypotheses.
-    pub(crate) assumed: Vec<(Question, bool)>,
+    pub(crate) assumptions: Vec<(Question, bool)>,
     /// A question that was not explored both ways, because there were too many cases to simulate.
     pub(crate) unexplored: Option<Question>,
     /// An inference that all evidence supports, but that the user should verify before acting.
@@ -124,7 +124,7 @@ impl Hypothesis {
             // Queue the opposite answer to each question that came up for the first time.
             let answers: Vec<bool> = builder
                 .hypothesis
-                .assumed
+                .assumptions
                 .iter()
                 .map(|(_, answer)| *answer)
                 .collect();
@@ -137,9 +137,9 @@ impl Hypothesis {
     }
 
     pub(crate) fn answer_to(&self, question: &Question) -> Option<bool> {
-        self.assumed
+        self.assumptions
             .iter()
-            .find(|(assumed, _)| assumed == question)
+            .find(|(assumptions, _)| assumptions == question)
             .map(|(_, answer)| *answer)
     }
 
@@ -187,14 +187,14 @@ impl HypothesisBuilder<'_> {
         if let Some(answer) = self.hypothesis.answer_to(&question) {
             return answer;
         }
-        let asked = self.hypothesis.assumed.len();
+        let asked = self.hypothesis.assumptions.len();
         let answer = self
             .preset_answers
             .get(asked)
             .copied()
             .unwrap_or(default_answer);
         if asked < MAX_QUESTIONS {
-            self.hypothesis.assumed.push((question, answer));
+            self.hypothesis.assumptions.push((question, answer));
         } else {
             self.hypothesis.unexplored = Some(question);
         }

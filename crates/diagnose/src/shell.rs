@@ -31,7 +31,7 @@ pub(crate) fn is_safe(command: &str) -> bool {
 
 /// Returns ` -n shop` if the namespace is known. This includes `default`, which need not be the
 /// namespace of the current context.
-pub(crate) fn in_namespace(namespace: &str) -> String {
+pub(crate) fn namespace_option(namespace: &str) -> String {
     if namespace.is_empty() {
         String::new()
     } else {

@@ -61,10 +61,10 @@ impl Outcome {
 
     /// Simulates the same goal in the cluster as its manifests describe it. Returns `None` if there
     /// are no manifests, or if they lead to a different resolution.
-    pub(crate) fn observed(&self, index: &convert::Index<'_>) -> Option<Outcome> {
-        let (hypothesis, snapshot) = self.hypothesis.observed(index)?;
+    pub(crate) fn with_manifests(&self, index: &convert::Index<'_>) -> Option<Outcome> {
+        let (hypothesis, snapshot) = self.hypothesis.with_manifests(index)?;
         Outcome::simulate(hypothesis, snapshot, self.goal)
-            .filter(|observed| observed.resolution == self.resolution)
+            .filter(|with_manifests| with_manifests.resolution == self.resolution)
     }
 
     fn simulate(
@@ -88,7 +88,9 @@ impl Outcome {
                 (Resolution::Unknown, Some(range))
             }
             Eta::Within(from, to) => {
-                let earliest = from.as_secs_ceil().saturating_sub(hypothesis.head_start);
+                let earliest = from
+                    .as_secs_ceil()
+                    .saturating_sub(hypothesis.head_start_secs);
                 (Resolution::Automatic, Some([earliest, to.as_secs_ceil()]))
             }
         };
@@ -299,7 +301,7 @@ impl Outcome {
                 && self
                     .world
                     .node(*id)
-                    .is_some_and(|node| !node.ready() || node.out_of_service.is_some())
+                    .is_some_and(|node| !node.is_ready() || node.out_of_service.is_some())
         })
     }
 
@@ -387,7 +389,7 @@ impl Diagnosis {
     ) -> Vec<&Question> {
         let mut questions: Vec<&Question> = Vec::new();
         for outcome in &self.outcomes {
-            for (question, _) in &outcome.hypothesis.assumed {
+            for (question, _) in &outcome.hypothesis.assumptions {
                 if !questions.contains(&question) {
                     questions.push(question);
                 }

@@ -47,7 +47,7 @@ pub(crate) fn diagnostics(observed: &ObservedState) -> Vec<Diagnostic> {
         );
         diagnostics.push(
             Diagnostic::new("pods".into(), Resolution::Unknown, Cause::Unknown, summary)
-                .outlook(outlook),
+                .with_outlook(outlook),
         );
     }
 
@@ -203,7 +203,7 @@ fn diagnose_blocked<'s>(
 /// pod's PVCs and PVs.
 fn related_objects(evidence: &Evidence<'_>, pod: &Pod, diagnostic: &Diagnostic) -> Vec<String> {
     let mut objects: Vec<String> = diagnostic
-        .because
+        .reasons
         .iter()
         .flat_map(|reason| &reason.objects)
         .filter(|object| **object != diagnostic.object)
@@ -229,7 +229,7 @@ fn is_covered_by_pod(diagnostic: &Diagnostic, blocked_pods: &[&Pod]) -> bool {
     let mentions = |pod: &Pod| {
         let object = Kind::Pod.object(&pod.meta.name);
         diagnostic
-            .because
+            .reasons
             .iter()
             .any(|reason| reason.objects.contains(&object))
     };

@@ -82,7 +82,7 @@ pub struct WhatIf {
     pub verdict: Verdict,
     /// The verdict and its main reason, in one sentence.
     #[serde(rename = "sentence")]
-    pub sentence: String,
+    pub headline: String,
     /// The PVs that would be deleted, as `pv/NAME`.
     pub deletes: Vec<String>,
     /// One sentence for each loss of data.
@@ -121,7 +121,7 @@ pub struct PodOutcome {
     pub within: Option<[u64; 2]>,
     /// Why it would not, or might not, run.
     #[serde(rename = "because")]
-    pub because: Vec<String>,
+    pub reasons: Vec<String>,
 }
 
 /// Whether a pod runs without manual action, from worst to best.
@@ -220,10 +220,10 @@ fn predict(observed: &ObservedState, action: &Action, lang: Lang) -> Result<What
 fn incomplete_prediction(gaps: &[Gap], lang: Lang) -> WhatIf {
     let gaps: BTreeSet<&Gap> = gaps.iter().collect();
     WhatIf {
-        sentence: incomplete_input_headline().get(lang).into(),
+        headline: incomplete_input_headline().get(lang).into(),
         unknown: gaps
             .iter()
-            .map(|gap| gap.sentence().get(lang).into())
+            .map(|gap| gap.description().get(lang).into())
             .collect(),
         ..WhatIf::default()
     }

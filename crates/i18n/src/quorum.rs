@@ -287,7 +287,7 @@ pub fn single_points(world: &World, lang: Lang) -> Option<String> {
 #[must_use]
 pub fn advice(world: &World, lang: Lang) -> String {
     let placement = world.placement();
-    let kind = if placement.of_kind(DomainKind::Site).is_empty() {
+    let kind = if placement.domains_of_kind(DomainKind::Site).is_empty() {
         DomainKind::Host
     } else {
         DomainKind::Site

@@ -27,7 +27,7 @@ pub struct Transition {
     /// What the object is waiting for and whether it will recover; empty once it is no longer
     /// stuck.
     #[serde(rename = "sentence")]
-    pub sentence: String,
+    pub summary: String,
 }
 
 /// The kind of a [`Transition`].
@@ -65,14 +65,14 @@ impl Tracker {
     ) -> Vec<Transition> {
         let mut previous = std::mem::take(&mut self.objects);
         let mut transitions = Vec::new();
-        let mut emit = |at, kind, (namespace, object), sentence| {
+        let mut emit = |at, kind, (namespace, object), summary| {
             transitions.push(Transition {
                 at,
                 reported_at: now,
                 kind,
                 namespace,
                 object,
-                sentence,
+                summary,
             })
         };
 
@@ -97,7 +97,7 @@ impl Tracker {
                 } else {
                     (tracked.diagnosis_since, TransitionKind::Changed)
                 };
-                let summary = format!("{} {}", diagnostic.sentence, diagnostic.outlook);
+                let summary = format!("{} {}", diagnostic.headline, diagnostic.outlook);
                 emit(at, kind, key.clone(), summary);
                 tracked.reported = Some(diagnosis);
             }

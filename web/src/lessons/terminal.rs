@@ -123,7 +123,7 @@ fn volumes_output(body: &str) -> Result<Option<String>, LinkError> {
         }
         LinkState::Demo(settings, actions) => UserAction::replay(settings, actions),
     };
-    let (world, history) = to_cluster::cluster(&timeline);
+    let (world, history) = to_cluster::convert(&timeline);
     Ok(kubectl_output(&world, &history))
 }
 

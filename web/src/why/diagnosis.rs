@@ -64,7 +64,7 @@ pub(crate) fn DiagnosisView(props: &DiagnosisViewProps) -> Html {
                     onpointerenter={highlight(Some(index)).reform(|_: PointerEvent| ())}
                     onfocus={highlight(Some(index)).reform(|_: FocusEvent| ())}
                 >
-                    <span class="number">{ index + 1 }</span><span>{ &reason.sentence }</span>
+                    <span class="number">{ index + 1 }</span><span>{ &reason.message }</span>
                 </button>
             </li>
         }
@@ -89,7 +89,7 @@ pub(crate) fn DiagnosisView(props: &DiagnosisViewProps) -> Html {
             })
         });
         html! {
-            <FixItem key={format!("{index} {}", fix.sentence)} {lang} fix={fix.clone()} {preview} />
+            <FixItem key={format!("{index} {}", fix.description)} {lang} fix={fix.clone()} {preview} />
         }
     };
     let next_step = |step: &LocalizedNextStep| {
@@ -109,7 +109,7 @@ pub(crate) fn DiagnosisView(props: &DiagnosisViewProps) -> Html {
             data-cause={slug(diagnostic.cause)}
         >
             { headline(diagnostic) }
-            <ol class="causes">{ for diagnostic.because.iter().enumerate().map(cause) }</ol>
+            <ol class="causes">{ for diagnostic.reasons.iter().enumerate().map(cause) }</ol>
             if let Some(pictures) = pictures {
                 <TimelineView
                     {lang}

@@ -11,17 +11,17 @@ pub(super) fn render(
     next_steps: &[LocalizedNextStep],
     lang: Lang,
 ) -> String {
-    let mut text = format!("**{}** {}\n\n", diagnostic.sentence, diagnostic.outlook);
+    let mut text = format!("**{}** {}\n\n", diagnostic.headline, diagnostic.outlook);
     // Writing to a `String` cannot fail.
-    for (index, reason) in diagnostic.because.iter().enumerate() {
-        let _ = writeln!(text, "{}. {}", index + 1, reason.sentence);
+    for (index, reason) in diagnostic.reasons.iter().enumerate() {
+        let _ = writeln!(text, "{}. {}", index + 1, reason.message);
     }
     if !diagnostic.fixes.is_empty() {
         let _ = writeln!(text, "\n{}:\n", Label::Fixes.text(lang));
     }
     for fix in &diagnostic.fixes {
         let duration = fix
-            .after
+            .recovery_secs
             .map(|[_, latest]| format!(" ({})", within(latest, lang)))
             .unwrap_or_default();
         let risk = fix
@@ -29,7 +29,7 @@ pub(super) fn render(
             .as_ref()
             .map(|risk| format!(" {}: {risk}", Label::Risk.text(lang)))
             .unwrap_or_default();
-        let _ = writeln!(text, "- {}{duration}{risk}", fix.sentence);
+        let _ = writeln!(text, "- {}{duration}{risk}", fix.description);
         for command in &fix.commands {
             let _ = writeln!(text, "  ```sh\n  {}\n  ```", command.replace('\n', "\n  "));
         }

@@ -88,7 +88,7 @@ fn quotes(text: &str, diagnostic: &LocalizedDiagnostic) -> Vec<Vec<String>> {
         let redacted = tsunagu_kubectl::redact(line.trim());
         Some(redacted.chars().take(MAX_QUOTED_CHARS).collect())
     };
-    let causes = diagnostic.because.iter().map(|reason| {
+    let causes = diagnostic.reasons.iter().map(|reason| {
         let mut numbers: Vec<u32> = reason
             .lines
             .iter()

@@ -31,7 +31,7 @@ pub fn headline(diagnostic: &LocalizedDiagnostic) -> Html {
     html! {
         <h2 data-role="verdict">
             <Icon {shape} />
-            <span>{ &diagnostic.sentence }{ " " }<em>{ &diagnostic.outlook }</em></span>
+            <span>{ &diagnostic.headline }{ " " }<em>{ &diagnostic.outlook }</em></span>
         </h2>
     }
 }
@@ -40,12 +40,12 @@ pub fn headline(diagnostic: &LocalizedDiagnostic) -> Html {
 pub fn instructions(fix: &LocalizedFix, lang: Lang) -> Html {
     html! {
         <>
-            <strong>{ &fix.sentence }</strong>
+            <strong>{ &fix.description }</strong>
             if let Some(risk) = &fix.risk {
                 <p class="risk"><b>{ Label::Risk.text(lang) }{ ": " }</b><span>{ risk }</span></p>
             }
             { for fix.commands.iter().map(|line| html! { <Command {lang} line={line.clone()} /> }) }
-            if let Some([_, latest]) = fix.after {
+            if let Some([_, latest]) = fix.recovery_secs {
                 <span class="after"><Icon shape={Shape::Clock} />{ within(latest, lang) }</span>
             }
         </>

@@ -73,12 +73,14 @@ pub(crate) fn WaitingObjects(ViewProps { view }: &ViewProps) -> Html {
 
 /// Renders the maximum time until a wait resolves. `watch.js` counts it down.
 fn countdown(diagnostic: &LocalizedDiagnostic, lang: Lang) -> Html {
-    let (value, label) = match (diagnostic.resolution, diagnostic.within) {
+    let (value, label) = match (diagnostic.resolution, diagnostic.recovery_secs) {
         (Resolution::Never, _) => ("∞".into(), Label::Never),
         (_, Some([_, latest])) => (format!("{}:{:02}", latest / 60, latest % 60), Label::AtMost),
         _ => ("?".into(), Label::Unknown),
     };
-    let seconds = diagnostic.within.map(|[_, latest]| latest.to_string());
+    let seconds = diagnostic
+        .recovery_secs
+        .map(|[_, latest]| latest.to_string());
     html! {
         <span class="countdown">
             <strong data-seconds={seconds}>{ value }</strong>
@@ -91,9 +93,9 @@ fn diagnosis(view: &View, diagnostic: &LocalizedDiagnostic) -> Html {
     let lang = view.lang;
     let pictures = tsunagu_diagnose::pictures(&view.snapshot.state, diagnostic);
     let causes = diagnostic
-        .because
+        .reasons
         .iter()
-        .map(|reason| html! { <li>{ &reason.sentence }</li> });
+        .map(|reason| html! { <li>{ &reason.message }</li> });
     let fixes = diagnostic
         .fixes
         .iter()

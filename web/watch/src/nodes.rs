@@ -220,7 +220,7 @@ fn what_if(view: &View, node: &NodeOverview, kind: WhatIfAction) -> Html {
                 <span>
                     <b>{ &pod.namespace }{ "/" }{ &pod.pod }</b>
                     { " " }
-                    { pod.because.join(" ") }
+                    { pod.reasons.join(" ") }
                 </span>
             </li>
         }
@@ -240,7 +240,7 @@ fn what_if(view: &View, node: &NodeOverview, kind: WhatIfAction) -> Html {
 
     html! {
         <div class="outcome" data-role="what-if">
-            <h3>{ &report.sentence }</h3>
+            <h3>{ &report.headline }</h3>
             <ul>
                 { finding("never", Label::DataLoss, &report.data_loss) }
                 { finding("never", Label::Blocked, &report.blockers) }

@@ -26,21 +26,21 @@ const ZONE: &str = "topology.kubernetes.io/zone";
 /// The namespace of one test and its two nodes.
 struct TestEnv {
     name: String,
-    a: String,
-    b: String,
+    node_a: String,
+    node_b: String,
 }
 
 impl TestEnv {
     fn new(name: &str) -> TestEnv {
         let name = name.replace('_', "-");
         let env = TestEnv {
-            a: format!("{name}-a"),
-            b: format!("{name}-b"),
+            node_a: format!("{name}-a"),
+            node_b: format!("{name}-b"),
             name,
         };
         LAB.kubectl(&format!("create namespace {}", env.name))
             .unwrap();
-        for node in [&env.a, &env.b] {
+        for node in [&env.node_a, &env.node_b] {
             LAB.add_node(node, &env.name).unwrap();
         }
         env.wait_for("get serviceaccount", "default");
@@ -67,7 +67,7 @@ impl TestEnv {
         LAB.apply(&manifest.to_string()).unwrap();
     }
 
-    fn claim(&self, name: &str, overrides: Value) {
+    fn apply_claim(&self, name: &str, overrides: Value) {
         self.apply(
             "v1",
             "PersistentVolumeClaim",
@@ -78,10 +78,10 @@ impl TestEnv {
 
     /// Builds a pod spec that tolerates an unreachable node for only 5 seconds, so that no test
     /// waits five minutes.
-    fn pod_spec(&self, claim: Option<&str>, overrides: Value) -> Value {
-        let volumes: Vec<_> = claim
+    fn pod_spec(&self, apply_claim: Option<&str>, overrides: Value) -> Value {
+        let volumes: Vec<_> = apply_claim
             .iter()
-            .map(|claim| json!({"name": "data", "persistentVolumeClaim": {"claimName": claim}}))
+            .map(|apply_claim| json!({"name": "data", "persistentVolumeClaim": {"claimName": apply_claim}}))
             .collect();
         let spec = json!({
             "nodeSelector": {ZONE: self.name},
@@ -92,27 +92,31 @@ impl TestEnv {
         merged(spec, overrides)
     }
 
-    fn pod(&self, name: &str, claim: &str, overrides: Value) {
-        self.apply("v1", "Pod", name, self.pod_spec(Some(claim), overrides));
+    fn create_pod(&self, name: &str, apply_claim: &str, overrides: Value) {
+        self.apply(
+            "v1",
+            "Pod",
+            name,
+            self.pod_spec(Some(apply_claim), overrides),
+        );
     }
 
     /// Creates a workload with at most one pod per node and a PVC named after it, and waits until
     /// its first pod is ready.
-    fn workload(&self, kind: &str, name: &str, claim: Value, pod: Value) {
+    fn create_workload(&self, kind: &str, name: &str, apply_claim: Value, create_pod: Value) {
         let selector = json!({"matchLabels": {"app": name}});
         let anti_affinity =
             json!([{"topologyKey": "kubernetes.io/hostname", "labelSelector": selector}]);
-        let pod = merged(
+        let create_pod = merged(
             json!({"affinity": {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": anti_affinity}}}),
-            pod,
+            create_pod,
         );
-        let pod = self.pod_spec((kind == "Deployment").then_some(name), pod);
-        let mut spec = json!({"selector": selector, "template": {"metadata": {"labels": {"app": name}}, "spec": pod}});
+        let create_pod = self.pod_spec((kind == "Deployment").then_some(name), create_pod);
+        let mut spec = json!({"selector": selector, "template": {"metadata": {"labels": {"app": name}}, "spec": create_pod}});
         match kind {
-            "Deployment" => self.claim(name, claim),
+            "Deployment" => self.apply_claim(name, apply_claim),
             _ => {
-                spec["volumeClaimTemplates"] =
-                    json!([{"metadata": {"name": "data"}, "spec": merged(claim_spec(), claim)}])
+                spec["volumeClaimTemplates"] = json!([{"metadata": {"name": "data"}, "spec": merged(claim_spec(), apply_claim)}])
             }
         }
         self.apply("apps/v1", kind, name, spec);
@@ -120,10 +124,10 @@ impl TestEnv {
     }
 
     /// Runs `create` with `node_b` cordoned, so that new pods are scheduled on `node_a`.
-    fn on_a(&self, create: impl FnOnce()) {
-        self.kubectl(&format!("cordon {}", self.b));
+    fn on_node_a(&self, create: impl FnOnce()) {
+        self.kubectl(&format!("cordon {}", self.node_b));
         create();
-        self.kubectl(&format!("uncordon {}", self.b));
+        self.kubectl(&format!("uncordon {}", self.node_b));
     }
 
     /// Runs the binary with `--json` in the namespace of the test, and parses its output.
@@ -147,7 +151,7 @@ fn claim_spec() -> Value {
 }
 
 /// Returns the overrides for a ReadWriteMany PVC.
-fn shared() -> Value {
+fn shared_claim() -> Value {
     json!({"storageClassName": "share", "accessModes": ["ReadWriteMany"]})
 }
 

@@ -50,7 +50,7 @@ impl Drop for KillOnDrop {
 #[ignore = "needs a control plane"]
 fn recovery_during_a_disconnect_is_reported_and_saved() {
     let env = TestEnv::new("watched");
-    env.workload("Deployment", "web", Null, Null);
+    env.create_workload("Deployment", "web", Null, Null);
     let [kubeconfig, log, saved] =
         ["relayed", "watch.log", "saved.jsonl"].map(|name| LAB.kubeconfig().with_file_name(name));
     let server = env

@@ -1,7 +1,7 @@
 //! Predicts each action with `what-if` and then performs it. With `--nocapture`, prints the rows of
 //! the table in `docs/watch.md`.
 
-use crate::{LAB, TestEnv, eventually, on_node, shared, support};
+use crate::{LAB, TestEnv, eventually, on_node, shared_claim, support};
 use serde_json::Value::Null;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -100,13 +100,13 @@ impl TestEnv {
 #[ignore = "needs a control plane"]
 fn drain() {
     let env = TestEnv::new("drain");
-    env.on_a(|| {
-        env.claim("bare", Null);
-        env.pod("bare", "bare", Null);
-        env.workload("Deployment", "web", Null, Null);
-        env.workload("StatefulSet", "db", Null, Null);
+    env.on_node_a(|| {
+        env.apply_claim("bare", Null);
+        env.create_pod("bare", "bare", Null);
+        env.create_workload("Deployment", "web", Null, Null);
+        env.create_workload("StatefulSet", "db", Null, Null);
     });
-    env.workload("Deployment", "pinned", Null, on_node(&env.a));
+    env.create_workload("Deployment", "pinned", Null, on_node(&env.node_a));
     env.compare(
         "drain drain-a --force",
         &["bare never", "pinned never", "db yes", "web yes"],
@@ -120,7 +120,7 @@ fn drain() {
 #[ignore = "needs a control plane"]
 fn cordon_and_delete() {
     let env = TestEnv::new("cordon");
-    env.on_a(|| env.workload("StatefulSet", "db", Null, Null));
+    env.on_node_a(|| env.create_workload("StatefulSet", "db", Null, Null));
     env.kubectl("taint node cordon-b dedicated=batch:NoSchedule");
     env.compare("delete pod/db-0", &["db yes"], || {
         _ = env.kubectl("delete pod db-0")
@@ -141,8 +141,8 @@ fn cordon_and_delete() {
 #[ignore = "needs a control plane"]
 fn scale() {
     let env = TestEnv::new("scale");
-    env.workload("Deployment", "web", Null, Null);
-    env.workload("StatefulSet", "db", Null, Null);
+    env.create_workload("Deployment", "web", Null, Null);
+    env.create_workload("StatefulSet", "db", Null, Null);
     for (verb, expected) in [
         ("scale statefulset/db --replicas=2", "db yes"),
         ("scale deployment/web --replicas=2", "web never"),
@@ -155,15 +155,15 @@ fn scale() {
 #[ignore = "needs a control plane"]
 fn slow_lose_a_node() {
     let env = TestEnv::new("lose");
-    env.on_a(|| {
-        env.workload("Deployment", "web", Null, Null);
-        env.workload("Deployment", "files", shared(), Null);
-        env.workload("StatefulSet", "db", Null, Null);
+    env.on_node_a(|| {
+        env.create_workload("Deployment", "web", Null, Null);
+        env.create_workload("Deployment", "files", shared_claim(), Null);
+        env.create_workload("StatefulSet", "db", Null, Null);
     });
     env.compare(
         "lose lose-a",
         &["db never", "web never", "files yes"],
-        || LAB.set_power(&env.a, Power::Off).unwrap(),
+        || LAB.set_power(&env.node_a, Power::Off).unwrap(),
     );
 }
 
@@ -173,12 +173,12 @@ fn slow_lose_a_zone() {
     let env = TestEnv::new("east");
     env.kubectl("label node east-a east-b pool=wide");
     let wide = || json!({"nodeSelector": {"pool": "wide"}});
-    env.workload("Deployment", "web", Null, wide());
-    env.workload("Deployment", "files", shared(), wide());
+    env.create_workload("Deployment", "web", Null, wide());
+    env.create_workload("Deployment", "files", shared_claim(), wide());
     LAB.add_node("west-a", "west").unwrap();
     env.kubectl("label node west-a pool=wide");
     env.compare("lose zone east", &["web never", "files yes"], || {
-        [&env.a, &env.b]
+        [&env.node_a, &env.node_b]
             .into_iter()
             .for_each(|node| LAB.set_power(node, Power::Off).unwrap());
     });

@@ -1,7 +1,7 @@
 //! Sets up each kind of problem and diagnoses it both as an admin and with the permissions of a
 //! single namespace.
 
-use crate::{LAB, TestEnv, eventually, merged, on_node, shared, support};
+use crate::{LAB, TestEnv, eventually, merged, on_node, shared_claim, support};
 use serde_json::Value::Null;
 use serde_json::{Value, json};
 use tsunagu_lab::{Call, Power};
@@ -46,8 +46,8 @@ impl TestEnv {
 
     /// Creates a pod and a PVC with the same name.
     fn create_pod_with_claim(&self, name: &str, claim: Value, pod: Value) {
-        self.claim(name, claim);
-        self.pod(name, name, pod);
+        self.apply_claim(name, claim);
+        self.create_pod(name, name, pod);
     }
 
     fn wait_until_running(&self, pod: &str) {
@@ -64,7 +64,7 @@ impl TestEnv {
 #[ignore = "needs a control plane"]
 fn volume_held_by_another_pod() {
     let env = TestEnv::new("held");
-    env.workload("Deployment", "web", Null, Null);
+    env.create_workload("Deployment", "web", Null, Null);
     env.assert_diagnosis("", "healthy healthy");
     env.kubectl("set image deployment/web app=app:2");
     env.wait_for_event("Multi-Attach");
@@ -89,16 +89,16 @@ fn access_modes() {
     let env = TestEnv::new("modes");
     let single = json!({"accessModes": ["ReadWriteOncePod"]});
     let cases = [
-        ("once", Null, &env.a, "healthy healthy"),
-        ("many", shared(), &env.b, "healthy healthy"),
-        ("single", single, &env.a, "never rwop"),
+        ("once", Null, &env.node_a, "healthy healthy"),
+        ("many", shared_claim(), &env.node_b, "healthy healthy"),
+        ("single", single, &env.node_a, "never rwop"),
     ];
     for (name, claim, ..) in &cases {
-        env.create_pod_with_claim(name, claim.clone(), on_node(&env.a));
+        env.create_pod_with_claim(name, claim.clone(), on_node(&env.node_a));
     }
     for (name, _, node, expected) in cases {
         env.wait_until_running(name);
-        env.pod(&format!("{name}-too"), name, on_node(node));
+        env.create_pod(&format!("{name}-too"), name, on_node(node));
         env.assert_diagnosis(&format!("pod/{name}-too"), expected);
     }
 }
@@ -107,8 +107,8 @@ fn access_modes() {
 #[ignore = "needs a control plane"]
 fn slow_node_shutdown() {
     let env = TestEnv::new("dead");
-    env.on_a(|| env.workload("StatefulSet", "db", Null, Null));
-    LAB.set_power(&env.a, Power::Off).unwrap();
+    env.on_node_a(|| env.create_workload("StatefulSet", "db", Null, Null));
+    LAB.set_power(&env.node_a, Power::Off).unwrap();
     env.wait_for("get pod db-0", "Terminating");
     env.assert_diagnosis("pod/db-0", "never node-dead");
     env.kubectl("delete pod db-0 --force --grace-period=0");
@@ -116,7 +116,7 @@ fn slow_node_shutdown() {
     env.assert_diagnosis("pod/db-0", "itself force-detach-wait");
     env.kubectl(&format!(
         "taint node {} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute",
-        env.a
+        env.node_a
     ));
     env.assert_diagnosis("pod/db-0", "healthy healthy");
 }
@@ -125,9 +125,9 @@ fn slow_node_shutdown() {
 #[ignore = "needs a control plane"]
 fn slow_node_deletion() {
     let env = TestEnv::new("gone");
-    env.on_a(|| env.workload("Deployment", "web", Null, Null));
-    LAB.set_power(&env.a, Power::Off).unwrap();
-    env.kubectl(&format!("delete node {}", env.a));
+    env.on_node_a(|| env.create_workload("Deployment", "web", Null, Null));
+    LAB.set_power(&env.node_a, Power::Off).unwrap();
+    env.kubectl(&format!("delete node {}", env.node_a));
     env.wait_for_event("Multi-Attach");
     env.assert_diagnosis("", "itself force-detach-wait");
 }
@@ -150,7 +150,7 @@ fn unbound_claims() {
         (
             "named",
             Null,
-            json!({"nodeName": env.a}),
+            json!({"nodeName": env.node_a}),
             "never node-name-set",
         ),
         (
@@ -169,8 +169,8 @@ fn unbound_claims() {
     for (name, claim, pod, _) in &cases {
         env.create_pod_with_claim(name, claim.clone(), pod.clone());
     }
-    env.pod("missing", "nothing", Null);
-    env.claim("idle", Null);
+    env.create_pod("missing", "nothing", Null);
+    env.apply_claim("idle", Null);
     env.assert_diagnosis("pod/missing", "never claim-missing");
     env.assert_diagnosis("pvc/idle", "healthy waits-for-first-consumer");
     for (name, .., expected) in &cases {
@@ -186,12 +186,12 @@ fn unbound_claims() {
     let csi = json!({"driver": "disk.csi.example", "volumeHandle": "archive"});
     let volume = json!({"capacity": {"storage": "5Gi"}, "accessModes": ["ReadWriteOnce"], "storageClassName": "manual", "csi": csi});
     env.apply("v1", "PersistentVolume", "archive", volume);
-    env.claim("large", static_claim("10Gi"));
+    env.apply_claim("large", static_claim("10Gi"));
     env.assert_diagnosis("pvc/large", "never no-matching-volume");
-    env.claim("small", static_claim("1Gi"));
+    env.apply_claim("small", static_claim("1Gi"));
     env.assert_diagnosis("pvc/small", "healthy healthy");
     env.kubectl("delete pvc small");
-    env.claim(
+    env.apply_claim(
         "small",
         merged(static_claim("1Gi"), json!({"volumeName": "archive"})),
     );
@@ -229,9 +229,9 @@ fn driver_errors() {
         ),
     ];
     for (name, call, error, _) in cases {
-        env.claim(name, Null);
+        env.apply_claim(name, Null);
         env.inject_failure(call, name, error);
-        env.pod(name, name, Null);
+        env.create_pod(name, name, Null);
     }
     for (name, .., expected) in &cases {
         env.assert_diagnosis(&format!("pod/{name}"), expected);
@@ -244,13 +244,13 @@ fn slow_detach_and_unmount_failures() {
     let env = TestEnv::new("kept");
     let cases = [("detach", Call::Detach), ("unmount", Call::Unmount)];
     for (name, _) in &cases {
-        env.create_pod_with_claim(name, Null, on_node(&env.a));
+        env.create_pod_with_claim(name, Null, on_node(&env.node_a));
     }
     for (name, call) in cases {
         env.wait_until_running(name);
         env.inject_failure(call, name, "Internal: the device is busy");
         env.kubectl(&format!("delete pod {name} --wait=false"));
-        env.pod(&format!("{name}-next"), name, on_node(&env.b));
+        env.create_pod(&format!("{name}-next"), name, on_node(&env.node_b));
     }
     for (name, _) in &cases {
         env.assert_diagnosis(&format!("pod/{name}-next"), "never detach-failed");
@@ -263,7 +263,7 @@ fn limits_zones_expansion_and_deletion() {
     let env = TestEnv::new("bound");
     let few = || json!({"storageClassName": "disk-few"});
     for name in ["one", "two"] {
-        env.create_pod_with_claim(name, few(), on_node(&env.a));
+        env.create_pod_with_claim(name, few(), on_node(&env.node_a));
     }
     for name in ["three", "four"] {
         env.create_pod_with_claim(name, Null, Null);
@@ -271,15 +271,15 @@ fn limits_zones_expansion_and_deletion() {
     for name in ["one", "two", "three", "four"] {
         env.wait_until_running(name);
     }
-    env.create_pod_with_claim("more", few(), on_node(&env.a));
+    env.create_pod_with_claim("more", few(), on_node(&env.node_a));
     env.assert_diagnosis("pod/more", "never too-many-volumes");
-    env.pod("far", "two", on_node("node-c"));
+    env.create_pod("far", "two", on_node("node-c"));
     env.assert_diagnosis("pod/far", "never zone-conflict");
     env.kubectl("delete pvc one --wait=false");
     env.assert_diagnosis("pvc/one", "never in-use-protection");
 
     env.kubectl("delete pod three four");
-    env.claim(
+    env.apply_claim(
         "three",
         json!({"resources": {"requests": {"storage": "20Gi"}}}),
     );

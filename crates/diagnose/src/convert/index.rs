@@ -216,7 +216,7 @@ impl<'s> Index<'s> {
     }
 
     /// Returns when the last pod that used a VolumeAttachment was observed to be deleted.
-    pub(crate) fn released(&self, attachment: &Attachment) -> Option<When> {
+    pub(crate) fn released_at(&self, attachment: &Attachment) -> Option<When> {
         let volume = text(&attachment.volume)?;
         let node = text(&attachment.node)?;
         self.observed

@@ -33,13 +33,13 @@ impl ObjectRef {
     }
 
     /// Looks up the object as a pod in a simulated cluster.
-    pub(crate) fn pod(&self, world: &World) -> Option<PodId> {
+    pub(crate) fn find_pod(&self, world: &World) -> Option<PodId> {
         self.model_name()
             .and_then(|(namespace, name)| world.pod_named(&namespace, &name))
     }
 
     /// Looks up the object as a PVC in a simulated cluster.
-    pub(crate) fn claim(&self, world: &World) -> Option<ClaimId> {
+    pub(crate) fn find_claim(&self, world: &World) -> Option<ClaimId> {
         self.model_name()
             .and_then(|(namespace, name)| world.claim_named(&namespace, &name))
     }
@@ -212,7 +212,7 @@ impl Action {
     }
 
     /// Returns the workload whose pods this step replaces through a rollout.
-    pub(crate) fn rolls_out(&self) -> Option<&ObjectRef> {
+    pub(crate) fn rollout_target(&self) -> Option<&ObjectRef> {
         match self {
             Action::EditTemplate(workload, _)
             | Action::UseRecreateStrategy(workload)
@@ -227,7 +227,7 @@ impl Action {
             Action::Scale(workload, _)
             | Action::RetainClaims(workload)
             | Action::SetTemplateClass { workload, .. } => Some(&workload.object),
-            _ => self.rolls_out(),
+            _ => self.rollout_target(),
         }
     }
 
@@ -242,7 +242,7 @@ impl Action {
     }
 
     /// Returns the node on which this step lets Terminating pods finish.
-    pub(crate) fn clears_node(&self) -> Option<&str> {
+    pub(crate) fn cleared_node(&self) -> Option<&str> {
         match self {
             Action::TaintOutOfService(node) | Action::RestartNode(node) => Some(node),
             _ => None,
@@ -264,7 +264,7 @@ impl Action {
                 owner.is_some_and(|(kind, name)| kind == workload.kind && is_same(workload, &name))
             }
             action => action
-                .clears_node()
+                .cleared_node()
                 .is_some_and(|node| text(&pod.node).is_none_or(|pod_node| pod_node == node)),
         }
     }

@@ -9,8 +9,8 @@ use tsunagu_kubectl::Lines;
 impl Diagnostic {
     /// Sets the range, in seconds, in which the problem resolves on its own, and a matching
     /// outlook.
-    pub(crate) fn within(mut self, earliest: u64, latest: u64) -> Diagnostic {
-        self.within = Some([earliest, latest]);
+    pub(crate) fn with_recovery_time(mut self, earliest: u64, latest: u64) -> Diagnostic {
+        self.recovery_secs = Some([earliest, latest]);
         let ja = format_time_range(earliest, latest, Lang::Ja);
         let en = format_time_range(earliest, latest, Lang::En);
         self.outlook = localized!(
@@ -21,20 +21,20 @@ impl Diagnostic {
     }
 
     /// Replaces the default outlook.
-    pub(crate) fn outlook(mut self, outlook: Text) -> Diagnostic {
-        self.outlook = outlook;
+    pub(crate) fn with_outlook(mut self, with_outlook: Text) -> Diagnostic {
+        self.outlook = with_outlook;
         self
     }
 
     /// Appends a step to the causal chain.
-    pub(crate) fn because(
+    pub(crate) fn with_reason(
         mut self,
         message: Text,
         objects: &[String],
         lines: &[Lines],
     ) -> Diagnostic {
-        self.because.push(Reason {
-            sentence: message,
+        self.reasons.push(Reason {
+            message: message,
             objects: objects.to_vec(),
             lines: lines.to_vec(),
         });
@@ -42,7 +42,7 @@ impl Diagnostic {
     }
 
     /// Adds a manual fix that the cluster model cannot simulate, so it has no recovery time.
-    pub(crate) fn advice(
+    pub(crate) fn with_manual_fix(
         mut self,
         description: Text,
         commands: &[String],
@@ -54,7 +54,7 @@ impl Diagnostic {
             Vec::new()
         };
         self.fixes.push(Fix {
-            sentence: description,
+            description: description,
             commands,
             risk,
             manual: true,
@@ -64,7 +64,7 @@ impl Diagnostic {
     }
 
     /// Adds a next step, unless its command is not safe to run.
-    pub(crate) fn next_steps(mut self, command: String, topic: Text) -> Diagnostic {
+    pub(crate) fn with_next_step(mut self, command: String, topic: Text) -> Diagnostic {
         self.next_steps.extend(NextStep::new(&command, topic));
         self
     }

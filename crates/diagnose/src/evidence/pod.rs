@@ -54,7 +54,7 @@ impl<'s> Evidence<'s> {
     }
 
     fn lifecycle_from_events(&self, pod: &Pod) -> PodLifecycle {
-        let last = self.newest(pod, |event| {
+        let last = self.latest_event_matching(pod, |event| {
             matches!(
                 event.message.kind,
                 MessageKind::Started
@@ -104,8 +104,8 @@ impl<'s> Evidence<'s> {
                         )
                 };
                 match (
-                    self.newest(pod, is_claim_error),
-                    self.newest(pod, implies_scheduled),
+                    self.latest_event_matching(pod, is_claim_error),
+                    self.latest_event_matching(pod, implies_scheduled),
                 ) {
                     (_, Some(_)) => PodLifecycle::Scheduled,
                     (Some(_), None) => PodLifecycle::Unscheduled,
@@ -163,8 +163,8 @@ impl<'s> Evidence<'s> {
 
     /// Returns an event that shows that a pod's volumes are mounted. The sandbox is created and
     /// images are pulled only after that.
-    pub(crate) fn mounted(&self, pod: &Pod) -> Option<&'s Event> {
-        self.newest(pod, |event| {
+    pub(crate) fn mount_evidence(&self, pod: &Pod) -> Option<&'s Event> {
+        self.latest_event_matching(pod, |event| {
             matches!(event.reason.as_str(), "Pulling" | "Pulled")
                 || event.message.kind == MessageKind::SandboxFailed
         })
@@ -172,7 +172,7 @@ impl<'s> Evidence<'s> {
 
     /// Returns the latest unresolved error for each volume of a scheduled pod, newest first.
     pub(crate) fn volume_errors(&self, pod: &Pod) -> Vec<&'s Event> {
-        let mounted = self.mounted(pod);
+        let mount_evidence = self.mount_evidence(pod);
         let mut latest: BTreeMap<Option<&str>, &Event> = BTreeMap::new();
         for event in self.events_of(pod) {
             let kind = event.message.kind;
@@ -181,8 +181,8 @@ impl<'s> Evidence<'s> {
                     kind,
                     MessageKind::Attached | MessageKind::AttachFailed | MessageKind::MountFailed
                 );
-            let is_unresolved =
-                about_volume && mounted.is_none_or(|mounted| !event.is_older_than(mounted));
+            let is_unresolved = about_volume
+                && mount_evidence.is_none_or(|mount_evidence| !event.is_older_than(mount_evidence));
             if kind == MessageKind::ConfigMissing || is_unresolved {
                 // On a tie, prefer the event of the later step.
                 let step = |event: &Event| {
@@ -290,7 +290,7 @@ impl<'s> Evidence<'s> {
             })
             .peekable();
         if others.peek().is_none() {
-            let attaching = self.newest(pod, |event| {
+            let attaching = self.latest_event_matching(pod, |event| {
                 event.message.kind.is_multi_attach()
                     || event.message.kind == MessageKind::AttachFailed
             });

@@ -481,7 +481,7 @@ impl DiagnosticBuilder<'_> {
             {
                 self.diagnostic.resolution = Resolution::Healthy;
                 let note = localized!("これは正常な動作です。", "This is expected.");
-                self.diagnostic.sentence = self.diagnostic.sentence.clone().and(&note);
+                self.diagnostic.headline = self.diagnostic.headline.clone().and(&note);
             }
         }
     }

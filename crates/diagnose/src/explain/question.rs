@@ -2,14 +2,14 @@
 
 use crate::diagnostic::NextStep;
 use crate::hypothesis::Question;
-use crate::shell::{in_namespace, is_safe};
+use crate::shell::{is_safe, namespace_option};
 use crate::text::{Text, format_object, localized};
 use tsunagu_kubectl::observed::Kind;
 use tsunagu_kubectl::placeholder;
 
 impl Question {
     /// Returns the question as a clause, such as "whether node-a is currently Ready".
-    pub(crate) fn whether(&self) -> Text {
+    pub(crate) fn to_clause(&self) -> Text {
         match self {
             Self::NodeReachable(node) if node == placeholder::LOST_NODE => localized!(
                 "taint のあるノードが、現在は Ready に戻っているか",
@@ -168,7 +168,7 @@ pub(crate) fn next_step(questions: &[&Question], namespace: &str) -> Option<Next
     if matches!(questions[0], Question::ClaimExists(_)) {
         command += " -A";
     } else if has(Kind::Pod) || has(Kind::Pvc) {
-        command += &in_namespace(namespace);
+        command += &namespace_option(namespace);
     }
     if verb == "get" && has(Kind::Pod) {
         command += " -o wide";
@@ -177,7 +177,7 @@ pub(crate) fn next_step(questions: &[&Question], namespace: &str) -> Option<Next
     let (ja, en): (Vec<_>, Vec<_>) = answered
         .iter()
         .take(2)
-        .map(|question| question.whether())
+        .map(|question| question.to_clause())
         .map(|text| (text.ja, text.en))
         .unzip();
     is_safe(&command).then(|| NextStep {

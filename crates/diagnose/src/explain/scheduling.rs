@@ -34,7 +34,7 @@ impl<'a> DiagnosticBuilder<'a> {
             Rule::UnboundImmediateClaim | Rule::VolumesPending | Rule::ClaimUnbound => {
                 let claim = self.find_claim(pod, |claim| claim.status.is(ClaimStatus::Pending));
                 let claim_name = claim.name();
-                self.diagnostic.sentence = localized!(
+                self.diagnostic.headline = localized!(
                     "{name} は、PVC {claim_name} がバインドされるのを待っています。",
                     "Pod {name} is waiting for PVC {claim_name}, which is not bound yet."
                 );

@@ -99,7 +99,9 @@ impl<'a> Context<'a> {
             Rule::WaitForFirstConsumer | Rule::FileSystemResizePending => {
                 let plan = match self.consumers(claim).next() {
                     Some(pod) if pod.node_name().is_none() => return None,
-                    Some(pod) => self.remove_node_name(ObjectRef::from_object(pod).pod(world)?),
+                    Some(pod) => {
+                        self.remove_node_name(ObjectRef::from_object(pod).find_pod(world)?)
+                    }
                     None => start_consumer(claim, spec),
                 };
                 plans.extend(plan);
@@ -253,7 +255,7 @@ impl<'a> Context<'a> {
         let world = self.outcome.forecast.world();
         let consumer = self.template_consumer(claim)?;
         let workload = self.workload(consumer)?;
-        let id = workload.pod.pod(world)?;
+        let id = workload.pod.find_pod(world)?;
         let set = workload.object.name.clone();
         let templates = &world
             .workload(world.pod(id)?.owner?.workload)?
@@ -288,7 +290,7 @@ impl<'a> Context<'a> {
                 index,
                 class: class.into(),
             });
-            plan.sentence = plan.sentence.and(&localized!(
+            plan.description = plan.description.and(&localized!(
                 "volumeClaimTemplates は変更できないため、statefulset/{set} も再作成します(--cascade=orphan により、実行中の Pod は残ります)。",
                 "Because volumeClaimTemplates are immutable, also recreate statefulset/{set} (--cascade=orphan keeps its pods running)."
             ));
@@ -353,7 +355,7 @@ impl<'a> Context<'a> {
             "If the backing volume still exists, recreate its PV with the same name."
         );
         plans.push(Plan {
-            sentence: description,
+            description: description,
             ..create_volume(spec)?
         });
         let mut plan = self.reprovision(
@@ -412,12 +414,12 @@ impl<'a> Context<'a> {
         let holder_ids = || {
             holders
                 .iter()
-                .filter_map(|pod| ObjectRef::from_object(*pod).pod(world))
+                .filter_map(|pod| ObjectRef::from_object(*pod).find_pod(world))
         };
         let is_unreachable = |id: &NodeId| {
             world
                 .node(*id)
-                .is_some_and(|node| !node.ready() && node.removed_at.is_none())
+                .is_some_and(|node| !node.is_ready() && node.removed_at.is_none())
         };
         let unreachable_node = holder_ids()
             .filter_map(|id| world.pod(id)?.node_id())
@@ -528,7 +530,7 @@ impl<'a> Context<'a> {
                 .into_iter()
                 .chain(create.map(Action::without_command));
             return Some(Plan {
-                warnings: vec![super::rebinding()],
+                warnings: vec![super::rebind_instructions()],
                 ..Plan::new(description, actions)
             });
         }
@@ -539,7 +541,7 @@ impl<'a> Context<'a> {
         if self.cluster().volumes.get("", &volume).is_none() {
             let manual_steps = create.map(Action::without_command);
             return Some(Plan {
-                warnings: vec![super::rebinding()],
+                warnings: vec![super::rebind_instructions()],
                 ..Plan::new(description, manual_steps)
             });
         }

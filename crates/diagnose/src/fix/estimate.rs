@@ -11,7 +11,7 @@ use crate::text::localized;
 
 /// Removes the duration of a fix that depends on something unmodeled, and says why.
 pub(super) fn qualify_fix(index: &Index<'_>, outcome: &Outcome, fix: &mut Fix) {
-    if fix.after.is_none() {
+    if fix.recovery_secs.is_none() {
         return;
     }
     let Some(gap) = gaps(index, outcome, &fix.actions).into_iter().next() else {
@@ -21,8 +21,13 @@ pub(super) fn qualify_fix(index: &Index<'_>, outcome: &Outcome, fix: &mut Fix) {
         "Pod が起動するかどうかは確認できていません。",
         "It was not possible to verify that the pod will start after this fix."
     );
-    fix.after = None;
-    fix.risk = join(fix.risk.take().into_iter().chain([caveat, gap.sentence()]));
+    fix.recovery_secs = None;
+    fix.risk = join(
+        fix.risk
+            .take()
+            .into_iter()
+            .chain([caveat, gap.description()]),
+    );
 }
 
 /// Turns "resolves on its own" into "unknown" if a manifest has something unmodeled that could
@@ -39,12 +44,12 @@ pub(crate) fn qualify_recovery(index: &Index<'_>, outcome: &Outcome, diagnostic:
     };
 
     diagnostic.resolution = Resolution::Unknown;
-    diagnostic.within = None;
+    diagnostic.recovery_secs = None;
     diagnostic.outlook = localized!(
         "自動的に解消するかどうかは判定できません。",
         "It is not possible to determine whether this will resolve on its own."
     )
-    .and(&gap.sentence());
+    .and(&gap.description());
     if diagnostic.cause == Cause::SlowButNormal {
         diagnostic.cause = Cause::Unknown;
     }

@@ -147,12 +147,12 @@ impl Context<'_> {
     fn roll_out(&self, id: PodId, change: Action) -> Vec<Action> {
         let world = &self.outcome.world;
         let stateful = change
-            .rolls_out()
+            .rollout_target()
             .is_some_and(|workload| workload.kind == Kind::StatefulSet);
         let is_stuck = |pod: &ObjectRef| {
             stateful
                 && pod
-                    .pod(world)
+                    .find_pod(world)
                     .and_then(|id| world.pod(id))
                     .is_some_and(|pod| pod.phase == PodPhase::Pending)
         };
@@ -655,7 +655,7 @@ impl Context<'_> {
     fn restore_node(&self, blocker: &Blocker, id: NodeId) -> Option<Plan> {
         let state = self.outcome.world.node(id)?;
         let node = self.outcome.node(id).meta.name;
-        if !state.ready() {
+        if !state.is_ready() {
             Some(restart_node(&node))
         } else if state.out_of_service.is_some() {
             Some(remove_taint(&node, Taint::OUT_OF_SERVICE))

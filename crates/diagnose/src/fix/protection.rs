@@ -5,7 +5,7 @@
 use super::simulation::{Simulation, losses_between};
 use super::{Context, Intent, Plan, script};
 use crate::diagnostic::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, VolumeRef};
-use crate::shell::{cluster_options, in_namespace, is_plain};
+use crate::shell::{cluster_options, is_plain, namespace_option};
 use crate::simulation::data_loss::Loss;
 use crate::text::{Text, format_list, localized};
 use std::cell::LazyCell;
@@ -58,7 +58,7 @@ impl Context<'_> {
         let released =
             !changes_retention && deleted.iter().any(|(_, loss)| !plan.reserves(&loss.volume));
         if released || plan.intent != Intent::KeepData && !losses_between(before, &end).is_empty() {
-            plan.warn(super::rebinding());
+            plan.warn(super::rebind_instructions());
         }
         let retain = [
             self.retain_possibly_owned(&end, &deleted),
@@ -213,10 +213,10 @@ impl Context<'_> {
         let whole_node = plan
             .actions
             .iter()
-            .any(|action| action.clears_node().is_some());
+            .any(|action| action.cleared_node().is_some());
         let scope = match terminated {
             _ if whole_node && (input.scope.is_some() || !input.lists(Kind::Pvc)) => " -A".into(),
-            Some(pod) if is_plain(&pod.meta.namespace) => in_namespace(&pod.meta.namespace),
+            Some(pod) if is_plain(&pod.meta.namespace) => namespace_option(&pod.meta.namespace),
             Some(_) => String::new(),
             None => return None,
         };
@@ -284,7 +284,7 @@ impl Context<'_> {
                 "それらの PV を再バインドするまで、対象の Pod は空のボリュームで起動するか、Pending のままになります。",
                 "Until you rebind those PVs, the affected pods start with empty volumes or remain Pending."
             )
-            .and(&super::rebinding()),
+            .and(&super::rebind_instructions()),
         );
         (!retain.actions.is_empty()).then_some(retain)
     }
@@ -297,7 +297,7 @@ impl Context<'_> {
                 kind,
                 namespace,
                 name,
-            }) = action.rolls_out()
+            }) = action.rollout_target()
             else {
                 continue;
             };
@@ -485,7 +485,7 @@ impl Context<'_> {
             let evicted = old
                 .node_id()
                 .and_then(|node| before.node(node))
-                .is_some_and(|node| !node.ready());
+                .is_some_and(|node| !node.is_ready());
             let blocks_goal = match self.outcome.goal {
                 Goal::Pod(goal) => goal != id && self.shares_claim(goal, pod),
                 _ => false,
@@ -499,7 +499,7 @@ impl Context<'_> {
             let saved = plan.actions.iter().any(
                 |action| matches!(action.inner(), Action::Save(copy) if *copy.object() == object),
             );
-            if old.owner.is_some() || !wanted || saved || object.pod(end).is_some() {
+            if old.owner.is_some() || !wanted || saved || object.find_pod(end).is_some() {
                 continue;
             }
             let manifest = Manifest::Pod(object, PodEdit::Reschedule);
@@ -563,12 +563,12 @@ impl Plan {
 
     /// Adds an instruction to the start of the description.
     fn prepend_instruction(&mut self, instruction: Text) {
-        self.sentence = instruction.then(&self.sentence);
+        self.description = instruction.then(&self.description);
     }
 
     /// Adds an instruction to the end of the description.
     fn append_instruction(&mut self, instruction: Text) {
-        self.sentence = std::mem::take(&mut self.sentence).and(&instruction);
+        self.description = std::mem::take(&mut self.description).and(&instruction);
     }
 
     /// Saves a manifest before the other steps, and creates it after them.

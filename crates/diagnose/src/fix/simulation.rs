@@ -267,30 +267,30 @@ impl<'a> Simulation<'a> {
                 })
             }
             Action::CheckPending(claim) => {
-                return (!self.world.claim(claim.claim(&self.world)?)?.bound).then_some(());
+                return (!self.world.claim(claim.find_claim(&self.world)?)?.bound).then_some(());
             }
             Action::Save(_) | Action::CheckBound(_) => return Some(()),
             Action::Create(Manifest::Pod(pod, edit)) => {
-                self.wait(|world| pod.pod(world).is_none())?;
+                self.wait(|world| pod.find_pod(world).is_none())?;
                 Command::CreatePod(apply_edit(
-                    &self.before.pod(pod.pod(self.before)?)?.spec,
+                    &self.before.pod(pod.find_pod(self.before)?)?.spec,
                     edit,
                 ))
             }
             Action::Create(Manifest::Claim(claim, edit)) => return self.create_claim(claim, edit),
             Action::DeleteClaim(claim) => {
-                let id = claim.claim(&self.world)?;
+                let id = claim.find_claim(&self.world)?;
                 self.apply(Command::DeleteClaim(id))?;
-                return self.wait(|world| claim.claim(world) != Some(id));
+                return self.wait(|world| claim.find_claim(world) != Some(id));
             }
             Action::AwaitClaim(claim) => return self.await_claim(claim),
             Action::DeletePod(pod) => {
-                let Some(id) = pod.pod(&self.world) else {
+                let Some(id) = pod.find_pod(&self.world) else {
                     return Some(());
                 };
                 Command::DeletePod(id)
             }
-            Action::ForceDeletePod(pod) => Command::ForceDeletePod(pod.pod(&self.world)?),
+            Action::ForceDeletePod(pod) => Command::ForceDeletePod(pod.find_pod(&self.world)?),
             Action::Cordon(name) => Command::Cordon(node(name)?),
             Action::Uncordon(name) => Command::Uncordon(node(name)?),
             Action::TaintOutOfService(name) => {
@@ -348,7 +348,7 @@ impl<'a> Simulation<'a> {
     }
 
     fn workload(&self, workload: &WorkloadRef) -> Option<WorkloadId> {
-        let pod = self.before.pod(workload.pod.pod(self.before)?)?;
+        let pod = self.before.pod(workload.pod.find_pod(self.before)?)?;
         Some(pod.owner?.workload)
     }
 
@@ -381,7 +381,10 @@ impl<'a> Simulation<'a> {
     }
 
     fn roll_back(&self, workload: &WorkloadRef) -> Option<Command> {
-        let owner = self.before.pod(workload.pod.pod(self.before)?)?.owner?;
+        let owner = self
+            .before
+            .pod(workload.pod.find_pod(self.before)?)?
+            .owner?;
         let current = self.world.workload(owner.workload)?;
         let spec = WorkloadSpec {
             template: PodSpec::clone(current.template_of(owner.revision)),
@@ -409,7 +412,11 @@ impl<'a> Simulation<'a> {
 
     /// Waits until a PVC is gone, then recreates it.
     fn create_claim(&mut self, claim: &ObjectRef, edit: &ClaimEdit) -> Option<()> {
-        let mut spec = self.before.claim(claim.claim(self.before)?)?.spec.clone();
+        let mut spec = self
+            .before
+            .claim(claim.find_claim(self.before)?)?
+            .spec
+            .clone();
         if let ClaimEdit::Provision(class) = edit {
             spec = ClaimSpec {
                 class: Some(self.ensure_class(class)?.name),
@@ -418,7 +425,7 @@ impl<'a> Simulation<'a> {
                 ..spec
             };
         }
-        self.wait(|world| claim.claim(world).is_none())?;
+        self.wait(|world| claim.find_claim(world).is_none())?;
         self.apply(Command::CreateClaim(spec))
     }
 

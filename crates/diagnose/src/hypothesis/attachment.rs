@@ -56,7 +56,7 @@ impl HypothesisBuilder<'_> {
             AccessModeList::of([AccessMode::ReadWriteOnce]),
         );
         let attached_node = evidence
-            .attached_elsewhere(&self.volume(volume).meta.name, own_node)
+            .attachment_to_other_node(&self.volume(volume).meta.name, own_node)
             .and_then(|attachment| non_empty(&attachment.node));
 
         let holder = self.find_holder(pod, &claim, attached_node, event);
@@ -273,7 +273,8 @@ impl HypothesisBuilder<'_> {
                     .event
                     .and_then(|event| event.last_seen.max_age())
                     .or(held.pod.meta.creation_timestamp.max_age());
-                self.hypothesis.head_start += max_age.unwrap_or(timeout_secs).min(timeout_secs);
+                self.hypothesis.head_start_secs +=
+                    max_age.unwrap_or(timeout_secs).min(timeout_secs);
                 max_age.filter(|_| !held.was_in_use())
             }
         };
@@ -364,7 +365,7 @@ impl HypothesisBuilder<'_> {
         };
 
         // Elapsed time is evidence only if both the node and the pod are in the input.
-        let mut assumptions = self.hypothesis.assumed.iter();
+        let mut assumptions = self.hypothesis.assumptions.iter();
         let confirmed = evidence.node_health(&held.node) == NodeHealth::Ready
             && !assumptions.any(|(question, _)| matches!(question, Question::PodRuns(_)));
         let unmount_error = terminating_pod

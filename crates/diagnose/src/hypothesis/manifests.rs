@@ -23,7 +23,10 @@ impl Hypothesis {
     /// depends on them.
     ///
     /// Pods, PVCs and PVs keep their IDs. Returns `None` unless the input has their manifests.
-    pub(crate) fn observed(&self, index: &Index<'_>) -> Option<(Hypothesis, ClusterSnapshot)> {
+    pub(crate) fn with_manifests(
+        &self,
+        index: &Index<'_>,
+    ) -> Option<(Hypothesis, ClusterSnapshot)> {
         let slice = self
             .slice(index)
             .filter(|slice| has_manifests(index, slice))?;
@@ -58,7 +61,7 @@ impl Hypothesis {
                 .chain(self.sibling_failures(&slice))
                 .collect(),
             timings: self.timings.clone(),
-            head_start: self.head_start,
+            head_start_secs: self.head_start_secs,
             ..Hypothesis::default()
         };
         Some((hypothesis, index.snapshot(&slice)?))

@@ -236,7 +236,7 @@ impl HypothesisBuilder<'_> {
             let attached =
                 attachments.any(|attachment| text(&attachment.volume) == Some(&volume.meta.name));
             if !attached
-                && self.evidence.attachable(volume)
+                && self.evidence.is_attachable(volume)
                 && !is_multi_node(&volume.modes)
                 && !self.observed.lists(Kind::VolumeAttachment)
             {

@@ -240,7 +240,7 @@ impl HypothesisBuilder<'_> {
                 continue;
             };
             *self.attach(id, node) = (*attachment).clone();
-            if let Some(when) = self.evidence.index.released(attachment) {
+            if let Some(when) = self.evidence.index.released_at(attachment) {
                 self.hypothesis
                     .cluster
                     .released

@@ -80,7 +80,7 @@ impl HypothesisBuilder<'_> {
     ) -> bool {
         let Some(id) = self.add_node(name) else {
             let gc_delay = self.hypothesis.timings.orphaned_pod_gc.earliest;
-            self.hypothesis.head_start += gc_delay.as_secs_ceil();
+            self.hypothesis.head_start_secs += gc_delay.as_secs_ceil();
             return false;
         };
         let node_lost_lines = pod.and_then(|pod| self.evidence.node_lost_evidence(pod));
@@ -194,7 +194,7 @@ impl HypothesisBuilder<'_> {
     fn add_container_failure(&mut self, pod: &Pod, id: PodId) {
         let image = || {
             self.evidence
-                .newest(pod, |event| event.message.get("image").is_some())
+                .latest_event_matching(pod, |event| event.message.get("image").is_some())
         };
         // A crashing container already has its image and its configuration, whatever older events
         // say.
@@ -280,7 +280,7 @@ impl HypothesisBuilder<'_> {
             let volume = evidence.index.volume_of(claim);
             let shared = is_multi_node(volume.map_or(&claim.modes, |volume| &volume.modes));
             match evidence.attachment(name, node_name) {
-                None if !shared && evidence.attached_elsewhere(name, node_name).is_some() => {
+                None if !shared && evidence.attachment_to_other_node(name, node_name).is_some() => {
                     self.add_volume_on_other_node(pod, id, Some(name), None)
                 }
                 Some(attachment) if let Some(error) = &attachment.attach_error => {
@@ -315,7 +315,7 @@ impl HypothesisBuilder<'_> {
             && (message.fault == Fault::HeldElsewhere || (exclusive && pod.node_name().is_some()));
         let other_attachment = self
             .evidence
-            .attached_elsewhere(volume.unwrap_or_default(), &node_name);
+            .attachment_to_other_node(volume.unwrap_or_default(), &node_name);
         let is_multi_attach =
             message.kind.is_multi_attach() || (may_conflict && other_attachment.is_some());
 
@@ -367,7 +367,7 @@ impl HypothesisBuilder<'_> {
             }
         }
 
-        let mounted = evidence.mounted(pod);
+        let mounted = evidence.mount_evidence(pod);
         if let Some(event) = mounted
             && event.message.kind == MessageKind::SandboxFailed
         {
@@ -422,7 +422,7 @@ impl HypothesisBuilder<'_> {
         let age = scheduled
             .and_then(|event| event.last_seen.max_age())
             .or(pod.meta.creation_timestamp.max_age());
-        let warning = evidence.newest(pod, |event| {
+        let warning = evidence.latest_event_matching(pod, |event| {
             event.is_unrecognized_failure() && event.reason != "FailedScheduling"
         });
         let recent = timeout.or(warning).is_none() && age.is_some_and(|age| age < slow_after_secs);
@@ -434,7 +434,7 @@ impl HypothesisBuilder<'_> {
         let all_events = self.observed.has_all_events(Kind::Pod, &pod.meta.name);
         let attached = evidence
             .latest_event(pod, &[MessageKind::Attached])
-            .or(evidence.mounted(pod))
+            .or(evidence.mount_evidence(pod))
             .is_some();
         // The Multi-Attach event is emitted once, and expires after an hour.
         if let [claim] = claims[..]
@@ -442,7 +442,7 @@ impl HypothesisBuilder<'_> {
             && evidence
                 .index
                 .volume_of(claim)
-                .is_none_or(|volume| evidence.attachable(volume))
+                .is_none_or(|volume| evidence.is_attachable(volume))
             && !(recent || attached || self.observed.lists(Kind::VolumeAttachment))
             && attachments.is_empty()
             && pod.node_name().is_some()

@@ -130,7 +130,10 @@ impl HypothesisBuilder<'_> {
     /// Leaves the diagnosis unknown if a FailedScheduling event is too old or too recent to prove
     /// that the pod is stuck.
     fn check_scheduler_event_age(&mut self, pod: &Pod, message: &Message) {
-        let Some(event) = self.evidence.newest(pod, |event| event.message == *message) else {
+        let Some(event) = self
+            .evidence
+            .latest_event_matching(pod, |event| event.message == *message)
+        else {
             return;
         };
         let fresh = event.count == Some(1)

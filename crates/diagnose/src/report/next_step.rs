@@ -1,7 +1,7 @@
 //! Prevents a diagnostic from asking for output that the input already contains.
 
 use crate::diagnostic::{Diagnostic, NextStep};
-use crate::shell::in_namespace;
+use crate::shell::namespace_option;
 use crate::simulation::Resolution;
 use crate::text::localized;
 use tsunagu_kubectl::observed::{Kind, Object, ObservedState, Table};
@@ -24,7 +24,7 @@ pub(crate) fn next_steps(diagnostic: &Diagnostic, observed: &ObservedState) -> V
         return Vec::new();
     };
 
-    let namespace = in_namespace(&diagnostic.namespace);
+    let namespace = namespace_option(&diagnostic.namespace);
     let dump = NextStep::new(
         &format!("kubectl get pod,pvc,pv,node,volumeattachment,event{namespace} -o yaml"),
         first.topic.clone(),
@@ -70,7 +70,7 @@ fn was_run(observed: &ObservedState, wanted: &KubectlArgs<'_>, kind: Kind) -> bo
                 || run.all_namespaces
                 || !wanted.all_namespaces
                     && (run.namespace.is_empty()
-                        || in_namespace(run.namespace) == in_namespace(wanted.namespace));
+                        || namespace_option(run.namespace) == namespace_option(wanted.namespace));
             let covers_objects = if run.name.is_empty() {
                 !run.filtered
             } else {

@@ -144,9 +144,9 @@ fn simulated_pictures(
     }
     let fixes = fix::fixes(&evidence.index, outcome);
     let frames = |localized_fix: &LocalizedFix| {
-        let fix = fixes
-            .iter()
-            .find(|fix| [&fix.sentence.ja, &fix.sentence.en].contains(&&localized_fix.sentence))?;
+        let fix = fixes.iter().find(|fix| {
+            [&fix.description.ja, &fix.description.en].contains(&&localized_fix.description)
+        })?;
         scene.frames(&fix::Simulation::run(world, &fix.actions)?.commands)
     };
     let fixes = diagnostic
@@ -251,12 +251,12 @@ impl Scene<'_> {
             .collect();
         if ids.is_empty() {
             // Show a node on which the replacement pod could run.
-            ids.extend(others().find(|(_, node)| node.ready()).map(|(id, _)| id));
+            ids.extend(others().find(|(_, node)| node.is_ready()).map(|(id, _)| id));
         }
 
         let nodes = [attached_node].into_iter().chain(ids).filter_map(|id| {
             let state = match world.node(id)? {
-                node if node.ready() => NodeState::Healthy,
+                node if node.is_ready() => NodeState::Healthy,
                 node if node.removed_at.is_some() => NodeState::Deleted,
                 _ => NodeState::Unreachable,
             };

@@ -34,7 +34,7 @@ pub fn minimize(
         let mut found = diagnostics
             .into_iter()
             .find(|candidate| candidate.object == object)?;
-        for reason in &mut found.because {
+        for reason in &mut found.reasons {
             reason.lines.clear();
         }
         Some(found)

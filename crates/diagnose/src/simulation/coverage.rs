@@ -85,7 +85,7 @@ impl Gap {
     }
 
     /// Describes the gap to the user.
-    pub(crate) fn sentence(&self) -> Text {
+    pub(crate) fn description(&self) -> Text {
         match self {
             Gap::MissingKind(kind) => {
                 let kind = crate::text::format_kind(*kind);

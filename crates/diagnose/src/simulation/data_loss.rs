@@ -45,14 +45,14 @@ impl Loss {
 
     /// Returns `pv/NAME` if the PV is deleted, now or later, or `pv/?` if the input does not name
     /// it.
-    pub(crate) fn deletes(&self) -> Option<String> {
+    pub(crate) fn deleted_volume(&self) -> Option<String> {
         self.kind
             .is_deletion()
             .then(|| Kind::Pv.object(&self.volume))
     }
 
     /// Describes what is lost, followed by the policies that had to be assumed.
-    pub(crate) fn sentence(&self) -> Text {
+    pub(crate) fn description(&self) -> Text {
         let Text { ja, en } = self.subject();
         let description = match self.kind {
             LossKind::Deleted => localized!(

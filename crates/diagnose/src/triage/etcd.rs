@@ -77,7 +77,7 @@ impl<'a> Voters<'a> {
             "到達できないメンバー: {unreachable}",
             "Unreachable members: {unreachable}."
         );
-        diagnostic.because(reason, &[], &source_lines)
+        diagnostic.with_reason(reason, &[], &source_lines)
     }
 }
 
@@ -163,8 +163,8 @@ fn diagnose_member_mismatch(etcd: &Etcd) -> Option<Diagnostic> {
         Cause::MemberMismatch,
         summary,
     )
-    .because(reason, &[], &[source_lines])
-    .advice(
+    .with_reason(reason, &[], &[source_lines])
+    .with_manual_fix(
         fix,
         &[
             "etcdctl member list".into(),
@@ -172,7 +172,7 @@ fn diagnose_member_mismatch(etcd: &Etcd) -> Option<Diagnostic> {
         ],
         Some(warning),
     )
-    .next_steps(
+    .with_next_step(
         "etcdctl endpoint status --cluster -w json".into(),
         localized!(
             "各メンバーのクラスター ID とリビジョン",
@@ -231,7 +231,7 @@ fn report_no_leader(endpoint: &Endpoint) -> Diagnostic {
         "etcd cannot accept writes: {address} responds, but there is no leader."
     );
     Diagnostic::new(OBJECT.into(), Resolution::Never, Cause::QuorumLost, summary)
-        .because(
+        .with_reason(
             localized!(
                 "過半数のメンバーがそろわず、クォーラムを失っています。",
                 "Quorum is lost: a majority of the members is not available."
@@ -239,7 +239,7 @@ fn report_no_leader(endpoint: &Endpoint) -> Diagnostic {
             &[],
             &[(endpoint.line, endpoint.line)],
         )
-        .advice(
+        .with_manual_fix(
             localized!(
                 "停止しているメンバーを起動する。",
                 "Start the members that are down."
@@ -247,7 +247,7 @@ fn report_no_leader(endpoint: &Endpoint) -> Diagnostic {
             &[],
             None,
         )
-        .next_steps(
+        .with_next_step(
             "etcdctl member list".into(),
             localized!(
                 "メンバーの数と、到達できないメンバー",
@@ -269,7 +269,7 @@ fn report_quorum_lost(voters: &Voters<'_>, leaderless: Option<&Endpoint>) -> Dia
     } else {
         let line = leaderless.map_or(0, |endpoint| endpoint.line);
         let reason = localized!("リーダーがいません。", "There is no leader.");
-        diagnostic.because(reason, &[], &[(line, line)])
+        diagnostic.with_reason(reason, &[], &[(line, line)])
     };
 
     let restart = localized!(
@@ -285,8 +285,8 @@ fn report_quorum_lost(voters: &Voters<'_>, leaderless: Option<&Endpoint>) -> Dia
         "All writes made after the snapshot was taken are lost. Never do this while an old member might come back."
     );
     diagnostic
-        .advice(restart, &[], None)
-        .advice(restore, &[], Some(warning))
+        .with_manual_fix(restart, &[], None)
+        .with_manual_fix(restore, &[], Some(warning))
 }
 
 fn report_quorum_at_risk(voters: &Voters<'_>) -> Diagnostic {
@@ -310,10 +310,10 @@ fn report_quorum_at_risk(voters: &Voters<'_>) -> Diagnostic {
         Cause::QuorumAtRisk,
         summary,
     )
-    .outlook(outlook);
+    .with_outlook(outlook);
     voters
         .cite_unreachable(diagnostic)
-        .advice(fix, &["etcdctl member list".into()], None)
+        .with_manual_fix(fix, &["etcdctl member list".into()], None)
 }
 
 /// Diagnoses a membership change that etcd rejected to protect its quorum.
@@ -329,11 +329,11 @@ fn diagnose_rejected_reconfiguration(etcd: &Etcd) -> Option<Diagnostic> {
         Cause::QuorumAtRisk,
         summary,
     )
-    .outlook(localized!(
+    .with_outlook(localized!(
         "何も変更されていません。",
         "Nothing was changed."
     ))
-    .because(
+    .with_reason(
         localized!(
             "変更後のメンバーでは、クォーラムを満たせません。",
             "The remaining members would not form a quorum."
@@ -341,7 +341,7 @@ fn diagnose_rejected_reconfiguration(etcd: &Etcd) -> Option<Diagnostic> {
         &[],
         &[source_lines],
     )
-    .next_steps(
+    .with_next_step(
         "etcdctl member list".into(),
         localized!(
             "先に起動または削除する必要のある unstarted のメンバーがあるか",
@@ -378,7 +378,7 @@ fn diagnose_unstarted_member(etcd: &Etcd, members: usize) -> Option<Diagnostic> 
         (Resolution::Unknown, Cause::QuorumAtRisk, fix, vec![command])
     };
     let diagnostic = Diagnostic::new(OBJECT.into(), resolution, cause, summary)
-        .because(
+        .with_reason(
             localized!(
                 "起動していないメンバーも、クォーラムの計算に含まれます。",
                 "An unstarted member still counts toward the quorum size."
@@ -386,8 +386,8 @@ fn diagnose_unstarted_member(etcd: &Etcd, members: usize) -> Option<Diagnostic> 
             &[],
             &[(unstarted.line, unstarted.line)],
         )
-        .advice(fix, &commands, None)
-        .next_steps(
+        .with_manual_fix(fix, &commands, None)
+        .with_next_step(
             "etcdctl endpoint health --cluster".into(),
             localized!(
                 "ほかのメンバーが応答しているか",
@@ -414,7 +414,7 @@ fn diagnose_timeout(etcd: &Etcd) -> Option<Diagnostic> {
         Cause::QuorumLost,
         summary,
     )
-    .because(reason, &[], &[source_lines]);
+    .with_reason(reason, &[], &[source_lines]);
     Some(with_health_check(diagnostic))
 }
 
@@ -437,7 +437,7 @@ fn diagnose_unknown_health(voters: &Voters<'_>) -> Option<Diagnostic> {
             Cause::QuorumLost,
             summary,
         )
-        .because(reason, &[], &source_lines);
+        .with_reason(reason, &[], &source_lines);
         return Some(with_health_check(diagnostic));
     }
     if voters.listed == 0 && voters.endpoints.is_empty() {
@@ -455,13 +455,13 @@ fn diagnose_unknown_health(voters: &Voters<'_>) -> Option<Diagnostic> {
         "The input does not show whether the members are reachable."
     );
     let diagnostic = Diagnostic::new(OBJECT.into(), Resolution::Unknown, Cause::Unknown, summary)
-        .outlook(outlook);
+        .with_outlook(outlook);
     Some(with_health_check(diagnostic))
 }
 
 /// Adds the next step that shows how many members are reachable.
 fn with_health_check(diagnostic: Diagnostic) -> Diagnostic {
-    diagnostic.next_steps(
+    diagnostic.with_next_step(
         "etcdctl endpoint health --cluster".into(),
         localized!(
             "いくつのメンバーが応答しているか",
@@ -506,7 +506,7 @@ fn diagnose_stale_member(evidence: &Evidence<'_>, etcd: &Etcd) -> Option<Diagnos
         Cause::MemberMismatch,
         summary,
     )
-    .because(reason, &[], &[(stale.line, stale.line)])
-    .advice(fix, &["etcdctl member list".into()], None);
+    .with_reason(reason, &[], &[(stale.line, stale.line)])
+    .with_manual_fix(fix, &["etcdctl member list".into()], None);
     Some(diagnostic)
 }

@@ -3,7 +3,7 @@
 use super::{MAX_DIAGNOSTICS, with_namespace};
 use crate::diagnostic::{Cause, Diagnostic, NextStep};
 use crate::evidence::{Evidence, PodLifecycle};
-use crate::shell::in_namespace;
+use crate::shell::namespace_option;
 use crate::simulation::Resolution;
 use crate::text::{Text, localized};
 use std::collections::HashSet;
@@ -136,10 +136,10 @@ fn report_claims_without_status(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
         );
         let object = Kind::Pvc.object(name);
         let mut diagnostic = Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, summary)
-            .outlook(Text::default())
-            .because(reason, &[], &[(line, line)])
-            .next_steps(
-                format!("kubectl get pvc {name}{}", in_namespace(namespace)),
+            .with_outlook(Text::default())
+            .with_reason(reason, &[], &[(line, line)])
+            .with_next_step(
+                format!("kubectl get pvc {name}{}", namespace_option(namespace)),
                 localized!("PVC {name} のステータス", "the status of PVC {name}"),
             );
         diagnostic.namespace.clone_from(namespace);
@@ -156,7 +156,7 @@ pub(super) fn diagnose_pod(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
     }
     let (line, _) = pod.lines();
     let object = Kind::Pod.object(&pod.meta.name);
-    let namespace_flag = in_namespace(&pod.meta.namespace);
+    let namespace_flag = namespace_option(&pod.meta.namespace);
 
     if evidence.lifecycle(pod) != PodLifecycle::Running {
         let summary = localized!(
@@ -165,14 +165,14 @@ pub(super) fn diagnose_pod(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
         );
         let command = format!("kubectl describe pod {name}{namespace_flag}");
         return Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, summary)
-            .outlook(Text::default())
-            .next_steps(
+            .with_outlook(Text::default())
+            .with_next_step(
                 command,
                 localized!("最新のイベント", "the pod's latest events"),
             );
     }
 
-    let warning = evidence.newest(pod, |event| {
+    let warning = evidence.latest_event_matching(pod, |event| {
         use MessageKind::{AttachFailed, AttachedElsewhere, MountFailed, MountTimeout, UsedByPods};
         matches!(
             event.message.kind,
@@ -197,8 +197,8 @@ pub(super) fn diagnose_pod(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
             "Pod {name} is shown as Running, but {node} is NotReady."
         );
         return Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, summary)
-            .outlook(Text::default())
-            .because(
+            .with_outlook(Text::default())
+            .with_reason(
                 localized!(
                     "到達できないノードの Pod は、Running のまま表示されます。",
                     "Pods on an unreachable node continue to show their last reported status."
@@ -206,7 +206,7 @@ pub(super) fn diagnose_pod(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
                 &[],
                 &[source_lines],
             )
-            .next_steps(
+            .with_next_step(
                 format!("kubectl get pod{namespace_flag} -o wide"),
                 localized!("{node} にある Pod", "which pods are on {node}"),
             );
@@ -225,16 +225,16 @@ pub(super) fn diagnose_pod(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
             "Pod {name} appears to be running."
         );
         return Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, summary)
-            .outlook(localized!(
+            .with_outlook(localized!(
                 "入力には一部の情報しかありません。",
                 "The input is incomplete."
             ))
-            .because(
+            .with_reason(
                 localized!("{name} は起動済みです。", "Pod {name} has started."),
                 &[],
                 &[(line, line)],
             )
-            .next_steps(
+            .with_next_step(
                 format!("kubectl get pod {name}{namespace_flag} -o wide"),
                 localized!(
                     "{name} が現在も実行中か",
@@ -247,13 +247,14 @@ pub(super) fn diagnose_pod(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
         "{name} は実行中で、ボリュームを待っていません。",
         "Pod {name} is running and is not waiting for a volume."
     );
-    let diagnostic = Diagnostic::new(object, Resolution::Healthy, Cause::Healthy, summary).because(
-        localized!("{name} は Running です。", "Pod {name} is Running."),
-        &[],
-        &[(line, line)],
-    );
+    let diagnostic = Diagnostic::new(object, Resolution::Healthy, Cause::Healthy, summary)
+        .with_reason(
+            localized!("{name} は Running です。", "Pod {name} is Running."),
+            &[],
+            &[(line, line)],
+        );
     match warning {
-        Some(event) => diagnostic.because(
+        Some(event) => diagnostic.with_reason(
             localized!(
                 "イベントに残っているボリュームの警告は、もう解消しています。",
                 "Its events still include a volume warning, which has been resolved."
@@ -283,11 +284,11 @@ fn diagnose_recent_move(evidence: &Evidence<'_>, pod: &Pod, warning: &Event) -> 
     let object = Kind::Pod.object(&pod.meta.name);
     let summary = localized!("{name} は実行中です。", "Pod {name} is running.");
     let diagnostic = Diagnostic::new(object, Resolution::Unknown, Cause::SlowButNormal, summary)
-        .outlook(localized!(
+        .with_outlook(localized!(
             "ボリュームが以前のノードからデタッチされたかどうかは、まだ分かりません。",
             "The input does not show whether the volume has been detached from the old node."
         ))
-        .because(
+        .with_reason(
             localized!(
                 "ボリュームは少し前まで、別のノードにアタッチされていました。",
                 "The volume was recently reported as attached to another node."
@@ -295,7 +296,7 @@ fn diagnose_recent_move(evidence: &Evidence<'_>, pod: &Pod, warning: &Event) -> 
             &[],
             &[warning.lines],
         )
-        .next_steps(
+        .with_next_step(
             "kubectl get volumeattachments".into(),
             localized!(
                 "ボリュームが以前のノードにもアタッチされたままか",
@@ -333,7 +334,7 @@ pub(super) fn report_bound_claim(claim: &Claim) -> Diagnostic {
         Cause::Healthy,
         summary,
     )
-    .because(
+    .with_reason(
         localized!("PVC {name} は Bound です。", "PVC {name} is Bound."),
         &[],
         &[lines(&claim.status)],

@@ -5,7 +5,7 @@ use super::{MAX_DIAGNOSTICS, with_namespace};
 use crate::diagnostic::{Cause, Diagnostic};
 use crate::evidence::{Evidence, PodLifecycle, Subject, workload_of};
 use crate::hypothesis::SLOW_CALL_SECS;
-use crate::shell::in_namespace;
+use crate::shell::namespace_option;
 use crate::simulation::Resolution;
 use crate::text::{Text, localized};
 use std::collections::HashSet;
@@ -25,7 +25,7 @@ pub(super) fn diagnose_unexplained(
     let observed = evidence.observed;
     let mut mentioned: HashSet<(&str, &str)> = HashSet::new();
     for diagnostic in diagnostics {
-        let objects = diagnostic.because.iter().flat_map(|reason| &reason.objects);
+        let objects = diagnostic.reasons.iter().flat_map(|reason| &reason.objects);
         for object in objects.chain([&diagnostic.object]) {
             mentioned.insert((diagnostic.namespace.as_str(), object.as_str()));
             mentioned.insert(("", object.as_str()));
@@ -184,10 +184,10 @@ pub(super) fn diagnose_pod(evidence: &Evidence<'_>, pod: &Pod) -> Option<Diagnos
                 pod.lines(),
             )?;
             completed.next_steps.clear();
-            Some(completed.next_steps(
+            Some(completed.with_next_step(
                 format!(
                     "kubectl get pod {name}{} -o yaml",
-                    in_namespace(&pod.meta.namespace)
+                    namespace_option(&pod.meta.namespace)
                 ),
                 localized!(
                     "deletionTimestamp と finalizers",
@@ -285,7 +285,7 @@ fn diagnose_volume_warning<T: Object>(evidence: &Evidence<'_>, object: &T) -> Op
         (event.message.kind == MessageKind::MountFailed || event.reason == "FailedMount")
             && started.is_some_and(|started| started.is_older_than(event))
     };
-    let event = evidence.newest(object, |event| {
+    let event = evidence.latest_event_matching(object, |event| {
         event.reason.starts_with("VolumeCondition") || remount_failed(event)
     })?;
     if event.reason == "VolumeConditionNormal" || event.is_outdated() {
@@ -334,14 +334,14 @@ fn inconclusive(
         "kubectl describe {} {}{}",
         kind.short_name(),
         meta.name,
-        in_namespace(&meta.namespace)
+        namespace_option(&meta.namespace)
     );
     let object = kind.object(&meta.name);
     let diagnostic = Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, summary);
     with_namespace(meta, diagnostic)
-        .outlook(Text::default())
-        .because(reason, &[], &[source_lines])
-        .next_steps(
+        .with_outlook(Text::default())
+        .with_reason(reason, &[], &[source_lines])
+        .with_next_step(
             command,
             localized!(
                 "現在の状態とイベント",

@@ -3,7 +3,7 @@
 
 use crate::diagnostic::{Cause, Diagnostic, Fix, ManualStep};
 use crate::evidence::{Evidence, newest, workload_of};
-use crate::shell::in_namespace;
+use crate::shell::namespace_option;
 use crate::simulation::Resolution;
 use crate::text::localized;
 use tsunagu_kubectl::message::MessageKind;
@@ -38,8 +38,8 @@ pub(super) fn diagnose_resize(evidence: &Evidence<'_>, claim: &Claim) -> Option<
         Cause::Resize,
         summary,
     )
-    .because(rule, &class, &[event.lines])
-    .advice(fix, &[], None);
+    .with_reason(rule, &class, &[event.lines])
+    .with_manual_fix(fix, &[], None);
     Some(diagnostic)
 }
 
@@ -160,18 +160,18 @@ fn report_failed_creation(last: &Event, repeated: bool) -> Diagnostic {
     };
     let reason = localized!("API サーバーのエラー: {error}", "API server error: {error}");
     let mut diagnostic =
-        Diagnostic::new(object, resolution, cause, summary).because(reason, &[], &[last.lines]);
+        Diagnostic::new(object, resolution, cause, summary).with_reason(reason, &[], &[last.lines]);
     diagnostic.namespace.clone_from(&last.namespace);
     if !ongoing {
         return diagnostic
-            .outlook(localized!(
+            .with_outlook(localized!(
                 "このイベントはすでに解消している可能性があります。",
                 "This event may no longer apply."
             ))
-            .next_steps(
+            .with_next_step(
                 format!(
                     "kubectl get deployment,statefulset,pod,pvc{}",
-                    in_namespace(&last.namespace)
+                    namespace_option(&last.namespace)
                 ),
                 localized!(
                     "その後 Pod が作成されたか",
@@ -181,7 +181,7 @@ fn report_failed_creation(last: &Event, repeated: bool) -> Diagnostic {
     }
 
     let fix = Fix {
-        sentence: localized!(
+        description: localized!(
             "エラーが示すクォータやポリシーを修正する。コントローラーは自動で再試行します。",
             "Fix the quota or policy violation reported in the error. The controller retries automatically."
         ),

@@ -47,7 +47,7 @@ impl Report<'_, '_> {
             );
             return WhatIf {
                 verdict: Verdict::Safe,
-                sentence: self.localize(&headline),
+                headline: self.localize(&headline),
                 stranded: pods,
                 ..WhatIf::default()
             };
@@ -78,19 +78,20 @@ impl Report<'_, '_> {
             ),
         };
 
-        let deleted_volumes: BTreeSet<String> = losses.iter().filter_map(Loss::deletes).collect();
+        let deleted_volumes: BTreeSet<String> =
+            losses.iter().filter_map(Loss::deleted_volume).collect();
         WhatIf {
             verdict,
-            sentence: self.localize(&headline),
+            headline: self.localize(&headline),
             deletes: deleted_volumes.into_iter().collect(),
-            data_loss: self.localize_all(losses.iter().map(Loss::sentence)),
+            data_loss: self.localize_all(losses.iter().map(Loss::description)),
             protect: losses
                 .iter()
                 .filter_map(|loss| fix::retain_command(self.index.observed, loss))
                 .collect(),
             rebind: self.rebinding(&losses).map(|text| self.localize(&text)),
             blockers: self.localize_all(blockers),
-            unknown: self.localize_all(gaps.iter().map(Gap::sentence)),
+            unknown: self.localize_all(gaps.iter().map(Gap::description)),
             assumes: self.localize_all(self.assumptions(&pods)),
             pods,
             ..WhatIf::default()
@@ -161,14 +162,14 @@ impl Report<'_, '_> {
             return losses
                 .iter()
                 .any(|loss| loss.kind != LossKind::ConcurrentWriters)
-                .then(fix::rebinding);
+                .then(fix::rebind_instructions);
         }
         let volumes = format_list(&released);
         let kept = localized!(
             "次の PV はデータを残したまま Released になり、その PVC は削除されます: {volumes}。同じ名前の新しい PVC は空のボリュームになります。",
             "The following PVs keep their data but become Released because their PVCs are deleted: {volumes}. A new PVC with the same name gets an empty volume."
         );
-        Some(kept.and(&fix::rebinding()))
+        Some(kept.and(&fix::rebind_instructions()))
     }
 
     /// Combines the likely and the arbitrary placement for one pod, and adds its gaps to
@@ -234,7 +235,7 @@ impl Report<'_, '_> {
             within: within
                 .filter(|_| timing_known)
                 .map(|range| range.map(Millis::as_secs_ceil)),
-            because: self.localize_all(self.reasons(impact_to_explain)),
+            reasons: self.localize_all(self.reasons(impact_to_explain)),
         })
     }
 

@@ -194,7 +194,7 @@ fn find_unhealthy_pods(forecast: &Forecast) -> Vec<PodId> {
         let node_is_up = pod
             .node_id()
             .and_then(|node| world.node(node))
-            .is_none_or(|node| node.ready());
+            .is_none_or(|node| node.is_ready());
         node_is_up
             && (pod.phase == PodPhase::Running
                 || !world

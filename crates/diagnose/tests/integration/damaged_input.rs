@@ -82,7 +82,7 @@ fn truncation_never_makes_a_diagnostic_wrong() {
                         let lines =
                             [range.start, range.end].map(|index| text[..index].lines().count());
                         wrong.insert(
-                            format!("{}/{format}: {}", case.name, subject.sentence),
+                            format!("{}/{format}: {}", case.name, subject.headline),
                             format!("bytes {range:?} of {}, lines {lines:?}", text.len()),
                         );
                     }

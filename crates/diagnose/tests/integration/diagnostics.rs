@@ -37,7 +37,7 @@ fn placeholder_names_never_appear_in_output() {
         let objects = diagnostics
             .items
             .iter()
-            .flat_map(|diagnostic| &diagnostic.because)
+            .flat_map(|diagnostic| &diagnostic.reasons)
             .flat_map(|reason| &reason.objects);
         for object in objects.filter_map(|object| object.rsplit('/').next()) {
             assert!(text.contains(object), "{name}: {object}");
@@ -51,20 +51,20 @@ fn stuck_object_cites_lines_and_has_a_complete_or_manual_fix() {
     for (name, _, diagnostics) in diagnose_cases(Lang::En) {
         // An object that the API server rejected does not exist, so it cannot be simulated.
         let stuck = diagnostics.items.iter().filter(|candidate| {
-            candidate.resolution == Resolution::Never && !candidate.sentence.contains("API server")
+            candidate.resolution == Resolution::Never && !candidate.headline.contains("API server")
         });
         for diagnostic in stuck {
             let complete = diagnostic
                 .fixes
                 .iter()
                 .any(|fix| !fix.manual || !fix.manual_steps.is_empty());
-            let cites_lines = diagnostic.because.iter().all(|reason| {
-                !reason.lines.is_empty() || reason.sentence.ends_with("before you apply a fix.")
+            let cites_lines = diagnostic.reasons.iter().all(|reason| {
+                !reason.lines.is_empty() || reason.message.ends_with("before you apply a fix.")
             });
             if !complete || !cites_lines {
                 violations.push(format!(
                     "{name}, complete {complete}, lines {cites_lines}: {}",
-                    diagnostic.sentence
+                    diagnostic.headline
                 ));
             }
         }

@@ -92,7 +92,7 @@ fn a_pv_of_another_class_is_neither_the_cause_nor_the_fix() {
         (Resolution::Never, Cause::StorageClassNotFound)
     );
     assert!(
-        !format!("{} {:?}", diagnostic.sentence, diagnostic.fixes).contains("other-team"),
+        !format!("{} {:?}", diagnostic.headline, diagnostic.fixes).contains("other-team"),
         "{diagnostic:#?}"
     );
 }

@@ -86,12 +86,15 @@ fn a_class_typo_is_corrected_in_the_volume_claim_template() {
 fn fencing_a_node_has_no_recovery_time_if_topology_spread_blocks_it() {
     let fencing = |input: &str| fix_with(&diagnose(input), "out-of-service").clone();
     let strict = fencing(&recorded_dump("dead-node-and-topology-spread"));
-    assert!(strict.manual && strict.after.is_none(), "{strict:#?}");
+    assert!(
+        strict.manual && strict.recovery_secs.is_none(),
+        "{strict:#?}"
+    );
 
     let relaxed =
         recorded_dump("dead-node-and-topology-spread").replace("DoNotSchedule", "ScheduleAnyway");
     assert!(
-        fencing(&relaxed).after.is_some(),
+        fencing(&relaxed).recovery_secs.is_some(),
         "{:#?}",
         fencing(&relaxed)
     );
@@ -99,7 +102,7 @@ fn fencing_a_node_has_no_recovery_time_if_topology_spread_blocks_it() {
     let unmodeled =
         fencing(&relaxed.replace("schedulerName: default-scheduler", "schedulerName: volcano"));
     assert!(
-        unmodeled.after.is_none() && warns(&unmodeled, "spec.schedulerName"),
+        unmodeled.recovery_secs.is_none() && warns(&unmodeled, "spec.schedulerName"),
         "{unmodeled:#?}"
     );
 }
@@ -121,7 +124,7 @@ fn without_the_statefulset_its_pvc_is_not_deleted() {
         diagnostic
             .fixes
             .iter()
-            .any(|fix| fix.sentence.contains("volumeClaimTemplates")),
+            .any(|fix| fix.description.contains("volumeClaimTemplates")),
         "{diagnostic:#?}"
     );
 }
@@ -130,9 +133,9 @@ fn without_the_statefulset_its_pvc_is_not_deleted() {
 fn a_terminating_pvc_on_an_unreachable_node_is_retained_and_rebound() {
     let diagnostic = diagnose(&recorded_dump("dead-node-and-deleted-pvc"));
     assert!(
-        diagnostic.sentence.starts_with("Data will be lost"),
+        diagnostic.headline.starts_with("Data will be lost"),
         "{}",
-        diagnostic.sentence
+        diagnostic.headline
     );
     assert_eq!(
         diagnostic.deletes,
@@ -170,7 +173,7 @@ fn the_reclaim_policy_determines_the_headline() {
     };
     assert!(
         with_policy("other: field")
-            .sentence
+            .headline
             .contains("Delete is assumed")
     );
     let retained = with_policy("persistentVolumeReclaimPolicy: Retain");
@@ -299,7 +302,7 @@ status:
     let fix = &diagnose_object(&input, "pvc/data-db-0").fixes[0];
     assert_commands(fix, &[RETAIN]);
     assert!(
-        fix.manual && fix.sentence.contains("ResourceQuota (team)"),
+        fix.manual && fix.description.contains("ResourceQuota (team)"),
         "{fix:#?}"
     );
 }
@@ -372,7 +375,7 @@ fn a_statefulset_is_rolled_back_before_its_volume_is_abandoned() {
     );
     let last = diagnostic.fixes.last().unwrap();
     assert!(
-        !last.sentence.contains("nodeSelector"),
+        !last.description.contains("nodeSelector"),
         "changing the nodeSelector is a separate fix that keeps the data"
     );
     assert!(
@@ -431,7 +434,7 @@ fn violated_rule(fix: &LocalizedFix) -> Option<&'static str> {
     let rules = [
         (
             "a manual fix has no recovery time",
-            !fix.manual || fix.after.is_none(),
+            !fix.manual || fix.recovery_secs.is_none(),
         ),
         (
             "destructive commands do not precede a manual decision",
@@ -569,7 +572,7 @@ fn the_stuck_unmount_of_another_pod_has_to_be_repaired() {
                 "{diagnostic:#?}"
             );
             assert!(
-                fix.after.is_none() && fix.deletes.is_empty(),
+                fix.recovery_secs.is_none() && fix.deletes.is_empty(),
                 "{diagnostic:#?}"
             );
         }
@@ -580,7 +583,7 @@ fn the_stuck_unmount_of_another_pod_has_to_be_repaired() {
 fn a_new_node_can_satisfy_a_negated_node_affinity() {
     let fix = &diagnose(&recorded_dump("affinity-not-in-zone")).fixes[0];
     assert!(
-        fix.sentence.starts_with("Add a node")
+        fix.description.starts_with("Add a node")
             && !warns(fix, "not enough for the workload to recover"),
         "{fix:#?}"
     );
@@ -728,7 +731,7 @@ fn no_pod_is_deleted_to_wait_for_a_pvc_with_a_foreign_finalizer() {
     let fix = &diagnose(&input).fixes[0];
     assert_commands(fix, &[RETAIN]);
     assert!(
-        fix.after.is_none() && warns(fix, "example.com/backup"),
+        fix.recovery_secs.is_none() && warns(fix, "example.com/backup"),
         "{fix:#?}"
     );
 }
@@ -872,8 +875,8 @@ status: {phase: Pending}
     let input = recorded_dump("pvc-deleted-pv-retained") + claim;
     let diagnostic = diagnose_object(&input, "pvc/data");
     assert!(
-        diagnostic.because.iter().any(|reason| reason
-            .sentence
+        diagnostic.reasons.iter().any(|reason| reason
+            .message
             .contains("data from an earlier PVC named data")),
         "{diagnostic:#?}"
     );

@@ -43,7 +43,7 @@ fn session(outputs: &[&str]) -> String {
 fn diagnoses(outputs: &[&str]) -> Vec<LocalizedDiagnostic> {
     let mut diagnostics = diagnose_all(&read(&session(outputs)), Lang::En).items;
     // The note that a PVC is missing from the input is not a diagnosis.
-    diagnostics.retain(|diagnostic| !diagnostic.sentence.ends_with("is not in the input."));
+    diagnostics.retain(|diagnostic| !diagnostic.headline.ends_with("is not in the input."));
     diagnostics
 }
 
@@ -76,8 +76,8 @@ fn describe_change(before: &LocalizedDiagnostic, outputs: &[&str]) -> Option<Str
         (
             diagnostic.resolution,
             diagnostic.cause,
-            diagnostic.within,
-            diagnostic.sentence.clone(),
+            diagnostic.recovery_secs,
+            diagnostic.headline.clone(),
             same_fixes.then_some(commands),
         )
     };

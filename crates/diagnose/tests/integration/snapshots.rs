@@ -103,18 +103,18 @@ fn write_diagnostic(f: &mut fmt::Formatter<'_>, diagnostic: &LocalizedDiagnostic
     writeln!(
         f,
         "{object}: {resolution:?}, {cause:?}{}",
-        duration(diagnostic.within)
+        duration(diagnostic.recovery_secs)
     )?;
-    for line in [&diagnostic.sentence, &diagnostic.outlook] {
+    for line in [&diagnostic.headline, &diagnostic.outlook] {
         if !line.is_empty() {
             writeln!(f, "  {line}")?;
         }
     }
-    for reason in &diagnostic.because {
+    for reason in &diagnostic.reasons {
         writeln!(
             f,
             "  because: {}{}",
-            reason.sentence,
+            reason.message,
             line_numbers(&reason.lines)
         )?;
     }
@@ -128,7 +128,12 @@ fn write_diagnostic(f: &mut fmt::Formatter<'_>, diagnostic: &LocalizedDiagnostic
 }
 
 fn write_fix(f: &mut fmt::Formatter<'_>, fix: &LocalizedFix) -> fmt::Result {
-    writeln!(f, "  fix: {}{}", fix.sentence, duration(fix.after))?;
+    writeln!(
+        f,
+        "  fix: {}{}",
+        fix.description,
+        duration(fix.recovery_secs)
+    )?;
     if let Some(risk) = &fix.risk {
         writeln!(f, "    risk: {risk}")?;
     }

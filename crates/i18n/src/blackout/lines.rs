@@ -17,7 +17,7 @@ pub(super) fn findings(world: &World, report: &OutageReport, lang: Lang) -> Vec<
         report,
         lang,
     };
-    let apps = report.apps.iter().map(|app| writer.app(app));
+    let apps = report.workloads.iter().map(|app| writer.app(app));
     let volumes = report.volumes.iter().map(|volume| writer.volume(volume));
     let sessions = report
         .sessions
@@ -221,7 +221,7 @@ impl Writer<'_> {
             Risk::ConcurrentWriters => (Phrase::VolumeConcurrentWriters, still_in_use()),
         };
         let store = volume
-            .store
+            .storage_backend
             .map_or("?", |store| machine_name(self.world.layout(), store));
         let values = [
             NAME_PLACEHOLDER,
@@ -286,7 +286,7 @@ impl Writer<'_> {
         let name = machine_name(self.world.layout(), balancer.machine);
         let workloads = self.world.layout().workloads().iter().enumerate();
         let rows = workloads.map(|(index, workload)| {
-            let availability = self.report.served(balancer, index);
+            let availability = self.report.availability_through(balancer, index);
             Line {
                 name: workload.name.to_string(),
                 template: fill(

@@ -34,7 +34,7 @@ pub fn step(world: &World, report: &OutageReport, step: &RunbookStep, lang: Lang
             sessions,
         } => {
             let recovered = report
-                .apps
+                .workloads
                 .iter()
                 .filter(|app| recovered_workloads.contains(&app.workload));
             let mut names: Vec<String> = recovered

@@ -142,7 +142,7 @@ impl VerdictBuilder<'_> {
         self.report.write_recovery == Recovery::Unaffected
             && self
                 .report
-                .apps
+                .workloads
                 .iter()
                 .all(|app| app.service_recovery == Recovery::Unaffected)
     }
@@ -152,8 +152,8 @@ impl VerdictBuilder<'_> {
         &self,
         predicate: impl Fn(Availability) -> bool,
     ) -> Vec<(Availability, &WorkloadReport)> {
-        let apps = self.report.apps.iter().enumerate();
-        apps.map(|(index, app)| (self.report.service(index), app))
+        let apps = self.report.workloads.iter().enumerate();
+        apps.map(|(index, app)| (self.report.availability(index), app))
             .filter(|(availability, _)| predicate(*availability))
             .collect()
     }
@@ -161,11 +161,14 @@ impl VerdictBuilder<'_> {
     /// Returns the apps that are missing pods.
     fn under_replicated(&self) -> Vec<(Availability, &WorkloadReport)> {
         let workloads = self.layout.workloads().iter().enumerate();
-        let under_replicated =
-            workloads.filter(|(index, workload)| self.report.working(*index) < workload.replicas);
+        let under_replicated = workloads
+            .filter(|(index, workload)| self.report.working_pods(*index) < workload.replicas);
         under_replicated
             .filter_map(|(index, _)| {
-                Some((self.report.service(index), self.report.apps.get(index)?))
+                Some((
+                    self.report.availability(index),
+                    self.report.workloads.get(index)?,
+                ))
             })
             .collect()
     }
@@ -207,7 +210,7 @@ impl VerdictBuilder<'_> {
             return reason;
         }
         if report
-            .apps
+            .workloads
             .iter()
             .any(|app| app.service_recovery != Recovery::Unaffected)
         {
@@ -231,7 +234,7 @@ impl VerdictBuilder<'_> {
             .iter()
             .filter(|volume| volume.risk.during_outage == Risk::StorageDown);
         let mut stores: Vec<&str> = stores
-            .filter_map(|volume| volume.store)
+            .filter_map(|volume| volume.storage_backend)
             .map(|store| machine_name(self.layout, store))
             .collect();
         stores.dedup();

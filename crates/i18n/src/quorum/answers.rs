@@ -65,7 +65,10 @@ pub fn runbook(world: &World, lang: Lang) -> String {
 }
 
 fn healthy_domains(world: &World, kind: DomainKind) -> Domains {
-    world.placement().of_kind(kind).difference(world.failed())
+    world
+        .placement()
+        .domains_of_kind(kind)
+        .difference(world.failed())
 }
 
 /// Returns the state after `domain` also fails.
@@ -142,7 +145,7 @@ fn link_answer(world: &World, lang: Lang) -> Vec<String> {
         let args = TemplateArgs {
             domains: Domains::singleton(link),
             leader: world.leader(),
-            timing: Some(remaining.pause().duration(timers)),
+            timing: Some(remaining.write_pause().duration(timers)),
             ..TemplateArgs::default()
         };
         lines.push(args.fill(template.text(lang), world, lang));

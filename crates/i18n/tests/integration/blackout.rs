@@ -205,7 +205,7 @@ impl<'a> Changes<'a> {
     }
 
     fn add_apps(&mut self) {
-        for (workload, app) in self.layout.workloads().iter().zip(&self.report.apps) {
+        for (workload, app) in self.layout.workloads().iter().zip(&self.report.workloads) {
             if app.all_pods_recovery == Recovery::Unaffected && app.working.len() == 1 {
                 continue;
             }

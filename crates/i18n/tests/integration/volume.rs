@@ -163,14 +163,14 @@ fn page_rejections_render_in_both_languages() {
 
 #[test]
 fn model_only_events_render() {
-    let mut fixture = Fixture::after(
+    let mut fixture = Fixture::with_commands(
         false,
         &["request data now ReadWriteOnce", "attach data node-a"],
     );
-    fixture.ok("mount data node-a web-1");
-    let repeated = fixture.ok("mount data node-a web-1");
-    fixture.ok("force-detach data");
-    let confirmed = fixture.ok("unmount data node-a web-1");
+    fixture.apply_ok("mount data node-a web-1");
+    let repeated = fixture.apply_ok("mount data node-a web-1");
+    fixture.apply_ok("force-detach data");
+    let confirmed = fixture.apply_ok("unmount data node-a web-1");
     let names: Vec<&str> = repeated.iter().chain(&confirmed).map(event_name).collect();
     assert_eq!(names, ["AlreadyMounted", "PodConfirmed", "Unmounted"]);
     for event in repeated.iter().chain(&confirmed) {

@@ -519,7 +519,7 @@ pub(super) fn unschedulable_message(world: &World, id: PodId, reasons: &[(Rule, 
         let mut rest = count;
         if rule == Rule::NodeUnavailable {
             let cordoned = nodes()
-                .filter(|(_, node)| node.ready() && node.cordoned)
+                .filter(|(_, node)| node.is_ready() && node.cordoned)
                 .count() as u32;
             rest = count.saturating_sub(cordoned);
             counts.insert("node(s) were unschedulable", cordoned);

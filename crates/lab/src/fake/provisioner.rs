@@ -265,7 +265,7 @@ impl Request {
             "CSI driver does not support snapshot restore"
         );
         ensure!(
-            driver.clones,
+            driver.supports_cloning,
             "CSI driver does not support clone operations"
         );
 

@@ -179,7 +179,7 @@ fn workloads_recovered_by_taint(
             .count()
     };
     report
-        .apps
+        .workloads
         .iter()
         .map(|report| report.workload)
         .filter(|&id| working_pods(&tainted, id) > working_pods(&untainted, id))

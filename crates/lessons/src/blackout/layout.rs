@@ -207,7 +207,7 @@ impl Layout {
     #[must_use]
     pub fn site(&self, machine: usize) -> Option<&str> {
         let dependencies = &self.machines[machine].dependencies;
-        let sites = self.network.of_kind(DomainKind::Site);
+        let sites = self.network.domains_of_kind(DomainKind::Site);
         let site = sites.iter().find(|&site| dependencies.requires(site))?;
         self.network.domain(site).map(|domain| &*domain.name)
     }

@@ -27,7 +27,7 @@ pub struct OutageReport {
     /// The result for each load balancer, in machine order.
     pub balancers: Vec<LoadBalancerReport>,
     /// The result for each workload, in layout order.
-    pub apps: Vec<WorkloadReport>,
+    pub workloads: Vec<WorkloadReport>,
     /// The result for each volume of the workloads.
     pub volumes: Vec<VolumeReport>,
     /// The result for each session.
@@ -100,7 +100,7 @@ pub struct VolumeReport {
     /// The volume's ID in the cluster model of the checkpoints.
     pub volume: VolumeId,
     /// The index of the storage backend that holds the volume.
-    pub store: Option<usize>,
+    pub storage_backend: Option<usize>,
     /// The nodes to which the cluster considers the volume attached.
     pub attached: AtCheckpoints<Vec<NodeId>>,
     /// The risk to the volume's data.
@@ -292,7 +292,7 @@ pub(super) fn build_report(layout: &Layout, outage: Outage) -> OutageReport {
         write_recovery,
         api_servers,
         balancers,
-        apps,
+        workloads: apps,
         volumes,
         sessions,
         steps: Vec::new(),
@@ -338,7 +338,7 @@ fn volume_reports(layout: &Layout, run: &SimulationResult) -> Vec<VolumeReport> 
         let storage = layout.storage_of(&run.during_outage.cluster, &volume.spec);
         reports.push(VolumeReport {
             volume: id,
-            store: storage,
+            storage_backend: storage,
             attached: at_checkpoints(run, |checkpoint| checkpoint.attached_nodes(id)),
             risk: at_checkpoints(run, |checkpoint| checkpoint.risk(layout, id, storage)),
         });

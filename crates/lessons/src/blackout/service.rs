@@ -100,7 +100,11 @@ impl OutageReport {
     /// Returns the availability of the workload with the given index through `balancer`, at the end
     /// of the outage.
     #[must_use]
-    pub fn served(&self, balancer: &LoadBalancerReport, workload: usize) -> Availability {
+    pub fn availability_through(
+        &self,
+        balancer: &LoadBalancerReport,
+        workload: usize,
+    ) -> Availability {
         let series = balancer.served.get(workload);
         series
             .and_then(|series| value_at(series, self.just_before_recovery()))
@@ -110,18 +114,23 @@ impl OutageReport {
     /// Returns the availability of a workload through the best load balancer. If none can serve it,
     /// the reason comes from a load balancer that is up, if there is one.
     #[must_use]
-    pub fn service(&self, workload: usize) -> Availability {
+    pub fn availability(&self, workload: usize) -> Availability {
         self.balancers
             .iter()
-            .map(|balancer| self.served(balancer, workload))
-            .min_by_key(|served| (served.rule() == Some(Rule::LoadBalancerDown), *served))
+            .map(|balancer| self.availability_through(balancer, workload))
+            .min_by_key(|availability_through| {
+                (
+                    availability_through.rule() == Some(Rule::LoadBalancerDown),
+                    *availability_through,
+                )
+            })
             .unwrap_or(Availability::All)
     }
 
     /// Returns the number of working pods of a workload at the end of the outage.
     #[must_use]
-    pub fn working(&self, workload: usize) -> u32 {
-        self.apps
+    pub fn working_pods(&self, workload: usize) -> u32 {
+        self.workloads
             .get(workload)
             .and_then(|report| value_at(&report.working, self.just_before_recovery()))
             .unwrap_or_default()
@@ -135,9 +144,12 @@ impl OutageReport {
     /// Returns whether the API was writable and requests were served at the end of the outage.
     #[must_use]
     pub fn outcome(&self) -> Outcome {
-        let availabilities = || (0..self.apps.len()).map(|workload| self.service(workload));
-        let all_served = availabilities().all(|served| served == Availability::All);
-        let none_served = availabilities().all(|served| matches!(served, Availability::None(_)));
+        let availabilities =
+            || (0..self.workloads.len()).map(|workload| self.availability(workload));
+        let all_served =
+            availabilities().all(|availability_through| availability_through == Availability::All);
+        let none_served = availabilities()
+            .all(|availability_through| matches!(availability_through, Availability::None(_)));
         let has_quorum = self.during_outage.quorum.leader().is_some();
         match (has_quorum, all_served, none_served) {
             (true, true, _) => Outcome::QuorumAndService,

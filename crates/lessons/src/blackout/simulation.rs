@@ -191,7 +191,7 @@ impl<'l> Simulation<'l> {
         let pause = if newly_failed.is_empty() && restored.is_empty() {
             Millis::ZERO
         } else {
-            self.pause_duration(self.quorum.pause())
+            self.pause_duration(self.quorum.write_pause())
         };
         let writable_at = stage.at + pause;
         match (self.quorum.leader(), self.cluster.api_outage_since()) {

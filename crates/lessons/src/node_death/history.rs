@@ -145,7 +145,7 @@ impl Tracked {
         let ready = world.pods().any(|(_, pod)| {
             let node = pod.node_id().and_then(|node_id| world.node(node_id));
             let reachable =
-                node.is_some_and(|node| node.ready() && node.unreachable_since.is_none());
+                node.is_some_and(|node| node.is_ready() && node.unreachable_since.is_none());
             pod.is_active() && pod.ready && pod.running_since.is_some() && reachable
         });
         if ready {

@@ -67,7 +67,7 @@ impl Script {
 
     /// Drops the expectations after `step`, for a reader who took different steps from there on.
     #[must_use]
-    pub fn diverged_after(mut self, step: usize) -> Script {
+    pub fn without_expectations_after(mut self, step: usize) -> Script {
         self.expectations
             .retain(|expectation| expectation.step <= step);
         self

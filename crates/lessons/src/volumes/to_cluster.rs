@@ -24,7 +24,7 @@ const FIRST_EVENTS_TIME: Millis = Millis::secs(1);
 
 /// Converts the lesson's current state. Returns the cluster and all events that occurred in it.
 #[must_use]
-pub fn cluster(lesson: &Timeline<volume::World, volume::InitialState>) -> (World, Vec<Event>) {
+pub fn convert(lesson: &Timeline<volume::World, volume::InitialState>) -> (World, Vec<Event>) {
     let current = lesson.now();
     let mut builder = ClusterBuilder {
         world: empty_cluster(lesson.start()),

@@ -8,12 +8,12 @@ use tsunagu_tests::volume_fixture::{Fixture, name};
 
 #[test]
 fn read_write_many_attaches_to_several_nodes() {
-    let mut fixture = Fixture::after(
+    let mut fixture = Fixture::with_commands(
         false,
         &["request data now ReadWriteMany", "attach data node-a"],
     );
-    fixture.ok("mount data node-a web-1");
-    fixture.ok("attach data node-b");
+    fixture.apply_ok("mount data node-a web-1");
+    fixture.apply_ok("attach data node-b");
     assert_eq!(
         fixture.nodes_of("data"),
         ["node-a", "node-b"],
@@ -24,36 +24,36 @@ fn read_write_many_attaches_to_several_nodes() {
         fixture.pods_on("data", "node-b").is_empty(),
         "a pod stays on its own node"
     );
-    fixture.ok("mount data node-b web-1");
-    fixture.ok("unmount data node-a web-1");
+    fixture.apply_ok("mount data node-b web-1");
+    fixture.apply_ok("unmount data node-a web-1");
     assert_eq!(
         fixture.pods_on("data", "node-b"),
         ["web-1"],
         "each node has its own pods"
     );
-    fixture.ok("detach data node-a");
+    fixture.apply_ok("detach data node-a");
     assert_eq!(fixture.nodes_of("data"), ["node-b"]);
 }
 
 #[test]
 fn read_only_many_is_supported() {
-    let mut fixture = Fixture::after(
+    let mut fixture = Fixture::with_commands(
         false,
         &["request data now ReadOnlyMany", "attach data node-a"],
     );
-    fixture.ok("attach data node-b");
-    fixture.ok("mount data node-a web-1");
-    fixture.ok("mount data node-b web-1");
+    fixture.apply_ok("attach data node-b");
+    fixture.apply_ok("mount data node-a web-1");
+    fixture.apply_ok("mount data node-b web-1");
     assert_eq!(fixture.nodes_of("data"), ["node-a", "node-b"]);
 }
 
 #[test]
 fn read_write_once_pod_is_supported() {
-    let mut fixture = Fixture::after(
+    let mut fixture = Fixture::with_commands(
         false,
         &["request data now ReadWriteOncePod", "attach data node-a"],
     );
-    fixture.ok("mount data node-a web-1");
+    fixture.apply_ok("mount data node-a web-1");
     assert_eq!(
         fixture.rejected_by("mount data node-a web-2"),
         "single-pod-only"
@@ -62,8 +62,8 @@ fn read_write_once_pod_is_supported() {
         fixture.rejected_by("attach data node-b"),
         "attached-elsewhere"
     );
-    fixture.ok("unmount data node-a web-1");
-    fixture.ok("mount data node-a web-2");
+    fixture.apply_ok("unmount data node-a web-1");
+    fixture.apply_ok("mount data node-a web-2");
     assert_eq!(fixture.pods_on("data", "node-a"), ["web-2"]);
 }
 
@@ -115,7 +115,7 @@ fn unknown_claim_is_reported_as_the_cause() {
         );
     }
     // A pending PVC exists, so only here is the missing volume the cause.
-    fixture.ok("request data late");
+    fixture.apply_ok("request data late");
     assert_eq!(
         fixture.rejected_by("mount data node-a web-1"),
         "not-provisioned"
@@ -125,11 +125,11 @@ fn unknown_claim_is_reported_as_the_cause() {
 
 #[test]
 fn duplicate_claim_is_rejected() {
-    let mut fixture = Fixture::after(false, &["request data now"]);
+    let mut fixture = Fixture::with_commands(false, &["request data now"]);
     assert_eq!(fixture.rejected_by("request data now"), "claim-exists");
     assert_eq!(fixture.volumes(), ["pv-1"]);
-    fixture.ok("delete-claim data");
-    fixture.ok("request data now");
+    fixture.apply_ok("delete-claim data");
+    fixture.apply_ok("request data now");
     assert_eq!(
         fixture.volumes(),
         ["pv-2"],
@@ -139,12 +139,12 @@ fn duplicate_claim_is_rejected() {
 
 #[test]
 fn pvc_protection_keeps_a_claim_in_use_terminating() {
-    let mut fixture = Fixture::after(false, &["request data now", "attach data node-a"]);
-    fixture.ok("mount data node-a web-1");
-    fixture.ok("mount data node-a web-2");
+    let mut fixture = Fixture::with_commands(false, &["request data now", "attach data node-a"]);
+    fixture.apply_ok("mount data node-a web-1");
+    fixture.apply_ok("mount data node-a web-2");
     let claim = fixture.claim("data");
     assert_eq!(
-        fixture.ok("delete-claim data"),
+        fixture.apply_ok("delete-claim data"),
         [Event::ClaimTerminating { claim, pods: 2 }]
     );
     assert_eq!(
@@ -157,12 +157,12 @@ fn pvc_protection_keeps_a_claim_in_use_terminating() {
         "claim-terminating",
         "new pods cannot mount it"
     );
-    fixture.ok("unmount data node-a web-1");
+    fixture.apply_ok("unmount data node-a web-1");
     assert!(matches!(
         fixture.world.claim(claim).unwrap().phase,
         ClaimPhase::Terminating { .. }
     ));
-    let events = fixture.ok("unmount data node-a web-2");
+    let events = fixture.apply_ok("unmount data node-a web-2");
     assert!(
         events.contains(&Event::ClaimDeleted { claim }),
         "the PVC is deleted after the last unmount: {events:?}"
@@ -172,16 +172,16 @@ fn pvc_protection_keeps_a_claim_in_use_terminating() {
 
 #[test]
 fn released_volume_is_deleted_after_its_last_detach() {
-    let mut fixture = Fixture::after(
+    let mut fixture = Fixture::with_commands(
         false,
         &["request data now ReadWriteMany", "attach data node-a"],
     );
-    fixture.ok("attach data node-b");
+    fixture.apply_ok("attach data node-b");
     let volume = fixture.world.volume_ids().next().unwrap();
     let claim = fixture.claim("data");
     let a = fixture.node("node-a");
     let b = fixture.node("node-b");
-    fixture.ok("delete-claim data");
+    fixture.apply_ok("delete-claim data");
     let phase = |fixture: &Fixture| fixture.world.volume(volume).unwrap().phase;
     assert_eq!(phase(&fixture), VolumePhase::Released { from: claim });
     let mut detach = |node| {
@@ -209,9 +209,9 @@ fn released_volume_is_deleted_after_its_last_detach() {
 
 #[test]
 fn force_detach_leaves_unconfirmed_writers() {
-    let mut fixture = Fixture::after(false, &["request data now", "attach data node-a"]);
-    fixture.ok("mount data node-a web-1");
-    fixture.ok("force-detach data");
+    let mut fixture = Fixture::with_commands(false, &["request data now", "attach data node-a"]);
+    fixture.apply_ok("mount data node-a web-1");
+    fixture.apply_ok("force-detach data");
     let volume = fixture.volume_of("data");
     assert_eq!(volume.attachments.len(), 0);
     let unconfirmed = volume
@@ -227,8 +227,8 @@ fn force_detach_leaves_unconfirmed_writers() {
         "a single writer is safe"
     );
 
-    fixture.ok("attach data node-b");
-    let events = fixture.ok("mount data node-b web-1");
+    fixture.apply_ok("attach data node-b");
+    let events = fixture.apply_ok("mount data node-b web-1");
     let volume = fixture.world.volume_ids().next().unwrap();
     let expected = Event::ConcurrentWritersPossible {
         volume,
@@ -238,7 +238,7 @@ fn force_detach_leaves_unconfirmed_writers() {
     assert!(events.contains(&expected), "{events:?}");
     assert!(fixture.volume_of("data").may_have_concurrent_writers());
 
-    fixture.ok("unmount data node-a web-1");
+    fixture.apply_ok("unmount data node-a web-1");
     assert!(
         !fixture.volume_of("data").may_have_concurrent_writers(),
         "the node confirmed that the pod stopped"
@@ -249,7 +249,7 @@ fn force_detach_leaves_unconfirmed_writers() {
 fn volumes_sort_in_natural_order() {
     let mut fixture = Fixture::new(false);
     for number in 1..=11 {
-        fixture.ok(&format!("request data-{number} now"));
+        fixture.apply_ok(&format!("request data-{number} now"));
     }
     let expected: Vec<String> = (1..=11).map(|number| format!("pv-{number}")).collect();
     assert_eq!(fixture.volumes(), expected);
@@ -261,42 +261,42 @@ fn volumes_sort_in_natural_order() {
 
 #[test]
 fn repeated_commands_are_idempotent_and_emit_an_event() {
-    let mut fixture = Fixture::after(false, &["request data now", "attach data node-a"]);
-    fixture.ok("mount data node-a web-1");
+    let mut fixture = Fixture::with_commands(false, &["request data now", "attach data node-a"]);
+    fixture.apply_ok("mount data node-a web-1");
     let volume = fixture.world.volume_ids().next().unwrap();
     let claim = fixture.claim("data");
     let node = fixture.node("node-a");
     let pod = name("web-1");
     let before = fixture.world.clone();
     assert_eq!(
-        fixture.ok("attach data node-a"),
+        fixture.apply_ok("attach data node-a"),
         [Event::AlreadyAttached { volume, node }]
     );
     assert_eq!(
-        fixture.ok("mount data node-a web-1"),
+        fixture.apply_ok("mount data node-a web-1"),
         [Event::AlreadyMounted { volume, node, pod }]
     );
     assert_eq!(
-        fixture.ok("unmount data node-b web-1"),
+        fixture.apply_ok("unmount data node-b web-1"),
         [Event::NothingMounted { claim }]
     );
     assert_eq!(
-        fixture.ok("detach data node-b"),
+        fixture.apply_ok("detach data node-b"),
         [Event::NothingAttached { volume }]
     );
     assert_eq!(
-        fixture.ok("force-detach data node-b"),
+        fixture.apply_ok("force-detach data node-b"),
         [Event::NothingAttached { volume }]
     );
     assert_eq!(fixture.world, before);
-    fixture.ok("unmount-all data");
+    fixture.apply_ok("unmount-all data");
     assert_eq!(
-        fixture.ok("unmount-all data"),
+        fixture.apply_ok("unmount-all data"),
         [Event::NothingMounted { claim }]
     );
-    fixture.ok("detach data");
+    fixture.apply_ok("detach data");
     assert_eq!(
-        fixture.ok("detach data"),
+        fixture.apply_ok("detach data"),
         [Event::NothingAttached { volume }]
     );
 }

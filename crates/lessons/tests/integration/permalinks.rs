@@ -457,7 +457,7 @@ fn expectations_after_the_reader_diverged_are_dropped() {
         claim: ClaimId::from_index(0),
         node: NODE_B,
     };
-    let link = edited.diverged_after(3).permalink();
+    let link = edited.without_expectations_after(3).permalink();
     let decoded = parse_script(&link).expect("a valid link");
     assert_eq!(
         (decoded.steps.len(), &decoded.steps[..3]),

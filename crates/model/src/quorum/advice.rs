@@ -34,7 +34,7 @@ impl Placement {
     /// member that is not bound to a domain of this kind counts as its own domain.
     #[must_use]
     pub fn recommend_change(&self, kind: DomainKind) -> Option<PlacementChange> {
-        let all = self.of_kind(kind);
+        let all = self.domains_of_kind(kind);
         let cuts = all.difference(self.tolerated_domains(Domains::EMPTY, kind));
         let counts = self.voters_per_domain(kind);
         let voters: usize = counts.iter().sum();
@@ -70,7 +70,7 @@ impl Placement {
     /// Returns the number of voting members in each domain of the kind, plus a 1 for each member
     /// outside all of them.
     fn voters_per_domain(&self, kind: DomainKind) -> Vec<usize> {
-        let domains = self.of_kind(kind);
+        let domains = self.domains_of_kind(kind);
         let domain_of = |id: MemberId| {
             let dependencies = &self.members[id.index()].dependencies;
             domains.iter().find(|&domain| dependencies.requires(domain))

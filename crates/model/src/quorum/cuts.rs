@@ -83,7 +83,7 @@ impl Placement {
         kind: DomainKind,
     ) -> Option<(DomainId, usize)> {
         let mut best: Option<(DomainId, usize)> = None;
-        for domain in self.of_kind(kind).difference(failed).iter() {
+        for domain in self.domains_of_kind(kind).difference(failed).iter() {
             let count = self.voters_lost_with(failed, domain);
             if best.is_none_or(|(_, max)| count > max) {
                 best = Some((domain, count));
@@ -95,7 +95,7 @@ impl Placement {
     /// Returns the domains of a kind that can each fail without losing quorum.
     #[must_use]
     pub fn tolerated_domains(&self, failed: Domains, kind: DomainKind) -> Domains {
-        let live = self.of_kind(kind).difference(failed);
+        let live = self.domains_of_kind(kind).difference(failed);
         live.iter()
             .filter(|&domain| !self.possible_leaders(failed.with(domain)).is_empty())
             .collect()

@@ -32,7 +32,7 @@ impl World {
             events: Vec::new(),
         };
         // The write pause describes only the current command.
-        draft.world.pause = WritePause::LeaderKept;
+        draft.world.write_pause = WritePause::LeaderKept;
         match command {
             Command::Fail(domains) => draft.fail(*domains)?,
             Command::Repair(domains) => draft.repair(*domains)?,

@@ -33,7 +33,7 @@ impl World {
             }
             Event::Elected { leader, pause } => {
                 self.term += 1;
-                self.pause = *pause;
+                self.write_pause = *pause;
                 self.become_leader(*leader);
             }
             Event::CaughtUp { member, .. } => self.replicate(Members::singleton(*member)),
@@ -163,7 +163,7 @@ impl World {
         self.old_cluster = Some(old_cluster);
         self.term += 1;
         self.leader = members.lowest();
-        self.pause = WritePause::QuorumRestored;
+        self.write_pause = WritePause::QuorumRestored;
         let first_entry = LogEntry {
             term: self.term,
             is_client_write: false,

@@ -406,7 +406,7 @@ impl Placement {
 
     /// Returns the domains of a kind.
     #[must_use]
-    pub fn of_kind(&self, kind: DomainKind) -> Domains {
+    pub fn domains_of_kind(&self, kind: DomainKind) -> Domains {
         self.domain_ids()
             .iter()
             .filter(|id| self.domains[id.index()].kind == kind)

@@ -80,7 +80,7 @@ pub struct World {
     /// time.
     pub(super) old_cluster: Option<Placement>,
     /// The write pause caused by the last election.
-    pub(super) pause: WritePause,
+    pub(super) write_pause: WritePause,
 }
 
 impl World {
@@ -143,7 +143,7 @@ impl World {
             committed: vec![first_entry],
             snapshot: None,
             old_cluster: None,
-            pause: WritePause::LeaderKept,
+            write_pause: WritePause::LeaderKept,
         }
     }
 
@@ -187,8 +187,8 @@ impl World {
     /// Returns how the last command affected leadership, which determines how long writes were
     /// unavailable.
     #[must_use]
-    pub fn pause(&self) -> WritePause {
-        self.pause
+    pub fn write_pause(&self) -> WritePause {
+        self.write_pause
     }
 
     /// Returns which members can currently reach each other.

@@ -408,7 +408,7 @@ fn recommended_change_is_minimal() {
         let survives = |counts: &[usize]| {
             let placement = sites(counts);
             placement.tolerated_domains(Domains::EMPTY, DomainKind::Site)
-                == placement.of_kind(DomainKind::Site)
+                == placement.domains_of_kind(DomainKind::Site)
         };
         let change = placement.recommend_change(DomainKind::Site);
         if survives(&counts) {

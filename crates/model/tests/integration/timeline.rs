@@ -34,7 +34,7 @@ fn commands() -> Vec<Command> {
         .filter_map(|line| fixture.command(line).ok())
         .collect();
     for name in ["one", "two", "three"] {
-        fixture.ok(&format!("request {name} now"));
+        fixture.apply_ok(&format!("request {name} now"));
         let mut lines = vec![];
         for node in ["node-a", "node-b"] {
             for verb in ["attach", "detach", "force-detach"] {

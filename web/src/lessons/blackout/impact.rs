@@ -87,9 +87,9 @@ fn app_status(demo: &Demo, index: usize, lang: Lang) -> Status<'_> {
     let report = demo.report();
     // A partitioned pod may still be running after it was replaced, so cap the count.
     let working = report.map_or(workload.replicas, |report| {
-        report.working(index).min(workload.replicas)
+        report.working_pods(index).min(workload.replicas)
     });
-    let availability = report.map_or(Availability::All, |report| report.service(index));
+    let availability = report.map_or(Availability::All, |report| report.availability(index));
     let missing = workload.replicas - working;
     let (shape, tone) = match availability {
         Availability::All if missing == 0 => (Shape::Check, "works"),
@@ -98,7 +98,7 @@ fn app_status(demo: &Demo, index: usize, lang: Lang) -> Status<'_> {
         Availability::None(_) => (Shape::Cross, "refused"),
     };
     let full_recovery = report
-        .and_then(|report| report.apps.get(index))
+        .and_then(|report| report.workloads.get(index))
         .map(|app| app.service_recovery);
     Status {
         name: workload.name.as_str(),

@@ -49,7 +49,7 @@ impl Diagram {
     /// Lays out a placement.
     #[must_use]
     pub(super) fn new(placement: &Placement) -> Diagram {
-        let sites = placement.of_kind(DomainKind::Site);
+        let sites = placement.domains_of_kind(DomainKind::Site);
         let members = placement.current_members();
         let requires = |id, domain| {
             placement
@@ -60,7 +60,7 @@ impl Diagram {
             |&host: &DomainId| members.iter().filter(|&id| requires(id, host)).count() > 1;
         let group_domains = if sites.is_empty() {
             placement
-                .of_kind(DomainKind::Host)
+                .domains_of_kind(DomainKind::Host)
                 .iter()
                 .filter(is_shared)
                 .collect()
@@ -118,7 +118,7 @@ impl Group {
         // A host that only one member uses is drawn as that member.
         let mut slots = Vec::new();
         for id in members.iter() {
-            let hosts = unassigned.intersection(placement.of_kind(DomainKind::Host));
+            let hosts = unassigned.intersection(placement.domains_of_kind(DomainKind::Host));
             let host = hosts
                 .iter()
                 .find(|&host| dependents(placement, host) == Members::singleton(id));
@@ -141,7 +141,7 @@ impl Group {
             !dependents.is_empty() && dependents.is_subset(members)
         };
         let shared: Domains = unassigned
-            .difference(placement.of_kind(DomainKind::Link))
+            .difference(placement.domains_of_kind(DomainKind::Link))
             .iter()
             .filter(is_exclusive)
             .collect();

@@ -74,7 +74,9 @@ impl Playback {
                 .collect(),
             expectations: self.expectations.clone(),
         };
-        script.diverged_after(self.matching_steps).permalink()
+        script
+            .without_expectations_after(self.matching_steps)
+            .permalink()
     }
 }
 

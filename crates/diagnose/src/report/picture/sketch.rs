@@ -195,11 +195,11 @@ pub(super) fn pictures(
     };
     Some(Pictures {
         now: Picture { nodes },
-        without_action: final_frames(diagnostic.within),
+        without_action: final_frames(diagnostic.recovery_secs),
         fixes: diagnostic
             .fixes
             .iter()
-            .map(|fix| final_frames(fix.after))
+            .map(|fix| final_frames(fix.recovery_secs))
             .collect(),
     })
 }
@@ -230,7 +230,7 @@ fn related_object<'a>(
     except: &str,
 ) -> Option<&'a str> {
     let objects = diagnostic
-        .because
+        .reasons
         .iter()
         .rev()
         .flat_map(|reason| &reason.objects);

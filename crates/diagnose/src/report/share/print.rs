@@ -86,7 +86,7 @@ pub(super) fn items(
         }];
     }
     let objects = diagnostic
-        .because
+        .reasons
         .iter()
         .flat_map(|reason| &reason.objects)
         .chain([&diagnostic.object]);
@@ -463,7 +463,7 @@ impl Printer<'_> {
     /// objects.
     fn add_events(&mut self, observed: &ObservedState, diagnostic: &LocalizedDiagnostic) {
         let is_cited = |event: &observed::Event| {
-            let mut cited = diagnostic.because.iter().flat_map(|reason| &reason.lines);
+            let mut cited = diagnostic.reasons.iter().flat_map(|reason| &reason.lines);
             cited.any(|lines| lines.0 <= event.lines.1 && event.lines.0 <= lines.1)
         };
         let mut events: Vec<_> = observed.events.iter().rev().collect();

@@ -167,7 +167,7 @@ impl World {
         if pod.deletion_timestamp.is_some() {
             self.explain_terminating_pod(id, pod, node, chain);
         } else if pod.phase == PodPhase::Running
-            && node.ready()
+            && node.is_ready()
             && let Some(since) = self.heartbeat_missing_since(node)
         {
             let resolution = Resolution::after(since, self.timings.node_unreachable);
@@ -488,9 +488,9 @@ impl World {
         {
             return;
         }
-        let resolution = if !self.controller.in_use(volume, node_id) {
+        let resolution = if !self.controller.is_volume_in_use(volume, node_id) {
             self.next_reconcile_resolution()
-        } else if node.ready() && node.unreachable_since.is_none() {
+        } else if node.is_ready() && node.unreachable_since.is_none() {
             self.unmount_report_resolution(node)
         } else {
             self.force_detach_resolution(volume, node_id)
@@ -528,7 +528,7 @@ impl World {
         // The timeout applies only once the node has been marked NotReady.
         let node = &self.nodes[node_id.index()];
         let mut latest = earliest;
-        if node.ready()
+        if node.is_ready()
             && let Some(since) = self.heartbeat_missing_since(node)
         {
             latest = latest.max(since + self.timings.node_unreachable.latest);

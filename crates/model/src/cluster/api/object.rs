@@ -77,7 +77,7 @@ impl Node {
 
     /// Returns `true` if the Node object exists and is Ready.
     #[must_use]
-    pub fn ready(&self) -> bool {
+    pub fn is_ready(&self) -> bool {
         self.removed_at.is_none() && self.not_ready_since.is_none()
     }
 }
@@ -260,7 +260,7 @@ pub struct Volume {
     /// Since when the provisioner has been failing to delete it.
     pub delete_failing_since: Option<Millis>,
     /// When the provisioner retries, once the cause of those failures is gone.
-    pub delete_retry: Option<Millis>,
+    pub delete_retry_at: Option<Millis>,
 }
 
 /// The phase of a PV.
@@ -509,7 +509,7 @@ impl Volume {
             delete_blocker: None,
             writes: Vec::new(),
             delete_failing_since: None,
-            delete_retry: None,
+            delete_retry_at: None,
         }
     }
 

@@ -77,13 +77,13 @@ pub struct CsiDriver {
     /// The maximum size of a volume.
     pub max_size: Option<Quantity>,
     /// CREATE_DELETE_SNAPSHOT: the driver can take and restore snapshots.
-    pub snapshots: bool,
+    pub supports_snapshots: bool,
     /// Whether a snapshot can be restored outside the topology of its source volume.
     pub cross_zone_restore: bool,
     /// Whether a volume cannot be deleted while it has snapshots.
     pub snapshots_block_delete: bool,
     /// CLONE_VOLUME: the driver can clone volumes.
-    pub clones: bool,
+    pub supports_cloning: bool,
     /// STAGE_UNSTAGE_VOLUME: volumes are staged on a node before they are published to pods.
     pub stage_unstage: bool,
     /// SINGLE_NODE_MULTI_WRITER: the driver distinguishes single-pod from single-node access.
@@ -135,10 +135,10 @@ impl CsiDriver {
             controller_expand: true,
             node_expand: true,
             max_size: None,
-            snapshots: true,
+            supports_snapshots: true,
             cross_zone_restore: true,
             snapshots_block_delete: false,
-            clones: true,
+            supports_cloning: true,
             stage_unstage: true,
             multi_writer: false,
             strict_single_writer: false,
@@ -191,8 +191,8 @@ impl CsiDriver {
             attach_required: false,
             topology_key: Some(HOSTNAME.into()),
             expansion: ExpansionSupport::Never,
-            snapshots: false,
-            clones: false,
+            supports_snapshots: false,
+            supports_cloning: false,
             stage_unstage: false,
             ..CsiDriver::disk(name)
         }

@@ -281,7 +281,7 @@ impl World {
             .complete_operation(self.now, call, error.is_none());
 
         let node = &mut self.nodes[call.node.index()];
-        if self.controller.in_use(call.volume, call.node)
+        if self.controller.is_volume_in_use(call.volume, call.node)
             && !node.volumes_in_use.contains(&call.volume)
         {
             node.in_use_mismatch_since.get_or_insert(self.now);

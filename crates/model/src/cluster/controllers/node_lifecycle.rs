@@ -30,7 +30,7 @@ impl World {
         let node = &self.nodes[id.index()];
         let since = self
             .heartbeat_missing_since(node)
-            .filter(|_| node.ready())?;
+            .filter(|_| node.is_ready())?;
         Some(since + self.duration_of(|timings| timings.node_unreachable))
     }
 

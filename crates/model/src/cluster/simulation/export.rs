@@ -95,7 +95,7 @@ impl World {
         Node {
             spec: node.spec.clone(),
             cordoned: node.cordoned,
-            ready: node.ready(),
+            ready: node.is_ready(),
             last_transition_time: node.not_ready_since.unwrap_or(node.connected_since),
             unreachable_since: node.unreachable_since,
             powered: Some(node.powered),

@@ -315,7 +315,7 @@ impl AttachDetachController {
 
     /// Returns `true` if the controller considers the volume in use on the node.
     #[must_use]
-    pub fn in_use(&self, volume: VolumeId, node: NodeId) -> bool {
+    pub fn is_volume_in_use(&self, volume: VolumeId, node: NodeId) -> bool {
         self.nodes
             .get(node.index())
             .is_some_and(|state| state.in_use.binary_search(&volume).is_ok())

@@ -10,7 +10,7 @@ use tsunagu_tests::volume_fixture::{Fixture, name};
 /// arm, so a new rule does not compile until it has a scenario and a position.
 fn scenario(rule: Rule) -> (Fixture, Command, Option<Rule>) {
     let scenario = |setup: &[&str], line: &str, next| {
-        let fixture = Fixture::after(true, setup);
+        let fixture = Fixture::with_commands(true, setup);
         let command = fixture.command(line).unwrap();
         (fixture, command, next)
     };
@@ -28,11 +28,11 @@ fn scenario(rule: Rule) -> (Fixture, Command, Option<Rule>) {
         Rule::UnknownClaim => {
             let (mut fixture, command, next) =
                 scenario(&[data], "attach data node-a", Some(Rule::UnknownNode));
-            fixture.ok("delete-claim data");
+            fixture.apply_ok("delete-claim data");
             (fixture, command, next)
         }
         Rule::UnknownNode => {
-            let fixture = Fixture::after(true, &[data]);
+            let fixture = Fixture::with_commands(true, &[data]);
             let command = Command::Attach {
                 claim: fixture.claim("data"),
                 node: unknown_node(),
@@ -298,7 +298,7 @@ fn earlier_of_two_violated_rules_is_reported() {
     {
         assert!(earlier < later);
         for (rule, (zones, setup, line)) in [(earlier, both), (later, later_only)] {
-            let mut fixture = Fixture::after(zones, setup);
+            let mut fixture = Fixture::with_commands(zones, setup);
             let command = fixture.command(line).unwrap();
             assert_rejected(&mut fixture, &command, rule);
         }
@@ -333,12 +333,12 @@ fn commands_on_node(fixture: &Fixture, node: NodeId) -> [Command; 5] {
 
 #[test]
 fn unknown_claim_precedes_unknown_node() {
-    let mut fixture = Fixture::after(NO_ZONES, PENDING);
+    let mut fixture = Fixture::with_commands(NO_ZONES, PENDING);
     let commands = commands_on_node(&fixture, unknown_node());
     for command in &commands {
         assert_rejected(&mut fixture, command, Rule::UnknownNode);
     }
-    fixture.ok("delete-claim data");
+    fixture.apply_ok("delete-claim data");
     for command in &commands {
         assert_rejected(&mut fixture, command, Rule::UnknownClaim);
     }
@@ -360,7 +360,7 @@ fn unknown_node_precedes_all_later_rules() {
         ),
     ];
     for (setup, rules) in later {
-        let mut fixture = Fixture::after(NO_ZONES, setup);
+        let mut fixture = Fixture::with_commands(NO_ZONES, setup);
         for command in &commands_on_node(&fixture, unknown_node()) {
             assert_rejected(&mut fixture, command, Rule::UnknownNode);
         }

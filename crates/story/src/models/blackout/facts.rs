@@ -159,7 +159,7 @@ pub(super) fn observe(world: &World) -> Fact {
     let workloads = layout
         .workloads()
         .iter()
-        .zip(&report.apps)
+        .zip(&report.workloads)
         .map(|(workload, app)| (workload.name.as_str(), observe_workload(report, app)));
     let volumes = report.volumes.iter().filter_map(|volume| {
         let name = report.end.cluster.volume(volume.volume)?.spec.name.as_str();
@@ -254,7 +254,9 @@ fn observe_workload(report: &OutageReport, app: &WorkloadReport) -> Fact {
 }
 
 fn observe_volume(layout: &Layout, report: &OutageReport, volume: &VolumeReport) -> Fact {
-    let store = volume.store.map(|index| &layout.machines()[index].name);
+    let store = volume
+        .storage_backend
+        .map(|index| &layout.machines()[index].name);
     let attached = phases(&volume.attached, |nodes| node_names(report, nodes));
     let risk = phases(&volume.risk, |risk| Fact::text(risk.as_str()));
     Fact::record([

@@ -300,7 +300,7 @@ fn observe_node(world: &World, id: NodeId, node: &Node) -> Fact {
     let in_use = node.volumes_in_use.iter().copied();
     let attached = node.volumes_attached.iter().copied();
     Fact::record([
-        ("ready", Fact::Bool(node.ready())),
+        ("ready", Fact::Bool(node.is_ready())),
         ("unreachable", Fact::Bool(node.no_execute_since.is_some())),
         ("outOfService", Fact::Bool(node.out_of_service.is_some())),
         ("volumesInUse", volume_names(world, in_use)),

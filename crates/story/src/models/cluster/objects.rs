@@ -172,8 +172,8 @@ impl CsiDriver {
         };
         driver.controller_expand = self.expands_controller.unwrap_or(driver.controller_expand);
         driver.node_expand = self.expands_node.unwrap_or(driver.node_expand);
-        driver.snapshots = self.snapshots.unwrap_or(driver.snapshots);
-        driver.clones = self.clones.unwrap_or(driver.clones);
+        driver.supports_snapshots = self.snapshots.unwrap_or(driver.supports_snapshots);
+        driver.supports_cloning = self.clones.unwrap_or(driver.supports_cloning);
         driver.cross_zone_restore = !self.restores_in_source_topology;
         driver.snapshots_block_delete = self.snapshots_block_delete;
         driver.stage_unstage = self.stages.unwrap_or(driver.stage_unstage);

@@ -136,7 +136,7 @@ pub(super) fn observe(world: &World, aliases: &Aliases<MemberId>) -> Fact {
         .filter(|function| world.is_available(**function))
         .map(|function| function.as_str());
     let leader_name = leader.map(|id| member_name(world, id));
-    let pause = leader.map(|_| world.pause().as_str());
+    let pause = leader.map(|_| world.write_pause().as_str());
     let possible_leaders = member_names(world, reach.possible_leaders());
     let split_brain_leaders = member_names(world, world.split_brain_leaders());
     let committed_writes = world.committed_writes() as usize;
@@ -165,7 +165,7 @@ pub(super) fn observe(world: &World, aliases: &Aliases<MemberId>) -> Fact {
 }
 
 fn observe_outage(world: &World) -> Fact {
-    let outage = world.pause().duration(world.settings().timers);
+    let outage = world.write_pause().duration(world.settings().timers);
     let duration = |duration: Millis| Fact::time(world.leader().map(|_| duration));
     Fact::record([
         ("earliest", duration(outage.earliest)),

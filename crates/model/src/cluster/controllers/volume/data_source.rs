@@ -94,8 +94,8 @@ impl World {
     /// Returns why a volume cannot be provisioned from the PVC's data source.
     pub(crate) fn data_source_error(&self, claim: &Claim, driver: &CsiDriver) -> Option<Rule> {
         let supported = match claim.spec.data_source.as_ref()? {
-            DataSource::Snapshot(_) => driver.snapshots,
-            DataSource::Claim(_) => driver.clones,
+            DataSource::Snapshot(_) => driver.supports_snapshots,
+            DataSource::Claim(_) => driver.supports_cloning,
         };
         if !supported {
             return Some(Rule::SourceUnsupported);

@@ -79,7 +79,7 @@ impl World {
         }
         let blocker = self.volume_delete_blocker(id);
         let already_reported = blocker.is_some() && blocker == volume.delete_blocker;
-        (!already_reported).then_some(volume.delete_retry.unwrap_or(self.now))
+        (!already_reported).then_some(volume.delete_retry_at.unwrap_or(self.now))
     }
 
     /// Returns what blocks the deletion of a PV.
@@ -139,7 +139,7 @@ impl World {
             .map(|since| self.next_retry(self.now - since));
         let volume = &mut self.volumes[id.index()];
         volume.delete_blocker = blocker;
-        volume.delete_retry = retry_at;
+        volume.delete_retry_at = retry_at;
         volume.delete_failing_since =
             (deletes_disk && blocker.is_some()).then(|| failing_since.unwrap_or(self.now));
 

@@ -162,7 +162,7 @@ impl World {
         if class.driver != driver.name {
             return Some(Rule::SourceDriverMismatch);
         }
-        (!driver.snapshots).then_some(Rule::SnapshotUnsupported)
+        (!driver.supports_snapshots).then_some(Rule::SnapshotUnsupported)
     }
 
     /// Cuts a snapshot from what is on disk now, and starts uploading it.
