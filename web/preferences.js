@@ -10,7 +10,9 @@
       return null; // storage is blocked
     }
   };
-  const browserLang = navigator.languages.map(tag => tag.slice(0, 2)).find(tag => ['ja', 'en'].includes(tag));
+  const browserLang = navigator.languages
+    .map(tag => tag.slice(0, 2))
+    .find(tag => ['ja', 'en'].includes(tag));
   root.lang = params.get('lang') ?? saved('lang') ?? browserLang ?? 'en';
   root.dataset.theme = params.get('theme') ?? saved('theme') ?? 'auto';
   // The HTML contains the prerendered front page, but this URL selects another route.

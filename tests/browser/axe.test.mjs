@@ -1,16 +1,12 @@
-// axe-core reports no violations for the page or the element, in any colour scheme or lesson state.
-import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
+// axe-core reports no violations for the page or the element, in any color scheme or lesson state.
+import { assertAccessible } from './accessibility.mjs';
 import { demo, host, lesson, test } from './harness.mjs';
 import { runActions } from './actions.mjs';
-
-const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
 const colorModes = {
   light: { colorScheme: 'light' },
   dark: { colorScheme: 'dark' },
-  'forced colours': { forcedColors: 'active' },
+  'forced colors': { forcedColors: 'active' },
 };
 const targets = {
   page: '/page/?lang=ja',
@@ -27,15 +23,15 @@ const states = {
 
 for (const [colorMode, media] of Object.entries(colorModes)) {
   for (const [location, url] of Object.entries(targets)) {
-    test(`${location}, ${colorMode}`, { url, reducedMotion: 'reduce', ...media }, async ({ page }) => {
-      await page.evaluate(axe);
-      for (const [state, actions] of Object.entries(states)) {
-        await runActions(lesson(page), actions);
-        const { violations, passes } = await page.evaluate(() => window.axe.run());
-        assert.ok(passes.length > 10, 'axe ran its checks');
-        const found = violations.map(({ id, nodes }) => `${state}: ${id}: ${nodes.map(({ target, failureSummary }) => `${target} ${failureSummary}`).join(' | ')}`);
-        assert.deepEqual(found, []);
-      }
-    });
+    test(
+      `${location}, ${colorMode}`,
+      { url, reducedMotion: 'reduce', ...media },
+      async ({ page }) => {
+        for (const [state, actions] of Object.entries(states)) {
+          await runActions(lesson(page), actions);
+          await assertAccessible(page, state);
+        }
+      },
+    );
   }
 }

@@ -1,39 +1,50 @@
 // Inputs and helpers for testing the diagnosis page in any browser.
 import { spawnSync } from 'node:child_process';
 import { readFileSync, readdirSync } from 'node:fs';
-import { repoPath, buildCli } from './setup.mjs';
+import { repoPath, cliPath } from './setup.mjs';
 
 export const example = name => readFileSync(repoPath(`web/src/why/examples/${name}.txt`), 'utf8');
 
 /** Returns every recorded fixture in each form that a user might paste. */
 export function cases() {
   const folder = repoPath('crates/diagnose/tests/fixtures');
-  const forms = [['get', 'describe-pod', 'describe-pvc', 'events'], ['describe-pod'], ['events'], ['yaml'], ['paste']];
-  const files = ['recorded', 'reported'].flatMap(group => readdirSync(`${folder}/${group}`).map(name => `${group}/${name}`));
-  return files.filter(name => name.endsWith('.txt')).flatMap(name => {
-    const parts = readFileSync(`${folder}/${name}`, 'utf8').split(/^%% (.*)\n/m);
-    const section = key => (parts.includes(key) ? [parts[parts.indexOf(key) + 1]] : []);
-    return forms.map(form => ({ name: `${name} ${form[0]}`, text: form.flatMap(section).join('\n') })).filter(({ text }) => text.trim());
-  });
+  const forms = [
+    ['get', 'describe-pod', 'describe-pvc', 'events'],
+    ['describe-pod'],
+    ['events'],
+    ['yaml'],
+    ['paste'],
+  ];
+  const files = ['recorded', 'reported'].flatMap(group =>
+    readdirSync(`${folder}/${group}`).map(name => `${group}/${name}`),
+  );
+  return files
+    .filter(name => name.endsWith('.txt'))
+    .flatMap(name => {
+      const parts = readFileSync(`${folder}/${name}`, 'utf8').split(/^%% (.*)\n/m);
+      const section = key => (parts.includes(key) ? [parts[parts.indexOf(key) + 1]] : []);
+      return forms
+        .map(form => ({ name: `${name} ${form[0]}`, text: form.flatMap(section).join('\n') }))
+        .filter(({ text }) => text.trim());
+    });
 }
 
-/**
- * Builds the CLI and returns a function that diagnoses a text, in the format of `readDiagnosis`.
- */
-export function cliDiagnoser() {
-  const executable = buildCli();
-  return (input, lang) => {
-    const { answers, ask } = JSON.parse(spawnSync(executable, ['why', '--json', '--lang', lang], { input }).stdout);
-    if (!answers.length) return null;
-    const [{ object, ends, cause, sentence, outlook, because, ways }] = answers;
-    return {
-      object, ends, cause,
-      others: answers.slice(1).map(item => item.object),
-      verdict: `${sentence} ${outlook}`,
-      because: because.map(item => item.sentence),
-      ways: ways.flatMap(fix => [fix.sentence, fix.risk ?? [], fix.commands].flat()),
-      ask: ask.map(item => item.command),
-    };
+/** Diagnoses `input` with the CLI and returns the result in the format of `readDiagnosis`. */
+export function diagnoseWithCli(input, lang) {
+  const { stdout, error } = spawnSync(cliPath, ['why', '--json', '--lang', lang], { input });
+  if (error) throw error;
+  const { answers, ask } = JSON.parse(stdout);
+  if (!answers.length) return null;
+  const [{ object, ends, cause, sentence, outlook, because, ways }] = answers;
+  return {
+    object,
+    ends,
+    cause,
+    others: answers.slice(1).map(item => item.object),
+    verdict: `${sentence} ${outlook}`,
+    because: because.map(item => item.sentence),
+    ways: ways.flatMap(fix => [fix.sentence, fix.risk ?? [], fix.commands].flat()),
+    ask: ask.map(item => item.command),
   };
 }
 
@@ -46,39 +57,56 @@ export const readDiagnosis = async text => {
   }
   // On a busy machine Yew defers work to a timer, so the old diagnosis can remain for a few ticks
   // before it is marked as stale.
-  for (let stableTicks = 0; stableTicks < 8; ) {
+  for (let stableTicks = 0; stableTicks < 8;) {
     await new Promise(resolve => setTimeout(resolve));
-    stableTicks = document.querySelector('.why:not(.empty) [aria-busy="false"]') ? stableTicks + 1 : 0;
+    stableTicks = document.querySelector('.why:not(.empty) [aria-busy="false"]')
+      ? stableTicks + 1
+      : 0;
   }
-  const all = selector => [...document.querySelectorAll(`.why :is(${selector})`)].map(item => item.textContent);
+  const all = selector =>
+    [...document.querySelectorAll(`.why :is(${selector})`)].map(item => item.textContent);
   const answer = document.querySelector('.answer');
-  return answer && {
-    ...answer.dataset,
-    others: all('.objects button').slice(1),
-    verdict: all('[data-role="verdict"]')[0],
-    because: all('.causes .number + span'),
-    ways: all('.ways > li > strong, .risk span, .ways code'),
-    ask: all('.asks code'),
-  };
+  return (
+    answer && {
+      ...answer.dataset,
+      others: all('.objects button').slice(1),
+      verdict: all('[data-role="verdict"]')[0],
+      because: all('.causes .number + span'),
+      ways: all('.ways > li > strong, .risk span, .ways code'),
+      ask: all('.asks code'),
+    }
+  );
 };
 
 /** Runs in the page or its worker. Tries every way of sending data to `url`. */
 export const trySend = async url => {
-  const settled = create => new Promise(resolve => Object.assign(create(), { onerror: resolve, onload: resolve, onopen: resolve }));
-  const element = (name, attributes) => settled(() => document.head.appendChild(Object.assign(document.createElement(name), attributes)));
-  await Promise.allSettled([
-    () => navigator.sendBeacon(url, 'secret'),
-    () => fetch(url, { method: 'POST', body: 'secret', mode: 'no-cors' }),
-    () => importScripts(url),
-    () => settled(() => new WebSocket(url.replace('http', 'ws'))),
-    () => element('img', { src: url }),
-    () => element('script', { src: url }),
-    () => element('link', { rel: 'stylesheet', href: url }),
-  ].map(async attempt => attempt()));
+  const settled = create =>
+    new Promise(resolve =>
+      Object.assign(create(), { onerror: resolve, onload: resolve, onopen: resolve }),
+    );
+  const element = (name, attributes) =>
+    settled(() =>
+      document.head.appendChild(Object.assign(document.createElement(name), attributes)),
+    );
+  await Promise.allSettled(
+    [
+      () => navigator.sendBeacon(url, 'secret'),
+      () => fetch(url, { method: 'POST', body: 'secret', mode: 'no-cors' }),
+      () => importScripts(url),
+      () => settled(() => new WebSocket(url.replace('http', 'ws'))),
+      () => element('img', { src: url }),
+      () => element('script', { src: url }),
+      () => element('link', { rel: 'stylesheet', href: url }),
+    ].map(async attempt => attempt()),
+  );
 };
 
 /** Returns about `lines` lines of routine events, followed by the dead-node example. */
 export const longInput = lines =>
   'LAST SEEN   TYPE     REASON    OBJECT   MESSAGE\n' +
-  Array.from({ length: lines - 17 }, (_, index) => `${index % 59}m   Normal   Pulled   pod/shop-${index % 997}   Container image "example/shop:${index}" already present on machine\n`).join('') +
+  Array.from(
+    { length: lines - 17 },
+    (_, index) =>
+      `${index % 59}m   Normal   Pulled   pod/shop-${index % 997}   Container image "example/shop:${index}" already present on machine\n`,
+  ).join('') +
   `\n${example('dead-node')}`;

@@ -4,152 +4,245 @@ import { demo, host, lesson, test } from './harness.mjs';
 
 const oneElement = { url: '/one.html' };
 const twoElements = { url: '/two.html' };
-const setAttribute = (page, name, value) => page.locator('tsunagu-demo').evaluate((element, [name, value]) => element.setAttribute(name, value), [name, value]);
+const setAttribute = (page, name, value) =>
+  page
+    .locator('tsunagu-demo')
+    .evaluate((element, [name, value]) => element.setAttribute(name, value), [name, value]);
 
-test('dispatches ready, then each step with its outcome, to the document', {
-  ...oneElement,
-  setup: ({ page }) => page.addInitScript(() => {
-    window.events = [];
-    for (const name of ['ready', 'step']) {
-      addEventListener(`tsunagu:${name}`, ({ detail, target }) => window.events.push([name, target.localName, detail]));
-    }
-  }),
-}, async ({ page }) => {
-  const demo = lesson(page);
-  await demo.clickAction('reset');
-  await page.evaluate(() => window.events.splice(1));
-  await demo.clickOnNode('node-a', 'attach');
-  await demo.clickOnNode('node-b', 'attach');
-  assert.deepEqual(await page.evaluate(() => window.events), [
-    ['ready', 'tsunagu-demo', { lesson: 'volumes' }],
-    ['step', 'tsunagu-demo', { lesson: 'volumes', step: 1, outcome: 'ok' }],
-    ['step', 'tsunagu-demo', { lesson: 'volumes', step: 2, outcome: 'attached-elsewhere' }],
-  ]);
-});
+test(
+  'dispatches ready, then each step with its outcome, to the document',
+  {
+    ...oneElement,
+    setup: ({ page }) =>
+      page.addInitScript(() => {
+        window.events = [];
+        for (const name of ['ready', 'step']) {
+          addEventListener(`tsunagu:${name}`, ({ detail, target }) =>
+            window.events.push([name, target.localName, detail]),
+          );
+        }
+      }),
+  },
+  async ({ page }) => {
+    const demo = lesson(page);
+    await demo.clickAction('reset');
+    await page.evaluate(() => window.events.splice(1));
+    await demo.clickOnNode('node-a', 'attach');
+    await demo.clickOnNode('node-b', 'attach');
+    assert.deepEqual(await page.evaluate(() => window.events), [
+      ['ready', 'tsunagu-demo', { lesson: 'volumes' }],
+      ['step', 'tsunagu-demo', { lesson: 'volumes', step: 1, outcome: 'ok' }],
+      ['step', 'tsunagu-demo', { lesson: 'volumes', step: 2, outcome: 'attached-elsewhere' }],
+    ]);
+  },
+);
 
-test('changing lang, theme or controls, even in a step handler, keeps the lesson state', oneElement, async ({ page }) => {
-  await page.evaluate(() => addEventListener('tsunagu:step', ({ target }) => {
-    target.lang = target.lang === 'en' ? 'ja' : 'en';
-    target.setAttribute('theme', 'dark');
-  }));
-  const demo = lesson(page);
-  await demo.clickAction('reset');
-  await demo.clickOnNode('node-a', 'attach');
-  await demo.clickOnNode('node-a', 'mount');
-  await setAttribute(page, 'controls', 'chapter');
-  assert.deepEqual(await demo.pods(), ['node-a/web-1']);
-});
+test(
+  'changing lang, theme or controls, even in a step handler, keeps the lesson state',
+  oneElement,
+  async ({ page }) => {
+    await page.evaluate(() =>
+      addEventListener('tsunagu:step', ({ target }) => {
+        target.lang = target.lang === 'en' ? 'ja' : 'en';
+        target.setAttribute('theme', 'dark');
+      }),
+    );
+    const demo = lesson(page);
+    await demo.clickAction('reset');
+    await demo.clickOnNode('node-a', 'attach');
+    await demo.clickOnNode('node-a', 'mount');
+    await setAttribute(page, 'controls', 'chapter');
+    assert.deepEqual(await demo.pods(), ['node-a/web-1']);
+  },
+);
 
-test('inherits lang from the nearest ancestor: English for the subtag en, otherwise Japanese', {
-  url: host('langs.html', ['en', 'en-GB', 'EN', 'ja-JP', 'enm', 'fr'].map(lang => `<div lang="${lang}">${demo()}</div>`).join('')),
-  viewport: { width: 688, height: 9000 },
-}, async ({ page }) => {
-  const english = (await lesson(page).find('[data-role="verdict"]').allInnerTexts()).map(text => !/[ぁ-ん]/.test(text));
-  assert.deepEqual(english, [true, true, true, false, false, false]);
-});
+test(
+  'inherits lang from the nearest ancestor: English for the subtag en, otherwise Japanese',
+  {
+    url: host(
+      'langs.html',
+      ['en', 'en-GB', 'EN', 'ja-JP', 'enm', 'fr']
+        .map(lang => `<div lang="${lang}">${demo()}</div>`)
+        .join(''),
+    ),
+    viewport: { width: 688, height: 9000 },
+  },
+  async ({ page }) => {
+    const english = (await lesson(page).find('[data-role="verdict"]').allInnerTexts()).map(
+      text => !/[ぁ-ん]/.test(text),
+    );
+    assert.deepEqual(english, [true, true, true, false, false, false]);
+  },
+);
 
-test('two elements are independent; moving one keeps its state and removing one resets it', twoElements, async ({ page }) => {
-  const [a, b] = [lesson(page, '#a'), lesson(page, '#b')];
-  await a.clickAction('reset');
-  const other = await b.snapshot();
-  await a.clickOnNode('node-a', 'attach');
-  await page.evaluate(() => document.body.append(document.querySelector('#a')));
-  await a.clickOnNode('node-a', 'mount');
-  assert.deepEqual(await a.pods(), ['node-a/web-1']);
-  assert.equal(await b.snapshot(), other);
-  await page.evaluate(async () => {
-    const element = document.querySelector('#a');
-    element.remove();
-    await new Promise(resolve => setTimeout(resolve));
-    const ready = new Promise(resolve => element.addEventListener('tsunagu:ready', resolve, { once: true }));
-    document.body.prepend(element);
-    await ready;
-  });
-  assert.deepEqual(await a.state(), await b.state());
-});
-
-test('the wasm is not loaded until the element is within 400 px of the viewport', {
-  url: host('far.html', `<div style="height:3000px"></div>${demo()}`),
-  wait: false,
-}, async ({ page }) => {
-  const loaded = () => page.evaluate(() => performance.getEntriesByType('resource').filter(({ name }) => name.endsWith('.wasm')).length);
-  const scroll = to => page.evaluate(async to => {
-    scrollTo(0, to);
-    for (let frame = 0; frame < 10; frame++) await new Promise(requestAnimationFrame);
-  }, to);
-  await scroll(1500); // 600 px below the 900 px viewport
-  assert.equal(await loaded(), 0);
-  await scroll(1750); // 350 px below
-  await page.waitForFunction(() => performance.getEntriesByType('resource').some(({ name }) => name.endsWith('.wasm')));
-});
-
-test('does not modify the URL, title, storage or DOM of the host page', oneElement, async ({ page }) => {
-  const host = () => page.evaluate(() => JSON.stringify([
-    location.href, history.length, document.title, { ...localStorage }, document.cookie, document.documentElement.outerHTML,
-  ]));
-  const before = await host();
-  const demo = lesson(page);
-  for (const node of ['node-a', 'node-b']) for (const action of ['attach', 'mount']) await demo.clickOnNode(node, action);
-  for (const action of ['undo', 'redo', 'detach', 'force-detach', 'reset']) await demo.clickAction(action);
-  assert.equal(await host(), before);
-  assert.equal(await page.locator('tsunagu-demo [style]').count(), 0, 'no style attribute, which a strict CSP would block');
-});
-
-test('key presses do not reach the host document, except Ctrl shortcuts, Escape and Tab', oneElement, async ({ page }) => {
-  await page.evaluate(() => {
-    window.keys = [];
-    document.addEventListener('keydown', ({ key }) => window.keys.push(key));
-  });
-  await lesson(page).find('[data-node="node-a"] [data-action="attach"]').focus();
-  for (const key of ['ArrowRight', 's', '/', '?', 'Control+k', 'Escape', 'Tab']) await page.keyboard.press(key);
-  assert.deepEqual(await page.evaluate(() => window.keys), ['Control', 'k', 'Escape', 'Tab']);
-});
-
-for (const [kind, state] of [['damaged', 'v1.volumes.zzzz.000000'], ['newer', 'v9.volumes.zzzz.000000'], ['malformed', 'hello']]) {
-  test(`a state attribute that is ${kind} shows an error and the initial state`, { url: host(`state-${kind}.html`, demo(`lang="en" state="${state}"`)) }, async ({ page }) => {
-    assert.match(await page.locator('tsunagu-demo .notice').innerText(), /\w{3}/);
-    assert.equal(await lesson(page).root.getAttribute('data-provisioned'), 'true');
-  });
-}
-
-test('shows an alert after a panic', { ...oneElement, allowedErrors: /unreachable|broken by the host/ }, async ({ page }) => {
-  await page.evaluate(() => {
-    // Simulates a browser extension that breaks the virtual DOM: an insertion fails and Yew panics.
-    Node.prototype.insertBefore = () => {
-      throw new Error('broken by the host');
-    };
-  });
-  await lesson(page).clickOnNode('node-a', 'mount');
-  assert.match(await page.locator('tsunagu-demo [role="alert"]').innerText(), /止まった/);
-});
-
-test('adding and removing the element 300 times leaks no listeners, nodes or memory', oneElement, async ({ page, context }) => {
-  const client = await context.newCDPSession(page);
-  await client.send('Performance.enable');
-  const rounds = count => page.evaluate(async count => {
-    for (let round = 0; round < count; round++) {
-      const element = document.createElement('tsunagu-demo');
-      const ready = new Promise(resolve => element.addEventListener('tsunagu:ready', resolve, { once: true }));
-      document.body.prepend(element);
-      if (round % 3 > 0) await ready;
-      if (round % 3 > 1) element.shadowRoot.querySelector('[data-action="attach"]').click();
+test(
+  'two elements are independent; moving one keeps its state and removing one resets it',
+  twoElements,
+  async ({ page }) => {
+    const [a, b] = [lesson(page, '#a'), lesson(page, '#b')];
+    await a.clickAction('reset');
+    const other = await b.snapshot();
+    await a.clickOnNode('node-a', 'attach');
+    await page.evaluate(() => document.body.append(document.querySelector('#a')));
+    await a.clickOnNode('node-a', 'mount');
+    assert.deepEqual(await a.pods(), ['node-a/web-1']);
+    assert.equal(await b.snapshot(), other);
+    await page.evaluate(async () => {
+      const element = document.querySelector('#a');
       element.remove();
       await new Promise(resolve => setTimeout(resolve));
-    }
-  }, count);
-  const counts = async () => {
-    for (let pass = 0; pass < 2; pass++) await client.send('HeapProfiler.collectGarbage');
-    const { metrics } = await client.send('Performance.getMetrics');
-    const metricValue = name => metrics.find(metric => metric.name === name).value;
-    const memory = await page.evaluate(async () => (await (await import('/tsunagu/tsunagu_embed.js')).default()).memory.buffer.byteLength);
-    return { listeners: metricValue('JSEventListeners'), nodes: metricValue('Nodes'), memory };
-  };
-  await rounds(30);
-  const before = await counts();
-  await rounds(300);
-  const after = await counts();
-  console.log(JSON.stringify([before, after]));
-  assert.ok(after.listeners <= before.listeners, `listeners ${before.listeners} -> ${after.listeners}`);
-  assert.ok(after.nodes <= before.nodes + 10, `nodes ${before.nodes} -> ${after.nodes}`);
-  assert.equal(after.memory, before.memory, 'wasm memory');
-});
+      const ready = new Promise(resolve =>
+        element.addEventListener('tsunagu:ready', resolve, { once: true }),
+      );
+      document.body.prepend(element);
+      await ready;
+    });
+    assert.deepEqual(await a.state(), await b.state());
+  },
+);
+
+test(
+  'the wasm is not loaded until the element is within 400 px of the viewport',
+  {
+    url: host('far.html', `<div style="height:3000px"></div>${demo()}`),
+    wait: false,
+  },
+  async ({ page }) => {
+    const loaded = () =>
+      page.evaluate(
+        () =>
+          performance.getEntriesByType('resource').filter(({ name }) => name.endsWith('.wasm'))
+            .length,
+      );
+    const scroll = to =>
+      page.evaluate(async to => {
+        scrollTo(0, to);
+        for (let frame = 0; frame < 10; frame++) await new Promise(requestAnimationFrame);
+      }, to);
+    await scroll(1500); // 600 px below the 900 px viewport
+    assert.equal(await loaded(), 0);
+    await scroll(1750); // 350 px below
+    await page.waitForFunction(() =>
+      performance.getEntriesByType('resource').some(({ name }) => name.endsWith('.wasm')),
+    );
+  },
+);
+
+test(
+  'does not modify the URL, title, storage or DOM of the host page',
+  oneElement,
+  async ({ page }) => {
+    const host = () =>
+      page.evaluate(() =>
+        JSON.stringify([
+          location.href,
+          history.length,
+          document.title,
+          { ...localStorage },
+          document.cookie,
+          document.documentElement.outerHTML,
+        ]),
+      );
+    const before = await host();
+    const demo = lesson(page);
+    for (const node of ['node-a', 'node-b'])
+      for (const action of ['attach', 'mount']) await demo.clickOnNode(node, action);
+    for (const action of ['undo', 'redo', 'detach', 'force-detach', 'reset'])
+      await demo.clickAction(action);
+    assert.equal(await host(), before);
+    assert.equal(
+      await page.locator('tsunagu-demo [style]').count(),
+      0,
+      'no style attribute, which a strict CSP would block',
+    );
+  },
+);
+
+test(
+  'key presses do not reach the host document, except Ctrl shortcuts, Escape and Tab',
+  oneElement,
+  async ({ page }) => {
+    await page.evaluate(() => {
+      window.keys = [];
+      document.addEventListener('keydown', ({ key }) => window.keys.push(key));
+    });
+    await lesson(page).find('[data-node="node-a"] [data-action="attach"]').focus();
+    for (const key of ['ArrowRight', 's', '/', '?', 'Control+k', 'Escape', 'Tab'])
+      await page.keyboard.press(key);
+    assert.deepEqual(await page.evaluate(() => window.keys), ['Control', 'k', 'Escape', 'Tab']);
+  },
+);
+
+for (const [kind, state] of [
+  ['damaged', 'v1.volumes.zzzz.000000'],
+  ['newer', 'v9.volumes.zzzz.000000'],
+  ['malformed', 'hello'],
+]) {
+  test(
+    `a state attribute that is ${kind} shows an error and the initial state`,
+    { url: host(`state-${kind}.html`, demo(`lang="en" state="${state}"`)) },
+    async ({ page }) => {
+      assert.match(await page.locator('tsunagu-demo .notice').innerText(), /\w{3}/);
+      assert.equal(await lesson(page).root.getAttribute('data-provisioned'), 'true');
+    },
+  );
+}
+
+test(
+  'shows an alert after a panic',
+  { ...oneElement, allowedErrors: /unreachable|broken by the host/ },
+  async ({ page }) => {
+    await page.evaluate(() => {
+      // Simulates a browser extension that breaks the virtual DOM: an insertion fails and Yew panics.
+      Node.prototype.insertBefore = () => {
+        throw new Error('broken by the host');
+      };
+    });
+    await lesson(page).clickOnNode('node-a', 'mount');
+    assert.match(await page.locator('tsunagu-demo [role="alert"]').innerText(), /止まった/);
+  },
+);
+
+test(
+  'adding and removing the element 300 times leaks no listeners, nodes or memory',
+  oneElement,
+  async ({ page, context }) => {
+    const client = await context.newCDPSession(page);
+    await client.send('Performance.enable');
+    const rounds = count =>
+      page.evaluate(async count => {
+        for (let round = 0; round < count; round++) {
+          const element = document.createElement('tsunagu-demo');
+          const ready = new Promise(resolve =>
+            element.addEventListener('tsunagu:ready', resolve, { once: true }),
+          );
+          document.body.prepend(element);
+          if (round % 3 > 0) await ready;
+          if (round % 3 > 1) element.shadowRoot.querySelector('[data-action="attach"]').click();
+          element.remove();
+          await new Promise(resolve => setTimeout(resolve));
+        }
+      }, count);
+    const counts = async () => {
+      for (let pass = 0; pass < 2; pass++) await client.send('HeapProfiler.collectGarbage');
+      const { metrics } = await client.send('Performance.getMetrics');
+      const metricValue = name => metrics.find(metric => metric.name === name).value;
+      const memory = await page.evaluate(
+        async () =>
+          (await (await import('/tsunagu/tsunagu_embed.js')).default()).memory.buffer.byteLength,
+      );
+      return { listeners: metricValue('JSEventListeners'), nodes: metricValue('Nodes'), memory };
+    };
+    await rounds(30);
+    const before = await counts();
+    await rounds(300);
+    const after = await counts();
+    console.log(JSON.stringify([before, after]));
+    assert.ok(
+      after.listeners <= before.listeners,
+      `listeners ${before.listeners} -> ${after.listeners}`,
+    );
+    assert.ok(after.nodes <= before.nodes + 10, `nodes ${before.nodes} -> ${after.nodes}`);
+    assert.equal(after.memory, before.memory, 'wasm memory');
+  },
+);

@@ -3,32 +3,48 @@ import assert from 'node:assert/strict';
 import { after, test as nodeTest } from 'node:test';
 import puppeteer from 'puppeteer-core';
 import { mounts } from './setup.mjs';
-import { cases, cliDiagnoser, example, trySend, readDiagnosis } from './diagnosis.mjs';
+import { cases, diagnoseWithCli, example, trySend, readDiagnosis } from './diagnosis.mjs';
 import { serve } from './server.mjs';
 
-const tsunagu = cliDiagnoser();
-const browser = await puppeteer.launch({ browser: 'firefox', executablePath: process.env.TSUNAGU_FIREFOX ?? '/usr/bin/firefox-esr', timeout: 120_000 });
+const browser = await puppeteer.launch({
+  browser: 'firefox',
+  executablePath: process.env.TSUNAGU_FIREFOX ?? '/usr/bin/firefox-esr',
+  timeout: 120_000,
+});
 const site = await serve(mounts, { isolated: false });
 after(() => Promise.all([browser.close(), site.close()]));
 
-const test = (name, url, body) => nodeTest(name, { timeout: 400_000 }, async t => {
-  const page = await browser.newPage();
-  t.after(() => page.close());
-  const errors = [];
-  page.on('pageerror', ({ message }) => /leak|Content-Security-Policy/.test(message) || errors.push(message));
-  await page.setViewport({ width: 740, height: 900 });
-  await page.goto(site.url + url);
-  await page.evaluate(async () => {
-    const rendered = () => document.querySelector('#tsunagu > .page') ?? document.querySelector('tsunagu-demo')?.shadowRoot?.querySelector('div:not([class]) > .shown');
-    while (!rendered()) await new Promise(resolve => setTimeout(resolve, 20));
+const test = (name, url, body) =>
+  nodeTest(name, { timeout: 400_000 }, async t => {
+    const page = await browser.newPage();
+    t.after(() => page.close());
+    const errors = [];
+    page.on(
+      'pageerror',
+      ({ message }) => /leak|Content-Security-Policy/.test(message) || errors.push(message),
+    );
+    await page.setViewport({ width: 740, height: 900 });
+    await page.goto(site.url + url);
+    await page.evaluate(async () => {
+      const rendered = () =>
+        document.querySelector('#tsunagu > .page') ??
+        document
+          .querySelector('tsunagu-demo')
+          ?.shadowRoot?.querySelector('div:not([class]) > .shown');
+      while (!rendered()) await new Promise(resolve => setTimeout(resolve, 20));
+    });
+    await body(page);
+    assert.deepEqual(errors, []);
   });
-  await body(page);
-  assert.deepEqual(errors, []);
-});
 
-test('every fixture gets the same diagnosis as in the CLI, in Japanese', '/page/?lang=ja#why', async page => {
-  for (const { name, text } of cases()) assert.deepEqual(await page.evaluate(readDiagnosis, text), tsunagu(text, 'ja'), name);
-});
+test(
+  'every fixture gets the same diagnosis as in the CLI, in Japanese',
+  '/page/?lang=ja#why',
+  async page => {
+    for (const { name, text } of cases())
+      assert.deepEqual(await page.evaluate(readDiagnosis, text), diagnoseWithCli(text, 'ja'), name);
+  },
+);
 
 test('pasted input is diagnosed and cannot be sent anywhere', '/page/?lang=en#why', async page => {
   const text = example('dead-node').trimEnd();
@@ -36,20 +52,38 @@ test('pasted input is diagnosed and cannot be sent anywhere', '/page/?lang=en#wh
   await page.keyboard.down(process.platform === 'darwin' ? 'Meta' : 'Control');
   for (const key of 'axvv') await page.keyboard.press(key);
   assert.equal((await page.evaluate(readDiagnosis)).cause, 'node-dead');
-  assert.equal(await page.evaluate(() => document.querySelector('#why-field').value), `${text}\n${text}`);
+  assert.equal(
+    await page.evaluate(() => document.querySelector('#why-field').value),
+    `${text}\n${text}`,
+  );
   await page.evaluate(trySend, `${site.url}/leak`);
   assert.ok(!site.requests.includes('/leak'));
 });
 
-for (const [slug, maxHeight] of Object.entries({ volumes: 600, 'node-death': 620, 'rule-book': 680, reclaim: 480, 'late-binding': 640, quorum: 520, blackout: 640 })) {
-  test(`${slug} responds to a click and fits on one screen`, `/page/?lang=en#${slug}`, async page => {
-    const verdict = () => page.$eval('[data-role="verdict"]', element => element.textContent);
-    const before = await verdict();
-    await page.click({ 'node-death': '[data-value="6"]', quorum: '[data-domain="site-a"] b' }[slug] ?? '.lesson .next');
-    assert.notEqual(await verdict(), before);
-    const height = await page.$eval('.lesson', element => element.offsetHeight);
-    assert.ok(height <= maxHeight, `${height} px`);
-  });
+for (const [slug, maxHeight] of Object.entries({
+  volumes: 600,
+  'node-death': 620,
+  'rule-book': 680,
+  reclaim: 480,
+  'late-binding': 640,
+  quorum: 520,
+  blackout: 640,
+})) {
+  test(
+    `${slug} responds to a click and fits on one screen`,
+    `/page/?lang=en#${slug}`,
+    async page => {
+      const verdict = () => page.$eval('[data-role="verdict"]', element => element.textContent);
+      const before = await verdict();
+      await page.click(
+        { 'node-death': '[data-value="6"]', quorum: '[data-domain="site-a"] b' }[slug] ??
+          '.lesson .next',
+      );
+      assert.notEqual(await verdict(), before);
+      const height = await page.$eval('.lesson', element => element.offsetHeight);
+      assert.ok(height <= maxHeight, `${height} px`);
+    },
+  );
 }
 
 test('the element responds to a click', '/one.html', async page => {

@@ -26,20 +26,42 @@ after(async () => {
  * on any console error or warning, page error, failed request or HTTP status of 400 or above,
  * unless it matches `allowedErrors`.
  */
-export function test(name, { url, allowedErrors, wait = true, setup, timeout = 90_000, ...contextOptions }, body) {
+export function test(
+  name,
+  { url, allowedErrors, wait = true, setup, timeout = 90_000, ...contextOptions },
+  body,
+) {
   nodeTest(name, { timeout }, async t => {
-    const context = await browser.newContext({ viewport: { width: 688, height: 900 }, locale: 'ja-JP', ...contextOptions });
+    const context = await browser.newContext({
+      viewport: { width: 688, height: 900 },
+      locale: 'ja-JP',
+      ...contextOptions,
+    });
     t.after(() => context.close());
     const page = await context.newPage();
     page.setDefaultTimeout(15_000);
     const errors = [];
     const recordError = text => allowedErrors?.test(text) || errors.push(text);
-    page.on('console', line => ['error', 'warning'].includes(line.type()) && recordError(`${line.type()}: ${line.text()}`));
+    page.on(
+      'console',
+      line =>
+        ['error', 'warning'].includes(line.type()) && recordError(`${line.type()}: ${line.text()}`),
+    );
     page.on('pageerror', error => recordError(`page error: ${error.message}`));
     // Navigating away immediately aborts the download of the worker.
-    const abortedByNavigation = request => request.url().includes('why-worker') && request.failure()?.errorText === 'net::ERR_ABORTED';
-    page.on('requestfailed', request => abortedByNavigation(request) || recordError(`failed: ${request.url()} ${request.failure()?.errorText}`));
-    page.on('response', response => response.status() >= 400 && recordError(`${response.status()}: ${response.url()}`));
+    const abortedByNavigation = request =>
+      request.url().includes('why-worker') && request.failure()?.errorText === 'net::ERR_ABORTED';
+    page.on(
+      'requestfailed',
+      request =>
+        abortedByNavigation(request) ||
+        recordError(`failed: ${request.url()} ${request.failure()?.errorText}`),
+    );
+    page.on(
+      'response',
+      response =>
+        response.status() >= 400 && recordError(`${response.status()}: ${response.url()}`),
+    );
     await setup?.({ page });
     await page.goto(server.url + url);
     if (wait && contextOptions.javaScriptEnabled !== false) await ready(page);
@@ -49,7 +71,8 @@ export function test(name, { url, allowedErrors, wait = true, setup, timeout = 9
 }
 
 /** Clicks the label of a radio button as a user would, because the input itself may be restyled. */
-export const choose = (scope, control, value) => scope.locator(`[data-control="${control}"] label:has([data-value="${value}"])`).click();
+export const choose = (scope, control, value) =>
+  scope.locator(`[data-control="${control}"] label:has([data-value="${value}"])`).click();
 
 /**
  * Returns a page object for the `volumes` lesson in `scope`, a selector ('' for the whole page).
@@ -77,7 +100,10 @@ export function lesson(page, scope = '') {
     clickAction: action => find(`[data-action="${action}"]`).click(),
     clickOnNode: (node, action) => find(`[data-node="${node}"] [data-action="${action}"]`).click(),
     choose: (control, value) => choose(root, control, value),
-    chosen: control => find(`[data-control="${control}"] :checked`).evaluate(input => input.closest('[data-value]').dataset.value),
+    chosen: control =>
+      find(`[data-control="${control}"] :checked`).evaluate(
+        input => input.closest('[data-value]').dataset.value,
+      ),
     outcome: () => root.getAttribute('data-outcome'),
     attached: async node => (await state()).attached.includes(node),
     pods: async () => (await state()).pods,
@@ -86,7 +112,9 @@ export function lesson(page, scope = '') {
     verdict: () => find('[data-role="verdict"]').innerText(),
     /** The visible state: the data attributes, the badge, the verdict and the node cards. */
     snapshot: async () => {
-      const texts = await find('[data-role="badge"], [data-role="verdict"], [data-node]').allInnerTexts();
+      const texts = await find(
+        '[data-role="badge"], [data-role="verdict"], [data-node]',
+      ).allInnerTexts();
       return JSON.stringify([await root.getAttribute('data-outcome'), await state(), texts]);
     },
   };

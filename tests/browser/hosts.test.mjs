@@ -5,18 +5,27 @@ import nodeTest from 'node:test';
 import { brotliCompressSync } from 'node:zlib';
 import { createServer } from 'vitepress';
 import { build } from '../hosts/build.mjs';
+import { assertFitsViewport } from './accessibility.mjs';
 import { repoPath, lesson, mounts, ready, site, test, recordLayoutShifts } from './harness.mjs';
 
-const strict = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; connect-src 'self'; img-src 'self'";
+const strict =
+  "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; connect-src 'self'; img-src 'self'";
 const embed = repoPath('dist/embed');
 const read = path => readFileSync(repoPath(path), 'utf8');
-const plain = read('tests/hosts/plain/index.html').replace('<!-- snippet -->', read('dist/embed/snippets/volumes.ja.html'));
+const plain = read('tests/hosts/plain/index.html').replace(
+  '<!-- snippet -->',
+  read('dist/embed/snippets/volumes.ja.html'),
+);
 
 mounts.unshift(
   { at: '/book/', from: build('vitepress') },
   { at: '/mdbook/', from: build('mdbook') },
   { at: '/plain/tsunagu/', from: embed },
-  { at: '/plain/', from: { 'index.html': plain, 'host.css': read('tests/hosts/plain/host.css') }, headers: { 'content-security-policy': strict } },
+  {
+    at: '/plain/',
+    from: { 'index.html': plain, 'host.css': read('tests/hosts/plain/host.css') },
+    headers: { 'content-security-policy': strict },
+  },
   { at: '/frame/', from: repoPath('tests/hosts/iframe') },
   // An iframe with an opaque origin makes only cross-origin requests.
   { at: '/tsunagu/', from: embed, headers: { 'access-control-allow-origin': '*' } },
@@ -25,118 +34,185 @@ mounts.unshift(
 /** Asserts that there was no layout shift, ignoring mdBook's own late-loading icons. */
 const assertNoLayoutShift = async page => {
   const moved = await page.evaluate(() => window.shifts);
-  assert.deepEqual(moved.filter(shape => !shape.includes('Font Awesome')), [], 'no layout shift');
+  assert.deepEqual(
+    moved.filter(shape => !shape.includes('Font Awesome')),
+    [],
+    'no layout shift',
+  );
 };
-const brightness = locator => locator.evaluate(node => getComputedStyle(node).color.match(/[\d.]+/g).slice(0, 3).reduce((sum, part) => sum + Number(part), 0));
+const brightness = locator =>
+  locator.evaluate(node =>
+    getComputedStyle(node)
+      .color.match(/[\d.]+/g)
+      .slice(0, 3)
+      .reduce((sum, part) => sum + Number(part), 0),
+  );
 
-const hosts = { VitePress: '/book/parts/volumes', mdBook: '/mdbook/volumes.html', 'plain HTML with a strict CSP': '/plain/' };
+const hosts = {
+  VitePress: '/book/parts/volumes',
+  mdBook: '/mdbook/volumes.html',
+  'plain HTML with a strict CSP': '/plain/',
+};
 for (const [name, url] of Object.entries(hosts)) {
   for (const width of [1280, 360]) {
-    test(`${name}, ${width} px: the lesson becomes interactive without a layout shift`, { url, viewport: { width, height: 900 }, setup: recordLayoutShifts }, async ({ page }) => {
-      await ready(page);
-      await assertNoLayoutShift(page);
-      const demo = lesson(page, 'tsunagu-demo');
-      await demo.clickAction('reset');
-      await demo.clickOnNode('node-a', 'attach');
-      await demo.clickOnNode('node-b', 'attach');
-      assert.equal(await demo.outcome(), 'attached-elsewhere');
-      assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), 'it fits the width');
-    });
+    test(
+      `${name}, ${width} px: the lesson becomes interactive without a layout shift`,
+      { url, viewport: { width, height: 900 }, setup: recordLayoutShifts },
+      async ({ page }) => {
+        await ready(page);
+        await assertNoLayoutShift(page);
+        const demo = lesson(page, 'tsunagu-demo');
+        await demo.clickAction('reset');
+        await demo.clickOnNode('node-a', 'attach');
+        await demo.clickOnNode('node-b', 'attach');
+        assert.equal(await demo.outcome(), 'attached-elsewhere');
+        await assertFitsViewport(page);
+      },
+    );
   }
 
-  test(`${name}: the prerendered lesson has the same layout with and without JavaScript`, { url, wait: false }, async ({ page, context }) => {
-    const boxes = page => page.locator('tsunagu-demo .shown').evaluate(container => [container, ...container.querySelectorAll('*')].map(node => {
-      const { x, y, width, height } = node.getBoundingClientRect();
-      return [node.localName, ...[x, y, width, height].map(Math.round)].join(' ');
-    }));
-    await ready(page);
-    const withScript = await boxes(page);
-    const noScriptContext = await context.browser().newContext({ viewport: page.viewportSize(), javaScriptEnabled: false });
-    try {
-      const other = await noScriptContext.newPage();
-      await other.goto(page.url());
-      assert.match(await other.locator('tsunagu-demo .shown').innerText(), /node-a/);
-      assert.deepEqual(await boxes(other), withScript);
-    } finally {
-      await noScriptContext.close();
-    }
-  });
+  test(
+    `${name}: the prerendered lesson has the same layout with and without JavaScript`,
+    { url, wait: false },
+    async ({ page, context }) => {
+      const boxes = page =>
+        page.locator('tsunagu-demo .shown').evaluate(container =>
+          [container, ...container.querySelectorAll('*')].map(node => {
+            const { x, y, width, height } = node.getBoundingClientRect();
+            return [node.localName, ...[x, y, width, height].map(Math.round)].join(' ');
+          }),
+        );
+      await ready(page);
+      const withScript = await boxes(page);
+      const noScriptContext = await context
+        .browser()
+        .newContext({ viewport: page.viewportSize(), javaScriptEnabled: false });
+      try {
+        const other = await noScriptContext.newPage();
+        await other.goto(page.url());
+        assert.match(await other.locator('tsunagu-demo .shown').innerText(), /node-a/);
+        assert.deepEqual(await boxes(other), withScript);
+      } finally {
+        await noScriptContext.close();
+      }
+    },
+  );
 }
 
-test('VitePress: the lesson follows navigation, the language button and the dark mode switch', { url: '/book/parts/volumes', viewport: { width: 1280, height: 900 }, colorScheme: 'light' }, async ({ page }) => {
-  await ready(page);
-  const demo = lesson(page, 'tsunagu-demo');
-  const verdict = demo.find('[data-role="verdict"]');
-  await page.locator('#lang').click();
-  await page.waitForFunction(() => document.querySelector('tsunagu-demo').shadowRoot.querySelector('[lang="en"]'));
-  assert.match(await demo.verdict(), /^[^ぁ-ん]+$/);
-  const light = await brightness(verdict);
-  await page.locator('.VPSwitchAppearance:visible').first().click();
-  await page.waitForTimeout(600); // wait for VitePress's colour transition
-  const dark = await brightness(verdict);
-  assert.ok(light < 300 && dark > 450, `${light} -> ${dark}`);
-  await page.locator('main').getByRole('link', { name: '次の章' }).first().click();
-  await page.locator('tsunagu-demo [data-lesson="quorum"]').waitFor();
-  await page.goBack();
-  await demo.root.waitFor();
-  await ready(page);
-  await demo.clickAction('reset');
-  await demo.clickOnNode('node-a', 'attach');
-  assert.equal(await demo.attached('node-a'), true);
-});
-
-test('works in the VitePress dev server', { url: '/book/', wait: false, allowedErrors: /404/ }, async ({ page }) => {
-  const server = await createServer(repoPath('tests/hosts/vitepress/docs'), { port: 0 });
-  try {
-    await server.listen();
-    await page.goto(`${server.resolvedUrls.local[0]}parts/volumes`);
-    await page.locator('tsunagu-demo').waitFor();
+test(
+  'VitePress: the lesson follows navigation, the language button and the dark mode switch',
+  { url: '/book/parts/volumes', viewport: { width: 1280, height: 900 }, colorScheme: 'light' },
+  async ({ page }) => {
     await ready(page);
-    await lesson(page).clickOnNode('node-b', 'attach');
-    assert.equal(await lesson(page).outcome(), 'attached-elsewhere');
-  } finally {
-    await server.close();
-  }
-});
+    const demo = lesson(page, 'tsunagu-demo');
+    const verdict = demo.find('[data-role="verdict"]');
+    await page.locator('#lang').click();
+    await page.waitForFunction(() =>
+      document.querySelector('tsunagu-demo').shadowRoot.querySelector('[lang="en"]'),
+    );
+    assert.match(await demo.verdict(), /^[^ぁ-ん]+$/);
+    const light = await brightness(verdict);
+    await page.locator('.VPSwitchAppearance:visible').first().click();
+    await page.waitForTimeout(600); // wait for VitePress's color transition
+    const dark = await brightness(verdict);
+    assert.ok(light < 300 && dark > 450, `${light} -> ${dark}`);
+    await page.locator('main').getByRole('link', { name: '次の章' }).first().click();
+    await page.locator('tsunagu-demo [data-lesson="quorum"]').waitFor();
+    await page.goBack();
+    await demo.root.waitFor();
+    await ready(page);
+    await demo.clickAction('reset');
+    await demo.clickOnNode('node-a', 'attach');
+    assert.equal(await demo.attached('node-a'), true);
+  },
+);
 
-test('a click before the wasm has loaded is replayed', { url: '/book/', wait: false }, async ({ page }) => {
-  let release;
-  const released = new Promise(resolve => (release = resolve));
-  await page.route(/\.wasm$/, async route => {
-    await released;
-    await route.continue();
-  });
-  await page.goto(`${site().url}/plain/`);
-  const demo = lesson(page, 'tsunagu-demo');
-  await page.evaluate(() => customElements.whenDefined('tsunagu-demo').then(() => {}));
-  await demo.clickOnNode('node-b', 'attach');
-  release();
-  await ready(page);
-  await page.waitForFunction(() => document.querySelector('tsunagu-demo').shadowRoot.querySelector('[data-lesson]').dataset.outcome === 'attached-elsewhere');
-});
+test(
+  'works in the VitePress dev server',
+  { url: '/book/', wait: false, allowedErrors: /404/ },
+  async ({ page }) => {
+    const server = await createServer(repoPath('tests/hosts/vitepress/docs'), { port: 0 });
+    try {
+      await server.listen();
+      await page.goto(`${server.resolvedUrls.local[0]}parts/volumes`);
+      await page.locator('tsunagu-demo').waitFor();
+      await ready(page);
+      await lesson(page).clickOnNode('node-b', 'attach');
+      assert.equal(await lesson(page).outcome(), 'attached-elsewhere');
+    } finally {
+      await server.close();
+    }
+  },
+);
 
-test('if the wasm fails to load, the prerendered lesson stays and an alert offers a retry', { url: '/book/', wait: false, allowedErrors: /wasm|ERR_FAILED/i }, async ({ page }) => {
-  await page.route(/\.wasm$/, route => route.abort());
-  await page.goto(`${site().url}/plain/`);
-  const notice = page.locator('tsunagu-demo [role="alert"]');
-  await notice.waitFor();
-  assert.match(await page.locator('tsunagu-demo .shown').innerText(), /node-a/);
-  await page.unroute(/\.wasm$/);
-  await notice.locator('button').click();
-  await ready(page);
-});
+test(
+  'a click before the wasm has loaded is replayed',
+  { url: '/book/', wait: false },
+  async ({ page }) => {
+    let release;
+    const released = new Promise(resolve => (release = resolve));
+    await page.route(/\.wasm$/, async route => {
+      await released;
+      await route.continue();
+    });
+    await page.goto(`${site().url}/plain/`);
+    const demo = lesson(page, 'tsunagu-demo');
+    await page.evaluate(() => customElements.whenDefined('tsunagu-demo').then(() => {}));
+    await demo.clickOnNode('node-b', 'attach');
+    release();
+    await ready(page);
+    await page.waitForFunction(
+      () =>
+        document.querySelector('tsunagu-demo').shadowRoot.querySelector('[data-lesson]').dataset
+          .outcome === 'attached-elsewhere',
+    );
+  },
+);
 
-for (const [lang, theme] of [['ja', 'light'], ['en', 'dark']]) {
-  test(`a sandboxed cross-origin iframe resizes to fit the lesson: ${lang}, ${theme}`, { url: '/book/', wait: false }, async ({ page }) => {
-    await page.goto(`${site().url}/frame/?from=${site().url.replace('127.0.0.1', 'localhost')}&lang=${lang}&theme=${theme}`);
-    const demo = lesson(page.frameLocator('#tsunagu'));
-    await ready(page.frameLocator('#tsunagu'));
-    assert.match(await demo.verdict(), lang === 'ja' ? /[ぁ-ん]/ : /^[^ぁ-ん]+$/);
-    const textBrightness = await brightness(demo.find('[data-role="verdict"]'));
-    assert.ok(theme === 'light' ? textBrightness < 300 : textBrightness > 450, `${textBrightness}`);
-    const inner = await page.frameLocator('#tsunagu').locator('tsunagu-demo').evaluate(demo => demo.getBoundingClientRect().height);
-    await page.waitForFunction(inner => Math.abs(document.querySelector('#tsunagu').clientHeight - inner) <= 1, inner);
-  });
+test(
+  'if the wasm fails to load, the prerendered lesson stays and an alert offers a retry',
+  { url: '/book/', wait: false, allowedErrors: /wasm|ERR_FAILED/i },
+  async ({ page }) => {
+    await page.route(/\.wasm$/, route => route.abort());
+    await page.goto(`${site().url}/plain/`);
+    const notice = page.locator('tsunagu-demo [role="alert"]');
+    await notice.waitFor();
+    assert.match(await page.locator('tsunagu-demo .shown').innerText(), /node-a/);
+    await page.unroute(/\.wasm$/);
+    await notice.locator('button').click();
+    await ready(page);
+  },
+);
+
+for (const [lang, theme] of [
+  ['ja', 'light'],
+  ['en', 'dark'],
+]) {
+  test(
+    `a sandboxed cross-origin iframe resizes to fit the lesson: ${lang}, ${theme}`,
+    { url: '/book/', wait: false },
+    async ({ page }) => {
+      await page.goto(
+        `${site().url}/frame/?from=${site().url.replace('127.0.0.1', 'localhost')}&lang=${lang}&theme=${theme}`,
+      );
+      const demo = lesson(page.frameLocator('#tsunagu'));
+      await ready(page.frameLocator('#tsunagu'));
+      assert.match(await demo.verdict(), lang === 'ja' ? /[ぁ-ん]/ : /^[^ぁ-ん]+$/);
+      const textBrightness = await brightness(demo.find('[data-role="verdict"]'));
+      assert.ok(
+        theme === 'light' ? textBrightness < 300 : textBrightness > 450,
+        `${textBrightness}`,
+      );
+      const inner = await page
+        .frameLocator('#tsunagu')
+        .locator('tsunagu-demo')
+        .evaluate(demo => demo.getBoundingClientRect().height);
+      await page.waitForFunction(
+        inner => Math.abs(document.querySelector('#tsunagu').clientHeight - inner) <= 1,
+        inner,
+      );
+    },
+  );
 }
 
 nodeTest('a lesson downloads at most 350 kB with Brotli', () => {

@@ -14,7 +14,12 @@ const rejections = [
   ['attached-elsewhere', { mode: 'ReadWriteOncePod' }, 'attach node-b', 'attach node-a'],
   ['not-provisioned', { binding: 'WaitForFirstConsumer' }, '', 'mount node-a'],
   ['zone-mismatch', { zones: 'on' }, '', 'attach node-b'],
-  ['zone-mismatch', { zones: 'on', binding: 'WaitForFirstConsumer' }, 'attach node-b, detach', 'attach node-a'],
+  [
+    'zone-mismatch',
+    { zones: 'on', binding: 'WaitForFirstConsumer' },
+    'attach node-b, detach',
+    'attach node-a',
+  ],
   ['zone-mismatch', { zones: 'on', mode: 'ReadWriteMany' }, 'attach node-a', 'attach node-b'],
 ];
 
@@ -38,18 +43,48 @@ for (const [slug, settings, before, action] of rejections) {
 }
 
 const accepted = [
-  ['two pods on one node share a ReadWriteOnce volume', {}, 'attach node-a, mount node-a, mount node-a',
-    { attached: ['node-a'], pods: ['node-a/web-1', 'node-a/web-2'] }],
-  ['each node numbers its own pods', { mode: 'ReadWriteMany' }, 'attach node-a, attach node-b, mount node-b, mount node-a, mount node-b',
-    { attached: ['node-a', 'node-b'], pods: ['node-a/web-1', 'node-b/web-1', 'node-b/web-2'] }],
-  ['ReadOnlyMany also attaches to both nodes', { mode: 'ReadOnlyMany' }, 'attach node-a, attach node-b',
-    { attached: ['node-a', 'node-b'], pods: [] }],
-  ['attaching twice is accepted', {}, 'attach node-a, attach node-a', { attached: ['node-a'], pods: [] }],
-  ['detaching or unmounting an unused volume is accepted', {}, 'detach, unmount-all, force-detach', { attached: [], pods: [] }],
-  ['the volume moves to the other node after an unmount and a detach', {}, 'attach node-a, mount node-a, unmount-all, detach, attach node-b, mount node-b',
-    { attached: ['node-b'], pods: ['node-b/web-1'] }],
-  ['WaitForFirstConsumer provisions in the zone of the first node', { zones: 'on', binding: 'WaitForFirstConsumer' }, 'attach node-b',
-    { attached: ['node-b'], pods: [], zone: 'zone-b' }],
+  [
+    'two pods on one node share a ReadWriteOnce volume',
+    {},
+    'attach node-a, mount node-a, mount node-a',
+    { attached: ['node-a'], pods: ['node-a/web-1', 'node-a/web-2'] },
+  ],
+  [
+    'each node numbers its own pods',
+    { mode: 'ReadWriteMany' },
+    'attach node-a, attach node-b, mount node-b, mount node-a, mount node-b',
+    { attached: ['node-a', 'node-b'], pods: ['node-a/web-1', 'node-b/web-1', 'node-b/web-2'] },
+  ],
+  [
+    'ReadOnlyMany also attaches to both nodes',
+    { mode: 'ReadOnlyMany' },
+    'attach node-a, attach node-b',
+    { attached: ['node-a', 'node-b'], pods: [] },
+  ],
+  [
+    'attaching twice is accepted',
+    {},
+    'attach node-a, attach node-a',
+    { attached: ['node-a'], pods: [] },
+  ],
+  [
+    'detaching or unmounting an unused volume is accepted',
+    {},
+    'detach, unmount-all, force-detach',
+    { attached: [], pods: [] },
+  ],
+  [
+    'the volume moves to the other node after an unmount and a detach',
+    {},
+    'attach node-a, mount node-a, unmount-all, detach, attach node-b, mount node-b',
+    { attached: ['node-b'], pods: ['node-b/web-1'] },
+  ],
+  [
+    'WaitForFirstConsumer provisions in the zone of the first node',
+    { zones: 'on', binding: 'WaitForFirstConsumer' },
+    'attach node-b',
+    { attached: ['node-b'], pods: [], zone: 'zone-b' },
+  ],
 ];
 
 for (const [name, settings, actions, expected] of accepted) {
@@ -64,58 +99,74 @@ for (const [name, settings, actions, expected] of accepted) {
   });
 }
 
-test('after a force detach, unconfirmed pods stay visible and a second writer gets a warning', options, async ({ page }) => {
-  const demo = lesson(page);
-  await runActions(demo, 'reset, attach node-a, mount node-a, force-detach');
-  let state = await demo.state();
-  assert.deepEqual([state.attached, state.unconfirmed], [[], ['node-a/web-1']]);
-  await runActions(demo, 'attach node-b, mount node-b');
-  state = await demo.state();
-  assert.deepEqual([state.attached, state.unconfirmed], [['node-b'], ['node-a/web-1']]);
-  assert.ok(state.pods.includes('node-b/web-1'));
-  assert.match(await demo.verdict(), /web-1/);
-});
+test(
+  'after a force detach, unconfirmed pods stay visible and a second writer gets a warning',
+  options,
+  async ({ page }) => {
+    const demo = lesson(page);
+    await runActions(demo, 'reset, attach node-a, mount node-a, force-detach');
+    let state = await demo.state();
+    assert.deepEqual([state.attached, state.unconfirmed], [[], ['node-a/web-1']]);
+    await runActions(demo, 'attach node-b, mount node-b');
+    state = await demo.state();
+    assert.deepEqual([state.attached, state.unconfirmed], [['node-b'], ['node-a/web-1']]);
+    assert.ok(state.pods.includes('node-b/web-1'));
+    assert.match(await demo.verdict(), /web-1/);
+  },
+);
 
-test('changing a setting replays the actions, which can change their outcome', options, async ({ page }) => {
-  const demo = lesson(page);
-  await runActions(demo, 'reset, attach node-a, attach node-b');
-  assert.equal(await demo.outcome(), 'attached-elsewhere');
-  await demo.choose('mode', 'ReadWriteMany');
-  assert.deepEqual((await demo.state()).attached, ['node-a', 'node-b']);
-  await demo.choose('zones', 'on');
-  assert.deepEqual((await demo.state()).attached, ['node-a']);
-  assert.equal(await demo.outcome(), 'zone-mismatch');
-  assert.deepEqual(await demo.find('[data-node]').evaluateAll(cards => cards.map(card => card.dataset.zone)), ['zone-a', 'zone-b']);
-  await demo.choose('zones', 'off');
-  await demo.choose('mode', 'ReadWriteOnce');
-  assert.equal(await demo.outcome(), 'attached-elsewhere');
-});
+test(
+  'changing a setting replays the actions, which can change their outcome',
+  options,
+  async ({ page }) => {
+    const demo = lesson(page);
+    await runActions(demo, 'reset, attach node-a, attach node-b');
+    assert.equal(await demo.outcome(), 'attached-elsewhere');
+    await demo.choose('mode', 'ReadWriteMany');
+    assert.deepEqual((await demo.state()).attached, ['node-a', 'node-b']);
+    await demo.choose('zones', 'on');
+    assert.deepEqual((await demo.state()).attached, ['node-a']);
+    assert.equal(await demo.outcome(), 'zone-mismatch');
+    assert.deepEqual(
+      await demo.find('[data-node]').evaluateAll(cards => cards.map(card => card.dataset.zone)),
+      ['zone-a', 'zone-b'],
+    );
+    await demo.choose('zones', 'off');
+    await demo.choose('mode', 'ReadWriteOnce');
+    assert.equal(await demo.outcome(), 'attached-elsewhere');
+  },
+);
 
-const longSequence = 'attach node-a, attach node-b, mount node-a, mount node-a, detach, force-detach, attach node-b, mount node-b, unmount-all, attach node-a';
+const longSequence =
+  'attach node-a, attach node-b, mount node-a, mount node-a, detach, force-detach, attach node-b, mount node-b, unmount-all, attach node-a';
 
-test('undo and redo step through the history, and reset returns to the start', options, async ({ page }) => {
-  const demo = lesson(page);
-  await demo.clickAction('reset');
-  const snapshots = [await demo.snapshot()];
-  for (const action of longSequence.split(',')) {
-    await runActions(demo, action);
-    snapshots.push(await demo.snapshot());
-  }
-  for (let index = snapshots.length - 2; index >= 0; index--) {
+test(
+  'undo and redo step through the history, and reset returns to the start',
+  options,
+  async ({ page }) => {
+    const demo = lesson(page);
+    await demo.clickAction('reset');
+    const snapshots = [await demo.snapshot()];
+    for (const action of longSequence.split(',')) {
+      await runActions(demo, action);
+      snapshots.push(await demo.snapshot());
+    }
+    for (let index = snapshots.length - 2; index >= 0; index--) {
+      await demo.clickAction('undo');
+      assert.equal(await demo.snapshot(), snapshots[index], `undo to step ${index}`);
+    }
     await demo.clickAction('undo');
-    assert.equal(await demo.snapshot(), snapshots[index], `undo to step ${index}`);
-  }
-  await demo.clickAction('undo');
-  assert.equal(await demo.snapshot(), snapshots[0], 'undo at the start does nothing');
-  for (let index = 1; index < snapshots.length; index++) {
+    assert.equal(await demo.snapshot(), snapshots[0], 'undo at the start does nothing');
+    for (let index = 1; index < snapshots.length; index++) {
+      await demo.clickAction('redo');
+      assert.equal(await demo.snapshot(), snapshots[index], `redo to step ${index}`);
+    }
     await demo.clickAction('redo');
-    assert.equal(await demo.snapshot(), snapshots[index], `redo to step ${index}`);
-  }
-  await demo.clickAction('redo');
-  assert.equal(await demo.snapshot(), snapshots.at(-1), 'redo at the end does nothing');
-  await demo.clickAction('reset');
-  assert.equal(await demo.snapshot(), snapshots[0]);
-});
+    assert.equal(await demo.snapshot(), snapshots.at(-1), 'redo at the end does nothing');
+    await demo.clickAction('reset');
+    assert.equal(await demo.snapshot(), snapshots[0]);
+  },
+);
 
 test('an action after undo discards the redo history', options, async ({ page }) => {
   const demo = lesson(page);
@@ -132,7 +183,9 @@ test('after 100 clicks the lesson has not grown and still responds', options, as
   const before = await height();
   await demo.root.evaluate(async root => {
     for (let click = 0; click < 100; click++) {
-      root.querySelector(`[data-node="node-${click % 2 ? 'a' : 'b'}"] [data-action="attach"]`).click();
+      root
+        .querySelector(`[data-node="node-${click % 2 ? 'a' : 'b'}"] [data-action="attach"]`)
+        .click();
       await new Promise(resolve => setTimeout(resolve));
     }
   });
@@ -143,10 +196,17 @@ test('after 100 clicks the lesson has not grown and still responds', options, as
 
 test('choosing, attaching, a rejection and undo work by keyboard', options, async ({ page }) => {
   const demo = lesson(page);
-  const focused = () => page.evaluate(() => {
-    const element = document.activeElement;
-    return [element.closest('[data-control]')?.dataset.control, element.closest('[data-node]')?.dataset.node, element.closest('[data-action]')?.dataset.action].filter(Boolean).join(' ');
-  });
+  const focused = () =>
+    page.evaluate(() => {
+      const element = document.activeElement;
+      return [
+        element.closest('[data-control]')?.dataset.control,
+        element.closest('[data-node]')?.dataset.node,
+        element.closest('[data-action]')?.dataset.action,
+      ]
+        .filter(Boolean)
+        .join(' ');
+    });
   const tab = async expected => {
     for (let count = 0; count < 60; count++) {
       await page.keyboard.press('Tab');
@@ -168,7 +228,11 @@ test('choosing, attaching, a rejection and undo work by keyboard', options, asyn
   await page.keyboard.press('Space');
   assert.equal(await demo.outcome(), 'attached-elsewhere');
   assert.equal(await focused(), 'node-b attach');
-  const ring = await demo.find('[data-node="node-b"] [data-action="attach"]').evaluate(button => getComputedStyle(button).outlineStyle + getComputedStyle(button).outlineWidth);
+  const ring = await demo
+    .find('[data-node="node-b"] [data-action="attach"]')
+    .evaluate(
+      button => getComputedStyle(button).outlineStyle + getComputedStyle(button).outlineWidth,
+    );
   assert.match(ring, /^(?!none|.*0px).*$/, 'the focus ring is visible');
   for (let step = 0; step < 2; step++) {
     await demo.find('[data-action="undo"]').focus();
@@ -177,14 +241,21 @@ test('choosing, attaching, a rejection and undo work by keyboard', options, asyn
   assert.deepEqual((await demo.state()).attached, []);
 });
 
-test('the verdict and the log have ARIA roles from the start, and no button is disabled', options, async ({ page }) => {
-  const demo = lesson(page);
-  assert.equal(await demo.find('[data-role="verdict"]').getAttribute('role'), 'status');
-  assert.equal(await demo.find('[data-role="log"]').getAttribute('role'), 'log');
-  assert.equal(await demo.find('button[disabled]').count(), 0);
-  assert.equal(await demo.find('button:not([type="button"])').count(), 0);
-});
+test(
+  'the verdict and the log have ARIA roles from the start, and no button is disabled',
+  options,
+  async ({ page }) => {
+    const demo = lesson(page);
+    assert.equal(await demo.find('[data-role="verdict"]').getAttribute('role'), 'status');
+    assert.equal(await demo.find('[data-role="log"]').getAttribute('role'), 'log');
+    assert.equal(await demo.find('button[disabled]').count(), 0);
+    assert.equal(await demo.find('button:not([type="button"])').count(), 0);
+  },
+);
 
 test('opts out of automatic page translation', options, async ({ page }) => {
-  assert.equal(await page.locator('[data-lesson]').evaluate(root => root.closest('[translate="no"]') !== null), true);
+  assert.equal(
+    await page.locator('[data-lesson]').evaluate(root => root.closest('[translate="no"]') !== null),
+    true,
+  );
 });

@@ -13,9 +13,17 @@ const measureStates = async slug => {
     control.click();
     await new Promise(resolve => setTimeout(resolve));
   };
-  const others = () => [...root.querySelectorAll('button, input[type="radio"]:not(:checked)')].filter(control => !control.closest('.tools'));
+  const others = () =>
+    [...root.querySelectorAll('button, input[type="radio"]:not(:checked)')].filter(
+      control => !control.closest('.tools'),
+    );
   const measurements = [];
-  const measure = state => measurements.push({ state, height: root.getBoundingClientRect().height, overflow: document.documentElement.scrollWidth - innerWidth });
+  const measure = state =>
+    measurements.push({
+      state,
+      height: root.getBoundingClientRect().height,
+      overflow: document.documentElement.scrollWidth - innerWidth,
+    });
   const follow = async steps => {
     await click(root.querySelector('[data-action="reset"]'));
     for (let step = 0; step < steps; step++) await click(root.querySelector('.next'));
@@ -24,9 +32,12 @@ const measureStates = async slug => {
     await follow(steps);
     measure(`${steps} steps`);
     const last = !root.querySelector('.next');
-    for (let index = others().length; index--; ) {
+    for (let index = others().length; index--;) {
       const control = others()[index];
-      const name = control.dataset.value ?? control.closest('[data-volume]')?.dataset.volume ?? control.dataset.action;
+      const name =
+        control.dataset.value ??
+        control.closest('[data-volume]')?.dataset.volume ??
+        control.dataset.action;
       await click(control);
       measure(`${steps} steps, then ${name}`);
       await follow(steps);
@@ -41,14 +52,29 @@ const measureStates = async slug => {
  * phone.
  */
 export const testMaxHeight = (slug, { wide, narrow }) => {
-  for (const lang of ['ja', 'en']) for (const [width, maxHeight] of [[720, wide], [360, narrow]]) {
-    test(`${slug} is at most ${maxHeight} px high, ${lang}, on a screen of ${width} px`, {
-      url: `/page/#${slug}`, locale: lang, viewport: { width, height: 900 },
-    }, async ({ page }) => {
-      await page.locator(`[data-lesson="${slug}"]`).waitFor();
-      const { steps, measurements } = await page.evaluate(measureStates, slug);
-      assert.ok(steps > 3, 'each action suggests the next');
-      assert.deepEqual(measurements.filter(({ height, overflow }) => height < 200 || height > maxHeight || overflow > 0), []);
-    });
-  }
+  for (const lang of ['ja', 'en'])
+    for (const [width, maxHeight] of [
+      [720, wide],
+      [360, narrow],
+    ]) {
+      test(
+        `${slug} is at most ${maxHeight} px high, ${lang}, on a screen of ${width} px`,
+        {
+          url: `/page/#${slug}`,
+          locale: lang,
+          viewport: { width, height: 900 },
+        },
+        async ({ page }) => {
+          await page.locator(`[data-lesson="${slug}"]`).waitFor();
+          const { steps, measurements } = await page.evaluate(measureStates, slug);
+          assert.ok(steps > 3, 'each action suggests the next');
+          assert.deepEqual(
+            measurements.filter(
+              ({ height, overflow }) => height < 200 || height > maxHeight || overflow > 0,
+            ),
+            [],
+          );
+        },
+      );
+    }
 };

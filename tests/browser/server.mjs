@@ -62,7 +62,10 @@ async function find({ from }, rest) {
   const name = normalize(rest === '' || rest.endsWith('/') ? `${rest}index.html` : rest);
   if (name.startsWith('..')) return;
   for (const attempt of [name, `${name}.html`]) {
-    const bytes = typeof from === 'string' ? await readFile(join(from, attempt)).catch(() => null) : from[attempt];
+    const bytes =
+      typeof from === 'string'
+        ? await readFile(join(from, attempt)).catch(() => null)
+        : from[attempt];
     if (bytes != null) return { name: attempt, bytes };
   }
 }

@@ -1,18 +1,11 @@
 // Shared setup for the browser tests and benchmarks: paths, Chromium and the served files.
-import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright-core';
 
 export const repoPath = path => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 
-/**
- * Builds the CLI with the same settings as `cargo test`, to reuse its artifacts, and returns its
- * path.
- */
-export function buildCli() {
-  const built = execFileSync('cargo', 'test --quiet --workspace --no-run --test commands --message-format json'.split(' '), { cwd: repoPath(''), encoding: 'utf8', maxBuffer: Infinity });
-  return built.trim().split('\n').map(line => JSON.parse(line)).find(line => line.target?.name === 'tsunagu').executable;
-}
+/** The `tsunagu` binary. `cargo test` builds it. */
+export const cliPath = process.env.TSUNAGU_CLI ?? repoPath('target/debug/tsunagu');
 
 const flags =
   '--disable-gpu --disable-quic --no-first-run --disable-background-networking --disable-component-update --disable-sync';
@@ -32,10 +25,14 @@ const plain = (body, head = '') => `<!doctype html>
 
 export const fallback = '<p class="fallback">fallback</p>';
 
-export const demo = (attributes = '') => `<tsunagu-demo lesson="volumes" ${attributes}>${fallback}</tsunagu-demo>`;
+export const demo = (attributes = '') =>
+  `<tsunagu-demo lesson="volumes" ${attributes}>${fallback}</tsunagu-demo>`;
 
 /** Host pages by file name. A test can add a page before opening it. */
-export const pages = { 'one.html': plain(demo()), 'two.html': plain(`${demo('id="a"')}<p>between</p>${demo('id="b" lang="en"')}`) };
+export const pages = {
+  'one.html': plain(demo()),
+  'two.html': plain(`${demo('id="a"')}<p>between</p>${demo('id="b" lang="en"')}`),
+};
 export const host = (name, body, head) => ((pages[name] = plain(body, head)), `/${name}`);
 
 export const mounts = [
@@ -47,20 +44,34 @@ export const mounts = [
 
 /** Waits until Yew has replaced the identical-looking prerendered markup. */
 export const ready = scope =>
-  scope.locator('tsunagu-demo, #tsunagu').first().evaluate(container => new Promise(resolve => {
-    const root = container.localName === 'tsunagu-demo' ? () => container.shadowRoot?.querySelector('div:not([class]) > .shown') : () => container.querySelector(':scope > .page');
-    const poll = () => (root() ? resolve() : requestAnimationFrame(poll));
-    poll();
-  }));
+  scope
+    .locator('tsunagu-demo, #tsunagu')
+    .first()
+    .evaluate(
+      container =>
+        new Promise(resolve => {
+          const root =
+            container.localName === 'tsunagu-demo'
+              ? () => container.shadowRoot?.querySelector('div:not([class]) > .shown')
+              : () => container.querySelector(':scope > .page');
+          const poll = () => (root() ? resolve() : requestAnimationFrame(poll));
+          poll();
+        }),
+    );
 
 /** Records layout shifts that were not caused by user input, starting at page load. */
 export const recordLayoutShifts = ({ page }) =>
   page.addInitScript(() => {
     window.shifts = [];
     new PerformanceObserver(list => {
-      const moved = list.getEntries().filter(entry => !entry.hadRecentInput).flatMap(entry => entry.sources.map(source => source.node));
+      const moved = list
+        .getEntries()
+        .filter(entry => !entry.hadRecentInput)
+        .flatMap(entry => entry.sources.map(source => source.node));
       // Ignore shifts in the host's own navigation.
-      const ours = moved.filter(node => node && !node.parentElement?.closest('aside, header, .VPSidebar, .VPLocalNav'));
+      const ours = moved.filter(
+        node => node && !node.parentElement?.closest('aside, header, .VPSidebar, .VPLocalNav'),
+      );
       window.shifts.push(...ours.map(node => node.outerHTML?.slice(0, 80) ?? node.textContent));
     }).observe({ type: 'layout-shift', buffered: true });
   });

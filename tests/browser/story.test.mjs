@@ -1,12 +1,9 @@
 // Stories opened from a permalink: undo, redo and further actions, by mouse and by keyboard, in
 // both languages.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
+import { assertAccessible, assertFitsViewport } from './accessibility.mjs';
 import { demo, host, lesson, test } from './harness.mjs';
 import { runActions } from './actions.mjs';
-
-const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
 /** tests/stories/chapter/once-means-one-node.yaml, six steps. */
 const once = [
@@ -36,73 +33,119 @@ const large = [
 const urlFor = (link, lang) => `/page/?lang=${lang}&theme=light#${link}`;
 const expected = story => story.find('[data-role="expected"] li').allInnerTexts();
 
-for (const [lang, title, holds] of [['ja', 'ReadWriteOnce の「Once」は Pod ではなくノード', '一致'], ['en', 'The "Once" of ReadWriteOnce is one node, not one pod', 'passed']]) {
-  test(`a story opens at its last step and can be undone to its start, ${lang}`, { url: urlFor(once, lang) }, async ({ page }) => {
-    const story = lesson(page);
-    assert.equal(await story.find('[data-role="story"]').innerText(), title);
-    assert.equal(await story.outcome(), 'not-attached-here');
-    assert.deepEqual((await story.state()).pods, ['node-a/web-1', 'node-a/web-2', 'node-a/web-3']);
-    const lines = await expected(story);
-    assert.ok(lines.length > 5, lines.join());
-    assert.equal(lines.filter(line => line.includes('outcome: ')).length, lines.filter(line => line.includes(holds)).length);
-    assert.equal(await story.find('[data-control="mode"]').count(), 0, 'the settings are hidden in a story');
-    const end = await story.snapshot();
-    await runActions(story, 'undo, undo, undo, undo, undo, undo');
-    const start = await story.snapshot();
-    assert.deepEqual((await story.state()).attached, []);
-    await story.clickAction('undo');
-    assert.equal(await story.snapshot(), start, 'undo at the start does nothing');
-    await runActions(story, 'redo, redo, redo, redo, redo, redo');
-    assert.equal(await story.snapshot(), end);
-    await story.clickAction('reset');
-    assert.equal(await story.snapshot(), start);
-  });
+for (const [lang, title, holds] of [
+  ['ja', 'ReadWriteOnce の「Once」は Pod ではなくノード', '一致'],
+  ['en', 'The "Once" of ReadWriteOnce is one node, not one pod', 'passed'],
+]) {
+  test(
+    `a story opens at its last step and can be undone to its start, ${lang}`,
+    { url: urlFor(once, lang) },
+    async ({ page }) => {
+      const story = lesson(page);
+      assert.equal(await story.find('[data-role="story"]').innerText(), title);
+      assert.equal(await story.outcome(), 'not-attached-here');
+      assert.deepEqual((await story.state()).pods, [
+        'node-a/web-1',
+        'node-a/web-2',
+        'node-a/web-3',
+      ]);
+      const lines = await expected(story);
+      assert.ok(lines.length > 5, lines.join());
+      assert.equal(
+        lines.filter(line => line.includes('outcome: ')).length,
+        lines.filter(line => line.includes(holds)).length,
+      );
+      assert.equal(
+        await story.find('[data-control="mode"]').count(),
+        0,
+        'the settings are hidden in a story',
+      );
+      const end = await story.snapshot();
+      await runActions(story, 'undo, undo, undo, undo, undo, undo');
+      const start = await story.snapshot();
+      assert.deepEqual((await story.state()).attached, []);
+      await story.clickAction('undo');
+      assert.equal(await story.snapshot(), start, 'undo at the start does nothing');
+      await runActions(story, 'redo, redo, redo, redo, redo, redo');
+      assert.equal(await story.snapshot(), end);
+      await story.clickAction('reset');
+      assert.equal(await story.snapshot(), start);
+    },
+  );
 }
 
-test('a copied link includes the actions performed after the story', { url: urlFor(once, 'en'), permissions: ['clipboard-read', 'clipboard-write'] }, async ({ page, context }) => {
-  const story = lesson(page);
-  await runActions(story, 'force-detach, attach node-b, copy-link');
-  await page.waitForFunction(async () => (await navigator.clipboard.readText()).includes('#v1.volumes.'));
-  const snapshot = await story.snapshot();
-  const other = await context.newPage();
-  await other.goto(await page.evaluate(() => navigator.clipboard.readText()));
-  const copy = lesson(other);
-  await copy.root.waitFor();
-  assert.equal(await copy.snapshot(), snapshot);
-  assert.deepEqual(await expected(copy), await expected(story));
-  await runActions(copy, 'undo, undo');
-  assert.equal(await copy.outcome(), 'not-attached-here', 'undo returns to the end of the story');
-});
+test(
+  'a copied link includes the actions performed after the story',
+  { url: urlFor(once, 'en'), permissions: ['clipboard-read', 'clipboard-write'] },
+  async ({ page, context }) => {
+    const story = lesson(page);
+    await runActions(story, 'force-detach, attach node-b, copy-link');
+    await page.waitForFunction(async () =>
+      (await navigator.clipboard.readText()).includes('#v1.volumes.'),
+    );
+    const snapshot = await story.snapshot();
+    const other = await context.newPage();
+    await other.goto(await page.evaluate(() => navigator.clipboard.readText()));
+    const copy = lesson(other);
+    await copy.root.waitFor();
+    assert.equal(await copy.snapshot(), snapshot);
+    assert.deepEqual(await expected(copy), await expected(story));
+    await runActions(copy, 'undo, undo');
+    assert.equal(await copy.outcome(), 'not-attached-here', 'undo returns to the end of the story');
+  },
+);
 
-test('the PVCs and nodes of a large story are reachable by keyboard', { url: urlFor(large, 'en') }, async ({ page }) => {
-  const story = lesson(page);
-  assert.equal(await story.find('[data-node]').count(), 12);
-  assert.deepEqual((await story.state()).attached, ['n3']);
-  await story.find('[data-control="claim"] :checked').focus();
-  await page.keyboard.press('ArrowLeft');
-  assert.deepEqual((await story.state()).attached, ['ip-10-0-1-17.ap-northeast-1.compute.internal', 'n5']);
-  assert.deepEqual(await story.pods(), ['n5/postgres-in-production-with-a-long-name-0']);
-  await story.find('[data-node="n12"] [data-action="attach"]').focus();
-  await page.keyboard.press('Enter');
-  assert.equal(await story.attached('n12'), true, 'the action applies to the selected PVC');
-});
+test(
+  'the PVCs and nodes of a large story are reachable by keyboard',
+  { url: urlFor(large, 'en') },
+  async ({ page }) => {
+    const story = lesson(page);
+    assert.equal(await story.find('[data-node]').count(), 12);
+    assert.deepEqual((await story.state()).attached, ['n3']);
+    await story.find('[data-control="claim"] :checked').focus();
+    await page.keyboard.press('ArrowLeft');
+    assert.deepEqual((await story.state()).attached, [
+      'ip-10-0-1-17.ap-northeast-1.compute.internal',
+      'n5',
+    ]);
+    assert.deepEqual(await story.pods(), ['n5/postgres-in-production-with-a-long-name-0']);
+    await story.find('[data-node="n12"] [data-action="attach"]').focus();
+    await page.keyboard.press('Enter');
+    assert.equal(await story.attached('n12'), true, 'the action applies to the selected PVC');
+  },
+);
 
 for (const [name, link] of Object.entries({ once, large })) {
   for (const lang of ['ja', 'en']) {
-    const targets = { page: urlFor(link, lang), element: host(`story-${name}-${lang}.html`, `<main><h1>host</h1>${demo(`lang="${lang}" state="${link}"`)}</main>`) };
+    const targets = {
+      page: urlFor(link, lang),
+      element: host(
+        `story-${name}-${lang}.html`,
+        `<main><h1>host</h1>${demo(`lang="${lang}" state="${link}"`)}</main>`,
+      ),
+    };
     for (const [location, url] of Object.entries(targets)) {
-      test(`${name}, ${location}, ${lang}: fits in 320 px, and axe reports no violations`, { url, viewport: { width: 320, height: 800 }, reducedMotion: 'reduce' }, async ({ page }) => {
-        const story = lesson(page);
-        await page.evaluate(axe);
-        for (const actions of ['', 'undo', 'reset', 'attach node-b'].slice(0, name === 'once' ? 4 : 3)) {
-          await runActions(story, actions);
-          assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${actions}: no horizontal scrolling`);
-          const wide = await story.root.evaluate(root => [...root.querySelectorAll('*')].filter(element => element.getBoundingClientRect().right > innerWidth + 0.5).map(element => element.outerHTML.slice(0, 120)));
-          assert.deepEqual(wide, [], actions);
-          const { violations } = await page.evaluate(() => window.axe.run());
-          assert.deepEqual(violations.map(({ id, nodes }) => `${actions}: ${id}: ${nodes.map(({ target }) => target)}`), []);
-        }
-      });
+      test(
+        `${name}, ${location}, ${lang}: fits in 320 px, and axe reports no violations`,
+        { url, viewport: { width: 320, height: 800 }, reducedMotion: 'reduce' },
+        async ({ page }) => {
+          const story = lesson(page);
+          for (const actions of ['', 'undo', 'reset', 'attach node-b'].slice(
+            0,
+            name === 'once' ? 4 : 3,
+          )) {
+            await runActions(story, actions);
+            await assertFitsViewport(page, actions);
+            const wide = await story.root.evaluate(root =>
+              [...root.querySelectorAll('*')]
+                .filter(element => element.getBoundingClientRect().right > innerWidth + 0.5)
+                .map(element => element.outerHTML.slice(0, 120)),
+            );
+            assert.deepEqual(wide, [], actions);
+            await assertAccessible(page, actions);
+          }
+        },
+      );
     }
   }
 }

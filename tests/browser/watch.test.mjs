@@ -5,17 +5,21 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { get } from 'node:http';
-import { createRequire } from 'node:module';
 import { after, test } from 'node:test';
-import { repoPath, launch, buildCli } from './setup.mjs';
+import { assertAccessible } from './accessibility.mjs';
+import { repoPath, launch, cliPath } from './setup.mjs';
 
-const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
-const tsunagu = buildCli();
 const browser = await launch();
 after(() => browser.close());
 
 async function open(t, lang = 'en', context = {}) {
-  const server = spawn(tsunagu, ['watch', repoPath('docs/watch/shop.jsonl'), '--no-open', '--lang', lang]);
+  const server = spawn(cliPath, [
+    'watch',
+    repoPath('docs/watch/shop.jsonl'),
+    '--no-open',
+    '--lang',
+    lang,
+  ]);
   t.after(() => server.kill());
   const address = String(await once(server.stdout, 'data')).trim();
   const page = await browser.newPage({ reducedMotion: 'reduce', ...context });
@@ -27,9 +31,11 @@ async function open(t, lang = 'en', context = {}) {
 test('only the printed URL is accepted', async t => {
   const { address } = await open(t);
   const { origin, port } = new URL(address);
-  const status = async (url, headers) => (await once(get(url, { headers, agent: false }), 'response'))[0].resume().statusCode;
+  const status = async (url, headers) =>
+    (await once(get(url, { headers, agent: false }), 'response'))[0].resume().statusCode;
   assert.equal(await status(address, { origin }), 200);
-  for (const path of ['/', '/guess/', '/guess/recording.jsonl']) assert.equal(await status(origin + path), 403, path);
+  for (const path of ['/', '/guess/', '/guess/recording.jsonl'])
+    assert.equal(await status(origin + path), 403, path);
   assert.equal(await status(address, { host: `evil.example:${port}` }), 403);
   assert.equal(await status(address, { origin: 'https://evil.example' }), 403);
   await assert.rejects(status(address.replace('127.0.0.1', '127.0.0.2')));
@@ -39,16 +45,24 @@ for (const javaScriptEnabled of [true, false]) {
   test(`navigates from a stuck pod to its fix and back in time (JavaScript: ${javaScriptEnabled})`, async t => {
     const { page } = await open(t, 'en', { javaScriptEnabled });
     assert.match(await page.locator('#nodes .refused').innerText(), /held by node-[ab]/);
-    assert.match(await page.locator('[data-seconds]').innerText(), /^6:[0-4]\d$/, 'six minutes from the force deletion');
+    assert.match(
+      await page.locator('[data-seconds]').innerText(),
+      /^6:[0-4]\d$/,
+      'six minutes from the force deletion',
+    );
     await page.locator('#waits li[data-ends="itself"] a').press('Enter');
     await page.locator('[data-ends="itself"] [data-action="try"]').last().press('Enter');
     await page.locator('.ways [data-attached="true"] [data-pod^="web-"]:not(.waits)').waitFor();
-    if (javaScriptEnabled) assert.equal(await page.locator(':focus').getAttribute('data-action'), 'try');
+    if (javaScriptEnabled)
+      assert.equal(await page.locator(':focus').getAttribute('data-action'), 'try');
 
     await page.locator('[data-action="before"]').last().click();
     await page.getByRole('heading', { name: 'Nothing is waiting' }).waitFor();
     await page.locator('#nodes [data-node="node-c"]').getByText('drained').click();
-    assert.match(await page.locator('[data-role="what-if"]').innerText(), /would not run\s+shop\/db-\d Its PV is restricted to zone-2/);
+    assert.match(
+      await page.locator('[data-role="what-if"]').innerText(),
+      /would not run\s+shop\/db-\d Its PV is restricted to zone-2/,
+    );
     await page.locator('[data-action="live"]').click();
     await page.getByRole('heading', { name: 'are waiting' }).waitFor();
   });
@@ -56,8 +70,15 @@ for (const javaScriptEnabled of [true, false]) {
 
 test('the slider rewinds, the recording downloads unchanged, and a stopped server is reported', async t => {
   const { page, server } = await open(t);
-  const [download] = await Promise.all([page.waitForEvent('download'), page.getByText('Save recording').click()]);
-  const lines = path => readFileSync(path, 'utf8').trim().split('\n').map(line => JSON.parse(line));
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByText('Save recording').click(),
+  ]);
+  const lines = path =>
+    readFileSync(path, 'utf8')
+      .trim()
+      .split('\n')
+      .map(line => JSON.parse(line));
   assert.deepEqual(lines(await download.path()), lines(repoPath('docs/watch/shop.jsonl')));
   await page.getByRole('slider').press('Home');
   await page.getByRole('heading', { name: 'Nothing is waiting' }).waitFor();
@@ -67,14 +88,19 @@ test('the slider rewinds, the recording downloads unchanged, and a stopped serve
   await page.locator('#stopped').waitFor();
 });
 
-for (const [lang, colorScheme, width] of [['en', 'light', 1280], ['ja', 'dark', 360], ['en', 'dark', 360]]) {
+for (const [lang, colorScheme, width] of [
+  ['en', 'light', 1280],
+  ['ja', 'dark', 360],
+  ['en', 'dark', 360],
+]) {
   test(`no axe violations or horizontal scrolling: ${lang}, ${colorScheme}, ${width} px`, async t => {
-    const { page, address } = await open(t, lang, { colorScheme, viewport: { width, height: 3000 } });
+    const { page, address } = await open(t, lang, {
+      colorScheme,
+      viewport: { width, height: 3000 },
+    });
     for (const query of ['', '?at=0&node=node-a&what_if=lose-zone']) {
       await page.goto(address + query);
-      await page.evaluate(axe);
-      const { violations } = await page.evaluate(() => window.axe.run());
-      assert.deepEqual(violations.map(({ id, nodes }) => `${id}: ${nodes.map(node => node.html)}`), []);
+      await assertAccessible(page, query);
       assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width);
     }
   });

@@ -1,10 +1,22 @@
 // The diagnosis page, as used by someone with an error message in the clipboard.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
-import { repoPath, site, test } from './harness.mjs';
-import { cases, cliDiagnoser, example, longInput, trySend, readDiagnosis } from './diagnosis.mjs';
+import { assertAccessible, assertFitsViewport } from './accessibility.mjs';
+import { site, test } from './harness.mjs';
+import {
+  cases,
+  diagnoseWithCli,
+  example,
+  longInput,
+  trySend,
+  readDiagnosis,
+} from './diagnosis.mjs';
 
-const why = { url: '/page/#why', locale: 'en', viewport: { width: 1240, height: 900 }, permissions: ['clipboard-read', 'clipboard-write'] };
+const why = {
+  url: '/page/#why',
+  locale: 'en',
+  viewport: { width: 1240, height: 900 },
+  permissions: ['clipboard-read', 'clipboard-write'],
+};
 const deadNode = example('dead-node');
 const field = page => page.locator('#why-field');
 const action = (page, name) => page.locator(`[data-action="${name}"]`);
@@ -19,24 +31,34 @@ const copied = async (page, name) => {
   return page.evaluate(() => navigator.clipboard.readText());
 };
 
-const tsunagu = cliDiagnoser();
-test('every fixture gets the same diagnosis as in the CLI', { ...why, timeout: 400_000 }, async ({ page }) => {
-  const all = cases();
-  assert.ok(all.length > 200);
-  for (const { name, text } of all) assert.deepEqual(await page.evaluate(readDiagnosis, text), tsunagu(text, 'en'), name);
-});
+test(
+  'every fixture gets the same diagnosis as in the CLI',
+  { ...why, timeout: 400_000 },
+  async ({ page }) => {
+    const all = cases();
+    assert.ok(all.length > 200);
+    for (const { name, text } of all)
+      assert.deepEqual(await page.evaluate(readDiagnosis, text), diagnoseWithCli(text, 'en'), name);
+  },
+);
 
-test('pastes accumulate wherever the focus is, and the diagnosis updates while typing', why, async ({ page }) => {
-  const [tables, events] = deadNode.split(/(?=\$ kubectl describe)/);
-  assert.equal((await paste(page, events.trimEnd())).ends, 'unknown');
-  await page.locator('.asks button').first().focus();
-  assert.equal((await paste(page, tables.trimEnd())).cause, 'node-dead');
-  await paste(page, '$ kubectl version\n');
-  assert.equal(await field(page).inputValue(), `${events}${tables}$ kubectl version\n`);
-  await field(page).evaluate(area => area.setSelectionRange(area.value.indexOf('NotReady'), area.value.indexOf('NotReady')));
-  for (const _ of 'Not') await page.keyboard.press('Delete');
-  assert.notEqual((await page.evaluate(readDiagnosis)).cause, 'node-dead');
-});
+test(
+  'pastes accumulate wherever the focus is, and the diagnosis updates while typing',
+  why,
+  async ({ page }) => {
+    const [tables, events] = deadNode.split(/(?=\$ kubectl describe)/);
+    assert.equal((await paste(page, events.trimEnd())).ends, 'unknown');
+    await page.locator('.asks button').first().focus();
+    assert.equal((await paste(page, tables.trimEnd())).cause, 'node-dead');
+    await paste(page, '$ kubectl version\n');
+    assert.equal(await field(page).inputValue(), `${events}${tables}$ kubectl version\n`);
+    await field(page).evaluate(area =>
+      area.setSelectionRange(area.value.indexOf('NotReady'), area.value.indexOf('NotReady')),
+    );
+    for (const _ of 'Not') await page.keyboard.press('Delete');
+    assert.notEqual((await page.evaluate(readDiagnosis)).cause, 'node-dead');
+  },
+);
 
 test('each example loads with one click and has a diagram', why, async ({ page }) => {
   const causes = [];
@@ -46,21 +68,35 @@ test('each example loads with one click and has a diagram', why, async ({ page }
     await page.locator('.happen, .members').waitFor();
     await action(page, 'clear').click();
   }
-  assert.deepEqual(causes, ['held-by-running-pod', 'node-dead', 'waits-for-first-consumer', 'class-unknown', 'zone-conflict', 'in-use-protection', 'quorum-lost', 'node-dead']);
+  assert.deepEqual(causes, [
+    'held-by-running-pod',
+    'node-dead',
+    'waits-for-first-consumer',
+    'class-unknown',
+    'zone-conflict',
+    'in-use-protection',
+    'quorum-lost',
+    'node-dead',
+  ]);
 });
 
-test('unrecognized input gets a hint about what to paste; own-case links redirect here', { ...why, url: '/page/#own-case' }, async ({ page }) => {
+test('unrecognized input gets a hint about what to paste', why, async ({ page }) => {
   await paste(page, 'it does not work');
   assert.match(await page.locator('.answers').innerText(), /kubectl (describe|get)/);
 });
 
 test('accepts a long and a short file by drag and drop', why, async ({ page }) => {
   const [noise, rest] = [longInput(30_000).replace(deadNode, ''), deadNode];
-  await page.evaluate(texts => {
-    const dataTransfer = new DataTransfer();
-    for (const text of texts) dataTransfer.items.add(new File([text], 'out.txt'));
-    document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
-  }, [noise, rest]);
+  await page.evaluate(
+    texts => {
+      const dataTransfer = new DataTransfer();
+      for (const text of texts) dataTransfer.items.add(new File([text], 'out.txt'));
+      document.body.dispatchEvent(
+        new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }),
+      );
+    },
+    [noise, rest],
+  );
   await page.locator('[data-cause="node-dead"]').waitFor();
   assert.equal(await field(page).inputValue(), deadNode);
   await page.locator('.marks [data-line="8"]').waitFor();
@@ -75,153 +111,240 @@ test('in 10,000 lines, a cause links to its line, which can be edited', why, asy
   await page.keyboard.press('ArrowDown');
   await page.locator('.long textarea + textarea:focus').waitFor();
   await page.locator('.causes button').last().focus();
-  await page.getByLabel(/From line 99\d\d$/).first().waitFor();
+  await page
+    .getByLabel(/From line 99\d\d$/)
+    .first()
+    .waitFor();
   const { x, y } = await page.locator('.marks .pointed rect').boundingBox();
   await page.mouse.click(x + 60, y + 10);
   await page.keyboard.press('Home');
   for (const _ of 'node/node-d   ') await page.keyboard.press('ArrowRight');
   for (const _ of 'Not') await page.keyboard.press('Delete');
-  assert.deepEqual(await page.evaluate(readDiagnosis), tsunagu(longInput(10_000).replace('NotReady', 'Ready'), 'en'));
+  assert.deepEqual(
+    await page.evaluate(readDiagnosis),
+    diagnoseWithCli(longInput(10_000).replace('NotReady', 'Ready'), 'en'),
+  );
 });
 
-test('by keyboard, lines and causes highlight each other and a fix can be simulated', why, async ({ page }) => {
-  const tabTo = async selector => {
-    for (let tabs = 0; !(await page.locator(`${selector}:focus`).count()); tabs++) {
-      assert.ok(tabs < 30, `${selector} is not reached`);
-      await page.keyboard.press('Tab');
-    }
-  };
-  await paste(page, deadNode);
-  for (let line = 16; line > 8; line--) await page.keyboard.press('ArrowUp');
-  assert.match(await page.locator('.causes .pointed').innerText(), /node-d is unreachable/);
-  await tabTo('.causes button');
-  assert.match(deadNode.split('\n')[(await page.locator('.marks .pointed').first().getAttribute('data-line')) - 1], /Multi-Attach/);
-  await tabTo('.see');
-  await page.keyboard.press('Enter');
-  await page.locator('.ways [data-node="node-a"][data-attached="true"]').waitFor();
-  await tabTo('.time input');
-  await page.keyboard.press('Home');
-  await page.locator('.ways [data-node="node-d"][data-attached="true"]').waitFor();
-});
-
-test('the ticket is Markdown, and a link gives the same diagnosis, optionally anonymized', why, async ({ page, context }) => {
-  const diagnosis = await paste(page, `${deadNode}\npassword: hunter2\n`);
-  assert.match(await copied(page, 'ticket'), /^\*\*Pod web-.*\n\n1\. [^]*```sh\n  kubectl taint nodes node-d /);
-  await action(page, 'link').click();
-  const named = await copied(page, 'copy-link');
-  await page.getByLabel('Replace names').check();
-  const replaced = await copied(page, 'copy-link');
-  assert.doesNotMatch(named, /hunter2|10\.244/);
-  assert.doesNotMatch(replaced, /hunter2|web|shop|node-d|bcd557559|961c3324/);
-  const follow = async link => {
-    const other = await context.newPage();
-    await other.goto(link);
-    return other.evaluate(readDiagnosis);
-  };
-  assert.deepEqual(await follow(named), diagnosis);
-  const other = await follow(replaced);
-  assert.deepEqual([other.cause, other.ends, other.ways.length], [diagnosis.cause, diagnosis.ends, diagnosis.ways.length]);
-});
-
-test('a truncated or modified link shows an error and no diagnosis', why, async ({ page, context }) => {
-  await paste(page, deadNode);
-  await action(page, 'link').click();
-  const link = await copied(page, 'copy-link');
-  for (const damaged of [link.slice(0, -1), link.slice(0, link.length / 2), link.replace('node-d', 'node-e')]) {
-    const other = await context.newPage();
-    await other.goto(damaged);
-    assert.match(await other.getByRole('alert').innerText(), /truncated or corrupted/);
-    assert.equal(await field(other).inputValue(), '');
-  }
-});
-
-test('pasted lines replace an unedited example or a selection, and are otherwise appended', why, async ({ page }) => {
-  const pasteAt = async (range, text) => {
-    await field(page).focus();
-    await field(page).evaluate((area, range) => area.setSelectionRange(...range), range);
-    await paste(page, text);
-    return field(page).inputValue();
-  };
-  const chooseExample = async () => {
-    await page.locator('.examples button').first().click();
-    await page.evaluate(readDiagnosis);
-  };
-  await chooseExample();
-  assert.equal(await pasteAt([5, 5], 'one\ntwo'), 'one\ntwo');
-  assert.equal(await pasteAt([1, 1], 'three\nfour'), 'one\ntwo\nthree\nfour');
-  assert.equal(await pasteAt([4, 13], '2\n3'), 'one\n2\n3\nfour');
-  assert.equal(await pasteAt([0, 0], 'n'), 'none\n2\n3\nfour', 'a single line is inserted at the cursor');
-  await action(page, 'clear').click();
-  await chooseExample();
-  await paste(page, deadNode);
-  assert.equal(await field(page).inputValue(), deadNode, 'also when the field is not focused');
-});
-
-test('an example focuses its diagnosis and survives a visit to its lesson', why, async ({ page }) => {
-  await page.getByRole('button', { name: 'etcd has no leader' }).press('Enter');
-  await page.locator('.answers:focus .answer').waitFor();
-  await action(page, 'lesson').click();
-  await page.locator('[data-lesson="quorum"]').waitFor();
-  await page.goBack();
-  await page.locator('[data-cause="quorum-lost"]').waitFor();
-  assert.equal(await field(page).inputValue(), example('etcd-no-leader'));
-});
-
-test('a member list opens in the quorum lesson, which links back to a diagnosis', why, async ({ page }) => {
-  const list = [1, 2, 3].map(n => `a${n}, started, cp-${n}, https://10.0.0.${n}:2380, https://10.0.0.${n}:2379, false\n`).join('');
-  await paste(page, list);
-  await action(page, 'lesson').click();
-  await page.locator('[data-lesson="quorum"]').waitFor();
-  await page.goBack();
-  await page.locator('.members [data-member="cp-1"]').click();
-  await page.locator('[data-lesson="quorum"][data-writes="all"] [data-member="cp-2"]').click();
-  await action(page, 'terminal').click();
-  assert.equal((await page.evaluate(readDiagnosis)).cause, 'quorum-lost');
-  assert.deepEqual(await page.locator('.members [data-state="down"] b').allInnerTexts(), ['cp-1', 'cp-2']);
-});
-
-test('no data is sent, and the CSP blocks both the page and its worker from sending any', { ...why, allowedErrors: /Content Security Policy|leak/ }, async ({ page, context }) => {
-  await paste(page, 'first');
-  const before = site().requests.length;
-  await paste(page, deadNode);
-  await action(page, 'link').click();
-  await copied(page, 'copy-link');
-  for (const scope of [page, page.workers()[0]]) await scope.evaluate(trySend, `${site().url}/leak`);
-  assert.deepEqual(site().requests.slice(before), []);
-  const unrestricted = await context.newPage();
-  await unrestricted.goto(`${site().url}/one.html`);
-  await unrestricted.evaluate(trySend, `${site().url}/leak`);
-  assert.ok(site().requests.includes('/leak'), 'the request succeeds without the CSP');
-});
-
-test('works offline once loaded, even when starting from a lesson', { ...why, url: '/page/#blackout' }, async ({ page, context }) => {
-  await page.waitForLoadState('networkidle');
-  await context.setOffline(true);
-  await page.locator('[data-domain="hv-a"]').click();
-  await action(page, 'terminal').click();
-  assert.equal((await page.evaluate(readDiagnosis)).cause, 'quorum-lost');
-});
-
-test('shows an error if the worker fails to load', { ...why, allowedErrors: /404/, setup: ({ page }) => page.route('**/why-worker_bg.wasm', route => route.fulfill({ status: 404 })) }, async ({ page }) => {
-  await paste(page, deadNode);
-  assert.match(await page.getByRole('alert').innerText(), /Reload the page/);
-});
-
-for (const [locale, colorScheme, width] of [['ja', 'dark', 360], ['en', 'light', 360], ['en', 'dark', 1240], ['ja', 'light', 1240]]) {
-  test(`axe finds nothing, and the verdict is on the first screen: ${locale}, ${colorScheme}, ${width} px`, { ...why, locale, colorScheme, reducedMotion: 'reduce', viewport: { width, height: 640 } }, async ({ page }) => {
-    await page.evaluate(readFileSync(repoPath('tests/node_modules/axe-core/axe.min.js'), 'utf8'));
-    const checkPage = async () => {
-      const { violations } = await page.evaluate(() => window.axe.run());
-      assert.deepEqual(violations.flatMap(({ id, nodes }) => nodes.map(node => `${id}: ${node.target} ${node.failureSummary}`)), []);
-      assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
+test(
+  'by keyboard, lines and causes highlight each other and a fix can be simulated',
+  why,
+  async ({ page }) => {
+    const tabTo = async selector => {
+      for (let tabs = 0; !(await page.locator(`${selector}:focus`).count()); tabs++) {
+        assert.ok(tabs < 30, `${selector} is not reached`);
+        await page.keyboard.press('Tab');
+      }
     };
-    await checkPage();
-    for (const name of ['dead-node', 'zone-conflict', 'etcd-no-leader']) {
-      await page.evaluate(readDiagnosis, example(name));
-      assert.ok(await page.locator('.answer h2').evaluate(element => element.getBoundingClientRect().bottom + scrollY < innerHeight));
-      await page.locator('[aria-expanded="false"]').evaluateAll(all => all.forEach(element => element.click()));
-      await page.locator('.link pre').waitFor();
-      await checkPage();
+    await paste(page, deadNode);
+    for (let line = 16; line > 8; line--) await page.keyboard.press('ArrowUp');
+    assert.match(await page.locator('.causes .pointed').innerText(), /node-d is unreachable/);
+    await tabTo('.causes button');
+    assert.match(
+      deadNode.split('\n')[
+        (await page.locator('.marks .pointed').first().getAttribute('data-line')) - 1
+      ],
+      /Multi-Attach/,
+    );
+    await tabTo('.see');
+    await page.keyboard.press('Enter');
+    await page.locator('.ways [data-node="node-a"][data-attached="true"]').waitFor();
+    await tabTo('.time input');
+    await page.keyboard.press('Home');
+    await page.locator('.ways [data-node="node-d"][data-attached="true"]').waitFor();
+  },
+);
+
+test(
+  'the ticket is Markdown, and a link gives the same diagnosis, optionally anonymized',
+  why,
+  async ({ page, context }) => {
+    const diagnosis = await paste(page, `${deadNode}\npassword: hunter2\n`);
+    assert.match(
+      await copied(page, 'ticket'),
+      /^\*\*Pod web-.*\n\n1\. [^]*```sh\n  kubectl taint nodes node-d /,
+    );
+    await action(page, 'link').click();
+    const named = await copied(page, 'copy-link');
+    await page.getByLabel('Replace names').check();
+    const replaced = await copied(page, 'copy-link');
+    assert.doesNotMatch(named, /hunter2|10\.244/);
+    assert.doesNotMatch(replaced, /hunter2|web|shop|node-d|bcd557559|961c3324/);
+    const follow = async link => {
+      const other = await context.newPage();
+      await other.goto(link);
+      return other.evaluate(readDiagnosis);
+    };
+    assert.deepEqual(await follow(named), diagnosis);
+    const other = await follow(replaced);
+    assert.deepEqual(
+      [other.cause, other.ends, other.ways.length],
+      [diagnosis.cause, diagnosis.ends, diagnosis.ways.length],
+    );
+  },
+);
+
+test(
+  'a truncated or modified link shows an error and no diagnosis',
+  why,
+  async ({ page, context }) => {
+    await paste(page, deadNode);
+    await action(page, 'link').click();
+    const link = await copied(page, 'copy-link');
+    for (const damaged of [
+      link.slice(0, -1),
+      link.slice(0, link.length / 2),
+      link.replace('node-d', 'node-e'),
+    ]) {
+      const other = await context.newPage();
+      await other.goto(damaged);
+      assert.match(await other.getByRole('alert').innerText(), /truncated or corrupted/);
+      assert.equal(await field(other).inputValue(), '');
     }
-  });
+  },
+);
+
+test(
+  'pasted lines replace an unedited example or a selection, and are otherwise appended',
+  why,
+  async ({ page }) => {
+    const pasteAt = async (range, text) => {
+      await field(page).focus();
+      await field(page).evaluate((area, range) => area.setSelectionRange(...range), range);
+      await paste(page, text);
+      return field(page).inputValue();
+    };
+    const chooseExample = async () => {
+      await page.locator('.examples button').first().click();
+      await page.evaluate(readDiagnosis);
+    };
+    await chooseExample();
+    assert.equal(await pasteAt([5, 5], 'one\ntwo'), 'one\ntwo');
+    assert.equal(await pasteAt([1, 1], 'three\nfour'), 'one\ntwo\nthree\nfour');
+    assert.equal(await pasteAt([4, 13], '2\n3'), 'one\n2\n3\nfour');
+    assert.equal(
+      await pasteAt([0, 0], 'n'),
+      'none\n2\n3\nfour',
+      'a single line is inserted at the cursor',
+    );
+    await action(page, 'clear').click();
+    await chooseExample();
+    await paste(page, deadNode);
+    assert.equal(await field(page).inputValue(), deadNode, 'also when the field is not focused');
+  },
+);
+
+test(
+  'an example focuses its diagnosis and survives a visit to its lesson',
+  why,
+  async ({ page }) => {
+    await page.getByRole('button', { name: 'etcd has no leader' }).press('Enter');
+    await page.locator('.answers:focus .answer').waitFor();
+    await action(page, 'lesson').click();
+    await page.locator('[data-lesson="quorum"]').waitFor();
+    await page.goBack();
+    await page.locator('[data-cause="quorum-lost"]').waitFor();
+    assert.equal(await field(page).inputValue(), example('etcd-no-leader'));
+  },
+);
+
+test(
+  'a member list opens in the quorum lesson, which links back to a diagnosis',
+  why,
+  async ({ page }) => {
+    const list = [1, 2, 3]
+      .map(
+        n => `a${n}, started, cp-${n}, https://10.0.0.${n}:2380, https://10.0.0.${n}:2379, false\n`,
+      )
+      .join('');
+    await paste(page, list);
+    await action(page, 'lesson').click();
+    await page.locator('[data-lesson="quorum"]').waitFor();
+    await page.goBack();
+    await page.locator('.members [data-member="cp-1"]').click();
+    await page.locator('[data-lesson="quorum"][data-writes="all"] [data-member="cp-2"]').click();
+    await action(page, 'terminal').click();
+    assert.equal((await page.evaluate(readDiagnosis)).cause, 'quorum-lost');
+    assert.deepEqual(await page.locator('.members [data-state="down"] b').allInnerTexts(), [
+      'cp-1',
+      'cp-2',
+    ]);
+  },
+);
+
+test(
+  'no data is sent, and the CSP blocks both the page and its worker from sending any',
+  { ...why, allowedErrors: /Content Security Policy|leak/ },
+  async ({ page, context }) => {
+    await paste(page, 'first');
+    const before = site().requests.length;
+    await paste(page, deadNode);
+    await action(page, 'link').click();
+    await copied(page, 'copy-link');
+    for (const scope of [page, page.workers()[0]])
+      await scope.evaluate(trySend, `${site().url}/leak`);
+    assert.deepEqual(site().requests.slice(before), []);
+    const unrestricted = await context.newPage();
+    await unrestricted.goto(`${site().url}/one.html`);
+    await unrestricted.evaluate(trySend, `${site().url}/leak`);
+    assert.ok(site().requests.includes('/leak'), 'the request succeeds without the CSP');
+  },
+);
+
+test(
+  'works offline once loaded, even when starting from a lesson',
+  { ...why, url: '/page/#blackout' },
+  async ({ page, context }) => {
+    await page.waitForLoadState('networkidle');
+    await context.setOffline(true);
+    await page.locator('[data-domain="hv-a"]').click();
+    await action(page, 'terminal').click();
+    assert.equal((await page.evaluate(readDiagnosis)).cause, 'quorum-lost');
+  },
+);
+
+test(
+  'shows an error if the worker fails to load',
+  {
+    ...why,
+    allowedErrors: /404/,
+    setup: ({ page }) =>
+      page.route('**/why-worker_bg.wasm', route => route.fulfill({ status: 404 })),
+  },
+  async ({ page }) => {
+    await paste(page, deadNode);
+    assert.match(await page.getByRole('alert').innerText(), /Reload the page/);
+  },
+);
+
+for (const [locale, colorScheme, width] of [
+  ['ja', 'dark', 360],
+  ['en', 'light', 360],
+  ['en', 'dark', 1240],
+  ['ja', 'light', 1240],
+]) {
+  test(
+    `axe reports no violations, and the verdict is on the first screen: ${locale}, ${colorScheme}, ${width} px`,
+    { ...why, locale, colorScheme, reducedMotion: 'reduce', viewport: { width, height: 640 } },
+    async ({ page }) => {
+      const checkPage = async () => {
+        await assertAccessible(page);
+        await assertFitsViewport(page);
+      };
+      await checkPage();
+      for (const name of ['dead-node', 'zone-conflict', 'etcd-no-leader']) {
+        await page.evaluate(readDiagnosis, example(name));
+        assert.ok(
+          await page
+            .locator('.answer h2')
+            .evaluate(element => element.getBoundingClientRect().bottom + scrollY < innerHeight),
+        );
+        await page
+          .locator('[aria-expanded="false"]')
+          .evaluateAll(all => all.forEach(element => element.click()));
+        await page.locator('.link pre').waitFor();
+        await checkPage();
+      }
+    },
+  );
 }

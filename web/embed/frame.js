@@ -8,5 +8,8 @@ document.body.style.margin = 0;
 document.body.append(demo);
 
 new ResizeObserver(() => {
-  parent.postMessage({ source: 'tsunagu', height: Math.ceil(demo.getBoundingClientRect().height) }, '*');
+  parent.postMessage(
+    { source: 'tsunagu', height: Math.ceil(demo.getBoundingClientRect().height) },
+    '*',
+  );
 }).observe(demo);

@@ -28,7 +28,8 @@ class TsunaguDemo extends HTMLElement {
     });
     // Book themes bind single keys to page navigation, so keep those keys inside the lesson.
     this.#root.addEventListener('keydown', event => {
-      const forHost = event.ctrlKey || event.metaKey || event.altKey || ['Escape', 'Tab'].includes(event.key);
+      const forHost =
+        event.ctrlKey || event.metaKey || event.altKey || ['Escape', 'Tab'].includes(event.key);
       if (!forHost) event.stopPropagation();
     });
   }
@@ -98,7 +99,12 @@ class TsunaguDemo extends HTMLElement {
   }
 
   #emit(type, detail) {
-    const event = new CustomEvent(`tsunagu:${type}`, { detail, bubbles: true, composed: true, cancelable: true });
+    const event = new CustomEvent(`tsunagu:${type}`, {
+      detail,
+      bubbles: true,
+      composed: true,
+      cancelable: true,
+    });
     const notCancelled = this.dispatchEvent(event);
     if (type === 'open' && notCancelled) this.setAttribute('lesson', detail.lesson);
   }
@@ -124,12 +130,17 @@ class TsunaguDemo extends HTMLElement {
 
 const texts = {
   ja: { loadFailed: 'デモを読み込めなかった', stopped: 'デモが止まった', retry: 'もう一度試す' },
-  en: { loadFailed: 'The demo could not be loaded', stopped: 'The demo has stopped', retry: 'Try again' },
+  en: {
+    loadFailed: 'The demo could not be loaded',
+    stopped: 'The demo has stopped',
+    retry: 'Try again',
+  },
 };
 
 // After a panic the wasm module is unusable until the page is reloaded.
 addEventListener('tsunagu:panic', ({ detail }) => {
-  for (const demo of document.querySelectorAll('tsunagu-demo')) demo.fail('stopped', detail, () => location.reload());
+  for (const demo of document.querySelectorAll('tsunagu-demo'))
+    demo.fail('stopped', detail, () => location.reload());
 });
 
 // A page may include this script more than once.

@@ -23,6 +23,11 @@ export default defineComponent({
       import('./tsunagu.js');
     });
     const onServer = typeof document === 'undefined';
-    return () => h('tsunagu-demo', { ref: demo, ...props, innerHTML: onServer ? shadowTemplate(props) : undefined });
+    return () =>
+      h('tsunagu-demo', {
+        ref: demo,
+        ...props,
+        innerHTML: onServer ? shadowTemplate(props) : undefined,
+      });
   },
 });

@@ -70,11 +70,7 @@ impl Route {
         // Anything after `=` is parsed by the component that it is meant for.
         match fragment.split('=').next().unwrap_or_default() {
             "" => Route::Front,
-            // The former `own-case` lesson redirects to the diagnosis input.
-            "why" | "own-case" => Route::Why {
-                code: String::new(),
-            },
-            code if code.starts_with("v1.own-case.") => Route::Why {
+            "why" => Route::Why {
                 code: String::new(),
             },
             code if code.contains('.') => Route::Lesson {

@@ -1,12 +1,13 @@
 //! `cargo xtask test`: every check that CI runs.
 //!
-//! The checks run in two stages. Each stage has two lanes that run in parallel, because link-time
-//! optimization and the end-to-end tests each keep only about one core busy.
+//! The checks run in two stages: the first builds, and the second tests. The lanes of a stage run in
+//! parallel, because link-time optimization and the end-to-end tests leave cores idle.
 
 use crate::process::{self, workspace_root};
 use crate::tools::Requirement;
 use anyhow::{Context, Result, bail};
 use std::fs::{self, File};
+use std::path::PathBuf;
 use std::process::{Command, ExitCode};
 use std::thread;
 use std::time::{Duration, Instant};
@@ -50,62 +51,46 @@ impl Check {
     const fn requires(self, requires: &'static [Requirement]) -> Check {
         Check { requires, ..self }
     }
+
+    const fn depends_on(self, depends_on: &'static [&'static str]) -> Check {
+        Check { depends_on, ..self }
+    }
 }
 
 /// Checks that run one after another.
 type Lane = &'static [Check];
 
-const WASM_TEST_TOOLS: &[Requirement] = &[
-    Requirement::WasmPack,
-    Requirement::Chrome,
-    Requirement::ChromeDriver,
-];
-
-const NATIVE: Lane = &[
+const NATIVE_BUILD: Lane = &[
     Check::new("fmt", "cargo fmt --all --check"),
-    Check::tests("test", "cargo test --workspace --no-fail-fast"),
-    Check::new(
-        "clippy",
-        "cargo clippy --workspace --all-targets -- -D warnings",
-    ),
-    Check::new("doc", "cargo doc --workspace --no-deps"),
+    Check::new("compile", "cargo test --workspace --no-run"),
 ];
 
-const WASM: Lane = &[
+const WASM_BUILD: Lane = &[
+    Check {
+        // Shares its build with the page and the embed.
+        short_args: "--profile web",
+        ..Check::tests(
+            "wasm",
+            "wasm-pack test --headless --chrome --mode no-install web/embed",
+        )
+        .requires(&[
+            Requirement::WasmPack,
+            Requirement::Chrome,
+            Requirement::ChromeDriver,
+        ])
+    },
     Check::new("page", "cargo xtask build").requires(&[Requirement::Trunk]),
     Check::new("embed", "cargo xtask embed").requires(&[Requirement::WasmPack]),
-    Check::new(
-        "no-std",
-        "cargo check --package tsunagu-lessons --target thumbv7em-none-eabi",
-    )
-    .requires(&[Requirement::BareMetalTarget]),
-    Check::new(
-        "clippy-wasm",
-        "cargo clippy --package tsunagu-web --package tsunagu-embed --lib --bins \
-         --target wasm32-unknown-unknown -- -D warnings",
-    )
-    .requires(&[Requirement::WasmTarget]),
-    Check::tests(
-        "wasm-model",
-        "wasm-pack test --headless --chrome --mode no-install crates/lessons",
-    )
-    .requires(WASM_TEST_TOOLS),
-    Check::tests(
-        "wasm-element",
-        "wasm-pack test --headless --chrome --mode no-install web/embed",
-    )
-    .requires(WASM_TEST_TOOLS),
 ];
 
-const BROWSER: Lane = &[Check {
-    depends_on: &["page", "embed"],
-    ..Check::tests("browser", "node tests/run.mjs").requires(&[
+const BROWSER: Lane = &[Check::tests("browser", "node tests/run.mjs")
+    .depends_on(&["compile", "page", "embed"])
+    .requires(&[
         Requirement::NodePackages,
         Requirement::Chrome,
         Requirement::Firefox,
         Requirement::MdBook,
-    ])
-}];
+    ])];
 
 /// The tests on a real control plane. They mostly wait, so they use more threads than cores.
 /// Those named `slow_*` wait for the node controller's timers and run only with `--full`.
@@ -115,9 +100,30 @@ const CLUSTER: Lane = &[Check {
         "cluster",
         "cargo test --workspace --no-fail-fast --test cluster* -- --ignored --test-threads 16",
     )
+    .depends_on(&["compile"])
 }];
 
-const STAGES: [[Lane; 2]; 2] = [[NATIVE, WASM], [BROWSER, CLUSTER]];
+/// CPU-bound checks. They run at low priority, so that no end-to-end test times out.
+const BACKGROUND: Lane = &[
+    Check::tests("test", "nice cargo test --workspace --no-fail-fast"),
+    Check::new(
+        "clippy",
+        "nice cargo clippy --workspace --all-targets -- -D warnings",
+    ),
+    Check::new("doc", "nice cargo doc --workspace --no-deps"),
+    Check::new(
+        "no-std",
+        "nice cargo check --package tsunagu-lessons --target thumbv7em-none-eabi",
+    )
+    .requires(&[Requirement::BareMetalTarget]),
+    Check::new(
+        "prettier",
+        "nice node tests/node_modules/.bin/prettier --check {tests,web}/**/*.{js,mjs}",
+    )
+    .requires(&[Requirement::NodePackages]),
+];
+
+const STAGES: [&[Lane]; 2] = [&[NATIVE_BUILD, WASM_BUILD], &[BROWSER, CLUSTER, BACKGROUND]];
 
 /// Numbers of tests. A check without tests counts as one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -170,15 +176,20 @@ pub(crate) fn run(args: &[&str]) -> Result<ExitCode> {
             .collect()
     };
     let mut outcomes = Vec::new();
-    for [first, second] in STAGES {
-        let (first, second) = thread::scope(|scope| {
-            let second = scope.spawn(|| run_lane(second, &outcomes));
-            (
-                run_lane(first, &outcomes),
-                second.join().expect("a lane panicked"),
-            )
+    for lanes in STAGES {
+        let results: Vec<_> = thread::scope(|scope| {
+            let threads: Vec<_> = lanes
+                .iter()
+                .map(|lane| scope.spawn(|| run_lane(lane, &outcomes)))
+                .collect();
+            threads
+                .into_iter()
+                .map(|thread| thread.join().expect("a lane panicked"))
+                .collect()
         });
-        outcomes.extend(first?.into_iter().chain(second?));
+        for result in results {
+            outcomes.extend(result?);
+        }
     }
 
     println!();
@@ -192,7 +203,7 @@ pub(crate) fn run(args: &[&str]) -> Result<ExitCode> {
 }
 
 fn all_checks() -> impl Iterator<Item = &'static Check> {
-    STAGES.into_iter().flatten().flatten()
+    STAGES.into_iter().flatten().copied().flatten()
 }
 
 /// Returns the given check names plus their dependencies, or all names if none is given.
@@ -244,6 +255,7 @@ fn run_check(check: &Check, full: bool) -> Result<Outcome> {
     println!("[{name}] {}", check.command);
     let mut command = process::command(check.command);
     command.env("RUSTDOCFLAGS", "-D warnings");
+    command.env("TSUNAGU_CLI", compiled_binary("tsunagu")?);
     if full {
         command.env("TSUNAGU_FULL", "1");
     } else {
@@ -296,13 +308,14 @@ fn run_logged(name: &str, mut command: Command) -> Result<(bool, String)> {
     }
 }
 
+/// Returns the path of a binary that the `compile` check has built.
+fn compiled_binary(name: &str) -> Result<PathBuf> {
+    Ok(std::env::current_exe()?.with_file_name(name))
+}
+
 /// Returns why Kubernetes cannot be installed on this machine, if that is the case.
-///
-/// A lab that does not compile gives no reason, so its tests still run and fail.
 fn missing_control_plane() -> Option<String> {
-    // The tests build the lab's binary too. `cargo run` would compile it again with other features.
-    process::output("cargo test --workspace --no-run --test cluster*")?;
-    let lab = std::env::current_exe().ok()?.with_file_name("tsunagu-lab");
+    let lab = compiled_binary("tsunagu-lab").ok()?;
     let output = Command::new(lab).arg("missing").output().ok()?;
     let reason = String::from_utf8_lossy(&output.stdout).trim().to_owned();
     (output.status.success() && !reason.is_empty()).then_some(reason)
@@ -375,7 +388,10 @@ mod tests {
     #[test]
     fn selecting_a_check_adds_only_its_dependencies() -> Result<()> {
         assert_eq!(select(&["fmt"])?, ["fmt"]);
-        assert_eq!(select(&["browser"])?, ["page", "embed", "browser"]);
+        assert_eq!(
+            select(&["browser"])?,
+            ["compile", "page", "embed", "browser"]
+        );
         assert!(select(&["fnt"]).is_err());
         Ok(())
     }

@@ -70,7 +70,7 @@ fn embed() -> Result<()> {
     )?;
     // This file would keep a copy of the directory out of the book's repository.
     fs::remove_file(out.join(".gitignore")).context("cannot remove wasm-pack's .gitignore")?;
-    run("cargo run --profile prerender --package tsunagu-web --example prerender dist/embed")?;
+    run("cargo run --example prerender dist/embed")?;
     for name in [
         "tsunagu.js",
         "vue.js",

@@ -148,6 +148,8 @@ const CHROME: SystemTool = SystemTool {
     name: "Google Chrome or Chromium",
     variable: "TSUNAGU_CHROMIUM",
     candidates: &[
+        // Opens a page in a third of the time, because it has no browser UI.
+        "chromium-headless-shell",
         "chromium",
         "google-chrome",
         "google-chrome-stable",
@@ -155,7 +157,7 @@ const CHROME: SystemTool = SystemTool {
         "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
         "/Applications/Chromium.app/Contents/MacOS/Chromium",
     ],
-    debian_packages: "chromium fonts-noto-cjk",
+    debian_packages: "chromium chromium-headless-shell fonts-noto-cjk",
     homebrew_cask: "google-chrome",
 };
 

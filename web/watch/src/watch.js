@@ -1,8 +1,8 @@
 // The server renders the page. This script patches the DOM to match the latest rendering and leaves
 // unchanged nodes alone, which preserves the focus, the selection and running animations.
 
-const page = document.querySelector(".watch");
-const slider = page.querySelector("input[type=range]");
+const page = document.querySelector('.watch');
+const slider = page.querySelector('input[type=range]');
 let abortController = new AbortController();
 let receivedAt = performance.now();
 let dragging = false;
@@ -25,8 +25,10 @@ function patch(old, fresh) {
   if (old === slider) slider.value = slider.defaultValue;
 
   const unused = [...old.childNodes];
-  const children = [...fresh.childNodes].map((child) => {
-    const index = unused.findIndex((node) => node.nodeName === child.nodeName && node.id === child.id);
+  const children = [...fresh.childNodes].map(child => {
+    const index = unused.findIndex(
+      node => node.nodeName === child.nodeName && node.id === child.id,
+    );
     if (index < 0) return child;
     patch(unused[index], child);
     return unused.splice(index, 1)[0];
@@ -44,38 +46,38 @@ async function follow(onRendered = () => {}) {
   abortController = new AbortController();
   const { signal } = abortController;
   const query = new URLSearchParams(location.search);
-  page.ariaBusy = "true";
+  page.ariaBusy = 'true';
   try {
     do {
       const response = await fetch(`?${query}`, { signal });
-      const fresh = new DOMParser().parseFromString(await response.text(), "text/html");
-      patch(page, fresh.querySelector(".watch"));
+      const fresh = new DOMParser().parseFromString(await response.text(), 'text/html');
+      patch(page, fresh.querySelector('.watch'));
       document.title = fresh.title;
       receivedAt = performance.now();
-      if (!query.has("after")) onRendered();
-      query.set("after", page.dataset.version);
-    } while (page.dataset.follows === "true");
+      if (!query.has('after')) onRendered();
+      query.set('after', page.dataset.version);
+    } while (page.dataset.follows === 'true');
   } catch {
     if (signal.aborted) return;
-    page.querySelector("#stopped").hidden = false;
-    page.dataset.live = page.ariaBusy = "false";
+    page.querySelector('#stopped').hidden = false;
+    page.dataset.live = page.ariaBusy = 'false';
     setTimeout(() => {
       if (!signal.aborted) follow();
     }, 3000);
   }
 }
 
-page.addEventListener("click", async (event) => {
+page.addEventListener('click', async event => {
   const link = event.target.closest('a[href^="?"]');
   if (link && !event.ctrlKey && !event.metaKey && !event.shiftKey) {
     event.preventDefault();
-    history.pushState(null, "", link.href);
+    history.pushState(null, '', link.href);
     let scrollTarget = null;
-    if ("top" in link.dataset) scrollTarget = ".banner";
-    else if (link.closest("#nodes")) scrollTarget = ".node.open";
+    if ('top' in link.dataset) scrollTarget = '.banner';
+    else if (link.closest('#nodes')) scrollTarget = '.node.open';
     follow(() => {
       if (link.isConnected) link.focus({ preventScroll: true });
-      if (scrollTarget) page.querySelector(scrollTarget)?.scrollIntoView({ block: "nearest" });
+      if (scrollTarget) page.querySelector(scrollTarget)?.scrollIntoView({ block: 'nearest' });
     });
   }
   const copy = event.target.closest('[data-action="copy-command"]');
@@ -85,29 +87,32 @@ page.addEventListener("click", async (event) => {
   }
 });
 
-slider.addEventListener("input", () => {
+slider.addEventListener('input', () => {
   // Throttle requests, because one drag fires hundreds of events.
   throttleTimer ??= setTimeout(() => {
     throttleTimer = null;
     const query = new URLSearchParams(location.search);
-    query.delete("what_if");
-    query.set("at", Number(slider.dataset.from) + 1000 * slider.valueAsNumber);
-    if (slider.value === slider.max) query.delete("at");
-    history.replaceState(null, "", `?${query}`);
+    query.delete('what_if');
+    query.set('at', Number(slider.dataset.from) + 1000 * slider.valueAsNumber);
+    if (slider.value === slider.max) query.delete('at');
+    history.replaceState(null, '', `?${query}`);
     follow();
   }, 120);
 });
-slider.addEventListener("pointerdown", () => (dragging = true));
-for (const end of ["pointerup", "pointercancel"]) addEventListener(end, () => (dragging = false));
-addEventListener("popstate", () => follow());
+slider.addEventListener('pointerdown', () => (dragging = true));
+for (const end of ['pointerup', 'pointercancel']) addEventListener(end, () => (dragging = false));
+addEventListener('popstate', () => follow());
 
 // Counts down the remaining time of each wait between updates.
 setInterval(() => {
-  if (page.dataset.live !== "true") return;
-  for (const clock of page.querySelectorAll("[data-seconds]")) {
-    const remaining = Math.max(0, clock.dataset.seconds - Math.floor((performance.now() - receivedAt) / 1000));
-    clock.textContent = `${Math.floor(remaining / 60)}:${String(remaining % 60).padStart(2, "0")}`;
+  if (page.dataset.live !== 'true') return;
+  for (const clock of page.querySelectorAll('[data-seconds]')) {
+    const remaining = Math.max(
+      0,
+      clock.dataset.seconds - Math.floor((performance.now() - receivedAt) / 1000),
+    );
+    clock.textContent = `${Math.floor(remaining / 60)}:${String(remaining % 60).padStart(2, '0')}`;
   }
 }, 250);
 
-if (page.dataset.follows === "true") follow();
+if (page.dataset.follows === 'true') follow();

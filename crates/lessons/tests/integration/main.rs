@@ -1,5 +1,4 @@
-//! Integration tests of the lesson scenarios. The WebAssembly tests are in `../wasm.rs`.
-#![cfg(not(target_arch = "wasm32"))]
+//! Integration tests of the lesson scenarios.
 #![allow(clippy::unwrap_used, reason = "a panic is how a test fails")]
 
 mod chapter_deviations;

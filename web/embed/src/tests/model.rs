@@ -1,13 +1,10 @@
 //! Runs the model in a browser, where integer sizes differ from those on the host that runs the
 //! other tests.
-#![cfg(target_arch = "wasm32")]
 
 use tsunagu_lessons::permalink;
 use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings, UserAction};
 use tsunagu_model::Model;
-use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
-
-wasm_bindgen_test_configure!(run_in_browser);
+use wasm_bindgen_test::wasm_bindgen_test;
 
 #[wasm_bindgen_test]
 fn a_thousand_actions_replay_to_the_same_state_and_undo_to_the_start() {
@@ -46,5 +43,5 @@ fn permalinks_are_the_same_as_on_the_host() {
     );
 }
 
-/// The same link is pinned for the host in `permalinks.rs`.
+/// The same link is pinned for the host in `crates/lessons/tests/integration/permalinks.rs`.
 const LINK: &str = "v1.volumes.AAAAAAACAAABAA.280c0b";
