@@ -7,7 +7,6 @@ use crate::phrases::Phrases;
 use crate::redact::redact;
 use crate::syntax::lines::Line;
 use crate::syntax::prompt::command;
-use crate::syntax::tree::Node;
 use crate::syntax::yaml::parse_json;
 use output::{MemberRow, Output, StatusRow};
 use std::sync::LazyLock;
@@ -171,10 +170,10 @@ impl Etcd {
 
     /// Counts the `--endpoints` of an etcdctl command line.
     pub(crate) fn read_command(&mut self, command: &str) {
-        let Some((_, rest)) = command
-            .split_once("--endpoints")
-            .filter(|_| command.contains("etcdctl"))
-        else {
+        if !command.contains("etcdctl") {
+            return;
+        }
+        let Some((_, rest)) = command.split_once("--endpoints") else {
             return;
         };
         let list = rest
@@ -200,7 +199,8 @@ impl Etcd {
         // `-w fields` separates its records by blank lines.
         let is_field = |line: &Line<'_>| line.trimmed().starts_with('"');
         let belongs = |&index: &usize| {
-            !lines[index].text.is_empty() && command(&lines[index].text).is_none()
+            let text = &lines[index].text;
+            (!text.is_empty() && command(text).is_none())
                 || (is_field(first) && lines.get(index + 1).is_some_and(is_field))
         };
         let length = (0..lines.len()).take_while(belongs).count();
@@ -209,14 +209,15 @@ impl Etcd {
                 self.members = rows.into_iter().map(Member::from).collect()
             }
             Ok(Output::Status { rows, unreachable }) => {
-                unreachable
-                    .iter()
-                    .for_each(|row| self.add_health(&row.endpoint, false, row.line));
+                for row in unreachable {
+                    self.add_health(&row.endpoint, false, row.line);
+                }
                 self.add_statuses(rows, first.number);
             }
             Ok(Output::Health(rows)) => {
-                rows.iter()
-                    .for_each(|row| self.add_health(&row.endpoint, row.healthy, row.line));
+                for row in rows {
+                    self.add_health(&row.endpoint, row.healthy, row.line);
+                }
             }
             Err(_) => return 0,
         }
@@ -231,14 +232,12 @@ impl Etcd {
             let Ok(rows) = parse_json(text, line) else {
                 return false;
             };
-            let result = |row: &Node<'_>| {
-                Some((
-                    row.text_at(&["endpoint"])?.to_owned(),
-                    row.parsed_at(&["health"])?,
-                ))
-            };
-            for (address, healthy) in rows.list().iter().filter_map(result) {
-                self.add_health(&address, healthy, line);
+            for row in rows.list() {
+                if let Some(address) = row.text_at(&["endpoint"])
+                    && let Some(healthy) = row.parsed_at(&["health"])
+                {
+                    self.add_health(address, healthy, line);
+                }
             }
             return true;
         }
@@ -252,6 +251,7 @@ impl Etcd {
             self.add_health(address, false, line);
             return true;
         }
+
         let is_log =
             text.contains("{\"level\"") || text.contains("etcdserver") || text.contains("raft");
         if is_log {
@@ -272,6 +272,7 @@ impl Etcd {
 
     fn add_statuses(&mut self, rows: Vec<StatusRow>, first_line: u32) {
         let leaders = Vec::from_iter(rows.iter().filter(|row| row.is_leader));
+        // A cluster has only one leader.
         if leaders.iter().any(|leader| leader.id != leaders[0].id) {
             self.symptoms.push((Symptom::ClusterIdMismatch, first_line));
             self.mentioned_members
@@ -300,6 +301,7 @@ impl Etcd {
         });
     }
 
+    /// Records an endpoint, replacing any earlier result for it.
     fn add_endpoint(&mut self, mut endpoint: Endpoint) {
         endpoint.address = redact(&endpoint.address);
         self.endpoints
@@ -307,6 +309,7 @@ impl Etcd {
         self.endpoints.push(endpoint);
     }
 
+    /// Records the member names and IDs in a log line.
     fn add_mentioned_members(&mut self, text: &str) {
         for prefix in MEMBER_PREFIXES {
             let Some((_, rest)) = text.split_once(prefix) else {
@@ -314,7 +317,7 @@ impl Etcd {
             };
             let name: String = rest
                 .chars()
-                .take_while(|next| next.is_ascii_alphanumeric() || matches!(next, '-' | '.' | '_'))
+                .take_while(|c| c.is_ascii_alphanumeric() || matches!(c, '-' | '.' | '_'))
                 .collect();
             let known = &mut self.mentioned_members;
             if !name.is_empty() && !known.contains(&name) && known.len() < MAX_MENTIONED_MEMBERS {

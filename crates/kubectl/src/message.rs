@@ -17,7 +17,7 @@ pub use scheduler::{reason_phrases, reasons, rules_out_storage};
 
 use crate::phrases::Phrases;
 use crate::redact::redact;
-use patterns::{EVENT_REASONS, FAULTS, MESSAGES};
+use patterns::{EVENT_REASONS, FAULTS, MESSAGES, Pattern};
 use std::sync::LazyLock;
 
 /// A driver error without any prefix.
@@ -25,28 +25,23 @@ const RPC_ERROR: &str = "rpc error: code = {_} desc = {error}";
 
 /// Returns the longest literal in a pattern. A text that does not contain it cannot match.
 fn longest_literal(pattern: &'static str) -> &'static str {
-    let literal = pattern
+    pattern
         .split('{')
-        .map(|part| part.split_once('}').map_or(part, |(_, literal)| literal));
-    literal
+        .map(|part| part.split_once('}').map_or(part, |(_, literal)| literal))
         .max_by_key(|literal| literal.len())
         .unwrap_or_default()
 }
 
-static MESSAGE_INDEX: LazyLock<Phrases> = LazyLock::new(|| {
-    Phrases::new(
-        MESSAGES
-            .iter()
-            .map(|pattern| longest_literal(pattern.pattern)),
-    )
-});
-static FAULT_INDEX: LazyLock<Phrases> = LazyLock::new(|| {
-    Phrases::new(
-        FAULTS
-            .iter()
-            .map(|pattern| longest_literal(pattern.pattern)),
-    )
-});
+/// Builds an index that finds the patterns that a text may match.
+fn build_index<T>(patterns: &[Pattern<T>]) -> Phrases {
+    Phrases::new(patterns.iter().map(|row| longest_literal(row.pattern)))
+}
+
+static MESSAGE_INDEX: LazyLock<Phrases> = LazyLock::new(|| build_index(MESSAGES));
+static FAULT_INDEX: LazyLock<Phrases> = LazyLock::new(|| build_index(FAULTS));
+
+/// The values of a pattern's placeholders, by name.
+type Captures = Vec<(&'static str, String)>;
 
 /// A parsed message: its meaning and the names that it mentions.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -57,8 +52,7 @@ pub struct Message {
     pub fault: Fault,
     /// The text, on one line.
     pub text: String,
-    /// The values of the placeholders, by name.
-    captures: Vec<(&'static str, String)>,
+    captures: Captures,
 }
 
 impl Message {
@@ -66,38 +60,14 @@ impl Message {
     /// credentials are redacted first.
     pub fn parse(text: &str) -> Message {
         // Logs escape quotation marks with a backslash.
-        let plain = if text.contains('\\') {
+        let unescaped = if text.contains('\\') {
             text.replace("\\\"", "\"").replace("\\n", " ")
         } else {
             text.into()
         };
-        let text = redact(&plain.split_ascii_whitespace().collect::<Vec<_>>().join(" "));
-        let (messages, errors) = (MESSAGE_INDEX.matches(&text), FAULT_INDEX.matches(&text));
-        if messages.is_empty() && errors.is_empty() {
-            return Message {
-                text,
-                ..Message::default()
-            };
-        }
-        let lowercase = text.to_ascii_lowercase();
-        let known = messages.into_iter().find_map(|index| {
-            MESSAGES.get(index).and_then(|pattern| {
-                Some((
-                    pattern.kind,
-                    match_pattern(pattern.pattern, &lowercase, &text)?,
-                ))
-            })
-        });
-        let (kind, mut captures) = known.unwrap_or_default();
-        let fault = errors.into_iter().find_map(|index| {
-            FAULTS.get(index).and_then(|pattern| {
-                Some((
-                    pattern.kind,
-                    match_pattern(pattern.pattern, &lowercase, &text)?,
-                ))
-            })
-        });
-        let (fault, fault_captures) = fault.unwrap_or_default();
+        let text = redact(&collapse_whitespace(&unescaped));
+        let (kind, mut captures) = classify(MESSAGES, &MESSAGE_INDEX, &text).unwrap_or_default();
+        let (fault, fault_captures) = classify(FAULTS, &FAULT_INDEX, &text).unwrap_or_default();
         captures.extend(fault_captures);
         Message {
             kind,
@@ -148,21 +118,20 @@ impl Message {
 
     /// Returns the kind and name of the Secret or ConfigMap that a pod is missing.
     pub fn missing_object(&self) -> Option<(&'static str, &str)> {
-        let missing = self.kind == MessageKind::ConfigMissing
-            || self.kind == MessageKind::MountFailed
-                && matches!(self.fault, Fault::Secret | Fault::ConfigMap);
+        let is_missing = match self.kind {
+            MessageKind::ConfigMissing => true,
+            MessageKind::MountFailed => matches!(self.fault, Fault::Secret | Fault::ConfigMap),
+            _ => false,
+        };
+        if !is_missing {
+            return None;
+        }
         let name = ["secret", "configmap", "name"]
             .iter()
-            .find_map(|key| self.get(key))
-            .filter(|_| missing)?;
-        Some((
-            if self.text.to_ascii_lowercase().contains("configmap") {
-                "ConfigMap"
-            } else {
-                "Secret"
-            },
-            name,
-        ))
+            .find_map(|key| self.get(key))?;
+        let is_config_map = self.text.to_ascii_lowercase().contains("configmap");
+        let kind = if is_config_map { "ConfigMap" } else { "Secret" };
+        Some((kind, name))
     }
 
     /// The text that replaces free text in a reformatted message.
@@ -190,13 +159,14 @@ impl Message {
                 };
                 text += original_case(part.split_once('}')?.1);
             }
-            Some(text.split_ascii_whitespace().collect::<Vec<_>>().join(" "))
+            Some(collapse_whitespace(&text))
         };
+
         let fault = FAULTS
             .iter()
             .filter(|pattern| pattern.kind == self.fault)
-            .find_map(|pattern| render(pattern.pattern, ""));
-        let fault = fault.unwrap_or_default();
+            .find_map(|pattern| render(pattern.pattern, ""))
+            .unwrap_or_default();
         let patterns = MESSAGES
             .iter()
             .filter(|pattern| pattern.kind == self.kind)
@@ -236,56 +206,56 @@ pub(crate) fn rpc_description(error: &str) -> &str {
         .map_or(error, |(_, inner)| inner)
 }
 
-/// Matches a text against a pattern, and returns the values of the placeholders.
-fn match_pattern(
-    pattern: &'static str,
-    lowercase: &str,
+fn collapse_whitespace(text: &str) -> String {
+    text.split_ascii_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+/// Returns the meaning and captures of the first of `patterns` that matches `text`.
+fn classify<T: Copy>(
+    patterns: &[Pattern<T>],
+    index: &Phrases,
     text: &str,
-) -> Option<Vec<(&'static str, String)>> {
-    let mut captures = Vec::new();
-    let mut rest = pattern;
-    let mut offset = 0;
-    // The next placeholder to capture, and its start offset.
-    let mut pending: Option<(&'static str, usize)> = None;
-    loop {
-        let (literal, name, remainder) = match rest.split_once('{') {
-            Some((literal, more)) => {
-                let (name, remainder) = more.split_once('}')?;
-                (literal, Some(name), remainder)
-            }
-            None => (rest, None, ""),
-        };
-        if !literal.is_empty() {
-            let found = offset + lowercase.get(offset..)?.find(literal)?;
-            if let Some((name, begin)) = pending.take() {
-                // A quoted name ends at the first quotation mark.
-                if literal.starts_with('"') && text[begin..found].contains('"') {
-                    return None;
-                }
-                // A space in a quoted name comes from line wrapping.
-                let value = &text[begin..found];
-                captures.push((
-                    name,
-                    if literal.starts_with('"') && name != "_" {
-                        value.replace(' ', "")
-                    } else {
-                        value.into()
-                    },
-                ));
-            }
-            offset = found + literal.len();
-        }
-        match name {
-            Some(name) => pending = Some((name, offset)),
-            None => break,
-        }
-        rest = remainder;
-        if rest.is_empty() {
-            break;
-        }
+) -> Option<(T, Captures)> {
+    let candidates = index.matches(text);
+    if candidates.is_empty() {
+        return None;
     }
-    if let Some((name, begin)) = pending {
-        captures.push((name, text[begin..].to_owned()));
+    let lowercase = text.to_ascii_lowercase();
+    candidates.into_iter().find_map(|candidate| {
+        let row = &patterns[candidate];
+        Some((row.kind, match_pattern(row.pattern, &lowercase, text)?))
+    })
+}
+
+/// Matches `text`, of which `lowercase` is the ASCII lowercase form, against a pattern.
+fn match_pattern(pattern: &'static str, lowercase: &str, text: &str) -> Option<Captures> {
+    let mut parts = pattern.split('{');
+    let prefix = parts.next()?;
+    let mut offset = lowercase.find(prefix)? + prefix.len();
+
+    let mut captures = Vec::new();
+    for part in parts {
+        let (name, literal) = part.split_once('}')?;
+        // A placeholder at the end of the pattern takes the rest of the text.
+        let end = if literal.is_empty() {
+            text.len()
+        } else {
+            offset + lowercase[offset..].find(literal)?
+        };
+        let value = &text[offset..end];
+        let is_quoted = literal.starts_with('"');
+        // A quoted name ends at the first quotation mark.
+        if is_quoted && value.contains('"') {
+            return None;
+        }
+        // A space in a quoted name comes from line wrapping.
+        let value = if is_quoted && name != "_" {
+            value.replace(' ', "")
+        } else {
+            value.into()
+        };
+        captures.push((name, value));
+        offset = end + literal.len();
     }
     Some(captures)
 }

@@ -3,6 +3,7 @@
 mod command;
 mod describe;
 mod event;
+mod field;
 mod manifest;
 mod reader;
 mod resource;

@@ -6,7 +6,7 @@ use std::ops::Range;
 const REDACTED: &str = "[REDACTED]";
 /// How far the scan looks before and after a word, in bytes. Keeps the scan linear on hostile
 /// input.
-const MAX_VALUE: usize = 8192;
+const MAX_CONTEXT_BYTES: usize = 8192;
 /// Suffixes of parameter names whose value is a credential, in lowercase and without punctuation.
 const CREDENTIAL_SUFFIXES: &str = "password passwordin passwd passphrase pwd token signature credential \
     clientsecret chapsecret keysecret secretkey accesskey accesskeyid accountkey apikey privatekey userkey \
@@ -23,34 +23,38 @@ const ESCAPES: [&str; 4] = ["u0026", "n", "r", "t"];
 #[must_use]
 pub fn redact(text: &str) -> String {
     let is_name = |c: char| c.is_ascii_alphanumeric() || "_-.".contains(c);
-    let (mut redacted, mut copied, mut position) = (String::new(), 0, 0);
-    while let Some(start) = text[position..]
-        .find(is_name)
-        .map(|offset| position + offset)
-    {
+    let mut redacted = String::new();
+    let mut copied = 0;
+    let mut position = 0;
+    while let Some(offset) = text[position..].find(is_name) {
+        let start = position + offset;
         position = text[start..]
             .find(|c| !is_name(c))
             .map_or(text.len(), |length| start + length);
-        let (word, rest) = (
-            &text[start..position],
-            &text[position..text.floor_char_boundary(position + MAX_VALUE)],
-        );
-        let before = &text[text.ceil_char_boundary(start.saturating_sub(MAX_VALUE))..start];
-        let found = bare_token(&text[start..], word)
-            .map(|length| start..start + length)
-            .or_else(|| {
-                let range = unnamed_credential(before, word, rest)
-                    .or_else(|| named_credential(before, word, rest))?;
-                Some(position + range.start..position + range.end)
-            });
-        if let Some(range) =
-            found.filter(|range| !range.is_empty() && !text[range.start..].starts_with(REDACTED))
+        if let Some(credential) = find_credential(text, start..position)
+            && !credential.is_empty()
+            && !text[credential.start..].starts_with(REDACTED)
         {
-            redacted.extend([&text[copied..range.start], REDACTED]);
-            (copied, position) = (range.end, range.end);
+            redacted.extend([&text[copied..credential.start], REDACTED]);
+            copied = credential.end;
+            position = credential.end;
         }
     }
     redacted + &text[copied..]
+}
+
+/// Returns the range of a credential that starts at, or is introduced by, the word at `word_range`.
+fn find_credential(text: &str, word_range: Range<usize>) -> Option<Range<usize>> {
+    let Range { start, end } = word_range;
+    let word = &text[start..end];
+    if let Some(length) = bare_token(&text[start..], word) {
+        return Some(start..start + length);
+    }
+    let before = &text[text.ceil_char_boundary(start.saturating_sub(MAX_CONTEXT_BYTES))..start];
+    let rest = &text[end..text.floor_char_boundary(end + MAX_CONTEXT_BYTES)];
+    let range =
+        unnamed_credential(before, word, rest).or_else(|| named_credential(before, word, rest))?;
+    Some(end + range.start..end + range.end)
 }
 
 /// Returns the length of the JWT or Ceph key at the start of `text`, whose first word is `word`.
@@ -65,8 +69,8 @@ fn bare_token(text: &str, word: &str) -> Option<usize> {
 
 /// Returns the position in `rest` of a credential that only the syntax around `word` identifies.
 fn unnamed_credential(before: &str, word: &str, rest: &str) -> Option<Range<usize>> {
-    let after = |delimiters: &[char], start| {
-        let range = value(rest, start, false);
+    let value_after = |delimiters: &[char], start| {
+        let range = value_range(rest, start, false);
         rest[range.clone()]
             .find(delimiters)
             .map(|offset| range.start + offset + 1..range.end)
@@ -74,7 +78,7 @@ fn unnamed_credential(before: &str, word: &str, rest: &str) -> Option<Range<usiz
     match word {
         _ if let Some(url) = rest.strip_prefix("://") => user_info(url).map(|length| 3..3 + length),
         "Bearer" | "bearer" | "Basic" if rest.starts_with(' ') => {
-            Some(value(rest, 1, false)).filter(|range| !is_prose(&rest[range.clone()]))
+            Some(value_range(rest, 1, false)).filter(|range| !is_prose(&rest[range.clone()]))
         }
         "-----BEGIN" => {
             let (label, body) = rest.split_once("-----")?;
@@ -89,17 +93,17 @@ fn unnamed_credential(before: &str, word: &str, rest: &str) -> Option<Range<usiz
             .any(|name| word.eq_ignore_ascii_case(name))
             && let Some(separator) = separator(word, rest) =>
         {
-            after(&['%'], separator.len())
+            value_after(&['%'], separator.len())
         }
         "-U" | "-u" | "--user" if rest.starts_with([' ', '=']) => {
-            after(&['%', ':'], 1).filter(|range| rest[range.clone()].parse::<u32>().is_err())
+            value_after(&['%', ':'], 1).filter(|range| rest[range.clone()].parse::<u32>().is_err())
         }
         "-p" if before.ends_with("sshpass ") && rest.starts_with(' ') => {
-            Some(value(rest, 1, false))
+            Some(value_range(rest, 1, false))
         }
         // The password file of s3fs has `ACCESS_KEY_ID:SECRET`.
         _ if word.len() == 20 && word.starts_with("AKIA") && rest.starts_with(':') => {
-            Some(value(rest, 1, false))
+            Some(value_range(rest, 1, false))
         }
         // `//user:password@host/share`, and Go's `user:password@tcp(host)/database`.
         _ => {
@@ -108,13 +112,13 @@ fn unnamed_credential(before: &str, word: &str, rest: &str) -> Option<Range<usiz
                 .split(' ')
                 .next()?
                 .rsplit_once('@')?;
-            let marked = before
+            let is_connection_string = before
                 .trim_end_matches(char::is_alphanumeric)
                 .ends_with("//")
                 || ["tcp(", "unix(", "("]
                     .iter()
                     .any(|prefix| host.starts_with(prefix));
-            (marked && !password.contains('/')).then(|| 1..1 + password.len())
+            (is_connection_string && !password.contains('/')).then(|| 1..1 + password.len())
         }
     }
 }
@@ -130,123 +134,133 @@ fn named_credential(before: &str, name: &str, rest: &str) -> Option<Range<usize>
     let fragment = before
         .strip_suffix(' ')
         .and_then(|before| before.rsplit(' ').next()?.rsplit_once(','))
-        .unzip()
-        .1;
-    let plain = [fragment.unwrap_or_default(), name]
+        .map_or("", |(_, fragment)| fragment);
+    let normalized = [fragment, name]
         .concat()
         .to_ascii_lowercase()
         .replace(['_', '-', '.'], "");
-    let unnumbered = plain.trim_end_matches(|c: char| c.is_ascii_digit());
-    let certain = CREDENTIAL_SUFFIXES
+    let unnumbered = normalized.trim_end_matches(|c: char| c.is_ascii_digit());
+    let is_credential_name = CREDENTIAL_SUFFIXES
         .split(' ')
         .any(|suffix| unnumbered.ends_with(suffix))
-        || ["pass", "sig"]
-            .iter()
-            .any(|part| last_part.eq_ignore_ascii_case(part));
+        || last_part.eq_ignore_ascii_case("pass")
+        || last_part.eq_ignore_ascii_case("sig");
     // `secret` and `key` also introduce the name of a Secret and the key of a taint.
-    if !(certain || plain.ends_with("secret") || plain.ends_with("key")) {
+    let is_ambiguous_name = normalized.ends_with("secret") || normalized.ends_with("key");
+    if !is_credential_name && !is_ambiguous_name {
         return None;
     }
-    let range = value(
-        rest,
-        separator.len(),
-        before.ends_with(',') || fragment.is_some_and(|text| !text.is_empty()),
-    );
-    let (value, quoted) = (&rest[range.clone()], range.start > separator.len());
-    let taint = value.ends_with("NoSchedule")
-        || value.ends_with("NoExecute")
-        || before.ends_with("taint {");
-    let marked = if separator.contains(':') {
+
+    let is_mount_option = before.ends_with(',') || !fragment.is_empty();
+    let range = value_range(rest, separator.len(), is_mount_option);
+    let value = &rest[range.clone()];
+    if value.ends_with("NoSchedule") || value.ends_with("NoExecute") || before.ends_with("taint {")
+    {
+        return None;
+    }
+
+    let is_quoted = range.start > separator.len();
+    let is_assigned_credential = if separator.contains(':') {
         // A colon also follows object names, image names and the clauses of a Go error.
         let in_map = separator == ":"
             && before
                 .rfind(['[', ']'])
                 .is_some_and(|offset| before[..=offset].ends_with("map["));
         let may_be_field = !name.contains('-') || name.starts_with("X-") || in_map;
-        certain
-            && (quoted
-                || may_be_field && (plain == "password" || separator == ":" || !is_prose(value)))
+        let may_be_value = normalized == "password" || separator == ":" || !is_prose(value);
+        is_credential_name && (is_quoted || (may_be_field && may_be_value))
     } else {
-        certain
+        is_credential_name
             || name.starts_with("--")
-            || unescaped.unwrap_or(name) == "secret" && !quoted
+            || (unescaped.unwrap_or(name) == "secret" && !is_quoted)
             || before.ends_with([',', ';', '?', '&'])
             || before.ends_with("-o ")
     };
-    (!taint && (marked && !before.ends_with('/') || looks_random(value))).then_some(range)
+    ((is_assigned_credential && !before.ends_with('/')) || looks_random(value)).then_some(range)
 }
 
 /// Returns the separator between a parameter's name and its value at the start of `rest`.
 fn separator<'t>(name: &str, rest: &'t str) -> Option<&'t str> {
-    let unquoted = rest.trim_start_matches(['\\', '"', '\'']);
-    // iscsiadm takes `-n name -v value`, and a protobuf map prints as `key:"name" value:"value"`.
-    let value = (["=", " = ", " -v ", " --value "]
-        .iter()
-        .find_map(|separator| rest.strip_prefix(separator)))
-    .or_else(|| {
-        unquoted
-            .strip_prefix(':')
-            .or(unquoted.strip_prefix(" value:"))
-            .map(str::trim_start)
-    })
-    .or_else(|| {
-        let next = unquoted
-            .strip_prefix(' ')
-            .or(unquoted.strip_prefix(',').filter(|_| unquoted != rest))
-            .map(str::trim_start);
-        next.filter(|value| {
-            name.starts_with("--") && !value.trim_start_matches(['\\', '"']).starts_with('-')
-        })
-    })?;
-    Some(&rest[..rest.len() - value.len()])
-}
-
-/// Returns the range of the value that begins at byte `start`, without its quotation marks. In a
-/// comma-separated list of `mount_options`, it may contain spaces if another option follows.
-fn value(text: &str, start: usize, mount_options: bool) -> Range<usize> {
-    let text = &text[start..];
-    for (open, close) in [("\\\"", "\\\""), ("\"", "\""), ("'", "'"), ("{", "}")] {
-        if let Some(inner) = text.strip_prefix(open) {
-            let end = inner
-                .match_indices(close)
-                .find(|(offset, _)| !inner[..*offset].ends_with('\\'));
-            // A password can begin with braces too.
-            if open == "{"
-                && end.is_some_and(|(offset, _)| {
-                    inner[offset + 1..].starts_with(char::is_alphanumeric)
-                })
-            {
-                break;
-            }
-            let start = start + open.len();
-            return start..start + end.map_or(inner.len(), |(offset, _)| offset);
+    // iscsiadm takes `-n name -v value`.
+    for separator in ["=", " = ", " -v ", " --value "] {
+        if rest.starts_with(separator) {
+            return Some(separator);
         }
     }
-    // A password may contain a delimiter, so only one that starts another `name=` ends it.
-    let next_option = |text: &str, delimiters: &[char]| {
-        text.match_indices(delimiters)
-            .map(|(offset, _)| offset)
-            .find(|offset| {
-                text[offset + 1..]
-                    .trim_start_matches(|c: char| c.is_alphanumeric() || "_-".contains(c))
-                    .starts_with('=')
-            })
-    };
-    let options = [" /", " -", ": ", "; "]
-        .iter()
-        .filter_map(|argument| text.find(argument))
-        .min()
-        .map_or(text, |end| &text[..end]);
+    let up_to = |value: &str| &rest[..rest.len() - value.trim_start().len()];
+
+    // A protobuf map prints as `key:"name" value:"value"`.
+    let unquoted = rest.trim_start_matches(['\\', '"', '\'']);
+    if let Some(value) = unquoted
+        .strip_prefix(':')
+        .or(unquoted.strip_prefix(" value:"))
+    {
+        return Some(up_to(value));
+    }
+
+    // The value of a flag is the next argument, on a command line or in a list of quoted strings.
+    let argument = unquoted
+        .strip_prefix(' ')
+        .or(unquoted.strip_prefix(',').filter(|_| unquoted != rest))?;
+    let is_flag = argument
+        .trim_start()
+        .trim_start_matches(['\\', '"'])
+        .starts_with('-');
+    (name.starts_with("--") && !is_flag).then(|| up_to(argument))
+}
+
+/// Returns the range of the value that begins at byte `start`, without its quotation marks. A mount
+/// option in a comma-separated list may contain spaces if another option follows.
+fn value_range(text: &str, start: usize, is_mount_option: bool) -> Range<usize> {
+    let text = &text[start..];
+    let range = quoted_range(text).unwrap_or_else(|| 0..unquoted_length(text, is_mount_option));
+    start + range.start..start + range.end
+}
+
+/// Returns the range inside the quotation marks or braces that `text` starts with.
+fn quoted_range(text: &str) -> Option<Range<usize>> {
+    let (open, close) = [("\\\"", "\\\""), ("\"", "\""), ("'", "'"), ("{", "}")]
+        .into_iter()
+        .find(|(open, _)| text.starts_with(open))?;
+    let inner = &text[open.len()..];
+    let end = inner
+        .match_indices(close)
+        .map(|(offset, _)| offset)
+        .find(|&offset| !inner[..offset].ends_with('\\'));
+    // A password can begin with braces too.
+    if open == "{" && end.is_some_and(|end| inner[end + 1..].starts_with(char::is_alphanumeric)) {
+        return None;
+    }
+    Some(open.len()..open.len() + end.unwrap_or(inner.len()))
+}
+
+/// Returns the length of the unquoted value at the start of `text`.
+fn unquoted_length(text: &str, is_mount_option: bool) -> usize {
+    if is_mount_option {
+        let options_end = [" /", " -", ": ", "; "]
+            .iter()
+            .filter_map(|delimiter| text.find(delimiter))
+            .min()
+            .unwrap_or(text.len());
+        if let Some(length) = find_next_option(&text[..options_end], &[',']) {
+            return length;
+        }
+    }
     let word = text.split(char::is_whitespace).next().unwrap_or_default();
-    let length = (mount_options
-        .then(|| next_option(options, &[',']))
-        .flatten())
-    .or_else(|| next_option(word, &[',', ';', '&']))
-    .unwrap_or(
-        word.trim_end_matches(['"', '\'', '\\', ')', ']', '}', ',', ':'])
-            .len(),
-    );
-    start..start + length
+    let trimmed = word.trim_end_matches(['"', '\'', '\\', ')', ']', '}', ',', ':']);
+    find_next_option(word, &[',', ';', '&']).unwrap_or(trimmed.len())
+}
+
+/// Returns the offset of the first delimiter that starts another `name=`. Any other may be part of
+/// a password.
+fn find_next_option(text: &str, delimiters: &[char]) -> Option<usize> {
+    text.match_indices(delimiters)
+        .map(|(offset, _)| offset)
+        .find(|offset| {
+            text[offset + 1..]
+                .trim_start_matches(|c: char| c.is_alphanumeric() || "_-".contains(c))
+                .starts_with('=')
+        })
 }
 
 /// Returns the length of `user:password` or of a token before the `@` of a URL without its scheme.

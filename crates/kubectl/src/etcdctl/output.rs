@@ -127,6 +127,7 @@ pub(super) fn parse_lines(lines: &[Line<'_>]) -> Result<Output, ParseError> {
         let text = line.trimmed();
         let is_command =
             stdout.is_empty() && (text.contains("etcdctl ") || text.contains("kubectl "));
+        let is_noise = text.is_empty() || text == "---" || text.starts_with("{\"level\":");
         if let Some(endpoint) = unreachable_endpoint(text) {
             unreachable.push(HealthRow {
                 endpoint: endpoint.into(),
@@ -135,14 +136,11 @@ pub(super) fn parse_lines(lines: &[Line<'_>]) -> Result<Output, ParseError> {
             });
         } else if let Some(message) = text.strip_prefix("Error: ") {
             error = error.or(Some(message));
-        } else if !(text.is_empty()
-            || text == "---"
-            || text.starts_with("{\"level\":")
-            || is_command)
-        {
+        } else if !is_command && !is_noise {
             stdout.push(line);
         }
     }
+
     if stdout.is_empty() {
         return Err(match error {
             Some(error) if !error.contains("deadline exceeded") => {

@@ -17,36 +17,31 @@ fn meaning(enum_name: &str, variant: &impl Debug) -> (usize, &'static str) {
     let (above, _) = variants
         .split_once(&format!("    {variant:?},"))
         .expect("the variant should be defined");
-    (
-        above.lines().count(),
-        above
-            .rsplit_once("/// ")
-            .expect("the variant should be documented")
-            .1
-            .trim(),
-    )
+    let (_, comment) = above
+        .rsplit_once("/// ")
+        .expect("the variant should be documented");
+    (above.lines().count(), comment.trim())
 }
 
+/// Formats patterns as a Markdown table, in the order of their enum variants.
 fn table<T: Debug>(title: &str, enum_name: &str, patterns: &[Pattern<T>]) -> String {
     let mut rows: Vec<_> = patterns
         .iter()
-        .map(|form| (meaning(enum_name, &form.kind), form))
+        .map(|row| (meaning(enum_name, &row.kind), row))
         .collect();
     rows.sort_by_key(|(meaning, _)| *meaning);
     let mut text = format!(
         "\n## {title}\n\n| Pattern | Meaning | Component | Versions | Source |\n|---|---|---|---|---|\n"
     );
-    for (
-        (_, meaning),
-        Pattern {
-            pattern: form,
-            origin: [component, versions, source],
-            ..
-        },
-    ) in rows
-    {
-        let has_no_source = matches!(*versions, "not found" | "common words" | "gRPC status");
-        assert_eq!(source.is_empty(), has_no_source, "wrong source for: {form}");
+    for ((_, meaning), row) in rows {
+        let pattern = row.pattern;
+        let [component, versions, source] = row.origin;
+        let has_no_source = matches!(versions, "not found" | "common words" | "gRPC status");
+        assert_eq!(
+            source.is_empty(),
+            has_no_source,
+            "wrong source for: {pattern}"
+        );
         let source = match source.split_once('#') {
             Some((repository, number)) => {
                 format!("[{source}](https://github.com/{repository}/issues/{number})")
@@ -54,7 +49,7 @@ fn table<T: Debug>(title: &str, enum_name: &str, patterns: &[Pattern<T>]) -> Str
             None if has_no_source => "–".into(),
             None => format!("`{source}`"),
         };
-        text += &format!("| `{form}` | {meaning} | {component} | {versions} | {source} |\n");
+        text += &format!("| `{pattern}` | {meaning} | {component} | {versions} | {source} |\n");
     }
     text
 }

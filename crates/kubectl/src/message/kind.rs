@@ -216,7 +216,7 @@ impl FilterReason {
     /// node.
     pub fn caused_by_other_pods(self, wording: &str) -> bool {
         self == FilterReason::TooMany
-            || self == FilterReason::Other && !wording.contains("selector")
+            || (self == FilterReason::Other && !wording.contains("selector"))
     }
 
     /// Returns whether this reason points to storage, regardless of the other reasons.

@@ -5,7 +5,7 @@
 
 use super::kind::{Fault, FilterReason, MessageKind};
 
-/// A row of a table in `patterns.rs`.
+/// A row of a pattern table.
 pub(super) struct Pattern<T> {
     pub(super) kind: T,
     /// The pattern, in lowercase.

@@ -20,13 +20,14 @@ pub fn rules_out_storage(message: &str) -> bool {
         "no nodes",
     ];
     reasons(message).into_iter().all(|(reason, _, wording)| {
-        let has = |any: &[&str]| {
-            any.iter()
+        let mentions = |words: &[&str]| {
+            words
+                .iter()
                 .any(|word| wording.to_ascii_lowercase().contains(word))
         };
         !reason.is_storage_related()
-            && !has(&["csi", "disk", "storage", "volume"])
-            && (reason != FilterReason::Other || has(&UNRELATED))
+            && !mentions(&["csi", "disk", "storage", "volume"])
+            && (reason != FilterReason::Other || mentions(&UNRELATED))
     })
 }
 
@@ -60,25 +61,29 @@ pub fn reasons(message: &str) -> Vec<(FilterReason, u32, String)> {
             wording.into(),
         ));
     }
+
     // Every node has at least one reason, so a list that covers fewer nodes is truncated.
     let total = message
         .split_once("nodes are available")
         .and_then(|(before, _)| before.trim().rsplit('/').next()?.parse::<u32>().ok());
     let counted: u32 = reasons
         .iter()
-        .map(|reason| reason.1)
+        .map(|(_, count, _)| *count)
         .fold(0, u32::saturating_add);
     if total.is_some_and(|total| counted > 0 && counted < total)
-        && !reasons.iter().any(|reason| reason.0.is_storage_related())
+        && !reasons
+            .iter()
+            .any(|(reason, ..)| reason.is_storage_related())
     {
         reasons.clear();
     }
+
     // The list ends with a period. Without one, its last reason may be truncated.
     if end.is_none()
         && !message.trim_end().ends_with('.')
         && reasons
             .last()
-            .is_some_and(|last| last.0 == FilterReason::Other)
+            .is_some_and(|(reason, ..)| *reason == FilterReason::Other)
     {
         reasons.pop();
     }
@@ -94,15 +99,17 @@ pub fn reason_phrases() -> impl Iterator<Item = &'static str> {
 /// are kept.
 fn split_reasons(list: &str) -> Vec<&str> {
     let mut parts = Vec::new();
-    let mut begin = 0;
+    let mut start = 0;
     for (index, _) in list.match_indices([',', '.']) {
-        let rest = list[index + 1..].trim_start();
-        if rest.len() < list[index + 1..].len() && rest.starts_with(|c: char| c.is_ascii_digit()) {
-            parts.push(&list[begin..index]);
-            begin = index + 1;
+        let rest = &list[index + 1..];
+        if rest.starts_with(char::is_whitespace)
+            && rest.trim_start().starts_with(|c: char| c.is_ascii_digit())
+        {
+            parts.push(&list[start..index]);
+            start = index + 1;
         }
     }
-    parts.push(&list[begin..]);
+    parts.push(&list[start..]);
     parts
 }
 

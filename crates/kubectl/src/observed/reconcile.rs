@@ -3,7 +3,7 @@
 //!
 //! Events outlive their objects, and a StatefulSet reuses the names of its pods and PVCs.
 
-use super::objects::{Event, Meta, Pod, REPEAT_INTERVAL};
+use super::objects::{Event, Meta, Object, Pod, REPEAT_INTERVAL, Table};
 use super::state::ObservedState;
 use super::values::{
     ClaimStatus, Fact, Kind, Observation, Owner, PodStatus, VolumeStatus, fact, non_empty,
@@ -16,15 +16,14 @@ impl ObservedState {
     /// timestamp.
     fn infer_now_from_ages(&self) -> Option<i64> {
         let pods = self.pods.iter().map(|pod| pod.meta.creation_timestamp);
-        let created = pods.chain(
-            self.claims
-                .iter()
-                .map(|claim| claim.meta.creation_timestamp),
-        );
-        created
-            .filter_map(|when| {
-                when.at?
-                    .checked_add(u32::try_from(when.min_age_secs?).ok()?.into())
+        let claims = self
+            .claims
+            .iter()
+            .map(|claim| claim.meta.creation_timestamp);
+        pods.chain(claims)
+            .filter_map(|created| {
+                let age = u32::try_from(created.min_age_secs?).ok()?;
+                created.at?.checked_add(age.into())
             })
             .min()
     }
@@ -33,24 +32,7 @@ impl ObservedState {
     /// parsed. `uncertainty` is how many seconds later than `now` the input may have been captured.
     pub(crate) fn finalize(&mut self, uncertainty: u64) {
         self.record_heartbeat(self.infer_now_from_ages());
-        let (now, uncertainty) = (self.now, self.has_clock.then_some(uncertainty));
-        self.pods.resolve_ages(now, uncertainty);
-        self.pods
-            .iter_mut()
-            .filter_map(|pod| pod.finished_at.as_mut())
-            .for_each(|ended| ended.resolve_age(now, uncertainty));
-        self.claims.resolve_ages(now, uncertainty);
-        self.volumes.resolve_ages(now, uncertainty);
-        self.nodes.resolve_ages(now, uncertainty);
-        self.nodes
-            .iter_mut()
-            .for_each(|node| node.last_transition.resolve_age(now, uncertainty));
-        self.classes.resolve_ages(now, uncertainty);
-        self.attachments.resolve_ages(now, uncertainty);
-        for event in &mut self.events {
-            event.last_seen.resolve_age(now, uncertainty);
-            event.first_seen.resolve_age(now, uncertainty);
-        }
+        self.resolve_ages(self.now, self.has_clock.then_some(uncertainty));
         self.etcd.mark_learners();
         self.assign_unnamed_events();
         self.infer_objects_from_events();
@@ -62,15 +44,33 @@ impl ObservedState {
         self.infer_volumes_from_attachments();
     }
 
+    fn resolve_ages(&mut self, now: Option<i64>, uncertainty: Option<u64>) {
+        self.pods.resolve_ages(now, uncertainty);
+        self.claims.resolve_ages(now, uncertainty);
+        self.volumes.resolve_ages(now, uncertainty);
+        self.nodes.resolve_ages(now, uncertainty);
+        self.classes.resolve_ages(now, uncertainty);
+        self.attachments.resolve_ages(now, uncertainty);
+        for pod in self.pods.iter_mut() {
+            if let Some(finished_at) = &mut pod.finished_at {
+                finished_at.resolve_age(now, uncertainty);
+            }
+        }
+        for node in self.nodes.iter_mut() {
+            node.last_transition.resolve_age(now, uncertainty);
+        }
+        for event in &mut self.events {
+            event.last_seen.resolve_age(now, uncertainty);
+            event.first_seen.resolve_age(now, uncertainty);
+        }
+    }
+
     /// Adds the PVs that only a failed detach names, so that the failure is diagnosed.
     fn infer_volumes_from_attachments(&mut self) {
-        for attachment in self
-            .attachments
-            .iter()
-            .filter(|attachment| attachment.detach_error.is_some())
-        {
-            if let Some(name) =
-                non_empty(&attachment.volume).filter(|name| !self.would_list(Kind::Pv, name))
+        for attachment in self.attachments.iter() {
+            if attachment.detach_error.is_some()
+                && let Some(name) = non_empty(&attachment.volume)
+                && !self.would_list(Kind::Pv, name)
             {
                 self.volumes.entry("", name, attachment.meta.line);
             }
@@ -106,49 +106,26 @@ impl ObservedState {
     /// Assigns each event that names no object to the pending object of its kind, if there is
     /// exactly one.
     fn assign_unnamed_events(&mut self) {
-        let only = |waiting: Vec<&Meta>| match waiting.as_slice() {
-            [meta] => Some((meta.namespace.clone(), meta.name.clone())),
-            _ => None,
-        };
-        let is_pending = |pod: &&Pod| {
+        let starting_pod = only_match(&self.pods, |pod| {
             pod.status
                 .value()
                 .is_some_and(|status| status.is_starting() || status.is_initializing())
-        };
-        let pod = only(
-            self.pods
-                .iter()
-                .filter(is_pending)
-                .map(|pod| &pod.meta)
-                .collect(),
-        );
-        let unscheduled =
-            |pod: &&Pod| pod.status.is(PodStatus::Pending) && pod.node_name().is_none();
-        let unscheduled = only(
-            self.pods
-                .iter()
-                .filter(unscheduled)
-                .map(|pod| &pod.meta)
-                .collect(),
-        );
-        let claim = only(
-            self.claims
-                .iter()
-                .filter(|claim| claim.status.is(ClaimStatus::Pending))
-                .map(|claim| &claim.meta)
-                .collect(),
-        );
+        });
+        let unscheduled_pod = only_match(&self.pods, |pod| {
+            pod.status.is(PodStatus::Pending) && pod.node_name().is_none()
+        });
+        let pending_claim = only_match(&self.claims, |claim| claim.status.is(ClaimStatus::Pending));
+
         for event in self.events.iter_mut().filter(|event| event.name.is_empty()) {
-            let meta = match event.kind {
-                Kind::Pod if pod.is_none() && event.message.kind == MessageKind::Unschedulable => {
-                    &unscheduled
-                }
-                Kind::Pod => &pod,
-                Kind::Pvc => &claim,
-                _ => continue,
+            let meta = match (event.kind, event.message.kind) {
+                (Kind::Pod, MessageKind::Unschedulable) => starting_pod.or(unscheduled_pod),
+                (Kind::Pod, _) => starting_pod,
+                (Kind::Pvc, _) => pending_claim,
+                _ => None,
             };
-            if let Some((namespace, name)) = meta {
-                (event.namespace, event.name) = (namespace.clone(), name.clone());
+            if let Some(meta) = meta {
+                event.namespace.clone_from(&meta.namespace);
+                event.name.clone_from(&meta.name);
             }
         }
     }
@@ -156,19 +133,14 @@ impl ObservedState {
     /// Adds the pods and PVCs that only an event names.
     fn infer_objects_from_events(&mut self) {
         for event in &self.events {
-            match event.kind {
-                _ if !event.name.is_empty() && self.would_list(event.kind, &event.name) => {}
-                Kind::Pod => {
-                    _ = self
-                        .pods
-                        .entry(&event.namespace, &event.name, event.lines.0)
-                }
-                Kind::Pvc => {
-                    _ = self
-                        .claims
-                        .entry(&event.namespace, &event.name, event.lines.0)
-                }
-                _ => {}
+            if !event.name.is_empty() && self.would_list(event.kind, &event.name) {
+                continue;
+            }
+            let (line, _) = event.lines;
+            if event.kind == Kind::Pod {
+                self.pods.entry(&event.namespace, &event.name, line);
+            } else if event.kind == Kind::Pvc {
+                self.claims.entry(&event.namespace, &event.name, line);
             }
         }
     }
@@ -215,6 +187,15 @@ impl ObservedState {
     }
 }
 
+/// Returns the metadata of the object that satisfies `predicate`, if there is exactly one.
+fn only_match<T: Object>(table: &Table<T>, predicate: impl Fn(&T) -> bool) -> Option<&Meta> {
+    let mut matches = table.iter().filter(|object| predicate(object));
+    match (matches.next(), matches.next()) {
+        (Some(object), None) => Some(object.meta()),
+        _ => None,
+    }
+}
+
 /// What the events of one object show about its lifetime, in seconds ago.
 #[derive(Default)]
 struct Lifetime {
@@ -242,6 +223,7 @@ fn remove_stale_events(observed: &mut ObservedState) {
         _ => None,
     };
     let subjects: Vec<_> = observed.events.iter().map(subject).collect();
+
     let mut lifetimes: HashMap<_, Lifetime> = HashMap::new();
     for (event, meta) in observed.events.iter().zip(&subjects) {
         // Events that name no object may belong to different objects.
@@ -258,21 +240,22 @@ fn remove_stale_events(observed: &mut ObservedState) {
                 .max(event.first_seen.min_age_secs.unwrap_or(u64::MAX));
         }
     }
-    let stale = observed.events.iter().zip(&subjects).map(|(event, meta)| {
+
+    let is_stale = observed.events.iter().zip(&subjects).map(|(event, meta)| {
         let Some(meta) = meta else { return false };
         let lifetime = lifetimes.get(&(event.kind, &meta.namespace, &meta.name));
         let described = lifetime
             .filter(|_| meta.described && !event.described)
             .map(|lifetime| lifetime.oldest_described.max(REPEAT_INTERVAL));
         let superseded = lifetime.and_then(|lifetime| superseded_before(event, lifetime.pending?));
-        // kubectl rounds ages down.
+        // The margin allows for kubectl rounding ages down.
         [meta.creation_timestamp.max_age(), described, superseded]
             .into_iter()
             .flatten()
             .any(|limit| event.last_seen.min_age_secs > Some(limit.saturating_add(limit / 8 + 5)))
     });
-    let mut stale = stale.collect::<Vec<_>>().into_iter();
-    observed.events.retain(|_| stale.next() == Some(false));
+    let mut is_stale = is_stale.collect::<Vec<_>>().into_iter();
+    observed.events.retain(|_| is_stale.next() == Some(false));
 }
 
 /// Returns the age at which an event shows its object to have been unscheduled or unbound.

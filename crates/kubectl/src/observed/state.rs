@@ -116,12 +116,11 @@ impl ObservedState {
     /// Available if the UID has been cleared, as after an interrupted rebinding.
     pub fn former_volume(&self, namespace: &str, claim: &str) -> Option<&Volume> {
         // A PVC without a status is only named by events, which outlive it.
-        if self
+        let status = self
             .claims
             .get(namespace, claim)
-            .and_then(|claim| claim.status.value())
-            .is_some_and(|status| *status != ClaimStatus::Pending)
-        {
+            .and_then(|claim| claim.status.value());
+        if status.is_some_and(|status| *status != ClaimStatus::Pending) {
             return None;
         }
         let retained = self.volumes.iter().filter(|volume| {
@@ -175,15 +174,15 @@ impl ObservedState {
 
     /// Returns whether an object would be in the input if it existed. kubectl sorts lists by name.
     pub fn would_list(&self, kind: Kind, name: &str) -> bool {
-        let beyond = self
+        let may_be_cut_off = self
             .last_row
             .as_ref()
             .is_some_and(|(other_kind, last)| *other_kind == kind && name >= last.as_str());
-        self.lists(kind) && !beyond
-            || self
-                .missing
-                .iter()
-                .any(|(other_kind, other)| *other_kind == kind && other == name)
+        let is_reported_missing = self
+            .missing
+            .iter()
+            .any(|(other_kind, other)| *other_kind == kind && other == name);
+        (self.lists(kind) && !may_be_cut_off) || is_reported_missing
     }
 
     /// Returns whether a PVC is known not to exist. A list covers only one namespace.
@@ -202,8 +201,8 @@ impl ObservedState {
     }
 
     /// Removes the objects that a later output shows to be gone.
-    pub(crate) fn forget(&mut self, kind: Kind, gone: impl Fn(&Meta) -> bool) {
-        let keep = |meta: &Meta| !gone(meta);
+    pub(crate) fn forget(&mut self, kind: Kind, is_gone: impl Fn(&Meta) -> bool) {
+        let keep = |meta: &Meta| !is_gone(meta);
         match kind {
             Kind::Pod => self.pods.retain(keep),
             Kind::Pvc => self.claims.retain(keep),
@@ -214,22 +213,23 @@ impl ObservedState {
         }
     }
 
-    pub(crate) fn record_timestamp(&mut self, at: Option<i64>) {
-        self.now = self.now.max(at);
+    /// Advances `now` to a timestamp in the input, in Unix seconds.
+    pub(crate) fn record_timestamp(&mut self, timestamp: Option<i64>) {
+        self.now = self.now.max(timestamp);
     }
 
     /// Records a timestamp that a running cluster keeps renewing.
-    pub(crate) fn record_heartbeat(&mut self, at: Option<i64>) {
-        self.record_timestamp(at);
-        self.has_clock |= at.is_some();
+    pub(crate) fn record_heartbeat(&mut self, timestamp: Option<i64>) {
+        self.record_timestamp(timestamp);
+        self.has_clock |= timestamp.is_some();
     }
 
     /// Returns the manifest of a workload, if the input has it.
     pub fn manifest(&self, kind: Kind, namespace: &str, name: &str) -> Option<&Workload> {
-        let table = Kind::WORKLOADS
-            .contains(&kind)
-            .then(|| self.workloads(kind))?;
-        table
+        if !Kind::WORKLOADS.contains(&kind) {
+            return None;
+        }
+        self.workloads(kind)
             .get(namespace, name)
             .filter(|workload| workload.template.constraints.from_manifest)
     }

@@ -11,9 +11,9 @@ pub struct KubectlArgs<'t> {
     pub name: &'t str,
     /// The value of `-o`.
     pub output: &'t str,
-    /// `-A`
+    /// Whether `-A` is set.
     pub all_namespaces: bool,
-    /// `-w`
+    /// Whether `-w` is set.
     pub watch: bool,
     /// The value of `-n`, or empty.
     pub namespace: &'t str,
@@ -30,33 +30,33 @@ impl KubectlArgs<'_> {
     pub fn parse(command: &str) -> KubectlArgs<'_> {
         let mut args = KubectlArgs::default();
         let first_command = command.split('|').next().unwrap_or_default();
-        let (mut words, mut positional) = (first_command.split_whitespace().skip(1), Vec::new());
+        let mut words = first_command.split_whitespace().skip(1);
+        let mut positional = Vec::new();
         while let Some(word) = words.next() {
-            let short = || {
-                word.split_at_checked(2)
-                    .filter(|_| word.starts_with('-') && !word.starts_with("--"))
-            };
-            let (flag, value) = short().or(word.split_once('=')).unwrap_or((word, ""));
-            let mut value = || {
-                if value.is_empty() {
+            let (flag, attached_value) = split_flag(word);
+            let mut take_value = || {
+                if attached_value.is_empty() {
                     words.next().unwrap_or_default()
                 } else {
-                    value.trim_start_matches('=')
+                    attached_value.trim_start_matches('=')
                 }
             };
             match flag {
-                "-n" | "--namespace" => args.namespace = value(),
-                "--context" => args.context = value(),
+                "-n" | "--namespace" => args.namespace = take_value(),
+                "--context" => args.context = take_value(),
                 "-l" | "--selector" | "--field-selector" => args.filtered = true,
                 "-A" | "--all-namespaces" => args.all_namespaces = true,
                 "-w" | "--watch" => args.watch = true,
-                "-o" | "--output" => args.output = value(),
+                "-o" | "--output" => args.output = take_value(),
                 "-c" | "--container" | "--tail" | "--since" | "--kubeconfig" | "--sort-by"
-                | "-L" => _ = value(),
+                | "-L" => {
+                    take_value();
+                }
                 _ if word.starts_with('-') => {}
                 _ => positional.push(word),
             }
         }
+
         let (verb, kinds, names) = match &positional[..] {
             ["logs", names @ ..] => ("logs", "pod", names),
             [verb @ ("get" | "describe"), kinds, names @ ..] => (*verb, *kinds, names),
@@ -65,7 +65,8 @@ impl KubectlArgs<'_> {
         let (kinds, name) = kinds
             .split_once('/')
             .unwrap_or((kinds, names.first().copied().unwrap_or_default()));
-        (args.verb, args.name) = (verb, name.trim_start_matches("pod/"));
+        args.verb = verb;
+        args.name = name.trim_start_matches("pod/");
         args.kinds = kinds
             .split(',')
             .map(Kind::from_name)
@@ -74,6 +75,15 @@ impl KubectlArgs<'_> {
         args.filtered |= verb == "get" && (first_command != command || !name.is_empty());
         args
     }
+}
+
+/// Splits `-nshop` or `--namespace=shop` into the flag and its value, which may be empty.
+fn split_flag(word: &str) -> (&str, &str) {
+    let is_short = word.starts_with('-') && !word.starts_with("--");
+    word.split_at_checked(2)
+        .filter(|_| is_short)
+        .or(word.split_once('='))
+        .unwrap_or((word, ""))
 }
 
 #[cfg(test)]

@@ -2,14 +2,17 @@
 //! write them. Indentation may have been lost, so a key is identified by its name and by what
 //! precedes it.
 
+use super::field::{strip_none, update};
 use crate::observed::{
-    Fact, Kind, NodeStatus, ObservedState, Owner, PodStatus, Topology, When, fact, parsed,
+    Attachment, Claim, Fact, Kind, Node, NodeStatus, Object, ObservedState, Owner, Pod, PodStatus,
+    StorageClass, Table, TextFact, Topology, Volume, When, fact, parsed,
 };
-use crate::syntax::time::{parse_age, parse_rfc2822};
+use crate::syntax::time::{parse_age, parse_rfc2822, parse_timestamp};
 
 /// A line of `kubectl describe` output.
 #[derive(Clone, Debug)]
 pub(crate) struct Entry<'t> {
+    /// The line number in the input.
     pub(crate) line: u32,
     pub(crate) indent: usize,
     /// The key, or empty if the line continues the previous value.
@@ -68,9 +71,9 @@ const KEYS: &[&str] = &[
 pub(crate) fn entry(text: &str, line: u32) -> Option<Entry<'_>> {
     let trimmed = text.trim_start();
     let (key, value) = trimmed.split_once(':')?;
-    let spaced = value.is_empty() || value.starts_with(' ');
-    let valid_key = key.len() < 60 && key.starts_with(|c: char| c.is_ascii_alphabetic());
-    (spaced && valid_key).then(|| Entry {
+    let has_space = value.is_empty() || value.starts_with(' ');
+    let is_key = key.len() < 60 && key.starts_with(|c: char| c.is_ascii_alphabetic());
+    (has_space && is_key).then(|| Entry {
         line,
         indent: text.len() - trimmed.len(),
         key,
@@ -91,404 +94,439 @@ pub(crate) fn parse(
     context: Option<&(String, String)>,
     observed: &mut ObservedState,
 ) -> Option<(Kind, String, String)> {
-    let top = |key: &str| entries.iter().find(|entry| entry.key == key);
-    let has = |key: &str| top(key).is_some();
-    let kind = if has("Pod Template") {
-        // A workload has the keys of both a pod and a PVC, but is neither.
-        return None;
-    } else if has("Containers") || has("QoS Class") {
-        Kind::Pod
-    } else if has("Access Modes") && (has("Reclaim Policy") || has("Claim")) {
-        Kind::Pv
-    } else if has("Used By")
-        || has("Mounted By")
-        || has("Access Modes")
-        || (has("StorageClass") && has("Volume"))
-    {
-        Kind::Pvc
-    } else if has("Attacher") {
-        Kind::VolumeAttachment
-    } else if has("IsDefaultClass") || has("VolumeBindingMode") {
-        Kind::StorageClass
-    } else if has("Unschedulable") || has("Roles") {
-        Kind::Node
-    } else if has("Node") || has("ClaimName") || has("Init Containers") {
-        Kind::Pod
-    } else {
-        return None;
-    };
-    let value = |key: &str| top(key).map(|entry| entry.value);
-    let name = value("Name")
+    let description = Description { entries };
+    let kind = description.kind()?;
+    let name = description
+        .value("Name")
         .or(context.map(|(_, name)| name.as_str()))
         .unwrap_or_default();
-    let namespace = value("Namespace")
+    let namespace = description
+        .value("Namespace")
         .or(context.map(|(namespace, _)| namespace.as_str()))
         .unwrap_or(namespace);
-    let line = top("Name")
-        .or(entries.first())
-        .map_or(0, |entry| entry.line);
-    let strip_none = |text: &str| {
-        if text.starts_with('<') {
-            String::new()
-        } else {
-            text.to_owned()
-        }
-    };
-    let field_fact =
-        |key: &str| top(key).and_then(|entry| fact(strip_none(entry.value), entry.line));
-    let word = |key: &str| {
-        top(key).and_then(|entry| {
-            fact(
-                entry.value.split(" (").next().unwrap_or_default(),
-                entry.line,
-            )
-        })
-    };
-    let terminating = top("Status").filter(|entry| entry.value.starts_with("Terminating"));
-    let deleted = terminating.map(|entry| {
-        let since = entry
-            .value
-            .split_once("lasts ")
-            .and_then(|(_, time)| parse_age(time.trim_end_matches(')')));
-        // kubectl counts from the end of the grace period, and prints `<invalid>` before that.
-        Fact {
-            value: When::min_age_secs(since.or(entry.value.contains("<invalid>").then_some(0))),
-            line: entry.line,
-        }
-    });
-    let modes = parsed(field_fact("Access Modes"));
-    macro_rules! into {
-        ($object:expr, $($field:ident: $value:expr),* $(,)?) => {{
-            let object = $object;
-            object.meta.described |= has("Events") && has("Name");
-            object.meta.deleted = deleted.or(object.meta.deleted.take());
-            if let Some(finalizers) = top("Finalizers") {
-                let list = finalizers.value.trim_matches(['[', ']']).split_ascii_whitespace().map(Into::into).collect();
-                object.meta.finalizers = Some(Fact { value: list, line: finalizers.line });
-            }
-            $(if let Some(value) = $value { object.$field = Some(value); })*
-        }};
-    }
+
     match kind {
-        Kind::Pod => pod(entries, observed, namespace, name, deleted),
+        Kind::Pod => {
+            for entry in entries {
+                if matches!(entry.key, "Start Time" | "Started") {
+                    observed.record_timestamp(parse_rfc2822(entry.value));
+                }
+            }
+            let pod = observed.pods.entry(namespace, name, entries.first()?.line);
+            description.read_pod_spec(pod);
+            description.read_pod_conditions(pod);
+            description.read_pod_status(pod);
+        }
         Kind::Pvc => {
-            let find_annotation = |key: &str| {
-                entries
-                    .iter()
-                    .find_map(|entry| Some((entry.line, annotation(entry, key)?)))
-            };
-            let volume = field_fact("Volume")
-                .filter(|volume| volume.value.is_empty() || !volume.value.contains(' '));
-            into!(
-                observed.claims.entry(namespace, name, line),
-                status: parsed(word("Status")),
-                volume: volume,
-                capacity: parsed(field_fact("Capacity")),
-                modes: modes,
-                class: field_fact("StorageClass"),
-                volume_mode: parsed(field_fact("VolumeMode")),
-                used_by: used_by(entries),
-                selected_node: find_annotation("volume.kubernetes.io/selected-node").and_then(|(line, node)| fact(node, line)),
-                provisioner: find_annotation("storage-provisioner").and_then(|(line, name)| fact(name, line)),
-            );
-            let conditions = entries
-                .iter()
-                .filter(|entry| entry.key.is_empty() && entry.value.contains(" True "));
-            let claim = observed.claims.entry(namespace, name, line);
-            claim
-                .conditions
-                .extend(conditions.filter_map(|entry| fact(entry.value, entry.line)));
+            description.read_claim(description.object(&mut observed.claims, namespace, name))
         }
-        Kind::Pv => into!(
-            observed.volumes.entry("", name, line),
-            status: parsed(word("Status")),
-            claim: field_fact("Claim"),
-            capacity: parsed(field_fact("Capacity")),
-            modes: modes,
-            reclaim: parsed(field_fact("Reclaim Policy")),
-            class: field_fact("StorageClass"),
-            volume_mode: parsed(field_fact("VolumeMode")),
-            driver: field_fact("Driver"),
-            handle: field_fact("VolumeHandle"),
-            provisioned: entries.iter().find_map(|entry| annotation(entry, "provisioned-by")).map(|_| true),
-            topology: node_affinity(entries),
-        ),
+        Kind::Pv => description.read_volume(description.object(&mut observed.volumes, "", name)),
         Kind::Node => {
-            let ready = entries
-                .iter()
-                .find(|entry| entry.key.is_empty() && entry.value.starts_with("Ready "));
-            let cordoned = value("Unschedulable") == Some("true");
-            let status = ready.map(|entry| {
-                let ready = entry.value.split_ascii_whitespace().nth(1) == Some("True");
-                Fact::new(NodeStatus::new(ready, cordoned), entry.line)
-            });
-            into!(observed.nodes.entry("", name, line), status: status);
-            for row in multiline_value(entries, "Non-terminated Pods")
-                .filter(|row| row.value.contains("%)"))
-            {
-                let mut cells = row.value.split_ascii_whitespace();
-                let pod = observed.pods.entry(cells.next()?, cells.next()?, row.line);
-                (pod.node, pod.listed_by_node) = (fact(name, row.line), true);
-            }
-            let node = observed.nodes.entry("", name, line);
-            if top("Taints").is_some() {
-                let taints = multiline_value(entries, "Taints")
-                    .filter(|taint| !taint.value.starts_with('<'));
-                node.taints = Some(
-                    taints
-                        .map(|taint| Fact::new(taint.value.as_str().into(), taint.line))
-                        .collect(),
-                );
-            }
-            let labels = multiline_value(entries, "Labels");
-            node.labels = labels
-                .filter_map(|label| {
-                    label
-                        .value
-                        .split_once('=')
-                        .map(|(key, value)| (key.into(), value.into()))
-                })
-                .collect();
+            description.read_node(description.object(&mut observed.nodes, "", name));
+            description.read_node_pods(name, &mut observed.pods);
         }
-        Kind::StorageClass => into!(
-            observed.classes.entry("", name, line),
-            provisioner: field_fact("Provisioner"),
-            binding: parsed(field_fact("VolumeBindingMode")),
-            default: value("IsDefaultClass").map(|value| value == "Yes"),
-            reclaim: parsed(field_fact("ReclaimPolicy")),
-            allow_expansion: value("AllowVolumeExpansion").map(|value| value == "True"),
-        ),
+        Kind::StorageClass => {
+            description.read_class(description.object(&mut observed.classes, "", name))
+        }
         Kind::VolumeAttachment => {
-            let context = |outer: &str| {
-                let index = entries.iter().position(|entry| entry.key == outer)?;
-                let message = entries[index + 1..]
-                    .iter()
-                    .take(3)
-                    .find(|entry| entry.key == "Message")?;
-                fact(message.value, message.line)
-            };
-            into!(
-                observed.attachments.entry("", name, line),
-                driver: field_fact("Attacher"),
-                node: field_fact("Node Name"),
-                volume: field_fact("Persistent Volume Name"),
-                attached: top("Attached").map(|entry| Fact { value: entry.value == "true", line: entry.line }),
-                attach_error: context("Attach Error"),
-                detach_error: context("Detach Error"),
-            );
-            if let Some(since) = top("Deletion Timestamp") {
-                let when = When::at(crate::syntax::time::parse_timestamp(since.value));
-                observed.attachments.entry("", name, line).meta.deleted = Some(Fact {
-                    value: when,
-                    line: since.line,
-                });
-            }
+            description.read_attachment(description.object(&mut observed.attachments, "", name));
         }
         _ => return None,
     }
     Some((kind, namespace.into(), name.into()))
 }
 
-fn pod(
-    entries: &[Entry<'_>],
-    observed: &mut ObservedState,
-    namespace: &str,
-    name: &str,
-    deleted: Option<Fact<When>>,
-) {
-    let line = entries.first().map_or(0, |entry| entry.line);
-    let started = entries
-        .iter()
-        .filter(|entry| matches!(entry.key, "Start Time" | "Started"));
-    for entry in started {
-        observed.record_timestamp(parse_rfc2822(entry.value));
-    }
-    let top = |key: &str| entries.iter().find(|entry| entry.key == key);
-    let pod = observed.pods.entry(namespace, name, line);
-    if let Some(node) = top("Node") {
-        let own = node
-            .value
-            .split('/')
-            .next()
-            .filter(|node| !node.starts_with('<'));
-        pod.node = fact(own.unwrap_or_default(), node.line);
-    }
-    if let Some(entry) = top("Controlled By")
-        && let Some(owner) = Owner::parse(entry.value)
-    {
-        pod.owner = Some(Fact::new(Some(owner), entry.line));
-    } else if let (Some(head), Some(_)) = (top("Name"), top("Volumes")) {
-        // An owner would be listed between these two keys, so no controller recreates this pod.
-        pod.owner = Some(Fact::new(None, head.line));
-    }
-    let claims = entries.iter().filter(|entry| entry.key == "ClaimName");
-    if top("Volumes").is_some() {
-        pod.claims = Some(
-            claims
-                .filter_map(|entry| fact(entry.value.split_ascii_whitespace().next()?, entry.line))
-                .collect(),
-        );
-    }
-    // The PVC of a generic ephemeral volume is named after the pod and the volume.
-    let ephemeral = entries
-        .windows(2)
-        .filter(|pair| pair[1].value.starts_with("EphemeralVolume"));
-    if let Some(claims) = &mut pod.claims {
-        let ephemeral = Vec::from_iter(
-            ephemeral.filter_map(|pair| fact(format!("{name}-{}", pair[0].key), pair[0].line)),
-        );
-        pod.ephemeral = ephemeral.iter().map(|claim| claim.value.clone()).collect();
-        claims.extend(ephemeral);
-    }
-    pod.meta.described |= top("Events").is_some() && top("Status").is_some();
-    pod.meta.deleted = deleted.or(pod.meta.deleted.take());
-    if let Some(grace) =
-        top("Termination Grace Period").and_then(|entry| parse_age(entry.value)?.try_into().ok())
-    {
-        pod.constraints.grace_period_seconds = grace;
-    }
-    if let Some(gates) = top("Scheduling Gates").or(top("SchedulingGates")) {
-        pod.gates = Some(Fact {
-            value: vec![gates.value.into()],
-            line: gates.line,
-        });
-    }
-    let condition = |name: &str| {
-        entries.iter().find(|entry| {
-            entry.key.is_empty() && entry.value.split_ascii_whitespace().next() == Some(name)
-        })
-    };
-    let complete = top("QoS Class").is_some() && top("Status").is_some();
-    if let Some(entry) = condition("ContainersReady") {
-        pod.ready = Some(Fact {
-            value: entry.value.ends_with("True"),
-            line: entry.line,
-        });
-    }
-    if let (Some(ready), true) = (
-        condition("Ready").filter(|entry| entry.value.ends_with("False")),
-        pod.ready.as_ref().is_some_and(|ready| ready.value),
-    ) {
-        pod.node_unreachable = Some(Fact {
-            value: true,
-            line: ready.line,
-        });
-    }
-    let selector = multiline_value(entries, "Node-Selectors").filter_map(|label| {
-        let (key, value) = label.value.split_once('=')?;
-        Some(Fact {
-            value: (key.into(), value.into()),
-            line: label.line,
-        })
-    });
-    pod.selector = selector.collect();
-    if complete {
-        pod.seen_by_scheduler = Some(condition("PodScheduled").is_some());
-    }
-    let Some(status) = top("Status") else { return };
-    let phase = PodStatus::from(status.value.split(" (").next().unwrap_or_default());
-    let terminal = matches!(phase, PodStatus::Succeeded | PodStatus::Failed);
-    // The reason why a container is not running is more specific than the phase.
-    let reason = entries.iter().enumerate().find_map(|(index, entry)| {
-        let state = entry.key == "State" && matches!(entry.value, "Waiting" | "Terminated");
-        let reason = entries
-            .get(index + 1)
-            .filter(|next| state && next.key == "Reason")?;
-        Some(Fact::new(PodStatus::from(reason.value), reason.line))
-    });
-    let own = reason.filter(|reason| {
-        !terminal && phase != PodStatus::Terminating && reason.value != PodStatus::Completed
-    });
-    let phase = if phase == PodStatus::Succeeded {
-        PodStatus::Completed
-    } else {
-        phase
-    };
-    // `kubectl get` shows a more specific status for some pods that are Pending here.
-    let gated = |known: &Fact<PodStatus>| {
-        phase == PodStatus::Pending && known.value == PodStatus::SchedulingGated
-    };
-    // Only its manifest shows that a terminated pod is being deleted.
-    let deleted = |known: &Fact<PodStatus>| terminal && known.value == PodStatus::Terminating;
-    let known = pod
-        .status
-        .take()
-        .filter(|known| gated(known) || deleted(known));
-    pod.status = own.or(known).or(Some(Fact::new(phase, status.line)));
+/// The `kubectl describe` output of one object, without its events.
+struct Description<'e, 't> {
+    entries: &'e [Entry<'t>],
 }
 
-fn annotation<'t>(entry: &Entry<'t>, key: &str) -> Option<&'t str> {
-    let (_, value) = entry
-        .value
-        .split_once(key)
-        .or_else(|| entry.key.ends_with(key).then_some(("", entry.value)))?;
-    Some(value.trim_start_matches([':', '=', ' '])).filter(|value| !value.is_empty())
-}
+impl<'e, 't> Description<'e, 't> {
+    /// The first entry with a key, at any indentation.
+    fn get(&self, key: &str) -> Option<&'e Entry<'t>> {
+        self.entries.iter().find(|entry| entry.key == key)
+    }
 
-/// Returns the value of `key` and its continuation lines.
-fn multiline_value<'e>(
-    entries: &'e [Entry<'_>],
-    key: &'e str,
-) -> impl Iterator<Item = Fact<String>> + 'e {
-    let index = entries
-        .iter()
-        .position(|entry| entry.key == key)
-        .unwrap_or(entries.len());
-    let continuation = entries
-        .iter()
-        .skip(index + 1)
-        .take_while(|entry| entry.key.is_empty() || entry.key.contains('/'));
-    let first = entries.get(index);
-    first.into_iter().chain(continuation).map(|entry| {
-        let key = if entry.key.contains('/') {
-            format!("{}:{}", entry.key, entry.value)
-        } else {
-            entry.value.into()
+    fn has(&self, key: &str) -> bool {
+        self.get(key).is_some()
+    }
+
+    fn value(&self, key: &str) -> Option<&'t str> {
+        self.get(key).map(|entry| entry.value)
+    }
+
+    /// The value of a key, where `<none>` is an empty string.
+    fn fact(&self, key: &str) -> TextFact {
+        let entry = self.get(key)?;
+        fact(strip_none(entry.value), entry.line)
+    }
+
+    /// The entries without a key, which include the rows of nested tables.
+    fn rows(&self) -> impl Iterator<Item = &'e Entry<'t>> {
+        self.entries.iter().filter(|entry| entry.key.is_empty())
+    }
+
+    /// The first entry with one of `keys`, and the entries after it.
+    fn split_at(&self, keys: &[&str]) -> Option<(&'e Entry<'t>, &'e [Entry<'t>])> {
+        let index = self
+            .entries
+            .iter()
+            .position(|entry| keys.contains(&entry.key))?;
+        self.entries[index..].split_first()
+    }
+
+    /// Returns the value of `key` and its continuation lines.
+    fn multiline_value(&self, key: &str) -> Vec<Fact<String>> {
+        let Some((first, rest)) = self.split_at(&[key]) else {
+            return Vec::new();
         };
-        Fact {
-            value: key,
-            line: entry.line,
+        let mut lines = vec![Fact::new(first.value.to_owned(), first.line)];
+        for entry in rest {
+            let text = match entry.key {
+                "" => entry.value.to_owned(),
+                // A qualified name with a colon after it was mistaken for a key.
+                key if key.contains('/') => format!("{key}:{}", entry.value),
+                _ => break,
+            };
+            lines.push(Fact::new(text, entry.line));
         }
-    })
-}
+        lines
+    }
 
-fn used_by(entries: &[Entry<'_>]) -> Option<Fact<Vec<String>>> {
-    let index = entries
-        .iter()
-        .position(|entry| matches!(entry.key, "Used By" | "Mounted By"))?;
-    let continuation = entries[index + 1..]
-        .iter()
-        .take_while(|entry| entry.key.is_empty());
-    let names = [&entries[index]]
-        .into_iter()
-        .chain(continuation)
-        .map(|entry| entry.value);
-    let names = names
-        .take_while(|name| !name.contains(' '))
-        .filter(|name| !name.is_empty() && !name.starts_with('<'));
-    Some(Fact {
-        value: names.map(Into::into).collect(),
-        line: entries[index].line,
-    })
-}
+    /// The value of the annotation whose key ends with `key`.
+    fn annotation(&self, key: &str) -> TextFact {
+        self.entries.iter().find_map(|entry| {
+            let value = match entry.value.split_once(key) {
+                Some((_, value)) => value,
+                None if entry.key.ends_with(key) => entry.value,
+                None => return None,
+            };
+            fact(value.trim_start_matches([':', '=', ' ']), entry.line)
+                .filter(|annotation| !annotation.value.is_empty())
+        })
+    }
 
-/// Parses node affinity terms such as `topology.kubernetes.io/zone in [zone-1]`.
-fn node_affinity(entries: &[Entry<'_>]) -> Option<Topology> {
-    let terms = entries.iter().filter_map(|entry| {
-        let (key, values) = entry.value.split_once(" in [")?;
-        let values = values
-            .trim_end_matches(']')
-            .split([',', ' '])
-            .filter(|value| !value.is_empty());
-        Some((
-            entry.line,
-            (key.to_owned(), values.map(Into::into).collect()),
-        ))
-    });
-    let terms: Vec<(u32, (String, Vec<String>))> = terms.collect();
-    let line = terms.first()?.0;
-    Some(Fact {
-        value: terms.into_iter().map(|(_, term)| term).collect(),
-        line,
-    })
+    /// Infers the kind from the keys, since the output does not state it.
+    fn kind(&self) -> Option<Kind> {
+        let has = |key| self.has(key);
+        if has("Pod Template") {
+            // A workload has the keys of both a pod and a PVC, but is neither.
+            None
+        } else if has("Containers") || has("QoS Class") {
+            Some(Kind::Pod)
+        } else if has("Access Modes") && (has("Reclaim Policy") || has("Claim")) {
+            Some(Kind::Pv)
+        } else if has("Used By")
+            || has("Mounted By")
+            || has("Access Modes")
+            || (has("StorageClass") && has("Volume"))
+        {
+            Some(Kind::Pvc)
+        } else if has("Attacher") {
+            Some(Kind::VolumeAttachment)
+        } else if has("IsDefaultClass") || has("VolumeBindingMode") {
+            Some(Kind::StorageClass)
+        } else if has("Unschedulable") || has("Roles") {
+            Some(Kind::Node)
+        } else if has("Node") || has("ClaimName") || has("Init Containers") {
+            Some(Kind::Pod)
+        } else {
+            None
+        }
+    }
+
+    /// The status, without a suffix such as `(lasts 5m)`.
+    fn status(&self) -> TextFact {
+        let entry = self.get("Status")?;
+        fact(entry.value.split(" (").next()?, entry.line)
+    }
+
+    /// When the deletion of a Terminating object was requested.
+    fn deletion(&self) -> Option<Fact<When>> {
+        let status = self
+            .get("Status")
+            .filter(|entry| entry.value.starts_with("Terminating"))?;
+        let age = status
+            .value
+            .split_once("lasts ")
+            .and_then(|(_, age)| parse_age(age.trim_end_matches(')')))
+            // kubectl counts from the end of the grace period, and prints `<invalid>` before that.
+            .or(status.value.contains("<invalid>").then_some(0));
+        Some(Fact::new(When::from_age(age), status.line))
+    }
+
+    /// Returns the described object in `table`, with its metadata updated.
+    fn object<'s, T: Object>(
+        &self,
+        table: &'s mut Table<T>,
+        namespace: &str,
+        name: &str,
+    ) -> &'s mut T {
+        let first = self.get("Name").or(self.entries.first());
+        let object = table.entry(namespace, name, first.map_or(0, |entry| entry.line));
+        let meta = object.meta_mut();
+        meta.described |= self.has("Events") && self.has("Name");
+        update(&mut meta.deleted, self.deletion());
+        if let Some(entry) = self.get("Finalizers") {
+            let names = entry
+                .value
+                .trim_matches(['[', ']'])
+                .split_ascii_whitespace();
+            meta.finalizers = Some(Fact::new(names.map(Into::into).collect(), entry.line));
+        }
+        object
+    }
+
+    fn read_claim(&self, claim: &mut Claim) {
+        let volume = self
+            .fact("Volume")
+            .filter(|volume| !volume.value.contains(' '));
+        let selected_node = self.annotation("volume.kubernetes.io/selected-node");
+        update(&mut claim.status, parsed(self.status()));
+        update(&mut claim.volume, volume);
+        update(&mut claim.capacity, parsed(self.fact("Capacity")));
+        update(&mut claim.modes, parsed(self.fact("Access Modes")));
+        update(&mut claim.class, self.fact("StorageClass"));
+        update(&mut claim.volume_mode, parsed(self.fact("VolumeMode")));
+        update(&mut claim.used_by, self.used_by());
+        update(&mut claim.selected_node, selected_node);
+        update(
+            &mut claim.provisioner,
+            self.annotation("storage-provisioner"),
+        );
+        for row in self.rows().filter(|row| row.value.contains(" True ")) {
+            claim.conditions.push(Fact::new(row.value.into(), row.line));
+        }
+    }
+
+    /// The names of the pods that use a PVC.
+    fn used_by(&self) -> Option<Fact<Vec<String>>> {
+        let (first, rest) = self.split_at(&["Used By", "Mounted By"])?;
+        let names = std::iter::once(first)
+            .chain(rest.iter().take_while(|entry| entry.key.is_empty()))
+            .map(|entry| entry.value)
+            .take_while(|name| !name.contains(' '))
+            .filter(|name| !strip_none(name).is_empty());
+        Some(Fact::new(names.map(Into::into).collect(), first.line))
+    }
+
+    fn read_volume(&self, volume: &mut Volume) {
+        update(&mut volume.status, parsed(self.status()));
+        update(&mut volume.claim, self.fact("Claim"));
+        update(&mut volume.capacity, parsed(self.fact("Capacity")));
+        update(&mut volume.modes, parsed(self.fact("Access Modes")));
+        update(&mut volume.reclaim, parsed(self.fact("Reclaim Policy")));
+        update(&mut volume.class, self.fact("StorageClass"));
+        update(&mut volume.volume_mode, parsed(self.fact("VolumeMode")));
+        update(&mut volume.driver, self.fact("Driver"));
+        update(&mut volume.handle, self.fact("VolumeHandle"));
+        update(&mut volume.topology, self.node_affinity());
+        if self.annotation("provisioned-by").is_some() {
+            volume.provisioned = Some(true);
+        }
+    }
+
+    /// Parses node affinity terms such as `topology.kubernetes.io/zone in [zone-1]`.
+    fn node_affinity(&self) -> Option<Topology> {
+        let mut topology = None;
+        for entry in self.entries {
+            let Some((key, values)) = entry.value.split_once(" in [") else {
+                continue;
+            };
+            let values = values
+                .trim_end_matches(']')
+                .split([',', ' '])
+                .filter(|value| !value.is_empty());
+            let terms = topology.get_or_insert(Fact::new(Vec::new(), entry.line));
+            terms
+                .value
+                .push((key.into(), values.map(Into::into).collect()));
+        }
+        topology
+    }
+
+    fn read_node(&self, node: &mut Node) {
+        if let Some(row) = self.rows().find(|row| row.value.starts_with("Ready ")) {
+            let ready = row.value.split_ascii_whitespace().nth(1) == Some("True");
+            let cordoned = self.value("Unschedulable") == Some("true");
+            node.status = Some(Fact::new(NodeStatus::new(ready, cordoned), row.line));
+        }
+        if self.has("Taints") {
+            let taints = self
+                .multiline_value("Taints")
+                .into_iter()
+                .filter(|taint| !taint.value.starts_with('<'))
+                .map(|taint| Fact::new(taint.value.as_str().into(), taint.line));
+            node.taints = Some(taints.collect());
+        }
+        node.labels = self
+            .labels("Labels")
+            .into_iter()
+            .map(|label| label.value)
+            .collect();
+    }
+
+    /// Parses the `key=value` lines of an entry.
+    fn labels(&self, key: &str) -> Vec<Fact<(String, String)>> {
+        let parse = |label: Fact<String>| {
+            let (key, value) = label.value.split_once('=')?;
+            Some(Fact::new((key.into(), value.into()), label.line))
+        };
+        self.multiline_value(key)
+            .into_iter()
+            .filter_map(parse)
+            .collect()
+    }
+
+    /// Records the pods that `kubectl describe node` lists.
+    fn read_node_pods(&self, node: &str, pods: &mut Table<Pod>) {
+        for row in self.multiline_value("Non-terminated Pods") {
+            let mut cells = row.value.split_ascii_whitespace();
+            if row.value.contains("%)")
+                && let (Some(namespace), Some(name)) = (cells.next(), cells.next())
+            {
+                let pod = pods.entry(namespace, name, row.line);
+                pod.node = fact(node, row.line);
+                pod.listed_by_node = true;
+            }
+        }
+    }
+
+    fn read_class(&self, class: &mut StorageClass) {
+        update(&mut class.provisioner, self.fact("Provisioner"));
+        update(&mut class.binding, parsed(self.fact("VolumeBindingMode")));
+        update(&mut class.reclaim, parsed(self.fact("ReclaimPolicy")));
+        if let Some(value) = self.value("IsDefaultClass") {
+            class.default = Some(value == "Yes");
+        }
+        if let Some(value) = self.value("AllowVolumeExpansion") {
+            class.allow_expansion = Some(value == "True");
+        }
+    }
+
+    fn read_attachment(&self, attachment: &mut Attachment) {
+        let error_message = |key| {
+            let (_, fields) = self.split_at(&[key])?;
+            let message = fields.iter().take(3).find(|entry| entry.key == "Message")?;
+            fact(message.value, message.line)
+        };
+        update(&mut attachment.driver, self.fact("Attacher"));
+        update(&mut attachment.node, self.fact("Node Name"));
+        update(&mut attachment.volume, self.fact("Persistent Volume Name"));
+        update(&mut attachment.attach_error, error_message("Attach Error"));
+        update(&mut attachment.detach_error, error_message("Detach Error"));
+        if let Some(entry) = self.get("Attached") {
+            attachment.attached = Some(Fact::new(entry.value == "true", entry.line));
+        }
+        if let Some(entry) = self.get("Deletion Timestamp") {
+            let when = When::at(parse_timestamp(entry.value));
+            attachment.meta.deleted = Some(Fact::new(when, entry.line));
+        }
+    }
+
+    /// Reads the metadata and spec of a pod.
+    fn read_pod_spec(&self, pod: &mut Pod) {
+        pod.meta.described |= self.has("Events") && self.has("Status");
+        update(&mut pod.meta.deleted, self.deletion());
+        if let Some(entry) = self.get("Controlled By")
+            && let Some(owner) = Owner::parse(entry.value)
+        {
+            pod.owner = Some(Fact::new(Some(owner), entry.line));
+        } else if let Some(name) = self.get("Name")
+            && self.has("Volumes")
+        {
+            // An owner would be listed between these two keys, so no controller recreates this pod.
+            pod.owner = Some(Fact::new(None, name.line));
+        }
+
+        if let Some(entry) = self.get("Node") {
+            let name = entry.value.split('/').next().unwrap_or_default();
+            pod.node = fact(strip_none(name), entry.line);
+        }
+        pod.selector = self.labels("Node-Selectors");
+        if let Some(gates) = self.get("Scheduling Gates").or(self.get("SchedulingGates")) {
+            pod.gates = Some(Fact::new(vec![gates.value.into()], gates.line));
+        }
+        if let Some(seconds) = self.value("Termination Grace Period").and_then(parse_age)
+            && let Ok(seconds) = seconds.try_into()
+        {
+            pod.constraints.grace_period_seconds = seconds;
+        }
+
+        if self.has("Volumes") {
+            let claims = self
+                .entries
+                .iter()
+                .filter(|entry| entry.key == "ClaimName")
+                .filter_map(|entry| fact(entry.value.split_ascii_whitespace().next()?, entry.line));
+            pod.claims = Some(claims.collect());
+        }
+        if let Some(claims) = &mut pod.claims {
+            pod.ephemeral.clear();
+            for [volume, source] in self.entries.array_windows() {
+                if source.value.starts_with("EphemeralVolume") {
+                    // The PVC of a generic ephemeral volume is named after the pod and the volume.
+                    let name = format!("{}-{}", pod.meta.name, volume.key);
+                    pod.ephemeral.push(name.clone());
+                    claims.push(Fact::new(name, volume.line));
+                }
+            }
+        }
+    }
+
+    fn read_pod_conditions(&self, pod: &mut Pod) {
+        let condition = |name: &str| {
+            self.rows()
+                .find(|row| row.value.split_ascii_whitespace().next() == Some(name))
+        };
+        if let Some(row) = condition("ContainersReady") {
+            pod.ready = Some(Fact::new(row.value.ends_with("True"), row.line));
+        }
+        if let Some(row) = condition("Ready")
+            && row.value.ends_with("False")
+            && pod.ready.as_ref().is_some_and(|ready| ready.value)
+        {
+            pod.node_unreachable = Some(Fact::new(true, row.line));
+        }
+        // The conditions are listed between these two keys.
+        if self.has("Status") && self.has("QoS Class") {
+            pod.seen_by_scheduler = Some(condition("PodScheduled").is_some());
+        }
+    }
+
+    /// Derives the STATUS column of `kubectl get pods`.
+    fn read_pod_status(&self, pod: &mut Pod) {
+        let Some(mut phase) = parsed::<PodStatus>(self.status()) else {
+            return;
+        };
+        let is_terminal = matches!(phase.value, PodStatus::Succeeded | PodStatus::Failed);
+        if phase.value == PodStatus::Succeeded {
+            phase.value = PodStatus::Completed;
+        }
+
+        // The reason why a container is not running is more specific than the phase.
+        let container_reason = self.container_reason().filter(|reason| {
+            !is_terminal
+                && phase.value != PodStatus::Terminating
+                && reason.value != PodStatus::Completed
+        });
+        let earlier_status = pod.status.take().filter(|earlier| match earlier.value {
+            // `kubectl get` shows this for a pod that is Pending here.
+            PodStatus::SchedulingGated => phase.value == PodStatus::Pending,
+            // Only its manifest shows that a terminated pod is being deleted.
+            PodStatus::Terminating => is_terminal,
+            _ => false,
+        });
+        pod.status = container_reason.or(earlier_status).or(Some(phase));
+    }
+
+    /// The reason of the first container that is waiting or has terminated.
+    fn container_reason(&self) -> Option<Fact<PodStatus>> {
+        self.entries.array_windows().find_map(|[state, reason]| {
+            let is_stopped =
+                state.key == "State" && matches!(state.value, "Waiting" | "Terminated");
+            (is_stopped && reason.key == "Reason")
+                .then(|| Fact::new(reason.value.into(), reason.line))
+        })
+    }
 }

@@ -5,6 +5,9 @@ use crate::observed::{Event, Kind, When};
 use crate::syntax::lines::Lines;
 use crate::syntax::time::parse_age;
 
+/// How many words at the start of a row are searched for the event type and reason.
+const MAX_LEADING_WORDS: usize = 14;
+
 /// Creates an event for an object, with an empty message.
 pub(crate) fn new_event(kind: Kind, namespace: &str, name: &str, lines: Lines) -> Event {
     Event {
@@ -19,7 +22,10 @@ pub(crate) fn new_event(kind: Kind, namespace: &str, name: &str, lines: Lines) -
 /// Parses an event row in the column layout of any kubectl version, with or without a header.
 /// Returns the event and its unparsed message, which is the text after the reason.
 pub(crate) fn parse_row(line: &str, number: u32) -> Option<(Event, &str)> {
-    let words: Vec<&str> = line.split_ascii_whitespace().take(14).collect();
+    let words: Vec<&str> = line
+        .split_ascii_whitespace()
+        .take(MAX_LEADING_WORDS)
+        .collect();
     let type_index = words
         .iter()
         .position(|word| matches!(*word, "Normal" | "Warning"))?;
@@ -31,31 +37,21 @@ pub(crate) fn parse_row(line: &str, number: u32) -> Option<(Event, &str)> {
     }
     let mut event = new_event(Kind::Other, "", "", (number, number));
     event.reason = reason.into();
-    let mut ages: Vec<u64> = Vec::new();
-    for (index, word) in words[..type_index].iter().enumerate() {
-        let word = word.trim_matches(['|', '-', '*', ')']);
-        if let Some(age) = parse_age(word) {
-            ages.push(age);
-        } else if let (Some((kind, name)), true) = (word.split_once('/'), index > 0) {
-            (event.kind, event.name) = (Kind::from_name(kind), name.into());
-        } else if Kind::from_name(word) != Kind::Other && index > 0 {
-            (event.kind, event.name) = (Kind::from_name(word), words[index - 1].into());
-        } else if index == 0 && words.get(1).is_some_and(|next| parse_age(next).is_some()) {
-            event.namespace = word.into();
-        }
-    }
+    let mut ages = parse_leading_columns(&words[..=type_index], &mut event);
+
     let mut rest = after(line, words[type_index])
         .and_then(|rest| after(rest, reason))
         .unwrap_or_default()
         .trim_start();
     let first = rest.split_ascii_whitespace().next().unwrap_or_default();
-    if let Some((kind, name)) = first.split_once('/').filter(|(kind, _)| {
-        kind.bytes()
-            .all(|byte| byte.is_ascii_alphabetic() || byte == b'.')
-    }) {
-        (event.kind, event.name) = (Kind::from_name(kind), name.into());
+    if let Some((kind, name)) = first.split_once('/')
+        && kind.chars().all(|c| c.is_ascii_alphabetic() || c == '.')
+    {
+        event.kind = Kind::from_name(kind);
+        event.name = name.into();
         rest = after(rest, first).unwrap_or_default();
     } else if parse_age(first).is_some() || first == "<unknown>" {
+        // The Age column of `kubectl describe`, such as `5s (x3 over 2m)`.
         ages.extend(parse_age(first));
         event.count = Some(1);
         rest = after(rest, first).unwrap_or_default().trim_start();
@@ -74,11 +70,36 @@ pub(crate) fn parse_row(line: &str, number: u32) -> Option<(Event, &str)> {
         rest = rest.trim_start();
         rest = rest.split_once("  ").map_or(rest, |(_, message)| message);
     }
-    event.last_seen = When::min_age_secs(ages.iter().min().copied());
-    event.first_seen = When::min_age_secs(ages.iter().max().copied());
+    event.last_seen = When::from_age(ages.iter().min().copied());
+    event.first_seen = When::from_age(ages.iter().max().copied());
     Some((event, rest.trim()))
 }
 
+/// Parses the columns up to and including the event type into `event`. Returns the ages among them,
+/// in seconds.
+fn parse_leading_columns(words: &[&str], event: &mut Event) -> Vec<u64> {
+    let mut ages = Vec::new();
+    for (index, word) in words[..words.len() - 1].iter().enumerate() {
+        let word = word.trim_matches(['|', '-', '*', ')']);
+        if let Some(age) = parse_age(word) {
+            ages.push(age);
+        } else if index == 0 {
+            if parse_age(words[1]).is_some() {
+                event.namespace = word.into();
+            }
+        } else if let Some((kind, name)) = word.split_once('/') {
+            event.kind = Kind::from_name(kind);
+            event.name = name.into();
+        } else if Kind::from_name(word) != Kind::Other {
+            // Older versions of kubectl print the name and the kind in separate columns.
+            event.kind = Kind::from_name(word);
+            event.name = words[index - 1].into();
+        }
+    }
+    ages
+}
+
+/// Returns the text after the first occurrence of `word`.
 fn after<'t>(line: &'t str, word: &str) -> Option<&'t str> {
     line.split_once(word).map(|(_, rest)| rest)
 }
@@ -97,12 +118,13 @@ pub(crate) fn parse_log_line(line: &str, number: u32) -> Option<Event> {
         let (_, rest) = line.split_once(key)?;
         rest.split_once('"').map(|(value, _)| value)
     };
-    let named = [
+
+    let object_keys = [
         ("object=\"", Kind::Other),
         ("pod=\"", Kind::Pod),
         ("PVC=\"", Kind::Pvc),
     ];
-    let object = named
+    let object = object_keys
         .iter()
         .find_map(|(key, kind)| Some((*kind, quoted(key)?)));
     // Older kubelet logs have `pod "web-0" (UID: "…")`.
@@ -125,24 +147,24 @@ pub(crate) fn parse_log_line(line: &str, number: u32) -> Option<Event> {
         .or_else(|| quoted("Kind:\""))
         .map_or(kind, Kind::from_name);
     let mut event = new_event(object_kind, namespace, name, (number, number));
-    let recorded = || line.split_once("reason: '")?.1.split('\'').next();
+    let recorder_reason = || line.split_once("reason: '")?.1.split('\'').next();
     event.reason = quoted("reason=\"")
         .or_else(|| quoted("Reason:\""))
-        .or_else(recorded)
+        .or_else(recorder_reason)
         .unwrap_or_default()
         .into();
+
     // The backoff doubles on each failure, so the failures have lasted about as long as the next
     // delay.
     let backoff = line
         .split_once("(durationBeforeRetry ")
         .and_then(|(_, rest)| rest.split(')').next());
-    event.first_seen = When::min_age_secs(backoff.and_then(|delay| {
-        if delay.ends_with("ms") {
-            Some(0)
-        } else {
-            parse_age(delay)
-        }
-    }));
+    let backoff_secs = match backoff {
+        Some(delay) if delay.ends_with("ms") => Some(0),
+        delay => delay.and_then(parse_age),
+    };
+    event.first_seen = When::from_age(backoff_secs);
+
     let message = line
         .split_once("message=\"")
         .or_else(|| line.split_once("Note:\""))

@@ -29,6 +29,9 @@ const IO_ERRORS: [&str; 6] = [
 ];
 static IO_ERROR_PHRASES: LazyLock<Phrases> = LazyLock::new(|| Phrases::new(IO_ERRORS.into_iter()));
 
+/// The length in bytes beyond which no more lines are appended to a message.
+const MAX_MESSAGE_LENGTH: usize = 4000;
+
 /// Parses any input. This cannot fail: lines that are not recognized are recorded in
 /// [`ObservedState::unparsed_lines`].
 #[must_use]
@@ -53,12 +56,13 @@ pub fn read(text: &str) -> ObservedState {
         unparsed,
         ..
     } = reader;
-    let last = lines.last().map_or(0, |line| line.number);
-    let partial_event = observed
-        .events
-        .last()
-        .is_some_and(|event| event.lines.1 == last && event.message.kind == MessageKind::Other);
-    observed.truncated = unterminated && (partial_event || unparsed.last() == Some(&last));
+
+    let last_line = lines.last().map_or(0, |line| line.number);
+    let ends_in_partial_event = observed.events.last().is_some_and(|event| {
+        event.lines.1 == last_line && event.message.kind == MessageKind::Other
+    });
+    observed.truncated =
+        unterminated && (ends_in_partial_event || unparsed.last() == Some(&last_line));
     observed.has_incomplete_document |= unparsed
         .iter()
         .filter_map(|&number| lines.get((number as usize).checked_sub(1)?))
@@ -72,6 +76,7 @@ struct Reader<'t> {
     lines: &'t [Line<'t>],
     /// Whether the last line has no newline, in which case its last word may be truncated.
     unterminated: bool,
+    /// The index of the next line to read.
     position: usize,
     /// The namespace of the last command.
     namespace: String,
@@ -82,6 +87,7 @@ struct Reader<'t> {
     /// The names in the last complete table of each kind and namespace.
     tables: BTreeMap<(Kind, String), HashSet<String>>,
     observed: ObservedState,
+    /// The numbers of the lines that were not recognized.
     unparsed: Vec<u32>,
     loader: Loader,
 }
@@ -94,25 +100,25 @@ impl<'t> Reader<'t> {
             if text.is_empty() {
                 self.position += 1;
             } else if let Some(command) = command(text) {
-                self.command(command);
+                self.read_command(command);
                 self.position += 1;
             } else if PROMPTS.contains(&text.trim()) {
                 self.position += 1;
             } else if let count @ 1.. = self.observed.etcd.read_output(&self.lines[self.position..])
             {
                 self.position += count;
-            } else if self.at_document() {
+            } else if self.is_at_document() {
                 self.read_documents();
             } else if text.starts_with("No resources found") {
                 self.observed.listed.append(&mut self.requested_kinds);
                 self.position += 1;
             } else if let Some(header) = Header::parse(text) {
                 self.position += 1;
-                let from = self.observed.events.len();
-                self.table(&header);
-                infer_namespace(&mut self.observed.events[from..]);
+                let first_event = self.observed.events.len();
+                self.read_table(&header);
+                infer_namespace(&mut self.observed.events[first_event..]);
             } else if describe::is_start(text, line.number) {
-                self.description();
+                self.read_description();
             } else {
                 self.read_unstructured();
             }
@@ -121,7 +127,7 @@ impl<'t> Reader<'t> {
     }
 
     /// Whether a YAML or JSON document starts at the current line.
-    fn at_document(&self) -> bool {
+    fn is_at_document(&self) -> bool {
         starts_document(&self.lines[self.position..])
     }
 
@@ -156,7 +162,7 @@ impl<'t> Reader<'t> {
     }
 
     /// Records a command line, which determines how its output is interpreted.
-    fn command(&mut self, command: &str) {
+    fn read_command(&mut self, command: &str) {
         let args = KubectlArgs::parse(command);
         self.observed.etcd.read_command(command);
         self.namespace = args.namespace.into();
@@ -172,10 +178,12 @@ impl<'t> Reader<'t> {
         };
     }
 
-    fn table(&mut self, header: &Header) {
+    /// Reads the rows below a table header.
+    fn read_table(&mut self, header: &Header) {
         // For each kind, the number of rows and whether their names have a `kind/` prefix.
         let mut kinds: BTreeMap<Kind, (usize, bool)> = BTreeMap::new();
-        let (mut last, mut names) = (None, HashSet::new());
+        let mut names = HashSet::new();
+        let mut last_row = None;
         while let Some(line) = self
             .lines
             .get(self.position)
@@ -204,11 +212,11 @@ impl<'t> Reader<'t> {
                     *count += 1;
                     *has_kind_prefix = line.text.contains(&format!("/{name} "));
                     names.insert(name.clone());
-                    last = Some((kind, name));
+                    last_row = Some((kind, name));
                 }
                 Row::Event(event) => {
                     self.position += 1;
-                    self.push_continued(*event);
+                    self.add_wrapped_event(*event);
                     self.observed.all_events_complete |= self.has_more_output();
                     continue;
                 }
@@ -217,86 +225,91 @@ impl<'t> Reader<'t> {
             self.position += 1;
         }
         if self.position + 1 >= self.lines.len() {
-            self.observed.last_row = last;
+            self.observed.last_row = last_row;
         }
-        let elided = self
+
+        let is_elided = self
             .lines
             .get(self.position)
             .is_some_and(|line| line.text.contains("...") || line.text.contains('…'));
         for (kind, (count, has_kind_prefix)) in kinds {
             // A single row may be the result of a request by name.
-            let complete = count > 1 || has_kind_prefix || self.requested_kinds.contains(&kind);
-            if !complete || elided || self.filtered {
-                continue;
-            }
-            if !self.observed.lists(kind) {
-                self.observed.listed.push(kind);
-            }
-            // This is a later copy of the same list, so forget the objects that are gone.
-            if let Some(before) = self
-                .tables
-                .insert((kind, self.namespace.clone()), names.clone())
-                && (self.requested_kinds.contains(&kind) || !before.is_disjoint(&names))
-            {
-                self.observed.forget(kind, |meta| {
-                    before.contains(&meta.name)
-                        && !names.contains(&meta.name)
-                        && (self.namespace.is_empty() || meta.namespace == self.namespace)
-                });
+            let is_list = count > 1 || has_kind_prefix || self.requested_kinds.contains(&kind);
+            if is_list && !is_elided && !self.filtered {
+                self.record_complete_table(kind, &names);
             }
         }
     }
 
-    fn description(&mut self) {
+    /// Records that a table lists all objects of a kind. If it is a later copy of an earlier table,
+    /// the objects that are gone are removed.
+    fn record_complete_table(&mut self, kind: Kind, names: &HashSet<String>) {
+        if !self.observed.lists(kind) {
+            self.observed.listed.push(kind);
+        }
+        let key = (kind, self.namespace.clone());
+        let Some(earlier) = self.tables.insert(key, names.clone()) else {
+            return;
+        };
+        if self.requested_kinds.contains(&kind) || !earlier.is_disjoint(names) {
+            self.observed.forget(kind, |meta| {
+                earlier.contains(&meta.name)
+                    && !names.contains(&meta.name)
+                    && (self.namespace.is_empty() || meta.namespace == self.namespace)
+            });
+        }
+    }
+
+    /// Whether `line`, the current line, ends the `kubectl describe` output of an object.
+    fn ends_description(&self, line: &Line<'_>, has_entries: bool) -> bool {
+        let text: &str = &line.text;
+        let next = self.lines.get(self.position + 1);
+        let starts_next_object = has_entries
+            && text.starts_with("Name:")
+            && next.is_some_and(|next| is_description_header(&next.text));
+        // A message that was pasted separately, below the `describe` output.
+        let is_standalone_message = has_entries
+            && (!text.starts_with(' ') || self.lines[self.position - 1].text.is_empty())
+            && !describe::is_start(text, line.number)
+            && event::parse_row(text, line.number).is_none()
+            && !text.contains(" True ")
+            && Message::parse(text).kind != MessageKind::Other;
+        starts_next_object
+            || is_standalone_message
+            || Header::parse(text).is_some()
+            || (!text.starts_with(' ') && self.is_at_document())
+            || command(text).is_some()
+            || PROMPTS.contains(&text.trim())
+    }
+
+    /// Reads the `kubectl describe` output of one object.
+    fn read_description(&mut self) {
         let mut entries: Vec<Entry<'t>> = Vec::new();
         let mut events = Vec::new();
-        while let Some(line) = self.lines.get(self.position) {
+        while let Some(line) = self.lines.get(self.position)
+            && !self.ends_description(line, !entries.is_empty())
+        {
             let text: &'t str = &line.text;
-            let starts_new = !entries.is_empty()
-                && text.starts_with("Name:")
-                && self
-                    .lines
-                    .get(self.position + 1)
-                    .is_some_and(|next| is_description_header(&next.text));
-            // A message that was pasted separately, below the `describe` output.
-            let standalone_message = !entries.is_empty()
-                && (!text.starts_with(' ') || self.lines[self.position - 1].text.is_empty())
-                && !describe::is_start(text, line.number)
-                && event::parse_row(text, line.number).is_none()
-                && !text.contains(" True ")
-                && Message::parse(text).kind != MessageKind::Other;
-            if starts_new
-                || standalone_message
-                || Header::parse(text).is_some()
-                || (!text.starts_with(' ') && self.at_document())
-                || command(text).is_some()
-                || PROMPTS.contains(&text.trim())
-            {
-                break;
-            }
             self.position += 1;
-            if let Some((mut event, message)) = event::parse_row(text, line.number) {
-                let (message, last) = self.read_continuation(message);
-                event.message = Message::from_event(&event.reason, &message);
-                event.lines.1 = last.max(line.number);
+            if let Some(event) = self.read_event(line) {
                 events.push(event);
             } else if let Some(entry) = describe::entry(text, line.number) {
                 if !self.unterminated || self.position < self.lines.len() {
                     entries.push(entry);
                 }
             } else if !text.is_empty() {
-                let trimmed = text.trim_start();
                 entries.push(Entry {
                     line: line.number,
-                    indent: text.len() - trimmed.len(),
+                    indent: line.indent(),
                     key: "",
-                    value: trimmed,
+                    value: line.trimmed(),
                 });
             }
         }
+
         // If the start of the output is missing, an event may still name the object.
-        let context = named_object(&events, MessageKind::Scheduled, "pod")
-            .or_else(|| named_object(&events, MessageKind::Provisioning, "claim"));
+        let context = object_in_message(&events, MessageKind::Scheduled, "pod")
+            .or_else(|| object_in_message(&events, MessageKind::Provisioning, "claim"));
         let object = describe::parse(
             &entries,
             &self.namespace,
@@ -313,11 +326,12 @@ impl<'t> Reader<'t> {
         }
         for mut event in events {
             if let Some((kind, namespace, name)) = &object {
-                (event.kind, event.namespace, event.name) =
-                    (*kind, namespace.clone(), name.clone());
+                event.kind = *kind;
+                event.namespace.clone_from(namespace);
+                event.name.clone_from(name);
                 event.described = true;
             }
-            self.push(event);
+            self.add_event(event);
         }
     }
 
@@ -330,44 +344,52 @@ impl<'t> Reader<'t> {
     }
 
     /// Returns the text of an event joined with its continuation lines, and the number of the last
-    /// such line.
-    fn read_continuation(&mut self, begin: &str) -> (String, u32) {
-        let mut text = begin.to_owned();
-        let mut last = 0;
+    /// such line, if any.
+    fn read_continuation(&mut self, start: &str) -> (String, Option<u32>) {
+        let mut text = start.to_owned();
+        let mut last_line = None;
         while let Some(line) = self.lines.get(self.position) {
-            let stop = line.text.is_empty()
+            let ends_message = line.text.is_empty()
                 || event::parse_row(&line.text, line.number).is_some()
                 || Header::parse(&line.text).is_some()
                 || describe::is_start(&line.text, line.number)
-                || self.at_document()
+                || self.is_at_document()
                 || command(&line.text).is_some()
                 || table::infer_header(&line.text).is_some()
-                || text.len() > 4000;
-            if stop {
+                || text.len() > MAX_MESSAGE_LENGTH;
+            if ends_message {
                 break;
             }
             text.push(' ');
             text += line.trimmed();
-            last = line.number;
+            last_line = Some(line.number);
             self.position += 1;
         }
-        (text, last)
+        (text, last_line)
     }
 
-    fn push_continued(&mut self, mut event: Event) {
-        let before = self.position;
-        let (continuation, last) = self.read_continuation("");
-        if self.position > before {
+    /// Parses `line`, which has been consumed, as an event, and reads its continuation lines.
+    fn read_event(&mut self, line: &Line<'_>) -> Option<Event> {
+        let (mut event, message) = event::parse_row(&line.text, line.number)?;
+        let (message, last_line) = self.read_continuation(message);
+        event.message = Message::from_event(&event.reason, &message);
+        event.lines.1 = last_line.unwrap_or(line.number);
+        Some(event)
+    }
+
+    /// Adds an event from a table, together with any lines that its message wraps onto.
+    fn add_wrapped_event(&mut self, mut event: Event) {
+        if let (continuation, Some(last_line)) = self.read_continuation("") {
             event.message = Message::from_event(
                 &event.reason,
                 &format!("{}{continuation}", event.message.text),
             );
-            event.lines.1 = last;
+            event.lines.1 = last_line;
         }
-        self.push(event);
+        self.add_event(event);
     }
 
-    fn push(&mut self, mut event: Event) {
+    fn add_event(&mut self, mut event: Event) {
         if event.kind == Kind::Other && event.name.is_empty() {
             event.kind = implied_kind(&event.message);
         }
@@ -377,7 +399,7 @@ impl<'t> Reader<'t> {
     /// Parses unstructured lines up to the next blank line: events without a header, logs and
     /// messages.
     fn read_unstructured(&mut self) {
-        let from = self.observed.events.len();
+        let first_event = self.observed.events.len();
         while let Some(line) = self
             .lines
             .get(self.position)
@@ -386,7 +408,7 @@ impl<'t> Reader<'t> {
             let text: &'t str = &line.text;
             if self.position > 0
                 && (starts_output(text)
-                    || self.at_document()
+                    || self.is_at_document()
                     || Header::parse(text).is_some()
                     || describe::is_start(text, line.number)
                     || command(text).is_some())
@@ -394,13 +416,10 @@ impl<'t> Reader<'t> {
                 break;
             }
             self.position += 1;
-            if let Some((mut event, message)) = event::parse_row(text, line.number) {
-                let (message, last) = self.read_continuation(message);
-                event.message = Message::from_event(&event.reason, &message);
-                event.lines.1 = last.max(line.number);
-                self.push(event);
+            if let Some(event) = self.read_event(line) {
+                self.add_event(event);
             } else if let Some(event) = event::parse_log_line(text, line.number) {
-                self.push(event);
+                self.add_event(event);
             } else if let Some(header) = table::infer_header(text) {
                 table::parse_row(
                     &header,
@@ -409,39 +428,37 @@ impl<'t> Reader<'t> {
                     &self.namespace,
                     &mut self.observed,
                 );
-            } else if self.observed.etcd.read_line(text, line.number) {
-            } else {
-                self.message(text, line.number);
+            } else if !self.observed.etcd.read_line(text, line.number) {
+                self.read_message(text, line.number);
             }
         }
-        self.assign_group_object(from);
+        self.assign_group_object(first_event);
     }
 
     /// Parses a standalone message.
-    fn message(&mut self, text: &str, number: u32) {
+    fn read_message(&mut self, text: &str, number: u32) {
         let message = Message::parse(text);
         if message.kind == MessageKind::Other
             && let Some(&index) = IO_ERROR_PHRASES.matches(text).first()
         {
-            let logs = self
+            let logs_args = self
                 .observed
                 .commands
                 .last()
                 .map(|command| KubectlArgs::parse(command))
                 .filter(|args| args.verb == "logs");
-            let pod = logs.map_or("", |args| args.name);
-            self.observed.io_errors.entry(pod.into()).or_insert(Fact {
-                value: IO_ERRORS[index],
-                line: number,
-            });
+            let pod = logs_args.map_or("", |args| args.name);
+            self.observed
+                .io_errors
+                .entry(pod.into())
+                .or_insert(Fact::new(IO_ERRORS[index], number));
         }
-        let unrecognized = message.kind == MessageKind::Other && message.fault == Fault::Other;
-        if unrecognized {
+        if message.kind == MessageKind::Other && message.fault == Fault::Other {
             self.unparsed.push(number);
             return;
         }
-        let (full_text, last) = self.read_continuation(text);
-        let message = if last > 0 {
+        let (full_text, last_line) = self.read_continuation(text);
+        let message = if last_line.is_some() {
             Message::parse(&full_text)
         } else {
             message
@@ -471,11 +488,11 @@ impl<'t> Reader<'t> {
                     (number, number),
                 );
                 event.message = message;
-                self.push(event);
+                self.add_event(event);
             }
-            _ => self.push(Event {
+            _ => self.add_event(Event {
                 message,
-                lines: (number, last.max(number)),
+                lines: (number, last_line.unwrap_or(number)),
                 ..Event::default()
             }),
         }
@@ -483,20 +500,21 @@ impl<'t> Reader<'t> {
 
     /// Fills in the involved object of adjacent events that lack one. They are about the same
     /// object, and one of their messages may name it.
-    fn assign_group_object(&mut self, from: usize) {
-        let group = &mut self.observed.events[from..];
+    fn assign_group_object(&mut self, first_event: usize) {
+        let group = &mut self.observed.events[first_event..];
         for (kind, message_kind, key) in [
             (Kind::Pod, MessageKind::Scheduled, "pod"),
             (Kind::Pvc, MessageKind::Provisioning, "claim"),
         ] {
-            let Some((namespace, name)) = named_object(group, message_kind, key) else {
+            let Some((namespace, name)) = object_in_message(group, message_kind, key) else {
                 continue;
             };
             for event in group
                 .iter_mut()
                 .filter(|event| event.name.is_empty() && event.kind == kind)
             {
-                (event.namespace, event.name) = (namespace.clone(), name.clone());
+                event.namespace.clone_from(&namespace);
+                event.name.clone_from(&name);
             }
         }
     }
@@ -504,7 +522,7 @@ impl<'t> Reader<'t> {
 
 /// Returns the namespace and name of the object of unnamed events, from an event whose message
 /// contains them.
-fn named_object(
+fn object_in_message(
     events: &[Event],
     message_kind: MessageKind,
     key: &str,
@@ -528,7 +546,7 @@ fn infer_namespace(events: &mut [Event]) {
     let Some(namespace) = namespaces
         .next()
         .filter(|first| namespaces.all(|other| other == *first))
-        .map(String::from)
+        .map(String::first_event)
     else {
         return;
     };

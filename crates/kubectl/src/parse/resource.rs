@@ -3,8 +3,9 @@
 use super::manifest;
 use crate::message::MessageKind;
 use crate::observed::{
-    Attachment, Claim, DisruptionBudget, Driver, Event, Kind, LimitRange, Node, Observation,
-    ObservedState, Pod, ResourceQuota, StorageClass, Volume, VolumeStatus, When, Workload, text,
+    Attachment, Claim, DisruptionBudget, Driver, Event, Kind, LimitRange, Node, Object,
+    Observation, ObservedState, Pod, ResourceQuota, StorageClass, Table, Volume, VolumeStatus,
+    When, Workload, text,
 };
 use crate::syntax::yaml::{parse_json, replace_unsupported};
 
@@ -37,42 +38,26 @@ impl Resource {
         let json = replace_unsupported(json).replace(char::is_control, " ");
         let node = parse_json(&json, 0).ok()?;
         let mut observed = ObservedState::default();
-        Some(Resource(
-            match Kind::from_name(manifest::parse(&node, &mut observed)) {
-                Kind::Pod => ResourceData::Pod(observed.pods.into_last()?.into()),
-                Kind::Pvc => ResourceData::Claim(observed.claims.into_last()?.into()),
-                Kind::Pv => ResourceData::Volume(observed.volumes.into_last()?.into()),
-                Kind::Node => ResourceData::Node(observed.nodes.into_last()?.into()),
-                Kind::CsiNode => ResourceData::CsiNode(observed.nodes.into_last()?.into()),
-                Kind::StorageClass => ResourceData::Class(observed.classes.into_last()?.into()),
-                Kind::VolumeAttachment => {
-                    ResourceData::Attachment(observed.attachments.into_last()?.into())
-                }
-                Kind::CsiDriver => ResourceData::Driver(observed.drivers.into_last()?.into()),
-                kind if Kind::WORKLOADS.contains(&kind) => ResourceData::Workload(
-                    kind,
-                    std::mem::take(observed.workloads_mut(kind))
-                        .into_last()?
-                        .into(),
-                ),
-                Kind::DisruptionBudget => {
-                    ResourceData::Budget(observed.budgets.into_last()?.into())
-                }
-                Kind::ResourceQuota => ResourceData::Quota(observed.quotas.into_last()?.into()),
-                Kind::LimitRange => {
-                    ResourceData::LimitRange(observed.limit_ranges.into_last()?.into())
-                }
-                Kind::Event => {
-                    let relevant = |object: &Event| {
-                        object.message.kind != MessageKind::Other
-                            || object.is_unrecognized_failure()
-                            || object.reason.starts_with("VolumeCondition")
-                    };
-                    ResourceData::Event(observed.events.pop().filter(relevant)?.into())
-                }
-                _ => return None,
-            },
-        ))
+        let data = match Kind::from_name(manifest::parse(&node, &mut observed)) {
+            Kind::Pod => ResourceData::Pod(take_object(observed.pods)?),
+            Kind::Pvc => ResourceData::Claim(take_object(observed.claims)?),
+            Kind::Pv => ResourceData::Volume(take_object(observed.volumes)?),
+            Kind::Node => ResourceData::Node(take_object(observed.nodes)?),
+            Kind::CsiNode => ResourceData::CsiNode(take_object(observed.nodes)?),
+            Kind::StorageClass => ResourceData::Class(take_object(observed.classes)?),
+            Kind::VolumeAttachment => ResourceData::Attachment(take_object(observed.attachments)?),
+            Kind::CsiDriver => ResourceData::Driver(take_object(observed.drivers)?),
+            Kind::DisruptionBudget => ResourceData::Budget(take_object(observed.budgets)?),
+            Kind::ResourceQuota => ResourceData::Quota(take_object(observed.quotas)?),
+            Kind::LimitRange => ResourceData::LimitRange(take_object(observed.limit_ranges)?),
+            Kind::Event => ResourceData::Event(observed.events.pop().filter(is_relevant)?.into()),
+            kind if Kind::WORKLOADS.contains(&kind) => {
+                let workloads = std::mem::take(observed.workloads_mut(kind));
+                ResourceData::Workload(kind, take_object(workloads)?)
+            }
+            _ => return None,
+        };
+        Some(Resource(data))
     }
 
     /// Returns whether the object is relevant to a namespace. Only a PV that belongs to a PVC of
@@ -82,11 +67,14 @@ impl Resource {
         let ResourceData::Volume(volume) = &self.0 else {
             return true;
         };
-        let owner = volume.claim_ref();
-        matches!(
+        let is_unbound = matches!(
             volume.status.value(),
             Some(VolumeStatus::Available | VolumeStatus::Released)
-        ) || owner.is_none_or(|(claim_namespace, _)| claim_namespace == namespace)
+        );
+        is_unbound
+            || volume
+                .claim_ref()
+                .is_none_or(|(claim_namespace, _)| claim_namespace == namespace)
     }
 }
 
@@ -113,32 +101,31 @@ impl ObservedState {
         let mut csi_nodes = Vec::new();
         for Resource(data) in resources {
             match data {
-                ResourceData::Pod(object) => _ = observed.pods.insert((**object).clone()),
-                ResourceData::Claim(object) => _ = observed.claims.insert((**object).clone()),
-                ResourceData::Volume(object) => _ = observed.volumes.insert((**object).clone()),
-                ResourceData::Node(object) => _ = observed.nodes.insert((**object).clone()),
-                ResourceData::CsiNode(object) => csi_nodes.push(object),
-                ResourceData::Class(object) => _ = observed.classes.insert((**object).clone()),
-                ResourceData::Attachment(object) => {
-                    _ = observed.attachments.insert((**object).clone())
+                ResourceData::Pod(pod) => insert_copy(&mut observed.pods, pod),
+                ResourceData::Claim(claim) => insert_copy(&mut observed.claims, claim),
+                ResourceData::Volume(volume) => insert_copy(&mut observed.volumes, volume),
+                ResourceData::Node(node) => insert_copy(&mut observed.nodes, node),
+                ResourceData::CsiNode(csi_node) => csi_nodes.push(csi_node),
+                ResourceData::Class(class) => insert_copy(&mut observed.classes, class),
+                ResourceData::Attachment(attachment) => {
+                    insert_copy(&mut observed.attachments, attachment)
                 }
-                ResourceData::Driver(object) => _ = observed.drivers.insert((**object).clone()),
-                ResourceData::Workload(kind, object) => {
-                    _ = observed.workloads_mut(*kind).insert((**object).clone())
+                ResourceData::Driver(driver) => insert_copy(&mut observed.drivers, driver),
+                ResourceData::Workload(kind, workload) => {
+                    insert_copy(observed.workloads_mut(*kind), workload)
                 }
-                ResourceData::Budget(object) => _ = observed.budgets.insert((**object).clone()),
-                ResourceData::Quota(object) => _ = observed.quotas.insert((**object).clone()),
-                ResourceData::LimitRange(object) => {
-                    _ = observed.limit_ranges.insert((**object).clone())
-                }
-                ResourceData::Event(object) => observed.events.push(Event::clone(object)),
+                ResourceData::Budget(budget) => insert_copy(&mut observed.budgets, budget),
+                ResourceData::Quota(quota) => insert_copy(&mut observed.quotas, quota),
+                ResourceData::LimitRange(range) => insert_copy(&mut observed.limit_ranges, range),
+                ResourceData::Event(event) => observed.events.push(Event::clone(event)),
             }
         }
-        for object in csi_nodes {
-            if let Some(node) = observed.nodes.get_mut("", &object.meta.name) {
-                node.drivers.clone_from(&object.drivers);
+        for csi_node in csi_nodes {
+            if let Some(node) = observed.nodes.get_mut("", &csi_node.meta.name) {
+                node.drivers.clone_from(&csi_node.drivers);
             }
         }
+
         for (removed_at, Resource(data)) in removed {
             let ResourceData::Pod(pod) = data else {
                 continue;
@@ -147,18 +134,36 @@ impl ObservedState {
                 let volume = observed
                     .claims
                     .get(&pod.meta.namespace, &claim.value)
-                    .and_then(|object| text(&object.volume));
+                    .and_then(|claim| text(&claim.volume));
                 if let Some((volume, node)) = volume.zip(text(&pod.node)) {
                     observed.released.insert(
                         (volume.into(), node.into()),
-                        When::min_age_secs(Some(now.abs_diff(removed_at))),
+                        When::from_age(Some(now.abs_diff(removed_at))),
                     );
                 }
             }
         }
+
+        // Timestamps have a resolution of one second.
         observed.finalize(1);
         observed
     }
+}
+
+/// Returns the object of a table that a single manifest was parsed into.
+fn take_object<T: Object>(table: Table<T>) -> Option<Box<T>> {
+    table.into_last().map(Box::new)
+}
+
+fn insert_copy<T: Object>(table: &mut Table<T>, object: &T) {
+    table.insert(object.clone());
+}
+
+/// Whether any diagnostic can depend on an event.
+fn is_relevant(event: &Event) -> bool {
+    event.message.kind != MessageKind::Other
+        || event.is_unrecognized_failure()
+        || event.reason.starts_with("VolumeCondition")
 }
 
 #[cfg(test)]

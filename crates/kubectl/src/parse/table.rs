@@ -1,8 +1,11 @@
 //! Parses `kubectl get` tables, with all or some of their columns, and with or without a header.
 
 use super::event;
+use super::field::{strip_none, update};
 use crate::message::Message;
-use crate::observed::{Event, Fact, Kind, ObservedState, When, Workload, fact, parsed};
+use crate::observed::{
+    Event, Fact, Kind, Object, ObservedState, Table, TextFact, When, Workload, fact, parsed,
+};
 use crate::syntax::time::parse_age;
 
 /// The names and start offsets of the columns.
@@ -11,6 +14,7 @@ pub(crate) struct Header {
     columns: Vec<(usize, String)>,
     /// Whether the padding between columns was collapsed to single spaces.
     collapsed: bool,
+    /// The kind of the rows whose names have no `kind/` prefix.
     kind: Kind,
 }
 
@@ -37,60 +41,24 @@ impl Header {
         {
             return None;
         }
-        let indent = line.len() - trimmed.len();
+
         // A two-word name that kubectl does not have is really two columns.
-        let joined = |(_, name): &(usize, String)| {
-            name.contains(' ') && !TWO_WORD_COLUMNS.contains(&name.as_str())
-        };
-        let collapsed = cells(line, false).iter().any(joined);
-        let mut columns = cells(line, collapsed);
+        let collapsed = split_cells(line, false)
+            .iter()
+            .any(|(_, name)| name.contains(' ') && !TWO_WORD_COLUMNS.contains(&name.as_str()));
+        let mut columns = split_cells(line, collapsed);
         if collapsed {
-            let mut joined: Vec<(usize, String)> = Vec::new();
-            for (offset, word) in columns {
-                match joined.last_mut().filter(|(_, last)| {
-                    TWO_WORD_COLUMNS.contains(&format!("{last} {word}").as_str())
-                }) {
-                    Some((_, last)) => *last = format!("{last} {word}"),
-                    None => joined.push((offset, word)),
-                }
-            }
-            columns = joined;
+            columns = join_two_word_columns(columns);
         }
         for (_, name) in &mut columns {
             name.retain(|c| !matches!(c, ' ' | '-'));
         }
-        let has = |name: &str| columns.iter().any(|(_, column)| column == name);
-        let kind = if has("LASTSEEN") {
-            Kind::Event
-        } else if has("ATTACHER") {
-            Kind::VolumeAttachment
-        } else if has("PROVISIONER") {
-            Kind::StorageClass
-        } else if has("RECLAIMPOLICY") {
-            Kind::Pv
-        } else if has("VOLUME") || has("ACCESSMODES") {
-            Kind::Pvc
-        } else if has("ATTACHREQUIRED") {
-            Kind::CsiDriver
-        } else if has("RESTARTS") || (has("READY") && has("STATUS")) {
-            Kind::Pod
-        } else if has("STATUS") && (has("ROLES") || has("VERSION")) {
-            Kind::Node
-        } else if has("READY") && has("UPTODATE") && !has("DESIRED") {
-            Kind::Deployment
-        } else if has("READY")
-            && has("AGE")
-            && (has("CONTAINERS") && !has("DESIRED")
-                || columns.len() == 3 + usize::from(has("NAMESPACE")))
-        {
-            Kind::StatefulSet
-        } else {
-            Kind::Other
-        };
-        (columns.len() > 1 || indent == 0).then_some(Header {
+
+        let is_indented = trimmed.len() < line.len();
+        (columns.len() > 1 || !is_indented).then(|| Header {
+            kind: infer_kind(&columns),
             columns,
             collapsed,
-            kind,
         })
     }
 
@@ -100,8 +68,8 @@ impl Header {
     }
 
     /// Splits a row into cells, each with the name of its column.
-    fn row<'h>(&'h self, line: &str) -> Vec<(&'h str, String)> {
-        let cells = cells(line, self.collapsed);
+    fn split_row<'h>(&'h self, line: &str) -> Vec<(&'h str, String)> {
+        let cells = split_cells(line, self.collapsed);
         if cells.len() == self.columns.len() {
             return self
                 .columns
@@ -133,24 +101,73 @@ impl Header {
                 .map(|(name, (_, cell))| (name, cell))
                 .collect();
         }
-        let mut from = 0;
+
+        let mut next_column = 0;
         let mut row = Vec::new();
         for (offset, cell) in cells {
             // A cell starts at its column, or close to it in a misaligned table.
             let distance = |index: &usize| self.columns[*index].0.abs_diff(offset);
-            let Some(index) = (from..self.columns.len()).min_by_key(distance) else {
+            let Some(index) = (next_column..self.columns.len()).min_by_key(distance) else {
                 break;
             };
             row.push((self.columns[index].1.as_str(), cell));
-            from = index + 1;
+            next_column = index + 1;
         }
         row
     }
 }
 
+/// Rejoins the words of the [`TWO_WORD_COLUMNS`] in a collapsed header.
+fn join_two_word_columns(words: Vec<(usize, String)>) -> Vec<(usize, String)> {
+    let mut columns: Vec<(usize, String)> = Vec::new();
+    for (offset, word) in words {
+        if let Some((_, previous)) = columns.last_mut()
+            && let joined = format!("{previous} {word}")
+            && TWO_WORD_COLUMNS.contains(&joined.as_str())
+        {
+            *previous = joined;
+        } else {
+            columns.push((offset, word));
+        }
+    }
+    columns
+}
+
+/// Infers the kind of a table from its column names, which have no spaces or hyphens.
+fn infer_kind(columns: &[(usize, String)]) -> Kind {
+    let has = |name: &str| columns.iter().any(|(_, column)| column == name);
+    if has("LASTSEEN") {
+        Kind::Event
+    } else if has("ATTACHER") {
+        Kind::VolumeAttachment
+    } else if has("PROVISIONER") {
+        Kind::StorageClass
+    } else if has("RECLAIMPOLICY") {
+        Kind::Pv
+    } else if has("VOLUME") || has("ACCESSMODES") {
+        Kind::Pvc
+    } else if has("ATTACHREQUIRED") {
+        Kind::CsiDriver
+    } else if has("RESTARTS") || (has("READY") && has("STATUS")) {
+        Kind::Pod
+    } else if has("STATUS") && (has("ROLES") || has("VERSION")) {
+        Kind::Node
+    } else if has("READY") && has("UPTODATE") && !has("DESIRED") {
+        Kind::Deployment
+    } else if has("READY")
+        && has("AGE")
+        && ((has("CONTAINERS") && !has("DESIRED"))
+            || columns.len() == 3 + usize::from(has("NAMESPACE")))
+    {
+        Kind::StatefulSet
+    } else {
+        Kind::Other
+    }
+}
+
 /// Splits a line into cells with their offsets. Cells are separated by two spaces, or by one if
 /// `collapsed`.
-fn cells(line: &str, collapsed: bool) -> Vec<(usize, String)> {
+fn split_cells(line: &str, collapsed: bool) -> Vec<(usize, String)> {
     let mut cells: Vec<(usize, String)> = Vec::new();
     let mut end = usize::MAX;
     for word in line.split_ascii_whitespace() {
@@ -206,140 +223,178 @@ pub(crate) fn parse_row(
         }
         return Row::Event(Box::new(event));
     }
-    let row = header.row(line);
-    let get = |name: &str| {
-        row.iter()
-            .find(|(column, _)| *column == name)
-            .map(|(_, cell)| cell.as_str())
+
+    let cells = Cells {
+        header,
+        values: header.split_row(line),
+        line: number,
     };
-    let Some(name_cell) = get("NAME") else {
+    let Some(name_cell) = cells.get("NAME") else {
         return Row::Unrecognized;
     };
     let full_name = name_cell.trim_end_matches(" (default)");
-    if !is_valid_name(full_name) {
+    if !is_valid_name(full_name) || cells.values.len() < 2 {
         return Row::Unrecognized;
     }
-    if row.len() < 2 {
-        return Row::Unrecognized;
-    }
-    let namespace = get("NAMESPACE").unwrap_or(namespace);
+    let namespace = cells.get("NAMESPACE").unwrap_or(namespace);
     let (kind, name) = match full_name.split_once('/') {
         Some((kind, name)) => (Kind::from_name(kind), name),
         None => (header.kind, full_name),
     };
-    let strip_none = |cell: &str| {
-        if cell.starts_with('<') {
-            String::new()
-        } else {
-            cell.to_owned()
+
+    if matches!(kind, Kind::Deployment | Kind::StatefulSet) {
+        if let Some(workload) = cells.to_workload(namespace, name) {
+            observed.workload_rows.push((kind, workload));
         }
-    };
-    let cell_fact = |column: &str| get(column).and_then(|cell| fact(strip_none(cell), number));
-    // If the table has the column, an empty cell means that the field is empty.
-    let cell = |column: &str| {
-        let has_column = header.columns.iter().any(|(_, name)| name == column);
-        cell_fact(column).or_else(|| has_column.then(|| fact("", number))?)
-    };
-    let created = When::min_age_secs(get("AGE").and_then(parse_age));
-    macro_rules! into {
-        ($object:expr, $($field:ident: $value:expr),* $(,)?) => {{
-            let object = $object;
-            object.meta.creation_timestamp.update(created);
-            $(if let Some(value) = $value { object.$field = Some(value); })*
-        }};
+        // A row has no pod template, so it does not count as a listing of its kind.
+        return Row::Object(Kind::Other, name.into());
     }
+    add_object(&cells, kind, namespace, name, observed);
+    Row::Object(kind, name.into())
+}
+
+/// The cells of one row.
+struct Cells<'h> {
+    header: &'h Header,
+    /// The column name and text of each cell that is not empty.
+    values: Vec<(&'h str, String)>,
+    line: u32,
+}
+
+impl Cells<'_> {
+    fn get(&self, column: &str) -> Option<&str> {
+        let (_, cell) = self.values.iter().find(|(name, _)| *name == column)?;
+        Some(cell)
+    }
+
+    /// The text of a cell, where `<none>` is an empty string.
+    fn fact(&self, column: &str) -> TextFact {
+        fact(strip_none(self.get(column)?), self.line)
+    }
+
+    /// Like [`Self::fact`], but an empty cell is an empty string too if the table has the column.
+    fn fact_or_empty(&self, column: &str) -> TextFact {
+        if self.header.columns.iter().any(|(_, name)| name == column) {
+            self.fact(column).or_else(|| fact("", self.line))
+        } else {
+            None
+        }
+    }
+
+    /// Returns the row's object in `table`, with its age updated.
+    fn entry<'s, T: Object>(
+        &self,
+        table: &'s mut Table<T>,
+        namespace: &str,
+        name: &str,
+    ) -> &'s mut T {
+        let object = table.entry(namespace, name, self.line);
+        let age = When::from_age(self.get("AGE").and_then(parse_age));
+        object.meta_mut().creation_timestamp.update(age);
+        object
+    }
+
+    /// Converts the row of a Deployment or StatefulSet.
+    fn to_workload(&self, namespace: &str, name: &str) -> Option<Workload> {
+        let (ready, total) = self.get("READY")?.split_once('/')?;
+        let mut workload = Workload {
+            replicas: total.parse().ok()?,
+            ready_replicas: Some(Fact::new(ready.parse().ok()?, self.line)),
+            ..Workload::default()
+        };
+        workload.meta.namespace = namespace.into();
+        workload.meta.name = name.into();
+        Some(workload)
+    }
+}
+
+/// Records the fields that a row shows.
+fn add_object(
+    cells: &Cells<'_>,
+    kind: Kind,
+    namespace: &str,
+    name: &str,
+    observed: &mut ObservedState,
+) {
     match kind {
         Kind::Pod => {
-            let ready = get("READY").and_then(|ready| ready.split_once('/'));
-            into!(
-                observed.pods.entry(namespace, name, number),
-                status: parsed(cell_fact("STATUS")),
-                ready: ready.map(|(ready, total)| Fact { value: ready == total && ready != "0", line: number }),
-                node: cell("NODE"),
-                nominated: cell_fact("NOMINATEDNODE").filter(|node| !node.value.is_empty()),
+            let pod = cells.entry(&mut observed.pods, namespace, name);
+            update(&mut pod.status, parsed(cells.fact("STATUS")));
+            update(&mut pod.node, cells.fact_or_empty("NODE"));
+            let nominated = cells.fact("NOMINATEDNODE");
+            update(
+                &mut pod.nominated,
+                nominated.filter(|node| !node.value.is_empty()),
             );
+            if let Some((ready, total)) = cells.get("READY").and_then(|cell| cell.split_once('/')) {
+                pod.ready = Some(Fact::new(ready == total && ready != "0", cells.line));
+            }
         }
-        Kind::Pvc => into!(
-            observed.claims.entry(namespace, name, number),
-            status: parsed(cell_fact("STATUS")),
-            volume: cell("VOLUME"),
-            capacity: parsed(cell("CAPACITY")),
-            modes: parsed(cell_fact("ACCESSMODES")),
-            class: cell("STORAGECLASS"),
-            volume_mode: parsed(cell_fact("VOLUMEMODE")),
-        ),
-        Kind::Pv => into!(
-            observed.volumes.entry("", name, number),
-            status: parsed(cell_fact("STATUS")),
-            claim: cell("CLAIM"),
-            capacity: parsed(cell_fact("CAPACITY")),
-            modes: parsed(cell_fact("ACCESSMODES")),
-            reclaim: parsed(cell_fact("RECLAIMPOLICY")),
-            class: cell("STORAGECLASS"),
-            volume_mode: parsed(cell_fact("VOLUMEMODE")),
-        ),
+        Kind::Pvc => {
+            let claim = cells.entry(&mut observed.claims, namespace, name);
+            update(&mut claim.status, parsed(cells.fact("STATUS")));
+            update(&mut claim.volume, cells.fact_or_empty("VOLUME"));
+            update(&mut claim.capacity, parsed(cells.fact_or_empty("CAPACITY")));
+            update(&mut claim.modes, parsed(cells.fact("ACCESSMODES")));
+            update(&mut claim.class, cells.fact_or_empty("STORAGECLASS"));
+            update(&mut claim.volume_mode, parsed(cells.fact("VOLUMEMODE")));
+        }
+        Kind::Pv => {
+            let volume = cells.entry(&mut observed.volumes, "", name);
+            update(&mut volume.status, parsed(cells.fact("STATUS")));
+            update(&mut volume.claim, cells.fact_or_empty("CLAIM"));
+            update(&mut volume.capacity, parsed(cells.fact("CAPACITY")));
+            update(&mut volume.modes, parsed(cells.fact("ACCESSMODES")));
+            update(&mut volume.reclaim, parsed(cells.fact("RECLAIMPOLICY")));
+            update(&mut volume.class, cells.fact_or_empty("STORAGECLASS"));
+            update(&mut volume.volume_mode, parsed(cells.fact("VOLUMEMODE")));
+        }
         Kind::Node => {
-            into!(observed.nodes.entry("", name, number), status: parsed(cell_fact("STATUS")))
+            let node = cells.entry(&mut observed.nodes, "", name);
+            update(&mut node.status, parsed(cells.fact("STATUS")));
         }
         Kind::StorageClass => {
-            into!(
-                observed.classes.entry("", name, number),
-                provisioner: cell_fact("PROVISIONER"),
-                binding: parsed(cell_fact("VOLUMEBINDINGMODE")),
-                default: Some(name_cell.ends_with("(default)")),
-                reclaim: parsed(cell_fact("RECLAIMPOLICY")),
-                allow_expansion: get("ALLOWVOLUMEEXPANSION").map(|cell| cell == "true"),
-            );
-        }
-        Kind::VolumeAttachment => into!(
-            observed.attachments.entry("", name, number),
-            driver: cell_fact("ATTACHER"),
-            volume: cell_fact("PV"),
-            node: cell_fact("NODE"),
-            attached: get("ATTACHED").map(|cell| Fact { value: cell == "true", line: number }),
-        ),
-        Kind::CsiDriver => {
-            into!(observed.drivers.entry("", name, number), attach_required: get("ATTACHREQUIRED").map(|cell| cell != "false"))
-        }
-        Kind::Deployment | Kind::StatefulSet => {
-            let counts = get("READY").and_then(|cell| cell.split_once('/'));
-            if let Some((Ok(ready), Ok(replicas))) =
-                counts.map(|(ready, total)| (ready.parse(), total.parse()))
-            {
-                let mut row = Workload {
-                    replicas,
-                    ready_replicas: Some(Fact {
-                        value: ready,
-                        line: number,
-                    }),
-                    ..Workload::default()
-                };
-                (row.meta.namespace, row.meta.name) = (namespace.into(), name.into());
-                observed.workload_rows.push((kind, row));
+            let class = cells.entry(&mut observed.classes, "", name);
+            update(&mut class.provisioner, cells.fact("PROVISIONER"));
+            update(&mut class.binding, parsed(cells.fact("VOLUMEBINDINGMODE")));
+            update(&mut class.reclaim, parsed(cells.fact("RECLAIMPOLICY")));
+            class.default = cells.get("NAME").map(|cell| cell.ends_with("(default)"));
+            if let Some(cell) = cells.get("ALLOWVOLUMEEXPANSION") {
+                class.allow_expansion = Some(cell == "true");
             }
-            // A row has no pod template, so it does not count as a listing of its kind.
-            return Row::Object(Kind::Other, name.into());
+        }
+        Kind::VolumeAttachment => {
+            let attachment = cells.entry(&mut observed.attachments, "", name);
+            update(&mut attachment.driver, cells.fact("ATTACHER"));
+            update(&mut attachment.volume, cells.fact("PV"));
+            update(&mut attachment.node, cells.fact("NODE"));
+            if let Some(cell) = cells.get("ATTACHED") {
+                attachment.attached = Some(Fact::new(cell == "true", cells.line));
+            }
+        }
+        Kind::CsiDriver => {
+            let driver = cells.entry(&mut observed.drivers, "", name);
+            if let Some(cell) = cells.get("ATTACHREQUIRED") {
+                driver.attach_required = Some(cell != "false");
+            }
         }
         _ => {}
     }
-    Row::Object(kind, name.into())
 }
 
 /// Infers the header for a row without one, such as `web-0   0/1   Pending   0   5m`.
 pub(crate) fn infer_header(line: &str) -> Option<Header> {
     let words: Vec<&str> = line.split_ascii_whitespace().collect();
-    let ready = |word: &str| {
-        word.split_once('/').is_some_and(|(a, b)| {
-            [a, b]
-                .iter()
-                .all(|part| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit()))
-        })
+    let is_number = |word: &str| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_digit());
+    let is_ready_count = |word: &str| {
+        word.split_once('/')
+            .is_some_and(|(ready, total)| is_number(ready) && is_number(total))
     };
     let is_claim_status = |word: &str| matches!(word, "Pending" | "Bound" | "Lost" | "Terminating");
     let names = match words.as_slice() {
         [name, count, status, ..]
             if is_valid_name(name)
-                && ready(count)
+                && is_ready_count(count)
                 && status.starts_with(|c: char| c.is_ascii_uppercase()) =>
         {
             "NAME READY STATUS RESTARTS AGE IP NODE"
@@ -347,7 +402,7 @@ pub(crate) fn infer_header(line: &str) -> Option<Header> {
         [namespace, name, count, status, ..]
             if is_valid_name(namespace)
                 && is_valid_name(name)
-                && ready(count)
+                && is_ready_count(count)
                 && status.starts_with(|c: char| c.is_ascii_uppercase()) =>
         {
             "NAMESPACE NAME READY STATUS RESTARTS AGE IP NODE"
@@ -360,8 +415,8 @@ pub(crate) fn infer_header(line: &str) -> Option<Header> {
         {
             "NAME STATUS VOLUME CAPACITY ACCESSMODES STORAGECLASS AGE"
         }
-        [name, "Pending", class, time]
-            if is_valid_name(name) && is_valid_name(class) && parse_age(time).is_some() =>
+        [name, "Pending", class, age]
+            if is_valid_name(name) && is_valid_name(class) && parse_age(age).is_some() =>
         {
             "NAME STATUS VOLUME STORAGECLASS AGE"
         }

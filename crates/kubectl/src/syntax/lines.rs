@@ -45,9 +45,10 @@ pub(crate) fn clean(text: &str) -> Vec<Line<'_>> {
         .iter()
         .filter(|line| timestamp_len(&line.text) > 0)
         .count();
+    let non_empty = lines.iter().filter(|line| !line.text.is_empty()).count();
     // Log lines among other output must keep their timestamps. If over 90% of the lines have one,
     // assume that another tool, such as a CI runner, added them.
-    if timestamped * 10 > 9 * lines.iter().filter(|line| !line.text.is_empty()).count() {
+    if timestamped * 10 > 9 * non_empty {
         for line in &mut lines {
             let length = timestamp_len(&line.text);
             remove_prefix(&mut line.text, length);
@@ -100,7 +101,7 @@ fn normalize(line: &str) -> Cow<'_, str> {
 fn remove_prefix(text: &mut Cow<'_, str>, length: usize) {
     match text {
         Cow::Borrowed(content) => *content = &content[length..],
-        Cow::Owned(content) => drop(content.drain(..length)),
+        Cow::Owned(content) => content.replace_range(..length, ""),
     }
 }
 
@@ -126,15 +127,15 @@ fn replace_special_chars(line: &str) -> String {
             other => output.push(other),
         }
     }
-    for (code, c) in [
+    for (entity, replacement) in [
         ("&lt;", "<"),
         ("&gt;", ">"),
         ("&quot;", "\""),
         ("&#39;", "'"),
         ("&amp;", "&"),
     ] {
-        if output.contains(code) {
-            output = output.replace(code, c);
+        if output.contains(entity) {
+            output = output.replace(entity, replacement);
         }
     }
     output.truncate(output.trim_end().len());
@@ -145,7 +146,9 @@ fn replace_special_chars(line: &str) -> String {
 fn skip_escape(chars: &mut impl Iterator<Item = char>) {
     match chars.next() {
         // A control sequence, such as a color or a bracketed paste marker.
-        Some('[') => _ = chars.find(|c| ('@'..='~').contains(c)),
+        Some('[') => {
+            chars.find(|c| ('@'..='~').contains(c));
+        }
         // An operating system command, such as a window title. It ends with BEL or `ESC \`.
         Some(']') => {
             let terminator = chars.find(|c| matches!(c, '\u{7}' | '\u{1b}'));
@@ -154,7 +157,9 @@ fn skip_escape(chars: &mut impl Iterator<Item = char>) {
             }
         }
         // A character set selection, such as `ESC ( B`.
-        Some(' '..='/') => _ = chars.find(|c| !(' '..='/').contains(c)),
+        Some(' '..='/') => {
+            chars.find(|c| !(' '..='/').contains(c));
+        }
         _ => {}
     }
 }
@@ -164,42 +169,37 @@ fn skip_escape(chars: &mut impl Iterator<Item = char>) {
 pub(crate) fn timestamp_len(line: &str) -> usize {
     let bytes = line.as_bytes();
     let mut offset = usize::from(bytes.first() == Some(&b'['));
-    let digits = |from: usize| {
-        bytes[from.min(bytes.len())..]
-            .iter()
-            .take_while(|byte| byte.is_ascii_digit())
-            .count()
+    let digits_at = |start: usize| {
+        let rest = bytes.iter().skip(start);
+        rest.take_while(|byte| byte.is_ascii_digit()).count()
     };
-    if digits(offset) == 4
-        && bytes
-            .get(offset + 4)
-            .is_some_and(|byte| matches!(byte, b'-' | b'/'))
-    {
-        let day = digits(offset + 5) == 2 && digits(offset + 8) == 2;
-        if !day
-            || !bytes
-                .get(offset + 10)
-                .is_some_and(|byte| matches!(byte, b'T' | b' '))
-        {
+    let is_one_of = |index: usize, set: &[u8]| bytes.get(index).is_some_and(|b| set.contains(b));
+
+    if digits_at(offset) == 4 && is_one_of(offset + 4, b"-/") {
+        let is_date = digits_at(offset + 5) == 2
+            && digits_at(offset + 8) == 2
+            && is_one_of(offset + 10, b"T ");
+        if !is_date {
             return 0;
         }
-        offset += 11;
+        offset += "2026-12-24T".len();
     }
-    if digits(offset) != 2
-        || bytes.get(offset + 2) != Some(&b':')
-        || digits(offset + 3) != 2
-        || bytes.get(offset + 5) != Some(&b':')
-    {
+    let is_time = digits_at(offset) == 2
+        && is_one_of(offset + 2, b":")
+        && digits_at(offset + 3) == 2
+        && is_one_of(offset + 5, b":");
+    if !is_time {
         return 0;
     }
+
     let rest = &bytes[offset..];
-    let time = rest
+    let time_len = rest
         .iter()
         .take_while(|byte| byte.is_ascii_digit() || b":.,Z+-]".contains(byte))
         .count();
-    match rest.get(time) {
-        Some(b' ') => offset + time + 1,
-        None => offset + time,
+    match rest.get(time_len) {
+        Some(b' ') => offset + time_len + 1,
+        None => offset + time_len,
         _ => 0,
     }
 }

@@ -9,16 +9,17 @@ pub(crate) fn command(text: &str) -> Option<&str> {
         .iter()
         .filter_map(|tool| text.find(tool))
         .min();
-    let short = || {
+    let find_alias = || {
         text.find(" k ")
             .filter(|start| text[..*start].ends_with(['$', '#', '%', '❯']))
             .or_else(|| text.starts_with("k ").then_some(0))
     };
-    let start = start.or_else(short)?;
+    let start = start.or_else(find_alias)?;
+
     let before = text[..start].trim_end();
-    let prompt = before.is_empty()
+    let follows_prompt = before.is_empty()
         || before.ends_with(['$', '#', '%', '>', '❯', '`', '~'])
         || before.ends_with("ETCDCTL_API=3")
         || before == "sudo";
-    prompt.then(|| text[start..].trim_end_matches('`'))
+    follows_prompt.then(|| text[start..].trim_end_matches('`'))
 }

@@ -8,9 +8,9 @@ use jiff::tz::Offset;
 /// Parses a value of kubectl's `AGE` column, such as `5m38s` or `4d15h`, into seconds.
 pub(crate) fn parse_age(text: &str) -> Option<u64> {
     let mut seconds = None;
-    for part in text.split_inclusive(|next: char| !next.is_ascii_digit()) {
+    for part in text.split_inclusive(|c: char| !c.is_ascii_digit()) {
         let (count, unit) = part.split_at_checked(part.len() - 1)?;
-        let unit = match unit {
+        let unit_seconds = match unit {
             "s" => 1,
             "m" => 60,
             "h" => 3600,
@@ -19,13 +19,8 @@ pub(crate) fn parse_age(text: &str) -> Option<u64> {
             "y" => 365 * 86_400,
             _ => return None,
         };
-        seconds = Some(
-            count
-                .parse::<u64>()
-                .ok()?
-                .saturating_mul(unit)
-                .saturating_add(seconds.unwrap_or(0)),
-        );
+        let part_seconds = count.parse::<u64>().ok()?.saturating_mul(unit_seconds);
+        seconds = Some(part_seconds.saturating_add(seconds.unwrap_or(0)));
     }
     seconds
 }

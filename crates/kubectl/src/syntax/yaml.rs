@@ -256,9 +256,11 @@ impl<'t> TreeBuilder<'_, 't> {
     fn merge(&mut self, source: Node<'t>, merged: &mut Vec<Entry<'t>>) {
         match source.value {
             Value::Map(entries) => merged.extend(entries),
-            Value::List(sources) => sources
-                .into_iter()
-                .for_each(|source| self.merge(source, merged)),
+            Value::List(sources) => {
+                for source in sources {
+                    self.merge(source, merged);
+                }
+            }
             Value::Null | Value::Text(_) => self.skipped_lines.push(source.line),
         }
     }

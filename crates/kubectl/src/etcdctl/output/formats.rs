@@ -39,6 +39,7 @@ pub(super) fn parse(lines: &[&Line<'_>]) -> Result<Output, ParseError> {
     }
 }
 
+/// Parses the default format, which has one comma-separated row per line.
 fn parse_simple(lines: &[&Line<'_>]) -> Result<Output, ParseError> {
     // A list of URLs has commas too, but no space after them.
     match Vec::from_iter(lines[0].text.split(", "))[..] {
@@ -56,6 +57,7 @@ fn parse_simple(lines: &[&Line<'_>]) -> Result<Output, ParseError> {
     }
 }
 
+/// Parses a table with `+---+` borders.
 fn parse_table(lines: &[&Line<'_>]) -> Result<Output, ParseError> {
     let lines = Vec::from_iter(
         lines
@@ -159,11 +161,11 @@ fn parse_json_format(lines: &[&Line<'_>]) -> Result<Output, ParseError> {
         line: input_line(line),
     })?;
     // `--hex` prints IDs as strings instead of numbers.
-    let hex = ["\"member_id\":\"", "\"member_id\": \""]
+    let is_hex = ["\"member_id\":\"", "\"member_id\": \""]
         .iter()
         .any(|key| text.contains(key));
     let id_at = |node: &Node<'_>, path: &[&str]| {
-        if hex {
+        if is_hex {
             parse_hex(node.text_at(path)?)
         } else {
             node.parsed_at(path)
@@ -176,7 +178,7 @@ fn parse_json_format(lines: &[&Line<'_>]) -> Result<Output, ParseError> {
             .map(String::from)
             .collect()
     };
-    let status = |row: &Node<'_>| {
+    let parse_status = |row: &Node<'_>| {
         let status = row.at(&["Status"])?;
         let id = id_at(status, &["header", "member_id"])?;
         Some(StatusRow {
@@ -190,27 +192,30 @@ fn parse_json_format(lines: &[&Line<'_>]) -> Result<Output, ParseError> {
             line: input_line(row.line),
         })
     };
-    let member = |member: &Node<'_>| {
+    let parse_member = |member: &Node<'_>| {
         Some(MemberRow {
             id: id_at(member, &["ID"])?,
             name: member.text_at(&["name"]).unwrap_or_default().into(),
             peer_urls: strings(member, "peerURLs"),
             // With `--hex`, 3.5 misspells this key and omits `isLearner`.
             client_urls: [strings(member, "clientURLs"), strings(member, "clientURLS")].concat(),
-            is_learner: member.parsed_at(&["isLearner"]).or((!hex).then_some(false)),
+            is_learner: member
+                .parsed_at(&["isLearner"])
+                .or((!is_hex).then_some(false)),
             line: input_line(member.line),
         })
     };
+
     let output = match &root.value {
         Value::List(rows) => rows
             .iter()
-            .map(status)
+            .map(parse_status)
             .collect::<Option<_>>()
             .map(status_output),
         _ if root.at(&["header"]).is_some() => root
             .list_at(&["members"])
             .iter()
-            .map(member)
+            .map(parse_member)
             .collect::<Option<_>>()
             .map(Output::Members),
         _ => None,

@@ -43,6 +43,7 @@ pub struct Constraints {
     pub has_limit_range_defaults: bool,
     /// Whether the spec has changed since the pod was created, as it does in an in-place resize.
     pub edited: bool,
+    /// Whether `spec.activeDeadlineSeconds` is set.
     pub(crate) has_deadline: bool,
     /// The pod's `terminationGracePeriodSeconds`.
     pub grace_period_seconds: u32,
@@ -101,29 +102,22 @@ impl Constraints {
             .iter()
             .map(|(name, amount)| (format!("limits.{name}"), amount));
         let counts = ["pods", "count/pods"].map(|name| (name.into(), ResourceList::UNIT));
-        let mut scopes = vec![
-            Label::new(
-                if self.resources.is_best_effort() {
-                    "BestEffort"
-                } else {
-                    "NotBestEffort"
-                },
-                "",
-            ),
-            Label::new(
-                if self.has_deadline {
-                    "Terminating"
-                } else {
-                    "NotTerminating"
-                },
-                "",
-            ),
-        ];
-        scopes.extend(
-            self.priority_class
-                .as_ref()
-                .map(|class| Label::new("PriorityClass", class)),
-        );
+
+        let qos_scope = if self.resources.is_best_effort() {
+            "BestEffort"
+        } else {
+            "NotBestEffort"
+        };
+        let deadline_scope = if self.has_deadline {
+            "Terminating"
+        } else {
+            "NotTerminating"
+        };
+        let mut scopes = vec![Label::new(qos_scope, ""), Label::new(deadline_scope, "")];
+        if let Some(class) = &self.priority_class {
+            scopes.push(Label::new("PriorityClass", class));
+        }
+
         QuotaUsage {
             amounts: requests.chain(limits).chain(counts).collect(),
             unspecified: self.resources.unspecified(),

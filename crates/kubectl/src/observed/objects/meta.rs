@@ -44,8 +44,8 @@ impl Meta {
     /// Returns its finalizers other than PVC and PV protection, which Kubernetes removes once the
     /// object is unused.
     pub fn foreign_finalizers(&self) -> Option<String> {
-        let all = self.finalizers.as_ref()?.value.iter().map(String::as_str);
-        let foreign: Vec<&str> = all
+        let finalizers = self.finalizers.as_ref()?.value.iter().map(String::as_str);
+        let foreign: Vec<&str> = finalizers
             .filter(|finalizer| {
                 !matches!(
                     *finalizer,
@@ -67,6 +67,7 @@ pub trait Object: Clone + Default {
     fn meta_mut(&mut self) -> &mut Meta;
 }
 
+/// Declares structs as `Name: Kind { fields }`. Each gets a `meta` field and implements [`Object`].
 macro_rules! objects {
     ($($(#[$doc:meta])* $name:ident: $kind:ident { $($(#[$field_doc:meta])* $field:ident: $type:ty,)* })*) => {$(
         $(#[$doc])*

@@ -90,12 +90,9 @@ impl Node {
     /// Returns how many volumes of a driver the CSINode allows (`allocatable.count`), if it sets a
     /// limit.
     pub fn attach_limit(&self, driver: &str) -> Option<u32> {
-        self.drivers
-            .as_ref()?
-            .value
-            .iter()
-            .find(|(name, _)| name == driver)?
-            .1
+        let drivers = self.drivers.value()?;
+        let (_, limit) = drivers.iter().find(|(name, _)| name == driver)?;
+        *limit
     }
 
     /// Whether its CSINode is in the input and does not list a driver.

@@ -74,19 +74,20 @@ impl LimitRange {
     /// Fills in the requests and limits that a new pod's containers omit.
     pub fn apply_defaults(&self, pod: &mut PodResources) {
         for item in self.items("Container") {
-            pod.containers
-                .iter_mut()
-                .for_each(|container| container.resources.default_to(&item.defaults));
+            for container in &mut pod.containers {
+                container.resources.default_to(&item.defaults);
+            }
         }
     }
 
     /// Whether a pod, with its defaults applied, is within `min` and `max`.
     pub fn admits_pod(&self, pod: &PodResources) -> bool {
-        self.items("Container").all(|item| {
+        let admits_containers = self.items("Container").all(|item| {
             pod.containers
                 .iter()
                 .all(|container| item.admits(&container.resources))
-        }) && self.items("Pod").all(|item| item.admits(&pod.total()))
+        });
+        admits_containers && self.items("Pod").all(|item| item.admits(&pod.total()))
     }
 
     /// Whether it restricts the size of new PVCs.
@@ -97,9 +98,20 @@ impl LimitRange {
 
 impl LimitRangeItem {
     fn admits(&self, Requirements { requests, limits }: &Requirements) -> bool {
-        self.min.iter().all(|(name, min)| requests.amount(name) >= min)
-            && self.max.iter().all(|(name, max)| limits.get(name).is_some_and(|limit| limit <= max))
-            // A default limit below the request makes the pod invalid.
-            && self.defaults.limits.iter().all(|(name, _)| requests.amount(name) <= limits.amount(name))
+        let meets_min = self
+            .min
+            .iter()
+            .all(|(name, min)| requests.amount(name) >= min);
+        let meets_max = self
+            .max
+            .iter()
+            .all(|(name, max)| limits.get(name).is_some_and(|limit| limit <= max));
+        // A default limit below the request makes the pod invalid.
+        let is_valid = self
+            .defaults
+            .limits
+            .iter()
+            .all(|(name, _)| requests.amount(name) <= limits.amount(name));
+        meets_min && meets_max && is_valid
     }
 }

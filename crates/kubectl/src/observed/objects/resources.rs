@@ -13,6 +13,7 @@ pub struct Requirements {
     pub limits: ResourceList,
 }
 
+/// When a container runs. A sidecar is an init container with `restartPolicy: Always`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ContainerType {
     Init,
@@ -62,7 +63,7 @@ impl Requirements {
     }
 
     /// The CPU and memory amounts, by their names in a ResourceQuota.
-    fn compute(&self) -> [(&'static str, Option<u64>); 4] {
+    fn cpu_and_memory(&self) -> [(&'static str, Option<u64>); 4] {
         [
             ("requests.cpu", self.requests.get("cpu")),
             ("requests.memory", self.requests.get("memory")),
@@ -91,7 +92,8 @@ impl PodResources {
     /// Sums the selected amounts over the pod. An init container runs alongside only the sidecars
     /// that started before it.
     fn sum(&self, select: fn(&Requirements) -> &ResourceList) -> ResourceList {
-        let (mut running, mut peak) = (ResourceList::default(), ResourceList::default());
+        let mut running = ResourceList::default();
+        let mut peak = ResourceList::default();
         for container in &self.containers {
             let mut combined = running.clone();
             combined.add(select(&container.resources));
@@ -113,26 +115,26 @@ impl PodResources {
     pub(super) fn unspecified(&self) -> Vec<&'static str> {
         let waived = self
             .pod_level
-            .compute()
+            .cpu_and_memory()
             .iter()
             .any(|(_, amount)| amount.is_some());
         let amounts = self
             .containers
             .iter()
-            .flat_map(|container| container.resources.compute());
+            .flat_map(|container| container.resources.cpu_and_memory());
         amounts
             .filter(|(_, amount)| amount.is_none() && !waived)
             .map(|(name, _)| name)
             .collect()
     }
 
+    /// Whether the pod is in the BestEffort QoS class.
     pub(super) fn is_best_effort(&self) -> bool {
-        let all = self
-            .containers
+        self.containers
             .iter()
             .map(|container| &container.resources)
-            .chain([&self.pod_level]);
-        all.flat_map(Requirements::compute)
+            .chain([&self.pod_level])
+            .flat_map(Requirements::cpu_and_memory)
             .all(|(_, amount)| amount.unwrap_or(0) == 0)
     }
 }

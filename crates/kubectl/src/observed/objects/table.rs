@@ -73,15 +73,14 @@ impl<T: Object> Table<T> {
             .map(|index| &mut self.objects[index])
     }
 
+    /// Returns the index of an object, preferring an exact match of the namespace.
     fn find(&self, namespace: &str, name: &str) -> Option<usize> {
-        let named = self.by_name.get(name)?;
-        let fits = |index: &&usize| self.objects[**index].meta().may_be_in(namespace);
-        let same = |index: &&usize| self.objects[**index].meta().namespace == namespace;
-        named
-            .iter()
-            .find(same)
-            .or_else(|| named.iter().find(fits))
-            .copied()
+        let indices = self.by_name.get(name)?;
+        let candidates = || indices.iter().copied();
+        let meta = |index: usize| self.objects[index].meta();
+        candidates()
+            .find(|&index| meta(index).namespace == namespace)
+            .or_else(|| candidates().find(|&index| meta(index).may_be_in(namespace)))
     }
 
     /// Adds an object, or replaces the one with the same name. Returns its index.
@@ -93,12 +92,13 @@ impl<T: Object> Table<T> {
 
     /// Removes the objects for which `keep` returns `false`. Positions may change.
     pub fn retain(&mut self, keep: impl Fn(&Meta) -> bool) {
-        if !self.objects.iter().all(|object| keep(object.meta())) {
-            std::mem::take(self)
-                .objects
-                .into_iter()
-                .filter(|object| keep(object.meta()))
-                .for_each(|object| _ = self.insert(object));
+        if self.objects.iter().all(|object| keep(object.meta())) {
+            return;
+        }
+        for object in std::mem::take(self).objects {
+            if keep(object.meta()) {
+                self.insert(object);
+            }
         }
     }
 
@@ -107,21 +107,20 @@ impl<T: Object> Table<T> {
     }
 
     fn find_or_insert(&mut self, namespace: &str, name: &str, line: u32) -> usize {
-        self.find(namespace, name).unwrap_or_else(|| {
-            let mut new = T::default();
-            *new.meta_mut() = Meta {
-                namespace: namespace.into(),
-                name: name.into(),
-                line,
-                ..Meta::default()
-            };
-            self.objects.push(new);
-            self.by_name
-                .entry(name.into())
-                .or_default()
-                .push(self.objects.len() - 1);
-            self.objects.len() - 1
-        })
+        if let Some(index) = self.find(namespace, name) {
+            return index;
+        }
+        let mut object = T::default();
+        *object.meta_mut() = Meta {
+            namespace: namespace.into(),
+            name: name.into(),
+            line,
+            ..Meta::default()
+        };
+        let index = self.objects.len();
+        self.objects.push(object);
+        self.by_name.entry(name.into()).or_default().push(index);
+        index
     }
 
     /// Returns the object with this name, inserting it if necessary.
@@ -134,6 +133,7 @@ impl<T: Object> Table<T> {
         object
     }
 
+    /// Computes the ages of the creation and deletion timestamps.
     pub(crate) fn resolve_ages(&mut self, now: Option<i64>, uncertainty: Option<u64>) {
         for object in &mut self.objects {
             let meta = object.meta_mut();

@@ -166,11 +166,9 @@ impl Pod {
     /// match the selector.
     pub fn allows(&self, node: &Node) -> bool {
         let scheduling = &self.constraints.scheduling;
-        (node.labels.is_empty()
-            || self
-                .selector
-                .iter()
-                .all(|wanted| node.labels.contains(&wanted.value)))
+        let has_label = |label: &Fact<_>| node.labels.contains(&label.value);
+        let matches_selector = node.labels.is_empty() || self.selector.iter().all(has_label);
+        matches_selector
             && node
                 .custom_taints()
                 .all(|taint| scheduling.tolerates(&taint))
@@ -210,16 +208,11 @@ impl Workload {
 
     /// Identifies a Deployment or StatefulSet.
     pub fn key(&self) -> WorkloadKey<'_> {
-        let stateful = self.strategy == Some(WorkloadKind::StatefulSet);
-        (
-            if stateful {
-                Kind::StatefulSet
-            } else {
-                Kind::Deployment
-            },
-            &self.meta.namespace,
-            &self.meta.name,
-        )
+        let kind = match self.strategy {
+            Some(WorkloadKind::StatefulSet) => Kind::StatefulSet,
+            _ => Kind::Deployment,
+        };
+        (kind, &self.meta.namespace, &self.meta.name)
     }
 
     /// Whether a pod is known to come from the current template.

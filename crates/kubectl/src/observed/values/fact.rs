@@ -76,10 +76,7 @@ pub fn lines<T>(fact: &Option<Fact<T>>) -> Lines {
 
 /// Creates a string fact.
 pub fn fact(value: impl Into<String>, line: u32) -> TextFact {
-    Some(Fact {
-        value: value.into(),
-        line,
-    })
+    Some(Fact::new(value.into(), line))
 }
 
 /// The uncertainty of ages that are derived from timestamps, in seconds. The input does not say
@@ -99,7 +96,8 @@ pub struct When {
 }
 
 impl When {
-    pub(crate) fn min_age_secs(seconds: Option<u64>) -> When {
+    /// Creates a time from an age in seconds.
+    pub(crate) fn from_age(seconds: Option<u64>) -> When {
         When {
             min_age_secs: seconds,
             uncertainty: Some(0),
@@ -124,20 +122,18 @@ impl When {
     /// Merges a later observation. An age from a table and a timestamp from a manifest complement
     /// each other.
     pub fn update(&mut self, later: When) {
-        *self = When {
-            at: later.at.or(self.at),
-            ..if later.min_age_secs.is_some() {
-                later
-            } else {
-                *self
-            }
-        };
+        self.at = later.at.or(self.at);
+        if later.min_age_secs.is_some() {
+            self.min_age_secs = later.min_age_secs;
+            self.uncertainty = later.uncertainty;
+        }
     }
 
+    /// Computes the age from the timestamp, unless it is already known.
     pub(crate) fn resolve_age(&mut self, now: Option<i64>, uncertainty: Option<u64>) {
         if let (None, Some(at), Some(now)) = (self.min_age_secs, self.at, now) {
-            (self.min_age_secs, self.uncertainty) =
-                (Some(u64::try_from(now - at).unwrap_or(0)), uncertainty);
+            self.min_age_secs = Some(u64::try_from(now - at).unwrap_or(0));
+            self.uncertainty = uncertainty;
         }
     }
 }

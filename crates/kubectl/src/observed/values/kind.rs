@@ -82,11 +82,8 @@ impl Kind {
 
     /// Formats an object as diagnostics name it: `pod/web-0`, or `pod/?` if the name is unknown.
     pub fn object(self, name: &str) -> String {
-        format!(
-            "{}/{}",
-            self.short_name(),
-            placeholder::name_or(placeholder::observed_name(name), "?")
-        )
+        let name = placeholder::name_or(placeholder::observed_name(name), "?");
+        format!("{}/{name}", self.short_name())
     }
 
     /// Returns the name of the kind for use in kubectl commands.

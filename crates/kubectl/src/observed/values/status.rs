@@ -225,16 +225,11 @@ impl From<&str> for NodeStatus {
 
 impl fmt::Display for NodeStatus {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(
-            f,
-            "{}{}",
-            self.readiness,
-            if self.cordoned {
-                ",SchedulingDisabled"
-            } else {
-                ""
-            }
-        )
+        write!(f, "{}", self.readiness)?;
+        if self.cordoned {
+            f.write_str(",SchedulingDisabled")?;
+        }
+        Ok(())
     }
 }
 

@@ -146,6 +146,7 @@ pub(crate) fn unmodeled_fields(kind: Kind, object: &Node<'_>) -> Vec<String> {
     fields
 }
 
+/// Returns the nodes at a dotted path, following every item of the lists along it.
 fn descend<'n, 't>(object: &'n Node<'t>, path: &str) -> Vec<&'n Node<'t>> {
     path.split('.').fold(vec![object], |nodes, key| {
         nodes
@@ -165,6 +166,7 @@ fn items<'n, 't>(node: &'n Node<'t>) -> &'n [Node<'t>] {
     }
 }
 
+/// Whether the keys of a [`Rule`] allow `key` to have `value`.
 fn is_allowed(allowed: &str, key: &str, value: &Node<'_>) -> bool {
     let accepts = |entry: &str, item: &Node<'_>| match entry.strip_prefix(key) {
         Some("") => true,

@@ -15,7 +15,8 @@ impl Constraints {
         let Some(spec) = pod.at(&["spec"]) else {
             return Constraints::default();
         };
-        let (resources, volumes) = (PodResources::read(spec), spec.list_at(&["volumes"]));
+        let resources = PodResources::read(spec);
+        let volumes = spec.list_at(&["volumes"]);
         let mut unmodeled = allowlist::unmodeled_fields(Kind::Pod, pod);
         let labels = labels(pod.at(&["metadata", "labels"]))
             .into_iter()
@@ -26,13 +27,14 @@ impl Constraints {
             labels,
             unmodeled: &mut unmodeled,
         };
+        let scheduling = Scheduling {
+            requests: resources.node_requests(),
+            ..reader.read(spec)
+        };
+
         Constraints {
             from_manifest: true,
-            scheduling: Scheduling {
-                requests: resources.node_requests(),
-                ..reader.read(spec)
-            }
-            .into(),
+            scheduling: scheduling.into(),
             resources,
             priority: spec.parsed_at(&["priority"]).unwrap_or(0),
             priority_class: spec.text_at(&["priorityClassName"]).map(Into::into),
@@ -61,19 +63,19 @@ impl Constraints {
     }
 }
 
+/// Whether `volume` is a `hostPath` that must already exist, or that a container can write to.
 fn depends_on_host_path(spec: &Node<'_>, volume: &Node<'_>) -> bool {
     let Some(host_path) = volume.at(&["hostPath"]) else {
         return false;
     };
-    let containers = ["initContainers", "containers"]
-        .into_iter()
-        .flat_map(|key| spec.list_at(&[key]));
-    let mut mounts = containers.flat_map(|container| container.list_at(&["volumeMounts"]));
-    host_path
+    let must_exist = host_path
         .text_at(&["type"])
-        .is_some_and(|kind| !kind.ends_with("OrCreate"))
-        || mounts.any(|mount| {
-            mount.text_at(&["name"]) == volume.text_at(&["name"])
-                && mount.bool_at(&["readOnly"]) != Some(true)
-        })
+        .is_some_and(|path_type| !path_type.ends_with("OrCreate"));
+    let is_writable = ["initContainers", "containers"]
+        .into_iter()
+        .flat_map(|key| spec.list_at(&[key]))
+        .flat_map(|container| container.list_at(&["volumeMounts"]))
+        .filter(|mount| mount.text_at(&["name"]) == volume.text_at(&["name"]))
+        .any(|mount| mount.bool_at(&["readOnly"]) != Some(true));
+    must_exist || is_writable
 }

@@ -13,17 +13,16 @@ impl JobPolicy {
     pub(super) fn read(job: &Node<'_>) -> JobPolicy {
         let count = |key| job.parsed_at(&["status", key]).unwrap_or(0_u32);
         // A work queue Job creates no more pods once one has succeeded.
-        let finishing = job.at(&["spec", "completions"]).is_none() && count("succeeded") > 0;
-        let limit = job.parsed_at(&["spec", "backoffLimit"]).unwrap_or(6_u32);
+        let is_finishing = job.at(&["spec", "completions"]).is_none() && count("succeeded") > 0;
         // A failure policy may ignore evictions. It is not modeled, so the verdict is "cannot
         // tell".
         let limit = if job.at(&["spec", "podFailurePolicy"]).is_some() {
             u32::MAX
         } else {
-            limit
+            job.parsed_at(&["spec", "backoffLimit"]).unwrap_or(6)
         };
         JobPolicy {
-            retries_left: if finishing {
+            retries_left: if is_finishing {
                 0
             } else {
                 limit.saturating_sub(count("failed"))
@@ -40,13 +39,13 @@ impl DisruptionBudget {
         let mut conditions = node.list_at(&["status", "conditions"]).iter();
         let sync_failed = conditions.any(|item| item.text_at(&["reason"]) == Some("SyncFailed"));
         let desired = node.parsed_at(&["status", "desiredHealthy"]);
-        let current = desired.is_some()
+        let is_current = desired.is_some()
             && node.text_at(&["status", "observedGeneration"])
                 == node.text_at(&["metadata", "generation"]);
         self.selector = optional_selector(node.at(&["spec", "selector"]));
         self.always_evicts_unhealthy =
             node.text_at(&["spec", "unhealthyPodEvictionPolicy"]) == Some("AlwaysAllow");
-        self.status_outdated = !current && !sync_failed;
+        self.status_outdated = !is_current && !sync_failed;
         self.desired_healthy = desired
             .filter(|_| !sync_failed && node.text_at(&["status", "expectedPods"]) != Some("0"));
     }
@@ -80,24 +79,22 @@ impl ResourceQuota {
 fn quota_amounts(node: Option<&Node<'_>>) -> ResourceList {
     let mut amounts = ResourceList::default();
     for (name, amount) in resource_list(node).iter() {
-        let short = matches!(name, "cpu" | "memory" | "ephemeral-storage")
+        let is_short = matches!(name, "cpu" | "memory" | "ephemeral-storage")
             || name.starts_with("hugepages-");
-        let name = if short {
+        let name = if is_short {
             format!("requests.{name}")
         } else {
             name.into()
         };
-        amounts.set(
-            &name,
-            amounts.get(&name).map_or(amount, |other| other.min(amount)),
-        );
+        let lowest = amounts.get(&name).map_or(amount, |other| other.min(amount));
+        amounts.set(&name, lowest);
     }
     amounts
 }
 
 impl LimitRange {
     pub(super) fn read(&mut self, node: &Node<'_>) {
-        let item = |item: &Node<'_>| {
+        let read_item = |item: &Node<'_>| {
             let [requests, limits, min, max] = ["defaultRequest", "default", "min", "max"]
                 .map(|key| resource_list(item.at(&[key])));
             LimitRangeItem {
@@ -107,6 +104,10 @@ impl LimitRange {
                 max,
             }
         };
-        self.limits = node.list_at(&["spec", "limits"]).iter().map(item).collect();
+        self.limits = node
+            .list_at(&["spec", "limits"])
+            .iter()
+            .map(read_item)
+            .collect();
     }
 }

@@ -11,6 +11,7 @@ use tsunagu_model::place::Name;
 
 const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 const PREFERRED: &str = "preferredDuringSchedulingIgnoredDuringExecution";
+
 /// Resolves selectors against the pod that declares them.
 pub(super) struct SchedulingReader<'a> {
     pub(super) namespace: Option<Name>,
@@ -55,16 +56,17 @@ impl SchedulingReader<'_> {
         }
     }
 
+    /// Reads the required terms of `podAffinity` or `podAntiAffinity`.
     fn affinity_terms(&mut self, spec: &Node<'_>, field: &str) -> Vec<PodAffinityTerm> {
         let read = |term: &Node<'_>| {
             let path = format!("spec.affinity.{field}");
             let mut pods = self.pod_selector(term, &path);
-            if pods
+            let needs_namespace_labels = pods
                 .namespace_selector
                 .iter()
                 .flatten()
-                .any(|requirement| *requirement.key != *NAMESPACE_NAME_LABEL)
-            {
+                .any(|requirement| *requirement.key != *NAMESPACE_NAME_LABEL);
+            if needs_namespace_labels {
                 self.unmodeled.push(format!("{path}.namespaceSelector"));
                 // Namespace labels are unknown. The lenient reading keeps "unsafe" verdicts
                 // certain.
@@ -81,6 +83,7 @@ impl SchedulingReader<'_> {
             .collect()
     }
 
+    /// Reads a topology spread constraint. Returns `None` for one that only affects scoring.
     fn spread(&mut self, node: &Node<'_>) -> Option<SpreadConstraint> {
         if node.text_at(&["whenUnsatisfiable"]) == Some("ScheduleAnyway") {
             return None;
@@ -95,6 +98,7 @@ impl SchedulingReader<'_> {
         })
     }
 
+    /// Reads the pods that a term selects. `path` is the field to report if that is not modeled.
     fn pod_selector(&mut self, term: &Node<'_>, path: &str) -> PodSelector {
         let texts = |key| term.list_at(&[key]).iter().filter_map(Node::text);
         let mut labels = optional_selector(term.at(&["labelSelector"]));
@@ -103,11 +107,11 @@ impl SchedulingReader<'_> {
                 ("matchLabelKeys", Operator::In),
                 ("mismatchLabelKeys", Operator::NotIn),
             ] {
-                let own = self
+                let pod_labels = self
                     .labels
                     .iter()
                     .filter(|label| texts(field).any(|key| *key == *label.key));
-                requirements.extend(own.map(|label| Requirement {
+                requirements.extend(pod_labels.map(|label| Requirement {
                     operator,
                     ..Requirement::from_label(label.clone())
                 }));
@@ -136,11 +140,11 @@ impl SchedulingReader<'_> {
 
 /// Parses a node selector term, treating `matchFields` as labels.
 fn node_term(term: &Node<'_>) -> NodeSelectorTerm {
-    let all = ["matchExpressions", "matchFields"]
+    let expressions = ["matchExpressions", "matchFields"]
         .into_iter()
         .flat_map(|key| term.list_at(&[key]));
     NodeSelectorTerm {
-        expressions: all
+        expressions: expressions
             .filter_map(|expression| requirement(expression, "key"))
             .collect(),
         has_match_fields: false,
@@ -148,10 +152,10 @@ fn node_term(term: &Node<'_>) -> NodeSelectorTerm {
 }
 
 fn toleration(node: &Node<'_>) -> Option<Toleration> {
-    let equal = matches!(node.text_at(&["operator"]), None | Some("Equal"));
+    let matches_value = matches!(node.text_at(&["operator"]), None | Some("Equal"));
     Some(Toleration {
         key: node.text_at(&["key"]).map(Into::into),
-        value: equal.then(|| node.text_at(&["value"]).unwrap_or_default().into()),
+        value: matches_value.then(|| node.text_at(&["value"]).unwrap_or_default().into()),
         effect: match node.text_at(&["effect"]) {
             Some(text) => Some(ObservedEffect::from(text).to_model()?),
             None => None,
@@ -160,6 +164,7 @@ fn toleration(node: &Node<'_>) -> Option<Toleration> {
     })
 }
 
+/// The ports that the pod occupies on its node for as long as it runs.
 fn host_ports(spec: &Node<'_>) -> Vec<HostPort> {
     let field = if spec.bool_at(&["hostNetwork"]) == Some(true) {
         "containerPort"

@@ -25,6 +25,7 @@ pub(super) fn selector(node: &Node<'_>) -> Vec<Requirement> {
         .collect()
 }
 
+/// Parses a mapping of label keys to values.
 pub(super) fn labels(node: Option<&Node<'_>>) -> Vec<Label> {
     let pairs = node.map(Node::pairs).unwrap_or_default();
     pairs

@@ -115,6 +115,7 @@ pub(super) fn has_complete_value(text: &str) -> bool {
     }
 }
 
+/// Whether a Kubernetes object, or a sequence of them, starts in block style.
 fn starts_block(lines: &[Line<'_>]) -> bool {
     let Some((first, rest)) = lines.split_first() else {
         return false;
@@ -162,6 +163,7 @@ fn is_identifying(text: &str) -> bool {
     }
 }
 
+/// Whether a Kubernetes object, or a sequence of them, starts in flow style.
 fn starts_flow(lines: &[Line<'_>]) -> bool {
     lines
         .split_first()
@@ -176,13 +178,14 @@ fn is_flow_object(first: &str, rest: &[Line<'_>]) -> bool {
     }
     let is_bracket = |c| matches!(c, '{' | '[' | ' ');
     let starts_with_known_key = |text: &str| {
-        let text = text
-            .trim_start_matches(is_bracket)
-            .trim_start_matches(['"', '\'']);
+        let text = text.trim_start_matches(is_bracket);
+        let explicit_key = text.strip_prefix("? ").map(content);
+        let text = explicit_key.unwrap_or(text).trim_start_matches(['"', '\'']);
         ["apiVersion", "kind", "items", "metadata"]
             .into_iter()
             .filter_map(|key| text.strip_prefix(key))
-            .any(|rest| rest.trim_start_matches(['"', '\'', ' ']).starts_with(':'))
+            .map(|rest| rest.trim_start_matches(['"', '\'', ' ']))
+            .any(|rest| rest.starts_with(':') || (explicit_key.is_some() && rest.is_empty()))
     };
     // A structured log line is a whole object on one line, and may mention a kind as well.
     if first.ends_with(['}', ']']) {
@@ -240,7 +243,8 @@ fn block_length(lines: &[Line<'_>]) -> usize {
             }
             !is_sequence
         } else {
-            text.starts_with("? ") || text.starts_with(": ")
+            // An explicit key or its value.
+            matches!(text.split(' ').next(), Some("?" | ":"))
         };
         if !belongs {
             break;

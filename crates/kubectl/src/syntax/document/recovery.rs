@@ -26,10 +26,8 @@ pub(super) fn undo_edits(lines: &[Line<'_>], style: Style) -> (String, Vec<u32>)
             changed.push(line.number);
             text.push_str(&line.text);
         } else {
-            text.extend(std::iter::repeat_n(
-                '\n',
-                std::mem::take(&mut pending_breaks),
-            ));
+            text.extend(std::iter::repeat_n('\n', pending_breaks));
+            pending_breaks = 0;
             text.push_str(&line.text);
         }
         pending_breaks += 1;
@@ -153,6 +151,7 @@ impl<'t> Salvager<'_, 't> {
         Value::List(split(inner).map(item).collect())
     }
 
+    /// Salvages one `- item` and the rows below it.
     fn block_item(&mut self, rows: &[Row<'t>], depth: usize) -> Option<Node<'t>> {
         let first = rows[0];
         if !is_item(first.text) {
@@ -167,22 +166,20 @@ impl<'t> Salvager<'_, 't> {
             return items.pop();
         }
         let text = first.text[1..].trim_start();
-        let dash = first.text.len() - text.len();
-        let content = Row {
-            indent: first.indent + dash,
-            offset: first.offset + dash,
-            text,
-            ..first
-        };
-        let rows = Vec::from_iter(
-            (!is_blank(text))
-                .then_some(content)
-                .into_iter()
-                .chain(rows[1..].iter().copied()),
-        );
+        let dash_width = first.text.len() - text.len();
+        let mut content = Vec::new();
+        if !is_blank(text) {
+            content.push(Row {
+                indent: first.indent + dash_width,
+                offset: first.offset + dash_width,
+                text,
+                ..first
+            });
+        }
+        content.extend(&rows[1..]);
         Some(Node::new(
             first.number,
-            self.block_collection(&rows, depth + 1),
+            self.block_collection(&content, depth + 1),
         ))
     }
 
@@ -217,6 +214,7 @@ impl<'t> Salvager<'_, 't> {
         Vec::from_iter(value.map(|(key, value)| (key.into(), Node::new(first.number, value))))
     }
 
+    /// Returns the node in `rows` if they are well-formed.
     fn parse(&mut self, rows: &[Row<'t>]) -> Option<Node<'t>> {
         let parsed = self.loader.parse(self.source(rows), rows[0].number);
         if parsed.error_line.is_some() {

@@ -120,6 +120,8 @@ fn documents_are_found_between_other_output() {
         "- kind: Pod\n  metadata:\n    name: a",
         "- data: 1\n  kind: Pod\n  metadata:\n    name: a",
         "- {kind: Pod, metadata: {name: a}}",
+        "kind: Pod\n? metadata\n:\n  name: a",
+        "!!map {\n  ? !!str \"kind\"\n  : !!str \"Pod\",\n  metadata: {name: a},\n}",
         "- {\n    \"kind\": \"Pod\",\n    \"metadata\": {\"name\": \"a\"}\n  }",
         "--- {kind: Pod, note: it's, metadata: {name: a}}",
         "{ # it's a pod\n  kind: Pod,\n  metadata: {name: a},\n}",

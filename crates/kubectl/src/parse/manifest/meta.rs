@@ -1,0 +1,66 @@
+//! Reads object metadata and owner references.
+
+use super::{strings, text_fact, timestamp};
+use crate::observed::{Fact, Kind, Meta, Owner, TextFact, When};
+use crate::syntax::time::parse_timestamp;
+use crate::syntax::tree::Node;
+
+pub(super) fn read_meta(object: &Node<'_>, meta: &mut Meta) {
+    if let Some(created_at) = timestamp(object, &["metadata", "creationTimestamp"]) {
+        meta.creation_timestamp.update(When::at(Some(created_at)));
+        meta.has_manifest = true;
+    }
+    meta.deleted = deletion_request(object);
+    meta.finalizers = object
+        .at(&["metadata", "finalizers"])
+        .map(|field| Fact::new(strings(field, &[]), field.line));
+}
+
+/// When the deletion was requested. `deletionTimestamp` is the end of the grace period.
+fn deletion_request(object: &Node<'_>) -> Option<Fact<When>> {
+    let field = object.at(&["metadata", "deletionTimestamp"])?;
+    let grace_period = object
+        .parsed_at(&["metadata", "deletionGracePeriodSeconds"])
+        .unwrap_or(0_u32);
+    let requested_at = parse_timestamp(field.text()?)? - i64::from(grace_period);
+    Some(Fact::new(When::at(Some(requested_at)), field.line))
+}
+
+pub(super) fn annotation(object: &Node<'_>, key: &str) -> TextFact {
+    text_fact(object, &["metadata", "annotations", key])
+}
+
+pub(super) fn owner_references<'n, 't>(object: &'n Node<'t>) -> &'n [Node<'t>] {
+    object.list_at(&["metadata", "ownerReferences"])
+}
+
+/// Returns the owner with `controller: true`. A reference without a `uid` was trimmed, and may have
+/// lost that field too.
+pub(super) fn controller(object: &Node<'_>) -> Option<Fact<Owner>> {
+    owner_references(object)
+        .iter()
+        .find(|owner| {
+            let is_trimmed = owner.at(&["uid"]).is_none();
+            owner.bool_at(&["controller"]).unwrap_or(is_trimmed)
+        })
+        .and_then(parse_owner)
+}
+
+/// Parses an entry of `metadata.ownerReferences`.
+pub(super) fn parse_owner(reference: &Node<'_>) -> Option<Fact<Owner>> {
+    let owner = Owner::new(built_in_kind(reference), reference.text_at(&["name"])?);
+    Some(Fact::new(owner, reference.line))
+}
+
+/// Returns the kind of an object or reference, or `Other` for a custom resource, which may reuse a
+/// name such as `Node` or `StatefulSet`.
+pub(super) fn built_in_kind(node: &Node<'_>) -> Kind {
+    let is_custom = node
+        .text_at(&["apiVersion"])
+        .and_then(|version| version.split_once('/'))
+        .is_some_and(|(group, _)| group.contains('.') && !group.ends_with(".k8s.io"));
+    match node.text_at(&["kind"]) {
+        Some(kind) if !is_custom => Kind::from_name(kind),
+        _ => Kind::Other,
+    }
+}

@@ -1,0 +1,63 @@
+//! Reads Nodes and CSINodes.
+
+use super::meta::read_meta;
+use super::resources::resource_list;
+use super::{condition, string_pairs, text_fact, timestamp};
+use crate::observed::{self, Fact, NodeStatus, NodeTaint, When};
+use crate::syntax::tree::Node;
+use tsunagu_model::cluster::ResourceList;
+
+/// The kubelet's default `maxPods`, which is assumed if `status.allocatable` was trimmed.
+const DEFAULT_MAX_PODS: u64 = 110;
+
+pub(super) fn read_node(manifest: &Node<'_>, node: &mut observed::Node) {
+    read_meta(manifest, &mut node.meta);
+    node.labels = string_pairs(manifest, &["metadata", "labels"])
+        .map(|label| label.value)
+        .collect();
+    let taints = manifest.list_at(&["spec", "taints"]);
+    node.taints = Some(taints.iter().filter_map(parse_taint).collect());
+
+    let cordoned = manifest.bool_at(&["spec", "unschedulable"]) == Some(true);
+    let ready = condition(manifest, "Ready");
+    node.status = ready.map(|ready| {
+        let is_ready = ready.text_at(&["status"]) == Some("True");
+        Fact::new(NodeStatus::new(is_ready, cordoned), ready.line)
+    });
+    node.last_transition =
+        When::at(ready.and_then(|ready| timestamp(ready, &["lastTransitionTime"])));
+
+    node.allocatable = manifest.at(&["status", "allocatable"]).map(|list| {
+        let defaults = ResourceList::from_iter([("pods", DEFAULT_MAX_PODS * ResourceList::UNIT)]);
+        let mut allocatable = resource_list(Some(list));
+        allocatable.default_to(&defaults);
+        allocatable
+    });
+    node.volumes_in_use = manifest.at(&["status"]).map(|status| {
+        let volumes = status.list_at(&["volumesInUse"]).iter();
+        volumes
+            .filter_map(|volume| text_fact(volume, &[]))
+            .collect()
+    });
+}
+
+fn parse_taint(node: &Node<'_>) -> Option<Fact<NodeTaint>> {
+    let taint = NodeTaint {
+        key: node.text_at(&["key"])?.into(),
+        value: node.text_at(&["value"]).unwrap_or_default().into(),
+        effect: node.text_at(&["effect"]).unwrap_or_default().into(),
+    };
+    Some(Fact::new(taint, node.line))
+}
+
+/// Reads a CSINode into the node of the same name.
+pub(super) fn read_csi_node(manifest: &Node<'_>, node: &mut observed::Node) {
+    let drivers = manifest
+        .list_at(&["spec", "drivers"])
+        .iter()
+        .filter_map(|driver| {
+            let name = driver.text_at(&["name"])?.to_owned();
+            Some((name, driver.parsed_at(&["allocatable", "count"])))
+        });
+    node.drivers = Some(Fact::new(drivers.collect(), manifest.line));
+}

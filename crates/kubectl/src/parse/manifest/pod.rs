@@ -1,0 +1,133 @@
+//! Reads pods and pod templates.
+
+use super::meta::{controller, read_meta};
+use super::storage::read_claim;
+use super::{condition, string_pairs, text_fact, timestamp};
+use crate::observed::{
+    Claim, Constraints, Fact, Observation, Pod, PodStatus, TextFact, When, fact, parsed,
+};
+use crate::syntax::tree::Node;
+use tsunagu_model::cluster::Label;
+
+/// Reads the metadata and spec. `extra_label` is one that a controller adds to its template's.
+pub(super) fn read_spec(node: &Node<'_>, pod: &mut Pod, extra_label: Option<Label>) {
+    read_meta(node, &mut pod.meta);
+    let spec = node.at(&["spec"]);
+    pod.owner = match controller(node) {
+        Some(owner) => Some(Fact::new(Some(owner.value), owner.line)),
+        // If the input has both the metadata and the spec, it would also show an owner.
+        None => spec.map(|_| Fact::new(None, node.line)),
+    };
+
+    pod.constraints = Constraints::read(node, pod.meta.namespace_or_default(), extra_label);
+    pod.node =
+        text_fact(node, &["spec", "nodeName"]).or_else(|| fact("", spec.unwrap_or(node).line));
+    pod.selector = string_pairs(node, &["spec", "nodeSelector"]).collect();
+    pod.scheduler = text_fact(node, &["spec", "schedulerName"]);
+    pod.gates = node.at(&["spec", "schedulingGates"]).map(|gates| {
+        let names = gates
+            .list()
+            .iter()
+            .filter_map(|gate| gate.text_at(&["name"]));
+        Fact::new(names.map(Into::into).collect(), gates.line)
+    });
+    read_volumes(node.list_at(&["spec", "volumes"]), pod);
+}
+
+/// Reads the PVCs that `spec.volumes` refers to or creates.
+fn read_volumes(volumes: &[Node<'_>], pod: &mut Pod) {
+    let claims = pod.claims.insert(Vec::new());
+    pod.ephemeral.clear();
+    pod.ephemeral_templates.clear();
+    for volume in volumes {
+        claims.extend(text_fact(volume, &["persistentVolumeClaim", "claimName"]));
+        let Some(ephemeral) = volume.at(&["ephemeral"]) else {
+            continue;
+        };
+        if let Some(volume_name) = volume.text_at(&["name"]) {
+            // The PVC of a generic ephemeral volume is named after the pod and the volume.
+            let name = format!("{}-{volume_name}", pod.meta.name);
+            pod.ephemeral.push(name.clone());
+            claims.push(Fact::new(name, ephemeral.line));
+        }
+        if let Some(template) = ephemeral.at(&["volumeClaimTemplate"]) {
+            read_claim(template, pod.ephemeral_templates.push_mut(Claim::default()));
+        }
+    }
+}
+
+/// The statuses of the init containers, followed by those of the regular containers.
+pub(super) fn container_statuses<'n, 't>(pod: &'n Node<'t>) -> impl Iterator<Item = &'n Node<'t>> {
+    ["initContainerStatuses", "containerStatuses"]
+        .into_iter()
+        .flat_map(|key| pod.list_at(&["status", key]))
+}
+
+/// Reads `status`. The metadata must have been read already.
+pub(super) fn read_status(node: &Node<'_>, pod: &mut Pod) {
+    let has_status = node.at(&["status"]).is_some();
+    if has_status {
+        read_conditions(node, pod);
+    }
+    pod.nominated = text_fact(node, &["status", "nominatedNodeName"]);
+
+    let containers = node.list_at(&["status", "containerStatuses"]);
+    let is_ready = |container: &Node<'_>| container.bool_at(&["ready"]) == Some(true);
+    pod.ready = containers
+        .first()
+        .map(|first| Fact::new(containers.iter().all(is_ready), first.line));
+    let is_running =
+        container_statuses(node).any(|container| container.at(&["state", "running"]).is_some());
+    pod.running = has_status.then_some(is_running);
+    pod.finished_at = container_statuses(node)
+        .filter_map(|container| timestamp(container, &["state", "terminated", "finishedAt"]))
+        .max()
+        .filter(|_| !is_running)
+        .map(|finished_at| When::at(Some(finished_at)));
+
+    let phase = parsed(text_fact(node, &["status", "phase"]));
+    pod.phase_running = phase.is(PodStatus::Running);
+    pod.terminal = phase
+        .value()
+        .map(|phase| matches!(phase, PodStatus::Succeeded | PodStatus::Failed));
+    // Computes the STATUS column as kubectl does, except that kubectl hides the deletion of a pod
+    // that has terminated.
+    pod.status = if let Some(deleted) = &pod.meta.deleted {
+        Some(Fact::new(PodStatus::Terminating, deleted.line))
+    } else if let Some((reason, message)) = container_statuses(node).find_map(stop_reason) {
+        pod.message = message.or(pod.message.take());
+        Some(reason)
+    } else if phase.is(PodStatus::Succeeded) {
+        Some(Fact::new(PodStatus::Completed, node.line))
+    } else {
+        parsed(text_fact(node, &["status", "reason"])).or(phase)
+    };
+}
+
+fn read_conditions(node: &Node<'_>, pod: &mut Pod) {
+    let condition_with_status = |condition_type, status| {
+        condition(node, condition_type)
+            .filter(|condition| condition.text_at(&["status"]) == Some(status))
+    };
+    pod.seen_by_scheduler = Some(condition(node, "PodScheduled").is_some());
+    pod.message = condition_with_status("PodScheduled", "False")
+        .and_then(|condition| text_fact(condition, &["message"]));
+    let containers_ready = condition_with_status("ContainersReady", "True").is_some();
+    pod.node_unreachable = condition_with_status("Ready", "False")
+        .filter(|_| containers_ready)
+        .map(|ready| Fact::new(true, ready.line));
+}
+
+/// The reason and message of a container that is waiting or has failed. One that has completed, as
+/// init containers do, says nothing about the pod's status.
+fn stop_reason(container: &Node<'_>) -> Option<(Fact<PodStatus>, TextFact)> {
+    let failed = container
+        .at(&["state", "terminated"])
+        .filter(|state| state.text_at(&["reason"]) != Some("Completed"));
+    let state = container.at(&["state", "waiting"]).or(failed)?;
+    let reason = Fact::new(state.text_at(&["reason"])?.into(), state.line);
+    let message = state
+        .text_at(&["message"])
+        .and_then(|message| fact(message, state.line));
+    Some((reason, message))
+}

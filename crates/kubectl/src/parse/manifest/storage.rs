@@ -1,0 +1,150 @@
+//! Reads PVCs, PVs, StorageClasses and VolumeAttachments.
+
+use super::allowlist::unmodeled_fields;
+use super::meta::{annotation, built_in_kind, owner_references, parse_owner, read_meta};
+use super::selector::{labels, selector, terms};
+use super::{strings, text_fact};
+use crate::observed::{
+    AccessModeList, Attachment, Claim, ClaimStatus, Fact, Kind, Parsed, StorageClass, TextFact,
+    Volume, VolumeStatus, fact, non_empty, parsed,
+};
+use crate::syntax::tree::Node;
+use tsunagu_model::volume::VolumeBindingMode;
+
+/// Reads a PVC or a PVC template.
+pub(super) fn read_claim(node: &Node<'_>, claim: &mut Claim) {
+    read_meta(node, &mut claim.meta);
+    claim.meta.unmodeled = unmodeled_fields(Kind::Pvc, node);
+    // A PVC is garbage-collected only once all its owners are gone. Only pods and Jobs are deleted
+    // as a side effect.
+    let owners = owner_references(node);
+    let long_lived = owners
+        .iter()
+        .find(|owner| !matches!(built_in_kind(owner), Kind::Pod | Kind::Job));
+    claim.owner = long_lived.or(owners.first()).and_then(parse_owner);
+    claim.selected_node = annotation(node, "volume.kubernetes.io/selected-node");
+    claim.provisioner = annotation(node, "volume.kubernetes.io/storage-provisioner")
+        .or_else(|| annotation(node, "volume.beta.kubernetes.io/storage-provisioner"));
+
+    let spec_line = node.at(&["spec"]).unwrap_or(node).line;
+    claim.volume = text_fact(node, &["spec", "volumeName"]).or_else(|| fact("", spec_line));
+    claim.request = parsed(text_fact(
+        node,
+        &["spec", "resources", "requests", "storage"],
+    ));
+    claim.modes = access_modes(node);
+    claim.class = text_fact(node, &["spec", "storageClassName"])
+        .or_else(|| annotation(node, "volume.beta.kubernetes.io/storage-class"))
+        .or_else(|| fact("", spec_line));
+    claim.classless =
+        node.at(&["spec", "storageClassName"]).is_some() && non_empty(&claim.class).is_none();
+    claim.volume_mode = parsed(text_fact(node, &["spec", "volumeMode"]));
+    let requirements = node.at(&["spec", "selector"]).map(selector);
+    claim.selector = Some(Fact::new(requirements.unwrap_or_default(), spec_line));
+
+    claim.status = match &claim.meta.deleted {
+        Some(deleted) => Some(Fact::new(ClaimStatus::Terminating, deleted.line)),
+        None => parsed(text_fact(node, &["status", "phase"])),
+    };
+    claim.capacity = parsed(text_fact(node, &["status", "capacity", "storage"]));
+    claim.conditions = node
+        .list_at(&["status", "conditions"])
+        .iter()
+        .filter(|condition| condition.text_at(&["status"]) != Some("False"))
+        .filter_map(format_condition)
+        .collect();
+}
+
+/// Formats a condition as `type: message`.
+fn format_condition(condition: &Node<'_>) -> TextFact {
+    let condition_type = condition.text_at(&["type"])?;
+    let message = condition.text_at(&["message"]).unwrap_or_default();
+    fact(format!("{condition_type}: {message}"), condition.line)
+}
+
+pub(super) fn read_volume(node: &Node<'_>, volume: &mut Volume) {
+    read_meta(node, &mut volume.meta);
+    volume.labels = labels(node.at(&["metadata", "labels"]));
+    volume.provisioned = Some(annotation(node, "pv.kubernetes.io/provisioned-by").is_some());
+
+    volume.claim = node.at(&["spec", "claimRef"]).and_then(|reference| {
+        let namespace = reference.text_at(&["namespace"]).unwrap_or_default();
+        let name = reference.text_at(&["name"])?;
+        fact(format!("{namespace}/{name}"), reference.line)
+    });
+    volume.class = text_fact(node, &["spec", "storageClassName"]).or_else(|| fact("", node.line));
+    volume.capacity = parsed(text_fact(node, &["spec", "capacity", "storage"]));
+    volume.modes = access_modes(node);
+    volume.reclaim = parsed(text_fact(node, &["spec", "persistentVolumeReclaimPolicy"]));
+    volume.volume_mode = parsed(text_fact(node, &["spec", "volumeMode"]));
+    volume.driver = text_fact(node, &["spec", "csi", "driver"]);
+    volume.handle = text_fact(node, &["spec", "csi", "volumeHandle"]);
+    let affinity = node.at(&["spec", "nodeAffinity", "required", "nodeSelectorTerms"]);
+    volume.affinity = affinity.map(terms);
+    volume.topology =
+        affinity.map(|terms| Fact::new(topology(terms.list(), "matchExpressions"), terms.line));
+
+    volume.status = match &volume.meta.deleted {
+        Some(deleted) => Some(Fact::new(VolumeStatus::Terminating, deleted.line)),
+        None => parsed(text_fact(node, &["status", "phase"])),
+    };
+}
+
+pub(super) fn read_class(node: &Node<'_>, class: &mut StorageClass) {
+    read_meta(node, &mut class.meta);
+    let is_set = |key| node.text_at(&["metadata", "annotations", key]) == Some("true");
+    class.default = Some(
+        is_set("storageclass.kubernetes.io/is-default-class")
+            || is_set("storageclass.beta.kubernetes.io/is-default-class"),
+    );
+
+    class.provisioner = text_fact(node, &["provisioner"]);
+    let default_binding = Fact::new(Parsed::Known(VolumeBindingMode::Immediate), node.line);
+    class.binding = parsed(text_fact(node, &["volumeBindingMode"])).or(Some(default_binding));
+    class.reclaim = parsed(text_fact(node, &["reclaimPolicy"]));
+    class.allow_expansion = Some(node.bool_at(&["allowVolumeExpansion"]) == Some(true));
+
+    let terms = node.list_at(&["allowedTopologies"]);
+    let allowed = topology(terms, "matchLabelExpressions");
+    class.topology = (!allowed.is_empty()).then_some(Fact::new(allowed, node.line));
+    // The topology entries are alternatives, so they cannot express a term that needs several
+    // labels at once.
+    if terms
+        .iter()
+        .any(|term| term.list_at(&["matchLabelExpressions"]).len() > 1)
+    {
+        class.meta.unmodeled.push("allowedTopologies".into());
+    }
+}
+
+pub(super) fn read_attachment(node: &Node<'_>, attachment: &mut Attachment) {
+    read_meta(node, &mut attachment.meta);
+    attachment.driver = text_fact(node, &["spec", "attacher"]);
+    attachment.node = text_fact(node, &["spec", "nodeName"]);
+    attachment.volume = text_fact(node, &["spec", "source", "persistentVolumeName"]);
+    attachment.attached = node
+        .at(&["status", "attached"])
+        .map(|field| Fact::new(field.bool() == Some(true), field.line));
+    attachment.attach_error = text_fact(node, &["status", "attachError", "message"]);
+    attachment.detach_error = text_fact(node, &["status", "detachError", "message"]);
+}
+
+fn access_modes(node: &Node<'_>) -> Option<Fact<AccessModeList>> {
+    let field = node.at(&["spec", "accessModes"])?;
+    let modes = AccessModeList::parse(field.list().iter().filter_map(Node::text));
+    Some(Fact::new(modes, field.line))
+}
+
+/// Collects the expressions in the `field` of each term that have the form `{key, values}` or
+/// `{key, operator: In, values}`.
+fn topology(terms: &[Node<'_>], field: &str) -> Vec<(String, Vec<String>)> {
+    terms
+        .iter()
+        .flat_map(|term| term.list_at(&[field]))
+        .filter(|expression| matches!(expression.text_at(&["operator"]), None | Some("In")))
+        .filter_map(|expression| {
+            let key = expression.text_at(&["key"])?;
+            Some((key.into(), strings(expression, &["values"])))
+        })
+        .collect()
+}

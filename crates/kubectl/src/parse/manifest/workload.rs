@@ -1,0 +1,131 @@
+//! Reads Deployments, StatefulSets, ReplicaSets, DaemonSets and Jobs.
+
+use super::allowlist::unmodeled_fields;
+use super::meta::{annotation, owner_references, parse_owner, read_meta};
+use super::storage::read_claim;
+use super::{pod, text_fact};
+use crate::observed::{Claim, Fact, JobPolicy, Kind, REVISION_LABEL, Workload, parsed};
+use crate::syntax::tree::Node;
+use tsunagu_model::cluster::{Label, StatefulSetPolicy, WorkloadKind};
+
+pub(super) fn read_workload(node: &Node<'_>, kind: Kind, workload: &mut Workload) {
+    read_meta(node, &mut workload.meta);
+    workload.owner = owner_references(node).first().and_then(parse_owner);
+    workload.revision = annotation(node, "deployment.kubernetes.io/revision")
+        .and_then(|revision| revision.value.parse().ok());
+    let retention = |key| text_fact(node, &["spec", "persistentVolumeClaimRetentionPolicy", key]);
+    workload.when_scaled = parsed(retention("whenScaled"));
+    workload.when_deleted = parsed(retention("whenDeleted"));
+    // Without a template, the manifest is truncated and unreliable.
+    let Some(template) = node.at(&["spec", "template"]) else {
+        return;
+    };
+
+    let replicas = node.parsed_at(&["spec", "replicas"]).unwrap_or(1);
+    workload.replicas = replicas;
+    workload.strategy = Some(strategy(node, kind, replicas));
+    workload.lacks_pods = lacks_pods(node, kind, replicas);
+    // The API server omits `readyReplicas` when it is zero.
+    let ready_replicas = node.parsed_at(&["status", "readyReplicas"]).unwrap_or(0);
+    workload.ready_replicas = node
+        .at(&["status", "replicas"])
+        .map(|field| Fact::new(ready_replicas, field.line));
+
+    workload.template.meta = workload.meta.clone();
+    read_replacement_policy(node, kind, workload);
+    let revision_label = workload
+        .update_revision
+        .as_ref()
+        .map(|hash| Label::new(REVISION_LABEL, hash));
+    pod::read_spec(template, &mut workload.template, revision_label);
+    workload.claim_templates = node
+        .list_at(&["spec", "volumeClaimTemplates"])
+        .iter()
+        .filter_map(|template| claim_template(template, &workload.meta.namespace))
+        .collect();
+}
+
+/// Returns the update strategy, with percentages resolved against `replicas`.
+fn strategy(node: &Node<'_>, kind: Kind, replicas: u32) -> WorkloadKind {
+    if kind == Kind::StatefulSet {
+        return WorkloadKind::StatefulSet;
+    }
+    if node.text_at(&["spec", "strategy", "type"]) == Some("Recreate") {
+        return WorkloadKind::Recreate;
+    }
+    let hundredths_of_a_pod = |key| {
+        let text = node
+            .text_at(&["spec", "strategy", "rollingUpdate", key])
+            .unwrap_or("25%");
+        let (number, scale) = match text.strip_suffix('%') {
+            Some(percent) => (percent, replicas),
+            None => (text, 100),
+        };
+        number.parse().unwrap_or(0_u32).saturating_mul(scale)
+    };
+    // `maxSurge` is rounded up and `maxUnavailable` down, but they cannot both be zero.
+    let max_surge = hundredths_of_a_pod("maxSurge").div_ceil(100);
+    let max_unavailable = hundredths_of_a_pod("maxUnavailable") / 100;
+    WorkloadKind::RollingUpdate {
+        max_surge,
+        max_unavailable: max_unavailable.max(u32::from(max_surge == 0)),
+    }
+}
+
+/// Whether the status shows fewer pods than desired.
+fn lacks_pods(node: &Node<'_>, kind: Kind, replicas: u32) -> bool {
+    let Some(status) = node.at(&["status"]) else {
+        return false;
+    };
+    let count = |key| status.parsed_at(&[key]).unwrap_or(0_u32);
+    match kind {
+        Kind::DaemonSet => count("currentNumberScheduled") < count("desiredNumberScheduled"),
+        Kind::Job => {
+            // A Job has a true condition once it is suspended, complete or failed.
+            let is_stopped = status
+                .list_at(&["conditions"])
+                .iter()
+                .any(|condition| condition.text_at(&["status"]) == Some("True"));
+            !is_stopped && count("active") < node.parsed_at(&["spec", "parallelism"]).unwrap_or(1)
+        }
+        _ => count("replicas") < replicas,
+    }
+}
+
+/// Reads the fields that decide whether, when and from which template a pod is replaced.
+fn read_replacement_policy(node: &Node<'_>, kind: Kind, workload: &mut Workload) {
+    let partition = node.parsed_at(&["spec", "updateStrategy", "rollingUpdate", "partition"]);
+    workload.stateful = StatefulSetPolicy {
+        parallel: node.text_at(&["spec", "podManagementPolicy"]) == Some("Parallel"),
+        on_delete: node.text_at(&["spec", "updateStrategy", "type"]) == Some("OnDelete"),
+        partition: partition.unwrap_or(0),
+    };
+    workload.current_revision = node.parsed_at(&["status", "currentRevision"]);
+    workload.update_revision = node.parsed_at(&["status", "updateRevision"]);
+    workload.paused = node.bool_at(&["spec", "paused"]) == Some(true);
+    workload.min_ready_seconds = node.parsed_at(&["spec", "minReadySeconds"]).unwrap_or(0);
+    workload.job = (kind == Kind::Job).then(|| JobPolicy::read(node));
+
+    let mut unmodeled = unmodeled_fields(kind, node);
+    // Without a partition, the revision of a recreated pod depends on `status.currentReplicas` at
+    // that instant.
+    if workload.current_revision != workload.update_revision
+        && partition.is_none()
+        && !workload.stateful.on_delete
+    {
+        unmodeled.push("spec.updateStrategy".into());
+    }
+    if workload.meta.deleted.is_some() {
+        unmodeled.push("metadata.deletionTimestamp".into());
+    }
+    workload.meta.unmodeled = unmodeled;
+}
+
+/// Parses an entry of `volumeClaimTemplates`.
+fn claim_template(template: &Node<'_>, namespace: &str) -> Option<Claim> {
+    let mut claim = Claim::default();
+    claim.meta.namespace = namespace.into();
+    claim.meta.name = template.text_at(&["metadata", "name"])?.into();
+    read_claim(template, &mut claim);
+    Some(claim)
+}
