@@ -53,7 +53,7 @@ fn kubectl_outputs(world: &World, history: &[Event]) -> [(&'static str, String);
     let described = pods.chain(claims).collect::<Vec<_>>().join("\n");
     let yaml = format!(
         "{get},csinodes,csidrivers,events -A -o yaml\n{}",
-        kubectl.yaml()
+        kubectl.yaml().unwrap()
     );
     let text = format!(
         "{get} -A -o wide\n{}\n{described}\n{}$\n",

@@ -1,6 +1,6 @@
-//! Renders a simulated cluster as `kubectl` would show it: objects as YAML, `get` tables,
-//! `describe` output, and the events of the last hour. This lets tests compare the parser's results
-//! with the model's own state.
+//! Renders a simulated cluster as `kubectl` would show it: `get` tables, `describe` output, and the
+//! events of the last hour. The lessons display this output, and tests parse it to compare the
+//! diagnosis with the model's own state.
 //!
 //! Fields that are irrelevant to diagnosing a blocked object are omitted.
 
@@ -9,13 +9,14 @@ mod events;
 mod fields;
 mod format;
 mod get;
+#[cfg(feature = "testing")]
 mod yaml;
 
 pub use format::{age, table};
 
 use events::{EventRow, to_event_rows};
-use tsunagu_model::cluster::observed::{ClusterSnapshot, Node, Pod};
-use tsunagu_model::cluster::{EVENT_TTL, Event, World};
+use tsunagu_model::cluster::observed::{ClusterSnapshot, Node, Pod, Volume};
+use tsunagu_model::cluster::{EVENT_TTL, Event, WorkloadKind, World};
 use tsunagu_model::place::Name;
 use tsunagu_model::time::Millis;
 
@@ -24,34 +25,25 @@ use tsunagu_model::time::Millis;
 pub struct Kubectl {
     snapshot: ClusterSnapshot,
     events: Vec<EventRow>,
-    /// The namespace, name and scheduler message of each unschedulable pod.
-    unschedulable: Vec<(Name, Name, String)>,
+    /// The scheduler's message for each unschedulable pod, by namespace and name.
+    #[cfg(feature = "testing")]
+    unschedulable: yaml::SchedulerMessages,
 }
 
 impl Kubectl {
     /// Captures the current state of `world`. `history` is every event that has occurred in it.
     #[must_use]
     pub fn new(world: &World, history: &[Event]) -> Kubectl {
-        let recent = |item: &EventRow| item.at + EVENT_TTL > world.now();
         let events = history
             .iter()
             .flat_map(|event| to_event_rows(world, event))
-            .filter(recent)
+            .filter(|row| row.at + EVENT_TTL > world.now())
             .collect();
-        let pending = world
-            .pods()
-            .filter(|(_, pod)| !pod.removed && !pod.unschedulable.is_empty());
-        let unschedulable = pending.map(|(id, pod)| {
-            (
-                pod.spec.namespace.clone(),
-                pod.name.clone(),
-                events::unschedulable_message(world, id, &pod.unschedulable),
-            )
-        });
         Kubectl {
-            unschedulable: unschedulable.collect(),
             snapshot: world.to_snapshot(),
             events,
+            #[cfg(feature = "testing")]
+            unschedulable: yaml::scheduler_messages(world),
         }
     }
 
@@ -66,41 +58,54 @@ impl Kubectl {
             .filter(|node| node.removed.is_none())
     }
 
-    /// Returns the time of an object's first event, as an approximation of its creation time.
-    fn created_at(&self, kind: &str, namespace: &Name, name: &Name) -> Option<Millis> {
-        let is_for_object = |item: &&EventRow| {
-            item.kind == kind && item.name == name.as_str() && item.namespace == namespace.as_str()
-        };
-        self.events.iter().find(is_for_object).map(|item| item.at)
-    }
-
-    fn driver_of(&self, volume: &Name) -> String {
-        let found = self
-            .snapshot
+    fn volume(&self, name: &Name) -> Option<&Volume> {
+        self.snapshot
             .volumes
             .iter()
-            .find(|item| item.spec.name == *volume);
-        found
-            .map(|item| item.spec.driver.to_string())
-            .unwrap_or_default()
+            .find(|volume| volume.spec.name == *name)
     }
 
-    fn owner(&self, pod: &Pod) -> Option<(&'static str, String)> {
+    /// Returns the CSI driver of a PV, or an empty string if there is no such PV.
+    fn driver_of(&self, volume: &Name) -> &str {
+        self.volume(volume)
+            .map_or("", |volume| volume.spec.driver.as_str())
+    }
+
+    /// Returns the events of an object, oldest first.
+    fn events_of(
+        &self,
+        kind: &str,
+        namespace: &Name,
+        name: &Name,
+    ) -> impl Iterator<Item = &EventRow> {
+        self.events.iter().filter(move |row| {
+            row.kind == kind && row.namespace == namespace.as_str() && row.name == name.as_str()
+        })
+    }
+
+    /// Returns the time of an object's first event, as an approximation of its creation time.
+    fn created_at(&self, kind: &str, namespace: &Name, name: &Name) -> Millis {
+        let first = self.events_of(kind, namespace, name).next();
+        first.map_or(Millis::ZERO, |row| row.at)
+    }
+
+    /// Formats the time that has passed since `time`.
+    fn age_of(&self, time: Millis) -> String {
+        age(self.snapshot.now - time)
+    }
+
+    /// Returns the kind and name of a pod's controller.
+    fn controller(&self, pod: &Pod) -> Option<(&'static str, String)> {
         let owner = pod.owner.as_ref()?;
-        let is_owner = |item: &&tsunagu_model::cluster::observed::Workload| {
-            item.spec.template.name == owner.workload
-                && item.spec.template.namespace == pod.spec.namespace
-        };
-        let stateful = tsunagu_model::cluster::WorkloadKind::StatefulSet;
-        Some(
-            match self.snapshot.workloads.iter().find(is_owner)?.spec.kind == stateful {
-                true => ("StatefulSet", owner.workload.to_string()),
-                // The name of a ReplicaSet includes the hash of its pod template.
-                false => (
-                    "ReplicaSet",
-                    format!("{}-5d7fd556{:02}", owner.workload, owner.revision),
-                ),
-            },
-        )
+        let workload = self.snapshot.workloads.iter().find(|workload| {
+            let template = &workload.spec.template;
+            template.name == owner.workload && template.namespace == pod.spec.namespace
+        })?;
+        if workload.spec.kind == WorkloadKind::StatefulSet {
+            return Some(("StatefulSet", owner.workload.to_string()));
+        }
+        // The name of a ReplicaSet includes the hash of its pod template.
+        let name = format!("{}-5d7fd556{:02}", owner.workload, owner.revision);
+        Some(("ReplicaSet", name))
     }
 }

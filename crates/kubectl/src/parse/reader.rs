@@ -543,18 +543,16 @@ fn infer_namespace(events: &mut [Event]) {
         _ => None,
     });
     let mut namespaces = objects.filter_map(|object| Some(object.split_once('/')?.0));
-    let Some(namespace) = namespaces
-        .next()
-        .filter(|first| namespaces.all(|other| other == *first))
-        .map(String::first_event)
-    else {
+    let Some(namespace) = namespaces.next().map(String::from) else {
         return;
     };
-    for event in events
-        .iter_mut()
-        .filter(|event| event.namespace.is_empty() && !matches!(event.kind, Kind::Pv | Kind::Node))
-    {
-        event.namespace.clone_from(&namespace);
+    if namespaces.any(|other| other != namespace) {
+        return;
+    }
+    for event in events {
+        if event.namespace.is_empty() && !matches!(event.kind, Kind::Pv | Kind::Node) {
+            event.namespace.clone_from(&namespace);
+        }
     }
 }
 

@@ -1,13 +1,17 @@
 //! The output of `kubectl describe`.
 
 use super::Kubectl;
-use super::events::EventRow;
-use super::fields::{GRACE, claim_phase, condition, phase, running, short_modes};
-use super::format::{age, table};
-use std::fmt::Write;
+use super::fields::{
+    CLAIM_KIND, GRACE_PERIOD, POD_KIND, claim_capacity, claim_modes, claim_phase, condition_status,
+    is_running, name_or_empty, pod_phase, resize_condition, volume_mode,
+};
+use super::format::table;
 use tsunagu_model::cluster::PodPhase;
-use tsunagu_model::cluster::observed::{ClaimPhase, Pod};
+use tsunagu_model::cluster::observed::Pod;
 use tsunagu_model::place::Name;
+
+const CLAIM_VOLUME_TYPE: &str =
+    "PersistentVolumeClaim (a reference to a PersistentVolumeClaim in the same namespace)";
 
 impl Kubectl {
     /// Returns the output of `kubectl describe pod`, or `None` if there is no such pod.
@@ -16,68 +20,54 @@ impl Kubectl {
         let pod = self
             .pods()
             .find(|pod| pod.spec.name == *name && pod.spec.namespace == *namespace)?;
-        let node = pod
-            .node
-            .as_ref()
-            .map_or("<none>".to_owned(), |(node, _)| format!("{node}/10.0.0.1"));
+        let node = match &pod.node {
+            Some((node, _)) => format!("{node}/10.0.0.1"),
+            None => "<none>".into(),
+        };
         let status = match pod.deletion_requested_at {
-            Some(since) if self.snapshot.now > since + GRACE => {
-                format!(
-                    "Terminating (lasts {})",
-                    age(self.snapshot.now - since - GRACE)
-                )
+            Some(since) if self.snapshot.now > since + GRACE_PERIOD => {
+                format!("Terminating (lasts {})", self.age_of(since + GRACE_PERIOD))
             }
-            Some(_) => "Terminating".to_owned(),
-            None => phase(pod).to_owned(),
+            Some(_) => "Terminating".into(),
+            None => pod_phase(pod).into(),
         };
-        let mut text = format!(
-            "Name:             {name}\nNamespace:        {namespace}\nPriority:         {}\n",
-            pod.spec.priority
-        );
-        let _ = writeln!(text, "Node:             {node}\nStatus:           {status}");
-        if let Some((kind, owner)) = self.owner(pod) {
-            let _ = writeln!(text, "Controlled By:    {kind}/{owner}");
+
+        let mut lines = vec![
+            format!("Name:             {name}"),
+            format!("Namespace:        {namespace}"),
+            format!("Priority:         {}", pod.spec.priority),
+            format!("Node:             {node}"),
+            format!("Status:           {status}"),
+        ];
+        if let Some((kind, controller)) = self.controller(pod) {
+            lines.push(format!("Controlled By:    {kind}/{controller}"));
         }
-        let state = match (running(pod), pod.phase) {
-            (true, _) => "Running",
-            (_, PodPhase::Succeeded | PodPhase::Failed | PodPhase::Stopped) => "Terminated",
-            _ => "Waiting\n      Reason:       ContainerCreating",
-        };
         if pod.node.is_some() {
-            let ready = if running(pod) { "True" } else { "False" };
-            let _ = writeln!(
-                text,
-                "Containers:\n  main:\n    State:          {state}\n    Ready:          {ready}\n    Restart Count:  0"
-            );
+            lines.extend(container_lines(pod));
         }
-        let condition_status = |is_true: bool| if is_true { "True" } else { "False" };
-        let _ = writeln!(
-            text,
-            "Conditions:\n  Type              Status\n  Ready             {} \n  PodScheduled      {} ",
-            condition_status(pod.ready),
-            condition_status(pod.node.is_some())
-        );
-        text += "Volumes:\n";
+        lines.extend([
+            "Conditions:".into(),
+            "  Type              Status".into(),
+            format!("  Ready             {} ", condition_status(pod.ready)),
+            format!(
+                "  PodScheduled      {} ",
+                condition_status(pod.node.is_some())
+            ),
+            "Volumes:".into(),
+        ]);
         for claim in &pod.spec.claims {
-            let read_only = pod.spec.read_only.contains(claim);
-            let _ = writeln!(
-                text,
-                "  {claim}:\n    Type:       PersistentVolumeClaim (a reference to a PersistentVolumeClaim in the same namespace)\n    ClaimName:  {claim}\n    ReadOnly:   {read_only}"
-            );
+            lines.extend([
+                format!("  {claim}:"),
+                format!("    Type:       {CLAIM_VOLUME_TYPE}"),
+                format!("    ClaimName:  {claim}"),
+                format!("    ReadOnly:   {}", pod.spec.read_only.contains(claim)),
+            ]);
         }
-        let selector: Vec<String> = pod
-            .spec
-            .node_selector
-            .iter()
-            .map(|item| format!("{}={}", item.key, item.value))
-            .collect();
-        let selector = if selector.is_empty() {
-            "<none>".to_owned()
-        } else {
-            selector.join("\n                             ")
-        };
-        let _ = writeln!(text, "Node-Selectors:              {selector}");
-        Some(text + &self.events_of("Pod", namespace, name))
+        let selector = pod.spec.node_selector.iter();
+        let selector = selector.map(|label| format!("{}={}", label.key, label.value));
+        lines.push(list_field("Node-Selectors:              ", selector));
+        lines.extend(self.event_lines(POD_KIND, namespace, name));
+        Some(lines.join("\n") + "\n")
     }
 
     /// Returns the output of `kubectl describe pvc`, or `None` if there is no such PVC.
@@ -87,93 +77,100 @@ impl Kubectl {
             .snapshot
             .claims
             .iter()
-            .find(|item| item.spec.name == *name && item.spec.namespace == *namespace)?;
+            .find(|claim| claim.spec.name == *name && claim.spec.namespace == *namespace)?;
         let spec = &claim.spec;
-        let bound = claim.phase == ClaimPhase::Bound;
-        let volume = spec
-            .volume_name
-            .as_ref()
-            .map(ToString::to_string)
-            .unwrap_or_default();
-        let class = spec
-            .class
-            .as_ref()
-            .map(ToString::to_string)
-            .unwrap_or_default();
-        let size = claim
-            .capacity
-            .as_ref()
-            .filter(|_| bound)
-            .map(ToString::to_string)
-            .unwrap_or_default();
-        let modes = if bound {
-            short_modes(spec.access_modes)
-        } else {
-            String::new()
-        };
         let status = match claim.deletion_timestamp {
-            Some(since) => format!("Terminating (lasts {})", age(self.snapshot.now - since)),
-            None => claim_phase(claim).to_owned(),
+            Some(since) => format!("Terminating (lasts {})", self.age_of(since)),
+            None => claim_phase(claim).into(),
         };
-        let consumers: Vec<String> = self
-            .consumers(namespace, name)
-            .map(|pod| pod.spec.name.to_string())
-            .collect();
-        let consumers = if consumers.is_empty() {
-            "<none>".to_owned()
-        } else {
-            consumers.join("\n               ")
-        };
-        let mode = if spec.block { "Block" } else { "Filesystem" };
-        let text = format!(
-            "Name:          {name}\nNamespace:     {namespace}\nStorageClass:  {class}\nStatus:        {status}\nVolume:        {volume}\n\
-             Labels:        <none>\nFinalizers:    [kubernetes.io/pvc-protection]\nCapacity:      {size}\nAccess Modes:  {modes}\n\
-             VolumeMode:    {mode}\nUsed By:       {consumers}\n"
-        );
-        let conditions = condition(claim).map(|(kind, message)| {
-            format!("Conditions:\n  Type  Status  Message\n  {kind}  True  {message}\n")
-        });
-        Some(
-            text + &conditions.unwrap_or_default()
-                + &self.events_of("PersistentVolumeClaim", namespace, name),
-        )
-    }
+        let capacity = claim_capacity(claim).unwrap_or_default();
+        let consumers = self
+            .pods()
+            .filter(|pod| pod.spec.namespace == *namespace && pod.spec.claims.contains(name))
+            .map(|pod| pod.spec.name.to_string());
 
-    fn consumers<'s>(
-        &'s self,
-        namespace: &'s Name,
-        claim: &'s Name,
-    ) -> impl Iterator<Item = &'s Pod> {
-        self.pods()
-            .filter(move |pod| pod.spec.namespace == *namespace && pod.spec.claims.contains(claim))
-    }
-
-    fn events_of(&self, kind: &str, namespace: &Name, name: &Name) -> String {
-        let is_for_object = |item: &&EventRow| {
-            item.kind == kind && item.name == name.as_str() && item.namespace == namespace.as_str()
-        };
-        let rows: Vec<[String; 5]> = self
-            .events
-            .iter()
-            .filter(is_for_object)
-            .map(|item| {
-                [
-                    item.event_type.into(),
-                    item.reason.into(),
-                    age(self.snapshot.now - item.at),
-                    item.from.clone(),
-                    item.message.clone(),
-                ]
-            })
-            .collect();
-        if rows.is_empty() {
-            return "Events:          <none>\n".to_owned();
+        let mut lines = vec![
+            format!("Name:          {name}"),
+            format!("Namespace:     {namespace}"),
+            format!("StorageClass:  {}", name_or_empty(spec.class.as_ref())),
+            format!("Status:        {status}"),
+            format!(
+                "Volume:        {}",
+                name_or_empty(spec.volume_name.as_ref())
+            ),
+            "Labels:        <none>".into(),
+            "Finalizers:    [kubernetes.io/pvc-protection]".into(),
+            format!("Capacity:      {capacity}"),
+            format!("Access Modes:  {}", claim_modes(claim)),
+            format!("VolumeMode:    {}", volume_mode(spec.block)),
+            list_field("Used By:       ", consumers),
+        ];
+        if let Some((condition_type, message)) = resize_condition(claim) {
+            lines.extend([
+                "Conditions:".into(),
+                "  Type  Status  Message".into(),
+                format!("  {condition_type}  True  {message}"),
+            ]);
         }
-        let line = ["----", "------", "----", "----", "-------"].map(String::from);
-        let rows = [line].into_iter().chain(rows).collect();
-        let lines = table(&["Type", "Reason", "Age", "From", "Message"], rows, "  ");
-        lines.lines().fold("Events:\n".to_owned(), |text, line| {
-            text + "  " + line + "\n"
-        })
+        lines.extend(self.event_lines(CLAIM_KIND, namespace, name));
+        Some(lines.join("\n") + "\n")
     }
+
+    /// Returns the `Events:` section of an object.
+    fn event_lines(&self, kind: &str, namespace: &Name, name: &Name) -> Vec<String> {
+        let mut rows = Vec::new();
+        for event in self.events_of(kind, namespace, name) {
+            rows.push([
+                event.event_type.into(),
+                event.reason.into(),
+                self.age_of(event.at),
+                event.from.clone(),
+                event.message.clone(),
+            ]);
+        }
+        if rows.is_empty() {
+            return vec!["Events:          <none>".into()];
+        }
+        rows.insert(
+            0,
+            ["----", "------", "----", "----", "-------"].map(String::from),
+        );
+
+        let table = table(&["Type", "Reason", "Age", "From", "Message"], rows, "  ");
+        let mut lines = vec!["Events:".into()];
+        lines.extend(table.lines().map(|line| format!("  {line}")));
+        lines
+    }
+}
+
+/// Returns the `Containers:` section of a scheduled pod.
+fn container_lines(pod: &Pod) -> Vec<String> {
+    let state = match pod.phase {
+        PodPhase::Pending => "Waiting",
+        PodPhase::Running => "Running",
+        PodPhase::Succeeded | PodPhase::Failed | PodPhase::Stopped => "Terminated",
+    };
+    let mut lines = vec![
+        "Containers:".into(),
+        "  main:".into(),
+        format!("    State:          {state}"),
+    ];
+    if pod.phase == PodPhase::Pending {
+        lines.push("      Reason:       ContainerCreating".into());
+    }
+    lines.extend([
+        format!("    Ready:          {}", condition_status(is_running(pod))),
+        "    Restart Count:  0".into(),
+    ]);
+    lines
+}
+
+/// Formats a field with one value per line. `label` includes the padding before the first value.
+fn list_field(label: &str, values: impl Iterator<Item = String>) -> String {
+    let values: Vec<String> = values.collect();
+    if values.is_empty() {
+        return format!("{label}<none>");
+    }
+    let line_break = format!("\n{}", " ".repeat(label.len()));
+    format!("{label}{}", values.join(&line_break))
 }

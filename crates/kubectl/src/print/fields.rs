@@ -3,10 +3,29 @@
 use crate::observed::AccessModeList;
 use tsunagu_model::cluster::observed::{Attachment, Claim, ClaimPhase, Pod, Volume};
 use tsunagu_model::cluster::{AccessModes, PodPhase, ResizeCondition, VolumePhase};
+use tsunagu_model::place::Name;
 use tsunagu_model::time::Millis;
 
+pub(super) const POD_KIND: &str = "Pod";
+pub(super) const CLAIM_KIND: &str = "PersistentVolumeClaim";
+pub(super) const VOLUME_KIND: &str = "PersistentVolume";
+
 /// The `terminationGracePeriodSeconds` of every pod.
-pub(super) const GRACE: Millis = Millis::secs(30);
+pub(super) const GRACE_PERIOD: Millis = Millis::secs(30);
+
+/// Returns a name, or an empty string if it is unset.
+pub(super) fn name_or_empty(name: Option<&Name>) -> &str {
+    name.map_or("", Name::as_str)
+}
+
+/// Returns the `status` of a condition.
+pub(super) const fn condition_status(is_true: bool) -> &'static str {
+    if is_true { "True" } else { "False" }
+}
+
+pub(super) const fn volume_mode(is_block: bool) -> &'static str {
+    if is_block { "Block" } else { "Filesystem" }
+}
 
 /// Abbreviates access modes as `kubectl get` does.
 pub(super) fn short_modes(modes: AccessModes) -> String {
@@ -14,12 +33,12 @@ pub(super) fn short_modes(modes: AccessModes) -> String {
 }
 
 /// Returns whether the pod was last reported as running. An unreachable node reports nothing newer.
-pub(super) fn running(pod: &Pod) -> bool {
+pub(super) fn is_running(pod: &Pod) -> bool {
     pod.phase == PodPhase::Running
 }
 
 /// Returns the `status.phase` of a pod.
-pub(super) const fn phase(pod: &Pod) -> &'static str {
+pub(super) const fn pod_phase(pod: &Pod) -> &'static str {
     match pod.phase {
         PodPhase::Pending => "Pending",
         PodPhase::Running | PodPhase::Stopped => "Running",
@@ -29,13 +48,13 @@ pub(super) const fn phase(pod: &Pod) -> &'static str {
 }
 
 /// Returns the STATUS column of a pod.
-pub(super) const fn status(pod: &Pod) -> &'static str {
+pub(super) const fn pod_status(pod: &Pod) -> &'static str {
     match pod.phase {
         _ if pod.deletion_requested_at.is_some() => "Terminating",
         PodPhase::Pending if pod.node.is_some() => "ContainerCreating",
         PodPhase::Succeeded => "Completed",
         PodPhase::Failed => "Error",
-        _ => phase(pod),
+        _ => pod_phase(pod),
     }
 }
 
@@ -55,6 +74,21 @@ pub(super) const fn claim_status(claim: &Claim) -> &'static str {
     }
 }
 
+/// Returns the `status.capacity` of a PVC, which is set only while it is Bound.
+pub(super) fn claim_capacity(claim: &Claim) -> Option<String> {
+    let capacity = claim.capacity.as_ref()?;
+    (claim.phase == ClaimPhase::Bound).then(|| capacity.to_string())
+}
+
+/// Returns the abbreviated `status.accessModes` of a PVC, which are set only while it is Bound.
+pub(super) fn claim_modes(claim: &Claim) -> String {
+    if claim.phase == ClaimPhase::Bound {
+        short_modes(claim.spec.access_modes)
+    } else {
+        String::new()
+    }
+}
+
 pub(super) const fn volume_phase(volume: &Volume) -> &'static str {
     match volume.phase {
         VolumePhase::Available => "Available",
@@ -64,23 +98,31 @@ pub(super) const fn volume_phase(volume: &Volume) -> &'static str {
     }
 }
 
+pub(super) const fn volume_status(volume: &Volume) -> &'static str {
+    if volume.deletion_timestamp.is_some() {
+        "Terminating"
+    } else {
+        volume_phase(volume)
+    }
+}
+
 pub(super) fn attachment_name(attachment: &Attachment) -> String {
     format!("csi-{}-{}", attachment.volume, attachment.node)
 }
 
 /// Returns the type and message of the condition of a PVC that is being expanded.
-pub(super) fn condition(claim: &Claim) -> Option<(&'static str, &'static str)> {
+pub(super) fn resize_condition(claim: &Claim) -> Option<(&'static str, &'static str)> {
     if claim.fs_resize_pending_since.is_some() {
         return Some((
             ResizeCondition::FileSystemResizePending.as_str(),
             "Waiting for user to (re-)start a pod to finish file system resize of volume on node.",
         ));
     }
+    let error = claim
+        .last_error
+        .filter(|_| claim.phase == ClaimPhase::Bound)?;
     Some((
         ResizeCondition::ControllerResizeError.as_str(),
-        claim
-            .last_error
-            .filter(|_| claim.phase == ClaimPhase::Bound)?
-            .as_str(),
+        error.as_str(),
     ))
 }

@@ -1,10 +1,6 @@
-//! Tables, ages and timestamps in kubectl's formats.
+//! Tables and ages in kubectl's formats.
 
-use jiff::Timestamp;
 use tsunagu_model::time::Millis;
-
-/// The start of the simulation in Unix seconds: 2026-01-01T00:00:00Z.
-const START_UNIX_SECS: u64 = 1_767_225_600;
 
 /// Formats a table in which each column is as wide as its longest cell.
 pub fn table<R: AsRef<[String]>>(header: &[&str], rows: Vec<R>, gap: &str) -> String {
@@ -23,23 +19,25 @@ pub fn table<R: AsRef<[String]>>(header: &[&str], rows: Vec<R>, gap: &str) -> St
             .unwrap_or(0)
     };
     let widths: Vec<usize> = (0..header.len()).map(width).collect();
-    let line = |row: &&[String]| {
+    let format_row = |row: &&[String]| {
         let cells = row
             .iter()
             .zip(&widths)
             .map(|(cell, &width)| format!("{cell:width$}"));
         cells.collect::<Vec<_>>().join(gap).trim_end().to_owned() + "\n"
     };
-    rows.iter().map(line).collect()
+    rows.iter().map(format_row).collect()
 }
 
 /// Formats a duration as in the AGE column of `kubectl`.
-pub fn age(length: Millis) -> String {
-    let seconds = length.0 / 1000;
-    let (minutes, hours, days) = (seconds / 60, seconds / 3600, seconds / 86400);
-    let two_units = |first: u64, a: char, rest: u64, b: char| match rest {
-        0 => format!("{first}{a}"),
-        _ => format!("{first}{a}{rest}{b}"),
+pub fn age(duration: Millis) -> String {
+    let seconds = duration.0 / 1000;
+    let minutes = seconds / 60;
+    let hours = minutes / 60;
+    let days = hours / 24;
+    let two_units = |major: u64, major_unit: char, minor: u64, minor_unit: char| match minor {
+        0 => format!("{major}{major_unit}"),
+        _ => format!("{major}{major_unit}{minor}{minor_unit}"),
     };
     match seconds {
         0..120 => format!("{seconds}s"),
@@ -52,34 +50,14 @@ pub fn age(length: Millis) -> String {
     }
 }
 
-/// Formats a time as an RFC 3339 timestamp, as the API server does.
-pub(super) fn date(at: Millis) -> String {
-    let seconds = i64::try_from(START_UNIX_SECS + at.0 / 1000).ok();
-    seconds
-        .and_then(|seconds| Timestamp::from_second(seconds).ok())
-        .unwrap_or(Timestamp::MAX)
-        .to_string()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
-    fn formats_dates_and_ages_like_kubectl() {
-        assert_eq!(date(Millis::ZERO), "2026-01-01T00:00:00Z");
-        assert_eq!(
-            date(Millis::hours(24 * 58) + Millis::secs(61)),
-            "2026-02-28T00:01:01Z"
-        );
-        assert_eq!(date(Millis::hours(24 * 59)), "2026-03-01T00:00:00Z");
-        assert_eq!(date(Millis::hours(24 * 365)), "2027-01-01T00:00:00Z");
-        assert_eq!(
-            date(Millis::hours(24 * (365 + 365 + 59))),
-            "2028-02-29T00:00:00Z"
-        );
+    fn formats_ages_like_kubectl() {
         let ages = [61, 120, 391, 600, 3600, 10_800, 86_400, 200_000, 900_000]
-            .map(|time| age(Millis::secs(time)));
+            .map(|seconds| age(Millis::secs(seconds)));
         assert_eq!(
             ages,
             [

@@ -1,27 +1,20 @@
 //! The tables of `kubectl get`.
 
 use super::Kubectl;
-use super::fields::{attachment_name, claim_status, running, short_modes, status, volume_phase};
-use super::format::{age, table};
-use tsunagu_model::cluster::observed::ClaimPhase;
+use super::fields::{
+    CLAIM_KIND, POD_KIND, attachment_name, claim_capacity, claim_modes, claim_status, is_running,
+    name_or_empty, pod_status, short_modes, volume_status,
+};
+use super::format::table;
+use crate::observed::NodeStatus;
 use tsunagu_model::time::Millis;
+
+const COLUMN_GAP: &str = "   ";
 
 impl Kubectl {
     /// Returns the output of `kubectl get events -A`.
     #[must_use]
     pub fn events(&self) -> String {
-        let rows = self.events.iter().map(|item| {
-            let object = format!("{}/{}", item.kind.to_lowercase(), item.name);
-            let age = age(self.snapshot.now - item.at);
-            [
-                item.namespace.to_string(),
-                age,
-                item.event_type.into(),
-                item.reason.into(),
-                object,
-                item.message.clone(),
-            ]
-        });
         let header = [
             "NAMESPACE",
             "LAST SEEN",
@@ -30,32 +23,37 @@ impl Kubectl {
             "OBJECT",
             "MESSAGE",
         ];
-        table(&header, rows.collect(), "   ")
-    }
-
-    /// Returns the output of `kubectl get pods,pvc,pv,storageclasses,nodes,volumeattachments -A -o
-    /// wide`.
-    #[must_use]
-    pub fn get(&self) -> String {
-        let since = |at: Option<Millis>| age(self.snapshot.now - at.unwrap_or_default());
-        let pods = self.pods().map(|pod| {
-            let node = pod
-                .node
-                .as_ref()
-                .map_or("<none>".into(), |(node, _)| node.to_string());
-            let ready = format!("{}/1", u8::from(running(pod)));
-            let created_at = self.created_at("Pod", &pod.spec.namespace, &pod.spec.name);
-            let name = format!("pod/{}", pod.spec.name);
+        let rows = self.events.iter().map(|event| {
             [
-                pod.spec.namespace.to_string(),
-                name,
-                ready,
-                status(pod).into(),
-                "0".into(),
-                since(created_at),
-                node,
+                event.namespace.clone(),
+                self.age_of(event.at),
+                event.event_type.into(),
+                event.reason.into(),
+                format!("{}/{}", event.kind.to_lowercase(), event.name),
+                event.message.clone(),
             ]
         });
+        table(&header, rows.collect(), COLUMN_GAP)
+    }
+
+    /// Returns the output of
+    /// `kubectl get pods,pvc,pv,storageclasses,nodes,volumeattachments -A -o wide`.
+    #[must_use]
+    pub fn get(&self) -> String {
+        let mut tables = vec![
+            self.pod_table(),
+            self.claim_table(),
+            self.volume_table(),
+            self.class_table(),
+            self.node_table(),
+            self.attachment_table(),
+        ];
+        // kubectl prints no table for a kind that has no objects.
+        tables.retain(|table| !table.is_empty());
+        tables.join("\n")
+    }
+
+    fn pod_table(&self) -> String {
         let header = [
             "NAMESPACE",
             "NAME",
@@ -65,43 +63,26 @@ impl Kubectl {
             "AGE",
             "NODE",
         ];
-        let mut tables = vec![table(&header, pods.collect(), "   ")];
-        let claims = self.snapshot.claims.iter().map(|claim| {
-            let spec = &claim.spec;
-            let bound = claim.phase == ClaimPhase::Bound;
-            let size = claim
-                .capacity
+        let rows = self.pods().map(|pod| {
+            let spec = &pod.spec;
+            let node = pod
+                .node
                 .as_ref()
-                .filter(|_| bound)
-                .map(ToString::to_string);
-            let modes = if bound {
-                short_modes(spec.access_modes)
-            } else {
-                String::new()
-            };
-            let created_at = self.created_at("PersistentVolumeClaim", &spec.namespace, &spec.name);
-            let volume = spec
-                .volume_name
-                .as_ref()
-                .map(ToString::to_string)
-                .unwrap_or_default();
-            let class = spec
-                .class
-                .as_ref()
-                .map(ToString::to_string)
-                .unwrap_or_default();
-            let name = format!("persistentvolumeclaim/{}", spec.name);
-            let status = claim_status(claim).to_owned();
-            let row = [
+                .map_or("<none>", |(node, _)| node.as_str());
+            [
                 spec.namespace.to_string(),
-                name,
-                status,
-                volume,
-                size.unwrap_or_default(),
-            ];
-            let rest = [modes, class, "<unset>".into(), since(created_at)];
-            row.into_iter().chain(rest).collect::<Vec<_>>()
+                format!("pod/{}", spec.name),
+                format!("{}/1", u8::from(is_running(pod))),
+                pod_status(pod).into(),
+                "0".into(),
+                self.age_of(self.created_at(POD_KIND, &spec.namespace, &spec.name)),
+                node.into(),
+            ]
         });
+        table(&header, rows.collect(), COLUMN_GAP)
+    }
+
+    fn claim_table(&self) -> String {
         let header = [
             "NAMESPACE",
             "NAME",
@@ -110,39 +91,27 @@ impl Kubectl {
             "CAPACITY",
             "ACCESS MODES",
             "STORAGECLASS",
+            "VOLUMEATTRIBUTESCLASS",
+            "AGE",
         ];
-        let header: Vec<&str> = header
-            .into_iter()
-            .chain(["VOLUMEATTRIBUTESCLASS", "AGE"])
-            .collect();
-        tables.push(table(&header, claims.collect(), "   "));
-        let volumes = self.snapshot.volumes.iter().map(|volume| {
-            let spec = &volume.spec;
-            let claim = spec
-                .claim_ref
-                .as_ref()
-                .map(|claim| format!("{}/{}", claim.namespace, claim.name));
-            let status = if volume.deletion_timestamp.is_some() {
-                "Terminating"
-            } else {
-                volume_phase(volume)
-            };
-            let class = spec
-                .class
-                .as_ref()
-                .map(ToString::to_string)
-                .unwrap_or_default();
-            let name = format!("persistentvolume/{}", spec.name);
-            let row = [
-                name,
-                spec.size.to_string(),
-                short_modes(spec.access_modes),
-                spec.reclaim_policy.to_string(),
-            ];
-            row.into_iter()
-                .chain([status.into(), claim.unwrap_or_default(), class, since(None)])
-                .collect::<Vec<_>>()
+        let rows = self.snapshot.claims.iter().map(|claim| {
+            let spec = &claim.spec;
+            [
+                spec.namespace.to_string(),
+                format!("persistentvolumeclaim/{}", spec.name),
+                claim_status(claim).into(),
+                name_or_empty(spec.volume_name.as_ref()).into(),
+                claim_capacity(claim).unwrap_or_default(),
+                claim_modes(claim),
+                name_or_empty(spec.class.as_ref()).into(),
+                "<unset>".into(),
+                self.age_of(self.created_at(CLAIM_KIND, &spec.namespace, &spec.name)),
+            ]
         });
+        table(&header, rows.collect(), COLUMN_GAP)
+    }
+
+    fn volume_table(&self) -> String {
         let header = [
             "NAME",
             "CAPACITY",
@@ -153,18 +122,27 @@ impl Kubectl {
             "STORAGECLASS",
             "AGE",
         ];
-        tables.push(table(&header, volumes.collect(), "   "));
-        let classes = self.snapshot.classes.iter().map(|class| {
-            let default = if class.is_default { " (default)" } else { "" };
+        let rows = self.snapshot.volumes.iter().map(|volume| {
+            let spec = &volume.spec;
+            let claim = spec
+                .claim_ref
+                .as_ref()
+                .map(|claim| format!("{}/{}", claim.namespace, claim.name));
             [
-                format!("storageclass.storage.k8s.io/{}{default}", class.name),
-                class.driver.to_string(),
-                class.reclaim_policy.to_string(),
-                class.binding_mode.as_str().into(),
-                class.allow_volume_expansion.to_string(),
-                since(None),
+                format!("persistentvolume/{}", spec.name),
+                spec.size.to_string(),
+                short_modes(spec.access_modes),
+                spec.reclaim_policy.to_string(),
+                volume_status(volume).into(),
+                claim.unwrap_or_default(),
+                name_or_empty(spec.class.as_ref()).into(),
+                self.age_of(Millis::ZERO),
             ]
         });
+        table(&header, rows.collect(), COLUMN_GAP)
+    }
+
+    fn class_table(&self) -> String {
         let header = [
             "NAME",
             "PROVISIONER",
@@ -173,40 +151,49 @@ impl Kubectl {
             "ALLOWVOLUMEEXPANSION",
             "AGE",
         ];
-        tables.push(table(&header, classes.collect(), "   "));
-        let nodes = self.nodes().map(|node| {
-            let ready = if node.ready { "Ready" } else { "NotReady" };
-            let cordoned = if node.cordoned {
-                ",SchedulingDisabled"
-            } else {
-                ""
-            };
+        let rows = self.snapshot.classes.iter().map(|class| {
+            let default = if class.is_default { " (default)" } else { "" };
+            [
+                format!("storageclass.storage.k8s.io/{}{default}", class.name),
+                class.driver.to_string(),
+                class.reclaim_policy.to_string(),
+                class.binding_mode.as_str().into(),
+                class.allow_volume_expansion.to_string(),
+                self.age_of(Millis::ZERO),
+            ]
+        });
+        table(&header, rows.collect(), COLUMN_GAP)
+    }
+
+    fn node_table(&self) -> String {
+        let header = ["NAME", "STATUS", "ROLES", "AGE", "VERSION"];
+        let rows = self.nodes().map(|node| {
             [
                 format!("node/{}", node.spec.name),
-                format!("{ready}{cordoned}"),
+                NodeStatus::new(node.ready, node.cordoned).to_string(),
                 "<none>".into(),
-                since(None),
+                self.age_of(Millis::ZERO),
                 "v1.36.0".into(),
             ]
         });
-        let header = ["NAME", "STATUS", "ROLES", "AGE", "VERSION"];
-        tables.push(table(&header, nodes.collect(), "   "));
-        let attachments = self.snapshot.attachments.iter().map(|item| {
-            let name = format!("volumeattachment.storage.k8s.io/{}", attachment_name(item));
-            let driver = self.driver_of(&item.volume);
+        table(&header, rows.collect(), COLUMN_GAP)
+    }
+
+    fn attachment_table(&self) -> String {
+        let header = ["NAME", "ATTACHER", "PV", "NODE", "ATTACHED", "AGE"];
+        let rows = self.snapshot.attachments.iter().map(|attachment| {
             [
-                name,
-                driver,
-                item.volume.to_string(),
-                item.node.to_string(),
-                item.attached.to_string(),
-                since(None),
+                format!(
+                    "volumeattachment.storage.k8s.io/{}",
+                    attachment_name(attachment)
+                ),
+                self.driver_of(&attachment.volume).into(),
+                attachment.volume.to_string(),
+                attachment.node.to_string(),
+                attachment.attached.to_string(),
+                self.age_of(Millis::ZERO),
             ]
         });
-        let header = ["NAME", "ATTACHER", "PV", "NODE", "ATTACHED", "AGE"];
-        tables.push(table(&header, attachments.collect(), "   "));
-        // kubectl prints no table for a kind that has no objects.
-        tables.retain(|table| !table.is_empty());
-        tables.join("\n")
+        table(&header, rows.collect(), COLUMN_GAP)
     }
 }
