@@ -8,9 +8,10 @@ const REDACTED: &str = "[REDACTED]";
 /// input.
 const MAX_CONTEXT_BYTES: usize = 8192;
 /// Suffixes of parameter names whose value is a credential, in lowercase and without punctuation.
-const CREDENTIAL_SUFFIXES: &str = "password passwordin passwd passphrase pwd token signature credential \
-    clientsecret chapsecret keysecret secretkey accesskey accesskeyid accountkey apikey privatekey userkey \
-    adminkey encryptionkey";
+const CREDENTIAL_SUFFIXES: &str = "\
+    password passwordin passwd passphrase pwd token signature credential clientsecret chapsecret \
+    keysecret secretkey accesskey accesskeyid accountkey apikey privatekey userkey adminkey \
+    encryptionkey";
 /// How Go and JSON write a delimiter inside a quoted string, after the backslash.
 const ESCAPES: [&str; 4] = ["u0026", "n", "r", "t"];
 

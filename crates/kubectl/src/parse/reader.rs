@@ -184,10 +184,9 @@ impl<'t> Reader<'t> {
         let mut kinds: BTreeMap<Kind, (usize, bool)> = BTreeMap::new();
         let mut names = HashSet::new();
         let mut last_row = None;
-        while let Some(line) = self
-            .lines
-            .get(self.position)
-            .filter(|line| !line.text.is_empty() && command(&line.text).is_none())
+        while let Some(line) = self.lines.get(self.position)
+            && !line.text.is_empty()
+            && command(&line.text).is_none()
         {
             // The last cell of an unterminated line may be truncated.
             let unterminated =
@@ -294,6 +293,7 @@ impl<'t> Reader<'t> {
             if let Some(event) = self.read_event(line) {
                 events.push(event);
             } else if let Some(entry) = describe::entry(text, line.number) {
+                // The value on an unterminated last line may be truncated.
                 if !self.unterminated || self.position < self.lines.len() {
                     entries.push(entry);
                 }
@@ -400,10 +400,8 @@ impl<'t> Reader<'t> {
     /// messages.
     fn read_unstructured(&mut self) {
         let first_event = self.observed.events.len();
-        while let Some(line) = self
-            .lines
-            .get(self.position)
-            .filter(|line| !line.text.is_empty())
+        while let Some(line) = self.lines.get(self.position)
+            && !line.text.is_empty()
         {
             let text: &'t str = &line.text;
             if self.position > 0

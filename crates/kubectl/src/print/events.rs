@@ -419,13 +419,14 @@ pub(super) fn unschedulable_message(world: &World, pod: &Pod, reasons: &[(Rule, 
     let counted = counted.collect::<Vec<_>>().join(", ");
     format!(
         "0/{total} nodes are available: {counted}. \
-         preemption: 0/{total} nodes are available: {total} Preemption is not helpful for scheduling."
+         preemption: 0/{total} nodes are available: \
+         {total} Preemption is not helpful for scheduling."
     )
 }
 
 /// Returns the message for a reason that applies to all nodes, which is reported without a count.
 fn prefilter_message(world: &World, pod: &Pod, rule: Rule) -> Option<String> {
-    // The name of the pod's first PVC that satisfies a predicate, which gets `None` if it is missing.
+    // Returns the name of the first matching PVC. The predicate gets `None` for a missing one.
     let find_claim = |predicate: fn(Option<&Claim>) -> bool| {
         let name = pod.spec.claims.iter().find(|name| {
             let id = world.claim_named(&pod.spec.namespace, name);

@@ -148,10 +148,12 @@ impl Kubectl {
         if is_bound || claim.selected_node.is_some() {
             let mut classes = self.snapshot.classes.iter();
             let class = classes.find(|class| Some(&class.name) == spec.class.as_ref());
+            let provisioner = class.map(|class| class.driver.as_str());
+            let selected_node = claim.selected_node.as_ref().map(Name::as_str);
             metadata["annotations"] = json!({
                 "pv.kubernetes.io/bind-completed": is_bound.then_some("yes"),
-                "volume.kubernetes.io/selected-node": claim.selected_node.as_ref().map(Name::as_str),
-                "volume.kubernetes.io/storage-provisioner": class.map(|class| class.driver.as_str()),
+                "volume.kubernetes.io/selected-node": selected_node,
+                "volume.kubernetes.io/storage-provisioner": provisioner,
             });
         }
         let class = spec.class.as_ref().map(Name::as_str);
@@ -260,7 +262,12 @@ fn tolerations(toleration: NoExecuteToleration) -> Value {
         }
     };
     list_or_null(keys.into_iter().map(|key| {
-        json!({"key": key, "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": seconds})
+        json!({
+            "key": key,
+            "operator": "Exists",
+            "effect": "NoExecute",
+            "tolerationSeconds": seconds,
+        })
     }))
 }
 

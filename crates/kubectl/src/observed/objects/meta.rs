@@ -69,7 +69,12 @@ pub trait Object: Clone + Default {
 
 /// Declares structs as `Name: Kind { fields }`. Each gets a `meta` field and implements [`Object`].
 macro_rules! objects {
-    ($($(#[$doc:meta])* $name:ident: $kind:ident { $($(#[$field_doc:meta])* $field:ident: $type:ty,)* })*) => {$(
+    ($(
+        $(#[$doc:meta])*
+        $name:ident: $kind:ident {
+            $($(#[$field_doc:meta])* $field:ident: $type:ty,)*
+        }
+    )*) => {$(
         $(#[$doc])*
         #[derive(Clone, Debug, Default)]
         pub struct $name {

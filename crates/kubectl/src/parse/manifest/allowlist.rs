@@ -12,18 +12,19 @@ type Rule = (&'static str, &'static str);
 
 const AFFINITY_TERM: &str =
     "labelSelector namespaces namespaceSelector topologyKey matchLabelKeys mismatchLabelKeys";
-const AFFINITY: &str = "requiredDuringSchedulingIgnoredDuringExecution preferredDuringSchedulingIgnoredDuringExecution";
+const AFFINITY: &str = "requiredDuringSchedulingIgnoredDuringExecution \
+     preferredDuringSchedulingIgnoredDuringExecution";
 
 const POD: &[Rule] = &[
     (
         "spec",
-        "activeDeadlineSeconds affinity automountServiceAccountToken containers dnsConfig dnsPolicy \
-         enableServiceLinks ephemeralContainers hostAliases hostIPC hostNetwork hostPID hostUsers hostname \
-         hostnameOverride imagePullSecrets initContainers nodeName nodeSelector os overhead preemptionPolicy \
-         priority priorityClassName readinessGates resources restartPolicy runtimeClassName \
-         schedulerName=default-scheduler securityContext serviceAccount serviceAccountName \
-         setHostnameAsFQDN shareProcessNamespace subdomain terminationGracePeriodSeconds tolerations \
-         topologySpreadConstraints volumes",
+        "activeDeadlineSeconds affinity automountServiceAccountToken containers dnsConfig \
+         dnsPolicy enableServiceLinks ephemeralContainers hostAliases hostIPC hostNetwork hostPID \
+         hostUsers hostname hostnameOverride imagePullSecrets initContainers nodeName \
+         nodeSelector os overhead preemptionPolicy priority priorityClassName readinessGates \
+         resources restartPolicy runtimeClassName schedulerName=default-scheduler securityContext \
+         serviceAccount serviceAccountName setHostnameAsFQDN shareProcessNamespace subdomain \
+         terminationGracePeriodSeconds tolerations topologySpreadConstraints volumes",
     ),
     ("spec.affinity", "nodeAffinity podAffinity podAntiAffinity"),
     ("spec.affinity.nodeAffinity", AFFINITY),
@@ -45,13 +46,13 @@ const POD: &[Rule] = &[
     ),
     (
         "spec.topologySpreadConstraints",
-        "labelSelector matchLabelKeys maxSkew minDomains nodeAffinityPolicy nodeTaintsPolicy topologyKey \
-         whenUnsatisfiable=DoNotSchedule|ScheduleAnyway",
+        "labelSelector matchLabelKeys maxSkew minDomains nodeAffinityPolicy nodeTaintsPolicy \
+         topologyKey whenUnsatisfiable=DoNotSchedule|ScheduleAnyway",
     ),
     (
         "spec.volumes",
-        "name configMap csi downwardAPI emptyDir ephemeral hostPath image nfs persistentVolumeClaim \
-         projected secret",
+        "name configMap csi downwardAPI emptyDir ephemeral hostPath image nfs \
+         persistentVolumeClaim projected secret",
     ),
     (
         "spec.volumes.ephemeral.volumeClaimTemplate.spec",
@@ -63,8 +64,8 @@ const WORKLOAD: &[Rule] = &[
     (
         "spec",
         "minReadySeconds ordinals paused persistentVolumeClaimRetentionPolicy podManagementPolicy \
-         progressDeadlineSeconds replicas revisionHistoryLimit selector serviceName strategy template \
-         updateStrategy volumeClaimTemplates",
+         progressDeadlineSeconds replicas revisionHistoryLimit selector serviceName strategy \
+         template updateStrategy volumeClaimTemplates",
     ),
     ("spec.ordinals", "start=0"),
     ("spec.strategy", "rollingUpdate type=RollingUpdate|Recreate"),
@@ -76,9 +77,9 @@ const WORKLOAD: &[Rule] = &[
 
 const JOB: &[Rule] = &[(
     "spec",
-    "activeDeadlineSeconds backoffLimit completionMode completions managedBy=kubernetes.io/job-controller \
-     manualSelector parallelism podReplacementPolicy selector successPolicy suspend=false template \
-     ttlSecondsAfterFinished",
+    "activeDeadlineSeconds backoffLimit completionMode completions \
+     managedBy=kubernetes.io/job-controller manualSelector parallelism podReplacementPolicy \
+     selector successPolicy suspend=false template ttlSecondsAfterFinished",
 )];
 
 /// Applies only to a PVC that still has to be provisioned.
@@ -90,14 +91,15 @@ const CLAIM: &[Rule] = &[(
 /// Other volume sources are accepted when a VolumeAttachment shows that they were migrated to CSI.
 const VOLUME: &[Rule] = &[(
     "spec",
-    "accessModes capacity claimRef csi local mountOptions nfs nodeAffinity persistentVolumeReclaimPolicy \
-     storageClassName volumeAttributesClassName volumeMode",
+    "accessModes capacity claimRef csi local mountOptions nfs nodeAffinity \
+     persistentVolumeReclaimPolicy storageClassName volumeAttributesClassName volumeMode",
 )];
 
 const DRIVER: &[Rule] = &[(
     "spec",
-    "attachRequired fsGroupPolicy nodeAllocatableUpdatePeriodSeconds podInfoOnMount requiresRepublish \
-     seLinuxMount serviceAccountTokenInSecrets storageCapacity=false tokenRequests volumeLifecycleModes",
+    "attachRequired fsGroupPolicy nodeAllocatableUpdatePeriodSeconds podInfoOnMount \
+     requiresRepublish seLinuxMount serviceAccountTokenInSecrets storageCapacity=false \
+     tokenRequests volumeLifecycleModes",
 )];
 
 const BUDGET: &[Rule] = &[(
@@ -108,11 +110,13 @@ const BUDGET: &[Rule] = &[(
 const QUOTA: &[Rule] = &[
     (
         "spec",
-        "hard scopeSelector scopes=BestEffort|NotBestEffort|Terminating|NotTerminating|PriorityClass",
+        "hard scopeSelector \
+         scopes=BestEffort|NotBestEffort|Terminating|NotTerminating|PriorityClass",
     ),
     (
         "spec.scopeSelector.matchExpressions",
-        "operator values scopeName=BestEffort|NotBestEffort|Terminating|NotTerminating|PriorityClass",
+        "operator values \
+         scopeName=BestEffort|NotBestEffort|Terminating|NotTerminating|PriorityClass",
     ),
 ];
 

@@ -170,7 +170,7 @@ fn starts_flow(lines: &[Line<'_>]) -> bool {
         .is_some_and(|(first, rest)| is_flow_object(first.trimmed(), rest))
 }
 
-/// Whether `first`, which the lines `rest` follow, opens a flow collection with a Kubernetes object.
+/// Whether `first` opens a flow collection with a Kubernetes object. `rest` is the lines after it.
 fn is_flow_object(first: &str, rest: &[Line<'_>]) -> bool {
     let first = content(first);
     if !first.starts_with(['{', '[']) {
