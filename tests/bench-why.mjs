@@ -23,7 +23,7 @@ await page.evaluate(() => {
     requestAnimationFrame(onFrame);
   });
   addEventListener('keydown', event => (window.startedAt = event.timeStamp), true);
-  const answers = document.querySelector('.answers');
+  const answers = document.querySelector('.diagnoses');
   const observer = new MutationObserver(() => {
     answers.getBoundingClientRect(); // Forces layout.
     window.elapsed = performance.now() - window.startedAt;
@@ -36,7 +36,7 @@ const measureFrames = async act => {
   await page.waitForTimeout(200);
   await page.evaluate(() => (window.gaps = []));
   await act();
-  await page.locator('[aria-busy="false"] .answer').waitFor();
+  await page.locator('[aria-busy="false"] .diagnosis').waitFor();
   await page.waitForTimeout(50);
   return page.evaluate(() => window.gaps);
 };
@@ -81,7 +81,7 @@ printRow('10 MB, longest frame', huge.gaps, 100);
 const long = await paste([longInput(10_000)]);
 printRow('10,000 lines, diagnosis', long.times);
 
-await page.locator('.long .window').click();
+await page.locator('.long .viewport').click();
 const typingGaps = [];
 for (const key of 'kubectl get') {
   const gaps = await measureFrames(() => page.keyboard.press(key));

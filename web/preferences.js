@@ -16,5 +16,5 @@
   root.lang = params.get('lang') ?? saved('lang') ?? browserLang ?? 'en';
   root.dataset.theme = params.get('theme') ?? saved('theme') ?? 'auto';
   // The HTML contains the prerendered front page, but this URL selects another route.
-  if (location.hash || params.has('lesson')) root.dataset.elsewhere = '';
+  if (location.hash || params.has('lesson')) root.dataset.deepLink = '';
 }

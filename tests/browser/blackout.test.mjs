@@ -13,7 +13,7 @@ const failedDomains = page =>
     elements.map(element => element.dataset.domain),
   );
 const affectedServices = page =>
-  find(page, '[data-role="impact"] [data-tone="refused"]').evaluateAll(elements =>
+  find(page, '[data-role="impact"] [data-tone="rejected"]').evaluateAll(elements =>
     elements.map(element => element.dataset.name),
   );
 
@@ -76,7 +76,7 @@ for (const lang of ['ja', 'en'])
         for (const example of ['two-sites', 'three-sites']) {
           await choose(root(page), 'example', example);
           for (const duration of ['1m', '15m', 'good']) {
-            await choose(root(page), 'lasts', duration);
+            await choose(root(page), 'duration', duration);
             for (const button of await find(page, '[data-domain]').all()) {
               await button.click();
               const state = `${example}, ${await button.getAttribute('data-domain')}, ${duration}`;
@@ -87,7 +87,7 @@ for (const lang of ['ja', 'en'])
           }
         }
         if (width === 360) {
-          const small = await find(page, 'button:not(.tools *)').evaluateAll(elements =>
+          const small = await find(page, 'button:not(.toolbar *)').evaluateAll(elements =>
             elements
               .filter(element => element.getBoundingClientRect().height < 44)
               .map(element => element.textContent),

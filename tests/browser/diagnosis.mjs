@@ -38,7 +38,7 @@ export function diagnoseWithCli(input, lang) {
   const [{ object, ends, cause, sentence, outlook, because, ways }] = answers;
   return {
     object,
-    ends,
+    resolution: ends,
     cause,
     others: answers.slice(1).map(item => item.object),
     verdict: `${sentence} ${outlook}`,
@@ -65,15 +65,15 @@ export const readDiagnosis = async text => {
   }
   const all = selector =>
     [...document.querySelectorAll(`.why :is(${selector})`)].map(item => item.textContent);
-  const answer = document.querySelector('.answer');
+  const answer = document.querySelector('.diagnosis');
   return (
     answer && {
       ...answer.dataset,
       others: all('.objects button').slice(1),
       verdict: all('[data-role="verdict"]')[0],
       because: all('.causes .number + span'),
-      ways: all('.ways > li > strong, .risk span, .ways code'),
-      ask: all('.asks code'),
+      ways: all('.fixes > li > strong, .risk span, .fixes code'),
+      ask: all('.next-steps code'),
     }
   );
 };
@@ -101,7 +101,7 @@ export const trySend = async url => {
   );
 };
 
-/** Returns about `lines` lines of routine events, followed by the dead-node example. */
+/** Returns about `lines` lines of routine events, followed by the node-not-ready example. */
 export const longInput = lines =>
   'LAST SEEN   TYPE     REASON    OBJECT   MESSAGE\n' +
   Array.from(
@@ -109,4 +109,4 @@ export const longInput = lines =>
     (_, index) =>
       `${index % 59}m   Normal   Pulled   pod/shop-${index % 997}   Container image "example/shop:${index}" already present on machine\n`,
   ).join('') +
-  `\n${example('dead-node')}`;
+  `\n${example('node-not-ready')}`;

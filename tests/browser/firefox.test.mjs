@@ -30,7 +30,7 @@ const test = (name, url, body) =>
         document.querySelector('#tsunagu > .page') ??
         document
           .querySelector('tsunagu-demo')
-          ?.shadowRoot?.querySelector('div:not([class]) > .shown');
+          ?.shadowRoot?.querySelector('div:not([class]) > .lesson-container');
       while (!rendered()) await new Promise(resolve => setTimeout(resolve, 20));
     });
     await body(page);
@@ -47,7 +47,7 @@ test(
 );
 
 test('pasted input is diagnosed and cannot be sent anywhere', '/page/?lang=en#why', async page => {
-  const text = example('dead-node').trimEnd();
+  const text = example('node-not-ready').trimEnd();
   await page.evaluate(readDiagnosis, text);
   await page.keyboard.down(process.platform === 'darwin' ? 'Meta' : 'Control');
   for (const key of 'axvv') await page.keyboard.press(key);
@@ -77,7 +77,7 @@ for (const [slug, maxHeight] of Object.entries({
       const before = await verdict();
       await page.click(
         { 'node-death': '[data-value="6"]', quorum: '[data-domain="site-a"] b' }[slug] ??
-          '.lesson .next',
+          '.lesson .suggested',
       );
       assert.notEqual(await verdict(), before);
       const height = await page.$eval('.lesson', element => element.offsetHeight);

@@ -67,7 +67,7 @@ for (const lang of ['ja', 'en']) {
               tallest,
               lastClicks,
               all('fieldset').length +
-                all('button').filter(button => !button.closest('.tools')).length,
+                all('button').filter(button => !button.closest('.toolbar')).length,
             ];
           });
         assert.ok(tallest <= height, `${tallest} px after ${lastClicks}`);

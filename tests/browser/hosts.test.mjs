@@ -76,7 +76,7 @@ for (const [name, url] of Object.entries(hosts)) {
     { url, wait: false },
     async ({ page, context }) => {
       const boxes = page =>
-        page.locator('tsunagu-demo .shown').evaluate(container =>
+        page.locator('tsunagu-demo .lesson-container').evaluate(container =>
           [container, ...container.querySelectorAll('*')].map(node => {
             const { x, y, width, height } = node.getBoundingClientRect();
             return [node.localName, ...[x, y, width, height].map(Math.round)].join(' ');
@@ -90,7 +90,7 @@ for (const [name, url] of Object.entries(hosts)) {
       try {
         const other = await noScriptContext.newPage();
         await other.goto(page.url());
-        assert.match(await other.locator('tsunagu-demo .shown').innerText(), /node-a/);
+        assert.match(await other.locator('tsunagu-demo .lesson-container').innerText(), /node-a/);
         assert.deepEqual(await boxes(other), withScript);
       } finally {
         await noScriptContext.close();
@@ -177,7 +177,7 @@ test(
     await page.goto(`${site().url}/plain/`);
     const notice = page.locator('tsunagu-demo [role="alert"]');
     await notice.waitFor();
-    assert.match(await page.locator('tsunagu-demo .shown').innerText(), /node-a/);
+    assert.match(await page.locator('tsunagu-demo .lesson-container').innerText(), /node-a/);
     await page.unroute(/\.wasm$/);
     await notice.locator('button').click();
     await ready(page);
@@ -216,7 +216,7 @@ for (const [lang, theme] of [
 }
 
 nodeTest('a lesson downloads at most 350 kB with Brotli', () => {
-  const files = ['tsunagu.js', 'tsunagu_embed.js', 'tsunagu_embed_bg.wasm', 'pictures.js'];
+  const files = ['tsunagu.js', 'tsunagu_embed.js', 'tsunagu_embed_bg.wasm', 'prerendered.js'];
   const sizes = files.map(file => brotliCompressSync(readFileSync(`${embed}/${file}`)).length);
   const sum = sizes.reduce((sum, size) => sum + size);
   console.log(`${Math.round(sum / 1000)} kB`);

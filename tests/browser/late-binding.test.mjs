@@ -38,7 +38,7 @@ test(
 );
 
 test('works by keyboard and keeps the focus', { url, locale: 'ja' }, async ({ page }) => {
-  await root(page).locator('.button.next').focus();
+  await root(page).locator('.button.suggested').focus();
   await page.keyboard.press('Enter');
   assert.equal(await outcome(page), 'files-wiped');
   assert.equal(await page.evaluate(() => document.activeElement.dataset.action), 'unmount');

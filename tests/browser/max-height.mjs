@@ -15,7 +15,7 @@ const measureStates = async slug => {
   };
   const others = () =>
     [...root.querySelectorAll('button, input[type="radio"]:not(:checked)')].filter(
-      control => !control.closest('.tools'),
+      control => !control.closest('.toolbar'),
     );
   const measurements = [];
   const measure = state =>
@@ -26,12 +26,12 @@ const measureStates = async slug => {
     });
   const follow = async steps => {
     await click(root.querySelector('[data-action="reset"]'));
-    for (let step = 0; step < steps; step++) await click(root.querySelector('.next'));
+    for (let step = 0; step < steps; step++) await click(root.querySelector('.suggested'));
   };
   for (let steps = 0; steps < 20; steps++) {
     await follow(steps);
     measure(`${steps} steps`);
-    const last = !root.querySelector('.next');
+    const last = !root.querySelector('.suggested');
     for (let index = others().length; index--;) {
       const control = others()[index];
       const name =

@@ -6,7 +6,7 @@ import { choose, test } from './harness.mjs';
 const urlFor = lang => `/page/?lang=${lang}&theme=auto&lesson=node-death`;
 const root = page => page.locator('[data-lesson="node-death"]');
 const find = (page, selector) => root(page).locator(selector);
-const fixButton = (page, value) => find(page, `[data-action="remedy"][data-value="${value}"]`);
+const fixButton = (page, value) => find(page, `[data-action="fix"][data-value="${value}"]`);
 const verdict = page => find(page, '[data-role="verdict"]').innerText();
 const outcome = page => root(page).getAttribute('data-outcome');
 const fixes = ['wait', 'force delete', 'out-of-service', 'delete Node', 'repair'];
@@ -35,8 +35,8 @@ test(
   async ({ page }) => {
     await choose(root(page), 'guess', 'never');
     const results = [];
-    for (let count = 0; count < 8 && (await find(page, '.next').count()); count++) {
-      await find(page, '.next').click();
+    for (let count = 0; count < 8 && (await find(page, '.suggested').count()); count++) {
+      await find(page, '.suggested').click();
       results.push([await outcome(page), (await verdict(page)).split('\n')[0]]);
     }
     assert.deepEqual(
@@ -54,7 +54,7 @@ test(
   async ({ page }) => {
     await choose(root(page), 'guess', '6');
     await fixButton(page, 'force delete').click();
-    const slider = find(page, '[data-action="moment"]');
+    const slider = find(page, '[data-action="fix-time"]');
     await slider.focus();
     await page.keyboard.press('ArrowLeft');
     assert.equal(await slider.getAttribute('aria-valuetext'), 'you act after 9 min');

@@ -70,7 +70,7 @@ const layoutProblems = async root => {
       errors.add('uneven column widths');
     for (const text of all('svg text'))
       if (box(text).right > box(root).right) errors.add(`"${text.textContent}" overflows`);
-    root.querySelector('.next, [data-control="guess"]:not(:has(:checked)) input')?.click();
+    root.querySelector('.suggested, [data-control="guess"]:not(:has(:checked)) input')?.click();
     await new Promise(resolve => setTimeout(resolve));
   }
   return [...errors].map(error => `${root.dataset.lesson}: ${error}`);

@@ -126,11 +126,11 @@ for (const lang of ['ja', 'en']) {
             const edge = root.getBoundingClientRect().right;
             for (const element of root.querySelectorAll('b, small, button, span')) {
               const box = element.getBoundingClientRect();
-              if (box.right > edge + 1 && !element.closest('.unseen'))
+              if (box.right > edge + 1 && !element.closest('.visually-hidden'))
                 found.clipped.push(element.textContent);
             }
             if (root.clientWidth <= 560) {
-              for (const element of root.querySelectorAll('[data-action="lose"]'))
+              for (const element of root.querySelectorAll('[data-action="toggle-failure"]'))
                 if (element.getBoundingClientRect().height < 43.5)
                   found.small.push(element.dataset.domain);
             }
@@ -139,11 +139,11 @@ for (const lang of ['ja', 'en']) {
           for (const name of placements) {
             await click(root.querySelector(`[data-value="${name}"]`));
             await click(root.querySelector('[data-action="reset"]'));
-            const count = root.querySelectorAll('[data-action="lose"]').length;
+            const count = root.querySelectorAll('[data-action="toggle-failure"]').length;
             for (let first = 0; first < count; first++) {
               for (let second = first + 1; second < count; second++) {
                 for (const index of [first, second])
-                  await click(root.querySelectorAll('[data-action="lose"]')[index]);
+                  await click(root.querySelectorAll('[data-action="toggle-failure"]')[index]);
                 await click(root.querySelector('[data-action="reset"]'));
               }
             }

@@ -17,16 +17,20 @@ test(
   'after a guess, every PV shows whether it matches',
   { url: '/page/#rule-book', locale: 'en' },
   async ({ page }) => {
-    assert.deepEqual(new Set(await outcomes(page)), new Set(['unseen']), 'the answer is hidden');
+    assert.deepEqual(
+      new Set(await outcomes(page)),
+      new Set(['not-checked']),
+      'the answer is hidden',
+    );
     await volume(page, 'pv-1').locator('button').click();
     assert.match(await verdict(page), /10G is less than 10Gi/);
     assert.deepEqual(await outcomes(page), [
       'volume-too-small',
       'class-mismatch',
-      'after',
+      'outranked',
       'ok',
       'volume-taken',
-      'unseen',
+      'not-checked',
     ]);
     await choose(root(page), 'size', '10G');
     assert.match(await verdict(page), /data binds to pv-1/);

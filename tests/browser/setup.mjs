@@ -52,7 +52,7 @@ export const ready = scope =>
         new Promise(resolve => {
           const root =
             container.localName === 'tsunagu-demo'
-              ? () => container.shadowRoot?.querySelector('div:not([class]) > .shown')
+              ? () => container.shadowRoot?.querySelector('div:not([class]) > .lesson-container')
               : () => container.querySelector(':scope > .page');
           const poll = () => (root() ? resolve() : requestAnimationFrame(poll));
           poll();

@@ -44,15 +44,15 @@ test('only the printed URL is accepted', async t => {
 for (const javaScriptEnabled of [true, false]) {
   test(`navigates from a stuck pod to its fix and back in time (JavaScript: ${javaScriptEnabled})`, async t => {
     const { page } = await open(t, 'en', { javaScriptEnabled });
-    assert.match(await page.locator('#nodes .refused').innerText(), /held by node-[ab]/);
+    assert.match(await page.locator('#nodes .rejected').innerText(), /held by node-[ab]/);
     assert.match(
       await page.locator('[data-seconds]').innerText(),
       /^6:[0-4]\d$/,
       'six minutes from the force deletion',
     );
-    await page.locator('#waits li[data-ends="itself"] a').press('Enter');
-    await page.locator('[data-ends="itself"] [data-action="try"]').last().press('Enter');
-    await page.locator('.ways [data-attached="true"] [data-pod^="web-"]:not(.waits)').waitFor();
+    await page.locator('#diagnostics li[data-resolution="itself"] a').press('Enter');
+    await page.locator('[data-resolution="itself"] [data-action="try"]').last().press('Enter');
+    await page.locator('.fixes [data-attached="true"] [data-pod^="web-"]:not(.waiting)').waitFor();
     if (javaScriptEnabled)
       assert.equal(await page.locator(':focus').getAttribute('data-action'), 'try');
 

@@ -17,7 +17,7 @@ const why = {
   viewport: { width: 1240, height: 900 },
   permissions: ['clipboard-read', 'clipboard-write'],
 };
-const deadNode = example('dead-node');
+const nodeNotReady = example('node-not-ready');
 const field = page => page.locator('#why-field');
 const action = (page, name) => page.locator(`[data-action="${name}"]`);
 const paste = async (page, text) => {
@@ -46,9 +46,9 @@ test(
   'pastes accumulate wherever the focus is, and the diagnosis updates while typing',
   why,
   async ({ page }) => {
-    const [tables, events] = deadNode.split(/(?=\$ kubectl describe)/);
-    assert.equal((await paste(page, events.trimEnd())).ends, 'unknown');
-    await page.locator('.asks button').first().focus();
+    const [tables, events] = nodeNotReady.split(/(?=\$ kubectl describe)/);
+    assert.equal((await paste(page, events.trimEnd())).resolution, 'unknown');
+    await page.locator('.next-steps button').first().focus();
     assert.equal((await paste(page, tables.trimEnd())).cause, 'node-dead');
     await paste(page, '$ kubectl version\n');
     assert.equal(await field(page).inputValue(), `${events}${tables}$ kubectl version\n`);
@@ -65,7 +65,7 @@ test('each example loads with one click and has a diagram', why, async ({ page }
   for (const button of await page.locator('.examples button').all()) {
     await button.click();
     causes.push((await page.evaluate(readDiagnosis)).cause);
-    await page.locator('.happen, .members').waitFor();
+    await page.locator('.playback, .members').waitFor();
     await action(page, 'clear').click();
   }
   assert.deepEqual(causes, [
@@ -82,11 +82,11 @@ test('each example loads with one click and has a diagram', why, async ({ page }
 
 test('unrecognized input gets a hint about what to paste', why, async ({ page }) => {
   await paste(page, 'it does not work');
-  assert.match(await page.locator('.answers').innerText(), /kubectl (describe|get)/);
+  assert.match(await page.locator('.diagnoses').innerText(), /kubectl (describe|get)/);
 });
 
 test('accepts a long and a short file by drag and drop', why, async ({ page }) => {
-  const [noise, rest] = [longInput(30_000).replace(deadNode, ''), deadNode];
+  const [noise, rest] = [longInput(30_000).replace(nodeNotReady, ''), nodeNotReady];
   await page.evaluate(
     texts => {
       const dataTransfer = new DataTransfer();
@@ -98,8 +98,8 @@ test('accepts a long and a short file by drag and drop', why, async ({ page }) =
     [noise, rest],
   );
   await page.locator('[data-cause="node-dead"]').waitFor();
-  assert.equal(await field(page).inputValue(), deadNode);
-  await page.locator('.marks [data-line="8"]').waitFor();
+  assert.equal(await field(page).inputValue(), nodeNotReady);
+  await page.locator('.highlights [data-line="8"]').waitFor();
 });
 
 test('in 10,000 lines, a cause links to its line, which can be edited', why, async ({ page }) => {
@@ -115,7 +115,7 @@ test('in 10,000 lines, a cause links to its line, which can be edited', why, asy
     .getByLabel(/From line 99\d\d$/)
     .first()
     .waitFor();
-  const { x, y } = await page.locator('.marks .pointed rect').boundingBox();
+  const { x, y } = await page.locator('.highlights .highlighted rect').boundingBox();
   await page.mouse.click(x + 60, y + 10);
   await page.keyboard.press('Home');
   for (const _ of 'node/node-d   ') await page.keyboard.press('ArrowRight');
@@ -136,22 +136,22 @@ test(
         await page.keyboard.press('Tab');
       }
     };
-    await paste(page, deadNode);
+    await paste(page, nodeNotReady);
     for (let line = 16; line > 8; line--) await page.keyboard.press('ArrowUp');
-    assert.match(await page.locator('.causes .pointed').innerText(), /node-d is unreachable/);
+    assert.match(await page.locator('.causes .highlighted').innerText(), /node-d is unreachable/);
     await tabTo('.causes button');
     assert.match(
-      deadNode.split('\n')[
-        (await page.locator('.marks .pointed').first().getAttribute('data-line')) - 1
+      nodeNotReady.split('\n')[
+        (await page.locator('.highlights .highlighted').first().getAttribute('data-line')) - 1
       ],
       /Multi-Attach/,
     );
-    await tabTo('.see');
+    await tabTo('.preview-toggle');
     await page.keyboard.press('Enter');
-    await page.locator('.ways [data-node="node-a"][data-attached="true"]').waitFor();
+    await page.locator('.fixes [data-node="node-a"][data-attached="true"]').waitFor();
     await tabTo('.time input');
     await page.keyboard.press('Home');
-    await page.locator('.ways [data-node="node-d"][data-attached="true"]').waitFor();
+    await page.locator('.fixes [data-node="node-d"][data-attached="true"]').waitFor();
   },
 );
 
@@ -159,9 +159,9 @@ test(
   'the ticket is Markdown, and a link gives the same diagnosis, optionally anonymized',
   why,
   async ({ page, context }) => {
-    const diagnosis = await paste(page, `${deadNode}\npassword: hunter2\n`);
+    const diagnosis = await paste(page, `${nodeNotReady}\npassword: hunter2\n`);
     assert.match(
-      await copied(page, 'ticket'),
+      await copied(page, 'copy-markdown'),
       /^\*\*Pod web-.*\n\n1\. [^]*```sh\n  kubectl taint nodes node-d /,
     );
     await action(page, 'link').click();
@@ -178,8 +178,8 @@ test(
     assert.deepEqual(await follow(named), diagnosis);
     const other = await follow(replaced);
     assert.deepEqual(
-      [other.cause, other.ends, other.ways.length],
-      [diagnosis.cause, diagnosis.ends, diagnosis.ways.length],
+      [other.cause, other.resolution, other.ways.length],
+      [diagnosis.cause, diagnosis.resolution, diagnosis.ways.length],
     );
   },
 );
@@ -188,7 +188,7 @@ test(
   'a truncated or modified link shows an error and no diagnosis',
   why,
   async ({ page, context }) => {
-    await paste(page, deadNode);
+    await paste(page, nodeNotReady);
     await action(page, 'link').click();
     const link = await copied(page, 'copy-link');
     for (const damaged of [
@@ -229,8 +229,12 @@ test(
     );
     await action(page, 'clear').click();
     await chooseExample();
-    await paste(page, deadNode);
-    assert.equal(await field(page).inputValue(), deadNode, 'also when the field is not focused');
+    await paste(page, nodeNotReady);
+    assert.equal(
+      await field(page).inputValue(),
+      nodeNotReady,
+      'also when the field is not focused',
+    );
   },
 );
 
@@ -239,7 +243,7 @@ test(
   why,
   async ({ page }) => {
     await page.getByRole('button', { name: 'etcd has no leader' }).press('Enter');
-    await page.locator('.answers:focus .answer').waitFor();
+    await page.locator('.diagnoses:focus .diagnosis').waitFor();
     await action(page, 'lesson').click();
     await page.locator('[data-lesson="quorum"]').waitFor();
     await page.goBack();
@@ -278,7 +282,7 @@ test(
   async ({ page, context }) => {
     await paste(page, 'first');
     const before = site().requests.length;
-    await paste(page, deadNode);
+    await paste(page, nodeNotReady);
     await action(page, 'link').click();
     await copied(page, 'copy-link');
     for (const scope of [page, page.workers()[0]])
@@ -312,7 +316,7 @@ test(
       page.route('**/why-worker_bg.wasm', route => route.fulfill({ status: 404 })),
   },
   async ({ page }) => {
-    await paste(page, deadNode);
+    await paste(page, nodeNotReady);
     assert.match(await page.getByRole('alert').innerText(), /Reload the page/);
   },
 );
@@ -332,11 +336,11 @@ for (const [locale, colorScheme, width] of [
         await assertFitsViewport(page);
       };
       await checkPage();
-      for (const name of ['dead-node', 'zone-conflict', 'etcd-no-leader']) {
+      for (const name of ['node-not-ready', 'zone-conflict', 'etcd-no-leader']) {
         await page.evaluate(readDiagnosis, example(name));
         assert.ok(
           await page
-            .locator('.answer h2')
+            .locator('.diagnosis h2')
             .evaluate(element => element.getBoundingClientRect().bottom + scrollY < innerHeight),
         );
         await page

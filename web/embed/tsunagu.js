@@ -1,6 +1,6 @@
 // The <tsunagu-demo> custom element, which embeds a lesson in any page. See docs/embedding.md.
 import init, { Mount } from './tsunagu_embed.js';
-import { pictures, style } from './pictures.js';
+import { markup, style } from './prerendered.js';
 
 const sheet = new CSSStyleSheet();
 sheet.replaceSync(style);
@@ -91,7 +91,7 @@ class TsunaguDemo extends HTMLElement {
   /** Shows the prerendered initial state, or the element's children if the lesson is unknown. */
   #showPrerendered() {
     const { lesson, lang } = this.#attributes;
-    this.#root.innerHTML = pictures[`${lesson}.${lang}`] ?? '<slot></slot>';
+    this.#root.innerHTML = markup[`${lesson}.${lang}`] ?? '<slot></slot>';
   }
 
   #showLesson() {

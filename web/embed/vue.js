@@ -1,10 +1,10 @@
 // <Tsunagu lesson="volumes" lang="ja" /> for Vue and VitePress. See docs/embedding.md.
 import { defineComponent, h, onMounted, ref } from 'vue';
-import { pictures, style } from './pictures.js';
+import { markup, style } from './prerendered.js';
 
 /** Returns a declarative shadow root that contains the prerendered lesson. */
 const shadowTemplate = ({ lesson, lang }) =>
-  `<template shadowrootmode="open"><style>${style}</style>${pictures[`${lesson}.${lang}`] ?? '<slot></slot>'}</template>`;
+  `<template shadowrootmode="open"><style>${style}</style>${markup[`${lesson}.${lang}`] ?? '<slot></slot>'}</template>`;
 
 export default defineComponent({
   props: {

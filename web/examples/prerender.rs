@@ -55,15 +55,15 @@ fn page(dir: &Path) -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-/// Writes the `pictures.js` module, and an HTML snippet for each lesson in `snippets/`.
+/// Writes the `prerendered.js` module, and an HTML snippet for each lesson in `snippets/`.
 fn embed(dir: &Path) -> Result<(), Box<dyn Error>> {
     let snippets = dir.join("snippets");
     fs::create_dir_all(&snippets)?;
     fs::write(dir.join("tsunagu.css"), stylesheet())?;
-    let mut pictures = serde_json::Map::new();
+    let mut markup = serde_json::Map::new();
     for lesson in LESSONS {
         for lang in Lang::ALL {
-            let picture = render::<LessonView>(move || LessonViewProps {
+            let html = render::<LessonView>(move || LessonViewProps {
                 lesson: lesson.slug.into(),
                 state: AttrValue::default(),
                 lang,
@@ -73,26 +73,26 @@ fn embed(dir: &Path) -> Result<(), Box<dyn Error>> {
             let (slug, lang) = (lesson.slug, lang.tag());
             fs::write(
                 snippets.join(format!("{slug}.{lang}.html")),
-                snippet(slug, lang, &picture),
+                snippet(slug, lang, &html),
             )?;
-            pictures.insert(format!("{slug}.{lang}"), picture.into());
+            markup.insert(format!("{slug}.{lang}"), html.into());
         }
     }
     let style = serde_json::to_string(&minify_css(&stylesheet()))?;
-    let pictures = serde_json::to_string_pretty(&pictures)?;
-    let module = format!("export const style = {style};\n\nexport const pictures = {pictures};\n");
-    fs::write(dir.join("pictures.js"), module)?;
+    let markup = serde_json::to_string_pretty(&markup)?;
+    let module = format!("export const style = {style};\n\nexport const markup = {markup};\n");
+    fs::write(dir.join("prerendered.js"), module)?;
     Ok(())
 }
 
 /// Returns the snippet as a single line that starts with a script tag, which Markdown passes
 /// through unchanged.
-fn snippet(slug: &str, lang: &str, picture: &str) -> String {
-    let picture = picture.replace('\n', "&#10;");
+fn snippet(slug: &str, lang: &str, html: &str) -> String {
+    let html = html.replace('\n', "&#10;");
     format!(
         "<script type=\"module\" src=\"tsunagu/tsunagu.js\"></script>\
          <tsunagu-demo lesson=\"{slug}\" lang=\"{lang}\"><template shadowrootmode=\"open\">\
-         <link rel=\"stylesheet\" href=\"tsunagu/tsunagu.css\">{picture}</template></tsunagu-demo>\n"
+         <link rel=\"stylesheet\" href=\"tsunagu/tsunagu.css\">{html}</template></tsunagu-demo>\n"
     )
 }
 

@@ -92,7 +92,7 @@ pub fn LessonView(props: &LessonViewProps) -> Html {
         on_event,
     });
     html! {
-        <div class="shown" lang={lang.tag()}>
+        <div class="lesson-container" lang={lang.tag()}>
             if let Some(notice) = notice {
                 <p class="notice" role="alert">{ notice }</p>
             }

@@ -234,7 +234,7 @@ fn route_view(route: &Route, on_event: Callback<LessonEvent>, lang: Lang) -> Htm
             let current = article_for(route);
             html! {
                 <>
-                    <h1 class="unseen">
+                    <h1 class="visually-hidden">
                         { for current.map(|current| current.question.text(lang)) }
                     </h1>
                     <LessonView
@@ -260,7 +260,7 @@ fn diagnosis_view(input: Result<Option<String>, String>, lang: Lang) -> Html {
             if let Some(notice) = notice {
                 <p class="notice" role="alert">{ notice }</p>
             }
-            <h1 class="unseen">{ why::Label::Title.text(lang) }</h1>
+            <h1 class="visually-hidden">{ why::Label::Title.text(lang) }</h1>
             <Why key={text.as_str()} {lang} focus={text.is_empty()} text={text.clone()} />
         </>
     }

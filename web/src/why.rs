@@ -100,7 +100,7 @@ pub fn Why(WhyProps { lang, focus, text }: &WhyProps) -> Html {
         .unwrap_or_default();
     let render_analysis = |input: &Rc<Input>, analysis: &Analysis| {
         let Some(diagnostic) = analysis.diagnostic() else {
-            return html! { <p class="nothing">{ inline_code(Label::NoDiagnosis.text(lang)) }</p> };
+            return html! { <p class="empty-state">{ inline_code(Label::NoDiagnosis.text(lang)) }</p> };
         };
         let diagnostics = &analysis.diagnostics;
         let figure = analysis
@@ -145,7 +145,7 @@ pub fn Why(WhyProps { lang, focus, text }: &WhyProps) -> Html {
         (_, Reply::Failed) => {
             html! { <p class="notice" role="alert">{ inline_code(Label::Failed.text(lang)) }</p> }
         }
-        (_, Reply::Pending) => html! { <p class="nothing">{ Label::Analyzing.text(lang) }</p> },
+        (_, Reply::Pending) => html! { <p class="empty-state">{ Label::Analyzing.text(lang) }</p> },
     };
     let announcement = analysis
         .as_deref()
@@ -158,7 +158,7 @@ pub fn Why(WhyProps { lang, focus, text }: &WhyProps) -> Html {
             aria-label={Label::Title.text(lang)}
             data-why=""
         >
-            <div class="paste">
+            <div class="input-pane">
                 <Field
                     {lang}
                     {focus}
@@ -179,10 +179,10 @@ pub fn Why(WhyProps { lang, focus, text }: &WhyProps) -> Html {
                     />
                 }
             </div>
-            <p class="unseen" role="status">
+            <p class="visually-hidden" role="status">
                 { for announcement }
             </p>
-            <div ref={results} class="answers" tabindex="-1" aria-busy={busy.to_string()}>
+            <div ref={results} class="diagnoses" tabindex="-1" aria-busy={busy.to_string()}>
                 { content }
             </div>
         </section>

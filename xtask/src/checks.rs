@@ -118,7 +118,7 @@ const BACKGROUND: Lane = &[
     .requires(&[Requirement::BareMetalTarget]),
     Check::new(
         "prettier",
-        "nice node tests/node_modules/.bin/prettier --check {tests,web}/**/*.{js,mjs}",
+        "nice node tests/node_modules/.bin/prettier --check {tests,web}/**/*.{js,mjs} web/**/*.css",
     )
     .requires(&[Requirement::NodePackages]),
 ];

@@ -45,8 +45,8 @@ fn every_story_renders_its_title_nodes_and_passing_expectations() {
                 .node_ids()
                 .count();
             assert_eq!(html.matches(" data-node=").count(), nodes, "{file}");
-            assert_eq!(count(&html, "data-holds", "false"), 0, "{file}");
-            passed += count(&html, "data-holds", "true");
+            assert_eq!(count(&html, "data-passed", "false"), 0, "{file}");
+            passed += count(&html, "data-passed", "true");
         }
     }
     assert!(passed > 100, "only {passed} expectations were checked");

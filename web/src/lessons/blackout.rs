@@ -115,7 +115,7 @@ pub fn Blackout(props: &LessonProps) -> Html {
             data-lesson={LESSON.slug}
             data-outcome={demo.outcome()}
         >
-            <header class="top">
+            <header class="lesson-header">
                 <h2>{ Label::Title.text(lang) }</h2>
                 <Tools
                     {lang}
@@ -135,9 +135,9 @@ pub fn Blackout(props: &LessonProps) -> Html {
                     next={suggested_example}
                     onchoose={on_example}
                 />
-                <span class="until" aria-hidden="true">{ Label::Duration.text(lang) }</span>
+                <span class="duration-label" aria-hidden="true">{ Label::Duration.text(lang) }</span>
                 <Choice
-                    control="lasts"
+                    control="duration"
                     legend={Label::Duration.text(lang)}
                     options={durations.collect::<Vec<_>>()}
                     chosen={scenario.duration as usize}

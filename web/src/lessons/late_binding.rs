@@ -78,7 +78,8 @@ pub fn LateBinding(props: &LessonProps) -> Html {
             </Button>
         }
     });
-    let next_session = html! { <span class="after">{ Label::NextSession.text(lang) }</span> };
+    let next_session =
+        html! { <span class="next-session">{ Label::NextSession.text(lang) }</span> };
     let tsunagu_i18n::volume::Verdict {
         tone,
         summary,
@@ -98,7 +99,7 @@ pub fn LateBinding(props: &LessonProps) -> Html {
             data-lesson={LESSON.slug}
             data-outcome={outcome.as_str()}
         >
-            <header class="top">
+            <header class="lesson-header">
                 <h2>{ Label::Title.text(lang) }</h2>
                 <Tools
                     {lang}

@@ -95,7 +95,7 @@ pub fn NodeDeath(props: &LessonProps) -> Html {
             data-lesson={LESSON.slug}
             data-outcome={outcome}
         >
-            <header class="top">
+            <header class="lesson-header">
                 <h2>{ heading }</h2>
                 <Tools
                     {lang}
@@ -117,7 +117,7 @@ pub fn NodeDeath(props: &LessonProps) -> Html {
                 if state.guess.is_some() {
                     <input
                         type="range"
-                        data-action="moment"
+                        data-action="fix-time"
                         min="0"
                         max={MAX_FIX_DELAY_MINUTES.to_string()}
                         value={state.fix_delay_minutes().to_string()}

@@ -113,7 +113,7 @@ pub fn Quorum(props: &LessonProps) -> Html {
             data-writes={write_availability(&world)}
             data-leader={leader.map(|leader| leader.name.to_string())}
         >
-            <header class="top">
+            <header class="lesson-header">
                 <h2>{ Label::Title.text(lang) }</h2>
                 <Tools
                     {lang}

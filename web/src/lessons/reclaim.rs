@@ -159,7 +159,7 @@ pub fn ReclaimLesson(props: &LessonProps) -> Html {
             data-lesson={LESSON.slug}
             data-outcome={demo.outcome()}
         >
-            <header class="top">
+            <header class="lesson-header">
                 <h2>{ Label::Title.text(lang) }</h2>
                 <Tools
                     {lang}
@@ -182,7 +182,7 @@ pub fn ReclaimLesson(props: &LessonProps) -> Html {
                 />
             </div>
             <div class="objects">
-                <div class="asking">{ pod_card }{ claim_card }</div>
+                <div class="consumers">{ pod_card }{ claim_card }</div>
                 <div class="volumes" role="group" aria-label={Label::Volumes.text(lang)}>
                     { for volume_cards }
                 </div>

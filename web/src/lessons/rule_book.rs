@@ -101,7 +101,7 @@ pub fn RuleBook(props: &LessonProps) -> Html {
             data-lesson={LESSON.slug}
             data-outcome={demo.outcome()}
         >
-            <header class="top">
+            <header class="lesson-header">
                 <h2>{ Label::Title.text(lang) }</h2>
                 <Tools
                     {lang}

@@ -124,7 +124,7 @@ pub fn Volumes(props: &LessonProps) -> Html {
             data-provisioned={volume.is_some().to_string()}
             data-volume-zone={zone}
         >
-            <header class="top">
+            <header class="lesson-header">
                 <h2>{ Label::Title.text(lang) }</h2>
                 <Tools
                     {lang}

@@ -59,7 +59,7 @@ pub(crate) fn DiagnosisView(props: &DiagnosisViewProps) -> Html {
             <li key={index}>
                 <button
                     type="button"
-                    class={classes!((*highlighted == Some(index)).then_some("pointed"))}
+                    class={classes!((*highlighted == Some(index)).then_some("highlighted"))}
                     onclick={highlight(Some(index)).reform(|_: MouseEvent| ())}
                     onpointerenter={highlight(Some(index)).reform(|_: PointerEvent| ())}
                     onfocus={highlight(Some(index)).reform(|_: FocusEvent| ())}
@@ -103,9 +103,9 @@ pub(crate) fn DiagnosisView(props: &DiagnosisViewProps) -> Html {
 
     html! {
         <article
-            class="answer"
+            class="diagnosis"
             data-object={diagnostic.object.clone()}
-            data-ends={slug(diagnostic.resolution)}
+            data-resolution={slug(diagnostic.resolution)}
             data-cause={slug(diagnostic.cause)}
         >
             { headline(diagnostic) }
@@ -122,11 +122,11 @@ pub(crate) fn DiagnosisView(props: &DiagnosisViewProps) -> Html {
             { figure.clone() }
             if !diagnostic.fixes.is_empty() {
                 <h3>{ Label::Fixes.text(lang) }</h3>
-                <ul class="ways">{ for diagnostic.fixes.iter().enumerate().map(fix) }</ul>
+                <ul class="fixes">{ for diagnostic.fixes.iter().enumerate().map(fix) }</ul>
             }
             if !next_steps.is_empty() {
                 <h3>{ Label::NextStep.text(lang) }</h3>
-                <ul class="asks">
+                <ul class="next-steps">
                     { for next_steps.iter().map(next_step) }
                 </ul>
                 <p>{ Label::PasteNext.text(lang) }</p>
@@ -134,7 +134,7 @@ pub(crate) fn DiagnosisView(props: &DiagnosisViewProps) -> Html {
             <div class="share">
                 <CopyButton
                     {lang}
-                    action="ticket"
+                    action="copy-markdown"
                     label={Label::CopyMarkdown}
                     text={markdown::render(diagnostic, next_steps, lang)}
                 />
@@ -167,8 +167,8 @@ fn FixItem(FixItemProps { lang, fix, preview }: &FixItemProps) -> Html {
             if let Some(preview) = preview {
                 <button
                     type="button"
-                    class="see"
-                    data-action="see"
+                    class="preview-toggle"
+                    data-action="preview"
                     aria-expanded={open.to_string()}
                     {onclick}
                 >

@@ -43,7 +43,7 @@ pub(super) fn Members(props: &MembersProps) -> Html {
             .set_hash(&plan.permalink(commands.iter().chain([&command])));
     };
     html! {
-        <div class="shown members">
+        <div class="lesson-container members">
             <div class="lesson quorum">
                 if *resolution == Resolution::Unknown {
                     <p>{ Label::IfAllMembersRespond.text(*lang) }</p>

@@ -30,7 +30,7 @@ pub(super) fn Evidence(props: &EvidenceProps) -> Html {
     let cause = |(index, lines): (usize, &Vec<String>)| {
         html! {
             <li
-                class={classes!((*highlighted == Some(index)).then_some("pointed"))}
+                class={classes!((*highlighted == Some(index)).then_some("highlighted"))}
                 onpointerenter={onhighlight.reform(move |_| Some(index))}
             >
                 <span class="number">{ index + 1 }</span>

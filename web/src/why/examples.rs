@@ -11,16 +11,19 @@ pub(super) const EXAMPLES: [(Label, &str); 7] = [
         Label::MultiAttach,
         include_str!("examples/multi-attach.txt"),
     ),
-    (Label::NodeNotReady, include_str!("examples/dead-node.txt")),
+    (
+        Label::NodeNotReady,
+        include_str!("examples/node-not-ready.txt"),
+    ),
     (
         Label::FirstConsumer,
-        include_str!("examples/first-consumer.txt"),
+        include_str!("examples/wait-for-first-consumer.txt"),
     ),
-    (Label::Pending, include_str!("examples/claim-pending.txt")),
+    (Label::Pending, include_str!("examples/pvc-pending.txt")),
     (Label::Zone, include_str!("examples/zone-conflict.txt")),
     (
         Label::Terminating,
-        include_str!("examples/claim-terminating.txt"),
+        include_str!("examples/pvc-terminating.txt"),
     ),
     (Label::Etcd, include_str!("examples/etcd-no-leader.txt")),
 ];

@@ -125,7 +125,7 @@ pub(super) fn Field(props: &FieldProps) -> Html {
     };
     html! {
         <>
-            <div class="over">
+            <div class="field-header">
                 <label for="why-field">{ Label::Field.text(lang) }</label>
                 if input.is_some() {
                     <button type="button" data-action="clear" onclick={clear}>
@@ -136,7 +136,7 @@ pub(super) fn Field(props: &FieldProps) -> Html {
             if let Some(input) = input.filter(|_| chunk_lines > 0) {
                 <LongText {lang} {input} marks={chunk_marks} {highlighted} {on_line} {onedit} />
             }
-            <div class="sheet">
+            <div class="editor">
                 { area_marks.render(highlighted, top) }
                 <textarea
                     ref={area}
@@ -152,7 +152,7 @@ pub(super) fn Field(props: &FieldProps) -> Html {
                     {onmousemove}
                 />
             </div>
-            <p class="private">{ Label::PrivacyNote.text(lang) }</p>
+            <p class="privacy-note">{ Label::PrivacyNote.text(lang) }</p>
         </>
     }
 }

@@ -65,7 +65,7 @@ impl Marks {
             let y = PADDING + (first - 1) * LINE_HEIGHT - scroll_top;
             html! {
                 <g
-                    class={classes!((highlighted == Some(cause)).then_some("pointed"))}
+                    class={classes!((highlighted == Some(cause)).then_some("highlighted"))}
                     data-line={first.to_string()}
                 >
                     <rect
@@ -78,7 +78,7 @@ impl Marks {
                 </g>
             }
         };
-        html! { <svg class="marks" aria-hidden="true">{ for self.0.iter().map(band) }</svg> }
+        html! { <svg class="highlights" aria-hidden="true">{ for self.0.iter().map(band) }</svg> }
     }
 }
 

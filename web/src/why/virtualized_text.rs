@@ -68,9 +68,9 @@ pub(super) fn LongText(props: &LongTextProps) -> Html {
         lines_above += chunk.lines;
     }
     html! {
-        <div class="sheet long">
+        <div class="editor long">
             { marks.render(*highlighted, top) }
-            <div class="window" ref={node} {onscroll}>
+            <div class="viewport" ref={node} {onscroll}>
                 <div style={format!("height: {}px", lines_above * LINE_HEIGHT + 2 * PADDING)}>
                     { for visible }
                 </div>

@@ -46,7 +46,7 @@ pub fn instructions(fix: &LocalizedFix, lang: Lang) -> Html {
             }
             { for fix.commands.iter().map(|line| html! { <Command {lang} line={line.clone()} /> }) }
             if let Some([_, latest]) = fix.recovery_secs {
-                <span class="after"><Icon shape={Shape::Clock} />{ within(latest, lang) }</span>
+                <span class="recovery-time"><Icon shape={Shape::Clock} />{ within(latest, lang) }</span>
             }
         </>
     }

@@ -35,7 +35,7 @@ pub(crate) fn WaitingObjects(ViewProps { view }: &ViewProps) -> Html {
     };
     let row = |item: &LocalizedDiagnostic| {
         html! {
-            <li id={id(item)} data-ends={slug(item.resolution)}>
+            <li id={id(item)} data-resolution={slug(item.resolution)}>
                 <a
                     href={route.object_url(id(item), None)}
                     aria-current={(id(item) == id(selected)).then_some("true")}
@@ -56,7 +56,7 @@ pub(crate) fn WaitingObjects(ViewProps { view }: &ViewProps) -> Html {
     };
     let remaining = diagnostics.len().saturating_sub(skip + PAGE_SIZE);
     html! {
-        <section id="waits" class="why" aria-labelledby="headline">
+        <section id="diagnostics" class="why" aria-labelledby="headline">
             <nav aria-label={why::Label::Objects.text(lang)}>
                 <ul>{ for diagnostics.iter().skip(skip).take(PAGE_SIZE).map(row) }</ul>
                 if skip > 0 {
@@ -102,7 +102,7 @@ fn diagnosis(view: &View, diagnostic: &LocalizedDiagnostic) -> Html {
         .enumerate()
         .map(|fix| fix_item(view, diagnostic, fix, pictures.as_ref()));
     html! {
-        <article class="answer" data-ends={slug(diagnostic.resolution)}>
+        <article class="diagnosis" data-resolution={slug(diagnostic.resolution)}>
             { headline(diagnostic) }
             <ol class="chain">
                 { for causes }
@@ -112,7 +112,7 @@ fn diagnosis(view: &View, diagnostic: &LocalizedDiagnostic) -> Html {
             }
             if !diagnostic.fixes.is_empty() {
                 <h3>{ why::Label::Fixes.text(lang) }</h3>
-                <ul class="ways">
+                <ul class="fixes">
                     { for fixes }
                 </ul>
             }

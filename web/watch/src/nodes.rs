@@ -76,8 +76,8 @@ fn zone(view: &View, name: &str, nodes: &[&NodeOverview]) -> Html {
     let tile = |node: &&NodeOverview| {
         let href = view.route.node_url(Some(&node.name), None);
         let class = classes!(
-            node.needs_attention().then_some("troubled"),
-            (node.state != NodeState::Healthy).then_some("silent")
+            node.needs_attention().then_some("needs-attention"),
+            (node.state != NodeState::Healthy).then_some("unhealthy")
         );
         html! {
             <a
@@ -153,13 +153,13 @@ fn card(view: &View, node: &NodeOverview, open: bool) -> Html {
                 <span>{ node.zone.clone() }</span>
                 <em>{ problem }</em>
             </header>
-            <div class="docks">
+            <div class="disk-slots">
                 { for node.volumes[..visible_disks].iter().map(|disk| disk_slot(disk, lang)) }
                 if node.volumes.is_empty() {
                     <Disk volume={None::<AttrValue>} empty={Label::NoDisk.text(lang)} />
                 }
             </div>
-            <div class="trials">
+            <div class="what-if-actions">
                 if can_simulate {
                     <span>{ Label::WhatIf.text(lang) }</span>
                     { for actions.into_iter().map(action_link) }
@@ -176,7 +176,7 @@ fn card(view: &View, node: &NodeOverview, open: bool) -> Html {
 fn disk_slot(disk: &VolumeOverview, lang: Lang) -> Html {
     html! {
         <div
-            class="dock"
+            class="disk-slot"
             title={format!("{}/{}", disk.namespace, disk.claim)}
             data-claim={disk.claim.clone()}
             data-attached={disk.attached_here.to_string()}
@@ -186,7 +186,7 @@ fn disk_slot(disk: &VolumeOverview, lang: Lang) -> Html {
                 empty={Label::NoDisk.text(lang)}
             />
             if let Some(holder) = &disk.held_by {
-                <p class="refused">
+                <p class="rejected">
                     <Icon shape={Shape::Cross} />
                     <span>{ messages::held_by(holder, lang) }</span>
                 </p>
@@ -215,7 +215,7 @@ fn what_if(view: &View, node: &NodeOverview, kind: WhatIfAction) -> Html {
             Runs::Perhaps | Runs::Never => "never",
         };
         html! {
-            <li data-ends={resolution}>
+            <li data-resolution={resolution}>
                 <strong>{ pod.when(lang) }</strong>
                 <span>
                     <b>{ &pod.namespace }{ "/" }{ &pod.pod }</b>
@@ -228,7 +228,7 @@ fn what_if(view: &View, node: &NodeOverview, kind: WhatIfAction) -> Html {
     let finding = |resolution: &'static str, label: Label, items: &[String]| {
         html! {
             for item in items.iter().take(MAX_LISTED_PODS) {
-                <li data-ends={resolution}>
+                <li data-resolution={resolution}>
                     <strong>{ label.text(lang) }</strong>
                     <span>{ item }</span>
                 </li>

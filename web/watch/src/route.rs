@@ -9,10 +9,8 @@ pub(crate) struct Route {
     /// A time in the past, or `None` for the present.
     pub(crate) at: Option<Time>,
     /// The selected waiting object as `namespace/kind/name`, or `None` for the first.
-    #[serde(rename = "wait")]
     pub(crate) object: Option<String>,
     /// The index of the fix being previewed.
-    #[serde(rename = "way")]
     pub(crate) fix: Option<usize>,
     /// The number of waiting objects skipped at the top of the list.
     pub(crate) skip: Option<usize>,

@@ -75,7 +75,7 @@ pub(crate) fn Slider(ViewProps { view }: &ViewProps) -> Html {
                     aria-valuetext={format_time(at)}
                 />
             </div>
-            <time class="shown-at">{ format_time(at) }</time>
+            <time class="current-time">{ format_time(at) }</time>
             <a
                 class="pill"
                 data-action="live"
@@ -113,7 +113,7 @@ pub(crate) fn History(ViewProps { view }: &ViewProps) -> Html {
         };
         html! {
             <li>
-                <a href={url_at(at)} data-top="">
+                <a href={url_at(at)} data-scroll-to-top="">
                     <time>{ format_time(transition.at) }</time>
                     <Icon {shape} />
                     <span><b>{ &transition.object }</b>{ " " }{ label.text(lang) }</span>
@@ -122,7 +122,7 @@ pub(crate) fn History(ViewProps { view }: &ViewProps) -> Html {
                     <a
                         class="pill"
                         data-action="before"
-                        data-top=""
+                        data-scroll-to-top=""
                         href={url_at(transition.at - 2000)}
                     >
                         { Label::Before.text(lang) }

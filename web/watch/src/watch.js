@@ -73,7 +73,7 @@ page.addEventListener('click', async event => {
     event.preventDefault();
     history.pushState(null, '', link.href);
     let scrollTarget = null;
-    if ('top' in link.dataset) scrollTarget = '.banner';
+    if ('scrollToTop' in link.dataset) scrollTarget = '.banner';
     else if (link.closest('#nodes')) scrollTarget = '.node.open';
     follow(() => {
       if (link.isConnected) link.focus({ preventScroll: true });

@@ -66,7 +66,7 @@ fn etcd_status(demo: &Demo, lang: Lang) -> Status<'static> {
     let (shape, tone, label) = if writable {
         (Shape::Check, "works", Label::Writable)
     } else {
-        (Shape::Cross, "refused", Label::ReadOnly)
+        (Shape::Cross, "rejected", Label::ReadOnly)
     };
     let recovery = demo
         .report()
@@ -95,7 +95,7 @@ fn app_status(demo: &Demo, index: usize, lang: Lang) -> Status<'_> {
         Availability::All if missing == 0 => (Shape::Check, "works"),
         Availability::All => (Shape::Dot, "plain"),
         Availability::Some(_) => (Shape::Question, "danger"),
-        Availability::None(_) => (Shape::Cross, "refused"),
+        Availability::None(_) => (Shape::Cross, "rejected"),
     };
     let full_recovery = report
         .and_then(|report| report.workloads.get(index))

@@ -63,7 +63,7 @@ impl Diagram<'_> {
         }
         let kind = layout.domains()[id.index()].kind.as_str();
         html! {
-            <div key={id.index()} class={classes!("place", kind)}>
+            <div key={id.index()} class={classes!("domain-group", kind)}>
                 { self.domain_button(id) }
                 { for children.into_iter().map(|id| self.domain_group(id)) }
             </div>
@@ -95,17 +95,17 @@ impl Diagram<'_> {
                 .filter(|rack| layout.domains()[rack.index()].kind == DomainKind::Rack)
                 .all(|rack| layout.contains(id, rack));
         let class = classes!(
-            "thing",
+            "component",
             kind,
             spans_all_racks.then_some("long"),
-            is_next.then_some("next")
+            is_next.then_some("suggested")
         );
         html! {
             <button
                 key={id.index()}
                 type="button"
                 {class}
-                data-action="lose"
+                data-action="toggle-failure"
                 data-domain={name}
                 data-failed={is_down.to_string()}
                 aria-pressed={failed_domains(demo).contains(id).to_string()}
@@ -133,7 +133,7 @@ impl Diagram<'_> {
                 return self.pods(position(MachineRole::Node, index));
             }
             _ if self.down.contains(id) => {
-                return html! { <span class="unseen">{ Label::Off.text(lang) }</span> };
+                return html! { <span class="visually-hidden">{ Label::Off.text(lang) }</span> };
             }
             Some((MachineRole::ControlPlane, index)) => {
                 let quorum = &self.props.demo.now().quorum;

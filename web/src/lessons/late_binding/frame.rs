@@ -107,15 +107,15 @@ pub(super) fn Frame(props: &FrameProps) -> Html {
         let is_new = !previous.contains(&location);
         let from = previous.first().filter(|_| is_new);
         let class = classes!(
-            "way",
+            "lane",
             location.as_str(),
-            still_open.then_some("lingers"),
+            still_open.then_some("still-open"),
             being_removed.then_some("removed")
         );
         html! {
             <>
                 if let Some(from) = from {
-                    <i class={classes!("turn", from.lanes_to(location))} />
+                    <i class={classes!("lane-change", from.lanes_to(location))} />
                 }
                 <div {class}>
                     if files_changed || is_new {
@@ -140,9 +140,9 @@ pub(super) fn Frame(props: &FrameProps) -> Html {
 
     let pods = [(Location::First, POD), (Location::Next, next_pod)];
     html! {
-        <li class={classes!((world.writers(VOLUME).count() > 1).then_some("two"))}>
+        <li class={classes!((world.writers(VOLUME).count() > 1).then_some("two-writers"))}>
             { children.clone() }
-            <p class="unseen">{ messages::events(world, &frame.events, *lang) }</p>
+            <p class="visually-hidden">{ messages::events(world, &frame.events, *lang) }</p>
             { for pods.map(|(location, id)| pod(location, id)) }
             { for current.into_iter().map(lane) }
             { for pods.into_iter().filter_map(write_icon) }

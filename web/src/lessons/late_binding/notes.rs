@@ -42,13 +42,13 @@ pub(super) fn Notes(NotesProps { lang }: &NotesProps) -> Html {
         html! {
             <tr>
                 <td>{ messages::termination_path(path, lang) }</td>
-                <td data-head={Note::ClaimFinalizer.text(lang)}>
+                <td data-label={Note::ClaimFinalizer.text(lang)}>
                     { messages::finalizer_effect(claim, lang) }
                 </td>
-                <td data-head={Note::PodFinalizer.text(lang)}>
+                <td data-label={Note::PodFinalizer.text(lang)}>
                     { messages::finalizer_effect(pod, lang) }
                 </td>
-                <td data-head={Note::Files.text(lang)}>{ files.text(lang) }</td>
+                <td data-label={Note::Files.text(lang)}>{ files.text(lang) }</td>
             </tr>
         }
     };

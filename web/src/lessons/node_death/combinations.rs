@@ -32,7 +32,7 @@ pub(super) fn Combinations(CombinationsProps { lang }: &CombinationsProps) -> Ht
             guess: None,
         };
         let time = messages::recovery_time(&state, &outcome, lang);
-        html! { <td data-head={head}>{ time }{ mark }</td> }
+        html! { <td data-label={head}>{ time }{ mark }</td> }
     };
     let row = |workload: Workload, shared: bool, failure: Failure| {
         let mode = if shared {

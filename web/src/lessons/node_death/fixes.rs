@@ -57,10 +57,10 @@ pub(super) fn Fixes(props: &FixesProps) -> Html {
             <button
                 key={fix.as_str()}
                 type="button"
-                class={classes!("remedy", (*next == Some(fix)).then_some("next"))}
-                data-action="remedy"
+                class={classes!("fix-option", (*next == Some(fix)).then_some("suggested"))}
+                data-action="fix"
                 data-value={fix.as_str()}
-                data-back={outcome.recovery.is_some().to_string()}
+                data-recovers={outcome.recovery.is_some().to_string()}
                 data-damage={outcome.damage.map(|damage| damage.as_str())}
                 aria-pressed={selected.to_string()}
                 onclick={onselect.reform(move |_: MouseEvent| with_fix)}
@@ -74,7 +74,7 @@ pub(super) fn Fixes(props: &FixesProps) -> Html {
         }
     };
     html! {
-        <div class="remedies" role="group" aria-label={Label::Fixes.text(*lang)}>
+        <div class="fix-options" role="group" aria-label={Label::Fixes.text(*lang)}>
             { for Fix::ALL.map(card) }
         </div>
     }

@@ -58,7 +58,7 @@ pub(super) fn Picture(props: &PictureProps) -> Html {
             { name(1, "node-b") }
             { bar("free", 0, 0.0, None, "") }
             { bar("free", 1, -MINUTES_BEFORE, None, "") }
-            { bar("runs", 0, -MINUTES_BEFORE, Some(0.0), &running) }
+            { bar("active", 0, -MINUTES_BEFORE, Some(0.0), &running) }
             if let Some(trace) = trace {
                 { fix_marker(outage, lang) }
                 { lane(0, outage, trace, pod, lang) }
@@ -129,10 +129,10 @@ fn lane(node: u32, outage: &Outage, trace: &OutageTrace, pod: &str, lang: Lang) 
         let since_failure = node == 0 && from == Millis::ZERO;
         let (class, label) = match contents {
             NodeContents::Pod if since_failure && outage.failure == Failure::Network => {
-                ("runs", messages::with_pod(Label::StillRunning, pod, lang))
+                ("active", messages::with_pod(Label::StillRunning, pod, lang))
             }
-            NodeContents::Pod => ("runs", messages::with_pod(Label::Running, pod, lang)),
-            NodeContents::Disk if node == 0 => ("holds", failed_node_label(true)),
+            NodeContents::Pod => ("active", messages::with_pod(Label::Running, pod, lang)),
+            NodeContents::Disk if node == 0 => ("in-use", failed_node_label(true)),
             NodeContents::Nothing if since_failure => ("free", failed_node_label(false)),
             NodeContents::Disk | NodeContents::Nothing => return html! {},
         };
@@ -151,7 +151,7 @@ fn two_writers(trace: &OutageTrace, lang: Lang) -> Html {
         return html! {};
     };
     html! {
-        <g class="rivals">
+        <g class="dual-writers">
             <rect
                 x={x_position(from)}
                 width={percent(MINUTES_AFTER + MINUTES_FOREVER - from)}
@@ -172,7 +172,7 @@ fn wait_bar((from, to, wait): (Millis, Option<Millis>, WaitReason), lang: Lang) 
     match (wait, to) {
         (WaitReason::Ready, _) => html! {},
         (_, None) => bar("stuck", 1, minutes(from), None, &label),
-        _ => bar("waits", 1, minutes(from), to.map(minutes), &label),
+        _ => bar("waiting", 1, minutes(from), to.map(minutes), &label),
     }
 }
 
@@ -185,7 +185,7 @@ fn fix_marker(outage: &Outage, lang: Lang) -> Html {
         BAR_TOPS[0] - 6.0
     };
     html! {
-        <g class="mark">
+        <g class="marker">
             <line x1={position.clone()} x2={position.clone()} y1={top.to_string()} y2="116" />
             <circle cx={position.clone()} cy="130" r="13" />
             <text class="handle" x={position.clone()} y="134.5">{ "‹ ›" }</text>

@@ -32,15 +32,15 @@ pub(super) fn Background(BackgroundProps { lang }: &BackgroundProps) -> Html {
                         { messages::placement_name(preset, lang) }
                     </a>
                 </td>
-                <td data-head={Label::Quorum.text(lang)}>
+                <td data-label={Label::Quorum.text(lang)}>
                     { votes.needed }
                     { " / " }
                     { votes.total }
                 </td>
-                <td data-head={Label::SmallestCut.text(lang)}>
+                <td data-label={Label::SmallestCut.text(lang)}>
                     { messages::weakness(&world, lang) }
                 </td>
-                <td data-head={Label::ToleratedSites.text(lang)}>
+                <td data-label={Label::ToleratedSites.text(lang)}>
                     { messages::domains(&world, tolerated, lang) }
                 </td>
             </tr>
@@ -90,7 +90,7 @@ pub(super) fn Background(BackgroundProps { lang }: &BackgroundProps) -> Html {
                 { for questions.into_iter().zip(messages::answers(&two_sites, lang)).map(answer) }
             </ul>
             <h2>{ Label::KeepsWorking.text(lang) }</h2>
-            <ul class="marked">{ for ClusterFunction::ALL.iter().map(function) }</ul>
+            <ul class="bulleted">{ for ClusterFunction::ALL.iter().map(function) }</ul>
             <h2>{ Label::Runbook.text(lang) }</h2>
             <pre>{ messages::runbook(&two_sites, lang) }</pre>
             <h2>{ Label::Discrepancies.text(lang) }</h2>

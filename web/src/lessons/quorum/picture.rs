@@ -66,7 +66,7 @@ pub(crate) fn Picture(props: &PictureProps) -> Html {
         <>
             <div class="sites">{ for diagram.groups.iter().map(group) }</div>
             if !diagram.rest.is_empty() {
-                <div class="line around">{ for diagram.rest.iter().map(link) }</div>
+                <div class="line non-adjacent">{ for diagram.rest.iter().map(link) }</div>
             }
             <VoteBar {lang} votes={world.votes()} />
         </>

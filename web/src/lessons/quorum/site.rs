@@ -55,9 +55,9 @@ pub(super) fn Site(props: &SiteProps) -> Html {
     };
     let class = classes!(
         "site",
-        format!("of-{}", group.slots.len().max(1)),
-        is_down.then_some("dark"),
-        is_next.then_some("next")
+        format!("members-{}", group.slots.len().max(1)),
+        is_down.then_some("down"),
+        is_next.then_some("suggested")
     );
     html! {
         <section {class}>
@@ -120,10 +120,10 @@ pub(super) fn DomainSwitch(props: &DomainSwitchProps) -> Html {
     html! {
         <button
             type="button"
-            class={classes!("loss", next.then_some("next"))}
+            class={classes!("domain-toggle", next.then_some("suggested"))}
             role="switch"
             aria-checked={is_up.to_string()}
-            data-action="lose"
+            data-action="toggle-failure"
             data-domain={name.clone()}
             {onclick}
         >
@@ -174,7 +174,7 @@ fn Voter(props: &VoterProps) -> Html {
             class="voter"
             role="switch"
             aria-checked={is_up.to_string()}
-            data-action="lose"
+            data-action="toggle-failure"
             data-member={name}
             data-state={state}
             data-domain={domain_name(world, machine.domain)}

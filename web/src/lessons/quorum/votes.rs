@@ -22,9 +22,9 @@ pub(super) fn VoteBar(VoteBarProps { lang, votes }: &VoteBarProps) -> Html {
     let (connected, partitioned) = (votes.connected.len(), votes.isolated.len());
     let cell = |index: usize| {
         let (state, shape) = if index < connected {
-            ("together", Some(Shape::Check))
+            ("connected", Some(Shape::Check))
         } else if index < connected + partitioned {
-            ("apart", Some(Shape::Question))
+            ("partitioned", Some(Shape::Question))
         } else {
             ("gone", None)
         };
@@ -36,7 +36,7 @@ pub(super) fn VoteBar(VoteBarProps { lang, votes }: &VoteBarProps) -> Html {
             </li>
         }
     };
-    let short = (connected < votes.needed).then_some("short");
+    let short = (connected < votes.needed).then_some("below-quorum");
     html! {
         <ol class={classes!("votes", short)} aria-label={Label::Votes.text(*lang)}>
             { for (0..votes.total).map(cell) }

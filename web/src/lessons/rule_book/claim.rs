@@ -184,7 +184,7 @@ fn status(phase: Option<(bool, &'static str)>) -> Html {
     };
     let shape = if healthy { Shape::Check } else { Shape::Cross };
     html! {
-        <span class={classes!("phase", healthy.then_some("good"))} data-phase={phase}>
+        <span class={classes!("phase", healthy.then_some("healthy"))} data-phase={phase}>
             <Icon {shape} />
             { phase }
         </span>

@@ -56,24 +56,24 @@ pub(super) fn VolumeList(props: &VolumeListProps) -> Html {
     let row = |(index, volume): (usize, &StaticVolume)| {
         let volume_match = result.map_or(VolumeMatch::NotChecked, |result| result.matches[index]);
         let (slug, shape, violated_rule) = match volume_match {
-            VolumeMatch::NotChecked => ("unseen", None, None),
+            VolumeMatch::NotChecked => ("not-checked", None, None),
             // The PVC may be bound to a PV that its pod cannot use.
             VolumeMatch::Chosen => (
                 "ok",
                 Some(Shape::Check),
                 result.and_then(|result| result.pod.err()),
             ),
-            VolumeMatch::Outranked(_) => ("after", None, None),
+            VolumeMatch::Outranked(_) => ("outranked", None, None),
             VolumeMatch::Mismatch(rule) => (rule.as_str(), Some(Shape::Cross), Some(rule)),
         };
         let click = UserAction::Guess(index);
         let class = classes!(
-            (next.as_ref() == Some(&click)).then_some("next"),
-            (*inspected == Some(index)).then_some("asked")
+            (next.as_ref() == Some(&click)).then_some("suggested"),
+            (*inspected == Some(index)).then_some("inspected")
         );
         let attribute = |rule: Rule, text: AttrValue| {
             html! {
-                <span class={classes!((violated_rule == Some(rule)).then_some("wrong"))}>
+                <span class={classes!((violated_rule == Some(rule)).then_some("mismatch"))}>
                     { text }
                 </span>
             }
@@ -95,20 +95,20 @@ pub(super) fn VolumeList(props: &VolumeListProps) -> Html {
                 <button
                     type="button"
                     {class}
-                    data-action="ask"
+                    data-action="inspect"
                     onclick={onclick.reform(move |_: MouseEvent| click.clone())}
                 >
                     <span class="name">
                         <b>{ volume.name }</b>
                         { attribute(Rule::VolumeTooSmall, volume.size.into()) }
                     </span>
-                    <span class="said">
+                    <span class="match-result">
                         if let Some(shape) = shape {
                             <Icon {shape} />
                         }
                         { messages::note(volume_match, *lang) }
                     </span>
-                    <span class="facts">
+                    <span class="attributes">
                         { attribute(Rule::AccessModesMismatch, modes.into()) }
                         { attribute(Rule::StorageClassMismatch, storage_class.into()) }
                         if !volume.node.is_empty() {
@@ -122,16 +122,16 @@ pub(super) fn VolumeList(props: &VolumeListProps) -> Html {
                         }
                     </span>
                     <svg class="size" aria-hidden="true">
-                        <rect class="room" y="4" width="100%" height="6" rx="3" />
+                        <rect class="track" y="4" width="100%" height="6" rx="3" />
                         <rect
-                            class="has"
+                            class="capacity"
                             y="4"
                             width={percent(volume.quantity().value().unwrap_or_default())}
                             height="6"
                             rx="3"
                         />
                         if let Some(requested) = requested.filter(|_| !exceeds_scale) {
-                            <rect class="asks" x={percent(requested)} width="2" height="14" />
+                            <rect class="request-marker" x={percent(requested)} width="2" height="14" />
                         }
                     </svg>
                 </button>
@@ -147,7 +147,7 @@ pub(super) fn VolumeList(props: &VolumeListProps) -> Html {
                 if let Some(requested) = requested {
                     <svg>
                         <text
-                            class={classes!(exceeds_scale.then_some("beyond"))}
+                            class={classes!(exceeds_scale.then_some("off-scale"))}
                             x={percent(requested)}
                             y="12"
                         >
@@ -155,7 +155,7 @@ pub(super) fn VolumeList(props: &VolumeListProps) -> Html {
                             { if exceeds_scale { " →" } else { "" } }
                         </text>
                         if !exceeds_scale {
-                            <rect class="asks" x={percent(requested)} y="16" width="2" height="6" />
+                            <rect class="request-marker" x={percent(requested)} y="16" width="2" height="6" />
                         }
                     </svg>
                 }
@@ -165,10 +165,10 @@ pub(super) fn VolumeList(props: &VolumeListProps) -> Html {
                 key="new"
                 class="new"
                 data-volume="new"
-                data-outcome={if provisioned { "ok" } else { "unseen" }}
+                data-outcome={if provisioned { "ok" } else { "not-checked" }}
             >
                 <span class="name">{ Label::NewDisk.text(*lang) }<span>{ "standard" }</span></span>
-                <span class="said">
+                <span class="match-result">
                     if provisioned {
                         <Icon shape={Shape::Check} />
                     }

@@ -37,7 +37,7 @@ impl<S: Start<World>> Picture<'_, S> {
                         <Wire key="wire" {barrier} />
                     }
                 </div>
-                <div class="moves">
+                <div class="actions">
                     { self.button("unmount-all", UserAction::UnmountAll, Label::UnmountAll) }
                     { self.button("detach", UserAction::Detach, Label::Detach) }
                     { self.button("force-detach", UserAction::ForceDetach, Label::ForceDetach) }

@@ -77,7 +77,7 @@ pub(super) fn SettingsRows(props: &SettingsRowsProps) -> Html {
         <div class="settings">
             { choice(0, "mode", Label::Mode, |value, _| value) }
             { choice(2, "zones", Label::Zones, zones_label) }
-            <div class="way">
+            <div class="binding-path">
                 <span>{ Label::Claim.text(*lang) }{ " " }<b>{ claim }</b></span>
                 <i class="line" />
                 { choice(1, "binding", Label::Binding, |value, _| value) }

@@ -196,7 +196,7 @@ pub(super) fn Story(props: &LessonProps) -> Html {
             data-provisioned={volume.is_some().to_string()}
             data-volume-zone={zone}
         >
-            <header class="top">
+            <header class="lesson-header">
                 <h2 data-role="story">{ title }</h2>
                 <Tools
                     {lang}
@@ -272,7 +272,7 @@ fn expectation_list(story: &Playback, lang: Lang) -> Html {
             }
         });
         html! {
-            <li key={index} data-holds={holds.map(|holds| holds.to_string())}>
+            <li key={index} data-passed={holds.map(|holds| holds.to_string())}>
                 { expectation.step }{ ". " }{ &expectation.text }
                 if let Some(label) = label {
                     { " " }

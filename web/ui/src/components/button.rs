@@ -35,10 +35,10 @@ pub fn Button(props: &ButtonProps) -> Html {
         children,
     } = props;
     html! {
-        <span class="press">
+        <span class="button-wrapper">
             <button
                 type="button"
-                class={classes!("button", next.then_some("next"))}
+                class={classes!("button", next.then_some("suggested"))}
                 data-action={*action}
                 aria-pressed={pressed.map(|on| on.to_string())}
                 onclick={onclick.reform(|_: MouseEvent| ())}

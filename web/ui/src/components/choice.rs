@@ -51,7 +51,7 @@ pub fn Choice(props: &ChoiceProps) -> Html {
         html! {
             <label
                 key={option.value.to_string()}
-                class={classes!((*next == Some(index)).then_some("next"))}
+                class={classes!((*next == Some(index)).then_some("suggested"))}
             >
                 <input
                     type="radio"
@@ -69,7 +69,7 @@ pub fn Choice(props: &ChoiceProps) -> Html {
     };
     html! {
         <fieldset class="choice" data-control={*control}>
-            <legend class="unseen">{ legend }</legend>
+            <legend class="visually-hidden">{ legend }</legend>
             { for options.iter().enumerate().map(option) }
         </fieldset>
     }

@@ -21,7 +21,7 @@ pub fn Disk(DiskProps { volume, empty }: &DiskProps) -> Html {
     let truncated = volume.as_deref().map(truncate);
     html! {
         <svg
-            class={classes!("disk", volume.is_some().then_some("there"))}
+            class={classes!("disk", volume.is_some().then_some("present"))}
             viewBox="0 0 128 66"
             role="img"
             aria-label={label}

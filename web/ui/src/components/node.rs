@@ -59,7 +59,7 @@ pub fn NodeCard(props: &NodeCardProps) -> Html {
             </header>
             <Disk volume={volume} empty={Label::NoDisk.text(*lang)} />
             <Pods lang={*lang} pods={pods.clone()} attached={volume.is_some()} />
-            <div class="moves">{ children.clone() }</div>
+            <div class="actions">{ children.clone() }</div>
         </section>
     }
 }

@@ -33,7 +33,7 @@ pub fn Pods(
     let pod = |(index, pod): (usize, &PodPicture)| {
         let (shape, class, label) = match pod.state {
             PodState::Using => (Shape::Check, None, None),
-            PodState::Waiting => (Shape::Clock, Some("waits"), Some(Label::Waits)),
+            PodState::Waiting => (Shape::Clock, Some("waiting"), Some(Label::Waits)),
             PodState::Unconfirmed => (
                 Shape::Question,
                 Some("unconfirmed"),
@@ -43,20 +43,20 @@ pub fn Pods(
         html! {
             <li
                 key={pod.name.clone()}
-                class={classes!(class, (index >= MAX_VISIBLE_PODS).then_some("unseen"))}
+                class={classes!(class, (index >= MAX_VISIBLE_PODS).then_some("visually-hidden"))}
                 data-pod={pod.name.clone()}
                 data-unconfirmed={(pod.state == PodState::Unconfirmed).then_some("")}
             >
                 <Icon {shape} />{ &pod.name }
                 if let Some(label) = label {
-                    <span class="unseen">{ label.text(*lang) }</span>
+                    <span class="visually-hidden">{ label.text(*lang) }</span>
                 }
             </li>
         }
     };
     html! {
         <ul
-            class={classes!("pods", attached.then_some("wired"))}
+            class={classes!("pods", attached.then_some("attached"))}
             aria-label={Label::Pods.text(*lang)}
         >
             { for pods.iter().enumerate().map(pod) }

@@ -96,7 +96,7 @@ pub fn Tools(props: &ToolsProps) -> Html {
 
     let tool = |action: &'static str, label: Label, shape: Shape, callback: Callback<()>| {
         let label = label.text(lang);
-        let class = (next && action == "reset").then_some("next");
+        let class = (next && action == "reset").then_some("suggested");
         html! {
             <button
                 type="button"
@@ -111,7 +111,7 @@ pub fn Tools(props: &ToolsProps) -> Html {
         }
     };
     html! {
-        <div class="tools">
+        <div class="toolbar">
             if full {
                 { tool("undo", Label::Undo, Shape::Undo, onundo) }
                 { tool("redo", Label::Redo, Shape::Redo, onredo) }
@@ -133,7 +133,7 @@ pub fn Tools(props: &ToolsProps) -> Html {
             }
             if let Some(url) = manual_url {
                 <input
-                    class="address"
+                    class="permalink"
                     readonly=true
                     value={url}
                     aria-label={Label::CopyManually.text(lang)}

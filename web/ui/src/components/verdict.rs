@@ -32,7 +32,7 @@ pub fn Verdict(props: &VerdictProps) -> Html {
         Tone::Plain => Shape::Dot,
         Tone::Works => Shape::Check,
     };
-    let data_tone = if *rejected { "refused" } else { tone.as_str() };
+    let data_tone = if *rejected { "rejected" } else { tone.as_str() };
     html! {
         <div class="verdict" data-role="verdict" data-tone={data_tone} role="status">
             <Icon {shape} />

@@ -87,8 +87,8 @@ pub fn TimelineView(props: &TimelineViewProps) -> Html {
             <>
                 <div class="time">
                     <svg aria-hidden="true">
-                        <rect class="runs" width="100%" height="100%" />
-                        <rect class="waits" width={percent(end.at)} height="100%" />
+                        <rect class="active" width="100%" height="100%" />
+                        <rect class="waiting" width={percent(end.at)} height="100%" />
                         <text x="98%" y="17">{ Label::Running.text(lang) }</text>
                     </svg>
                     <input
@@ -113,7 +113,7 @@ pub fn TimelineView(props: &TimelineViewProps) -> Html {
         .map(|(index, node)| node_card(node, index, picture, lang));
 
     html! {
-        <div class="happen" role="group" aria-label={label.text(lang)}>
+        <div class="playback" role="group" aria-label={label.text(lang)}>
             <div class="nodes">
                 { for cards }
                 if blocked {

@@ -1,7 +1,7 @@
 // Generates the screenshots and the recording for docs/watch.md.
 //
 // Start a fresh `cargo xtask cluster`, export the variables that it prints, and run
-// `cargo build -p tsunagu`. Then run `node tests/watch-pictures.mjs` from the repository root.
+// `cargo build -p tsunagu`. Then run `node tests/watch-screenshots.mjs` from the repository root.
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -59,8 +59,8 @@ try {
   kubectl(`annotate node ${node} lab/power=off`);
   await capture('is unreachable');
   kubectl('delete pod -l app=web --force --grace-period=0');
-  await page.locator('#waits li[data-ends="itself"] a').click();
-  await page.locator('[data-ends="itself"] [data-action="try"]').last().click();
+  await page.locator('#diagnostics li[data-resolution="itself"] a').click();
+  await page.locator('[data-resolution="itself"] [data-action="try"]').last().click();
   await capture('This is only a simulation', 'node-death');
 } finally {
   watch.kill();

@@ -16,7 +16,7 @@ const layoutProblems = root =>
     const style = getComputedStyle(element);
     const visible =
       box.width > 1 && box.height > 1 && style.visibility !== 'hidden' && style.opacity !== '0';
-    if (!visible || element.closest('.unseen')) return [];
+    if (!visible || element.closest('.visually-hidden')) return [];
     const name = `<${element.tagName} class="${element.getAttribute('class') ?? ''}"> ${element.textContent.slice(0, 30)}`;
     if (box.right > innerWidth + 0.5 || box.left < -0.5)
       return [`${name} overflows the viewport: ${box.left} to ${box.right}`];
@@ -44,7 +44,7 @@ for (const width of [320, 688, 1280]) {
   for (const lang of ['ja', 'en']) {
     for (const [target, url] of [
       ['page', `/page/?lang=${lang}`],
-      ['element', host(`look-${lang}.html`, demo(`lang="${lang}"`))],
+      ['element', host(`layout-${lang}.html`, demo(`lang="${lang}"`))],
     ]) {
       test(
         `${target}, ${lang}, ${width} px: everything fits`,
