@@ -48,7 +48,7 @@ test(
   async ({ page }) => {
     await domain(page, 'site-a').focus();
     await page.keyboard.press('Enter');
-    assert.equal(await outcome(page), 'neither');
+    assert.equal(await outcome(page), 'no-quorum-no-service');
     assert.equal(
       await domain(page, 'site-a').evaluate(
         button => button.getRootNode().activeElement === button,
@@ -58,9 +58,9 @@ test(
     );
     await find(page, '[data-control="example"] :checked').focus();
     await page.keyboard.press('ArrowRight');
-    assert.equal(await outcome(page), 'service-in-part');
+    assert.equal(await outcome(page), 'partial-service');
     await find(page, '[data-action="undo"]').press('Enter');
-    assert.equal(await outcome(page), 'neither');
+    assert.equal(await outcome(page), 'no-quorum-no-service');
     await find(page, '[data-action="reset"]').press('Space');
     assert.equal(await outcome(page), 'ok');
   },
@@ -75,7 +75,7 @@ for (const lang of ['ja', 'en'])
       async ({ page }) => {
         for (const example of ['two-sites', 'three-sites']) {
           await choose(root(page), 'example', example);
-          for (const duration of ['1m', '15m', 'good']) {
+          for (const duration of ['1m', '15m', 'permanent']) {
             await choose(root(page), 'duration', duration);
             for (const button of await find(page, '[data-domain]').all()) {
               await button.click();

@@ -18,10 +18,10 @@ test(
       'claim-finalizer': 'files-wiped',
       'pod-finalizer': 'ok',
       mount: 'work-lost',
-      ready: 'never-began',
-      'stop-agent': 'two-writers',
+      ready: 'never-started',
+      'stop-agent': 'concurrent-writers',
       unmount: 'files-wiped',
-      release: 'never-ends',
+      release: 'never-terminates',
       drain: 'files-wiped',
     };
     for (const [step, expected] of Object.entries(outcomes)) {

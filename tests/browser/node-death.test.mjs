@@ -23,7 +23,7 @@ test(
     assert.equal(await fixButton(page, 'wait').count(), 0);
     assert.doesNotMatch(await root(page).innerText(), /waits for node-a/);
     await choose(root(page), 'guess', '11');
-    assert.equal(await outcome(page), 'unconfirmed-end');
+    assert.equal(await outcome(page), 'termination-unconfirmed');
     assert.match(await verdict(page), /never recovers on its own[^]*Not 5 \+ 6/);
     assert.match(await find(page, '[data-control="guess"] label:has(:checked)').innerText(), /✕/);
   },
@@ -41,7 +41,7 @@ test(
     }
     assert.deepEqual(
       results.map(([slug]) => slug),
-      ['ok', 'ok', 'two-writers', 'ok'],
+      ['ok', 'ok', 'concurrent-writers', 'ok'],
     );
     assert.match(results[0][1], /6–7 min/);
     assert.match(results[1][1], /within 1 min/);
@@ -83,13 +83,13 @@ test(
       root(page)
         .and(page.locator(`[data-outcome="${slug}"]`))
         .waitFor();
-    await reaches('unconfirmed-end');
+    await reaches('termination-unconfirmed');
     await tab('out-of-service');
     await page.keyboard.press('Enter');
     await reaches('ok');
     await tab('power');
     await page.keyboard.press('ArrowRight');
-    await reaches('two-writers');
+    await reaches('concurrent-writers');
   },
 );
 

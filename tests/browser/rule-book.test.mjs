@@ -26,10 +26,10 @@ test(
     assert.match(await verdict(page), /10G is less than 10Gi/);
     assert.deepEqual(await outcomes(page), [
       'volume-too-small',
-      'class-mismatch',
+      'storage-class-mismatch',
       'outranked',
       'ok',
-      'volume-taken',
+      'volume-already-bound',
       'not-checked',
     ]);
     await choose(root(page), 'size', '10G');
@@ -43,7 +43,7 @@ test(
   async ({ page }) => {
     await choose(root(page), 'size', '10G');
     await choose(root(page), 'node', 'node-b');
-    assert.equal(await root(page).getAttribute('data-outcome'), 'volume-affinity');
+    assert.equal(await root(page).getAttribute('data-outcome'), 'volume-node-affinity-conflict');
     assert.deepEqual(
       await root(page)
         .locator('[data-phase]')

@@ -151,7 +151,7 @@ fn volume_held_by_another_deployment() {
 fn two_replicas_share_one_volume() {
     let given = "
         nodes: [{name: node-a}, {name: node-b}]
-        deployments: [{name: web, replicas: 2, apart: true, claims: [data]}]";
+        deployments: [{name: web, replicas: 2, onePerNode: true, claims: [data]}]";
     let steps = "
         - advance: {by: 5m}";
     check(

@@ -23,7 +23,10 @@ const UNOBSERVABLE: [(&str, &str); 7] = [
         "a taint, which the node table does not show",
     ),
     ("R18-node-returns", "that a machine is rebooting"),
-    ("event-missed 6 ", "that the scheduler will miss an event"),
+    (
+        "scheduler-event-missed 6 ",
+        "that the scheduler will miss an event",
+    ),
     (
         "force-detach-disabled 3 ",
         "the flags of the controller manager",

@@ -42,7 +42,7 @@ fn a_failed_delete_is_retried_within_five_minutes() {
 
 #[test]
 fn a_failed_attach_is_retried_within_five_minutes() {
-    let story = include_str!("../stories/cluster/R26-attachment-left-behind.yaml");
+    let story = include_str!("../stories/cluster/R26-orphaned-attachment.yaml");
     // Two calls of 1 to 15 seconds surround the backoff.
     assert_eq!(
         delay_secs(story, EventKind::Attaching, EventKind::Attached),

@@ -300,7 +300,7 @@ fn changed_fact_outcome_or_time_is_a_discrepancy() {
         ["pods.web-0.status"]
     );
     assert_eq!(
-        paths(&line.replace("\"ok\"", "\"name-taken\"")),
+        paths(&line.replace("\"ok\"", "\"already-exists\"")),
         ["outcome"]
     );
 

@@ -126,16 +126,16 @@ pub enum Outcome {
     #[strum(serialize = "files-wiped")]
     FilesWiped,
     /// Two pods could write to the volume at the same time.
-    #[strum(serialize = "two-writers")]
+    #[strum(serialize = "concurrent-writers")]
     ConcurrentWriters,
     /// The first session's work never reached the volume.
     #[strum(serialize = "work-lost")]
     WorkLost,
     /// The first session never started working.
-    #[strum(serialize = "never-began")]
+    #[strum(serialize = "never-started")]
     NeverStarted,
     /// The first session's claim and pod are never removed.
-    #[strum(serialize = "never-ends")]
+    #[strum(serialize = "never-terminates")]
     NeverTerminates,
 }
 

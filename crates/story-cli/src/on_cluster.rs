@@ -70,7 +70,8 @@ pub(crate) fn run(
         .values()
         .all(|comparison| comparison.all_discrepancies().next().is_none());
     let stdout = if as_json {
-        let summary = json!({"kubernetes": version, "played": comparisons, "unplayed": skipped});
+        let summary =
+            json!({"kubernetes": version, "comparisons": comparisons, "skipped": skipped});
         format!("{summary:#}\n")
     } else {
         render(version, &comparisons, &skipped)

@@ -52,8 +52,8 @@ fn render_json<'m>(models: impl Iterator<Item = &'m ModelInfo>, lang: Lang) -> S
                 "model": model.name,
                 "slug": rule.slug,
                 "precedence": rule.precedence,
-                "sentence": rule.description,
-                "source": { "document": rule.source.document, "place": rule.source.location },
+                "description": rule.description,
+                "source": { "document": rule.source.document, "location": rule.source.location },
             })
         })
     });

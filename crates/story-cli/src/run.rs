@@ -73,14 +73,14 @@ fn render_json(reports: &[Report], errors: &[InputError]) -> String {
             "file": error.file,
             "line": error.location.map(|location| location.line),
             "column": error.location.map(|location| location.column),
-            "reason": error.message,
+            "message": error.message,
         })
     });
     let summary = json!({
-        "held": passed,
+        "passed": passed,
         "failed": failed,
         "stories": reports.iter().map(report_json).collect::<Vec<Value>>(),
-        "unread": errors.collect::<Vec<Value>>(),
+        "errors": errors.collect::<Vec<Value>>(),
     });
     format!("{summary:#}\n")
 }
@@ -94,7 +94,7 @@ fn report_json(report: &Report) -> Value {
             "column": check.location.column,
             "path": check.path,
             "expected": check.expected,
-            "seen": check.actual,
+            "actual": check.actual,
         })
     });
     json!({
@@ -102,7 +102,7 @@ fn report_json(report: &Report) -> Value {
         "title": { "ja": report.title.ja, "en": report.title.en },
         "model": report.model,
         "steps": report.steps.len(),
-        "held": passed,
+        "passed": passed,
         "failed": failed,
         "failures": failures.collect::<Vec<Value>>(),
     })

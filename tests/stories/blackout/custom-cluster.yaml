@@ -11,27 +11,27 @@ given:
     - {name: switch-1, kind: switch}
     - {name: fibre, kind: link}
   machines:
-    - {name: cp-1, part: control, needs: [[room], [switch-1]]}
-    - {name: cp-2, part: control, needs: [[room], [switch-1]]}
-    - {name: cp-3, part: control, needs: [[annex]]}
-    - {name: worker-1, part: node, needs: [[room]]}
-    - {name: worker-2, part: node, needs: [[annex]]}
+    - {name: cp-1, role: control-plane, needs: [[room], [switch-1]]}
+    - {name: cp-2, role: control-plane, needs: [[room], [switch-1]]}
+    - {name: cp-3, role: control-plane, needs: [[annex]]}
+    - {name: worker-1, role: node, needs: [[room]]}
+    - {name: worker-2, role: node, needs: [[annex]]}
   links:
     - {domains: [room, annex], needs: [[fibre]], roundTrip: 2ms}
-  works:
-    - {name: mail, kind: StatefulSet, disk: true}
+  workloads:
+    - {name: mail, kind: StatefulSet, hasVolume: true}
     - {name: site, replicas: 2}
 steps:
-  - lose: {domains: [cellar]}
+  - simulate-outage: {domains: [cellar]}
     expect: {outcome: unknown-domain}
     because: unknown-domain
-  - lose: {domains: []}
-    expect: {outcome: nothing-lost}
-    because: nothing-lost
-  - lose: {domains: [switch-1]}
-    expect: {writes: {dark: false}, workloads: {mail: {least: 1}, site: {least: 2}}, doors: {}}
-  - lose: {domains: [worker-1, fibre], lasts: 10m}
+  - simulate-outage: {domains: []}
+    expect: {outcome: no-failed-domains}
+    because: no-failed-domains
+  - simulate-outage: {domains: [switch-1]}
+    expect: {writes: {duringOutage: false}, workloads: {mail: {minWorkingPods: 1}, site: {minWorkingPods: 2}}, loadBalancers: {}}
+  - simulate-outage: {domains: [worker-1, fibre], duration: 10m}
     expect:
-      writes: {dark: true}
-      apiServers: {cp-3: {dark: false, end: true}}
-      workloads: {mail: {least: 0, runsOn: {end: [worker-1]}}}
+      writes: {duringOutage: true}
+      apiServers: {cp-3: {duringOutage: false, end: true}}
+      workloads: {mail: {minWorkingPods: 0, runsOn: {end: [worker-1]}}}

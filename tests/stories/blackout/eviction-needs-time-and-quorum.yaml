@@ -5,18 +5,18 @@ title:
   ja: 1 分の障害では退避されず、15 分なら退避されるが、クォーラムがなければ退避されない
   en: Pods are evicted in a 15-minute outage, but not in a 1-minute outage or without quorum
 model: blackout
-given: {town: two-sites}
+given: {example: two-sites}
 steps:
-  - lose: {domains: [node-a1], lasts: 1m}
+  - simulate-outage: {domains: [node-a1], duration: 1m}
     expect:
-      workloads: {web: {runsOn: {end: [node-a1, node-a2, node-b1]}, waitsFor: {dark: tolerated}}, wiki: {runsOn: {end: [node-a1]}}}
-      sessions: {session-1: {standing: {dark: after-fencing, end: resumable}}}
-  - lose: {domains: [node-a1], lasts: 15m}
+      workloads: {web: {runsOn: {end: [node-a1, node-a2, node-b1]}, blockedBy: {duringOutage: taint-tolerated}}, wiki: {runsOn: {end: [node-a1]}}}
+      sessions: {session-1: {status: {duringOutage: resumable-after-fencing, end: resumable}}}
+  - simulate-outage: {domains: [node-a1], duration: 15m}
     expect:
       workloads: {web: {runsOn: {end: [node-a2, node-b1, node-a2]}}, wiki: {runsOn: {end: [node-a2]}}}
-  - lose: {domains: [rack-a1], lasts: 15m}
+  - simulate-outage: {domains: [rack-a1], duration: 15m}
     expect:
-      writes: {dark: false}
-      doors: {lb-a: {web: {first: some, dark: some, end: all, why: stale-endpoints}}}
-      workloads: {web: {runsOn: {end: [node-a1, node-a2, node-b1]}, waitsFor: {dark: no-writes}}, wiki: {runsOn: {end: [node-a1]}}}
+      writes: {duringOutage: false}
+      loadBalancers: {lb-a: {web: {first: some, duringOutage: some, end: all, why: stale-endpoints}}}
+      workloads: {web: {runsOn: {end: [node-a1, node-a2, node-b1]}, blockedBy: {duringOutage: api-not-writable}}, wiki: {runsOn: {end: [node-a1]}}}
       steps: [wait-for-quorum]

@@ -4,14 +4,14 @@ title:
   ja: 投票メンバーが 2 台ある拠点が復旧しない
   en: The site with two voting members is lost permanently
 model: blackout
-given: {town: two-sites}
+given: {example: two-sites}
 steps:
-  - lose: {domains: [site-a]}
+  - simulate-outage: {domains: [site-a]}
     expect:
-      writes: {dark: false, from: never, to: never}
+      writes: {duringOutage: false, from: never, to: never}
       workloads:
-        web: {least: 1, oneTo: 0s, allTo: never, runsOn: {end: [node-b1]}}
-        db: {least: 0, oneFrom: never}
-      volumes: {pv-1: {attached: {end: [node-a1]}, risk: {end: store-down}}}
-      sessions: {session-2: {standing: {end: unwritten}}}
-      steps: [restore-quorum, another-door, mend-store]
+        web: {minWorkingPods: 1, firstPodTo: 0s, allPodsTo: never, runsOn: {end: [node-b1]}}
+        db: {minWorkingPods: 0, firstPodFrom: never}
+      volumes: {pv-1: {attached: {end: [node-a1]}, risk: {end: storage-down}}}
+      sessions: {session-2: {status: {end: api-unavailable}}}
+      steps: [restore-quorum, bypass-load-balancers, repair-storage]

@@ -4,18 +4,18 @@ title:
   ja: クォーラムはあるがサービスは停止する
   en: etcd has quorum but the service is down
 model: blackout
-given: {town: two-sites}
+given: {example: two-sites}
 steps:
-  - lose: {domains: [lb-a], lasts: 15m}
+  - simulate-outage: {domains: [lb-a], duration: 15m}
     expect:
-      writes: {dark: true, to: 0s}
-      apiServers: {cp-1: {dark: true}, cp-2: {dark: true}, cp-3: {dark: true}}
-      doors:
+      writes: {duringOutage: true, to: 0s}
+      apiServers: {cp-1: {duringOutage: true}, cp-2: {duringOutage: true}, cp-3: {duringOutage: true}}
+      loadBalancers:
         lb-a:
-          web: {first: none, dark: none, end: all, why: balancer-down}
-          db: {dark: none, end: all}
-          shop: {dark: none, end: all}
-      workloads: {web: {least: 3, runsOn: {end: [node-a1, node-a2, node-b1]}}, wiki: {least: 1}}
-      volumes: {pv-1: {risk: {dark: held, end: none}}}
-      steps: [another-door, leave-alone, leave-alone, leave-alone]
+          web: {first: none, duringOutage: none, end: all, why: load-balancer-down}
+          db: {duringOutage: none, end: all}
+          shop: {duringOutage: none, end: all}
+      workloads: {web: {minWorkingPods: 3, runsOn: {end: [node-a1, node-a2, node-b1]}}, wiki: {minWorkingPods: 1}}
+      volumes: {pv-1: {risk: {duringOutage: on-unreachable-node, end: none}}}
+      steps: [bypass-load-balancers, do-not-taint, do-not-taint, do-not-taint]
       taints: []

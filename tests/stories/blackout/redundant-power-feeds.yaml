@@ -4,14 +4,14 @@ title:
   ja: 電源系統 B だけの停止は影響がなく、両系統が止まると拠点 A が停止する
   en: Losing feed B has no effect; losing both feeds takes site A down
 model: blackout
-given: {town: two-sites}
+given: {example: two-sites}
 steps:
-  - lose: {domains: [power-b]}
-    expect: {writes: {to: 0s}, workloads: {web: {least: 3}, db: {least: 2}}, steps: []}
-  - lose: {domains: [power-a]}
-    expect: {writes: {dark: false}, workloads: {web: {least: 2}}, doors: {lb-a: {web: {dark: some}}}}
-  - lose: {domains: [power-a, power-b]}
+  - simulate-outage: {domains: [power-b]}
+    expect: {writes: {to: 0s}, workloads: {web: {minWorkingPods: 3}, db: {minWorkingPods: 2}}, steps: []}
+  - simulate-outage: {domains: [power-a]}
+    expect: {writes: {duringOutage: false}, workloads: {web: {minWorkingPods: 2}}, loadBalancers: {lb-a: {web: {duringOutage: some}}}}
+  - simulate-outage: {domains: [power-a, power-b]}
     expect:
-      writes: {dark: false}
-      doors: {lb-a: {shop: {dark: none, why: balancer-down}}}
-      workloads: {web: {least: 1}}
+      writes: {duringOutage: false}
+      loadBalancers: {lb-a: {shop: {duringOutage: none, why: load-balancer-down}}}
+      workloads: {web: {minWorkingPods: 1}}

@@ -4,15 +4,15 @@ title:
   ja: クォーラムを失ってもサービスは続く
   en: The service stays up without quorum
 model: blackout
-given: {town: two-sites}
+given: {example: two-sites}
 steps:
-  - lose: {domains: [hv-a]}
+  - simulate-outage: {domains: [hv-a]}
     expect:
       outcome: ok
-      writes: {dark: false, from: never, to: never}
-      apiServers: {cp-1: {dark: false}, cp-3: {dark: false, end: false}}
-      doors: {lb-a: {web: {first: all, end: all}, db: {end: all}}}
-      workloads: {web: {least: 3, allTo: 0s}, db: {least: 2}}
-      volumes: {pv-1: {risk: {dark: none, end: none}}}
-      sessions: {session-1: {standing: {dark: works, end: works}}}
+      writes: {duringOutage: false, from: never, to: never}
+      apiServers: {cp-1: {duringOutage: false}, cp-3: {duringOutage: false, end: false}}
+      loadBalancers: {lb-a: {web: {first: all, end: all}, db: {end: all}}}
+      workloads: {web: {minWorkingPods: 3, allPodsTo: 0s}, db: {minWorkingPods: 2}}
+      volumes: {pv-1: {risk: {duringOutage: none, end: none}}}
+      sessions: {session-1: {status: {duringOutage: working, end: working}}}
       steps: [restore-quorum]

@@ -4,13 +4,13 @@ title:
   ja: ストレージが停止すると、Pod は Running のままハングする
   en: When storage fails, pods hang but stay Running
 model: blackout
-given: {town: two-sites}
+given: {example: two-sites}
 steps:
-  - lose: {domains: [store-a], lasts: 15m}
+  - simulate-outage: {domains: [store-a], duration: 15m}
     expect:
-      writes: {dark: true, to: 0s}
-      doors: {lb-a: {web: {dark: all}, db: {dark: none, end: all, why: store-down}}}
-      workloads: {db: {least: 0, runsOn: {dark: [node-a1, node-a2]}, waitsFor: {dark: absent}}, web: {least: 3}}
-      volumes: {pv-1: {risk: {dark: store-down, end: none}}, pv-3: {risk: {dark: none}}}
-      sessions: {session-2: {standing: {dark: hangs, end: works}}, session-3: {standing: {dark: hangs}}}
-      steps: [mend-store]
+      writes: {duringOutage: true, to: 0s}
+      loadBalancers: {lb-a: {web: {duringOutage: all}, db: {duringOutage: none, end: all, why: storage-down}}}
+      workloads: {db: {minWorkingPods: 0, runsOn: {duringOutage: [node-a1, node-a2]}, blockedBy: {duringOutage: absent}}, web: {minWorkingPods: 3}}
+      volumes: {pv-1: {risk: {duringOutage: storage-down, end: none}}, pv-3: {risk: {duringOutage: none}}}
+      sessions: {session-2: {status: {duringOutage: hung, end: working}}, session-3: {status: {duringOutage: hung}}}
+      steps: [repair-storage]

@@ -5,24 +5,24 @@ title:
   ja: 3 拠点なら書き込みは続くが、ファイルの場所は変わらない
   en: With three sites, writes continue but the files do not move
 model: blackout
-given: {town: three-sites}
+given: {example: three-sites}
 steps:
-  - lose: {domains: [hv-a]}
-    expect: {writes: {dark: true}, steps: []}
-  - lose: {domains: [site-c]}
-    expect: {writes: {dark: true, to: 0s}, workloads: {web: {least: 3}}}
-  - lose: {domains: [site-a]}
+  - simulate-outage: {domains: [hv-a]}
+    expect: {writes: {duringOutage: true}, steps: []}
+  - simulate-outage: {domains: [site-c]}
+    expect: {writes: {duringOutage: true, to: 0s}, workloads: {web: {minWorkingPods: 3}}}
+  - simulate-outage: {domains: [site-a]}
     expect:
-      writes: {dark: true}
-      doors: {lb-a: {web: {dark: none}}, lb-b: {web: {first: some, dark: all}, shop: {dark: all}, db: {dark: none, why: nobody-answers}}}
+      writes: {duringOutage: true}
+      loadBalancers: {lb-a: {web: {duringOutage: none}}, lb-b: {web: {first: some, duringOutage: all}, shop: {duringOutage: all}, db: {duringOutage: none, why: no-working-endpoints}}}
       workloads:
-        web: {least: 1, runsOn: {end: [node-b1, node-b1, node-b1]}}
-        db: {least: 0, allTo: never}
-        wiki: {least: 0, waitsFor: {end: volume-affinity}}
-      sessions: {session-1: {standing: {dark: blocked}, why: {dark: storage-unreachable}}}
-      steps: [mend-store]
-  - lose: {domains: [lb-a], lasts: 15m}
+        web: {minWorkingPods: 1, runsOn: {end: [node-b1, node-b1, node-b1]}}
+        db: {minWorkingPods: 0, allPodsTo: never}
+        wiki: {minWorkingPods: 0, blockedBy: {end: volume-node-affinity-conflict}}
+      sessions: {session-1: {status: {duringOutage: blocked}, why: {duringOutage: storage-unreachable}}}
+      steps: [repair-storage]
+  - simulate-outage: {domains: [lb-a], duration: 15m}
     expect:
       writes: {to: 0s}
-      doors: {lb-a: {web: {dark: none}}, lb-b: {web: {dark: all}, db: {dark: all}}}
+      loadBalancers: {lb-a: {web: {duringOutage: none}}, lb-b: {web: {duringOutage: all}, db: {duringOutage: all}}}
       steps: []

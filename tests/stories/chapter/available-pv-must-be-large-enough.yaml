@@ -21,16 +21,16 @@ steps:
     expect:
       outcome: ok
       volumes: {pv-1: {phase: Available, storage: 10Gi}, pv-2: {phase: Available, storage: 100Gi}}
-  - request: {name: data, storageClassName: kept, storage: 20Gi, accessModes: [ReadWriteOnce]}
+  - create-claim: {name: data, storageClassName: kept, storage: 20Gi, accessModes: [ReadWriteOnce]}
     expect:
       outcome: ok
       claims: {data: {phase: Bound, volume: pv-2}}
       volumes: {pv-1: {phase: Available}}
-  - request: {name: logs, storageClassName: kept, storage: 5Gi, accessModes: [ReadWriteOnce]}
+  - create-claim: {name: logs, storageClassName: kept, storage: 5Gi, accessModes: [ReadWriteOnce]}
     expect:
       outcome: ok
       claims: {logs: {phase: Bound, volume: pv-1}}
-  - request: {name: more, storageClassName: kept, storage: 20Gi, accessModes: [ReadWriteOnce]}
+  - create-claim: {name: more, storageClassName: kept, storage: 20Gi, accessModes: [ReadWriteOnce]}
     expect:
       outcome: ok
       claims: {more: {phase: Bound, volume: pv-3}}

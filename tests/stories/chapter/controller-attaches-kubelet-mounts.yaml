@@ -11,8 +11,8 @@ given:
   nodes:
     - name: node-a
 steps:
-  - request: {name: data, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
-    expect: {outcome: ok, actor: person}
+  - create-claim: {name: data, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
+    expect: {outcome: ok, actor: user}
   - attach: {claim: data, node: node-a}
     expect: {outcome: ok, actor: attach-detach}
   - mount: {claim: data, node: node-a, pod: web-1}
@@ -25,7 +25,7 @@ steps:
   - detach: {claim: data, node: node-a}
     expect: {outcome: ok, actor: attach-detach}
   - delete-claim: {claim: data}
-    expect: {outcome: ok, actor: person}
+    expect: {outcome: ok, actor: user}
 expect:
   claims: {data: absent}
   volumes: {}

@@ -10,7 +10,7 @@ given:
     - name: node-a
     - name: node-b
 steps:
-  - request: {name: data, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
+  - create-claim: {name: data, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
     expect: {outcome: ok}
 expect:
   claims: {data: {phase: Bound, volume: pv-1}}

@@ -12,7 +12,7 @@ given:
   claims:
     - {name: data, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
 steps:
-  - request: {name: data, storageClassName: disk, storage: 40Gi, accessModes: [ReadWriteOnce]}
+  - create-claim: {name: data, storageClassName: disk, storage: 40Gi, accessModes: [ReadWriteOnce]}
     expect:
       outcome: claim-exists
       claims: {data: {volume: pv-1}}

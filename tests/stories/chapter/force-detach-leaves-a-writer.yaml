@@ -20,24 +20,24 @@ steps:
   - force-detach: {claim: data, node: node-a}
     expect:
       outcome: ok
-      volumes: {pv-1: {attached: [], unconfirmed: {node-a: [web-1, web-2]}, twoMayWrite: false}}
+      volumes: {pv-1: {attached: [], unconfirmed: {node-a: [web-1, web-2]}, concurrentWriters: false}}
   - attach: {claim: data, node: node-b}
     expect:
       outcome: ok
-      volumes: {pv-1: {attached: [node-b], twoMayWrite: false}}
+      volumes: {pv-1: {attached: [node-b], concurrentWriters: false}}
   - mount: {claim: data, node: node-b, pod: web-1}
     expect:
       outcome: ok
-      volumes: {pv-1: {pods: {node-b: [web-1]}, unconfirmed: {node-a: [web-1, web-2]}, twoMayWrite: true}}
+      volumes: {pv-1: {pods: {node-b: [web-1]}, unconfirmed: {node-a: [web-1, web-2]}, concurrentWriters: true}}
   # node-a confirms that its pods have stopped, one at a time.
   - unmount: {claim: data, node: node-a, pod: web-1}
     expect:
       outcome: ok
-      volumes: {pv-1: {unconfirmed: {node-a: [web-2]}, twoMayWrite: true}}
+      volumes: {pv-1: {unconfirmed: {node-a: [web-2]}, concurrentWriters: true}}
   - unmount: {claim: data, node: node-a, pod: web-2}
     expect:
       outcome: ok
-      volumes: {pv-1: {twoMayWrite: false}}
+      volumes: {pv-1: {concurrentWriters: false}}
 expect:
-  volumes: {pv-1: {attached: [node-b], pods: {node-b: [web-1]}, unconfirmed: {}, twoMayWrite: false}}
+  volumes: {pv-1: {attached: [node-b], pods: {node-b: [web-1]}, unconfirmed: {}, concurrentWriters: false}}
 because: kubernetes pkg/controller/volume/attachdetach/reconciler, force detach

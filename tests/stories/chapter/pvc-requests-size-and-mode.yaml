@@ -10,12 +10,12 @@ given:
   nodes:
     - name: node-a
 steps:
-  - request: {name: data, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
+  - create-claim: {name: data, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
     expect:
       outcome: ok
       claims: {data: {phase: Bound, volume: pv-1}}
   # The same spec under another name.
-  - request: {name: logs, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
+  - create-claim: {name: logs, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
     expect:
       outcome: ok
       claims: {data: {volume: pv-1}, logs: {phase: Bound, volume: pv-2}}

@@ -25,7 +25,7 @@ steps:
       claims: {data: absent}
       volumes: {}
   # A new PVC with the same name gets a new volume.
-  - request: {name: data, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
+  - create-claim: {name: data, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
     expect: {outcome: ok}
 expect:
   claims: {data: {phase: Bound, volume: pv-2}}

@@ -28,7 +28,7 @@ steps:
     expect:
       outcome: ok
       volumes: {pv-1: {phase: Available}}
-  - request: {name: again, storageClassName: kept, storage: 20Gi, accessModes: [ReadWriteOnce]}
+  - create-claim: {name: again, storageClassName: kept, storage: 20Gi, accessModes: [ReadWriteOnce]}
     expect:
       outcome: ok
       claims: {again: {phase: Bound, volume: pv-1}}

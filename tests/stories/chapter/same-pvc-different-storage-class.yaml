@@ -11,11 +11,11 @@ given:
   nodes:
     - name: node-a
 steps:
-  - request: {name: data, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
+  - create-claim: {name: data, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
     expect:
       outcome: ok
       claims: {data: {phase: Bound}}
-  - request: {name: logs, storageClassName: late, storage: 20Gi, accessModes: [ReadWriteOnce]}
+  - create-claim: {name: logs, storageClassName: late, storage: 20Gi, accessModes: [ReadWriteOnce]}
     expect:
       outcome: ok
       claims: {logs: {phase: Pending}}

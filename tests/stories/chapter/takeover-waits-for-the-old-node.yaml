@@ -40,5 +40,5 @@ steps:
   - mount: {claim: data, node: node-b, pod: web-1}
     expect: {outcome: ok}
 expect:
-  volumes: {pv-1: {attached: [node-b], pods: {node-b: [web-1]}, unconfirmed: {}, twoMayWrite: false}}
+  volumes: {pv-1: {attached: [node-b], pods: {node-b: [web-1]}, unconfirmed: {}, concurrentWriters: false}}
 because: kubernetes pkg/controller/volume/attachdetach/reconciler, attachDesiredVolumes

@@ -10,7 +10,7 @@ given:
   nodes:
     - name: node-a
 steps:
-  - request: {name: data, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
+  - create-claim: {name: data, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
     expect:
       outcome: ok
       claims: {data: {phase: Bound, volume: pv-1}}

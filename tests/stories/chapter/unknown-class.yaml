@@ -10,12 +10,12 @@ given:
   nodes:
     - name: node-a
 steps:
-  - request: {name: data, storageClassName: disc, storage: 20Gi, accessModes: [ReadWriteOnce]}
+  - create-claim: {name: data, storageClassName: disc, storage: 20Gi, accessModes: [ReadWriteOnce]}
     expect:
       outcome: unknown-class
       claims: {data: absent}
       volumes: {}
-  - request: {name: data, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
+  - create-claim: {name: data, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
     expect: {outcome: ok}
 expect:
   claims: {data: {phase: Bound, volume: pv-1}}

@@ -11,7 +11,7 @@ given:
     - {name: node-a, zone: zone-a}
     - {name: node-b, zone: zone-b}
 steps:
-  - request: {name: data, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce], zone: zone-a}
+  - create-claim: {name: data, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce], zone: zone-a}
     expect:
       outcome: ok
       claims: {data: {phase: Bound, volume: pv-1}}

@@ -14,7 +14,7 @@ steps:
   - advance: {by: 5m}
   - rollout: {workload: app}
   - advance: {by: 50m}
-    expect: {pods: {app-2: {status: ContainerCreating, multiAttach: 1, multiAttachShown: 1}}}
+    expect: {pods: {app-2: {status: ContainerCreating, multiAttachEvents: 1, visibleMultiAttachEvents: 1}}}
   - advance: {by: 20m}
 # The event has expired, but the pod is still stuck.
-expect: {pods: {app-2: {status: ContainerCreating, multiAttach: 1, multiAttachShown: 0, waitEnds: never}}}
+expect: {pods: {app-2: {status: ContainerCreating, multiAttachEvents: 1, visibleMultiAttachEvents: 0, recoversIn: never}}}

@@ -3,7 +3,7 @@ title:
   ja: 1 つのボリュームを取り合うローリングアップデートはデッドロックする
   en: A rolling update deadlocks on a shared volume
 model: cluster
-because: rollout-waits
+because: rollout-waiting
 given:
   drivers: [{name: block}]
   classes:
@@ -21,10 +21,10 @@ steps:
     expect:
       pods:
         # The new pod gets one event and no more.
-        app-2: {status: ContainerCreating, node: node-b, multiAttach: 1, waitEnds: never}
+        app-2: {status: ContainerCreating, node: node-b, multiAttachEvents: 1, recoversIn: never}
         app-1: {status: Running, ready: true}
     because: attached-elsewhere
 expect:
   workloads:
-    app: {pods: 2, ready: 1, why: [not-attached, attached-elsewhere, still-wanted, rollout-waits]}
+    app: {pods: 2, ready: 1, why: [not-attached, attached-elsewhere, still-desired, rollout-waiting]}
   volumes: {pv-1: {attached: [node-a], damage: none}}

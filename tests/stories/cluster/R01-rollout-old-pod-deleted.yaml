@@ -3,7 +3,7 @@ title:
   ja: 古い Pod を削除しても、旧バージョンの Pod がボリュームを取り戻す
   en: When the old pod is deleted, its replacement takes the volume back
 model: cluster
-because: rollout-waits
+because: rollout-waiting
 given:
   drivers: [{name: block}]
   classes: [{name: disk, provisioner: block}]
@@ -19,7 +19,7 @@ steps:
   - delete-pod: {pod: app-1}
   - advance: {by: 10m}
     expect:
-      pods: {app-1: absent, app-3: {status: Running, node: node-a}, app-2: {status: ContainerCreating, waitEnds: never}}
+      pods: {app-1: absent, app-3: {status: Running, node: node-a}, app-2: {status: ContainerCreating, recoversIn: never}}
   - undo-rollout: {workload: app}
   - advance: {by: 1m}
 expect: {pods: {app-2: absent, app-3: {status: Running}}, workloads: {app: {pods: 1, ready: 1}}}

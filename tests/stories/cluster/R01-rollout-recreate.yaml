@@ -20,5 +20,5 @@ steps:
 expect:
   pods:
     app-1: absent
-    app-2: {status: Running, waitsFor: absent}
-  volumes: {pv-1: {mostWriters: 1, damage: none}}
+    app-2: {status: Running, blockedBy: absent}
+  volumes: {pv-1: {maxConcurrentWriters: 1, damage: none}}

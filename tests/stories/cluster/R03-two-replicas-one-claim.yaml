@@ -12,7 +12,7 @@ given:
   claims:
     - {name: data, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
   deployments:
-    - {name: app, claims: [data], replicas: 2, apart: true}
+    - {name: app, claims: [data], replicas: 2, onePerNode: true}
 steps:
   - advance: {by: 1h}
     expect:
@@ -23,8 +23,8 @@ steps:
           status: ContainerCreating
           node: node-b
           unschedulable: {}
-          why: [not-attached, attached-elsewhere, still-wanted]
-          waitEnds: never
+          why: [not-attached, attached-elsewhere, still-desired]
+          recoversIn: never
     because: attached-elsewhere
 expect:
   workloads: {app: {pods: 2, ready: 1}}

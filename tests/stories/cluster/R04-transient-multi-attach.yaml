@@ -23,9 +23,9 @@ steps:
   - advance: {by: 100ms}
     expect:
       pods:
-        web-2: {status: ContainerCreating, multiAttach: 1, waitEnds: {to: 1m}}
-    because: still-wanted
+        web-2: {status: ContainerCreating, multiAttachEvents: 1, recoversIn: {to: 1m}}
+    because: still-desired
   - advance: {by: 2m}
 expect:
-  pods: {web-2: {status: Running, multiAttach: 1, runningSince: {from: 5m, to: 6m45s}}}
-  volumes: {pv-1: {attached: [node-b], mostWriters: 1, damage: none}}
+  pods: {web-2: {status: Running, multiAttachEvents: 1, runningSince: {from: 5m, to: 6m45s}}}
+  volumes: {pv-1: {attached: [node-b], maxConcurrentWriters: 1, damage: none}}

@@ -3,9 +3,9 @@ title:
   ja: Raw ブロックデバイスを 2 つのノードで使う
   en: Raw block devices on two nodes
 model: cluster
-because: many-nodes-unsupported
+because: multi-node-unsupported
 given:
-  drivers: [{name: block, manyNodes: Block}]
+  drivers: [{name: block, multiNode: Block}]
   classes: [{name: disk, provisioner: block}]
   nodes: [{name: node-a}, {name: node-b}]
   claims:
@@ -20,5 +20,5 @@ expect:
   pods: {vm-1: {status: Running}, vm-2: {status: Running}}
   claims:
     raw: {phase: Bound}
-    files: {phase: Pending, waitsFor: many-nodes-unsupported, waitEnds: never}
+    files: {phase: Pending, blockedBy: multi-node-unsupported, recoversIn: never}
   volumes: {pv-1: {attached: [node-a, node-b], writers: 2, damage: none}}

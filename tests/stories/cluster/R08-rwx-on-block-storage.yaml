@@ -3,7 +3,7 @@ title:
   ja: ブロックストレージに ReadWriteMany を要求する
   en: Requesting ReadWriteMany from block storage
 model: cluster
-because: many-nodes-unsupported
+because: multi-node-unsupported
 given:
   drivers: [{name: block}]
   classes: [{name: now, provisioner: block}, {name: later, provisioner: block, volumeBindingMode: WaitForFirstConsumer}]
@@ -15,12 +15,12 @@ steps:
   - advance: {by: 10m}
     expect:
       claims:
-        now: {phase: Pending, waitsFor: many-nodes-unsupported}
+        now: {phase: Pending, blockedBy: multi-node-unsupported}
         # The driver has not been called yet, so there is no error yet.
-        later: {phase: Pending, waitsFor: waits-for-first-consumer}
+        later: {phase: Pending, blockedBy: waits-for-first-consumer}
   - create-pod: {name: web, claims: [later]}
   - advance: {by: 10m}
 expect:
-  pods: {web: {status: Pending, why: [volumes-pending, many-nodes-unsupported], waitEnds: never}}
+  pods: {web: {status: Pending, why: [volumes-pending, multi-node-unsupported], recoversIn: never}}
   claims: {later: {phase: Pending, selectedNode: node-a}}
   volumes: {}

@@ -1,14 +1,14 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
 title:
-  ja: WaitForFirstConsumer なら、ボリュームが Pod に合わせて作られる
-  en: With WaitForFirstConsumer, the volume follows the pod
+  ja: WaitForFirstConsumer なら、ボリュームは Pod のゾーンにプロビジョニングされる
+  en: With WaitForFirstConsumer, the volume is provisioned in the pod's zone
 model: cluster
 because: this is the fix that the report recommends
 given:
   drivers: [{name: block}]
   classes:
     - {name: disk, provisioner: block, volumeBindingMode: WaitForFirstConsumer}
-  nodes: [{name: node-a, zone: zone-1, room: 1}, {name: node-b, zone: zone-2}]
+  nodes: [{name: node-a, zone: zone-1, capacity: 1}, {name: node-b, zone: zone-2}]
   claims:
     - {name: data, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
   pods:
@@ -18,4 +18,4 @@ steps:
   - advance: {by: 5m}
 expect:
   pods: {web: {status: Running, node: node-b}}
-  volumes: {pv-1: {places: [zone-2]}}
+  volumes: {pv-1: {topology: [zone-2]}}

@@ -3,11 +3,11 @@ title:
   ja: Immediate では、Pod がボリュームのゾーンで動けないことがある
   en: With Immediate, the pod cannot run in the volume's zone
 model: cluster
-because: volume-affinity
+because: volume-node-affinity-conflict
 given:
   drivers: [{name: block}]
   classes: [{name: disk, provisioner: block}]
-  nodes: [{name: node-a, zone: zone-1, room: 1}, {name: node-b, zone: zone-2}]
+  nodes: [{name: node-a, zone: zone-1, capacity: 1}, {name: node-b, zone: zone-2}]
   volumes:
     # The zone is given explicitly as zone-1, so the story does not depend on the hash of a name.
     - name: pv-old
@@ -25,4 +25,4 @@ steps:
   - advance: {by: 1h}
 expect:
   claims: {data: {phase: Bound, volume: pv-old}}
-  pods: {web: {status: Pending, unschedulable: {no-room: 1, volume-affinity: 1}, waitEnds: never}}
+  pods: {web: {status: Pending, unschedulable: {insufficient-resources: 1, volume-node-affinity-conflict: 1}, recoversIn: never}}

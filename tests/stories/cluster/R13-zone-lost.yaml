@@ -3,7 +3,7 @@ title:
   ja: ゾーンを失ってもボリュームは移動しない
   en: A volume cannot leave a lost zone
 model: cluster
-because: volume-affinity
+because: volume-node-affinity-conflict
 given:
   drivers: [{name: block}]
   classes:
@@ -22,9 +22,9 @@ steps:
     expect:
       pods:
         app-1: absent
-        app-2: {status: Pending, unschedulable: {volume-affinity: 1}, waitEnds: never}
-      volumes: {pv-1: {phase: Bound, places: [zone-1]}}
-    because: volume-affinity
+        app-2: {status: Pending, unschedulable: {volume-node-affinity-conflict: 1}, recoversIn: never}
+      volumes: {pv-1: {phase: Bound, topology: [zone-1]}}
+    because: volume-node-affinity-conflict
   - join: {name: node-c, zone: zone-1}
   - advance: {by: 10m}
 expect:

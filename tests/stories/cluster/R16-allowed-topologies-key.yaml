@@ -34,8 +34,8 @@ steps:
   - advance: {by: 30m}
 expect:
   # The scheduler accepts the node, which also has the old label, but the provisioner rejects it.
-  claims: {data: {phase: Pending, selectedNode: node-a, waitsFor: topology-not-allowed}}
+  claims: {data: {phase: Pending, selectedNode: node-a, blockedBy: topology-not-allowed}}
   pods:
-    web-1: {status: Pending, why: [volumes-pending, topology-not-allowed], waitEnds: never}
+    web-1: {status: Pending, why: [volumes-pending, topology-not-allowed], recoversIn: never}
     web-2: {status: Pending, unschedulable: {no-volume-to-bind: 2}}
     web-3: {status: Running, node: node-a}

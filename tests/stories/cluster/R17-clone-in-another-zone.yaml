@@ -4,7 +4,7 @@ title:
   ja: 別のゾーンにはクローンを作成できない
   en: A clone cannot be provisioned in another zone
 model: cluster
-because: source-elsewhere
+because: source-topology-mismatch
 given:
   drivers: [{name: block}]
   classes:
@@ -24,13 +24,13 @@ steps:
   - advance: {by: 1h}
     expect:
       claims:
-        claim-2: {phase: Pending, waitsFor: source-elsewhere, code: RESOURCE_EXHAUSTED, waitEnds: never}
-        smaller: {phase: Pending, waitsFor: source-larger, code: absent, waitEnds: never}
-        late: {phase: Pending, why: [source-not-ready, source-elsewhere]}
+        claim-2: {phase: Pending, blockedBy: source-topology-mismatch, code: RESOURCE_EXHAUSTED, recoversIn: never}
+        smaller: {phase: Pending, blockedBy: source-too-large, code: absent, recoversIn: never}
+        late: {phase: Pending, why: [source-not-ready, source-topology-mismatch]}
         # No node was selected, so the driver could choose the zone of the source.
         near: {phase: Bound, volume: pv-2}
-        foreign: {phase: Pending, waitsFor: source-missing, waitEnds: never}
-      volumes: {pv-2: {places: [zone-1]}}
+        foreign: {phase: Pending, blockedBy: source-missing, recoversIn: never}
+      volumes: {pv-2: {topology: [zone-1]}}
       pods: {pod-2: {status: Pending}}
   - delete-pod: {pod: pod-2}
   # The selected node was cleared, so the scheduler can choose another.

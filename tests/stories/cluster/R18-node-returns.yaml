@@ -22,4 +22,4 @@ steps:
 expect:
   nodes: {node-a: {ready: true, unreachable: false}}
   pods: {web-0: {status: Running}}
-  volumes: {pv-1: {mostWriters: 1, damage: none}}
+  volumes: {pv-1: {maxConcurrentWriters: 1, damage: none}}

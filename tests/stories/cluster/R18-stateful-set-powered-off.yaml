@@ -21,15 +21,15 @@ steps:
     expect:
       nodes: {node-a: {ready: true}}
       # The API still reports Running, although no process runs.
-      pods: {web-0: {status: Running, processRuns: false, waitsFor: grace-period, waitEnds: {from: 1s, to: 21s}}}
+      pods: {web-0: {status: Running, processRunning: false, blockedBy: node-monitor-grace-period, recoversIn: {from: 1s, to: 21s}}}
   - advance: {by: 22s}
     expect:
       nodes: {node-a: {ready: false, unreachable: true}}
-      pods: {web-0: {status: Running, ready: false, waitsFor: tolerated, waitEnds: {from: 4m38s, to: 5m}}}
+      pods: {web-0: {status: Running, ready: false, blockedBy: taint-tolerated, recoversIn: {from: 4m38s, to: 5m}}}
   - advance: {by: 5m}
-    expect: {pods: {web-0: {status: Terminating, waitsFor: unconfirmed-end, waitEnds: never}}}
+    expect: {pods: {web-0: {status: Terminating, blockedBy: termination-unconfirmed, recoversIn: never}}}
   - advance: {by: 48h}
 expect:
   pods: {web-0: {status: Terminating}}
-  workloads: {web: {pods: 0, why: [old-pod-remains, unconfirmed-end], waitEnds: never}}
+  workloads: {web: {pods: 0, why: [old-pod-remains, termination-unconfirmed], recoversIn: never}}
   volumes: {pv-1: {attached: [node-a], writers: 0}}

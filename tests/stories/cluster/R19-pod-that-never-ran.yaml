@@ -3,7 +3,7 @@ title:
   ja: 一度も起動していない Pod のボリュームは 6 分でデタッチされる
   en: The volume of a pod that never started is detached after six minutes
 model: cluster
-because: still-wanted
+because: still-desired
 given:
   drivers: [{name: block}]
   classes:
@@ -20,7 +20,7 @@ steps:
   - create-deployment: {name: app, claims: [data, other]}
   - advance: {by: 2m}
     expect:
-      pods: {app-1: {status: ContainerCreating, node: node-a, waitsFor: still-wanted}}
+      pods: {app-1: {status: ContainerCreating, node: node-a, blockedBy: still-desired}}
       volumes: {pv-2: {attached: [node-a]}}
   - power-off: {node: node-a}
   # No container was ever reported as running, so the deleted pod no longer needs its volumes.
@@ -28,7 +28,7 @@ steps:
     expect:
       pods:
         app-1: {status: Terminating}
-        app-2: {status: ContainerCreating, node: node-b, waitsFor: still-in-use, waitEnds: {from: 5m20s, to: 6m}}
+        app-2: {status: ContainerCreating, node: node-b, blockedBy: still-in-use, recoversIn: {from: 5m20s, to: 6m}}
     because: still-in-use
   - advance: {by: 6m45s}
 expect:

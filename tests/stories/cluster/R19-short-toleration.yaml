@@ -3,7 +3,7 @@ title:
   ja: tolerationSeconds を縮めても、短くなるのは退避までの時間だけ
   en: A shorter toleration shortens only the wait for eviction
 model: cluster
-because: unconfirmed-end
+because: termination-unconfirmed
 given:
   drivers: [{name: block}]
   classes:
@@ -12,7 +12,7 @@ given:
   claims:
     - {name: data, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
   deployments:
-    - {name: app, claims: [data], tolerates: 1m}
+    - {name: app, claims: [data], unreachableToleration: 1m}
 steps:
   - advance: {by: 5m}
   - power-off: {node: node-a}
@@ -20,4 +20,4 @@ steps:
     expect: {pods: {app-1: {status: Terminating}, app-2: {status: ContainerCreating}}}
   - advance: {by: 24h}
 expect:
-  pods: {app-2: {status: ContainerCreating, waitsFor: unconfirmed-end, waitEnds: never}}
+  pods: {app-2: {status: ContainerCreating, blockedBy: termination-unconfirmed, recoversIn: never}}

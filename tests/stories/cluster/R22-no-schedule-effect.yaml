@@ -3,7 +3,7 @@ title:
   ja: NoSchedule の taint では、300 秒の toleration は短縮されない
   en: With NoSchedule, the taint does not shorten the 300 s toleration
 model: cluster
-because: tolerated
+because: taint-tolerated
 given:
   drivers: [{name: block}]
   classes:
@@ -19,7 +19,7 @@ steps:
   - advance: {by: 2m}
   - taint-out-of-service: {node: node-a, effect: NoSchedule}
   - advance: {by: 3m}
-    expect: {pods: {web-0: {status: Running, ready: false, waitsFor: tolerated}}}
+    expect: {pods: {web-0: {status: Running, ready: false, blockedBy: taint-tolerated}}}
   - advance: {by: 3m}
 expect:
   pods: {web-0: {status: Running, node: node-b, runningSince: {from: 10m40s, to: 12m1s}}}

@@ -22,4 +22,4 @@ steps:
 expect:
   pods: {web-0: {status: Running, node: node-b}}
   nodes: {node-a: {processes: [web-0]}, node-b: {processes: [web-0]}}
-  volumes: {pv-1: {writers: 2, damage: two-writers}}
+  volumes: {pv-1: {writers: 2, damage: concurrent-writers}}

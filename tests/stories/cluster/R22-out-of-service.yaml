@@ -24,14 +24,14 @@ steps:
   - advance: {by: 1m}
     expect:
       pods: {web-0: {status: Running, node: node-b, runningSince: {from: 7m, to: 8m}}}
-      volumes: {pv-1: {attached: [node-b], mostWriters: 1, damage: none}}
+      volumes: {pv-1: {attached: [node-b], maxConcurrentWriters: 1, damage: none}}
   - power-on: {node: node-a}
   - advance: {by: 10m}
     expect: {nodes: {node-a: {ready: true, outOfService: true}}}
   # The taint has to be removed manually.
   - create-pod: {name: other, nodeSelector: [{key: kubernetes.io/hostname, value: node-a}]}
   - advance: {by: 1h}
-    expect: {pods: {other: {status: Pending, unschedulable: {node-unavailable: 1, selector-mismatch: 1}}}}
+    expect: {pods: {other: {status: Pending, unschedulable: {node-unavailable: 1, node-affinity-mismatch: 1}}}}
     because: node-unavailable
   - untaint: {node: node-a}
   - advance: {by: 1m}

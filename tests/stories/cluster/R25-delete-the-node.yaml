@@ -19,7 +19,7 @@ steps:
   - advance: {by: 10m}
   - delete-node: {node: node-a}
   - advance: {by: 39s}
-    expect: {pods: {web-0: {status: Terminating, waitsFor: unconfirmed-end, waitEnds: {from: 1s, to: 41s}}}}
+    expect: {pods: {web-0: {status: Terminating, blockedBy: termination-unconfirmed, recoversIn: {from: 1s, to: 41s}}}}
   - advance: {by: 52s}
     expect:
       pods:
@@ -27,7 +27,7 @@ steps:
           status: ContainerCreating
           node: node-b
           why: [not-attached, attached-elsewhere, still-in-use]
-          waitEnds: {from: 5m8s, to: 5m50s}
+          recoversIn: {from: 5m8s, to: 5m50s}
     because: still-in-use
   - advance: {by: 6m45s}
 expect:

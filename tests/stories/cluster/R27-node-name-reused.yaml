@@ -3,7 +3,7 @@ title:
   ja: 新しいマシンが同じノード名を使う
   en: A new machine reuses a node name
 model: cluster
-because: other-machine
+because: attached-to-old-instance
 given:
   drivers: [{name: block}]
   classes:
@@ -21,8 +21,8 @@ steps:
   - advance: {by: 1h}
     expect:
       # The pod is still bound to the node name, but its volume is attached to the old machine.
-      pods: {web-1: {status: ContainerCreating, waitsFor: other-machine, waitEnds: never}}
-    because: other-machine
+      pods: {web-1: {status: ContainerCreating, blockedBy: attached-to-old-instance, recoversIn: never}}
+    because: attached-to-old-instance
   # The volume is not detached while any pod on that node needs it. Once none does, it is detached
   # from the old machine and can be attached to the new one.
   - force-delete-pod: {pod: web-1}

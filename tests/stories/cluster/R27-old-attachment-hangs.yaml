@@ -5,7 +5,7 @@ title:
 model: cluster
 because: attachment-deleting
 given:
-  drivers: [{name: block, failsWhenMachineIsGone: true}]
+  drivers: [{name: block, failsOnMissingNode: true}]
   classes:
     - {name: disk, provisioner: block, volumeBindingMode: WaitForFirstConsumer}
   nodes: [{name: node-a}]
@@ -24,4 +24,4 @@ steps:
   - create-pod: {name: web-2, claims: [data]}
   - advance: {by: 1h}
 expect:
-  pods: {web-2: {status: ContainerCreating, why: [not-attached, attachment-deleting], waitEnds: never}}
+  pods: {web-2: {status: ContainerCreating, why: [not-attached, attachment-deleting], recoversIn: never}}

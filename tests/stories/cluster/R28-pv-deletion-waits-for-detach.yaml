@@ -23,7 +23,7 @@ steps:
   - advance: {by: 5m}
     expect:
       claims: {data: absent}
-      volumes: {pv-1: {phase: Released, keptBy: still-attached, attached: [node-a]}}
+      volumes: {pv-1: {phase: Released, deletionBlockedBy: still-attached, attached: [node-a]}}
     because: still-attached
   - advance: {by: 2m}
   # It is detached by now, but the provisioner's next retry can be up to 5 minutes away.

@@ -16,7 +16,7 @@ given:
 steps:
   - advance: {by: 24h}
     expect:
-      pods: {web: {status: ContainerCreating, node: node-a, why: [claim-unbound, waits-for-first-consumer], waitEnds: never}}
+      pods: {web: {status: ContainerCreating, node: node-a, why: [claim-unbound, waits-for-first-consumer], recoversIn: never}}
       claims: {data: {phase: Pending, selectedNode: absent}}
     because: waits-for-first-consumer
   # A node selector achieves what nodeName was meant to.

@@ -13,10 +13,10 @@ given:
     - {name: data, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
 steps:
   - advance: {by: 24h}
-    expect: {claims: {data: {phase: Pending, waitsFor: waits-for-first-consumer}}}
-  - create-pod: {name: huge, claims: [data], room: 1000}
+    expect: {claims: {data: {phase: Pending, blockedBy: waits-for-first-consumer}}}
+  - create-pod: {name: huge, claims: [data], capacityRequest: 1000}
   - advance: {by: 1h}
 expect:
-  claims: {data: {phase: Pending, waitsFor: waits-for-first-consumer, selectedNode: absent}}
-  pods: {huge: {status: Pending, unschedulable: {no-room: 2}}}
+  claims: {data: {phase: Pending, blockedBy: waits-for-first-consumer, selectedNode: absent}}
+  pods: {huge: {status: Pending, unschedulable: {insufficient-resources: 2}}}
   volumes: {}

@@ -16,7 +16,7 @@ steps:
   - advance: {by: 500ms}
     expect:
       claims: {data: {phase: Pending, selectedNode: node-a}}
-      pods: {web: {status: Pending, waitsFor: volumes-pending}}
+      pods: {web: {status: Pending, blockedBy: volumes-pending}}
   - delete-node: {node: node-a}
   - advance: {by: 5m}
 expect:

@@ -3,7 +3,7 @@ title:
   ja: デフォルトの StorageClass が設定され、指定した PV と一致しなくなる
   en: The default StorageClass is applied, so the named PV no longer matches
 model: cluster
-because: class-mismatch
+because: storage-class-mismatch
 given:
   drivers: [{name: block}, {name: share, kind: file}]
   classes:
@@ -16,7 +16,7 @@ given:
 steps:
   - advance: {by: 1h}
     expect:
-      claims: {data: {phase: Pending, storageClassName: std, waitsFor: class-mismatch, waitEnds: never}}
+      claims: {data: {phase: Pending, storageClassName: std, blockedBy: storage-class-mismatch, recoversIn: never}}
       volumes: {pv-file: {phase: Available, claim: absent}}
   - delete-claim: {claim: data}
   - advance: {by: 1s}

@@ -17,18 +17,18 @@ given:
 steps:
   - advance: {by: 1h}
     expect:
-      claims: {data: {phase: Pending, waitsFor: unknown-class}}
-      pods: {web: {status: Pending, why: [unbound-immediate, unknown-class], waitEnds: never}}
+      claims: {data: {phase: Pending, blockedBy: unknown-class}}
+      pods: {web: {status: Pending, why: [unbound-immediate-claim, unknown-class], recoversIn: never}}
   - create-class: {name: standard, provisioner: block}
   - advance: {by: 2m}
     expect:
       claims: {data: {phase: Bound}}
       pods: {web: {status: Running}}
   - create-class: {name: standard, provisioner: block}
-    expect: {outcome: name-taken}
+    expect: {outcome: already-exists}
   - create-class: {name: fast, provisioner: nobody}
     expect: {outcome: unknown-driver}
 expect:
   # The PVC requests a file system, but the PV is a raw block device.
-  claims: {files: {phase: Pending, waitsFor: unknown-class}}
+  claims: {files: {phase: Pending, blockedBy: unknown-class}}
   volumes: {pv-raw: {phase: Available}}

@@ -14,7 +14,7 @@ given:
     - {name: web, claims: [data]}
 steps:
   - advance: {by: 5m}
-  - write: {pod: web, claim: data, word: apple, sync: true}
+  - write: {pod: web, claim: data, record: apple, sync: true}
   - delete-pod: {pod: web}
   - advance: {by: 5m}
   - delete-volume: {volume: pv-1}
@@ -30,4 +30,4 @@ steps:
   - advance: {by: 5m}
 expect:
   claims: {data: {phase: Bound, volume: pv-1}}
-  pods: {next: {status: Running, sees: {data: [apple]}}}
+  pods: {next: {status: Running, contents: {data: [apple]}}}

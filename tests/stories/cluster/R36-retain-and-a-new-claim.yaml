@@ -3,7 +3,7 @@ title:
   ja: Retain で残った PV と、同じ名前の新しい PVC
   en: A retained PV and a new PVC with the same name
 model: cluster
-because: volume-taken
+because: volume-already-bound
 given:
   drivers: [{name: block}]
   classes: [{name: disk, provisioner: block, reclaimPolicy: Retain}]
@@ -26,9 +26,9 @@ steps:
   - advance: {by: 1m}
   - create-claim: {name: data, storageClassName: disk, storage: 10Gi, accessModes: [ReadWriteOnce], volumeName: pv-1}
   - advance: {by: 1h}
-    expect: {claims: {data: {phase: Pending, waitsFor: volume-taken, waitEnds: never}}}
+    expect: {claims: {data: {phase: Pending, blockedBy: volume-already-bound, recoversIn: never}}}
   - clear-claim-ref: {volume: pv-1, uidOnly: true}
-    expect: {outcome: ok, actor: person, volumes: {pv-1: {phase: Available, claim: data}}}
+    expect: {outcome: ok, actor: user, volumes: {pv-1: {phase: Available, claim: data}}}
   - clear-claim-ref: {volume: pv-1, uidOnly: true}
     because: the UID is already cleared, so nothing changes
   # The PV controller resyncs all PVCs every 15 s. A PVC that names its PV may need two passes.

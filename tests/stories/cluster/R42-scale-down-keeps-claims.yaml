@@ -26,7 +26,7 @@ steps:
       workloads: {web: {pods: 3, ready: 3}}
       claims: {data-web-1: {volume: pv-2}, data-web-2: {volume: pv-3}}
   - delete-workload: {workload: web}
-    expect: {outcome: ok, actor: person}
+    expect: {outcome: ok, actor: user}
   - delete-workload: {workload: web}
     expect: {outcome: unknown-workload}
   - advance: {by: 10m}

@@ -26,17 +26,17 @@ steps:
       pods: {web-1: absent, web-2: absent, reader: {status: Running}}
       claims:
         data-web-0: {phase: Bound}
-        data-web-1: {phase: Terminating, volume: pv-2, waitsFor: claim-in-use}
+        data-web-1: {phase: Terminating, volume: pv-2, blockedBy: claim-in-use}
         data-web-2: absent
       volumes: {pv-3: absent}
   - scale: {workload: web, replicas: 3}
   - advance: {by: 1h}
     expect:
       pods: {web-1: absent}
-      workloads: {web: {pods: 1, why: [old-claim-remains, claim-in-use], waitEnds: never}}
+      workloads: {web: {pods: 1, why: [old-claim-remains, claim-in-use], recoversIn: never}}
   - delete-pod: {pod: reader}
   - advance: {by: 10m}
 # The controller does not watch PVCs. `stateful-set-misses-claim-deletion` continues from here.
 expect:
-  workloads: {web: {pods: 1, why: [claim-deletion-missed], waitEnds: never}}
+  workloads: {web: {pods: 1, why: [claim-deletion-missed], recoversIn: never}}
   claims: {data-web-1: absent, data-web-2: absent}

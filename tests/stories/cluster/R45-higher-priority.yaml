@@ -21,4 +21,4 @@ steps:
   - advance: {by: 3m}
 expect:
   pods: {web-1: absent, web-2: {status: Running}}
-  volumes: {pv-1: {mostWriters: 1}}
+  volumes: {pv-1: {maxConcurrentWriters: 1}}

@@ -3,7 +3,7 @@ title:
   ja: スケジューラーを経由しなくても、kubelet が ReadWriteOncePod を検査する
   en: The kubelet enforces ReadWriteOncePod when the scheduler is bypassed
 model: cluster
-because: single-pod-here
+because: read-write-once-pod-in-use
 given:
   drivers: [{name: block}]
   classes: [{name: disk, provisioner: block}]
@@ -17,5 +17,5 @@ steps:
   - create-pod: {name: web-2, claims: [data], nodeName: node-a}
   - advance: {by: 1h}
 expect:
-  pods: {web-1: {status: Running}, web-2: {status: ContainerCreating, waitsFor: single-pod-here}}
+  pods: {web-1: {status: Running}, web-2: {status: ContainerCreating, blockedBy: read-write-once-pod-in-use}}
   volumes: {pv-1: {writers: 1}}

@@ -26,4 +26,4 @@ steps:
 expect:
   pods:
     web-4: {status: Running}
-    web-5: {status: Pending, unschedulable: {too-many-volumes: 1}, waitEnds: never}
+    web-5: {status: Pending, unschedulable: {too-many-volumes: 1}, recoversIn: never}

@@ -3,12 +3,12 @@ title:
   ja: ドライバーが報告した数までアタッチできないマシン
   en: The machine supports fewer volumes than the driver reports
 model: cluster
-because: limit-reached
+because: attach-limit-reached
 given:
   drivers: [{name: block}]
   classes:
     - {name: disk, provisioner: block, volumeBindingMode: WaitForFirstConsumer}
-  nodes: [{name: node-a, volumeLimits: [{driver: block, count: 8, real: 7}]}]
+  nodes: [{name: node-a, volumeLimits: [{driver: block, count: 8, actual: 7}]}]
   claims:
     - {name: data-1, storageClassName: disk, storage: 1Gi, accessModes: [ReadWriteOnce]}
     - {name: data-2, storageClassName: disk, storage: 1Gi, accessModes: [ReadWriteOnce]}
@@ -33,5 +33,5 @@ expect:
   # The scheduler trusts the reported limit, so the failure only appears at attach time.
   pods:
     web-7: {status: Running}
-    web-8: {status: ContainerCreating, why: [not-attached, limit-reached], waitEnds: never}
+    web-8: {status: ContainerCreating, why: [not-attached, attach-limit-reached], recoversIn: never}
   volumes: {pv-8: {attached: [], uncertain: [node-a]}}

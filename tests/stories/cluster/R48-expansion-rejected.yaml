@@ -4,7 +4,7 @@ title:
   ja: 拡張の要求が拒否される場合
   en: Rejected expansion requests
 model: cluster
-because: no-expansion
+because: expansion-not-allowed
 given:
   drivers: [{name: block, expansion: None}]
   classes: [{name: disk, provisioner: block}, {name: late, provisioner: block, volumeBindingMode: WaitForFirstConsumer, allowVolumeExpansion: true}]
@@ -18,18 +18,18 @@ steps:
   - advance: {by: 5m}
     expect: {claims: {claim-1: {phase: Bound, capacity: 2Gi}, claim-2: {phase: Pending, capacity: absent}, claim-3: {phase: Bound}}}
   - resize-claim: {claim: claim-1, storage: 4Gi}
-    expect: {outcome: no-expansion, claims: {claim-1: {storage: 2Gi}}}
-    because: no-expansion
+    expect: {outcome: expansion-not-allowed, claims: {claim-1: {storage: 2Gi}}}
+    because: expansion-not-allowed
   - resize-claim: {claim: claim-2, storage: 4Gi}
     expect: {outcome: claim-not-bound}
     because: claim-not-bound
   - resize-claim: {claim: claim-3, storage: 4Gi}
-    expect: {outcome: no-expansion}
+    expect: {outcome: expansion-not-allowed}
   - resize-claim: {claim: nothing, storage: 4Gi}
     expect: {outcome: unknown-claim}
   - resize-claim: {claim: claim-1, storage: 1Gi}
-    expect: {outcome: shrinks}
-    because: shrinks
+    expect: {outcome: shrink-forbidden}
+    because: shrink-forbidden
   - allow-expansion: {class: nothing}
     expect: {outcome: unknown-class}
   # The current state of the StorageClass applies.
@@ -39,5 +39,5 @@ steps:
     expect: {outcome: ok}
   - advance: {by: 24h}
 expect:
-  claims: {claim-1: {storage: 4Gi, capacity: 2Gi, waitsFor: no-resizer, code: absent, waitEnds: never}}
+  claims: {claim-1: {storage: 4Gi, capacity: 2Gi, blockedBy: no-resizer, code: absent, recoversIn: never}}
   volumes: {pv-2: {capacity: 2Gi}}

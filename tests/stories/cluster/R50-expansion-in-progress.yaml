@@ -3,7 +3,7 @@ title:
   ja: 拡張中の状態
   en: An expansion in progress
 model: cluster
-because: growing
+because: resizing
 given:
   drivers: [{name: block}]
   classes: [{name: disk, provisioner: block, allowVolumeExpansion: true}]
@@ -14,9 +14,9 @@ steps:
   - settle: {within: 5m}
   - resize-claim: {claim: claim-1, storage: 7Gi}
   - advance: {by: 500ms}
-    expect: {claims: {claim-1: {condition: Resizing, waitsFor: growing, waitEnds: {from: 500ms, to: 9s500ms}}}}
+    expect: {claims: {claim-1: {condition: Resizing, blockedBy: resizing, recoversIn: {from: 500ms, to: 9s500ms}}}}
   - advance: {by: 10s}
     expect: {volumes: {pv-1: {capacity: 7Gi}}}
   - advance: {by: 2m}
 expect:
-  claims: {claim-1: {capacity: 7Gi, waitsFor: absent}}
+  claims: {claim-1: {capacity: 7Gi, blockedBy: absent}}

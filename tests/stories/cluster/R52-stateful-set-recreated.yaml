@@ -13,9 +13,9 @@ given:
     - {name: web, replicas: 2, volumeClaimTemplates: [{name: data, storageClassName: disk, storage: 8Gi, accessModes: [ReadWriteOnce]}]}
 steps:
   - settle: {within: 10m}
-  - write: {pod: web-0, claim: data-web-0, word: old, sync: true}
+  - write: {pod: web-0, claim: data-web-0, record: old, sync: true}
   - resize-template: {workload: web, storage: 16Gi}
-    expect: {outcome: template-frozen}
+    expect: {outcome: claim-template-immutable}
   - resize-claim: {claim: data-web-0, storage: 16Gi}
   - resize-claim: {claim: data-web-1, storage: 16Gi}
   - advance: {by: 5m}
@@ -26,5 +26,5 @@ steps:
   - advance: {by: 5m}
 expect:
   workloads: {web: {pods: 3, ready: 3}}
-  pods: {web-0: {sees: {data-web-0: [old]}}}
+  pods: {web-0: {contents: {data-web-0: [old]}}}
   claims: {data-web-0: {capacity: 16Gi}, data-web-1: {capacity: 16Gi}, data-web-2: {capacity: 16Gi}}

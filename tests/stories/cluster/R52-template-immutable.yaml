@@ -4,7 +4,7 @@ title:
   ja: volumeClaimTemplates は変更できないため、PVC を個別に拡張する
   en: volumeClaimTemplates is immutable, so each PVC is expanded separately
 model: cluster
-because: template-frozen
+because: claim-template-immutable
 given:
   drivers: [{name: block}]
   classes: [{name: disk, provisioner: block, allowVolumeExpansion: true}]
@@ -16,8 +16,8 @@ steps:
   - resize-template: {workload: nothing, storage: 16Gi}
     expect: {outcome: unknown-workload}
   - resize-template: {workload: web, storage: 16Gi}
-    expect: {outcome: template-frozen}
-    because: template-frozen
+    expect: {outcome: claim-template-immutable}
+    because: claim-template-immutable
   - resize-template: {workload: web, storage: 8Gi}
     expect: {outcome: ok}
   - resize-claim: {claim: data-web-0, storage: 16Gi}

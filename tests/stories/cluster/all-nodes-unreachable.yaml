@@ -20,7 +20,7 @@ steps:
   - advance: {by: 24h}
     expect:
       nodes: {node-a: {ready: false, unreachable: false}}
-      pods: {web-0: {status: Running, ready: false, waitsFor: eviction-stopped, waitEnds: never}}
+      pods: {web-0: {status: Running, ready: false, blockedBy: eviction-stopped, recoversIn: never}}
   - connect: {node: node-b}
   - advance: {by: 6m}
 expect:

@@ -15,10 +15,10 @@ given:
     - {name: app, claims: [data]}
 steps:
   - power-off: {node: node-z}
-    expect: {outcome: unknown-node, actor: nature}
+    expect: {outcome: unknown-node, actor: environment}
     because: unknown-node
   - delete-pod: {pod: nobody}
-    expect: {outcome: unknown-pod, actor: person}
+    expect: {outcome: unknown-pod, actor: user}
     because: unknown-pod
   - delete-claim: {claim: nothing}
     expect: {outcome: unknown-claim}
@@ -28,26 +28,26 @@ steps:
     because: unknown-workload
   - advance: {by: 5m}
     expect: {actor: clock, workloads: {app: {ready: 1}}}
-  - lose-answer: {volume: pv-1, node: node-a}
+  - drop-call-response: {volume: pv-1, node: node-a}
     expect: {outcome: unknown-attachment}
     because: unknown-attachment
   - remove-attachment: {volume: pv-1, node: node-b}
     expect: {outcome: unknown-attachment}
   - create-claim: {name: data, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
-    expect: {outcome: name-taken}
-    because: name-taken
+    expect: {outcome: already-exists}
+    because: already-exists
   - create-deployment: {name: app, claims: [data]}
-    expect: {outcome: name-taken}
+    expect: {outcome: already-exists}
   - create-pod: {name: app-1}
-    expect: {outcome: name-taken}
+    expect: {outcome: already-exists}
   - join: {name: node-a}
-    expect: {outcome: name-taken}
+    expect: {outcome: already-exists}
   - create-claim: {name: empty, storageClassName: disk, storage: 0, accessModes: [ReadWriteOnce]}
     expect: {outcome: invalid-size, claims: {empty: absent}}
     because: invalid-size
   - create-claim: {name: mixed, storageClassName: disk, storage: 1Gi, accessModes: [ReadWriteOncePod, ReadOnlyMany]}
-    expect: {outcome: invalid-modes}
-    because: invalid-modes
+    expect: {outcome: invalid-access-modes}
+    because: invalid-access-modes
   # An operation that changes nothing is not rejected.
   - power-on: {node: node-a}
     expect: {outcome: ok}

@@ -11,9 +11,9 @@ given:
   claims:
     - {name: data, storageClassName: share, storage: 20Gi, accessModes: [ReadWriteOnce]}
   deployments:
-    - {name: app, claims: [data], replicas: 2, apart: true}
+    - {name: app, claims: [data], replicas: 2, onePerNode: true}
 steps:
   - advance: {by: 5m}
 expect:
   workloads: {app: {ready: 2}}
-  volumes: {pv-1: {attachments: [], writers: 2, damage: two-writers}}
+  volumes: {pv-1: {attachments: [], writers: 2, damage: concurrent-writers}}

@@ -3,7 +3,7 @@ title:
   ja: アタッチの応答が失われる
   en: The response to an attach call is lost
 model: cluster
-because: held-elsewhere
+because: published-to-another-node
 given:
   drivers: [{name: block}]
   nodes: [{name: node-a}, {name: node-b}]
@@ -15,7 +15,7 @@ given:
     - {name: web-1, claims: [data], nodeSelector: [{key: kubernetes.io/hostname, value: node-a}]}
 steps:
   - advance: {by: 500ms}
-  - lose-answer: {volume: pv-old, node: node-a}
+  - drop-call-response: {volume: pv-old, node: node-a}
   # The pod is deleted while the result is unknown, and a new pod starts on the other node.
   - force-delete-pod: {pod: web-1}
   - create-pod: {name: web-2, claims: [data], nodeSelector: [{key: kubernetes.io/hostname, value: node-b}]}
@@ -24,5 +24,5 @@ steps:
 expect:
   # There is no Multi-Attach error because the attachment is uncertain. It is detached first to be
   # safe.
-  pods: {web-2: {status: Running, multiAttach: 0}}
+  pods: {web-2: {status: Running, multiAttachEvents: 0}}
   volumes: {pv-old: {attached: [node-b], uncertain: [], damage: none}}

@@ -14,9 +14,9 @@ steps:
   - advance: {by: 5m}
   - power-off: {node: node-a}
   - advance: {by: 5m}
-    expect: {pods: {web-1: {status: Running, ready: false, waitsFor: tolerated}}}
-  - lose-writes: {}
+    expect: {pods: {web-1: {status: Running, ready: false, blockedBy: taint-tolerated}}}
+  - start-api-outage: {}
   - advance: {by: 8s}
-  - regain-writes: {}
+  - end-api-outage: {}
   - advance: {by: 55s}
     expect: {pods: {web-1: {status: Terminating}, web-2: {node: node-b}}}

@@ -34,4 +34,4 @@ steps:
   # the node.
   - advance: {by: 30m}
     expect:
-      volumes: {pv-2: {csi: {node-a: none}, damage: cut}}
+      volumes: {pv-2: {csi: {node-a: none}, damage: detached-while-mounted}}

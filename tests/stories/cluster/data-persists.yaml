@@ -12,25 +12,25 @@ given:
   claims: [{name: data, storageClassName: disk, storage: 10Gi, accessModes: [ReadWriteOnce]}]
   pods: [{name: web, claims: [data], nodeSelector: [{key: kubernetes.io/hostname, value: node-a}]}]
 steps:
-  - write: {pod: web, claim: data, word: early}
-    expect: {outcome: not-running, actor: nature}
-    because: not-running
+  - write: {pod: web, claim: data, record: early}
+    expect: {outcome: pod-not-running, actor: environment}
+    because: pod-not-running
   - settle: {within: 5m}
-    expect: {pods: {web: {sees: {data: []}}}}
-  - write: {pod: web, claim: nothing, word: one}
+    expect: {pods: {web: {contents: {data: []}}}}
+  - write: {pod: web, claim: nothing, record: one}
     expect: {outcome: unknown-claim}
-  - write: {pod: web, claim: data, word: one}
-    expect: {pods: {web: {sees: {data: [one]}}}, volumes: {pv-1: {contents: []}}}
+  - write: {pod: web, claim: data, record: one}
+    expect: {pods: {web: {contents: {data: [one]}}}, volumes: {pv-1: {contents: []}}}
   # A snapshot of a volume in use contains only what has reached the disk.
   - create-snapshot: {name: at-once, claim: data}
-  - write: {pod: web, claim: data, word: two, sync: true}
+  - write: {pod: web, claim: data, record: two, sync: true}
   - advance: {by: 900ms}
     expect: {volumes: {pv-1: {contents: [two]}}}
   - advance: {by: 10m}
     expect:
       volumes: {pv-1: {contents: [two, one]}}
       snapshots: {at-once: {readyToUse: true, contents: [two]}}
-  - write: {pod: web, claim: data, word: three}
+  - write: {pod: web, claim: data, record: three}
   - delete-pod: {pod: web}
   - advance: {by: 5m}
     expect: {volumes: {pv-1: {contents: [two, one, three]}}}
@@ -41,13 +41,13 @@ steps:
   - advance: {by: 10m}
     expect:
       pods:
-        web: {node: node-b, sees: {data: [two, one, three]}}
-        reader: {sees: {restored: [two], cloned: [two, one, three]}}
-  - write: {pod: reader, claim: cloned, word: four}
+        web: {node: node-b, contents: {data: [two, one, three]}}
+        reader: {contents: {restored: [two], cloned: [two, one, three]}}
+  - write: {pod: reader, claim: cloned, record: four}
     expect: {outcome: read-only}
     because: read-only
-  - write: {pod: web, claim: data, word: five, sync: true}
-    expect: {pods: {web: {sees: {data: [two, one, three, five]}}, reader: {sees: {cloned: [two, one, three]}}}}
+  - write: {pod: web, claim: data, record: five, sync: true}
+    expect: {pods: {web: {contents: {data: [two, one, three, five]}}, reader: {contents: {cloned: [two, one, three]}}}}
   # A copy outlives its source, and a retained PV outlives its PVC.
   - delete-pod: {pod: web}
   - delete-pod: {pod: reader}

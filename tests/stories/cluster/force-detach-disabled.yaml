@@ -20,7 +20,7 @@ steps:
   - advance: {by: 10m}
   - force-delete-pod: {pod: web-0}
   - advance: {by: 24h}
-    expect: {pods: {web-0: {status: ContainerCreating, waitsFor: still-in-use, waitEnds: never}}}
+    expect: {pods: {web-0: {status: ContainerCreating, blockedBy: still-in-use, recoversIn: never}}}
     because: still-in-use
   - taint-out-of-service: {node: node-a}
   - advance: {by: 1m}

@@ -22,20 +22,20 @@ given:
     - {name: misplaced, claims: [there], nodeName: node-a}
 steps:
   - advance: {by: 500ms}
-    expect: {pods: {plain: {status: ContainerCreating, waitsFor: starting, waitEnds: {from: 500ms, to: 9s500ms}}}}
-    because: starting
+    expect: {pods: {plain: {status: ContainerCreating, blockedBy: container-creating, recoversIn: {from: 500ms, to: 9s500ms}}}}
+    because: container-creating
   - advance: {by: 1h}
-    expect: {pods: {plain: {status: Running}, misplaced: {status: ContainerCreating, waitsFor: affinity-here}}}
-    because: affinity-here
+    expect: {pods: {plain: {status: Running}, misplaced: {status: ContainerCreating, blockedBy: mount-node-affinity-mismatch}}}
+    because: mount-node-affinity-mismatch
   - power-off: {node: node-a}
   - create-pod: {name: nobody, nodeName: node-a}
   - advance: {by: 1s}
-    expect: {pods: {nobody: {status: ContainerCreating, waitsFor: node-silent, waitEnds: never}}}
+    expect: {pods: {nobody: {status: ContainerCreating, blockedBy: node-unreachable, recoversIn: never}}}
   - delete-node: {node: node-a}
   - create-pod: {name: late, nodeName: node-a}
   - advance: {by: 1s}
-    expect: {pods: {late: {status: ContainerCreating, waitsFor: node-gone, waitEnds: {from: 39s, to: 1m19s}}}}
-    because: node-gone
+    expect: {pods: {late: {status: ContainerCreating, blockedBy: node-deleted, recoversIn: {from: 39s, to: 1m19s}}}}
+    because: node-deleted
   - advance: {by: 1m20s}
 expect:
   pods: {nobody: absent, late: absent}

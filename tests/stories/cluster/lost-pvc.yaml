@@ -29,8 +29,8 @@ steps:
   - advance: {by: 1h}
     expect:
       claims:
-        again: {phase: Bound, volume: pv-a, waitsFor: absent}
-        robbed: {phase: Lost, waitsFor: volume-lost, waitEnds: never}
+        again: {phase: Bound, volume: pv-a, blockedBy: absent}
+        robbed: {phase: Lost, blockedBy: volume-lost, recoversIn: never}
         bereft: {phase: Lost}
       volumes: {pv-a: {phase: Bound}, pv-b: {phase: Available}, pv-c: absent}
       pods: {web: {status: Pending, unschedulable: {volume-lost: 1}}}

@@ -22,9 +22,9 @@ steps:
   - advance: {by: 1h}
 expect:
   claims:
-    lost: {phase: Pending, waitsFor: volume-lost}
-    large: {phase: Pending, waitsFor: volume-taken}
-    classless: {phase: Pending, waitsFor: no-class}
-    nowhere: {phase: Pending, waitsFor: unknown-class}
+    lost: {phase: Pending, blockedBy: volume-lost}
+    large: {phase: Pending, blockedBy: volume-already-bound}
+    classless: {phase: Pending, blockedBy: no-class}
+    nowhere: {phase: Pending, blockedBy: unknown-class}
     fits: {phase: Bound, volume: pv-small}
-  pods: {web: {status: Pending, unschedulable: {unbound-immediate: 2}, why: [unbound-immediate, unknown-class], waitEnds: never}}
+  pods: {web: {status: Pending, unschedulable: {unbound-immediate-claim: 2}, why: [unbound-immediate-claim, unknown-class], recoversIn: never}}

@@ -10,7 +10,7 @@ given:
   claims: [{name: data, storage: 10Gi, accessModes: [ReadWriteOnce]}]
 steps:
   - advance: {by: 1m}
-    expect: {claims: {data: {phase: Pending, waitsFor: no-class}}}
+    expect: {claims: {data: {phase: Pending, blockedBy: no-class}}}
   - create-volume: {name: by-hand, driver: block, storage: 10Gi, accessModes: [ReadWriteOnce]}
   - advance: {by: 15s}
 expect: {claims: {data: {phase: Bound, volume: by-hand}}}

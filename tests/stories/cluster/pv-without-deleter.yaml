@@ -5,7 +5,7 @@ title:
 model: cluster
 because: no-deleter
 given:
-  drivers: [{name: host, kind: local, provisions: false}]
+  drivers: [{name: host, kind: local, hasProvisioner: false}]
   nodes: [{name: node-a}]
   volumes:
     - name: pv-host
@@ -20,7 +20,7 @@ steps:
   - advance: {by: 1s}
   - delete-claim: {claim: data}
   - advance: {by: 1h}
-    expect: {volumes: {pv-host: {phase: Failed, keptBy: no-deleter, claim: data}}}
+    expect: {volumes: {pv-host: {phase: Failed, deletionBlockedBy: no-deleter, claim: data}}}
   - set-reclaim-policy: {volume: pv-host, reclaimPolicy: Retain}
   - delete-volume: {volume: pv-host}
   - advance: {by: 1s}
@@ -28,7 +28,7 @@ steps:
   # The disk still exists, so the PV is recreated.
   - create-volume: {name: pv-host, driver: host, storage: 10Gi, accessModes: [ReadWriteOnce], reclaimPolicy: Retain}
   - create-volume: {name: pv-host, driver: host, storage: 10Gi, accessModes: [ReadWriteOnce]}
-    expect: {outcome: name-taken}
+    expect: {outcome: already-exists}
   - create-claim: {name: again, storage: 10Gi, accessModes: [ReadWriteOnce], volumeName: pv-host}
   - advance: {by: 20s}
     expect: {claims: {again: {phase: Bound, volume: pv-host}}}
@@ -40,4 +40,4 @@ steps:
   - advance: {by: 1s}
 expect:
   volumes: {pv-host: absent}
-  claims: {late: {phase: Pending, waitsFor: volume-lost}}
+  claims: {late: {phase: Pending, blockedBy: volume-lost}}

@@ -17,7 +17,7 @@ steps:
   - advance: {by: 5m}
   - power-off: {node: node-a}
   - advance: {by: 5m}
-    expect: {pods: {web-0: {status: Running, ready: false, waitsFor: tolerated, waitEnds: {from: 40s, to: 1m1s}}}}
+    expect: {pods: {web-0: {status: Running, ready: false, blockedBy: taint-tolerated, recoversIn: {from: 40s, to: 1m1s}}}}
   - restart-controllers: {}
   - advance: {by: 4m59s}
     expect: {pods: {web-0: {status: Running, ready: false}}}
@@ -27,7 +27,7 @@ steps:
   - advance: {by: 5m}
   - restart-controllers: {}
   - advance: {by: 5m59s}
-    expect: {pods: {web-0: {status: ContainerCreating, waitsFor: still-in-use}}}
+    expect: {pods: {web-0: {status: ContainerCreating, blockedBy: still-in-use}}}
   - advance: {by: 1m}
 expect:
   pods: {web-0: {status: Running, node: node-b}}

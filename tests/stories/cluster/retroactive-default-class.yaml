@@ -14,7 +14,7 @@ given:
     - {name: empty, storageClassName: "", storage: 1Gi, accessModes: [ReadWriteOnce]}
 steps:
   - advance: {by: 1m}
-    expect: {claims: {unset: {phase: Pending, waitsFor: no-class}}}
+    expect: {claims: {unset: {phase: Pending, blockedBy: no-class}}}
   - create-class: {name: first, provisioner: block, default: true}
   - create-class: {name: second, provisioner: block, default: true}
   - advance: {by: 1m}
@@ -22,4 +22,4 @@ expect:
   # If there are two defaults, the newest is used.
   claims:
     unset: {phase: Bound, storageClassName: second}
-    empty: {phase: Pending, storageClassName: absent, waitsFor: no-class}
+    empty: {phase: Pending, storageClassName: absent, blockedBy: no-class}

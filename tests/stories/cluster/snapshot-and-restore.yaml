@@ -5,7 +5,7 @@ title:
 model: cluster
 because: a snapshot is not tied to the zone of its volume
 given:
-  drivers: [{name: block}, {name: zonal, snapshotsStayInPlace: true}]
+  drivers: [{name: block}, {name: zonal, restoresInSourceTopology: true}]
   classes:
     - {name: disk, provisioner: block, volumeBindingMode: WaitForFirstConsumer}
     - {name: other, provisioner: block, volumeBindingMode: WaitForFirstConsumer, reclaimPolicy: Retain}
@@ -23,14 +23,14 @@ steps:
   - create-snapshot: {name: monday, claim: data}
     expect: {snapshots: {monday: {readyToUse: false, restoreSize: absent}}}
   - create-snapshot: {name: monday, claim: data}
-    expect: {outcome: name-taken}
+    expect: {outcome: already-exists}
   - create-snapshot: {name: near, claim: tied, volumeSnapshotClassName: near}
   - advance: {by: 500ms}
-    expect: {snapshots: {monday: {waitsFor: snapshot-under-way, waitEnds: {from: 500ms, to: 9s500ms}}}}
+    expect: {snapshots: {monday: {blockedBy: snapshot-in-progress, recoversIn: {from: 500ms, to: 9s500ms}}}}
   - advance: {by: 10m}
     expect:
       pods: {web: {status: Running}}
-      snapshots: {monday: {readyToUse: true, restoreSize: 10Gi, volume: pv-1, waitsFor: absent}, near: {readyToUse: true}}
+      snapshots: {monday: {readyToUse: true, restoreSize: 10Gi, volume: pv-1, blockedBy: absent}, near: {readyToUse: true}}
   - delete-pod: {pod: web}
   - delete-claim: {claim: data}
   - advance: {by: 10m}
@@ -42,5 +42,5 @@ steps:
   - advance: {by: 10m}
 expect:
   pods: {web-b: {status: Running, node: node-b}, tied-b: {status: Pending}}
-  claims: {again: {phase: Bound}, tied-again: {phase: Pending, waitsFor: source-elsewhere}}
-  volumes: {pv-3: {places: [zone-2]}}
+  claims: {again: {phase: Bound}, tied-again: {phase: Pending, blockedBy: source-topology-mismatch}}
+  volumes: {pv-3: {topology: [zone-2]}}

@@ -39,13 +39,13 @@ steps:
   - advance: {by: 10m}
     expect:
       snapshots:
-        of-nothing: {readyToUse: false, waitsFor: source-missing, waitEnds: never}
-        of-waiting: {waitsFor: source-not-ready}
-        no-default: {waitsFor: no-snapshot-class}
-        no-class: {waitsFor: no-snapshot-class}
-        two-defaults: {waitsFor: no-snapshot-class}
-        wrong-driver: {waitsFor: other-driver}
-        not-able: {waitsFor: snapshot-unsupported, code: UNIMPLEMENTED}
+        of-nothing: {readyToUse: false, blockedBy: source-missing, recoversIn: never}
+        of-waiting: {blockedBy: source-not-ready}
+        no-default: {blockedBy: no-snapshot-class}
+        no-class: {blockedBy: no-snapshot-class}
+        two-defaults: {blockedBy: no-snapshot-class}
+        wrong-driver: {blockedBy: source-driver-mismatch}
+        not-able: {blockedBy: snapshot-unsupported, code: UNIMPLEMENTED}
         good: {readyToUse: true}
       claims: {early: {phase: Pending, why: [source-not-ready, source-not-ready]}}
   - create-claim: {name: small, storageClassName: disk, storage: 9Gi, accessModes: [ReadWriteOnce], dataSource: {snapshot: good}}
@@ -56,15 +56,15 @@ steps:
   - advance: {by: 10m}
     expect:
       claims:
-        small: {phase: Pending, waitsFor: source-larger}
-        raw: {phase: Pending, waitsFor: source-mode}
-        strange: {phase: Pending, waitsFor: other-driver}
-        copy: {phase: Pending, waitsFor: source-unsupported}
+        small: {phase: Pending, blockedBy: source-too-large}
+        raw: {phase: Pending, blockedBy: source-volume-mode-mismatch}
+        strange: {phase: Pending, blockedBy: source-driver-mismatch}
+        copy: {phase: Pending, blockedBy: source-unsupported}
         fine: {phase: Bound}
   # The snapshot is kept while a PVC still needs it as a source.
   - delete-snapshot: {snapshot: good}
   - advance: {by: 1m}
-    expect: {snapshots: {good: {terminating: true, why: [snapshot-in-use, source-larger]}}}
+    expect: {snapshots: {good: {terminating: true, why: [snapshot-in-use, source-too-large]}}}
   - delete-claim: {claim: small}
   - delete-claim: {claim: raw}
   - delete-claim: {claim: strange}

@@ -25,10 +25,10 @@ steps:
   - advance: {by: 5m}
     expect:
       claims: {data-web-1: absent}
-      workloads: {web: {pods: 1, why: [claim-deletion-missed], waitEnds: never}}
+      workloads: {web: {pods: 1, why: [claim-deletion-missed], recoversIn: never}}
   # Any change to one of its pods triggers a sync, and web-1 starts on a new volume.
   - delete-pod: {pod: web-0}
   - advance: {by: 5m}
 expect:
-  workloads: {web: {ready: 2, waitsFor: absent}}
+  workloads: {web: {ready: 2, blockedBy: absent}}
   claims: {data-web-1: {phase: Bound, volume: pv-3}}

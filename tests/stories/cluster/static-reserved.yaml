@@ -22,7 +22,7 @@ steps:
 expect:
   claims:
     data: {phase: Bound, volume: pv-a}
-    other: {phase: Pending, waitsFor: waits-for-first-consumer}
+    other: {phase: Pending, blockedBy: waits-for-first-consumer}
   volumes:
     pv-a: {phase: Bound, claim: data}
     pv-b: {phase: Available, claim: absent}

@@ -5,7 +5,7 @@ title:
 model: cluster
 because: selector-unsupported
 given:
-  drivers: [{name: block}, {name: host, kind: local, provisions: false}]
+  drivers: [{name: block}, {name: host, kind: local, hasProvisioner: false}]
   classes:
     - {name: disk, provisioner: block}
     - {name: local, provisioner: host, volumeBindingMode: WaitForFirstConsumer}
@@ -45,10 +45,10 @@ steps:
 expect:
   claims:
     gold: {phase: Bound, volume: pv-gold}
-    silver: {phase: Pending, waitsFor: selector-unsupported, passesOver: {pv-gold: volume-taken, pv-new: labels-mismatch, pv-rack: volume-taken}}
+    silver: {phase: Pending, blockedBy: selector-unsupported, excludedVolumes: {pv-gold: volume-already-bound, pv-new: labels-mismatch, pv-rack: volume-already-bound}}
     data: {phase: Bound, volume: pv-rack}
-    next: {phase: Pending, waitsFor: waits-for-first-consumer}
-    none: {phase: Pending, waitsFor: no-provisioner}
+    next: {phase: Pending, blockedBy: waits-for-first-consumer}
+    none: {phase: Pending, blockedBy: no-provisioner}
   pods:
     web: {status: Running, node: node-b}
     late: {status: Pending, unschedulable: {no-volume-to-bind: 2}}

@@ -3,11 +3,11 @@ title:
   ja: SINGLE_NODE_WRITER を厳密に解釈するドライバー
   en: A driver that interprets SINGLE_NODE_WRITER strictly
 model: cluster
-because: second-target
+because: second-target-path
 given:
   drivers:
-    - {name: letter, oneTarget: true}
-    - {name: modern, oneTarget: true, singleNodeMultiWriter: true}
+    - {name: letter, strictSingleWriter: true}
+    - {name: modern, strictSingleWriter: true, singleNodeMultiWriter: true}
   classes: [{name: old, provisioner: letter}, {name: new, provisioner: modern}]
   nodes: [{name: node-a}]
   claims:
@@ -25,7 +25,7 @@ steps:
     expect:
       pods:
         old-1: {status: Running}
-        old-2: {status: ContainerCreating, waitsFor: second-target, code: FAILED_PRECONDITION, waitEnds: never}
+        old-2: {status: ContainerCreating, blockedBy: second-target-path, code: FAILED_PRECONDITION, recoversIn: never}
         new-1: {status: Running}
         new-2: {status: Running}
         alone: {status: Running}

@@ -3,9 +3,9 @@ title:
   ja: ReadWriteOnce と ReadOnlyMany を併記した PVC は、バインドされてもアタッチされない
   en: A PVC with both ReadWriteOnce and ReadOnlyMany binds but never attaches
 model: cluster
-because: modes-conflict
+because: access-modes-conflict
 given:
-  drivers: [{name: block, manyNodes: Always}]
+  drivers: [{name: block, multiNode: Always}]
   classes: [{name: disk, provisioner: block}]
   nodes: [{name: node-a}, {name: node-b}]
   claims:
@@ -16,5 +16,5 @@ steps:
   - advance: {by: 1h}
 expect:
   claims: {data: {phase: Bound}}
-  pods: {web: {status: ContainerCreating, waitsFor: modes-conflict, code: absent, waitEnds: never}}
+  pods: {web: {status: ContainerCreating, blockedBy: access-modes-conflict, code: absent, recoversIn: never}}
   volumes: {pv-1: {csiMode: absent}}

@@ -23,19 +23,19 @@ given:
     - {name: zoned, claims: [zoned]}
     - {name: missing, claims: [nothing]}
   deployments:
-    - {name: apart, replicas: 3, apart: true}
+    - {name: apart, replicas: 3, onePerNode: true}
 steps:
   - advance: {by: 5m}
     expect:
       pods:
-        missing: {status: Pending, unschedulable: {claim-missing: 2}, waitEnds: never}
-        zoned: {status: Pending, unschedulable: {volume-zone: 2}}
-        apart-3: {status: Pending, unschedulable: {pods-apart: 2}}
+        missing: {status: Pending, unschedulable: {claim-missing: 2}, recoversIn: never}
+        zoned: {status: Pending, unschedulable: {volume-zone-conflict: 2}}
+        apart-3: {status: Pending, unschedulable: {pod-anti-affinity: 2}}
   - delete-claim: {claim: data}
   - create-pod: {name: late, claims: [data]}
   - advance: {by: 5m}
     expect:
-      claims: {data: {phase: Terminating, waitsFor: claim-in-use, waitEnds: never}}
+      claims: {data: {phase: Terminating, blockedBy: claim-in-use, recoversIn: never}}
       pods: {late: {status: Pending, unschedulable: {claim-terminating: 2}}, user: {status: Running}}
     because: claim-terminating
   - delete-pod: {pod: user}

@@ -30,8 +30,8 @@ steps:
       pods: {web: {status: Running}}
       volumes:
         pv-free: absent
-        pv-2: {phase: Bound, terminating: true, keptBy: volume-bound}
-        pv-3: {phase: Bound, terminating: true, keptBy: volume-bound}
+        pv-2: {phase: Bound, terminating: true, deletionBlockedBy: volume-bound}
+        pv-3: {phase: Bound, terminating: true, deletionBlockedBy: volume-bound}
   # The pod keeps running, but the volume can no longer be attached to another node.
   - delete-pod: {pod: web}
   - advance: {by: 5m}
@@ -39,8 +39,8 @@ steps:
   - create-claim: {name: named, storage: 1Gi, accessModes: [ReadWriteOnce], storageClassName: disk, volumeName: pv-2}
   - advance: {by: 1h}
     expect:
-      pods: {next: {status: ContainerCreating, waitsFor: volume-marked}}
-      claims: {named: {phase: Pending, waitsFor: volume-taken}}
+      pods: {next: {status: ContainerCreating, blockedBy: volume-marked-for-deletion}}
+      claims: {named: {phase: Pending, blockedBy: volume-already-bound}}
   - delete-pod: {pod: next}
   - advance: {by: 1h}
   - delete-claim: {claim: one}

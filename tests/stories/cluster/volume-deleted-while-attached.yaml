@@ -26,9 +26,9 @@ steps:
   - create-claim: {name: free, storageClassName: disk, storage: 10Gi, accessModes: [ReadWriteOnce]}
   - advance: {by: 2m}
     expect:
-      volumes: {pv-1: {phase: Available, terminating: true, keptBy: still-attached}}
-      claims: {next: {phase: Pending, waitsFor: volume-deleting}, free: {phase: Bound, volume: pv-2}}
+      volumes: {pv-1: {phase: Available, terminating: true, deletionBlockedBy: still-attached}}
+      claims: {next: {phase: Pending, blockedBy: volume-deleting}, free: {phase: Bound, volume: pv-2}}
   - advance: {by: 10m}
 expect:
   volumes: {pv-1: absent}
-  claims: {next: {phase: Pending, waitsFor: volume-lost}}
+  claims: {next: {phase: Pending, blockedBy: volume-lost}}

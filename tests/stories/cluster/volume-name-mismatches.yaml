@@ -28,10 +28,10 @@ steps:
   - advance: {by: 1h}
 expect:
   claims:
-    small: {phase: Pending, waitsFor: volume-too-small}
-    raw: {phase: Pending, waitsFor: volume-mode-mismatch}
-    many: {phase: Pending, waitsFor: access-modes-mismatch}
-    plain: {phase: Pending, waitsFor: attributes-mismatch}
-    thief: {phase: Pending, waitsFor: volume-taken}
+    small: {phase: Pending, blockedBy: volume-too-small}
+    raw: {phase: Pending, blockedBy: volume-mode-mismatch}
+    many: {phase: Pending, blockedBy: access-modes-mismatch}
+    plain: {phase: Pending, blockedBy: attributes-mismatch}
+    thief: {phase: Pending, blockedBy: volume-already-bound}
     mine: {phase: Bound, volume: pv-mine}
     more: {phase: Bound, volume: pv-large}

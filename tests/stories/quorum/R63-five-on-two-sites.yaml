@@ -1,6 +1,6 @@
 # Report R63: five members, three in site-1, two in site-2.
 title:
-  ja: 5 台でも二拠点なら、3 台の拠点を失えば止まる
+  ja: 5 台を 2 拠点に配置しても、3 台ある拠点を失うと書き込みは停止する
   en: 'Five members at two sites: writes stop when the site with three fails'
 model: quorum
 given:
@@ -18,11 +18,11 @@ given:
     - {domains: [site-1, site-2], needs: [[wan]]}
 steps:
   - fail: {domains: [site-2]}
-    expect: {leader: m1, margin: 0}
+    expect: {leader: m1, failureTolerance: 0}
   - write: {via: m1}
     expect: {outcome: ok}
   - repair: {domains: [site-2]}
-    expect: {singlePoints: [site-1]}
+    expect: {singlePointsOfFailure: [site-1]}
   - fail: {domains: [site-1]}
     expect:
       leader: absent

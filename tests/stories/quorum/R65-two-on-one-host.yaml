@@ -16,10 +16,10 @@ given:
 steps:
   - write: {via: m1}
     expect:
-      singlePoints: [h2]
-      domains: {h1: {weight: 0}, h2: {weight: 2}}
+      singlePointsOfFailure: [h2]
+      domains: {h1: {voters: 0}, h2: {voters: 2}}
   - fail: {domains: [h2]}
     expect: {leader: absent}
   # The reboot completes without data loss.
   - repair: {domains: [h2]}
-    expect: {leader: m1, confirmedWrites: 1, members: {m1: {hasWrites: 1}}}
+    expect: {leader: m1, acknowledgedWrites: 1, members: {m1: {acknowledgedWrites: 1}}}

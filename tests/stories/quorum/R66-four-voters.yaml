@@ -1,6 +1,6 @@
 # Report R66, four voting members: one can fail, as with three. A second failure loses quorum.
 title:
-  ja: 4 台で耐えられるのは 1 台まで
+  ja: 4 台構成で許容できる障害は、3 台構成と同じく 1 台まで
   en: Four voting members tolerate one failure, the same as three
 model: quorum
 given:
@@ -16,6 +16,6 @@ given:
     - {name: m4, needs: [[host-4]]}
 steps:
   - fail: {domains: [host-4]}
-    expect: {leader: m1, margin: 0}
+    expect: {leader: m1, failureTolerance: 0}
   - fail: {domains: [host-3]}
     expect: {leader: absent}

@@ -1,6 +1,6 @@
 # Report R66, six voting members: half are left, and etcd is unavailable.
 title:
-  ja: 6 台のうち 3 台が残っても書けない
+  ja: 6 台のうち 3 台が残っても書き込めない
   en: Three of six members cannot accept writes
 model: quorum
 given:
@@ -20,6 +20,6 @@ given:
     - {name: m6, needs: [[host-6]]}
 steps:
   - fail: {domains: [host-6, host-5]}
-    expect: {leader: m1, margin: 0}
+    expect: {leader: m1, failureTolerance: 0}
   - fail: {domains: [host-4]}
     expect: {leader: absent, possibleLeaders: []}

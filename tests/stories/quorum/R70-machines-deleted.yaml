@@ -21,4 +21,4 @@ steps:
   - remove-member: {member: m2}
     expect: {outcome: no-leader}
   - force-new-cluster: {member: m1}
-    expect: {outcome: ok, leader: m1, confirmedWrites: 1, otherHistory: []}
+    expect: {outcome: ok, leader: m1, acknowledgedWrites: 1, splitBrainLeaders: []}

@@ -1,6 +1,6 @@
 # Report R70, the second run: each member is removed before its machine.
 title:
-  ja: メンバーを外してから機械を止めれば、3 台から 1 台へ縮められる
+  ja: メンバーを削除してからマシンを停止すれば、3 台から 1 台に縮小できる
   en: Removing members first shrinks a cluster from three to one
 model: quorum
 given:
@@ -14,7 +14,7 @@ given:
     - {name: m3, needs: [[host-3]]}
 steps:
   - remove-member: {member: m3}
-    expect: {outcome: ok, margin: 0}
+    expect: {outcome: ok, failureTolerance: 0}
   - fail: {domains: [host-3]}
     expect: {leader: m1}
   - remove-member: {member: m2}

@@ -20,11 +20,11 @@ given:
   settings: {preVote: false}
 steps:
   - fail: {domains: [card-1]}
-    expect: {leader: m2, pause: free}
+    expect: {leader: m2, writePause: free}
   - repair: {domains: [card-1]}
-    expect: {pause: disturbed}
+    expect: {writePause: disrupted}
   - move-leader: {member: m2}
   - fail: {domains: [card-1]}
-    expect: {leader: m2, pause: kept}
+    expect: {leader: m2, writePause: kept}
   - repair: {domains: [card-1]}
-    expect: {pause: disturbed}
+    expect: {writePause: disrupted}

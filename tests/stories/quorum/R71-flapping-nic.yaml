@@ -20,10 +20,10 @@ given:
     - {members: [m1, m5], needs: [[card-1]]}
 steps:
   - fail: {domains: [card-1]}
-    expect: {leader: m2, pause: free, outage: {earliest: {from: 500ms, to: 1s}, usual: {from: 1s, to: 2s}}}
+    expect: {leader: m2, writePause: free, outage: {earliest: {from: 500ms, to: 1s}, typical: {from: 1s, to: 2s}}}
   - repair: {domains: [card-1]}
-    expect: {leader: m2, pause: kept}
+    expect: {leader: m2, writePause: kept}
   - fail: {domains: [card-1]}
-    expect: {leader: m2, pause: kept, members: {m1: {writes: false, stale: true}}}
+    expect: {leader: m2, writePause: kept, members: {m1: {writes: false, stale: true}}}
   - repair: {domains: [card-1]}
-    expect: {leader: m2, pause: kept, members: {m1: {writes: true}}}
+    expect: {leader: m2, writePause: kept, members: {m1: {writes: true}}}

@@ -24,8 +24,8 @@ steps:
   - write: {via: m3}
     expect: {outcome: ok, commitLatency: 100ms}
   - fail: {domains: [vpn]}
-    expect: {leader: m1, pause: free}
+    expect: {leader: m1, writePause: free}
   - repair: {domains: [vpn]}
-    expect: {leader: m1, pause: kept}
+    expect: {leader: m1, writePause: kept}
   - fail: {domains: [vpn]}
-    expect: {leader: m1, pause: kept}
+    expect: {leader: m1, writePause: kept}

@@ -14,16 +14,16 @@ given:
     - {name: m3, needs: [[host-3]]}
 steps:
   - fail: {domains: [host-3]}
-    expect: {leader: m1, margin: 0}
+    expect: {leader: m1, failureTolerance: 0}
   - add-member: {name: m4, needs: [[host-1]]}
     expect: {outcome: unhealthy-cluster, actor: operator}
     because: unhealthy-cluster
   - remove-member: {member: m3}
-    expect: {outcome: ok, members: {m3: absent}, margin: 0}
+    expect: {outcome: ok, members: {m3: absent}, failureTolerance: 0}
   - repair: {domains: [host-3]}
   - add-member: {name: m3, needs: [[host-3]]}
     as: m3-again
-    expect: {outcome: ok, members: {m3-again: {role: voter, up: false}}, margin: 0}
+    expect: {outcome: ok, members: {m3-again: {role: voter, up: false}}, failureTolerance: 0}
   - start: {member: m3-again}
-    expect: {margin: 1}
+    expect: {failureTolerance: 1}
 because: unhealthy-cluster

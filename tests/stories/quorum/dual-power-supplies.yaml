@@ -1,7 +1,7 @@
 # Case T7: three hosts with two power cords each. The outcome depends on the cabling, not on the
 # number of machines.
 title:
-  ja: 電源コードが二本あれば、系統を一つ失っても全部動く
+  ja: 電源が冗長化されたホストは、1 系統を失っても稼働し続ける
   en: Hosts with two power cords survive the loss of one feed
 model: quorum
 given:
@@ -17,6 +17,6 @@ steps:
     expect:
       leader: m1
       possibleLeaders: [m1, m2, m3]
-      singlePoints: [pdu-b]
+      singlePointsOfFailure: [pdu-b]
   - repair: {domains: [pdu-a]}
-    expect: {singlePoints: [], fatalPairs: [[pdu-a, pdu-b]]}
+    expect: {singlePointsOfFailure: [], fatalPairs: [[pdu-a, pdu-b]]}

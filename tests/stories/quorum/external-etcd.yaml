@@ -17,16 +17,16 @@ given:
   links:
     - {members: [m1, m2], needs: [[line]]}
   apiServers:
-    - {name: api-1, needs: [[api-host]], asks: [m1, m2, m3]}
-    - {name: api-2, needs: [[host-2]], asks: [m2]}
+    - {name: api-1, needs: [[api-host]], etcdServers: [m1, m2, m3]}
+    - {name: api-2, needs: [[host-2]], etcdServers: [m2]}
 steps:
   - fail: {domains: [line]}
     expect:
-      apiServers: {api-1: {up: true, serves: true}, api-2: {up: true, serves: false}}
+      apiServers: {api-1: {up: true, serving: true}, api-2: {up: true, serving: false}}
   - fail: {domains: [api-host]}
     expect:
-      apiServers: {api-1: {up: false, serves: false}}
+      apiServers: {api-1: {up: false, serving: false}}
       leader: m1
 expect:
-  goesOn: [running-pods, container-restarts, services-as-they-stood]
+  availableFunctions: [running-pods, container-restarts, existing-services]
 because: etcd has quorum, but no client can use it

@@ -21,12 +21,12 @@ given:
 steps:
   - write: {via: m1}
   # The tunnel is slow, so site A commits the next two writes alone.
-  - write: {via: m1, reaches: [m2]}
-  - write: {via: m1, reaches: [m2]}
-    expect: {confirmedWrites: 3, members: {m3: {hasWrites: 1}}}
+  - write: {via: m1, replicateTo: [m2]}
+  - write: {via: m1, replicateTo: [m2]}
+    expect: {acknowledgedWrites: 3, members: {m3: {acknowledgedWrites: 1}}}
   - fail: {domains: [site-a]}
   - force-new-cluster: {member: m3}
-    expect: {outcome: ok, leader: m3, confirmedWrites: 1, otherHistory: [], members: {m1: absent}}
+    expect: {outcome: ok, leader: m3, acknowledgedWrites: 1, splitBrainLeaders: [], members: {m1: absent}}
   # Site A had only lost power. Now two clusters accept writes (split brain).
   - repair: {domains: [site-a]}
-    expect: {otherHistory: [m1, m2], leader: m3}
+    expect: {splitBrainLeaders: [m1, m2], leader: m3}

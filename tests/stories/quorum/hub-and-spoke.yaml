@@ -22,11 +22,11 @@ steps:
   - fail: {domains: [site-b]}
     expect: {leader: m1}
   - repair: {domains: [site-b]}
-    expect: {singlePoints: [site-a]}
+    expect: {singlePointsOfFailure: [site-a]}
   - fail: {domains: [site-a]}
     expect:
       leader: absent
       possibleLeaders: []
       members: {m2: {up: true, writes: false}, m3: {up: true, writes: false}}
 expect:
-  siteChange: {moved: 0, added: 0, removed: 0, newDomains: 0, carrying: [site-a]}
+  siteChange: {moved: 0, added: 0, removed: 0, newDomains: 0, transitDomains: [site-a]}

@@ -14,7 +14,7 @@ given:
     - {name: m3, needs: [[host-3]]}
 steps:
   - add-member: {name: m4, needs: [[host-1]], learner: true}
-    expect: {leader: m1, margin: 1}
+    expect: {leader: m1, failureTolerance: 1}
   - promote: {member: m4}
     expect: {outcome: learner-not-ready}
   - start: {member: m4}

@@ -17,14 +17,14 @@ steps:
     expect: {outcome: not-a-voter}
   - add-member: {name: m4, needs: [[host-1]]}
     as: phantom
-    expect: {outcome: ok, margin: 0}
+    expect: {outcome: ok, failureTolerance: 0}
   - remove-member: {member: m2}
-    expect: {outcome: not-enough-started}
-    because: not-enough-started
+    expect: {outcome: not-enough-started-members}
+    because: not-enough-started-members
   - remove-member: {member: phantom}
     expect: {outcome: ok}
   - remove-member: {member: m2}
     expect: {outcome: ok, leader: m1}
   - remove-member: {member: m1}
-    expect: {outcome: not-enough-started}
-because: not-enough-started
+    expect: {outcome: not-enough-started-members}
+because: not-enough-started-members

@@ -19,9 +19,9 @@ given:
     - {domains: [site-a, site-b], needs: [[vpn]], roundTrip: 20ms}
   leader: m3
 steps:
-  - write: {via: m1, reaches: [m1]}
+  - write: {via: m1, replicateTo: [m1]}
   - fail: {domains: [site-a]}
   - force-new-cluster: {member: m3}
 expect:
-  confirmedWrites: 1
-  members: {m3: {hasWrites: 1}}
+  acknowledgedWrites: 1
+  members: {m3: {acknowledgedWrites: 1}}

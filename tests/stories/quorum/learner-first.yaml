@@ -22,5 +22,5 @@ steps:
   - promote: {member: m2}
     expect: {outcome: not-a-learner}
   - promote: {member: m4}
-    expect: {outcome: ok, margin: 1, members: {m4: {role: voter, writes: true}}}
+    expect: {outcome: ok, failureTolerance: 1, members: {m4: {role: voter, writes: true}}}
 because: a learner does not vote, and four voting members tolerate no more failures than three

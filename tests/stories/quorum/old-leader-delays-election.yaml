@@ -26,5 +26,5 @@ steps:
   - fail: {domains: [cut-13, cut-14, cut-34]}
     expect:
       leader: m2
-      pause: lease-blocked
-      outage: {earliest: 1s800ms, usual: {from: 2s, to: 3s}, latest: 6s}
+      writePause: lease-blocked
+      outage: {earliest: 1s800ms, typical: {from: 2s, to: 3s}, latest: 6s}

@@ -23,11 +23,11 @@ given:
 steps:
   - fail: {domains: [line-ab]}
     expect:
-      pause: kept
+      writePause: kept
       possibleLeaders: [m1, m2, m3]
       members: {m1: {writes: true}, m2: {writes: false, stale: true}, m3: {writes: true}}
   - move-leader: {member: m2}
-    expect: {outcome: leader-not-reached}
+    expect: {outcome: leader-unreachable}
   - move-leader: {member: m3}
     expect:
       leader: m3

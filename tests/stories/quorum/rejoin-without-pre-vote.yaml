@@ -21,8 +21,8 @@ given:
   settings: {preVote: false}
 steps:
   - fail: {domains: [vpn]}
-    expect: {leader: m1, pause: kept}
+    expect: {leader: m1, writePause: kept}
   - repair: {domains: [vpn]}
     expect:
-      pause: disturbed
+      writePause: disrupted
       outage: {latest: {from: 4s, to: 5s}}

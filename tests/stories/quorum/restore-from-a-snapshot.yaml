@@ -25,4 +25,4 @@ steps:
   - start: {member: m2}
     expect: {outcome: member-down}
   - restore: {}
-    expect: {outcome: ok, leader: m1, confirmedWrites: 1}
+    expect: {outcome: ok, leader: m1, acknowledgedWrites: 1}

@@ -1,6 +1,6 @@
 # Row 1 of the article's table (case T1): the site with one voting member is lost.
 title:
-  ja: 拠点 B を失っても書ける。ただし余裕はなくなる
+  ja: 拠点 B を失っても書き込めるが、それ以上の障害は許容できない
   en: Without site B, writes continue but no further failure is tolerated
 model: quorum
 given:
@@ -20,11 +20,11 @@ given:
 steps:
   - fail: {domains: [site-b]}
     expect:
-      actor: fate
+      actor: environment
       leader: m1
-      pause: kept
-      margin: 0
-      singlePoints: [site-a, host-1, host-2]
+      writePause: kept
+      failureTolerance: 0
+      singlePointsOfFailure: [site-a, host-1, host-2]
       members:
         m1: {writes: true}
         m3: {up: false, serializable: false}
@@ -33,5 +33,5 @@ steps:
   - write: {via: m3}
     expect: {outcome: member-down}
 expect:
-  confirmedWrites: 1
-  siteChange: {moved: 1, newDomains: 1, added: 0, removed: 0, carrying: []}
+  acknowledgedWrites: 1
+  siteChange: {moved: 1, newDomains: 1, added: 0, removed: 0, transitDomains: []}

@@ -1,6 +1,6 @@
 # Row 2 of the article's table (case T2): the site with two voting members is lost.
 title:
-  ja: 拠点 A を失うと、残った 1 台は書けない
+  ja: 拠点 A を失うと、残った 1 台では書き込めない
   en: Without site A, the remaining member cannot accept writes
 model: quorum
 given:
@@ -22,20 +22,20 @@ steps:
   - fail: {domains: [site-a]}
     expect:
       leader: absent
-      pause: absent
+      writePause: absent
       outage: {earliest: never, latest: never}
       members:
         m3: {up: true, writes: false, linearizable: false, serializable: true, stale: true}
       apiServers:
-        m3: {up: true, serves: false}
-      goesOn: [running-pods, container-restarts, services-as-they-stood]
+        m3: {up: true, serving: false}
+      availableFunctions: [running-pods, container-restarts, existing-services]
   - write: {via: m3}
     expect: {outcome: no-leader}
     because: no-leader
   # Power returns. No data was lost and no action is needed.
   - repair: {domains: [site-a]}
-    expect: {leader: m1, pause: returned}
+    expect: {leader: m1, writePause: quorum-restored}
 expect:
-  confirmedWrites: 1
-  members: {m1: {hasWrites: 1}, m3: {writes: true, stale: false}}
+  acknowledgedWrites: 1
+  members: {m1: {acknowledgedWrites: 1}, m3: {writes: true, stale: false}}
 because: no-leader

@@ -20,8 +20,8 @@ steps:
   - repair: {domains: [hv-x]}
     expect:
       outcome: ok
-      singlePoints: [site-a, hv-x]
-      domains: {hv-x: {weight: 2}, hv-y: {weight: 1, failed: false}}
+      singlePointsOfFailure: [site-a, hv-x]
+      domains: {hv-x: {voters: 2}, hv-y: {voters: 1, failed: false}}
   - fail: {domains: [hv-x]}
     expect:
       leader: absent

@@ -1,7 +1,7 @@
 # Row 4 of the article's table (case T4): the VPN fails while the leader is at the site with one
 # member.
 title:
-  ja: VPN だけが切れると、三台とも動いているのに片側しか書けない
+  ja: VPN だけが切れると、3 台とも稼働していても片側でしか書き込めない
   en: When only the VPN fails, all three members are up but only one side can write
 model: quorum
 given:
@@ -23,19 +23,19 @@ steps:
   - fail: {domains: [vpn]}
     expect:
       leader: m1
-      pause: free
-      outage: {earliest: 800ms, usual: {from: 1s, to: 2s}, latest: 4s}
+      writePause: free
+      outage: {earliest: 800ms, typical: {from: 1s, to: 2s}, latest: 4s}
       possibleLeaders: [m1, m2]
       members:
         m1: {writes: true, stale: false}
         m2: {writes: true}
         m3: {up: true, writes: false, serializable: true, stale: true}
-      apiServers: {m1: {serves: true}, m2: {serves: true}, m3: {serves: false}}
+      apiServers: {m1: {serving: true}, m2: {serving: true}, m3: {serving: false}}
   - write: {via: m3}
-    expect: {outcome: leader-not-reached}
-    because: leader-not-reached
+    expect: {outcome: leader-unreachable}
+    because: leader-unreachable
   # With pre-vote, the leader does not change when the partition heals.
   - repair: {domains: [vpn]}
-    expect: {leader: m1, pause: kept}
+    expect: {leader: m1, writePause: kept}
 expect:
   members: {m3: {writes: true}}

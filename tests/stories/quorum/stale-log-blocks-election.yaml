@@ -20,9 +20,9 @@ given:
     - {members: [m1, m3], needs: [[cut-13]]}
   leader: m4
 steps:
-  - write: {via: m4, reaches: [m1]}
-    expect: {outcome: ok, confirmedWrites: 0}
+  - write: {via: m4, replicateTo: [m1]}
+    expect: {outcome: ok, acknowledgedWrites: 0}
   - fail: {domains: [host-4, cut-13]}
     expect: {leader: absent, possibleLeaders: [m2]}
   - repair: {domains: [cut-13]}
-    expect: {leader: m1, pause: returned, confirmedWrites: 1}
+    expect: {leader: m1, writePause: quorum-restored, acknowledgedWrites: 1}

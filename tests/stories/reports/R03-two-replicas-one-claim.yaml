@@ -22,13 +22,13 @@ steps:
       outcome: attached-elsewhere
       volumes: {pv-1: {attached: [node-a], pods: {node-a: [pod-1]}}}
   # First fix: one PVC per replica.
-  - request: {name: claim-2, storageClassName: block, storage: 10Gi, accessModes: [ReadWriteOnce]}
+  - create-claim: {name: claim-2, storageClassName: block, storage: 10Gi, accessModes: [ReadWriteOnce]}
   - attach: {claim: claim-2, node: node-b}
     expect: {outcome: ok}
   - mount: {claim: claim-2, node: node-b, pod: pod-2}
     expect: {outcome: ok}
   # Second fix: a PVC that both nodes can attach.
-  - request: {name: claim-3, storageClassName: file, storage: 10Gi, accessModes: [ReadWriteMany]}
+  - create-claim: {name: claim-3, storageClassName: file, storage: 10Gi, accessModes: [ReadWriteMany]}
   - attach: {claim: claim-3, node: node-a}
   - attach: {claim: claim-3, node: node-b}
     expect: {outcome: ok}

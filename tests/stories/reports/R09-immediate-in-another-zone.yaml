@@ -22,7 +22,7 @@ steps:
       volumes: {pv-1: {zone: zone-1, attached: []}}
   # The fix: recreate the PVC with a WaitForFirstConsumer StorageClass.
   - delete-claim: {claim: claim-1}
-  - request: {name: claim-1, storageClassName: late, storage: 10Gi, accessModes: [ReadWriteOnce]}
+  - create-claim: {name: claim-1, storageClassName: late, storage: 10Gi, accessModes: [ReadWriteOnce]}
     expect:
       outcome: ok
       claims: {claim-1: {phase: Pending}}

@@ -18,7 +18,7 @@ steps:
       outcome: ok
       volumes: {pv-1: {phase: Released}}
   # Case (i): the PVC is recreated.
-  - request: {name: claim-1, storageClassName: block, storage: 10Gi, accessModes: [ReadWriteOnce]}
+  - create-claim: {name: claim-1, storageClassName: block, storage: 10Gi, accessModes: [ReadWriteOnce]}
     expect:
       outcome: ok
       claims: {claim-1: {phase: Bound, volume: pv-2}}
@@ -29,7 +29,7 @@ steps:
     expect:
       outcome: ok
       volumes: {pv-1: {phase: Available}, pv-2: {phase: Released}}
-  - request: {name: claim-1, storageClassName: block, storage: 10Gi, accessModes: [ReadWriteOnce]}
+  - create-claim: {name: claim-1, storageClassName: block, storage: 10Gi, accessModes: [ReadWriteOnce]}
     expect:
       outcome: ok
       claims: {claim-1: {volume: pv-1}}

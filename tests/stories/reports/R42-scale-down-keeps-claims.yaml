@@ -43,7 +43,7 @@ steps:
       outcome: ok
       claims: {data-web-1: absent}
       volumes: {pv-2: absent}
-  - request: {name: data-web-1, storageClassName: block, storage: 10Gi, accessModes: [ReadWriteOnce]}
+  - create-claim: {name: data-web-1, storageClassName: block, storage: 10Gi, accessModes: [ReadWriteOnce]}
     expect: {outcome: ok}
 expect:
   claims: {data-web-0: {phase: Bound, volume: pv-1}, data-web-1: {phase: Bound, volume: pv-3}}

@@ -10,17 +10,17 @@ given:
   pool: {name: sb, replicas: 1}
   template: {volumeClaimTemplate: Delete}
 steps:
-  - claim: {name: claim-1}
+  - create-claim: {name: claim-1}
   - settle: {}
   - evict: {pod: sb-1}
   - settle: {}
-    expect: {pods: {sb-1: {failed: true, containers: stopped, made: 1}}}
+    expect: {pods: {sb-1: {failed: true, containers: stopped, timesCreated: 1}}}
   - suspend: {sandbox: sb-1}
   - settle: {}
     expect: {pods: {sb-1: absent}, sandboxes: {sb-1: {operatingMode: Suspended}}, volumes: {data-sb-1: {phase: Bound}}}
   - resume: {sandbox: sb-1}
   - settle: {}
-    expect: {pods: {sb-1: {failed: false, containers: running, made: 2}}, volumes: {data-sb-1: {phase: Bound}}}
+    expect: {pods: {sb-1: {failed: false, containers: running, timesCreated: 2}}, volumes: {data-sb-1: {phase: Bound}}}
   - delete-sandbox: {sandbox: sb-1}
 expect:
   sandboxes: {sb-1: absent}

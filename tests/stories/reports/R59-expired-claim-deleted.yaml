@@ -8,9 +8,9 @@ given:
   nodes: [{name: node-a}]
   pool: {name: sb, replicas: 1}
   template: {volumeClaimTemplate: Delete}
-  passed: [claim-finalizer]
+  bypassedGuards: [claim-finalizer]
 steps:
-  - claim: {name: claim-1, shutdownPolicy: Delete, finalizer: false}
+  - create-claim: {name: claim-1, shutdownPolicy: Delete, finalizer: false}
   - settle: {}
     expect: {claims: {claim-1: {sandbox: sb-1}}}
   - expire-claim: {claim: claim-1}

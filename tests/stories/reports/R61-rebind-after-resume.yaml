@@ -10,34 +10,34 @@ given:
   pool: {name: warm, replicas: 1}
   storage: {mount: bind}
 steps:
-  - claim: {name: claim-1}
-  - provision: {name: users-u1}
-  - select: {claim: claim-1, volume: users-u1}
+  - create-claim: {name: claim-1}
+  - create-volume: {name: users-u1}
+  - select-volume: {claim: claim-1, volume: users-u1}
   - settle: {}
     expect: {sandboxes: {warm-1: {claim: claim-1, launchType: warm}}}
-  - protect: {pod: warm-1}
-  - bind: {pod: warm-1, volume: users-u1}
-  - signal: {pod: warm-1}
+  - add-finalizer: {pod: warm-1}
+  - bind-mount: {pod: warm-1, volume: users-u1}
+  - signal-ready: {pod: warm-1}
   - settle: {}
   - write: {pod: warm-1}
-    expect: {pods: {warm-1: {node: node-a, worksIn: users-u1}}}
+    expect: {pods: {warm-1: {node: node-a, workingVolume: users-u1}}}
   - suspend: {sandbox: warm-1}
     expect: {outcome: unmount-first}
   - stop-agent: {pod: warm-1}
-  - unbind: {pod: warm-1}
+  - unmount: {pod: warm-1}
   - suspend: {sandbox: warm-1}
-  - release-pod: {pod: warm-1}
+  - remove-pod-finalizer: {pod: warm-1}
   - settle: {}
   - drain: {node: node-a}
   - resume: {sandbox: warm-1}
   - settle: {}
-    expect: {pods: {warm-1: {made: 2, node: node-b, mounts: [], agent: waiting}}}
-  - protect: {pod: warm-1}
-  - bind: {pod: warm-1, volume: users-u1}
-  - signal: {pod: warm-1}
+    expect: {pods: {warm-1: {timesCreated: 2, node: node-b, mounts: [], agent: waiting}}}
+  - add-finalizer: {pod: warm-1}
+  - bind-mount: {pod: warm-1, volume: users-u1}
+  - signal-ready: {pod: warm-1}
   - settle: {}
 expect:
-  pods: {warm-1: {worksIn: users-u1}}
-  volumes: {users-u1: {writtenBy: [warm-1], wiped: nothing}}
+  pods: {warm-1: {workingVolume: users-u1}}
+  volumes: {users-u1: {writtenBy: [warm-1], wiped: none}}
   harms: []
 because: kubernetes-sigs/agent-sandbox PR 1023 and 1652

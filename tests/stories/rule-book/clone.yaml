@@ -3,7 +3,7 @@ title:
   ja: クローンはソースと同じゾーンにしか作成できない
   en: A clone is provisioned in the zone of its source
 model: cluster
-because: source-elsewhere
+because: source-topology-mismatch
 given:
   drivers: [{name: block}]
   classes: [{name: disk, provisioner: block, volumeBindingMode: WaitForFirstConsumer}]
@@ -15,7 +15,7 @@ steps:
   - create-claim: {name: copy, storageClassName: disk, storage: 10Gi, accessModes: [ReadWriteOnce], dataSource: {claim: data}}
   - create-pod: {name: far, claims: [copy], nodeSelector: [{key: topology.kubernetes.io/zone, value: zone-b}]}
   - advance: {by: 5s}
-    expect: {claims: {copy: {phase: Pending, waitsFor: source-elsewhere, code: RESOURCE_EXHAUSTED}}}
+    expect: {claims: {copy: {phase: Pending, blockedBy: source-topology-mismatch, code: RESOURCE_EXHAUSTED}}}
   - delete-pod: {pod: far}
   - create-pod: {name: near, claims: [copy], nodeSelector: [{key: topology.kubernetes.io/zone, value: zone-a}]}
   - advance: {by: 30m}

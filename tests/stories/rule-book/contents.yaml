@@ -12,12 +12,12 @@ given:
   pods: [{name: web, claims: [data]}]
 steps:
   - settle: {within: 5m}
-  - write: {pod: web, claim: data, word: synced, sync: true}
-  - write: {pod: web, claim: data, word: hasty}
-    expect: {pods: {web: {sees: {data: [synced, hasty]}}}}
+  - write: {pod: web, claim: data, record: synced, sync: true}
+  - write: {pod: web, claim: data, record: hasty}
+    expect: {pods: {web: {contents: {data: [synced, hasty]}}}}
   - power-off: {node: node-a}
   - power-on: {node: node-a}
   - advance: {by: 10m}
 expect:
-  pods: {web: {status: Running, sees: {data: [synced]}}}
+  pods: {web: {status: Running, contents: {data: [synced]}}}
   volumes: {pv-1: {contents: [synced]}}

@@ -3,7 +3,7 @@ title:
   ja: 使用中のボリュームを拡張する
   en: A volume is expanded while it is in use
 model: cluster
-because: growing
+because: resizing
 given:
   drivers: [{name: block}]
   classes: [{name: disk, provisioner: block, allowVolumeExpansion: true}]
@@ -17,4 +17,4 @@ steps:
   - advance: {by: 2m}
 expect:
   pods: {web: {status: Running}}
-  claims: {data: {capacity: 20Gi, waitsFor: absent}}
+  claims: {data: {capacity: 20Gi, blockedBy: absent}}

@@ -14,12 +14,12 @@ steps:
   - settle: {within: 5m}
   - delete-volume: {volume: pv-1}
   - advance: {by: 1s}
-    expect: {volumes: {pv-1: {phase: Bound, terminating: true, keptBy: volume-bound}}}
+    expect: {volumes: {pv-1: {phase: Bound, terminating: true, deletionBlockedBy: volume-bound}}}
   - delete-claim: {claim: data}
   - finish-pod: {pod: job}
   - advance: {by: 10m}
     because: a completed pod still blocks deletion of its PVC
-    expect: {claims: {data: {phase: Terminating, waitsFor: claim-in-use, waitEnds: never}}}
+    expect: {claims: {data: {phase: Terminating, blockedBy: claim-in-use, recoversIn: never}}}
   - delete-pod: {pod: job}
   - advance: {by: 2m}
 expect:

@@ -3,9 +3,9 @@ title:
   ja: プロビジョニングとバインドはできるが、アタッチできないアクセスモード
   en: Access modes that provision and bind but never attach
 model: cluster
-because: modes-conflict
+because: access-modes-conflict
 given:
-  drivers: [{name: block, manyNodes: Always}]
+  drivers: [{name: block, multiNode: Always}]
   classes: [{name: disk, provisioner: block}]
   nodes: [{name: node-a}]
   claims: [{name: data, storageClassName: disk, storage: 10Gi, accessModes: [ReadWriteOnce, ReadOnlyMany]}]
@@ -14,4 +14,4 @@ steps:
   - advance: {by: 1h}
 expect:
   claims: {data: {phase: Bound}}
-  pods: {web: {status: ContainerCreating, waitsFor: modes-conflict, waitEnds: never}}
+  pods: {web: {status: ContainerCreating, blockedBy: access-modes-conflict, recoversIn: never}}

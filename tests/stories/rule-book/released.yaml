@@ -3,7 +3,7 @@ title:
   ja: Retain で残った PV を再利用する
   en: Reusing a retained PV
 model: cluster
-because: volume-taken
+because: volume-already-bound
 given:
   drivers: [{name: block}]
   classes: [{name: disk, provisioner: block, reclaimPolicy: Retain}]
@@ -16,7 +16,7 @@ steps:
     expect: {claims: {data: absent}, volumes: {pv-1: {phase: Released, claim: data}}}
   - create-claim: {name: data, storageClassName: disk, storage: 10Gi, accessModes: [ReadWriteOnce], volumeName: pv-1}
   - advance: {by: 1m}
-    expect: {claims: {data: {phase: Pending, waitsFor: volume-taken, waitEnds: never}}}
+    expect: {claims: {data: {phase: Pending, blockedBy: volume-already-bound, recoversIn: never}}}
   - clear-claim-ref: {volume: pv-1, uidOnly: true}
   - advance: {by: 30s}
 expect:

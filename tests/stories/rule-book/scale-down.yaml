@@ -15,11 +15,11 @@ given:
 steps:
   - advance: {by: 5m}
     expect: {workloads: {web: {ready: 2}}}
-  - write: {pod: web-1, claim: data-web-1, word: kept, sync: true}
+  - write: {pod: web-1, claim: data-web-1, record: kept, sync: true}
   - scale: {workload: web, replicas: 1}
   - advance: {by: 5m}
     expect: {pods: {web-1: absent}, claims: {data-web-1: {phase: Bound, volume: pv-2}}}
   - scale: {workload: web, replicas: 2}
   - advance: {by: 5m}
 expect:
-  pods: {web-1: {status: Running, sees: {data-web-1: [kept]}}}
+  pods: {web-1: {status: Running, contents: {data-web-1: [kept]}}}

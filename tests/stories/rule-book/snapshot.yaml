@@ -13,14 +13,14 @@ given:
   pods: [{name: web, claims: [data], nodeSelector: [{key: topology.kubernetes.io/zone, value: zone-a}]}]
 steps:
   - settle: {within: 5m}
-  - write: {pod: web, claim: data, word: monday, sync: true}
+  - write: {pod: web, claim: data, record: monday, sync: true}
   - create-snapshot: {name: snap-1, claim: data}
   - advance: {by: 10m}
     expect: {snapshots: {snap-1: {readyToUse: true, contents: [monday]}}}
-  - write: {pod: web, claim: data, word: tuesday, sync: true}
+  - write: {pod: web, claim: data, record: tuesday, sync: true}
   - create-claim: {name: restored, storageClassName: disk, storage: 10Gi, accessModes: [ReadWriteOnce], dataSource: {snapshot: snap-1}}
   - create-pod: {name: web-b, claims: [restored], nodeSelector: [{key: topology.kubernetes.io/zone, value: zone-b}]}
   - advance: {by: 10m}
 expect:
-  pods: {web: {sees: {data: [monday, tuesday]}}, web-b: {node: node-b, sees: {restored: [monday]}}}
-  volumes: {pv-2: {places: [zone-b]}}
+  pods: {web: {contents: {data: [monday, tuesday]}}, web-b: {node: node-b, contents: {restored: [monday]}}}
+  volumes: {pv-2: {topology: [zone-b]}}

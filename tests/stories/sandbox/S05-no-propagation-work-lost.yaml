@@ -6,26 +6,26 @@ given:
   nodes: [{name: node-a}, {name: node-b}]
   pool: {name: warm, replicas: 2}
   template: {mountPropagation: None}
-  passed: [unfit-template, mount-point-outside]
+  bypassedGuards: [incompatible-template, mount-point-outside]
 steps:
-  - claim: {name: session-1}
-  - provision: {name: data}
-  - select: {claim: session-1, volume: data}
+  - create-claim: {name: session-1}
+  - create-volume: {name: data}
+  - select-volume: {claim: session-1, volume: data}
   - settle: {}
-  - protect: {pod: warm-1}
-  - tamper: {pod: warm-1, how: own}
-  - bind: {pod: warm-1, volume: data}
-  - signal: {pod: warm-1}
+  - add-finalizer: {pod: warm-1}
+  - tamper: {pod: warm-1, action: own-directory}
+  - bind-mount: {pod: warm-1, volume: data}
+  - signal-ready: {pod: warm-1}
   - settle: {}
   - write: {pod: warm-1}
-    expect: {outcome: ok, pods: {warm-1: {localWork: true}}}
+    expect: {outcome: ok, pods: {warm-1: {hasLocalData: true}}}
   - delete-claim: {claim: session-1}
   - stop-agent: {pod: warm-1}
-  - unbind: {pod: warm-1}
-  - release: {claim: session-1}
+  - unmount: {pod: warm-1}
+  - remove-finalizers: {claim: session-1}
   - settle: {}
 expect:
   pods: {warm-1: absent}
-  volumes: {data: {writtenBy: [], wiped: nothing}}
+  volumes: {data: {writtenBy: [], wiped: none}}
   harms: [work-lost]
-because: unfit-template
+because: incompatible-template

@@ -7,24 +7,24 @@ given:
   pool: {name: warm, replicas: 2}
   template: {mountPropagation: None}
 steps:
-  - claim: {name: session-1}
-  - provision: {name: data}
-  - select: {claim: session-1, volume: data}
+  - create-claim: {name: session-1}
+  - create-volume: {name: data}
+  - select-volume: {claim: session-1, volume: data}
   - settle: {}
-  - protect: {pod: warm-1}
-  - bind: {pod: warm-1, volume: data}
-    expect: {outcome: unfit-template}
-    because: unfit-template
-  - pass: {guard: unfit-template}
-  - bind: {pod: warm-1, volume: data}
-  - signal: {pod: warm-1}
+  - add-finalizer: {pod: warm-1}
+  - bind-mount: {pod: warm-1, volume: data}
+    expect: {outcome: incompatible-template}
+    because: incompatible-template
+  - bypass-guard: {guard: incompatible-template}
+  - bind-mount: {pod: warm-1, volume: data}
+  - signal-ready: {pod: warm-1}
   - settle: {}
   - write: {pod: warm-1}
     expect: {outcome: permission-denied}
-  - verify: {pod: warm-1}
+  - verify-mount: {pod: warm-1}
     expect: {outcome: not-visible}
 expect:
-  pods: {warm-1: {mounts: [data], sees: absent, ready: true, agent: working, worksIn: absent}}
+  pods: {warm-1: {mounts: [data], visibleVolume: absent, ready: true, agent: working, workingVolume: absent}}
   volumes: {data: {writtenBy: []}}
-  harms: [beside-volume]
-because: unfit-template
+  harms: [working-outside-volume]
+because: incompatible-template

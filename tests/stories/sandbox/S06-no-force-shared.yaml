@@ -6,20 +6,20 @@ given:
   nodes: [{name: node-a}, {name: node-b}]
   pool: {name: warm, replicas: 2}
   template: {forceShared: false}
-  passed: [unfit-template]
+  bypassedGuards: [incompatible-template]
 steps:
-  - claim: {name: session-1}
-  - provision: {name: data}
-  - select: {claim: session-1, volume: data}
+  - create-claim: {name: session-1}
+  - create-volume: {name: data}
+  - select-volume: {claim: session-1, volume: data}
   - settle: {}
-  - protect: {pod: warm-1}
-  - bind: {pod: warm-1, volume: data}
-  - signal: {pod: warm-1}
-  - wake: {pod: warm-1}
+  - add-finalizer: {pod: warm-1}
+  - bind-mount: {pod: warm-1, volume: data}
+  - signal-ready: {pod: warm-1}
+  - wake-agent: {pod: warm-1}
     expect: {outcome: not-due}
-  - verify: {pod: warm-1}
+  - verify-mount: {pod: warm-1}
     expect: {outcome: not-visible}
 expect:
-  pods: {warm-1: {mounts: [data], sees: absent, ready: true, agent: waiting}}
-  harms: [waits-for-ever]
+  pods: {warm-1: {mounts: [data], visibleVolume: absent, ready: true, agent: waiting}}
+  harms: [ready-not-visible]
 because: gvisor containerd/configuration.md

@@ -6,20 +6,20 @@ given:
   nodes: [{name: node-a}, {name: node-b}]
   pool: {name: warm, replicas: 2}
 steps:
-  - claim: {name: session-1}
-  - provision: {name: late, volumeBindingMode: WaitForFirstConsumer}
-  - select: {claim: session-1, volume: late}
+  - create-claim: {name: session-1}
+  - create-volume: {name: late, volumeBindingMode: WaitForFirstConsumer}
+  - select-volume: {claim: session-1, volume: late}
   - settle: {}
-  - protect: {pod: warm-1}
+  - add-finalizer: {pod: warm-1}
   - bind-claim: {volume: late}
     expect: {outcome: not-due}
-  - bind: {pod: warm-1, volume: late}
+  - bind-mount: {pod: warm-1, volume: late}
     expect: {outcome: pvc-not-bound}
     because: pvc-not-bound
-  - provision: {name: now}
-  - select: {claim: session-1, volume: now}
+  - create-volume: {name: now}
+  - select-volume: {claim: session-1, volume: now}
   - settle: {}
-  - bind: {pod: warm-1, volume: now}
+  - bind-mount: {pod: warm-1, volume: now}
     expect: {outcome: ok}
 expect:
   volumes: {late: {phase: Pending}, now: {phase: Bound}}

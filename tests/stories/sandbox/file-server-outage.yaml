@@ -6,13 +6,13 @@ given:
   nodes: [{name: node-a}, {name: node-b}]
   pool: {name: warm, replicas: 2}
 steps:
-  - claim: {name: session-1}
-  - provision: {name: data}
-  - select: {claim: session-1, volume: data}
+  - create-claim: {name: session-1}
+  - create-volume: {name: data}
+  - select-volume: {claim: session-1, volume: data}
   - settle: {}
-  - protect: {pod: warm-1}
-  - bind: {pod: warm-1, volume: data}
-  - signal: {pod: warm-1}
+  - add-finalizer: {pod: warm-1}
+  - bind-mount: {pod: warm-1, volume: data}
+  - signal-ready: {pod: warm-1}
   - settle: {}
   - write: {pod: warm-1}
 
@@ -21,12 +21,12 @@ steps:
     expect: {outcome: ok, actor: agent}
   - write: {pod: warm-1}
     expect: {outcome: agent-not-running}
-  - unbind: {pod: warm-1}
+  - unmount: {pod: warm-1}
     expect: {outcome: storage-unreachable}
   - storage-up: {}
   - write: {pod: warm-1}
     expect: {outcome: ok}
 expect:
-  pods: {warm-1: {worksIn: data}}
+  pods: {warm-1: {workingVolume: data}}
   harms: []
 because: mounts.jsonl NFSv4.1-DOWN

@@ -6,22 +6,22 @@ given:
   nodes: [{name: node-a}, {name: node-b}]
   pool: {name: warm, replicas: 2}
   template: {mountPropagation: None}
-  passed: [unfit-template]
+  bypassedGuards: [incompatible-template]
 steps:
-  - claim: {name: session-1}
-  - provision: {name: data}
-  - select: {claim: session-1, volume: data}
+  - create-claim: {name: session-1}
+  - create-volume: {name: data}
+  - select-volume: {claim: session-1, volume: data}
   - settle: {}
-  - protect: {pod: warm-1}
-  - bind: {pod: warm-1, volume: data}
+  - add-finalizer: {pod: warm-1}
+  - bind-mount: {pod: warm-1, volume: data}
   - restart: {pod: warm-1}
-    expect: {pods: {warm-1: {sees: data}}}
-  - unbind: {pod: warm-1}
+    expect: {pods: {warm-1: {visibleVolume: data}}}
+  - unmount: {pod: warm-1}
     expect: {outcome: stop-writers-first}
-  - pass: {guard: stop-writers-first}
-  - unbind: {pod: warm-1}
-    expect: {outcome: ok, pods: {warm-1: {mounts: [], sees: data}}}
+  - bypass-guard: {guard: stop-writers-first}
+  - unmount: {pod: warm-1}
+    expect: {outcome: ok, pods: {warm-1: {mounts: [], visibleVolume: data}}}
 expect:
   volumes: {data: {writers: [warm-1]}}
-  pods: {warm-1: {mounts: [], sees: data}}
+  pods: {warm-1: {mounts: [], visibleVolume: data}}
 because: mounts.jsonl BUSY-privatecopy

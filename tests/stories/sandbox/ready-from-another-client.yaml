@@ -6,30 +6,30 @@ given:
   nodes: [{name: node-a}, {name: node-b}]
   pool: {name: warm, replicas: 2}
 steps:
-  - claim: {name: session-1}
-  - provision: {name: data}
-  - select: {claim: session-1, volume: data}
+  - create-claim: {name: session-1}
+  - create-volume: {name: data}
+  - select-volume: {claim: session-1, volume: data}
   - settle: {}
-  - protect: {pod: warm-1}
-  - bind: {pod: warm-1, volume: data}
-  - signal: {pod: warm-1, into: server}
+  - add-finalizer: {pod: warm-1}
+  - bind-mount: {pod: warm-1, volume: data}
+  - signal-ready: {pod: warm-1, location: server}
     expect: {outcome: ready-on-volume}
-  - pass: {guard: ready-on-volume}
-  - signal: {pod: warm-1, into: server}
-  - wake: {pod: warm-1}
+  - bypass-guard: {guard: ready-on-volume}
+  - signal-ready: {pod: warm-1, location: server}
+  - wake-agent: {pod: warm-1}
 
   - delete-claim: {claim: session-1}
   - stop-agent: {pod: warm-1}
-  - unbind: {pod: warm-1}
-  - release: {claim: session-1}
+  - unmount: {pod: warm-1}
+  - remove-finalizers: {claim: session-1}
   - settle: {}
 
-  - claim: {name: session-2}
-  - select: {claim: session-2, volume: data}
+  - create-claim: {name: session-2}
+  - select-volume: {claim: session-2, volume: data}
   - settle: {}
-  - protect: {pod: warm-2}
-  - bind: {pod: warm-2, volume: data}
-  - wake: {pod: warm-2}
+  - add-finalizer: {pod: warm-2}
+  - bind-mount: {pod: warm-2, volume: data}
+  - wake-agent: {pod: warm-2}
     expect: {outcome: ok}
 expect:
   pods: {warm-2: {agent: working, ready: false}}

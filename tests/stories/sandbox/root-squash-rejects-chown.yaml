@@ -7,14 +7,14 @@ given:
   pool: {name: warm, replicas: 2}
   storage: {rootSquash: true}
 steps:
-  - claim: {name: session-1}
-  - provision: {name: data}
-  - select: {claim: session-1, volume: data}
+  - create-claim: {name: session-1}
+  - create-volume: {name: data}
+  - select-volume: {claim: session-1, volume: data}
   - settle: {}
-  - protect: {pod: warm-1}
-  - bind: {pod: warm-1, volume: data}
-    expect: {outcome: ok, pods: {warm-1: {mounts: [data]}}, volumes: {data: {filesOf: root}}}
-  - signal: {pod: warm-1}
+  - add-finalizer: {pod: warm-1}
+  - bind-mount: {pod: warm-1, volume: data}
+    expect: {outcome: ok, pods: {warm-1: {mounts: [data]}}, volumes: {data: {filesOwner: root}}}
+  - signal-ready: {pod: warm-1}
     expect: {outcome: signal-before-mount}
 expect:
   pods: {warm-1: {mounts: [data], ready: false, agent: waiting}}

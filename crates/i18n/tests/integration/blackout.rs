@@ -16,7 +16,7 @@
 //!   the zone is tainted first.
 //! - db: never recovers without an operator or the node. wiki: never recovers, because of
 //!   Multi-Attach while the old pod is still in the desired state if its zone has another node, and
-//!   otherwise because of volume-affinity. The same applies to shop.
+//!   otherwise because of volume-node-affinity-conflict. The same applies to shop.
 //! - `for 1 minute`: no eviction, because 50 + 300 s have not elapsed; pods restart on the same
 //!   nodes.
 //! - Without a quorum, no pod is evicted in any row (hv-a, rack-a1, power-a, site-a of two sites).
@@ -250,7 +250,7 @@ impl<'a> Changes<'a> {
         for (index, session) in self.report.sessions.iter().enumerate() {
             let during = format_session_status(session.status.during_outage);
             let end = format_session_status(session.status.end);
-            if during != "works" || end != "works" {
+            if during != "working" || end != "working" {
                 let label = format!("session-{}", index + 1);
                 self.add_line(&label, &format!("{during}; finally {end}"));
             }

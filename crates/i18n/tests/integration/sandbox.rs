@@ -378,12 +378,15 @@ fn every_rule_is_triggered_and_guards_can_be_bypassed() {
 }
 
 #[test]
-fn every_rule_has_a_unique_slug_and_a_source() {
+fn every_rule_has_a_slug_that_matches_its_name_and_a_source() {
     let slugs: BTreeSet<&str> = Rule::ALL.iter().map(|rule| rule.as_str()).collect();
     assert_eq!(slugs.len(), Rule::ALL.len());
     for rule in Rule::ALL {
         let is_slug_char = |byte: u8| byte.is_ascii_lowercase() || byte == b'-';
         assert!(rule.as_str().bytes().all(is_slug_char), "{rule:?}");
+        let capitalize = |word: &str| word[..1].to_uppercase() + &word[1..];
+        let variant: String = rule.as_str().split('-').map(capitalize).collect();
+        assert_eq!(variant, format!("{rule:?}"));
         assert!(
             !rule.source().document.is_empty() && !rule.source().location.is_empty(),
             "{rule:?}"

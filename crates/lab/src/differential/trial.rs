@@ -163,7 +163,7 @@ impl<'a> Trial<'a> {
             .output()?;
         let stderr = String::from_utf8_lossy(&output.stderr);
         self.cluster.log(format!("{stderr}({})", output.status));
-        fs::write(self.directory.join("answer.json"), &output.stdout)?;
+        fs::write(self.directory.join("prediction.json"), &output.stdout)?;
         let json = serde_json::from_slice(&output.stdout).ok();
         Ok(output.status.code().zip(json))
     }

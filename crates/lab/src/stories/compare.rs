@@ -23,7 +23,6 @@ pub struct Comparison {
     /// visible through the API server and on which all timings of the model agree.
     pub facts: usize,
     /// The facts that differ. A discrepancy that lasts for several steps is reported at the first.
-    #[serde(rename = "departures")]
     pub discrepancies: Vec<Discrepancy>,
     /// The changes that occurred in both the model and the cluster, with their times.
     pub times: Vec<Timing>,

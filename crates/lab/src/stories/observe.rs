@@ -28,7 +28,7 @@ pub(super) fn fields(path: &str) -> &'static [&'static str] {
             "node",
             "ready",
             "unschedulable",
-            "multiAttachShown",
+            "visibleMultiAttachEvents",
         ],
         Some("claims") => &[
             "phase",
@@ -45,7 +45,7 @@ pub(super) fn fields(path: &str) -> &'static [&'static str] {
             "claim",
             "terminating",
             "attachments",
-            "places",
+            "topology",
         ],
         Some("workloads") => &["pods", "ready"],
         _ => &[],
@@ -314,7 +314,7 @@ mod tests {
             preemption: 0/9 nodes are available: 9 No victims.";
         assert_eq!(
             summarize_unschedulable(filtered, 2),
-            "[1 node(s) sulk: 1, no-room: 1]"
+            "[1 node(s) sulk: 1, insufficient-resources: 1]"
         );
         let prefiltered =
             "0/9 nodes are available: persistentvolumeclaim \"data\" not found. not found";

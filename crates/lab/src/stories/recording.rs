@@ -57,7 +57,7 @@ impl Trace {
     pub(super) fn last_change(&self) -> u64 {
         self.0
             .iter()
-            .filter(|(path, _)| !matches!(field(path), "selectedNode" | "multiAttachShown"))
+            .filter(|(path, _)| !matches!(field(path), "selectedNode" | "visibleMultiAttachEvents"))
             .filter_map(|(_, changes)| Some(changes.last()?.0))
             .max()
             .unwrap_or(0)

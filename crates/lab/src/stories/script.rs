@@ -113,7 +113,7 @@ impl Script {
         // The expiry of an event can only be observed by waiting for it.
         let wait_in_full = report
             .checks()
-            .any(|check| field(&check.path) == "multiAttachShown");
+            .any(|check| field(&check.path) == "visibleMultiAttachEvents");
         let waits = plan_waits(&timelines, wait_in_full);
         let script = Script {
             file: story.file.clone(),

@@ -28,7 +28,7 @@ pub enum RunbookStep {
     },
     /// All load balancers are down. Route users and kubelets to the API servers and pods some other
     /// way.
-    #[strum(serialize = "another-door")]
+    #[strum(serialize = "bypass-load-balancers")]
     BypassLoadBalancers,
     /// The node is shut down. Confirm this, add the out-of-service taint, and remove the taint
     /// later.
@@ -42,17 +42,17 @@ pub enum RunbookStep {
         sessions: Vec<usize>,
     },
     /// The node is unreachable but still running. Do not taint it or force delete its pods.
-    #[strum(serialize = "leave-alone")]
+    #[strum(serialize = "do-not-taint")]
     DoNotTaint(NodeId),
     /// The disks are unreachable but intact. Repair the storage backend, and do not attach them
     /// elsewhere.
-    #[strum(serialize = "mend-store")]
+    #[strum(serialize = "repair-storage")]
     RepairStorage {
         /// The index of the storage backend among the machines.
         machine: usize,
     },
     /// Check the volume's filesystem before trusting its contents.
-    #[strum(serialize = "check-files")]
+    #[strum(serialize = "check-filesystem")]
     CheckFilesystem(VolumeId),
 }
 

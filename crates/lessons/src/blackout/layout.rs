@@ -15,17 +15,17 @@ use tsunagu_model::variants;
 pub enum MachineRole {
     /// A control plane node in kubeadm's stacked topology: an etcd voting member, an API server
     /// that uses only that member, and the controllers.
-    #[strum(serialize = "control")]
+    #[strum(serialize = "control-plane")]
     ControlPlane,
     /// A worker node.
     #[strum(serialize = "node")]
     Node,
     /// A load balancer. It receives user traffic, and kubelets reach the API servers through it.
-    #[strum(serialize = "balancer")]
+    #[strum(serialize = "load-balancer")]
     LoadBalancer,
     /// The storage backend of a site. The first one in the layout is also the file server of the
     /// sessions.
-    #[strum(serialize = "store")]
+    #[strum(serialize = "storage")]
     Storage,
 }
 

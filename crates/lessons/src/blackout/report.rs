@@ -114,16 +114,16 @@ pub enum Risk {
     #[strum(serialize = "none")]
     None,
     /// The volume is attached to an unreachable node. A force detach may interrupt a writer.
-    #[strum(serialize = "held")]
+    #[strum(serialize = "on-unreachable-node")]
     OnUnreachableNode,
     /// The storage backend is down, so the volume cannot be read or written.
-    #[strum(serialize = "store-down")]
+    #[strum(serialize = "storage-down")]
     StorageDown,
     /// The volume was detached from a writer, and unflushed writes are lost.
-    #[strum(serialize = "cut")]
+    #[strum(serialize = "unflushed-writes-lost")]
     UnflushedWritesLost,
     /// Two writers wrote to the volume at the same time.
-    #[strum(serialize = "two-writers")]
+    #[strum(serialize = "concurrent-writers")]
     ConcurrentWriters,
 }
 

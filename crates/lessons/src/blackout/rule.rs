@@ -11,18 +11,18 @@ rules! {
     /// The failure domain does not exist.
     UnknownDomain "unknown-domain" "Tsunagu" "an outage must refer to failure domains of the layout";
     /// The outage has no failed domains.
-    NoFailedDomains "nothing-lost" "Tsunagu" "an outage must include at least one failure domain";
+    NoFailedDomains "no-failed-domains" "Tsunagu" "an outage must include at least one failure domain";
 
     /// The load balancer itself is down.
-    LoadBalancerDown "balancer-down" "kubernetes.io/docs" "setup/production-environment/tools/kubeadm/high-availability: create load balancer for kube-apiserver";
+    LoadBalancerDown "load-balancer-down" "kubernetes.io/docs" "setup/production-environment/tools/kubeadm/high-availability: create load balancer for kube-apiserver";
     /// No endpoint responds, because no pod is running or its dependencies are down.
-    NoWorkingEndpoints "nobody-answers" "kubernetes" "pkg/proxy: traffic goes to the ready endpoints of EndpointSlices";
+    NoWorkingEndpoints "no-working-endpoints" "kubernetes" "pkg/proxy: traffic goes to the ready endpoints of EndpointSlices";
     /// Pods are running, but the load balancer has no network path to them.
-    NoRoute "no-way" "kubernetes.io/docs" "concepts/cluster-administration/networking: the cluster must provide the network between nodes";
+    NoRoute "no-route" "kubernetes.io/docs" "concepts/cluster-administration/networking: the cluster must provide the network between nodes";
     /// Some endpoints do not respond and have not been removed yet.
     StaleEndpoints "stale-endpoints" "kubernetes" "pkg/controller/endpointslice: endpoints follow the pods' Ready condition, which requires an API write";
     /// A volume's storage backend is down, so the pods that use it hang.
-    StorageDown "store-down" "Linux" "block and NFS I/O blocks until the server returns; a blocked pod stays Running";
+    StorageDown "storage-down" "Linux" "block and NFS I/O blocks until the server returns; a blocked pod stays Running";
 }
 
 /// The reason why a command was rejected.

@@ -73,15 +73,15 @@ impl Availability {
 pub enum Outcome {
     #[strum(serialize = "ok")]
     QuorumAndService,
-    #[strum(serialize = "service-in-part")]
+    #[strum(serialize = "partial-service")]
     QuorumAndPartialService,
     #[strum(serialize = "no-service")]
     QuorumOnly,
     #[strum(serialize = "no-quorum")]
     ServiceOnly,
-    #[strum(serialize = "no-quorum-service-in-part")]
+    #[strum(serialize = "no-quorum-partial-service")]
     PartialServiceOnly,
-    #[strum(serialize = "neither")]
+    #[strum(serialize = "no-quorum-no-service")]
     Neither,
 }
 

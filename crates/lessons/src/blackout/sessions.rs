@@ -12,26 +12,26 @@ use tsunagu_model::sandbox::{
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, IntoStaticStr)]
 pub enum SessionStatus {
     /// The agent is working on its volume, whether or not it is reachable.
-    #[strum(serialize = "works")]
+    #[strum(serialize = "working")]
     Working,
     /// The agent is running but blocked on the file server.
-    #[strum(serialize = "hangs")]
+    #[strum(serialize = "hung")]
     Hung,
     /// The session has stopped, and nothing can be done because the API is not writable.
-    #[strum(serialize = "unwritten")]
+    #[strum(serialize = "api-unavailable")]
     ApiUnavailable,
     /// The session has stopped, and a careful orchestrator can resume it in the same sandbox or
     /// another one.
     #[strum(serialize = "resumable")]
     Resumable,
     /// The session can resume once its unreachable node is fenced. Until then, this rule blocks it.
-    #[strum(serialize = "after-fencing")]
+    #[strum(serialize = "resumable-after-fencing")]
     ResumableAfterFencing(Rule),
     /// The session has stopped, and this rule blocks it.
     #[strum(serialize = "blocked")]
     Blocked(Rule),
     /// Nothing blocks the session, but what it needs is still being created.
-    #[strum(serialize = "waits")]
+    #[strum(serialize = "pending")]
     Pending,
 }
 

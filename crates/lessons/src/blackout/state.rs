@@ -24,7 +24,7 @@ pub enum OutageDuration {
     #[strum(serialize = "15m")]
     FifteenMinutes,
     /// The domain never recovers.
-    #[strum(serialize = "good")]
+    #[strum(serialize = "permanent")]
     Permanent,
 }
 

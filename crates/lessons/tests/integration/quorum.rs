@@ -320,7 +320,7 @@ fn members_must_be_removed_one_at_a_time() {
     fixture.ok(&write(1));
     assert_eq!(
         fixture.rejected_by(&Command::RemoveMember(member(1))),
-        "not-enough-started",
+        "not-enough-started-members",
         "the last member cannot be removed"
     );
     assert_eq!(fixture.rejected_by(&write(2)), "unknown-member");

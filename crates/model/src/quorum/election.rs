@@ -110,11 +110,11 @@ pub enum WritePause {
     #[strum(serialize = "lease-blocked")]
     LeaseBlocked,
     /// There was no leader, and enough voting members reconnected.
-    #[strum(serialize = "returned")]
+    #[strum(serialize = "quorum-restored")]
     QuorumRestored,
     /// A member rejoined after failed campaigns, and its higher term deposed the leader. This
     /// happens only without pre-vote.
-    #[strum(serialize = "disturbed")]
+    #[strum(serialize = "disrupted")]
     Disrupted,
 }
 

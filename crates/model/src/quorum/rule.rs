@@ -26,7 +26,7 @@ rules! {
     /// The cluster has no leader.
     NoLeader "no-leader" "etcd" "server/etcdserver/errors.go, ErrNoLeader and ErrTimeout";
     /// The member and the leader cannot reach each other.
-    LeaderUnreachable "leader-not-reached" "etcd" "docs: failure modes, network partition";
+    LeaderUnreachable "leader-unreachable" "etcd" "docs: failure modes, network partition";
     /// Only a learner can be promoted.
     NotALearner "not-a-learner" "etcd" "server/etcdserver/api/membership/errors.go, ErrMemberNotLearner";
     /// Only a voting member can become leader or force a new cluster.
@@ -36,7 +36,7 @@ rules! {
     /// The learner has not caught up with the leader's log.
     LearnerNotReady "learner-not-ready" "etcd" "server/etcdserver/server.go, isLearnerReady";
     /// After the change, fewer than a quorum of members would be started.
-    NotEnoughStartedMembers "not-enough-started" "etcd" "server/etcdserver/api/membership/cluster.go, IsReadyTo… under --strict-reconfig-check";
+    NotEnoughStartedMembers "not-enough-started-members" "etcd" "server/etcdserver/api/membership/cluster.go, IsReadyTo… under --strict-reconfig-check";
     /// A member is unreachable, so the change would risk the quorum.
     UnhealthyCluster "unhealthy-cluster" "etcd" "server/etcdserver/server.go, mayAddMember and mayRemoveMember";
     /// No snapshot has been saved.

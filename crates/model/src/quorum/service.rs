@@ -48,7 +48,7 @@ pub enum ClusterFunction {
     #[strum(serialize = "container-restarts")]
     ContainerRestarts,
     /// Service addresses and cluster DNS keep working with their last known state.
-    #[strum(serialize = "services-as-they-stood")]
+    #[strum(serialize = "existing-services")]
     ExistingServices,
     /// Creating pods, scaling and rollouts.
     #[strum(serialize = "new-pods")]
@@ -60,10 +60,10 @@ pub enum ClusterFunction {
     #[strum(serialize = "node-failures")]
     NodeFailures,
     /// Volumes are attached, detached and provisioned.
-    #[strum(serialize = "volumes")]
+    #[strum(serialize = "volume-operations")]
     VolumeOperations,
     /// Certificates and tokens are renewed.
-    #[strum(serialize = "credentials")]
+    #[strum(serialize = "credential-renewal")]
     CredentialRenewal,
 }
 

@@ -23,8 +23,8 @@ fn every_rule_is_listed_with_its_source() {
             "model": "volume",
             "slug": rule.as_str(),
             "precedence": precedence,
-            "sentence": tsunagu_i18n::volume::rule(*rule, Lang::Ja),
-            "source": { "document": source.document, "place": source.location },
+            "description": tsunagu_i18n::volume::rule(*rule, Lang::Ja),
+            "source": { "document": source.document, "location": source.location },
         });
         assert_eq!(entry, &expected);
     }

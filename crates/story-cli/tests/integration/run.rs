@@ -133,7 +133,7 @@ fn json_output_lists_stories_and_errors() {
             "title": { "ja": "二台目は断られる", "en": "A second node is rejected" },
             "model": "volume",
             "steps": 2,
-            "held": passed,
+            "passed": passed,
             "failed": failures.len(),
             "failures": failures,
         })
@@ -144,22 +144,25 @@ fn json_output_lists_stories_and_errors() {
         "column": 23,
         "path": "outcome",
         "expected": "ok",
-        "seen": "attached-elsewhere",
+        "actual": "attached-elsewhere",
     });
     assert_eq!(
         json["stories"],
         json!([story("one.yaml", 2, &[]), story("two.yaml", 1, &[failure])])
     );
-    assert_eq!(json["held"], 3);
+    assert_eq!(json["passed"], 3);
     assert_eq!(json["failed"], 1);
 
-    let [invalid, missing] = &json["unread"].as_array().unwrap()[..] else {
+    let [invalid, missing] = &json["errors"].as_array().unwrap()[..] else {
         panic!("expected two errors: {json}")
     };
     assert_eq!(invalid["file"], path("three.yaml"));
     assert_eq!(invalid["line"], 2);
     assert!(invalid["column"].is_u64(), "{invalid}");
-    assert!(!invalid["reason"].as_str().unwrap().is_empty(), "{invalid}");
+    assert!(
+        !invalid["message"].as_str().unwrap().is_empty(),
+        "{invalid}"
+    );
     assert_eq!(missing["file"], path("four.yaml"));
     assert_eq!(missing["line"], Value::Null);
 }
@@ -172,7 +175,7 @@ fn failed_final_expectation_has_no_step() {
     assert_eq!(failure["step"], Value::Null);
     assert_eq!(failure["path"], "volumes.pv-1.attached");
     assert_eq!(failure["expected"], "[node-b]");
-    assert_eq!(failure["seen"], "[node-a]");
+    assert_eq!(failure["actual"], "[node-a]");
 }
 
 #[test]

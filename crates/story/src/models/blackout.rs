@@ -30,7 +30,7 @@ impl ModelAdapter for Adapter {
     type AliasId = ();
 
     const NAME: &'static str = "blackout";
-    const ACTORS: &'static [&'static str] = &["fate"];
+    const ACTORS: &'static [&'static str] = &["environment"];
     const NARRATOR: Narrator<World> = Narrator {
         rules: |lang| RuleInfo::list(Rule::ALL, Rule::as_str, Rule::source, messages::rule, lang),
         actor: |_, lang| messages::actor(lang),
@@ -47,7 +47,7 @@ impl ModelAdapter for Adapter {
             (Some(example), None) => Ok(example.0.world()),
             (None, Some(machines)) => Ok(World::new(build_layout(given, machines)?)),
             _ => {
-                let message = "`given` must have either `town` or `machines`";
+                let message = "`given` must have either `example` or `machines`";
                 Err(given.location.error(message))
             }
         }
@@ -66,7 +66,7 @@ impl ModelAdapter for Adapter {
     }
 
     fn actor(_: &Command) -> &'static str {
-        "fate"
+        "environment"
     }
 }
 

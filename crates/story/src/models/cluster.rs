@@ -38,7 +38,7 @@ impl ModelAdapter for Adapter {
     type AliasId = PodId;
 
     const NAME: &'static str = "cluster";
-    const ACTORS: &'static [&'static str] = &["person", "nature", "clock"];
+    const ACTORS: &'static [&'static str] = &["user", "environment", "clock"];
     const ALIASED_ACTION: Option<AliasedAction> = Some(AliasedAction {
         action: "create-pod",
         kind: "pod",
@@ -266,9 +266,9 @@ impl ModelAdapter for Adapter {
     fn actor(command: &Command) -> &'static str {
         // The controllers are not the actor of any step; they act while time passes.
         match command.actor() {
-            Actor::Environment => "nature",
+            Actor::Environment => "environment",
             Actor::Clock => "clock",
-            _ => "person",
+            _ => "user",
         }
     }
 

@@ -29,7 +29,7 @@ impl ModelAdapter for Adapter {
     type AliasId = MemberId;
 
     const NAME: &'static str = "quorum";
-    const ACTORS: &'static [&'static str] = &["fate", "client", "operator"];
+    const ACTORS: &'static [&'static str] = &["environment", "client", "operator"];
     const ALIASED_ACTION: Option<AliasedAction> = Some(AliasedAction {
         action: "add-member",
         kind: "member",
@@ -176,7 +176,7 @@ impl ModelAdapter for Adapter {
 
     fn actor(command: &Command) -> &'static str {
         match command.actor() {
-            Actor::Environment => "fate",
+            Actor::Environment => "environment",
             Actor::Client => "client",
             Actor::Operator => "operator",
         }

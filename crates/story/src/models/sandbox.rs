@@ -35,8 +35,8 @@ impl ModelAdapter for Adapter {
     const NAME: &'static str = "sandbox";
     /// In the order of the simulator's `Actor` enum.
     const ACTORS: &'static [&'static str] = &[
-        "everybody",
-        "person",
+        "any",
+        "user",
         "orchestrator",
         "agent",
         "fault",

@@ -29,9 +29,9 @@ impl ModelAdapter for Adapter {
     type AliasId = ClaimId;
 
     const NAME: &'static str = "volume";
-    const ACTORS: &'static [&'static str] = &["person", "attach-detach", "kubelet"];
+    const ACTORS: &'static [&'static str] = &["user", "attach-detach", "kubelet"];
     const ALIASED_ACTION: Option<AliasedAction> = Some(AliasedAction {
-        action: "request",
+        action: "create-claim",
         kind: "claim",
     });
     const SETUP_KEYS: &'static [&'static str] = &["claims"];
@@ -62,7 +62,7 @@ impl ModelAdapter for Adapter {
     fn setup(given: &Given) -> Vec<SetupAction<Action>> {
         let requests = given.claims.iter().map(|entry| SetupAction {
             location: entry.location,
-            name: "request",
+            name: "create-claim",
             action: Action::CreateClaim(entry.claim.clone()),
             alias: entry.alias.clone(),
         });
@@ -121,7 +121,7 @@ impl ModelAdapter for Adapter {
 
     fn actor(command: &Command) -> &'static str {
         match command.actor() {
-            Actor::User => "person",
+            Actor::User => "user",
             Actor::AttachDetachController => "attach-detach",
             Actor::Kubelet => "kubelet",
         }

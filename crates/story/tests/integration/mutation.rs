@@ -7,13 +7,14 @@ use tsunagu_story::{Location, Report};
 
 const MUTANT: &str = "mutant.yaml";
 
-/// Candidate values, one line per model. The first that is valid for a field is used.
+/// Candidate values, grouped by model. The first that is valid for a field is used.
 const REPLACEMENTS: &str = "
-    [somebody] absent {} ok still-mounted person kubelet true false somewhere 1 1s never
-    member-down no-leader fate client m1 kept
-    starting [starting] nature NOT_FOUND NODE_READY SINGLE_NODE_WRITER Resizing
-    busy orchestrator fault [stuck] Expired cold Suspended starting ended there Released all root
-    none works taint [taint] held nothing-lost
+    [somebody] absent {} ok still-mounted user kubelet true false somewhere 1 1s never
+    member-down no-leader environment client m1 kept
+    container-creating [container-creating] environment NOT_FOUND NODE_READY SINGLE_NODE_WRITER Resizing
+    busy orchestrator fault [empty-dir-stuck] Expired cold Suspended starting exited present
+        Released all root
+    none working taint [taint] on-unreachable-node no-failed-domains
 ";
 
 /// Returns the byte range of the scalar or flow collection that starts at `location`.

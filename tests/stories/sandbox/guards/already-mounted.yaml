@@ -6,18 +6,18 @@ given:
   nodes: [{name: node-a}, {name: node-b}]
   pool: {name: warm, replicas: 2}
   storage: {mount: bind}
-  passed: [already-mounted]
+  bypassedGuards: [already-mounted]
 steps:
-  - provision: {name: data, files: 3}
+  - create-volume: {name: data, files: 3}
   - settle: {}
-  - claim: {name: session-1}
-  - select: {claim: session-1, volume: data}
-  - pick: {claim: session-1}
-  - adopt: {claim: session-1}
-  - protect: {pod: warm-1}
-  - bind: {pod: warm-1, volume: data}
-  - bind: {pod: warm-1, volume: data}
+  - create-claim: {name: session-1}
+  - select-volume: {claim: session-1, volume: data}
+  - pick-sandbox: {claim: session-1}
+  - adopt-sandbox: {claim: session-1}
+  - add-finalizer: {pod: warm-1}
+  - bind-mount: {pod: warm-1, volume: data}
+  - bind-mount: {pod: warm-1, volume: data}
 expect:
   pods: {warm-1: {mounts: [data, data]}}
-  harms: [stacked]
+  harms: [stacked-mounts]
 because: already-mounted

@@ -5,22 +5,22 @@ model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]
   pool: {name: warm, replicas: 2}
-  passed: [claim-finalizer]
+  bypassedGuards: [claim-finalizer]
 steps:
-  - provision: {name: data, files: 3}
+  - create-volume: {name: data, files: 3}
   - settle: {}
-  - claim: {name: session-1, finalizer: false}
-  - select: {claim: session-1, volume: data}
-  - pick: {claim: session-1}
-  - adopt: {claim: session-1}
-  - protect: {pod: warm-1}
-  - bind: {pod: warm-1, volume: data}
+  - create-claim: {name: session-1, finalizer: false}
+  - select-volume: {claim: session-1, volume: data}
+  - pick-sandbox: {claim: session-1}
+  - adopt-sandbox: {claim: session-1}
+  - add-finalizer: {pod: warm-1}
+  - bind-mount: {pod: warm-1, volume: data}
   - delete-claim: {claim: session-1}
-  - collect: {sandbox: warm-1}
-  - stop: {pod: warm-1}
-  - remove-dir: {pod: warm-1}
-  - end-removal: {pod: warm-1}
+  - collect-sandbox: {sandbox: warm-1}
+  - stop-containers: {pod: warm-1}
+  - begin-empty-dir-removal: {pod: warm-1}
+  - finish-empty-dir-removal: {pod: warm-1}
 expect:
   volumes: {data: {files: 0, wiped: all}}
-  harms: [files-wiped, stuck]
+  harms: [files-wiped, empty-dir-stuck]
 because: claim-finalizer

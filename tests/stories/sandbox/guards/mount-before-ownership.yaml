@@ -5,13 +5,13 @@ model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]
   pool: {name: warm, replicas: 2}
-  passed: [mount-before-ownership]
+  bypassedGuards: [mount-before-ownership]
 steps:
-  - provision: {name: data, files: 3}
+  - create-volume: {name: data, files: 3}
   - settle: {}
-  - protect: {pod: warm-1}
-  - bind: {pod: warm-1, volume: data}
+  - add-finalizer: {pod: warm-1}
+  - bind-mount: {pod: warm-1, volume: data}
 expect:
-  pods: {warm-1: {sees: data}}
+  pods: {warm-1: {visibleVolume: data}}
   harms: [foreign-volume]
 because: mount-before-ownership

@@ -5,18 +5,18 @@ model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]
   pool: {name: warm, replicas: 2}
-  passed: [mount-on-root]
+  bypassedGuards: [mount-on-root]
 steps:
-  - provision: {name: data, files: 3}
+  - create-volume: {name: data, files: 3}
   - settle: {}
-  - claim: {name: session-1}
-  - select: {claim: session-1, volume: data}
-  - pick: {claim: session-1}
-  - adopt: {claim: session-1}
-  - protect: {pod: warm-1}
-  - bind: {pod: warm-1, volume: data, target: root}
-  - signal: {pod: warm-1}
+  - create-claim: {name: session-1}
+  - select-volume: {claim: session-1, volume: data}
+  - pick-sandbox: {claim: session-1}
+  - adopt-sandbox: {claim: session-1}
+  - add-finalizer: {pod: warm-1}
+  - bind-mount: {pod: warm-1, volume: data, target: root}
+  - signal-ready: {pod: warm-1}
 expect:
-  pods: {warm-1: {sees: absent, agent: waiting}}
-  harms: [stale-ready, waits-for-ever]
+  pods: {warm-1: {visibleVolume: absent, agent: waiting}}
+  harms: [stale-ready, ready-not-visible]
 because: mount-on-root

@@ -5,18 +5,18 @@ model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]
   pool: {name: warm, replicas: 2}
-  passed: [mount-point-outside]
+  bypassedGuards: [mount-point-outside]
 steps:
-  - provision: {name: data, files: 3}
+  - create-volume: {name: data, files: 3}
   - settle: {}
-  - claim: {name: session-1}
-  - select: {claim: session-1, volume: data}
-  - tamper: {pod: warm-1, how: link}
-  - pick: {claim: session-1}
-  - adopt: {claim: session-1}
-  - protect: {pod: warm-1}
-  - bind: {pod: warm-1, volume: data}
+  - create-claim: {name: session-1}
+  - select-volume: {claim: session-1, volume: data}
+  - tamper: {pod: warm-1, action: symlink}
+  - pick-sandbox: {claim: session-1}
+  - adopt-sandbox: {claim: session-1}
+  - add-finalizer: {pod: warm-1}
+  - bind-mount: {pod: warm-1, volume: data}
 expect:
-  pods: {warm-1: {mounts: [data], sees: absent}}
-  harms: [astray]
+  pods: {warm-1: {mounts: [data], visibleVolume: absent}}
+  harms: [mount-outside-pod]
 because: mount-point-outside

@@ -5,17 +5,17 @@ model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]
   pool: {name: warm, replicas: 2}
-  passed: [ready-on-volume]
+  bypassedGuards: [ready-on-volume]
 steps:
-  - provision: {name: data, files: 3}
+  - create-volume: {name: data, files: 3}
   - settle: {}
-  - claim: {name: session-1}
-  - select: {claim: session-1, volume: data}
-  - pick: {claim: session-1}
-  - adopt: {claim: session-1}
-  - protect: {pod: warm-1}
-  - bind: {pod: warm-1, volume: data}
-  - signal: {pod: warm-1, into: volume}
+  - create-claim: {name: session-1}
+  - select-volume: {claim: session-1, volume: data}
+  - pick-sandbox: {claim: session-1}
+  - adopt-sandbox: {claim: session-1}
+  - add-finalizer: {pod: warm-1}
+  - bind-mount: {pod: warm-1, volume: data}
+  - signal-ready: {pod: warm-1, location: volume}
 expect:
   volumes: {data: {ready: true}}
   harms: [stale-ready]

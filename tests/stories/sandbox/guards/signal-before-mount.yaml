@@ -5,17 +5,17 @@ model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]
   pool: {name: warm, replicas: 2}
-  passed: [signal-before-mount]
+  bypassedGuards: [signal-before-mount]
 steps:
-  - provision: {name: data, files: 3}
+  - create-volume: {name: data, files: 3}
   - settle: {}
-  - claim: {name: session-1}
-  - select: {claim: session-1, volume: data}
-  - pick: {claim: session-1}
-  - adopt: {claim: session-1}
-  - signal: {pod: warm-1}
-  - wake: {pod: warm-1}
+  - create-claim: {name: session-1}
+  - select-volume: {claim: session-1, volume: data}
+  - pick-sandbox: {claim: session-1}
+  - adopt-sandbox: {claim: session-1}
+  - signal-ready: {pod: warm-1}
+  - wake-agent: {pod: warm-1}
 expect:
-  pods: {warm-1: {agent: working, worksIn: absent}}
-  harms: [beside-volume]
+  pods: {warm-1: {agent: working, workingVolume: absent}}
+  harms: [working-outside-volume]
 because: signal-before-mount

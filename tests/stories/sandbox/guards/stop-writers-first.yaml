@@ -5,25 +5,25 @@ model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]
   pool: {name: warm, replicas: 2}
-  passed: [stop-writers-first]
+  bypassedGuards: [stop-writers-first]
 steps:
-  - provision: {name: data, files: 3}
+  - create-volume: {name: data, files: 3}
   - settle: {}
-  - claim: {name: session-1}
-  - select: {claim: session-1, volume: data}
-  - pick: {claim: session-1}
-  - adopt: {claim: session-1}
-  - protect: {pod: warm-1}
-  - bind: {pod: warm-1, volume: data}
-  - signal: {pod: warm-1}
-  - wake: {pod: warm-1}
-  - unbind: {pod: warm-1, lazy: true}
+  - create-claim: {name: session-1}
+  - select-volume: {claim: session-1, volume: data}
+  - pick-sandbox: {claim: session-1}
+  - adopt-sandbox: {claim: session-1}
+  - add-finalizer: {pod: warm-1}
+  - bind-mount: {pod: warm-1, volume: data}
+  - signal-ready: {pod: warm-1}
+  - wake-agent: {pod: warm-1}
+  - unmount: {pod: warm-1, lazy: true}
   - delete-sandbox: {sandbox: warm-1}
-  - pick: {claim: session-1}
-  - adopt: {claim: session-1}
-  - protect: {pod: warm-2}
-  - bind: {pod: warm-2, volume: data}
+  - pick-sandbox: {claim: session-1}
+  - adopt-sandbox: {claim: session-1}
+  - add-finalizer: {pod: warm-2}
+  - bind-mount: {pod: warm-2, volume: data}
 expect:
   volumes: {data: {writers: [warm-1, warm-2]}}
-  harms: [two-writers]
+  harms: [concurrent-writers]
 because: stop-writers-first

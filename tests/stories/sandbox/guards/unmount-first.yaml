@@ -5,21 +5,21 @@ model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]
   pool: {name: warm, replicas: 2}
-  passed: [unmount-first]
+  bypassedGuards: [unmount-first]
 steps:
-  - provision: {name: data, files: 3}
+  - create-volume: {name: data, files: 3}
   - settle: {}
-  - claim: {name: session-1}
-  - select: {claim: session-1, volume: data}
-  - pick: {claim: session-1}
-  - adopt: {claim: session-1}
-  - protect: {pod: warm-1}
-  - bind: {pod: warm-1, volume: data}
+  - create-claim: {name: session-1}
+  - select-volume: {claim: session-1, volume: data}
+  - pick-sandbox: {claim: session-1}
+  - adopt-sandbox: {claim: session-1}
+  - add-finalizer: {pod: warm-1}
+  - bind-mount: {pod: warm-1, volume: data}
   - drain: {node: node-a}
-  - stop: {pod: warm-1}
-  - remove-dir: {pod: warm-1}
-  - end-removal: {pod: warm-1}
+  - stop-containers: {pod: warm-1}
+  - begin-empty-dir-removal: {pod: warm-1}
+  - finish-empty-dir-removal: {pod: warm-1}
 expect:
   volumes: {data: {files: 0, wiped: all}}
-  harms: [files-wiped, stuck]
+  harms: [files-wiped, empty-dir-stuck]
 because: unmount-first

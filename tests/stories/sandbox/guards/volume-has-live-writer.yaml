@@ -5,23 +5,23 @@ model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]
   pool: {name: warm, replicas: 2}
-  passed: [volume-has-live-writer]
+  bypassedGuards: [volume-has-live-writer]
 steps:
-  - provision: {name: data, files: 3}
+  - create-volume: {name: data, files: 3}
   - settle: {}
-  - claim: {name: session-1}
-  - select: {claim: session-1, volume: data}
-  - claim: {name: session-2}
-  - select: {claim: session-2, volume: data}
-  - pick: {claim: session-2}
-  - adopt: {claim: session-2}
-  - protect: {pod: warm-1}
-  - bind: {pod: warm-1, volume: data}
-  - pick: {claim: session-1}
-  - adopt: {claim: session-1}
-  - protect: {pod: warm-2}
-  - bind: {pod: warm-2, volume: data}
+  - create-claim: {name: session-1}
+  - select-volume: {claim: session-1, volume: data}
+  - create-claim: {name: session-2}
+  - select-volume: {claim: session-2, volume: data}
+  - pick-sandbox: {claim: session-2}
+  - adopt-sandbox: {claim: session-2}
+  - add-finalizer: {pod: warm-1}
+  - bind-mount: {pod: warm-1, volume: data}
+  - pick-sandbox: {claim: session-1}
+  - adopt-sandbox: {claim: session-1}
+  - add-finalizer: {pod: warm-2}
+  - bind-mount: {pod: warm-2, volume: data}
 expect:
   volumes: {data: {writers: [warm-1, warm-2]}}
-  harms: [two-writers]
+  harms: [concurrent-writers]
 because: volume-has-live-writer

@@ -70,11 +70,14 @@ mod tests {
                 "no-service",
                 "The control plane is healthy, but no app is usable.",
             ),
-            ("neither", "Changes are blocked, and no app is usable."),
-            ("service-in-part", both_down),
-            ("service-in-part", both_down),
             (
-                "service-in-part",
+                "no-quorum-no-service",
+                "Changes are blocked, and no app is usable.",
+            ),
+            ("partial-service", both_down),
+            ("partial-service", both_down),
+            (
+                "partial-service",
                 "Changes still work, but users cannot use wiki.",
             ),
         ];

@@ -160,7 +160,10 @@ mod tests {
         let redone = apply_all(demo.clone(), &[Action::Redo, Action::Redo]);
         assert_eq!(redone.outcome(), "no-service");
         let other = apply_all(demo, &[fail("site-a"), Action::Redo]);
-        assert_eq!((other.outcome(), other.clicks().len()), ("neither", 2));
+        assert_eq!(
+            (other.outcome(), other.clicks().len()),
+            ("no-quorum-no-service", 2)
+        );
         assert_eq!(apply_all(other, &[Action::Reset]).outcome(), "ok");
     }
 

@@ -263,13 +263,22 @@ mod tests {
     fn suggested_clicks_lead_through_two_writers_to_a_repair() {
         assert_eq!(
             follow(new_state(StatefulSet, Power, Wait, 2)),
-            ["unconfirmed-end", "ok", "ok", "two-writers", "ok"]
+            [
+                "termination-unconfirmed",
+                "ok",
+                "ok",
+                "concurrent-writers",
+                "ok"
+            ]
         );
         assert_eq!(
             follow(new_state(Deployment, Network, Wait, 2)),
-            ["unconfirmed-end", "two-writers", "ok"]
+            ["termination-unconfirmed", "concurrent-writers", "ok"]
         );
-        assert_eq!(follow(new_state(Pod, Network, ForceDelete, 2))[0], "cut");
+        assert_eq!(
+            follow(new_state(Pod, Network, ForceDelete, 2))[0],
+            "detached-while-mounted"
+        );
     }
 
     #[test]

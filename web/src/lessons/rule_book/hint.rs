@@ -67,8 +67,8 @@ mod tests {
             demo = demo.reduce(Action::Click(click));
             outcomes.push(demo.outcome());
             let cause = match demo.outcome() {
-                "many-nodes-unsupported" => Cause::ProvisioningFailed,
-                "volume-affinity" => Cause::ZoneConflict,
+                "multi-node-unsupported" => Cause::ProvisioningFailed,
+                "volume-node-affinity-conflict" => Cause::ZoneConflict,
                 _ => Cause::Healthy,
             };
             assert_eq!(terminal::cause(&permalink(demo.clicks())), Some(cause));
@@ -78,10 +78,10 @@ mod tests {
             "volume-too-small",
             "ok",
             "ok",
-            "many-nodes-unsupported",
+            "multi-node-unsupported",
             "ok",
             "ok",
-            "volume-affinity",
+            "volume-node-affinity-conflict",
             "ok",
         ];
         assert_eq!(outcomes, expected);

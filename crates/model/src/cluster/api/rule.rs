@@ -21,7 +21,7 @@ rules! {
     pub enum Rule;
 
     /// The API server cannot write without etcd.
-    ApiNotWritable "no-writes" "kubernetes" "staging/src/k8s.io/apiserver/pkg/storage/etcd3/store.go: every write is an etcd transaction";
+    ApiNotWritable "api-not-writable" "kubernetes" "staging/src/k8s.io/apiserver/pkg/storage/etcd3/store.go: every write is an etcd transaction";
     /// The Node does not exist.
     NodeNotFound "unknown-node" "kubernetes API conventions" "404 NotFound";
     /// The pod does not exist.
@@ -40,41 +40,41 @@ rules! {
     /// The VolumeAttachment or call does not exist.
     AttachmentNotFound "unknown-attachment" "kubernetes API conventions" "404 NotFound";
     /// An object with this name already exists in the namespace.
-    AlreadyExists "name-taken" "kubernetes API conventions" "409 AlreadyExists";
+    AlreadyExists "already-exists" "kubernetes API conventions" "409 AlreadyExists";
     /// A PVC needs at least one access mode, and ReadWriteOncePod cannot be combined with others.
-    InvalidAccessModes "invalid-modes" "kubernetes" "pkg/apis/core/validation/validation.go, access modes";
+    InvalidAccessModes "invalid-access-modes" "kubernetes" "pkg/apis/core/validation/validation.go, access modes";
     /// The requested size must be greater than zero.
     InvalidSize "invalid-size" "kubernetes" "pkg/apis/core/validation/validation.go, storage request";
 
     /// The spec of an unbound PVC is immutable.
     ClaimNotBound "claim-not-bound" "kubernetes" "pkg/apis/core/validation/validation.go, ValidatePersistentVolumeClaimUpdate";
     /// A PVC cannot request less than its current capacity.
-    ShrinkForbidden "shrinks" "kubernetes" "pkg/apis/core/validation/validation.go, ValidatePersistentVolumeClaimUpdate";
+    ShrinkForbidden "shrink-forbidden" "kubernetes" "pkg/apis/core/validation/validation.go, ValidatePersistentVolumeClaimUpdate";
     /// The StorageClass does not currently allow volume expansion.
-    ExpansionNotAllowed "no-expansion" "kubernetes" "plugin/pkg/admission/storage/persistentvolume/resize/admission.go, Validate";
+    ExpansionNotAllowed "expansion-not-allowed" "kubernetes" "plugin/pkg/admission/storage/persistentvolume/resize/admission.go, Validate";
     /// The `volumeClaimTemplates` of a StatefulSet are immutable.
-    ClaimTemplateImmutable "template-frozen" "kubernetes" "pkg/apis/apps/validation/validation.go, ValidateStatefulSetUpdate";
+    ClaimTemplateImmutable "claim-template-immutable" "kubernetes" "pkg/apis/apps/validation/validation.go, ValidateStatefulSetUpdate";
     /// Only a running process can write.
-    PodNotRunning "not-running" "kubernetes" "pkg/kubelet, container lifecycle";
+    PodNotRunning "pod-not-running" "kubernetes" "pkg/kubelet, container lifecycle";
     /// The volume is mounted read-only.
     ReadOnlyMount "read-only" "kubernetes" "pkg/volume/csi/csi_mounter.go, readOnly of NodePublishVolume";
     /// The volume was detached from the node, so writes cannot reach it.
-    DiskDetached "disk-taken" "Linux" "fsync(2), EIO";
+    DiskDetached "disk-detached" "Linux" "fsync(2), EIO";
 
     /// A PVC of the pod does not exist.
     ClaimMissing "claim-missing" "kubernetes" "pkg/scheduler/framework/plugins/volumebinding, PreFilter";
     /// A PVC of the pod is being deleted.
     ClaimTerminating "claim-terminating" "kubernetes" "pkg/scheduler/framework/plugins/volumebinding, PreFilter";
     /// A PVC with immediate binding must be bound before the pod is scheduled, and is not.
-    UnboundImmediateClaim "unbound-immediate" "kubernetes" "pkg/scheduler/framework/plugins/volumebinding, PreFilter";
+    UnboundImmediateClaim "unbound-immediate-claim" "kubernetes" "pkg/scheduler/framework/plugins/volumebinding, PreFilter";
     /// The PV of a PVC does not exist.
     VolumeLost "volume-lost" "kubernetes" "pkg/scheduler/framework/plugins/volumebinding, PreFilter";
     /// The node is NotReady, unreachable or out of service.
     NodeUnavailable "node-unavailable" "kubernetes" "pkg/scheduler/framework/plugins/tainttoleration";
     /// The node does not match the pod's node selector or affinity.
-    NodeAffinityMismatch "selector-mismatch" "kubernetes" "pkg/scheduler/framework/plugins/nodeaffinity";
+    NodeAffinityMismatch "node-affinity-mismatch" "kubernetes" "pkg/scheduler/framework/plugins/nodeaffinity";
     /// The node would violate pod anti-affinity.
-    PodAntiAffinity "pods-apart" "kubernetes" "pkg/scheduler/framework/plugins/interpodaffinity";
+    PodAntiAffinity "pod-anti-affinity" "kubernetes" "pkg/scheduler/framework/plugins/interpodaffinity";
     /// The node's topology domain has no pod that the required pod affinity selects.
     PodAffinity "pod-affinity" "kubernetes" "pkg/scheduler/framework/plugins/interpodaffinity";
     /// The node would violate a topology spread constraint.
@@ -82,19 +82,19 @@ rules! {
     /// A host port of the pod is in use on the node.
     HostPortConflict "host-port-conflict" "kubernetes" "pkg/scheduler/framework/plugins/nodeports";
     /// The node has insufficient resources.
-    InsufficientResources "no-room" "kubernetes" "pkg/scheduler/framework/plugins/noderesources";
+    InsufficientResources "insufficient-resources" "kubernetes" "pkg/scheduler/framework/plugins/noderesources";
     /// Another pod is using the ReadWriteOncePod PVC.
     ReadWriteOncePodConflict "single-pod-only" "kubernetes" "pkg/scheduler/framework/plugins/volumerestrictions";
     /// The node has reached its maximum volume count.
     MaxVolumeCount "too-many-volumes" "kubernetes" "pkg/scheduler/framework/plugins/nodevolumelimits/csi.go";
     /// The PV's node affinity excludes the node.
-    VolumeNodeAffinityConflict "volume-affinity" "kubernetes" "pkg/scheduler/framework/plugins/volumebinding, PersistentVolume spec.nodeAffinity";
+    VolumeNodeAffinityConflict "volume-node-affinity-conflict" "kubernetes" "pkg/scheduler/framework/plugins/volumebinding, PersistentVolume spec.nodeAffinity";
     /// No PV matches, and none can be provisioned for this node.
     NoVolumeToBind "no-volume-to-bind" "kubernetes" "pkg/scheduler/framework/plugins/volumebinding/binder.go";
     /// The PV's zone label does not match the node's.
-    VolumeZoneConflict "volume-zone" "kubernetes" "pkg/scheduler/framework/plugins/volumezone";
+    VolumeZoneConflict "volume-zone-conflict" "kubernetes" "pkg/scheduler/framework/plugins/volumezone";
     /// The pod is schedulable, but the scheduler missed the event that would have requeued it.
-    SchedulerEventMissed "event-missed" "kubernetes" "pkg/scheduler/backend/queue/scheduling_queue.go, flushUnschedulableEntitiesLeftover";
+    SchedulerEventMissed "scheduler-event-missed" "kubernetes" "pkg/scheduler/backend/queue/scheduling_queue.go, flushUnschedulableEntitiesLeftover";
     /// The pod's volumes have not been provisioned yet.
     VolumesPending "volumes-pending" "kubernetes" "pkg/scheduler/framework/plugins/volumebinding, PreBind";
 
@@ -105,13 +105,13 @@ rules! {
     /// The StorageClass has no provisioner.
     NoProvisioner "no-provisioner" "kubernetes" "pkg/controller/volume/persistentvolume/pv_controller.go, kubernetes.io/no-provisioner";
     /// The requested PV is bound to another PVC.
-    VolumeAlreadyBound "volume-taken" "kubernetes" "pkg/controller/volume/persistentvolume/pv_controller.go, syncUnboundClaim";
+    VolumeAlreadyBound "volume-already-bound" "kubernetes" "pkg/controller/volume/persistentvolume/pv_controller.go, syncUnboundClaim";
     /// The requested PV is being deleted.
     VolumeDeleting "volume-deleting" "kubernetes" "pkg/controller/volume/persistentvolume/pv_controller.go, checkVolumeSatisfyClaim";
     /// The requested PV is too small.
     VolumeTooSmall "volume-too-small" "kubernetes" "pkg/controller/volume/persistentvolume/pv_controller.go, checkVolumeSatisfyClaim";
     /// The requested PV has a different StorageClass.
-    StorageClassMismatch "class-mismatch" "kubernetes" "pkg/controller/volume/persistentvolume/pv_controller.go, checkVolumeSatisfyClaim";
+    StorageClassMismatch "storage-class-mismatch" "kubernetes" "pkg/controller/volume/persistentvolume/pv_controller.go, checkVolumeSatisfyClaim";
     /// The requested PV has a different VolumeAttributesClass.
     AttributesMismatch "attributes-mismatch" "kubernetes" "pkg/controller/volume/persistentvolume/pv_controller.go, checkVolumeSatisfyClaim";
     /// The requested PV has a different `volumeMode` (Filesystem or Block).
@@ -132,23 +132,23 @@ rules! {
     /// deleted.
     SourceNotReady "source-not-ready" "external-provisioner and external-snapshotter" "getPVCSource, getSnapshotSource, getVolumeFromVolumeSnapshot";
     /// The data source belongs to a different driver.
-    SourceDriverMismatch "other-driver" "external-provisioner and external-snapshotter" "getPVCSource, getSnapshotSource, SetDefaultSnapshotClass";
+    SourceDriverMismatch "source-driver-mismatch" "external-provisioner and external-snapshotter" "getPVCSource, getSnapshotSource, SetDefaultSnapshotClass";
     /// The data source is larger than the requested size.
-    SourceTooLarge "source-larger" "external-provisioner" "pkg/controller/controller.go, getPVCSource, getSnapshotSource";
+    SourceTooLarge "source-too-large" "external-provisioner" "pkg/controller/controller.go, getPVCSource, getSnapshotSource";
     /// The data source has a different `volumeMode`.
-    SourceVolumeModeMismatch "source-mode" "external-provisioner" "pkg/controller/controller.go, getPVCSource; --prevent-volume-mode-conversion";
+    SourceVolumeModeMismatch "source-volume-mode-mismatch" "external-provisioner" "pkg/controller/controller.go, getPVCSource; --prevent-volume-mode-conversion";
     /// The data source cannot be copied to the requested topology.
-    SourceTopologyMismatch "source-elsewhere" "CSI" "CreateVolume, RESOURCE_EXHAUSTED: not possible in accessible_topology";
+    SourceTopologyMismatch "source-topology-mismatch" "CSI" "CreateVolume, RESOURCE_EXHAUSTED: not possible in accessible_topology";
     /// The snapshot has no VolumeSnapshotClass, or there are multiple defaults.
     NoSnapshotClass "no-snapshot-class" "external-snapshotter" "pkg/common-controller/snapshot_controller.go, SetDefaultSnapshotClass";
     /// The driver does not support snapshots.
     SnapshotUnsupported "snapshot-unsupported" "CSI" "CreateSnapshot, UNIMPLEMENTED";
     /// The snapshot is still being cut or uploaded.
-    SnapshotInProgress "snapshot-under-way" "external-snapshotter" "VolumeSnapshot status.readyToUse";
+    SnapshotInProgress "snapshot-in-progress" "external-snapshotter" "VolumeSnapshot status.readyToUse";
     /// The driver does not support multi-node access for this kind of volume.
-    MultiNodeUnsupported "many-nodes-unsupported" "CSI" "CreateVolume, INVALID_ARGUMENT";
+    MultiNodeUnsupported "multi-node-unsupported" "CSI" "CreateVolume, INVALID_ARGUMENT";
     /// The driver does not provision a read-only volume without a data source.
-    ReadOnlyWithoutSource "empty-read-only" "CSI" "CreateVolume, INVALID_ARGUMENT";
+    ReadOnlyWithoutSource "read-only-without-source" "CSI" "CreateVolume, INVALID_ARGUMENT";
     /// The size exceeds the driver's maximum.
     SizeOutOfRange "size-out-of-range" "CSI" "CreateVolume and ControllerExpandVolume, OUT_OF_RANGE";
     /// The topology that the StorageClass allows is not one that the driver reports.
@@ -158,59 +158,59 @@ rules! {
     /// exist.
     NoResizer "no-resizer" "kubernetes" "pkg/controller/volume/expand/expand_controller.go, waiting for an external controller";
     /// The driver is expanding the volume.
-    Resizing "growing" "external-resizer" "pkg/controller/controller.go, condition Resizing";
+    Resizing "resizing" "external-resizer" "pkg/controller/controller.go, condition Resizing";
     /// The driver can only expand volumes that are not attached or mounted.
-    OfflineExpansionOnly "offline-only" "CSI" "ControllerExpandVolume and NodeExpandVolume, FAILED_PRECONDITION";
+    OfflineExpansionOnly "offline-expansion-only" "CSI" "ControllerExpandVolume and NodeExpandVolume, FAILED_PRECONDITION";
     /// The filesystem has yet to be expanded on the node, at the latest on the next mount.
-    FileSystemResizePending "node-resize-pending" "kubernetes" "pkg/volume/util/operationexecutor/node_expander.go, condition FileSystemResizePending";
+    FileSystemResizePending "file-system-resize-pending" "kubernetes" "pkg/volume/util/operationexecutor/node_expander.go, condition FileSystemResizePending";
 
     /// The controller knows that the single-node volume is attached to another node.
     AttachedElsewhere "attached-elsewhere" "kubernetes" "pkg/controller/volume/attachdetach/reconciler, attachDesiredVolumes";
     /// The storage backend has the single-node volume attached to another node.
-    PublishedToAnotherNode "held-elsewhere" "CSI" "ControllerPublishVolume, FAILED_PRECONDITION";
+    PublishedToAnotherNode "published-to-another-node" "CSI" "ControllerPublishVolume, FAILED_PRECONDITION";
     /// The machine cannot attach more volumes, regardless of its advertised limit.
-    AttachLimitReached "limit-reached" "CSI" "ControllerPublishVolume, RESOURCE_EXHAUSTED";
+    AttachLimitReached "attach-limit-reached" "CSI" "ControllerPublishVolume, RESOURCE_EXHAUSTED";
     /// The PV has both ReadOnlyMany and ReadWriteOnce.
-    AccessModesConflict "modes-conflict" "csi-lib-utils" "accessmodes/access_modes.go";
+    AccessModesConflict "access-modes-conflict" "csi-lib-utils" "accessmodes/access_modes.go";
     /// The previous VolumeAttachment for this volume and node is still being deleted.
     AttachmentDeleting "attachment-deleting" "external-attacher" "pkg/controller/csi_handler.go";
     /// The PV is marked for deletion.
-    VolumeMarkedForDeletion "volume-marked" "external-attacher" "pkg/controller/csi_handler.go, marked for deletion";
+    VolumeMarkedForDeletion "volume-marked-for-deletion" "external-attacher" "pkg/controller/csi_handler.go, marked for deletion";
     /// The Node was deleted, along with the CSINode that the driver needs.
-    NodeDeleted "node-gone" "external-attacher" "pkg/controller/csi_handler.go, CSINode";
+    NodeDeleted "node-deleted" "external-attacher" "pkg/controller/csi_handler.go, CSINode";
     /// A call failed, or its response was lost.
     CallFailed "call-failed" "CSI" "error scheme: DEADLINE_EXCEEDED, INTERNAL";
     /// A failed call is waiting for its backoff to expire.
     BackOff "back-off" "kubernetes" "pkg/util/goroutinemap/exponentialbackoff";
     /// Another operation on the volume is in progress.
-    OperationPending "call-under-way" "kubernetes" "pkg/volume/util/nestedpendingoperations";
+    OperationPending "operation-pending" "kubernetes" "pkg/volume/util/nestedpendingoperations";
 
     /// The node last reported the volume as in use.
     StillInUse "still-in-use" "kubernetes" "pkg/controller/volume/attachdetach/reconciler, Node status.volumesInUse";
     /// The driver cannot find the machine to detach the volume from.
-    InstanceNotFound "machine-gone" "CSI" "ControllerUnpublishVolume, NOT_FOUND";
+    InstanceNotFound "instance-not-found" "CSI" "ControllerUnpublishVolume, NOT_FOUND";
     /// A pod that still exists in the API needs the volume on that node.
-    StillDesired "still-wanted" "kubernetes" "pkg/volume/util/util.go, IsPodTerminated";
+    StillDesired "still-desired" "kubernetes" "pkg/volume/util/util.go, IsPodTerminated";
 
     /// The node has not yet reported the volume in `status.volumesInUse`.
     NotReportedInUse "not-reported-in-use" "kubernetes" "pkg/volume/util/operationexecutor, GenerateVerifyControllerAttachedVolumeFunc";
     /// The volume is not attached to the node.
     NotAttached "not-attached" "kubernetes" "pkg/volume/util/operationexecutor, GenerateVerifyControllerAttachedVolumeFunc";
     /// The volume is attached to an earlier machine with the same node name.
-    AttachedToOldInstance "other-machine" "CSI" "NodeStageVolume, NOT_FOUND";
+    AttachedToOldInstance "attached-to-old-instance" "CSI" "NodeStageVolume, NOT_FOUND";
     /// The PV's node affinity excludes the node to which the pod is bound.
-    MountNodeAffinityMismatch "affinity-here" "kubernetes" "pkg/volume/util/operationexecutor, MountVolume.NodeAffinity";
+    MountNodeAffinityMismatch "mount-node-affinity-mismatch" "kubernetes" "pkg/volume/util/operationexecutor, MountVolume.NodeAffinity";
     /// Another pod on this node has the ReadWriteOncePod volume mounted.
-    ReadWriteOncePodInUse "single-pod-here" "kubernetes" "pkg/volume/util/operationexecutor, operation_generator.go";
+    ReadWriteOncePodInUse "read-write-once-pod-in-use" "kubernetes" "pkg/volume/util/operationexecutor, operation_generator.go";
     /// The driver enforces SINGLE_NODE_WRITER strictly, and another pod on this node has the volume
     /// mounted.
-    SecondTargetPath "second-target" "CSI" "NodePublishVolume, FAILED_PRECONDITION";
+    SecondTargetPath "second-target-path" "CSI" "NodePublishVolume, FAILED_PRECONDITION";
     /// A PVC of the pod is not bound.
     ClaimUnbound "claim-unbound" "kubernetes" "pkg/kubelet/volumemanager/populator";
     /// The node is unreachable.
-    NodeUnreachable "node-silent" "kubernetes" "pkg/kubelet";
+    NodeUnreachable "node-unreachable" "kubernetes" "pkg/kubelet";
     /// The kubelet is mounting volumes and starting containers.
-    ContainerCreating "starting" "kubernetes" "pkg/kubelet";
+    ContainerCreating "container-creating" "kubernetes" "pkg/kubelet";
 
     /// The volume still has a VolumeAttachment.
     StillAttached "still-attached" "sig-storage-lib-external-provisioner" "controller/controller.go, shouldDelete";
@@ -230,7 +230,7 @@ rules! {
     ClaimInUse "claim-in-use" "kubernetes" "pkg/controller/volume/pvcprotection";
 
     /// The pod is Terminating, and only its kubelet can confirm that it has stopped.
-    TerminationUnconfirmed "unconfirmed-end" "kubernetes" "pkg/controller/podgc/gc_controller.go: pods on a node that is merely unreachable are not collected";
+    TerminationUnconfirmed "termination-unconfirmed" "kubernetes" "pkg/controller/podgc/gc_controller.go: pods on a node that is merely unreachable are not collected";
     /// The previous pod with the same name still exists.
     OldPodRemains "old-pod-remains" "kubernetes" "pkg/controller/statefulset/stateful_set_control.go, processReplica";
     /// The previous PVC with the same name still exists and is due to be deleted.
@@ -240,11 +240,11 @@ rules! {
     /// The old PVC is gone, but nothing has made the StatefulSet controller sync again.
     ClaimDeletionMissed "claim-deletion-missed" "kubernetes" "pkg/controller/statefulset/stateful_set.go, NewStatefulSetController: no event handler for PVCs";
     /// The rolling update keeps the old pod until the new one is Ready.
-    RolloutWaiting "rollout-waits" "kubernetes" "pkg/controller/deployment/rolling.go";
+    RolloutWaiting "rollout-waiting" "kubernetes" "pkg/controller/deployment/rolling.go";
     /// The pod stays on the unreachable node until its toleration expires.
-    TaintTolerated "tolerated" "kubernetes" "pkg/controller/tainteviction";
+    TaintTolerated "taint-tolerated" "kubernetes" "pkg/controller/tainteviction";
     /// The node has missed its heartbeats for less than `node-monitor-grace-period`.
-    NodeMonitorGracePeriod "grace-period" "kubernetes" "pkg/controller/nodelifecycle, node-monitor-grace-period";
+    NodeMonitorGracePeriod "node-monitor-grace-period" "kubernetes" "pkg/controller/nodelifecycle, node-monitor-grace-period";
     /// So many nodes are down that evictions have stopped.
     EvictionStopped "eviction-stopped" "kubernetes" "pkg/controller/nodelifecycle, handleDisruption";
     /// An operation fails for a reason outside the controllers, and is retried indefinitely.

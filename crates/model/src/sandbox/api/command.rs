@@ -16,7 +16,7 @@ use strum::IntoStaticStr;
 )]
 pub enum Command {
     /// Bypasses a guard from now on, or enforces it again.
-    #[strum(serialize = "pass")]
+    #[strum(serialize = "bypass-guard")]
     BypassGuard { guard: Rule, bypass: bool },
     /// Runs the actions that are due until there are none left.
     #[strum(serialize = "settle")]
@@ -35,19 +35,19 @@ pub enum Command {
     #[strum(serialize = "delete-pool")]
     DeletePool,
     /// Creates a SandboxClaim.
-    #[strum(serialize = "claim")]
+    #[strum(serialize = "create-claim")]
     CreateClaim { spec: ClaimSpec },
     /// Creates a PersistentVolumeClaim for a session.
-    #[strum(serialize = "provision")]
+    #[strum(serialize = "create-volume")]
     CreateVolume { spec: VolumeSpec },
     /// Selects the volume for a claim: a new one, or that of an earlier session.
-    #[strum(serialize = "select")]
+    #[strum(serialize = "select-volume")]
     SelectVolume { claim: ClaimId, volume: VolumeId },
     /// Adds the finalizer to the pod.
-    #[strum(serialize = "protect")]
+    #[strum(serialize = "add-finalizer")]
     AddFinalizer { pod: PodId },
     /// Asks the daemon to create the directory, mount the volume and change its owner to the agent.
-    #[strum(serialize = "bind")]
+    #[strum(serialize = "bind-mount")]
     BindMount {
         pod: PodId,
         volume: VolumeId,
@@ -55,10 +55,10 @@ pub enum Command {
         target: MountTarget,
     },
     /// Asks the daemon to write `.ready`.
-    #[strum(serialize = "signal")]
+    #[strum(serialize = "signal-ready")]
     SignalReady { pod: PodId, location: ReadyLocation },
     /// Checks from inside the sandbox that the volume itself is visible, not just `.ready`.
-    #[strum(serialize = "verify")]
+    #[strum(serialize = "verify-mount")]
     VerifyMount { pod: PodId },
     /// Deletes the claim, which pauses or ends the session.
     #[strum(serialize = "delete-claim")]
@@ -67,13 +67,13 @@ pub enum Command {
     #[strum(serialize = "stop-agent")]
     StopAgent { pod: PodId },
     /// Asks the daemon to unmount the topmost mount, immediately or lazily (`umount -l`).
-    #[strum(serialize = "unbind")]
+    #[strum(serialize = "unmount")]
     Unmount { pod: PodId, lazy: bool },
     /// Removes the finalizers of the claim and its pod.
-    #[strum(serialize = "release")]
+    #[strum(serialize = "remove-finalizers")]
     RemoveFinalizers { claim: ClaimId },
     /// Removes the finalizer of a pod.
-    #[strum(serialize = "release-pod")]
+    #[strum(serialize = "remove-pod-finalizer")]
     RemovePodFinalizer { pod: PodId },
     /// Deletes a volume's PersistentVolumeClaim.
     #[strum(serialize = "delete-volume")]
@@ -120,13 +120,13 @@ pub enum Command {
     #[strum(serialize = "restart")]
     RestartContainer { pod: PodId },
     /// The node loses power.
-    #[strum(serialize = "kill")]
+    #[strum(serialize = "power-off")]
     PowerOff { node: NodeId },
     /// The node loses its network connection.
-    #[strum(serialize = "cut-off")]
+    #[strum(serialize = "disconnect")]
     Disconnect { node: NodeId },
     /// The node recovers.
-    #[strum(serialize = "revive")]
+    #[strum(serialize = "restore-node")]
     RestoreNode { node: NodeId },
     /// Powers off an unreachable node and adds the `node.kubernetes.io/out-of-service` taint.
     #[strum(serialize = "fence")]
@@ -149,49 +149,49 @@ pub enum Command {
     BindVolume { volume: VolumeId },
     /// Picks a sandbox for the claim and records the choice. `waited` means that the two-second
     /// wait for a pool member without an IP address has expired.
-    #[strum(serialize = "pick")]
+    #[strum(serialize = "pick-sandbox")]
     PickSandbox { claim: ClaimId, waited: bool },
     /// Adopts the sandbox that was picked.
-    #[strum(serialize = "adopt")]
+    #[strum(serialize = "adopt-sandbox")]
     AdoptSandbox { claim: ClaimId },
     /// Creates a pool member.
-    #[strum(serialize = "refill")]
+    #[strum(serialize = "refill-pool")]
     RefillPool,
     /// Deletes a pool member that is surplus or stale, or whose pool is gone.
-    #[strum(serialize = "drop")]
+    #[strum(serialize = "delete-pool-member")]
     DeletePoolMember { sandbox: SandboxId },
     /// Replaces a pool member that has not become ready within five minutes.
-    #[strum(serialize = "give-up")]
+    #[strum(serialize = "replace-pool-member")]
     ReplacePoolMember { sandbox: SandboxId },
     /// Creates a pod for the sandbox.
-    #[strum(serialize = "make-pod")]
+    #[strum(serialize = "create-pod")]
     CreatePod { sandbox: SandboxId },
     /// Binds the pod to a node.
-    #[strum(serialize = "place")]
+    #[strum(serialize = "schedule-pod")]
     SchedulePod { pod: PodId, node: NodeId },
     /// Starts the pod's containers.
-    #[strum(serialize = "run")]
+    #[strum(serialize = "start-containers")]
     StartContainers { pod: PodId },
     /// The agent finds `.ready` and starts working.
-    #[strum(serialize = "wake")]
+    #[strum(serialize = "wake-agent")]
     WakeAgent { pod: PodId },
     /// Garbage-collects a sandbox whose owner is gone or in foreground deletion.
-    #[strum(serialize = "collect")]
+    #[strum(serialize = "collect-sandbox")]
     CollectSandbox { sandbox: SandboxId },
     /// Removes a claim at the end of its foreground deletion.
-    #[strum(serialize = "finish")]
+    #[strum(serialize = "finish-claim-deletion")]
     FinishClaimDeletion { claim: ClaimId },
     /// Stops the containers of a Terminating pod.
-    #[strum(serialize = "stop")]
+    #[strum(serialize = "stop-containers")]
     StopContainers { pod: PodId },
     /// Starts removing the pod's emptyDir.
-    #[strum(serialize = "remove-dir")]
+    #[strum(serialize = "begin-empty-dir-removal")]
     BeginEmptyDirRemoval { pod: PodId },
     /// Finishes removing the pod's emptyDir.
-    #[strum(serialize = "end-removal")]
+    #[strum(serialize = "finish-empty-dir-removal")]
     FinishEmptyDirRemoval { pod: PodId },
     /// Removes the Pod object.
-    #[strum(serialize = "forget")]
+    #[strum(serialize = "remove-pod")]
     RemovePod { pod: PodId },
 }
 

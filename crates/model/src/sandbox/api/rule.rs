@@ -29,21 +29,21 @@ rules! {
     /// A volume with this name already exists.
     VolumeExists "volume-exists" "kubernetes" "API: 409 AlreadyExists";
     /// gVisor does not support Bidirectional mount propagation.
-    BidirectionalUnsupported "no-bidirectional" "gvisor" "issue 9324; openkruise/agents issue 698";
+    BidirectionalUnsupported "bidirectional-unsupported" "gvisor" "issue 9324; openkruise/agents issue 698";
     /// The claim's pool does not exist.
-    PoolNotFound "pool-missing" "agent-sandbox" "sandboxclaim_controller.go, WarmPoolNotFound";
+    PoolNotFound "pool-not-found" "agent-sandbox" "sandboxclaim_controller.go, WarmPoolNotFound";
     /// The action is not due, because its component has no reason to take it.
     NotDue "not-due" "agent-sandbox" "controllers act only on observed state";
     /// The pool does not replace a member whose pod is unschedulable.
     PoolNotProgressing "pool-not-progressing" "agent-sandbox" "sandboxwarmpool_controller.go, WarmPoolNotProgressing";
     /// No finalizer can be added to an object that is being deleted.
-    PodTerminating "pod-deleting" "kubernetes" "API validation: no new finalizers on an object that is being deleted";
+    PodTerminating "pod-terminating" "kubernetes" "API validation: no new finalizers on an object that is being deleted";
     /// The PersistentVolumeClaim is Pending, so there is no address to mount.
     PvcNotBound "pvc-not-bound" "kubernetes" "Storage Classes, volumeBindingMode";
     /// The node is unreachable.
-    NodeUnreachable "node-silent" "kubernetes" "Nodes, node status: Ready is Unknown";
+    NodeUnreachable "node-unreachable" "kubernetes" "Nodes, node status: Ready is Unknown";
     /// Only an unreachable node can be fenced.
-    NodeStillReachable "node-answers" "kubernetes" "Node Shutdowns, non-graceful node shutdown";
+    NodeStillReachable "node-still-reachable" "kubernetes" "Node Shutdowns, non-graceful node shutdown";
     /// No daemon is running on the pod's node.
     NoDaemonOnNode "no-daemon-on-node" "agent-sandbox" "examples/latebind-storage-gke-sandbox: a daemon on every node";
     /// The file server is not responding.
@@ -71,7 +71,7 @@ rules! {
     /// The mount point must be a directory that the daemon created inside the emptyDir.
     MountPointOutside "mount-point-outside" "agent-sandbox" "the daemon's path check; measured, SYMLINK-target";
     /// Do not mount into a pod whose template keeps it from seeing the mount safely.
-    IncompatibleTemplate "unfit-template" "GKE, agent-sandbox-latebind" "template; gvisor containerd/configuration.md; kubernetes, mount propagation";
+    IncompatibleTemplate "incompatible-template" "GKE, agent-sandbox-latebind" "template; gvisor containerd/configuration.md; kubernetes, mount propagation";
     /// Mount only one volume at a time.
     AlreadyMounted "already-mounted" "Linux" "umount(2): removes only the topmost mount; measured, STACK-bind2";
     /// Do not add a second writer.

@@ -301,7 +301,7 @@ pub enum MountTarget {
     #[strum(serialize = "root")]
     Root,
     /// A path that escapes the emptyDir through `..`.
-    #[strum(serialize = "outside")]
+    #[strum(serialize = "host-path")]
     HostPath,
 }
 
@@ -369,10 +369,10 @@ impl Cascade {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
 pub enum TamperAction {
     /// Replaces it with a symbolic link.
-    #[strum(serialize = "link")]
+    #[strum(serialize = "symlink")]
     Symlink,
     /// Replaces it with a directory that the agent owns.
-    #[strum(serialize = "own")]
+    #[strum(serialize = "own-directory")]
     OwnDirectory,
     /// Removes it.
     #[strum(serialize = "remove")]

@@ -14,25 +14,25 @@ pub enum Harm {
     #[strum(serialize = "files-wiped")]
     FilesWiped(VolumeId),
     /// A volume was deleted while it was mounted.
-    #[strum(serialize = "destroyed")]
+    #[strum(serialize = "deleted-while-mounted")]
     DeletedWhileMounted(VolumeId),
     /// Two pods can write to a volume that should be exclusive.
-    #[strum(serialize = "two-writers")]
+    #[strum(serialize = "concurrent-writers")]
     ConcurrentWriters(VolumeId),
     /// A pod sees a volume that does not belong to its session.
     #[strum(serialize = "foreign-volume")]
     ForeignVolume(PodId),
     /// A second mount is stacked on top of the first.
-    #[strum(serialize = "stacked")]
+    #[strum(serialize = "stacked-mounts")]
     StackedMounts(PodId),
     /// A volume is mounted at an unintended path on the node.
-    #[strum(serialize = "astray")]
+    #[strum(serialize = "mount-outside-pod")]
     MountOutsidePod(PodId),
     /// The agent was told that its volume is ready, but works outside it.
-    #[strum(serialize = "beside-volume")]
+    #[strum(serialize = "working-outside-volume")]
     WorkingOutsideVolume(PodId),
     /// The agent was signaled but cannot see `.ready`, so it waits forever.
-    #[strum(serialize = "waits-for-ever")]
+    #[strum(serialize = "ready-not-visible")]
     ReadyNotVisible(PodId),
     /// `.ready` is on the volume, where the next session will also find it.
     #[strum(serialize = "stale-ready")]
@@ -41,7 +41,7 @@ pub enum Harm {
     #[strum(serialize = "work-lost")]
     WorkLost(PodId),
     /// The kubelet cannot remove the emptyDir, because it contains a mount.
-    #[strum(serialize = "stuck")]
+    #[strum(serialize = "empty-dir-stuck")]
     EmptyDirStuck(PodId),
 }
 

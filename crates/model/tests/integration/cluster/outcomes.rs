@@ -21,9 +21,9 @@ Deployment   power    out-of-service  603.0..660.0    1 none
 Deployment   power    delete Node     1003.1..1080.1  1 none
 Deployment   power    repair          613.1..770.0    1 none
 Deployment   network  wait            never           1 none
-Deployment   network  force delete    963.1..1000.1   2 two-writers
-Deployment   network  out-of-service  603.0..660.0    2 two-writers
-Deployment   network  delete Node     1003.1..1080.1  2 two-writers
+Deployment   network  force delete    963.1..1000.1   2 concurrent-writers
+Deployment   network  out-of-service  603.0..660.0    2 concurrent-writers
+Deployment   network  delete Node     1003.1..1080.1  2 concurrent-writers
 Deployment   network  repair          604.1..700.0    1 none
 StatefulSet  power    wait            never           0 none
 StatefulSet  power    force delete    963.1..1000.1   1 none
@@ -31,9 +31,9 @@ StatefulSet  power    out-of-service  603.0..660.0    1 none
 StatefulSet  power    delete Node     1003.1..1080.1  1 none
 StatefulSet  power    repair          611.0..730.0    1 none
 StatefulSet  network  wait            never           1 none
-StatefulSet  network  force delete    963.1..1000.1   2 two-writers
-StatefulSet  network  out-of-service  603.0..660.0    2 two-writers
-StatefulSet  network  delete Node     1003.1..1080.1  2 two-writers
+StatefulSet  network  force delete    963.1..1000.1   2 concurrent-writers
+StatefulSet  network  out-of-service  603.0..660.0    2 concurrent-writers
+StatefulSet  network  delete Node     1003.1..1080.1  2 concurrent-writers
 StatefulSet  network  repair          602.0..660.0    1 none
 Pod          power    wait            never           0 none
 Pod          power    force delete    never           0 none
@@ -41,9 +41,9 @@ Pod          power    out-of-service  never           0 none
 Pod          power    delete Node     never           0 none
 Pod          power    repair          never           0 none
 Pod          network  wait            never           1 none
-Pod          network  force delete    never           1 cut
-Pod          network  out-of-service  never           1 cut
-Pod          network  delete Node     never           1 cut
+Pod          network  force delete    never           1 detached-while-mounted
+Pod          network  out-of-service  never           1 detached-while-mounted
+Pod          network  delete Node     never           1 detached-while-mounted
 Pod          network  repair          never           1 none
 ";
 

@@ -483,7 +483,7 @@ fn format_history(commands: &[Command]) -> String {
     let name_of = |command: &Command| {
         claims += u32::from(matches!(command, Command::CreateClaim { .. }));
         match (command, claims) {
-            (Command::CreateClaim { .. }, 2) => "claim pick adopt",
+            (Command::CreateClaim { .. }, 2) => "create-claim pick-sandbox adopt-sandbox",
             _ => command.as_str(),
         }
     };
@@ -504,7 +504,7 @@ fn story_commands(guard: Rule) -> String {
         .lines()
         .filter_map(|line| line.trim().strip_prefix("- ")?.split(':').next());
     commands
-        .filter(|name| !["provision", "settle", "select"].contains(name))
+        .filter(|name| !["create-volume", "settle", "select-volume"].contains(name))
         .collect::<Vec<_>>()
         .join(" ")
 }
@@ -551,7 +551,8 @@ fn only_root_squash_protects_against_eviction() {
     assert!(matches!(harm, Harm::FilesWiped(_)), "{harm:?}");
     assert_eq!(
         format_history(&commands),
-        "claim pick adopt protect bind evict remove-dir end-removal"
+        "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount evict \
+         begin-empty-dir-removal finish-empty-dir-removal"
     );
 
     let is_wiped = |harm: &Harm| matches!(harm, Harm::FilesWiped(_));
@@ -568,49 +569,70 @@ fn only_root_squash_protects_against_eviction() {
 const SHORTEST_HISTORIES: [(Rule, &str); Rule::GUARDS.len()] = [
     (
         Rule::ClaimFinalizer,
-        "claim pick adopt protect bind delete-claim collect stop remove-dir end-removal",
+        "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount delete-claim \
+         collect-sandbox stop-containers begin-empty-dir-removal finish-empty-dir-removal",
     ),
-    (Rule::MountBeforeOwnership, "protect bind"),
+    (Rule::MountBeforeOwnership, "add-finalizer bind-mount"),
     (
         Rule::PodUnprotected,
-        "claim pick adopt drain bind stop remove-dir end-removal",
+        "create-claim pick-sandbox adopt-sandbox drain bind-mount stop-containers \
+         begin-empty-dir-removal finish-empty-dir-removal",
     ),
-    (Rule::MountOnRoot, "claim pick adopt protect bind signal"),
+    (
+        Rule::MountOnRoot,
+        "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount signal-ready",
+    ),
     (
         Rule::MountPointOutside,
-        "claim tamper pick adopt protect bind",
+        "create-claim tamper pick-sandbox adopt-sandbox add-finalizer bind-mount",
     ),
     (
         Rule::IncompatibleTemplate,
-        "claim pick adopt protect bind signal wake",
+        "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount signal-ready \
+         wake-agent",
     ),
-    (Rule::AlreadyMounted, "claim pick adopt protect bind bind"),
+    (
+        Rule::AlreadyMounted,
+        "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount bind-mount",
+    ),
     (
         Rule::VolumeHasLiveWriter,
-        "claim claim pick adopt protect bind pick adopt protect bind",
+        "create-claim create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount \
+         pick-sandbox adopt-sandbox add-finalizer bind-mount",
     ),
-    (Rule::SignalBeforeMount, "claim pick adopt signal wake"),
-    (Rule::ReadyOnVolume, "claim pick adopt protect bind signal"),
+    (
+        Rule::SignalBeforeMount,
+        "create-claim pick-sandbox adopt-sandbox signal-ready wake-agent",
+    ),
+    (
+        Rule::ReadyOnVolume,
+        "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount signal-ready",
+    ),
     (
         Rule::StopWritersFirst,
-        "claim pick adopt protect bind signal wake unbind delete-sandbox pick adopt protect bind",
+        "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount signal-ready \
+         wake-agent unmount delete-sandbox pick-sandbox adopt-sandbox add-finalizer bind-mount",
     ),
     (
         Rule::FinalizerBeforeUnmount,
-        "claim pick adopt protect bind delete-claim release collect stop remove-dir end-removal",
+        "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount delete-claim \
+         remove-finalizers collect-sandbox stop-containers begin-empty-dir-removal \
+         finish-empty-dir-removal",
     ),
     (
         Rule::UnmountFirst,
-        "claim pick adopt protect bind drain stop remove-dir end-removal",
+        "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount drain stop-containers \
+         begin-empty-dir-removal finish-empty-dir-removal",
     ),
     (
         Rule::NodeNotFenced,
-        "claim pick adopt protect bind delete-claim cut-off release revive collect stop \
-         remove-dir end-removal",
+        "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount delete-claim \
+         disconnect remove-finalizers restore-node collect-sandbox stop-containers \
+         begin-empty-dir-removal finish-empty-dir-removal",
     ),
     (
         Rule::VolumeInUse,
-        "claim pick adopt protect bind delete-volume",
+        "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount delete-volume",
     ),
 ];
 
@@ -690,8 +712,10 @@ fn each_guard_is_needed() {
 #[test]
 fn each_part_of_the_template_is_needed() {
     let late_binding = presets::setup().template;
-    let not_visible = "claim pick adopt protect bind signal";
-    let outside_volume = "claim pick adopt protect bind signal wake";
+    let not_visible =
+        "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount signal-ready";
+    let outside_volume =
+        "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount signal-ready wake-agent";
     for (template, shared, harm, commands) in [
         (
             Template {

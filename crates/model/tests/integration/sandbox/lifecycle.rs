@@ -71,7 +71,12 @@ fn working_session() -> (World, ClaimId, VolumeId, PodId) {
     let volume = world.volume_ids().next().unwrap();
     assert_eq!(
         use_volume(&mut world, claim, volume),
-        ["select", "protect", "bind", "signal"]
+        [
+            "select-volume",
+            "add-finalizer",
+            "bind-mount",
+            "signal-ready"
+        ]
     );
     let pod = world.pod_of(claim).unwrap();
     apply_ok(&mut world, Command::VerifyMount { pod });
@@ -85,7 +90,7 @@ fn paused_session_resumes_in_another_pod_with_its_files() {
     assert_eq!(world.sandboxes().len(), 3, "the pool was refilled");
     assert_eq!(
         pause(&mut world, claim),
-        ["delete-claim", "stop-agent", "unbind", "release"]
+        ["delete-claim", "stop-agent", "unmount", "remove-finalizers"]
     );
     assert!(world.pods()[first.index()].removed);
     assert_eq!(
@@ -283,7 +288,7 @@ fn resumed_sandbox_gets_a_new_pod_and_needs_a_new_mount() {
     );
     assert_eq!(
         use_volume(&mut world, claim, volume),
-        ["protect", "bind", "signal"]
+        ["add-finalizer", "bind-mount", "signal-ready"]
     );
 }
 

@@ -18,7 +18,7 @@ facts! {
         /// Whether each API server serves requests.
         api_servers: Map<Name, Phases<bool>>,
         /// How many requests are served, by load balancer and then by workload.
-        doors: Map<Name, Map<Name, TrafficFacts>>,
+        load_balancers: Map<Name, Map<Name, TrafficFacts>>,
         workloads: Map<Name, WorkloadFacts>,
         volumes: Map<Name, VolumeFacts>,
         /// The agent sessions, named `session-1`, `session-2` and so on.
@@ -32,14 +32,14 @@ facts! {
     #[schemars(inline)]
     struct Phases<T> {
         /// During the outage.
-        dark: T,
+        during_outage: T,
         /// After the outage.
         end: T,
     }
 
     struct WriteFacts {
         /// Whether writes succeed during the outage, after a leader election.
-        dark: bool,
+        during_outage: bool,
         /// The earliest time at which writes recover.
         from: Time,
         /// The latest time at which writes recover.
@@ -50,33 +50,33 @@ facts! {
         /// Immediately after the failure.
         first: Is<ServedRequests>,
         /// During the outage.
-        dark: Is<ServedRequests>,
+        during_outage: Is<ServedRequests>,
         /// After the outage.
         end: Is<ServedRequests>,
-        /// The rule that explains `dark`.
+        /// The rule that explains `duringOutage`.
         why: Name,
     }
 
     struct WorkloadFacts {
         /// The lowest number of working pods.
-        least: Count,
+        min_working_pods: Count,
         /// The earliest time at which one pod works again.
-        one_from: Time,
+        first_pod_from: Time,
         /// The latest time at which one pod works again.
-        one_to: Time,
+        first_pod_to: Time,
         /// The earliest time at which all pods work again.
-        all_from: Time,
+        all_pods_from: Time,
         /// The latest time at which all pods work again.
-        all_to: Time,
+        all_pods_to: Time,
         /// The nodes on which its containers run.
         runs_on: Phases<List<Name>>,
         /// The rule of the `cluster` model that blocks it.
-        waits_for: Phases<Name>,
+        blocked_by: Phases<Name>,
     }
 
     struct VolumeFacts {
         /// The storage machine that holds the volume.
-        store: Name,
+        storage_backend: Name,
         /// The nodes that Kubernetes considers the volume attached to.
         attached: Phases<Set<Name>>,
         /// The risk to its data.
@@ -87,7 +87,7 @@ facts! {
         /// The node on which the session ran before the outage.
         node: Name,
         /// The status of the session.
-        standing: Phases<Is<SessionStatus>>,
+        status: Phases<Is<SessionStatus>>,
         /// The rule of the `sandbox` model that blocks it.
         why: Phases<Name>,
     }
@@ -105,22 +105,22 @@ enum ServedRequests {
 #[serde(rename_all = "kebab-case")]
 enum VolumeRisk {
     None,
-    Held,
-    StoreDown,
-    Cut,
-    TwoWriters,
+    OnUnreachableNode,
+    StorageDown,
+    UnflushedWritesLost,
+    ConcurrentWriters,
 }
 
 #[derive(Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 enum SessionStatus {
-    Works,
-    Hangs,
-    Unwritten,
+    Working,
+    Hung,
+    ApiUnavailable,
     Resumable,
-    AfterFencing,
+    ResumableAfterFencing,
     Blocked,
-    Waits,
+    Pending,
 }
 
 #[derive(Deserialize, JsonSchema)]
@@ -128,11 +128,11 @@ enum SessionStatus {
 enum RecoveryStep {
     WaitForQuorum,
     RestoreQuorum,
-    AnotherDoor,
+    BypassLoadBalancers,
     Taint,
-    LeaveAlone,
-    MendStore,
-    CheckFiles,
+    DoNotTaint,
+    RepairStorage,
+    CheckFilesystem,
 }
 
 pub(super) fn observe(world: &World) -> Fact {
@@ -144,7 +144,11 @@ pub(super) fn observe(world: &World) -> Fact {
 
     let (from, to) = recovery_times(report.write_recovery);
     let has_leader = report.during_outage.quorum.leader().is_some();
-    let writes = [("from", from), ("to", to), ("dark", Fact::Bool(has_leader))];
+    let writes = [
+        ("from", from),
+        ("to", to),
+        ("duringOutage", Fact::Bool(has_leader)),
+    ];
     let api_servers = layout
         .machines_with_role(MachineRole::ControlPlane)
         .zip(&report.api_servers)
@@ -178,7 +182,7 @@ pub(super) fn observe(world: &World) -> Fact {
     Fact::record([
         ("writes", Fact::record(writes)),
         ("apiServers", Fact::record(api_servers)),
-        ("doors", Fact::record(load_balancers)),
+        ("loadBalancers", Fact::record(load_balancers)),
         ("workloads", Fact::record(workloads)),
         ("volumes", Fact::record(volumes)),
         ("sessions", Fact::record(sessions)),
@@ -199,7 +203,7 @@ fn recovery_times(recovery: Recovery) -> (Fact, Fact) {
 
 fn phases<T>(values: &AtCheckpoints<T>, observe: impl Fn(&T) -> Fact) -> Fact {
     Fact::record([
-        ("dark", observe(&values.during_outage)),
+        ("duringOutage", observe(&values.during_outage)),
         ("end", observe(&values.end)),
     ])
 }
@@ -221,7 +225,7 @@ fn observe_load_balancer(
         let rule = during_outage.and_then(|(_, served)| served.rule());
         let facts = Fact::record([
             ("first", served(history.first())),
-            ("dark", served(during_outage)),
+            ("duringOutage", served(during_outage)),
             ("end", served(history.last())),
             ("why", Fact::optional(rule.map(|rule| rule.as_str()))),
         ]);
@@ -236,20 +240,20 @@ fn observe_workload(report: &OutageReport, app: &WorkloadReport) -> Fact {
         .map(|(_, pods)| *pods)
         .min()
         .unwrap_or_default();
-    let (one_from, one_to) = recovery_times(app.first_pod_recovery);
+    let (first_from, first_to) = recovery_times(app.first_pod_recovery);
     let (all_from, all_to) = recovery_times(app.all_pods_recovery);
     let runs_on = phases(&app.nodes, |nodes| node_names(report, nodes));
-    let waits_for = phases(&app.blockers, |blockers| {
+    let blocked_by = phases(&app.blockers, |blockers| {
         Fact::optional(blockers.last().map(|blocker| blocker.rule.as_str()))
     });
     Fact::record([
-        ("least", Fact::count(min_working as usize)),
+        ("minWorkingPods", Fact::count(min_working as usize)),
         ("runsOn", runs_on),
-        ("waitsFor", waits_for),
-        ("oneFrom", one_from),
-        ("oneTo", one_to),
-        ("allFrom", all_from),
-        ("allTo", all_to),
+        ("blockedBy", blocked_by),
+        ("firstPodFrom", first_from),
+        ("firstPodTo", first_to),
+        ("allPodsFrom", all_from),
+        ("allPodsTo", all_to),
     ])
 }
 
@@ -260,7 +264,7 @@ fn observe_volume(layout: &Layout, report: &OutageReport, volume: &VolumeReport)
     let attached = phases(&volume.attached, |nodes| node_names(report, nodes));
     let risk = phases(&volume.risk, |risk| Fact::text(risk.as_str()));
     Fact::record([
-        ("store", Fact::optional(store)),
+        ("storageBackend", Fact::optional(store)),
         ("attached", attached),
         ("risk", risk),
     ])
@@ -274,7 +278,7 @@ fn observe_session(report: &OutageReport, session: &SessionReport) -> Fact {
     let rule = phases(&session.status, |status| {
         Fact::optional(status.rule().map(|rule| rule.as_str()))
     });
-    Fact::record([("node", node), ("standing", status), ("why", rule)])
+    Fact::record([("node", node), ("status", status), ("why", rule)])
 }
 
 fn node_name(report: &OutageReport, id: NodeId) -> Fact {

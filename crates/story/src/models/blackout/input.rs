@@ -15,7 +15,6 @@ vocabulary! {
 #[derive(Deserialize, JsonSchema)]
 pub(crate) struct Given {
     /// A predefined cluster, as an alternative to the other fields.
-    #[serde(rename = "town")]
     pub(super) example: Option<Keyword<Example>>,
     /// The failure domains. Each machine is also a domain, and each site is a zone.
     #[serde(default)]
@@ -25,7 +24,7 @@ pub(crate) struct Given {
     #[serde(default)]
     pub(super) links: Vec<Spanned<Link>>,
     /// The workloads.
-    #[serde(default, rename = "works")]
+    #[serde(default)]
     pub(super) workloads: Vec<Spanned<Workload>>,
     /// The number of agent sessions that run in warm sandboxes. Defaults to 0.
     #[serde(default)]
@@ -36,7 +35,6 @@ pub(crate) struct Given {
 pub(crate) struct Machine {
     pub(super) name: Name,
     /// The role of the machine.
-    #[serde(rename = "part")]
     pub(super) role: Keyword<MachineRole>,
     /// Groups of domains, such as `[[site-a], [pdu-a, pdu-b]]`. The machine is up if at least one
     /// domain of every group is up.
@@ -55,6 +53,7 @@ pub(crate) struct Link {
 }
 
 #[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
 pub(crate) struct Workload {
     pub(super) name: Name,
     /// Defaults to `Deployment`.
@@ -62,7 +61,7 @@ pub(crate) struct Workload {
     /// Defaults to 1.
     pub(super) replicas: Option<u32>,
     /// Whether the workload uses a ReadWriteOnce volume.
-    #[serde(default, rename = "disk")]
+    #[serde(default)]
     pub(super) has_volume: bool,
 }
 
@@ -76,12 +75,10 @@ pub(crate) enum WorkloadKind {
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum Action {
     /// Simulates an outage. Every step starts again from the healthy cluster.
-    #[serde(rename = "lose")]
     SimulateOutage {
         /// The domains that fail simultaneously.
         domains: Set<Name>,
         /// The duration of the outage. By default, it is permanent.
-        #[serde(rename = "lasts")]
         duration: Option<Duration>,
     },
 }

@@ -58,21 +58,21 @@ facts! {
         /// Whether the Ready condition is True.
         ready: bool,
         /// Whether the containers actually run, whatever the API server reports.
-        process_runs: bool,
+        process_running: bool,
         /// When the pod started running, or `never` if it is not Ready.
         running_since: Time,
         /// The number of nodes that each scheduling rule excludes.
         unschedulable: Map<Name, Count>,
         /// The records that the pod reads from each of its PVCs.
-        sees: Map<Name, List<Name>>,
+        contents: Map<Name, List<Name>>,
         /// The number of Multi-Attach events.
-        multi_attach: Count,
-        /// Like `multiAttach`, but 0 once the events have expired after an hour.
-        multi_attach_shown: Count,
-        waits_for: RuleSlug,
+        multi_attach_events: Count,
+        /// Like `multiAttachEvents`, but 0 once the events have expired after an hour.
+        visible_multi_attach_events: Count,
+        blocked_by: RuleSlug,
         why: List<RuleSlug>,
         code: Is<GrpcCode>,
-        wait_ends: Time,
+        recovers_in: Time,
     }
 
     struct ClaimFacts {
@@ -80,7 +80,7 @@ facts! {
         /// The PV that the PVC is bound to.
         volume: Name,
         /// For a Pending PVC without `volumeName`, the rule that excludes each PV.
-        passes_over: Map<Name, RuleSlug>,
+        excluded_volumes: Map<Name, RuleSlug>,
         /// The requested size.
         storage: Quantity,
         /// `status.capacity`, or `absent` until the PVC is bound.
@@ -91,10 +91,10 @@ facts! {
         condition: Is<ResizeCondition>,
         /// The `volume.kubernetes.io/selected-node` annotation.
         selected_node: Name,
-        waits_for: RuleSlug,
+        blocked_by: RuleSlug,
         why: List<RuleSlug>,
         code: Is<GrpcCode>,
-        wait_ends: Time,
+        recovers_in: Time,
     }
 
     struct VolumeFacts {
@@ -111,19 +111,19 @@ facts! {
         /// The nodes that have a VolumeAttachment for the volume.
         attachments: Set<Name>,
         /// The label values in the node affinity.
-        places: Set<Is<LabelText>>,
+        topology: Set<Is<LabelText>>,
         /// The CSI lifecycle state on each node where it is not `CREATED`.
         csi: Map<Name, Is<CsiState>>,
         /// The CSI access mode, or `absent` if the PV's access modes have no equivalent.
         csi_mode: Is<CsiAccessMode>,
         /// The rule that prevents the volume from being deleted.
-        kept_by: RuleSlug,
+        deletion_blocked_by: RuleSlug,
         /// The records on the disk.
         contents: List<Name>,
         /// The number of processes that can currently write to the volume.
         writers: Count,
         /// The highest number of simultaneous writers so far.
-        most_writers: Count,
+        max_concurrent_writers: Count,
         /// The worst damage that the data may have suffered.
         damage: Is<Damage>,
     }
@@ -137,10 +137,10 @@ facts! {
         contents: List<Name>,
         /// The minimum size of a volume that is restored from the snapshot.
         restore_size: Quantity,
-        waits_for: RuleSlug,
+        blocked_by: RuleSlug,
         why: List<RuleSlug>,
         code: Is<GrpcCode>,
-        wait_ends: Time,
+        recovers_in: Time,
     }
 
     struct WorkloadFacts {
@@ -148,10 +148,10 @@ facts! {
         pods: Count,
         /// The number of active pods that are Ready.
         ready: Count,
-        waits_for: RuleSlug,
+        blocked_by: RuleSlug,
         why: List<RuleSlug>,
         code: Is<GrpcCode>,
-        wait_ends: Time,
+        recovers_in: Time,
     }
 }
 
@@ -224,8 +224,8 @@ enum CsiAccessMode {
 #[serde(rename_all = "kebab-case")]
 enum Damage {
     None,
-    Cut,
-    TwoWriters,
+    DetachedWhileMounted,
+    ConcurrentWriters,
 }
 
 pub(super) fn observe(world: &World, aliases: &Aliases<PodId>) -> Fact {
@@ -281,12 +281,12 @@ fn observe_blockers(world: &World, blockers: &[Blocker]) -> [(&'static str, Fact
     let rules = blockers.iter().map(|blocker| blocker.rule.as_str());
     [
         (
-            "waitsFor",
+            "blockedBy",
             Fact::optional(root_rule.map(|rule| rule.as_str())),
         ),
         ("why", Fact::texts(rules)),
         ("code", Fact::optional(code.map(|code| code.as_str()))),
-        ("waitEnds", remaining),
+        ("recoversIn", remaining),
     ]
 }
 
@@ -340,12 +340,12 @@ fn observe_pod(world: &World, id: PodId, pod: &Pod) -> Fact {
         ("status", Fact::text(status)),
         ("node", node_name(world, pod.node_id())),
         ("ready", Fact::Bool(pod.ready)),
-        ("processRuns", Fact::Bool(pod.process_running)),
+        ("processRunning", Fact::Bool(pod.process_running)),
         ("runningSince", Fact::time(running_since)),
         ("unschedulable", Fact::record(excluded_nodes)),
-        ("sees", Fact::record(contents)),
-        ("multiAttach", Fact::count(event_count)),
-        ("multiAttachShown", Fact::count(visible_event_count)),
+        ("contents", Fact::record(contents)),
+        ("multiAttachEvents", Fact::count(event_count)),
+        ("visibleMultiAttachEvents", Fact::count(visible_event_count)),
     ];
     let blockers = observe_blockers(world, &world.pod_blockers(id));
     Fact::record(fields.into_iter().chain(blockers))
@@ -377,7 +377,7 @@ fn observe_claim(world: &World, id: ClaimId, claim: &Claim) -> Fact {
 
     let fields = [
         ("phase", Fact::text(phase)),
-        ("passesOver", Fact::record(excluded)),
+        ("excludedVolumes", Fact::record(excluded)),
         ("volume", Fact::optional(volume)),
         ("storage", Fact::text(&claim.spec.size)),
         ("condition", Fact::optional(condition)),
@@ -438,13 +438,16 @@ fn observe_volume(world: &World, id: VolumeId, volume: &Volume) -> Fact {
         ("attached", node_names(world, attached_nodes(true))),
         ("uncertain", node_names(world, attached_nodes(false))),
         ("attachments", node_names(world, attachments)),
-        ("places", Fact::texts(topology_values)),
+        ("topology", Fact::texts(topology_values)),
         ("csi", Fact::record(csi_states)),
         ("csiMode", Fact::optional(csi_mode)),
-        ("keptBy", Fact::optional(delete_blocker)),
+        ("deletionBlockedBy", Fact::optional(delete_blocker)),
         ("contents", Fact::texts(world.contents(id))),
         ("writers", Fact::count(writers.count())),
-        ("mostWriters", Fact::count(volume.max_concurrent_writers())),
+        (
+            "maxConcurrentWriters",
+            Fact::count(volume.max_concurrent_writers()),
+        ),
         ("damage", Fact::text(damage)),
     ])
 }

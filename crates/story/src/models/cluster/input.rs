@@ -107,7 +107,6 @@ pub(crate) enum Action {
         namespace: Namespace,
         pod: NameRef,
         /// Defaults to `Succeeded`.
-        #[serde(rename = "as")]
         phase: Option<FinalPhase>,
     },
     /// A pod writes a record to one of its volumes.
@@ -116,7 +115,6 @@ pub(crate) enum Action {
         namespace: Namespace,
         pod: NameRef,
         claim: Name,
-        #[serde(rename = "word")]
         record: Name,
         /// Whether the write is flushed to disk.
         #[serde(default)]
@@ -205,22 +203,18 @@ pub(crate) enum Action {
     /// Restarts kube-controller-manager, which loses its in-memory state.
     RestartControllers {},
     /// The API server stops accepting writes, as when etcd loses its quorum.
-    #[serde(rename = "lose-writes")]
     StartApiOutage {},
     /// The API server accepts writes again.
-    #[serde(rename = "regain-writes")]
     EndApiOutage {},
     /// Detaches a volume manually and deletes its VolumeAttachment, including the finalizers.
     RemoveAttachment { volume: NameRef, node: NameRef },
     /// The scheduler misses the event that would make a pod schedulable.
-    #[serde(rename = "miss-event")]
     DropSchedulerEvent {
         #[serde(default)]
         namespace: Namespace,
         pod: NameRef,
     },
     /// The CSI call in progress succeeds, but its response is lost.
-    #[serde(rename = "lose-answer")]
     DropCallResponse { volume: NameRef, node: NameRef },
     /// The CSI call in progress fails without any effect.
     FailCall { volume: NameRef, node: NameRef },

@@ -80,14 +80,12 @@ pub(crate) struct CsiDriver {
     /// The node label that determines where the volumes are accessible.
     topology_key: Option<LabelText>,
     /// Which multi-node volumes the driver supports.
-    #[serde(rename = "manyNodes")]
     multi_node: Option<MultiNodeSupport>,
     /// Whether volumes are provisioned dynamically. Defaults to `true`; `false` corresponds to
     /// `kubernetes.io/no-provisioner`.
-    #[serde(rename = "provisions")]
     has_provisioner: Option<bool>,
     /// Whether detaching from a machine that no longer exists returns an error.
-    #[serde(rename = "failsWhenMachineIsGone", default)]
+    #[serde(default)]
     fails_on_missing_node: bool,
     /// Support for volume expansion. Defaults to `Online`, or to `None` for `local` drivers.
     expansion: Option<Expansion>,
@@ -96,15 +94,14 @@ pub(crate) struct CsiDriver {
     /// Whether expansion calls `NodeExpandVolume`. Defaults to `true`, except for `file` drivers.
     expands_node: Option<bool>,
     /// The maximum volume size. Unlimited by default.
-    #[serde(rename = "largest")]
     max_size: Option<Quantity>,
     /// Whether snapshots are supported. Defaults to `true`, except for `local` drivers.
     snapshots: Option<bool>,
     /// Whether a snapshot can only be restored in the topology of its source volume.
-    #[serde(rename = "snapshotsStayInPlace", default)]
+    #[serde(default)]
     restores_in_source_topology: bool,
     /// Whether a volume cannot be deleted while it has snapshots.
-    #[serde(rename = "snapshotsHoldDisk", default)]
+    #[serde(default)]
     snapshots_block_delete: bool,
     /// Whether cloning is supported. Defaults to `true`, except for `local` drivers.
     clones: Option<bool>,
@@ -114,7 +111,7 @@ pub(crate) struct CsiDriver {
     #[serde(default)]
     single_node_multi_writer: bool,
     /// Whether `SINGLE_NODE_WRITER` allows only one pod, as the CSI specification says.
-    #[serde(rename = "oneTarget", default)]
+    #[serde(default)]
     strict_single_writer: bool,
     /// Whether the external-attacher attaches volumes read-only if their only access mode is
     /// ReadOnlyMany.
@@ -230,7 +227,6 @@ pub(crate) struct Node {
     #[serde(default)]
     labels: Vec<Label>,
     /// The allocatable capacity, in abstract units. Defaults to 10.
-    #[serde(rename = "room")]
     capacity: Option<u32>,
     /// The maximum number of attached volumes, per driver.
     #[serde(default)]
@@ -243,7 +239,6 @@ struct VolumeLimit {
     /// The limit that the CSINode reports. Unlimited by default.
     count: Option<u32>,
     /// The limit that the machine actually enforces. Unlimited by default.
-    #[serde(rename = "real")]
     actual: Option<u32>,
 }
 
@@ -472,16 +467,14 @@ struct PodTemplate {
     #[serde(default)]
     node_selector: Vec<Label>,
     /// Whether pod anti-affinity keeps the pods of a workload on different nodes.
-    #[serde(rename = "apart", default)]
+    #[serde(default)]
     one_per_node: bool,
-    /// The resource request, in the units of a node's `room`. Defaults to 1.
-    #[serde(rename = "room")]
+    /// The resource request, in the units of a node's `capacity`. Defaults to 1.
     capacity_request: Option<u32>,
     /// The scheduling priority. Defaults to 0.
     #[serde(default)]
     priority: u32,
     /// How long a pod tolerates an unreachable node. Defaults to `5m`.
-    #[serde(rename = "tolerates")]
     unreachable_toleration: Option<Duration>,
     /// Whether a pod tolerates an unreachable node indefinitely.
     #[serde(default)]

@@ -15,27 +15,27 @@ facts! {
         /// The leader, or `absent` if no leader has a quorum.
         leader: MemberName,
         /// How the last step affected the leadership, or `absent` without a leader.
-        pause: Is<Pause>,
+        write_pause: Is<WritePause>,
         /// How long writes were unavailable. The durations are `never` without a leader.
         outage: OutageFacts,
         /// The voting members that can reach a quorum.
         possible_leaders: Set<MemberName>,
         /// How many more of the members that the leader reaches can fail without losing the quorum.
-        margin: Count,
+        failure_tolerance: Count,
         /// The single points of failure: domains whose failure would stop all writes.
-        single_points: Set<DomainName>,
+        single_points_of_failure: Set<DomainName>,
         /// The pairs of domains whose failure would stop all writes, although neither does alone.
         fatal_pairs: List<Set<DomainName>>,
         /// The number of writes that were acknowledged to clients.
-        confirmed_writes: Count,
+        acknowledged_writes: Count,
         /// The number of acknowledged writes in the snapshot, or `absent` without a snapshot.
         snapshot_writes: Count,
         /// The members that could lead the old cluster in a split brain.
-        other_history: Set<MemberName>,
+        split_brain_leaders: Set<MemberName>,
         /// The network latency of a write at the leader, or `never` without a leader.
         commit_latency: Time,
         /// The Kubernetes functions that keep working.
-        goes_on: Set<Is<Keyword<ClusterFunction>>>,
+        available_functions: Set<Is<Keyword<ClusterFunction>>>,
         /// The smallest change that lets the cluster survive the loss of any one site, or `absent`
         /// if it already does.
         site_change: SiteChangeFacts,
@@ -49,7 +49,7 @@ facts! {
         /// The best case.
         earliest: Time,
         /// The typical case.
-        usual: Time,
+        typical: Time,
         /// The case with one split vote.
         latest: Time,
     }
@@ -64,7 +64,7 @@ facts! {
         /// The number of additional sites that need a voting member.
         new_domains: Count,
         /// The sites that carry the traffic between other sites.
-        carrying: Set<DomainName>,
+        transit_domains: Set<DomainName>,
     }
 
     struct MemberFacts {
@@ -80,31 +80,31 @@ facts! {
         /// Whether its serializable reads may be stale.
         stale: bool,
         /// The number of acknowledged writes that it has.
-        has_writes: Count,
+        acknowledged_writes: Count,
     }
 
     struct DomainFacts {
         failed: bool,
         /// The number of running voting members that would fail with this domain.
-        weight: Count,
+        voters: Count,
     }
 
     struct ApiServerFacts {
         /// Whether the API server is running.
         up: bool,
         /// Whether it serves writes and consistent reads.
-        serves: bool,
+        serving: bool,
     }
 }
 
 #[derive(Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
-enum Pause {
+enum WritePause {
     Kept,
     Free,
     LeaseBlocked,
-    Returned,
-    Disturbed,
+    QuorumRestored,
+    Disrupted,
 }
 
 #[derive(Deserialize, JsonSchema)]
@@ -146,17 +146,17 @@ pub(super) fn observe(world: &World, aliases: &Aliases<MemberId>) -> Fact {
 
     Fact::record([
         ("leader", Fact::optional(leader_name)),
-        ("pause", Fact::optional(pause)),
+        ("writePause", Fact::optional(pause)),
         ("outage", observe_outage(world)),
         ("possibleLeaders", possible_leaders),
-        ("margin", margin.map_or(Fact::Absent, Fact::count)),
-        ("singlePoints", domain_names(world, single_points)),
+        ("failureTolerance", margin.map_or(Fact::Absent, Fact::count)),
+        ("singlePointsOfFailure", domain_names(world, single_points)),
         ("fatalPairs", Fact::List(fatal_pairs.collect())),
-        ("confirmedWrites", Fact::count(committed_writes)),
+        ("acknowledgedWrites", Fact::count(committed_writes)),
         ("snapshotWrites", snapshot_writes),
-        ("otherHistory", split_brain_leaders),
+        ("splitBrainLeaders", split_brain_leaders),
         ("commitLatency", Fact::time(latency)),
-        ("goesOn", Fact::texts(available_functions)),
+        ("availableFunctions", Fact::texts(available_functions)),
         ("siteChange", observe_site_change(world)),
         ("members", observe_members(world, aliases)),
         ("domains", observe_domains(world)),
@@ -169,7 +169,7 @@ fn observe_outage(world: &World) -> Fact {
     let duration = |duration: Millis| Fact::time(world.leader().map(|_| duration));
     Fact::record([
         ("earliest", duration(outage.earliest)),
-        ("usual", duration(outage.typical)),
+        ("typical", duration(outage.typical)),
         ("latest", duration(outage.latest)),
     ])
 }
@@ -183,7 +183,10 @@ fn observe_site_change(world: &World) -> Fact {
         ("added", Fact::count(change.added)),
         ("removed", Fact::count(change.removed)),
         ("newDomains", Fact::count(change.new_domains)),
-        ("carrying", domain_names(world, change.transit_domains)),
+        (
+            "transitDomains",
+            domain_names(world, change.transit_domains),
+        ),
     ])
 }
 
@@ -213,7 +216,7 @@ fn observe_member(world: &World, id: MemberId) -> Fact {
         ("linearizable", Fact::Bool(endpoint.linearizable)),
         ("serializable", Fact::Bool(endpoint.serializable)),
         ("stale", Fact::Bool(endpoint.stale)),
-        ("hasWrites", Fact::count(writes)),
+        ("acknowledgedWrites", Fact::count(writes)),
     ])
 }
 
@@ -223,7 +226,7 @@ fn observe_domains(world: &World) -> Fact {
         let weight = placement.voters_lost_with(world.failed(), id);
         let facts = Fact::record([
             ("failed", Fact::Bool(world.failed().contains(id))),
-            ("weight", Fact::count(weight)),
+            ("voters", Fact::count(weight)),
         ]);
         Some((&*placement.domain(id)?.name, facts))
     }))
@@ -235,7 +238,7 @@ fn observe_api_servers(world: &World) -> Fact {
         let status = world.api_server_status(index);
         let facts = Fact::record([
             ("up", Fact::Bool(status.up)),
-            ("serves", Fact::Bool(status.serving)),
+            ("serving", Fact::Bool(status.serving)),
         ]);
         (&*server.name, facts)
     }))

@@ -58,7 +58,6 @@ pub(crate) struct Settings {
     /// `--pre-vote`. Defaults to `true`.
     pub(super) pre_vote: Option<bool>,
     /// Whether clients write continuously. Defaults to `false`.
-    #[serde(rename = "traffic")]
     pub(super) continuous_writes: Option<bool>,
     /// `--heartbeat-interval`. Defaults to `100ms`.
     pub(super) heartbeat_interval: Option<Duration>,
@@ -67,17 +66,17 @@ pub(crate) struct Settings {
 }
 
 #[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
 pub(crate) struct ApiServer {
     pub(super) name: NameRef,
     /// The groups of domains that the API server depends on, as for a member.
     pub(super) needs: DomainGroups,
     /// The members in its `--etcd-servers`.
-    #[serde(rename = "asks")]
     pub(super) etcd_servers: Set<Name>,
 }
 
 #[derive(Deserialize, JsonSchema)]
-#[serde(rename_all = "kebab-case")]
+#[serde(rename_all = "kebab-case", rename_all_fields = "camelCase")]
 pub(crate) enum Action {
     /// The domains fail simultaneously.
     Fail { domains: Set<Name> },
@@ -91,7 +90,6 @@ pub(crate) enum Action {
         via: NameRef,
         /// The members to which the entry is replicated before the next step. Defaults to all that
         /// the leader can reach.
-        #[serde(rename = "reaches")]
         replicate_to: Option<Set<Name>>,
     },
     /// Runs `etcdctl member add`. A voting member counts toward the quorum even before it starts.

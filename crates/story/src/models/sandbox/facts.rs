@@ -53,20 +53,20 @@ facts! {
         /// Whether the pod has the orchestrator's finalizer.
         finalizer: bool,
         /// The number of pods that have been created with this name.
-        made: Count,
+        times_created: Count,
         /// The volumes that the node has mounted for the pod, with the topmost last.
         mounts: List<Name>,
         /// The volume that the container sees at `user_data`.
-        sees: Name,
+        visible_volume: Name,
         /// Whether `.ready` exists in the emptyDir.
         ready: bool,
         agent: Is<AgentState>,
         /// The volume that contains the agent's working directory.
-        works_in: Name,
+        working_volume: Name,
         /// The progress of removing the emptyDir.
         empty_dir: Is<EmptyDirState>,
         /// Whether some of the session's data exists only in the emptyDir.
-        local_work: bool,
+        has_local_data: bool,
     }
 
     struct VolumeFacts {
@@ -76,7 +76,7 @@ facts! {
         /// The number of pre-existing files that remain.
         files: Count,
         /// The owner of the files.
-        files_of: Is<Keyword<FileOwner>>,
+        files_owner: Is<Keyword<FileOwner>>,
         /// The pods whose data is on the volume.
         written_by: Set<Name>,
         /// The pods that can currently write to the volume.
@@ -124,13 +124,13 @@ enum ContainerStateFact {
 enum AgentState {
     Waiting,
     Working,
-    Ended,
+    Exited,
 }
 
 #[derive(Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 enum EmptyDirState {
-    There,
+    Present,
     BeingRemoved,
     Stuck,
     Removed,
@@ -146,8 +146,8 @@ enum Phase {
 #[derive(Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 enum WipedData {
-    Nothing,
-    Part,
+    None,
+    Partial,
     All,
 }
 
@@ -255,12 +255,12 @@ fn observe_pod(world: &World, id: PodId) -> Fact {
     };
     let (agent, working_volume) = match pod.agent {
         Agent::Waiting => ("waiting", None),
-        Agent::Exited => ("ended", None),
+        Agent::Exited => ("exited", None),
         Agent::Working(Cwd::Directory) => ("working", None),
         Agent::Working(Cwd::Volume(volume, _)) => ("working", Some(volume)),
     };
     let empty_dir = match pod.removal {
-        EmptyDirRemoval::NotStarted => "there",
+        EmptyDirRemoval::NotStarted => "present",
         EmptyDirRemoval::InProgress(_) => "being-removed",
         EmptyDirRemoval::Stuck => "stuck",
         EmptyDirRemoval::Done => "removed",
@@ -279,14 +279,20 @@ fn observe_pod(world: &World, id: PodId) -> Fact {
         ("failed", Fact::Bool(pod.failed)),
         ("terminating", Fact::Bool(pod.terminating)),
         ("finalizer", Fact::Bool(pod.finalizer)),
-        ("made", Fact::count(same_name.count())),
+        ("timesCreated", Fact::count(same_name.count())),
         ("mounts", Fact::texts(mounts)),
-        ("sees", Fact::optional(visible_volume.map(volume_name))),
+        (
+            "visibleVolume",
+            Fact::optional(visible_volume.map(volume_name)),
+        ),
         ("ready", Fact::Bool(pod.has_ready_file)),
         ("agent", Fact::text(agent)),
-        ("worksIn", Fact::optional(working_volume.map(volume_name))),
+        (
+            "workingVolume",
+            Fact::optional(working_volume.map(volume_name)),
+        ),
         ("emptyDir", Fact::text(empty_dir)),
-        ("localWork", Fact::Bool(pod.has_local_work)),
+        ("hasLocalData", Fact::Bool(pod.has_local_work)),
     ])
 }
 
@@ -298,8 +304,8 @@ fn observe_volume(world: &World, id: VolumeId, volume: &Volume) -> Fact {
         VolumePhase::Deleted => return Fact::Absent,
     };
     let wiped = match volume.wiped {
-        Wiped::No => "nothing",
-        Wiped::Partly => "part",
+        Wiped::No => "none",
+        Wiped::Partly => "partial",
         Wiped::All => "all",
     };
     let sandbox = volume.owner.map(|id| &world.sandboxes()[id.index()].name);
@@ -308,7 +314,7 @@ fn observe_volume(world: &World, id: VolumeId, volume: &Volume) -> Fact {
         ("phase", Fact::text(phase)),
         ("sandbox", Fact::optional(sandbox)),
         ("files", Fact::count(volume.initial_files as usize)),
-        ("filesOf", Fact::text(volume.files_owner.as_str())),
+        ("filesOwner", Fact::text(volume.files_owner.as_str())),
         ("writtenBy", unique_pod_names(world, written_by)),
         ("writers", unique_pod_names(world, world.writers(id))),
         ("ready", Fact::Bool(volume.has_ready_file)),

@@ -37,6 +37,7 @@ impl Vocabulary for Rule {
 }
 
 #[derive(Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
 pub(crate) struct Given {
     pub(super) nodes: Vec<Node>,
     /// The warm pool. Its sandboxes are running before the first step.
@@ -47,7 +48,7 @@ pub(crate) struct Given {
     #[serde(default)]
     pub(super) storage: Storage,
     /// The guards that are disabled from the start.
-    #[serde(default, rename = "passed")]
+    #[serde(default)]
     pub(super) bypassed_guards: Set<Keyword<Rule>>,
 }
 
@@ -82,7 +83,6 @@ pub(crate) struct Template {
     /// Whether the gVisor annotation that forces a shared mount is set. Defaults to `true`.
     pub(super) force_shared: Option<bool>,
     /// Whether gVisor gets a mount hint for the volume. Defaults to `true`.
-    #[serde(rename = "hint")]
     pub(super) gvisor_mount_hint: Option<bool>,
     /// Whether the agent is allowed to unmount. Defaults to `false`.
     pub(super) privileged: Option<bool>,
@@ -126,7 +126,6 @@ pub(crate) struct Volume {
     /// The number of existing files. Defaults to 0.
     pub(super) files: Option<Spanned<u32>>,
     /// The owner of the existing files. Defaults to `root`.
-    #[serde(rename = "filesOf")]
     pub(super) files_owner: Option<Keyword<FileOwner>>,
     /// Whether the existing files are in one subdirectory. Defaults to `true`.
     pub(super) nested: Option<bool>,
@@ -136,10 +135,8 @@ pub(crate) struct Volume {
 #[serde(rename_all = "kebab-case", rename_all_fields = "camelCase")]
 pub(crate) enum Action {
     /// Disables a guard.
-    #[serde(rename = "pass")]
     BypassGuard { guard: Keyword<Rule> },
     /// Enables a guard again.
-    #[serde(rename = "heed")]
     EnforceGuard { guard: Keyword<Rule> },
     /// Runs the controllers until they have nothing left to do.
     Settle {},
@@ -154,19 +151,14 @@ pub(crate) enum Action {
     DeletePool {},
 
     /// The orchestrator creates a SandboxClaim.
-    #[serde(rename = "claim")]
     CreateClaim(SandboxClaim),
     /// The orchestrator creates a PVC for a session.
-    #[serde(rename = "provision")]
     CreateVolume(Volume),
     /// The orchestrator assigns a volume to a claim.
-    #[serde(rename = "select")]
     SelectVolume { claim: NameRef, volume: NameRef },
     /// The orchestrator adds its finalizer to a pod.
-    #[serde(rename = "protect")]
     AddFinalizer { pod: NameRef },
     /// The orchestrator asks the storage daemon to mount a volume into a running pod.
-    #[serde(rename = "bind")]
     BindMount {
         pod: NameRef,
         volume: NameRef,
@@ -176,15 +168,12 @@ pub(crate) enum Action {
         target: Option<Keyword<MountTarget>>,
     },
     /// The orchestrator requests that the `.ready` file be written.
-    #[serde(rename = "signal")]
     SignalReady {
         pod: NameRef,
         /// Defaults to `directory`.
-        #[serde(rename = "into")]
         location: Option<Keyword<ReadyLocation>>,
     },
     /// The orchestrator checks from inside the container that the volume is mounted.
-    #[serde(rename = "verify")]
     VerifyMount { pod: NameRef },
     /// Deletes a SandboxClaim, to pause or end the session.
     DeleteClaim {
@@ -195,7 +184,6 @@ pub(crate) enum Action {
     /// The orchestrator tells the agent to exit.
     StopAgent { pod: NameRef },
     /// The orchestrator requests that the topmost mount be unmounted.
-    #[serde(rename = "unbind")]
     Unmount {
         pod: NameRef,
         /// Whether to use `umount -l`.
@@ -203,10 +191,8 @@ pub(crate) enum Action {
         lazy: bool,
     },
     /// The orchestrator removes its finalizers from a claim and its pod.
-    #[serde(rename = "release")]
     RemoveFinalizers { claim: NameRef },
     /// The orchestrator removes its finalizer from a pod.
-    #[serde(rename = "release-pod")]
     RemovePodFinalizer { pod: NameRef },
     /// Deletes the PVC of a volume.
     DeleteVolume { volume: NameRef },
@@ -218,7 +204,6 @@ pub(crate) enum Action {
     /// The agent modifies the mount point.
     Tamper {
         pod: NameRef,
-        #[serde(rename = "how")]
         action: Keyword<TamperAction>,
     },
     /// The agent unmounts the volume inside its container.
@@ -248,13 +233,10 @@ pub(crate) enum Action {
     /// A pod's container crashes and is restarted.
     Restart { pod: NameRef },
     /// A node loses power.
-    #[serde(rename = "kill")]
     PowerOff { node: NameRef },
     /// A node loses its network connection.
-    #[serde(rename = "cut-off")]
     Disconnect { node: NameRef },
     /// A node recovers.
-    #[serde(rename = "revive")]
     RestoreNode { node: NameRef },
     /// Fences an unreachable node by powering it off.
     Fence { node: NameRef },
@@ -270,7 +252,6 @@ pub(crate) enum Action {
     /// The provisioner provisions a volume and binds its PVC.
     BindClaim { volume: NameRef },
     /// The claim controller chooses a sandbox for a claim.
-    #[serde(rename = "pick")]
     PickSandbox {
         claim: NameRef,
         /// Whether its two-second wait for a warm sandbox has elapsed.
@@ -278,45 +259,31 @@ pub(crate) enum Action {
         waited: bool,
     },
     /// The claim controller adopts the sandbox that it chose.
-    #[serde(rename = "adopt")]
     AdoptSandbox { claim: NameRef },
     /// The pool controller creates a sandbox.
-    #[serde(rename = "refill")]
     RefillPool {},
     /// The pool controller deletes a sandbox.
-    #[serde(rename = "drop")]
     DeletePoolMember { sandbox: NameRef },
     /// The pool controller replaces a sandbox that has not been ready for five minutes.
-    #[serde(rename = "give-up")]
     ReplacePoolMember { sandbox: NameRef },
     /// The sandbox controller creates the pod of a sandbox.
-    #[serde(rename = "make-pod")]
     CreatePod { sandbox: NameRef },
     /// The scheduler assigns a pod to a node.
-    #[serde(rename = "place")]
     SchedulePod { pod: NameRef, node: NameRef },
     /// The kubelet starts a pod's containers.
-    #[serde(rename = "run")]
     StartContainers { pod: NameRef },
     /// The agent finds `.ready` and starts working.
-    #[serde(rename = "wake")]
     WakeAgent { pod: NameRef },
     /// The garbage collector deletes a sandbox whose owner is deleted.
-    #[serde(rename = "collect")]
     CollectSandbox { sandbox: NameRef },
     /// The garbage collector completes the foreground deletion of a claim.
-    #[serde(rename = "finish")]
     FinishClaimDeletion { claim: NameRef },
     /// The kubelet stops a pod's containers.
-    #[serde(rename = "stop")]
     StopContainers { pod: NameRef },
     /// The kubelet starts removing a pod's emptyDir.
-    #[serde(rename = "remove-dir")]
     BeginEmptyDirRemoval { pod: NameRef },
     /// The kubelet finishes removing a pod's emptyDir.
-    #[serde(rename = "end-removal")]
     FinishEmptyDirRemoval { pod: NameRef },
     /// The Pod object is removed from the API server.
-    #[serde(rename = "forget")]
     RemovePod { pod: NameRef },
 }

@@ -46,7 +46,7 @@ facts! {
         /// The pods that may still be running after a force detach, by node.
         unconfirmed: Map<NodeName, Set<Name>>,
         /// Whether two pods may be writing although the access mode forbids it.
-        two_may_write: bool,
+        concurrent_writers: bool,
     }
 }
 
@@ -143,6 +143,6 @@ fn observe_volume(world: &World, volume: &Volume) -> Fact {
         ("accessModes", Fact::texts([volume.mode.as_str()])),
         ("reclaimPolicy", Fact::text(volume.reclaim.as_str())),
         ("storageClassName", Fact::optional(class_name)),
-        ("twoMayWrite", Fact::Bool(concurrent_writers)),
+        ("concurrentWriters", Fact::Bool(concurrent_writers)),
     ])
 }

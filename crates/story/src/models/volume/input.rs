@@ -62,7 +62,6 @@ pub(crate) struct GivenClaim {
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum Action {
     /// Creates a PVC. An `Immediate` StorageClass provisions its volume at once. Accepts `as`.
-    #[serde(rename = "request")]
     CreateClaim(Claim),
     /// Attaches a PVC's volume to a node. A Pending PVC is provisioned first, in the node's zone.
     Attach { claim: NameRef, node: NameRef },

@@ -14,10 +14,10 @@ use strum::IntoStaticStr;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr)]
 pub enum Damage {
     /// The volume was detached while mounted, so unflushed writes are lost.
-    #[strum(serialize = "cut")]
+    #[strum(serialize = "detached-while-mounted")]
     DetachedWhileMounted,
     /// Two processes wrote at the same time, although the access mode forbids it.
-    #[strum(serialize = "two-writers")]
+    #[strum(serialize = "concurrent-writers")]
     ConcurrentWriters,
 }
 

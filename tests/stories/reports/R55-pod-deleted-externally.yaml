@@ -10,13 +10,13 @@ given:
   pool: {name: sb, replicas: 1}
   template: {volumeClaimTemplate: Delete}
 steps:
-  - claim: {name: claim-1}
+  - create-claim: {name: claim-1}
   - settle: {}
   - drain: {node: node-a}
     expect: {pods: {sb-1: {node: node-a, terminating: true}}}
   - settle: {}
 expect:
   claims: {claim-1: {phase: Assigned, sandbox: sb-1}}
-  pods: {sb-1: {made: 2, node: node-b, containers: running, terminating: false}}
+  pods: {sb-1: {timesCreated: 2, node: node-b, containers: running, terminating: false}}
   volumes: {data-sb-1: {phase: Bound, sandbox: sb-1}}
 because: kubernetes-sigs/agent-sandbox#611, #275, PR 521

@@ -3,7 +3,7 @@ title:
   ja: ボリュームのホストと Pod が要求するホストが異なる
   en: The volume is on one host and the pod requires another
 model: cluster
-because: volume-affinity
+because: volume-node-affinity-conflict
 given:
   drivers: [{name: host, kind: file}]
   classes: [{name: manual, provisioner: host}]
@@ -26,4 +26,4 @@ steps:
   - advance: {by: 1h}
 expect:
   claims: {data: {phase: Bound, volume: pv-host}}
-  pods: {web: {status: Pending, unschedulable: {selector-mismatch: 2, volume-affinity: 1}}}
+  pods: {web: {status: Pending, unschedulable: {node-affinity-mismatch: 2, volume-node-affinity-conflict: 1}}}

@@ -3,9 +3,9 @@ title:
   ja: マシンと Node が消えても VolumeAttachment が残る
   en: A VolumeAttachment outlives its machine and Node
 model: cluster
-because: machine-gone
+because: instance-not-found
 given:
-  drivers: [{name: block, failsWhenMachineIsGone: true}]
+  drivers: [{name: block, failsOnMissingNode: true}]
   classes:
     - {name: disk, provisioner: block, volumeBindingMode: WaitForFirstConsumer}
   nodes: [{name: node-a}, {name: node-b}]
@@ -19,9 +19,9 @@ steps:
   - delete-node: {node: node-a}
   - advance: {by: 12h}
     expect:
-      pods: {app-2: {status: ContainerCreating, why: [not-attached, held-elsewhere, machine-gone], waitEnds: never}}
+      pods: {app-2: {status: ContainerCreating, why: [not-attached, published-to-another-node, instance-not-found], recoversIn: never}}
       volumes: {pv-1: {attachments: [node-a, node-b], attached: [], uncertain: [node-a, node-b]}}
-    because: machine-gone
+    because: instance-not-found
   # An administrator verifies that the disk is detached and removes the finalizer.
   - remove-attachment: {volume: pv-1, node: node-a}
   # The attacher's next retry can be up to 5 minutes away.

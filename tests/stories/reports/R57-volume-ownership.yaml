@@ -8,10 +8,10 @@ given:
   pool: {name: sb, replicas: 1}
   template: {volumeClaimTemplate: Delete}
 steps:
-  - claim: {name: claim-1}
-  - provision: {name: by-hand}
+  - create-claim: {name: claim-1}
+  - create-volume: {name: by-hand}
   - settle: {}
-  - select: {claim: claim-1, volume: by-hand}
+  - select-volume: {claim: claim-1, volume: by-hand}
   - suspend: {sandbox: sb-1}
   - settle: {}
     expect: {pods: {sb-1: absent}, volumes: {data-sb-1: {phase: Bound}}}

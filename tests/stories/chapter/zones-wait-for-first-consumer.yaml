@@ -12,7 +12,7 @@ given:
     - {name: node-a, zone: zone-a}
     - {name: node-b, zone: zone-b}
 steps:
-  - request: {name: data, storageClassName: late, storage: 20Gi, accessModes: [ReadWriteOnce]}
+  - create-claim: {name: data, storageClassName: late, storage: 20Gi, accessModes: [ReadWriteOnce]}
     expect:
       outcome: ok
       claims: {data: {phase: Pending}}

@@ -3,7 +3,7 @@ title:
   ja: 停止したノード上の Deployment は、待つだけでは回復しない
   en: A Deployment on a shut-down node does not recover without action
 model: cluster
-because: still-wanted
+because: still-desired
 given:
   drivers: [{name: block}]
   classes:
@@ -20,22 +20,22 @@ steps:
     expect:
       pods:
         app-1: {status: Terminating, node: node-a}
-        app-2: {status: ContainerCreating, node: node-b, multiAttach: 1}
+        app-2: {status: ContainerCreating, node: node-b, multiAttachEvents: 1}
   # Recovery is commonly believed to take 11 minutes. Wait a full day.
   - advance: {by: 24h}
     expect:
       pods:
         app-2:
           status: ContainerCreating
-          why: [not-attached, attached-elsewhere, still-wanted, unconfirmed-end]
-          waitEnds: never
-    because: unconfirmed-end
+          why: [not-attached, attached-elsewhere, still-desired, termination-unconfirmed]
+          recoversIn: never
+    because: termination-unconfirmed
   - force-delete-pod: {pod: app-1}
   - advance: {by: 500ms}
     expect:
-      pods: {app-2: {why: [not-attached, attached-elsewhere, still-in-use], waitEnds: {from: 5m59s, to: 6m1s}}}
+      pods: {app-2: {why: [not-attached, attached-elsewhere, still-in-use], recoversIn: {from: 5m59s, to: 6m1s}}}
     because: still-in-use
   - advance: {by: 6m45s}
 expect:
   pods: {app-2: {status: Running, runningSince: {from: 24h17m3s, to: 24h17m45s}}}
-  volumes: {pv-1: {attached: [node-b], mostWriters: 1, damage: none}}
+  volumes: {pv-1: {attached: [node-b], maxConcurrentWriters: 1, damage: none}}

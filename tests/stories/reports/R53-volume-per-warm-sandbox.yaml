@@ -8,14 +8,14 @@ given:
   pool: {name: warm, replicas: 3}
   template: {volumeClaimTemplate: Delete}
 steps:
-  - claim: {name: claim-1}
+  - create-claim: {name: claim-1}
     expect:
       volumes: {data-warm-1: {phase: Bound, sandbox: warm-1}, data-warm-2: {sandbox: warm-2}, data-warm-3: {sandbox: warm-3}}
   - settle: {}
 expect:
   claims: {claim-1: {sandbox: warm-1}}
   sandboxes: {warm-1: {claim: claim-1, launchType: warm}}
-  pods: {warm-1: {made: 1, containers: running}}
+  pods: {warm-1: {timesCreated: 1, containers: running}}
   volumes: {data-warm-1: {phase: Bound, sandbox: warm-1}, data-warm-4: {phase: Bound, sandbox: warm-4}}
   members: 3
 because: kubernetes-sigs/agent-sandbox#225, #453, PR 240

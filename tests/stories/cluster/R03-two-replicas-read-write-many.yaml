@@ -11,7 +11,7 @@ given:
   claims:
     - {name: data, storageClassName: share, storage: 20Gi, accessModes: [ReadWriteMany]}
   deployments:
-    - {name: app, claims: [data], replicas: 2, apart: true}
+    - {name: app, claims: [data], replicas: 2, onePerNode: true}
 steps:
   - advance: {by: 5m}
 expect:

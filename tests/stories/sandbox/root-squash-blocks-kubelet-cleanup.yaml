@@ -7,13 +7,13 @@ given:
   pool: {name: warm, replicas: 2}
   storage: {rootSquash: true}
 steps:
-  - claim: {name: session-1}
-  - provision: {name: data, files: 3, filesOf: agent}
-  - select: {claim: session-1, volume: data}
+  - create-claim: {name: session-1}
+  - create-volume: {name: data, files: 3, filesOwner: agent}
+  - select-volume: {claim: session-1, volume: data}
   - settle: {}
-  - protect: {pod: warm-1}
-  - bind: {pod: warm-1, volume: data}
-  - signal: {pod: warm-1}
+  - add-finalizer: {pod: warm-1}
+  - bind-mount: {pod: warm-1, volume: data}
+  - signal-ready: {pod: warm-1}
   - settle: {}
   - write: {pod: warm-1}
 
@@ -21,6 +21,6 @@ steps:
   - settle: {}
 expect:
   pods: {warm-1: {failed: true, emptyDir: stuck, mounts: [data]}}
-  volumes: {data: {files: 3, writtenBy: [warm-1], wiped: nothing}}
-  harms: [stuck]
+  volumes: {data: {files: 3, writtenBy: [warm-1], wiped: none}}
+  harms: [empty-dir-stuck]
 because: mounts.jsonl NFSv4.1-ROOT_SQUASH

@@ -6,16 +6,16 @@ given:
   nodes: [{name: node-a}, {name: node-b}]
   pool: {name: warm, replicas: 2}
   template: {runtime: runc, mountPropagation: Bidirectional, privileged: true}
-  passed: [unfit-template]
+  bypassedGuards: [incompatible-template]
 steps:
-  - claim: {name: session-1}
-  - provision: {name: data}
-  - select: {claim: session-1, volume: data}
+  - create-claim: {name: session-1}
+  - create-volume: {name: data}
+  - select-volume: {claim: session-1, volume: data}
   - settle: {}
-  - protect: {pod: warm-1}
-  - bind: {pod: warm-1, volume: data}
+  - add-finalizer: {pod: warm-1}
+  - bind-mount: {pod: warm-1, volume: data}
   - unmount-inside: {pod: warm-1}
     expect: {outcome: ok, actor: agent}
 expect:
-  pods: {warm-1: {mounts: [], sees: absent}}
+  pods: {warm-1: {mounts: [], visibleVolume: absent}}
 because: mounts.jsonl PROP-inner-umount-hostshared-rshared

@@ -6,28 +6,28 @@ given:
   nodes: [{name: node-a}, {name: node-b}]
   pool: {name: warm, replicas: 2}
 steps:
-  - claim: {name: session-1}
-  - provision: {name: data, files: 3}
-  - select: {claim: session-1, volume: data}
+  - create-claim: {name: session-1}
+  - create-volume: {name: data, files: 3}
+  - select-volume: {claim: session-1, volume: data}
   - settle: {}
-  - protect: {pod: warm-1}
-  - bind: {pod: warm-1, volume: data}
-  - signal: {pod: warm-1}
+  - add-finalizer: {pod: warm-1}
+  - bind-mount: {pod: warm-1, volume: data}
+  - signal-ready: {pod: warm-1}
   - settle: {}
   - write: {pod: warm-1}
 
   - delete-claim: {claim: session-1}
-  - release: {claim: session-1}
+  - remove-finalizers: {claim: session-1}
     expect: {outcome: finalizer-before-unmount}
     because: finalizer-before-unmount
-  - pass: {guard: finalizer-before-unmount}
-  - release: {claim: session-1}
+  - bypass-guard: {guard: finalizer-before-unmount}
+  - remove-finalizers: {claim: session-1}
     expect: {outcome: ok, claims: {session-1: absent}}
   - settle: {}
     expect:
       pods: {warm-1: {emptyDir: stuck, mounts: [data], terminating: true, finalizer: false}}
       volumes: {data: {phase: Bound, files: 0, writtenBy: [], wiped: all}}
-  - unbind: {pod: warm-1}
+  - unmount: {pod: warm-1}
   - settle: {}
 expect:
   pods: {warm-1: absent}

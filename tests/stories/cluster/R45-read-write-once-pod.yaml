@@ -20,13 +20,13 @@ steps:
   - advance: {by: 1h}
     expect:
       # The pod fits no node, not even that of the first pod. There is no Multi-Attach event.
-      pods: {web-2: {status: Pending, unschedulable: {single-pod-only: 2}, multiAttach: 0, waitEnds: never}}
+      pods: {web-2: {status: Pending, unschedulable: {single-pod-only: 2}, multiAttachEvents: 0, recoversIn: never}}
     because: single-pod-only
   - delete-pod: {pod: web-1}
   - advance: {by: 3m}
     expect: {pods: {web-2: {status: Running}}}
   - create-claim: {name: mixed, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOncePod, ReadWriteOnce]}
-    expect: {outcome: invalid-modes, claims: {mixed: absent}}
-    because: invalid-modes
+    expect: {outcome: invalid-access-modes, claims: {mixed: absent}}
+    because: invalid-access-modes
 expect:
-  volumes: {pv-1: {mostWriters: 1, damage: none}}
+  volumes: {pv-1: {maxConcurrentWriters: 1, damage: none}}

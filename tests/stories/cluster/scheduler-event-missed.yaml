@@ -3,7 +3,7 @@ title:
   ja: イベントの取りこぼしで、スケジュール可能な Pod が 5 分待つ
   en: A schedulable pod waits five more minutes after a missed event
 model: cluster
-because: event-missed
+because: scheduler-event-missed
 given:
   drivers: [{name: block}]
   classes: [{name: disk, provisioner: block}]
@@ -15,11 +15,11 @@ steps:
   - advance: {by: 5m}
   - create-pod: {name: second, claims: [data]}
   - advance: {by: 1m}
-    expect: {pods: {second: {status: Pending, waitsFor: still-wanted}}}
+    expect: {pods: {second: {status: Pending, blockedBy: still-desired}}}
   - delete-pod: {pod: first}
   # A scheduling attempt that is in progress when the event arrives misses it.
-  - miss-event: {pod: second}
+  - drop-scheduler-event: {pod: second}
   - advance: {by: 4m}
-    expect: {pods: {first: absent, second: {status: Pending, waitsFor: event-missed}}}
+    expect: {pods: {first: absent, second: {status: Pending, blockedBy: scheduler-event-missed}}}
   - advance: {by: 3m}
 expect: {pods: {second: {status: Running, node: node-a}}}

@@ -20,4 +20,4 @@ steps:
   - advance: {by: 9m}
 expect:
   pods: {web-0: {status: Running, node: node-b}}
-  volumes: {pv-1: {attached: [node-b], writers: 2, damage: two-writers}}
+  volumes: {pv-1: {attached: [node-b], writers: 2, damage: concurrent-writers}}

@@ -6,19 +6,19 @@ given:
   nodes: [{name: node-a}, {name: node-b}]
   pool: {name: warm, replicas: 0}
 steps:
-  - claim: {name: session-1}
-  - provision: {name: data}
-  - select: {claim: session-1, volume: data}
-  - pick: {claim: session-1}
+  - create-claim: {name: session-1}
+  - create-volume: {name: data}
+  - select-volume: {claim: session-1, volume: data}
+  - pick-sandbox: {claim: session-1}
     expect: {outcome: ok, actor: claim-controller, sandboxes: {session-1: {launchType: cold}}}
   - settle: {}
-  - protect: {pod: session-1}
-  - bind: {pod: session-1, volume: data}
-  - signal: {pod: session-1}
+  - add-finalizer: {pod: session-1}
+  - bind-mount: {pod: session-1, volume: data}
+  - signal-ready: {pod: session-1}
   - settle: {}
 expect:
   sandboxes: {session-1: {claim: session-1, launchType: cold}}
-  pods: {session-1: {worksIn: data}}
+  pods: {session-1: {workingVolume: data}}
   members: 0
   harms: []
 because: agent-sandbox sandboxclaim_controller.go

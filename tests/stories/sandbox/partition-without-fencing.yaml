@@ -6,28 +6,28 @@ given:
   nodes: [{name: node-a}, {name: node-b}]
   pool: {name: warm, replicas: 2}
 steps:
-  - claim: {name: session-1}
-  - provision: {name: data}
-  - select: {claim: session-1, volume: data}
+  - create-claim: {name: session-1}
+  - create-volume: {name: data}
+  - select-volume: {claim: session-1, volume: data}
   - settle: {}
-  - protect: {pod: warm-1}
-  - bind: {pod: warm-1, volume: data}
-  - signal: {pod: warm-1}
+  - add-finalizer: {pod: warm-1}
+  - bind-mount: {pod: warm-1, volume: data}
+  - signal-ready: {pod: warm-1}
   - settle: {}
   - write: {pod: warm-1}
 
-  - cut-off: {node: node-a}
-  - pass: {guard: node-not-fenced}
+  - disconnect: {node: node-a}
+  - bypass-guard: {guard: node-not-fenced}
   - delete-claim: {claim: session-1}
-  - release: {claim: session-1}
+  - remove-finalizers: {claim: session-1}
   - delete-pod: {pod: warm-1, force: true}
 
-  - claim: {name: session-2}
-  - select: {claim: session-2, volume: data}
+  - create-claim: {name: session-2}
+  - select-volume: {claim: session-2, volume: data}
   - settle: {}
-  - protect: {pod: warm-2}
-  - bind: {pod: warm-2, volume: data}
-  - signal: {pod: warm-2}
+  - add-finalizer: {pod: warm-2}
+  - bind-mount: {pod: warm-2, volume: data}
+  - signal-ready: {pod: warm-2}
   - settle: {}
   - write: {pod: warm-2}
 
@@ -35,5 +35,5 @@ steps:
 expect:
   claims: {session-1: absent}
   volumes: {data: {writers: [warm-1, warm-2], writtenBy: [warm-1, warm-2]}}
-  harms: [two-writers]
+  harms: [concurrent-writers]
 because: node-not-fenced

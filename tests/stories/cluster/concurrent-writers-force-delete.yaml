@@ -19,7 +19,7 @@ steps:
   - advance: {by: 5m}
   - disconnect: {node: node-a}
   - advance: {by: 10m}
-    expect: {pods: {web-0: {status: Terminating, processRuns: true}}}
+    expect: {pods: {web-0: {status: Terminating, processRunning: true}}}
   - force-delete-pod: {pod: web-0}
   - advance: {by: 5m59s}
     expect:
@@ -30,4 +30,4 @@ steps:
   - advance: {by: 1m}
 expect:
   nodes: {node-a: {processes: [web-0]}, node-b: {processes: [web-0]}}
-  volumes: {pv-1: {attached: [node-b], writers: 2, damage: two-writers}}
+  volumes: {pv-1: {attached: [node-b], writers: 2, damage: concurrent-writers}}

@@ -15,15 +15,15 @@ given:
   pods:
     - {name: job, claims: [done]}
     - {name: web, claims: [used]}
-    - {name: huge, claims: [idle], room: 1000}
+    - {name: huge, claims: [idle], capacityRequest: 1000}
 steps:
   - advance: {by: 5m}
     expect: {pods: {job: {status: Running}, web: {status: Running}, huge: {status: Pending}}}
   - finish-pod: {pod: job}
-    expect: {outcome: ok, actor: nature}
+    expect: {outcome: ok, actor: environment}
   - advance: {by: 5m}
     expect:
-      pods: {job: {status: Succeeded, ready: false, processRuns: false, waitsFor: absent}}
+      pods: {job: {status: Succeeded, ready: false, processRunning: false, blockedBy: absent}}
       volumes: {pv-1: {attached: [], attachments: [], writers: 0}}
   - delete-claim: {claim: done}
   - delete-claim: {claim: used}
@@ -31,8 +31,8 @@ steps:
   - advance: {by: 1h}
     expect:
       claims:
-        done: {phase: Terminating, volume: pv-1, waitsFor: claim-in-use, waitEnds: never}
-        used: {phase: Terminating, volume: pv-2, waitsFor: claim-in-use}
+        done: {phase: Terminating, volume: pv-1, blockedBy: claim-in-use, recoversIn: never}
+        used: {phase: Terminating, volume: pv-2, blockedBy: claim-in-use}
         idle: absent
       volumes: {pv-1: {phase: Bound}, pv-2: {phase: Bound}, pv-3: absent}
       pods: {huge: {unschedulable: {claim-missing: 2}}}

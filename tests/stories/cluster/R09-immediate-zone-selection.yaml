@@ -21,5 +21,5 @@ steps:
   - advance: {by: 5m}
 expect:
   pods:
-    both: {status: Pending, unschedulable: {volume-affinity: 2}, waitEnds: never}
+    both: {status: Pending, unschedulable: {volume-node-affinity-conflict: 2}, recoversIn: never}
     same: {status: Running}

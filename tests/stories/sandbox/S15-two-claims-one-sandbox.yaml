@@ -6,15 +6,15 @@ given:
   nodes: [{name: node-a}, {name: node-b}]
   pool: {name: warm, replicas: 1}
 steps:
-  - claim: {name: session-1}
-  - claim: {name: session-2}
-  - pick: {claim: session-1}
-  - pick: {claim: session-2}
-  - adopt: {claim: session-2}
+  - create-claim: {name: session-1}
+  - create-claim: {name: session-2}
+  - pick-sandbox: {claim: session-1}
+  - pick-sandbox: {claim: session-2}
+  - adopt-sandbox: {claim: session-2}
     expect: {sandboxes: {warm-1: {claim: session-2, launchType: warm}}}
-  - adopt: {claim: session-1}
+  - adopt-sandbox: {claim: session-1}
     expect: {outcome: ok, claims: {session-1: {phase: Claiming, sandbox: absent}}}
-  - pick: {claim: session-1}
+  - pick-sandbox: {claim: session-1}
 expect:
   claims: {session-1: {sandbox: session-1}, session-2: {sandbox: warm-1}}
   sandboxes: {session-1: {claim: session-1, launchType: cold}, warm-1: {claim: session-2}}

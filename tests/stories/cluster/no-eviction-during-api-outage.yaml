@@ -18,21 +18,21 @@ given:
 steps:
   - advance: {by: 5m}
     expect: {writes: true, pods: {app-1: {node: node-a}, web-1: {node: node-b}}}
-  - lose-writes: {}
-    expect: {outcome: ok, actor: nature, writes: false}
+  - start-api-outage: {}
+    expect: {outcome: ok, actor: environment, writes: false}
   - power-off: {node: node-a}
   - scale: {workload: web, replicas: 2}
-    expect: {outcome: no-writes}
-    because: no-writes
+    expect: {outcome: api-not-writable}
+    because: api-not-writable
   # An hour later the API server still reports the last known state, and node-b keeps serving.
   - advance: {by: 1h}
     expect:
       nodes: {node-a: {ready: true, unreachable: false, processes: []}, node-b: {ready: true, processes: [web-1]}}
-      pods: {app-1: {status: Running, processRuns: false, waitsFor: no-writes, waitEnds: never}}
-  - lose-writes: {}
+      pods: {app-1: {status: Running, processRunning: false, blockedBy: api-not-writable, recoversIn: never}}
+  - start-api-outage: {}
     expect: {outcome: ok}
-  - regain-writes: {}
-  - regain-writes: {}
+  - end-api-outage: {}
+  - end-api-outage: {}
   - advance: {by: 39s}
     expect: {nodes: {node-a: {ready: true}, node-b: {ready: true}}}
   - advance: {by: 39s}

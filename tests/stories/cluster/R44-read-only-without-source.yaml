@@ -4,7 +4,7 @@ title:
   ja: ReadOnlyMany は書き込みを禁止せず、空の読み取り専用ボリュームは拒否される
   en: ReadOnlyMany does not prevent writes, and an empty read-only volume is rejected
 model: cluster
-because: empty-read-only
+because: read-only-without-source
 given:
   drivers: [{name: block}, {name: share, kind: file}, {name: strict, kind: file, controllerPublishReadOnly: true}]
   classes:
@@ -28,7 +28,7 @@ given:
 steps:
   - advance: {by: 10m}
 expect:
-  claims: {claim-1: {phase: Pending, waitsFor: empty-read-only, code: INVALID_ARGUMENT, waitEnds: never}}
+  claims: {claim-1: {phase: Pending, blockedBy: read-only-without-source, code: INVALID_ARGUMENT, recoversIn: never}}
   pods: {first: {status: Pending}, writer: {status: Running}, reader: {status: Running}, held: {status: Running}, last: {status: Running}}
   volumes:
     pv-2: {writers: 1, csiMode: MULTI_NODE_READER_ONLY}

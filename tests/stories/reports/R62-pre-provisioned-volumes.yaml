@@ -25,7 +25,7 @@ steps:
   - mount: {claim: spare-1, node: node-a, pod: ag-1}
     expect: {outcome: ok}
   # ag-2 requests more than a spare has and is provisioned normally.
-  - request: {name: ag-2, storageClassName: block, storage: 20Gi, accessModes: [ReadWriteOnce], zone: zone-1}
+  - create-claim: {name: ag-2, storageClassName: block, storage: 20Gi, accessModes: [ReadWriteOnce], zone: zone-1}
     expect:
       outcome: ok
       claims: {ag-2: {phase: Bound, volume: pv-3}}

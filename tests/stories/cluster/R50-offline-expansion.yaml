@@ -4,7 +4,7 @@ title:
   ja: オフライン拡張は、ボリュームの使用中は進まない
   en: Offline expansion waits while the volume is in use
 model: cluster
-because: offline-only
+because: offline-expansion-only
 given:
   drivers:
     - {name: block, expansion: Offline, expandsNode: false}
@@ -24,13 +24,13 @@ steps:
   - advance: {by: 24h}
     expect:
       claims:
-        claim-1: {capacity: 5Gi, waitsFor: offline-only, code: FAILED_PRECONDITION, waitEnds: never}
-        claim-2: {capacity: 5Gi, waitsFor: offline-only, code: FAILED_PRECONDITION, waitEnds: never}
+        claim-1: {capacity: 5Gi, blockedBy: offline-expansion-only, code: FAILED_PRECONDITION, recoversIn: never}
+        claim-2: {capacity: 5Gi, blockedBy: offline-expansion-only, code: FAILED_PRECONDITION, recoversIn: never}
       volumes: {pv-1: {capacity: 5Gi}, pv-2: {capacity: 7Gi}}
   - delete-pod: {pod: pod-1}
   - advance: {by: 30m}
     expect:
-      claims: {claim-1: {capacity: 7Gi, waitsFor: absent}, claim-2: {capacity: 5Gi, waitsFor: node-resize-pending}}
+      claims: {claim-1: {capacity: 7Gi, blockedBy: absent}, claim-2: {capacity: 5Gi, blockedBy: file-system-resize-pending}}
   - create-pod: {name: pod-1, claims: [claim-2]}
   - advance: {by: 1m}
 expect:

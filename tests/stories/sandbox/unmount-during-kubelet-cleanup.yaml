@@ -6,24 +6,24 @@ given:
   nodes: [{name: node-a}, {name: node-b}]
   pool: {name: warm, replicas: 2}
 steps:
-  - claim: {name: session-1}
-  - provision: {name: data, files: 3}
-  - select: {claim: session-1, volume: data}
+  - create-claim: {name: session-1}
+  - create-volume: {name: data, files: 3}
+  - select-volume: {claim: session-1, volume: data}
   - settle: {}
-  - protect: {pod: warm-1}
-  - bind: {pod: warm-1, volume: data}
-  - signal: {pod: warm-1}
+  - add-finalizer: {pod: warm-1}
+  - bind-mount: {pod: warm-1, volume: data}
+  - signal-ready: {pod: warm-1}
   - settle: {}
   - write: {pod: warm-1}
 
   - evict: {pod: warm-1}
-  - remove-dir: {pod: warm-1}
+  - begin-empty-dir-removal: {pod: warm-1}
     expect: {pods: {warm-1: {emptyDir: being-removed}}}
-  - unbind: {pod: warm-1}
+  - unmount: {pod: warm-1}
     expect: {outcome: busy}
-  - unbind: {pod: warm-1, lazy: true}
+  - unmount: {pod: warm-1, lazy: true}
     expect: {outcome: ok, pods: {warm-1: {mounts: []}}}
-  - end-removal: {pod: warm-1}
+  - finish-empty-dir-removal: {pod: warm-1}
 expect:
   pods: {warm-1: {failed: true, emptyDir: removed}}
   volumes: {data: {files: 0, wiped: all}}

@@ -3,9 +3,9 @@ title:
   ja: VolumeAttachment が残ると PV も削除されない
   en: A stuck VolumeAttachment blocks deletion of the PV
 model: cluster
-because: machine-gone
+because: instance-not-found
 given:
-  drivers: [{name: block, failsWhenMachineIsGone: true}]
+  drivers: [{name: block, failsOnMissingNode: true}]
   classes:
     - {name: disk, provisioner: block, volumeBindingMode: WaitForFirstConsumer}
   nodes: [{name: node-a}, {name: node-b}]
@@ -21,4 +21,4 @@ steps:
   - delete-claim: {claim: data}
   - advance: {by: 24h}
 expect:
-  volumes: {pv-1: {phase: Released, keptBy: still-attached, uncertain: [node-a]}}
+  volumes: {pv-1: {phase: Released, deletionBlockedBy: still-attached, uncertain: [node-a]}}

@@ -4,7 +4,7 @@ title:
   ja: ファイルシステムはディスクの後に拡張される
   en: The file system is expanded after the disk
 model: cluster
-because: node-resize-pending
+because: file-system-resize-pending
 given:
   drivers: [{name: block}]
   classes: [{name: disk, provisioner: block, allowVolumeExpansion: true}]
@@ -16,7 +16,7 @@ steps:
     expect: {claims: {claim-1: {storage: 7Gi, capacity: 5Gi}}, volumes: {pv-1: {capacity: 5Gi}}}
   - advance: {by: 24h}
     expect:
-      claims: {claim-1: {capacity: 5Gi, condition: FileSystemResizePending, waitsFor: node-resize-pending, waitEnds: never}}
+      claims: {claim-1: {capacity: 5Gi, condition: FileSystemResizePending, blockedBy: file-system-resize-pending, recoversIn: never}}
       volumes: {pv-1: {capacity: 7Gi}}
   # A read-only mount does not trigger the expansion.
   - create-pod: {name: reader, claims: [claim-1], readOnly: [claim-1]}
@@ -24,10 +24,10 @@ steps:
     expect: {pods: {reader: {status: Running}}, claims: {claim-1: {capacity: 5Gi}}}
   - create-pod: {name: pod-1, claims: [claim-1]}
   - advance: {by: 1m}
-    expect: {pods: {pod-1: {status: Running}}, claims: {claim-1: {capacity: 7Gi, waitsFor: absent}}}
+    expect: {pods: {pod-1: {status: Running}}, claims: {claim-1: {capacity: 7Gi, blockedBy: absent}}}
   # This time a pod is running throughout.
   - resize-claim: {claim: claim-1, storage: 9Gi}
   - advance: {by: 2m}
 expect:
-  claims: {claim-1: {capacity: 9Gi, waitsFor: absent}}
+  claims: {claim-1: {capacity: 9Gi, blockedBy: absent}}
   volumes: {pv-1: {capacity: 9Gi}}
