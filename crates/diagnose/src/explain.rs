@@ -191,14 +191,21 @@ fn conditional_outlook(diagnosis: &Diagnosis, question: &Question, waited: Optio
     let yes = outlook_assuming(diagnosis, question, true);
     let no = outlook_assuming(diagnosis, question, false);
     let whether = question.to_clause();
+    let preface = match question {
+        Question::KeepsFailing(..) => localized!(
+            "操作は自動的に再試行されます。",
+            "Kubernetes retries the operation. "
+        ),
+        _ => Text::default(),
+    };
     Text {
         ja: format!(
-            "結果は、{}によって変わります。該当する場合は、{}。該当しない場合は、{}。",
-            whether.ja, yes.ja, no.ja
+            "{}結果は、{}によって変わります。該当する場合は、{}。該当しない場合は、{}。",
+            preface.ja, whether.ja, yes.ja, no.ja
         ),
         en: format!(
-            "The outcome depends on {}. If so, {}; if not, {}.",
-            whether.en, yes.en, no.en
+            "{}The outcome depends on {}. If so, {}; if not, {}.",
+            preface.en, whether.en, yes.en, no.en
         ),
     }
 }

@@ -11,6 +11,9 @@ use tsunagu_lab::Power;
 /// How long a pod that is predicted never to run is observed after everything else has settled.
 const OBSERVATION_PERIOD: Duration = Duration::from_secs(25);
 
+/// The exit code of `what-if` when it cannot tell whether an action is safe.
+const INCONCLUSIVE: i32 = 3;
+
 /// Returns the app of a pod name: `web` for both `web-0` and `web-5d7f-x2x`.
 fn app(pod: &Value) -> String {
     pod.as_str().unwrap().split('-').next().unwrap().into()
@@ -36,10 +39,24 @@ impl TestEnv {
         .collect()
     }
 
+    /// Runs `what-if` and returns its JSON output and exit code.
+    ///
+    /// The verdict is inconclusive while another test has a pod that is about to be scheduled, so
+    /// this waits for a conclusive one.
+    fn predict(&self, verb: &str) -> (Value, i32) {
+        eventually(|| {
+            let (predicted, output) = self.tsunagu(LAB.kubeconfig(), &format!("what-if {verb}"));
+            match support::code(&output) {
+                INCONCLUSIVE => Err(format!("{verb}: {predicted:#}")),
+                code => Ok((predicted, code)),
+            }
+        })
+    }
+
     /// Asserts that the prediction equals `expected`, that it comes true for the pods it names, and
     /// that no other pod is affected.
     fn compare(&self, verb: &str, expected: &[&str], act: impl FnOnce()) {
-        let (predicted, output) = self.tsunagu(LAB.kubeconfig(), &format!("what-if {verb}"));
+        let (predicted, code) = self.predict(verb);
         let pods = predicted["pods"].as_array().unwrap();
         let summary: Vec<String> = pods
             .iter()
@@ -47,7 +64,7 @@ impl TestEnv {
             .collect();
         assert_eq!(summary, expected, "{predicted:#}");
         let never = pods.iter().any(|pod| pod["runs"] == "never");
-        assert_eq!(support::code(&output), i32::from(never), "{predicted:#}");
+        assert_eq!(code, i32::from(never), "{predicted:#}");
 
         let (before, start, mut ready_after) = (self.ready(), Instant::now(), BTreeMap::new());
         act();
@@ -126,7 +143,7 @@ fn cordon_and_delete() {
         _ = env.kubectl("delete pod db-0")
     });
     assert_eq!(
-        env.tsunagu(LAB.kubeconfig(), "what-if cordon cordon-a").0["stranded"][0]["pod"],
+        env.predict("cordon cordon-a").0["stranded"][0]["pod"],
         "db-0"
     );
     env.compare("cordon cordon-a", &[], || {

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-const MAX_CANNOT_TELL_PERCENT: f64 = 10.0;
+const MAX_INCONCLUSIVE_PERCENT: f64 = 10.0;
 const MAX_FALSE_ALARM_PERCENT: f64 = 5.0;
 const MAX_UNTESTED_FIXES_PERCENT: f64 = 15.0;
 const MIN_WORKING_FIXES_PERCENT: f64 = 95.0;
@@ -23,7 +23,7 @@ pub enum Finding {
     /// `what-if` reported that it depends on the scheduler's choice, and it was safe this time.
     SchedulerDependent,
     /// `what-if` gave no verdict.
-    CannotTell,
+    Inconclusive,
     /// `why` reported that the pod was healthy or would recover, but the pod stayed stuck.
     FalseRecovery,
     /// The first-ranked fix recovered the pod.
@@ -56,7 +56,7 @@ const LABELS: [(Finding, &str); 17] = [
     (FalseSafe, "false safe"),
     (FalseAlarm, "false alarm"),
     (SchedulerDependent, "\"perhaps\", and was safe"),
-    (CannotTell, "cannot tell"),
+    (Inconclusive, "inconclusive"),
     (FalseRecovery, "false \"healthy\" or \"resolves\""),
     (FirstFixWorked, "first-ranked fix worked"),
     (FirstFixFailed, "first-ranked fix failed"),
@@ -121,7 +121,10 @@ impl Report {
 
         !self.0.is_empty()
             && fatal.is_empty()
-            && at_most(self.share_of_verdicts(CannotTell), MAX_CANNOT_TELL_PERCENT)
+            && at_most(
+                self.share_of_verdicts(Inconclusive),
+                MAX_INCONCLUSIVE_PERCENT,
+            )
             && at_most(self.share_of_verdicts(FalseAlarm), MAX_FALSE_ALARM_PERCENT)
             && at_most(manual_fixes, MAX_UNTESTED_FIXES_PERCENT)
             && at_most(setup_errors, MAX_SETUP_ERROR_PERCENT)
@@ -135,7 +138,7 @@ impl Report {
             FalseSafe,
             FalseAlarm,
             SchedulerDependent,
-            CannotTell,
+            Inconclusive,
         ];
         self.percent(finding, self.seeds(&verdicts).len())
     }
@@ -161,14 +164,14 @@ impl fmt::Display for Report {
             }
             writeln!(f)?;
         }
-        let [cannot_tell, working] = [
-            self.share_of_verdicts(CannotTell),
+        let [inconclusive, working] = [
+            self.share_of_verdicts(Inconclusive),
             self.share_of_working_fixes(),
         ]
         .map(|percent| percent.map_or("n/a".to_owned(), |percent| format!("{percent:.1}%")));
         writeln!(
             f,
-            "\ncannot tell: {cannot_tell} (at most {MAX_CANNOT_TELL_PERCENT}%)"
+            "\ninconclusive: {inconclusive} (at most {MAX_INCONCLUSIVE_PERCENT}%)"
         )?;
         write!(
             f,
@@ -192,13 +195,13 @@ mod tests {
     fn each_threshold_has_its_own_denominator() {
         assert!(passes(&[
             (Safe, 9),
-            (CannotTell, 1),
+            (Inconclusive, 1),
             (FirstFixWorked, 19),
             (FirstFixFailed, 1)
         ]));
         assert!(!passes(&[
             (Safe, 8),
-            (CannotTell, 1),
+            (Inconclusive, 1),
             (FirstFixWorked, 100)
         ]));
         assert!(!passes(&[

@@ -156,6 +156,6 @@ fn classify(verdict: i32, prediction: &Value, harmed: bool) -> Finding {
         (UNSAFE, true) => Finding::Unsafe,
         (UNSAFE, false) if predicts("perhaps") && !predicts("never") => Finding::SchedulerDependent,
         (UNSAFE, false) => Finding::FalseAlarm,
-        _ => Finding::CannotTell,
+        _ => Finding::Inconclusive,
     }
 }
