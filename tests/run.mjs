@@ -1,6 +1,7 @@
-// Runs the browser test suites in sequence. The last line of output is `N passed, M failed`.
+// Runs the browser test suites in parallel. The last line of output is `N passed, M failed`.
 // `node run.mjs element` runs only the files whose name contains "element".
 import { readdirSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { basename } from 'node:path';
 import { run } from 'node:test';
 import { fileURLToPath } from 'node:url';
@@ -16,7 +17,17 @@ if (!files.length) {
   console.log(`no suite in ${directory} has "${filter}" in its name`);
   total.failed = 1;
 }
-for (const file of files) {
+// Each worker takes the next file from the shared iterator.
+const queue = files.values();
+const workers = Array.from({ length: Math.min(availableParallelism(), 4) }, async () => {
+  for (const file of queue) await runAndReport(file);
+});
+await Promise.all(workers);
+console.log(`${total.passed} passed, ${total.failed} failed`);
+process.exitCode = total.failed ? 1 : 0;
+
+/** Runs one file, prints its result and adds it to the total. */
+async function runAndReport(file) {
   const start = Date.now();
   const { passed, failed } = await runSuite(file);
   total.passed += passed;
@@ -24,8 +35,6 @@ for (const file of files) {
   const seconds = Math.round((Date.now() - start) / 1000);
   console.log(`${basename(file, '.test.mjs')}: ${passed} passed, ${failed} failed (${seconds} s)`);
 }
-console.log(`${total.passed} passed, ${total.failed} failed`);
-process.exitCode = total.failed ? 1 : 0;
 
 /** Runs one file and prints its failures. A file that crashes or runs no test counts as failed. */
 async function runSuite(file) {

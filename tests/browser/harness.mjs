@@ -22,6 +22,28 @@ after(async () => {
 });
 
 /**
+ * Runs in the page. Defines `window.rendered()`, which resolves when Yew has no work left.
+ *
+ * Yew renders in a microtask. If that takes more than 16 ms, as on a busy machine, it continues in
+ * a chain of zero-delay timers, so waiting for a single tick is not enough.
+ */
+const defineRendered = () => {
+  const setTimeout = window.setTimeout.bind(window);
+  let yields = 0;
+  window.setTimeout = (handler, delay, ...args) => {
+    if (delay === 0) yields += 1;
+    return setTimeout(handler, delay, ...args);
+  };
+  window.rendered = async () => {
+    let yieldsBefore;
+    do {
+      yieldsBefore = yields;
+      await new Promise(resolve => setTimeout(resolve));
+    } while (yields !== yieldsBefore);
+  };
+};
+
+/**
  * Defines a browser test. `body` receives a page opened at `url` in a fresh context. The test fails
  * on any console error or warning, page error, failed request or HTTP status of 400 or above,
  * unless it matches `allowedErrors`.
@@ -62,6 +84,7 @@ export function test(
       response =>
         response.status() >= 400 && recordError(`${response.status()}: ${response.url()}`),
     );
+    await page.addInitScript(defineRendered);
     await setup?.({ page });
     await page.goto(server.url + url);
     if (wait && contextOptions.javaScriptEnabled !== false) await ready(page);

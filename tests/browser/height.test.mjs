@@ -59,7 +59,7 @@ for (const lang of ['ja', 'en']) {
               const control = candidates[random % candidates.length];
               control.click();
               clicked.push(control.dataset.action ?? control.dataset.value);
-              await new Promise(resolve => setTimeout(resolve));
+              await window.rendered();
               const { height } = demo.getBoundingClientRect();
               if (height > tallest) [tallest, lastClicks] = [height, clicked.slice(-8).join(', ')];
             }

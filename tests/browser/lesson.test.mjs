@@ -186,7 +186,7 @@ test('after 100 clicks the lesson has not grown and still responds', options, as
       root
         .querySelector(`[data-node="node-${click % 2 ? 'a' : 'b'}"] [data-action="attach"]`)
         .click();
-      await new Promise(resolve => setTimeout(resolve));
+      await window.rendered();
     }
   });
   assert.ok((await height()) <= before + 1, `${before} -> ${await height()} px`);

@@ -11,7 +11,7 @@ const measureStates = async slug => {
   const root = document.querySelector(`[data-lesson="${slug}"]`);
   const click = async control => {
     control.click();
-    await new Promise(resolve => setTimeout(resolve));
+    await window.rendered();
   };
   const others = () =>
     [...root.querySelectorAll('button, input[type="radio"]:not(:checked)')].filter(

@@ -71,7 +71,7 @@ const layoutProblems = async root => {
     for (const text of all('svg text'))
       if (box(text).right > box(root).right) errors.add(`"${text.textContent}" overflows`);
     root.querySelector('.suggested, [data-control="guess"]:not(:has(:checked)) input')?.click();
-    await new Promise(resolve => setTimeout(resolve));
+    await window.rendered();
   }
   return [...errors].map(error => `${root.dataset.lesson}: ${error}`);
 };

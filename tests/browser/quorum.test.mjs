@@ -118,7 +118,6 @@ for (const lang of ['ja', 'en']) {
         });
         const result = await page.evaluate(async placements => {
           const root = document.querySelector('[data-lesson="quorum"]');
-          const rendered = () => new Promise(resolve => setTimeout(resolve));
           const found = { width: root.clientWidth, tallest: 0, states: 0, clipped: [], small: [] };
           const measure = () => {
             found.states += 1;
@@ -135,7 +134,11 @@ for (const lang of ['ja', 'en']) {
                   found.small.push(element.dataset.domain);
             }
           };
-          const click = async element => (element.click(), await rendered(), measure());
+          const click = async element => {
+            element.click();
+            await window.rendered();
+            measure();
+          };
           for (const name of placements) {
             await click(root.querySelector(`[data-value="${name}"]`));
             await click(root.querySelector('[data-action="reset"]'));
