@@ -51,7 +51,7 @@ impl<'s> Index<'s> {
             let node_ready = pod
                 .node_name()
                 .and_then(|node| self.observed.nodes.get("", node))
-                .is_some_and(observed::Node::ready);
+                .is_some_and(observed::Node::is_ready);
             snapshot.pods.push(Pod {
                 owner,
                 ..objects::pod(pod, self.pod_spec(pod)?, node_ready)?
@@ -116,7 +116,7 @@ impl<'s> Index<'s> {
             let owners = self.owning_pods(claim);
             let is_owner = |pod: &&&observed::Pod| {
                 owners.iter().any(|owner| std::ptr::eq(*owner, **pod))
-                    && (!owned_by_job || self.observed.last_attempt(pod).is_some())
+                    && (!owned_by_job || self.observed.job_without_retries(pod).is_some())
             };
             if !owners.is_empty()
                 && let Some(pod) = slice.pods.iter().find(is_owner)

@@ -14,8 +14,8 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use tsunagu_kubectl::message::{Message, MessageKind};
 use tsunagu_kubectl::observed::{
-    Attachment, Claim, Event, Kind, Meta, Object, Observation, ObservedState, Pod, REPEAT_INTERVAL,
-    Volume, VolumeStatus, When, Workload, is_multi_node, text,
+    Attachment, Claim, Event, Kind, Meta, Object, Observation, ObservedState, Pod,
+    REPEAT_INTERVAL_SECS, Volume, VolumeStatus, When, Workload, is_multi_node, text,
 };
 use tsunagu_kubectl::placeholder;
 
@@ -265,7 +265,7 @@ impl<'s> Evidence<'s> {
         occurrences.retain(|occurrence| {
             let continuous = incident_age.is_none_or(|incident_age| {
                 occurrence.last_seen.min_age_secs
-                    <= Some(incident_age.saturating_add(REPEAT_INTERVAL))
+                    <= Some(incident_age.saturating_add(REPEAT_INTERVAL_SECS))
             });
             incident_age =
                 incident_age.max(occurrence.first_seen.min_age_secs.filter(|_| continuous));

@@ -333,7 +333,12 @@ fn unexplained(
     } else {
         Cause::Unknown
     };
-    let diagnostic = Diagnostic::new(subject.kind().object(name), resolution, cause, headline);
+    let diagnostic = Diagnostic::new(
+        subject.kind().format_object(name),
+        resolution,
+        cause,
+        headline,
+    );
     match status {
         Some(Fact {
             value: status,
@@ -542,7 +547,7 @@ impl DiagnosticBuilder<'_> {
         let objects = objects
             .iter()
             .filter(|(_, name)| !placeholder::observed_name(name).is_empty())
-            .map(|(kind, name)| kind.object(name))
+            .map(|(kind, name)| kind.format_object(name))
             .collect();
         let mut lines = lines.to_vec();
         lines.sort_unstable();

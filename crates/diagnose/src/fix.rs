@@ -132,7 +132,7 @@ pub(crate) fn note_released_volume(
         };
         let name = &volume.meta.name;
         let claim = claim.name();
-        let object = Kind::Pv.object(&volume.meta.name);
+        let object = Kind::Pv.format_object(&volume.meta.name);
         let is_mentioned = diagnostic
             .reasons
             .iter()
@@ -542,7 +542,7 @@ impl Context<'_> {
             .map(|pods| localized!("{pods} は再起動します。", "This restarts {pods}."));
         let mut stopped_pods = trial.stopped.iter().filter_map(|id| self.pod(*id));
         let failed_job = stopped_pods
-            .find(|pod| self.input.last_attempt(pod).is_some())
+            .find(|pod| self.input.job_without_retries(pod).is_some())
             .and_then(|pod| {
                 let (_, job) = pod.controller()?;
                 Some(localized!(

@@ -242,7 +242,7 @@ impl HypothesisBuilder<'_> {
             Some(count) => count > 1,
             // Without a count, the age of the object shows whether there was time for a retry.
             None => {
-                let object = event.kind.object(&event.name);
+                let object = event.kind.format_object(&event.name);
                 let blocked_secs = Subject::find(self.observed, &event.namespace, &object)
                     .and_then(|subject| self.evidence.blocked_since(subject)?.min_age_secs);
                 blocked_secs > age.map(|age| age.saturating_add(FIRST_ATTEMPT_SECS))

@@ -175,7 +175,7 @@ fn diagnose_blocked<'s>(
 
     let is_unmentioned = |subject: &Subject<'_>| {
         let meta = subject.meta();
-        !is_mentioned(&subject.kind().object(&meta.name), &meta.namespace)
+        !is_mentioned(&subject.kind().format_object(&meta.name), &meta.namespace)
     };
     let claim_diagnostics = evidence
         .observed
@@ -213,12 +213,12 @@ fn related_objects(evidence: &Evidence<'_>, pod: &Pod, diagnostic: &Diagnostic) 
         // A Lost or Terminating PVC is a problem of its own.
         let claim = evidence.observed.claims.get(&pod.meta.namespace, name);
         if !claim.is_some_and(is_terminating_or_lost) {
-            objects.push(Kind::Pvc.object(name));
+            objects.push(Kind::Pvc.format_object(name));
         }
     }
     for claim in evidence.claims_of(pod) {
         if let Some(volume) = text(&claim.volume) {
-            objects.push(Kind::Pv.object(volume));
+            objects.push(Kind::Pv.format_object(volume));
         }
     }
     objects
@@ -227,7 +227,7 @@ fn related_objects(evidence: &Evidence<'_>, pod: &Pod, diagnostic: &Diagnostic) 
 /// Returns whether the diagnostic of a PVC adds nothing to that of one of `blocked_pods`.
 fn is_covered_by_pod(diagnostic: &Diagnostic, blocked_pods: &[&Pod]) -> bool {
     let mentions = |pod: &Pod| {
-        let object = Kind::Pod.object(&pod.meta.name);
+        let object = Kind::Pod.format_object(&pod.meta.name);
         diagnostic
             .reasons
             .iter()

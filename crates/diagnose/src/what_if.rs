@@ -143,11 +143,11 @@ impl Action {
     fn object(&self) -> String {
         match self {
             Action::Drain(name, _) | Action::Cordon(name) | Action::LoseNode(name) => {
-                Kind::Node.object(name)
+                Kind::Node.format_object(name)
             }
             Action::LoseZone(name) => format!("zone/{name}"),
-            Action::Delete { pod, .. } => Kind::Pod.object(pod),
-            Action::Scale { kind, name, .. } => kind.object(name),
+            Action::Delete { pod, .. } => Kind::Pod.format_object(pod),
+            Action::Scale { kind, name, .. } => kind.format_object(name),
         }
     }
 

@@ -78,7 +78,7 @@ fn volumes_lesson_renders_every_control() {
 fn initial_view_has_a_pod_and_one_highlighted_button() {
     let html = lesson("volumes", "", Lang::En, true);
     assert_eq!(count(&html, "data-pod", "web-1"), 1);
-    assert_eq!(html.matches("button next").count(), 1);
+    assert_eq!(html.matches("button suggested").count(), 1);
 }
 
 #[test]
@@ -164,7 +164,7 @@ fn lesson_page_lists_its_rules() {
 #[test]
 fn every_used_css_custom_property_is_defined() {
     let sheet = stylesheet() + PAGE_STYLE;
-    for kind in ["own", "tsunagu"] {
+    for kind in ["default", "tsunagu"] {
         let uses: Vec<&str> = sheet.split(&format!("var(--{kind}-")).skip(1).collect();
         assert!(uses.len() > 10, "{kind}");
         for name in uses.iter().filter_map(|rest| rest.split([')', ',']).next()) {

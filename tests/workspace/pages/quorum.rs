@@ -33,7 +33,7 @@ fn member_counts(html: &str) -> [usize; 3] {
 fn initial_view_asks_the_question_and_highlights_one_site() {
     let html = lesson("quorum", "", Lang::En, true);
     assert!(html.contains("If one site loses power, do writes continue?"));
-    assert_eq!(html.matches("of-2 next").count(), 1, "site-a");
+    assert_eq!(html.matches("members-2 suggested").count(), 1, "site-a");
     assert_eq!(member_counts(&html), [3, 0, 0]);
     for role in ["verdict", "log"] {
         assert_eq!(count(&html, "data-role", role), 1, "{role}");

@@ -66,7 +66,7 @@ impl<'s> Index<'s> {
             for claim in pod.claim_names() {
                 index.consumers.entry(claim).or_default().push(pod);
             }
-            if pod.finished() {
+            if pod.is_finished() {
                 continue;
             }
             if let Some(key) = workload_key(pod) {
@@ -279,7 +279,7 @@ impl<'s> Index<'s> {
                     // A terminated pod still blocks the deletion of a PVC.
                     let consumers = self.consumers(&claim.meta.namespace, &claim.meta.name);
                     pod_queue.extend(
-                        consumers.filter(|pod| !pod.finished() || claim.meta.deleted.is_some()),
+                        consumers.filter(|pod| !pod.is_finished() || claim.meta.deleted.is_some()),
                     );
                 }
             }
@@ -329,7 +329,7 @@ fn owned_claims(observed: &ObservedState) -> Vec<(&Claim, Vec<&Pod>)> {
         let job = observed
             .controller_of(pod)
             .filter(|owner| owner.job.is_some_and(|job| job.deleted_when_finished));
-        if let Some(job) = job.filter(|_| !pod.finished()) {
+        if let Some(job) = job.filter(|_| !pod.is_finished()) {
             by_job
                 .entry((namespace, &job.meta.name))
                 .or_default()

@@ -271,7 +271,7 @@ pub(super) fn pod(pod: &observed::Pod, spec: PodSpec, node_ready: bool) -> Optio
     let ready = pod.ready.as_ref().is_some_and(|ready| ready.value);
     converted.phase = match pod.status.value() {
         Some(PodStatus::Completed) => PodPhase::Succeeded,
-        _ if pod.finished() => PodPhase::Failed,
+        _ if pod.is_finished() => PodPhase::Failed,
         status if ready || status == Some(&PodStatus::Running) || pod.running == Some(true) => {
             PodPhase::Running
         }

@@ -270,7 +270,7 @@ pub(super) fn add_workloads<'s>(
     let managed = slice
         .pods
         .iter()
-        .filter(|pod| !index.is_independent(pod) && !pod.finished());
+        .filter(|pod| !index.is_independent(pod) && !pod.is_finished());
     let scaled = slice.scaled.map(observed::Workload::key);
     for key in scaled
         .into_iter()
@@ -295,7 +295,7 @@ pub(super) fn add_workloads<'s>(
     }
 
     let owner = |&pod: &&'s Pod| {
-        if pod.finished() || index.observed.last_attempt(pod).is_some() {
+        if pod.is_finished() || index.observed.job_without_retries(pod).is_some() {
             return None;
         }
         if index.is_independent(pod) {

@@ -260,7 +260,11 @@ impl Action {
             }
             Action::RetainClaims(_) | Action::SetTemplateClass { .. } => false,
             action if let Some(workload) = action.workload() => {
-                let owner = workload_of(input, &pod.meta.namespace, &Kind::Pod.object(pod.name()));
+                let owner = workload_of(
+                    input,
+                    &pod.meta.namespace,
+                    &Kind::Pod.format_object(pod.name()),
+                );
                 owner.is_some_and(|(kind, name)| kind == workload.kind && is_same(workload, &name))
             }
             action => action

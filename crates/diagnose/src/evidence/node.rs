@@ -28,9 +28,9 @@ impl Evidence<'_> {
             .filter(|node| node.status.is_some())
         {
             _ if placeholder::observed_name(name).is_empty() => NodeHealth::Unknown,
-            Some(node) if node.out_of_service().is_some() => NodeHealth::OutOfService,
+            Some(node) if node.out_of_service_taint().is_some() => NodeHealth::OutOfService,
             Some(node) if node.is_not_ready() => NodeHealth::NotReady,
-            Some(node) if node.ready() => NodeHealth::Ready,
+            Some(node) if node.is_ready() => NodeHealth::Ready,
             None if self.observed.would_list(Kind::Node, name) => NodeHealth::Deleted,
             _ => NodeHealth::Unknown,
         }

@@ -40,7 +40,7 @@ impl<'s> Evidence<'s> {
         match status {
             PodStatus::Running => PodLifecycle::Running,
             PodStatus::Terminating => PodLifecycle::Terminating,
-            _ if pod.finished() => PodLifecycle::Finished,
+            _ if pod.is_finished() => PodLifecycle::Finished,
             PodStatus::Pending if node.is_some_and(|node| !node.is_empty()) => {
                 PodLifecycle::Scheduled
             }

@@ -432,7 +432,7 @@ impl DiagnosticBuilder<'_> {
         let node = objects.node.meta.name.as_str();
         let involved = [(Kind::Node, node), (Kind::Pod, other)];
         let status = lines(&objects.node.status);
-        match objects.node.out_of_service() {
+        match objects.node.out_of_service_taint() {
             _ if objects.node.status.is_none() => {
                 let source_lines = [
                     lines(&objects.pod.node),

@@ -522,7 +522,7 @@ impl DiagnosticBuilder<'_> {
         let (objects, pod_lines): (Vec<_>, Vec<_>) = consumers()
             .map(|pod| ((Kind::Pod, pod.name()), pod.lines()))
             .unzip();
-        let finished = consumers().find(|pod| pod.finished());
+        let finished = consumers().find(|pod| pod.is_finished());
         self.set_cause(
             Cause::InUseProtection,
             localized!(

@@ -592,7 +592,7 @@ impl DiagnosticBuilder<'_> {
                 ),
                 pod.lines(),
             )
-        } else if let Some(scheduler) = pod.other_scheduler() {
+        } else if let Some(scheduler) = pod.custom_scheduler() {
             (
                 localized!(
                     "{name} は、スケジューラー {scheduler} を待っています。ストレージの問題ではありません。",
@@ -706,7 +706,7 @@ impl DiagnosticBuilder<'_> {
         ));
         let mut pods = self.outcome.hypothesis.cluster.pods.iter();
         if let Some(old_pod) = pods.find(|pod| {
-            pod.node_name() == Some(node) && (pod.finished() || pod.meta.deleted.is_some())
+            pod.node_name() == Some(node) && (pod.is_finished() || pod.meta.deleted.is_some())
         }) {
             let other = old_pod.name();
             self.add_reason(
@@ -718,7 +718,7 @@ impl DiagnosticBuilder<'_> {
                 &[old_pod.lines()],
             );
         }
-        if objects.node.ready() {
+        if objects.node.is_ready() {
             self.add_reason(
                 localized!(
                     "{node} は Ready なので、強制デタッチは行われません。",

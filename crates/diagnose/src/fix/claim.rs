@@ -442,7 +442,7 @@ impl<'a> Context<'a> {
             // Print no command that deletes a pod that nothing would recreate.
             if holders
                 .iter()
-                .any(|pod| !pod.finished() && pod.controller().is_none())
+                .any(|pod| !pod.is_finished() && pod.controller().is_none())
             {
                 actions = actions.into_iter().map(Action::without_command).collect();
             }

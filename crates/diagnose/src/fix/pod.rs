@@ -131,7 +131,7 @@ impl Context<'_> {
                     .into(),
             ));
         };
-        let owner = workload.object.kind.object(&workload.object.name);
+        let owner = workload.object.kind.format_object(&workload.object.name);
         let actions = self.roll_out(id, Action::EditTemplate(workload, edit));
         Some((
             localized!(
@@ -214,7 +214,7 @@ impl Context<'_> {
         let workload = self.workload(working)?;
         let kind = workload.object.kind;
         let pod = working.name();
-        let name = kind.object(&workload.object.name);
+        let name = kind.format_object(&workload.object.name);
         let history = if kind == Kind::StatefulSet {
             working.revision_hash()?
         } else {
@@ -346,7 +346,7 @@ impl Context<'_> {
             ),
             (_, Some(workload)) if siblings => self.stop_sharing(workload, waiting, id)?,
             (_, Some(workload)) => {
-                let name = workload.object.kind.object(&workload.object.name);
+                let name = workload.object.kind.format_object(&workload.object.name);
                 let description = localized!(
                     "{name} を 0 にスケールして、ボリュームを解放する。",
                     "Scale {name} to zero to release the volume."
@@ -392,7 +392,7 @@ impl Context<'_> {
     fn stop_sharing(&self, workload: WorkloadRef, waiting: PodId, holder: PodId) -> Option<Plan> {
         let owner = |id| self.outcome.world.pod(id)?.owner;
         let kind = workload.object.kind;
-        let name = workload.object.kind.object(&workload.object.name);
+        let name = workload.object.kind.format_object(&workload.object.name);
         if kind == Kind::Deployment && owner(waiting)?.revision != owner(holder)?.revision {
             return Some(use_recreate_strategy(workload));
         }

@@ -256,7 +256,7 @@ impl Context<'_> {
                     pod.meta.namespace == claim.meta.namespace
                         && pod.owner.value().and_then(Option::as_ref) == claim.owner.value()
                         && input
-                            .last_attempt(pod)
+                            .job_without_retries(pod)
                             .is_some_and(|job| job.deleted_when_finished)
                 })
         };
@@ -324,7 +324,10 @@ impl Context<'_> {
                     .input
                     .workloads(object.kind)
                     .get(&object.namespace, &object.name)?;
-                Some((object.kind.object(&object.name), workload.operator()?))
+                Some((
+                    object.kind.format_object(&object.name),
+                    workload.operator()?,
+                ))
             });
         let Some((workload, owner)) = owned else {
             return;
@@ -417,7 +420,7 @@ impl Context<'_> {
                         .is_some_and(|owner| owner.is_some_and(|owner| owner.kind != Kind::Job))
             };
             let needed = self.consumers(claim).any(|pod| {
-                (!pod.finished() || replaced(pod)) && !pod.ephemeral.contains(&object.name)
+                (!pod.is_finished() || replaced(pod)) && !pod.ephemeral.contains(&object.name)
             });
             // It is deleted only some time after its Job has failed.
             let owned_by_job = claim.meta.deleted.is_none() && claim.is_owned_by_job();

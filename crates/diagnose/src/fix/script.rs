@@ -398,7 +398,7 @@ impl Kubectl<'_> {
     }
 
     fn roll_back(&self, workload: &ObjectRef, history: &str) -> Option<Vec<String>> {
-        let target = workload.kind.object(safe_name(&workload.name)?);
+        let target = workload.kind.format_object(safe_name(&workload.name)?);
         let namespace = self.namespace(workload)?;
         // kubectl rejects an empty value, so a failed lookup rolls nothing back.
         let lookup = |kind, path| {

@@ -107,7 +107,9 @@ impl HypothesisBuilder<'_> {
             .index
             .consumers(self.namespace, &claim)
             .filter(|other| {
-                other.node_name() == Some(&held.node) && other.status.is_some() && !other.finished()
+                other.node_name() == Some(&held.node)
+                    && other.status.is_some()
+                    && !other.is_finished()
             });
         for other in others.take(MAX_NEIGHBORS) {
             let other = self.add_neighbor(other);

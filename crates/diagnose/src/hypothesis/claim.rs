@@ -70,7 +70,10 @@ impl HypothesisBuilder<'_> {
         let outdated = claim.status.is_none()
             && (self.observed.truncated || (!claim.meta.name.is_empty() && reported_once));
 
-        let mut consumer = self.consumers(name).into_iter().find(|pod| !pod.finished());
+        let mut consumer = self
+            .consumers(name)
+            .into_iter()
+            .find(|pod| !pod.is_finished());
         if consumer.is_none() {
             if let Some(pod_name) = event.and_then(|event| event.message.get("pod")) {
                 consumer = Some(observed_or_default(
@@ -117,7 +120,7 @@ impl HypothesisBuilder<'_> {
         consumers.sort_by_key(|consumer| {
             (
                 self.evidence.lifecycle(consumer) == PodLifecycle::Terminating,
-                consumer.finished(),
+                consumer.is_finished(),
             )
         });
 

@@ -74,7 +74,7 @@ impl Hypothesis {
             pod.status
                 .value()
                 .is_some_and(PodStatus::is_error_or_backoff)
-                && !pod.finished()
+                && !pod.is_finished()
         });
 
         // It would also let a pod terminate whose unmount is long overdue.

@@ -300,7 +300,7 @@ impl HypothesisBuilder<'_> {
 
         // A list with a single node that is down is more likely part of a cluster than all of it.
         if !observed.lists(Kind::Node)
-            || observed.nodes.iter().len() <= 1 && !observed.nodes.iter().any(Node::ready)
+            || observed.nodes.iter().len() <= 1 && !observed.nodes.iter().any(Node::is_ready)
         {
             self.add_node(placeholder::SPARE_NODE);
         }

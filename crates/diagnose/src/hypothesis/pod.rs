@@ -101,7 +101,7 @@ impl HypothesisBuilder<'_> {
         };
         if !reachable {
             let node = self.node(id);
-            if node.status.as_ref().is_some_and(|status| status.line == 0) && node.ready() {
+            if node.status.as_ref().is_some_and(|status| status.line == 0) && node.is_ready() {
                 node.status = Some(Fact::new(
                     NodeStatus::NOT_READY,
                     node_lost_lines.unwrap_or_default().0,

@@ -104,7 +104,7 @@ impl HypothesisBuilder<'_> {
         let node_count: usize = reported.iter().map(|(_, count, _)| *count as usize).sum();
         if reasons.contains(&FilterReason::Cordoned)
             && (self.observed.lists(Kind::Node) || self.observed.has_incomplete_document)
-            && !self.observed.nodes.iter().any(Node::cordoned)
+            && !self.observed.nodes.iter().any(Node::is_cordoned)
             && node_count <= self.observed.nodes.iter().len()
         {
             reasons.clear();
@@ -123,7 +123,7 @@ impl HypothesisBuilder<'_> {
 
         let crowded = reported
             .iter()
-            .any(|(reason, _, wording)| reason.caused_by_other_pods(wording));
+            .any(|(reason, _, wording)| reason.is_caused_by_other_pods(wording));
         (reasons, crowded)
     }
 
@@ -168,7 +168,7 @@ impl HypothesisBuilder<'_> {
         });
         let is_overdue = pod.meta.creation_timestamp.min_age_secs > Some(SCHEDULER_LATENCY_SECS);
         let is_unprocessed = pod.seen_by_scheduler == Some(false) && claims_known;
-        gated || (is_overdue && (pod.other_scheduler().is_some() || is_unprocessed))
+        gated || (is_overdue && (pod.custom_scheduler().is_some() || is_unprocessed))
     }
 
     /// Adds the PVCs of a pod and returns whether any is Pending. The observed status of a PVC
@@ -378,7 +378,7 @@ impl HypothesisBuilder<'_> {
             has(reason) && !self.observed.lists(Kind::Node) && !nodes.iter().any(predicate)
         };
         let needs_lost_node = is_unlisted(FilterReason::Unreachable, Node::is_not_ready);
-        let needs_cordoned_node = is_unlisted(FilterReason::Cordoned, Node::cordoned);
+        let needs_cordoned_node = is_unlisted(FilterReason::Cordoned, Node::is_cordoned);
         if needs_lost_node && let Some(node) = self.add_node(placeholder::LOST_NODE) {
             self.node(node).status = assumed(NodeStatus::NOT_READY);
         }

@@ -64,7 +64,7 @@ impl NodeOverview {
 pub fn overview(observed: &ObservedState) -> Vec<NodeOverview> {
     let index = Index::new(observed);
     let node_state = |name: &str| match observed.nodes.get("", name) {
-        Some(node) if !node.ready() => NodeState::Unreachable,
+        Some(node) if !node.is_ready() => NodeState::Unreachable,
         None if observed.lists(Kind::Node) => NodeState::Deleted,
         _ => NodeState::Healthy,
     };
@@ -84,7 +84,7 @@ pub fn overview(observed: &ObservedState) -> Vec<NodeOverview> {
         }
 
         let consumers = index.consumers(&claim.meta.namespace, &claim.meta.name);
-        for pod in consumers.filter(|pod| !pod.finished()) {
+        for pod in consumers.filter(|pod| !pod.is_finished()) {
             let Some(node) = pod.node_name() else {
                 continue;
             };
@@ -123,7 +123,7 @@ pub fn overview(observed: &ObservedState) -> Vec<NodeOverview> {
             name: name.into(),
             zone,
             state: node_state(name),
-            cordoned: node.is_some_and(|node| node.cordoned()),
+            cordoned: node.is_some_and(|node| node.is_cordoned()),
             volumes,
         }
     };

@@ -63,7 +63,7 @@ pub(crate) enum Gap {
 impl Gap {
     pub(crate) fn field(kind: Kind, name: &str, path: &str) -> Gap {
         Gap::Field {
-            object: kind.object(name),
+            object: kind.format_object(name),
             path: path.into(),
         }
     }
@@ -286,7 +286,7 @@ impl<'a, 's> Coverage<'a, 's> {
     fn add_missing(&mut self, kind: Kind, name: &str) {
         let listed = self.index.observed.lists(kind);
         self.gaps.push(if listed {
-            Gap::MissingObject(kind.object(name))
+            Gap::MissingObject(kind.format_object(name))
         } else {
             Gap::MissingKind(kind)
         });
@@ -382,9 +382,9 @@ impl<'a, 's> Coverage<'a, 's> {
             {
                 self.gaps.push(Gap::MissingKind(Kind::LimitRange));
             }
-            if quota.status_outdated() {
+            if quota.is_status_outdated() {
                 self.gaps.push(Gap::OutdatedStatus(
-                    Kind::ResourceQuota.object(&quota.meta.name),
+                    Kind::ResourceQuota.format_object(&quota.meta.name),
                 ));
             }
         }
@@ -420,7 +420,8 @@ impl<'a, 's> Coverage<'a, 's> {
                 });
             }
             if node.allocatable.is_none() {
-                self.gaps.push(Gap::OutdatedStatus(Kind::Node.object(name)));
+                self.gaps
+                    .push(Gap::OutdatedStatus(Kind::Node.format_object(name)));
             }
             let mut evicting = node
                 .custom_taints()
@@ -475,7 +476,7 @@ impl<'a, 's> Coverage<'a, 's> {
         if attachments.iter().any(|attachment| {
             attachment.attach_error.is_some() || attachment.detach_error.is_some()
         }) {
-            self.gaps.push(Gap::Unhealthy(Kind::Pv.object(name)));
+            self.gaps.push(Gap::Unhealthy(Kind::Pv.format_object(name)));
         }
     }
 

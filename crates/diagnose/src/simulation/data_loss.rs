@@ -48,7 +48,7 @@ impl Loss {
     pub(crate) fn deleted_volume(&self) -> Option<String> {
         self.kind
             .is_deletion()
-            .then(|| Kind::Pv.object(&self.volume))
+            .then(|| Kind::Pv.format_object(&self.volume))
     }
 
     /// Describes what is lost, followed by the policies that had to be assumed.

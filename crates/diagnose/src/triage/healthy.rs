@@ -134,7 +134,7 @@ fn report_claims_without_status(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
             "入力には名前しかありません。",
             "Only its name appears in the input."
         );
-        let object = Kind::Pvc.object(name);
+        let object = Kind::Pvc.format_object(name);
         let mut diagnostic = Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, summary)
             .with_outlook(Text::default())
             .with_reason(reason, &[], &[(line, line)])
@@ -151,11 +151,11 @@ fn report_claims_without_status(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
 /// Diagnoses a pod that is not blocked. It is reported as healthy only if the input confirms that.
 pub(super) fn diagnose_pod(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
     let name = pod.name();
-    if pod.finished() {
+    if pod.is_finished() {
         return report_not_blocked(Kind::Pod, name, pod.status.display());
     }
     let (line, _) = pod.lines();
-    let object = Kind::Pod.object(&pod.meta.name);
+    let object = Kind::Pod.format_object(&pod.meta.name);
     let namespace_flag = namespace_option(&pod.meta.namespace);
 
     if evidence.lifecycle(pod) != PodLifecycle::Running {
@@ -281,7 +281,7 @@ fn diagnose_recent_move(evidence: &Evidence<'_>, pod: &Pod, warning: &Event) -> 
     }
 
     let name = pod.name();
-    let object = Kind::Pod.object(&pod.meta.name);
+    let object = Kind::Pod.format_object(&pod.meta.name);
     let summary = localized!("{name} は実行中です。", "Pod {name} is running.");
     let diagnostic = Diagnostic::new(object, Resolution::Unknown, Cause::SlowButNormal, summary)
         .with_outlook(localized!(
@@ -314,7 +314,7 @@ pub(super) fn report_not_blocked(kind: Kind, name: &str, status: Option<String>)
         "{name} is {status} and is not blocked."
     );
     Diagnostic::new(
-        kind.object(name),
+        kind.format_object(name),
         Resolution::Healthy,
         Cause::Healthy,
         summary,
@@ -329,7 +329,7 @@ pub(super) fn report_bound_claim(claim: &Claim) -> Diagnostic {
         "PVC {name} is bound to a PV."
     );
     Diagnostic::new(
-        Kind::Pvc.object(&claim.meta.name),
+        Kind::Pvc.format_object(&claim.meta.name),
         Resolution::Healthy,
         Cause::Healthy,
         summary,

@@ -74,10 +74,10 @@ fn is_leftover(evidence: &Evidence<'_>, pod: &Pod) -> bool {
             pod.status.value(),
             Some(PodStatus::Completed | PodStatus::Error)
         );
-    if !pod.finished() || ambiguous {
+    if !pod.is_finished() || ambiguous {
         return false;
     }
-    let object = Kind::Pod.object(pod.name());
+    let object = Kind::Pod.format_object(pod.name());
     let workload = workload_of(evidence.observed, &pod.meta.namespace, &object);
     !matches!(workload, Some((Kind::StatefulSet, _)))
 }
@@ -92,7 +92,7 @@ fn diagnose_workloads<'a>(
         .pods
         .iter()
         .filter(|pod| evidence.is_blocked(Subject::Pod(pod)))
-        .map(|pod| (&pod.meta.namespace, Kind::Pod.object(&pod.meta.name)));
+        .map(|pod| (&pod.meta.namespace, Kind::Pod.format_object(&pod.meta.name)));
     let diagnosed =
         diagnostics.map(|diagnostic| (&diagnostic.namespace, diagnostic.object.clone()));
     let mut explained = HashSet::new();
@@ -169,9 +169,9 @@ pub(super) fn diagnose_pod(evidence: &Evidence<'_>, pod: &Pod) -> Option<Diagnos
             let (kind, owner) = workload_of(
                 evidence.observed,
                 &pod.meta.namespace,
-                &Kind::Pod.object(name),
+                &Kind::Pod.format_object(name),
             )?;
-            let owner = kind.object(&owner);
+            let owner = kind.format_object(&owner);
             let mut completed = diagnostic(
                 localized!(
                     "{name} は Completed ですが、削除が止まっている可能性があります。",
@@ -258,7 +258,7 @@ pub(super) fn diagnose_volume(volume: &Volume) -> Option<Diagnostic> {
 
 /// Diagnoses a workload that has fewer ready replicas than desired.
 fn diagnose_workload(kind: Kind, workload: &Workload) -> Option<Diagnostic> {
-    let object = kind.object(&workload.meta.name);
+    let object = kind.format_object(&workload.meta.name);
     let desired = workload.replicas;
     let ready = workload.ready_replicas.as_ref()?.value;
     (ready < desired).then(|| {
@@ -291,7 +291,7 @@ fn diagnose_volume_warning<T: Object>(evidence: &Evidence<'_>, object: &T) -> Op
     if event.reason == "VolumeConditionNormal" || event.is_outdated() {
         return None;
     }
-    let name = T::KIND.object(&object.meta().name);
+    let name = T::KIND.format_object(&object.meta().name);
     let message = &event.message.text;
     Some(inconclusive(
         T::KIND,
@@ -306,7 +306,7 @@ fn diagnose_volume_warning<T: Object>(evidence: &Evidence<'_>, object: &T) -> Op
 }
 
 fn report_missing_status(kind: Kind, meta: &Meta) -> Diagnostic {
-    let object = kind.object(&meta.name);
+    let object = kind.format_object(&meta.name);
     inconclusive(
         kind,
         meta,
@@ -336,7 +336,7 @@ fn inconclusive(
         meta.name,
         namespace_option(&meta.namespace)
     );
-    let object = kind.object(&meta.name);
+    let object = kind.format_object(&meta.name);
     let diagnostic = Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, summary);
     with_namespace(meta, diagnostic)
         .with_outlook(Text::default())

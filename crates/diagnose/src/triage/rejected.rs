@@ -22,8 +22,9 @@ pub(super) fn diagnose_resize(evidence: &Evidence<'_>, claim: &Claim) -> Option<
         "PVC {name} のサイズ変更は拒否されました。何も変更されておらず、ブロックされているものもありません。",
         "The resize of PVC {name} was rejected. Nothing was changed, and nothing is blocked."
     );
-    let class =
-        Vec::from_iter(non_empty(&claim.class).map(|class| Kind::StorageClass.object(class)));
+    let class = Vec::from_iter(
+        non_empty(&claim.class).map(|class| Kind::StorageClass.format_object(class)),
+    );
     let rule = localized!(
         "拡張できるのは、Bound で、StorageClass が拡張を許可している PVC だけです。縮小はできません。",
         "Only a Bound PVC whose StorageClass allows volume expansion can be expanded. A PVC cannot be shrunk."
@@ -33,7 +34,7 @@ pub(super) fn diagnose_resize(evidence: &Evidence<'_>, claim: &Claim) -> Option<
         "To expand the PVC, set allowVolumeExpansion: true on the StorageClass. To use a smaller volume, copy the data to a new PVC."
     );
     let diagnostic = Diagnostic::new(
-        Kind::Pvc.object(name),
+        Kind::Pvc.format_object(name),
         Resolution::Healthy,
         Cause::Resize,
         summary,
@@ -89,7 +90,8 @@ fn is_resolved(evidence: &Evidence<'_>, event: &Event) -> bool {
     if pod.is_some_and(|pod| pod.status.is_some()) {
         return true;
     }
-    let Some((kind, name)) = workload_of(observed, namespace, &event.kind.object(&event.name))
+    let Some((kind, name)) =
+        workload_of(observed, namespace, &event.kind.format_object(&event.name))
     else {
         return false;
     };
@@ -120,10 +122,10 @@ fn report_failed_creation(last: &Event, repeated: bool) -> Diagnostic {
     let name_in_message = |key: &str| last.message.get(key).filter(|name| !name.contains(' '));
     let error = last.message.error();
     let (object, object_name) = match (name_in_message("claim"), name_in_message("pod")) {
-        (Some(claim), _) => (Kind::Pvc.object(claim), claim),
-        (None, Some(pod)) => (Kind::Pod.object(pod), pod),
-        (None, None) if name.is_empty() => (kind.object(name), placeholder::POD),
-        (None, None) => (kind.object(name), name),
+        (Some(claim), _) => (Kind::Pvc.format_object(claim), claim),
+        (None, Some(pod)) => (Kind::Pod.format_object(pod), pod),
+        (None, None) if name.is_empty() => (kind.format_object(name), placeholder::POD),
+        (None, None) => (kind.format_object(name), name),
     };
     let summary = if object_name == name {
         localized!(

@@ -108,7 +108,7 @@ pub(super) fn action_gaps<'s>(
         if pod.meta.deleted.is_some() {
             coverage.check_finalizers(pod);
             if is_overdue(observed, pod) {
-                gaps.push(Gap::Unhealthy(Kind::Pod.object(pod.name())));
+                gaps.push(Gap::Unhealthy(Kind::Pod.format_object(pod.name())));
             }
         }
     }
@@ -145,8 +145,8 @@ fn policy_gaps(index: &Index<'_>, action: &Action, target: &Target<'_>) -> Vec<G
         let kind = Kind::DisruptionBudget;
         for budget in covering_budgets(index, target) {
             gaps.extend(Gap::fields(kind, &budget.meta.name, &budget.meta.unmodeled));
-            if budget.status_outdated {
-                gaps.push(Gap::OutdatedStatus(kind.object(&budget.meta.name)));
+            if budget.is_status_outdated {
+                gaps.push(Gap::OutdatedStatus(kind.format_object(&budget.meta.name)));
             }
         }
     }
@@ -197,7 +197,7 @@ pub(super) fn pod_gaps<'s>(
     let mut coverage = Coverage::new(index);
     coverage.new_ephemeral_volumes = simulation.new_ephemeral_volumes;
     let unhealthy = simulation.unhealthy_pods();
-    let unhealthy_gap = |pod: &Pod| Gap::Unhealthy(Kind::Pod.object(pod.name()));
+    let unhealthy_gap = |pod: &Pod| Gap::Unhealthy(Kind::Pod.format_object(pod.name()));
 
     if let Some(pod) = simulation.pod(impact.pod) {
         coverage.check_replacement(pod);
@@ -294,7 +294,7 @@ fn quota_contenders(
     let mut gaps = Vec::new();
     for kind in kinds {
         for workload in observed.workloads(kind).iter().filter(is_contender) {
-            gaps.push(Gap::QuotaContender(kind.object(&workload.meta.name)));
+            gaps.push(Gap::QuotaContender(kind.format_object(&workload.meta.name)));
         }
     }
     gaps
@@ -304,7 +304,7 @@ fn quota_contenders(
 fn is_being_scheduled(pod: &Pod) -> bool {
     pod.node_name().is_none()
         && (pod.nominated.is_some()
-            || pod.seen_by_scheduler == Some(false) && pod.other_scheduler().is_none())
+            || pod.seen_by_scheduler == Some(false) && pod.custom_scheduler().is_none())
 }
 
 /// Returns whether a pod on a Ready node is still Terminating after its grace period.
@@ -316,7 +316,7 @@ fn is_overdue(observed: &ObservedState, pod: &Pod) -> bool {
         .and_then(|deleted| deleted.value.max_age());
     pod.node_name()
         .and_then(|node| observed.nodes.get("", node))
-        .is_some_and(|node| node.ready())
+        .is_some_and(|node| node.is_ready())
         && age.is_none_or(|age| age > pod.constraints.grace_period_seconds.into())
 }
 

@@ -381,7 +381,7 @@ impl Report<'_, '_> {
             .target
             .pods
             .iter()
-            .filter(|pod| !pod.finished() && matches(pod))
+            .filter(|pod| !pod.is_finished() && matches(pod))
             .map(|pod| qualified_name(pod))
             .collect();
         if names.is_empty() {

@@ -42,7 +42,7 @@ impl<'s> Simulation<'s> {
         action: &Action,
         target: &Target<'s>,
     ) -> Result<Simulation<'s>, Vec<Gap>> {
-        let live = || index.observed.pods.iter().filter(|pod| !pod.finished());
+        let live = || index.observed.pods.iter().filter(|pod| !pod.is_finished());
         // Pending pods are ahead in the queue for whatever the action frees.
         let mut pods = target.pods.clone();
         pods.extend(live().filter(|pod| pod.node_name().is_none()));
@@ -129,7 +129,7 @@ impl<'s> Simulation<'s> {
             .likely
             .preemptor_priority
             .max(self.arbitrary.preemptor_priority);
-        pod.node_name().is_some() && !pod.finished() && Some(pod.constraints.priority) < highest
+        pod.node_name().is_some() && !pod.is_finished() && Some(pod.constraints.priority) < highest
     }
 }
 
@@ -179,7 +179,7 @@ fn exhausts_job(index: &Index<'_>, pod: &Pod, target: &Target<'_>) -> bool {
     let owners = target
         .pods
         .iter()
-        .filter(|pod| !pod.finished())
+        .filter(|pod| !pod.is_finished())
         .filter_map(|pod| index.observed.controller_of(pod));
     owners.filter(|owner| ptr::eq(*owner, job)).count() > policy.retries_left as usize
 }
@@ -225,7 +225,7 @@ fn disruption(
     let commands = match action {
         Action::Drain(_, options) => {
             let budgets = covering_budgets(index, target)
-                .filter(|budget| !budget.status_outdated && !options.disable_eviction);
+                .filter(|budget| !budget.is_status_outdated && !options.disable_eviction);
             return Disruption {
                 commands: nodes.map(Command::Cordon).collect(),
                 evictions: pods.collect(),

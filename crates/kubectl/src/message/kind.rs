@@ -214,7 +214,7 @@ impl FilterReason {
 
     /// Returns whether this reason, with this `wording`, can clear when another pod leaves the
     /// node.
-    pub fn caused_by_other_pods(self, wording: &str) -> bool {
+    pub fn is_caused_by_other_pods(self, wording: &str) -> bool {
         self == FilterReason::TooMany
             || (self == FilterReason::Other && !wording.contains("selector"))
     }

@@ -11,7 +11,7 @@ mod table;
 mod workload;
 
 pub use constraints::{Constraints, NOT_READY, OUT_OF_SERVICE, PER_POD_LABELS, UNREACHABLE};
-pub use event::{Event, REPEAT_INTERVAL};
+pub use event::{Event, REPEAT_INTERVAL_SECS};
 pub use meta::{Meta, Object};
 pub use node::Node;
 pub use policy::{DisruptionBudget, JobPolicy, LimitRange, LimitRangeItem, ResourceQuota};

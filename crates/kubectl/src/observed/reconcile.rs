@@ -3,7 +3,7 @@
 //!
 //! Events outlive their objects, and a StatefulSet reuses the names of its pods and PVCs.
 
-use super::objects::{Event, Meta, Object, Pod, REPEAT_INTERVAL, Table};
+use super::objects::{Event, Meta, Object, Pod, REPEAT_INTERVAL_SECS, Table};
 use super::state::ObservedState;
 use super::values::{
     ClaimStatus, Fact, Kind, Observation, Owner, PodStatus, VolumeStatus, fact, non_empty,
@@ -246,7 +246,7 @@ fn remove_stale_events(observed: &mut ObservedState) {
         let lifetime = lifetimes.get(&(event.kind, &meta.namespace, &meta.name));
         let described = lifetime
             .filter(|_| meta.described && !event.described)
-            .map(|lifetime| lifetime.oldest_described.max(REPEAT_INTERVAL));
+            .map(|lifetime| lifetime.oldest_described.max(REPEAT_INTERVAL_SECS));
         let superseded = lifetime.and_then(|lifetime| superseded_before(event, lifetime.pending?));
         // The margin allows for kubectl rounding ages down.
         [meta.creation_timestamp.max_age(), described, superseded]
@@ -284,7 +284,7 @@ fn superseded_before(event: &Event, pending: u64) -> Option<u64> {
         (Kind::Pod, Unschedulable | BindingFailed | ScaleUp | Other) => None,
         (Kind::Pod, _) | (Kind::Pvc, Provisioned) => Some(pending),
         (Kind::Pvc, ProvisioningFailed | ClassMissing) => {
-            Some(pending.saturating_add(REPEAT_INTERVAL))
+            Some(pending.saturating_add(REPEAT_INTERVAL_SECS))
         }
         _ => None,
     }

@@ -241,7 +241,7 @@ impl ObservedState {
     }
 
     /// Returns the policy of a pod's Job, if deleting the pod would fail that Job.
-    pub fn last_attempt(&self, pod: &Pod) -> Option<JobPolicy> {
+    pub fn job_without_retries(&self, pod: &Pod) -> Option<JobPolicy> {
         self.controller_of(pod)?
             .job
             .filter(|job| job.retries_left == 0)

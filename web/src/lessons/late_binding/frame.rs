@@ -140,7 +140,7 @@ pub(super) fn Frame(props: &FrameProps) -> Html {
 
     let pods = [(Location::First, POD), (Location::Next, next_pod)];
     html! {
-        <li class={classes!((world.writers(VOLUME).count() > 1).then_some("two-writers"))}>
+        <li class={classes!((world.writers(VOLUME).count() > 1).then_some("concurrent-writers"))}>
             { children.clone() }
             <p class="visually-hidden">{ messages::events(world, &frame.events, *lang) }</p>
             { for pods.map(|(location, id)| pod(location, id)) }

@@ -6,7 +6,7 @@ use crate::syntax::lines::Lines;
 
 /// An ongoing error is reported again within this many seconds: backoff and event throttling take
 /// up to five minutes each.
-pub const REPEAT_INTERVAL: u64 = 900;
+pub const REPEAT_INTERVAL_SECS: u64 = 900;
 
 /// An event, or a standalone message.
 #[derive(Clone, Debug, Default)]
@@ -37,7 +37,7 @@ pub struct Event {
 impl Event {
     /// Returns whether it is too old to be about an ongoing error.
     pub fn is_outdated(&self) -> bool {
-        self.last_seen.min_age_secs > Some(REPEAT_INTERVAL)
+        self.last_seen.min_age_secs > Some(REPEAT_INTERVAL_SECS)
     }
 
     /// Returns whether it reports a failure with an unrecognized message.

@@ -32,7 +32,7 @@ objects! {
 
 impl Node {
     /// Returns whether the node is known to be Ready.
-    pub fn ready(&self) -> bool {
+    pub fn is_ready(&self) -> bool {
         self.status
             .value()
             .is_some_and(|status| status.readiness == Readiness::Ready)
@@ -46,17 +46,17 @@ impl Node {
     }
 
     /// Whether the node is marked unschedulable.
-    pub fn cordoned(&self) -> bool {
+    pub fn is_cordoned(&self) -> bool {
         self.status.value().is_some_and(|status| status.cordoned)
     }
 
     /// Returns whether the node is Ready and not cordoned.
     pub fn is_schedulable(&self) -> bool {
-        self.ready() && !self.cordoned()
+        self.is_ready() && !self.is_cordoned()
     }
 
     /// Returns its out-of-service taint, if it is known to have one.
-    pub fn out_of_service(&self) -> Option<&Fact<NodeTaint>> {
+    pub fn out_of_service_taint(&self) -> Option<&Fact<NodeTaint>> {
         self.taints
             .iter()
             .flatten()

@@ -13,7 +13,7 @@ objects! {
         /// `status.desiredHealthy`; `None` if the controller could not compute it.
         desired_healthy: Option<u32>,
         /// Whether the status is missing or older than the spec.
-        status_outdated: bool,
+        is_status_outdated: bool,
         /// `unhealthyPodEvictionPolicy: AlwaysAllow`
         always_evicts_unhealthy: bool,
     }
@@ -59,7 +59,7 @@ pub struct LimitRangeItem {
 
 impl ResourceQuota {
     /// Whether the quota controller has yet to compute the usage of some resource.
-    pub fn status_outdated(&self) -> bool {
+    pub fn is_status_outdated(&self) -> bool {
         self.hard
             .iter()
             .any(|(name, _)| !name.starts_with("count/") && self.used.get(name).is_none())

@@ -119,7 +119,7 @@ impl Pod {
     }
 
     /// Returns its scheduler, unless that is the default one.
-    pub fn other_scheduler(&self) -> Option<&str> {
+    pub fn custom_scheduler(&self) -> Option<&str> {
         text(&self.scheduler).filter(|name| *name != "default-scheduler")
     }
 
@@ -142,7 +142,7 @@ impl Pod {
     }
 
     /// Returns whether its containers have terminated and will not be restarted.
-    pub fn finished(&self) -> bool {
+    pub fn is_finished(&self) -> bool {
         self.terminal
             .unwrap_or(self.status.value().is_some_and(PodStatus::is_terminal))
     }

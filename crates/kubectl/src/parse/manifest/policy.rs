@@ -45,7 +45,7 @@ impl DisruptionBudget {
         self.selector = optional_selector(node.at(&["spec", "selector"]));
         self.always_evicts_unhealthy =
             node.text_at(&["spec", "unhealthyPodEvictionPolicy"]) == Some("AlwaysAllow");
-        self.status_outdated = !is_current && !sync_failed;
+        self.is_status_outdated = !is_current && !sync_failed;
         self.desired_healthy = desired
             .filter(|_| !sync_failed && node.text_at(&["status", "expectedPods"]) != Some("0"));
     }
