@@ -6,6 +6,8 @@ import { basename } from 'node:path';
 import { run } from 'node:test';
 import { fileURLToPath } from 'node:url';
 
+const SUITE_TIMEOUT_MS = 20 * 60_000;
+
 const directory = fileURLToPath(new URL('browser/', import.meta.url));
 const filter = process.argv[2] ?? '';
 const files = readdirSync(directory)
@@ -41,7 +43,7 @@ async function runSuite(file) {
   const counts = { passed: 0, failed: 0 };
   let stderr = '';
   await new Promise(resolve => {
-    run({ files: [directory + file], concurrency: 1 })
+    run({ files: [directory + file], concurrency: 1, timeout: SUITE_TIMEOUT_MS })
       .on('test:pass', test => isTestCase(test) && (counts.passed += 1))
       .on('test:fail', test => {
         counts.failed += 1;
@@ -60,9 +62,9 @@ async function runSuite(file) {
   return counts;
 }
 
-/** Older versions of Node also report the file itself as a test. */
-function isTestCase({ name, details }) {
-  return details.type !== 'suite' && !name.endsWith('.test.mjs');
+/** Excludes skipped tests, and the file itself, which older versions of Node report as a test. */
+function isTestCase({ name, details, skip, todo }) {
+  return !skip && !todo && details.type !== 'suite' && !name.endsWith('.test.mjs');
 }
 
 function formatError(error) {

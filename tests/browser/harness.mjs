@@ -86,9 +86,16 @@ export function test(
     );
     await page.addInitScript(defineRendered);
     await setup?.({ page });
-    await page.goto(server.url + url);
-    if (wait && contextOptions.javaScriptEnabled !== false) await ready(page);
-    await body({ page, context });
+    try {
+      await page.goto(server.url + url);
+      if (wait && contextOptions.javaScriptEnabled !== false) await ready(page);
+      await body({ page, context });
+    } catch (error) {
+      // A panic in the page would otherwise show up only as a timeout.
+      if (errors.length)
+        throw new Error(`${error.message}\nThe page reported:\n${errors.join('\n')}`);
+      throw error;
+    }
     assert.deepEqual(errors, [], 'the page reported no errors');
   });
 }

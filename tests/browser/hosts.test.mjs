@@ -129,7 +129,7 @@ test(
 
 test(
   'works in the VitePress dev server',
-  { url: '/book/', wait: false, allowedErrors: /404/ },
+  { url: '/book/', wait: false, allowedErrors: /\b404\b/ },
   async ({ page }) => {
     const server = await createServer(repoPath('tests/hosts/vitepress/docs'), { port: 0 });
     try {

@@ -311,7 +311,7 @@ test(
   'shows an error if the worker fails to load',
   {
     ...why,
-    allowedErrors: /404/,
+    allowedErrors: /\b404\b/,
     setup: ({ page }) =>
       page.route('**/why-worker_bg.wasm', route => route.fulfill({ status: 404 })),
   },

@@ -23,7 +23,7 @@ struct Check {
     /// Arguments that are appended unless `--full` is given.
     short_args: &'static str,
     requires: &'static [Requirement],
-    /// The checks that build what this one tests.
+    /// The checks of an earlier stage that build what this one tests.
     depends_on: &'static [&'static str],
     /// Whether the command reports test counts. Such a check fails if it ran no test.
     runs_tests: bool,
@@ -62,7 +62,7 @@ type Lane = &'static [Check];
 
 const NATIVE_BUILD: Lane = &[
     Check::new("fmt", "cargo fmt --all --check"),
-    Check::new("compile", "cargo test --workspace --no-run"),
+    Check::new("compile", "cargo test --workspace --no-run --locked"),
 ];
 
 const WASM_BUILD: Lane = &[
@@ -105,7 +105,7 @@ const CLUSTER: Lane = &[Check {
 
 /// CPU-bound checks. They run at low priority, so that no end-to-end test times out.
 const BACKGROUND: Lane = &[
-    Check::tests("test", "nice cargo test --workspace --no-fail-fast"),
+    Check::tests("test", "nice cargo test --workspace --no-fail-fast").depends_on(&["compile"]),
     Check::new(
         "clippy",
         "nice cargo clippy --workspace --all-targets -- -D warnings",
@@ -252,14 +252,14 @@ fn skip(check: &Check, earlier: &[Outcome], requested: bool) -> Option<Outcome> 
 /// Runs a check with its output in `target/checks/NAME.log`, which is printed if it fails.
 fn run_check(check: &Check, full: bool) -> Result<Outcome> {
     let name = check.name;
-    println!("[{name}] {}", check.command);
-    let mut command = process::command(check.command);
+    let extra_args = if full { "" } else { check.short_args };
+    let line = format!("{} {extra_args}", check.command);
+    println!("[{name}] {}", line.trim_end());
+    let mut command = process::command(&line);
     command.env("RUSTDOCFLAGS", "-D warnings");
     command.env("TSUNAGU_CLI", compiled_binary("tsunagu")?);
     if full {
         command.env("TSUNAGU_FULL", "1");
-    } else {
-        command.args(check.short_args.split_whitespace());
     }
     let start = Instant::now();
     let (succeeded, log) = run_logged(name, command)?;
