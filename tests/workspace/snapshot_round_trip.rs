@@ -165,6 +165,7 @@ fn resumed_state_behaves_like_the_original() {
                 mismatches.push(format!("{story} {step}: {}", diffs.join("\n   ")));
             }
         }
+        assert!(checked > 0, "{pace:?}: no state was checked");
         assert!(
             mismatches.is_empty(),
             "{pace:?}: {} of {checked} states\n{}",

@@ -27,8 +27,8 @@ texts! {
             "ReadWriteOnce は「Pod 1 つだけ」ではない。",
             "ReadWriteOnce does not mean one pod.";
         Lead:
-            "ディスクが Pod に届くまでを、Kubernetes の実際のルールで動かす。枠の光るボタンから押してみよう。",
-            "See how a disk reaches a pod under real Kubernetes rules. Then break it.";
+            "ディスクが Pod にマウントされるまでを、Kubernetes のルールで再現する。枠の光るボタンから試そう。",
+            "See how Kubernetes attaches and mounts a volume, and what can go wrong.";
         Lessons: "1 つの疑問を、1 画面で", "One question per screen";
         Language: "日本語", "English";
         ThemeAuto: "自動", "Auto";

@@ -81,7 +81,7 @@ pub enum Tone {
     Plain,
     /// Success, such as a pod having its volume mounted.
     #[strum(serialize = "works")]
-    Works,
+    Success,
     /// Something is lost or at risk.
     #[strum(serialize = "danger")]
     Danger,

@@ -21,7 +21,7 @@ texts! {
             "リンクが途中で切れたか、書き換えられている。初期状態から始める。",
             "The link is truncated or corrupted, so the lesson was reset.";
         InvalidState:
-            "リンクに保存された状態が無効なため、最初の状態から始める。",
+            "リンクに保存された状態が無効なため、初期状態から始める。",
             "The link contains an invalid state, so the lesson starts from the beginning.";
         UnknownLesson:
             "レッスン「{name}」は存在しない。最初のレッスンを開いた。",

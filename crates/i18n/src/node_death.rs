@@ -52,14 +52,14 @@ texts! {
         Taint: "out-of-service を付ける", "Taint it out-of-service";
         DeleteNode: "Node を削除", "Delete the Node";
         PowerOn: "電源を入れる", "Power it on";
-        Reconnect: "通信を戻す", "Reconnect it";
+        Reconnect: "再接続する", "Reconnect it";
         Uncertain: "間に合えば", "maybe";
-        NotNeeded: "不要", "no need";
+        NotNeeded: "不要", "unneeded";
         Safe: "データは無事", "data is safe";
         SafeIfOff: "本当に停止していれば無事", "safe only if it is off";
         TwoWriters: "二重書き込み", "two writers at once";
-        TwoPods: "2 つの Pod が書く", "two pods write";
-        WritesLost: "書きかけを失う", "unflushed data is lost";
+        TwoPods: "2 Pod が書き込む", "two pods write";
+        WritesLost: "未保存分を失う", "unflushed data is lost";
 
         // The table below the lesson.
         Combinations: "すべての組み合わせ", "Every combination";
@@ -75,7 +75,7 @@ texts! {
 
         // Shown before the reader guesses.
         Intro: "Kubernetes は失われた Pod を再作成する。node-b も空いている。", "Kubernetes replaces lost pods, and node-b is free.";
-        Question: "では、{pod} が復旧するのはいつ？", "So when on the timeline is {pod} back?";
+        Question: "では、{pod} が復旧するのはいつ？", "So when will {pod} be running again?";
         StatefulSetQuestion: "StatefulSet の {pod} が復旧するのはいつ？", "{pod} belongs to a StatefulSet. When will it be back?";
 
         // Outcomes and their reasons.
@@ -112,7 +112,7 @@ texts! {
             "The new pod is created at once; a shared volume needs no detach.";
         WhyTainted:
             "node-a の停止を宣言したので、Pod の削除とデタッチがすぐに行われる。",
-            "You declare node-a off, so its pod and volume are released at once.";
+            "The taint lets Kubernetes delete the pod and detach its volume now.";
         WhyDeleted: "古い Pod は GC で削除される。デタッチはその {detach}後。", "The old pod is garbage collected; the volume detaches {detach} later.";
         WhyDeletedShared: "Node を削除すると、その Pod も GC される。", "Without its Node, the old pod is removed.";
         WhyRepaired:
@@ -123,7 +123,7 @@ texts! {
             "Pod の退避前に node-a が復帰すれば、復旧する。",
             "It does if node-a returns before the pod is evicted.";
         WhyStillRunning: "node-a は応答しないだけで、古い Pod は実行中。データが破損しうる。", "node-a was only unreachable, and its old pod still runs. Data can be corrupted.";
-        WhyDetachedWhileRunning: "node-a は応答しないだけだった。書きかけは失われ、Pod も再作成されない。", "node-a was only unreachable. Unflushed data is lost, and the pod is not recreated.";
+        WhyDetachedWhileRunning: "node-a は応答しないだけだった。未保存分は失われ、Pod も再作成されない。", "node-a was only unreachable. Unflushed data is lost, and the pod is not recreated.";
     }
 }
 
@@ -387,7 +387,7 @@ fn verdict_labels(
             } else {
                 Label::WhyShared
             };
-            (Tone::Works, Label::RecoversAutomatically, reason)
+            (Tone::Success, Label::RecoversAutomatically, reason)
         }
         (None, Some(_), fix) => {
             let reason = match fix {
@@ -400,7 +400,7 @@ fn verdict_labels(
                 Fix::Repair => Label::WhyRepaired,
                 Fix::Taint | Fix::Wait => Label::WhyTainted,
             };
-            (Tone::Works, Label::RecoversAfterFix, reason)
+            (Tone::Success, Label::RecoversAfterFix, reason)
         }
     }
 }

@@ -17,7 +17,7 @@ use tsunagu_model::quorum::{
     PlacementChange, Rejection, Rule, World, WritePause,
 };
 use tsunagu_model::time::{Millis, Timing};
-pub use verdict::{intro, quorum_label, verdict, verdict_after_change, weakness};
+pub use verdict::{intro, quorum_label, smallest_cut_label, verdict, verdict_after_change};
 
 /// The values that fill the placeholders of an event or rejection message.
 #[derive(Default)]
@@ -230,7 +230,7 @@ pub fn kind(kind: DomainKind, lang: Lang) -> &'static str {
     name.text(lang)
 }
 
-/// Returns the name of one of the article's example placements.
+/// Returns the name of one of the source article's example placements.
 #[must_use]
 pub fn placement_name(preset: Preset, lang: Lang) -> &'static str {
     let name = match preset {
@@ -308,19 +308,22 @@ pub fn change(
         return fill(Advice::Survives.text(lang), &[("kind", kind)]);
     };
     let parts = [
-        (Advice::Move, change.moved),
-        (Advice::Add, change.added),
-        (Advice::Remove, change.removed),
-        (Advice::AddDomains, change.new_domains),
+        (change.new_domains, Advice::AddDomain, Advice::AddDomains),
+        (change.moved, Advice::MoveMember, Advice::MoveMembers),
+        (change.added, Advice::AddMember, Advice::AddMembers),
+        (change.removed, Advice::RemoveMember, Advice::RemoveMembers),
     ];
-    let mut lines = vec![fill(Advice::ToSurvive.text(lang), &[("kind", kind)])];
-    for (advice, count) in parts {
-        if count > 0 {
-            lines.push(fill(
-                advice.text(lang),
-                &[("kind", kind), ("count", &count.to_string())],
-            ));
-        }
+    let mut lines = vec![fill(Advice::AtRisk.text(lang), &[("kind", kind)])];
+    for (count, singular, plural) in parts {
+        let advice = match count {
+            0 => continue,
+            1 => singular,
+            _ => plural,
+        };
+        lines.push(fill(
+            advice.text(lang),
+            &[("kind", kind), ("count", &count.to_string())],
+        ));
     }
     if !change.transit_domains.is_empty() {
         let args = TemplateArgs {

@@ -32,7 +32,7 @@ texts! {
         Deleted: "データは消えた。ディスクごと削除された。", "The data is gone: the disk was deleted too.";
         Recreated: "PVC は戻ったが、ディスクは空。", "The PVC is back, but its disk is empty.";
         Released: "データは残った。ただし pv-1 は Released のまま。", "The data is still there, on a Released PV.";
-        Available: "pv-1 はデータごと Available に。", "pv-1 is Available, data and all.";
+        Available: "pv-1 はデータを残して Available。", "pv-1 is Available with its data.";
         Recovered: "データが戻った。", "The data is back.";
     }
 }
@@ -49,7 +49,7 @@ texts! {
         Recreated:
             "pv-1 は古い PVC を参照したまま。同名でも uid が違えば別の PVC。",
             "pv-1 still refers to the old PVC. The new one has a different uid.";
-        Available: "条件が合えば、誰の PVC にもバインドされる。", "The next matching PVC binds to it, whoever owns it.";
+        Available: "条件が合えば、どの PVC にもバインドされる。", "The next matching PVC binds to it, whoever owns it.";
         BoundElsewhere: "data は別の PV にバインド済み。再作成すれば pv-1 になる。", "data is bound to another PV. Recreate it to get pv-1.";
         Recovered: "claimRef のない PV は、最初に合う PVC のものになる。", "Without a claimRef, a PV binds to the first matching PVC.";
     }
@@ -64,12 +64,12 @@ pub fn verdict(world: &World, lang: Lang) -> Verdict {
         current_claim(world).is_some(),
     ) {
         (DataLocation::Claimed, _) if recreated => {
-            (Tone::Works, Summary::Recovered, Reason::Recovered)
+            (Tone::Success, Summary::Recovered, Reason::Recovered)
         }
         (DataLocation::Claimed, _) if current_pod(world).is_none() => {
-            (Tone::Works, Summary::Unused, Reason::Unused)
+            (Tone::Success, Summary::Unused, Reason::Unused)
         }
-        (DataLocation::Claimed, _) => (Tone::Works, Summary::Used, Reason::Used),
+        (DataLocation::Claimed, _) => (Tone::Success, Summary::Used, Reason::Used),
         (DataLocation::Terminating, _) => (Tone::Plain, Summary::Terminating, Reason::Terminating),
         (DataLocation::Deleted, false) => (Tone::Danger, Summary::Deleted, Reason::Deleted),
         (DataLocation::Deleted, true) => (Tone::Danger, Summary::Recreated, Reason::Lost),

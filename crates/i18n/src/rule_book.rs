@@ -29,27 +29,27 @@ texts! {
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum AfterBinding {
         Expansion:
-            "ボリュームは後から拡張できる。StorageClass で allowVolumeExpansion が有効なら、Pod を動かしたままでよい。",
-            "A volume can be expanded while its pod is running, if its StorageClass sets allowVolumeExpansion.";
+            "StorageClass で allowVolumeExpansion が有効なら、ボリュームを後から拡張できる。ドライバーが対応していれば、Pod の実行中でも拡張できる。",
+            "A volume can be expanded if its StorageClass sets allowVolumeExpansion. Most drivers can do this while the volume is in use.";
         ExpansionFails:
-            "大きすぎて拡張に失敗したら、要求サイズを減らせる。ただし、現在の容量より小さくはできない。",
-            "If expansion fails, you can request a smaller size, but not less than the current capacity: volumes cannot shrink.";
+            "要求サイズが大きすぎて拡張に失敗した場合は、値を減らして再試行できる。ただし、現在の容量（status.capacity）より大きい値にする必要がある。",
+            "If expansion fails, you can retry with a smaller request. It must still be greater than status.capacity, because volumes cannot shrink.";
         Snapshot:
             "スナップショットには、取得時点までの書き込みが含まれる。ドライバーによっては別のゾーンにも復元できる。",
             "A snapshot contains what was written before it was taken. Some drivers can restore it in another zone.";
-        Clone: "クローンは、元のボリュームと同じゾーンに作成される。", "A clone is provisioned in the same zone as its source.";
+        Clone: "多くのドライバーでは、クローンは元のボリュームと同じゾーンにしか作成できない。", "Many drivers can provision a clone only in the same zone as its source.";
         ScaleDown:
-            "StatefulSet をスケールダウンしても PVC は残る。再びスケールアップすると、同じデータを使う。",
-            "Scaling down a StatefulSet keeps its PVCs, so scaling up again reuses the same data.";
+            "デフォルトでは、StatefulSet をスケールダウンしても PVC は残る。再びスケールアップすると、同じデータを使う。",
+            "By default, scaling down a StatefulSet keeps its PVCs, so scaling up again reuses the same data.";
         NeverAttached:
-            "1 つの PVC に ReadWriteOnce と ReadOnlyMany を両方指定すると、バインドはされるがアタッチできない。",
-            "A PVC that lists both ReadWriteOnce and ReadOnlyMany is bound, but its volume is never attached.";
+            "ReadWriteOnce と ReadOnlyMany を両方指定した PVC はバインドされるが、CSI ボリュームの場合はアタッチに失敗する。",
+            "A PVC that lists both ReadWriteOnce and ReadOnlyMany can be bound, but a CSI volume with both modes fails to attach.";
         AccessModeNotEnforced:
             "ファイル共有にはアタッチの操作がないため、ReadWriteOnce でも 2 つのノードから書き込めてしまう。",
             "A file share has no attach step, so two nodes can write to it even with ReadWriteOnce.";
         Contents:
-            "fsync していない書き込みは、ノードの電源が落ちると消える。",
-            "Writes that were not synced are lost if the node loses power.";
+            "fsync していない書き込みは、ノードの電源が落ちると失われることがある。",
+            "Writes that were not flushed with fsync can be lost if the node loses power.";
     }
 }
 
@@ -57,14 +57,14 @@ texts! {
     /// The short note shown next to a PV.
     enum Note {
         Chosen: "バインド先", "bound";
-        Outranked: "適合、優先度低", "matches, ranks lower";
+        Outranked: "他の PV を優先", "matches, ranks lower";
         TooSmall: "容量不足", "too small";
         WrongClass: "クラスが違う", "wrong class";
         WrongVolumeMode: "volumeMode が違う", "wrong volumeMode";
-        ModeMissing: "モードが足りない", "mode missing";
+        ModeMissing: "accessModes 違い", "wrong access";
         LabelMissing: "ラベルがない", "label missing";
         Reserved: "予約済み", "reserved";
-        WrongNode: "ノード外", "wrong node";
+        WrongNode: "別ノード用", "wrong node";
         Provisioned: "新規作成", "provisioned";
         NotNeeded: "不要", "not needed";
         NotProvisioned: "作成不可", "not possible";
@@ -100,10 +100,10 @@ texts! {
     /// The reason for each outcome.
     enum Reason {
         Question: "バインドされるだろうか。", "Will they bind?";
-        BoundWhole: "PV は丸ごと割り当てられ、余りをほかの PVC は使えない。", "A PV is bound whole: no other PVC gets the rest.";
+        BoundWhole: "バインドは 1 対 1。余った容量もほかの PVC は使えない。", "Binding is one-to-one: the PVC gets the entire PV.";
         Fits: "サイズ、アクセスモード、クラスがすべて合う。", "Size, access mode and class all match.";
         TooSmall: "{size} は {size_bytes} バイト、{requested} は {requested_bytes} バイト。", "{size} is {size_bytes} bytes, {requested} is {requested_bytes}.";
-        WrongClass: "サイズが合っても、StorageClass の一致が必要。", "Whatever the size, the StorageClass must match.";
+        WrongClass: "サイズが合っても、StorageClass の一致が必要。", "The StorageClass must match, regardless of size.";
         ReservedForOther: "claimRef が指す PVC にしかバインドされない。", "It binds only to the PVC named in its claimRef.";
         Reserved: "claimRef でこの PVC を指す PV が優先される。", "A PV whose claimRef names the PVC is preferred.";
         FewerModes: "アクセスモードの少ない PV が優先で、サイズはその次。", "PVs are ranked by fewest access modes, then by smallest size.";
@@ -221,7 +221,7 @@ fn volume_verdict(volume_match: VolumeMatch) -> Option<(Tone, Summary, Explanati
         VolumeMatch::NotChecked => return None,
         VolumeMatch::Chosen => {
             return Some((
-                Tone::Works,
+                Tone::Success,
                 Summary::Chosen,
                 Explanation::Text(Reason::BoundWhole),
             ));
@@ -270,7 +270,7 @@ fn claim_verdict(request: &Request, result: &MatchResult) -> (Tone, Summary, Exp
             } else {
                 Summary::Bound
             };
-            return (Tone::Works, summary, Explanation::Text(reason));
+            return (Tone::Success, summary, Explanation::Text(reason));
         }
         Outcome::Provisioned => {
             let reason = if request.value_of(Field::Class).is_empty() {
@@ -278,7 +278,11 @@ fn claim_verdict(request: &Request, result: &MatchResult) -> (Tone, Summary, Exp
             } else {
                 Reason::HasProvisioner
             };
-            return (Tone::Works, Summary::Provisioned, Explanation::Text(reason));
+            return (
+                Tone::Success,
+                Summary::Provisioned,
+                Explanation::Text(reason),
+            );
         }
         Outcome::Pending(rule) => (Summary::Pending, Explanation::Rule(rule)),
         Outcome::Invalid(rule) => (Summary::Invalid, Explanation::Rule(rule)),

@@ -538,7 +538,7 @@ pub fn verdict(world: &World, claim: ClaimId, lang: Lang) -> (Tone, String) {
         },
     };
     let tone = if status == StatusText::Working {
-        Tone::Works
+        Tone::Success
     } else {
         Tone::Plain
     };

@@ -14,7 +14,7 @@ texts! {
         Offline: "切断中", "Offline";
         Recorded: "記録", "Recording";
         ToLive: "現在に戻る", "Back to live";
-        ToEnd: "最後へ", "To the end";
+        ToEnd: "最後へ", "Skip to end";
         Stopped: "tsunagu watch が応答しません。最後に受信した状態を表示しています。", "tsunagu watch is not responding. Showing the last known state.";
         Connected: "クラスターに再接続しました。", "Reconnected to the cluster.";
         Never: "要対処", "needs action";

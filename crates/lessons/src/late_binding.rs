@@ -188,6 +188,7 @@ impl GuideRun {
         };
         // An orchestrator that skips a step does not check the guards either.
         for &guard in Rule::GUARDS {
+            // Bypassing a guard is never rejected.
             let _ = runner.world.apply(&Command::BypassGuard {
                 guard,
                 bypass: true,

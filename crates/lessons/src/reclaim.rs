@@ -76,8 +76,7 @@ pub fn world(reclaim: ReclaimPolicy) -> World {
         nodes: [node].into(),
         ..InitialState::default()
     };
-    let mut world =
-        World::new(initial_state).unwrap_or_else(|_| unreachable!("the initial state is valid"));
+    let mut world = World::new(initial_state).expect("the initial state is valid");
 
     let write = Command::Write {
         pod: PodId::from_index(0),
@@ -91,6 +90,7 @@ pub fn world(reclaim: ReclaimPolicy) -> World {
         Command::Settle(SETTLE_TIME),
         write,
     ] {
+        // These commands are fixed and valid in the initial state, so none is rejected.
         let _ = world.apply(&command);
     }
     world

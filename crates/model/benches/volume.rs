@@ -182,6 +182,7 @@ impl Fixture {
         let before = self.world.claim_ids().count();
         let start = Instant::now();
         for command in commands {
+            // Only the time matters here, not the outcome.
             let _ = black_box(self.world.apply(black_box(command)));
         }
         let time = start.elapsed();

@@ -45,7 +45,7 @@ fn initial_view_asks_the_question_and_highlights_one_site() {
     }
 }
 
-/// Checks each row of the article's table.
+/// Checks each row of the source article's table.
 #[test]
 fn renders_each_row_of_the_article_table() {
     let rows = [

@@ -89,7 +89,7 @@ pub fn Quorum(props: &LessonProps) -> Html {
     });
     let notes = PLACEMENTS.iter().map(|preset| {
         if demo.tried.contains(preset) {
-            AttrValue::from(messages::weakness(&preset.world(), lang))
+            AttrValue::from(messages::smallest_cut_label(&preset.world(), lang))
         } else {
             Label::Unknown.text(lang).into()
         }

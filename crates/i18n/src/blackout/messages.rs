@@ -71,7 +71,7 @@ texts! {
 texts! {
     /// The availability of a workload through a load balancer.
     pub(super) enum AvailabilityText {
-        All: "{balancer} 経由の {names}: 全員が使える。", "{names} via {balancer}: available.";
+        All: "{balancer} 経由の {names}: 正常に使える。", "{names} via {balancer}: available.";
         SomeStale: "{balancer} 経由の {names}: 一部のリクエストが停止した Pod に送られて失敗する。", "{names} via {balancer}: some requests go to failed pods.";
         SomeHang: "{balancer} 経由の {names}: 一部のリクエストがディスク I/O 待ちでハングする。", "{names} via {balancer}: some requests hang on disk I/O.";
         BalancerDown: "{balancer} 経由の {names}: ロードバランサーが停止しており、使えない。", "{names} via {balancer}: unavailable; the load balancer is down.";
@@ -100,7 +100,7 @@ texts! {
     /// Labels used only by the lesson.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
-        Title: "今夜これが落ちたら、何がまだ動く？", "Down tonight. What still works?";
+        Title: "障害が起きても動き続けるのは？", "What still works in an outage?";
         Examples: "クラスター", "Cluster";
         TwoSites: "2 拠点", "2 sites";
         ThreeSites: "3 拠点", "3 sites";
@@ -190,11 +190,11 @@ texts! {
             "etcd は {voters} 台中 {up} 台では書き込めず、代わりの Pod も作れない。",
             "With {up} of {voters} etcd members up, writes fail, so pods are not replaced.";
         QuorumAndLoadBalancerLost:
-            "etcd の過半数も入口も {names} にあった。",
-            "{names} hosted the etcd majority and the only entry point.";
+            "etcd の過半数も LB も {names} にあった。",
+            "{names} had the etcd majority and the only load balancer.";
         QuorumKept: "etcd は {voters} 台中 {up} 台が残り、過半数がある。", "With {up} of {voters} members up, etcd still has quorum.";
-        OnlyLoadBalancer: "ロードバランサーは {names} だけだった。", "{names} was the only entry point.";
-        NoRoute: "Pod は動いているが、ネットワークが届かない。", "The pods are running but unreachable.";
+        OnlyLoadBalancer: "ロードバランサーは {names} だけだった。", "{names} was the only load balancer.";
+        NoRoute: "Pod は動いているが、到達できない。", "The pods are running but unreachable.";
         OnlyCopyOfData:
             "データは {names} にしかない。etcd はボリュームを複製しない。",
             "The data is only on {names}: etcd does not replicate volumes.";
@@ -250,7 +250,7 @@ texts! {
             "{node} にはテイントも `--force` も使わない。ネットワークが分断されただけで、Pod は動いており、書き込み中の可能性がある。",
             "Do not taint {node} or use `--force`: it is only partitioned, so its pods are still running and may be writing.";
         RepairStorage:
-            "{store} を修理する。データは無事だが、別の場所にアタッチしても読めない。待機中のプロセスは、復旧後に処理を再開する。",
+            "{store} を復旧する。データは無事だが、別の場所にアタッチしても読めない。待機中のプロセスは、復旧後に処理を再開する。",
             "Repair {store}. Its data is intact but cannot be read from anywhere else. Blocked processes resume when it recovers.";
         CheckFilesystem: "{volume} は整合性を確認してから使う（fsck、データベースの検査）。", "Verify {volume} before using it (fsck, or the database's integrity check).";
         Session: "セッション {number}", "session {number}";

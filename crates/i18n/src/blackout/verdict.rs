@@ -5,6 +5,7 @@ use super::{domain_list, join_names, machine_name, node_name, workload_name};
 use crate::template::fill;
 use crate::volume::Verdict;
 use crate::{Lang, Tone};
+use std::collections::BTreeSet;
 use tsunagu_lessons::blackout::{
     Availability, Layout, MachineRole, OutageReport, Outcome, Recovery, Risk, Rule, WorkloadReport,
 };
@@ -71,7 +72,7 @@ fn format_range(from: Millis, to: Millis, lang: Lang) -> String {
 pub fn initial_verdict(name: &str, lang: Lang) -> Verdict {
     let reason = fill(Cause::Question.text(lang), &[("name", name)]);
     Verdict {
-        tone: Tone::Works,
+        tone: Tone::Success,
         summary: Summary::Healthy.text(lang).into(),
         reason,
     }
@@ -82,7 +83,7 @@ pub fn initial_verdict(name: &str, lang: Lang) -> Verdict {
 pub fn verdict(layout: &Layout, report: &OutageReport, lang: Lang) -> Verdict {
     let outcome = report.outcome();
     let tone = if outcome == Outcome::QuorumAndService {
-        Tone::Works
+        Tone::Success
     } else {
         Tone::Danger
     };
@@ -228,16 +229,16 @@ impl VerdictBuilder<'_> {
 
     /// Explains why an app is fully or partly unavailable.
     fn unavailability_reason(&self, availability: Availability, app: &WorkloadReport) -> String {
-        let stores = self
+        let mut seen = BTreeSet::new();
+        let stores: Vec<&str> = self
             .report
             .volumes
             .iter()
-            .filter(|volume| volume.risk.during_outage == Risk::StorageDown);
-        let mut stores: Vec<&str> = stores
+            .filter(|volume| volume.risk.during_outage == Risk::StorageDown)
             .filter_map(|volume| volume.storage_backend)
+            .filter(|&store| seen.insert(store))
             .map(|store| machine_name(self.layout, store))
             .collect();
-        stores.dedup();
         match availability.rule() {
             Some(Rule::LoadBalancerDown) => {
                 let balancers = self

@@ -84,8 +84,8 @@ texts! {
             "Multi-Attach: {pod} が待つ {volume} は、{holder} の {other} が使用中。",
             "Multi-Attach: {pod} needs {volume}, which is used by {other} on {holder}.";
         ReportedInUse:
-            "{node} が使用中のボリュームを {count} 個と報告した。",
-            "{node} reported its volumes in use: {count}.";
+            "{node} が {count} 個のボリュームを使用中と報告した。",
+            "Volumes that {node} reported as in use: {count}.";
         Staged: "{volume} が {node} でステージングされた。", "{volume} is staged on {node}.";
         Mounted: "{pod} のボリュームが {node} でマウントされた。", "The volumes of {pod} are mounted on {node}.";
         Running: "{pod} が {node} で起動した。", "{pod} is running on {node}.";

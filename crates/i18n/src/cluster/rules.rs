@@ -23,7 +23,7 @@ texts! {
             "The access modes of {name} cannot be combined.";
         InvalidSize: "{name} のサイズが 0 以下。", "The size of {name} is zero or negative.";
         ClaimNotBound: "PVC {claim} はまだバインドされていない。", "PVC {claim} is not bound.";
-        ShrinkForbidden: "PVC {claim} は現在の容量より小さくできない。", "{claim} cannot request less than its current capacity.";
+        ShrinkForbidden: "PVC {claim} の要求サイズは、現在の容量以下には減らせない。", "The request of {claim} cannot be reduced to its current capacity or below.";
         ExpansionNotAllowed: "PVC {claim} の StorageClass は拡張を許可していない。", "The StorageClass of {claim} does not allow expansion.";
         ClaimTemplateImmutable: "{workload} の volumeClaimTemplates は変更できない。", "The volumeClaimTemplates of {workload} are immutable.";
         PodNotRunning: "{pod} のプロセスは動いていない。", "The process of {pod} is not running.";
@@ -189,7 +189,7 @@ texts! {
             "The driver cannot delete {volume} while it has snapshots.";
         SnapshotInUse:
             "スナップショット {snapshot} から PVC {claim} を復元中。",
-            "{claim} has yet to be restored from snapshot {snapshot}.";
+            "{claim} is still being restored from snapshot {snapshot}.";
         ClaimIsSource: "PVC {claim} はクローン元として使用中。", "PVC {claim} is being cloned.";
         NodeMissing:
             "{volume} をクリーンアップできるノードがもう存在しない。",
@@ -287,12 +287,12 @@ texts! {
             "ボリュームは作成された場所から移動できない。Pod をそこに配置するしかない。",
             "A volume stays where it was provisioned, so the pod must run there.";
         NoVolumeToBind:
-            "ノードには、バインドできる PV があるか、動的プロビジョニングができる必要がある。",
+            "そのノードで使える PV が存在するか、動的にプロビジョニングできる必要がある。",
             "A node needs access to an available PV, or to one that can be dynamically provisioned.";
         VolumeZoneConflict: "ゾーンのラベルがある PV は、同じゾーンのノードでしか使えない。", "A PV with a zone label can be used only in that zone.";
         SchedulerEventMissed:
             "スケジュールできなかった Pod はイベントを待つ。取りこぼしても、5 分から 5 分半後に再試行される。",
-            "An unschedulable pod waits for a cluster event. If the event is missed, the pod is retried after 5 to 5½ minutes.";
+            "An unschedulable pod waits for a cluster event. If the event is missed, the pod is retried after 5 to 5.5 minutes.";
         VolumesPending: "Pod のノードが確定するのは、プロビジョニングの完了後。", "A pod is bound to its node only after its volumes are provisioned.";
         StorageClassNotFound: "StorageClass がなければプロビジョニングされない。作成すれば再開する。", "Provisioning needs the StorageClass, and resumes once it is created.";
         NoStorageClass: "StorageClass のない PVC には空きの PV が必要。15 秒ごとに再試行される。", "A PVC without a StorageClass needs an available PV, and is retried every 15 s.";
@@ -367,7 +367,7 @@ texts! {
             "アタッチ中は拡張できないドライバーがある。Pod を停止すれば再開する。",
             "Some drivers expand only detached volumes. Expansion continues once the pods are gone.";
         FileSystemResizePending:
-            "ファイルシステムは、書き込み可能でマウントしているノードの kubelet が拡張する。",
+            "ファイルシステムは、読み書き可能な状態でマウントしているノードの kubelet が拡張する。",
             "The file system is expanded by the kubelet that mounts it read-write.";
         AttachedElsewhere:
             "アタッチ済みと確認されている間は、別のノードにアタッチしない。Multi-Attach イベントは一度だけ記録され、1 時間で消える。",
@@ -383,7 +383,7 @@ texts! {
         VolumeMarkedForDeletion: "削除中の PV は、マウント済みの Pod では使えるが、別のノードにはアタッチされない。", "A PV that is being deleted stays mounted in existing pods, but is not attached to another node.";
         NodeDeleted: "Node がなければ、ドライバーはアタッチ先を特定できない。", "Without the Node object, the driver cannot identify where to attach.";
         CallFailed: "呼び出しが失敗すると、実際の状態は不明になる。", "After a failed call, the actual state is unknown.";
-        BackOff: "再試行の間隔は、失敗するたびに倍になる。", "The delay doubles with every failure.";
+        BackOff: "再試行の間隔は、上限に達するまで失敗のたびに倍になる。", "The retry delay doubles with every failure, up to a limit.";
         OperationPending: "呼び出しは、ボリュームごとに同時に 1 つまで。", "Only one call per volume runs at a time.";
         StillInUse:
             "使用中のボリュームはデタッチされない。例外は、Ready でないノードで 6 分経過したときと、out-of-service テイントが付いたとき。",
@@ -420,7 +420,7 @@ texts! {
             "スケジュール済みの Pod がある間は、Completed でも pvc-protection が PVC の削除を防ぐ。",
             "pvc-protection blocks deletion while a scheduled pod uses the PVC, even if the pod is Completed.";
         TerminationUnconfirmed:
-            "Terminating の Pod の削除が完了するのは、kubelet の確認、強制削除、Node の削除、out-of-service テイントのいずれかによる。",
+            "Terminating の Pod の削除を完了するには、kubelet の確認、強制削除、Node の削除、out-of-service テイントのいずれかが必要。",
             "A Terminating pod is removed only by its kubelet, force deletion, deletion of the Node, or the out-of-service taint.";
         OldPodRemains:
             "StatefulSet の Pod は一意の識別子を持つ。同名の Pod は同時に 2 つ作成されない。",

@@ -1,4 +1,4 @@
-//! Answers to the article's four questions for a given placement, and a runbook.
+//! Answers to the source article's four questions for a given placement, and a runbook.
 
 use super::messages::AnswerText;
 use super::{TemplateArgs, advice, single_points};
@@ -8,7 +8,7 @@ use tsunagu_model::quorum::{
     CACHED_READS, Command, DomainId, DomainKind, Domains, EndpointStatus, Members, World,
 };
 
-/// Answers the article's four questions for the current state, in the article's order:
+/// Answers the source article's four questions for the current state, in order:
 ///
 /// - How many voting members lose power at once?
 /// - Which site can be lost?

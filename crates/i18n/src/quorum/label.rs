@@ -28,6 +28,6 @@ texts! {
         QuestionSurvivors: "残った拠点は何ができるか。", "What can the surviving sites do?";
         KeepsWorking: "書き込めない間も Kubernetes で動き続けるもの", "What keeps working in Kubernetes without writes";
         Runbook: "2 拠点構成の runbook の文例", "Sample runbook for two sites";
-        Discrepancies: "記事の不正確な点と誤り", "Where the article is imprecise or wrong";
+        Discrepancies: "元記事の不正確な点と誤り", "Corrections to the source article";
     }
 }

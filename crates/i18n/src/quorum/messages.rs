@@ -26,7 +26,7 @@ texts! {
             "{member} was elected. Writes pause for {earliest} to {latest} s, typically {typical} s.";
         ElectedAfterStepDown:
             "{member} が選出された。どの過半数にも旧リーダーのハートビートが届いていたため、降格を待った。書き込み停止は {earliest}〜{latest} 秒、通常 {typical} 秒。",
-            "{member} was elected. Every majority still got heartbeats, so the old leader had to step down first. Writes pause for {earliest} to {latest} s, typically {typical} s.";
+            "{member} was elected. The old leader had to step down first, because its heartbeats still reached a member of every possible majority. Writes pause for {earliest} to {latest} s, typically {typical} s.";
         QuorumRestored:
             "クォーラムが回復し、{member} が選出された。",
             "Quorum is restored, and {member} was elected.";
@@ -49,7 +49,7 @@ texts! {
             "The write is not committed: it reached only {members}, short of a quorum.";
         Added:
             "投票メンバー {member} を追加した。起動前からクォーラムの計算に入る。",
-            "{member} was added as a voting member. It counts even before it starts.";
+            "{member} was added as a voting member. It counts toward the quorum size even before it starts.";
         AddedLearner: "ラーナー {member} を追加した。投票権はない。", "{member} was added as a non-voting learner.";
         Started: "{member} が起動した。", "{member} started.";
         AlreadyStarted: "{member} はすでに起動している。", "{member} had already started.";
@@ -115,7 +115,7 @@ texts! {
             "削除したメンバーは復帰しない。同じ名前で追加しても別のメンバーになる。",
             "A removed member cannot rejoin. Reusing its name creates a different member.";
         MemberExists: "取り違えを防ぐため、メンバー名は一意にする。", "Member names are unique to avoid ambiguity.";
-        TooManyMembers: "実際のクラスターは 7 台までにする。増やすほど書き込みが遅くなる。", "Real clusters use at most 7 members, because each one slows writes.";
+        TooManyMembers: "etcd の推奨は 7 台以下。増やすほど書き込みが遅くなる。", "etcd recommends at most seven members, because each additional member slows writes.";
         MemberDown: "停止中のメンバーはリクエストに応答しない。", "A stopped member cannot serve any request.";
         LearnerOnlyReads:
             "ラーナーはログを複製するだけで、クォーラムに数えられず、書き込みも受け付けない。",
@@ -132,11 +132,11 @@ texts! {
             "ラーナーはリーダーの負荷を増やす。デフォルトの上限は 1 台。",
             "Learners add load to the leader, so the default limit is one.";
         LearnerNotReady:
-            "追いつく前に昇格させると、コミットが遅れたメンバーを待つことになる。",
+            "追いつく前に昇格させると、そのメンバーの応答待ちでコミットが遅れる。",
             "Promoting a learner before it catches up would make commits wait for it.";
         NotEnoughStarted:
             "未起動のメンバーもクォーラムの計算に入る。起動済みが足りないと、変更の取り消しもできなくなる。",
-            "Members count before they start. If too few have started, the change cannot even be reverted.";
+            "Members count toward the quorum size before they start. If too few have started, the change cannot even be reverted.";
         UnhealthyCluster:
             "応答しないメンバーは、先に削除してから追加する。逆の順序では必要な台数が増えることがある。",
             "Remove an unresponsive member before adding a new one. Adding first can raise the quorum size.";
@@ -154,7 +154,7 @@ texts! {
         WritesStop:
             "書き込めない。残り {count} 台、必要 {needed} 台。",
             "Writes stop: {count} of {total} left, {needed} needed.";
-        AllDown: "書き込めない。全投票者が停止。", "Writes stop: all voters are down.";
+        AllDown: "書き込めない。全メンバーが停止。", "Writes stop: all voters are down.";
         SomeWritable: "書き込めるのは {members} だけ。", "Only {members} can write.";
         Partitioned:
             "書き込めない。{count} 台が稼働中だが、相互に通信できる数が不足。",
@@ -170,8 +170,8 @@ texts! {
         StaleReads: "{members} からは読めるが、値が古い可能性がある。", "{members} can still serve reads, but they may be stale.";
         SharedDependency: "全メンバーが {domains} に依存していた。", "All of them depended on {domains}.";
         ConnectivityCounts: "稼働台数ではなく、相互に通信できる台数で決まる。", "Only members that reach each other count.";
-        WeakPoint: "{domains} の障害で停止", "stops without {domains}";
-        WeakPoints: "{count} か所の障害で停止", "stops after {count} failures";
+        SingleFailure: "{domains} の障害で停止", "stops without {domains}";
+        MultipleFailures: "{count} か所の障害で停止", "stops after {count} failures";
         Needed: "必要 {needed} 台", "{needed} needed";
         Intro:
             "etcd のメンバー {members} に 1 票ずつ。リーダーは {leader}。",
@@ -218,7 +218,7 @@ texts! {
         RunningPods: "実行中の Pod は動き続ける", "existing pods keep running";
         ContainerRestarts: "クラッシュしたコンテナは同じノードで再起動する", "crashed containers restart on the same node";
         ExistingServices: "Service と DNS は最後の状態のまま応答する", "Services and DNS keep serving their last known state";
-        NewPods: "Pod の作成、スケール、ロールアウト", "new pods, scaling, rollouts";
+        NewPods: "Pod の作成、スケール、ロールアウト", "pods are created, scaled and rolled out";
         EndpointUpdates: "Pod の増減や障害に応じたエンドポイントの更新", "endpoints are updated as pods start, stop or fail";
         NodeFailures: "ノード障害の検知と Pod の再作成", "node failures are detected and pods are replaced";
         VolumeOperations: "ボリュームのプロビジョニング、アタッチ、デタッチ", "volumes are provisioned, attached and detached";
@@ -232,15 +232,21 @@ texts! {
         Survives:
             "どの{kind}を 1 つ失っても書き込める。",
             "Writes survive the loss of any one {kind}.";
-        ToSurvive:
-            "どの{kind}を 1 つ失っても書き込めるようにするには：",
-            "To survive the loss of any one {kind}:";
-        Move:
+        AtRisk:
+            "{kind}を 1 つ失うだけで、書き込みが止まるおそれがある。",
+            "Losing a single {kind} can stop writes.";
+        AddDomain: "{kind}を 1 つ追加する。", "Add a {kind}.";
+        AddDomains: "{kind}を {count} つ追加する。", "Add {count} {kind}s.";
+        MoveMember:
+            "投票メンバーを 1 台、別の{kind}に移す。",
+            "Move one voting member to a different {kind}.";
+        MoveMembers:
             "投票メンバーを {count} 台、別の{kind}に移す。",
-            "Move {count} of the voting members to another {kind}.";
-        Add: "投票メンバーを {count} 台追加する。", "Increase the number of voting members by {count}.";
-        Remove: "投票メンバーを {count} 台削除する。", "Remove {count} of the voting members.";
-        AddDomains: "{kind}を {count} つ追加する。", "Increase the {kind} count by {count}.";
+            "Move {count} voting members to different {kind}s.";
+        AddMember: "投票メンバーを 1 台追加する。", "Add one voting member.";
+        AddMembers: "投票メンバーを {count} 台追加する。", "Add {count} voting members.";
+        RemoveMember: "投票メンバーを 1 台削除する。", "Remove one voting member.";
+        RemoveMembers: "投票メンバーを {count} 台削除する。", "Remove {count} voting members.";
         BypassTransit:
             "{domains} を経由しない経路を、ほかのメンバー間に用意する。メンバーは分散しているが、ネットワーク経路が分散していない。",
             "Connect the others by routes that bypass {domains}: the members are spread out, but the network paths are not.";
@@ -248,7 +254,7 @@ texts! {
 }
 
 texts! {
-    /// A point on which the article is imprecise, wrong or incomplete.
+    /// A point on which the source article is imprecise, wrong or incomplete.
     pub enum Discrepancy {
         /// The command that lists the API server addresses.
         EndpointsCommand:
@@ -266,11 +272,11 @@ texts! {
         OneVoter:
             "2 台を載せたホストは単一障害点であって、1 台構成のクラスターと同じではない。残る 1 台だけでは、やはり書き込めない。",
             "A host with two voting members is a single point of failure, not a single-member cluster: the third member cannot accept writes alone either.";
-        /// The fourth row of the article's table.
+        /// The fourth row of the source article's table.
         AllThreeUp:
             "VPN だけが切れたとき、メンバーは 3 台とも動いている。重要なのは稼働している台数ではなく、相互に通信できる台数。",
             "If only the VPN fails, all three members are still running. What matters is how many can reach each other, not how many are up.";
-        /// The state after the first row of the article's table.
+        /// The state after the first row of the source article's table.
         NoMarginLeft:
             "拠点 B を失った後も書き込めるが、障害への耐性はなくなる。残る 2 台のどちらを失っても止まる。",
             "After site B is lost, writes continue with no fault tolerance: losing either remaining member stops them.";
@@ -281,7 +287,7 @@ texts! {
         /// Data loss in a disaster.
         DataLoss:
             "拠点 A が壊滅すると、A の 2 台にしかなかったコミット済みの書き込みも失われる。B の 1 台は遅延のあるレプリカにすぎない。",
-            "If site A is destroyed, committed writes held only by its two members are lost, because the third member lags behind.";
+            "If site A is destroyed, committed writes held only by its two members are lost, because the third member may lag behind.";
         /// The availability of two sites.
         CopyNotUptime:
             "2 拠点 2+1 構成の停止時間は、1 拠点に 3 台置く場合とほぼ同じ。得られるのはデータの複製であって、可用性ではない。",
@@ -290,11 +296,11 @@ texts! {
 }
 
 texts! {
-    /// Answers to the article's four questions, and the runbook entries.
+    /// Answers to the source article's four questions, and the runbook entries.
     pub(crate) enum AnswerText {
         PowerLoss:
             "同時に電源を失う投票メンバーは最大 {count} 台（{domain}）。",
-            "Most voting members that lose power together: {count} ({domain}).";
+            "Maximum number of voting members that lose power at once: {count} ({domain}).";
         PowerUnknown:
             "電源が定義されていないため、同時に電源を失う台数は分からない。",
             "No power domains are defined, so the number of members that lose power together is unknown.";
@@ -331,8 +337,8 @@ texts! {
             "恒久的な障害なら、失った側が二度と起動しないことを確認してから復旧する。両方が動くとスプリットブレインになる。",
             "If the failure is permanent, first make sure that the lost members can never start again. Running both sides causes a split brain.";
         Recover:
-            "まずスナップショットからの復元を検討し、残った 1 台で強制的にクラスターを作るのは最後の手段にする。どちらも、それ以降の書き込みを失う。",
-            "Prefer restoring a snapshot to forcing a new cluster from the surviving member. Both lose writes.";
+            "まずスナップショットからの復元を検討し、残った 1 台で強制的にクラスターを作るのは最後の手段にする。どちらの方法でも、直近の書き込みを失う可能性がある。",
+            "Prefer restoring a snapshot to forcing a new cluster from the surviving member. Either can lose recent writes.";
         MayLackWrites:
             "{domain} を失った後に残る {members} には、コミット済みの書き込みが欠けている可能性がある。欠ける量はレプリケーションの遅延で決まり、上限はない。",
             "Without {domain}, committed writes may be missing from {members}. How many depends on replication lag, which is unbounded.";

@@ -81,7 +81,7 @@ pub fn verdict(world: &World, lang: Lang) -> Verdict {
         };
     }
     let tone = if world.leader().is_some() {
-        Tone::Works
+        Tone::Success
     } else {
         Tone::Danger
     };
@@ -118,13 +118,13 @@ pub fn verdict_after_change(before: (Preset, &World), now: &World, lang: Lang) -
 
 /// Summarizes the smallest set of failures that stops all writes.
 #[must_use]
-pub fn weakness(world: &World, lang: Lang) -> String {
+pub fn smallest_cut_label(world: &World, lang: Lang) -> String {
     let cuts = world.placement().smallest_cuts(Domains::EMPTY);
     let cut = cuts.first().copied().unwrap_or_default();
     let status = if cut.len() > 1 {
-        StatusText::WeakPoints
+        StatusText::MultipleFailures
     } else {
-        StatusText::WeakPoint
+        StatusText::SingleFailure
     };
     let args = TemplateArgs {
         domains: cut,

@@ -12,7 +12,7 @@ texts! {
     /// Headings and short labels.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
-        Title: "実行中の Pod に、後からディスクを", "Adding a disk to a running pod";
+        Title: "実行中の Pod にディスクを追加する", "Adding a disk to a running pod";
         Steps: "手順。クリックで省略", "Steps. Click one to skip it";
         Running: "起動済み", "running";
         NextSession: "次の\nセッション", "next\nsession";
@@ -40,7 +40,7 @@ texts! {
         Wiped: "{volume} のファイルは、すべて削除された。", "All files on {volume} were deleted.";
         TwoWriters: "{pod} と {next} が、同時に {volume} に書き込む。", "{pod} and {next} write to {volume} at the same time.";
         WorkLost: "{pod} のデータは、Pod と一緒に消えた。", "The data of {pod} was lost with the pod.";
-        NeverStarted: "{pod} は、処理を開始しなかった。", "{pod} never started working.";
+        NeverStarted: "{pod} は、処理を開始しなかった。", "{pod} never began its work.";
         StuckTerminating: "{pod} は、いつまでも削除されない。", "{pod} is never deleted.";
         Unnecessary: "Pod の finalizer がなくても、何も失われない。", "Without the pod finalizer, nothing is lost.";
         DrainedAnyway: "手順はすべて守った。それでも、ファイルは消えた。", "No step was skipped, yet the files are gone.";
@@ -113,7 +113,7 @@ texts! {
     /// Headings and table cells for the article below the lesson.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Note {
-        Discrepancies: "GKE のガイドとの違い", "Where GKE's guide is wrong";
+        Discrepancies: "GKE のガイドとの違い", "Corrections to the GKE guide";
         Termination: "処理中に Pod が終了すると", "When the pod terminates mid-session";
         Cause: "終了の原因", "Cause";
         ClaimFinalizer: "クレームの finalizer", "Claim finalizer";
@@ -126,7 +126,7 @@ texts! {
         Warm: "実行中の Pod にマウント", "Mounting into a running pod";
         Cold: "Pod を新たに起動", "Starting a new pod";
         Phase: "フェーズ", "Phase";
-        Duration: "標準（範囲）", "Typical (range)";
+        Duration: "代表値（範囲）", "Typical (range)";
         Basis: "根拠", "Basis";
     }
 }
@@ -173,7 +173,7 @@ pub fn outcome(run: &GuideRun, next: Option<Variation>, lang: Lang) -> Verdict {
         ("volume", world.volumes()[VOLUME.index()].spec.name.as_str()),
     ];
     let tone = if result == Outcome::FilesKept {
-        Tone::Works
+        Tone::Success
     } else {
         Tone::Danger
     };

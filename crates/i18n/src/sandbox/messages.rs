@@ -10,7 +10,7 @@ texts! {
         GuardBypassed: "ガード {guard} を無視した", "guard {guard} was bypassed";
         NothingToDo: "変更はない", "there was nothing to do";
         TemplateOutdatedPool:
-            "テンプレートを変更した。プール内のサンドボックスは古い版になった",
+            "テンプレートを変更した。プール内のサンドボックスは旧バージョンになった",
             "the template changed, so the pool's members are now outdated";
         TemplateEdited:
             "テンプレートのアノテーションを変更した。プール内のサンドボックスはそのまま",
@@ -125,7 +125,7 @@ texts! {
             "the agent in {pod} deleted user_data";
         MountLost:
             "{pod} の {volume} のマウントが、エラーなしに解除された",
-            "the mount of {volume} in {pod} silently disappeared with it";
+            "the mount of {volume} in {pod} was removed without an error";
         UnmountedInside:
             "{pod} の中からは、もうボリュームが見えない",
             "the volume is no longer visible inside {pod}";
@@ -199,7 +199,7 @@ texts! {
         StorageUnreachable:
             "ファイルサーバーが応答しないため、{volume} を操作できない。",
             "The file server for {volume} is not responding.";
-        AgentNotRunning: "{pod} のエージェントは処理中でない。", "The agent in {pod} is not working.";
+        AgentNotRunning: "{pod} のエージェントは処理中でない。", "The agent in {pod} is not active.";
         StaleHandle:
             "{volume} はサーバーから削除され、{pod} のファイルハンドルは無効になった。",
             "{volume} was deleted on the server, so {pod} has a stale file handle.";
@@ -237,8 +237,8 @@ texts! {
             "{pod} のテンプレートでは、後からのマウントが伝播しないか、エージェントが解除できてしまう。",
             "The template of {pod} blocks later mounts, or lets the agent undo them.";
         AlreadyMounted:
-            "{pod} には、すでにマウントしたことがある。",
-            "{pod} already has, or has had, a mount.";
+            "{pod} には、すでにボリュームをマウントしたことがある。",
+            "A volume has already been mounted in {pod}.";
         VolumeHasLiveWriter:
             "{volume} は {other} にもマウントされている。",
             "{volume} is also mounted in {other}.";
@@ -299,7 +299,7 @@ texts! {
         NodeUnreachable: "マウントもアンマウントも、そのノード上で実行する。", "Mounting and unmounting happen on the node itself.";
         NodeStillReachable:
             "フェンシングするのは応答しないノードだけ。応答するノードには停止を指示できる。",
-            "Only an unreachable node is fenced. A reachable one can simply be asked.";
+            "Only an unreachable node is fenced. On a reachable node, pods can be stopped normally.";
         NoDaemonOnNode:
             "デーモンはノードごとに必要。停止中は復帰を待ち、ファイナライザーを強制的に外してはいけない。",
             "Every node needs its daemon. While it is down, wait, and never remove the finalizers by force.";
@@ -318,7 +318,7 @@ texts! {
             "The agent runs as uid 1000. It cannot write to anything root created until ownership is changed.";
         Busy:
             "使用中のマウントは解除できない。コンテナ内の作業ディレクトリも、ノードからは使用中と見なされる。",
-            "A busy mount cannot be unmounted. A working directory inside the container counts as use on the node.";
+            "A busy mount cannot be unmounted. A working directory inside the container also keeps it busy on the node.";
         NotVisible:
             ".ready が見えても、ボリュームが見えるとは限らない。中身で確認する。",
             ".ready can be visible when the volume is not, so check for the volume's contents.";
@@ -380,14 +380,14 @@ texts! {
             "{volume} は使用中に削除された。",
             "{volume} was deleted while it was in use.";
         ConcurrentWriters:
-            "2 つの Pod が、互いを知らずに {volume} に書き込める。",
+            "2 つの Pod が、排他制御なしに {volume} に書き込める。",
             "Two pods can write to {volume} without coordination.";
         StaleReady:
             "{volume} に .ready が残っており、次のセッションのエージェントが早く動き出す。",
             ".ready remains in {volume} and will start the next session's agent too soon.";
         ForeignVolume:
-            "{pod} から、他者のボリュームが見える。",
-            "{pod} can access someone else's volume.";
+            "{pod} から、別テナントのボリュームが見える。",
+            "{pod} can access another tenant's volume.";
         StackedMounts: "{pod} のマウントが二重になっている。", "{pod} has two stacked mounts.";
         MountOutsidePod:
             "{pod} 用のマウントが、ノード上の別のパスを覆っている。",

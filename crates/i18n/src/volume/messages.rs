@@ -35,7 +35,7 @@ texts! {
         ManyOtherWriters:
             "{volume} に書くのは {pod} だけとは限らない。止まったと確かめていない Pod が {count} 個ある",
             "{pod} may not be the only writer to {volume}: {count} pods may still be running";
-        PodConfirmed: "{node} が {pod} の状態を報告した", "{node} reported on {pod}";
+        PodConfirmed: "{node} が {pod} の状態を報告した", "{node} reported the status of {pod}";
         Unmounted:
             "{volume} を {pod} から見えなくした",
             "{volume} was unmounted from {pod}";
@@ -65,7 +65,7 @@ texts! {
             "{volume} and its data were deleted";
         MadeAvailable:
             "{volume} を次の要求のために空けた。中身は残っている",
-            "{volume} is Available for the next PVC, data included";
+            "{volume} is Available for the next PVC, with its data";
         More: "ほかに {count} 件", "and {count} more";
     }
 }
@@ -163,7 +163,7 @@ texts! {
             "A volume must be unmounted from all pods before it is detached.";
         NotReleased:
             "実体は結びついた要求のもの。要求が消えても残るのは Retain の実体だけで、手動で空ける。",
-            "A bound PV belongs to its PVC. Only a Retain PV outlives it, and must be freed manually.";
+            "A bound PV belongs to its PVC. With the Retain policy, the PV outlives the PVC and must be reclaimed manually.";
     }
 }
 
@@ -215,7 +215,7 @@ texts! {
             "PVC {claim} was deleted, but Retain keeps {volume} and its data.";
         Available:
             "要求 {claim} は消え、{volume} は次の要求を待っている。中身は残っている。",
-            "PVC {claim} was deleted, and {volume} is Available for the next PVC, data included.";
+            "PVC {claim} was deleted, and {volume} is Available for the next PVC, with its data.";
         RetainedAttached:
             "要求 {claim} は消えた。{volume} は {nodes} に繋がったまま残る。",
             "PVC {claim} was deleted. {volume} stays attached to {nodes}.";

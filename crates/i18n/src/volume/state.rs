@@ -81,7 +81,7 @@ impl<'w> State<'w> {
             }
             ClaimPhase::Deleted { .. } => Tone::Plain,
             _ if usage.pods.is_empty() => Tone::Plain,
-            _ => Tone::Works,
+            _ => Tone::Success,
         };
         State {
             status,
@@ -194,7 +194,7 @@ impl<'w> VolumeUsage<'w> {
         for other in &volume.unconfirmed {
             unconfirmed.push(other.pod.as_str());
             let node = world.node(other.node).map_or("", |node| node.name.as_str());
-            if unreachable_nodes.last() != Some(&node) {
+            if !unreachable_nodes.contains(&node) {
                 unreachable_nodes.push(node);
             }
         }

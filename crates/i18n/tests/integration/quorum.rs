@@ -13,7 +13,7 @@ use tsunagu_model::quorum::{
 };
 use tsunagu_tests::placements::{domain, member};
 
-/// Returns every kind of event, with members and domains from the article's placement.
+/// Returns every kind of event, with members and domains from the source article's placement.
 fn events() -> Vec<Event> {
     let (m1, all) = (member(1), Members::first_n(3));
     let added = |learner| Event::MemberAdded {
@@ -238,7 +238,7 @@ fn article_rows_render_as_expected() {
     let site = world.placement().recommend_change(DomainKind::Site);
     assert_eq!(
         messages::change(&world, DomainKind::Site, site, Lang::En),
-        "To survive the loss of any one site: Move 1 of the voting members to another site. Increase the site count by 1."
+        "Losing a single site can stop writes. Add a site. Move one voting member to a different site."
     );
 }
 

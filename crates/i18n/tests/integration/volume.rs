@@ -264,7 +264,7 @@ fn every_state_has_a_verdict_and_a_badge() {
     });
     assert_eq!(
         tones,
-        BTreeSet::from([Tone::Plain as u8, Tone::Works as u8, Tone::Danger as u8])
+        BTreeSet::from([Tone::Plain as u8, Tone::Success as u8, Tone::Danger as u8])
     );
 }
 

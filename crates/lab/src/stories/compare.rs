@@ -239,6 +239,7 @@ fn replay(timeline: &Timeline<World>, recording: &Recording) -> Trace {
         advance(&mut world, Millis(batch[batch.len() - 1].1), &mut trace);
         for &(command, _) in batch {
             if is_action(command) {
+                // A story may expect a rejection, which leaves the model unchanged.
                 let _ = world.apply(command);
             }
         }

@@ -145,6 +145,7 @@ impl Runner<'_> {
 
         let steps = self.script.timelines[0].past();
         for (step, min_wait) in steps.iter().zip(&self.script.waits) {
+            // A story may expect a rejection, which leaves the model unchanged.
             let _ = self.world.apply(&step.command);
             let mut outcome = None;
             if let Some(max_wait) = wait_duration(&step.command) {

@@ -94,6 +94,7 @@ impl Script {
         let mut world = start.clone();
         let mut exclusive = flags != Flags::default();
         for command in commands() {
+            // A story may expect a rejection, which leaves the model unchanged.
             let _ = world.apply(command);
             let all_unreachable = world.nodes().next().is_some()
                 && world.nodes().all(|(_, node)| !node.is_reachable());
@@ -188,6 +189,7 @@ fn plan_waits(timelines: &[Timeline<World>], wait_in_full: bool) -> Vec<Millis> 
                 Some(length) => Command::Advance(length),
                 None => timeline.past()[index].command.clone(),
             };
+            // A story may expect a rejection, which leaves the model unchanged.
             let _ = world.apply(&command);
         }
         waits.push(wait.unwrap_or(Millis::ZERO));
@@ -223,6 +225,7 @@ fn time_to_settle(world: &World, length: Millis) -> Millis {
 pub(super) fn advance(world: &mut World, until: Millis, trace: &mut Trace) {
     let mut next = world.now();
     loop {
+        // Advancing the clock is never rejected.
         let _ = world.apply(&Command::Advance(next - world.now()));
         let mut facts = cluster::facts(world);
         facts.retain(|path, _| observe::fields(path).contains(&field(path)));

@@ -166,6 +166,7 @@ fn workloads_recovered_by_taint(
     // While the API is not writable, the taint is rejected and has no effect.
     let _ = tainted.apply(&Command::TaintOutOfService(node, TaintEffect::NoExecute));
     for world in [&mut untainted, &mut tainted] {
+        // Advancing the clock is never rejected.
         let _ = world.apply(&Command::Advance(OBSERVATION_PERIOD));
     }
 

@@ -183,7 +183,7 @@ impl Example {
             workloads.into(),
             sessions,
         )
-        .unwrap_or_else(|_| unreachable!("the example layouts are valid"))
+        .expect("the example layouts are valid")
     }
 
     /// Returns the state before any outage.

@@ -69,6 +69,7 @@ pub(super) fn with_active_sessions(layout: &Layout) -> World {
 
     for session in 1..=layout.sessions() {
         for command in [presets::claim(session), presets::volume(session)] {
+            // Each session has its own names, so neither object exists yet.
             let _ = world.apply(&command);
         }
         world.run_until_stable();

@@ -117,7 +117,7 @@ impl<'l> Simulation<'l> {
     /// Creates a simulation of the healthy cluster.
     pub(super) fn new(layout: &'l Layout, pace: Pace) -> Simulation<'l> {
         let quorum = quorum::World::new(layout.etcd_placement().clone(), Settings::default(), None)
-            .unwrap_or_else(|_| unreachable!("no leader is requested"));
+            .expect("no leader is requested");
         let cluster = steady_state(layout, pace);
         let sandbox = sessions::with_active_sessions(layout);
         let checkpoint = Checkpoint {
@@ -350,11 +350,15 @@ impl<'l> Simulation<'l> {
             let next = self.cluster.next_wakeup().unwrap_or(end).min(end);
             let now = self.cluster.now();
             if next <= now {
-                break;
+                return;
             }
             self.apply_to_cluster(&Command::Advance(next - now));
             self.sample();
         }
+        debug_assert!(
+            self.cluster.now() >= end,
+            "the stage did not end within {MAX_WAKEUPS} wakeups"
+        );
     }
 
     /// Records the current number of working pods and the availability of each workload.
@@ -447,15 +451,16 @@ fn steady_state(layout: &Layout, pace: Pace) -> cluster::World {
         pace,
         ..InitialState::default()
     };
-    let mut world = cluster::World::new(initial_state)
-        .unwrap_or_else(|_| unreachable!("the machine names are unique"));
+    let mut world = cluster::World::new(initial_state).expect("the machine names are unique");
     for workload in layout.workloads() {
         let mut claim_names = Vec::new();
         if workload.has_volume && !workload.stateful {
             let claim = examples::claim(&(String::from("data-") + workload.name.as_str()));
             claim_names.push(claim.name.clone());
+            // `Layout::new` checked that workload names are unique, so PVC names are too.
             let _ = world.apply(&Command::CreateClaim(claim));
         }
+        // The name is unique and the API is writable, so this is not rejected.
         let _ = world.apply(&Command::CreateWorkload(workload_spec(
             workload,
             claim_names,

@@ -146,6 +146,7 @@ impl TerminationPath {
     fn simulate(self, setup: SessionSetup) -> SessionState {
         let mut world = presets::warm_world();
         for &guard in Rule::GUARDS {
+            // Bypassing a guard is never rejected.
             let _ = world.apply(&Command::BypassGuard {
                 guard,
                 bypass: true,
@@ -199,6 +200,7 @@ impl TerminationPath {
         }
 
         for command in self.commands(&world, claim, pod) {
+            // Only the resulting state matters, and a rejected command leaves it unchanged.
             let _ = world.apply(&command);
         }
         world.run_until_stable();

@@ -79,11 +79,12 @@ pub fn trace_outage(outage: &Outage) -> OutageTrace {
     commands.push(Command::Advance(DURATION - outage.fix_delay));
     for command in &commands {
         let Command::Advance(duration) = command else {
+            // A fix is rejected if its target is already gone, and then has no effect.
             let _ = world.apply(command);
             continue;
         };
         let until = world.now() + *duration;
-        // First run the actions that are already due.
+        // First run the actions that are already due. Advancing the clock is never rejected.
         let _ = world.apply(&Command::Advance(Millis::ZERO));
         loop {
             tracked.sample(&world, failed_at, &mut trace);

@@ -31,7 +31,7 @@ use tsunagu_model::quorum::{
 use tsunagu_model::time::Millis;
 use tsunagu_model::variants;
 
-/// A placement that the article illustrates or discusses.
+/// A placement that the source article illustrates or discusses.
 #[derive(
     Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, VariantArray,
 )]
@@ -182,7 +182,7 @@ const FOUR_VOTERS: PresetSpec = PresetSpec {
 };
 
 impl Preset {
-    /// All presets, starting with the article's main example.
+    /// All presets, starting with the source article's main example.
     pub const ALL: [Preset; 6] = variants();
 
     /// Returns the stable slug.
@@ -223,13 +223,12 @@ impl Preset {
             round_trip: Millis(20),
         });
         Placement::new(domains.collect(), members.collect(), links.collect())
-            .unwrap_or_else(|_| unreachable!("the example placements are valid"))
+            .expect("the example placements are valid")
     }
 
     /// Returns a cluster with this placement, etcd's default settings, and m1 as the leader.
     #[must_use]
     pub fn world(self) -> World {
-        World::new(self.placement(), Settings::default(), None)
-            .unwrap_or_else(|_| unreachable!("no leader is requested"))
+        World::new(self.placement(), Settings::default(), None).expect("no leader is requested")
     }
 }

@@ -109,7 +109,7 @@ impl Plan {
 impl Start<World> for Plan {
     fn initial_state(&self) -> World {
         World::new(self.placement.clone(), self.settings, self.leader)
-            .unwrap_or_else(|_| unreachable!("`Plan::new` validated the leader"))
+            .expect("`Plan::new` validated the leader")
     }
 }
 

@@ -396,7 +396,7 @@ impl Request {
             volumes: VOLUMES.iter().map(StaticVolume::spec).collect(),
             ..InitialState::default()
         };
-        World::new(initial_state).unwrap_or_else(|_| unreachable!("the initial state is valid"))
+        World::new(initial_state).expect("the initial state is valid")
     }
 
     /// Returns the pod that uses the PVC.

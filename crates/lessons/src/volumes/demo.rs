@@ -101,7 +101,7 @@ impl Settings {
             nodes.into(),
             [Command::CreateClaim(spec)].into(),
         )
-        .unwrap_or_else(|_| unreachable!("the node names differ"))
+        .expect("the node names differ")
     }
 
     /// The options of each setting: access mode, binding mode, zones and reclaim policy.

@@ -111,7 +111,7 @@ fn empty_cluster(initial_state: &volume::InitialState) -> World {
         drivers: [driver].into(),
         ..InitialState::default()
     };
-    World::new(initial_state).unwrap_or_else(|_| unreachable!("the lesson's names are unique"))
+    World::new(initial_state).expect("the lesson's names are unique")
 }
 
 struct ClusterBuilder {

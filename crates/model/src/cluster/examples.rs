@@ -189,6 +189,7 @@ pub fn world(workload: Workload, pace: Pace) -> World {
 }
 
 fn settle(mut world: World) -> World {
+    // Advancing the clock is never rejected.
     let _ = world.apply(&Command::Settle(Millis::minutes(5)));
     world
 }
@@ -289,9 +290,10 @@ fn build_world(workload: Workload, shared: bool, pace: Pace, disable_force_detac
         ]),
     };
 
-    // This cannot fail, because there are no duplicate or unknown names.
-    let mut world = World::new(initial_state).unwrap_or_else(|_| unreachable!());
+    let mut world =
+        World::new(initial_state).expect("the example has no duplicate or unknown names");
     for command in commands {
+        // The specs are valid and their names are unused, so nothing is rejected.
         let _ = world.apply(&command);
     }
     world
@@ -360,9 +362,11 @@ impl Outage {
         let mut world = self.world(pace);
         let failed_at = world.now();
         for command in self.commands(&world) {
+            // A fix is rejected if its target is already gone, and then has no effect.
             let _ = world.apply(&command);
         }
 
+        // Advancing the clock is never rejected.
         let _ = world.apply(&Command::Advance(HORIZON));
         // A pod that never stopped recovers when its node is reachable again.
         let ready_after = |(_, pod): (PodId, &Pod)| {

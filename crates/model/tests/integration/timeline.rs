@@ -77,6 +77,7 @@ fn initial_world() -> World {
 fn apply_all<'a>(commands: impl IntoIterator<Item = &'a Command>) -> World {
     let mut world = initial_world();
     for command in commands {
+        // As in a timeline, a rejected command leaves the state unchanged.
         let _ = world.apply(command);
     }
     world

@@ -1,4 +1,4 @@
-//! The article below the lesson.
+//! The background text below the lesson.
 
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::quorum::{self as messages, Discrepancy, Label};
@@ -14,8 +14,8 @@ pub(super) struct BackgroundProps {
     pub lang: Lang,
 }
 
-/// The article: a comparison of all placements, the source article's four questions, and where it
-/// is imprecise.
+/// The text below the lesson: a comparison of all placements, answers to the source article's
+/// four questions, and corrections to it.
 #[component]
 pub(super) fn Background(BackgroundProps { lang }: &BackgroundProps) -> Html {
     let lang = *lang;
@@ -38,7 +38,7 @@ pub(super) fn Background(BackgroundProps { lang }: &BackgroundProps) -> Html {
                     { votes.total }
                 </td>
                 <td data-label={Label::SmallestCut.text(lang)}>
-                    { messages::weakness(&world, lang) }
+                    { messages::smallest_cut_label(&world, lang) }
                 </td>
                 <td data-label={Label::ToleratedSites.text(lang)}>
                     { messages::domains(&world, tolerated, lang) }

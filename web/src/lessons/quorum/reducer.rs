@@ -128,7 +128,7 @@ impl Demo {
         self.timeline.now()
     }
 
-    /// Returns which of the article's placements this is, if any.
+    /// Returns which of the source article's placements this is, if any.
     #[must_use]
     pub(super) fn preset(&self) -> Option<Preset> {
         self.timeline.start().preset()

@@ -28,7 +28,7 @@ pub(super) fn verdict(demo: &Demo, lang: Lang) -> (bool, Verdict) {
     let second_node_untried = demo
         .clicks()
         .all(|click| click != UserAction::Attach(NODE_B));
-    if second_node_untried && verdict.tone == Tone::Works {
+    if second_node_untried && verdict.tone == Tone::Success {
         Label::Question.text(lang).clone_into(&mut verdict.reason);
     }
     (false, verdict)

@@ -30,7 +30,7 @@ pub fn Verdict(props: &VerdictProps) -> Html {
         _ if *rejected => Shape::Cross,
         Tone::Danger => Shape::Question,
         Tone::Plain => Shape::Dot,
-        Tone::Works => Shape::Check,
+        Tone::Success => Shape::Check,
     };
     let data_tone = if *rejected { "rejected" } else { tone.as_str() };
     html! {
