@@ -126,6 +126,8 @@ pub(crate) struct Diagnostic {
     pub(crate) cause: Cause,
     /// The headline, which says what is blocked and by what.
     pub(crate) headline: Text,
+    /// The cause without the symptom, if the headline states both.
+    pub(crate) root_cause: Option<Text>,
     /// A sentence that says whether and when the problem resolves.
     pub(crate) outlook: Text,
     /// The causal chain, from the object to the root cause.
@@ -316,7 +318,8 @@ impl Diagnostic {
             resolution,
             recovery_secs: None,
             cause,
-            headline: headline,
+            headline,
+            root_cause: None,
             outlook,
             reasons: Vec::new(),
             deletes: Vec::new(),

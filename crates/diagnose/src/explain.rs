@@ -74,7 +74,7 @@ fn explain_inconclusive<'d>(
         && worst_case.cause != Cause::NotStorage
     {
         if diagnostic.cause == Cause::Unknown {
-            let Text { ja, en } = worst_case.headline;
+            let Text { ja, en } = worst_case.root_cause.unwrap_or(worst_case.headline);
             let reason = localized!("考えられる原因: {ja}", "Possible cause: {en}");
             diagnostic = diagnostic.with_reason(reason, &[], &[]);
         }
@@ -92,7 +92,9 @@ fn explain_inconclusive<'d>(
     if let Some(question) = questions.first() {
         diagnostic.outlook = conditional_outlook(diagnosis, question, waited);
     } else {
-        if most_likely.resolution == Resolution::Unknown {
+        if most_likely.resolution == Resolution::Unknown
+            && diagnostic.cause != Cause::NodeUnreachable
+        {
             diagnostic.outlook = localized!(
                 "ほかの Pod と競合しています。先に確保できれば解消しますが、できなければ対処しない限り復旧しません。",
                 "It is competing with another pod for the same resource, and will recover only if it gets that resource first."
@@ -139,8 +141,7 @@ fn explain_conclusive<'d>(
     };
     let mut questions = diagnosis.deciding_questions(headline);
     if !questions.is_empty() {
-        let Text { ja, en } = &diagnostic.headline;
-        diagnostic.headline = localized!("最も可能性が高い原因: {ja}", "Most likely cause: {en}");
+        diagnostic.headline = most_likely_headline(&diagnostic);
     }
 
     questions.extend(&most_likely.hypothesis.inferred);
@@ -153,6 +154,24 @@ fn explain_conclusive<'d>(
         diagnostic = diagnostic.with_reason(caveat, &[], &[]);
     }
     (diagnostic, questions)
+}
+
+/// Returns the headline with its cause marked as a guess. A symptom in a sentence of its own stays
+/// in front, because it is certain.
+fn most_likely_headline(diagnostic: &Diagnostic) -> Text {
+    let headline = &diagnostic.headline;
+    let split = diagnostic.root_cause.as_ref().and_then(|cause| {
+        Some((
+            headline.ja.strip_suffix(&cause.ja)?,
+            headline.en.strip_suffix(&cause.en)?,
+            cause,
+        ))
+    });
+    let (symptom_ja, symptom_en, Text { ja, en }) = split.unwrap_or(("", "", headline));
+    localized!(
+        "{symptom_ja}最も可能性が高い原因: {ja}",
+        "{symptom_en}Most likely cause: {en}"
+    )
 }
 
 /// Returns whether the input has evidence for every blocker of an outcome.
@@ -178,8 +197,8 @@ fn conditional_outlook(diagnosis: &Diagnosis, question: &Question, waited: Optio
                 )
             }
             Some(_) if waited.and_then(When::max_age).is_some() => localized!(
-                "通常は{ja}完了します。問題があるかどうかは、入力からは分かりません。",
-                "This usually completes {en}. The input does not show whether anything is wrong."
+                "通常は{ja}自動的に解消します。問題があるかどうかは、入力からは分かりません。",
+                "This usually resolves on its own {en}. The input does not show whether anything is wrong."
             ),
             _ => localized!(
                 "待っている時間も理由も、入力からは分かりません。",
@@ -235,9 +254,14 @@ fn outlook_assuming(diagnosis: &Diagnosis, question: &Question, answer: bool) ->
                 [Lang::Ja, Lang::En].map(|lang| format_time_range(earliest, latest, lang));
             let ja = ja.trim_start();
             match (resolution, question) {
-                (_, Question::PodFinishes(_) | Question::NodeJoins) => {
-                    localized!("その後 {ja}解消します", "it will resolve {en} after that")
-                }
+                (_, Question::PodFinishes(pod)) => localized!(
+                    "{pod} の完了後 {ja}解消します",
+                    "it will resolve {en} once that pod completes"
+                ),
+                (_, Question::NodeJoins) => localized!(
+                    "ノードが Ready になってから {ja}解消します",
+                    "it will resolve {en} once the new node is Ready"
+                ),
                 (Resolution::Automatic, _) => {
                     localized!("{ja}解消します", "it will resolve {en}")
                 }
@@ -275,6 +299,19 @@ fn unexplained(
 ) -> Diagnostic {
     let name = name(subject);
     let object = format_object(subject.kind(), name);
+    let terminating = |has_status| {
+        if has_status {
+            localized!(
+                "{name} は Terminating のままです。",
+                "{object} is still Terminating."
+            )
+        } else {
+            localized!(
+                "{name} は削除されましたが、まだ終了処理中の可能性があります。",
+                "{object} was deleted and may still be terminating."
+            )
+        }
+    };
     let (headline, status) = match subject {
         Subject::Pod(pod) => {
             let headline = match evidence.lifecycle(pod) {
@@ -282,13 +319,10 @@ fn unexplained(
                     "{name} はまだスケジュールされていません。",
                     "{object} has not been scheduled yet."
                 ),
-                PodLifecycle::Terminating => localized!(
-                    "{name} は Terminating のままです。",
-                    "{object} is still Terminating."
-                ),
+                PodLifecycle::Terminating => terminating(pod.status.is_some()),
                 PodLifecycle::Running => localized!(
-                    "{name} のノードに到達できません。",
-                    "The node running {object} is unreachable."
+                    "{name} のノードに到達できない可能性があります。",
+                    "The node running {object} may be unreachable."
                 ),
                 _ if resolution == Resolution::Automatic => {
                     localized!("{name} は起動中です。", "{object} is starting.")
@@ -302,15 +336,18 @@ fn unexplained(
         }
         Subject::Claim(claim) => {
             let headline = match evidence.claim_state(claim) {
-                ClaimState::Terminating => {
-                    localized!(
-                        "{name} は Terminating のままです。",
-                        "{object} is still Terminating."
-                    )
-                }
+                ClaimState::Terminating => terminating(claim.status.is_some()),
+                ClaimState::Expanding(_) if claim.status.is_none() => localized!(
+                    "PVC {name} の拡張は、まだ完了していない可能性があります。",
+                    "The expansion of PVC {name} may not have completed yet."
+                ),
                 ClaimState::Expanding(_) => {
                     localized!("PVC {name} は拡張中です。", "PVC {name} is being expanded.")
                 }
+                _ if claim.status.is_none() => localized!(
+                    "PVC {name} は、まだ PV にバインドされていない可能性があります。",
+                    "PVC {name} may not be bound to a PV yet."
+                ),
                 _ => {
                     localized!(
                         "PVC {name} はまだ PV にバインドされていません。",
@@ -321,10 +358,7 @@ fn unexplained(
             (headline, displayed(&claim.status))
         }
         Subject::Volume(volume) => (
-            localized!(
-                "{name} は Terminating のままです。",
-                "{object} is still Terminating."
-            ),
+            terminating(volume.status.is_some()),
             displayed(&volume.status),
         ),
     };
@@ -339,7 +373,19 @@ fn unexplained(
         cause,
         headline,
     );
+    let is_expanding = matches!(subject, Subject::Claim(claim) if matches!(evidence.claim_state(claim), ClaimState::Expanding(_)));
     match status {
+        Some(Fact {
+            value: status,
+            line,
+        }) if is_expanding => diagnostic.with_reason(
+            localized!(
+                "ステータスは {status} で、拡張が要求されています。",
+                "Its status is {status}, and a larger size has been requested."
+            ),
+            &[],
+            &[(line, line)],
+        ),
         Some(Fact {
             value: status,
             line,
@@ -424,6 +470,24 @@ impl DiagnosticBuilder<'_> {
         }
         if builder.diagnostic.reasons.is_empty() {
             builder.diagnostic.reasons = status_reasons;
+        }
+
+        // The rest of the chain is about the pod, so the headline has to introduce it.
+        let waits_for_pod = chain
+            .first()
+            .is_some_and(|blocker| blocker.rule == Rule::WaitForFirstConsumer);
+        if waits_for_pod
+            && matches!(
+                builder.diagnostic.cause,
+                Cause::NotStorage | Cause::TooManyVolumes
+            )
+        {
+            let name = builder.name;
+            builder.diagnostic.headline = localized!(
+                "PVC {name} は、Pod がスケジュールされるまで Pending のままです。",
+                "PVC {name} stays Pending until its pod is scheduled."
+            )
+            .and(&builder.diagnostic.headline);
         }
 
         // The chain may belong to a replacement pod that has not been created yet.
@@ -518,22 +582,29 @@ impl DiagnosticBuilder<'_> {
     fn set_cause(&mut self, cause: Cause, headline: Text) {
         self.diagnostic.cause = cause;
         self.diagnostic.headline = headline;
+        self.diagnostic.root_cause = None;
+    }
+
+    /// States the cause on its own, after `set_cause` with a headline that includes the symptom.
+    fn set_root_cause(&mut self, root_cause: Text) {
+        self.diagnostic.root_cause = Some(root_cause);
     }
 
     /// Like `set_cause`, for a sentence about a PVC. If the subject is a pod, first says that it is
     /// waiting for storage.
-    fn set_claim_cause(&mut self, cause: Cause, headline: Text) {
+    fn set_claim_cause(&mut self, cause: Cause, root_cause: Text) {
         let name = self.name;
-        let Text { ja, en } = &headline;
+        let Text { ja, en } = &root_cause;
         let headline = if self.kind == Kind::Pod {
             localized!(
                 "{name} はストレージを待っています。{ja}",
                 "Pod {name} is waiting for storage. {en}"
             )
         } else {
-            headline
+            root_cause.clone()
         };
         self.set_cause(cause, headline);
+        self.set_root_cause(root_cause);
     }
 
     /// Appends a step to the causal chain, unless it is already there. Objects that the input does
@@ -557,6 +628,18 @@ impl DiagnosticBuilder<'_> {
             objects,
             lines,
         });
+    }
+
+    /// Adds input lines to the latest reason, in place of a reason that would repeat it. Returns
+    /// `false` if there is no reason yet.
+    fn cite(&mut self, lines: &[Lines]) -> bool {
+        let Some(reason) = self.diagnostic.reasons.last_mut() else {
+            return false;
+        };
+        reason.lines.extend(lines);
+        reason.lines.sort_unstable();
+        reason.lines.dedup();
+        true
     }
 
     /// Replaces the default outlook if the problem will not recover without action.

@@ -22,7 +22,7 @@ use crate::diagnostic::action::{Action, ObjectRef, VolumeRef};
 use crate::diagnostic::{Diagnostic, Fix};
 use crate::simulation::data_loss::Loss;
 use crate::simulation::{Outcome, Resolution};
-use crate::text::{Text, format_list, localized};
+use crate::text::{Text, format_list, format_pods, localized};
 use context::Context;
 use script::Script;
 use simulation::Trial;
@@ -101,7 +101,7 @@ pub(crate) fn announce_data_loss(
         .filter_map(|(_, loss)| loss.deleted_volume())
         .collect();
     if diagnostic.fixes.first().is_none_or(|fix| fix.harmful) {
-        retain.warn(rebind_instructions());
+        retain.warn_about(Topic::FollowUp, [rebind_instructions()]);
         let fix = Fix {
             manual: true,
             ..context.build_fix(retain)
@@ -196,13 +196,27 @@ enum Intent {
     FinishDeletion,
 }
 
+/// The topic of a warning. A fix lists its warnings in this order.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Topic {
+    DataLoss,
+    /// The pods that are stopped or restarted.
+    Disruption,
+    /// That a node must be powered off, and why.
+    Fencing,
+    /// Any other precondition or side effect.
+    Caution,
+    /// What remains to be done after the fix.
+    FollowUp,
+}
+
 /// A fix that has not been simulated yet.
 #[derive(Clone)]
 struct Plan {
     description: Text,
     actions: Vec<Action>,
     /// Preconditions and side effects outside the simulation.
-    warnings: Vec<Text>,
+    warnings: Vec<(Topic, Text)>,
     intent: Intent,
     /// The PVs to which a recreated PVC did not bind again in an earlier simulation of this plan.
     cannot_rebind: Vec<String>,
@@ -220,7 +234,12 @@ impl Plan {
     }
 
     fn warn(&mut self, warning: Text) -> &mut Plan {
-        self.warnings.push(warning);
+        self.warn_about(Topic::Caution, [warning])
+    }
+
+    fn warn_about(&mut self, topic: Topic, warnings: impl IntoIterator<Item = Text>) -> &mut Plan {
+        self.warnings
+            .extend(warnings.into_iter().map(|warning| (topic, warning)));
         self
     }
 
@@ -314,6 +333,20 @@ impl Candidate {
             !self.trial.restarted.is_empty(),
         )
     }
+}
+
+/// Returns a warning if the workload may not recover after a fix.
+fn incomplete_recovery(trial: &Trial) -> Option<Text> {
+    trial.stuck.as_ref().map(|_| match trial.ready {
+            Eta::Uncertain(..) => localized!(
+                "Pod がスケジュールされる順序とノードによっては、復旧しません。",
+                "This fix might not work, depending on where and in what order the pods are scheduled."
+            ),
+            _ => localized!(
+                "これだけではワークロードは復旧しません。そのあと、もう一度診断してください。",
+                "This fix alone is not enough for the workload to recover. Run the diagnosis again afterwards."
+            ),
+        })
 }
 
 impl Context<'_> {
@@ -501,11 +534,13 @@ impl Context<'_> {
         let (writers, other_losses): (Vec<_>, Vec<_>) = losses
             .iter()
             .partition(|loss| loss.kind == LossKind::ConcurrentWriters);
-        plan.warnings
-            .splice(..0, other_losses.into_iter().map(Loss::description));
-        plan.warnings
-            .extend(writers.into_iter().map(Loss::description));
-        plan.warnings.extend(self.side_effects(&trial));
+        plan.warn_about(
+            Topic::DataLoss,
+            other_losses.into_iter().map(Loss::description),
+        )
+        .warn_about(Topic::Disruption, self.disruptions(&trial))
+        .warn_about(Topic::Fencing, writers.into_iter().map(Loss::description))
+        .warn_about(Topic::FollowUp, incomplete_recovery(&trial));
 
         let delay = plan
             .actions
@@ -529,17 +564,24 @@ impl Context<'_> {
         fix
     }
 
-    /// Returns warnings about the pods that a fix stops or restarts, and about an incomplete
-    /// recovery.
-    fn side_effects(&self, trial: &Trial) -> impl Iterator<Item = Text> {
+    /// Returns warnings about the pods that a fix stops or restarts.
+    fn disruptions(&self, trial: &Trial) -> impl Iterator<Item = Text> {
         let names = |pods: &BTreeSet<PodId>| {
             let names: Vec<_> = pods.iter().map(|id| self.outcome.pod_name(*id)).collect();
-            (!names.is_empty()).then(|| format_list(&names))
+            (!names.is_empty()).then(|| (format_list(&names), format_pods(&names)))
         };
-        let stopped = names(&trial.stopped)
-            .map(|pods| localized!("{pods} は停止します。", "This stops {pods}."));
-        let restarted = names(&(&trial.restarted - &trial.stopped))
-            .map(|pods| localized!("{pods} は再起動します。", "This restarts {pods}."));
+        let stopped = names(&trial.stopped).map(|(ja, en)| {
+            localized!(
+                "この対処により、{ja} は停止します。",
+                "This fix stops {en}."
+            )
+        });
+        let restarted = names(&(&trial.restarted - &trial.stopped)).map(|(ja, en)| {
+            localized!(
+                "この対処により、{ja} は再起動します。",
+                "This fix restarts {en}."
+            )
+        });
         let mut stopped_pods = trial.stopped.iter().filter_map(|id| self.pod(*id));
         let failed_job = stopped_pods
             .find(|pod| self.input.job_without_retries(pod).is_some())
@@ -547,22 +589,10 @@ impl Context<'_> {
                 let (_, job) = pod.controller()?;
                 Some(localized!(
                     "job/{job} は再試行が残っていない(backoffLimit)ため、失敗します。",
-                    "job/{job} then fails because it has no retries left (backoffLimit)."
+                    "Job {job} then fails because it has no retries left (backoffLimit)."
                 ))
             });
-        let incomplete = trial.stuck.as_ref().map(|_| match trial.ready {
-            Eta::Uncertain(..) => localized!(
-                "Pod がスケジュールされる順序とノードによっては、復旧しません。",
-                "This might not work, depending on where and in what order the pods are scheduled."
-            ),
-            _ => localized!(
-                "これだけではワークロードは復旧しません。そのあと、もう一度診断してください。",
-                "This alone is not enough for the workload to recover. Run the diagnosis again afterwards."
-            ),
-        });
-        [stopped, failed_job, restarted, incomplete]
-            .into_iter()
-            .flatten()
+        [stopped, failed_job, restarted].into_iter().flatten()
     }
 
     /// Renders the commands of a plan and adds the warnings that they need.
@@ -575,10 +605,8 @@ impl Context<'_> {
             ));
         }
         if !script.deferred.is_empty() {
-            plan.warn(localized!(
-                "手作業に依存するコマンドは省いています。作業のあと、もう一度診断してください。",
-                "This fix includes manual steps, and the commands that depend on them are not shown. After you complete those steps, run the diagnosis again."
-            ));
+            plan.warn_about(Topic::FollowUp, [localized!( "手作業に依存するコマンドは省いています。作業のあと、もう一度診断してください。",
+                "This fix includes manual steps, and the commands that depend on them are not shown. After you complete those steps, run the diagnosis again.")]);
         }
         if script.namespace_unknown {
             plan.warn(localized!(
@@ -586,10 +614,11 @@ impl Context<'_> {
                 "The input does not show the namespace. If it is not your current namespace, add -n to the commands."
             ));
         }
+        plan.warnings.sort_by_key(|(topic, _)| *topic);
         Fix {
             description: plan.description,
             commands: script.text.into_iter().collect(),
-            risk: join(plan.warnings),
+            risk: join(plan.warnings.into_iter().map(|(_, warning)| warning)),
             manual: !script.manual_steps.is_empty(),
             manual_steps: script.manual_steps,
             actions: plan.actions,

@@ -38,13 +38,26 @@ impl Text {
         }
     }
 
-    /// Appends an instruction that is carried out after this one.
+    /// Appends an instruction that is carried out after this one. Consecutive steps start with
+    /// different words.
     pub(crate) fn then(self, next: &Text) -> Text {
         let Text { ja, mut en } = next.clone();
         if let Some(first) = en.get_mut(..1) {
             first.make_ascii_lowercase();
         }
-        self.and(&localized!("次に、{ja}", "Then, {en}"))
+        let Text { ja, en } = self.and(&localized!("次に、{ja}", "Then, {en}"));
+        Text {
+            ja: alternate(&ja, ["。次に、", "。続いて、"]),
+            en: alternate(&en, [". Then, ", ". Next, "]),
+        }
+    }
+
+    /// Capitalizes the first letter of the English text.
+    pub(crate) fn capitalized(mut self) -> Text {
+        if let Some(first) = self.en.get_mut(..1) {
+            first.make_ascii_uppercase();
+        }
+        self
     }
 
     /// Returns the text in `lang`.
@@ -55,6 +68,16 @@ impl Text {
             Lang::En => &self.en,
         }
     }
+}
+
+/// Rewrites every occurrence of either connective so that the two alternate.
+fn alternate(text: &str, connectives: [&str; 2]) -> String {
+    let text = text.replace(connectives[1], connectives[0]);
+    let separators = std::iter::once("").chain(connectives.into_iter().cycle());
+    separators
+        .zip(text.split(connectives[0]))
+        .flat_map(|(separator, step)| [separator, step])
+        .collect()
 }
 
 /// Formats a range of seconds, such as `in 4 to 6 minutes` or `within 2 minutes`.
@@ -112,11 +135,17 @@ pub(crate) fn format_list(names: &[&str]) -> String {
     }
 }
 
+/// Formats pods for use in an English sentence: `Pod a` or `Pods a, b`.
+pub(crate) fn format_pods(names: &[&str]) -> String {
+    let kind = if names.len() == 1 { "Pod" } else { "Pods" };
+    format!("{kind} {}", format_list(names))
+}
+
 /// The Japanese and English description of each placeholder. A placeholder that follows its kind is
 /// dropped. Earlier entries take precedence, so phrases come before bare placeholders.
 const DESCRIPTIONS: &[(&str, &str, &str)] = &[
     ("Delete Pod \u{1}other-pod", "", "Delete the other pod"),
-    ("stops \u{1}other-pod", "", "stops the other pod"),
+    ("stops Pod \u{1}other-pod", "", "stops the other pod"),
     ("Uncordon \u{1}cordoned-node", "", "Uncordon the node"),
     ("Pod \u{1}pod", "この Pod", "the pod"),
     ("Pod \u{1}other-pod", "別の Pod", "another pod"),

@@ -134,6 +134,13 @@ impl Message {
         Some((kind, name))
     }
 
+    /// Like [`Message::missing_object`], but returns the key if only a key of the object is missing.
+    #[must_use]
+    pub fn missing_key(&self) -> Option<(&'static str, &str)> {
+        self.missing_object()
+            .filter(|_| self.text.contains("references non-existent"))
+    }
+
     /// The text that replaces free text in a reformatted message.
     pub const OMITTED: &str = "(details omitted)";
 

@@ -99,14 +99,18 @@ impl DiagnosticBuilder<'_> {
                         ),
                     );
                 }
-                self.add_reason(
+                let reason = if other == name {
+                    localized!(
+                        "削除された Pod は、kubelet が終了を確認するまで残ります。",
+                        "A deleted pod remains until the kubelet confirms that it has terminated."
+                    )
+                } else {
                     localized!(
                         "{other} は削除され、{node} で終了処理中です。",
                         "Pod {other} was deleted and is terminating on {node}."
-                    ),
-                    &involved,
-                    &[objects.pod.lines()],
-                );
+                    )
+                };
+                self.add_reason(reason, &involved, &[objects.pod.lines()]);
             }
             Rule::OperationPending
             | Rule::ContainerCreating
@@ -263,8 +267,9 @@ impl DiagnosticBuilder<'_> {
                     "{subject} is waiting for a volume that was in use by a pod in another namespace."
                 ),
             ),
-            _ => self.set_cause(
-                Cause::ForceDetachWait,
+            _ if !placeholder::is_placeholder(&attached_node) => self.set_cause(Cause::ForceDetachWait,
+localized!("{name} は、{attached_node} にアタッチされたままのボリュームを待っています。", "{subject} is waiting for a volume that is still attached to {attached_node}.")),
+_ => self.set_cause( Cause::ForceDetachWait,
                 localized!(
                     "{name} は、別のノードにアタッチされたままのボリュームを待っています。",
                     "{subject} is waiting for a volume that is still attached to another node."
@@ -278,8 +283,8 @@ impl DiagnosticBuilder<'_> {
         ) {
             (true, true) => {
                 localized!(
-                    "ボリュームは別のノードにアタッチされています。",
-                    "The volume is attached to another node."
+                    "ボリュームは同時に 1 つのノードにしかアタッチできず、別のノードが使用しています。",
+                    "The volume can be attached to only one node at a time, and is already attached to another node."
                 )
             }
             (true, false) => {
@@ -355,7 +360,15 @@ impl DiagnosticBuilder<'_> {
         let is_subject = other == name;
         let terminating = objects.pod.meta.deleted.is_some();
         let has_no_claims = is_subject && objects.pod.claim_names().next().is_none();
-        if terminating && !has_no_claims && self.kind == Kind::Pod {
+        let are_volumes_shareable = self
+            .outcome
+            .volumes(blocker)
+            .iter()
+            .all(|volume| volume.spec.access_modes.is_multi_attach_allowed());
+        // A pod of a Deployment whose volumes can be shared does not hold up its replacement.
+        let deployment = workload_key(&objects.pod)
+            .filter(|(kind, ..)| *kind == Kind::Deployment && is_subject && are_volumes_shareable);
+        if terminating && !has_no_claims && self.kind == Kind::Pod && deployment.is_none() {
             self.add_terminating_reason(objects);
         }
         if self.diagnostic.resolution == Resolution::Automatic && has_no_claims {
@@ -402,6 +415,12 @@ impl DiagnosticBuilder<'_> {
                 ),
             };
             self.set_cause(Cause::NodeUnreachable, headline);
+            if objects.node.is_not_ready() {
+                self.set_root_cause(localized!(
+                    "{node} が NotReady です。",
+                    "{node} is NotReady."
+                ));
+            }
         }
         self.set_stuck_outlook(localized!(
             "{node} が復帰しない場合、対処しない限り復旧しません。",
@@ -409,19 +428,20 @@ impl DiagnosticBuilder<'_> {
         ));
         self.add_node_reason(blocker, objects);
 
-        let are_volumes_shareable = self
-            .outcome
-            .volumes(blocker)
-            .iter()
-            .all(|volume| volume.spec.access_modes.is_multi_attach_allowed());
-        if let Some((Kind::Deployment, _, owner)) = workload_key(&objects.pod)
-            && is_subject
-            && are_volumes_shareable
-        {
-            self.set_stuck_outlook(localized!(
-                "この Pod は {node} が復帰するまで残りますが、ボリュームは占有しません。退避されると、Deployment {owner} が代わりの Pod を作成します。",
-                "This pod remains until {node} comes back, but does not prevent other pods from using its volumes. Once it is evicted, Deployment {owner} creates a replacement."
-            ));
+        if let Some((_, _, owner)) = deployment {
+            let mut outlook = localized!(
+                "この Pod は {node} が復帰するまで残りますが、ボリュームは占有しません。",
+                "The pod remains until {node} comes back, but does not prevent other pods from using its volumes."
+            );
+            if terminating {
+                self.cite(&[objects.pod.lines()]);
+            } else {
+                outlook = outlook.and(&localized!(
+                    "退避されると、Deployment {owner} が代わりの Pod を作成します。",
+                    "Once it is evicted, Deployment {owner} creates a replacement."
+                ));
+            }
+            self.set_stuck_outlook(outlook);
         }
         true
     }
@@ -465,9 +485,9 @@ impl DiagnosticBuilder<'_> {
                 &involved,
                 &[status],
             ),
-            _ => self.add_reason(
-                localized!(
-                    "{node} に到達できないため、kubelet は {other} の終了を確認できません。",
+            _ if objects.pod.meta.deleted.is_none() => self.add_reason(
+localized!("{node} に到達できないため、{other} が退避されても、kubelet はその終了を確認できません。", "{node} is unreachable, so even if Pod {other} is evicted, the kubelet cannot confirm that it has terminated."), &involved, &[status]),
+_ => self.add_reason( localized!( "{node} に到達できないため、kubelet は {other} の終了を確認できません。",
                     "{node} is unreachable, so its kubelet cannot confirm that Pod {other} has terminated."
                 ),
                 &involved,

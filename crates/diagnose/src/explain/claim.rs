@@ -3,7 +3,7 @@
 use super::{DiagnosticBuilder, displayed};
 use crate::diagnostic::Cause;
 use crate::simulation::{Objects, Resolution};
-use crate::text::{Text, format_list, localized};
+use crate::text::{Text, format_list, format_pods, localized};
 use tsunagu_kubectl::observed::{
     Claim, ClaimStatus, Kind, Observation, Pod, TextFact, Volume, VolumeStatus, lines, non_empty,
     text,
@@ -93,9 +93,13 @@ impl DiagnosticBuilder<'_> {
                         "The file system of PVC {name} will not be resized until a pod mounts it."
                     ),
                 );
+                self.set_root_cause(localized!(
+                    "PVC をマウントしている Pod がないため、ファイルシステムを拡張できません。",
+                    "No pod has mounted the PVC, so its file system cannot be resized."
+                ));
                 self.set_stuck_outlook(localized!(
-                    "PVC {name} を使う Pod が起動すれば、すぐに完了します。",
-                    "The resize completes as soon as a pod that uses PVC {name} starts."
+                    "対処しない限り、拡張は完了しません。",
+                    "The resize will not complete without action."
                 ));
                 self.add_reason(
                     localized!(
@@ -130,6 +134,18 @@ impl DiagnosticBuilder<'_> {
                         "PV {name} cannot be deleted while it is bound to PVC {claim}."
                     ),
                 );
+                self.set_root_cause(localized!(
+                    "PV はまだ PVC {claim} にバインドされています。",
+                    "The PV is still bound to PVC {claim}."
+                ));
+                self.add_reason(
+                    localized!(
+                        "PV は削除されましたが、PVC {claim} がまだ存在します。",
+                        "The PV is marked for deletion, but PVC {claim} still exists."
+                    ),
+                    &[(Kind::Pvc, claim)],
+                    &[lines(&objects.volume.claim)],
+                );
                 self.add_reason(
                     localized!(
                         "PVC にバインドされている PV は、pv-protection ファイナライザーにより削除されません。実行中の Pod は動き続けます。",
@@ -137,14 +153,6 @@ impl DiagnosticBuilder<'_> {
                     ),
                     &[],
                     &[lines(&objects.volume.status)],
-                );
-                self.add_reason(
-                    localized!(
-                        "PVC {claim} にバインドされています。",
-                        "It is bound to PVC {claim}."
-                    ),
-                    &[(Kind::Pvc, claim)],
-                    &[lines(&objects.volume.claim)],
                 );
             }
             _ => return false,
@@ -170,8 +178,7 @@ impl DiagnosticBuilder<'_> {
                 );
                 self.add_reason(
                     localized!(
-                        "StorageClass {class} が見つかりません。",
-                        "StorageClass {class} was not found."
+                        "StorageClass {class} が見つからないため、ボリュームをプロビジョニングできません。", "Without StorageClass {class}, no volume can be provisioned."
                     ),
                     &involved,
                     source_lines,
@@ -381,21 +388,30 @@ impl DiagnosticBuilder<'_> {
         };
         self.set_claim_cause(cause, headline);
 
-        self.add_reason(
-            localized!("PVC {name} は Pending です。", "PVC {name} is Pending."),
-            &[],
-            source_lines,
-        );
+        // An earlier reason has already said that the PVC is unbound.
+        if !self.cite(source_lines) {
+            self.add_reason(
+                localized!("PVC {name} は Pending です。", "PVC {name} is Pending."),
+                &[],
+                source_lines,
+            );
+        }
 
-        let reason = if released {
+        let observed = self.evidence.observed.volumes.get("", volume_name);
+        let reason = if released && observed.is_none_or(|volume| volume.status.is_none()) {
+            localized!(
+                "Released の PV は、同じ名前で再作成した PVC にも、UID が異なるためバインドされません。",
+                "A Released PV cannot be bound again, even by a PVC recreated with the same name, because the UID differs."
+            )
+        } else if released {
             localized!(
                 "PV {volume_name} は Released です。同じ名前で再作成した PVC も、UID が異なるためバインドされません。",
                 "PV {volume_name} is Released. Even a PVC recreated with the same name cannot bind to it, because its UID differs."
             )
         } else {
             localized!(
-                "PV {volume_name} は PVC {name} の要求に一致しません。",
-                "PV {volume_name} does not match PVC {name}."
+                "PVC は、要求をすべて満たす PV にしかバインドされません。",
+                "A PVC binds only to an unclaimed PV that meets all of its requirements."
             )
         };
         let status_lines = lines(&volume.status);
@@ -432,8 +448,8 @@ impl DiagnosticBuilder<'_> {
             );
             self.add_reason(
                 localized!(
-                    "{name} は nodeName で {node} を指定しているため、スケジューラーを経由しません。",
-                    "Pod {name} is assigned to {node} by spec.nodeName, so it bypasses the scheduler."
+                    "{name} は spec.nodeName で {node} に直接割り当てられています。",
+                    "Pod {name} is assigned directly to {node} by spec.nodeName."
                 ),
                 &[(Kind::Node, node)],
                 &[lines(&pod.node), event_lines],
@@ -518,7 +534,8 @@ impl DiagnosticBuilder<'_> {
                 .iter()
                 .filter(|pod| pod.mounts(name))
         };
-        let names = format_list(&consumers().map(Pod::name).collect::<Vec<_>>());
+        let names: Vec<_> = consumers().map(Pod::name).collect();
+        let (names, pods) = (format_list(&names), format_pods(&names));
         let (objects, pod_lines): (Vec<_>, Vec<_>) = consumers()
             .map(|pod| ((Kind::Pod, pod.name()), pod.lines()))
             .unzip();
@@ -527,9 +544,13 @@ impl DiagnosticBuilder<'_> {
             Cause::InUseProtection,
             localized!(
                 "PVC {name} は、{names} が使用しているため Terminating のままです。",
-                "PVC {name} remains Terminating because it is still used by {names}."
+                "PVC {name} remains Terminating because it is still used by {pods}."
             ),
         );
+        self.set_root_cause(localized!(
+            "PVC を使用している Pod がまだあります。",
+            "A pod is still using the PVC."
+        ));
         self.add_reason(
             localized!(
                 "PVC {name} は削除されましたが、使用中の間は pvc-protection ファイナライザーにより残ります。",
@@ -539,7 +560,10 @@ impl DiagnosticBuilder<'_> {
             source_lines,
         );
         self.add_reason(
-            localized!("{names} が使用しています。", "It is used by {names}."),
+            localized!(
+                "{names} が spec.volumes でこの PVC を参照しています。",
+                "The PVC is referenced in spec.volumes of {pods}."
+            ),
             &objects,
             &pod_lines,
         );

@@ -43,7 +43,8 @@ impl DiagnosticBuilder<'_> {
             }
             (_, Operation::Start(_)) => self.explain_container_failure(&objects.pod),
             (_, Operation::Unmount(_))
-                if self.kind == Kind::Pod && objects.pod.name() == self.name =>
+                if self.kind == Kind::Pvc
+                    || self.kind == Kind::Pod && objects.pod.name() == self.name =>
             {
                 self.explain_stuck_unmount(objects)
             }
@@ -74,7 +75,10 @@ impl DiagnosticBuilder<'_> {
         };
         self.set_next_step(
             command,
-            localized!("コンテナが失敗する理由", "why the container is failing"),
+            localized!(
+                "{name} のコンテナが失敗する理由",
+                "why a container in Pod {name} is failing"
+            ),
         );
         self.add_reason(
             localized!("ステータスは {status} です。", "Its status is {status}."),
@@ -124,21 +128,24 @@ impl DiagnosticBuilder<'_> {
         );
     }
 
-    /// Explains a pod that stays Terminating after its containers have exited.
+    /// Explains a pod, or its PVC, that stays Terminating after the containers have exited.
     fn explain_stuck_unmount(&mut self, objects: &Objects) {
+        let subject = self.subject();
+        let pod = objects.pod.name();
         let name = self.name;
         let node = objects.node.meta.name.as_str();
         self.set_cause(
             Cause::DetachFailed,
             localized!(
                 "{name} の削除が完了しません。{node} がボリュームをアンマウントできていないようです。",
-                "Pod {name} is stuck Terminating, likely because {node} cannot unmount its volume."
-            ),
-        );
+                "{subject} is stuck Terminating, likely because {node} cannot unmount its volume." ), );
+        self.set_root_cause(localized!(
+            "{node} がボリュームをアンマウントできていません。",
+            "The kubelet on {node} cannot unmount the volume."
+        ));
         self.add_reason(
             localized!(
-                "コンテナは終了済みです。kubelet はアンマウントが終わるまで Pod を削除せず、エラーは kubelet のログにだけ出ます。",
-                "Its containers have exited. The kubelet removes a pod only after unmounting its volumes, and reports errors only in its own log."
+                "{pod} のコンテナは終了済みです。kubelet はアンマウントが終わるまで Pod を削除せず、エラーは kubelet のログにだけ出ます。", "The containers of Pod {pod} have exited. The kubelet removes a pod only after unmounting its volumes, and reports unmount errors only in its own log."
             ),
             &[(Kind::Node, node)],
             &[objects.pod.lines()],
@@ -206,6 +213,14 @@ impl DiagnosticBuilder<'_> {
             .any(|marker| message.text.contains(marker));
 
         let (cause, headline, reason) = match (operation, message.kind, message.fault) {
+            _ if !from_driver && let Some((kind, key)) = message.missing_key() => (
+                Cause::NotStorage,
+                localized!(
+                    "{name} は、{kind} に存在しないキー {key} を参照しています。ストレージの問題ではありません。",
+                    "{subject} references key {key}, which does not exist in the {kind}. This is not a storage issue."
+                ),
+                kubelet_error,
+            ),
             _ if !from_driver && let Some((kind, object_name)) = message.missing_object() => (
                 Cause::NotStorage,
                 localized!(
@@ -250,7 +265,7 @@ impl DiagnosticBuilder<'_> {
                 )
             }
             (_, MessageKind::ScaleUp, _) => (
-                self.explain_scale_up(&objects.pod),
+                Cause::Unknown,
                 localized!(
                     "{name} は、オートスケーラーがノードを追加するのを待っています。",
                     "{subject} is waiting for an autoscaler to add a node."
@@ -294,10 +309,17 @@ impl DiagnosticBuilder<'_> {
                         "{name} は、CSI ドライバー {driver} が {node} に登録されるのを待っています。",
                         "{subject} is waiting for the CSI driver {driver} to register on {node}."
                     ),
-                    localized!(
-                        "{driver} は {node} に登録されていません。起動直後のノードでは、1〜2 分は正常です。",
-                        "{driver} is not registered on {node}. On a new node, this is normal for a minute or two."
-                    ),
+                    if self.diagnostic.resolution == Resolution::Never {
+                        localized!(
+                            "{driver} が登録されるまで、{node} ではそのボリュームを使用できません。",
+                            "Volumes of {driver} cannot be used on {node} until the driver is registered there."
+                        )
+                    } else {
+                        localized!(
+                            "起動直後のノードでは、ドライバーの登録に 1〜2 分かかることがあります。",
+                            "On a new node, it can take a minute or two for the driver to register."
+                        )
+                    },
                 )
             }
             (Operation::Attach(..), _, Fault::TooMany) => (
@@ -317,7 +339,8 @@ impl DiagnosticBuilder<'_> {
                     "{name} のボリュームを {node} にアタッチできません。",
                     "The volume for {subject} failed to attach to {node}."
                 ),
-                driver_error,
+                // The attach/detach controller reports errors of its own, too.
+                localized!("アタッチのエラー: {error}", "Attach error: {error}"),
             ),
             (_, _, Fault::AttachmentDeleted) => {
                 self.set_next_step(
@@ -413,6 +436,9 @@ impl DiagnosticBuilder<'_> {
             &[(Kind::Pv, volume), (Kind::Node, node)],
             &[source_lines],
         );
+        if message.kind == MessageKind::ScaleUp {
+            self.diagnostic.cause = self.explain_scale_up(&objects.pod);
+        }
     }
 
     /// Explains a PVC from the latest message about its provisioning.
@@ -479,8 +505,7 @@ impl DiagnosticBuilder<'_> {
             ),
             _ => {
                 self.set_stuck_outlook(localized!(
-                    "最長 5 分間隔で再試行されますが、原因を解消しない限り復旧しません。",
-                    "Provisioning is retried at least every 5 minutes, but this will not recover until the cause is fixed."
+                    "最長 5 分間隔で再試行されますが、原因を解消しない限り復旧しません。", "Kubernetes retries at least every 5 minutes, but this will not recover until the cause is fixed."
                 ));
                 (
                     Cause::ProvisioningFailed,
@@ -645,8 +670,7 @@ impl DiagnosticBuilder<'_> {
         self.set_cause(Cause::Finalizer, headline);
         self.add_reason(
             localized!(
-                "ファイナライザーを追加したコントローラーがそれを取り除くまで、オブジェクトは削除されません。",
-                "The object is not deleted until the responsible controller removes the finalizer."
+                "ファイナライザーを追加したコントローラーがそれを取り除くまで、{name} は削除されません。", "{subject} is not deleted until the responsible controller removes the finalizer."
             ),
             &[],
             &[(meta.line, meta.line), lines(&meta.finalizers)],

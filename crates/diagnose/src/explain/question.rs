@@ -12,8 +12,8 @@ impl Question {
     pub(crate) fn to_clause(&self) -> Text {
         match self {
             Self::NodeReachable(node) if node == placeholder::LOST_NODE => localized!(
-                "taint のあるノードが、現在は Ready に戻っているか",
-                "whether a tainted node has become Ready again"
+                "Pod に必要なノードが現在 Ready か",
+                "whether the nodes that the pod needs are currently Ready"
             ),
             Self::NodeReachable(node) => localized!(
                 "{node} が現在 Ready か",

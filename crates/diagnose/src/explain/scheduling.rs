@@ -312,8 +312,7 @@ impl<'a> DiagnosticBuilder<'a> {
                 self.set_cause(
                     Cause::ZoneConflict,
                     localized!(
-                        "{name} の PV は {node} から利用できますが、そのノードはスケジュール不可です。",
-                        "The PV used by Pod {name} is accessible from {node}, but that node is unschedulable."
+                        "{name} の PV は {node} から利用できますが、そのノードはスケジュール不可です。", "The PV used by Pod {name} is accessible from {node}, but that node is unschedulable."
                     ),
                 );
                 self.add_reason(
@@ -509,11 +508,18 @@ impl<'a> DiagnosticBuilder<'a> {
                 "{subject} is waiting for PVC {claim}, which is ReadWriteOncePod and in use by Pod {other}."
             ),
         );
-        self.add_reason(
-            localized!("{other} が使用しています。", "It is in use by Pod {other}."),
-            &[(Kind::Pod, other)],
-            &[holder.pod.lines()],
-        );
+        let reason = if holder.pod.meta.deleted.is_some() {
+            localized!(
+                "{other} は Terminating ですが、ボリュームがアンマウントされるまで PVC を使用し続けます。",
+                "Pod {other} is Terminating, but keeps using the PVC until its volume is unmounted."
+            )
+        } else {
+            localized!(
+                "{other} がすでに PVC {claim} を使用しています。",
+                "Pod {other} is already using PVC {claim}."
+            )
+        };
+        self.add_reason(reason, &[(Kind::Pod, other)], &[holder.pod.lines()]);
     }
 
     /// Explains a pod whose PVC does not exist, and points out PVCs that may have been meant.
@@ -545,8 +551,8 @@ impl<'a> DiagnosticBuilder<'a> {
         );
         self.add_reason(
             localized!(
-                "{name} の Namespace に PVC {claim} が見つかりません。",
-                "PVC {claim} was not found in the namespace of Pod {name}."
+                "Pod の Namespace に PVC {claim} が見つかりません。",
+                "PVC {claim} was not found in the pod's namespace."
             ),
             &[(Kind::Pvc, claim)],
             &[self.message_lines(Kind::Pod, name), lines(&mount)],

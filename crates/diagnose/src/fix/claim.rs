@@ -2,10 +2,10 @@
 //! object, the simulation uses a suitable stand-in.
 
 use super::simulation::{satisfying_label, working_class};
-use super::{Context, Intent, Plan};
+use super::{Context, Intent, Plan, Topic};
 use crate::convert::name;
 use crate::diagnostic::action::{Action, ClaimEdit, Manifest, ObjectRef, VolumeRef};
-use crate::text::{Text, format_list, localized};
+use crate::text::{Text, format_list, format_pods, localized};
 use tsunagu_kubectl::observed::{
     self, Claim, ClaimStatus, Observation, Pod, StorageClass, VolumeMode, VolumeStatus,
     is_multi_node, non_empty, text,
@@ -190,8 +190,8 @@ impl<'a> Context<'a> {
         if self.may_have_template(claim) {
             plan.omit_commands();
             plan.warn(localized!(
-                "テンプレートから作成された PVC は同じ内容で再作成されるため、先にテンプレートを修正してください。volumeClaimTemplates を変更するには、StatefulSet を --cascade=orphan で削除して再作成します。",
-                "If the PVC was created from a template, change the template first; otherwise, the same PVC is created again. To change volumeClaimTemplates, delete the StatefulSet with --cascade=orphan and recreate it."
+                "テンプレートから作成された PVC は同じ内容で再作成されるため、先にテンプレートを修正してください。StatefulSet のテンプレートの場合は、StatefulSet を --cascade=orphan で削除して再作成します。",
+                "If the PVC was created from a template, change the template first; otherwise, the same PVC is created again. If the template belongs to a StatefulSet, delete the StatefulSet with --cascade=orphan and recreate it."
             ));
         }
         Some(plan)
@@ -404,9 +404,10 @@ impl<'a> Context<'a> {
             return;
         }
 
-        let pods = format_list(&holders.iter().map(|pod| pod.name()).collect::<Vec<_>>());
+        let names: Vec<_> = holders.iter().map(|pod| pod.name()).collect();
+        let (names, pods) = (format_list(&names), format_pods(&names));
         let description = localized!(
-            "{pods} を削除して、PVC {name} の削除を完了させる。",
+            "{names} を削除して、PVC {name} の削除を完了させる。",
             "Delete {pods} so that the deletion of PVC {name} can complete."
         );
         let delete = Plan::new(description, actions.clone());
@@ -436,7 +437,7 @@ impl<'a> Context<'a> {
         plans.push(delete);
         if self.outcome.goal == Goal::Claim(id) {
             let description = localized!(
-                "PVC もデータも不要なら、{pods} を削除するだけにする。",
+                "PVC もデータも不要なら、{names} を削除するだけにする。",
                 "If you no longer need the PVC or its data, delete {pods}."
             );
             // Print no command that deletes a pod that nothing would recreate.
@@ -460,13 +461,13 @@ impl<'a> Context<'a> {
         let mut plan = Plan::new(
             localized!(
                 "必要なデータを別の PVC にコピーしてから、PVC {claim} を削除する。",
-                "Copy the data to another PVC, then delete PVC {claim}."
+                "Copy the data to another PVC and delete PVC {claim}."
             ),
             [Action::manual(Command::DeleteClaim(id))],
         );
         plan.warn(localized!(
             "PV の削除は取り消せません。現在の Pod が停止すると、このボリュームは再アタッチできません。",
-            "The deletion of the PV cannot be canceled. Once the pod stops, the volume cannot be attached again."
+            "The deletion of the PV cannot be canceled. Once the pods that use it stop, the volume cannot be attached again."
         ));
         Some(plan)
     }
@@ -530,7 +531,7 @@ impl<'a> Context<'a> {
                 .into_iter()
                 .chain(create.map(Action::without_command));
             return Some(Plan {
-                warnings: vec![super::rebind_instructions()],
+                warnings: vec![(Topic::Caution, super::rebind_instructions())],
                 ..Plan::new(description, actions)
             });
         }
@@ -541,7 +542,7 @@ impl<'a> Context<'a> {
         if self.cluster().volumes.get("", &volume).is_none() {
             let manual_steps = create.map(Action::without_command);
             return Some(Plan {
-                warnings: vec![super::rebind_instructions()],
+                warnings: vec![(Topic::Caution, super::rebind_instructions())],
                 ..Plan::new(description, manual_steps)
             });
         }
@@ -570,9 +571,10 @@ impl<'a> Context<'a> {
             plans.extend(create_volume(spec));
         }
         if observed_volume.status.is(VolumeStatus::Released) {
+            let claim_name = claim.name();
             let description = localized!(
-                "PV {name} の古い claimRef を、この PVC に書き換える。データは残ります。",
-                "Update the stale claimRef of PV {name} to refer to this PVC. The data on the PV is preserved."
+                "PV {name} の古い claimRef を、PVC {claim_name} に書き換える。データは残ります。",
+                "Update the stale claimRef of PV {name} to refer to PVC {claim_name}. The data on the PV is preserved."
             );
             let assign = Action::AssignReleased(VolumeRef {
                 name: name.clone(),
@@ -581,8 +583,7 @@ impl<'a> Context<'a> {
             plans
                 .push_mut(Plan::new(description, [assign]))
                 .warn(localized!(
-                    "この PVC から、前の所有者のデータを読み書きできるようになります。",
-                    "This PVC can then read and overwrite the previous owner's data."
+                    "PVC {claim_name} を使う Pod は、前の所有者のデータを読み書きできるようになります。", "Pods that use PVC {claim_name} can then read and overwrite the previous owner's data."
                 ));
         }
         if volume.is_unclaimed() {

@@ -102,10 +102,24 @@ impl Context<'_> {
 /// Returns the instruction that removes the cause of a failing operation.
 fn repair_instruction(operation: Operation, message: &Message, objects: &Objects) -> Text {
     let node = &objects.node.meta.name;
+    let text = message.text.to_ascii_lowercase();
+    let mentions = |words: &[&str]| words.iter().any(|word| text.contains(word));
     match (operation, message.kind, message.fault) {
+        _ if let Some((kind, key)) = message.missing_key() => localized!(
+            "{kind} にキー {key} を追加するか、Pod が参照するキーを修正する。",
+            "Add key {key} to the {kind}, or correct the key that the pod references."
+        ),
+        _ if let Some((kind, object_name)) = message.missing_object()
+            && message.text.contains("not found") =>
+        {
+            localized!(
+                "Pod と同じ Namespace に {kind} {object_name} を作成する。",
+                "Create {kind} {object_name} in the pod's namespace."
+            )
+        }
         _ if let Some((kind, object_name)) = message.missing_object() => localized!(
-            "Pod と同じ Namespace に {kind} {object_name} を作成するか、内容を修正する。その後、Pod は自動的に起動します。",
-            "Create {kind} {object_name} in the pod's namespace, or fix its contents. The pod then starts automatically."
+            "Pod と同じ Namespace に {kind} {object_name} を作成するか、内容を修正する。",
+            "Create {kind} {object_name} in the pod's namespace, or fix its contents."
         ),
         (_, MessageKind::ImageFailed, _) => localized!(
             "イメージの名前とタグ、またはレジストリの認証情報を修正する。",
@@ -159,13 +173,21 @@ fn repair_instruction(operation: Operation, message: &Message, objects: &Objects
                 "Detach a volume that is no longer needed from {node}."
             )
         }
+        _ if let Some(path) = message.get("path")
+            && !mentions(&["hostpath"]) =>
+        {
+            localized!(
+                "ノード上に {path} を作成するか、正しいパスで PV を再作成する。",
+                "Create {path} on the node, or recreate the PV with the correct path."
+            )
+        }
         _ if let Some(path) = message.get("path") => localized!(
             "ノード上に {path} を作成するか、Pod の hostPath を修正する。",
             "Create {path} on the node, or correct the pod's hostPath."
         ),
         (Operation::Unmount(_), ..) => localized!(
-            "{node} で、マウントを使用中のプロセスを停止する。kubelet がアンマウントを自動的に再試行します。",
-            "On {node}, stop the process that is using the mount point. The kubelet retries the unmount automatically."
+            "kubelet がアンマウントできるよう、{node} でマウントポイントを使用中のプロセスを停止する。",
+            "On {node}, stop any process that is using the mount point, so that the kubelet can unmount the volume."
         ),
         (Operation::Detach(_), ..) if message.text.is_empty() => localized!(
             "失敗しているアンマウント({node} の kubelet のログを確認)またはデタッチ(VolumeAttachment を確認)を修正する。",
@@ -175,10 +197,21 @@ fn repair_instruction(operation: Operation, message: &Message, objects: &Objects
             "CSI ドライバーの external-attacher が実行中かを確認し、デタッチのエラーを修正する。",
             "Check that the CSI driver's external-attacher is running, and fix the detach error."
         ),
-        (Operation::Expand(_), ..) => localized!(
-            "エラーの原因を修正する。ドライバーがオフライン拡張にしか対応していない場合は、Pod を一時的に停止します。",
-            "Fix the cause of the error. If the driver supports only offline expansion, stop the pods temporarily."
-        ),
+        (Operation::Expand(_), ..)
+            if mentions(&[
+                "online",
+                "offline",
+                "in use",
+                "in-use",
+                "attached",
+                "published",
+            ]) =>
+        {
+            localized!(
+                "ドライバーがオフライン拡張にしか対応していない場合は、拡張が終わるまで PVC を使う Pod を停止する。",
+                "If the driver supports only offline expansion, stop the pods that use the PVC until the volume has been expanded."
+            )
+        }
         (
             Operation::FinalizePod(_) | Operation::FinalizeClaim(_) | Operation::FinalizeVolume(_),
             MessageKind::Other,
@@ -188,8 +221,8 @@ fn repair_instruction(operation: Operation, message: &Message, objects: &Objects
             "Start or fix the controller that added the finalizer."
         ),
         _ => localized!(
-            "上記のエラーの原因を修正する。操作は自動的に再試行されます。",
-            "Fix the cause of the error shown above. Kubernetes retries the operation automatically."
+            "上記のエラーの原因を修正する。",
+            "Fix the cause of the error shown above."
         ),
     }
 }

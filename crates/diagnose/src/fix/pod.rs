@@ -1,7 +1,7 @@
 //! Plans for an unreachable node, a pod that holds a volume, and the lack of a suitable node.
 
 use super::simulation::satisfying_label;
-use super::{Context, Intent, Plan, script};
+use super::{Context, Intent, Plan, Topic, script};
 use crate::convert::name;
 use crate::diagnostic::action::{Action, Manifest, ObjectRef, PodEdit, WorkloadRef};
 use crate::text::{Text, localized};
@@ -171,8 +171,8 @@ impl Context<'_> {
         let (Text { ja, en }, actions) = self.edit_pod(id, PodEdit::Reschedule)?;
         Some(Plan::new(
             localized!(
-                "{ja}、スケジューラーを迂回する nodeName を削除する。ノードの指定には nodeSelector を使います。",
-                "{en} to remove nodeName, which bypasses the scheduler. To choose a node, use a nodeSelector."
+                "{ja}、spec.nodeName を削除する。ノードの指定には nodeSelector を使います。",
+                "{en} to remove spec.nodeName. To choose a node, use a nodeSelector."
             ),
             actions,
         ))
@@ -223,7 +223,7 @@ impl Context<'_> {
         Some(Plan::new(
             localized!(
                 "{name} を、実行中の {pod} のリビジョンにロールバックする。それ以降のテンプレートの変更は取り消されます。",
-                "Roll back {name} to the revision that Pod {pod} is running. This reverts all later template changes."
+                "Roll back {name} to the revision that Pod {pod} is running. The rollback reverts all later template changes."
             ),
             self.roll_out(
                 waiting,
@@ -238,11 +238,16 @@ impl Context<'_> {
     /// Returns the two plans that let the pods of an unreachable node terminate.
     pub(super) fn recover_node(&self, node: &str) -> [Plan; 2] {
         let description = localized!(
-            "{node} に out-of-service taint を付けて、すべての Pod を退避させる(1.26 以降)。ノードが復旧したら taint を削除します。",
-            "Add the out-of-service taint to {node} to evict all of its pods (Kubernetes v1.26 or later). Remove the taint when the node recovers."
+            "{node} に out-of-service taint を付けて、すべての Pod を退避させる(1.26 以降)。",
+            "Add the out-of-service taint to {node} to evict all of its pods (Kubernetes v1.26 or later)."
         );
         let mut taint = Plan::new(description, [Action::TaintOutOfService(node.into())]);
-        taint.warn(fencing_warning(node));
+        taint.warn_about(Topic::Fencing, [fencing_warning(node)]);
+        let untaint = localized!(
+            "{node} が復旧したら、taint を削除してください。",
+            "Remove the taint when {node} recovers."
+        );
+        taint.warn_about(Topic::FollowUp, [untaint]);
         [restart_node(node), taint]
     }
 
@@ -309,7 +314,7 @@ impl Context<'_> {
             description,
             [Action::ForceDeletePod(ObjectRef::from_object(pod))],
         );
-        plan.warn(fencing_warning(node));
+        plan.warn_about(Topic::Fencing, [fencing_warning(node)]);
         plans.push(plan);
         Some(())
     }
@@ -373,10 +378,8 @@ impl Context<'_> {
             plan.actions
                 .insert(0, Action::Save(Manifest::Pod(object, PodEdit::Reschedule)));
             if !placeholder::is_placeholder(name) {
-                plan.warn(localized!(
-                    "ボリュームが解放されたら、kubectl create -f {file} で Pod を再作成できます。",
-                    "Once the volume is no longer in use, recreate the pod by running \"kubectl create -f {file}\"."
-                ));
+                plan.warn_about(Topic::FollowUp, [localized!( "ボリュームが解放されたら、kubectl create -f {file} で {name} を再作成できます。",
+                    "Once the volume is no longer in use, recreate Pod {name} by running \"kubectl create -f {file}\".")]);
             }
         }
         if self.input_owner(holder) != Some(None) {
@@ -405,7 +408,7 @@ impl Context<'_> {
         );
         plan.warn(localized!(
             "ほかのレプリカは削除されます。複数のレプリカが必要な場合は、ReadWriteMany のストレージか StatefulSet の volumeClaimTemplates を使用してください。",
-            "This removes the other replicas. To run more than one, use ReadWriteMany storage or a StatefulSet with volumeClaimTemplates."
+            "This fix removes the other replicas. To run more than one, use ReadWriteMany storage or a StatefulSet with volumeClaimTemplates."
         ));
         plan.warn(localized!(
             "HorizontalPodAutoscaler があれば、先に maxReplicas を 1 にしてください。",
@@ -535,7 +538,7 @@ impl Context<'_> {
         );
         plan.warn(localized!(
             "Pod をほかのノードで実行してよい場合に限ります。",
-            "Do this only if it is acceptable for the pod to run on other nodes."
+            "Apply this fix only if it is acceptable for the pod to run on other nodes."
         ));
         Some(plan)
     }
@@ -562,7 +565,7 @@ impl Context<'_> {
         );
         plan.warn(localized!(
             "Pod をほかのノードで実行してよい場合に限ります。",
-            "Do this only if it is acceptable for the pod to run on other nodes."
+            "Apply this fix only if it is acceptable for the pod to run on other nodes."
         ));
         Some(plan)
     }
@@ -754,8 +757,8 @@ impl Context<'_> {
             }
         } else if !is_local {
             let description = localized!(
-                "同じゾーンにノードを追加する(ゾーン単位のボリュームの場合)。",
-                "If the volume is zonal rather than local to that node, add a node in the same zone."
+                "ボリュームがノードローカルではなくゾーン単位の場合は、そのゾーンにノードを追加する。",
+                "If the volume is zonal rather than node-local, add a node in the same zone."
             );
             plans.push(Plan::new(description, [self.add_node(blocker, true)?]));
         }
@@ -776,7 +779,7 @@ fn restart_node(node: &str) -> Plan {
 fn fencing_warning(node: &str) -> Text {
     localized!(
         "先に {node} の電源が切れていることを確認してください。",
-        "Make sure that {node} is powered off before you do this."
+        "Make sure that {node} is powered off before you apply this fix."
     )
 }
 
@@ -794,7 +797,7 @@ fn remove_taint(node: &str, key: &str) -> Plan {
     );
     plan.warn(localized!(
         "taint を付けた理由がなくなっている場合に限ります。ほかの Pod もスケジュールされるようになります。",
-        "Do this only if the reason for the taint no longer applies, because other pods can then be scheduled on the node too."
+        "Apply this fix only if the reason for the taint no longer applies, because other pods can then be scheduled on the node too."
     ));
     plan
 }

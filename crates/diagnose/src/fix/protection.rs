@@ -3,11 +3,11 @@
 //! recreated afterwards.
 
 use super::simulation::{Simulation, losses_between};
-use super::{Context, Intent, Plan, script};
+use super::{Context, Intent, Plan, Topic, script};
 use crate::diagnostic::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, VolumeRef};
 use crate::shell::{cluster_options, is_plain, namespace_option};
 use crate::simulation::data_loss::Loss;
-use crate::text::{Text, format_list, localized};
+use crate::text::{Text, format_list, format_pods, localized};
 use std::cell::LazyCell;
 use tsunagu_kubectl::observed::{
     Claim, ClaimStatus, Kind, Observation, Parsed, Pod, non_empty, text,
@@ -37,9 +37,9 @@ impl Context<'_> {
         self.restore_pods(&mut plan, &end);
         self.check_operators(&mut plan);
         self.check_finalizers(&mut plan);
-        plan.warnings
-            .extend(self.unverified_claim_warning(&plan, &end));
-        plan.warnings.extend(self.terminating_claim_warnings(&end));
+        let unverified = self.unverified_claim_warning(&plan, &end);
+        plan.warn_about(Topic::Caution, unverified)
+            .warn_about(Topic::FollowUp, self.terminating_claim_warnings(&end));
 
         // Raise quotas first, so that they cannot block a later step.
         plan.actions.sort_by_key(|action| {
@@ -57,8 +57,11 @@ impl Context<'_> {
 
         let released =
             !changes_retention && deleted.iter().any(|(_, loss)| !plan.reserves(&loss.volume));
-        if released || plan.intent != Intent::KeepData && !losses_between(before, &end).is_empty() {
-            plan.warn(super::rebind_instructions());
+        let abandoned = plan.intent != Intent::KeepData && !losses_between(before, &end).is_empty();
+        // A Terminating PV disappears with its PVC, so it cannot be rebound.
+        let is_volume_deleted = matches!(self.outcome.goal, Goal::Volume(_));
+        if (released || abandoned) && !is_volume_deleted {
+            plan.warn_about(Topic::FollowUp, [super::rebind_instructions()]);
         }
         let retain = [
             self.retain_possibly_owned(&end, &deleted),
@@ -112,8 +115,10 @@ impl Context<'_> {
             ),
             volumes.iter().map(retain),
         );
-        plan.warnings
-            .extend(volumes.iter().flat_map(|(_, loss)| loss.assumptions()));
+        plan.warn_about(
+            Topic::Caution,
+            volumes.iter().flat_map(|(_, loss)| loss.assumptions()),
+        );
         Some(plan)
     }
 
@@ -303,10 +308,9 @@ impl Context<'_> {
             };
             let workload = self.input.workloads(*kind).get(namespace, name);
             if workload.is_some_and(|workload| workload.paused) {
-                plan.warnings.push(localized!(
+                plan.warnings.push((Topic::Caution, localized!(
                     "deployment/{name} は一時停止中です。保留中の変更を確認してから、再開(rollout resume)してください。",
-                    "deployment/{name} is paused. Review its pending changes, then resume it with \"kubectl rollout resume\"."
-                ));
+                    "deployment/{name} is paused. Review its pending changes, then resume it with \"kubectl rollout resume\".")));
                 *action = action.clone().without_command();
             }
         }
@@ -388,12 +392,12 @@ impl Context<'_> {
             let warning = match set.and_then(|set| set.when_scaled.value()) {
                 Some(Parsed::Known(ReclaimPolicy::Retain)) => continue,
                 Some(_) => localized!(
-                    "{name} は whenScaled: Delete なので、スケールダウンすると PVC が削除されます。先に Retain に変えれば、PVC はバインドされたまま残ります。",
-                    "The whenScaled retention policy of StatefulSet {name} is Delete, so scaling down would delete its PVCs. Changing the policy to Retain first keeps the PVCs bound."
+                    "{name} は whenScaled: Delete なので、スケールダウンすると PVC が削除されます。PVC を残すため、先に Retain に変更します。",
+                    "The whenScaled retention policy of StatefulSet {name} is Delete, so scaling down would delete its PVCs. To keep them, the policy is changed to Retain first."
                 ),
                 None => localized!(
-                    "{name} の whenScaled が入力にないため、Delete と仮定しています。先に Retain に変えれば、PVC はバインドされたまま残ります。",
-                    "The input does not show the whenScaled retention policy of StatefulSet {name}, so Delete is assumed. Changing the policy to Retain first keeps the PVCs bound."
+                    "{name} が whenScaled: Delete の場合、スケールダウンすると PVC が削除されます。念のため、先に Retain に変更します。",
+                    "If the whenScaled retention policy of StatefulSet {name} is Delete, scaling down would delete its PVCs. As a precaution, the policy is set to Retain first."
                 ),
             };
             plan.warn(warning);
@@ -461,7 +465,7 @@ impl Context<'_> {
                 plan.actions.push(Action::AwaitClaim(object));
                 plan.prepend_instruction(localized!(
                     "StatefulSet が再作成する PVC {name} が同じ PV にバインドされるよう、その PV の spec.claimRef.uid を削除する。",
-                    "Remove spec.claimRef.uid from the PV so that PVC {name} binds to it again when the StatefulSet recreates the PVC."
+                    "Remove spec.claimRef.uid from the PV bound to PVC {name}, so that it is rebound when the StatefulSet recreates the PVC."
                 ));
             } else {
                 plan.recreate(Manifest::Claim(object, ClaimEdit::Rebind));
@@ -518,10 +522,16 @@ impl Context<'_> {
             names.push(pod.name());
         }
         if !names.is_empty() {
+            let pods = format_pods(&names);
+            let (manifests, them) = if names.len() == 1 {
+                ("its manifest", "it")
+            } else {
+                ("their manifests", "them")
+            };
             let names = format_list(&names);
             plan.append_instruction(localized!(
                 "コントローラーのない Pod ({names}) は、マニフェストを保存しておいて再作成する。",
-                "Because no controller will recreate {names}, save each manifest first and create the pod from it afterwards."
+                "No controller will recreate {pods}, so save {manifests} beforehand and recreate {them} yourself."
             ));
         }
     }

@@ -51,40 +51,62 @@ impl Loss {
             .then(|| Kind::Pv.format_object(&self.volume))
     }
 
-    /// Describes what is lost, followed by the policies that had to be assumed.
+    /// Returns whether the input shows everything that the loss depends on.
+    pub(crate) fn is_certain(&self) -> bool {
+        self.kind != LossKind::ConcurrentWriters && self.assumptions().next().is_none()
+    }
+
+    /// Describes what is lost.
     pub(crate) fn description(&self) -> Text {
-        let Text { ja, en } = self.subject();
-        let description = match self.kind {
-            LossKind::Deleted => localized!(
-                "{ja} はデータごと削除されます。",
-                "This deletes {en} and its data."
-            ),
-            LossKind::PendingDeletion => localized!(
-                "{ja} は、PVC を使う Pod がなくなり次第、データごと削除されます。",
-                "This deletes {en} and its data as soon as no pod uses the PVC."
-            ),
-            LossKind::Replaced => localized!(
-                "Pod は {ja} ではなく、新しい空のボリュームで起動します。",
-                "The pod will start with a new, empty volume instead of {en}."
-            ),
-            LossKind::ConcurrentWriters => localized!(
-                "古い Pod がまだ動いていると、2 つの Pod が {ja} に同時に書き込み、データが壊れるおそれがあります。",
-                "If the old pod is still running, two pods will write to {en} at the same time, which can corrupt the data."
-            ),
-        };
-        self.assumptions()
-            .fold(description, |all, next| all.and(&next))
+        let Text { ja, en } = self.deletion_subject();
+        match self.kind {
+LossKind::Deleted => localized!("{ja} はデータごと削除されます。", "{en} and its data will be deleted."),
+LossKind::PendingDeletion => localized!("{ja} は、PVC を使う Pod がなくなり次第、データごと削除されます。", "{en} and its data will be deleted as soon as no pod uses the PVC."),
+LossKind::Replaced => localized!("Pod は {ja} ではなく、新しい空のボリュームで起動します。", "The pod will start with a new, empty volume instead of {en}."),
+LossKind::ConcurrentWriters => localized!("古い Pod がまだ動いていると、2 つの Pod が {ja} に同時に書き込み、データが壊れるおそれがあります。", "If the old pod is still running, two pods will write to {en} at the same time, which can corrupt the data."),
+}.capitalized()
     }
 
     /// Returns the warning about a deletion that happens even if no action is taken.
     pub(crate) fn headline(&self) -> Text {
+        let Text { ja, en } = self.deletion_subject();
+        if self.is_certain() {
+            localized!(
+                "データが失われます: {ja} は、PVC がなくなり次第削除されます。",
+                "Data will be lost: {en} will be deleted as soon as its PVC is removed."
+            )
+        } else {
+            localized!(
+                "データが失われるおそれがあります: {ja} は、PVC がなくなり次第削除されます。",
+                "Data may be lost: {en} will be deleted as soon as its PVC is removed."
+            )
+        }
+    }
+
+    /// Like [`Loss::subject`], but starts with a condition if a deletion depends on a policy that the
+    /// input does not show.
+    fn deletion_subject(&self) -> Text {
         let Text { ja, en } = self.subject();
-        let headline = localized!(
-            "データが失われます: {ja} は、PVC がなくなり次第削除されます。",
-            "Data will be lost: {en} will be deleted as soon as its PVC is removed."
-        );
-        self.assumptions()
-            .fold(headline, |all, next| all.and(&next))
+        let retention = "persistentVolumeClaimRetentionPolicy";
+        match (
+            self.kind.is_deletion(),
+            self.reclaim_assumed,
+            self.retention_assumed,
+        ) {
+            (true, true, true) => localized!(
+                "{ja} の再クレームポリシーと StatefulSet の {retention} がどちらも Delete の場合、その PV",
+                "if the reclaim policy of {en} and the StatefulSet's {retention} are both Delete, the PV"
+            ),
+            (true, true, false) => localized!(
+                "{ja} の再クレームポリシーが Delete の場合、その PV",
+                "if the reclaim policy of {en} is Delete, the PV"
+            ),
+            (true, false, true) => localized!(
+                "StatefulSet の {retention} が Delete の場合、{ja}",
+                "if the StatefulSet's {retention} is Delete, {en}"
+            ),
+            _ => Text { ja, en },
+        }
     }
 
     /// Formats the PV and PVC as `PV pvc-1 (PVC data)`, omitting names that are not in the input.
@@ -100,18 +122,17 @@ impl Loss {
         }
     }
 
-    /// Returns one sentence for each policy behind a deletion that the input does not show.
+    /// Explains why the PV is retained, for each policy behind a deletion that the input does not
+    /// show.
     pub(crate) fn assumptions(&self) -> impl Iterator<Item = Text> {
         let reclaim = self.reclaim_assumed.then(|| {
             localized!(
-                "再クレームポリシーが入力にないため、Delete と仮定しています。",
-                "The input does not show the reclaim policy, so Delete is assumed."
+                "現在の再クレームポリシーが入力にないため、念のため Retain にします。", "The input does not show the current reclaim policy, so setting it to Retain is a precaution."
             )
         });
         let retention = self.retention_assumed.then(|| {
             localized!(
-                "StatefulSet の persistentVolumeClaimRetentionPolicy が入力にないため、Delete と仮定しています。",
-                "The input does not show the StatefulSet's persistentVolumeClaimRetentionPolicy, so Delete is assumed."
+                "StatefulSet の persistentVolumeClaimRetentionPolicy が入力にないため、念のため PV を保持します。", "The input does not show the StatefulSet's persistentVolumeClaimRetentionPolicy, so retaining the PV is a precaution."
             )
         });
         reclaim

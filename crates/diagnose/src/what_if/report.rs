@@ -244,8 +244,8 @@ impl Report<'_, '_> {
         let mut reasons = Vec::new();
         if self.simulation.likely.preempted.contains(&impact.pod) {
             reasons.push(localized!(
-                "優先度の高い Pod にプリエンプトされます。",
-                "It is preempted by a higher-priority pod."
+                "優先度の高い Pod にプリエンプトされる見込みです。",
+                "It is likely to be preempted by a higher-priority pod."
             ));
         }
         if impact
@@ -444,8 +444,14 @@ impl Report<'_, '_> {
         blockers: &[Text],
         pods: &[PodOutcome],
     ) -> Option<Text> {
-        if !losses.is_empty() {
+        if losses.iter().any(Loss::is_certain) {
             return Some(localized!("データが失われます。", "data would be lost."));
+        }
+        if !losses.is_empty() {
+            return Some(localized!(
+                "データが失われるおそれがあります。",
+                "data might be lost."
+            ));
         }
         if !blockers.is_empty() {
             return Some(match self.action {

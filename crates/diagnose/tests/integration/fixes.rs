@@ -174,7 +174,7 @@ fn the_reclaim_policy_determines_the_headline() {
     assert!(
         with_policy("other: field")
             .headline
-            .contains("Delete is assumed")
+            .starts_with("Data may be lost: if the reclaim policy of")
     );
     let retained = with_policy("persistentVolumeReclaimPolicy: Retain");
     assert!(retained.deletes.is_empty());
@@ -248,8 +248,8 @@ fn scaling_to_zero_protects_the_volumes_of_every_replica() {
             &fix,
             &[RETAIN, RETAIN, RETAIN, r#""whenScaled":"Retain""#, "scale"],
         );
-        assert_eq!(warns(&fix, "is assumed"), policy == "other: field");
-        assert!(fix.deletes.is_empty() && warns(&fix, "This stops db-"));
+        assert_eq!(warns(&fix, "As a precaution"), policy == "other: field");
+        assert!(fix.deletes.is_empty() && warns(&fix, "This fix stops Pods db-"));
     }
     assert_commands(&scale("whenScaled: Retain"), &["scale"]);
 }
@@ -449,7 +449,7 @@ fn violated_rule(fix: &LocalizedFix) -> Option<&'static str> {
         ),
         (
             "a deletion has a warning",
-            fix.deletes.is_empty() || warns(fix, "This deletes"),
+            fix.deletes.is_empty() || warns(fix, "will be deleted"),
         ),
         (
             "commands are chained with &&",
@@ -683,7 +683,7 @@ fn a_job_without_retries_fails_and_its_pvcs_are_retained() {
     let input = recorded_dump("job-owns-pvc");
     let fix = first_fix(&input);
     assert!(
-        retain_count(&fix) == 2 && warns(&fix, "job/migrate then fails"),
+        retain_count(&fix) == 2 && warns(&fix, "Job migrate then fails"),
         "{fix:#?}"
     );
     assert_eq!(
@@ -694,7 +694,7 @@ fn a_job_without_retries_fails_and_its_pvcs_are_retained() {
     );
     let retried = first_fix(&input.replace("backoffLimit: 0", "backoffLimit: 6"));
     assert!(
-        retain_count(&retried) == 1 && warns(&retried, "This restarts"),
+        retain_count(&retried) == 1 && warns(&retried, "This fix restarts"),
         "{retried:#?}"
     );
 }
@@ -718,7 +718,10 @@ QoS Class:    BestEffort
     let fix = fix_with(&diagnostic, "delete pod db-0");
     assert!(
         command_lines(fix)[0].contains(RETAIN)
-            && warns(fix, "This deletes the PV bound to PVC db-0-scratch"),
+            && warns(
+                fix,
+                "PVC db-0-scratch is Delete, the PV and its data will be deleted"
+            ),
         "{fix:#?}"
     );
 }

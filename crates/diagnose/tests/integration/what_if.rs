@@ -374,7 +374,7 @@ fn verdicts_match_what_happened_on_a_real_control_plane() {
         ("emptydir", "--delete-emptydir-data"),
         ("pdb-blocks", "PodDisruptionBudget db blocks"),
         ("pod-affinity", "pod affinity"),
-        ("priority-preempts-db", "is preempted"),
+        ("priority-preempts-db", "to be preempted"),
         ("quota-refuses-replacement", "ResourceQuota team"),
         ("spread-host", "topology spread"),
         ("stateless-no-room", "insufficient resources"),
