@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::fmt::Display;
 use tsunagu_model::Model;
-use tsunagu_model::place::{Name, NodeId, Zone};
+use tsunagu_model::names::{Name, NodeId, Zone};
 use tsunagu_model::volume::{
     AccessMode, ClaimId, ClaimSpec, Command, Node, ReclaimPolicy, Rejection, StorageClass, Volume,
     VolumeBindingMode, VolumePhase, World,

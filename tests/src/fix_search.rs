@@ -9,7 +9,7 @@ use tsunagu_model::cluster::{
     Command, Damage, Eta, Forecast, Goal, HORIZON, Owner, PodId, TaintEffect, VolumePhase,
     WorkloadId, WorkloadKind, World,
 };
-use tsunagu_model::place::NodeId;
+use tsunagu_model::names::NodeId;
 use tsunagu_model::time::Millis;
 
 /// In a cluster with more pods than this, only pods that a blocker refers to are considered for

@@ -4,7 +4,7 @@
 //! The `-kept` ones have the reclaim policy Retain. Nodes: `node-a` and `node-b`.
 
 use tsunagu_model::Model;
-use tsunagu_model::place::{Name, NodeId, Zone};
+use tsunagu_model::names::{Name, NodeId, Zone};
 use tsunagu_model::volume::{
     AccessMode, ClaimId, ClaimSpec, Command, Event, Node, ReclaimPolicy, Rejection, StorageClass,
     Volume, VolumeBindingMode, World,

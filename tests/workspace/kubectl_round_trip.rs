@@ -11,7 +11,7 @@ use tsunagu_model::Model;
 use tsunagu_model::cluster::{
     Command, Eta, Event, Forecast, Goal, Rule, TaintEffect, WorkloadKind, World,
 };
-use tsunagu_model::place::Name;
+use tsunagu_model::names::Name;
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_tests::fix_search;
 

@@ -10,7 +10,7 @@ use tsunagu_model::cluster::observed::{
 use tsunagu_model::cluster::{
     Blocker, Command, CsiDriver, InFlightCall, PodSpec, Rule, Volume, VolumeAttachment, World,
 };
-use tsunagu_model::place::Name;
+use tsunagu_model::names::Name;
 use tsunagu_model::time::{Millis, Pace};
 
 /// Returns the state after each step of each cluster story, with the story name and the step index.

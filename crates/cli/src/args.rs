@@ -5,7 +5,7 @@ use clap::{Args, Parser, Subcommand};
 use clap_complete::Shell;
 use std::path::PathBuf;
 use tsunagu_i18n::Lang;
-use tsunagu_model::place::Name;
+use tsunagu_model::names::Name;
 
 /// Diagnose stuck Kubernetes volumes and predict the effect of a drain or deletion
 #[derive(Debug, Parser)]

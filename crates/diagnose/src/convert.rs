@@ -21,7 +21,7 @@ use tsunagu_model::cluster::observed::{Attachment, Claim, ClaimOwner, ClusterSna
 use tsunagu_model::cluster::{
     ClaimRef, CsiDriver, Forecast, MultiNodeSupport, PodId, PodPhase, VolumePhase,
 };
-use tsunagu_model::place::Name;
+use tsunagu_model::names::Name;
 use tsunagu_model::time::Millis;
 use workloads::add_workloads;
 

@@ -624,7 +624,7 @@ impl DiagnosticBuilder<'_> {
         lines.sort_unstable();
         lines.dedup();
         reasons.push(Reason {
-            message: message,
+            message,
             objects,
             lines,
         });

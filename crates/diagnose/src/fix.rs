@@ -225,7 +225,7 @@ struct Plan {
 impl Plan {
     fn new(description: Text, actions: impl IntoIterator<Item = Action>) -> Plan {
         Plan {
-            description: description,
+            description,
             actions: actions.into_iter().collect(),
             warnings: Vec::new(),
             intent: Intent::KeepData,

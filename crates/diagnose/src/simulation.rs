@@ -16,7 +16,7 @@ use tsunagu_model::cluster::{
     self, Blocker, ClaimId, Command, Eta, Forecast, Goal, HORIZON, ObjectRefs, Rule, VolumeId,
     VolumePhase, World,
 };
-use tsunagu_model::place::NodeId;
+use tsunagu_model::names::NodeId;
 use tsunagu_model::time::Millis;
 
 /// Long enough for every controller to reconcile once, but too short for any call to complete.

@@ -18,7 +18,7 @@ use messages::{ActorName, Fragment, Phrase, Reason, RejectionText};
 use tsunagu_lessons::blackout::{
     Layout, ModelEvent, OutageReport, Recovery, Rejection, Rule, TimedEvent, WorkloadReport, World,
 };
-use tsunagu_model::place::{Name, NodeId};
+use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::quorum::Domains;
 
 /// Describes an event, using the messages of the model that emitted it.

@@ -11,7 +11,7 @@ use rules::{BlockerText, Reason};
 use tsunagu_model::cluster::{
     Actor, Blocker, Event, EventKind, ObjectRefs, Rejection, Resolution, Rule, World,
 };
-use tsunagu_model::place::{Name, NodeId};
+use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::time::Millis;
 
 /// Describes an event.

@@ -12,7 +12,7 @@ use messages::{
 };
 use tsunagu_lessons::late_binding::latency::{Basis, Phase};
 use tsunagu_lessons::late_binding::matrix::{FinalizerEffect, TerminationPath};
-use tsunagu_model::place::Name;
+use tsunagu_model::names::Name;
 use tsunagu_model::sandbox::{
     Actor, Agent, Cascade, ClaimId, ContainerState, Cwd, Event, Harm, MountTarget, ObjectRefs,
     PodId, ReadyLocation, Rejection, Rule, TamperAction, Volume, VolumePhase, World,

@@ -13,7 +13,7 @@ use messages::{ActorName, Changed, EventText, Punctuation, Reason, RejectionText
 use state::State;
 use template_args::TemplateArgs;
 use tsunagu_model::Step;
-use tsunagu_model::place::{Name, Zone};
+use tsunagu_model::names::{Name, Zone};
 use tsunagu_model::volume::{Actor, ClaimId, Event, Rejection, Rule, World};
 
 /// Describes an event.

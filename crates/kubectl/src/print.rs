@@ -17,7 +17,7 @@ pub use format::{age, table};
 use events::{EventRow, to_event_rows};
 use tsunagu_model::cluster::observed::{ClusterSnapshot, Node, Pod, Volume};
 use tsunagu_model::cluster::{EVENT_TTL, Event, WorkloadKind, World};
-use tsunagu_model::place::Name;
+use tsunagu_model::names::Name;
 use tsunagu_model::time::Millis;
 
 /// A snapshot of a simulated cluster and its events.

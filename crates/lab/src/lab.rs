@@ -18,7 +18,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 use tokio::runtime::{self, Runtime};
 use tsunagu_model::cluster::{CsiDriver, NodeSpec, VolumeLimit};
-use tsunagu_model::place::{Name, Zone};
+use tsunagu_model::names::{Name, Zone};
 
 /// The timeout for all waits. It is far longer than any of them should take, even on a busy
 /// machine.

@@ -18,7 +18,7 @@ use core::convert::Infallible;
 use serde::{Deserialize, Serialize};
 use strum::{IntoStaticStr, VariantArray};
 use tsunagu_model::Model;
-use tsunagu_model::place::{Name, NodeId};
+use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::sandbox::presets::{self, POD, SESSION, VOLUME};
 use tsunagu_model::sandbox::{
     Agent, Cascade, ClaimId, ClaimSpec, Command, Event, Harm, MountMode, MountTarget, PodId,

@@ -10,7 +10,7 @@ use tsunagu_model::cluster::{
     ClaimId, ClaimSpec, Command, CsiDriver, Event, InitialState, NodeSpec, PodId, PodSpec,
     Quantity, StorageClass, VolumeId, VolumePhase, World,
 };
-use tsunagu_model::place::Name;
+use tsunagu_model::names::Name;
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 

@@ -12,7 +12,7 @@ use tsunagu_model::cluster::{
     ClaimSpec, Command, CsiDriver, InitialState, NodeSpec, PodSpec, Quantity, StorageClass,
     TaintEffect, WorkloadId, WorkloadKind, WorkloadSpec, World,
 };
-use tsunagu_model::place::{Name, NodeId, Zone};
+use tsunagu_model::names::{Name, NodeId, Zone};
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 

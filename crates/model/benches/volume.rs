@@ -20,7 +20,7 @@
 use std::hint::black_box;
 use std::time::{Duration, Instant};
 use tsunagu_model::Model;
-use tsunagu_model::place::Name;
+use tsunagu_model::names::Name;
 use tsunagu_model::volume::{
     AccessMode, ClaimId, ClaimSpec, Command, Node, ReclaimPolicy, StorageClass, VolumeBindingMode,
     World,

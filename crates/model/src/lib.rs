@@ -2,7 +2,7 @@
 //!
 //! ```
 //! use tsunagu_model::Timeline;
-//! use tsunagu_model::place::{Name, NodeId};
+//! use tsunagu_model::names::{Name, NodeId};
 //! use tsunagu_model::volume::{
 //!     AccessMode, ClaimId, ClaimSpec, Command, Node, ReclaimPolicy, Rule, StorageClass,
 //!     VolumeBindingMode, World,
@@ -37,7 +37,7 @@
 //! - [`cluster`]: the same lifecycle with controllers, time and node failures.
 //! - [`quorum`]: etcd members, failure domains, network links and leader election.
 //! - [`sandbox`]: late binding, which mounts a volume into a sandbox that is already running.
-//! - [`place`]: names, zones and node IDs, shared by all models.
+//! - [`names`]: names, zones and node IDs, shared by all models.
 //! - [`time`]: simulated time, and ranges of durations.
 //! - [`timeline`]: a command history with undo, seek and replay.
 //!
@@ -51,7 +51,7 @@ pub mod cluster;
 mod hash;
 mod id;
 mod model;
-pub mod place;
+pub mod names;
 pub mod quorum;
 mod rule;
 pub mod sandbox;

@@ -7,7 +7,7 @@
 //!
 //! ```
 //! use tsunagu_model::Model;
-//! use tsunagu_model::place::{Name, Zone};
+//! use tsunagu_model::names::{Name, Zone};
 //! use tsunagu_model::volume::{
 //!     AccessMode, ClaimSpec, Command, Node, ReclaimPolicy, StorageClass, VolumeBindingMode, World,
 //! };

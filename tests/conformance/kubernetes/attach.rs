@@ -8,7 +8,7 @@ use tsunagu_model::cluster::attach::{
     AttachDetachController, AttachOperation, MultiAttachCause, OperationKind, ScheduledPod,
 };
 use tsunagu_model::cluster::{AccessModes, PodId, VolumeId};
-use tsunagu_model::place::{Name, NodeId};
+use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::time::Millis;
 
 /// The duration of a call, and of each read of a Node.

@@ -13,7 +13,7 @@ mod zones;
 
 use serde_json::Value;
 use tsunagu_model::cluster::{AccessModes, Label};
-use tsunagu_model::place::Name;
+use tsunagu_model::names::Name;
 use tsunagu_model::volume::AccessMode;
 
 /// The number of lines in each built-in vector file.

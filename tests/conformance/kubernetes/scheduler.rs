@@ -7,7 +7,7 @@ use tsunagu_model::cluster::{
     AccessModes, ClaimSpec, Command, CsiDriver, InitialState, NodeSpec, Pod, PodSpec, Quantity,
     Rule, StorageClass, VolumeLimit, VolumeSpec, World,
 };
-use tsunagu_model::place::{Name, NodeId};
+use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 
 fn name(value: &Value) -> Name {

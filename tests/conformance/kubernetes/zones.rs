@@ -4,7 +4,7 @@ use super::{array, check_eq, text};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use tsunagu_model::cluster::{EvictionInterval, ZoneState, Zones};
-use tsunagu_model::place::Zone;
+use tsunagu_model::names::Zone;
 use tsunagu_model::time::Millis;
 
 /// Each zone with its number of ready and not ready nodes.

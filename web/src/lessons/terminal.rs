@@ -12,7 +12,7 @@ use tsunagu_lessons::volumes::{self, LinkState, UserAction, to_cluster};
 use tsunagu_lessons::{blackout, late_binding, node_death, quorum, reclaim, rule_book};
 use tsunagu_model::cluster::examples::{Fix, Outage};
 use tsunagu_model::cluster::{Command, Event, World};
-use tsunagu_model::place::Name;
+use tsunagu_model::names::Name;
 use tsunagu_model::sandbox::{self, ContainerState};
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_model::{Model, Timeline};

@@ -10,7 +10,7 @@ use tsunagu_model::cluster::{
     AccessModes, ClaimRef, Label, NodeSelectorTerm, Operator, PodPhase, PodSpec, Requirement,
     ResizeCondition, StorageClass, TaintEffect, VolumePhase, ZONE,
 };
-use tsunagu_model::place::{Name, Zone};
+use tsunagu_model::names::{Name, Zone};
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 

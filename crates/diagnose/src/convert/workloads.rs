@@ -8,7 +8,7 @@ use std::collections::HashMap;
 use tsunagu_kubectl::observed::{self, Kind, Observation, Pod, WorkloadKey};
 use tsunagu_model::cluster::observed::{Claim, Owner, Workload};
 use tsunagu_model::cluster::{ClaimSpec, PodSpec, WorkloadKind, WorkloadSpec};
-use tsunagu_model::place::Name;
+use tsunagu_model::names::Name;
 use tsunagu_model::volume::ReclaimPolicy;
 
 /// Larger workloads are not simulated.

@@ -5,7 +5,7 @@ use crate::evidence::workload_of;
 use tsunagu_kubectl::observed::{Kind, Object, ObservedState, Pod, text};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{ClaimId, Command, PodId, World};
-use tsunagu_model::place::Name;
+use tsunagu_model::names::Name;
 
 /// A namespaced object, named as in the input.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -34,7 +34,7 @@ impl Diagnostic {
         lines: &[Lines],
     ) -> Diagnostic {
         self.reasons.push(Reason {
-            message: message,
+            message,
             objects: objects.to_vec(),
             lines: lines.to_vec(),
         });
@@ -54,7 +54,7 @@ impl Diagnostic {
             Vec::new()
         };
         self.fixes.push(Fix {
-            description: description,
+            description,
             commands,
             risk,
             manual: true,

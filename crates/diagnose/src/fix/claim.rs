@@ -16,7 +16,7 @@ use tsunagu_model::cluster::{
     self, Blocker, ClaimId, ClaimSpec, Command, Goal, Operation, PodSpec, Rule, VolumeId,
     VolumeSpec,
 };
-use tsunagu_model::place::{Name, NodeId};
+use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::volume::{ReclaimPolicy, VolumeBindingMode};
 
 /// The largest edit distance at which a StorageClass name counts as a typo of another.
@@ -355,7 +355,7 @@ impl<'a> Context<'a> {
             "If the backing volume still exists, recreate its PV with the same name."
         );
         plans.push(Plan {
-            description: description,
+            description,
             ..create_volume(spec)?
         });
         let mut plan = self.reprovision(

@@ -12,7 +12,7 @@ use tsunagu_model::cluster::{
     Blocker, Command, Goal, HOSTNAME, Label, NodeSpec, Operation, Operator, PodId, PodPhase, Rule,
     Taint,
 };
-use tsunagu_model::place::NodeId;
+use tsunagu_model::names::NodeId;
 use tsunagu_model::volume::AccessMode;
 
 /// The maximum number of unavailable nodes for which a plan is proposed.

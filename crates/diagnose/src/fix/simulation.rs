@@ -13,7 +13,7 @@ use tsunagu_model::cluster::{
     Requirement, Rule, StorageClass, Taint, TaintEffect, VolumeSpec, WorkloadId, WorkloadKind,
     WorkloadSpec, World, observed,
 };
-use tsunagu_model::place::Name;
+use tsunagu_model::names::Name;
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{ReclaimPolicy, VolumeBindingMode};
 

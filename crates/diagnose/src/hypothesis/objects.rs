@@ -13,7 +13,7 @@ use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{
     ClaimId, HOSTNAME, Label, NodeSelectorTerm, Operation, PodId, Requirement, VolumeId,
 };
-use tsunagu_model::place::NodeId;
+use tsunagu_model::names::NodeId;
 
 /// Creates a fact that no input line supports.
 pub(super) fn assumed<T>(value: T) -> Option<Fact<T>> {

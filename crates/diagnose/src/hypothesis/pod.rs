@@ -12,7 +12,7 @@ use tsunagu_kubectl::observed::{
 };
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{Operation, PodId};
-use tsunagu_model::place::NodeId;
+use tsunagu_model::names::NodeId;
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
 

@@ -3,7 +3,7 @@
 use super::messages::{Punctuation, StatusReason, StatusText};
 use crate::template::{fill, fill_in, list};
 use crate::{Lang, Tone};
-use tsunagu_model::place::Zone;
+use tsunagu_model::names::Zone;
 use tsunagu_model::volume::{
     AccessMode, ClaimId, ClaimPhase, ReclaimPolicy, Volume, VolumePhase, World,
 };

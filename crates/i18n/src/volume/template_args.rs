@@ -2,7 +2,7 @@
 //! resolves to a name.
 
 use crate::template::fill_in;
-use tsunagu_model::place::NodeId;
+use tsunagu_model::names::NodeId;
 use tsunagu_model::volume::{ClaimId, VolumeId, World};
 
 /// The name shown for an ID that is not in this simulation.

@@ -41,7 +41,7 @@ use tsunagu_lessons::blackout::{
 };
 use tsunagu_model::Model;
 use tsunagu_model::cluster::VolumeId;
-use tsunagu_model::place::NodeId;
+use tsunagu_model::names::NodeId;
 use tsunagu_model::time::Millis;
 
 /// One minute exceeds the grace period; 15 minutes exceeds the grace period plus the toleration.

@@ -6,7 +6,7 @@ use tsunagu_i18n::{Lang, sandbox as messages};
 use tsunagu_lessons::late_binding::latency::{Basis, cold_start, warm_start};
 use tsunagu_lessons::late_binding::matrix::{FinalizerEffect, TerminationPath};
 use tsunagu_model::Model;
-use tsunagu_model::place::Name;
+use tsunagu_model::names::Name;
 use tsunagu_model::sandbox::{
     Actor, ClaimId, ClaimSpec, Command, Event, FileOwner, MountMethod, MountMode, MountPropagation,
     MountTarget, ObjectRefs, PodId, ReadyLocation, Rejection, Rule, SandboxId, TamperAction,

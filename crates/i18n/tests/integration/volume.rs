@@ -7,7 +7,7 @@ use tsunagu_i18n::volume::{self, Discrepancy};
 use tsunagu_i18n::{Label, Lang, Tone, invalid_link, unknown_lesson};
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings, UserAction};
-use tsunagu_model::place::Name;
+use tsunagu_model::names::Name;
 use tsunagu_model::volume::{
     AccessMode, Event, InitialState, ReclaimPolicy, Rejection, Rule, VolumeBindingMode, World,
 };

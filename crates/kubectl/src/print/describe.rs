@@ -8,7 +8,7 @@ use super::fields::{
 use super::format::table;
 use tsunagu_model::cluster::PodPhase;
 use tsunagu_model::cluster::observed::Pod;
-use tsunagu_model::place::Name;
+use tsunagu_model::names::Name;
 
 const CLAIM_VOLUME_TYPE: &str =
     "PersistentVolumeClaim (a reference to a PersistentVolumeClaim in the same namespace)";

@@ -6,7 +6,7 @@
 use super::fields::{CLAIM_KIND, POD_KIND, VOLUME_KIND, name_or_empty};
 use std::collections::BTreeMap;
 use tsunagu_model::cluster::{Actor, Claim, ClaimSpec, Event, EventKind, Pod, Rule, World};
-use tsunagu_model::place::NodeId;
+use tsunagu_model::names::NodeId;
 use tsunagu_model::time::Millis;
 
 const NORMAL: &str = "Normal";

@@ -3,7 +3,7 @@
 use crate::observed::AccessModeList;
 use tsunagu_model::cluster::observed::{Attachment, Claim, ClaimPhase, Pod, Volume};
 use tsunagu_model::cluster::{AccessModes, PodPhase, ResizeCondition, VolumePhase};
-use tsunagu_model::place::Name;
+use tsunagu_model::names::Name;
 use tsunagu_model::time::Millis;
 
 pub(super) const POD_KIND: &str = "Pod";

@@ -16,7 +16,7 @@ use tsunagu_model::cluster::{
     AccessModes, CsiDriver, HOSTNAME, Label, NoExecuteToleration, PodPhase, Requirement,
     StorageClass, Taint, TaintEffect, VolumePhase, World, ZONE,
 };
-use tsunagu_model::place::Name;
+use tsunagu_model::names::Name;
 use tsunagu_model::time::Millis;
 
 /// The start of the simulation in Unix seconds: 2026-01-01T00:00:00Z.

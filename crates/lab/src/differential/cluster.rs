@@ -18,7 +18,7 @@ use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 use std::{env, thread};
 use tsunagu_model::cluster::{CsiDriver, HOSTNAME, Label, NodeSpec, VolumeLimit, ZONE};
-use tsunagu_model::place::Zone;
+use tsunagu_model::names::Zone;
 
 const POLL: Duration = Duration::from_millis(100);
 /// The cluster has settled after this long without a change, if all pods are Ready.

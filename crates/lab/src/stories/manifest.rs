@@ -7,7 +7,7 @@ use tsunagu_model::cluster::{
     AccessModes, ClaimSpec, CsiDriver, DataSource, HOSTNAME, Label, NoExecuteToleration,
     NodeSelectorTerm, PodSpec, Requirement, StorageClass, VolumeSpec, WorkloadKind, WorkloadSpec,
 };
-use tsunagu_model::place::Name;
+use tsunagu_model::names::Name;
 
 pub(super) fn class(names: &Names, class: &StorageClass, drivers: &[CsiDriver]) -> Value {
     let is_static = drivers

@@ -7,7 +7,7 @@ use crate::cache::Object;
 use std::collections::BTreeMap;
 use std::fmt::Display;
 use tsunagu_model::cluster::EventKind;
-use tsunagu_model::place::Name;
+use tsunagu_model::names::Name;
 
 /// The label that identifies a pod's workload.
 pub(super) const WORKLOAD_LABEL: &str = "app";

@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 use strum::IntoStaticStr;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{self, Command, TaintEffect, VolumeId, WorkloadId};
-use tsunagu_model::place::NodeId;
+use tsunagu_model::names::NodeId;
 use tsunagu_model::quorum::{self, MemberId};
 use tsunagu_model::time::Millis;
 

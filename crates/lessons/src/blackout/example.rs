@@ -4,7 +4,7 @@ use super::layout::{AppSpec, Layout, Machine, MachineRole};
 use super::world::World;
 use serde::{Deserialize, Serialize};
 use strum::{VariantArray, VariantNames};
-use tsunagu_model::place::Name;
+use tsunagu_model::names::Name;
 use tsunagu_model::quorum::{
     Dependencies, Domain, DomainId, DomainKind, Domains, Link, LinkEnds, Numbered,
 };

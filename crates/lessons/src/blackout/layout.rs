@@ -3,7 +3,7 @@
 use alloc::vec::Vec;
 use strum::{VariantArray, VariantNames};
 use tsunagu_model::cluster::{self, VolumeSpec};
-use tsunagu_model::place::{Name, NodeId, Zone};
+use tsunagu_model::names::{Name, NodeId, Zone};
 use tsunagu_model::quorum::{
     Dependencies, Domain, DomainId, DomainKind, Domains, InvalidPlacement, Link, Member, MemberId,
     Numbered, Placement, Reachability,

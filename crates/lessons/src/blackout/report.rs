@@ -9,7 +9,7 @@ use super::world::Outage;
 use alloc::vec::Vec;
 use strum::VariantNames;
 use tsunagu_model::cluster::{self, Blocker, Damage, VolumeId, WorkloadId};
-use tsunagu_model::place::NodeId;
+use tsunagu_model::names::NodeId;
 use tsunagu_model::quorum::{self, Domains};
 use tsunagu_model::sandbox;
 use tsunagu_model::time::{Millis, Pace};

@@ -3,7 +3,7 @@
 use super::layout::{Layout, MachineRole};
 use strum::IntoStaticStr;
 use tsunagu_model::Model;
-use tsunagu_model::place::{Name, NodeId};
+use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::sandbox::{
     ClaimId, ClaimSpec, Command, Node, NodeHealth, Rule, VolumeId, World, presets,
 };

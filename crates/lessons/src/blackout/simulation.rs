@@ -12,7 +12,7 @@ use alloc::vec::Vec;
 use tsunagu_model::cluster::{
     self, Command, EventKind, InitialState, NodeSpec, PodSpec, WorkloadKind, WorkloadSpec, examples,
 };
-use tsunagu_model::place::{Name, NodeId};
+use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::quorum::{self, Domains, Event, Settings, WritePause};
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_model::volume::ReclaimPolicy;

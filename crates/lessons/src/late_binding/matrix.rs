@@ -5,7 +5,7 @@ use alloc::vec;
 use alloc::vec::Vec;
 use strum::VariantArray;
 use tsunagu_model::Model;
-use tsunagu_model::place::{Name, NodeId};
+use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::sandbox::{
     Cascade, ClaimId, ClaimSpec, Command, ContainerState, MountMode, MountTarget, PodId,
     ReadyLocation, Rule, SandboxOwner, ShutdownPolicy, VolumeSpec, Wiped, World, presets,

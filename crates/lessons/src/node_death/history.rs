@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::examples::Outage;
 use tsunagu_model::cluster::{Command, PodId, Rule, VolumeId, WorkloadId, World};
-use tsunagu_model::place::NodeId;
+use tsunagu_model::names::NodeId;
 use tsunagu_model::time::{Millis, Pace};
 
 /// How long to simulate. Nothing changes after this time, as long as the user acts within the first

@@ -13,7 +13,7 @@ use tsunagu_model::cluster::{
     Label, NodeSpec, ParseQuantityError, PodSpec, Quantity, Requirement, Rule, StorageClass,
     Volume, VolumeId, VolumeSpec, World, terms_for_any_label,
 };
-use tsunagu_model::place::Name;
+use tsunagu_model::names::Name;
 use tsunagu_model::variants;
 use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 

@@ -2,7 +2,7 @@
 //! nodes `node-a` and `node-b`, and the reader's settings and actions.
 
 use serde::{Deserialize, Serialize};
-use tsunagu_model::place::{Name, NodeId, Zone};
+use tsunagu_model::names::{Name, NodeId, Zone};
 use tsunagu_model::volume::{
     AccessMode, ClaimId, ClaimSpec, Command, InitialState, Node, ReclaimPolicy, StorageClass,
     Volume, VolumeBindingMode, VolumeId, World,

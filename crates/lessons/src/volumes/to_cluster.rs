@@ -11,7 +11,7 @@ use tsunagu_model::cluster::{
     MultiNodeSupport, NodeSpec, PodId, PodSpec, Quantity, StorageClass, VolumeSpec, World, ZONE,
     terms_for_any_label,
 };
-use tsunagu_model::place::{Name, NodeId};
+use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{self, ClaimPhase, VolumePhase};
 use tsunagu_model::{Model, Timeline};

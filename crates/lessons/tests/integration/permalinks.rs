@@ -10,7 +10,7 @@ use tsunagu_lessons::rule_book::static_provisioning::Request;
 use tsunagu_lessons::volumes::script::{Expectation, Script, Title};
 use tsunagu_lessons::volumes::{LESSON, NODE_A, NODE_B, Settings, UserAction};
 use tsunagu_lessons::{blackout, late_binding, node_death, quorum, reclaim, rule_book};
-use tsunagu_model::place::{Name, NodeId, Zone};
+use tsunagu_model::names::{Name, NodeId, Zone};
 use tsunagu_model::quorum::{DomainId, Domains, Numbered};
 use tsunagu_model::volume::{
     AccessMode, ClaimId, ClaimSpec, Command, InitialState, Node, ReclaimPolicy, StorageClass,

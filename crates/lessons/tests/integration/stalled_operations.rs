@@ -8,7 +8,7 @@ use tsunagu_model::cluster::{
     ClaimId, ClassId, Command, Eta, Forecast, Goal, Operation, PodId, Quantity, Rule, VolumeId,
     World,
 };
-use tsunagu_model::place::NodeId;
+use tsunagu_model::names::NodeId;
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_model::volume::ReclaimPolicy;
 

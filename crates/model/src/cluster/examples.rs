@@ -12,7 +12,7 @@ use crate::cluster::api::spec::{
 use crate::cluster::controllers::kubelet::writers::Damage;
 use crate::cluster::simulation::initial_state::InitialState;
 use crate::cluster::state::world::World;
-use crate::place::Name;
+use crate::names::Name;
 use crate::time::{Millis, Pace};
 use crate::variants::variants;
 use crate::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};

@@ -8,7 +8,7 @@ use super::api::spec::{
 };
 use super::state::world::{Setup, World};
 use crate::Model;
-use crate::place::Name;
+use crate::names::Name;
 use alloc::vec;
 
 /// The first claim in the example.

@@ -2,7 +2,7 @@
 
 use super::persistent::VolumeId;
 use super::spec::{ClaimId, ClaimSpec};
-use crate::place::{Name, NodeId};
+use crate::names::{Name, NodeId};
 use serde::{Deserialize, Serialize};
 
 /// One step of the volume lifecycle. The user performs all of them here, and
@@ -101,7 +101,7 @@ impl Command {
     /// Returns who performs this command in a real cluster.
     ///
     /// ```
-    /// use tsunagu_model::place::NodeId;
+    /// use tsunagu_model::names::NodeId;
     /// use tsunagu_model::volume::{Actor, ClaimId, Command};
     ///
     /// let (claim, node) = (ClaimId::from_index(0), NodeId::from_index(0));

@@ -11,7 +11,7 @@ use super::spec::{
 };
 use super::world::World;
 use crate::Model;
-use crate::place::{Name, NodeId, Zone};
+use crate::names::{Name, NodeId, Zone};
 use alloc::vec::Vec;
 
 type CheckResult = Result<(), Rejection>;

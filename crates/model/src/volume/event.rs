@@ -2,7 +2,7 @@
 
 use super::persistent::VolumeId;
 use super::spec::{ClaimId, ClaimSpec, ClassId};
-use crate::place::{Name, NodeId, Zone};
+use crate::names::{Name, NodeId, Zone};
 
 /// Something that happened in the cluster. Look up the names of objects in the state, which also
 /// keeps deleted ones.

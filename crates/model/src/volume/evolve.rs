@@ -4,7 +4,7 @@ use super::event::Event;
 use super::persistent::{Attachment, PodRef, Volume, VolumeId, VolumePhase};
 use super::spec::{Claim, ClaimId, ClaimPhase};
 use super::world::World;
-use crate::place::Name;
+use crate::names::Name;
 use alloc::vec::Vec;
 
 impl World {

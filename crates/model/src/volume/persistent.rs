@@ -2,7 +2,7 @@
 
 use super::spec::{AccessMode, ClaimId, ClassId, ReclaimPolicy};
 use crate::id::ids;
-use crate::place::{Name, NodeId, Zone};
+use crate::names::{Name, NodeId, Zone};
 use alloc::vec::Vec;
 
 ids! {

@@ -2,7 +2,7 @@
 
 use super::persistent::VolumeId;
 use super::spec::ClaimId;
-use crate::place::{Name, NodeId, Zone};
+use crate::names::{Name, NodeId, Zone};
 use crate::rules;
 
 rules! {

@@ -2,7 +2,7 @@
 
 use super::persistent::VolumeId;
 use crate::id::ids;
-use crate::place::{Name, Zone};
+use crate::names::{Name, Zone};
 use crate::variants::variants;
 use serde::{Deserialize, Serialize};
 use strum::{Display, EnumString, VariantArray, VariantNames};

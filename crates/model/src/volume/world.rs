@@ -4,7 +4,7 @@ use super::command::Command;
 use super::persistent::{Volume, VolumeId};
 use super::rule::Rejection;
 use super::spec::{Claim, ClaimId, ClassId, Node, StorageClass};
-use crate::place::{Name, NodeId};
+use crate::names::{Name, NodeId};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 

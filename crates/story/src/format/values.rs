@@ -8,7 +8,7 @@ use serde::Deserialize;
 use serde::de::{self, Deserializer, Unexpected, Visitor};
 use std::borrow::Cow;
 use std::{fmt, ops};
-use tsunagu_model::place::{self, InvalidName};
+use tsunagu_model::names::{self, InvalidName};
 use tsunagu_model::time::Millis;
 use tsunagu_model::{cluster, quorum, volume};
 
@@ -51,13 +51,13 @@ pub(crate) use inline_schema;
 /// The name of a Kubernetes object.
 #[derive(Clone, Deserialize)]
 #[serde(try_from = "String")]
-pub(crate) struct Name(place::Name);
+pub(crate) struct Name(names::Name);
 
 /// A name with its location, for reporting duplicate and unknown names.
 pub(crate) type NameRef = Spanned<Name>;
 
 impl Name {
-    pub(crate) fn get(&self) -> place::Name {
+    pub(crate) fn get(&self) -> names::Name {
         self.0.clone()
     }
 
@@ -71,7 +71,7 @@ impl TryFrom<String> for Name {
 
     fn try_from(text: String) -> Result<Name, String> {
         let allowed = "lowercase letters, digits, `-` and `.`";
-        place::Name::new(&text)
+        names::Name::new(&text)
             .map(Name)
             .map_err(|error| invalid_name("name", &text, error, allowed))
     }
@@ -79,14 +79,14 @@ impl TryFrom<String> for Name {
 
 named_schema!(Name, "Name", {
     "type": "string",
-    "maxLength": place::Name::MAX,
+    "maxLength": names::Name::MAX,
     "pattern": "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$",
 });
 
 /// A name, or `""` for none, as in `storageClassName`.
 #[derive(Clone, Deserialize)]
 #[serde(try_from = "String")]
-pub(crate) struct NameOrEmpty(pub(crate) Option<place::Name>);
+pub(crate) struct NameOrEmpty(pub(crate) Option<names::Name>);
 
 impl TryFrom<String> for NameOrEmpty {
     type Error = String;
@@ -106,10 +106,10 @@ inline_schema!([] NameOrEmpty, |generator| {
 /// A value of the `topology.kubernetes.io/zone` label.
 #[derive(Clone, Deserialize)]
 #[serde(try_from = "String")]
-pub(crate) struct Zone(place::Zone);
+pub(crate) struct Zone(names::Zone);
 
 impl Zone {
-    pub(crate) fn get(&self) -> place::Zone {
+    pub(crate) fn get(&self) -> names::Zone {
         self.0.clone()
     }
 }
@@ -119,7 +119,7 @@ impl TryFrom<String> for Zone {
 
     fn try_from(text: String) -> Result<Zone, String> {
         let allowed = "letters, digits, `-`, `_` and `.`";
-        place::Zone::new(&text)
+        names::Zone::new(&text)
             .map(Zone)
             .map_err(|error| invalid_name("zone", &text, error, allowed))
     }
@@ -127,7 +127,7 @@ impl TryFrom<String> for Zone {
 
 named_schema!(Zone, "Zone", {
     "type": "string",
-    "maxLength": place::Zone::MAX,
+    "maxLength": names::Zone::MAX,
     "pattern": "^[A-Za-z0-9]([-_.A-Za-z0-9]*[A-Za-z0-9])?$",
 });
 

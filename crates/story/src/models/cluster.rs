@@ -17,7 +17,7 @@ use tsunagu_model::cluster::{
     self as model, Actor, ClaimId, ClassId, Command, ControllerAction, Event, EventKind,
     InvalidInitialState, PodId, Rule, SnapshotId, TaintEffect, VolumeId, WorkloadId, World,
 };
-use tsunagu_model::place::NodeId;
+use tsunagu_model::names::NodeId;
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_model::volume::ReclaimPolicy;
 

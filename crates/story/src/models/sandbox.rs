@@ -11,7 +11,7 @@ use crate::yaml::Spanned;
 use input::{Action, Given};
 use tsunagu_i18n::{Lang, sandbox as messages};
 use tsunagu_model::Model;
-use tsunagu_model::place::NodeId;
+use tsunagu_model::names::NodeId;
 use tsunagu_model::sandbox::{
     Cascade, ClaimId, ClaimSpec, Command, FileServer, MountMethod, MountMode, MountPropagation,
     MountTarget, Node, PodId, Pool, ReadyLocation, Rule, Runtime, SandboxId, Setup, ShutdownPolicy,

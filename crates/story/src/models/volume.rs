@@ -10,7 +10,7 @@ use crate::runner::{self, AliasedAction, Aliases, ModelAdapter, Narrator, RuleIn
 use crate::yaml::Spanned;
 use input::{Action, Claim, Given, VolumeName};
 use tsunagu_i18n::{Lang, volume as messages};
-use tsunagu_model::place::{Name, NodeId};
+use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::volume::{
     self as model, AccessMode, Actor, ClaimId, ClaimSpec, Command, Event, Node, ReclaimPolicy,
     Rule, StorageClass, VolumeBindingMode, VolumeId, World,

@@ -4,7 +4,7 @@ use tsunagu_i18n::Lang;
 use tsunagu_i18n::node_death::{self as messages, Label};
 use tsunagu_lessons::node_death::history::{OutageTrace, TimeSeries, WaitReason};
 use tsunagu_model::cluster::examples::{Failure, Fix, Outage};
-use tsunagu_model::place::NodeId;
+use tsunagu_model::names::NodeId;
 use tsunagu_model::time::Millis;
 use yew::prelude::*;
 

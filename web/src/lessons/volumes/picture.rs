@@ -5,7 +5,7 @@ use tsunagu_diagnose::{PodPicture, PodState};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::volume::{self as messages, Label};
 use tsunagu_lessons::volumes::UserAction;
-use tsunagu_model::place::{Name, NodeId};
+use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::volume::{ClaimId, Event, Rejection, Volume, World};
 use tsunagu_model::{Start, Step, Timeline};
 use tsunagu_ui::components::{Barrier, Button, NodeCard, Wire};

@@ -6,7 +6,7 @@ use super::selector::labels;
 use crate::observed::{Constraints, Kind, PodResources};
 use crate::syntax::tree::Node;
 use tsunagu_model::cluster::{Label, Scheduling};
-use tsunagu_model::place::Name;
+use tsunagu_model::names::Name;
 
 impl Constraints {
     /// Reads a pod or pod template. `extra_label` is one that the controller adds to the

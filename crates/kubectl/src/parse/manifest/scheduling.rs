@@ -7,7 +7,7 @@ use tsunagu_model::cluster::{
     HostPort, Label, NAMESPACE_NAME_LABEL, NodeSelectorTerm, Operator, PodAffinityTerm,
     PodSelector, Requirement, Scheduling, SpreadConstraint, Toleration,
 };
-use tsunagu_model::place::Name;
+use tsunagu_model::names::Name;
 
 const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 const PREFERRED: &str = "preferredDuringSchedulingIgnoredDuringExecution";

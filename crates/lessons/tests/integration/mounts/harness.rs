@@ -2,7 +2,7 @@
 //! bypassed.
 
 use tsunagu_model::Model;
-use tsunagu_model::place::Name;
+use tsunagu_model::names::Name;
 use tsunagu_model::sandbox::{
     Command, Event, FileOwner, MountMethod, MountMode, MountPropagation, MountTarget, MountView,
     Pod, PodId, ReadyLocation, Rule, Runtime, TamperAction, Template, VolumeId, VolumeSpec, Wiped,

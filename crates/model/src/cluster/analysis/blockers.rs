@@ -10,7 +10,7 @@ use crate::cluster::api::rule::Rule;
 use crate::cluster::api::spec::{NoExecuteToleration, WorkloadKind};
 use crate::cluster::state::attach::{AttachedVolume, MAX_WAIT_FOR_UNMOUNT, RECONCILER_LOOP_PERIOD};
 use crate::cluster::state::world::World;
-use crate::place::NodeId;
+use crate::names::NodeId;
 use crate::time::Millis;
 use alloc::vec::Vec;
 

@@ -5,7 +5,7 @@ use crate::Model;
 use crate::cluster::api::command::Command;
 use crate::cluster::api::observed::{ClusterSnapshot, InvalidSnapshot};
 use crate::cluster::state::world::{EventLog, World};
-use crate::place::NodeId;
+use crate::names::NodeId;
 use crate::time::{Millis, Pace};
 use alloc::vec::Vec;
 

@@ -2,7 +2,7 @@
 
 use super::id::VolumeId;
 use super::timings::Timings;
-use crate::place::NodeId;
+use crate::names::NodeId;
 use crate::time::Timing;
 
 /// The kind of operation on a volume and a node.

@@ -9,7 +9,7 @@ use super::snapshot::SnapshotSpec;
 use super::spec::{
     ClaimSpec, NodeSpec, PodSpec, StorageClass, VolumeSpec, WorkloadKind, WorkloadSpec,
 };
-use crate::place::{Name, NodeId};
+use crate::names::{Name, NodeId};
 use crate::time::Millis;
 use crate::variants::variants;
 use crate::volume::ReclaimPolicy;

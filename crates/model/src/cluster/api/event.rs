@@ -4,7 +4,7 @@ use super::command::Actor;
 use super::id::{ClaimId, PodId, SnapshotId, VolumeId, WorkloadId};
 use super::operation::Operation;
 use super::rule::Rule;
-use crate::place::{Name, NodeId};
+use crate::names::{Name, NodeId};
 use crate::time::Millis;
 use strum::VariantArray;
 

@@ -5,7 +5,7 @@ use super::id::{ClaimId, ClassId, PodId, VolumeId, WorkloadId};
 use super::quantity::Quantity;
 use super::rule::Rule;
 use super::spec::{ClaimSpec, HOSTNAME, Label, NodeSpec, PodSpec, VolumeSpec, WorkloadSpec, ZONE};
-use crate::place::{Name, NodeId};
+use crate::names::{Name, NodeId};
 use crate::time::Millis;
 use alloc::string::String;
 use alloc::sync::Arc;

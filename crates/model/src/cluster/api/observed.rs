@@ -7,7 +7,7 @@
 //! ```
 //! use tsunagu_model::cluster::observed::{Attachment, Claim, ClusterSnapshot, Node, Pod, Volume};
 //! use tsunagu_model::cluster::{CsiDriver, PodSpec, Rule, World};
-//! use tsunagu_model::place::Name;
+//! use tsunagu_model::names::Name;
 //! use tsunagu_model::time::Millis;
 //!
 //! let name = |text: &str| Name::new(text).expect("the name is valid");
@@ -58,7 +58,7 @@ use super::spec::{
     ClaimRef, ClaimSpec, CsiDriver, NodeSpec, PodSpec, StorageClass, VolumeSpec, WorkloadSpec,
 };
 use super::timings::Timings;
-use crate::place::Name;
+use crate::names::Name;
 use crate::time::{Millis, Pace};
 use crate::volume::{AccessMode, ReclaimPolicy};
 use alloc::sync::Arc;

@@ -2,7 +2,7 @@
 
 use super::event::ObjectRefs;
 use super::id::{ClaimId, PodId, VolumeId};
-use crate::place::NodeId;
+use crate::names::NodeId;
 use crate::time::Timing;
 
 /// An operation that can fail repeatedly.

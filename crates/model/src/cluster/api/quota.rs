@@ -3,7 +3,7 @@
 use super::resources::ResourceList;
 use super::selector::Requirement;
 use super::spec::{ClaimSpec, Label, PodSpec};
-use crate::place::Name;
+use crate::names::Name;
 use alloc::vec::Vec;
 
 /// A ResourceQuota. Compute resources use their long names: `requests.cpu`, not `cpu`.

@@ -6,7 +6,7 @@ use super::object::TaintEffect;
 use super::resources::ResourceList;
 use super::selector::{NodeSelectorTerm, Requirement, matches_any_term};
 use super::spec::Label;
-use crate::place::Name;
+use crate::names::Name;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 

@@ -5,7 +5,7 @@ use super::object::DriverCall;
 use super::quantity::Quantity;
 use super::rule::Rule;
 use super::selector::NodeSelectorTerm;
-use crate::place::Name;
+use crate::names::Name;
 use crate::time::Millis;
 use crate::volume::ReclaimPolicy;
 use alloc::vec::Vec;

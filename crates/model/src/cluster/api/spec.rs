@@ -7,7 +7,7 @@ use super::resources::ResourceList;
 use super::rule::Rule;
 use super::scheduling::{Background, Scheduling, Taint};
 use super::selector::{NodeSelectorTerm, Requirement};
-use crate::place::{Name, Zone};
+use crate::names::{Name, Zone};
 use crate::time::Millis;
 use crate::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 use alloc::sync::Arc;

@@ -22,7 +22,7 @@ use crate::cluster::state::attach::reconciler::{
 };
 use crate::cluster::state::attach::{RECONCILER_LOOP_PERIOD, ScheduledPod};
 use crate::cluster::state::world::{CallFault, EventLog, InFlightCall, World};
-use crate::place::NodeId;
+use crate::names::NodeId;
 use crate::time::Millis;
 use alloc::vec::Vec;
 

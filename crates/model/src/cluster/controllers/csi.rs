@@ -14,7 +14,7 @@ use crate::cluster::api::event::{Event, EventKind, ObjectRefs};
 use crate::cluster::api::id::{PodId, VolumeId};
 use crate::cluster::api::rule::Rule;
 use crate::cluster::state::world::World;
-use crate::place::NodeId;
+use crate::names::NodeId;
 use crate::variants::variants;
 use alloc::vec::Vec;
 use strum::{IntoStaticStr, VariantArray};

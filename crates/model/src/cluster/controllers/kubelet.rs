@@ -18,7 +18,7 @@ use crate::cluster::api::object::{Node, Pod, PodPhase};
 use crate::cluster::api::rule::Rule;
 use crate::cluster::sorted_set::insert_sorted;
 use crate::cluster::state::world::{EventLog, World};
-use crate::place::NodeId;
+use crate::names::NodeId;
 use crate::time::Millis;
 use crate::volume::AccessMode;
 use alloc::vec::Vec;

@@ -9,7 +9,7 @@ use crate::cluster::api::event::{EventKind, ObjectRefs};
 use crate::cluster::api::object::{Node, PodPhase};
 use crate::cluster::state::world::{EventLog, World};
 use crate::cluster::state::zones::DisruptionChange;
-use crate::place::{NodeId, Zone};
+use crate::names::{NodeId, Zone};
 use crate::time::Millis;
 use alloc::vec::Vec;
 

@@ -29,7 +29,7 @@ use crate::cluster::api::spec::{Label, VolumeSpec};
 use crate::cluster::sorted_set::insert_sorted;
 use crate::cluster::state::world::{EventLog, World};
 use crate::hash::fnv_1a;
-use crate::place::NodeId;
+use crate::names::NodeId;
 use crate::time::Millis;
 use alloc::vec::Vec;
 use core::cell::OnceCell;

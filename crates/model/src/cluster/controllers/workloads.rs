@@ -18,7 +18,7 @@ use crate::cluster::api::rule::Rule;
 use crate::cluster::api::scheduling::{POD_INDEX_LABEL, POD_NAME_LABEL};
 use crate::cluster::api::spec::{ClaimSpec, Label, PodSpec, WorkloadKind};
 use crate::cluster::state::world::{EventLog, World};
-use crate::place::Name;
+use crate::names::Name;
 use crate::time::Millis;
 use alloc::string::ToString;
 use alloc::sync::Arc;

@@ -10,7 +10,7 @@ use crate::cluster::api::quantity::Quantity;
 use crate::cluster::api::rule::{Rejection, Rule};
 use crate::cluster::api::spec::{ClaimSpec, NodeSpec, PodSpec, WorkloadKind, WorkloadSpec};
 use crate::cluster::state::world::{CallFault, EventLog, World, reject};
-use crate::place::{Name, NodeId};
+use crate::names::{Name, NodeId};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 

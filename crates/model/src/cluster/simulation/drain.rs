@@ -7,7 +7,7 @@ use crate::cluster::api::id::PodId;
 use crate::cluster::api::object::{Pod, PodPhase};
 use crate::cluster::api::scheduling::PodSelector;
 use crate::cluster::state::world::{EventLog, World};
-use crate::place::Name;
+use crate::names::Name;
 use crate::time::Millis;
 
 /// How long kubectl waits before it retries a rejected eviction.

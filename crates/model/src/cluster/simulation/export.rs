@@ -13,7 +13,7 @@ use crate::cluster::api::observed::{
 use crate::cluster::api::snapshot::{Snapshot, SnapshotContent};
 use crate::cluster::api::spec::{ClaimRef, ClaimSpec, PodSpec, VolumeSpec, WorkloadSpec};
 use crate::cluster::state::world::World;
-use crate::place::{Name, NodeId};
+use crate::names::{Name, NodeId};
 use alloc::vec::Vec;
 
 impl World {

@@ -14,7 +14,7 @@ use crate::cluster::api::observed::{
 use crate::cluster::api::spec::{ClaimRef, VolumeSpec, WorkloadKind};
 use crate::cluster::sorted_set::insert_sorted;
 use crate::cluster::state::world::{EventLog, InFlightCall, World};
-use crate::place::{Name, NodeId};
+use crate::names::{Name, NodeId};
 use crate::time::Millis;
 use alloc::sync::Arc;
 use alloc::vec::Vec;

@@ -7,7 +7,7 @@ use crate::cluster::api::spec::{ClaimSpec, CsiDriver, NodeSpec, StorageClass, Vo
 use crate::cluster::api::timings::Timings;
 use crate::cluster::sorted_set::insert_sorted;
 use crate::cluster::state::world::{EventLog, World};
-use crate::place::Name;
+use crate::names::Name;
 use crate::time::Pace;
 use alloc::vec::Vec;
 

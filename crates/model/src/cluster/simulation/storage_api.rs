@@ -10,7 +10,7 @@ use crate::cluster::api::object::{Volume, VolumePhase};
 use crate::cluster::api::rule::{Rejection, Rule};
 use crate::cluster::api::spec::{ClaimRef, StorageClass, VolumeSpec};
 use crate::cluster::state::world::{EventLog, World, reject};
-use crate::place::Name;
+use crate::names::Name;
 use crate::volume::ReclaimPolicy;
 
 type ApiResult = Result<(), Rejection>;

@@ -18,7 +18,7 @@ pub(crate) mod reconciler;
 
 use crate::cluster::api::id::{PodId, VolumeId};
 use crate::cluster::sorted_set::{insert_sorted, remove_sorted};
-use crate::place::{Name, NodeId};
+use crate::names::{Name, NodeId};
 use crate::time::Millis;
 use alloc::vec::Vec;
 use operations::PendingOperations;

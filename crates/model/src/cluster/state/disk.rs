@@ -1,7 +1,7 @@
 //! The contents of the backing volumes, and the writes that have not been flushed to them.
 
 use crate::cluster::api::id::VolumeId;
-use crate::place::{Name, NodeId};
+use crate::names::{Name, NodeId};
 use crate::time::Millis;
 use alloc::sync::Arc;
 use alloc::vec::Vec;

@@ -15,7 +15,7 @@ use crate::cluster::api::rule::{Rejection, Rule};
 use crate::cluster::api::snapshot::{Snapshot, SnapshotClass};
 use crate::cluster::api::spec::{ClaimSpec, CsiDriver, StorageClass};
 use crate::cluster::api::timings::Timings;
-use crate::place::{Name, NodeId};
+use crate::names::{Name, NodeId};
 use crate::time::{Millis, Pace, Timing};
 use alloc::vec::Vec;
 

@@ -3,7 +3,7 @@
 //! Source: Kubernetes v1.36 `pkg/controller/nodelifecycle/node_lifecycle_controller.go`,
 //! `ComputeZoneState` and `handleDisruption`.
 
-use crate::place::Zone;
+use crate::names::Zone;
 use crate::time::Millis;
 use alloc::vec::Vec;
 use strum::IntoStaticStr;

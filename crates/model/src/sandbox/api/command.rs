@@ -5,7 +5,7 @@ use super::spec::{
     Cascade, ClaimId, ClaimSpec, MountMode, MountTarget, PodId, ReadyLocation, SandboxId,
     TamperAction, Template, UpdateStrategy, VolumeId, VolumeSpec,
 };
-use crate::place::NodeId;
+use crate::names::NodeId;
 use strum::IntoStaticStr;
 
 /// An action by a user, the orchestrator, an agent, a controller or the environment.

@@ -6,7 +6,7 @@ use super::spec::{
     Cascade, ClaimId, ClaimSpec, PodId, ReadyLocation, SandboxId, TamperAction, Template,
     UpdateStrategy, VolumeId, VolumeSpec,
 };
-use crate::place::NodeId;
+use crate::names::NodeId;
 
 /// Something that happened in the cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

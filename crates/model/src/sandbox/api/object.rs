@@ -4,7 +4,7 @@ use super::spec::{
     Cascade, ClaimId, ClaimSpec, FileOwner, MountMethod, MountMode, MountTarget, PodId, SandboxId,
     Template, UpdateStrategy, VolumeId, VolumeSpec,
 };
-use crate::place::{Name, NodeId};
+use crate::names::{Name, NodeId};
 use alloc::vec::Vec;
 
 /// The real state of a node. Other components cannot tell the two unreachable states apart.

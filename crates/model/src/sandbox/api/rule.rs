@@ -3,7 +3,7 @@
 
 use super::spec::{ClaimId, PodId, SandboxId, VolumeId};
 pub use crate::Source;
-use crate::place::{Name, NodeId};
+use crate::names::{Name, NodeId};
 use crate::rules;
 
 rules! {

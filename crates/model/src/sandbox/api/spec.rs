@@ -1,7 +1,7 @@
 //! The specs of templates, pools, claims and volumes, and the options for mounting a volume.
 
 use crate::id::ids;
-use crate::place::Name;
+use crate::names::Name;
 use crate::variants::variants;
 use crate::volume::{ReclaimPolicy, VolumeBindingMode};
 use strum::{VariantArray, VariantNames};

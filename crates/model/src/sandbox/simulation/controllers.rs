@@ -1,7 +1,7 @@
 //! The actions of the controllers, the kubelet and the garbage collector, and when each is due.
 
 use super::decide::{CheckResult, Events, reject};
-use crate::place::NodeId;
+use crate::names::NodeId;
 use crate::sandbox::api::command::Command;
 use crate::sandbox::api::event::Event;
 use crate::sandbox::api::object::{

@@ -1,7 +1,7 @@
 //! Failures of pods, nodes, daemons and the file server.
 
 use super::decide::{CheckResult, Events, reject};
-use crate::place::NodeId;
+use crate::names::NodeId;
 use crate::sandbox::api::event::Event;
 use crate::sandbox::api::object::{Agent, ContainerState, Cwd, NodeHealth, VolumePhase};
 use crate::sandbox::api::rule::{ObjectRefs, Rule};

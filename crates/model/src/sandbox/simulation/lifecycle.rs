@@ -2,7 +2,7 @@
 //! pods.
 
 use super::decide::{CheckResult, Events, reject};
-use crate::place::NodeId;
+use crate::names::NodeId;
 use crate::sandbox::api::event::Event;
 use crate::sandbox::api::object::{ContainerState, NodeHealth, SandboxPhase};
 use crate::sandbox::api::rule::{ObjectRefs, Rule};

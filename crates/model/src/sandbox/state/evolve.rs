@@ -1,7 +1,7 @@
 //! Applies events to the state. Nothing here can fail, because the command has been accepted.
 
 use super::world::World;
-use crate::place::{Name, NodeId};
+use crate::names::{Name, NodeId};
 use crate::sandbox::api::event::Event;
 use crate::sandbox::api::object::{
     Agent, Claim, ContainerState, Cwd, EmptyDirRemoval, Mount, MountPoint, Node, NodeHealth, Pod,

@@ -1,6 +1,6 @@
 //! The state of the sandbox model, and lookups of its objects.
 
-use crate::place::{Name, NodeId};
+use crate::names::{Name, NodeId};
 use crate::sandbox::api::object::{
     Claim, FileServer, Node, NodeHealth, Pod, Pool, Sandbox, SandboxOwner, SandboxPhase, Volume,
     VolumePhase,

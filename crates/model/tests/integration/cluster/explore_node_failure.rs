@@ -6,7 +6,7 @@ use super::explorer::{Actions, Exploration, Search, assert_counts, explore};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::examples::{self, Workload};
 use tsunagu_model::cluster::{Command, Damage, EventKind, PodId, TaintEffect, World};
-use tsunagu_model::place::NodeId;
+use tsunagu_model::names::NodeId;
 use tsunagu_model::time::{Millis, Pace};
 
 const NODE_A: NodeId = NodeId::from_index(0);

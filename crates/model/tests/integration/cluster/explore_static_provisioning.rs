@@ -7,7 +7,7 @@ use tsunagu_model::cluster::{
     Claim, ClaimSpec, Command, CsiDriver, EventKind, InitialState, NodeSpec, PodSpec, Quantity,
     VolumePhase, VolumeSpec, World,
 };
-use tsunagu_model::place::Name;
+use tsunagu_model::names::Name;
 use tsunagu_model::volume::{AccessMode, ReclaimPolicy};
 
 fn name(text: &str) -> Name {

@@ -8,7 +8,7 @@ use tsunagu_model::cluster::{
     InitialState, NodeSpec, PodId, PodSpec, Quantity, SnapshotClass, SnapshotId, SnapshotSpec,
     StorageClass, VolumePhase, VolumeSpec, World,
 };
-use tsunagu_model::place::{Name, NodeId};
+use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 

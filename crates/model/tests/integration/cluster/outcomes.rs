@@ -7,7 +7,7 @@ use tsunagu_model::cluster::examples::{
     self, DEFAULT_FIX_DELAY, Failure, Fix, Outage, Outcome, Workload,
 };
 use tsunagu_model::cluster::{ClaimSpec, Command, Eta, Forecast, PodSpec, Resolution, Rule, World};
-use tsunagu_model::place::Name;
+use tsunagu_model::names::Name;
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_model::volume::ReclaimPolicy;
 use tsunagu_tests::fix_search;

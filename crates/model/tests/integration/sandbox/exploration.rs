@@ -17,7 +17,7 @@
 use std::collections::{BTreeSet, HashSet, VecDeque};
 use std::hash::{Hash, Hasher};
 use tsunagu_model::Model;
-use tsunagu_model::place::Name;
+use tsunagu_model::names::Name;
 use tsunagu_model::sandbox::{
     Agent, Cascade, ClaimSpec, Command, Cwd, FileOwner, Harm, MountMethod, MountMode,
     MountPropagation, MountTarget, NodeHealth, Pod, PodId, ReadyLocation, Rule, SandboxOwner,

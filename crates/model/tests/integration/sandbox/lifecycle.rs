@@ -2,7 +2,7 @@
 //! pause.
 
 use tsunagu_model::Model;
-use tsunagu_model::place::Name;
+use tsunagu_model::names::Name;
 use tsunagu_model::sandbox::{
     Cascade, ClaimId, ClaimSpec, Command, ContainerState, Event, PodId, Rule, Sandbox,
     SandboxOwner, SandboxPhase, ShutdownPolicy, Template, UpdateStrategy, VolumeId, VolumePhase,

@@ -1,7 +1,7 @@
 //! Edge cases of the volume model that the workspace-wide suites do not cover individually.
 
 use tsunagu_model::Model;
-use tsunagu_model::place::{Name, NodeId, Zone};
+use tsunagu_model::names::{Name, NodeId, Zone};
 use tsunagu_model::volume::{
     AccessMode, ClaimId, ClaimPhase, ClaimSpec, Command, Event, Node, ReclaimPolicy, Rejection,
     Rule, StorageClass, VolumeBindingMode, VolumeId, VolumePhase, World,

@@ -2,7 +2,7 @@
 //! two reject a command.
 
 use tsunagu_model::Model;
-use tsunagu_model::place::NodeId;
+use tsunagu_model::names::NodeId;
 use tsunagu_model::volume::{Command, Node, Rejection, Rule, StorageClass, World};
 use tsunagu_tests::volume_fixture::{Fixture, name};
 

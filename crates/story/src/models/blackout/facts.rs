@@ -8,7 +8,7 @@ use tsunagu_lessons::blackout::{
     AtCheckpoints, Availability, Layout, LoadBalancerReport, MachineRole, OutageReport, Recovery,
     RunbookStep, SessionReport, VolumeReport, WorkloadReport, World,
 };
-use tsunagu_model::place::NodeId;
+use tsunagu_model::names::NodeId;
 use tsunagu_model::time::Millis;
 
 facts! {

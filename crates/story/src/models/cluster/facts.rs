@@ -12,7 +12,7 @@ use tsunagu_model::cluster::{
     Blocker, Claim, ClaimId, EVENT_TTL, Node, Pod, PodId, PodPhase, Resolution, Rule, Snapshot,
     SnapshotId, Volume, VolumeId, VolumePhase, Workload, WorkloadId, World,
 };
-use tsunagu_model::place::NodeId;
+use tsunagu_model::names::NodeId;
 
 vocabulary! {
     "Rule" => Rule,

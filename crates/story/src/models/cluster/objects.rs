@@ -8,7 +8,7 @@ use crate::yaml::Spanned;
 use schemars::JsonSchema;
 use serde::Deserialize;
 use tsunagu_model::cluster::{self as model, NoExecuteToleration, Operator, WorkloadKind};
-use tsunagu_model::place;
+use tsunagu_model::names;
 use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 
 const MAX_REPLICAS: u32 = 1000;
@@ -27,10 +27,10 @@ pub(super) type LabelText = Text<100>;
 pub(crate) struct Namespace(Option<Name>);
 
 impl Namespace {
-    pub(super) fn get(&self) -> place::Name {
+    pub(super) fn get(&self) -> names::Name {
         match &self.0 {
             Some(name) => name.get(),
-            None => place::Name::new("default").expect("`default` is a valid name"),
+            None => names::Name::new("default").expect("`default` is a valid name"),
         }
     }
 }

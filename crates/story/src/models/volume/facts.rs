@@ -9,7 +9,7 @@ use crate::yaml::Spanned;
 use schemars::JsonSchema;
 use serde::Deserialize;
 use std::collections::BTreeMap;
-use tsunagu_model::place::{self, NodeId};
+use tsunagu_model::names::{self, NodeId};
 use tsunagu_model::volume::{
     AccessMode, ClaimId, ClaimPhase, ReclaimPolicy, Volume, VolumePhase, World,
 };
@@ -120,7 +120,7 @@ fn observe_volume(world: &World, volume: &Volume) -> Fact {
         .attachments
         .iter()
         .map(|attachment| (node_name(attachment.node), Fact::texts(&attachment.pods)));
-    let mut unconfirmed: BTreeMap<NodeId, Vec<&place::Name>> = BTreeMap::new();
+    let mut unconfirmed: BTreeMap<NodeId, Vec<&names::Name>> = BTreeMap::new();
     for mount in &volume.unconfirmed {
         unconfirmed.entry(mount.node).or_default().push(&mount.pod);
     }

@@ -17,7 +17,7 @@ use crate::cluster::api::rule::{Rejection, Rule};
 use crate::cluster::api::spec::DataSource;
 use crate::cluster::state::disk::{CachedWrite, DiskContents};
 use crate::cluster::state::world::{EventLog, World, reject};
-use crate::place::{Name, NodeId};
+use crate::names::{Name, NodeId};
 use crate::time::Millis;
 use alloc::vec::Vec;
 

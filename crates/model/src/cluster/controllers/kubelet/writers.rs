@@ -6,7 +6,7 @@ use crate::cluster::api::event::{EventKind, ObjectRefs};
 use crate::cluster::api::id::{PodId, VolumeId};
 use crate::cluster::api::object::{Volume, WriteSession};
 use crate::cluster::state::world::{EventLog, World};
-use crate::place::{Name, NodeId};
+use crate::names::{Name, NodeId};
 use crate::volume::AccessMode;
 use strum::IntoStaticStr;
 

@@ -8,7 +8,7 @@ use crate::cluster::api::rule::Rule;
 use crate::cluster::api::scheduling::Taint;
 use crate::cluster::api::spec::{Label, PodSpec};
 use crate::cluster::state::world::World;
-use crate::place::NodeId;
+use crate::names::NodeId;
 
 impl PodSpec {
     /// Returns `true` if a node matches the `nodeSelector` and the required node affinity.

@@ -8,7 +8,7 @@ use crate::cluster::api::object::{Claim, Pod};
 use crate::cluster::api::rule::Rule;
 use crate::cluster::sorted_set::insert_sorted;
 use crate::cluster::state::world::World;
-use crate::place::{Name, NodeId};
+use crate::names::{Name, NodeId};
 use alloc::vec::Vec;
 
 /// A driver and one of its volumes.

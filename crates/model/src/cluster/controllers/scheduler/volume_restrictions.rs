@@ -6,7 +6,7 @@ use crate::cluster::api::id::PodId;
 use crate::cluster::api::object::Pod;
 use crate::cluster::api::rule::Rule;
 use crate::cluster::state::world::World;
-use crate::place::Name;
+use crate::names::Name;
 use crate::volume::AccessMode;
 use alloc::vec::Vec;
 

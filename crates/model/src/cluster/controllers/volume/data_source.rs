@@ -14,7 +14,7 @@ use crate::cluster::api::selector::{NodeSelectorTerm, matches_any_term};
 use crate::cluster::api::snapshot::Snapshot;
 use crate::cluster::api::spec::{CsiDriver, DataSource};
 use crate::cluster::state::world::World;
-use crate::place::Name;
+use crate::names::Name;
 
 /// The properties of a data source that constrain the copy.
 pub(crate) struct ResolvedSource<'w> {

@@ -18,7 +18,7 @@ use crate::cluster::controllers::scheduler::volume_zone::VolumeLookup;
 use crate::cluster::controllers::work_queue::WorkQueue;
 use crate::cluster::sorted_set::insert_sorted;
 use crate::cluster::state::world::{EventLog, World};
-use crate::place::{Name, NodeId};
+use crate::names::{Name, NodeId};
 use crate::time::Millis;
 use alloc::vec::Vec;
 

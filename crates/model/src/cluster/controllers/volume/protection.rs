@@ -14,7 +14,7 @@ use crate::cluster::api::object::{Volume, VolumePhase};
 use crate::cluster::api::rule::Rule;
 use crate::cluster::api::spec::HOSTNAME;
 use crate::cluster::state::world::{EventLog, World};
-use crate::place::Name;
+use crate::names::Name;
 use crate::time::Millis;
 use crate::volume::ReclaimPolicy;
 

@@ -14,7 +14,7 @@ use crate::cluster::api::snapshot::{Snapshot, SnapshotClass, SnapshotContent, Sn
 use crate::cluster::api::spec::{ClaimSpec, DataSource};
 use crate::cluster::controllers::work_queue::WorkQueue;
 use crate::cluster::state::world::{EventLog, World, reject};
-use crate::place::Name;
+use crate::names::Name;
 use crate::time::Millis;
 use crate::volume::ReclaimPolicy;
 

@@ -15,7 +15,7 @@ use crate::cluster::api::object::{MissedDeletion, Owner, ReplicaStatus, SyncTrig
 use crate::cluster::api::spec::ClaimSpec;
 use crate::cluster::api::spec::WorkloadKind;
 use crate::cluster::state::world::{EventLog, World};
-use crate::place::Name;
+use crate::names::Name;
 use crate::volume::ReclaimPolicy;
 
 use alloc::vec::Vec;

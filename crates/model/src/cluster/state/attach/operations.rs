@@ -2,7 +2,7 @@
 
 use crate::cluster::api::call::OperationKind;
 use crate::cluster::api::id::VolumeId;
-use crate::place::NodeId;
+use crate::names::NodeId;
 use crate::time::Millis;
 use alloc::vec::Vec;
 

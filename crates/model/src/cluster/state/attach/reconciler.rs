@@ -7,7 +7,7 @@ use super::{
 use crate::cluster::api::call::{AttachOperation, ForceDetachReason, OperationKind};
 use crate::cluster::api::id::{PodId, VolumeId};
 use crate::cluster::sorted_set::{insert_sorted, remove_sorted};
-use crate::place::NodeId;
+use crate::names::NodeId;
 use crate::time::Millis;
 use alloc::vec::Vec;
 

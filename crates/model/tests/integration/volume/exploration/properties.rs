@@ -3,7 +3,7 @@
 use super::state_space::existing_volumes;
 use std::collections::BTreeSet;
 use tsunagu_model::Model;
-use tsunagu_model::place::NodeId;
+use tsunagu_model::names::NodeId;
 use tsunagu_model::testing::Explorable;
 use tsunagu_model::volume::{
     AccessMode, ClaimId, ClaimPhase, Command, Event, ReclaimPolicy, Rejection, Rule, VolumeId,

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::fmt;
-use tsunagu_model::place::{Name, NodeId, Zone};
+use tsunagu_model::names::{Name, NodeId, Zone};
 use tsunagu_model::volume::{
     AccessMode, ClaimPhase, ClaimSpec, Command, Node, ReclaimPolicy, StorageClass, Volume,
     VolumeBindingMode, VolumeId, VolumePhase, World,
