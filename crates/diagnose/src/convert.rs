@@ -1,7 +1,8 @@
 //! Converts the observed state into a cluster that the model can simulate.
 //!
-//! A question is about a few pods in a cluster that may have thousands. Only the [`Slice`] that
-//! they depend on is simulated. The rest counts only as load on the nodes.
+//! A diagnosis or a prediction concerns a few pods in a cluster that may have thousands. Only the
+//! objects that those pods depend on, called a [`Slice`], are simulated. The other pods count only
+//! as load on the nodes.
 
 mod index;
 mod objects;
@@ -67,7 +68,8 @@ impl<'s> Index<'s> {
         snapshot.nodes = self.convert_nodes(slice, &snapshot);
         snapshot.quotas = self.convert_quotas(&snapshot);
 
-        // A node that only a pod or a VolumeAttachment names has been deleted.
+        // A node that a pod or a VolumeAttachment refers to, but that is not in the slice, is
+        // treated as deleted.
         let pod_nodes = snapshot
             .pods
             .iter()
@@ -125,7 +127,7 @@ impl<'s> Index<'s> {
             }
         }
 
-        // Add the PVCs that only their PV names.
+        // Add each PVC that is not in the slice but that the `claimRef` of a Bound PV refers to.
         for volume in snapshot
             .volumes
             .iter()
@@ -181,8 +183,8 @@ impl<'s> Index<'s> {
                 Attachment::attaching(volume, node, model_time(observed.meta.creation_timestamp))
             }
         };
-        // The API may show a single-node volume as attached to two nodes, but it really is attached
-        // to only one.
+        // After a failed detach, a single-node volume can have two VolumeAttachments with
+        // `attached: true`. Treat only the first as attached in the storage backend.
         if snapshot
             .attachments
             .iter()

@@ -259,7 +259,8 @@ impl<'s> Evidence<'s> {
             .filter(|other| is_same_error(&other.message))
             .collect();
 
-        // Occurrences before a longer gap belong to a separate incident.
+        // Keep only the occurrences of the current incident. A gap of more than
+        // `REPEAT_INTERVAL_SECS` separates it from earlier ones.
         occurrences.sort_by_key(|occurrence| occurrence.last_seen.min_age_secs);
         let mut incident_age = event.first_seen.min_age_secs;
         occurrences.retain(|occurrence| {
@@ -311,8 +312,9 @@ impl<'s> Evidence<'s> {
             .max_by_key(|attachment| attachment.detach_error.is_some())
     }
 
-    /// Returns a VolumeAttachment whose detach has failed. That is the only way for a single-node
-    /// volume to be attached to a second node.
+    /// Returns a VolumeAttachment of a PV whose detach has failed. Either it has a detach error, or
+    /// it is the oldest unused attachment of a single-node volume that is attached to several
+    /// nodes, which happens only after a failed detach.
     pub(crate) fn stale_attachment(&self, volume: &Volume) -> Option<&'s Attachment> {
         let attachments = || self.index.attachments(&volume.meta.name).iter().copied();
         if let Some(failed) = attachments().find(|attachment| attachment.detach_error.is_some()) {

@@ -1,12 +1,13 @@
 //! Enumerates the cluster states that are consistent with the input.
 //!
-//! The model needs a complete cluster, but the input shows only part of one. This module completes
-//! the part around one object. It uses what messages imply (a Multi-Attach error means that there
-//! is an attachment to another node), and where there is no evidence, it builds one hypothesis for
-//! each answer to a [`Question`]. The model then predicts what the controllers do.
+//! The model needs a complete cluster, but the input shows only part of one. This module fills in
+//! what is missing around the object that is being diagnosed, and each result is a hypothesis. Some
+//! facts follow from messages: a Multi-Attach error means that the volume is attached to another
+//! node. Where there is no evidence, the module builds one hypothesis for each answer to a
+//! [`Question`]. The model then predicts what the controllers do.
 //!
-//! One thing is decided here because no model can know it: whether a driver or a kubelet is failing
-//! ([`Failure`]), based on its errors and on how long it has taken.
+//! The model cannot predict whether a CSI driver or a kubelet is failing ([`Failure`]), so this
+//! module decides that from the reported errors and from how long the operation has taken.
 
 mod attachment;
 mod claim;
@@ -26,21 +27,22 @@ use tsunagu_kubectl::message::{Fault, Message, MessageKind};
 use tsunagu_kubectl::observed::{Event, Kind, Meta, Object, ObservedState};
 use tsunagu_model::cluster::{Goal, Operation, Timings};
 
-/// The maximum number of questions that are explored both ways. Any further question leaves the
-/// diagnosis unknown.
+/// The maximum number of questions for which both answers are simulated. If another question comes
+/// up, the diagnosis is reported as unknown.
 const MAX_QUESTIONS: usize = 6;
 /// The maximum number of related objects to simulate: other pods of a workload or PVC, attachments
 /// of a PV, or candidate PVs for a PVC.
 const MAX_NEIGHBORS: usize = 8;
-/// How long the same error must last to no longer count as transient, in seconds.
+/// The number of seconds after which an error that keeps occurring is no longer considered
+/// transient.
 pub(crate) const PERSISTENT_ERROR_SECS: u64 = 600;
 /// How long a CSI driver may take to start and register on a new node, in seconds.
 const DRIVER_REGISTRATION_SECS: u64 = 120;
-/// Seconds from the start of a wait until the first attempt is over: the default timeout of the CSI
-/// sidecars.
+/// The number of seconds within which the first attempt at an operation has ended. This is the
+/// default timeout of the CSI sidecars.
 const FIRST_ATTEMPT_SECS: u64 = 15;
-/// How long a call to a slow driver may take before it is suspect, in seconds. This is the
-/// kubelet's own timeout.
+/// The number of seconds after which an unfinished call to a CSI driver may be stuck rather than
+/// slow. This is the kubelet's timeout for such calls.
 pub(crate) const SLOW_CALL_SECS: u64 = 120;
 
 /// One cluster state that is consistent with the input.
@@ -50,12 +52,14 @@ pub(crate) struct Hypothesis {
     pub(crate) cluster: ObservedState,
     pub(crate) failures: Vec<Failure>,
     pub(crate) timings: Timings,
-    /// How many seconds a timer may be ahead of the model, because timers are not visible in any
-    /// object.
+    /// The number of seconds by which recovery may come earlier than simulated. No object shows a
+    /// controller's timers, so a timer that the simulation starts from zero may already be running
+    /// in the real cluster.
     pub(crate) head_start_secs: u64,
     /// The assumptions that distinguish it from the other hypotheses.
     pub(crate) assumptions: Vec<(Question, bool)>,
-    /// A question that was not explored both ways, because there were too many cases to simulate.
+    /// A question for which only one answer was simulated, for example because there were too many
+    /// questions. If this is set, the diagnosis is reported as unknown.
     pub(crate) unexplored: Option<Question>,
     /// An inference that all evidence supports, but that the user should verify before acting.
     pub(crate) inferred: Option<Question>,
@@ -71,7 +75,8 @@ struct CitedMessage {
     lines: Lines,
 }
 
-/// An operation that fails for a reason outside the rules of the controllers.
+/// An operation that fails for a reason that the simulated controllers cannot predict, such as a
+/// CSI driver error.
 #[derive(Clone)]
 pub(crate) struct Failure {
     pub(crate) operation: Operation,
@@ -84,7 +89,8 @@ pub(crate) struct Failure {
 #[derive(Clone)]
 pub(crate) enum Symptom {
     Message(Message, Lines),
-    /// The state of the object, or how long it has been in that state.
+    /// No message reports the failure. It is inferred from the state of the object, or from how
+    /// long the object has been in that state.
     State,
     /// There is no evidence for or against the failure.
     Unobserved,
@@ -97,8 +103,8 @@ impl From<&Event> for Symptom {
 }
 
 impl Hypothesis {
-    /// Returns all hypotheses, most likely first, each with the goal that the subject is waiting
-    /// for.
+    /// Returns all hypotheses, most likely first. Each comes with the goal to simulate, which
+    /// identifies `subject` in that hypothesis.
     pub(crate) fn enumerate(
         evidence: &Evidence<'_>,
         subject: Subject<'_>,
@@ -121,7 +127,8 @@ impl Hypothesis {
             };
             builder.add_surroundings();
 
-            // Queue the opposite answer to each question that came up for the first time.
+            // For each question that had no preset answer, queue another hypothesis with the same
+            // earlier answers and the opposite answer to that question.
             let answers: Vec<bool> = builder
                 .hypothesis
                 .assumptions
@@ -165,18 +172,21 @@ struct HypothesisBuilder<'s> {
     namespace: &'s str,
     /// The answers to the first questions, in the order in which they come up.
     preset_answers: &'s [bool],
-    /// A PVC that a pod references and that must not be assumed to exist.
+    /// The name of a PVC that a pod references but that does not exist. Unlike other PVCs that are
+    /// absent from the input, it is not added to the hypothesis.
     missing_claim: Option<String>,
     hypothesis: Hypothesis,
 }
 
 impl HypothesisBuilder<'_> {
-    /// Assumes yes first, and no in a later hypothesis.
+    /// Returns the answer to a question in this hypothesis. The first hypothesis to ask it gets
+    /// `true`, and a later one gets `false`.
     fn assume_likely(&mut self, question: Question) -> bool {
         self.branch(question, true)
     }
 
-    /// Assumes no first, and yes in a later hypothesis.
+    /// Returns the answer to a question in this hypothesis. The first hypothesis to ask it gets
+    /// `false`, and a later one gets `true`.
     fn assume_unlikely(&mut self, question: Question) -> bool {
         self.branch(question, false)
     }
@@ -281,7 +291,8 @@ impl HypothesisBuilder<'_> {
         })
     }
 
-    /// Records the error in an event. An error that may be transient is explored both ways.
+    /// Records the error in an event as a failure of `operation`. If the error may be transient, it
+    /// persists in one hypothesis and clears in another.
     fn add_error(&mut self, operation: Operation, event: &Event) {
         let question = match operation {
             Operation::Attach(..) | Operation::Detach(_) => {
@@ -291,7 +302,8 @@ impl HypothesisBuilder<'_> {
         };
         let persistent = !self.may_be_transient(operation, event) || self.assume_likely(question);
         if !persistent && event.is_outdated() {
-            // It would have been retried long ago, so any remaining delay has another cause.
+            // The error has cleared, and the event is so old that a retry would have succeeded by
+            // now. If the operation is still blocked, the cause is something else.
             self.add_possible_failure(operation, Question::Blocked(event.kind, event.name.clone()));
             return;
         }

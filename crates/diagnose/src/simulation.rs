@@ -19,7 +19,8 @@ use tsunagu_model::cluster::{
 use tsunagu_model::names::NodeId;
 use tsunagu_model::time::Millis;
 
-/// Long enough for every controller to reconcile once, but too short for any call to complete.
+/// The simulated time that lets every controller reconcile once, but is too short for any call to a
+/// CSI driver to complete.
 const RECONCILE_TICK: Millis = Millis(300);
 
 /// Whether a problem resolves if no action is taken.
@@ -97,8 +98,8 @@ impl Outcome {
 
         let mut world = forecast.world().clone();
         let mut chain = world.goal_blockers(goal);
-        // Some blockers appear only once the controllers have started, but `WaitForFirstConsumer`
-        // is over by then.
+        // Advance the clock briefly, because some blockers appear only after the controllers have
+        // run. Skip that if the blocker is `WaitForFirstConsumer`, which would be gone by then.
         if chain
             .first()
             .is_none_or(|blocker| blocker.rule != Rule::WaitForFirstConsumer)
@@ -106,7 +107,8 @@ impl Outcome {
             world.apply(&Command::Advance(RECONCILE_TICK)).ok()?;
             chain = world.goal_blockers(goal);
         }
-        // The PV controller's error remains until its next sync finds a matching PV.
+        // If the PVC binds without action, drop a StorageClass or provisioner error as the root
+        // cause. It lasts only until the PV controller's next sync finds a matching PV.
         chain.pop_if(|blocker| {
             resolution == Resolution::Automatic
                 && matches!(
@@ -115,7 +117,8 @@ impl Outcome {
                 )
         });
 
-        // The current blocker is not yet the permanent one.
+        // If the object never recovers but its current blocker is temporary, run the simulation to
+        // the end to find the permanent blocker.
         if resolution == Resolution::Never
             && !chain
                 .last()
@@ -144,7 +147,8 @@ impl Outcome {
         let hypothesis = self.hypothesis.clone();
         let forecast = self.forecast.clone();
         let mut chain = world.goal_blockers(goal);
-        // The pod itself may run while its workload lacks replicas.
+        // If nothing blocks the pod, use the blockers of its workload, which may still lack
+        // replicas.
         if let (Goal::Pod(id), []) = (goal, &chain[..])
             && let Some(owner) = world.pod(id).and_then(|pod| pod.owner)
         {
@@ -170,7 +174,7 @@ impl Outcome {
             .map_or(placeholder::NEXT_POD, Pod::name)
     }
 
-    /// Returns the objects of a blocker, with its other pod in place of the pod.
+    /// Returns the objects that a blocker refers to, with `pod` set to the blocker's `other_pod`.
     pub(crate) fn other_objects(&self, blocker: &Blocker) -> Objects {
         self.objects(&ObjectRefs {
             pod: blocker.refs.other_pod,
@@ -188,9 +192,9 @@ impl Outcome {
         failure.is_some_and(|failure| matches!(failure.symptom, Symptom::Unobserved))
     }
 
-    /// Returns the blocker that the user can act on. This is the last one, ignoring secondary
-    /// blockers: a rollout that keeps a pod, or the nodes that a volume rules out when the others
-    /// are at their volume limit.
+    /// Returns the blocker that the user can act on. This is normally the last in the chain, with
+    /// two exceptions: `RolloutWaiting` is skipped, and a node's volume limit (`MaxVolumeCount`)
+    /// takes precedence over any other blocker.
     pub(crate) fn root_blocker(&self) -> Option<&Blocker> {
         let mut blockers = self
             .chain
@@ -228,8 +232,9 @@ impl Outcome {
             return lookup(name, blocker.rule);
         }
 
-        // The scheduler also rejects an available PV because of its node affinity, which the PV
-        // controller does not check.
+        // Find the PVs that the PVC could have been meant to bind to. If the scheduler found no PV,
+        // consider only Released ones: it may have rejected an Available PV for its node affinity,
+        // which `mismatched_volumes` does not check.
         let released = |volume: &cluster::Volume| {
             blocker.rule == Rule::NoVolumeToBind
                 && volume.phase == VolumePhase::Released
@@ -242,8 +247,8 @@ impl Outcome {
         let candidates = self.world.mismatched_volumes(id).filter(|(volume, _)| {
             released(volume) || static_provisioning && volume.phase != VolumePhase::Bound
         });
-        // A PV of another StorageClass may be meant for someone else. The later the failed check,
-        // the closer the match.
+        // Ignore PVs of another StorageClass, which may be intended for another application. The
+        // closest match is the PV that passes the most checks before it fails one.
         let (volume, rule) = candidates
             .filter(|(volume, _)| volume.spec.class == claim.spec.class)
             .max_by_key(|(_, rule)| *rule)?;
@@ -274,8 +279,8 @@ impl Outcome {
         objects
     }
 
-    /// Returns a node of the input. For a deleted node, only the name remains, in a pod or a
-    /// VolumeAttachment.
+    /// Returns the node with this ID as it appears in the hypothesis. For a deleted node, returns
+    /// one that has only a name, taken from a pod or a VolumeAttachment that refers to it.
     pub(crate) fn node(&self, id: NodeId) -> Node {
         let cluster = &self.hypothesis.cluster;
         if let Some(node) = cluster.nodes.iter().nth(id.index()) {

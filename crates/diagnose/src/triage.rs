@@ -89,7 +89,8 @@ pub(crate) fn diagnose_object(observed: &ObservedState, object: &str) -> Option<
 fn diagnose_unblocked(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagnostic {
     match subject {
         Subject::Pod(pod) => {
-            // With such a PVC, the pod runs only until its next restart.
+            // Report a PVC that is Terminating, Lost or about to lose its data, even though the pod
+            // is running. The pod may not be able to start again.
             let at_risk = |claim: &Claim| {
                 let diagnostic = diagnose(evidence, Subject::Claim(claim))?;
                 (is_terminating_or_lost(claim) || !diagnostic.deletes.is_empty())
@@ -187,7 +188,7 @@ fn diagnose_blocked<'s>(
         .filter(|diagnostic| !is_covered_by_pod(diagnostic, &blocked_pods));
     diagnostics.extend(claim_diagnostics.take(limit));
 
-    // A Terminating PV is a problem of its own, whatever its pod is waiting for.
+    // Report a Terminating PV separately, even if the diagnostic of a pod mentions it.
     let volume_diagnostics = evidence
         .observed
         .volumes
@@ -210,7 +211,7 @@ fn related_objects(evidence: &Evidence<'_>, pod: &Pod, diagnostic: &Diagnostic) 
         .cloned()
         .collect();
     for name in pod.claim_names() {
-        // A Lost or Terminating PVC is a problem of its own.
+        // Leave out a Lost or Terminating PVC, so that it gets its own diagnostic.
         let claim = evidence.observed.claims.get(&pod.meta.namespace, name);
         if !claim.is_some_and(is_terminating_or_lost) {
             objects.push(Kind::Pvc.format_object(name));

@@ -1,7 +1,7 @@
 //! Predicts whether an action is safe before it is run.
 //!
-//! The verdict is "safe" only if every simulation run succeeds and nothing involved is outside the
-//! model.
+//! The verdict is "safe" only if every simulation run succeeds and the result depends on nothing
+//! that the simulator does not model.
 
 mod gaps;
 mod report;
@@ -66,7 +66,8 @@ pub struct DrainOptions {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Verdict {
-    /// It completes, every pod that it stops or adds runs, and no data on a PV is lost.
+    /// The action completes, every pod that it stops is replaced by a running one, every pod that
+    /// it adds runs, and no data on a PV is lost.
     Safe,
     /// It fails, loses data, or can leave a pod stuck.
     Unsafe,
@@ -87,7 +88,7 @@ pub struct WhatIf {
     pub deletes: Vec<String>,
     /// One sentence for each loss of data.
     pub data_loss: Vec<String>,
-    /// Commands to run first, which keep the PVs in `deletes`.
+    /// Commands to run before the action to prevent the PVs in `deletes` from being deleted.
     pub protect: Vec<String>,
     /// How to use a retained PV again, if one would lose its PVC.
     pub rebind: Option<String>,
@@ -116,8 +117,8 @@ pub struct PodOutcome {
     pub claims: Vec<String>,
     /// Whether it, or its replacement, runs afterwards.
     pub runs: Runs,
-    /// The earliest and latest time at which it does, in seconds after the action, if that is
-    /// known.
+    /// The earliest and latest time at which it or its replacement runs, in seconds after the
+    /// action, if that is known.
     pub within: Option<[u64; 2]>,
     /// Why it would not, or might not, run.
     #[serde(rename = "because")]
@@ -128,13 +129,14 @@ pub struct PodOutcome {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Runs {
-    /// In no simulation run.
+    /// The pod does not run in any simulation run.
     Never,
-    /// Only with some of the scheduler's choices, and a likely one fails.
+    /// Whether the pod runs depends on the scheduler's choices, and at least one likely choice
+    /// leaves it stuck.
     Perhaps,
-    /// It depends on something that is not simulated.
+    /// Whether the pod runs depends on something that is not simulated.
     Unknown,
-    /// In every simulation run.
+    /// The pod runs in every simulation run.
     Yes,
 }
 
@@ -216,7 +218,7 @@ fn predict(observed: &ObservedState, action: &Action, lang: Lang) -> Result<What
     Ok(report.build())
 }
 
-/// Returns the prediction for an input whose gaps rule out a simulation.
+/// Returns an inconclusive prediction that lists `gaps`, for an input that cannot be simulated.
 fn incomplete_prediction(gaps: &[Gap], lang: Lang) -> WhatIf {
     let gaps: BTreeSet<&Gap> = gaps.iter().collect();
     WhatIf {

@@ -16,7 +16,8 @@ pub(crate) struct Index<'s> {
     /// The pods that mount each PVC, by PVC name.
     consumers: HashMap<&'s str, Vec<&'s Pod>>,
     replicas: HashMap<WorkloadKey<'s>, Vec<&'s Pod>>,
-    /// The PVCs that can be garbage-collected when a pod is deleted, each with those pods.
+    /// The PVCs that can be garbage-collected as a result of deleting a pod, each paired with the
+    /// pods whose deletion can cause that.
     pub(crate) owned_claims: Vec<(&'s Claim, Vec<&'s Pod>)>,
     /// The VolumeAttachments, by PV name.
     attachments: HashMap<&'s str, Vec<&'s Attachment>>,
@@ -316,8 +317,9 @@ impl<'s> Index<'s> {
     }
 }
 
-/// Returns the PVCs that belong to a pod, or to a Job that is deleted after failing, each with that
-/// pod or the Job's pods.
+/// Returns the PVCs that can be garbage-collected when a pod is deleted. A PVC that a pod owns is
+/// paired with that pod. A PVC owned by a Job that is deleted once it finishes is paired with the
+/// Job's unfinished pods.
 fn owned_claims(observed: &ObservedState) -> Vec<(&Claim, Vec<&Pod>)> {
     let mut by_job: HashMap<(&str, &str), Vec<&Pod>> = HashMap::new();
     let mut by_ephemeral_claim = HashMap::new();

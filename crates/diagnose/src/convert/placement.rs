@@ -52,7 +52,8 @@ impl<'a> AffinityScope<'a> {
 }
 
 impl<'s> Index<'s> {
-    /// Returns the node's fixed load, including the pods on it that are not `simulated`.
+    /// Returns the load on a node that stays constant during a simulation, including the pods on it
+    /// for which `simulated` returns `false`.
     pub(crate) fn background(
         &self,
         node: &Node,

@@ -1,8 +1,8 @@
 //! Builds the pod that a controller would create now.
 //!
-//! It comes from the controller's template, which may have changed since the running pod was
-//! created. The running pod is the only evidence of what admission adds: priority, sidecars, a
-//! RuntimeClass's selector.
+//! The new pod is built from the controller's template, which may have changed since the running
+//! pod was created. What admission adds, such as the priority, sidecars and the node selector of a
+//! RuntimeClass, is not in the template and is copied from the running pod.
 
 use super::Index;
 use std::sync::Arc;
@@ -72,8 +72,9 @@ impl Index<'_> {
         self.admit(pod, same_revision)
     }
 
-    /// Copies the effect of a PriorityClass from any pod that uses it. The effect of a RuntimeClass
-    /// is unknown.
+    /// Sets the priority and preemption policy of a new pod from any existing pod with the same
+    /// PriorityClass. Marks the PriorityClass as unmodeled if there is no such pod, and a
+    /// RuntimeClass always.
     fn resolve_classes(&self, pod: &mut Pod) {
         let constraints = &mut pod.constraints;
         let mut existing = self.observed.pods.iter().map(|pod| &pod.constraints);
@@ -91,9 +92,10 @@ impl Index<'_> {
         }
     }
 
-    /// Applies the current LimitRange defaults. `sibling` is an existing pod from the same
-    /// template. Whatever else it has beyond that template is taken to come from an admission
-    /// webhook, which will add it again.
+    /// Simulates admission of a new pod by applying the current LimitRange defaults. `sibling` is
+    /// an existing pod from the same template. Any other containers and resources that it has
+    /// beyond the template are assumed to come from an admission webhook, and are added to the new
+    /// pod too.
     fn admit(&self, mut pod: Pod, sibling: Option<&Pod>) -> Pod {
         let resources = &mut pod.constraints.resources;
         let template = resources.containers.clone();
@@ -106,7 +108,8 @@ impl Index<'_> {
             let defaults_known =
                 sibling.has_limit_range_defaults && self.observed.lists(Kind::LimitRange);
             for old in &sibling.resources.containers {
-                // What the template omits came from a LimitRange, which may have changed since.
+                // Resources that the template omits were set by a LimitRange, which may have
+                // changed since. Do not copy them if the current LimitRanges are known.
                 let inherited = match template.iter().find(|container| container.name == old.name) {
                     Some(specified) if defaults_known => {
                         old.resources.restricted_to(&specified.resources)
@@ -119,7 +122,8 @@ impl Index<'_> {
                     .find(|container| container.name == old.name);
                 match container {
                     None => resources.containers.push(old.clone()),
-                    // After an in-place resize, what admission had set is no longer visible.
+                    // After an in-place resize, the existing pod no longer shows the resources that
+                    // admission gave it, so those of the new pod cannot be predicted.
                     Some(container) if sibling.edited => {
                         if container.resources.requests != old.resources.requests {
                             pod.constraints
@@ -137,7 +141,8 @@ impl Index<'_> {
         }
 
         Arc::make_mut(&mut pod.constraints.scheduling).requests = resources.node_requests();
-        // Each pod gets its own ephemeral volumes, wherever it runs.
+        // Remove the PVCs of generic ephemeral volumes. A new pod gets new ones, so the old ones do
+        // not restrict where it runs.
         pod.claims
             .get_or_insert_default()
             .retain(|claim| !pod.ephemeral.contains(&claim.value));
@@ -154,8 +159,8 @@ impl Index<'_> {
     }
 }
 
-/// Copies the fields that cannot be edited on a pod, because any difference from the template was
-/// made by admission.
+/// Copies the immutable fields of `old` to `new`, a pod from the same template. They cannot have
+/// been edited, so any difference from the template comes from admission and will apply again.
 fn inherit_immutable_fields(new: &mut Pod, old: &Pod) {
     new.selector.clone_from(&old.selector);
     let (new, old) = (&mut new.constraints, &old.constraints);

@@ -11,7 +11,7 @@ use tsunagu_model::cluster::{ClaimSpec, PodSpec, WorkloadKind, WorkloadSpec};
 use tsunagu_model::names::Name;
 use tsunagu_model::volume::ReclaimPolicy;
 
-/// Larger workloads are not simulated.
+/// The maximum replica count of a workload that can be simulated.
 const MAX_REPLICAS: u32 = 5000;
 
 /// Returns the Deployment or StatefulSet that a pod belongs to.
@@ -80,8 +80,9 @@ impl<'s> Index<'s> {
         Some(new_workload(kind, 1, template, Vec::new()))
     }
 
-    /// Identifies a pod's template: its ReplicaSet, or the revision hash if its StatefulSet's is
-    /// known.
+    /// Returns an identifier for the revision of a pod's template: its revision hash if it belongs
+    /// to a StatefulSet whose `updateRevision` is known, or else the name of its controller, such
+    /// as a ReplicaSet.
     fn revision(&self, pod: &'s Pod) -> &'s str {
         let latest = self
             .observed
@@ -93,8 +94,9 @@ impl<'s> Index<'s> {
         }
     }
 
-    /// Returns the revisions that have pods, plus the latest, oldest first. Without manifests, the
-    /// latest is the youngest that still has an active pod.
+    /// Returns the revisions of a workload that have pods, and its latest revision, oldest first.
+    /// Without manifests, the latest is assumed to be the most recently created revision that has a
+    /// pod that is not being deleted.
     pub(crate) fn revisions(&self, key: WorkloadKey<'s>) -> Vec<&'s str> {
         let pods = self.replicas(key);
         let manifest = self.workload(key);
@@ -159,7 +161,8 @@ impl<'s> Index<'s> {
         copy.node = manifest.and_then(|workload| workload.template.node.clone());
         let claims = copy.claims.get_or_insert_default();
         if kind == Kind::StatefulSet {
-            // PVCs from `volumeClaimTemplates` belong to one ordinal only.
+            // Remove the PVCs from `volumeClaimTemplates`, because they belong to the copied pod
+            // only.
             let suffix = format!("-{}", copy.meta.name);
             claims.retain(|claim| !claim.value.ends_with(&suffix));
         }
@@ -204,7 +207,7 @@ impl<'s> Index<'s> {
                 .count()
         };
         let replicas = revisions.iter().map(count).max().unwrap_or(1).max(1) as u32;
-        // Both limits default to 25%.
+        // `maxSurge` and `maxUnavailable` both default to 25%.
         let kind = WorkloadKind::RollingUpdate {
             max_surge: replicas.div_ceil(4),
             max_unavailable: replicas / 4,

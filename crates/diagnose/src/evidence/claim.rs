@@ -7,11 +7,11 @@ use tsunagu_kubectl::observed::{
 };
 use tsunagu_model::cluster::ResizeCondition;
 
-/// How long after its last event on a PVC the PV controller is assumed to be done with it, in
-/// seconds.
+/// The number of seconds without a new `ExternalProvisioning` event after which a PVC of unknown
+/// status is assumed to be bound.
 const BINDER_QUIET_SECS: u64 = 45;
-/// After 25 occurrences, an event is recorded only once every five minutes (client-go
-/// `EventCorrelator`).
+/// The longest expected interval in seconds between repeats of a throttled event. After 25
+/// occurrences, an event is recorded only once every five minutes (client-go `EventCorrelator`).
 const THROTTLED_INTERVAL_SECS: u64 = 330;
 
 /// The lifecycle state of a PVC.
@@ -139,7 +139,8 @@ impl Evidence<'_> {
             .map(|event| event.lines.0);
         let line = expanded_line.or(requested_line).or(event_line)?;
 
-        // Events remain for an hour after the expansion has finished.
+        // The PVC already has the requested capacity, so the expansion has finished. Its events
+        // remain for an hour after that.
         if requested_line.is_none()
             && claim.request.is_some()
             && claim.capacity.value().is_some_and(|size| !size.is_blank())
@@ -168,13 +169,14 @@ impl Evidence<'_> {
                 .all(|pod| pod.claims.is_some() || !pod.meta.may_be_in(namespace))
     }
 
-    /// Given a PVC with no consumer in the input, returns whether the input would have shown one.
+    /// Returns whether the input proves that no pod uses a PVC. Call this only if no pod in the
+    /// input uses it.
     pub(crate) fn is_known_unused(&self, claim: &Claim) -> bool {
         claim.used_by.is_some() || self.all_consumers_known(&claim.meta.namespace)
     }
 
-    /// Like `is_known_unused`, but for running consumers, which a node's `volumesInUse` also
-    /// reveals.
+    /// Returns whether the input proves that no running pod uses a PVC: `is_known_unused` holds, or
+    /// no node lists the volume in `status.volumesInUse`.
     pub(crate) fn is_known_idle(&self, claim: &Claim) -> bool {
         let may_use = |handle: &str, node: &Node| {
             node.volumes_in_use.as_ref().is_none_or(|in_use| {

@@ -85,7 +85,8 @@ impl Evidence<'_> {
                 .any(|attachment| text(&attachment.node) == Some(node))
     }
 
-    /// Returns the lines about a pod that show that its node was unreachable at some point.
+    /// Returns the input lines of a pod's status, condition or event that show that its node was
+    /// unreachable at some point.
     pub(crate) fn node_lost_evidence(&self, pod: &Pod) -> Option<Lines> {
         match pod.status.value() {
             Some(PodStatus::Unknown | PodStatus::NodeLost) => Some(lines(&pod.status)),
@@ -104,9 +105,9 @@ impl Evidence<'_> {
         }
     }
 
-    /// Returns whether a pod on an unreachable node was just deleted for a reason other than its
-    /// toleration expiring, which means that someone is intervening. `replacement_age` is the age
-    /// in seconds of its replacement, if there is one.
+    /// Returns whether a pod on an unreachable node was deleted in the last minute, and not because
+    /// its `tolerationSeconds` expired. That suggests that an administrator is intervening.
+    /// `replacement_age` is the age in seconds of the pod's replacement, if there is one.
     pub(crate) fn was_deleted_early(&self, pod: &Pod, replacement_age: Option<u64>) -> bool {
         let deletion = pod.meta.deleted.as_ref();
         let deletion_age = self
@@ -124,8 +125,8 @@ impl Evidence<'_> {
             return true;
         };
 
-        // The toleration period starts when the node is marked NotReady, and restarts with each new
-        // controller.
+        // `tolerationSeconds` counts from when the node is marked NotReady, and starts again when
+        // the controller manager restarts or changes leader.
         let timer_starts = self.events_of(pod).filter(|event| {
             matches!(
                 event.message.kind,

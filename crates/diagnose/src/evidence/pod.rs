@@ -72,7 +72,8 @@ impl<'s> Evidence<'s> {
             (Some(MessageKind::Started), _) => PodLifecycle::Running,
             (Some(MessageKind::Killing), _) => PodLifecycle::Stopped,
             (Some(MessageKind::Evicting), _) => PodLifecycle::Terminating,
-            // The pod was recreated with the same name.
+            // If the latest event is a scheduling failure, the pod is unscheduled. Any earlier
+            // container events belong to a previous pod with the same name.
             (Some(MessageKind::Unschedulable | MessageKind::BindingFailed), None) => {
                 PodLifecycle::Unscheduled
             }
@@ -135,7 +136,8 @@ impl<'s> Evidence<'s> {
         use MessageKind::{
             BindingFailed, ClaimDeleted, ClaimLost, ClaimMissing, ScaleUp, Unschedulable,
         };
-        // The scheduler keeps reporting failures while a new node starts.
+        // Prefer a recent scale-up event from the cluster-autoscaler, because the scheduler keeps
+        // reporting failures while the new node starts.
         let scaling = self
             .latest_event(pod, &[ScaleUp])
             .filter(|event| event.first_seen.min_age_secs <= Some(NODE_PROVISION_SECS));
@@ -184,7 +186,8 @@ impl<'s> Evidence<'s> {
             let is_unresolved = about_volume
                 && mount_evidence.is_none_or(|mount_evidence| !event.is_older_than(mount_evidence));
             if kind == MessageKind::ConfigMissing || is_unresolved {
-                // On a tie, prefer the event of the later step.
+                // If neither event is older, prefer the one from the later stage: a mount failure
+                // over a successful attach, and that over an attach error.
                 let step = |event: &Event| {
                     [MessageKind::Attached, MessageKind::MountFailed]
                         .iter()
@@ -212,15 +215,16 @@ impl<'s> Evidence<'s> {
 
         let mut errors: Vec<&Event> = latest.into_values().collect();
         if errors.iter().any(|event| !event.is_outdated()) {
-            // Multi-Attach is reported only once, whereas other errors repeat while they last.
+            // Drop old errors, because an ongoing error is reported repeatedly. The exception is
+            // Multi-Attach, which is reported only once.
             errors.retain(|event| !event.is_outdated() || event.message.kind.is_multi_attach());
         }
         errors.sort_by_key(|event| (event.last_seen.min_age_secs, Reverse(event.lines)));
         errors
     }
 
-    /// Returns a file system error in the logs of a pod. Logs without a command line may belong to
-    /// any pod.
+    /// Returns a file system error in the logs of a pod. Logs that were pasted without their
+    /// `kubectl logs` command may belong to any pod, so they match every pod.
     pub(crate) fn io_error(&self, pod: &Pod) -> Option<&'s Fact<&'static str>> {
         self.observed
             .io_errors
@@ -253,8 +257,9 @@ impl<'s> Evidence<'s> {
             .map(|(_, other)| other)
     }
 
-    /// Returns the PVCs that a pod mounts, according to its spec or to the PVCs, or inferred
-    /// because it is the only pod in the input.
+    /// Returns the PVCs that a pod mounts. They come from its spec, or else from the PVCs that name
+    /// the pod. Failing that, they are guessed if it is the only pod in its namespace, or the only
+    /// unscheduled one.
     pub(crate) fn claims_of(&self, pod: &Pod) -> Vec<&'s Claim> {
         if pod.claims.is_some() {
             return pod
@@ -297,7 +302,8 @@ impl<'s> Evidence<'s> {
             let volume = attaching.and_then(|event| event.message.get("volume"));
             let fits = |claim: &&Claim| match (volume, non_empty(&claim.volume)) {
                 (Some(wanted), Some(bound)) => wanted == bound,
-                // Fixes would act on its PV, so its namespace must not be a guess as well.
+                // Do not guess a bound PVC from a specific namespace if the pod's namespace is
+                // unknown. A fix could then act on an unrelated PV.
                 (None, Some(_)) => {
                     claim.meta.namespace.is_empty() || !pod.meta.namespace.is_empty()
                 }
@@ -306,7 +312,8 @@ impl<'s> Evidence<'s> {
             return candidates().filter(fits).take(2).collect();
         }
 
-        // A pod that has started does not use a pending PVC.
+        // If this is the only unscheduled pod and the scheduler reports unbound PVCs, assume that
+        // the Pending PVCs are its own. The other pods are scheduled, so they do not use them.
         let unbound = self.scheduler_message(pod).is_some_and(|(message, _)| {
             reasons(&message.text)
                 .iter()
@@ -355,7 +362,8 @@ pub(crate) fn infer_owner(pod: &str) -> Option<Owner> {
         return Some(Owner::new(Kind::StatefulSet, rest));
     }
     let (_, hash) = rest.rsplit_once('-')?;
-    // The pods of a CronJob have the minutes since 1970 where those of a Deployment have a hash.
+    // The pod names of a CronJob look like those of a Deployment, but have a timestamp (minutes
+    // since 1970) in place of the template hash.
     let is_timestamp = hash.len() == 8 && hash.parse::<u32>().is_ok();
     let is_template_hash = !is_timestamp && (8..=10).contains(&hash.len()) && is_generated(hash);
     (is_template_hash && suffix.len() == 5 && is_generated(suffix))

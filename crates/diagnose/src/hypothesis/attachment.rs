@@ -134,9 +134,9 @@ impl HypothesisBuilder<'_> {
         }
     }
 
-    /// Returns the pod that uses the volume on the other node, or used it last. Each variant of the
-    /// Multi-Attach message implies something different about that pod, and all of them describe
-    /// the past.
+    /// Returns the pod that uses the volume on the other node, or used it last, and its state. The
+    /// code calls this pod the holder. The variants of the Multi-Attach message say whether there
+    /// was such a pod and may name it, but it may have been deleted since the event.
     fn find_holder(
         &mut self,
         pod: &Pod,
@@ -147,7 +147,8 @@ impl HypothesisBuilder<'_> {
         let evidence = self.evidence;
         let observed = self.observed;
         let mut pod_names = event.map(|event| event.message.pods()).unwrap_or_default();
-        // The replacement pod of a StatefulSet has the same name as the old one.
+        // Ignore the waiting pod's own name. A StatefulSet reuses names, so looking it up would
+        // find the waiting pod rather than the old one.
         pod_names.retain(|name| *name != pod.meta.name);
         let is_on_node = |other: &&Pod| {
             other
@@ -180,8 +181,8 @@ impl HypothesisBuilder<'_> {
         if let Some(holder) = candidate
             && let Some(state) = evidence.confirmed_lifecycle(holder)
         {
-            // The pod list has the holder but no starting pod, so the event may be from another
-            // time.
+            // The pod list includes the pod that used the volume, but no pod that is waiting for
+            // it, so the event and the list may have been captured at different times.
             let no_pod_is_starting = pod.meta.name.is_empty()
                 && observed.lists(Kind::Pod)
                 && !observed.pods.iter().any(|other| {
@@ -193,7 +194,8 @@ impl HypothesisBuilder<'_> {
             return still_exists.then(|| (holder.clone(), state));
         }
 
-        // A pod on that node whose PVCs are unknown may be the holder.
+        // If the input does not show which PVCs a pod on that node mounts, that pod may be the one
+        // that uses the volume.
         let pod_with_unknown_claims = || {
             observed.pods.iter().find(|other| {
                 other.claims.is_none()
@@ -229,16 +231,16 @@ impl HypothesisBuilder<'_> {
         Some((holder, PodLifecycle::Running))
     }
 
-    /// Handles a volume that no pod on the other node needs anymore, or soon will not. The elapsed
-    /// time shows whether the detach is progressing.
+    /// Handles a volume that no pod on the other node needs anymore, or whose pod there is
+    /// terminating. Decides from the elapsed time whether the detach is progressing or failing.
     fn add_pending_detach(&mut self, held: &HeldVolume<'_>, holder: Option<(&Pod, PodId)>) {
         let evidence = self.evidence;
         let volume_name = self.volume(held.volume).meta.name.clone();
         let key = (volume_name.clone(), held.node.clone());
         let released_at = self.observed.released.get(&key).copied();
 
-        // The controller attempts to attach to the new node only after a detach from the old node
-        // has failed.
+        // A VolumeAttachment to the new node while the old one remains means that the detach
+        // failed: only then does the controller try to attach the volume to the new node.
         let new_attachment = held
             .pod
             .node_name()
@@ -265,7 +267,8 @@ impl HypothesisBuilder<'_> {
     }
 
     /// Handles a volume on an unreachable node, which the controller force detaches after a
-    /// timeout. `released_at` is when its last pod went away, if a recording shows that.
+    /// timeout. `released_at` is when the last pod that used the volume left that node, which is
+    /// known only if the cluster was being watched.
     fn add_force_detach(&mut self, held: &HeldVolume<'_>, released_at: Option<When>) {
         let timeout_secs = MAX_WAIT_FOR_UNMOUNT.as_secs_ceil();
         let waited_secs = match released_at {
@@ -312,12 +315,13 @@ impl HypothesisBuilder<'_> {
             holder.filter(|(holder, _)| evidence.lifecycle(holder) == PodLifecycle::Terminating);
         let terminating_pod = terminating.map(|(pod, _)| pod);
 
-        // A table does not show whether the detach was requested. After this long it has been, and
-        // most drivers have finished.
+        // `kubectl get` table output does not show whether a detach was requested. After `limit`
+        // seconds, assume that it was; most drivers have also completed it by then.
         let limit =
             terminating_pod.map_or(0, |pod| self.allow_grace_period(pod)) + self.release_secs();
 
-        // The wait began at the first of these times that is known.
+        // Estimate when the wait for the volume began, from the first of the following times that
+        // the input shows.
         let deleted_at = terminating_pod.and_then(|pod| Some(pod.meta.deleted.as_ref()?.value));
         let first_error_at = evidence
             .events_of(held.pod)
@@ -352,7 +356,8 @@ impl HypothesisBuilder<'_> {
             .saturating_sub(limit)
             .max(unmounting_secs.saturating_sub(self.release_secs()));
 
-        // An unmount times out after two minutes, whereas some cloud disks take several to detach.
+        // Choose the operation that may be failing, and how long to allow for it. An unmount times
+        // out after two minutes, whereas some cloud disks take several minutes to detach.
         let (operation, timeout_secs, question) = match terminating {
             Some((pod, id)) => {
                 self.pod(id).finished_at.get_or_insert_default();
@@ -366,7 +371,8 @@ impl HypothesisBuilder<'_> {
             ),
         };
 
-        // Elapsed time is evidence only if both the node and the pod are in the input.
+        // A long wait proves a failure only if the input shows that the old node is Ready, and the
+        // state of the pod that used the volume there is not an assumption.
         let mut assumptions = self.hypothesis.assumptions.iter();
         let confirmed = evidence.node_health(&held.node) == NodeHealth::Ready
             && !assumptions.any(|(question, _)| matches!(question, Question::PodRuns(_)));

@@ -22,7 +22,8 @@ impl HypothesisBuilder<'_> {
         }
     }
 
-    /// Returns the pods that mount a PVC, whether they are in the input or only named.
+    /// Returns the pods that mount a PVC, including those that the input only names in the
+    /// `Used By` field of the PVC.
     pub(super) fn consumers(&self, claim: &str) -> Vec<Pod> {
         let used_by = self
             .observed
@@ -50,7 +51,8 @@ impl HypothesisBuilder<'_> {
         observed_or_default(&self.observed.pods, self.namespace, placeholder::OTHER_POD)
     }
 
-    /// Adds a Pending PVC that is itself the subject, and the pod that it may be waiting for.
+    /// Adds the Pending PVC that is being diagnosed. With `WaitForFirstConsumer` binding, also adds
+    /// the pod that uses it, if there is one.
     fn add_pending_claim_and_consumer(&mut self, claim: &Claim) -> ClaimId {
         let name = claim.name();
         let id = self.add_pending_claim(name, None);
@@ -64,7 +66,8 @@ impl HypothesisBuilder<'_> {
                 MessageKind::WaitForPodScheduled,
             ],
         );
-        // Every such PVC gets one `WaitForFirstConsumer` event when it is created.
+        // Every PVC with delayed binding gets one `WaitForFirstConsumer` event when it is created,
+        // so a single event does not prove that the PVC is still waiting for a pod.
         let reported_once = event
             .is_some_and(|event| event.first_seen.min_age_secs <= event.last_seen.min_age_secs);
         let outdated = claim.status.is_none()
@@ -157,7 +160,8 @@ impl HypothesisBuilder<'_> {
         let name = claim.name();
         let (id, volume) = self.add_bound_claim(name, None);
 
-        // The sizes may be unknown, and only their order matters.
+        // The real sizes may be unknown. Use arbitrary ones, because the simulation only needs the
+        // request to exceed the capacity.
         let (small, large) = ("1Gi", "2Gi");
         let volume = self.volume(volume);
         let capacity = if expansion.controller_expanded {
@@ -198,7 +202,8 @@ impl HypothesisBuilder<'_> {
             .map(Symptom::from)
             .or(expansion.error_condition.map(symptom_from_status))
         {
-            // Some drivers reject expansion only while the volume is in use.
+            // Some drivers reject expansion only while the volume is in use, so the error may clear
+            // if all pods that still use it are terminating.
             let freed = terminating && consumers.is_empty();
             let persistent =
                 !freed || self.assume_likely(Question::KeepsFailing(Kind::Pvc, name.into()));

@@ -13,14 +13,16 @@ use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::observed::ClusterSnapshot;
 use tsunagu_model::cluster::{Operation, PodId};
 
-/// Larger workloads are too slow to simulate for every fix of every pod.
+/// The maximum number of pods in a rebuilt hypothesis. With more, it would be too slow to simulate
+/// every fix for every pod.
 const MAX_PODS: usize = 64;
-/// In a larger cluster, only the nodes of the hypothesis and those in use are simulated.
+/// The largest cluster, in nodes, for which all nodes are simulated. In a larger one, only the
+/// nodes of the hypothesis and those with a simulated pod or volume are kept.
 const MAX_NODES: usize = 24;
 
 impl Hypothesis {
-    /// Returns this hypothesis with its objects taken unchanged from the input, and everything that
-    /// depends on them.
+    /// Returns a copy of this hypothesis in which the objects are replaced by their originals from
+    /// the input, and the objects that depend on them are added.
     ///
     /// Pods, PVCs and PVs keep their IDs. Returns `None` unless the input has their manifests.
     pub(crate) fn with_manifests(
@@ -67,9 +69,11 @@ impl Hypothesis {
         Some((hypothesis, index.snapshot(&slice)?))
     }
 
-    /// Returns the failures that the pods of `slice` show and that this hypothesis lacks.
+    /// Returns the failures that are evident from the status of the pods in `slice` and that this
+    /// hypothesis does not have yet.
     fn sibling_failures(&self, slice: &Slice<'_>) -> Vec<Failure> {
-        // The simulator would otherwise let a sibling start whose containers keep failing.
+        // Find the pods whose containers keep failing. Without a recorded failure, the simulator
+        // would start them successfully.
         let crashing = (0..).zip(&slice.pods).filter(|(_, pod)| {
             pod.status
                 .value()
@@ -77,7 +81,8 @@ impl Hypothesis {
                 && !pod.is_finished()
         });
 
-        // It would also let a pod terminate whose unmount is long overdue.
+        // Find the pods whose unmount is long overdue. Without a recorded failure, the simulator
+        // would let them finish terminating.
         let limit = (self.timings.unmount.latest + self.timings.node_status_update.latest)
             .as_secs_ceil()
             + SLOW_CALL_SECS;
@@ -125,8 +130,9 @@ impl Hypothesis {
         }
 
         let consumers = |claim: &'s Claim| index.consumers(&claim.meta.namespace, &claim.meta.name);
-        // Fencing or restarting a node also ends the unrelated pods that keep a PVC from being
-        // deleted.
+        // A fix that fences or restarts a NotReady node also stops unrelated pods on it. Include
+        // those that use a Terminating PVC or one that is garbage-collected with a pod, because
+        // stopping them can get that PVC deleted.
         let unreachable = |pod: &&Pod| {
             nodes
                 .iter()
@@ -157,10 +163,11 @@ impl Hypothesis {
         });
         put_first(released.take(1).collect(), &mut slice.volumes);
         put_first(pods, &mut slice.pods);
-        // Events can name a PVC that no longer exists.
+        // Drop the PVCs without a status. They may be known only from events and no longer exist.
         slice.claims.retain(|claim| claim.status.is_some());
         put_first(claims, &mut slice.claims);
-        // An available PV of another StorageClass may be meant for someone else.
+        // Drop the Available PVs that are not reserved and that no simulated PVC matches by name or
+        // StorageClass. They may be intended for another application.
         slice.volumes.retain(|volume| {
             !volume.status.is(VolumeStatus::Available)
                 || non_empty(&volume.claim).is_some()

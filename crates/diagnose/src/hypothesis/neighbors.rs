@@ -9,7 +9,8 @@ use tsunagu_kubectl::observed::{Kind, Node, Owner, Pod, Volume, Workload, is_mul
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{HOSTNAME, Operator, PodId, WorkloadKind};
 
-/// The maximum number of nodes to sample per category.
+/// The maximum number of nodes to add in each of two groups: nodes that the pod fits on, and nodes
+/// that are not schedulable.
 const MAX_NODES: usize = 3;
 
 impl HypothesisBuilder<'_> {
@@ -34,7 +35,8 @@ impl HypothesisBuilder<'_> {
         self.add_background_pods();
     }
 
-    /// Adds what determines a replacement pod and whether it is admitted.
+    /// Adds the controllers whose templates define replacement pods, and the ResourceQuotas and
+    /// LimitRanges that decide whether those pods are admitted.
     fn add_templates_and_policies(&mut self) {
         let cluster = &mut self.hypothesis.cluster;
         let observed = self.observed;
@@ -115,7 +117,10 @@ impl HypothesisBuilder<'_> {
         let manifest =
             key.and_then(|(kind, _, name)| self.observed.workloads(kind).get(self.namespace, name));
 
-        // Whether a deleted pod will be replaced is unknown, unless a replacement already exists.
+        // A pod that is being deleted may not be replaced, for example after a scale-down. Expect a
+        // replacement for the first pod (the one being diagnosed) only if its node is down, and for
+        // another pod only if the input has its workload's manifest or a replica that is not being
+        // deleted.
         let is_first = id.index() == 0;
         let is_replaceable = if pod.meta.deleted.is_none() {
             true
@@ -139,8 +144,8 @@ impl HypothesisBuilder<'_> {
                     is_first && manifest.is_none_or(|workload| !workload.stateful.parallel);
                 self.add_stateful_set(&pod, name, ordered);
             }
-            // The nodes for an unscheduled pod must match the scheduler's message, so other
-            // replicas must not add any.
+            // Add other replicas only if the first pod is scheduled. Otherwise the nodes in the
+            // hypothesis were chosen to match the scheduler's message, and replicas would add more.
             Some((kind, _, name)) if self.hypothesis.cluster.pods[0].node_name().is_some() => {
                 let replicas = [self.namespace, ""]
                     .map(|namespace| self.evidence.index.replicas((kind, namespace, name)))
@@ -169,9 +174,10 @@ impl HypothesisBuilder<'_> {
         }
     }
 
-    /// Adds the StatefulSet of a pod. A pod on a failed node is recreated only when all lower
-    /// ordinals are running. This is simulated if they are all in the input, each with its own
-    /// PVCs. Otherwise each pod of the StatefulSet is treated independently.
+    /// Adds the StatefulSet of a pod. With ordered pod management, a pod on a failed node is
+    /// recreated only when the pods with lower ordinals are running. That order is simulated if all
+    /// of those pods are in the input and the pod's PVCs are named after it. Otherwise each pod of
+    /// the StatefulSet is treated independently.
     fn add_stateful_set(&mut self, pod: &Pod, name: &str, ordered: bool) {
         let node_down = self.is_node_down(pod);
         let last = ordinal(pod).filter(|last| {
@@ -218,8 +224,9 @@ impl HypothesisBuilder<'_> {
         }
     }
 
-    /// Attaches the volumes of a running pod, unless a list shows that they need no
-    /// VolumeAttachment.
+    /// Adds a VolumeAttachment for each attachable single-node volume of a running pod that has
+    /// none. Does nothing if the input lists all VolumeAttachments, because a missing one is then
+    /// not needed.
     fn attach_used_volumes(&mut self, id: PodId) {
         let volumes = self.volumes_of(id);
         let pod = self.pod(id);
@@ -266,7 +273,8 @@ impl HypothesisBuilder<'_> {
         };
         let fits = |node: &&Node| next_pod.allows(node) && index.has_room(node, &next_pod);
 
-        // Topology domains cannot be sampled: any node may change the result.
+        // Pod affinity and topology spread depend on the pods on every node, so a sample of nodes
+        // could give the wrong result. Add all nodes in that case.
         let scope = AffinityScope::new(vec![(
             next_pod.meta.namespace_or_default(),
             &next_pod.constraints.scheduling,
@@ -298,7 +306,9 @@ impl HypothesisBuilder<'_> {
             self.add_node(&node.meta.name);
         }
 
-        // A list with a single node that is down is more likely part of a cluster than all of it.
+        // Assume that there is another healthy node if the input has no complete node list. Do the
+        // same if the list has just one node and it is down, because such a list is more likely an
+        // excerpt than the whole cluster.
         if !observed.lists(Kind::Node)
             || observed.nodes.iter().len() <= 1 && !observed.nodes.iter().any(Node::is_ready)
         {
@@ -306,7 +316,8 @@ impl HypothesisBuilder<'_> {
         }
     }
 
-    /// Reduces the attach limit of each node by its volumes outside the hypothesis.
+    /// Reduces the attach limit of each node by the number of volumes that are attached to it but
+    /// are not simulated.
     fn reserve_attachments(&mut self) {
         let cluster = &mut self.hypothesis.cluster;
         let index = &self.evidence.index;
@@ -333,7 +344,8 @@ impl HypothesisBuilder<'_> {
         }
     }
 
-    /// Gives each node with unknown labels those that the pod and its PVs require.
+    /// Labels each node whose labels are unknown so that it satisfies the pod's node selector and
+    /// the node affinity of its PVs.
     fn label_nodes(&mut self, id: PodId) {
         let mut wanted: Vec<(String, String)> = self
             .pod(id)
@@ -373,8 +385,9 @@ impl HypothesisBuilder<'_> {
             if !hosts_pod {
                 continue;
             }
-            // If these labels do not satisfy the affinity, it was truncated or is more complex than
-            // they can express.
+            // The pod is on this node, so its PVs should be accessible from it. Drop a node
+            // affinity that the assumed labels do not satisfy: it was truncated in the input, or is
+            // too complex to derive labels from.
             for volume in cluster.volumes.iter_mut() {
                 let original = self.observed.volumes.get("", &volume.meta.name);
                 if !is_accessible(volume, node)

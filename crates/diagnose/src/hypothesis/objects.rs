@@ -15,7 +15,7 @@ use tsunagu_model::cluster::{
 };
 use tsunagu_model::names::NodeId;
 
-/// Creates a fact that no input line supports.
+/// Wraps an assumed value as a fact. Its line number is 0, because it is not from the input.
 pub(super) fn assumed<T>(value: T) -> Option<Fact<T>> {
     Some(Fact { value, line: 0 })
 }
@@ -78,8 +78,9 @@ impl HypothesisBuilder<'_> {
         pod.meta.name = observed.name().into();
         pod.meta.line = observed.lines().0;
 
-        // Many names end in a number. Assume a StatefulSet, which fixes may scale, only if a PVC is
-        // also named after the pod.
+        // A pod name that ends in a number is weak evidence of a StatefulSet, and a wrong guess
+        // could produce a fix that scales it. For any pod but the first, require a PVC that is
+        // named after the pod as well.
         let cluster = &self.hypothesis.cluster;
         let is_plausible = |owner: &Owner| {
             owner.kind != Kind::StatefulSet
@@ -95,8 +96,9 @@ impl HypothesisBuilder<'_> {
             pod.owner = assumed(Some(owner));
         }
 
-        // The blocked pod is of the newest revision, even if a pod of the old revision was created
-        // after it.
+        // The revisions of a workload are ordered by the age of their pods. Make pods with a
+        // different owner than the first (blocked) pod look older, so that the blocked pod's
+        // revision counts as the newest even if a pod of the old revision was created after it.
         let first = cluster.pods.iter().next();
         let same_revision = first.is_none_or(|first| first.owner.value() == pod.owner.value());
         let age = &mut pod.meta.creation_timestamp.min_age_secs;

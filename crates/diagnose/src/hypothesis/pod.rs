@@ -16,9 +16,11 @@ use tsunagu_model::names::NodeId;
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
 
-/// How long a pod may take to start, including the image pull, before it is suspect, in seconds.
+/// The number of seconds after which a pod that has not started is considered slow. Includes the
+/// image pull.
 const SLOW_START_SECS: u64 = 60;
-/// A longer grace period exceeds the forecast horizon.
+/// The longest termination grace period that is simulated. A longer one could outlast the
+/// simulation, which covers 24 hours, so it makes the diagnosis unknown.
 const MAX_GRACE_PERIOD: Millis = Millis::hours(12);
 
 impl HypothesisBuilder<'_> {
@@ -41,7 +43,7 @@ impl HypothesisBuilder<'_> {
         let in_doubt = state == PodLifecycle::Terminating
             || state == PodLifecycle::Running && self.evidence.node_lost_evidence(pod).is_some();
         if !self.resolve_node_reachability(&node, Some(pod), in_doubt) {
-            // Most pods with a PVC have a controller.
+            // If the owner is unknown, assume a controller, because most pods with a PVC have one.
             if self.pod(id).owner.is_none() {
                 self.assume_controller(id);
             }
@@ -70,8 +72,9 @@ impl HypothesisBuilder<'_> {
         placeholder::name_or(&node, placeholder).into()
     }
 
-    /// Returns whether the node of `pod` is reachable. A node that is not in the input is assumed
-    /// to be, unless it is `in_doubt`.
+    /// Returns whether the node `name`, on which `pod` runs, is reachable in this hypothesis. If
+    /// the input does not show its health, it is assumed to be reachable, unless `in_doubt` is set.
+    /// In that case there is one hypothesis for each answer.
     pub(super) fn resolve_node_reachability(
         &mut self,
         name: &str,
@@ -107,14 +110,16 @@ impl HypothesisBuilder<'_> {
                     node_lost_lines.unwrap_or_default().0,
                 ));
             }
-            // Do not evict pods unless the input shows their eviction.
+            // If it is unknown when the node became NotReady, assume that it just did, so that its
+            // pods are not treated as already evicted.
             node.last_transition.min_age_secs.get_or_insert(0);
         }
         reachable
     }
 
-    /// Explores an out-of-service taint, because a table of nodes does not show taints.
-    /// `replacement_age` is the age of the pod's replacement in seconds.
+    /// Adds a hypothesis in which the node has the out-of-service taint, because
+    /// `kubectl get nodes` does not show taints. `replacement_age` is the age of the pod's
+    /// replacement in seconds.
     pub(super) fn add_possible_out_of_service_taint(
         &mut self,
         pod: &Pod,
@@ -161,7 +166,8 @@ impl HypothesisBuilder<'_> {
                 self.add_persistent_failure(Operation::Unmount(id), Symptom::State);
             }
         } else if deletion_age.is_none_or(|age| age > limit)
-            // The latest timestamp in a dump may be this pod's own, however old it is.
+            // Ages in a manifest are measured from the latest timestamp in the input. That may be
+            // this pod's own, so the unmount may have started much earlier than it appears.
             || unmounting_since(pod).is_some_and(|since| since.max_age() != since.min_age_secs)
         {
             self.add_possible_failure(
@@ -171,8 +177,8 @@ impl HypothesisBuilder<'_> {
         }
     }
 
-    /// Allows for the grace period of a terminating pod in the timings. Returns how many seconds
-    /// its containers may take to stop.
+    /// Extends the simulated time for containers to stop so that it covers the pod's termination
+    /// grace period. Returns that time in seconds.
     pub(super) fn allow_grace_period(&mut self, pod: &Pod) -> u64 {
         let grace = Millis::secs(pod.constraints.grace_period_seconds.into());
         if grace > MAX_GRACE_PERIOD {
@@ -360,7 +366,8 @@ impl HypothesisBuilder<'_> {
         let evidence = self.evidence;
         let scheduled = evidence.latest_event(pod, &[MessageKind::Scheduled]);
         let claims = evidence.claims_of(pod);
-        // The scheduler does not bind a pod until its PVCs are bound.
+        // The scheduler does not bind a pod until its PVCs are bound, so ignore a Pending status if
+        // the pod has a `Scheduled` event.
         for claim in &claims {
             if scheduled.is_none() && claim.status.is(ClaimStatus::Pending) {
                 self.add_pending_claim(claim.name(), Some(VolumeBindingMode::WaitForFirstConsumer));
@@ -377,7 +384,8 @@ impl HypothesisBuilder<'_> {
             && let Some(event) = evidence.latest_event(pod, &[MessageKind::ChangingOwnership])
         {
             self.assume_attached(id);
-            // The kubelet reports its progress every minute while it is changing ownership.
+            // The kubelet emits an event every minute while it applies `fsGroup` ownership to a
+            // volume. If the last event is old, the mount may have stalled.
             let stalled = event.is_outdated()
                 && self.assume_unlikely(Question::Blocked(Kind::Pod, pod.name().into()));
             let symptom = if stalled {
@@ -430,13 +438,15 @@ impl HypothesisBuilder<'_> {
             self.cite(Kind::Pod, pod.name(), &event.message, event.lines);
         }
 
-        // The absence of errors counts only if the input has all of the pod's events.
+        // The absence of error events shows that nothing failed only if the input has all of the
+        // pod's events.
         let all_events = self.observed.has_all_events(Kind::Pod, &pod.meta.name);
         let attached = evidence
             .latest_event(pod, &[MessageKind::Attached])
             .or(evidence.mount_evidence(pod))
             .is_some();
-        // The Multi-Attach event is emitted once, and expires after an hour.
+        // The volume may be attached to another node even without a Multi-Attach event, because
+        // that event is emitted only once and expires after an hour.
         if let [claim] = claims[..]
             && claim.modes.is(AccessMode::ReadWriteOnce)
             && evidence
@@ -453,7 +463,8 @@ impl HypothesisBuilder<'_> {
             return;
         }
 
-        // There is no evidence that an attachment to another node blocks these volumes.
+        // Nothing suggests that an attachment to another node blocks these volumes. Treat them as
+        // ReadWriteMany, so that the simulation does not report a Multi-Attach error.
         for volume in self.volumes_of(id) {
             assume(
                 &mut self.volume(volume).modes,

@@ -16,8 +16,8 @@ use tsunagu_model::cluster::{ClaimId, HOSTNAME, Label, Operation, Requirement, V
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 
-/// The seconds within which the PV controller binds a matching PV, or a provisioner reports that it
-/// has started.
+/// The number of seconds within which the PV controller is expected to bind a matching PV, or a
+/// provisioner to report that it has started.
 const PROMPT_RESPONSE_SECS: u64 = 20;
 
 impl HypothesisBuilder<'_> {
@@ -62,7 +62,9 @@ impl HypothesisBuilder<'_> {
                 .any(|other| event.is_older_than(other))
         });
 
-        // The PV controller's error stays in the event list for an hour after the PVC is bound.
+        // The PVC may have been bound since the PV controller reported this error, because events
+        // are kept for an hour. Consider that if the status is unknown and the error did not
+        // repeat.
         let outdated = claim.status.is_none()
             && !placeholder::is_placeholder(name)
             && class_error.is_some_and(|event| {
@@ -89,7 +91,8 @@ impl HypothesisBuilder<'_> {
             return id;
         }
 
-        // Once provisioning is requested, a node has already been selected.
+        // If provisioning has been requested, the PVC is no longer waiting for a pod to be
+        // scheduled, so its StorageClass is simulated with Immediate binding.
         let requested = provisioning_event.is_some() || claim.selected_node.is_some();
         let binding = first_consumer
             .map(|_| VolumeBindingMode::WaitForFirstConsumer)
@@ -143,7 +146,8 @@ impl HypothesisBuilder<'_> {
             .evidence
             .events_of(&claim)
             .find_map(|event| event.message.get("class"));
-        // A StorageClass that was fetched by name need not be the only one, nor that of this PVC.
+        // If the PVC's StorageClass is unknown and the input has only one that fits, assume that
+        // one. Exclude any that was fetched by name, because the cluster may have others.
         let is_candidate = |class: &&StorageClass| {
             let fetched_by_name = observed
                 .commands
@@ -157,8 +161,9 @@ impl HypothesisBuilder<'_> {
         let mut candidates = observed.classes.iter().filter(is_candidate);
         let only_candidate = candidates.next().filter(|_| candidates.next().is_none());
 
-        // The default StorageClass is set when a PVC is created, and a matching PV is bound soon
-        // after.
+        // Decide whether an empty `storageClassName` really means that the PVC has no StorageClass
+        // and no PV to bind to. The default StorageClass is set when a PVC is created, and a
+        // matching PV is bound soon after.
         let settled = lines(&claim.status).0 > 0
             && (claim.meta.creation_timestamp.min_age_secs >= Some(PROMPT_RESPONSE_SECS)
                 || observed.lists(Kind::Pv) && claim.request.is_some());
@@ -167,7 +172,8 @@ impl HypothesisBuilder<'_> {
             assume(&mut self.claim(id).class, "");
             return;
         }
-        // Whether a selector is an error depends on the StorageClass, which would be a guess.
+        // A PVC with a selector cannot be provisioned dynamically, so the result depends on its
+        // StorageClass. If that is unknown, report the diagnosis as unknown.
         if name.is_none()
             && claim
                 .selector
@@ -197,8 +203,8 @@ impl HypothesisBuilder<'_> {
         class.binding = class
             .binding
             .or(binding.map(Parsed::Known).and_then(assumed));
-        // Without node labels, only the scheduler's message can show that `allowedTopologies`
-        // excludes every node.
+        // Ignore `allowedTopologies` if no node labels are known, because it would exclude every
+        // node. Only the scheduler's message can then show that it really does.
         class.topology = class
             .topology
             .filter(|_| observed.nodes.iter().any(|node| !node.labels.is_empty()));
@@ -213,7 +219,7 @@ impl HypothesisBuilder<'_> {
         claim.request = claim.request.take().or(assumed(Size::from("1")));
         let claim = claim.clone();
         let volume = self.volume(volume_id);
-        // A PV that is Released and still exists is being retained.
+        // Assume the Retain policy: a Released PV that still exists is evidently not being deleted.
         assume(&mut volume.reclaim, Parsed::Known(ReclaimPolicy::Retain));
         volume.capacity = volume.capacity.take().or(claim.request);
         match_unless_both_observed(
@@ -287,8 +293,8 @@ impl HypothesisBuilder<'_> {
             ) && volume.provisioned != Some(true)
                 && !volume.meta.name.starts_with("pvc-")
         };
-        // A PV of another StorageClass may be meant for someone else, unless it is reserved for
-        // this PVC.
+        // Consider only PVs that may have the PVC's StorageClass or that are reserved for the PVC.
+        // Other PVs may be intended for another application.
         let is_related = |volume: &&Volume| {
             text(&volume.class)
                 .zip(text(&claim.class))
@@ -315,8 +321,9 @@ impl HypothesisBuilder<'_> {
             self.hypothesis.unexplored = Some(Question::ClaimPending(claim.name().into()));
         }
 
-        // A matching PV would have been bound by now, so the PVC has a requirement that the input
-        // does not show.
+        // If the PVC and the PVs have existed for a while, a matching PV would have been bound by
+        // now. The PVC must then have a requirement that the input does not show, which is
+        // simulated as a selector that matches no PV.
         let is_settled = |volume: &&Volume| {
             let age = volume.meta.creation_timestamp.min_age_secs;
             age.is_none_or(|age| age >= PROMPT_RESPONSE_SECS)
@@ -395,10 +402,10 @@ impl HypothesisBuilder<'_> {
             _ if started.is_some() => {
                 (all_events && since.is_some_and(|since| since <= SLOW_CALL_SECS)).then_some(true)
             }
-            // Every dynamically provisioned PVC gets this event, so it proves nothing without an
-            // age.
+            // Every dynamically provisioned PVC gets an `ExternalProvisioning` event, so without
+            // its age the event does not show whether the provisioner works.
             None => None,
-            // The provisioner's own event may have been cut off.
+            // The provisioner may have reported that it started, in an event that the input omits.
             Some(_) if !all_events && !repeated => None,
             Some(since) if since < PROMPT_RESPONSE_SECS => claim
                 .meta
@@ -418,7 +425,7 @@ impl HypothesisBuilder<'_> {
         }
     }
 
-    /// Returns how many seconds ago the provisioning of a PVC was requested, at least.
+    /// Returns the minimum number of seconds since the provisioning of a PVC was requested.
     fn provisioning_secs(&self, claim: &Claim) -> Option<u64> {
         let (requests, other_events): (Vec<_>, Vec<_>) =
             self.evidence.events_of(claim).partition(|event| {
@@ -431,12 +438,14 @@ impl HypothesisBuilder<'_> {
             .iter()
             .filter_map(|event| event.first_seen.min_age_secs)
             .max();
-        // A PVC that waited for a pod or a StorageClass is older than the provisioning request.
+        // The PVC may first have waited for a pod or a StorageClass, in which case its age says
+        // nothing about when provisioning was requested.
         if !other_events.is_empty() || claim.selected_node.is_some() {
             return request_age;
         }
 
-        // The pod that uses the PVC has been unschedulable for just as long.
+        // Otherwise provisioning was requested when the PVC was created. If its age is unknown, use
+        // how long the pod that needs it has been unschedulable.
         let unschedulable_secs = || {
             let name = self.hypothesis.cluster.pods.iter().next()?.name();
             let pod = self
@@ -454,7 +463,8 @@ impl HypothesisBuilder<'_> {
     }
 }
 
-/// Copies a PVC's field to the PV, so that they can differ only if the input shows both.
+/// Overwrites a field of a PV with that of the PVC if either value is unknown, so that a mismatch
+/// is reported only if the input shows both values.
 fn match_unless_both_observed<T>(volume: &mut Option<Fact<T>>, claim: Option<Fact<T>>) {
     if volume.is_none() || claim.is_none() {
         *volume = claim;

@@ -1,4 +1,4 @@
-//! The facts that the input can leave open. Each one splits a hypothesis in two.
+//! The questions that the input may leave unanswered. A hypothesis is built for each answer.
 
 use tsunagu_kubectl::observed::Kind;
 

@@ -16,7 +16,7 @@ use tsunagu_model::cluster::{ClaimId, HOSTNAME, Operation, PodId, VolumeId};
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
 
-/// The seconds within which a running scheduler has processed a new pod.
+/// The number of seconds within which a running scheduler is expected to process a new pod.
 const SCHEDULER_LATENCY_SECS: u64 = 10;
 /// Seconds until the cluster-autoscaler notices an unschedulable pod (`--scan-interval`).
 const AUTOSCALER_SCAN_SECS: u64 = 10;
@@ -99,8 +99,9 @@ impl HypothesisBuilder<'_> {
             reasons.retain(|reason| reason.is_unmodeled());
         }
 
-        // The message is outdated: the cordoned node has since been uncordoned.
-        // An incomplete list shows that too, if it has as many nodes as the message counts.
+        // Discard an outdated message: it reports a cordoned node, but no node is cordoned now. A
+        // truncated node list is enough to show that, if it has at least as many nodes as the
+        // message counts.
         let node_count: usize = reported.iter().map(|(_, count, _)| *count as usize).sum();
         if reasons.contains(&FilterReason::Cordoned)
             && (self.observed.lists(Kind::Node) || self.observed.has_incomplete_document)
@@ -152,14 +153,17 @@ impl HypothesisBuilder<'_> {
         }
     }
 
-    /// Given a pod without a scheduler message, returns whether no scheduler is processing it.
+    /// Returns whether no scheduler is processing a pod. Call this only for a pod that has no
+    /// message from the scheduler.
     fn is_ignored_by_scheduler(&self, pod: &Pod) -> bool {
         let gated = pod
             .gates
             .as_ref()
             .is_some_and(|gates| !gates.value.is_empty())
             || pod.status.is(PodStatus::SchedulingGated);
-        // The scheduler records the selected node on the PVC before it updates the pod.
+        // A pod can look unprocessed while its volumes are provisioned, because the scheduler
+        // records the selected node on the PVC before it updates the pod. Ruling that out takes the
+        // details of every PVC.
         let claims_known = pod.claim_names().all(|name| {
             self.observed
                 .claims
@@ -229,7 +233,7 @@ impl HypothesisBuilder<'_> {
             }
         }
 
-        // If a PVC may be missing from the input, assume that the message refers to it.
+        // If none of the pod's PVCs is known, add a placeholder that the message can refer to.
         if unobserved.is_none() && pod.claim_names().next().is_none() {
             unobserved = Some(placeholder::CLAIM.into());
         }
@@ -270,7 +274,7 @@ impl HypothesisBuilder<'_> {
     }
 
     /// Picks the Pending PVC that most likely blocks a pod, and moves it to the front of the pod's
-    /// volumes. Prefers one whose StorageClass cannot provision everywhere.
+    /// volumes. Prefers one whose StorageClass has `allowedTopologies` or uses static provisioning.
     fn prioritize_pending_claim(&mut self, pod: PodId, pending: &[ClaimId]) -> Option<ClaimId> {
         let is_restricted = |id: &&ClaimId| {
             let name = text(&self.hypothesis.cluster.claims[id.index()].class).unwrap_or_default();
@@ -362,8 +366,8 @@ impl HypothesisBuilder<'_> {
         terminating
     }
 
-    /// Adds a node for each of the scheduler's reasons. `crowded` is whether any reason can clear
-    /// when another pod leaves.
+    /// Adds nodes to the hypothesis so that it reproduces the reasons in the scheduler's message.
+    /// `crowded` is whether any of those reasons can clear when another pod leaves a node.
     fn add_nodes_from_reasons(&mut self, id: PodId, reasons: &[FilterReason], crowded: bool) {
         let has = |reason| reasons.contains(&reason);
         if (has(FilterReason::VolumeAffinity) || has(FilterReason::TooMany))
@@ -397,7 +401,9 @@ impl HypothesisBuilder<'_> {
         self.override_node_limits(has(FilterReason::TooMany) && !capacity_freed);
         self.filter_out_nodes(&volumes, reasons, pod_does_not_fit);
 
-        // A storage reason comes from a node that satisfies the pod's own constraints.
+        // The scheduler checks volumes only on nodes that pass the pod's node selector and
+        // affinity. Drop those constraints if the message does not blame them, or if no node labels
+        // are known to check them against.
         let labels_known = self
             .hypothesis
             .cluster
@@ -455,8 +461,9 @@ impl HypothesisBuilder<'_> {
             .is_some_and(|pod| self.assume_unlikely(Question::FreesCapacity(pod.name().into())))
     }
 
-    /// Discards the observed capacity and attach limits of the nodes, because the scheduler knows
-    /// more about them than any input shows. If `at_attach_limit`, no node can attach a volume.
+    /// Discards the observed capacity and attach limits of the nodes, because the scheduler's
+    /// message is more reliable than what could be computed from a partial input. If
+    /// `at_attach_limit` is set, every attach limit becomes 0.
     fn override_node_limits(&mut self, at_attach_limit: bool) {
         let cluster = &mut self.hypothesis.cluster;
         let volume_drivers = cluster.volumes.iter().map(|volume| &volume.driver);
@@ -478,8 +485,9 @@ impl HypothesisBuilder<'_> {
         }
     }
 
-    /// Marks the nodes that storage does not rule out. They must be the ones that the message rules
-    /// out for CPU, taints, labels or other pods.
+    /// Marks as unusable for the pod the schedulable nodes that its volumes would allow. The
+    /// scheduler rejected every node, so it must have rejected these for another reason in its
+    /// message, such as CPU, taints, labels or other pods.
     fn filter_out_nodes(
         &mut self,
         volumes: &[VolumeId],
@@ -537,7 +545,7 @@ impl HypothesisBuilder<'_> {
             .iter()
             .find(|node| affinity(volume).is_some() && is_accessible(volume, node))
             .map(|node| node.meta.name.as_str());
-        // The volume is where it was provisioned, and where it was last attached.
+        // The node that the PV is attached to, or was provisioned for, must be able to access it.
         let attached_node = evidence
             .index
             .attachments(&volume.meta.name)

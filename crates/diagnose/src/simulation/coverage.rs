@@ -1,7 +1,8 @@
 //! Finds what the simulation does not cover when a pod is replaced or created.
 //!
-//! The allowlist in `tsunagu_kubectl` finds unknown fields in one manifest. This module follows a
-//! pod to the objects that it depends on, and adds the gaps that only show in combination.
+//! The allowlist in `tsunagu_kubectl` finds the unmodeled fields of a single manifest. This module
+//! collects them from all objects that a pod depends on, and also finds the gaps that arise only
+//! from a combination of objects.
 
 use crate::convert::{Index, is_accessible, workload_key};
 use crate::text::{Text, localized};
@@ -180,11 +181,12 @@ impl Gap {
     }
 }
 
-/// Collects the gaps around some pods.
+/// Collects the reasons why a prediction about some pods cannot be trusted.
 pub(crate) struct Coverage<'a, 's> {
     index: &'a Index<'s>,
     pub(crate) gaps: Vec<Gap>,
-    /// How many generic ephemeral volumes are created at the same time, at worst on one node.
+    /// The number of generic ephemeral volumes that the action creates. The checks assume the worst
+    /// case, in which all of them are on one node.
     pub(crate) new_ephemeral_volumes: usize,
 }
 
@@ -231,8 +233,9 @@ impl<'a, 's> Coverage<'a, 's> {
         self.check_new_pod(&replacement);
     }
 
-    /// Checks the `hostPath` volumes of a pod. Only `proven_node`, where its predecessor runs, is
-    /// known to have them.
+    /// Reports a gap if a pod depends on a `hostPath` volume and could be scheduled to a node other
+    /// than `proven_node`. That is the node of the pod it replaces, the only one known to have the
+    /// path.
     pub(crate) fn check_host_path(&mut self, pod: &Pod, proven_node: Option<&str>) {
         if pod.constraints.depends_on_host_path
             && self
@@ -264,7 +267,8 @@ impl<'a, 's> Coverage<'a, 's> {
             &pod.constraints.unmodeled,
         ));
         if pod.node_name().is_some() && pod.controller().is_none() {
-            // It bypasses the scheduler, and the kubelet's own admission is not simulated.
+            // A pod with `spec.nodeName` bypasses the scheduler, and the kubelet's admission checks
+            // are not simulated.
             self.gaps
                 .push(Gap::field(Kind::Pod, pod.name(), "spec.nodeName"));
         }
@@ -310,7 +314,8 @@ impl<'a, 's> Coverage<'a, 's> {
     pub(crate) fn check_storage_is_complete(&mut self, pod: &Pod) {
         let observed = self.index.observed;
         for name in pod.claim_names() {
-            // Without a list, a PVC may only have been inferred from its PV.
+            // Without a complete PVC list, a PVC may have been inferred from the `claimRef` of its
+            // PV, so treat it as missing.
             let Some(claim) = observed
                 .claims
                 .get(&pod.meta.namespace, name)
@@ -371,7 +376,9 @@ impl<'a, 's> Coverage<'a, 's> {
                 &quota.meta.name,
                 &quota.meta.unmodeled,
             ));
-            // Without the defaults that its predecessor got, the quota would reject the pod.
+            // A CPU or memory quota rejects pods without requests or limits. If the old pod got
+            // those from a LimitRange, the LimitRanges are needed to tell whether the new pod is
+            // admitted.
             let limits_compute = quota
                 .hard
                 .iter()
@@ -529,7 +536,8 @@ impl<'a, 's> Coverage<'a, 's> {
         let is_csi = observed.nodes.iter().any(registered);
         let proven = existing_volumes().any(|volume| volume.modes.value() == claim.modes.value())
             || is_csi && claim.modes.is(AccessMode::ReadWriteOnce);
-        // An existing PVC that was already handed to the provisioner is evidence to the contrary.
+        // If the PVC already exists and was handed to the provisioner but still has no PV,
+        // provisioning may be failing.
         if !proven || claim.provisioner.is_some() {
             self.gaps.push(Gap::Provisioning {
                 class: name.clone(),
@@ -562,8 +570,8 @@ impl<'a, 's> Coverage<'a, 's> {
         }
     }
 
-    /// Checks that nothing restricts the PVC of a generic ephemeral volume, because that PVC is not
-    /// simulated.
+    /// Reports a gap if a quota, the StorageClass or an attach limit could keep a generic ephemeral
+    /// volume from being used. The PVCs of such volumes are not simulated.
     fn check_ephemeral(&mut self, template: &Claim, pod: &Pod) {
         let mut quotas = self
             .index

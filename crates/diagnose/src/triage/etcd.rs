@@ -182,8 +182,8 @@ fn diagnose_member_mismatch(etcd: &Etcd) -> Option<Diagnostic> {
     Some(diagnostic)
 }
 
-/// Diagnoses whether there is a quorum. Returns `None` if the endpoints in the input do not show
-/// that.
+/// Diagnoses whether etcd has quorum. Returns `None` if the endpoints in the input are not enough
+/// to tell.
 fn diagnose_quorum(etcd: &Etcd, voters: &Voters<'_>) -> Option<Diagnostic> {
     let Voters { total, up, .. } = *voters;
     let endpoints = &voters.endpoints;
@@ -470,8 +470,8 @@ fn with_health_check(diagnostic: Diagnostic) -> Diagnostic {
     )
 }
 
-/// Diagnoses a member whose node no longer exists, given that the other members are named after
-/// nodes.
+/// Diagnoses a member whose node no longer exists. Applies only if at least one member has the name
+/// of a node, which suggests that members are named after their nodes.
 fn diagnose_stale_member(evidence: &Evidence<'_>, etcd: &Etcd) -> Option<Diagnostic> {
     let has_node = |name: &str| evidence.observed.nodes.get("", name).is_some();
     if !etcd.members.iter().any(|member| has_node(&member.name)) {

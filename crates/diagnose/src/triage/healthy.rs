@@ -12,7 +12,8 @@ use tsunagu_kubectl::observed::{
     Claim, ClaimStatus, Event, Kind, Observation, Pod, VolumeStatus, lines,
 };
 
-/// How long after a volume moves its old node is still worth checking, in seconds.
+/// The number of seconds after a Multi-Attach error during which the volume may still be attached
+/// to its old node, even though the pod is now running.
 const RECENT_MOVE_SECS: u64 = 120;
 
 /// Reports healthy objects when nothing is blocked. A PVC whose status is not in the input is
@@ -45,8 +46,8 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
     diagnostics.extend(unrecognized_pods.take(MAX_DIAGNOSTICS).map(report_pod));
     diagnostics.extend(report_claims_without_status(evidence));
 
-    // A pod stays Running and a PVC stays Bound for a while after their node fails or their PV is
-    // deleted.
+    // Suggest checking the nodes and PVs if the input omits them. A pod stays Running for a while
+    // after its node fails, and a PVC stays Bound after the deletion of its PV is requested.
     if let [diagnostic] = &mut diagnostics[..]
         && diagnostic.resolution == Resolution::Healthy
         && !is_input_complete(evidence)

@@ -17,7 +17,8 @@ use tsunagu_kubectl::observed::{
 };
 use tsunagu_model::volume::ReclaimPolicy;
 
-/// Diagnoses the suspect objects that `diagnostics` do not mention yet.
+/// Diagnoses the objects that are not blocked but show signs of a problem, except those that
+/// `diagnostics` already mention.
 pub(super) fn diagnose_unexplained(
     evidence: &Evidence<'_>,
     diagnostics: &[Diagnostic],
@@ -68,7 +69,8 @@ pub(super) fn diagnose_unexplained(
 /// Returns whether a pod has terminated and can be ignored. A terminated StatefulSet pod cannot,
 /// because it is not replaced while it exists.
 fn is_leftover(evidence: &Evidence<'_>, pod: &Pod) -> bool {
-    // In a table, these two are also shown for a container that is about to restart.
+    // `kubectl get pods` also shows Completed or Error for a pod whose container is about to
+    // restart, so those statuses alone do not prove that the pod has terminated.
     let ambiguous = pod.terminal.is_none()
         && matches!(
             pod.status.value(),

@@ -68,7 +68,8 @@ pub(super) fn diagnose_failed_creations(
     objects.filter_map(move |(_, events)| {
         let is_failure = |event: &&Event| event.message.kind == MessageKind::CreateFailed;
         let last = newest(events.iter().copied().filter(is_creation)).filter(is_failure)?;
-        // Each retry of a ReplicaSet names another pod, and so is a separate event.
+        // Each retry by a ReplicaSet uses a new pod name, so it creates a new event instead of
+        // increasing the count of the previous one.
         let recent = events
             .iter()
             .copied()
@@ -99,7 +100,7 @@ fn is_resolved(evidence: &Evidence<'_>, event: &Event) -> bool {
         .into_iter()
         .find_map(|namespace| evidence.workloads.get(&(kind, namespace, name.as_str())));
     let Some(workload) = workload else {
-        // The StatefulSet has been deleted.
+        // The event no longer applies if its StatefulSet has been deleted.
         return kind == Kind::StatefulSet
             && observed.lists(kind)
             && observed.workloads(kind).get(namespace, &name).is_none();
@@ -108,7 +109,8 @@ fn is_resolved(evidence: &Evidence<'_>, event: &Event) -> bool {
         .ready_replicas
         .as_ref()
         .is_some_and(|ready| ready.value >= workload.replicas);
-    // During a blocked rollout, the ready replicas are those of the old ReplicaSet.
+    // Ready replicas do not prove that a Deployment has recovered: during a blocked rollout, they
+    // belong to the old ReplicaSet.
     let may_be_rolling_out = kind != Kind::StatefulSet
         && workload.replicas > 0
         && event.last_seen.min_age_secs <= Some(MAX_BACKOFF_SECS);
@@ -151,7 +153,7 @@ fn report_failed_creation(last: &Event, repeated: bool) -> Diagnostic {
         Cause::NotStorage
     };
 
-    // A controller retries at once, so an error that occurred only once has not been confirmed.
+    // A controller retries immediately, so an error that occurred only once may have cleared.
     let ongoing = last.last_seen.min_age_secs <= Some(MAX_BACKOFF_SECS)
         && repeated
         && cause != Cause::InUseProtection;

@@ -1,4 +1,5 @@
-//! Decides when the verdict has to be "inconclusive".
+//! Finds the gaps that make a verdict "inconclusive". A gap is something that the result depends
+//! on, but that is missing from the input or is not simulated.
 
 use super::Action;
 use super::simulation::{Simulation, covering_budgets};
@@ -37,7 +38,8 @@ pub(super) fn prerequisites(observed: &ObservedState, action: &Action) -> Vec<Ga
             kinds.push(Kind::StorageClass);
         }
     }
-    // A pod can own a PVC without mounting it.
+    // Require the PVC list whenever a PV is bound, even if no pod mounts it. A pod can own a PVC
+    // without mounting it, and deleting the pod then deletes the PVC.
     let has_bound_volumes = observed
         .volumes
         .iter()
@@ -201,8 +203,8 @@ pub(super) fn pod_gaps<'s>(
 
     if let Some(pod) = simulation.pod(impact.pod) {
         coverage.check_replacement(pod);
-        // A replacement is likely to fail as other pods from its template do, unless the old pod
-        // disproves it.
+        // If other pods of the same controller are unhealthy, the replacement may fail in the same
+        // way. That is ruled out if the old pod is Ready and has the latest revision.
         let latest = index
             .observed
             .controller_of(pod)

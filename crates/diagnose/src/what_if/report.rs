@@ -106,7 +106,8 @@ impl Report<'_, '_> {
         texts.into_iter().map(|text| self.localize(&text)).collect()
     }
 
-    /// Returns the affected pods that matter for this action.
+    /// Returns the affected pods, except those that are not expected to run again: pods without a
+    /// controller for a cordon, and DaemonSet and static pods for an outage.
     fn relevant_pods<'i>(&self, impact: &'i Impact) -> impl Iterator<Item = &'i PodImpact> {
         let is_expected_to_stop = |pod: &Pod| match self.action {
             Action::Cordon(_) => pod.controller().is_none(),
@@ -129,8 +130,8 @@ impl Report<'_, '_> {
                 .any(|pod| !matches!(pod.ready, Eta::Within(..)))
     }
 
-    /// Returns the data lost under any placement, except generic ephemeral volumes, which are meant
-    /// to be deleted.
+    /// Returns the data that is lost in any simulation run, except that on generic ephemeral
+    /// volumes, which are meant to be deleted.
     fn losses(&self) -> Vec<Loss> {
         let Simulation {
             likely,
@@ -172,8 +173,8 @@ impl Report<'_, '_> {
         Some(kept.and(&fix::rebind_instructions()))
     }
 
-    /// Combines the likely and the arbitrary placement for one pod, and adds its gaps to
-    /// `all_gaps`.
+    /// Returns the outcome for one pod, by combining its results with the scheduler's likely node
+    /// choices and with arbitrary ones. Adds the gaps that concern the pod to `all_gaps`.
     fn outcome(&self, likely: &PodImpact, all_gaps: &mut BTreeSet<Gap>) -> Option<PodOutcome> {
         let pod = likely.end.pod(likely.pod)?;
         let existing = self.simulation.pod(likely.pod);
@@ -294,7 +295,8 @@ impl Report<'_, '_> {
             .collect()
     }
 
-    /// Returns a sentence that is more specific than the model's, if there is one.
+    /// Returns a sentence about a blocker that is more specific than that of `describe_generic`, if
+    /// there is one.
     fn describe(&self, world: &World, blocker: &Blocker) -> Option<Text> {
         let id = blocker.refs.pod?;
         let pod = world.pod(id)?;
@@ -375,7 +377,8 @@ impl Report<'_, '_> {
         rejections
     }
 
-    /// Returns a short list of the target's live pods that match, or `None` if there are none.
+    /// Formats a short list of the pods that the action stops and that satisfy `matches`. Ignores
+    /// terminated pods, and returns `None` if the list is empty.
     fn format_target_pods(&self, matches: impl Fn(&Pod) -> bool) -> Option<String> {
         let names: Vec<String> = self
             .target

@@ -14,9 +14,10 @@ use tsunagu_model::cluster::{
 
 /// The maximum number of pods that are added to a simulation as possible preemption victims.
 const MAX_VICTIMS: usize = 200;
-/// The maximum number of runs with arbitrary placement.
+/// The maximum number of simulation runs in which the scheduler may pick any feasible node.
 const MAX_PLACEMENTS: usize = 48;
-/// The approximate maximum number of pods in all of those runs together.
+/// The approximate limit on the number of those runs times the number of pods in each. A larger
+/// simulation therefore gets fewer runs.
 const PLACEMENT_BUDGET: usize = 2000;
 
 /// The results of simulating an action.
@@ -26,7 +27,7 @@ pub(super) struct Simulation<'s> {
     pub(super) forecast: Forecast,
     /// The result when the scheduler scores nodes roughly as the default one does.
     pub(super) likely: Impact,
-    /// The result when it may pick any feasible node.
+    /// The result when the scheduler may pick any feasible node.
     pub(super) arbitrary: Impact,
     /// Pods that are not Ready for a reason outside the simulation. They are assumed to stay that
     /// way.
@@ -43,7 +44,8 @@ impl<'s> Simulation<'s> {
         target: &Target<'s>,
     ) -> Result<Simulation<'s>, Vec<Gap>> {
         let live = || index.observed.pods.iter().filter(|pod| !pod.is_finished());
-        // Pending pods are ahead in the queue for whatever the action frees.
+        // Also simulate the unscheduled pods. They are already in the scheduler's queue, so they
+        // may take the capacity that the action frees.
         let mut pods = target.pods.clone();
         pods.extend(live().filter(|pod| pod.node_name().is_none()));
         let first = Simulation::run_on(index, action, target, pods.clone())?;
@@ -54,7 +56,7 @@ impl<'s> Simulation<'s> {
         Simulation::run_on(index, action, target, [pods, victims].concat())
     }
 
-    /// Simulates the action on the slice around `pods`.
+    /// Simulates the action on `pods` and the objects that they depend on.
     fn run_on(
         index: &Index<'s>,
         action: &Action,
@@ -123,7 +125,8 @@ impl<'s> Simulation<'s> {
         self.unhealthy.iter().filter_map(|id| self.pod(*id))
     }
 
-    /// Returns whether a new pod that found no node has a higher priority than this scheduled one.
+    /// Returns whether `pod` could be preempted: it is scheduled, and a new pod that fits on no
+    /// node has a higher priority.
     pub(super) fn may_preempt(&self, pod: &Pod) -> bool {
         let highest = self
             .likely
@@ -133,7 +136,8 @@ impl<'s> Simulation<'s> {
     }
 }
 
-/// Converts a slice for the model, allowing for the Jobs that the action makes fail.
+/// Converts a slice for the model. If the action makes a Job exceed its `backoffLimit`, the Job's
+/// pods are not replaced and its PVCs may be garbage-collected.
 fn initial_state<'s>(
     index: &Index<'s>,
     slice: &Slice<'s>,
@@ -141,7 +145,8 @@ fn initial_state<'s>(
 ) -> Option<ClusterSnapshot> {
     let mut state = index.snapshot(slice)?;
     for (pod, converted) in slice.pods.iter().zip(&mut state.pods) {
-        // The eviction API goes by the phase and the Ready condition, not by the containers.
+        // Use the pod's phase and Ready condition rather than the state of its containers, as the
+        // eviction API does.
         converted.ready &= pod.is_ready();
         if pod.phase_running && converted.node.is_some() && converted.phase == PodPhase::Pending {
             converted.phase = PodPhase::Running;
@@ -234,13 +239,14 @@ fn disruption(
                     .collect(),
             };
         }
-        // A cordon stops nothing. Its pods are deleted to find those that could not be rescheduled.
+        // A cordon does not stop any pods. The simulation deletes the node's pods anyway, to find
+        // those that could not be rescheduled.
         Action::Cordon(_) | Action::Delete { .. } => nodes
             .map(Command::Cordon)
             .chain(pods.map(Command::DeletePod))
             .collect(),
         Action::LoseNode(_) | Action::LoseZone(_) => nodes.map(Command::PowerOff).collect(),
-        // The scaled workload comes first in the slice.
+        // The workload that is being scaled is always the first one in the simulation.
         Action::Scale { replicas, .. } => world
             .workloads()
             .take(1)
