@@ -238,12 +238,12 @@ fn outlook_assuming(diagnosis: &Diagnosis, question: &Question, answer: bool) ->
     match consensus(diagnosis.assuming(question, answer)) {
         (Resolution::Never, _) => localized!(
             "対処しない限り復旧しません",
-            "it will not recover without action"
+            "this will not recover without action"
         ),
         _ if is_probably_stuck => {
             localized!(
                 "おそらく対処しない限り復旧しません",
-                "it will probably not recover without action"
+                "this will probably not recover without action"
             )
         }
         (Resolution::Automatic, Some([_, 0])) => {
@@ -256,18 +256,18 @@ fn outlook_assuming(diagnosis: &Diagnosis, question: &Question, answer: bool) ->
             match (resolution, question) {
                 (_, Question::PodFinishes(pod)) => localized!(
                     "{pod} の完了後 {ja}解消します",
-                    "it will resolve {en} once that pod completes"
+                    "this will resolve {en} after Pod {pod} completes"
                 ),
                 (_, Question::NodeJoins) => localized!(
                     "ノードが Ready になってから {ja}解消します",
-                    "it will resolve {en} once the new node is Ready"
+                    "this will resolve {en} after the new node becomes Ready"
                 ),
                 (Resolution::Automatic, _) => {
-                    localized!("{ja}解消します", "it will resolve {en}")
+                    localized!("{ja}解消します", "this will resolve {en}")
                 }
                 _ => localized!(
                     "ほかに問題がない限り {ja}解消します",
-                    "it will resolve {en}, unless something else is wrong"
+                    "this should resolve {en}"
                 ),
             }
         }
@@ -339,14 +339,14 @@ fn unexplained(
                 ClaimState::Terminating => terminating(claim.status.is_some()),
                 ClaimState::Expanding(_) if claim.status.is_none() => localized!(
                     "PVC {name} の拡張は、まだ完了していない可能性があります。",
-                    "The expansion of PVC {name} may not have completed yet."
+                    "The expansion of PVC {name} might not have completed yet."
                 ),
                 ClaimState::Expanding(_) => {
                     localized!("PVC {name} は拡張中です。", "PVC {name} is being expanded.")
                 }
                 _ if claim.status.is_none() => localized!(
                     "PVC {name} は、まだ PV にバインドされていない可能性があります。",
-                    "PVC {name} may not be bound to a PV yet."
+                    "PVC {name} might not be bound to a PV yet."
                 ),
                 _ => {
                     localized!(
@@ -373,7 +373,10 @@ fn unexplained(
         cause,
         headline,
     );
-    let is_expanding = matches!(subject, Subject::Claim(claim) if matches!(evidence.claim_state(claim), ClaimState::Expanding(_)));
+    let is_expanding = match subject {
+        Subject::Claim(claim) => matches!(evidence.claim_state(claim), ClaimState::Expanding(_)),
+        _ => false,
+    };
     match status {
         Some(Fact {
             value: status,

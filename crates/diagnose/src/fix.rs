@@ -338,15 +338,15 @@ impl Candidate {
 /// Returns a warning if the workload may not recover after a fix.
 fn incomplete_recovery(trial: &Trial) -> Option<Text> {
     trial.stuck.as_ref().map(|_| match trial.ready {
-            Eta::Uncertain(..) => localized!(
-                "Pod がスケジュールされる順序とノードによっては、復旧しません。",
-                "This fix might not work, depending on where and in what order the pods are scheduled."
-            ),
-            _ => localized!(
-                "これだけではワークロードは復旧しません。そのあと、もう一度診断してください。",
-                "This fix alone is not enough for the workload to recover. Run the diagnosis again afterwards."
-            ),
-        })
+        Eta::Uncertain(..) => localized!(
+            "Pod がスケジュールされる順序とノードによっては、復旧しません。",
+            "This fix might not work, depending on where and in what order the pods are scheduled."
+        ),
+        _ => localized!(
+            "これだけではワークロードは復旧しません。そのあと、もう一度診断してください。",
+            "This fix alone is not enough for the workload to recover. Run the diagnosis again afterwards."
+        ),
+    })
 }
 
 impl Context<'_> {
@@ -605,8 +605,13 @@ impl Context<'_> {
             ));
         }
         if !script.deferred.is_empty() {
-            plan.warn_about(Topic::FollowUp, [localized!( "手作業に依存するコマンドは省いています。作業のあと、もう一度診断してください。",
-                "This fix includes manual steps, and the commands that depend on them are not shown. After you complete those steps, run the diagnosis again.")]);
+            plan.warn_about(
+                Topic::FollowUp,
+                [localized!(
+                    "手作業に依存するコマンドは省いています。作業のあと、もう一度診断してください。",
+                    "This fix includes manual steps, and the commands that depend on them are not shown. After you complete those steps, run the diagnosis again."
+                )],
+            );
         }
         if script.namespace_unknown {
             plan.warn(localized!(

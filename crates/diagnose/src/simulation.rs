@@ -65,7 +65,7 @@ impl Outcome {
     pub(crate) fn with_manifests(&self, index: &convert::Index<'_>) -> Option<Outcome> {
         let (hypothesis, snapshot) = self.hypothesis.with_manifests(index)?;
         Outcome::simulate(hypothesis, snapshot, self.goal)
-            .filter(|with_manifests| with_manifests.resolution == self.resolution)
+            .filter(|outcome| outcome.resolution == self.resolution)
     }
 
     fn simulate(

@@ -183,7 +183,9 @@ texts! {
         User: "ユーザー", "the user";
         Environment: "マシン", "the machines";
         Clock: "時間経過", "the clock";
-        WorkloadController: "Deployment / StatefulSet コントローラー", "the Deployment and StatefulSet controllers";
+        WorkloadController:
+            "Deployment / StatefulSet コントローラー",
+            "the Deployment and StatefulSet controllers";
         PvController: "PersistentVolume コントローラー", "the PersistentVolume controller";
         Provisioner: "external-provisioner", "the external-provisioner";
         Resizer: "external-resizer", "the external-resizer";

@@ -27,7 +27,9 @@ texts! {
         Given: "前提", "Given";
         End: "最終状態", "Final state";
         Mismatch: "{expected}。実際は {actual}", "{expected}, but got {actual}";
-        Summary: "期待値：成功 {passed} 件、失敗 {failed} 件。", "Expectations: {passed} passed, {failed} failed.";
+        Summary:
+            "期待値：成功 {passed} 件、失敗 {failed} 件。",
+            "Expectations: {passed} passed, {failed} failed.";
     }
 }
 

@@ -15,8 +15,12 @@ texts! {
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
         Title: "ノードが落ちたとき", "When a node fails";
-        PowerQuestion: "node-a が落ちた。{pod} はいつ復旧する？", "node-a fails. When does {pod} run again?";
-        NetworkQuestion: "node-a が応答しない。{pod} はいつ別のノードで動く？", "node-a is unreachable. When does {pod} move?";
+        PowerQuestion:
+            "node-a が落ちた。{pod} はいつ復旧する？",
+            "node-a fails. When does {pod} run again?";
+        NetworkQuestion:
+            "node-a が応答しない。{pod} はいつ別のノードで動く？",
+            "node-a is unreachable. When does {pod} move?";
         Guess: "予想", "Your guess";
         Never: "戻らない", "never";
         Picture: "node-a と node-b で起きること", "What happens on node-a and node-b";
@@ -74,19 +78,33 @@ texts! {
         Between: "{from}〜{minutes} 分", "{from}–{minutes} min";
 
         // Shown before the reader guesses.
-        Intro: "Kubernetes は失われた Pod を再作成する。node-b も空いている。", "Kubernetes replaces lost pods, and node-b is free.";
+        Intro:
+            "Kubernetes は失われた Pod を再作成する。node-b も空いている。",
+            "Kubernetes replaces lost pods, and node-b is free.";
         Question: "では、{pod} が復旧するのはいつ？", "So when will {pod} be running again?";
-        StatefulSetQuestion: "StatefulSet の {pod} が復旧するのはいつ？", "{pod} belongs to a StatefulSet. When will it be back?";
+        StatefulSetQuestion:
+            "StatefulSet の {pod} が復旧するのはいつ？",
+            "{pod} belongs to a StatefulSet. When will it be back?";
 
         // Outcomes and their reasons.
         NeverRecovers: "{pod} は、待っていても復旧しない。", "{pod} never recovers on its own.";
-        NeverMoves: "{pod} は、待っていても node-b では動かない。", "{pod} will not move to node-b on its own.";
+        NeverMoves:
+            "{pod} は、待っていても node-b では動かない。",
+            "{pod} will not move to node-b on its own.";
         FixFails: "それでも {pod} は復旧しない。", "{pod} still does not recover.";
-        RecoversAutomatically: "{pod} は{span}で自動的に復旧する。", "{pod} recovers on its own in {span}.";
-        RecoversAfterFix: "{pod} が {node} で動くまで、対処から {span}。", "{pod} runs on {node} {span} after you act.";
+        RecoversAutomatically:
+            "{pod} は{span}で自動的に復旧する。",
+            "{pod} recovers on its own in {span}.";
+        RecoversAfterFix:
+            "{pod} が {node} で動くまで、対処から {span}。",
+            "{pod} runs on {node} {span} after you act.";
         MayRecover: "{pod} は、間に合えば復旧する。", "{pod} may recover.";
-        ConcurrentWriters: "2 つの Pod が同じディスクに書き込む。", "Two pods write to the same disk.";
-        DetachedWhileRunning: "実行中の Pod からデタッチされる。", "A running pod loses its volume.";
+        ConcurrentWriters:
+            "2 つの Pod が同じディスクに書き込む。",
+            "Two pods write to the same disk.";
+        DetachedWhileRunning:
+            "実行中の Pod からデタッチされる。",
+            "A running pod loses its volume.";
         WhyUniqueIdentity:
             "{pod} は同時に 1 つだけ。古い Pod の停止を確認できるのは node-a だけだが、応答がない。",
             "Only one {pod} may exist. Only node-a can confirm that the old one stopped, and it is unreachable.";
@@ -102,28 +120,42 @@ texts! {
         WhyTooEarly:
             "早すぎた。node-a はまだ Ready で、新しい Pod もそこに配置された。",
             "Too early: node-a was still Ready, so the new pod was scheduled there.";
-        WhyShared: "Kubernetes は node-a の復帰を {grace}待つ。共有ボリュームなら、その後すぐに起動できる。", "Kubernetes waits {grace} for node-a. A shared volume then needs no detach.";
+        WhyShared:
+            "Kubernetes は node-a の復帰を {grace}待つ。共有ボリュームなら、その後すぐに起動できる。",
+            "Kubernetes waits {grace} for node-a. A shared volume then needs no detach.";
         WhyBothWrite:
             "node-a の古い Pod も動き続けている。共有ボリュームは同時書き込みを防がない。",
             "The old pod still runs on node-a, and a shared volume lets both write.";
-        WhyForced: "新しい Pod はすぐ作成される。だが node-a からのデタッチは {detach}後。", "The new pod is created at once, but the detach from node-a waits {detach}.";
+        WhyForced:
+            "新しい Pod はすぐ作成される。だが node-a からのデタッチは {detach}後。",
+            "The new pod is created at once, but the detach from node-a waits {detach}.";
         WhyForcedShared:
             "新しい Pod がすぐ作成され、共有ボリュームは待たずに使える。",
             "The new pod is created at once; a shared volume needs no detach.";
         WhyTainted:
             "node-a の停止を宣言したので、Pod の削除とデタッチがすぐに行われる。",
             "The taint lets Kubernetes delete the pod and detach its volume now.";
-        WhyDeleted: "古い Pod は GC で削除される。デタッチはその {detach}後。", "The old pod is garbage collected; the volume detaches {detach} later.";
-        WhyDeletedShared: "Node を削除すると、その Pod も GC される。", "Without its Node, the old pod is removed.";
+        WhyDeleted:
+            "古い Pod は GC で削除される。デタッチはその {detach}後。",
+            "The old pod is garbage collected; the volume detaches {detach} later.";
+        WhyDeletedShared:
+            "Node を削除すると、その Pod も GC される。",
+            "Without its Node, the old pod is removed.";
         WhyRepaired:
             "node-a 自身が、古い Pod の停止を報告する。",
             "node-a itself confirms that the old pod stopped.";
-        WhyInTime: "間に合った。Pod はまだ退避されていない。", "In time: the pod had not been evicted yet.";
+        WhyInTime:
+            "間に合った。Pod はまだ退避されていない。",
+            "In time: the pod had not been evicted yet.";
         WhyRace:
             "Pod の退避前に node-a が復帰すれば、復旧する。",
             "It does if node-a returns before the pod is evicted.";
-        WhyStillRunning: "node-a は応答しないだけで、古い Pod は実行中。データが破損しうる。", "node-a was only unreachable, and its old pod still runs. Data can be corrupted.";
-        WhyDetachedWhileRunning: "node-a は応答しないだけだった。未保存分は失われ、Pod も再作成されない。", "node-a was only unreachable. Unflushed data is lost, and the pod is not recreated.";
+        WhyStillRunning:
+            "node-a は応答しないだけで、古い Pod は実行中。データが破損しうる。",
+            "node-a was only unreachable, and its old pod still runs. Data can be corrupted.";
+        WhyDetachedWhileRunning:
+            "node-a は応答しないだけだった。未保存分は失われ、Pod も再作成されない。",
+            "node-a was only unreachable. Unflushed data is lost, and the pod is not recreated.";
     }
 }
 

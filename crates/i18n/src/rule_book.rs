@@ -37,7 +37,9 @@ texts! {
         Snapshot:
             "スナップショットには、取得時点までの書き込みが含まれる。ドライバーによっては別のゾーンにも復元できる。",
             "A snapshot contains what was written before it was taken. Some drivers can restore it in another zone.";
-        Clone: "多くのドライバーでは、クローンは元のボリュームと同じゾーンにしか作成できない。", "Many drivers can provision a clone only in the same zone as its source.";
+        Clone:
+            "多くのドライバーでは、クローンは元のボリュームと同じゾーンにしか作成できない。",
+            "Many drivers can provision a clone only in the same zone as its source.";
         ScaleDown:
             "デフォルトでは、StatefulSet をスケールダウンしても PVC は残る。再びスケールアップすると、同じデータを使う。",
             "By default, scaling down a StatefulSet keeps its PVCs, so scaling up again reuses the same data.";
@@ -74,25 +76,53 @@ texts! {
 texts! {
     /// The outcome for the PVC, or for the PV that the reader asked about.
     enum Summary {
-        Question: "{claim} の要求は {requested}、{volume} の容量は {size}。", "{claim} requests {requested}; {volume} has {size}.";
+        Question:
+            "{claim} の要求は {requested}、{volume} の容量は {size}。",
+            "{claim} requests {requested}; {volume} has {size}.";
         Chosen: "{claim} は {volume} にバインドされる。", "Yes, {claim} binds to {volume}.";
-        TooSmall: "バインド不可。{size} は {requested} より小さい。", "No: {size} is less than {requested}.";
-        WrongClass: "バインド不可。{volume} はクラスが違う。", "No: {volume} has a different class.";
-        WrongVolumeMode: "バインド不可。{volume} は volumeMode が違う。", "No: {volume} has the wrong volumeMode.";
-        ModeMissing: "バインド不可。{volume} にそのアクセスモードはない。", "No: {volume} lacks that access mode.";
-        LabelMissing: "バインド不可。{volume} は selector に一致しない。", "No: {volume} does not match the selector.";
-        Reserved: "バインド不可。{volume} は PVC {owner} 用。", "No: {volume} is reserved for PVC {owner}.";
-        WrongNode: "バインド不可。{volume} は {node} から使えない。", "No: {volume} cannot be used on {node}.";
-        Outranked: "{volume} も条件に合うが、{chosen} が優先される。", "{volume} also matches, but {chosen} is preferred.";
-        Bound: "{claim} の要求は {requested}、バインド先は {size} の {volume}。", "{claim} requests {requested} and binds to {volume} ({size}).";
-        BoundExactly: "{claim} は {volume} にバインド。ちょうど {size}。", "{claim} binds to {volume}: exactly {size}.";
+        TooSmall:
+            "バインド不可。{size} は {requested} より小さい。",
+            "No: {size} is less than {requested}.";
+        WrongClass:
+            "バインド不可。{volume} はクラスが違う。",
+            "No: {volume} has a different class.";
+        WrongVolumeMode:
+            "バインド不可。{volume} は volumeMode が違う。",
+            "No: {volume} has the wrong volumeMode.";
+        ModeMissing:
+            "バインド不可。{volume} にそのアクセスモードはない。",
+            "No: {volume} lacks that access mode.";
+        LabelMissing:
+            "バインド不可。{volume} は selector に一致しない。",
+            "No: {volume} does not match the selector.";
+        Reserved:
+            "バインド不可。{volume} は PVC {owner} 用。",
+            "No: {volume} is reserved for PVC {owner}.";
+        WrongNode:
+            "バインド不可。{volume} は {node} から使えない。",
+            "No: {volume} cannot be used on {node}.";
+        Outranked:
+            "{volume} も条件に合うが、{chosen} が優先される。",
+            "{volume} also matches, but {chosen} is preferred.";
+        Bound:
+            "{claim} の要求は {requested}、バインド先は {size} の {volume}。",
+            "{claim} requests {requested} and binds to {volume} ({size}).";
+        BoundExactly:
+            "{claim} は {volume} にバインド。ちょうど {size}。",
+            "{claim} binds to {volume}: exactly {size}.";
         PodUnschedulable:
             "{claim} は {volume} にバインド済みだが、web は {node} で動けない。",
             "{claim} is bound, but web cannot start on {node}.";
-        Provisioned: "{requested} の PV が新たにプロビジョニングされる。", "A new {requested} PV is provisioned.";
-        Pending: "合う PV がなく、{claim} は Pending のまま。", "No PV matches, so {claim} stays Pending.";
+        Provisioned:
+            "{requested} の PV が新たにプロビジョニングされる。",
+            "A new {requested} PV is provisioned.";
+        Pending:
+            "合う PV がなく、{claim} は Pending のまま。",
+            "No PV matches, so {claim} stays Pending.";
         Invalid: "PVC 自体が拒否される。", "The PVC itself is rejected.";
-        InvalidQuantity: "「{requested}」はサイズとして無効で、PVC は拒否される。", "Invalid quantity \"{requested}\": PVC rejected.";
+        InvalidQuantity:
+            "「{requested}」はサイズとして無効で、PVC は拒否される。",
+            "Invalid quantity \"{requested}\": PVC rejected.";
     }
 }
 
@@ -100,19 +130,37 @@ texts! {
     /// The reason for each outcome.
     enum Reason {
         Question: "バインドされるだろうか。", "Will they bind?";
-        BoundWhole: "バインドは 1 対 1。余った容量もほかの PVC は使えない。", "Binding is one-to-one: the PVC gets the entire PV.";
-        Fits: "サイズ、アクセスモード、クラスがすべて合う。", "Size, access mode and class all match.";
-        TooSmall: "{size} は {size_bytes} バイト、{requested} は {requested_bytes} バイト。", "{size} is {size_bytes} bytes, {requested} is {requested_bytes}.";
-        WrongClass: "サイズが合っても、StorageClass の一致が必要。", "The StorageClass must match, regardless of size.";
-        ReservedForOther: "claimRef が指す PVC にしかバインドされない。", "It binds only to the PVC named in its claimRef.";
-        Reserved: "claimRef でこの PVC を指す PV が優先される。", "A PV whose claimRef names the PVC is preferred.";
-        FewerModes: "アクセスモードの少ない PV が優先で、サイズはその次。", "PVs are ranked by fewest access modes, then by smallest size.";
+        BoundWhole:
+            "バインドは 1 対 1。余った容量もほかの PVC は使えない。",
+            "Binding is one-to-one: the PVC gets the entire PV.";
+        Fits:
+            "サイズ、アクセスモード、クラスがすべて合う。",
+            "Size, access mode and class all match.";
+        TooSmall:
+            "{size} は {size_bytes} バイト、{requested} は {requested_bytes} バイト。",
+            "{size} is {size_bytes} bytes, {requested} is {requested_bytes}.";
+        WrongClass:
+            "サイズが合っても、StorageClass の一致が必要。",
+            "The StorageClass must match, regardless of size.";
+        ReservedForOther:
+            "claimRef が指す PVC にしかバインドされない。",
+            "It binds only to the PVC named in its claimRef.";
+        Reserved:
+            "claimRef でこの PVC を指す PV が優先される。",
+            "A PV whose claimRef names the PVC is preferred.";
+        FewerModes:
+            "アクセスモードの少ない PV が優先で、サイズはその次。",
+            "PVs are ranked by fewest access modes, then by smallest size.";
         Smaller: "合う PV のうち、最小のものが優先。", "The smallest matching PV is preferred.";
-        DelayedBinding: "WaitForFirstConsumer は、Pod のノードが決まってから選ぶ。", "WaitForFirstConsumer binds once the pod has a node.";
+        DelayedBinding:
+            "WaitForFirstConsumer は、Pod のノードが決まってから選ぶ。",
+            "WaitForFirstConsumer binds once the pod has a node.";
         BoundTooEarly:
             "{volume} は {volume_node} 専用。Pod のノードが決まる前にバインドされた。",
             "{volume} works only on {volume_node}, and was bound before the pod had a node.";
-        DefaultClass: "省略するとデフォルトの standard になり、動的に作成される。", "The default class, standard, applies and provisions a PV.";
+        DefaultClass:
+            "省略するとデフォルトの standard になり、動的に作成される。",
+            "The default class, standard, applies and provisions a PV.";
         HasProvisioner: "standard にはプロビジョナーがある。", "standard has a provisioner.";
         InvalidQuantity: "単位は G か Gi。B は付けない。", "Use the suffix G or Gi, without a B.";
     }

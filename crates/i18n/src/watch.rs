@@ -15,12 +15,16 @@ texts! {
         Recorded: "記録", "Recording";
         ToLive: "現在に戻る", "Back to live";
         ToEnd: "最後へ", "Skip to end";
-        Stopped: "tsunagu watch が応答しません。最後に受信した状態を表示しています。", "tsunagu watch is not responding. Showing the last known state.";
+        Stopped:
+            "tsunagu watch が応答しません。最後に受信した状態を表示しています。",
+            "tsunagu watch is not responding. Showing the last known state.";
         Connected: "クラスターに再接続しました。", "Reconnected to the cluster.";
         Never: "要対処", "needs action";
         AtMost: "以内", "at most";
         Unknown: "不明", "unknown";
-        Untouched: "これは予測です。クラスターは変更していません。", "This is only a simulation. The cluster was not changed.";
+        Untouched:
+            "これは予測です。クラスターは変更していません。",
+            "This is only a simulation. The cluster was not changed.";
         Nodes: "ノード", "Nodes";
         NoDisk: "なし", "no disk";
         Cordoned: "cordon 中", "cordoned";
@@ -41,9 +45,13 @@ texts! {
         DataLoss: "データ損失", "data loss";
         Blocked: "完了しない", "blocked";
         Protect: "データを残すには、先に次を実行", "To keep the data, run this first";
-        CompleteDump: "必要なリソースをすべて含むダンプは、tsunagu what-if --help のコマンドで作れます。", "To create a complete dump, use the command shown in \"tsunagu what-if --help\".";
+        CompleteDump:
+            "必要なリソースをすべて含むダンプは、tsunagu what-if --help のコマンドで作れます。",
+            "To create a complete dump, use the command shown in \"tsunagu what-if --help\".";
         NotChecked: "判定できない点", "What could not be checked";
-        Stranded: "動き続けますが、停止すると再スケジュールできないおそれがある Pod", "Pods that keep running, but might not be rescheduled if they stop";
+        Stranded:
+            "動き続けますが、停止すると再スケジュールできないおそれがある Pod",
+            "Pods that keep running, but might not be rescheduled if they stop";
         Assumes: "前提", "Assumptions";
     }
 }

@@ -10,8 +10,12 @@ texts! {
         Title: "Pod が動かないとき", "Is your pod stuck?";
         NavLink: "診断", "Diagnose";
         Field: "kubectl や etcdctl の出力", "kubectl or etcdctl output";
-        Hint: "kubectl describe pod、イベント、YAML、ログ。そのまま貼るか、ファイルをドロップしてください。", "Paste kubectl describe output, events, YAML or logs, or drop a file.";
-        PrivacyNote: "このページ内だけで処理し、外部には送信しません。", "Your input never leaves the browser.";
+        Hint:
+            "kubectl describe pod、イベント、YAML、ログ。そのまま貼るか、ファイルをドロップしてください。",
+            "Paste kubectl describe output, events, YAML or logs, or drop a file.";
+        PrivacyNote:
+            "このページ内だけで処理し、外部には送信しません。",
+            "Your input never leaves the browser.";
         Clear: "クリア", "Clear";
         Examples: "例で試す：", "Examples:";
         Loading: "読み込んでいます…", "Loading…";
@@ -41,12 +45,18 @@ texts! {
         Time: "時間", "Time";
         Running: "起動", "runs";
         NeverRecovers: "対処しない限りこのまま", "will not recover without action";
-        IfAllMembersRespond: "起動済みのメンバーがすべて応答していれば：", "If every started member responds:";
-        OpenInLesson: "このメンバー構成で停止と復旧を試す", "Try stopping and starting these members";
+        IfAllMembersRespond:
+            "起動済みのメンバーがすべて応答していれば：",
+            "If every started member responds:";
+        OpenInLesson:
+            "このメンバー構成で停止と復旧を試す",
+            "Try stopping and starting these members";
         Unreachable: "NotReady", "NotReady";
         Deleted: "削除済み", "deleted";
         NextStep: "次のステップ", "Next step";
-        PasteNext: "実行して出力をこのページに貼ると、これまでの入力に追加されます。", "Run it and paste the output here to add it to your input.";
+        PasteNext:
+            "実行して出力をこのページに貼ると、これまでの入力に追加されます。",
+            "Run it and paste the output here to add it to your input.";
         Copied: "コピー済み", "Copied";
         CopyMarkdown: "Markdown でコピー", "Copy as Markdown";
         Link: "リンク", "Link";
@@ -58,7 +68,9 @@ texts! {
         InvalidLink:
             "リンクが途中で切れたか書き換えられているため、開けません。リンク全体を送り直してもらうか、出力を下に貼ってください。",
             "This link is truncated or corrupted, so its diagnosis cannot be shown. Ask for the full link, or paste the output below.";
-        LinkContents: "リンクに含まれるのは下のオブジェクトと状態だけです。貼ったテキストは含まれません。", "The link contains only these objects and states, never the text you pasted.";
+        LinkContents:
+            "リンクに含まれるのは下のオブジェクトと状態だけです。貼ったテキストは含まれません。",
+            "The link contains only these objects and states, never the text you pasted.";
         Risk: "注意", "Risk";
         MultiAttach: "更新で Multi-Attach error", "Multi-Attach error in a rollout";
         FirstConsumer: "WaitForFirstConsumer", "WaitForFirstConsumer";

@@ -78,45 +78,69 @@ impl TestEnv {
 
     /// Builds a pod spec that tolerates an unreachable node for only 5 seconds, so that no test
     /// waits five minutes.
-    fn pod_spec(&self, apply_claim: Option<&str>, overrides: Value) -> Value {
-        let volumes: Vec<_> = apply_claim
+    fn pod_spec(&self, claim: Option<&str>, overrides: Value) -> Value {
+        let volumes: Vec<_> = claim
             .iter()
-            .map(|apply_claim| json!({"name": "data", "persistentVolumeClaim": {"claimName": apply_claim}}))
+            .map(|claim| {
+                json!({
+                    "name": "data",
+                    "persistentVolumeClaim": {"claimName": claim},
+                })
+            })
             .collect();
         let spec = json!({
             "nodeSelector": {ZONE: self.name},
-            "tolerations": [{"key": "node.kubernetes.io/unreachable", "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 5}],
-            "containers": [{"name": "app", "image": "app:1", "volumeMounts": [{"name": "data", "mountPath": "/data"}]}],
+            "tolerations": [
+                {
+                    "key": "node.kubernetes.io/unreachable",
+                    "operator": "Exists",
+                    "effect": "NoExecute",
+                    "tolerationSeconds": 5,
+                },
+            ],
+            "containers": [
+                {
+                    "name": "app",
+                    "image": "app:1",
+                    "volumeMounts": [{"name": "data", "mountPath": "/data"}],
+                },
+            ],
             "volumes": volumes,
         });
         merged(spec, overrides)
     }
 
-    fn create_pod(&self, name: &str, apply_claim: &str, overrides: Value) {
-        self.apply(
-            "v1",
-            "Pod",
-            name,
-            self.pod_spec(Some(apply_claim), overrides),
-        );
+    fn create_pod(&self, name: &str, claim: &str, overrides: Value) {
+        self.apply("v1", "Pod", name, self.pod_spec(Some(claim), overrides));
     }
 
     /// Creates a workload with at most one pod per node and a PVC named after it, and waits until
     /// its first pod is ready.
-    fn create_workload(&self, kind: &str, name: &str, apply_claim: Value, create_pod: Value) {
+    fn create_workload(&self, kind: &str, name: &str, claim: Value, pod: Value) {
         let selector = json!({"matchLabels": {"app": name}});
         let anti_affinity =
             json!([{"topologyKey": "kubernetes.io/hostname", "labelSelector": selector}]);
-        let create_pod = merged(
-            json!({"affinity": {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": anti_affinity}}}),
-            create_pod,
+        let pod = merged(
+            json!({
+                "affinity": {
+                    "podAntiAffinity": {
+                        "requiredDuringSchedulingIgnoredDuringExecution": anti_affinity,
+                    },
+                },
+            }),
+            pod,
         );
-        let create_pod = self.pod_spec((kind == "Deployment").then_some(name), create_pod);
-        let mut spec = json!({"selector": selector, "template": {"metadata": {"labels": {"app": name}}, "spec": create_pod}});
+        let pod = self.pod_spec((kind == "Deployment").then_some(name), pod);
+        let mut spec = json!({
+            "selector": selector,
+            "template": {"metadata": {"labels": {"app": name}}, "spec": pod},
+        });
         match kind {
-            "Deployment" => self.apply_claim(name, apply_claim),
+            "Deployment" => self.apply_claim(name, claim),
             _ => {
-                spec["volumeClaimTemplates"] = json!([{"metadata": {"name": "data"}, "spec": merged(claim_spec(), apply_claim)}])
+                spec["volumeClaimTemplates"] = json!([
+                    {"metadata": {"name": "data"}, "spec": merged(claim_spec(), claim)},
+                ])
             }
         }
         self.apply("apps/v1", kind, name, spec);
@@ -147,7 +171,11 @@ impl TestEnv {
 }
 
 fn claim_spec() -> Value {
-    json!({"storageClassName": "disk", "accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "10Gi"}}})
+    json!({
+        "storageClassName": "disk",
+        "accessModes": ["ReadWriteOnce"],
+        "resources": {"requests": {"storage": "10Gi"}},
+    })
 }
 
 /// Returns the overrides for a ReadWriteMany PVC.

@@ -184,7 +184,12 @@ fn unbound_claims() {
         )
     };
     let csi = json!({"driver": "disk.csi.example", "volumeHandle": "archive"});
-    let volume = json!({"capacity": {"storage": "5Gi"}, "accessModes": ["ReadWriteOnce"], "storageClassName": "manual", "csi": csi});
+    let volume = json!({
+        "capacity": {"storage": "5Gi"},
+        "accessModes": ["ReadWriteOnce"],
+        "storageClassName": "manual",
+        "csi": csi,
+    });
     env.apply("v1", "PersistentVolume", "archive", volume);
     env.apply_claim("large", static_claim("10Gi"));
     env.assert_diagnosis("pvc/large", "never no-matching-volume");

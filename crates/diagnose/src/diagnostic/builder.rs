@@ -21,8 +21,8 @@ impl Diagnostic {
     }
 
     /// Replaces the default outlook.
-    pub(crate) fn with_outlook(mut self, with_outlook: Text) -> Diagnostic {
-        self.outlook = with_outlook;
+    pub(crate) fn with_outlook(mut self, outlook: Text) -> Diagnostic {
+        self.outlook = outlook;
         self
     }
 

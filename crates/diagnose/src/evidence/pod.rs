@@ -183,8 +183,8 @@ impl<'s> Evidence<'s> {
                     kind,
                     MessageKind::Attached | MessageKind::AttachFailed | MessageKind::MountFailed
                 );
-            let is_unresolved = about_volume
-                && mount_evidence.is_none_or(|mount_evidence| !event.is_older_than(mount_evidence));
+            let is_unresolved =
+                about_volume && mount_evidence.is_none_or(|mounted| !event.is_older_than(mounted));
             if kind == MessageKind::ConfigMissing || is_unresolved {
                 // If neither event is older, prefer the one from the later stage: a mount failure
                 // over a successful attach, and that over an attach error.

@@ -267,9 +267,15 @@ impl DiagnosticBuilder<'_> {
                     "{subject} is waiting for a volume that was in use by a pod in another namespace."
                 ),
             ),
-            _ if !placeholder::is_placeholder(&attached_node) => self.set_cause(Cause::ForceDetachWait,
-localized!("{name} は、{attached_node} にアタッチされたままのボリュームを待っています。", "{subject} is waiting for a volume that is still attached to {attached_node}.")),
-_ => self.set_cause( Cause::ForceDetachWait,
+            _ if !placeholder::is_placeholder(&attached_node) => self.set_cause(
+                Cause::ForceDetachWait,
+                localized!(
+                    "{name} は、{attached_node} にアタッチされたままのボリュームを待っています。",
+                    "{subject} is waiting for a volume that is still attached to {attached_node}."
+                ),
+            ),
+            _ => self.set_cause(
+                Cause::ForceDetachWait,
                 localized!(
                     "{name} は、別のノードにアタッチされたままのボリュームを待っています。",
                     "{subject} is waiting for a volume that is still attached to another node."
@@ -486,8 +492,16 @@ _ => self.set_cause( Cause::ForceDetachWait,
                 &[status],
             ),
             _ if objects.pod.meta.deleted.is_none() => self.add_reason(
-localized!("{node} に到達できないため、{other} が退避されても、kubelet はその終了を確認できません。", "{node} is unreachable, so even if Pod {other} is evicted, the kubelet cannot confirm that it has terminated."), &involved, &[status]),
-_ => self.add_reason( localized!( "{node} に到達できないため、kubelet は {other} の終了を確認できません。",
+                localized!(
+                    "{node} に到達できないため、{other} が退避されても、kubelet はその終了を確認できません。",
+                    "{node} is unreachable, so even if Pod {other} is evicted, the kubelet cannot confirm that it has terminated."
+                ),
+                &involved,
+                &[status],
+            ),
+            _ => self.add_reason(
+                localized!(
+                    "{node} に到達できないため、kubelet は {other} の終了を確認できません。",
                     "{node} is unreachable, so its kubelet cannot confirm that Pod {other} has terminated."
                 ),
                 &involved,

@@ -71,8 +71,8 @@ impl DiagnosticBuilder<'_> {
                 self.set_claim_cause(
                     Cause::ProvisioningFailed,
                     localized!(
-                        "PVC {name} のボリュームのプロビジョニングに失敗しています。",
-                        "Provisioning failed for PVC {name}."
+                        "PVC {name} のボリュームはプロビジョニングできません。",
+                        "A volume cannot be provisioned for PVC {name}."
                     ),
                 );
                 self.add_reason(
@@ -178,7 +178,8 @@ impl DiagnosticBuilder<'_> {
                 );
                 self.add_reason(
                     localized!(
-                        "StorageClass {class} が見つからないため、ボリュームをプロビジョニングできません。", "Without StorageClass {class}, no volume can be provisioned."
+                        "StorageClass {class} が見つからないため、ボリュームをプロビジョニングできません。",
+                        "Without StorageClass {class}, no volume can be provisioned."
                     ),
                     &involved,
                     source_lines,

@@ -138,14 +138,17 @@ impl DiagnosticBuilder<'_> {
             Cause::DetachFailed,
             localized!(
                 "{name} の削除が完了しません。{node} がボリュームをアンマウントできていないようです。",
-                "{subject} is stuck Terminating, likely because {node} cannot unmount its volume." ), );
+                "{subject} is stuck Terminating, likely because {node} cannot unmount its volume."
+            ),
+        );
         self.set_root_cause(localized!(
             "{node} がボリュームをアンマウントできていません。",
             "The kubelet on {node} cannot unmount the volume."
         ));
         self.add_reason(
             localized!(
-                "{pod} のコンテナは終了済みです。kubelet はアンマウントが終わるまで Pod を削除せず、エラーは kubelet のログにだけ出ます。", "The containers of Pod {pod} have exited. The kubelet removes a pod only after unmounting its volumes, and reports unmount errors only in its own log."
+                "{pod} のコンテナは終了済みです。kubelet はアンマウントが終わるまで Pod を削除せず、エラーは kubelet のログにだけ出ます。",
+                "The containers of Pod {pod} have exited. The kubelet removes a pod only after unmounting its volumes, and reports unmount errors only in its own log."
             ),
             &[(Kind::Node, node)],
             &[objects.pod.lines()],
@@ -505,7 +508,8 @@ impl DiagnosticBuilder<'_> {
             ),
             _ => {
                 self.set_stuck_outlook(localized!(
-                    "最長 5 分間隔で再試行されますが、原因を解消しない限り復旧しません。", "Kubernetes retries at least every 5 minutes, but this will not recover until the cause is fixed."
+                    "最長 5 分間隔で再試行されますが、原因を解消しない限り復旧しません。",
+                    "Kubernetes retries at least every 5 minutes, but this will not recover until the cause is fixed."
                 ));
                 (
                     Cause::ProvisioningFailed,
@@ -670,7 +674,8 @@ impl DiagnosticBuilder<'_> {
         self.set_cause(Cause::Finalizer, headline);
         self.add_reason(
             localized!(
-                "ファイナライザーを追加したコントローラーがそれを取り除くまで、{name} は削除されません。", "{subject} is not deleted until the responsible controller removes the finalizer."
+                "ファイナライザーを追加したコントローラーがそれを取り除くまで、{name} は削除されません。",
+                "{subject} is not deleted until the responsible controller removes the finalizer."
             ),
             &[],
             &[(meta.line, meta.line), lines(&meta.finalizers)],

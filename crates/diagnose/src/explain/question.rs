@@ -83,8 +83,8 @@ impl Question {
                 )
             }
             Self::DefaultClass => localized!(
-                "デフォルトの StorageClass が PVC に設定されるか",
-                "whether a default StorageClass is assigned to the PVC"
+                "クラスターにデフォルトの StorageClass があるか",
+                "whether the cluster has a default StorageClass"
             ),
             Self::UnmountFails(pod) => localized!(
                 "{pod} のボリュームのアンマウントが失敗しているか",

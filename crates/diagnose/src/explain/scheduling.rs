@@ -312,7 +312,8 @@ impl<'a> DiagnosticBuilder<'a> {
                 self.set_cause(
                     Cause::ZoneConflict,
                     localized!(
-                        "{name} の PV は {node} から利用できますが、そのノードはスケジュール不可です。", "The PV used by Pod {name} is accessible from {node}, but that node is unschedulable."
+                        "{name} の PV は {node} から利用できますが、そのノードはスケジュール不可です。",
+                        "The PV used by Pod {name} is accessible from {node}, but that node is unschedulable."
                     ),
                 );
                 self.add_reason(

@@ -583,7 +583,8 @@ impl<'a> Context<'a> {
             plans
                 .push_mut(Plan::new(description, [assign]))
                 .warn(localized!(
-                    "PVC {claim_name} を使う Pod は、前の所有者のデータを読み書きできるようになります。", "Pods that use PVC {claim_name} can then read and overwrite the previous owner's data."
+                    "PVC {claim_name} を使う Pod は、前の所有者のデータを読み書きできるようになります。",
+                    "Pods that use PVC {claim_name} can then read and overwrite the previous owner's data."
                 ));
         }
         if volume.is_unclaimed() {

@@ -378,8 +378,13 @@ impl Context<'_> {
             plan.actions
                 .insert(0, Action::Save(Manifest::Pod(object, PodEdit::Reschedule)));
             if !placeholder::is_placeholder(name) {
-                plan.warn_about(Topic::FollowUp, [localized!( "ボリュームが解放されたら、kubectl create -f {file} で {name} を再作成できます。",
-                    "Once the volume is no longer in use, recreate Pod {name} by running \"kubectl create -f {file}\".")]);
+                plan.warn_about(
+                    Topic::FollowUp,
+                    [localized!(
+                        "ボリュームが解放されたら、kubectl create -f {file} で {name} を再作成できます。",
+                        "Once the volume is no longer in use, recreate Pod {name} by running \"kubectl create -f {file}\"."
+                    )],
+                );
             }
         }
         if self.input_owner(holder) != Some(None) {

@@ -89,7 +89,15 @@ impl Context<'_> {
         let Text { ja, en } = match (volumes, volumes.len()) {
             ([], _) => return None,
             ([(_, loss)], _) => loss.subject(),
-            (_, count) => localized!("{count} 個の PV", "{count} PVs"),
+            (_, count) => {
+                let claims: Vec<&str> = volumes.iter().map(|(_, loss)| &*loss.claim).collect();
+                if claims.iter().any(|name| placeholder::is_placeholder(name)) {
+                    localized!("{count} 個の PV", "{count} PVs")
+                } else {
+                    let claims = format_list(&claims);
+                    localized!("PVC {claims} の PV", "the PVs bound to PVCs {claims}")
+                }
+            }
         };
         let retain = |(id, loss): &(VolumeId, Loss)| {
             let claim = self
@@ -308,9 +316,13 @@ impl Context<'_> {
             };
             let workload = self.input.workloads(*kind).get(namespace, name);
             if workload.is_some_and(|workload| workload.paused) {
-                plan.warnings.push((Topic::Caution, localized!(
-                    "deployment/{name} は一時停止中です。保留中の変更を確認してから、再開(rollout resume)してください。",
-                    "deployment/{name} is paused. Review its pending changes, then resume it with \"kubectl rollout resume\".")));
+                plan.warnings.push((
+                    Topic::Caution,
+                    localized!(
+                        "deployment/{name} は一時停止中です。保留中の変更を確認してから、再開(rollout resume)してください。",
+                        "deployment/{name} is paused. Review its pending changes, then resume it with \"kubectl rollout resume\"."
+                    ),
+                ));
                 *action = action.clone().without_command();
             }
         }

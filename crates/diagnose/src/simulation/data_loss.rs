@@ -60,11 +60,24 @@ impl Loss {
     pub(crate) fn description(&self) -> Text {
         let Text { ja, en } = self.deletion_subject();
         match self.kind {
-LossKind::Deleted => localized!("{ja} はデータごと削除されます。", "{en} and its data will be deleted."),
-LossKind::PendingDeletion => localized!("{ja} は、PVC を使う Pod がなくなり次第、データごと削除されます。", "{en} and its data will be deleted as soon as no pod uses the PVC."),
-LossKind::Replaced => localized!("Pod は {ja} ではなく、新しい空のボリュームで起動します。", "The pod will start with a new, empty volume instead of {en}."),
-LossKind::ConcurrentWriters => localized!("古い Pod がまだ動いていると、2 つの Pod が {ja} に同時に書き込み、データが壊れるおそれがあります。", "If the old pod is still running, two pods will write to {en} at the same time, which can corrupt the data."),
-}.capitalized()
+            LossKind::Deleted => localized!(
+                "{ja} はデータごと削除されます。",
+                "{en} and its data will be deleted."
+            ),
+            LossKind::PendingDeletion => localized!(
+                "{ja} は、PVC を使う Pod がなくなり次第、データごと削除されます。",
+                "{en} and its data will be deleted as soon as no pod uses the PVC."
+            ),
+            LossKind::Replaced => localized!(
+                "{ja} を使っていた Pod は、新しい空のボリュームで起動します。",
+                "The pod that uses {en} will start with a new, empty volume instead."
+            ),
+            LossKind::ConcurrentWriters => localized!(
+                "古い Pod がまだ動いていると、2 つの Pod が {ja} に同時に書き込み、データが壊れるおそれがあります。",
+                "If the old pod is still running, two pods will write to {en} at the same time, which can corrupt the data."
+            ),
+        }
+        .capitalized()
     }
 
     /// Returns the warning about a deletion that happens even if no action is taken.
@@ -127,12 +140,14 @@ LossKind::ConcurrentWriters => localized!("古い Pod がまだ動いている�
     pub(crate) fn assumptions(&self) -> impl Iterator<Item = Text> {
         let reclaim = self.reclaim_assumed.then(|| {
             localized!(
-                "現在の再クレームポリシーが入力にないため、念のため Retain にします。", "The input does not show the current reclaim policy, so setting it to Retain is a precaution."
+                "現在の再クレームポリシーが入力にないため、念のため Retain にします。",
+                "The input does not show the current reclaim policy, so setting it to Retain is a precaution."
             )
         });
         let retention = self.retention_assumed.then(|| {
             localized!(
-                "StatefulSet の persistentVolumeClaimRetentionPolicy が入力にないため、念のため PV を保持します。", "The input does not show the StatefulSet's persistentVolumeClaimRetentionPolicy, so retaining the PV is a precaution."
+                "StatefulSet の persistentVolumeClaimRetentionPolicy が入力にないため、念のため PV を保持します。",
+                "The input does not show the StatefulSet's persistentVolumeClaimRetentionPolicy, so retaining the PV is a precaution."
             )
         });
         reclaim

@@ -141,18 +141,34 @@ fn unrelated_objects_do_not_change_a_diagnosis() {
 /// Returns a healthy application with its own volume, in the given namespace and on the given node.
 fn neighbor(namespace: &str, node: &str) -> String {
     let metadata = json!({"namespace": namespace, "name": "zz"});
-    let spec = json!({"containers": [{"name": "zz"}], "volumes": [{"name": "zz", "persistentVolumeClaim": {"claimName": "zz"}}]});
+    let spec = json!({
+        "containers": [{"name": "zz"}],
+        "volumes": [{"name": "zz", "persistentVolumeClaim": {"claimName": "zz"}}],
+    });
     let mut pod = json!({"kind": "Pod", "metadata": metadata, "spec": spec});
     let bound = json!({"phase": "Bound"});
     pod["metadata"]["ownerReferences"] = json!([{"kind": "DaemonSet", "name": "zz"}]);
     pod["spec"]["nodeName"] = node.into();
-    pod["status"] = json!({"phase": "Running", "containerStatuses": [{"ready": true, "state": {"running": {}}}]});
+    pod["status"] = json!({
+        "phase": "Running",
+        "containerStatuses": [{"ready": true, "state": {"running": {}}}],
+    });
     let volume =
         json!({"claimRef": metadata, "nfs": {}, "persistentVolumeReclaimPolicy": "Delete"});
     let items = [
         pod,
-        json!({"kind": "PersistentVolumeClaim", "metadata": metadata, "spec": {"volumeName": "zz"}, "status": bound}),
-        json!({"kind": "PersistentVolume", "metadata": {"name": "zz"}, "spec": volume, "status": bound}),
+        json!({
+            "kind": "PersistentVolumeClaim",
+            "metadata": metadata,
+            "spec": {"volumeName": "zz"},
+            "status": bound,
+        }),
+        json!({
+            "kind": "PersistentVolume",
+            "metadata": {"name": "zz"},
+            "spec": volume,
+            "status": bound,
+        }),
     ];
     format!("{:#}\n", json!({"items": items, "kind": "List"}))
 }

@@ -11,7 +11,10 @@ use tsunagu_kubectl::observed::Kind;
 use tsunagu_kubectl::{ObservedState, read};
 
 fn node(name: &str) -> Value {
-    let status = json!({"conditions": [{"type": "Ready", "status": "True"}], "allocatable": {"cpu": "2", "memory": "4Gi"}});
+    let status = json!({
+        "conditions": [{"type": "Ready", "status": "True"}],
+        "allocatable": {"cpu": "2", "memory": "4Gi"},
+    });
     json!({"kind": "Node", "metadata": {"name": name, "labels": {"rack": name}}, "status": status})
 }
 
@@ -19,7 +22,12 @@ fn node(name: &str) -> Value {
 fn db(namespace: &str, node: &str) -> [Value; 4] {
     let pod = json!({
         "kind": "Pod",
-        "metadata": {"namespace": namespace, "name": "db-0", "labels": {"app": "db"}, "ownerReferences": [{"kind": "StatefulSet", "name": "db"}]},
+        "metadata": {
+            "namespace": namespace,
+            "name": "db-0",
+            "labels": {"app": "db"},
+            "ownerReferences": [{"kind": "StatefulSet", "name": "db"}],
+        },
         "spec": {
             "nodeName": node,
             "containers": [{"resources": {"requests": {"cpu": "500m", "memory": "1Gi"}}}],
@@ -34,12 +42,31 @@ fn db(namespace: &str, node: &str) -> [Value; 4] {
     let claim = json!({"namespace": namespace, "name": "data-db-0"});
     let volume = json!({"name": namespace});
     let bound = json!({"phase": "Bound"});
-    let attachment = json!({"attacher": "disk", "nodeName": node, "source": {"persistentVolumeName": namespace}});
+    let attachment = json!({
+        "attacher": "disk",
+        "nodeName": node,
+        "source": {"persistentVolumeName": namespace},
+    });
     [
         pod,
-        json!({"kind": "PersistentVolumeClaim", "metadata": claim, "spec": {"volumeName": namespace}, "status": bound}),
-        json!({"kind": "PersistentVolume", "metadata": volume, "spec": {"claimRef": claim, "csi": {"driver": "disk"}}, "status": bound}),
-        json!({"kind": "VolumeAttachment", "metadata": volume, "spec": attachment, "status": {"attached": true}}),
+        json!({
+            "kind": "PersistentVolumeClaim",
+            "metadata": claim,
+            "spec": {"volumeName": namespace},
+            "status": bound,
+        }),
+        json!({
+            "kind": "PersistentVolume",
+            "metadata": volume,
+            "spec": {"claimRef": claim, "csi": {"driver": "disk"}},
+            "status": bound,
+        }),
+        json!({
+            "kind": "VolumeAttachment",
+            "metadata": volume,
+            "spec": attachment,
+            "status": {"attached": true},
+        }),
     ]
 }
 
@@ -60,7 +87,11 @@ fn controller(pod: &Value) -> Value {
     let owner = &metadata["ownerReferences"][0];
     spec["nodeName"] = Value::Null;
     let template = json!({"metadata": {"labels": metadata["labels"]}, "spec": spec});
-    json!({"kind": owner["kind"], "metadata": {"namespace": metadata["namespace"], "name": owner["name"]}, "spec": {"template": template}})
+    json!({
+        "kind": owner["kind"],
+        "metadata": {"namespace": metadata["namespace"], "name": owner["name"]},
+        "spec": {"template": template},
+    })
 }
 
 /// Returns `shop/db-0` on `a` and `other/db-0` on `b`, after applying `change`. Missing controllers
@@ -73,13 +104,17 @@ fn objects(change: impl FnOnce(&mut Vec<Value>)) -> Vec<Value> {
     ]
     .concat();
     change(&mut items);
-    let implied = items.iter().filter_map(|item| match item["kind"].as_str()? {
-        "Pod" if item["metadata"]["ownerReferences"][0].is_object() => Some(controller(item)),
-        "Node" => Some(
-            json!({"kind": "CSINode", "metadata": item["metadata"], "spec": {"drivers": [{"name": "disk"}]}}),
-        ),
-        _ => None,
-    });
+    let implied = items
+        .iter()
+        .filter_map(|item| match item["kind"].as_str()? {
+            "Pod" if item["metadata"]["ownerReferences"][0].is_object() => Some(controller(item)),
+            "Node" => Some(json!({
+                "kind": "CSINode",
+                "metadata": item["metadata"],
+                "spec": {"drivers": [{"name": "disk"}]},
+            })),
+            _ => None,
+        });
     // A later object replaces an earlier one of the same name.
     [implied.collect(), items].concat()
 }
@@ -161,7 +196,12 @@ fn stateless(name: &str, node: &str) -> Value {
 
 /// Returns an object of the given kind named `shop/team`.
 fn policy(kind: &str, spec: Value, status: Value) -> Value {
-    json!({"kind": kind, "metadata": {"namespace": "shop", "name": "team"}, "spec": spec, "status": status})
+    json!({
+        "kind": kind,
+        "metadata": {"namespace": "shop", "name": "team"},
+        "spec": spec,
+        "status": status,
+    })
 }
 
 fn budget(desired: u32) -> Value {
@@ -199,7 +239,9 @@ fn taints_and_affinities_determine_whether_a_pod_is_rescheduled() {
             ),
             [runs]
         );
-        let affinity = json!({"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": racks(terms)}});
+        let affinity = json!({
+            "nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": racks(terms)},
+        });
         assert_eq!(
             runs_after_drain(|items| items[POD]["spec"]["affinity"] = affinity),
             [runs]
@@ -250,7 +292,11 @@ fn the_owner_decides_whether_a_pod_is_recreated() {
 
 #[test]
 fn a_pod_removed_by_a_scale_down_is_not_reported() {
-    let set = json!({"kind": "StatefulSet", "metadata": {"namespace": "shop", "name": "db"}, "spec": {"template": {"spec": {}}}});
+    let set = json!({
+        "kind": "StatefulSet",
+        "metadata": {"namespace": "shop", "name": "db"},
+        "spec": {"template": {"spec": {}}},
+    });
     let prediction = predict(&scale("shop", 0), |items| items.push(set));
     assert_eq!(prediction.pods, []);
 }
@@ -302,7 +348,10 @@ fn anti_affinity_of_operator_pods_and_node_name_affinity_are_honored() {
         items[OTHER_POD]["spec"]["volumes"] = json!([]);
         items[POD]["metadata"]["labels"] = json!({"app": "db"});
         items[POD]["metadata"]["ownerReferences"][0]["kind"] = "Cluster".into();
-        let term = json!({"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"app": "db"}}});
+        let term = json!({
+            "topologyKey": "kubernetes.io/hostname",
+            "labelSelector": {"matchLabels": {"app": "db"}},
+        });
         items[POD]["spec"]["affinity"]["podAntiAffinity"][REQUIRED] = json!([term]);
     });
     let terms =
@@ -796,8 +845,16 @@ fn a_quota_for_the_default_class_applies_to_a_template_without_a_class() {
             set["spec"]["template"]["spec"]["volumes"] = json!([]);
             set["spec"]["volumeClaimTemplates"] =
                 json!([{"metadata": {"name": "data"}, "spec": {"accessModes": ["ReadWriteOnce"]}}]);
-            let metadata = json!({"name": "disk", "annotations": {"storageclass.kubernetes.io/is-default-class": "true"}});
-            let class = json!({"kind": "StorageClass", "metadata": metadata, "provisioner": "disk", "volumeBindingMode": "WaitForFirstConsumer"});
+            let metadata = json!({
+                "name": "disk",
+                "annotations": {"storageclass.kubernetes.io/is-default-class": "true"},
+            });
+            let class = json!({
+                "kind": "StorageClass",
+                "metadata": metadata,
+                "provisioner": "disk",
+                "volumeBindingMode": "WaitForFirstConsumer",
+            });
             items[CLAIM]["spec"]["storageClassName"] = "disk".into();
             items.extend([
                 set,
@@ -834,8 +891,15 @@ fn a_generic_ephemeral_volume_needs_an_attachment_slot() {
             let spec = json!({"storageClassName": "disk", "accessModes": ["ReadWriteOnce"]});
             items.push_mut(stateless("web", "a"))["spec"]["volumes"] =
                 json!([{"name": "tmp", "ephemeral": {"volumeClaimTemplate": {"spec": spec}}}]);
-            items.push(json!({"kind": "PersistentVolumeClaim", "metadata": {"namespace": "shop", "name": "web-tmp"}}));
-            items.push(json!({"kind": "StorageClass", "metadata": {"name": "disk"}, "provisioner": "disk"}));
+            items.push(json!({
+                "kind": "PersistentVolumeClaim",
+                "metadata": {"namespace": "shop", "name": "web-tmp"},
+            }));
+            items.push(json!({
+                "kind": "StorageClass",
+                "metadata": {"name": "disk"},
+                "provisioner": "disk",
+            }));
             let spec = json!({"drivers": [{"name": "disk", "allocatable": {"count": count}}]});
             items.push(json!({"kind": "CSINode", "metadata": {"name": "b"}, "spec": spec}));
         });

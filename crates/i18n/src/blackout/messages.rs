@@ -5,13 +5,21 @@ use crate::texts::texts;
 texts! {
     /// The rationale for each rule, in the order of [`Rule`](tsunagu_lessons::blackout::Rule).
     pub(super) enum Reason {
-        UnknownDomain: "停止させる対象は、このクラスターに存在する必要がある。", "The failure domain must belong to this cluster.";
-        NoFailedDomains: "障害の対象を 1 つ以上選ぶ必要がある。", "An outage needs at least one failure domain.";
+        UnknownDomain:
+            "停止させる対象は、このクラスターに存在する必要がある。",
+            "The failure domain must belong to this cluster.";
+        NoFailedDomains:
+            "障害の対象を 1 つ以上選ぶ必要がある。",
+            "An outage needs at least one failure domain.";
         LoadBalancerDown:
             "ユーザーも kubelet もロードバランサーのアドレスに接続する。これが停止すると、バックエンドが正常でも到達できない。",
             "Users and kubelets connect through the load balancer. If it is down, no request gets through, even with healthy backends.";
-        NoWorkingEndpoints: "エンドポイントの Pod が 1 つも応答しない。", "None of the endpoints responds.";
-        NoRoute: "Pod は動いているが、ネットワーク経路が切れている。", "The pods are running but unreachable.";
+        NoWorkingEndpoints:
+            "エンドポイントの Pod が 1 つも応答しない。",
+            "None of the endpoints responds.";
+        NoRoute:
+            "Pod は動いているが、ネットワーク経路が切れている。",
+            "The pods are running but unreachable.";
         StaleEndpoints:
             "エンドポイントの更新には API への書き込みが必要。それまでは停止した Pod も残る。",
             "Updating endpoints requires an API write. Until then, failed pods stay in the list.";
@@ -31,7 +39,9 @@ texts! {
 texts! {
     /// The reasons for rejecting a scenario.
     pub(super) enum RejectionText {
-        UnknownDomain: "障害ドメイン {name} は存在しない。", "Failure domain {name} does not exist.";
+        UnknownDomain:
+            "障害ドメイン {name} は存在しない。",
+            "Failure domain {name} does not exist.";
         NoFailedDomains: "障害の対象が選ばれていない。", "No failure domain is selected.";
     }
 }
@@ -42,13 +52,21 @@ texts! {
         LostFor: "{domains} が {time}停止する。", "Outage of {domains} for {time}.";
         LostPermanently: "{domains} が停止し、復旧しない。", "Permanent loss of {domains}.";
         WritesUnaffected: "API: 中断なく書き込める。", "API: accepts writes throughout.";
-        WritesPause: "API: 書き込める。リーダー選出の間だけ止まり、再開は {when}。", "API: writes pause for a leader election and resume {when}.";
+        WritesPause:
+            "API: 書き込める。リーダー選出の間だけ止まり、再開は {when}。",
+            "API: writes pause for a leader election and resume {when}.";
         WritesFail: "API: 書き込めない。再開は {when}。", "API: writes fail. They resume {when}.";
         WritesNeverRecover: "API: 書き込めない。{when}。", "API: writes fail. {when}.";
-        ApiServerUnavailable: "{member} の API サーバーは動いているが応答しない。", "The API server on {member} is running but not responding.";
+        ApiServerUnavailable:
+            "{member} の API サーバーは動いているが応答しない。",
+            "The API server on {member} is running but not responding.";
         AppUnaffected: "{names}: 中断なく動き続ける。", "{names}: running throughout.";
-        AppRecovers: "{names}: {desired} 個中 {ready} 個に減る。完全な復旧は {when}。", "{names}: down to {ready} of {desired}. Full recovery {when}.";
-        AppNeverRecovers: "{names}: {desired} 個中 {ready} 個に減る。{when}。", "{names}: down to {ready} of {desired}. {when}.";
+        AppRecovers:
+            "{names}: {desired} 個中 {ready} 個に減る。完全な復旧は {when}。",
+            "{names}: down to {ready} of {desired}. Full recovery {when}.";
+        AppNeverRecovers:
+            "{names}: {desired} 個中 {ready} 個に減る。{when}。",
+            "{names}: down to {ready} of {desired}. {when}.";
         AppPlacement: "最終的な配置先は {nodes}。", "Final placement: {nodes}.";
         VolumeIntact: "{names}: リスクはない。", "{names}: not at risk.";
         VolumeOnUnreachableNode:
@@ -64,7 +82,9 @@ texts! {
             "{names}: 2 つのプロセスが同時に書き込んだ。使う前に整合性の確認が必要。",
             "{names}: written by two processes at once. Verify the data before use.";
         Session: "セッション {names}: {during}", "Session {names}: {during}";
-        SessionChanged: "セッション {names}: 障害中は、{during}その後は、{end}", "Session {names}, during the outage: {during} Afterwards: {end}";
+        SessionChanged:
+            "セッション {names}: 障害中は、{during}その後は、{end}",
+            "Session {names}, during the outage: {during} Afterwards: {end}";
     }
 }
 
@@ -72,12 +92,24 @@ texts! {
     /// The availability of a workload through a load balancer.
     pub(super) enum AvailabilityText {
         All: "{balancer} 経由の {names}: 正常に使える。", "{names} via {balancer}: available.";
-        SomeStale: "{balancer} 経由の {names}: 一部のリクエストが停止した Pod に送られて失敗する。", "{names} via {balancer}: some requests go to failed pods.";
-        SomeHang: "{balancer} 経由の {names}: 一部のリクエストがディスク I/O 待ちでハングする。", "{names} via {balancer}: some requests hang on disk I/O.";
-        BalancerDown: "{balancer} 経由の {names}: ロードバランサーが停止しており、使えない。", "{names} via {balancer}: unavailable; the load balancer is down.";
-        NoRoute: "{balancer} 経由の {names}: Pod は動いているが到達できず、使えない。", "{names} via {balancer}: unavailable; the pods are running but unreachable.";
-        AllHang: "{balancer} 経由の {names}: すべてのリクエストがディスク I/O 待ちでハングする。", "{names} via {balancer}: unavailable; all requests hang on disk I/O.";
-        NoEndpoints: "{balancer} 経由の {names}: 応答する Pod がなく、使えない。", "{names} via {balancer}: unavailable; no pod responds.";
+        SomeStale:
+            "{balancer} 経由の {names}: 一部のリクエストが停止した Pod に送られて失敗する。",
+            "{names} via {balancer}: some requests go to failed pods.";
+        SomeHang:
+            "{balancer} 経由の {names}: 一部のリクエストがディスク I/O 待ちでハングする。",
+            "{names} via {balancer}: some requests hang on disk I/O.";
+        BalancerDown:
+            "{balancer} 経由の {names}: ロードバランサーが停止しており、使えない。",
+            "{names} via {balancer}: unavailable; the load balancer is down.";
+        NoRoute:
+            "{balancer} 経由の {names}: Pod は動いているが到達できず、使えない。",
+            "{names} via {balancer}: unavailable; the pods are running but unreachable.";
+        AllHang:
+            "{balancer} 経由の {names}: すべてのリクエストがディスク I/O 待ちでハングする。",
+            "{names} via {balancer}: unavailable; all requests hang on disk I/O.";
+        NoEndpoints:
+            "{balancer} 経由の {names}: 応答する Pod がなく、使えない。",
+            "{names} via {balancer}: unavailable; no pod responds.";
     }
 }
 
@@ -86,7 +118,9 @@ texts! {
     pub(super) enum SessionStatusText {
         Working: "ボリュームを使って動作を続けている。", "running with its volume.";
         Hung: "ファイルサーバーの応答待ちでハングしている。", "waiting for the file server.";
-        ApiUnavailable: "停止しており、API に書き込めるまで再開も削除もできない。", "stopped; cannot be resumed or cleaned up until the API accepts writes.";
+        ApiUnavailable:
+            "停止しており、API に書き込めるまで再開も削除もできない。",
+            "stopped; cannot be resumed or cleaned up until the API accepts writes.";
         Resumable: "再開できる。", "resumable.";
         ResumableAfterFencing:
             "停止している。ノードをフェンシングすれば、別のノードで再開できる。",
@@ -166,15 +200,33 @@ texts! {
     pub(super) enum Summary {
         Healthy: "現在はすべて正常。", "All systems healthy.";
         Unnoticed: "誰も気づかない。", "Nobody notices.";
-        Available: "サービスも変更操作も、すべて使える。", "Apps are usable, and changes still work.";
-        PodsMissing: "どれも使えるが、{apps} は Pod が足りない。", "All apps are up, with pods missing from {apps}.";
-        SomeRequestsFail: "変更はできるが、{apps} へのリクエストは一部失敗。", "Changes still work, but some requests to {apps} fail.";
-        SomeAppsDown: "変更はできるが、{apps} は使えない。", "Changes still work, but users cannot use {apps}.";
-        AllAppsDown: "コントロールプレーンは正常だが、誰も使えない。", "The control plane is healthy, but no app is usable.";
-        NoWrites: "ユーザーは気づかない。だが、何も変更できない。", "Users notice nothing, but changes are blocked.";
-        NoWritesSomeRequestsFail: "何も変更できず、リクエストも一部失敗する。", "Changes are blocked, and some requests fail.";
-        NoWritesSomeAppsDown: "何も変更できず、{apps} も使えない。", "Changes are blocked, and users cannot use {apps}.";
-        NoWritesAllAppsDown: "何も変更できず、誰も使えない。", "Changes are blocked, and no app is usable.";
+        Available:
+            "サービスも変更操作も、すべて使える。",
+            "Apps are usable, and changes still work.";
+        PodsMissing:
+            "どれも使えるが、{apps} は Pod が足りない。",
+            "All apps are up, with pods missing from {apps}.";
+        SomeRequestsFail:
+            "変更はできるが、{apps} へのリクエストは一部失敗。",
+            "Changes still work, but some requests to {apps} fail.";
+        SomeAppsDown:
+            "変更はできるが、{apps} は使えない。",
+            "Changes still work, but users cannot use {apps}.";
+        AllAppsDown:
+            "コントロールプレーンは正常だが、誰も使えない。",
+            "The control plane is healthy, but no app is usable.";
+        NoWrites:
+            "ユーザーは気づかない。だが、何も変更できない。",
+            "Users notice nothing, but changes are blocked.";
+        NoWritesSomeRequestsFail:
+            "何も変更できず、リクエストも一部失敗する。",
+            "Changes are blocked, and some requests fail.";
+        NoWritesSomeAppsDown:
+            "何も変更できず、{apps} も使えない。",
+            "Changes are blocked, and users cannot use {apps}.";
+        NoWritesAllAppsDown:
+            "何も変更できず、誰も使えない。",
+            "Changes are blocked, and no app is usable.";
     }
 }
 
@@ -192,8 +244,12 @@ texts! {
         QuorumAndLoadBalancerLost:
             "etcd の過半数も LB も {names} にあった。",
             "{names} had the etcd majority and the only load balancer.";
-        QuorumKept: "etcd は {voters} 台中 {up} 台が残り、過半数がある。", "With {up} of {voters} members up, etcd still has quorum.";
-        OnlyLoadBalancer: "ロードバランサーは {names} だけだった。", "{names} was the only load balancer.";
+        QuorumKept:
+            "etcd は {voters} 台中 {up} 台が残り、過半数がある。",
+            "With {up} of {voters} members up, etcd still has quorum.";
+        OnlyLoadBalancer:
+            "ロードバランサーは {names} だけだった。",
+            "{names} was the only load balancer.";
         NoRoute: "Pod は動いているが、到達できない。", "The pods are running but unreachable.";
         OnlyCopyOfData:
             "データは {names} にしかない。etcd はボリュームを複製しない。",
@@ -207,8 +263,12 @@ texts! {
         TaintTolerated:
             "ノードの復帰に備え、Kubernetes は Pod の退避をしばらく待つ。",
             "Kubernetes waits a while before evicting the pods.";
-        StaleEndpoints: "到達できない Pod が宛先に残っている。", "Some requests are still routed to unreachable pods.";
-        PodsReplaced: "失われた Pod は、ほかのノードで再作成される。", "Lost pods are recreated on other nodes.";
+        StaleEndpoints:
+            "到達できない Pod が宛先に残っている。",
+            "Some requests are still routed to unreachable pods.";
+        PodsReplaced:
+            "失われた Pod は、ほかのノードで再作成される。",
+            "Lost pods are recreated on other nodes.";
         Redundant: "{names} だけに依存するものはない。", "Nothing depends on {names} alone.";
     }
 }
@@ -219,7 +279,9 @@ texts! {
         Unaffected: "中断なし", "without interruption";
         After: "{from}後", "after {from}";
         Between: "{from}から {to}後", "after {from} to {to}";
-        Uncertain: "最短で {from}後（復旧しない可能性もある）", "after {from} at the earliest, possibly never";
+        Uncertain:
+            "最短で {from}後（復旧しない可能性もある）",
+            "after {from} at the earliest, possibly never";
         Never: "対処しない限り復旧しない", "This will not recover without action";
         Space: "", " ";
         NoNode: "なし", "no node";
@@ -252,7 +314,9 @@ texts! {
         RepairStorage:
             "{store} を復旧する。データは無事だが、別の場所にアタッチしても読めない。待機中のプロセスは、復旧後に処理を再開する。",
             "Repair {store}. Its data is intact but cannot be read from anywhere else. Blocked processes resume when it recovers.";
-        CheckFilesystem: "{volume} は整合性を確認してから使う（fsck、データベースの検査）。", "Verify {volume} before using it (fsck, or the database's integrity check).";
+        CheckFilesystem:
+            "{volume} は整合性を確認してから使う（fsck、データベースの検査）。",
+            "Verify {volume} before using it (fsck, or the database's integrity check).";
         Session: "セッション {number}", "session {number}";
     }
 }

@@ -12,31 +12,55 @@ texts! {
         DefaultClassAssigned:
             "PVC {claim} にデフォルトの StorageClass {name} が設定された。",
             "PVC {claim} was assigned the default StorageClass {name}.";
-        StorageClassCreated: "StorageClass {name} が作成された。", "StorageClass {name} was created.";
+        StorageClassCreated:
+            "StorageClass {name} が作成された。",
+            "StorageClass {name} was created.";
         VolumeCreated: "PV {volume} が作成された。", "PV {volume} was created.";
         PodCreated: "{pod} が作成された。", "{pod} was created.";
         WorkloadCreated: "{workload} が作成された。", "{workload} was created.";
-        TemplateChanged: "{workload} のテンプレートが変更された。", "The template of {workload} changed.";
-        TemplateRestored: "{workload} が前のテンプレートにロールバックされた。", "{workload} was rolled back to its previous template.";
-        StrategyChanged: "{workload} の更新戦略が変更された。", "The update strategy of {workload} changed.";
+        TemplateChanged:
+            "{workload} のテンプレートが変更された。",
+            "The template of {workload} changed.";
+        TemplateRestored:
+            "{workload} が前のテンプレートにロールバックされた。",
+            "{workload} was rolled back to its previous template.";
+        StrategyChanged:
+            "{workload} の更新戦略が変更された。",
+            "The update strategy of {workload} changed.";
         Scaled: "{workload} のレプリカ数が {count} になった。", "{workload} was scaled to {count}.";
         WorkloadDeleted: "{workload} が削除された。", "{workload} was deleted.";
         WaitForFirstConsumer:
             "PVC {claim} は、使用する Pod のノードが決まるのを待つ。",
             "PVC {claim} is waiting for its first consumer to be scheduled.";
         ClaimPending: "PVC {claim} は Pending のまま。", "PVC {claim} stays Pending.";
-        Provisioning: "PVC {claim} のプロビジョニングをドライバーに要求した。", "The driver was asked to provision a volume for {claim}.";
-        Provisioned: "PVC {claim} 用に {volume} がプロビジョニングされた。", "{volume} was provisioned for {claim}.";
+        Provisioning:
+            "PVC {claim} のプロビジョニングをドライバーに要求した。",
+            "The driver was asked to provision a volume for {claim}.";
+        Provisioned:
+            "PVC {claim} 用に {volume} がプロビジョニングされた。",
+            "{volume} was provisioned for {claim}.";
         ProvisioningFailed:
             "PVC {claim} のプロビジョニングに失敗した。",
             "The driver failed to provision a volume for {claim}.";
-        SelectedNodeCleared: "{node} の選択が取り消された。", "{node} is no longer the selected node.";
+        SelectedNodeCleared:
+            "{node} の選択が取り消された。",
+            "{node} is no longer the selected node.";
         Bound: "PVC {claim} が {volume} にバインドされた。", "{claim} is bound to {volume}.";
-        ExpansionAllowed: "StorageClass {name} で拡張が許可された。", "StorageClass {name} now allows expansion.";
-        ExpansionForbidden: "StorageClass {name} で拡張が禁止された。", "StorageClass {name} no longer allows expansion.";
-        ResizeRequested: "PVC {claim} の要求サイズが変更された。", "The requested size of PVC {claim} changed.";
-        Resizing: "{volume} の拡張をドライバーに要求した。", "The driver was asked to expand {volume}.";
-        VolumeResized: "{volume} のディスクが拡張された。", "The disk behind {volume} was expanded.";
+        ExpansionAllowed:
+            "StorageClass {name} で拡張が許可された。",
+            "StorageClass {name} now allows expansion.";
+        ExpansionForbidden:
+            "StorageClass {name} で拡張が禁止された。",
+            "StorageClass {name} no longer allows expansion.";
+        ResizeRequested:
+            "PVC {claim} の要求サイズが変更された。",
+            "The requested size of PVC {claim} changed.";
+        Resizing:
+            "{volume} の拡張をドライバーに要求した。",
+            "The driver was asked to expand {volume}.";
+        VolumeResized:
+            "{volume} のディスクが拡張された。",
+            "The disk behind {volume} was expanded.";
         ControllerResizeSkipped:
             "{volume} の容量が更新された。残りの処理はノードが行う。",
             "The capacity of {volume} was updated; the node does the rest.";
@@ -44,20 +68,36 @@ texts! {
         FileSystemResized:
             "{volume} のファイルシステムが拡張され、PVC {claim} の容量が増えた。",
             "The file system on {volume} was expanded, increasing the capacity of {claim}.";
-        SnapshotCreated: "スナップショット {snapshot} が作成された。", "Snapshot {snapshot} was created.";
-        SnapshotPending: "スナップショット {snapshot} はまだ取得できない。", "Snapshot {snapshot} cannot be taken yet.";
-        CreatingSnapshot: "スナップショット {snapshot} の取得をドライバーに要求した。", "The driver was asked to take snapshot {snapshot}.";
+        SnapshotCreated:
+            "スナップショット {snapshot} が作成された。",
+            "Snapshot {snapshot} was created.";
+        SnapshotPending:
+            "スナップショット {snapshot} はまだ取得できない。",
+            "Snapshot {snapshot} cannot be taken yet.";
+        CreatingSnapshot:
+            "スナップショット {snapshot} の取得をドライバーに要求した。",
+            "The driver was asked to take snapshot {snapshot}.";
         SnapshotTaken:
             "{volume} のスナップショット {snapshot} を取得した。以降の書き込みは含まれない。",
             "Snapshot {snapshot} of {volume} was taken; later writes are not included.";
-        SnapshotReady: "スナップショット {snapshot} が使用可能になった。", "Snapshot {snapshot} is ready to use.";
-        SnapshotTerminating: "スナップショット {snapshot} は削除中。", "Snapshot {snapshot} is Terminating.";
-        SnapshotContentDeleted: "スナップショット {snapshot} がデータごと削除された。", "Snapshot {snapshot} and its data were deleted.";
+        SnapshotReady:
+            "スナップショット {snapshot} が使用可能になった。",
+            "Snapshot {snapshot} is ready to use.";
+        SnapshotTerminating:
+            "スナップショット {snapshot} は削除中。",
+            "Snapshot {snapshot} is Terminating.";
+        SnapshotContentDeleted:
+            "スナップショット {snapshot} がデータごと削除された。",
+            "Snapshot {snapshot} and its data were deleted.";
         SnapshotContentRetained:
             "スナップショット {snapshot} は削除されたが、ストレージ側のデータは残る。",
             "Snapshot {snapshot} was deleted; the driver retains its data.";
-        SnapshotDeleted: "未取得のスナップショット {snapshot} が削除された。", "Snapshot {snapshot} was deleted before it was taken.";
-        Unschedulable: "{pod} をスケジュールできるノードがない。", "{pod} cannot be scheduled on any node.";
+        SnapshotDeleted:
+            "未取得のスナップショット {snapshot} が削除された。",
+            "Snapshot {snapshot} was deleted before it was taken.";
+        Unschedulable:
+            "{pod} をスケジュールできるノードがない。",
+            "{pod} cannot be scheduled on any node.";
         NodeSelected:
             "{pod} のノードに {node} が選ばれた。先に PV を {count} 個プロビジョニングする。",
             "{node} was selected for {pod}. Volumes to provision first: {count}.";
@@ -68,15 +108,23 @@ texts! {
         Preempted:
             "{pod} は優先度の高い {other} にプリエンプトされた。",
             "{pod} was preempted by {other}, which has a higher priority.";
-        Attaching: "{volume} を {node} にアタッチし始めた。", "{volume} is being attached to {node}.";
+        Attaching:
+            "{volume} を {node} にアタッチし始めた。",
+            "{volume} is being attached to {node}.";
         Attached: "{volume} が {node} にアタッチされた。", "{volume} is attached to {node}.";
-        AttachFailed: "{volume} を {node} にアタッチできなかった。", "{volume} could not be attached to {node}.";
-        Detaching: "{volume} を {node} からデタッチし始めた。", "{volume} is being detached from {node}.";
+        AttachFailed:
+            "{volume} を {node} にアタッチできなかった。",
+            "{volume} could not be attached to {node}.";
+        Detaching:
+            "{volume} を {node} からデタッチし始めた。",
+            "{volume} is being detached from {node}.";
         ForceDetaching:
             "{node} の確認なしに、{volume} の強制デタッチを始めた。",
             "{volume} is being force detached without confirmation from {node}.";
         Detached: "{volume} が {node} からデタッチされた。", "{volume} is detached from {node}.";
-        DetachFailed: "{volume} を {node} からデタッチできなかった。", "{volume} could not be detached from {node}.";
+        DetachFailed:
+            "{volume} を {node} からデタッチできなかった。",
+            "{volume} could not be detached from {node}.";
         MultiAttachByNode:
             "Multi-Attach: {pod} が待つ {volume} は、まだ {holder} にアタッチされている。",
             "Multi-Attach: {pod} needs {volume}, which is still attached to {holder}.";
@@ -87,10 +135,16 @@ texts! {
             "{node} が {count} 個のボリュームを使用中と報告した。",
             "Volumes that {node} reported as in use: {count}.";
         Staged: "{volume} が {node} でステージングされた。", "{volume} is staged on {node}.";
-        Mounted: "{pod} のボリュームが {node} でマウントされた。", "The volumes of {pod} are mounted on {node}.";
+        Mounted:
+            "{pod} のボリュームが {node} でマウントされた。",
+            "The volumes of {pod} are mounted on {node}.";
         Running: "{pod} が {node} で起動した。", "{pod} is running on {node}.";
-        WriteCached: "{pod} が {name} と書き込んだ。まだ {node} のページキャッシュにしかない。", "{pod} wrote {name}, which is only in the page cache of {node} so far.";
-        WriteSynced: "{pod} が {name} と書き込み、{volume} に永続化された。", "{pod} wrote {name}, and it was persisted to {volume}.";
+        WriteCached:
+            "{pod} が {name} と書き込んだ。まだ {node} のページキャッシュにしかない。",
+            "{pod} wrote {name}, which is only in the page cache of {node} so far.";
+        WriteSynced:
+            "{pod} が {name} と書き込み、{volume} に永続化された。",
+            "{pod} wrote {name}, and it was persisted to {volume}.";
         WritesFlushed:
             "{node} のキャッシュにあった書き込み {count} 件が、{volume} にフラッシュされた。",
             "Cached writes flushed from {node} to {volume}: {count}.";
@@ -99,15 +153,21 @@ texts! {
             "Unflushed writes to {volume} lost on {node}: {count}.";
         Stopped: "{pod} が {node} で停止した。", "{pod} stopped on {node}.";
         Finished: "{pod} が {node} で終了した。", "{pod} exited on {node}.";
-        Unmounted: "{pod} のボリュームが {node} でアンマウントされた。", "The volumes of {pod} are unmounted on {node}.";
-        Unstaged: "{volume} のステージングが {node} で解除された。", "{volume} is unstaged on {node}.";
+        Unmounted:
+            "{pod} のボリュームが {node} でアンマウントされた。",
+            "The volumes of {pod} are unmounted on {node}.";
+        Unstaged:
+            "{volume} のステージングが {node} で解除された。",
+            "{volume} is unstaged on {node}.";
         ConcurrentWriters:
             "{node} の {pod} と {holder} の {other} が、{volume} に同時に書き込んでいる。",
             "{pod} on {node} and {other} on {holder} are both writing to {volume}.";
         DetachedWhileWriting:
             "{pod} の書き込み中に、{volume} が {node} からデタッチされた。",
             "{volume} was detached from {node} while {pod} was writing to it.";
-        Adopted: "所有者のいない {pod} を {workload} が引き継いだ。", "{workload} adopted the orphaned pod {pod}.";
+        Adopted:
+            "所有者のいない {pod} を {workload} が引き継いだ。",
+            "{workload} adopted the orphaned pod {pod}.";
         PodTerminating: "{pod} が Terminating になった。", "{pod} is Terminating.";
         PodDeleted: "{pod} が API から削除された。", "{pod} was removed from the API.";
         ProcessOrphaned:
@@ -119,11 +179,15 @@ texts! {
         ClaimDeleted: "PVC {claim} が削除された。", "PVC {claim} was deleted.";
         Released: "{volume} が Released になった。", "{volume} is Released.";
         ClaimLost: "PVC {claim} は PV を失った。", "PVC {claim} lost its PV.";
-        ClaimRefCleared: "{volume} の claimRef が削除された。", "The claimRef of {volume} was cleared.";
+        ClaimRefCleared:
+            "{volume} の claimRef が削除された。",
+            "The claimRef of {volume} was cleared.";
         ClaimUidCleared:
             "{volume} の claimRef から uid が削除された。同名の次の PVC 用に予約されている。",
             "The uid was removed from the claimRef of {volume}, reserving it for the next PVC with that name.";
-        ReclaimPolicyChanged: "{volume} の reclaimPolicy が変更された。", "The reclaim policy of {volume} changed.";
+        ReclaimPolicyChanged:
+            "{volume} の reclaimPolicy が変更された。",
+            "The reclaim policy of {volume} changed.";
         VolumeTerminating: "{volume} は削除中。", "{volume} is marked for deletion.";
         VolumeObjectDeleted:
             "PV {volume} は削除された。ディスクは残っている。",
@@ -132,16 +196,26 @@ texts! {
         VolumeDeleted: "{volume} がデータごと削除された。", "{volume} and its data were deleted.";
         PoweredOff: "{node} の電源が切れた。", "{node} lost power.";
         PoweredOn: "{node} の電源が入った。", "{node} was powered on.";
-        Disconnected: "{node} と API サーバーの接続が切れた。", "{node} lost its connection to the API server.";
+        Disconnected:
+            "{node} と API サーバーの接続が切れた。",
+            "{node} lost its connection to the API server.";
         Connected: "{node} が API サーバーに再接続した。", "{node} reconnected to the API server.";
         NodeReady: "{node} は Ready。", "{node} is Ready.";
-        NodeUnreachable: "{node} の Ready は Unknown になった。", "The Ready condition of {node} is now Unknown.";
-        NodeTainted: "{node} に unreachable:NoExecute が付いた。", "{node} is tainted unreachable:NoExecute.";
-        NodeUntainted: "{node} の unreachable:NoExecute が外れた。", "{node} is no longer tainted unreachable:NoExecute.";
+        NodeUnreachable:
+            "{node} の Ready は Unknown になった。",
+            "The Ready condition of {node} is now Unknown.";
+        NodeTainted:
+            "{node} に unreachable:NoExecute が付いた。",
+            "{node} is tainted unreachable:NoExecute.";
+        NodeUntainted:
+            "{node} の unreachable:NoExecute が外れた。",
+            "{node} is no longer tainted unreachable:NoExecute.";
         EvictionStopped:
             "全ゾーンのノードが応答しないため、Pod の退避を停止した。",
             "All zones are unreachable, so evictions have stopped.";
-        OutOfServiceTaintAdded: "{node} に out-of-service が付いた。", "{node} is tainted out-of-service.";
+        OutOfServiceTaintAdded:
+            "{node} に out-of-service が付いた。",
+            "{node} is tainted out-of-service.";
         OutOfServiceTaintRemoved:
             "{node} の out-of-service が外れた。",
             "{node} is no longer tainted out-of-service.";
@@ -151,9 +225,15 @@ texts! {
         Uncordoned: "{node} がスケジュール可能に戻った（uncordon）。", "{node} was uncordoned.";
         NodeDeleted: "Node {node} が API から削除された。", "Node {node} was deleted.";
         NodeRegistered: "{node} がクラスターに参加した。", "{node} joined the cluster.";
-        ControllersRestarted: "コントローラーが再起動し、タイマーがリセットされた。", "The controllers restarted, which reset their timers.";
-        ApiOutageStarted: "API サーバーに書き込めなくなった。実行中の Pod は動き続ける。", "The API server no longer accepts writes. Existing pods keep running.";
-        ApiOutageEnded: "API サーバーに再び書き込めるようになった。", "The API server accepts writes again.";
+        ControllersRestarted:
+            "コントローラーが再起動し、タイマーがリセットされた。",
+            "The controllers restarted, which reset their timers.";
+        ApiOutageStarted:
+            "API サーバーに書き込めなくなった。実行中の Pod は動き続ける。",
+            "The API server no longer accepts writes. Existing pods keep running.";
+        ApiOutageEnded:
+            "API サーバーに再び書き込めるようになった。",
+            "The API server accepts writes again.";
         AttachmentRemoved:
             "{volume} と {node} の VolumeAttachment が手動で削除された。",
             "The VolumeAttachment for {volume} on {node} was removed manually.";

@@ -6,33 +6,53 @@ texts! {
     /// The message for each rule, with placeholders for object names, in the order of
     /// [`Rule`](tsunagu_model::cluster::Rule).
     pub(super) enum BlockerText {
-        ApiNotWritable: "API サーバーが書き込みを受け付けない。", "The API server is not accepting writes.";
+        ApiNotWritable:
+            "API サーバーが書き込みを受け付けない。",
+            "The API server is not accepting writes.";
         NodeNotFound: "そのノードは存在しない。", "The node does not exist.";
         PodNotFound: "その Pod は存在しない。", "The pod does not exist.";
         ClaimNotFound: "その PVC は存在しない。", "The PVC does not exist.";
         VolumeNotFound: "その PV は存在しない。", "The PV does not exist.";
         DriverNotFound: "ドライバー {name} は存在しない。", "Driver {name} does not exist.";
-        WorkloadNotFound: "その Deployment または StatefulSet は存在しない。", "The workload does not exist.";
+        WorkloadNotFound:
+            "その Deployment または StatefulSet は存在しない。",
+            "The workload does not exist.";
         SnapshotNotFound: "そのスナップショットは存在しない。", "The snapshot does not exist.";
         AttachmentNotFound:
             "{node} の {volume} には、VolumeAttachment も実行中の呼び出しもない。",
             "There is no attachment or pending call for {volume} on {node}.";
-        AlreadyExists: "{name} という名前はすでに使われている。", "The name {name} is already in use.";
+        AlreadyExists:
+            "{name} という名前はすでに使われている。",
+            "The name {name} is already in use.";
         InvalidAccessModes:
             "{name} のアクセスモードは組み合わせられない。",
             "The access modes of {name} cannot be combined.";
         InvalidSize: "{name} のサイズが 0 以下。", "The size of {name} is zero or negative.";
         ClaimNotBound: "PVC {claim} はまだバインドされていない。", "PVC {claim} is not bound.";
-        ShrinkForbidden: "PVC {claim} の要求サイズは、現在の容量以下には減らせない。", "The request of {claim} cannot be reduced to its current capacity or below.";
-        ExpansionNotAllowed: "PVC {claim} の StorageClass は拡張を許可していない。", "The StorageClass of {claim} does not allow expansion.";
-        ClaimTemplateImmutable: "{workload} の volumeClaimTemplates は変更できない。", "The volumeClaimTemplates of {workload} are immutable.";
+        ShrinkForbidden:
+            "PVC {claim} の要求サイズは、現在の容量以下には減らせない。",
+            "The request of {claim} cannot be reduced to its current capacity or below.";
+        ExpansionNotAllowed:
+            "PVC {claim} の StorageClass は拡張を許可していない。",
+            "The StorageClass of {claim} does not allow expansion.";
+        ClaimTemplateImmutable:
+            "{workload} の volumeClaimTemplates は変更できない。",
+            "The volumeClaimTemplates of {workload} are immutable.";
         PodNotRunning: "{pod} のプロセスは動いていない。", "The process of {pod} is not running.";
-        ReadOnlyMount: "{pod} は {volume} を読み取り専用でマウントしている。", "{pod} mounts {volume} read-only.";
-        DiskDetached: "{volume} はもう {node} にアタッチされていない。", "{volume} is no longer attached to {node}.";
+        ReadOnlyMount:
+            "{pod} は {volume} を読み取り専用でマウントしている。",
+            "{pod} mounts {volume} read-only.";
+        DiskDetached:
+            "{volume} はもう {node} にアタッチされていない。",
+            "{volume} is no longer attached to {node}.";
         ClaimMissing: "{pod} の PVC が存在しない。", "{pod} uses a PVC that does not exist.";
         ClaimTerminating: "{pod} の PVC は削除中。", "{pod} uses a PVC that is being deleted.";
-        UnboundImmediateClaim: "{pod} の PVC がまだバインドされていない。", "{pod} uses a PVC that is not bound yet.";
-        VolumeLost: "PVC のバインド先の PV が存在しない。", "The PVC is bound to a PV that does not exist.";
+        UnboundImmediateClaim:
+            "{pod} の PVC がまだバインドされていない。",
+            "{pod} uses a PVC that is not bound yet.";
+        VolumeLost:
+            "PVC のバインド先の PV が存在しない。",
+            "The PVC is bound to a PV that does not exist.";
         NodeUnavailable:
             "cordon 中、NotReady、または許容されないテイントがあるノード: {count} 台。",
             "Nodes that are cordoned, tainted or not Ready: {count}.";
@@ -48,8 +68,12 @@ texts! {
         TopologySpread:
             "トポロジー分散制約に違反するノード: {count} 台。",
             "Nodes ruled out by topology spread constraints: {count}.";
-        HostPortConflict: "hostPort が使用中のノード: {count} 台。", "Nodes where the hostPort is in use: {count}.";
-        InsufficientResources: "リソースが不足しているノード: {count} 台。", "Nodes with insufficient resources: {count}.";
+        HostPortConflict:
+            "hostPort が使用中のノード: {count} 台。",
+            "Nodes where the hostPort is in use: {count}.";
+        InsufficientResources:
+            "リソースが不足しているノード: {count} 台。",
+            "Nodes with insufficient resources: {count}.";
         ReadWriteOncePodConflict:
             "{pod} の PVC は ReadWriteOncePod で、ほかの Pod が使用中。",
             "{pod} needs a ReadWriteOncePod PVC that another pod is using.";
@@ -62,12 +86,18 @@ texts! {
         NoVolumeToBind:
             "{pod} が使える PV がなく、プロビジョニングもできないノード: {count} 台。",
             "Nodes where no PV can be bound or provisioned for {pod}: {count}.";
-        VolumeZoneConflict: "PV のゾーン外のノード: {count} 台。", "Nodes outside the PV's zone: {count}.";
+        VolumeZoneConflict:
+            "PV のゾーン外のノード: {count} 台。",
+            "Nodes outside the PV's zone: {count}.";
         SchedulerEventMissed:
             "{pod} はスケジュール可能だが、スケジューラーがイベントを取りこぼした。",
             "{pod} is now schedulable, but the scheduler missed the event.";
-        VolumesPending: "PV がまだプロビジョニングされていない。", "The volumes are not provisioned yet.";
-        StorageClassNotFound: "その StorageClass は存在しない。", "The StorageClass does not exist.";
+        VolumesPending:
+            "PV がまだプロビジョニングされていない。",
+            "The volumes are not provisioned yet.";
+        StorageClassNotFound:
+            "その StorageClass は存在しない。",
+            "The StorageClass does not exist.";
         NoStorageClass:
             "PVC {claim} に合う空きの PV がなく、StorageClass の指定もない。",
             "No available PV matches {claim}, and it has no StorageClass.";
@@ -78,7 +108,9 @@ texts! {
         VolumeAlreadyBound:
             "PVC {claim} が指定した PV は、別の PVC のもの（already bound to a different claim）。",
             "The PV named by {claim} is taken (already bound to a different claim).";
-        VolumeDeleting: "PVC {claim} が指定した PV は削除中。", "The PV named by {claim} is being deleted.";
+        VolumeDeleting:
+            "PVC {claim} が指定した PV は削除中。",
+            "The PV named by {claim} is being deleted.";
         VolumeTooSmall:
             "PVC {claim} が指定した PV は小さすぎる（requested PV is too small）。",
             "The PV named by {claim} is too small (requested PV is too small).";
@@ -94,7 +126,9 @@ texts! {
         AccessModesMismatch:
             "PVC {claim} が指定した PV には、必要なアクセスモードがない（incompatible accessMode）。",
             "The PV named by {claim} lacks a requested access mode (incompatible accessMode).";
-        LabelsMismatch: "{volume} のラベルが PVC {claim} の selector に一致しない。", "The labels of {volume} do not match the selector of {claim}.";
+        LabelsMismatch:
+            "{volume} のラベルが PVC {claim} の selector に一致しない。",
+            "The labels of {volume} do not match the selector of {claim}.";
         SelectorUnsupported:
             "PVC {claim} には selector があり、プロビジョニングできない。",
             "{claim} has a selector, so it cannot be dynamically provisioned.";
@@ -104,11 +138,21 @@ texts! {
         SourceUnsupported:
             "ドライバーはこのデータソースに対応していない。",
             "The driver does not support this kind of data source.";
-        SourceMissing: "データソースがこの名前空間に存在しない。", "The data source does not exist in this namespace.";
-        SourceNotReady: "データソースが準備中か、削除中。", "The data source is not ready yet, or is being deleted.";
-        SourceDriverMismatch: "データソースは別のドライバーのボリューム。", "The data source belongs to a different driver.";
-        SourceTooLarge: "PVC {claim} の要求サイズがデータソースより小さい。", "{claim} requests less than the size of its data source.";
-        SourceVolumeModeMismatch: "PVC {claim} の volumeMode がデータソースと違う。", "The volumeMode of {claim} differs from that of its data source.";
+        SourceMissing:
+            "データソースがこの名前空間に存在しない。",
+            "The data source does not exist in this namespace.";
+        SourceNotReady:
+            "データソースが準備中か、削除中。",
+            "The data source is not ready yet, or is being deleted.";
+        SourceDriverMismatch:
+            "データソースは別のドライバーのボリューム。",
+            "The data source belongs to a different driver.";
+        SourceTooLarge:
+            "PVC {claim} の要求サイズがデータソースより小さい。",
+            "{claim} requests less than the size of its data source.";
+        SourceVolumeModeMismatch:
+            "PVC {claim} の volumeMode がデータソースと違う。",
+            "The volumeMode of {claim} differs from that of its data source.";
         SourceTopologyMismatch:
             "ドライバーが拒否した。PVC {claim} はデータソースと別のゾーンには作成できない。",
             "The driver cannot provision {claim} outside the zone of its data source.";
@@ -118,7 +162,9 @@ texts! {
         SnapshotUnsupported:
             "ドライバーが対応していないため、スナップショット {snapshot} は取得できない。",
             "{snapshot} cannot be taken: the driver does not support snapshots.";
-        SnapshotInProgress: "スナップショット {snapshot} は取得中。", "Snapshot {snapshot} is being taken.";
+        SnapshotInProgress:
+            "スナップショット {snapshot} は取得中。",
+            "Snapshot {snapshot} is being taken.";
         MultiNodeUnsupported:
             "PVC {claim} は複数ノードからのアクセスを要求しているが、ドライバーが対応していない。",
             "{claim} requests multi-node access, which the driver does not support.";
@@ -147,43 +193,59 @@ texts! {
         PublishedToAnotherNode:
             "{volume} は {holder} にアタッチ済みのため、ドライバーが拒否した。",
             "The driver rejects the call: {volume} is attached to {holder}.";
-        AttachLimitReached: "{node} はボリューム数の上限に達している。", "{node} is at its volume limit.";
+        AttachLimitReached:
+            "{node} はボリューム数の上限に達している。",
+            "{node} is at its volume limit.";
         AccessModesConflict:
             "{volume} の ReadOnlyMany と ReadWriteOnce は、CSI では併用できない。",
             "{volume} combines ReadOnlyMany and ReadWriteOnce, which CSI does not support.";
         AttachmentDeleting:
             "{volume} と {node} の古い VolumeAttachment がまだ削除中。",
             "The old VolumeAttachment for {volume} on {node} is still being deleted.";
-        VolumeMarkedForDeletion: "{volume} は削除中のため、新たにアタッチできない。", "{volume} is being deleted and can no longer be attached.";
+        VolumeMarkedForDeletion:
+            "{volume} は削除中のため、新たにアタッチできない。",
+            "{volume} is being deleted and can no longer be attached.";
         NodeDeleted: "Node {node} はもう存在しない。", "Node {node} no longer exists.";
         CallFailed: "ドライバーへの呼び出しが失敗した。", "A call to the driver failed.";
         BackOff: "再試行までバックオフ中。", "Backing off before the next retry.";
         OperationPending:
             "{node} の {volume} に対する呼び出しが実行中。",
             "A call for {volume} on {node} is in progress.";
-        StillInUse: "{volume} は {node} で使用中と報告されたまま。", "{volume} is still reported as in use on {node}.";
+        StillInUse:
+            "{volume} は {node} で使用中と報告されたまま。",
+            "{volume} is still reported as in use on {node}.";
         InstanceNotFound:
             "{volume} のデタッチ元のマシンを、ドライバーが見つけられない。",
             "The driver cannot find the machine to detach {volume} from.";
-        StillDesired: "{node} の {pod} がまだ必要としていると見なされている。", "{pod} on {node} is still considered to need it.";
+        StillDesired:
+            "{node} の {pod} がまだ必要としていると見なされている。",
+            "{pod} on {node} is still considered to need it.";
         NotReportedInUse:
             "{node} は {volume} をまだ使用中と報告していない。",
             "{node} has not yet reported {volume} as in use.";
-        NotAttached: "{volume} は {node} にアタッチされていない。", "{volume} is not attached to {node}.";
+        NotAttached:
+            "{volume} は {node} にアタッチされていない。",
+            "{volume} is not attached to {node}.";
         AttachedToOldInstance:
             "{volume} は、同じ {node} という名前だった以前のマシンにアタッチされている。",
             "{volume} is attached to a previous machine that was also named {node}.";
-        MountNodeAffinityMismatch: "{node} からは {volume} にアクセスできない。", "{volume} is not accessible from {node}.";
+        MountNodeAffinityMismatch:
+            "{node} からは {volume} にアクセスできない。",
+            "{volume} is not accessible from {node}.";
         ReadWriteOncePodInUse:
             "{volume} は ReadWriteOncePod で、{node} のほかの Pod が使用中。",
             "{volume} is ReadWriteOncePod, and another pod on {node} is using it.";
         SecondTargetPath:
             "{node} の 2 つ目の Pod への {volume} のマウントを、ドライバーが拒否した。",
             "The driver does not allow a second pod on {node} to mount {volume}.";
-        ClaimUnbound: "{pod} の PVC がバインドされていない。", "{pod} uses a PVC that is not bound.";
+        ClaimUnbound:
+            "{pod} の PVC がバインドされていない。",
+            "{pod} uses a PVC that is not bound.";
         NodeUnreachable: "{node} が応答しない。", "{node} is unreachable.";
         ContainerCreating: "{pod} は起動中。", "{pod} is starting.";
-        StillAttached: "{volume} の VolumeAttachment が残っている。", "{volume} still has a VolumeAttachment.";
+        StillAttached:
+            "{volume} の VolumeAttachment が残っている。",
+            "{volume} still has a VolumeAttachment.";
         HasSnapshots:
             "{volume} にはスナップショットがあるため、ドライバーが削除を拒否した。",
             "The driver cannot delete {volume} while it has snapshots.";
@@ -195,7 +257,9 @@ texts! {
             "{volume} をクリーンアップできるノードがもう存在しない。",
             "The only node that could clean up {volume} no longer exists.";
         VolumeBound: "{volume} は PVC にバインドされている。", "{volume} is bound to a PVC.";
-        NoDeleter: "{volume} のディスクを削除できるプラグインがない。", "No plugin can delete the storage behind {volume}.";
+        NoDeleter:
+            "{volume} のディスクを削除できるプラグインがない。",
+            "No plugin can delete the storage behind {volume}.";
         ClaimInUse: "PVC {claim} は {pod} が使用中。", "PVC {claim} is in use by {pod}.";
         TerminationUnconfirmed:
             "{pod} は Terminating だが、{node} の kubelet が停止を確認していない。",
@@ -215,8 +279,12 @@ texts! {
         RolloutWaiting:
             "{workload} は新しい Pod が Ready になるまで {other} を残す。",
             "{workload} keeps {other} until the new pod is Ready.";
-        TaintTolerated: "{pod} は {node} のテイントをまだ許容している。", "{pod} still tolerates the taint on {node}.";
-        NodeMonitorGracePeriod: "{node} はまだ猶予期間内。", "{node} is still within its grace period.";
+        TaintTolerated:
+            "{pod} は {node} のテイントをまだ許容している。",
+            "{pod} still tolerates the taint on {node}.";
+        NodeMonitorGracePeriod:
+            "{node} はまだ猶予期間内。",
+            "{node} is still within its grace period.";
         EvictionStopped:
             "応答しないノードが多すぎるため、退避が停止している。",
             "Too many nodes are unreachable, so evictions have stopped.";
@@ -238,14 +306,24 @@ texts! {
             "このモデルにはドライバーの機能の情報が必要。実際のクラスターは受け付けるが、何も起きない。",
             "The model needs to know the driver's capabilities. A real cluster accepts the object, and nothing happens.";
         WorkloadNotFound: "対象のワークロードが存在する必要がある。", "The workload must exist.";
-        SnapshotNotFound: "対象のスナップショットが存在する必要がある。", "The snapshot must exist.";
-        AttachmentNotFound: "対象の VolumeAttachment または呼び出しが存在する必要がある。", "The VolumeAttachment or call must exist.";
-        AlreadyExists: "名前は、名前空間と種類ごとに一意。", "Names are unique per kind within a namespace.";
+        SnapshotNotFound:
+            "対象のスナップショットが存在する必要がある。",
+            "The snapshot must exist.";
+        AttachmentNotFound:
+            "対象の VolumeAttachment または呼び出しが存在する必要がある。",
+            "The VolumeAttachment or call must exist.";
+        AlreadyExists:
+            "名前は、名前空間と種類ごとに一意。",
+            "Names are unique per kind within a namespace.";
         InvalidAccessModes:
             "ReadWriteOncePod はほかのモードと併用できない。モードは 1 つ以上必要。",
             "A PVC needs at least one access mode, and ReadWriteOncePod cannot be combined with others.";
-        InvalidSize: "PVC の要求サイズは 0 より大きくする。", "A PVC must request more than 0 bytes.";
-        ClaimNotBound: "バインド前の PVC の spec は変更できない。", "The spec of a PVC cannot change before it is bound.";
+        InvalidSize:
+            "PVC の要求サイズは 0 より大きくする。",
+            "A PVC must request more than 0 bytes.";
+        ClaimNotBound:
+            "バインド前の PVC の spec は変更できない。",
+            "The spec of a PVC cannot change before it is bound.";
         ShrinkForbidden:
             "ボリュームは縮小できない。失敗した拡張を取り消すときも、現在の容量より大きい値を指定する。",
             "Volumes cannot shrink. Even after a failed expansion, the request must exceed the current capacity.";
@@ -256,27 +334,45 @@ texts! {
             "PVC は 1 つずつ拡張する。テンプレートを変えるには、Pod を残して StatefulSet を削除し、再作成する。",
             "Expand each PVC individually. To change the template, delete the StatefulSet, orphaning its pods, and recreate it.";
         PodNotRunning: "書き込めるのは実行中のプロセスだけ。", "Only a running process can write.";
-        ReadOnlyMount: "書き込みを禁止するのは readOnly。アクセスモードは禁止しない。", "Writes are prevented by readOnly, not by access modes.";
+        ReadOnlyMount:
+            "書き込みを禁止するのは readOnly。アクセスモードは禁止しない。",
+            "Writes are prevented by readOnly, not by access modes.";
         DiskDetached:
             "デタッチされたディスクでは fsync が失敗する。fsync しない書き込みは、失われても成功したように見える。",
             "On a detached disk, fsync fails. Without fsync, lost writes appear to succeed.";
-        ClaimMissing: "PVC が存在しない Pod はスケジュールされない。", "A pod cannot be scheduled if its PVC does not exist.";
-        ClaimTerminating: "削除中の PVC を、新しい Pod は使えない。", "New pods cannot use a PVC that is being deleted.";
+        ClaimMissing:
+            "PVC が存在しない Pod はスケジュールされない。",
+            "A pod cannot be scheduled if its PVC does not exist.";
+        ClaimTerminating:
+            "削除中の PVC を、新しい Pod は使えない。",
+            "New pods cannot use a PVC that is being deleted.";
         UnboundImmediateClaim:
             "Immediate の PVC は、Pod のスケジュール前にバインドされている必要がある。",
             "With Immediate binding, a PVC must be bound before its pod is scheduled.";
-        VolumeLost: "PV を失った PVC では、Pod は起動できない。", "A pod cannot run with a PVC that has lost its PV.";
-        NodeUnavailable: "テイントを許容しない Pod は、そのノードにスケジュールされない。", "A pod is not scheduled on a node with a taint that it does not tolerate.";
-        NodeAffinityMismatch: "ノードには nodeSelector のラベルがすべて必要。", "A node must have every label in the nodeSelector.";
-        PodAntiAffinity: "podAntiAffinity は、対象の Pod を別々のノードに配置する。", "Anti-affinity keeps matching pods on different nodes.";
+        VolumeLost:
+            "PV を失った PVC では、Pod は起動できない。",
+            "A pod cannot run with a PVC that has lost its PV.";
+        NodeUnavailable:
+            "テイントを許容しない Pod は、そのノードにスケジュールされない。",
+            "A pod is not scheduled on a node with a taint that it does not tolerate.";
+        NodeAffinityMismatch:
+            "ノードには nodeSelector のラベルがすべて必要。",
+            "A node must have every label in the nodeSelector.";
+        PodAntiAffinity:
+            "podAntiAffinity は、対象の Pod を別々のノードに配置する。",
+            "Anti-affinity keeps matching pods on different nodes.";
         PodAffinity:
             "podAffinity は、対象の Pod と同じトポロジードメインを要求する。",
             "Required pod affinity needs a matching pod in the same topology domain.";
         TopologySpread:
             "ドメイン間の Pod 数の差は maxSkew まで。デフォルトでは cordon 中や NotReady のノードも数える。",
             "Pod counts may differ between domains by at most maxSkew. By default, cordoned and NotReady nodes count too.";
-        HostPortConflict: "同じ hostPort を使える Pod は、ノードごとに 1 つ。", "Only one pod per node can use a hostPort.";
-        InsufficientResources: "Pod は、要求したリソースに空きがあるノードにだけスケジュールされる。", "A node must have enough free resources for the pod's requests.";
+        HostPortConflict:
+            "同じ hostPort を使える Pod は、ノードごとに 1 つ。",
+            "Only one pod per node can use a hostPort.";
+        InsufficientResources:
+            "Pod は、要求したリソースに空きがあるノードにだけスケジュールされる。",
+            "A node must have enough free resources for the pod's requests.";
         ReadWriteOncePodConflict:
             "ReadWriteOncePod を使えるのはクラスター全体で Pod 1 個。Terminating の Pod も数える。",
             "ReadWriteOncePod allows one pod in the whole cluster, and Terminating pods count.";
@@ -289,20 +385,30 @@ texts! {
         NoVolumeToBind:
             "そのノードで使える PV が存在するか、動的にプロビジョニングできる必要がある。",
             "A node needs access to an available PV, or to one that can be dynamically provisioned.";
-        VolumeZoneConflict: "ゾーンのラベルがある PV は、同じゾーンのノードでしか使えない。", "A PV with a zone label can be used only in that zone.";
+        VolumeZoneConflict:
+            "ゾーンのラベルがある PV は、同じゾーンのノードでしか使えない。",
+            "A PV with a zone label can be used only in that zone.";
         SchedulerEventMissed:
             "スケジュールできなかった Pod はイベントを待つ。取りこぼしても、5 分から 5 分半後に再試行される。",
             "An unschedulable pod waits for a cluster event. If the event is missed, the pod is retried after 5 to 5.5 minutes.";
-        VolumesPending: "Pod のノードが確定するのは、プロビジョニングの完了後。", "A pod is bound to its node only after its volumes are provisioned.";
-        StorageClassNotFound: "StorageClass がなければプロビジョニングされない。作成すれば再開する。", "Provisioning needs the StorageClass, and resumes once it is created.";
-        NoStorageClass: "StorageClass のない PVC には空きの PV が必要。15 秒ごとに再試行される。", "A PVC without a StorageClass needs an available PV, and is retried every 15 s.";
+        VolumesPending:
+            "Pod のノードが確定するのは、プロビジョニングの完了後。",
+            "A pod is bound to its node only after its volumes are provisioned.";
+        StorageClassNotFound:
+            "StorageClass がなければプロビジョニングされない。作成すれば再開する。",
+            "Provisioning needs the StorageClass, and resumes once it is created.";
+        NoStorageClass:
+            "StorageClass のない PVC には空きの PV が必要。15 秒ごとに再試行される。",
+            "A PVC without a StorageClass needs an available PV, and is retried every 15 s.";
         NoProvisioner:
             "no-provisioner の StorageClass では、管理者が作成した PV だけを使う。",
             "With no-provisioner, only PVs created by an administrator can be used.";
         VolumeAlreadyBound:
             "claimRef は uid で照合される。同名で再作成した PVC は別の PVC。",
             "claimRef matches by uid, so a PVC recreated with the same name is a different PVC.";
-        VolumeDeleting: "削除中の PV にはバインドできない。", "A PV that is being deleted cannot be bound.";
+        VolumeDeleting:
+            "削除中の PV にはバインドできない。",
+            "A PV that is being deleted cannot be bound.";
         VolumeTooSmall:
             "PV の容量は要求サイズ以上が必要。10G は 10Gi より小さい。",
             "A PV must be at least as large as the request; 10G is less than 10Gi.";
@@ -330,23 +436,33 @@ texts! {
         SourceUnsupported:
             "スナップショットからの復元やクローンができるかは、ドライバーの機能による。",
             "Restoring snapshots and cloning PVCs are optional driver capabilities.";
-        SourceMissing: "データソースは PVC と同じ名前空間から検索される。", "The data source is looked up in the PVC's namespace.";
+        SourceMissing:
+            "データソースは PVC と同じ名前空間から検索される。",
+            "The data source is looked up in the PVC's namespace.";
         SourceNotReady:
             "データソースにできるのは、バインド済みの PVC か readyToUse のスナップショットだけ。それまで再試行される。",
             "The source must be a bound PVC or a readyToUse snapshot. Provisioning is retried until it is.";
-        SourceDriverMismatch: "データを読めるのは、作成したドライバーだけ。StorageClass は違ってもよい。", "Only the driver that created the source can read it. The StorageClass may differ.";
+        SourceDriverMismatch:
+            "データを読めるのは、作成したドライバーだけ。StorageClass は違ってもよい。",
+            "Only the driver that created the source can read it. The StorageClass may differ.";
         SourceTooLarge:
             "スナップショットなら restoreSize 以上、クローンなら元の PVC の要求サイズ以上が必要。",
             "The request must be at least the snapshot's restoreSize, or the request of the PVC being cloned.";
-        SourceVolumeModeMismatch: "コピーしても、ファイルシステムと raw ブロックは相互に変換されない。", "Copying does not convert between a file system and a block device.";
+        SourceVolumeModeMismatch:
+            "コピーしても、ファイルシステムと raw ブロックは相互に変換されない。",
+            "Copying does not convert between a file system and a block device.";
         SourceTopologyMismatch:
             "コピーを作成できる場所はデータソースで決まる。スケジューラーはそれを考慮せずにノードを選ぶ。",
             "The data source determines where a copy can be provisioned, but the scheduler ignores it.";
         NoSnapshotClass:
             "指定した VolumeSnapshotClass か、そのドライバーのデフォルトがちょうど 1 つ必要。",
             "A snapshot needs the VolumeSnapshotClass that it names, or exactly one default for the driver.";
-        SnapshotUnsupported: "すべてのドライバーがスナップショットに対応しているわけではない。", "Not every driver supports snapshots.";
-        SnapshotInProgress: "内容は取得時点で確定するが、使えるのはコピーの完了後。", "A snapshot's contents are fixed when it is taken, but it is usable only once they are copied.";
+        SnapshotUnsupported:
+            "すべてのドライバーがスナップショットに対応しているわけではない。",
+            "Not every driver supports snapshots.";
+        SnapshotInProgress:
+            "内容は取得時点で確定するが、使えるのはコピーの完了後。",
+            "A snapshot's contents are fixed when it is taken, but it is usable only once they are copied.";
         MultiNodeUnsupported:
             "ディスク上のファイルシステムは、複数ノードからの書き込みを想定していない。",
             "A disk file system is not designed for writers on multiple nodes.";
@@ -362,7 +478,9 @@ texts! {
         NoResizer:
             "StorageClass が許可していても、拡張にはドライバーの external-resizer が必要。",
             "Even if the StorageClass allows expansion, it requires the driver's external-resizer.";
-        Resizing: "先にディスク、次にファイルシステムが拡張される。", "The disk is expanded first, then the file system.";
+        Resizing:
+            "先にディスク、次にファイルシステムが拡張される。",
+            "The disk is expanded first, then the file system.";
         OfflineExpansionOnly:
             "アタッチ中は拡張できないドライバーがある。Pod を停止すれば再開する。",
             "Some drivers expand only detached volumes. Expansion continues once the pods are gone.";
@@ -372,19 +490,33 @@ texts! {
         AttachedElsewhere:
             "アタッチ済みと確認されている間は、別のノードにアタッチしない。Multi-Attach イベントは一度だけ記録され、1 時間で消える。",
             "While a volume is known to be attached to one node, other nodes wait. The Multi-Attach event is recorded once and expires after an hour.";
-        PublishedToAnotherNode: "アタッチの状態が不確かなときは、ドライバーが拒否する。", "When the attachment state is uncertain, it is up to the driver to reject the call.";
+        PublishedToAnotherNode:
+            "アタッチの状態が不確かなときは、ドライバーが拒否する。",
+            "When the attachment state is uncertain, it is up to the driver to reject the call.";
         AttachLimitReached:
             "実際の上限が報告された値より小さいと、アタッチの段階で失敗する。",
             "If a machine's real limit is lower than reported, the failure appears only on attach.";
-        AccessModesConflict: "この組み合わせだけは CSI のアクセスモードに変換できない。", "This combination maps to no CSI access mode.";
+        AccessModesConflict:
+            "この組み合わせだけは CSI のアクセスモードに変換できない。",
+            "This combination maps to no CSI access mode.";
         AttachmentDeleting:
             "VolumeAttachment はボリュームとノード名の組ごとに 1 つ。古いものの削除後に次が作成される。",
             "There is one VolumeAttachment per volume and node name, so the old one must be deleted first.";
-        VolumeMarkedForDeletion: "削除中の PV は、マウント済みの Pod では使えるが、別のノードにはアタッチされない。", "A PV that is being deleted stays mounted in existing pods, but is not attached to another node.";
-        NodeDeleted: "Node がなければ、ドライバーはアタッチ先を特定できない。", "Without the Node object, the driver cannot identify where to attach.";
-        CallFailed: "呼び出しが失敗すると、実際の状態は不明になる。", "After a failed call, the actual state is unknown.";
-        BackOff: "再試行の間隔は、上限に達するまで失敗のたびに倍になる。", "The retry delay doubles with every failure, up to a limit.";
-        OperationPending: "呼び出しは、ボリュームごとに同時に 1 つまで。", "Only one call per volume runs at a time.";
+        VolumeMarkedForDeletion:
+            "削除中の PV は、マウント済みの Pod では使えるが、別のノードにはアタッチされない。",
+            "A PV that is being deleted stays mounted in existing pods, but is not attached to another node.";
+        NodeDeleted:
+            "Node がなければ、ドライバーはアタッチ先を特定できない。",
+            "Without the Node object, the driver cannot identify where to attach.";
+        CallFailed:
+            "呼び出しが失敗すると、実際の状態は不明になる。",
+            "After a failed call, the actual state is unknown.";
+        BackOff:
+            "再試行の間隔は、上限に達するまで失敗のたびに倍になる。",
+            "The retry delay doubles with every failure, up to a limit.";
+        OperationPending:
+            "呼び出しは、ボリュームごとに同時に 1 つまで。",
+            "Only one call per volume runs at a time.";
         StillInUse:
             "使用中のボリュームはデタッチされない。例外は、Ready でないノードで 6 分経過したときと、out-of-service テイントが付いたとき。",
             "A volume in use is not detached, unless its node is not Ready and six minutes have passed, or the node is tainted out-of-service.";
@@ -397,22 +529,48 @@ texts! {
         NotReportedInUse:
             "kubelet は、ボリュームを使用中と報告してからアタッチを確認する。",
             "The kubelet reports a volume as in use before it checks that the volume is attached.";
-        NotAttached: "アタッチされていないボリュームはマウントできない。", "A volume must be attached before it can be mounted.";
-        AttachedToOldInstance: "ノード名が同じでも、ディスクは以前のマシンにアタッチされたまま。", "The node name is the same, but the disk is attached to the previous machine.";
-        MountNodeAffinityMismatch: "スケジューラーを経由しなくても、kubelet が再度検査する。", "The kubelet checks node affinity too, even if the scheduler is bypassed.";
-        ReadWriteOncePodInUse: "同じノード内では、kubelet が Pod 数を制限する。", "Within a node, the kubelet enforces the single-pod limit.";
+        NotAttached:
+            "アタッチされていないボリュームはマウントできない。",
+            "A volume must be attached before it can be mounted.";
+        AttachedToOldInstance:
+            "ノード名が同じでも、ディスクは以前のマシンにアタッチされたまま。",
+            "The node name is the same, but the disk is attached to the previous machine.";
+        MountNodeAffinityMismatch:
+            "スケジューラーを経由しなくても、kubelet が再度検査する。",
+            "The kubelet checks node affinity too, even if the scheduler is bypassed.";
+        ReadWriteOncePodInUse:
+            "同じノード内では、kubelet が Pod 数を制限する。",
+            "Within a node, the kubelet enforces the single-pod limit.";
         SecondTargetPath:
             "CSI の SINGLE_NODE_WRITER は厳密には Pod 1 個、Kubernetes の ReadWriteOnce はノード 1 台を意味する。この違いを許容するかはドライバー次第。",
             "Strictly, SINGLE_NODE_WRITER means one pod, while ReadWriteOnce means one node. Most drivers do not enforce the one-pod limit.";
-        ClaimUnbound: "バインドされていない PVC には、マウントする PV がない。", "An unbound PVC has no volume to mount.";
-        NodeUnreachable: "ノード上の処理を実行できるのは、そのノードの kubelet だけ。", "Only a node's own kubelet can perform operations on that node.";
-        ContainerCreating: "ボリュームをマウントしてから、コンテナを起動する。", "Volumes are mounted first, then containers start.";
-        StillAttached: "アタッチ中のボリュームは削除されない。", "An attached volume is not deleted.";
-        HasSnapshots: "スナップショットが元のディスクに依存するドライバーがある。", "With some drivers, a snapshot depends on its source volume.";
-        SnapshotInUse: "復元元のスナップショットは、完了まで削除されない。", "A snapshot is not deleted while it is being restored.";
-        ClaimIsSource: "クローン元は完了まで削除されない。完了後は、元を削除してもクローンは残る。", "A PVC is not deleted while it is being cloned. Afterwards, the clone is independent of it.";
-        NodeMissing: "ローカルボリュームは、そのノードでしかクリーンアップできない。", "A local volume can be cleaned up only on its own node.";
-        VolumeBound: "PVC にバインドされている間は、pv-protection が PV の削除を防ぐ。", "pv-protection blocks deletion while the PV is bound to a PVC.";
+        ClaimUnbound:
+            "バインドされていない PVC には、マウントする PV がない。",
+            "An unbound PVC has no volume to mount.";
+        NodeUnreachable:
+            "ノード上の処理を実行できるのは、そのノードの kubelet だけ。",
+            "Only a node's own kubelet can perform operations on that node.";
+        ContainerCreating:
+            "ボリュームをマウントしてから、コンテナを起動する。",
+            "Volumes are mounted first, then containers start.";
+        StillAttached:
+            "アタッチ中のボリュームは削除されない。",
+            "An attached volume is not deleted.";
+        HasSnapshots:
+            "スナップショットが元のディスクに依存するドライバーがある。",
+            "With some drivers, a snapshot depends on its source volume.";
+        SnapshotInUse:
+            "復元元のスナップショットは、完了まで削除されない。",
+            "A snapshot is not deleted while it is being restored.";
+        ClaimIsSource:
+            "クローン元は完了まで削除されない。完了後は、元を削除してもクローンは残る。",
+            "A PVC is not deleted while it is being cloned. Afterwards, the clone is independent of it.";
+        NodeMissing:
+            "ローカルボリュームは、そのノードでしかクリーンアップできない。",
+            "A local volume can be cleaned up only on its own node.";
+        VolumeBound:
+            "PVC にバインドされている間は、pv-protection が PV の削除を防ぐ。",
+            "pv-protection blocks deletion while the PV is bound to a PVC.";
         NoDeleter:
             "Delete を指定していても、削除できるプラグインがなければ PV は Failed のまま残る。",
             "Even with the Delete policy, a PV that no plugin can delete remains as Failed.";
@@ -437,8 +595,12 @@ texts! {
         RolloutWaiting:
             "RollingUpdate は新しい Pod を待ってから古い Pod を削除する。1 つのボリュームを取り合うとデッドロックになる。古い Pod を削除しても、旧リビジョンがボリュームを再取得することがある。",
             "A RollingUpdate waits for the new pod before deleting the old one, so they deadlock over a single volume. If the old pod is deleted, the old revision may take the volume again.";
-        TaintTolerated: "デフォルトでは、Pod は到達不能なノードを 300 秒間許容する。", "By default, a pod tolerates an unreachable node for 300 s.";
-        NodeMonitorGracePeriod: "ハートビートが 40〜60 秒途絶えると、ノードは到達不能と見なされる。", "A node is marked unreachable after 40 to 60 s without a heartbeat.";
+        TaintTolerated:
+            "デフォルトでは、Pod は到達不能なノードを 300 秒間許容する。",
+            "By default, a pod tolerates an unreachable node for 300 s.";
+        NodeMonitorGracePeriod:
+            "ハートビートが 40〜60 秒途絶えると、ノードは到達不能と見なされる。",
+            "A node is marked unreachable after 40 to 60 s without a heartbeat.";
         EvictionStopped:
             "全ノードが応答しないなら、コントロールプレーン側のネットワーク障害かもしれない。",
             "If every node is unreachable, the fault may be in the control plane's own network.";

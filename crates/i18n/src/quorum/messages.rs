@@ -43,17 +43,23 @@ texts! {
         EntriesDropped:
             "{member} は未コミットのエントリを {count} 件破棄し、リーダーに追いついた。",
             "{member} caught up with the leader. Uncommitted entries discarded: {count}.";
-        Committed: "書き込みがコミットされた。保持しているのは {members}。", "The write is committed on {members}.";
+        Committed:
+            "書き込みがコミットされた。保持しているのは {members}。",
+            "The write is committed on {members}.";
         Uncommitted:
             "書き込みは未コミット。保持しているのは {members} だけで、過半数に足りない。",
             "The write is not committed: it reached only {members}, short of a quorum.";
         Added:
             "投票メンバー {member} を追加した。起動前からクォーラムの計算に入る。",
             "{member} was added as a voting member. It counts toward the quorum size even before it starts.";
-        AddedLearner: "ラーナー {member} を追加した。投票権はない。", "{member} was added as a non-voting learner.";
+        AddedLearner:
+            "ラーナー {member} を追加した。投票権はない。",
+            "{member} was added as a non-voting learner.";
         Started: "{member} が起動した。", "{member} started.";
         AlreadyStarted: "{member} はすでに起動している。", "{member} had already started.";
-        Promoted: "{member} が投票メンバーに昇格した。", "{member} was promoted to a voting member.";
+        Promoted:
+            "{member} が投票メンバーに昇格した。",
+            "{member} was promoted to a voting member.";
         Removed: "{member} をクラスターから削除した。", "{member} was removed from the cluster.";
         LeaderTransferred: "リーダーを {member} に移した。", "{member} is now the leader.";
         AlreadyLeader: "{member} はすでにリーダー。", "{member} is already the leader.";
@@ -75,13 +81,19 @@ texts! {
 texts! {
     /// The message for each rejection.
     pub(crate) enum RejectionText {
-        UnknownDomain: "障害ドメイン {other} は存在しない。", "Failure domain {other} does not exist.";
+        UnknownDomain:
+            "障害ドメイン {other} は存在しない。",
+            "Failure domain {other} does not exist.";
         NoSuchDomain: "その障害ドメインは存在しない。", "The failure domain does not exist.";
         UnknownMember: "メンバー {other} は存在しない。", "Member {other} does not exist.";
         NoSuchMember: "そのメンバーは存在しない。", "The member does not exist.";
         MemberExists: "メンバー {member} はすでに存在する。", "Member {member} already exists.";
-        TooManyMembers: "このモデルで扱えるメンバーは 64 台まで。", "The model supports at most 64 members.";
-        MemberDown: "{member} は停止しており、応答しない。", "{member} is down and does not respond.";
+        TooManyMembers:
+            "このモデルで扱えるメンバーは 64 台まで。",
+            "The model supports at most 64 members.";
+        MemberDown:
+            "{member} は停止しており、応答しない。",
+            "{member} is down and does not respond.";
         LearnerOnlyReads:
             "{member} はラーナーなので、ローカルの読み取りしか処理しない。",
             "{member} is a learner and serves only local reads.";
@@ -93,7 +105,9 @@ texts! {
             "{member} cannot reach the leader, {leader}, and Raft does not relay messages.";
         NotALearner: "{member} はラーナーではない。", "{member} is not a learner.";
         NotAVoter: "{member} は投票メンバーではない。", "{member} is not a voting member.";
-        TooManyLearners: "すでにラーナー {member} がいる。", "The cluster already has a learner: {member}.";
+        TooManyLearners:
+            "すでにラーナー {member} がいる。",
+            "The cluster already has a learner: {member}.";
         LearnerNotReady:
             "{member} はまだリーダーのログに追いついていない。",
             "{member} has not caught up with the leader yet.";
@@ -110,13 +124,21 @@ texts! {
 texts! {
     /// The rationale for each rule.
     pub(crate) enum Reason {
-        UnknownDomain: "障害を起こせるのは、配置に定義されたドメインだけ。", "Only a domain defined in the placement can fail.";
+        UnknownDomain:
+            "障害を起こせるのは、配置に定義されたドメインだけ。",
+            "Only a domain defined in the placement can fail.";
         UnknownMember:
             "削除したメンバーは復帰しない。同じ名前で追加しても別のメンバーになる。",
             "A removed member cannot rejoin. Reusing its name creates a different member.";
-        MemberExists: "取り違えを防ぐため、メンバー名は一意にする。", "Member names are unique to avoid ambiguity.";
-        TooManyMembers: "etcd の推奨は 7 台以下。増やすほど書き込みが遅くなる。", "etcd recommends at most seven members, because each additional member slows writes.";
-        MemberDown: "停止中のメンバーはリクエストに応答しない。", "A stopped member cannot serve any request.";
+        MemberExists:
+            "取り違えを防ぐため、メンバー名は一意にする。",
+            "Member names are unique to avoid ambiguity.";
+        TooManyMembers:
+            "etcd の推奨は 7 台以下。増やすほど書き込みが遅くなる。",
+            "etcd recommends at most seven members, because each additional member slows writes.";
+        MemberDown:
+            "停止中のメンバーはリクエストに応答しない。",
+            "A stopped member cannot serve any request.";
         LearnerOnlyReads:
             "ラーナーはログを複製するだけで、クォーラムに数えられず、書き込みも受け付けない。",
             "A learner only replicates the log. It does not count toward quorum or accept writes.";
@@ -127,7 +149,9 @@ texts! {
             "書き込みを受け付けるのは、リーダーと直接通信できるメンバーだけ。",
             "A member accepts writes only while it can reach the leader directly.";
         NotALearner: "昇格できるのはラーナーだけ。", "Only a learner can be promoted.";
-        NotAVoter: "リーダーや単独のクラスターになれるのは、投票メンバーだけ。", "Only a voting member can become the leader or form a new cluster.";
+        NotAVoter:
+            "リーダーや単独のクラスターになれるのは、投票メンバーだけ。",
+            "Only a voting member can become the leader or form a new cluster.";
         TooManyLearners:
             "ラーナーはリーダーの負荷を増やす。デフォルトの上限は 1 台。",
             "Learners add load to the leader, so the default limit is one.";
@@ -140,14 +164,18 @@ texts! {
         UnhealthyCluster:
             "応答しないメンバーは、先に削除してから追加する。逆の順序では必要な台数が増えることがある。",
             "Remove an unresponsive member before adding a new one. Adding first can raise the quorum size.";
-        NoSnapshot: "復元には、保存済みのスナップショットが必要。", "A restore needs a saved snapshot.";
+        NoSnapshot:
+            "復元には、保存済みのスナップショットが必要。",
+            "A restore needs a saved snapshot.";
     }
 }
 
 texts! {
     /// Status messages for the cluster, and separators.
     pub(crate) enum StatusText {
-        Healthy: "etcd は {total} 台中 {needed} 台がそろえば書き込める。", "etcd needs {needed} of {total} members to accept writes.";
+        Healthy:
+            "etcd は {total} 台中 {needed} 台がそろえば書き込める。",
+            "etcd needs {needed} of {total} members to accept writes.";
         WritesContinue:
             "書き込める。残り {count} 台、必要 {needed} 台。",
             "Writes continue: {count} of {total} left, {needed} needed.";
@@ -167,9 +195,15 @@ texts! {
             "Split brain: two clusters are accepting writes.";
         Margin: "あと {count} 台まで失える。", "You can lose {count} more.";
         NoMargin: "あと 1 台でも失うと止まる。", "Lose one more, and writes stop.";
-        StaleReads: "{members} からは読めるが、値が古い可能性がある。", "{members} can still serve reads, but they may be stale.";
-        SharedDependency: "全メンバーが {domains} に依存していた。", "All of them depended on {domains}.";
-        ConnectivityCounts: "稼働台数ではなく、相互に通信できる台数で決まる。", "Only members that reach each other count.";
+        StaleReads:
+            "{members} からは読めるが、値が古い可能性がある。",
+            "{members} can still serve reads, but they may be stale.";
+        SharedDependency:
+            "全メンバーが {domains} に依存していた。",
+            "All of them depended on {domains}.";
+        ConnectivityCounts:
+            "稼働台数ではなく、相互に通信できる台数で決まる。",
+            "Only members that reach each other count.";
         SingleFailure: "{domains} の障害で停止", "stops without {domains}";
         MultipleFailures: "{count} か所の障害で停止", "stops after {count} failures";
         Needed: "必要 {needed} 台", "{needed} needed";
@@ -187,8 +221,12 @@ texts! {
 texts! {
     /// Messages that compare two placements under the same failures.
     pub(crate) enum Changed {
-        WritesContinue: "{other}では、同じ障害で止まった。", "With {other}, this failure stopped writes.";
-        WritesStop: "{other}なら、同じ障害でも書き込めた。", "With {other}, writes survived the same failure.";
+        WritesContinue:
+            "{other}では、同じ障害で止まった。",
+            "With {other}, this failure stopped writes.";
+        WritesStop:
+            "{other}なら、同じ障害でも書き込めた。",
+            "With {other}, writes survived the same failure.";
         MoreNeeded:
             "1 台足すと、クォーラムも {needed_before} から {needed} に増える。",
             "One more member raises the quorum from {needed_before} to {needed}.";
@@ -216,12 +254,22 @@ texts! {
         HubAndSpoke: "3 拠点、site-a 経由", "three sites via site-a";
         FourVoters: "3 拠点に 4 台", "four members";
         RunningPods: "実行中の Pod は動き続ける", "existing pods keep running";
-        ContainerRestarts: "クラッシュしたコンテナは同じノードで再起動する", "crashed containers restart on the same node";
-        ExistingServices: "Service と DNS は最後の状態のまま応答する", "Services and DNS keep serving their last known state";
+        ContainerRestarts:
+            "クラッシュしたコンテナは同じノードで再起動する",
+            "crashed containers restart on the same node";
+        ExistingServices:
+            "Service と DNS は最後の状態のまま応答する",
+            "Services and DNS keep serving their last known state";
         NewPods: "Pod の作成、スケール、ロールアウト", "pods are created, scaled and rolled out";
-        EndpointUpdates: "Pod の増減や障害に応じたエンドポイントの更新", "endpoints are updated as pods start, stop or fail";
-        NodeFailures: "ノード障害の検知と Pod の再作成", "node failures are detected and pods are replaced";
-        VolumeOperations: "ボリュームのプロビジョニング、アタッチ、デタッチ", "volumes are provisioned, attached and detached";
+        EndpointUpdates:
+            "Pod の増減や障害に応じたエンドポイントの更新",
+            "endpoints are updated as pods start, stop or fail";
+        NodeFailures:
+            "ノード障害の検知と Pod の再作成",
+            "node failures are detected and pods are replaced";
+        VolumeOperations:
+            "ボリュームのプロビジョニング、アタッチ、デタッチ",
+            "volumes are provisioned, attached and detached";
         CredentialRenewal: "証明書とトークンの更新", "certificates and tokens are renewed";
     }
 }
@@ -307,7 +355,9 @@ texts! {
         SitesTolerated:
             "失ってもクォーラムを維持できる拠点：{domains}。",
             "Sites that can be lost without losing quorum: {domains}.";
-        SitesFatal: "失うと書き込めなくなる拠点：{domains}。", "Sites whose loss stops all writes: {domains}.";
+        SitesFatal:
+            "失うと書き込めなくなる拠点：{domains}。",
+            "Sites whose loss stops all writes: {domains}.";
         SitesUnknown: "拠点が定義されていない。", "No sites are defined.";
         LinkKeepsLeader:
             "{domain} が切れても、リーダーは {leader} のまま。",
@@ -325,7 +375,9 @@ texts! {
         SurvivorsRead:
             "{domain} を失うと、すべての書き込みが止まる。{members} はローカルの古い値しか返せない。実行中の Pod は動き続けるが、新しい Pod は作成されず、障害が起きても置き換えられない。",
             "Without {domain}, all writes stop, and {members} can serve only stale local reads. Existing pods keep running, but none are created or replaced.";
-        SurvivorsNone: "{domain} を失うと、メンバーが 1 台も残らない。", "Without {domain}, no members remain.";
+        SurvivorsNone:
+            "{domain} を失うと、メンバーが 1 台も残らない。",
+            "Without {domain}, no members remain.";
         CachedReads:
             "書き込みが止まってから {earliest}〜{latest} 秒ほどは、API サーバーが watch キャッシュから読み取りに応答する。これに依存してはいけない。",
             "For {earliest} to {latest} s after writes stop, API servers still serve reads from their watch cache. Do not rely on this.";

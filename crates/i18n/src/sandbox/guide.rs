@@ -36,32 +36,64 @@ texts! {
 texts! {
     /// The outcomes of a run, and their reasons.
     enum OutcomeText {
-        Kept: "{volume} のファイルは、{next} に引き継がれた。", "{next} resumes with all files on {volume}.";
+        Kept:
+            "{volume} のファイルは、{next} に引き継がれた。",
+            "{next} resumes with all files on {volume}.";
         Wiped: "{volume} のファイルは、すべて削除された。", "All files on {volume} were deleted.";
-        TwoWriters: "{pod} と {next} が、同時に {volume} に書き込む。", "{pod} and {next} write to {volume} at the same time.";
-        WorkLost: "{pod} のデータは、Pod と一緒に消えた。", "The data of {pod} was lost with the pod.";
+        TwoWriters:
+            "{pod} と {next} が、同時に {volume} に書き込む。",
+            "{pod} and {next} write to {volume} at the same time.";
+        WorkLost:
+            "{pod} のデータは、Pod と一緒に消えた。",
+            "The data of {pod} was lost with the pod.";
         NeverStarted: "{pod} は、処理を開始しなかった。", "{pod} never began its work.";
         StuckTerminating: "{pod} は、いつまでも削除されない。", "{pod} is never deleted.";
-        Unnecessary: "Pod の finalizer がなくても、何も失われない。", "Without the pod finalizer, nothing is lost.";
-        DrainedAnyway: "手順はすべて守った。それでも、ファイルは消えた。", "No step was skipped, yet the files are gone.";
+        Unnecessary:
+            "Pod の finalizer がなくても、何も失われない。",
+            "Without the pod finalizer, nothing is lost.";
+        DrainedAnyway:
+            "手順はすべて守った。それでも、ファイルは消えた。",
+            "No step was skipped, yet the files are gone.";
 
-        ClaimFinalizer: "クレームの削除と同時に Pod も削除され、umount が間に合わなかった。", "Deleting the claim deleted the pod immediately, before the unmount.";
-        PodFinalizer: "GKE のガイドはマウントを守ると説明するが、残るのは Pod オブジェクトだけ。", "GKE's guide relies on it to protect the mount, but it keeps only the Pod object.";
-        Mount: "ボリュームがなく、Pod の一時ディレクトリに書き込んでいた。", "With no volume mounted, it wrote to the pod's temporary directory.";
-        Ready: "マウントは済んでいたが、開始の合図の .ready を待ち続けた。", "The volume was mounted, but it kept waiting for the .ready signal.";
-        StopAgent: "GKE のガイドにこの手順はない。だが umount -l では書き込みは止まらない。", "GKE's guide omits this step, but umount -l does not stop a pod's writes.";
-        Unmount: "kubelet が Pod の削除時に、マウント中のボリュームの中身まで消した。", "While cleaning up the pod, the kubelet wiped the volume still mounted in it.";
-        Release: "finalizer がある限りクレームの削除は完了せず、Pod も残る。", "The finalizer blocks deletion of the claim, so its pod stays too.";
-        Drained: "drain は Pod を直接終了する。finalizer では kubelet の削除処理を止められない。", "A drain evicts the pod directly, and no finalizer stops the kubelet's cleanup.";
+        ClaimFinalizer:
+            "クレームの削除と同時に Pod も削除され、umount が間に合わなかった。",
+            "Deleting the claim deleted the pod immediately, before the unmount.";
+        PodFinalizer:
+            "GKE のガイドはマウントを守ると説明するが、残るのは Pod オブジェクトだけ。",
+            "GKE's guide relies on it to protect the mount, but it keeps only the Pod object.";
+        Mount:
+            "ボリュームがなく、Pod の一時ディレクトリに書き込んでいた。",
+            "With no volume mounted, it wrote to the pod's temporary directory.";
+        Ready:
+            "マウントは済んでいたが、開始の合図の .ready を待ち続けた。",
+            "The volume was mounted, but it kept waiting for the .ready signal.";
+        StopAgent:
+            "GKE のガイドにこの手順はない。だが umount -l では書き込みは止まらない。",
+            "GKE's guide omits this step, but umount -l does not stop a pod's writes.";
+        Unmount:
+            "kubelet が Pod の削除時に、マウント中のボリュームの中身まで消した。",
+            "While cleaning up the pod, the kubelet wiped the volume still mounted in it.";
+        Release:
+            "finalizer がある限りクレームの削除は完了せず、Pod も残る。",
+            "The finalizer blocks deletion of the claim, so its pod stays too.";
+        Drained:
+            "drain は Pod を直接終了する。finalizer では kubelet の削除処理を止められない。",
+            "A drain evicts the pod directly, and no finalizer stops the kubelet's cleanup.";
     }
 }
 
 texts! {
     /// The question shown after a run with every step, which the next suggested click answers.
     enum Prompt {
-        Unmount: "手順はクリックで省ける。umount を省いても、ファイルは残る？", "Click a step to skip it. Would the files survive without the umount?";
-        StopAgent: "GKE のガイドは、プロセスを止めずに umount する。省いてもよい？", "GKE's guide unmounts without stopping the agent. Is that step needed?";
-        PodFinalizer: "GKE のガイドでは、Pod の finalizer がマウントを守るという。本当？", "GKE's guide says that the pod finalizer protects the mount. Does it?";
+        Unmount:
+            "手順はクリックで省ける。umount を省いても、ファイルは残る？",
+            "Click a step to skip it. Would the files survive without the umount?";
+        StopAgent:
+            "GKE のガイドは、プロセスを止めずに umount する。省いてもよい？",
+            "GKE's guide unmounts without stopping the agent. Is that step needed?";
+        PodFinalizer:
+            "GKE のガイドでは、Pod の finalizer がマウントを守るという。本当？",
+            "GKE's guide says that the pod finalizer protects the mount. Does it?";
         Drain: "では、すべての手順を守れば安全だろうか。", "So is it safe if no step is skipped?";
         Nothing: "Pod の終了前に umount したため。", "It was unmounted before the pod stopped.";
     }

@@ -38,7 +38,9 @@ texts! {
         ClaimTerminatingForeground:
             "クレーム {claim} は、サンドボックスと Pod の後に削除される",
             "claim {claim} will be deleted after its sandbox and pod";
-        ClaimFinalizerRemoved: "{claim} のファイナライザーを外した", "the finalizer of {claim} was removed";
+        ClaimFinalizerRemoved:
+            "{claim} のファイナライザーを外した",
+            "the finalizer of {claim} was removed";
         ClaimDeleted: "クレーム {claim} が削除された", "claim {claim} was deleted";
         ClaimExpired: "クレーム {claim} が期限切れになった", "claim {claim} expired";
         VolumeRequested: "ボリューム {volume} を要求した", "volume {volume} was requested";
@@ -56,7 +58,9 @@ texts! {
         PodScheduled: "{pod} が {node} にスケジュールされた", "{pod} was scheduled on {node}";
         PodRunning: "{pod} が起動した", "{pod} is running";
         PodFinalizerAdded: "{pod} にファイナライザーを付けた", "the finalizer was added to {pod}";
-        PodFinalizerRemoved: "{pod} のファイナライザーを外した", "the finalizer of {pod} was removed";
+        PodFinalizerRemoved:
+            "{pod} のファイナライザーを外した",
+            "the finalizer of {pod} was removed";
         PodTerminating: "Pod {pod} は削除中", "pod {pod} is being deleted";
         PodFailed:
             "{pod} のコンテナが終了した。Pod は Failed のまま残る",
@@ -67,7 +71,9 @@ texts! {
             "the container of {pod} restarted with its own copy of the mount";
         Stopped: "{pod} のコンテナが停止した", "the containers of {pod} stopped";
         PodDeleted: "Pod {pod} が削除された", "pod {pod} was deleted";
-        Mounted: "{volume} を {pod} の user_data にマウントした", "{volume} was mounted at user_data in {pod}";
+        Mounted:
+            "{volume} を {pod} の user_data にマウントした",
+            "{volume} was mounted at user_data in {pod}";
         MountedOnRoot:
             "{volume} を {pod} の emptyDir に重ねてマウントした",
             "{volume} was mounted over the emptyDir of {pod}";
@@ -113,7 +119,9 @@ texts! {
             "{pod} が emptyDir に書き込んだ。ボリュームには残らない",
             "{pod} wrote to its emptyDir instead of the volume";
         WriteBlocked: "{pod} の書き込みがハングしている", "a write by {pod} hangs";
-        FilesRemoved: "{pod} が {volume} のファイルを削除した", "{pod} deleted the files on {volume}";
+        FilesRemoved:
+            "{pod} が {volume} のファイルを削除した",
+            "{pod} deleted the files on {volume}";
         ReplacedWithSymlink:
             "{pod} のエージェントが user_data をシンボリックリンクに置き換えた",
             "the agent in {pod} replaced user_data with a symlink";
@@ -133,15 +141,21 @@ texts! {
         Resumed: "{sandbox} を再開した", "{sandbox} was resumed";
         SandboxExpired: "{sandbox} が期限切れになった", "{sandbox} expired";
         SandboxDeleted: "サンドボックス {sandbox} が削除された", "sandbox {sandbox} was deleted";
-        RemovalStarted: "kubelet が {pod} の emptyDir の削除を始めた", "the kubelet started deleting the emptyDir of {pod}";
+        RemovalStarted:
+            "kubelet が {pod} の emptyDir の削除を始めた",
+            "the kubelet started deleting the emptyDir of {pod}";
         RemovalEnteredVolume:
             "kubelet が {pod} の emptyDir の削除を始め、{volume} の中まで進んだ",
             "the kubelet started deleting the emptyDir of {pod} and descended into {volume}";
-        Wiped: "kubelet が {volume} のファイルをすべて削除した", "the kubelet deleted all files on {volume}";
+        Wiped:
+            "kubelet が {volume} のファイルをすべて削除した",
+            "the kubelet deleted all files on {volume}";
         PartlyWiped:
             "kubelet が {volume} のファイルの一部を削除した",
             "the kubelet deleted some of the files on {volume}";
-        NotWiped: "kubelet は {volume} のファイルを削除できなかった", "the kubelet could not delete the files on {volume}";
+        NotWiped:
+            "kubelet は {volume} のファイルを削除できなかった",
+            "the kubelet could not delete the files on {volume}";
         RemovalStuck:
             "{pod} の emptyDir は、マウントが残っていて削除できない",
             "the emptyDir of {pod} cannot be deleted while it contains a mount";
@@ -167,7 +181,9 @@ texts! {
     pub(crate) enum RejectionText {
         UnknownClaim: "クレーム {claim} はもう存在しない。", "Claim {claim} no longer exists.";
         NoClaim: "そのクレームは存在しない。", "The claim does not exist.";
-        UnknownSandbox: "サンドボックス {sandbox} はもう存在しない。", "Sandbox {sandbox} no longer exists.";
+        UnknownSandbox:
+            "サンドボックス {sandbox} はもう存在しない。",
+            "Sandbox {sandbox} no longer exists.";
         NoSandbox: "そのサンドボックスは存在しない。", "The sandbox does not exist.";
         UnknownPod: "{pod} はもう存在しない。", "Pod {pod} no longer exists.";
         NoPod: "その Pod は存在しない。", "The pod does not exist.";
@@ -199,7 +215,9 @@ texts! {
         StorageUnreachable:
             "ファイルサーバーが応答しないため、{volume} を操作できない。",
             "The file server for {volume} is not responding.";
-        AgentNotRunning: "{pod} のエージェントは処理中でない。", "The agent in {pod} is not active.";
+        AgentNotRunning:
+            "{pod} のエージェントは処理中でない。",
+            "The agent in {pod} is not active.";
         StaleHandle:
             "{volume} はサーバーから削除され、{pod} のファイルハンドルは無効になった。",
             "{volume} was deleted on the server, so {pod} has a stale file handle.";
@@ -214,7 +232,9 @@ texts! {
             "{volume} は使用中のため、アンマウントできない。",
             "{volume} cannot be unmounted: it is busy.";
         NotVisible: "{pod} の中から {volume} は見えない。", "{volume} is not visible inside {pod}.";
-        NothingVisible: "{pod} の中からボリュームは見えない。", "No volume is visible inside {pod}.";
+        NothingVisible:
+            "{pod} の中からボリュームは見えない。",
+            "No volume is visible inside {pod}.";
         ClaimFinalizer:
             "{name} にファイナライザーが指定されていない。",
             "{name} does not specify the finalizer.";
@@ -260,7 +280,9 @@ texts! {
         NodeNotFenced:
             "{node} が応答しないため、{pod} の停止を確認できない。",
             "{node} is unreachable, so termination of {pod} is unconfirmed.";
-        VolumeInUse: "{volume} は {other} にマウントされている。", "{volume} is mounted in {other}.";
+        VolumeInUse:
+            "{volume} は {other} にマウントされている。",
+            "{volume} is mounted in {other}.";
     }
 }
 
@@ -296,7 +318,9 @@ texts! {
         PvcNotBound:
             "WaitForFirstConsumer は、PVC を参照する Pod がスケジュールされるまでプロビジョニングしない。遅延バインディングにはその Pod がないため、Immediate にする。",
             "WaitForFirstConsumer provisions nothing until a pod that references the PVC is scheduled. Late binding has no such pod, so the StorageClass must use Immediate.";
-        NodeUnreachable: "マウントもアンマウントも、そのノード上で実行する。", "Mounting and unmounting happen on the node itself.";
+        NodeUnreachable:
+            "マウントもアンマウントも、そのノード上で実行する。",
+            "Mounting and unmounting happen on the node itself.";
         NodeStillReachable:
             "フェンシングするのは応答しないノードだけ。応答するノードには停止を指示できる。",
             "Only an unreachable node is fenced. On a reachable node, pods can be stopped normally.";
@@ -312,7 +336,9 @@ texts! {
         StaleHandle:
             "サーバーで削除されたファイルには、開いていたハンドルでもアクセスできない。",
             "Files deleted on the server are inaccessible, even through open handles.";
-        ReadOnly: "読み取り専用マウントは、kubelet による削除も防ぐ。", "A read-only mount also prevents the kubelet from deleting files.";
+        ReadOnly:
+            "読み取り専用マウントは、kubelet による削除も防ぐ。",
+            "A read-only mount also prevents the kubelet from deleting files.";
         PermissionDenied:
             "エージェントは uid 1000 で動く。root が作成した場所には、chown されるまで書き込めない。",
             "The agent runs as uid 1000. It cannot write to anything root created until ownership is changed.";
@@ -414,24 +440,34 @@ texts! {
         Claiming: "{claim} はサンドボックスを待っている。", "{claim} is waiting for a sandbox.";
         Starting: "{claim} の {pod} はまだ起動していない。", "{pod} of {claim} is not running yet.";
         Stopped: "{claim} の {pod} は停止した。", "{pod} of {claim} has stopped.";
-        Pending: "{claim} に {pod} が割り当てられた。{volume} は未バインド。", "{claim} has {pod}; {volume} is not bound yet.";
-        Assigned: "{claim} に {pod} が割り当てられた。ボリュームは未マウント。", "{claim} has {pod}, but no volume yet.";
+        Pending:
+            "{claim} に {pod} が割り当てられた。{volume} は未バインド。",
+            "{claim} has {pod}; {volume} is not bound yet.";
+        Assigned:
+            "{claim} に {pod} が割り当てられた。ボリュームは未マウント。",
+            "{claim} has {pod}, but no volume yet.";
         Protected:
             "{pod} にファイナライザーが付いた。次はマウント。",
             "{pod} has the finalizer; mounting is next.";
         Mounted:
             "{volume} は {pod} にマウントされた。エージェントには未通知。",
             "{volume} is mounted in {pod}; the agent has not been signaled.";
-        Signaled: "{pod} に .ready を書き込んだ。エージェントがまもなく動き出す。", ".ready was written for {pod}; the agent is about to start.";
+        Signaled:
+            "{pod} に .ready を書き込んだ。エージェントがまもなく動き出す。",
+            ".ready was written for {pod}; the agent is about to start.";
         Working: "{pod} が {volume} で処理中。", "{pod} is working on {volume}.";
-        WriteBlocked: "{pod} は {volume} への書き込みでハングしている。", "{pod} is blocked writing to {volume}.";
+        WriteBlocked:
+            "{pod} は {volume} への書き込みでハングしている。",
+            "{pod} is blocked writing to {volume}.";
         TerminatingMounted:
             "{claim} は削除中。{volume} はまだ {pod} にマウントされている。",
             "{claim} is being deleted; {volume} is still mounted in {pod}.";
         TerminatingUnmounted:
             "{claim} は削除中。ボリュームはアンマウント済み。",
             "{claim} is being deleted; nothing is mounted.";
-        Expired: "{claim} は期限切れで、サンドボックスを失った。", "{claim} has expired and lost its sandbox.";
+        Expired:
+            "{claim} は期限切れで、サンドボックスを失った。",
+            "{claim} has expired and lost its sandbox.";
         Ended: "{claim} は終了した。", "{claim} has ended.";
         EndedVolumeKept:
             "{claim} は終了し、{volume} はファイルごと残った。次のクレームが別の Pod で再開できる。",
@@ -462,17 +498,23 @@ texts! {
 texts! {
     /// The ways in which a pod can terminate.
     pub(crate) enum Teardown {
-        DeleteClaim: "クレームの削除（デフォルトの background）", "the claim is deleted (background)";
+        DeleteClaim:
+            "クレームの削除（デフォルトの background）",
+            "the claim is deleted (background)";
         ExpireDelete: "クレームの期限切れ（Delete）", "the claim expires (Delete)";
         DeleteForeground: "クレームの削除（foreground）", "the claim is deleted (foreground)";
-        ExpireForeground: "クレームの期限切れ（DeleteForeground）", "the claim expires (DeleteForeground)";
+        ExpireForeground:
+            "クレームの期限切れ（DeleteForeground）",
+            "the claim expires (DeleteForeground)";
         ExpireRetain: "クレームの期限切れ（Retain）", "the claim expires (Retain)";
         ExpireSandbox: "サンドボックスの期限切れ", "the sandbox expires";
         Suspend: "サンドボックスの一時停止", "the sandbox is suspended";
         DeleteSandbox: "サンドボックスの削除", "the sandbox is deleted";
         DeletePod: "Pod の削除", "the pod is deleted";
         Drain: "ノードの drain", "the node is drained";
-        Evict: "ノードの圧迫による退避、再起動なしの終了", "node-pressure eviction, or exit without restart";
+        Evict:
+            "ノードの圧迫による退避、再起動なしの終了",
+            "node-pressure eviction, or exit without restart";
         NodeFailure: "ノード障害とフェンシング", "the node fails and is fenced";
         Restart: "コンテナのクラッシュと再起動", "the container crashes and restarts";
     }

@@ -7,7 +7,9 @@ texts! {
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
         Title: "一つのディスク、二つのノード", "One disk, two nodes";
-        Question: "node-b の Pod も、同じディスクを使えるだろうか。", "Could a pod on node-b use the same disk?";
+        Question:
+            "node-b の Pod も、同じディスクを使えるだろうか。",
+            "Could a pod on node-b use the same disk?";
         Mode: "アクセスモード", "Access mode";
         Binding: "実体を作る時期", "Volume binding";
         Zones: "区画", "Zones";

@@ -264,7 +264,9 @@ texts! {
             "まだ、どの Pod からも見えていない。",
             "No pod mounts it yet.";
         OneNode: "{mode} はノード 1 台まで。", "{mode} allows one node.";
-        OnePod: "{mode} はクラスター全体で Pod 1 個まで。", "{mode} allows one pod in the whole cluster.";
+        OnePod:
+            "{mode} はクラスター全体で Pod 1 個まで。",
+            "{mode} allows one pod in the whole cluster.";
         NodesNotPods:
             "{mode} が数えるのは Pod ではなくノード。",
             "{mode} counts nodes, not pods.";
@@ -275,8 +277,12 @@ texts! {
 texts! {
     /// Messages that compare the same actions under two settings.
     pub(crate) enum Changed {
-        Allowed: "{before} では拒否され、{after} なら通る。", "Rejected with {before}, allowed with {after}.";
-        Rejected: "{before} なら通り、{after} では拒否される。", "Allowed with {before}, rejected with {after}.";
+        Allowed:
+            "{before} では拒否され、{after} なら通る。",
+            "Rejected with {before}, allowed with {after}.";
+        Rejected:
+            "{before} なら通り、{after} では拒否される。",
+            "Allowed with {before}, rejected with {after}.";
         OtherRule:
             "{after} でも拒否される。ただし理由が違う。",
             "Also rejected with {after}, for a different reason.";

@@ -118,10 +118,10 @@ impl OutageReport {
         self.balancers
             .iter()
             .map(|balancer| self.availability_through(balancer, workload))
-            .min_by_key(|availability_through| {
+            .min_by_key(|availability| {
                 (
-                    availability_through.rule() == Some(Rule::LoadBalancerDown),
-                    *availability_through,
+                    availability.rule() == Some(Rule::LoadBalancerDown),
+                    *availability,
                 )
             })
             .unwrap_or(Availability::All)
@@ -146,10 +146,9 @@ impl OutageReport {
     pub fn outcome(&self) -> Outcome {
         let availabilities =
             || (0..self.workloads.len()).map(|workload| self.availability(workload));
-        let all_served =
-            availabilities().all(|availability_through| availability_through == Availability::All);
-        let none_served = availabilities()
-            .all(|availability_through| matches!(availability_through, Availability::None(_)));
+        let all_served = availabilities().all(|availability| availability == Availability::All);
+        let none_served =
+            availabilities().all(|availability| matches!(availability, Availability::None(_)));
         let has_quorum = self.during_outage.quorum.leader().is_some();
         match (has_quorum, all_served, none_served) {
             (true, true, _) => Outcome::QuorumAndService,
