@@ -26,8 +26,13 @@ use tsunagu_model::time::Millis;
 
 /// Builds the diagnostic for a blocked object.
 pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagnostic {
-    let diagnosis = Diagnosis::new(evidence, subject);
     let blocked = Question::Blocked(subject.kind(), name(subject).into());
+    if may_be_deleted(evidence, subject) {
+        let mut diagnostic = unexplained(evidence, subject, Resolution::Unknown);
+        diagnostic.next_steps = Vec::from_iter(next_step(&[&blocked], &subject.meta().namespace));
+        return diagnostic;
+    }
+    let diagnosis = Diagnosis::new(evidence, subject);
     let (mut diagnostic, questions) = match diagnosis.outcomes.first() {
         None => (
             unexplained(evidence, subject, Resolution::Unknown),
@@ -48,6 +53,31 @@ pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagn
         diagnostic.next_steps = vec![step];
     }
     diagnostic
+}
+
+/// Returns whether an object is known only from events, which outlive it, and the list that would
+/// show whether it still exists may be the damaged part of the input.
+fn may_be_deleted(evidence: &Evidence<'_>, subject: Subject<'_>) -> bool {
+    let observed = evidence.observed;
+    let meta = subject.meta();
+    if !observed.has_incomplete_document || meta.has_manifest || meta.name.is_empty() {
+        return false;
+    }
+    match subject {
+        Subject::Pod(pod) => {
+            // The events of these states do not repeat, so they say nothing about the present.
+            let is_past = matches!(
+                evidence.lifecycle(pod),
+                PodLifecycle::Running | PodLifecycle::Terminating
+            );
+            pod.status.is_none()
+                && (is_past || observed.pods.iter().any(|pod| pod.meta.has_manifest))
+        }
+        Subject::Claim(claim) => {
+            claim.status.is_none() && observed.claims.iter().any(|claim| claim.meta.has_manifest)
+        }
+        Subject::Volume(_) => false,
+    }
 }
 
 /// Builds the diagnostic if the hypotheses do not agree on whether the problem resolves. Also

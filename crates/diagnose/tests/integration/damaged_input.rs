@@ -117,6 +117,32 @@ fn an_object_with_omitted_fields_is_not_healthy() {
 }
 
 #[test]
+fn a_pod_that_only_events_name_is_not_certainly_stuck_if_the_list_is_damaged() {
+    let text = "\
+kind: List
+items:
+- kind: Node
+  metadata: {name: node-d}
+  status:
+    conditions: [{type: Ready, status: Unknown}]
+- kind: Event
+  metadata: {name: a, namespace: blog}
+  involvedObject: {kind: Pod, name: web-0, namespace: blog}
+  reason: Scheduled
+  message: Successfully assigned blog/web-0 to node-d
+- kind: Event
+  metadata: {name: b, namespace: blog}
+  involvedObject: {kind: Pod, name: web-0, namespace: blog}
+  reason: TaintManagerEviction
+  message: Marking for deletion Pod blog/web-0
+...
+";
+    let diagnostics = diagnose_all(&read(text), Lang::En).items;
+    assert_eq!(diagnostics[0].resolution, Resolution::Unknown);
+    assert!(diagnostics[0].fixes.is_empty());
+}
+
+#[test]
 fn corrupted_input_does_not_panic() {
     let mut rng = Rng(11);
     let inputs: Vec<String> = cases()

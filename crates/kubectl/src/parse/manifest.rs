@@ -15,7 +15,7 @@ mod workload;
 
 use crate::observed::{Fact, Kind, Object, ObservedState, Table, TextFact, fact};
 use crate::syntax::time::parse_timestamp;
-use crate::syntax::tree::Node;
+use crate::syntax::tree::{Node, Value};
 use allowlist::unmodeled_fields;
 use meta::built_in_kind;
 
@@ -24,8 +24,32 @@ pub(crate) fn parse<'n>(node: &'n Node<'_>, observed: &mut ObservedState) -> &'n
     let Some(kind) = node.text_at(&["kind"]) else {
         return "";
     };
-    add_object(node, built_in_kind(node), observed);
+    let built_in = built_in_kind(node);
+    observed.has_incomplete_document |= lacks_required_fields(node, built_in);
+    add_object(node, built_in, observed);
     kind
+}
+
+/// Whether an object was cut or edited so that it would seem to be unaffected by a drain.
+fn lacks_required_fields(node: &Node<'_>, kind: Kind) -> bool {
+    let has_fields = |path: &[&str]| node.at(path).is_some_and(|node| !node.pairs().is_empty());
+    match kind {
+        Kind::Pod => {
+            // The API server gives every pod a UID and a status.
+            let is_stored = node.text_at(&["metadata", "uid"]).is_some();
+            let is_running = node.text_at(&["status", "phase"]) == Some("Running");
+            (is_stored && !(has_fields(&["spec"]) && has_fields(&["status"])))
+                || (is_running && node.text_at(&["spec", "nodeName"]).is_none())
+        }
+        Kind::DisruptionBudget => {
+            // A PDB may have no selector, but only a status shows that it was not cut before it.
+            let has_selector = node
+                .at(&["spec", "selector"])
+                .is_some_and(|selector| matches!(selector.value, Value::Map(_)));
+            node.at(&["spec"]).is_none() || !(has_selector || has_fields(&["status"]))
+        }
+        _ => false,
+    }
 }
 
 fn add_object(node: &Node<'_>, kind: Kind, observed: &mut ObservedState) {

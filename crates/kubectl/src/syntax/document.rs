@@ -69,22 +69,66 @@ impl<'t> Document<'t> {
             // kubectl prints the kind of a List after its items, so losing either end separates
             // the two.
             let is_sequence = matches!(items.value, Value::List(_));
-            return has("kind") && is_sequence && items.list().iter().all(is_object);
+            // A List has neither field, so they belong to the next object.
+            let has_stray_field = has("spec") || has("status");
+            let has_stray_object = self.root.at(&["metadata"]).is_some_and(has_absorbed_output);
+            return has("kind")
+                && is_sequence
+                && !has_stray_field
+                && !has_stray_object
+                && items.list().iter().all(is_object);
         }
         match &self.root.value {
             Value::List(items) => items.iter().all(is_object),
             Value::Text(_) => false,
             _ if self.is_list() => false,
             _ if has("apiVersion") => is_object(&self.root),
-            _ => has("kind") || !(has("metadata") || has("spec")),
+            _ if has("kind") => !has_absorbed_fields(&self.root),
+            // Prose such as `note: see below` is harmless, but nested data would go unread.
+            _ => self.root.pairs().iter().all(|(key, node)| {
+                !matches!(&**key, "metadata" | "spec")
+                    && matches!(node.value, Value::Null | Value::Text(_))
+            }),
         }
     }
 }
 
-/// Whether a node has a kind and a name, and its `spec` was not replaced with an ellipsis.
+/// Whether a node is exactly one object: it has a kind and a name, and its `spec` was not replaced
+/// with a note.
 fn is_object(node: &Node<'_>) -> bool {
     let has_text = |path: &[&str]| node.text_at(path).is_some();
-    has_text(&["kind"]) && has_text(&["metadata", "name"]) && !has_text(&["spec"])
+    has_text(&["kind"])
+        && has_text(&["metadata", "name"])
+        && !has_text(&["spec"])
+        && !has_absorbed_fields(node)
+}
+
+/// Whether indented output was parsed as part of the `metadata`, `spec` or `status` of an object.
+fn has_absorbed_fields(object: &Node<'_>) -> bool {
+    ["metadata", "spec", "status"]
+        .into_iter()
+        .filter_map(|key| object.at(&[key]))
+        .any(has_absorbed_output)
+}
+
+/// Whether a node contains a table row as a key, or an object that was merged into another mapping.
+fn has_absorbed_output(node: &Node<'_>) -> bool {
+    let pairs = node.pairs();
+    // An object that is embedded on purpose, such as a PVC template, starts with its own fields.
+    let starts_as_object = pairs
+        .first()
+        .is_some_and(|(key, _)| matches!(&**key, "apiVersion" | "kind" | "metadata" | "spec"));
+    let has_object = || {
+        node.at(&["kind"]).is_some()
+            && node
+                .at(&["metadata"])
+                .is_some_and(|metadata| !metadata.pairs().is_empty())
+    };
+    (!starts_as_object && has_object())
+        || pairs
+            .iter()
+            .any(|(key, value)| key.contains("  ") || has_absorbed_output(value))
+        || node.list().iter().any(has_absorbed_output)
 }
 
 /// Copies the type of a list such as `PodList` to its items, from which the API server omits it.
@@ -121,6 +165,7 @@ pub(crate) fn read_stream(
 ) -> usize {
     let mut position = 0;
     let mut previous = None;
+    let has_start_marker = boundary::has_start_marker(lines);
     while let Some(mut extent) = Extent::find(&lines[position..], previous) {
         let rest = &lines[position..];
         let may_be_truncated = unterminated
@@ -130,7 +175,7 @@ pub(crate) fn read_stream(
                 .last()
                 .is_some_and(|line| !boundary::has_complete_value(&line.text));
         extent.end -= usize::from(may_be_truncated);
-        let truncated = may_be_truncated || extent.is_followed_by_ellipsis(rest);
+        let truncated = may_be_truncated || extent.is_followed_by_ellipsis(rest, has_start_marker);
         read_document(rest, &extent, truncated, loader, &mut visit);
         position += extent.end;
         if may_be_truncated {
@@ -159,7 +204,9 @@ fn read_document(
         edited_lines,
     };
 
-    if reader.try_parse(&replace_unsupported(&text), first_line, truncated) {
+    if reader.try_parse_unedited(lines, truncated)
+        || reader.try_parse(&replace_unsupported(&text), first_line, truncated)
+    {
         return;
     }
     // Cleaning replaces typographic quotes, which breaks a string that really contains them.
@@ -196,6 +243,34 @@ impl<V: FnMut(&Document<'_>)> DocumentReader<'_, V> {
         }
         self.emit(Document::new(parsed.root, truncated, parsed.skipped_lines));
         true
+    }
+
+    /// Visits the document and returns `true` if it is well-formed as it is, and what looked like
+    /// edits is the content of scalars, such as `...` in a script.
+    fn try_parse_unedited(&mut self, lines: &[Line<'_>], truncated: bool) -> bool {
+        let (Some(first), false) = (lines.first(), self.edited_lines.is_empty()) else {
+            return false;
+        };
+        let cleaned: String = lines.iter().flat_map(|line| [&*line.text, "\n"]).collect();
+        let raw: String = lines.iter().flat_map(|line| [line.raw, "\n"]).collect();
+        for text in [&cleaned]
+            .into_iter()
+            .chain((raw != cleaned).then_some(&raw))
+        {
+            let text = replace_unsupported(text);
+            let parsed = self.loader.parse(&text, first.number);
+            // An unindented line is the rest of a hard-wrapped one.
+            let is_content = |&number: &u32| {
+                let line = lines.get((number - first.number) as usize);
+                parsed.is_in_scalar(number) && line.is_some_and(|line| line.indent() > 0)
+            };
+            if parsed.error_line.is_none() && self.edited_lines.iter().all(is_content) {
+                self.edited_lines.clear();
+                self.emit(Document::new(parsed.root, truncated, parsed.skipped_lines));
+                return true;
+            }
+        }
+        false
     }
 
     /// Reads JSON values that are not separated by line breaks, such as `{…}{…}`. The last one may

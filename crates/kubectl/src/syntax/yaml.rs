@@ -7,6 +7,7 @@ use crate::syntax::tree::{Entry, Node, Value};
 use granit_parser::{Event, Marker, Parser, ScalarStyle, StrInput};
 use std::borrow::Cow;
 use std::collections::{HashMap, HashSet};
+use std::ops::Range;
 
 /// The maximum nesting of collections. Kubernetes objects have about 15 levels.
 const MAX_DEPTH: usize = 64;
@@ -27,8 +28,20 @@ pub(crate) struct Parsed<'t> {
     /// The line at which parsing stopped, because of a syntax error or [`MAX_DEPTH`].
     pub(crate) error_line: Option<u32>,
     /// The lines of values that are missing from `root`: unknown or oversized aliases, duplicate
-    /// keys, and keys that are not strings.
+    /// keys, keys that are not strings, and values that were replaced with an ellipsis.
     pub(crate) skipped_lines: Vec<u32>,
+    /// The lines that end inside a quoted or block scalar, in order.
+    scalar_lines: Vec<Range<u32>>,
+}
+
+impl Parsed<'_> {
+    /// Whether a line ends inside a quoted or block scalar, which may contain any text.
+    pub(crate) fn is_in_scalar(&self, line: u32) -> bool {
+        let index = self.scalar_lines.partition_point(|lines| lines.end <= line);
+        self.scalar_lines
+            .get(index)
+            .is_some_and(|lines| lines.contains(&line))
+    }
 }
 
 /// Parses the documents of one input, which share a budget for alias expansion.
@@ -42,8 +55,8 @@ impl Loader {
     pub(crate) fn parse<'t>(&mut self, text: &'t str, first_line: u32) -> Parsed<'t> {
         let parsed = self.parse_with_key_limit(text, first_line, MAX_YAML_KEY_LENGTH);
         // The higher limit is only a fallback, because a syntax error discards the buffered text.
-        if parsed.error_line.is_some() && text.lines().any(|line| line.len() > MAX_YAML_KEY_LENGTH)
-        {
+        let may_have_long_key = |line: &str| line.len() > MAX_YAML_KEY_LENGTH && line.contains('"');
+        if parsed.error_line.is_some() && text.lines().any(may_have_long_key) {
             let retried = self.parse_with_key_limit(text, first_line, MAX_JSON_KEY_LENGTH);
             if retried.error_line.is_none() {
                 return retried;
@@ -72,6 +85,7 @@ impl Loader {
             alias_bytes: &mut self.alias_bytes,
             error_line: None,
             skipped_lines: Vec::new(),
+            scalar_lines: Vec::new(),
         };
         let root = builder
             .next_event()
@@ -81,6 +95,7 @@ impl Loader {
             root: root.unwrap_or_default(),
             error_line: builder.error_line.or(second_root),
             skipped_lines: builder.skipped_lines,
+            scalar_lines: builder.scalar_lines,
         }
     }
 }
@@ -92,6 +107,19 @@ pub(crate) fn parse_json(text: &str, first_line: u32) -> Result<Node<'_>, u32> {
         .error_line
         .or(parsed.skipped_lines.first().copied())
         .map_or(Ok(parsed.root), Err)
+}
+
+/// Whether text stands for something that was left out, as `...`, `[…]` and `<snip>` do. kubectl
+/// would quote an ellipsis.
+pub(crate) fn is_omission(text: &str) -> bool {
+    let inner = text.trim_matches(['[', ']', '(', ')', '<', '>', ' ']);
+    let is_bracketed = text.starts_with(['[', '(', '<']);
+    let is_note = || {
+        ["snip", "snipped", "omitted", "truncated"]
+            .iter()
+            .any(|word| inner.eq_ignore_ascii_case(word))
+    };
+    matches!(inner, "..." | "…") || (is_bracketed && is_note())
 }
 
 /// Replaces what a JSON string may contain but YAML forbids. Unprintable characters become spaces,
@@ -135,6 +163,7 @@ struct TreeBuilder<'l, 't> {
     alias_bytes: &'l mut usize,
     error_line: Option<u32>,
     skipped_lines: Vec<u32>,
+    scalar_lines: Vec<Range<u32>>,
 }
 
 impl<'t> TreeBuilder<'_, 't> {
@@ -147,7 +176,17 @@ impl<'t> TreeBuilder<'_, 't> {
                     if event.is_node()
                         || matches!(event, Event::SequenceEnd | Event::MappingEnd) =>
                 {
-                    return Some((event, self.input_line(&span.start)));
+                    let (start, end) = (self.input_line(&span.start), self.input_line(&span.end));
+                    match event.scalar() {
+                        Some((text, ScalarStyle::Plain)) if is_omission(text) => {
+                            self.skipped_lines.push(start)
+                        }
+                        Some((_, style)) if style != ScalarStyle::Plain && start < end => {
+                            self.scalar_lines.push(start..end)
+                        }
+                        _ => {}
+                    }
+                    return Some((event, start));
                 }
                 Ok(_) => {}
                 Err(error) => {

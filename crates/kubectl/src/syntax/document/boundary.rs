@@ -3,6 +3,7 @@
 
 use crate::syntax::lines::Line;
 use crate::syntax::prompt::command;
+use crate::syntax::yaml::is_omission;
 use std::collections::HashSet;
 
 /// How many other keys may precede the first one that identifies a Kubernetes object.
@@ -46,8 +47,9 @@ impl Extent {
         let first = rest.first()?;
         // Input that starts in the middle of an object is a series of fragments with less and less
         // indentation.
+        let is_field = field(first).is_some_and(|(key, _)| !key.contains(' '));
         let continues_stream =
-            previous == Some(Style::Block) && (is_item(first.trimmed()) || field(first).is_some());
+            previous == Some(Style::Block) && (is_item(first.trimmed()) || is_field);
         let (style, length) = if starts_flow(rest) {
             (Style::Flow, flow_length(rest))
         } else if continues_stream || starts_block(rest) {
@@ -67,15 +69,20 @@ impl Extent {
 
     /// Whether an ellipsis after the document shows that the rest of the output was omitted.
     ///
-    /// `...` is also YAML's end marker, but kubectl never prints one and only a stream with
-    /// directives needs it.
-    pub(super) fn is_followed_by_ellipsis(&self, lines: &[Line<'_>]) -> bool {
-        let has_directives = self.start < self.body;
+    /// `...` is also YAML's end marker. kubectl never prints one, so it counts as a marker only
+    /// after directives, or if the stream `has_start_marker`.
+    pub(super) fn is_followed_by_ellipsis(
+        &self,
+        lines: &[Line<'_>],
+        has_start_marker: bool,
+    ) -> bool {
+        let uses_markers = has_start_marker || self.start < self.body;
         let next = lines[self.end..].iter().find(|line| !line.text.is_empty());
         next.is_some_and(|line| {
-            let is_end_marker = has_directives && line.text == "...";
+            let is_end_marker = uses_markers && line.text == "...";
             let text = line.trimmed().trim_start_matches(['[', '(', '<', '#', ' ']);
-            !is_end_marker && (text.starts_with("...") || text.starts_with('…'))
+            !is_end_marker
+                && (text.starts_with("...") || text.starts_with('…') || is_omission(line.trimmed()))
         })
     }
 }
@@ -88,11 +95,25 @@ pub(crate) fn starts_document(lines: &[Line<'_>]) -> bool {
         && (starts_block(rest) || starts_flow(rest))
 }
 
+/// Whether the first document of a stream has a `---` marker, which a separator would not explain.
+pub(super) fn has_start_marker(lines: &[Line<'_>]) -> bool {
+    let mut head = lines.iter().take(count_separators(lines) + 1);
+    head.any(|line| line.text == "---" || line.text.starts_with("--- "))
+}
+
 /// Whether an unparsed line is what is left of a document that is too damaged to be recognized.
 pub(crate) fn is_remnant(line: &Line<'_>) -> bool {
     let text = line.trimmed();
     let is_unclosed = text == "[" || (text.starts_with('{') && !text.contains('}'));
-    is_unclosed || text.contains("apiVersion") || "apiVersion".starts_with(text)
+    let is_json_member = text
+        .strip_prefix('"')
+        .and_then(|rest| rest.split_once('"'))
+        .is_some_and(|(_, rest)| rest.starts_with(':'));
+    is_unclosed
+        || is_json_member
+        || text.contains("\"metadata\":")
+        || text.contains("apiVersion")
+        || "apiVersion".starts_with(text)
 }
 
 /// The number of leading lines that are blank, comments, directives or document markers.
@@ -215,8 +236,12 @@ fn block_length(lines: &[Line<'_>]) -> usize {
     let mut length = 1;
     // The length without the `LEADING_CLASS_KEYS` that the document ends with so far.
     let mut length_before_class_keys = None;
+    let mut nested = NestedLines::default();
     for (index, line) in lines.iter().enumerate() {
         let text = line.trimmed();
+        if line.indent() > indent && nested.starts_object(&lines[index..]) {
+            break;
+        }
         let belongs = if line.indent() > indent
             || text.starts_with(['}', ']'])
             || is_wrapped_remainder(lines, index)
@@ -232,9 +257,10 @@ fn block_length(lines: &[Line<'_>]) -> usize {
         } else if let Some((key, value)) = field(line) {
             expects_items = is_blank(value);
             if !keys.insert(key) {
-                return length_before_class_keys
+                length = length_before_class_keys
                     .filter(|&length| !may_continue_class(lines, length))
                     .unwrap_or(length);
+                break;
             }
             if keys.contains("kind") && LEADING_CLASS_KEYS.contains(&key) {
                 length_before_class_keys.get_or_insert(length);
@@ -249,9 +275,101 @@ fn block_length(lines: &[Line<'_>]) -> usize {
         if !belongs {
             break;
         }
+        nested.scan(lines, index, length);
         length = index + 1;
     }
-    length
+    nested.length_before_output.unwrap_or(length).min(length)
+}
+
+/// Recognizes indented output after a block document, which YAML would take for its last value.
+#[derive(Default)]
+struct NestedLines {
+    /// The length of the document without the other output that it ends with so far.
+    length_before_output: Option<usize>,
+    /// The column of the key or dash whose block, quoted or flow value may still continue.
+    open_value: Option<usize>,
+    /// Whether the last key has no value on its own line.
+    expects_value: bool,
+    /// Whether the current top-level field is `metadata` or `status`.
+    in_common_field: bool,
+    /// The indentation of the keys of the current top-level field.
+    field_indent: Option<usize>,
+}
+
+impl NestedLines {
+    /// Whether another object starts among the keys of `metadata` or `status`.
+    fn starts_object(&self, lines: &[Line<'_>]) -> bool {
+        let indent = lines[0].indent();
+        let mut siblings = lines
+            .iter()
+            .take(MAX_LOOKAHEAD_LINES)
+            .take_while(|line| line.indent() >= indent)
+            .filter(|line| line.indent() == indent);
+        self.in_common_field
+            && self.field_indent == Some(indent)
+            && matches!(field(&lines[0]), Some(("apiVersion", _)))
+            && siblings.any(|line| matches!(field(line), Some(("metadata" | "items", _))))
+    }
+
+    /// Records `lines[index]`. `length` is the length of the document before it.
+    fn scan(&mut self, lines: &[Line<'_>], index: usize, length: usize) {
+        let line = &lines[index];
+        let in_value = self.open_value.is_some_and(|column| line.indent() > column);
+        if in_value || is_blank(line.trimmed()) {
+            return;
+        }
+        let is_nested = line.indent() > lines[0].indent();
+        if is_nested {
+            self.field_indent.get_or_insert(line.indent());
+        } else {
+            self.in_common_field = matches!(field(line), Some(("metadata" | "status", _)));
+            self.field_indent = None;
+        }
+        if is_nested && !self.expects_value && is_other_output(line, &lines[index - 1]) {
+            self.length_before_output.get_or_insert(length);
+            return;
+        }
+
+        let mut text = line.trimmed();
+        while let Some(item) = text.strip_prefix("- ") {
+            text = item.trim_start();
+        }
+        let entry = key_value(text).filter(|(key, _)| !key.contains(' '));
+        if entry.is_some() || !is_nested || is_item(line.trimmed()) {
+            self.length_before_output = None;
+        }
+        let (column, value) = match entry {
+            Some((_, value)) => (line.text.len() - text.len(), value),
+            None if is_item(line.trimmed()) => (line.indent(), content(text)),
+            // A value on its own line may continue at the same indentation.
+            None => (line.indent().saturating_sub(1), content(text)),
+        };
+        self.expects_value = is_blank(value) || value == "-";
+        let is_open = match value.as_bytes() {
+            [b'"', b'"'] | [b'\'', b'\''] | [b'{', b'}'] | [b'[', b']'] => false,
+            [b'"', inner @ .., b'"'] => inner.ends_with(b"\\"),
+            [b'\'', inner @ .., b'\''] => inner.ends_with(b"'"),
+            [b'|' | b'>' | b'"' | b'\'' | b'{' | b'[', ..] => true,
+            _ => false,
+        };
+        self.open_value = is_open.then_some(column);
+    }
+}
+
+/// Whether an indented line is a command, a table row or a message, rather than YAML.
+fn is_other_output(line: &Line<'_>, previous: &Line<'_>) -> bool {
+    let text = without_comment(line.trimmed());
+    if text.starts_with(['-', '?', ':', '"', '\'', '{', '[', '&', '!']) {
+        return false;
+    }
+    let head = key_value(text).map_or(text, |(key, _)| key);
+    if previous.text.is_empty() {
+        head.contains(' ')
+    } else {
+        // kubectl wraps a long message, which may contain consecutive spaces too.
+        let may_be_wrapped = previous.text.len() >= MIN_WRAP_WIDTH;
+        !may_be_wrapped && (head.contains("  ") || text.starts_with("$ "))
+    }
 }
 
 /// Whether the StorageClass fields at `lines[length]` may belong to the object before them. It has

@@ -3,10 +3,9 @@
 use super::boundary::{Brackets, Style, is_blank, is_item, is_wrapped_remainder, key_value};
 use crate::syntax::lines::Line;
 use crate::syntax::tree::{Entry, Node, Value};
-use crate::syntax::yaml::Loader;
+use crate::syntax::yaml::{Loader, is_omission};
 
-/// How deep a malformed entry is subdivided. Each level parses the entry again, so this bounds the
-/// total work.
+/// How deep a malformed entry is subdivided.
 const MAX_SPLIT_DEPTH: usize = 16;
 
 /// Joins the lines of a document, undoing edits that the parser would fold into a neighboring
@@ -18,9 +17,9 @@ pub(super) fn undo_edits(lines: &[Line<'_>], style: Style) -> (String, Vec<u32>)
     let mut pending_breaks = 0;
     for (index, line) in lines.iter().enumerate() {
         let content = line.trimmed();
-        let is_omission = matches!(content.trim_end_matches(','), "..." | "…")
-            || (style == Style::Flow && content.starts_with("//"));
-        if is_omission {
+        if is_omission(content.trim_end_matches(','))
+            || (style == Style::Flow && content.starts_with("//"))
+        {
             changed.push(line.number);
         } else if style == Style::Block && is_wrapped_remainder(lines, index) {
             changed.push(line.number);
@@ -73,6 +72,7 @@ pub(super) fn salvage<'t>(
     let mut salvager = Salvager {
         text,
         loader,
+        error_line: None,
         skipped_lines: Vec::new(),
     };
     let root = match rows.first() {
@@ -96,6 +96,8 @@ struct Row<'t> {
 struct Salvager<'l, 't> {
     text: &'t str,
     loader: &'l mut Loader,
+    /// The line of the latest syntax error.
+    error_line: Option<u32>,
     skipped_lines: Vec<u32>,
 }
 
@@ -216,8 +218,20 @@ impl<'t> Salvager<'_, 't> {
 
     /// Returns the node in `rows` if they are well-formed.
     fn parse(&mut self, rows: &[Row<'t>]) -> Option<Node<'t>> {
-        let parsed = self.loader.parse(self.source(rows), rows[0].number);
-        if parsed.error_line.is_some() {
+        let (first, last) = (rows[0], rows[rows.len() - 1]);
+        // A collection around a known error is subdivided at once. Otherwise every level would
+        // parse the same text again.
+        let is_collection = first.text.ends_with([':', '{', '['])
+            || (is_item(first.text) && key_value(first.text).is_some());
+        let has_error = self
+            .error_line
+            .is_some_and(|line| (first.number + 1..=last.number).contains(&line));
+        if is_collection && has_error {
+            return None;
+        }
+        let parsed = self.loader.parse(self.source(rows), first.number);
+        if let Some(line) = parsed.error_line {
+            self.error_line = Some(line.min(last.number));
             return None;
         }
         self.skipped_lines.extend(parsed.skipped_lines);

@@ -390,3 +390,115 @@ fn a_document_that_is_followed_by_an_ellipsis_is_incomplete() {
         assert!(summary.incomplete && summary.names == ["a"], "{ellipsis}");
     }
 }
+
+const CLAIM: &str = "kind: PersistentVolumeClaim\nmetadata:\n  name: a\nstatus:\n  phase: Bound\n";
+
+#[test]
+fn an_ellipsis_inside_a_scalar_is_content() {
+    for value in [
+        "|\n    def f():\n      ...",
+        "|-\n    ...\n    <snip>\n    end",
+        "\n  - >\n    ...",
+        "'it’s\n    ...\n    b'",
+        "\"...\"",
+    ] {
+        for rest in ["", "  other: 1\n"] {
+            let text = format!("{CLAIM}  note: {value}\n{rest}");
+            assert_eq!(summarize(&text), complete(&["a"]), "{text}");
+        }
+    }
+    assert!(summarize(&format!("{CLAIM}  note: |\n    a\n  ...\n")).incomplete);
+}
+
+#[test]
+fn an_end_marker_is_not_an_ellipsis_after_a_start_marker() {
+    let text = format!("---\n{CLAIM}...\n");
+    assert_eq!(summarize(&text.repeat(2)), complete(&["a", "a"]));
+    assert!(summarize(&format!("{CLAIM}{text}")).incomplete);
+}
+
+#[test]
+fn an_elided_value_is_incomplete() {
+    for rest in [
+        "spec: {...}",
+        "  conditions: [...]",
+        "  reason: …",
+        "    <snip>",
+        "[snip]",
+    ] {
+        assert!(summarize(&format!("{CLAIM}{rest}\n")).incomplete, "{rest}");
+    }
+}
+
+#[test]
+fn indented_output_is_not_part_of_the_previous_document() {
+    let event = "  Warning  FailedMount  9s  kubelet  MountVolume.SetUp failed for volume \"x\" : timed out\n";
+    for gap in ["", "\n"] {
+        let observed = crate::read(&format!("{CLAIM}{gap}{event}"));
+        assert!(observed.events.len() == 1 && !observed.has_incomplete_document);
+        let object = "  apiVersion: v1\n  kind: Pod\n  metadata:\n    name: b\n";
+        assert_eq!(
+            summarize(&format!("{CLAIM}{gap}{object}")),
+            complete(&["a", "b"])
+        );
+    }
+    let observed = crate::read(&format!("{CLAIM}  note: |\n    a\n\n  {event}"));
+    assert!(observed.events.is_empty() && !observed.has_incomplete_document);
+
+    for text in [
+        format!("{CLAIM}{event}  reason: x\n"),
+        format!("{CLAIM}spec:\n  volumeName: x\n  kind: Pod\n  metadata:\n    name: b\n"),
+        format!("{YAML_LIST}spec:\n  minAvailable: 1\n"),
+    ] {
+        assert!(summarize(&text).incomplete, "{text}");
+    }
+}
+
+#[test]
+fn json_that_is_not_read_is_incomplete() {
+    for rest in [
+        "    \"minAvailable\": 1\n  }\n}",
+        r#"{"type": "ADDED", "object": {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "c"}}}"#,
+    ] {
+        let observed = crate::read(&format!("{JSON_LIST}{rest}\n"));
+        assert!(observed.has_incomplete_document, "{rest}");
+    }
+}
+
+#[test]
+fn an_object_without_its_required_fields_is_incomplete() {
+    for (kind, fields, expected) in [
+        ("PodDisruptionBudget", "", true),
+        ("PodDisruptionBudget", "spec:\n  selector:\n", true),
+        ("PodDisruptionBudget", "spec:\n  selector: {}\n", false),
+        ("Pod", "  uid: 5c9041d8\nspec: {priority: 0}\n", true),
+        (
+            "Pod",
+            "spec: {priority: 0}\nstatus: {phase: Running}\n",
+            true,
+        ),
+        (
+            "Pod",
+            "spec: {nodeName: n}\nstatus: {phase: Running}\n",
+            false,
+        ),
+    ] {
+        let text = format!("kind: {kind}\nmetadata:\n  name: a\n{fields}");
+        assert_eq!(
+            crate::read(&text).has_incomplete_document,
+            expected,
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn salvaging_does_not_parse_an_error_again_at_each_level() {
+    // Every parse charges the anchor to the alias budget, which lasts for only a few copies.
+    let levels = String::from_iter((0..12).map(|depth| format!("{}a:\n", " ".repeat(depth))));
+    let (indent, large) = (" ".repeat(12), "x".repeat(500_000));
+    let text = format!(
+        "kind: Pod\n{levels}{indent}b: &b {large}\n{indent}c: [}}\nmetadata: {{x: &n a, name: *n, y: &y {large}, z: *y}}\n"
+    );
+    assert_eq!(summarize(&text).skipped_lines, [15]);
+}
