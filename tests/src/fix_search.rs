@@ -204,7 +204,10 @@ fn candidate_fixes(world: &World, id: PodId) -> Vec<Vec<Command>> {
     }
     for (id, volume) in world.volumes() {
         if matches!(volume.phase, VolumePhase::Released | VolumePhase::Failed) {
-            fixes.push(vec![Command::ClearClaimRef(id, false)]);
+            fixes.push(vec![Command::ClearClaimRef {
+                volume: id,
+                uid_only: false,
+            }]);
         }
     }
 

@@ -87,7 +87,7 @@ fn format_command(world: &World, command: &Command) -> String {
         Command::RemoveAttachment(id, node_id) => {
             format!("remove attachment {} {}", volume(id), node(node_id))
         }
-        Command::ClearClaimRef(id, _) => format!("clear claimRef {}", volume(id)),
+        Command::ClearClaimRef { volume: id, .. } => format!("clear claimRef {}", volume(id)),
         _ => format!("{command:?}"),
     }
 }

@@ -96,9 +96,10 @@ fn parse_command(world: &World, namespace: &Name, line: &str) -> Option<Command>
         ["patch", "deployment", target, ..] if line.contains("Recreate") => {
             Command::SetStrategy(workload(target), WorkloadKind::Recreate)
         }
-        ["patch", "pv", target, ..] => {
-            Command::ClearClaimRef(world.volume_named(&name(target)).unwrap(), false)
-        }
+        ["patch", "pv", target, ..] => Command::ClearClaimRef {
+            volume: world.volume_named(&name(target)).unwrap(),
+            uid_only: false,
+        },
         // The other commands need input that the user has to write.
         _ => return None,
     })

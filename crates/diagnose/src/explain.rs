@@ -583,8 +583,8 @@ impl DiagnosticBuilder<'_> {
             MessageKind::Other => {}
             MessageKind::Scheduled => self.add_reason(
                 localized!(
-                    "スケジュールされたばかりで、今のところエラーはありません。",
-                    "It was scheduled recently, and no errors have been reported."
+                    "スケジュールされたばかりで、未解決のエラーは入力にありません。",
+                    "It was scheduled recently, and the input shows no unresolved errors."
                 ),
                 &[],
                 &[source_lines],

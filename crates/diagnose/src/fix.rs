@@ -601,7 +601,7 @@ impl Context<'_> {
         if script.waits_for_node {
             plan.warn(localized!(
                 "先にコマンドを実行し、待機している間にノードを再起動してください。",
-                "Start the commands before you restart the node. They wait for the node to become Ready."
+                "Run these commands before you restart the node. They wait for it to become Ready."
             ));
         }
         if !script.deferred.is_empty() {

@@ -13,7 +13,7 @@
 //! let rejection = step.rejection().expect("the volume is attached to node-a");
 //! assert_eq!(
 //!     volume::rejection(timeline.now(), rejection, Lang::En),
-//!     "pv-1 cannot be attached to node-b: node-a has it, and ReadWriteOnce allows one node."
+//!     "pv-1 cannot be attached to node-b: it is attached to node-a, and ReadWriteOnce allows only one node."
 //! );
 //! ```
 

@@ -9,7 +9,7 @@ use crate::template::{fill, join_events};
 use crate::texts::texts;
 use crate::{Lang, Tone};
 pub use label::{Label, StoryLabel};
-use messages::{ActorName, Changed, EventText, Punctuation, Reason, RejectionText};
+use messages::{ActorName, ComparisonText, EventText, Punctuation, Reason, RejectionText};
 use state::State;
 use template_args::TemplateArgs;
 use tsunagu_model::Step;
@@ -295,14 +295,14 @@ pub fn verdict_after_change(
     lang: Lang,
 ) -> Verdict {
     let (summary, reason) = match steps.map(|(before, after)| (&before.outcome, &after.outcome)) {
-        None => (Changed::Same, String::new()),
+        None => (ComparisonText::Same, String::new()),
         Some((Err(_), Ok(now))) => (
-            Changed::Allowed,
+            ComparisonText::Allowed,
             events(world, now, lang) + Punctuation::Period.text(lang),
         ),
-        Some((Ok(_), Err(now))) => (Changed::Rejected, rejection(world, now, lang)),
-        Some((_, Err(now))) => (Changed::OtherRule, rejection(world, now, lang)),
-        Some((_, Ok(_))) => (Changed::Same, String::new()),
+        Some((Ok(_), Err(now))) => (ComparisonText::Rejected, rejection(world, now, lang)),
+        Some((_, Err(now))) => (ComparisonText::OtherRule, rejection(world, now, lang)),
+        Some((_, Ok(_))) => (ComparisonText::Same, String::new()),
     };
     let summary = fill(summary.text(lang), &[("before", before), ("after", after)]);
     Verdict {

@@ -147,7 +147,10 @@ impl UserAction {
                 Some(pod) => Command::DeletePod(pod),
                 None => Command::CreatePod(pod_spec()),
             },
-            UserAction::ClearClaimRef => Command::ClearClaimRef(ORIGINAL_VOLUME, false),
+            UserAction::ClearClaimRef => Command::ClearClaimRef {
+                volume: ORIGINAL_VOLUME,
+                uid_only: false,
+            },
         };
         // A rejected command changes nothing, and the diagram still shows the current state.
         let mut events = world.apply(&command).unwrap_or_default();

@@ -48,7 +48,7 @@ pub fn Blackout(props: &LessonProps) -> Html {
         full,
         on_event,
     } = props.clone();
-    let demo = use_reducer(|| Demo::open(&state));
+    let demo = use_reducer(|| Demo::from_permalink(&state));
     use_change(
         (demo.clicks().len(), demo.outcome(), demo.permalink()),
         move |&(step, outcome, _)| {

@@ -45,7 +45,7 @@ pub fn LateBinding(props: &LessonProps) -> Html {
         full,
         on_event,
     } = props.clone();
-    let demo = use_reducer(|| Demo::open(&state));
+    let demo = use_reducer(|| Demo::from_permalink(&state));
     let outcome = demo.run().outcome();
     use_change(
         (demo.timeline.past().len(), outcome.as_str()),

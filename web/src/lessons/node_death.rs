@@ -49,7 +49,7 @@ pub fn NodeDeath(props: &LessonProps) -> Html {
         full,
         on_event,
     } = props.clone();
-    let demo = use_reducer(|| Demo::open(&body));
+    let demo = use_reducer(|| Demo::from_permalink(&body));
     let state = demo.state;
     let simulation = use_memo(state, Simulation::new);
     let outcome = simulation.outcome_slug(&state);

@@ -50,7 +50,7 @@ pub fn Quorum(props: &LessonProps) -> Html {
         full,
         on_event,
     } = props.clone();
-    let demo = use_reducer(|| Demo::open(&state));
+    let demo = use_reducer(|| Demo::from_permalink(&state));
     use_change(
         (demo.timeline.past().len(), demo.outcome(), demo.preset()),
         move |&(step, outcome, _)| {

@@ -49,7 +49,7 @@ pub fn ReclaimLesson(props: &LessonProps) -> Html {
         full,
         on_event,
     } = props.clone();
-    let demo = use_reducer(|| Demo::open(&state));
+    let demo = use_reducer(|| Demo::from_permalink(&state));
     use_change(
         (demo.clicks().len(), demo.outcome(), demo.policy),
         move |&(step, outcome, _)| {

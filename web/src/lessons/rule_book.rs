@@ -62,7 +62,7 @@ pub fn RuleBook(props: &LessonProps) -> Html {
         full,
         on_event,
     } = props.clone();
-    let demo = use_reducer(|| Demo::open(&state));
+    let demo = use_reducer(|| Demo::from_permalink(&state));
     use_change(
         (demo.clicks().len(), demo.outcome()),
         move |&(step, outcome)| {

@@ -234,8 +234,14 @@ impl<'a> Simulation<'a> {
             Action::RetainVolume(pv) => {
                 Command::SetReclaimPolicy(volume(&pv.name)?, ReclaimPolicy::Retain)
             }
-            Action::ReserveVolume(pv) => Command::ClearClaimRef(volume(&pv.name)?, true),
-            Action::AssignReleased(pv) => Command::ClearClaimRef(volume(&pv.name)?, false),
+            Action::ReserveVolume(pv) => Command::ClearClaimRef {
+                volume: volume(&pv.name)?,
+                uid_only: true,
+            },
+            Action::AssignReleased(pv) => Command::ClearClaimRef {
+                volume: volume(&pv.name)?,
+                uid_only: false,
+            },
             Action::RebindReleased(pv) => {
                 let id = volume(&pv.name)?;
                 let (namespace, claim) = pv.claim.model_name()?;
@@ -255,7 +261,10 @@ impl<'a> Simulation<'a> {
                     ..observed::Claim::bound(namespace, claim, name).spec
                 };
                 self.apply(Command::CreateClaim(spec))?;
-                Command::ClearClaimRef(id, true)
+                Command::ClearClaimRef {
+                    volume: id,
+                    uid_only: true,
+                }
             }
             Action::SetDefaultClass(class) => {
                 // The simulator cannot change a StorageClass, so a copy becomes the default.

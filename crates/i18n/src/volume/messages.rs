@@ -99,7 +99,7 @@ texts! {
             "{volume} cannot be attached to {node}: {volume} is in {zone}, and {node} is in {other}.";
         AttachedElsewhere:
             "{node} には繋がらない。{volume} は {holder} に繋がっていて、{mode} はノード 1 台まで。",
-            "{volume} cannot be attached to {node}: {holder} has it, and {mode} allows one node.";
+            "{volume} cannot be attached to {node}: it is attached to {holder}, and {mode} allows only one node.";
         AttachedToOtherNode:
             "{node} の Pod には見せられない。{volume} が繋がっているのは {holder}。",
             "No pod on {node} can mount {volume}: it is attached to {holder}.";
@@ -244,7 +244,7 @@ texts! {
     pub(crate) enum StatusReason {
         Waiting:
             "ノードが決まってから、そこで実体を作る。",
-            "The PV goes where that pod runs.";
+            "The PV is created in that pod's zone.";
         Terminating:
             "{pods}が使っているあいだ、pvc-protection が残す。",
             "pvc-protection keeps it while used by {pods}.";
@@ -259,7 +259,7 @@ texts! {
             "It is not attached, and it cannot leave its zone.";
         Unattached:
             "Pod から見えるのは、繋いだノードの上だけ。",
-            "Pods can mount it only on an attached node.";
+            "Pods can mount it only where it is attached.";
         Attached:
             "まだ、どの Pod からも見えていない。",
             "No pod mounts it yet.";
@@ -276,7 +276,7 @@ texts! {
 
 texts! {
     /// Messages that compare the same actions under two settings.
-    pub(crate) enum Changed {
+    pub(crate) enum ComparisonText {
         Allowed:
             "{before} では拒否され、{after} なら通る。",
             "Rejected with {before}, allowed with {after}.";

@@ -105,7 +105,10 @@ impl Action {
                     names.global_key(Kind::StorageClass, &world.classes().get(id.index())?.name);
                 Action::Patch(class, json!({"allowVolumeExpansion": allow}))
             }
-            Command::ClearClaimRef(id, uid_only) => patch_spec(
+            Command::ClearClaimRef {
+                volume: id,
+                uid_only,
+            } => patch_spec(
                 volume(id)?,
                 json!({"claimRef": uid_only.then(|| json!({"uid": null}))}),
             ),
@@ -113,7 +116,7 @@ impl Action {
                 volume(id)?,
                 json!({"persistentVolumeReclaimPolicy": policy.as_str()}),
             ),
-            Command::FinishPod(id, succeeded) => {
+            Command::FinishPod { pod: id, succeeded } => {
                 let exit_code = if succeeded { "0" } else { "1" };
                 let patch = json!({"metadata": {"annotations": {EXIT_CODE: exit_code}}});
                 Action::Patch(pod(id)?, patch)

@@ -197,7 +197,10 @@ impl ClusterBuilder {
     fn clear_claim_ref(&mut self, name: &Name) {
         let volume = self.world.volumes().find(|(_, pv)| pv.spec.name == *name);
         if let Some((id, _)) = volume {
-            self.apply(&Command::ClearClaimRef(id, false));
+            self.apply(&Command::ClearClaimRef {
+                volume: id,
+                uid_only: false,
+            });
         }
     }
 

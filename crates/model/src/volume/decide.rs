@@ -20,7 +20,7 @@ type CheckResult = Result<(), Rejection>;
 struct Events(Vec<Event>);
 
 impl Events {
-    /// Not inlined, because each inlined `push` adds its own growth code.
+    /// Appends an event. Not inlined, to keep the WebAssembly binary small.
     #[inline(never)]
     fn emit(&mut self, event: Event) {
         self.0.push(event);

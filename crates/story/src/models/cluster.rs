@@ -144,9 +144,10 @@ impl ModelAdapter for Adapter {
             Action::CreateClass(class) => Command::CreateStorageClass(class.to_model()),
             Action::CreateVolume(volume) => Command::CreateVolume(volume.to_model()),
             Action::DeleteVolume { volume } => Command::DeleteVolume(volume_id(volume)?),
-            Action::ClearClaimRef { volume, uid_only } => {
-                Command::ClearClaimRef(volume_id(volume)?, *uid_only)
-            }
+            Action::ClearClaimRef { volume, uid_only } => Command::ClearClaimRef {
+                volume: volume_id(volume)?,
+                uid_only: *uid_only,
+            },
             Action::SetReclaimPolicy {
                 volume,
                 reclaim_policy,
@@ -164,10 +165,10 @@ impl ModelAdapter for Adapter {
                 namespace,
                 pod,
                 phase,
-            } => Command::FinishPod(
-                pod_id(namespace, pod)?,
-                !matches!(phase, Some(FinalPhase::Failed)),
-            ),
+            } => Command::FinishPod {
+                pod: pod_id(namespace, pod)?,
+                succeeded: !matches!(phase, Some(FinalPhase::Failed)),
+            },
             Action::Write {
                 namespace,
                 pod,

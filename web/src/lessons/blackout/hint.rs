@@ -51,7 +51,7 @@ mod tests {
 
     #[test]
     fn suggested_clicks_reach_every_outcome() {
-        let mut demo = Rc::new(Demo::open(""));
+        let mut demo = Rc::new(Demo::from_permalink(""));
         let mut observed = Vec::new();
         while let Some(click) = suggest(&demo) {
             demo = demo.reduce(Action::Click(click));

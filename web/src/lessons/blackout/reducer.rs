@@ -56,7 +56,7 @@ impl Reducible for Demo {
 impl Demo {
     /// Restores the state from a permalink body. An invalid body gives the initial state.
     #[must_use]
-    pub(super) fn open(body: &str) -> Demo {
+    pub(super) fn from_permalink(body: &str) -> Demo {
         let state = LessonState::parse_permalink(body).unwrap_or(LessonState {
             example: Example::TwoSites,
             actions: Vec::new(),
@@ -153,7 +153,10 @@ mod tests {
     #[test]
     fn redo_is_available_until_the_next_click() {
         let fail = |name| Action::Click(UserAction::ToggleFailure(name));
-        let demo = apply_all(Rc::new(Demo::open("")), &[fail("hv-a"), fail("lb-a")]);
+        let demo = apply_all(
+            Rc::new(Demo::from_permalink("")),
+            &[fail("hv-a"), fail("lb-a")],
+        );
         assert_eq!((demo.outcome(), demo.clicks().len()), ("no-service", 2));
         let demo = apply_all(demo, &[Action::Undo]);
         assert_eq!(demo.outcome(), "no-quorum");
@@ -183,6 +186,6 @@ mod tests {
         );
         let link = demo.permalink();
         let body = tsunagu_lessons::permalink::decode(&link).map(|(_, body)| body.to_owned());
-        assert_eq!(body.map(|body| Demo::open(&body)), Ok(demo));
+        assert_eq!(body.map(|body| Demo::from_permalink(&body)), Ok(demo));
     }
 }

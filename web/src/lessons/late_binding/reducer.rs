@@ -44,7 +44,7 @@ impl Reducible for Demo {
             Action::Redo => {
                 demo.timeline.redo();
             }
-            Action::Reset => demo = Demo::open(""),
+            Action::Reset => demo = Demo::from_permalink(""),
         }
         Rc::new(demo)
     }
@@ -66,7 +66,7 @@ const TOUR: [Variation; 4] = [
 impl Demo {
     /// Restores the state from a permalink body. An invalid body gives the initial state.
     #[must_use]
-    pub(super) fn open(body: &str) -> Demo {
+    pub(super) fn from_permalink(body: &str) -> Demo {
         let variation = Variation::parse_permalink(body).unwrap_or_default();
         let commands = (variation != Variation::None).then_some(variation);
         Demo {
@@ -106,13 +106,15 @@ mod tests {
     fn demo_after(actions: impl IntoIterator<Item = Action>) -> Demo {
         let demo = actions
             .into_iter()
-            .fold(Rc::new(Demo::open("")), |demo, action| demo.reduce(action));
+            .fold(Rc::new(Demo::from_permalink("")), |demo, action| {
+                demo.reduce(action)
+            });
         Rc::unwrap_or_clone(demo)
     }
 
     #[test]
     fn suggested_clicks_reach_every_outcome() {
-        let mut demo = Rc::new(Demo::open(""));
+        let mut demo = Rc::new(Demo::from_permalink(""));
         let mut outcomes = vec![demo.run().outcome()];
         while let Some(variation) = demo.suggestion() {
             demo = demo.reduce(Action::Toggle(variation));
@@ -154,7 +156,10 @@ mod tests {
                 .outcome(),
             Outcome::FilesWiped
         );
-        assert_eq!(demo_after([unmount, Action::Reset]), Demo::open(""));
+        assert_eq!(
+            demo_after([unmount, Action::Reset]),
+            Demo::from_permalink("")
+        );
     }
 
     #[test]
@@ -162,7 +167,7 @@ mod tests {
         for variation in Variation::all() {
             let link = variation.permalink();
             let (_, body) = permalink::decode(&link).expect("a valid link");
-            assert_eq!(Demo::open(body).run().variation, variation);
+            assert_eq!(Demo::from_permalink(body).run().variation, variation);
         }
     }
 }

@@ -59,7 +59,7 @@ impl Reducible for Demo {
 impl Demo {
     /// Restores the state from a permalink body. An invalid body gives the initial state.
     #[must_use]
-    pub(super) fn open(body: &str) -> Demo {
+    pub(super) fn from_permalink(body: &str) -> Demo {
         Demo {
             state: LessonState::parse_permalink(body).unwrap_or_default(),
             ..Demo::default()

@@ -63,7 +63,7 @@ mod tests {
 
     /// Follows the suggested clicks and returns each placement with whether it accepts writes.
     fn follow(body: &str) -> Vec<(Option<Preset>, bool)> {
-        let mut demo = Rc::new(Demo::open(body));
+        let mut demo = Rc::new(Demo::from_permalink(body));
         let mut observed = Vec::new();
         while let Some(next) = demo.suggestion() {
             demo = demo.reduce(match next {

@@ -92,7 +92,7 @@ impl Reducible for Demo {
 impl Demo {
     /// Restores the state from a permalink body. An invalid body gives the initial state.
     #[must_use]
-    pub(super) fn open(body: &str) -> Demo {
+    pub(super) fn from_permalink(body: &str) -> Demo {
         let (plan, commands) = Plan::parse_permalink(body)
             .unwrap_or_else(|_| (Plan::from_preset(Preset::TwoSites), Vec::new()));
         let mut demo = Demo {
@@ -190,7 +190,7 @@ mod tests {
 
     #[test]
     fn clicking_a_domain_toggles_its_failure() {
-        let demo = click(Rc::new(Demo::open("")), "site-a");
+        let demo = click(Rc::new(Demo::from_permalink("")), "site-a");
         assert_eq!(demo.world().leader(), None);
         let demo = click(demo, "site-a");
         assert!(demo.world().leader().is_some() && demo.world().failed().is_empty());
@@ -198,7 +198,7 @@ mod tests {
 
     #[test]
     fn repairing_a_host_also_repairs_its_site() {
-        let demo = click(Rc::new(Demo::open("")), "site-a");
+        let demo = click(Rc::new(Demo::from_permalink("")), "site-a");
         let placement = demo.world().placement();
         let host = placement
             .domain_named("host-1")
@@ -210,8 +210,8 @@ mod tests {
 
     #[test]
     fn failures_carry_over_to_another_placement() {
-        let demo =
-            click(Rc::new(Demo::open("")), "site-a").reduce(Action::Choose(Preset::ThreeSites));
+        let demo = click(Rc::new(Demo::from_permalink("")), "site-a")
+            .reduce(Action::Choose(Preset::ThreeSites));
         let site = demo
             .world()
             .domain_named("site-a")
@@ -224,13 +224,14 @@ mod tests {
             )
         );
         // A failure is dropped if the new placement has no such domain.
-        let demo = click(Rc::new(Demo::open("")), "vpn").reduce(Action::Choose(Preset::ThreeSites));
+        let demo = click(Rc::new(Demo::from_permalink("")), "vpn")
+            .reduce(Action::Choose(Preset::ThreeSites));
         assert!(demo.world().failed().is_empty() && demo.before.is_none());
     }
 
     #[test]
     fn reset_can_be_redone() {
-        let demo = click(Rc::new(Demo::open("")), "ups-a").reduce(Action::Reset);
+        let demo = click(Rc::new(Demo::from_permalink("")), "ups-a").reduce(Action::Reset);
         assert!(demo.world().failed().is_empty());
         assert_eq!(demo.reduce(Action::Redo).world().leader(), None);
     }

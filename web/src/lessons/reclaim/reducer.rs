@@ -55,7 +55,7 @@ impl Reducible for Demo {
             Action::Choose(other) => policy = other,
             Action::Undo => clicks.undo(),
             Action::Redo => clicks.redo(),
-            Action::Reset => return Rc::new(Demo::open("")),
+            Action::Reset => return Rc::new(Demo::from_permalink("")),
         }
         Rc::new(Demo::replay(policy, clicks))
     }
@@ -64,7 +64,7 @@ impl Reducible for Demo {
 impl Demo {
     /// Restores the state from a permalink body. An invalid body gives the initial state.
     #[must_use]
-    pub(super) fn open(body: &str) -> Demo {
+    pub(super) fn from_permalink(body: &str) -> Demo {
         let (policy, clicks) =
             reclaim::parse_permalink(body).unwrap_or((ReclaimPolicy::Delete, Vec::new()));
         Demo::replay(policy, clicks.into())
@@ -132,7 +132,7 @@ mod tests {
 
     #[test]
     fn suggested_clicks_reach_every_outcome() {
-        let mut demo = Rc::new(Demo::open(""));
+        let mut demo = Rc::new(Demo::from_permalink(""));
         let mut outcomes = Vec::new();
         while let Some(next) = demo.suggestion() {
             demo = demo.reduce(match next {

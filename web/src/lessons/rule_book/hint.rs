@@ -61,7 +61,7 @@ mod tests {
 
     #[test]
     fn suggested_clicks_reach_every_outcome() {
-        let mut demo = Rc::new(Demo::open(""));
+        let mut demo = Rc::new(Demo::from_permalink(""));
         let mut outcomes = Vec::new();
         while let Some(click) = demo.suggestion() {
             demo = demo.reduce(Action::Click(click));

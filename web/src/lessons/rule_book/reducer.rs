@@ -10,7 +10,7 @@ use yew::Reducible;
 /// An action that the reader can take.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Action {
-    /// Asks about a PV, or changes a field.
+    /// Selects a PV to check against the PVC, or changes a field.
     Click(UserAction),
     /// Undoes the last click.
     Undo,
@@ -35,7 +35,7 @@ impl Reducible for Demo {
             Action::Click(click) => demo.clicks.push(click),
             Action::Undo => demo.clicks.undo(),
             Action::Redo => demo.clicks.redo(),
-            Action::Reset => demo = Demo::open(""),
+            Action::Reset => demo = Demo::from_permalink(""),
         }
         Rc::new(demo)
     }
@@ -44,7 +44,7 @@ impl Reducible for Demo {
 impl Demo {
     /// Restores the state from a permalink body. An invalid body gives the initial state.
     #[must_use]
-    pub(super) fn open(body: &str) -> Demo {
+    pub(super) fn from_permalink(body: &str) -> Demo {
         let clicks = rule_book::parse_permalink(body).unwrap_or_default();
         Demo {
             clicks: clicks.into(),
@@ -75,8 +75,7 @@ impl Demo {
         hint::suggest(self.clicks())
     }
 
-    /// Returns `ok`, or the slug of the rule that rejects the PV that was asked about, the PVC or
-    /// its pod.
+    /// Returns `ok`, or the slug of the rule that rejects the selected PV, the PVC or its pod.
     #[must_use]
     pub(super) fn outcome(&self) -> &'static str {
         let MatchResult {

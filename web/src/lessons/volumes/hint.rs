@@ -125,7 +125,7 @@ mod tests {
 
     /// Follows the suggested clicks from a permalink body and returns the outcome of each.
     fn follow(body: &str, steps: usize) -> Vec<&'static str> {
-        let mut demo = Rc::new(Demo::open(body));
+        let mut demo = Rc::new(Demo::from_permalink(body));
         let mut outcomes = Vec::new();
         for _ in 0..steps {
             demo = match demo.suggestion() {
@@ -178,7 +178,7 @@ mod tests {
             UserAction::Mount(NODE_A),
             UserAction::Attach(NODE_B),
         ];
-        let demo = Demo::open(&with_zones(
+        let demo = Demo::from_permalink(&with_zones(
             VolumeBindingMode::WaitForFirstConsumer,
             &actions,
         ));

@@ -72,7 +72,7 @@ impl Reducible for Demo {
 impl Demo {
     /// Restores the state from a permalink body. An invalid body gives the initial state.
     #[must_use]
-    pub(super) fn open(body: &str) -> Demo {
+    pub(super) fn from_permalink(body: &str) -> Demo {
         let (settings, clicks) = Settings::parse_permalink(body)
             .unwrap_or_else(|_| (Settings::default(), INITIAL_CLICKS.to_vec()));
         Demo {

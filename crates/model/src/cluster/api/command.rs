@@ -41,13 +41,22 @@ pub enum Command {
     CreateVolume(VolumeSpec),
     /// Deletes a PV. It is removed once it is no longer bound to a PVC.
     DeleteVolume(VolumeId),
-    /// Removes the `claimRef` of a PV. If the flag is `true`, removes only its UID, which reserves
-    /// the PV for the next PVC with that name.
-    ClearClaimRef(VolumeId, bool),
+    /// Removes the `claimRef` of a PV.
+    ClearClaimRef {
+        /// The PV.
+        volume: VolumeId,
+        /// Removes only the UID, which reserves the PV for the next PVC with the same name.
+        uid_only: bool,
+    },
     /// Changes the `persistentVolumeReclaimPolicy` of a PV.
     SetReclaimPolicy(VolumeId, ReclaimPolicy),
-    /// A pod's process exits on its own, successfully if the flag is `true`.
-    FinishPod(PodId, bool),
+    /// A pod's process exits on its own.
+    FinishPod {
+        /// The pod.
+        pod: PodId,
+        /// Whether the exit code is zero.
+        succeeded: bool,
+    },
     /// Creates a pod.
     CreatePod(PodSpec),
     /// A pod writes a record to one of its PVCs.
@@ -237,7 +246,7 @@ impl Command {
             | Command::Stall(_)
             | Command::Repair(_)
             | Command::DropSchedulerEvent(_)
-            | Command::FinishPod(..)
+            | Command::FinishPod { .. }
             | Command::Write { .. }
             | Command::RestartControllers
             | Command::StartApiOutage

@@ -35,9 +35,12 @@ impl World {
             Command::CreateStorageClass(class) => self.create_storage_class(class, log),
             Command::CreateVolume(spec) => self.create_volume(spec, log),
             Command::DeleteVolume(id) => self.delete_volume(*id, log),
-            Command::ClearClaimRef(id, uid_only) => self.clear_claim_ref(*id, *uid_only, log),
+            Command::ClearClaimRef {
+                volume: id,
+                uid_only,
+            } => self.clear_claim_ref(*id, *uid_only, log),
             Command::SetReclaimPolicy(id, reclaim) => self.set_reclaim_policy(*id, *reclaim, log),
-            Command::FinishPod(id, succeeded) => {
+            Command::FinishPod { pod: id, succeeded } => {
                 self.require_pod(*id)?;
                 self.finish_pod(*id, *succeeded, log);
                 Ok(())

@@ -42,7 +42,10 @@ impl Explorable for World {
         }
         for (id, volume) in self.volumes() {
             if matches!(volume.phase, VolumePhase::Released | VolumePhase::Failed) {
-                commands.push(Command::ClearClaimRef(id, false));
+                commands.push(Command::ClearClaimRef {
+                    volume: id,
+                    uid_only: false,
+                });
             }
         }
         commands.extend([

@@ -16,7 +16,7 @@ pub(super) type CheckResult = Result<(), Rejection>;
 pub(super) struct Events(pub(super) Vec<Event>);
 
 impl Events {
-    /// Not inlined, because each inlined `push` adds its own growth code.
+    /// Appends an event. Not inlined, to keep the WebAssembly binary small.
     #[inline(never)]
     pub(super) fn emit(&mut self, event: Event) {
         self.0.push(event);

@@ -61,8 +61,8 @@ fn initial_world() -> World {
         }],
         nodes: vec![node],
         volumes: vec![
-            volume("kept", 10, ReclaimPolicy::Retain),
-            volume("spent", 5, ReclaimPolicy::Delete),
+            volume("pv-retain", 10, ReclaimPolicy::Retain),
+            volume("pv-delete", 5, ReclaimPolicy::Delete),
         ],
         ..InitialState::default()
     };
@@ -72,14 +72,17 @@ fn initial_world() -> World {
 /// Returns the user actions on two PVCs (one of which names a PV), a pod and the PVs.
 fn actions(world: &World) -> Vec<Command> {
     let mut actions = Vec::new();
-    for spec in [claim("free", 1, None), claim("named", 6, Some("kept"))] {
+    for spec in [
+        claim("pvc-any", 1, None),
+        claim("pvc-prebound", 6, Some("pv-retain")),
+    ] {
         actions.push(match world.claim_named(&spec.namespace, &spec.name) {
             Some(id) => Command::DeleteClaim(id),
             None => Command::CreateClaim(spec),
         });
     }
 
-    let pod = PodSpec::new(name("web"), vec![name("free")]);
+    let pod = PodSpec::new(name("web"), vec![name("pvc-any")]);
     actions.push(match world.pod_named(&pod.namespace, &pod.name) {
         Some(id) => Command::DeletePod(id),
         None => Command::CreatePod(pod),
@@ -88,11 +91,20 @@ fn actions(world: &World) -> Vec<Command> {
     let running = world
         .pods()
         .filter(|(_, pod)| pod.process_running && !pod.removed);
-    actions.extend(running.map(|(id, _)| Command::FinishPod(id, true)));
+    actions.extend(running.map(|(id, _)| Command::FinishPod {
+        pod: id,
+        succeeded: true,
+    }));
     for (id, _) in world.volumes().filter(|(_, volume)| volume.exists()) {
         actions.extend([
-            Command::ClearClaimRef(id, false),
-            Command::ClearClaimRef(id, true),
+            Command::ClearClaimRef {
+                volume: id,
+                uid_only: false,
+            },
+            Command::ClearClaimRef {
+                volume: id,
+                uid_only: true,
+            },
             Command::DeleteVolume(id),
         ]);
     }

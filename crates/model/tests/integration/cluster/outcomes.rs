@@ -157,7 +157,13 @@ fn retained_volume_needs_claim_ref_cleared() {
     let (next, _) = world.pods().last().unwrap();
     let fixes = fix_search::search_fixes(&Forecast::from(&world), next);
     let commands: Vec<_> = fixes.iter().map(|fix| &fix.commands[..]).collect();
-    assert_eq!(commands, [[Command::ClearClaimRef(volume, false)]]);
+    assert_eq!(
+        commands,
+        [[Command::ClearClaimRef {
+            volume,
+            uid_only: false
+        }]]
+    );
 }
 
 /// Every blocker that is predicted to resolve does so within its range, and one that is predicted

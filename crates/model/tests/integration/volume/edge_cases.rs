@@ -15,9 +15,9 @@ fn zone(text: &str) -> Option<Zone> {
     Some(Zone::new(text).unwrap())
 }
 
-/// Returns a cluster with the StorageClasses `kept` (Immediate, Retain), `late`
-/// (WaitForFirstConsumer, Retain) and `now` (Immediate, Delete). It has one node in each of two
-/// zones, and `node-free` without a zone.
+/// Returns a cluster with the StorageClasses `retain` (Immediate, Retain), `wffc-retain`
+/// (WaitForFirstConsumer, Retain) and `delete` (Immediate, Delete). It has one node in each of two
+/// zones, and `node-no-zone` without a zone.
 fn world() -> World {
     let class = |text, binding, reclaim| StorageClass {
         name: name(text),
@@ -30,18 +30,26 @@ fn world() -> World {
     };
     World::new(
         [
-            class("kept", VolumeBindingMode::Immediate, ReclaimPolicy::Retain),
             class(
-                "late",
+                "retain",
+                VolumeBindingMode::Immediate,
+                ReclaimPolicy::Retain,
+            ),
+            class(
+                "wffc-retain",
                 VolumeBindingMode::WaitForFirstConsumer,
                 ReclaimPolicy::Retain,
             ),
-            class("now", VolumeBindingMode::Immediate, ReclaimPolicy::Delete),
+            class(
+                "delete",
+                VolumeBindingMode::Immediate,
+                ReclaimPolicy::Delete,
+            ),
         ],
         [
             node("node-a", zone("zone-a")),
             node("node-b", zone("zone-b")),
-            node("node-free", None),
+            node("node-no-zone", None),
         ],
     )
     .unwrap()
@@ -101,29 +109,29 @@ fn bind_new_claim(world: &mut World, spec: ClaimSpec) -> Option<VolumeId> {
 #[test]
 fn claim_binds_the_smallest_matching_volume() {
     let specs = [(50, None), (30, None), (10, None), (30, None)];
-    let (mut world, volumes) = with_available_volumes("kept", &specs);
+    let (mut world, volumes) = with_available_volumes("retain", &specs);
     assert_eq!(
-        bind_new_claim(&mut world, spec("a", "kept", 20, None)),
+        bind_new_claim(&mut world, spec("a", "retain", 20, None)),
         Some(volumes[1]),
         "the older of the two 30 GiB volumes"
     );
     assert_eq!(
-        bind_new_claim(&mut world, spec("b", "kept", 20, None)),
+        bind_new_claim(&mut world, spec("b", "retain", 20, None)),
         Some(volumes[3]),
         "the other 30 GiB volume"
     );
     assert_eq!(
-        bind_new_claim(&mut world, spec("c", "kept", 20, None)),
+        bind_new_claim(&mut world, spec("c", "retain", 20, None)),
         Some(volumes[0]),
         "the 50 GiB volume"
     );
     assert_eq!(
-        bind_new_claim(&mut world, spec("d", "kept", 20, None)),
+        bind_new_claim(&mut world, spec("d", "retain", 20, None)),
         None,
         "10 GiB is too small"
     );
     assert_eq!(
-        bind_new_claim(&mut world, spec("e", "kept", 10, None)),
+        bind_new_claim(&mut world, spec("e", "retain", 10, None)),
         Some(volumes[2]),
         "a volume may fit exactly"
     );
@@ -135,9 +143,9 @@ fn claim_binds_the_smallest_matching_volume() {
 #[test]
 fn immediate_claim_binds_the_smallest_volume_in_any_zone() {
     let specs = [(40, zone("zone-a")), (20, zone("zone-b")), (35, None)];
-    let (world, volumes) = with_available_volumes("kept", &specs);
+    let (world, volumes) = with_available_volumes("retain", &specs);
     let bound_volume =
-        |size, zone| bind_new_claim(&mut world.clone(), spec("new", "kept", size, zone));
+        |size, zone| bind_new_claim(&mut world.clone(), spec("new", "retain", size, zone));
     assert_eq!(bound_volume(10, None), Some(volumes[1]));
     assert_eq!(
         bound_volume(10, zone("zone-a")),
@@ -154,7 +162,7 @@ fn delayed_claim_binds_the_smallest_volume_accessible_from_its_node() {
     let mut world = world();
     let [a, b, zoneless] = nodes(&world);
     let mut release_volume = |size, node| {
-        let (claim, _) = create_claim(&mut world, spec("old", "late", size, None));
+        let (claim, _) = create_claim(&mut world, spec("old", "wffc-retain", size, None));
         for command in [
             Command::Attach { claim, node },
             Command::Detach { claim, node: None },
@@ -176,7 +184,7 @@ fn delayed_claim_binds_the_smallest_volume_accessible_from_its_node() {
 
     let bound_volume = |size, node| {
         let mut world = world.clone();
-        let (claim, _) = create_claim(&mut world, spec("new", "late", size, None));
+        let (claim, _) = create_claim(&mut world, spec("new", "wffc-retain", size, None));
         match world.apply(&Command::Attach { claim, node }).unwrap()[..] {
             [Event::Bound { volume, .. }, Event::Attached { .. }] => Some(volume),
             [Event::Provisioned { .. }, Event::Attached { .. }] => None,
@@ -209,7 +217,7 @@ fn delayed_claim_binds_the_smallest_volume_accessible_from_its_node() {
 fn unconfirmed_pod_can_be_confirmed_after_its_claim_is_deleted() {
     let mut world = world();
     let [a, ..] = nodes(&world);
-    let (claim, _) = create_claim(&mut world, spec("data", "kept", 20, None));
+    let (claim, _) = create_claim(&mut world, spec("data", "retain", 20, None));
     let pod = name("web-1");
     for command in [
         Command::Attach { claim, node: a },
@@ -253,17 +261,17 @@ fn unconfirmed_pod_can_be_confirmed_after_its_claim_is_deleted() {
 
 #[test]
 fn volume_with_another_class_or_mode_does_not_bind() {
-    let (world, _) = with_available_volumes("kept", &[(20, None)]);
+    let (world, _) = with_available_volumes("retain", &[(20, None)]);
     assert_eq!(
-        bind_new_claim(&mut world.clone(), spec("new", "now", 10, None)),
+        bind_new_claim(&mut world.clone(), spec("new", "delete", 10, None)),
         None
     );
     let rwx = ClaimSpec {
         mode: AccessMode::ReadWriteMany,
-        ..spec("new", "kept", 10, None)
+        ..spec("new", "retain", 10, None)
     };
     assert_eq!(bind_new_claim(&mut world.clone(), rwx), None);
-    assert!(bind_new_claim(&mut world.clone(), spec("new", "kept", 10, None)).is_some());
+    assert!(bind_new_claim(&mut world.clone(), spec("new", "retain", 10, None)).is_some());
 }
 
 /// A PV that was made available while still attached binds to the next PVC, which is then
@@ -273,13 +281,13 @@ fn available_volume_that_is_still_attached_cannot_attach_elsewhere() {
     let mut world = world();
     let [a, _, zoneless] = nodes(&world);
     let attach = |claim, node| Command::Attach { claim, node };
-    let (old, _) = create_claim(&mut world, spec("old", "late", 20, None));
+    let (old, _) = create_claim(&mut world, spec("old", "wffc-retain", 20, None));
     world.apply(&attach(old, zoneless)).unwrap();
     let volume = world.volume_ids().next().unwrap();
     world.apply(&Command::DeleteClaim { claim: old }).unwrap();
     world.apply(&Command::ClearClaimRef { volume }).unwrap();
 
-    let (new, _) = create_claim(&mut world, spec("new", "late", 20, None));
+    let (new, _) = create_claim(&mut world, spec("new", "wffc-retain", 20, None));
     let rejection = Rejection::AttachedElsewhere {
         volume,
         attached_node: zoneless,
@@ -310,7 +318,7 @@ fn available_volume_that_is_still_attached_cannot_attach_elsewhere() {
 fn next_pod_name_counts_mounted_and_unconfirmed_pods_on_the_node() {
     let mut world = world();
     let [a, b, _] = nodes(&world);
-    let (claim, _) = create_claim(&mut world, spec("data", "kept", 20, None));
+    let (claim, _) = create_claim(&mut world, spec("data", "retain", 20, None));
     let pod = |world: &World, node| match world.next_mount(claim, node) {
         Command::Mount { pod, .. } => pod.to_string(),
         other => panic!("{other:?}"),
@@ -350,7 +358,7 @@ fn detach_from_one_node_ignores_other_nodes() {
     let [a, b, _] = nodes(&world);
     let rwx = ClaimSpec {
         mode: AccessMode::ReadWriteMany,
-        ..spec("data", "kept", 20, None)
+        ..spec("data", "retain", 20, None)
     };
     let (claim, _) = create_claim(&mut world, rwx);
     let volume = world.volume_ids().next().unwrap();
@@ -401,7 +409,7 @@ fn claim_stays_terminating_until_all_nodes_are_force_detached() {
     let [a, b, _] = nodes(&world);
     let rwx = ClaimSpec {
         mode: AccessMode::ReadWriteMany,
-        ..spec("data", "now", 20, None)
+        ..spec("data", "delete", 20, None)
     };
     let (claim, _) = create_claim(&mut world, rwx);
     let volume = world.volume_ids().next().unwrap();
@@ -462,7 +470,7 @@ fn claim_stays_terminating_until_all_nodes_are_force_detached() {
 fn retained_volume_keeps_unconfirmed_pods_after_force_detach() {
     let mut world = world();
     let [a, _, _] = nodes(&world);
-    let (claim, _) = create_claim(&mut world, spec("data", "kept", 20, None));
+    let (claim, _) = create_claim(&mut world, spec("data", "retain", 20, None));
     let volume = world.volume_ids().next().unwrap();
     world.apply(&Command::Attach { claim, node: a }).unwrap();
     world
@@ -493,7 +501,7 @@ fn retained_volume_keeps_unconfirmed_pods_after_force_detach() {
 fn unmount_confirms_an_unconfirmed_pod() {
     let mut world = world();
     let [a, b, _] = nodes(&world);
-    let (claim, _) = create_claim(&mut world, spec("data", "kept", 20, None));
+    let (claim, _) = create_claim(&mut world, spec("data", "retain", 20, None));
     let volume = world.volume_ids().next().unwrap();
     let pod = name("web-1");
     world.apply(&Command::Attach { claim, node: a }).unwrap();
@@ -554,7 +562,7 @@ fn remounted_unconfirmed_pod_does_not_conflict_with_itself() {
     let [a, _, _] = nodes(&world);
     let rwop = ClaimSpec {
         mode: AccessMode::ReadWriteOncePod,
-        ..spec("data", "kept", 20, None)
+        ..spec("data", "retain", 20, None)
     };
     let (claim, _) = create_claim(&mut world, rwop);
     let volume = world.volume_ids().next().unwrap();
