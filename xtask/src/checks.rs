@@ -257,8 +257,6 @@ fn run_check(check: &Check, full: bool) -> Result<Outcome> {
     println!("[{name}] {}", line.trim_end());
     let mut command = process::command(&line);
     command.env("RUSTDOCFLAGS", "-D warnings");
-    // Incremental compilation slows down a clean build, which is what CI runs.
-    command.env("CARGO_INCREMENTAL", "0");
     command.env("TSUNAGU_CLI", compiled_binary("tsunagu")?);
     if full {
         command.env("TSUNAGU_FULL", "1");
