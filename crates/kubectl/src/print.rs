@@ -55,7 +55,7 @@ impl Kubectl {
         self.snapshot
             .nodes
             .iter()
-            .filter(|node| node.removed.is_none())
+            .filter(|node| node.removed_at.is_none())
     }
 
     fn volume(&self, name: &Name) -> Option<&Volume> {

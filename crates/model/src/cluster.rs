@@ -77,4 +77,6 @@ pub use simulation::drain::{DisruptionBudget, DrainBlocker};
 pub use simulation::initial_state::{InitialState, InvalidInitialState};
 pub use state::attach;
 pub use state::world::{CallFault, InFlightCall, World};
-pub use state::zones::{DisruptionChange, EvictionInterval, ZoneState, ZoneStatus, Zones};
+pub use state::zones::{
+    DisruptionChange, EvictionInterval, NodeCounts, ZoneState, ZoneStatus, Zones,
+};

@@ -1,9 +1,18 @@
-//! A small non-cryptographic hash for tables and checksums.
+//! Small non-cryptographic hashes for tables and checksums.
 
-/// Computes 32-bit FNV-1a. The `cluster` module also has FNV-1, which multiplies first, to match
-/// external-provisioner.
+const FNV_OFFSET_BASIS: u32 = 0x811c_9dc5;
+const FNV_PRIME: u32 = 0x0100_0193;
+
+/// Computes 32-bit FNV-1, like Go's `fnv.New32`.
+pub(crate) fn fnv_1(bytes: &[u8]) -> u32 {
+    bytes.iter().fold(FNV_OFFSET_BASIS, |hash, &byte| {
+        hash.wrapping_mul(FNV_PRIME) ^ u32::from(byte)
+    })
+}
+
+/// Computes 32-bit FNV-1a.
 pub(crate) fn fnv_1a(bytes: &[u8]) -> u32 {
-    bytes.iter().fold(0x811c_9dc5, |hash, &byte| {
-        (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193)
+    bytes.iter().fold(FNV_OFFSET_BASIS, |hash, &byte| {
+        (hash ^ u32::from(byte)).wrapping_mul(FNV_PRIME)
     })
 }

@@ -5,9 +5,8 @@ use core::fmt::Debug;
 
 /// A deterministic state machine.
 ///
-/// [`decide`](Model::decide) only borrows the state, so the type system guarantees that a rejected
-/// command changes nothing. The state changes only through the events of an accepted command, and
-/// only the model itself can apply them.
+/// The state changes only when [`apply`](Model::apply) accepts a command. A rejected command
+/// changes nothing.
 pub trait Model: Clone + Eq + Debug {
     /// A request to change the state.
     type Command: Clone + Eq + Debug;
@@ -22,7 +21,7 @@ pub trait Model: Clone + Eq + Debug {
     /// Returns the first rule, in order of precedence, that forbids the command.
     fn decide(&self, command: &Self::Command) -> Result<Vec<Self::Event>, Self::Rejection>;
 
-    /// Calls [`decide`](Model::decide), then applies the events.
+    /// Applies `command`, and returns the same events as [`decide`](Model::decide).
     ///
     /// # Errors
     /// Fails in the same cases as `decide`, and leaves the state unchanged.

@@ -15,8 +15,8 @@ use serde::{Deserialize, Deserializer, Serialize, de};
 #[serde(transparent)]
 pub struct Name(Arc<str>);
 
-/// Not inlined, because names are cloned everywhere and each inlined reference count update adds
-/// code.
+/// Not inlined, because names are cloned everywhere and each inlined reference count update
+/// increases the binary size.
 impl Clone for Name {
     #[inline(never)]
     fn clone(&self) -> Name {

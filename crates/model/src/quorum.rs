@@ -30,8 +30,8 @@
 //! ```
 //!
 //! Not modeled: one-way link failures; the network between a client and a member; disks that are
-//! slow or do not honor `fsync`; authentication; downgrades; learner lag, so a reachable learner is
-//! always up to date.
+//! slow or do not honor `fsync`; authentication; downgrades; learner lag (a reachable learner is
+//! always up to date).
 //!
 //! Membership changes go to the leader and take effect immediately. If several members are
 //! electable, the first one wins. In etcd this depends on randomized timeouts, so use

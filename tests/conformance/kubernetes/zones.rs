@@ -3,12 +3,9 @@
 use super::{array, check_eq, text};
 use serde_json::Value;
 use std::collections::BTreeMap;
-use tsunagu_model::cluster::{EvictionInterval, ZoneState, Zones};
+use tsunagu_model::cluster::{EvictionInterval, NodeCounts, ZoneState, Zones};
 use tsunagu_model::names::Zone;
 use tsunagu_model::time::Millis;
-
-/// Each zone with its number of ready and not ready nodes.
-type ZoneCounts = Vec<(Option<Zone>, u32, u32)>;
 
 pub(crate) fn check_state(row: &Value) -> Result<(), String> {
     let count = |key: &str| row[key].as_u64().unwrap() as u32;
@@ -18,13 +15,19 @@ pub(crate) fn check_state(row: &Value) -> Result<(), String> {
         text(&row["state"]),
         ZoneState::from_counts(ready, not_ready).as_str(),
     )?;
-    let zone_a = || (Zone::new("zone-a").ok(), ready, not_ready);
+    let zone_a = NodeCounts {
+        zone: Zone::new("zone-a").ok(),
+        ready,
+        not_ready,
+    };
+    let healthy_zone = NodeCounts {
+        zone: Zone::new("zone-b").ok(),
+        ready: 1,
+        not_ready: 0,
+    };
     for (key, observed) in [
-        (
-            "rate_other_zone_up",
-            ZoneCounts::from([zone_a(), (Zone::new("zone-b").ok(), 1, 0)]),
-        ),
-        ("rate_only_zone", ZoneCounts::from([zone_a()])),
+        ("rate_other_zone_up", vec![zone_a.clone(), healthy_zone]),
+        ("rate_only_zone", vec![zone_a]),
     ] {
         if let Some(rate) = row[key].as_f64() {
             let mut zones = Zones::default();
@@ -40,9 +43,13 @@ pub(crate) fn check_steps(row: &Value) -> Result<(), String> {
     for (index, step) in array(&row["steps"]).iter().enumerate() {
         let parse_counts = |(zone, counts): (&String, &Value)| {
             let count = |index: usize| counts[index].as_u64().unwrap() as u32;
-            (Zone::new(zone).ok(), count(0), count(1))
+            NodeCounts {
+                zone: Zone::new(zone).ok(),
+                ready: count(0),
+                not_ready: count(1),
+            }
         };
-        let observed: ZoneCounts = step["in"]
+        let observed: Vec<NodeCounts> = step["in"]
             .as_object()
             .unwrap()
             .iter()

@@ -371,7 +371,11 @@ impl<'a> Simulation<'a> {
         let current = self.world.workload(id)?;
         let mut spec = current.spec.clone();
         change(&mut spec);
-        Some(Command::ReplaceWorkload(id, spec.into(), current.revision))
+        Some(Command::ReplaceWorkload {
+            workload: id,
+            spec: spec.into(),
+            revision: current.revision,
+        })
     }
 
     fn edit_template(&self, workload: &WorkloadRef, edit: &PodEdit) -> Option<Command> {
@@ -386,7 +390,11 @@ impl<'a> Simulation<'a> {
             template: apply_edit(&current.template, edit),
             ..current.spec.clone()
         };
-        Some(Command::ReplaceWorkload(id, spec.into(), newest + 1))
+        Some(Command::ReplaceWorkload {
+            workload: id,
+            spec: spec.into(),
+            revision: newest + 1,
+        })
     }
 
     fn roll_back(&self, workload: &WorkloadRef) -> Option<Command> {
@@ -399,11 +407,11 @@ impl<'a> Simulation<'a> {
             template: PodSpec::clone(current.template_of(owner.revision)),
             ..current.spec.clone()
         };
-        Some(Command::ReplaceWorkload(
-            owner.workload,
-            spec.into(),
-            owner.revision,
-        ))
+        Some(Command::ReplaceWorkload {
+            workload: owner.workload,
+            spec: spec.into(),
+            revision: owner.revision,
+        })
     }
 
     /// Returns a StorageClass. One that is not in the simulation is added, and assumed to work.

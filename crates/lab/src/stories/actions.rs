@@ -78,10 +78,14 @@ impl Action {
             Command::DeleteVolume(id) => delete(volume(id)?),
             Command::DeletePod(id) => delete(pod(id)?),
             Command::DeleteNode(id) => delete(node(id)?),
-            Command::DeleteWorkload(id, false) => delete(workload(id)?),
-            Command::DeleteWorkload(id, true) => {
-                Action::Delete(workload(id)?, DeleteParams::orphan())
-            }
+            Command::DeleteWorkload {
+                workload: id,
+                orphan: false,
+            } => delete(workload(id)?),
+            Command::DeleteWorkload {
+                workload: id,
+                orphan: true,
+            } => Action::Delete(workload(id)?, DeleteParams::orphan()),
             Command::ForceDeletePod(id) => {
                 Action::Delete(pod(id)?, DeleteParams::background().grace_period(0))
             }

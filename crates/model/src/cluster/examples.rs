@@ -20,6 +20,8 @@ use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 use strum::{IntoStaticStr, VariantArray};
 
+pub use crate::cluster::analysis::forecast::HORIZON;
+
 /// The kind of workload that owns the pod.
 #[derive(
     Clone,
@@ -141,9 +143,6 @@ impl Fix {
 /// then.
 pub const DEFAULT_FIX_DELAY: Millis = Millis::minutes(10);
 
-/// How long to simulate. Nothing changes after this time.
-pub const HORIZON: Millis = Millis::hours(24);
-
 /// A node failure and the user's response.
 ///
 /// ```
@@ -185,7 +184,11 @@ pub struct Outcome {
 /// pod with its PVC.
 #[must_use]
 pub fn world(workload: Workload, pace: Pace) -> World {
-    settle(unsettled_world(workload, pace, false))
+    let options = WorldOptions {
+        pace,
+        ..WorldOptions::default()
+    };
+    settle(build_world(workload, options))
 }
 
 fn settle(mut world: World) -> World {
@@ -230,11 +233,31 @@ pub fn claim(name: &str) -> ClaimSpec {
 /// `--disable-force-detach-on-timeout`.
 #[must_use]
 pub fn unsettled_world(workload: Workload, pace: Pace, disable_force_detach: bool) -> World {
-    build_world(workload, false, pace, disable_force_detach)
+    let options = WorldOptions {
+        pace,
+        disable_force_detach,
+        ..WorldOptions::default()
+    };
+    build_world(workload, options)
 }
 
-/// Creates the cluster and its objects. With `shared`, the volume is a ReadWriteMany file share.
-fn build_world(workload: Workload, shared: bool, pace: Pace, disable_force_detach: bool) -> World {
+/// The settings of the example cluster.
+#[derive(Clone, Copy, Default)]
+struct WorldOptions {
+    pace: Pace,
+    /// Whether the volume is a ReadWriteMany file share.
+    shared: bool,
+    /// `--disable-force-detach-on-timeout`
+    disable_force_detach: bool,
+}
+
+/// Creates the cluster and its objects.
+fn build_world(workload: Workload, options: WorldOptions) -> World {
+    let WorldOptions {
+        pace,
+        shared,
+        disable_force_detach,
+    } = options;
     let driver = if shared {
         CsiDriver::file
     } else {
@@ -315,7 +338,12 @@ impl Outage {
     /// Returns the cluster before the failure. The pod runs on node-a, and node-b is empty.
     #[must_use]
     pub fn world(&self, pace: Pace) -> World {
-        settle(build_world(self.workload, self.shared, pace, false))
+        let options = WorldOptions {
+            pace,
+            shared: self.shared,
+            ..WorldOptions::default()
+        };
+        settle(build_world(self.workload, options))
     }
 
     /// Returns the commands for the failure, the delay and the fix.

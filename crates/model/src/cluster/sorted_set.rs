@@ -1,5 +1,5 @@
-//! Sets stored as sorted vectors. Keeping them in order avoids sorting, which adds 2 to 5 kB of
-//! code for each element type.
+//! Sets stored as sorted vectors. Inserting in order avoids calling `sort`, which adds 2 to 5 kB to
+//! the binary for each element type.
 
 use alloc::vec::Vec;
 

@@ -5,6 +5,12 @@ use super::placement::{DomainKind, Domains, MemberId, Placement};
 use super::tally::fault_tolerance;
 use alloc::vec::Vec;
 
+/// The smallest number of voting members that tolerates a failure.
+const MIN_VOTERS: usize = 3;
+
+/// The maximum number of voting members by which a recommendation enlarges the cluster.
+const MAX_EXTRA_VOTERS: usize = 3;
+
 /// The change needed to keep quorum when any single domain of one kind fails. The best option
 /// changes the fewest voting members, then needs the fewest new domains, then has the fewest voting
 /// members.
@@ -34,8 +40,8 @@ impl Placement {
     /// member that is not bound to a domain of this kind counts as its own domain.
     #[must_use]
     pub fn recommend_change(&self, kind: DomainKind) -> Option<PlacementChange> {
-        let all = self.domains_of_kind(kind);
-        let cuts = all.difference(self.tolerated_domains(Domains::EMPTY, kind));
+        let domains = self.domains_of_kind(kind);
+        let cuts = domains.difference(self.tolerated_domains(Domains::EMPTY, kind));
         let counts = self.voters_per_domain(kind);
         let voters: usize = counts.iter().sum();
         let max_per_domain = fault_tolerance(voters);
@@ -55,7 +61,7 @@ impl Placement {
             .iter()
             .filter(|&domain| self.voters_lost_with(Domains::EMPTY, domain) <= max_per_domain)
             .collect();
-        let best = (3..=voters + 3)
+        let best = (MIN_VOTERS..=voters + MAX_EXTRA_VOTERS)
             .filter_map(|target| plan_for_size(&counts, voters, target))
             .min_by_key(|plan| {
                 let changed = plan.moved + plan.added + plan.removed;
@@ -90,8 +96,8 @@ impl Placement {
     }
 }
 
-/// Plans the change from these per-domain counts to `target` voting members. Domains give up their
-/// excess members, and others take as many as they can.
+/// Plans the change from these per-domain counts to `target` voting members. Members above a
+/// domain's limit are moved or removed. Existing domains are filled before new ones are added.
 fn plan_for_size(counts: &[usize], voters: usize, target: usize) -> Option<PlacementChange> {
     let max_per_domain = fault_tolerance(target);
     if max_per_domain == 0 {

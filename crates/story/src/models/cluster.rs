@@ -216,7 +216,10 @@ impl ModelAdapter for Adapter {
                 namespace,
                 workload,
                 orphan,
-            } => Command::DeleteWorkload(workload_id(namespace, workload)?, *orphan),
+            } => Command::DeleteWorkload {
+                workload: workload_id(namespace, workload)?,
+                orphan: *orphan,
+            },
             Action::PowerOff { node } => Command::PowerOff(node_id(node)?),
             Action::PowerOn { node } => Command::PowerOn(node_id(node)?),
             Action::Disconnect { node } => Command::Disconnect(node_id(node)?),

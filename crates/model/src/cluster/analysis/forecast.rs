@@ -9,14 +9,14 @@ use crate::names::NodeId;
 use crate::time::{Millis, Pace};
 use alloc::vec::Vec;
 
-/// How far ahead to simulate. What has not happened by then is assumed never to happen.
+/// How far ahead to simulate. A goal that is not reached by then counts as never reached.
 pub const HORIZON: Millis = Millis::hours(24);
 
 /// A set of simulations that covers the uncertainty in a cluster: every timing, both orders where
 /// the order is unspecified, and both power states for unreachable nodes whose state is unknown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Forecast {
-    /// The simulated variants. Objects have the same IDs in all of them.
+    /// The simulated variants, starting with one for each of [`Pace::ALL`] in that order.
     pub(crate) worlds: Vec<World>,
 }
 
@@ -86,11 +86,11 @@ impl Forecast {
         Ok(forecast)
     }
 
-    /// Returns the current state of the cluster. The IDs in all results refer to it.
+    /// Returns the current state of the cluster, with typical timing. The IDs in all results refer
+    /// to this state.
     #[must_use]
     pub fn world(&self) -> &World {
-        // The variant with typical timing.
-        &self.worlds[1]
+        &self.worlds[Pace::Typical as usize]
     }
 
     /// Returns every simulated variant of the cluster. Existing objects have the same IDs in all of
@@ -109,8 +109,8 @@ impl Forecast {
         Some(self)
     }
 
-    /// Returns when a goal will be reached without any action. `Within` a zero duration means that
-    /// it already is.
+    /// Returns when a goal will be reached without any action. If it is already reached, the
+    /// result is [`Eta::Within`] with zero durations.
     #[must_use]
     pub fn eta(&self, goal: impl Into<Goal>) -> Eta {
         let goal = goal.into();

@@ -36,8 +36,8 @@ pub struct Impact {
     pub pods: Vec<PodImpact>,
     /// Evictions and pod deletions that do not complete in at least one run.
     pub blocked: BTreeMap<PodId, DrainBlocker>,
-    /// A scaled workload that misses its replica count in some run: that run's final state, and the
-    /// reason.
+    /// If a scaled workload does not reach its replica count in some run, the final state of that
+    /// run and the blockers.
     pub incomplete_scale: Option<(Arc<World>, Vec<Blocker>)>,
     /// Data that is lost in at least one run.
     pub data_loss: BTreeSet<DataLoss>,
@@ -72,6 +72,14 @@ enum PodKey {
     Added(WorkloadId, usize),
 }
 
+/// A pod that stopped or was added in one run.
+struct AffectedPod {
+    key: PodKey,
+    pod: PodId,
+    /// The pod's replacement, or the pod itself if it is new.
+    successor: Option<PodId>,
+}
+
 impl Forecast {
     /// Returns the same cluster with `count` different schedulers, each of which picks pods and
     /// feasible nodes in an arbitrary but reproducible order. This shows whether a result depends
@@ -100,7 +108,12 @@ impl Forecast {
             let end = Arc::new(end);
             impact.record_run(before, &end, disruption);
             impact.record_preemption(before, &end, &log);
-            for (key, pod, successor) in end.successors(before, disruption) {
+            for AffectedPod {
+                key,
+                pod,
+                successor,
+            } in end.affected_pods(before, disruption)
+            {
                 let running = successor
                     .map(|id| &end.pods[id.index()])
                     .filter(|pod| pod.ready);
@@ -229,11 +242,7 @@ impl World {
 
     /// Pairs each pod that has stopped since `before` with its replacement, and lists the other new
     /// pods.
-    fn successors(
-        &self,
-        before: &World,
-        disruption: &Disruption,
-    ) -> Vec<(PodKey, PodId, Option<PodId>)> {
+    fn affected_pods(&self, before: &World, disruption: &Disruption) -> Vec<AffectedPod> {
         let mut new_pods: Vec<(PodId, &Pod)> = self
             .pods()
             .skip(before.pods.len())
@@ -247,7 +256,7 @@ impl World {
             disruption.evictions.contains(&id)
                 || disruption.commands.contains(&Command::DeletePod(id))
         };
-        let mut pairs = Vec::new();
+        let mut affected = Vec::new();
         for (id, previous) in before.pods().filter(|(_, pod)| !pod.is_finished()) {
             let current = &self.pods[id.index()];
             let loses_node = is_reachable(before, previous) && !is_reachable(self, current);
@@ -260,12 +269,15 @@ impl World {
                 .iter()
                 .position(|(_, pod)| self.replaces(pod, previous))
                 .map(|index| new_pods.remove(index).0);
-            // A pod on a node that was already down is not a result of this action, unless it is
-            // the target.
+            // Ignore a pod whose node was already down, unless the action targets that pod.
             if (is_reachable(before, previous) || is_targeted(id))
                 && (successor.is_some() || !self.is_surplus(current, previous))
             {
-                pairs.push((PodKey::Existing(id), id, successor));
+                affected.push(AffectedPod {
+                    key: PodKey::Existing(id),
+                    pod: id,
+                    successor,
+                });
             }
         }
 
@@ -273,10 +285,14 @@ impl World {
         for (id, pod) in new_pods {
             let Some(owner) = pod.owner else { continue };
             let count = counts.entry(owner.workload).or_default();
-            pairs.push((PodKey::Added(owner.workload, *count), id, Some(id)));
+            affected.push(AffectedPod {
+                key: PodKey::Added(owner.workload, *count),
+                pod: id,
+                successor: Some(id),
+            });
             *count += 1;
         }
-        pairs
+        affected
     }
 
     /// Returns `true` if `new` takes the place of `old` in their workload.
@@ -288,23 +304,23 @@ impl World {
         })
     }
 
-    /// Returns `true` if a pod was deleted and needs no replacement. Only a Ready pod makes up for
-    /// one that was Ready.
+    /// Returns `true` if a pod was deleted and needs no replacement. A pod that was Ready can only
+    /// be replaced by a Ready pod.
     fn is_surplus(&self, pod: &Pod, previous: &Pod) -> bool {
         let Some(owner) = pod.owner.filter(|_| !pod.is_active()) else {
             return !previous.is_active();
         };
-        let can_stand_in = |other: &Pod| other.is_active() && (other.ready || !previous.ready);
+        let can_replace = |other: &Pod| other.is_active() && (other.ready || !previous.ready);
         let workload = &self.workloads[owner.workload.index()];
-        let others = match workload.spec.kind {
-            WorkloadKind::StatefulSet => owner.ordinal,
-            _ => workload
-                .pods
-                .iter()
-                .filter(|id| can_stand_in(&self.pods[id.index()]))
-                .count() as u32,
-        };
-        others >= workload.spec.replicas
+        if workload.spec.kind == WorkloadKind::StatefulSet {
+            return owner.ordinal >= workload.spec.replicas;
+        }
+        let remaining = workload
+            .pods
+            .iter()
+            .filter(|id| can_replace(&self.pods[id.index()]))
+            .count() as u32;
+        remaining >= workload.spec.replicas
     }
 
     /// Returns why a pod that has stopped has no Ready replacement.

@@ -68,7 +68,7 @@ impl World {
         }
     }
 
-    /// Returns the chain of blockers for a snapshot that is not ready or not being removed.
+    /// Returns the chain of blockers for a snapshot that is not ready or is stuck Terminating.
     #[must_use]
     pub fn snapshot_blockers(&self, id: SnapshotId) -> Vec<Blocker> {
         let mut chain = BlockerChain::default();
@@ -76,7 +76,7 @@ impl World {
         chain.finish()
     }
 
-    /// Appends the reason why a snapshot is not ready or not removed.
+    /// Appends the reason why a snapshot is not ready or is stuck Terminating.
     fn explain_snapshot(&self, id: SnapshotId, chain: &mut BlockerChain) {
         let Some(snapshot) = self.snapshot(id) else {
             return;

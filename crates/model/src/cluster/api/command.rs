@@ -80,16 +80,27 @@ pub enum Command {
     Rollout(WorkloadId),
     /// Reverts to the previous pod template (`kubectl rollout undo`).
     RolloutUndo(WorkloadId),
-    /// Replaces the spec of a workload and keeps its pods. The number is the revision of the given
-    /// pod template. For immutable fields, this stands for deleting the workload with
-    /// `--cascade=orphan` and recreating it.
-    ReplaceWorkload(WorkloadId, Box<WorkloadSpec>, u32),
+    /// Replaces the spec of a workload and keeps its pods. For immutable fields, this is
+    /// equivalent to deleting the workload with `--cascade=orphan` and recreating it.
+    ReplaceWorkload {
+        /// The workload.
+        workload: WorkloadId,
+        /// The new spec.
+        spec: Box<WorkloadSpec>,
+        /// The revision of the pod template in `spec`.
+        revision: u32,
+    },
     /// Changes the update strategy of a Deployment.
     SetStrategy(WorkloadId, WorkloadKind),
     /// Changes the number of replicas.
     Scale(WorkloadId, u32),
-    /// Deletes a workload and its pods. If the flag is `true`, keeps the pods (`--cascade=orphan`).
-    DeleteWorkload(WorkloadId, bool),
+    /// Deletes a workload.
+    DeleteWorkload {
+        /// The workload.
+        workload: WorkloadId,
+        /// Whether to keep its pods (`--cascade=orphan`).
+        orphan: bool,
+    },
     /// A machine loses power.
     PowerOff(NodeId),
     /// A machine is powered on again.
@@ -197,7 +208,7 @@ pub enum ControllerAction {
 pub enum Actor {
     /// A user with `kubectl`.
     User,
-    /// Hardware, the network and chance.
+    /// Causes outside Kubernetes, such as hardware and network failures.
     Environment,
     /// The clock.
     Clock,

@@ -111,8 +111,8 @@ pub struct Pod {
     pub(crate) in_desired_state: bool,
     /// Whether the process is running, regardless of the status in the API.
     pub process_running: bool,
-    /// Set while the pod's volumes are mounted: when they were mounted, or when the container
-    /// exited.
+    /// When the pod's volumes were mounted, or `None` if they are not mounted. The time is reset
+    /// when the container exits.
     pub mounted_at: Option<Millis>,
     /// When the pod started running.
     pub running_since: Option<Millis>,
@@ -387,8 +387,8 @@ impl Workload {
     }
 }
 
-/// The deletion of a stale PVC that a StatefulSet was waiting for. The controller does not watch
-/// PVCs, so it creates the pod only after something else has triggered a sync.
+/// A PVC deletion that the StatefulSet controller has not noticed. The controller does not watch
+/// PVCs, so it creates the waiting pod only after another change triggers a sync.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct MissedDeletion {
     pub(crate) claim: ClaimId,

@@ -143,7 +143,7 @@ pub struct Node {
     /// The effect of the `node.kubernetes.io/out-of-service` taint, and when it was added.
     pub out_of_service: Option<(TaintEffect, Millis)>,
     /// When the Node object was deleted, for a node that pods or VolumeAttachments still refer to.
-    pub removed: Option<Millis>,
+    pub removed_at: Option<Millis>,
     /// `status.volumesInUse`, or `None` if it was not observed. It then defaults to the volumes of
     /// the node's pods, plus the attached volumes if the node is unreachable.
     pub volumes_in_use: Option<Vec<Name>>,
@@ -163,7 +163,7 @@ impl Node {
             heartbeat_resumes_at: None,
             no_execute_since: None,
             out_of_service: None,
-            removed: None,
+            removed_at: None,
             volumes_in_use: None,
         }
     }
@@ -187,7 +187,7 @@ impl Node {
     #[must_use]
     pub fn removed(name: Name, removed_at: Millis) -> Node {
         Node {
-            removed: Some(removed_at),
+            removed_at: Some(removed_at),
             unreachable_since: Some(removed_at),
             ..Node::ready(name)
         }
@@ -215,7 +215,7 @@ impl Volume {
             name,
             driver,
             class: None,
-            size: Quantity::from_bytes(1 << 30),
+            size: Quantity::from_gib(1),
             access_modes: AccessMode::ReadWriteOnce.into(),
             block: false,
             attributes_class: None,
@@ -289,7 +289,7 @@ impl Claim {
             name,
             class: None,
             explicitly_no_class: false,
-            size: Quantity::from_bytes(1 << 30),
+            size: Quantity::from_gib(1),
             access_modes: AccessModes::from(AccessMode::ReadWriteOnce),
             block: false,
             data_source: None,

@@ -47,6 +47,12 @@ pub struct Quantity {
 /// The smallest exponent. Finer fractions are rounded away from zero.
 const NANO: i64 = -9;
 
+/// The exponent of the largest decimal suffix, `E`.
+const EXA: i64 = 18;
+
+/// The number of decimal digits in `i64::MAX`.
+const MAX_I64_DIGITS: usize = 19;
+
 const DECIMAL_SUFFIXES: [&str; 10] = ["n", "u", "m", "", "k", "M", "G", "T", "P", "E"];
 
 const BINARY_SUFFIXES: [&str; 7] = ["", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"];
@@ -190,7 +196,8 @@ impl Quantity {
             .copied()
             .chain((0..rounded.exponent).map(|_| 0));
         let mut value = 0_i64;
-        for digit in digits.take(20) {
+        // One extra digit is enough to detect an overflow.
+        for digit in digits.take(MAX_I64_DIGITS + 1) {
             let digit = i64::from(digit) * i64::from(rounded.sign());
             value = value.checked_mul(10)?.checked_add(digit)?;
         }
@@ -239,12 +246,11 @@ impl Ord for Quantity {
     fn cmp(&self, other: &Quantity) -> Ordering {
         let by_sign = self.sign().cmp(&other.sign());
         by_sign.then_with(|| {
-            let (small, large) = if self.negative {
-                (other, self)
+            if self.negative {
+                other.cmp_magnitude(self)
             } else {
-                (self, other)
-            };
-            small.cmp_magnitude(large)
+                self.cmp_magnitude(other)
+            }
         })
     }
 }
@@ -291,12 +297,12 @@ impl fmt::Display for Quantity {
             return f.write_str("0");
         }
         let si_exponent = self.exponent.div_euclid(3) * 3;
-        let largest = if self.format == Format::DecimalExponent {
+        let max_exponent = if self.format == Format::DecimalExponent {
             i64::MAX
         } else {
-            18
+            EXA
         };
-        let exponent = si_exponent.min(largest);
+        let exponent = si_exponent.min(max_exponent);
         digits.extend((exponent..self.exponent).map(|_| 0));
         if self.negative {
             f.write_str("-")?;

@@ -68,8 +68,8 @@ pub struct CsiDriver {
     pub detaches_from_missing_node: bool,
     /// When volumes can be expanded.
     pub expansion: ExpansionSupport,
-    /// The controller's EXPAND_VOLUME capability: the backing volume is expanded before the node's
-    /// step.
+    /// The controller's EXPAND_VOLUME capability: the driver expands the backing volume with
+    /// `ControllerExpandVolume`.
     pub controller_expand: bool,
     /// The node's EXPAND_VOLUME capability: the filesystem is expanded on the node, after the
     /// backing volume.
@@ -116,7 +116,7 @@ pub enum MultiNodeSupport {
     Never,
     /// Only raw block volumes.
     Block,
-    /// Any, as with a shared filesystem.
+    /// Both raw block and filesystem volumes, as with a shared filesystem.
     Always,
 }
 
@@ -146,7 +146,7 @@ impl CsiDriver {
         }
     }
 
-    /// Returns why the driver can never provision a volume for this PVC, if there is a reason.
+    /// Returns why the driver can never provision a volume for this PVC, or `None` if it can.
     #[must_use]
     pub fn provisioning_error(&self, claim: &ClaimSpec) -> Option<Rule> {
         let multi_node = match self.multi_node {
@@ -263,7 +263,7 @@ pub struct VolumeLimit {
     pub driver: Name,
     /// The CSINode's `allocatable.count`, or `None` if it advertises no limit.
     pub advertised: Option<u32>,
-    /// The number that the machine can really attach, or `None` if it is unlimited.
+    /// The number of volumes that the machine can actually attach, or `None` if there is no limit.
     pub actual: Option<u32>,
 }
 
@@ -378,8 +378,8 @@ pub struct PodSpec {
     pub priority: i32,
     /// How long the pod tolerates the NoExecute taints of a NotReady or unreachable node.
     pub unreachable_toleration: NoExecuteToleration,
-    /// `terminationGracePeriodSeconds`. Raises the worst-case time to stop if it exceeds the
-    /// cluster's timing.
+    /// `terminationGracePeriodSeconds`. If it exceeds the maximum of `Timings::container_stop`, it
+    /// becomes the worst-case time to stop the pod.
     pub termination_grace: Millis,
     /// The pod's labels, requests and other scheduling constraints.
     pub scheduling: Arc<Scheduling>,

@@ -14,9 +14,10 @@ pub struct Timings {
     /// grace period, minus the age of the last lease (up to 10 s), checked every 5 s. The grace
     /// period was 40 s up to v1.31. Source: `pkg/controller/nodelifecycle`.
     pub node_unreachable: Timing,
-    /// From the first node's return after all were unreachable until a node is tainted again. The
-    /// return is noticed within 5 s, and the new rate limiter starts empty (10 s). Observed on
-    /// v1.33 and v1.34. Source: `pkg/controller/nodelifecycle/scheduler`, `SwapLimiter`.
+    /// After all nodes were unreachable, from the recovery of the first node until the others are
+    /// tainted again. The recovery is noticed within 5 s, and the new rate limiter starts empty
+    /// (10 s). Observed on v1.33 and v1.34.
+    /// Source: `pkg/controller/nodelifecycle/scheduler`, `SwapLimiter`.
     pub retaint: Timing,
     /// Until the next run of the pod garbage collector (every 20 s). Source:
     /// `pkg/controller/podgc`.
@@ -33,7 +34,6 @@ pub struct Timings {
     /// for the first time waits another 15 s.
     pub leader_election: Timing,
     /// From `CreateVolume` until the PV is bound. The maximum is the provisioner's 10 s timeout.
-    /// The other values here are estimates, as are the following timings without a source.
     pub provision: Timing,
     /// `ControllerPublishVolume`. The maximum is the attacher's 15 s timeout.
     pub attach: Timing,

@@ -4,10 +4,11 @@
 //! Source: Kubernetes v1.36 `pkg/controller/volume/attachdetach` and
 //! `pkg/volume/csi/csi_attacher.go`, and external-attacher `pkg/controller/csi_handler.go`.
 //!
-//! Not modeled: the 100 to 200 ms during which a new attachment counts as in use until the Node's
-//! own list is read back; failed retries of the external-attacher in addition to those of the
-//! controller; drivers that fence a node on detach. A process may therefore still write after its
-//! volume is detached.
+//! Not modeled:
+//! - The 100 to 200 ms for which a new attachment counts as in use, before the controller reads the
+//!   Node's `volumesInUse` again.
+//! - Failed retries of the external-attacher, in addition to those of the controller.
+//! - Drivers that fence a node on detach. A process may still write after its volume is detached.
 
 use super::sidecar_backoff::MAX_INTERVAL;
 use super::work_queue::WorkQueue;
@@ -350,7 +351,7 @@ impl World {
         }
     }
 
-    /// Returns why the external-attacher or the driver rejects an attach, if it does.
+    /// Returns why the external-attacher or the driver rejects an attach, or `None` on success.
     fn attach_error(&self, call: &AttachOperation) -> Option<Rule> {
         let Ok(index) = self.attachment_index(call.volume, call.node) else {
             return Some(Rule::CallFailed);
@@ -362,13 +363,16 @@ impl World {
             .attachments_of(call.volume)
             .any(|attachment| attachment.attached_in_backend && attachment.node != call.node);
 
+        // The driver's capability does not affect which combinations of access modes are invalid.
+        let multi_writer = false;
+
         if self.attachments[index].deleting {
             Some(Rule::AttachmentDeleting)
         } else if volume.deletion_timestamp.is_some() {
             Some(Rule::VolumeMarkedForDeletion)
         } else if node.removed_at.is_some() {
             Some(Rule::NodeDeleted)
-        } else if let Err(rule) = modes.to_csi(false) {
+        } else if let Err(rule) = modes.to_csi(multi_writer) {
             Some(rule)
         } else if is_attached_elsewhere && !modes.is_multi_attach_allowed() {
             Some(Rule::PublishedToAnotherNode)
@@ -397,7 +401,7 @@ impl World {
         others.count() >= limit as usize
     }
 
-    /// Returns why a detach fails, if it does.
+    /// Returns why a detach fails, or `None` on success.
     fn detach_error(&self, call: &AttachOperation) -> Option<Rule> {
         if self.is_still_in_use(call) {
             return Some(Rule::StillInUse);

@@ -176,8 +176,8 @@ impl Rpc {
 }
 
 impl Rule {
-    /// Returns the status code that the driver responds with, or `None` if Kubernetes itself does
-    /// not make the call.
+    /// Returns the status code that the driver responds with, or `None` if the rule is not a
+    /// driver error.
     #[must_use]
     pub fn code(self) -> Option<Code> {
         let mut errors = Rpc::ALL.iter().flat_map(|rpc| rpc.errors());
@@ -204,9 +204,9 @@ impl VolumeState {
 }
 
 impl World {
-    /// Returns the real lifecycle state of a volume on a node, regardless of what Kubernetes
-    /// believes. Returns `None` if the volume was detached while still mounted, a state that the
-    /// diagram does not have.
+    /// Returns the actual lifecycle state of a volume on a node, regardless of the status in the
+    /// API. Returns `None` if the volume was detached while still mounted, a state that the CSI
+    /// specification does not define.
     #[must_use]
     pub fn csi_state(&self, volume: VolumeId, node: NodeId) -> Option<VolumeState> {
         let attachable = self.is_attachable(volume);

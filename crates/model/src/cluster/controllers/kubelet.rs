@@ -3,9 +3,10 @@
 //!
 //! Source: Kubernetes v1.36 `pkg/kubelet/volumemanager` and `pkg/volume/util/operationexecutor`.
 //!
-//! Not modeled: the 123 s timeout after which a mount attempt is reported and retried, which
-//! affects no timing here; keeping a volume staged for an upcoming pod. A pod's volumes are mounted
-//! together, once all of them can be.
+//! Not modeled:
+//! - The 123 s timeout after which a mount is reported as failed and retried.
+//! - Keeping a volume staged for an upcoming pod.
+//! - Partial mounts. A pod's volumes are mounted together, once all of them are ready.
 
 pub(crate) mod page_cache;
 pub(crate) mod writers;
@@ -254,8 +255,8 @@ impl World {
         self.sync_desired_state(id);
     }
 
-    /// Handles a process that exits on its own. This has no effect on a workload's pod, which is
-    /// restarted, or on an unreachable node, which cannot report it.
+    /// Handles a process that exits on its own. This has no effect if a workload owns the pod,
+    /// because the container is restarted, or if the node is unreachable and cannot report it.
     pub(crate) fn finish_pod(&mut self, id: PodId, succeeded: bool, log: &mut EventLog) {
         let pod = &self.pods[id.index()];
         let refs = ObjectRefs::pod(id).with_node(pod.node_id());
@@ -331,7 +332,8 @@ impl World {
         volumes
     }
 
-    /// Checks whether the node has to report a new `status.volumesInUse` after its pods changed.
+    /// Marks the node's status as dirty if `status.volumesInUse` no longer matches its pods, and
+    /// clears the mark otherwise.
     pub(crate) fn mark_node_status_dirty(&mut self, id: NodeId) {
         let differs = self.volumes_in_use(id) != self.nodes[id.index()].volumes_in_use;
         let node = &mut self.nodes[id.index()];

@@ -8,8 +8,8 @@ use crate::cluster::api::command::{Actor, ControllerAction};
 use crate::cluster::api::event::{EventKind, ObjectRefs};
 use crate::cluster::api::object::{Node, PodPhase};
 use crate::cluster::state::world::{EventLog, World};
-use crate::cluster::state::zones::DisruptionChange;
-use crate::names::{NodeId, Zone};
+use crate::cluster::state::zones::{DisruptionChange, NodeCounts};
+use crate::names::NodeId;
 use crate::time::Millis;
 use alloc::vec::Vec;
 
@@ -49,10 +49,10 @@ impl World {
             .zones
             .all()
             .iter()
-            .find(|zone_status| zone_status.zone == node.spec.zone)?;
+            .find(|zone_status| zone_status.zone == node.spec.zone)
+            // No nodes are tainted in a zone whose evictions have stopped.
+            .filter(|zone_status| zone_status.eviction_interval.is_some())?;
 
-        // A zone without an eviction rate taints no nodes.
-        zone_status.eviction_interval?;
         // Nodes are tainted in FIFO order.
         let is_ahead = |(other, other_node): (NodeId, &Node)| {
             other_node.spec.zone == node.spec.zone
@@ -151,18 +151,21 @@ impl World {
     /// Counts the Ready nodes in each zone. If all zones are down, removes the taints and stops
     /// evicting.
     pub(crate) fn update_zone_states(&mut self, log: &mut EventLog) {
-        let mut counts: Vec<(Option<Zone>, u32, u32)> = Vec::new();
+        let mut counts: Vec<NodeCounts> = Vec::new();
         for node in self.nodes.iter().filter(|node| node.removed_at.is_none()) {
-            let index = counts.iter().position(|(zone, ..)| *zone == node.spec.zone);
+            let index = counts.iter().position(|count| count.zone == node.spec.zone);
             let index = index.unwrap_or_else(|| {
-                counts.push((node.spec.zone.clone(), 0, 0));
+                counts.push(NodeCounts {
+                    zone: node.spec.zone.clone(),
+                    ready: 0,
+                    not_ready: 0,
+                });
                 counts.len() - 1
             });
-            let (_, ready, not_ready) = &mut counts[index];
             if node.not_ready_since.is_none() {
-                *ready += 1;
+                counts[index].ready += 1;
             } else {
-                *not_ready += 1;
+                counts[index].not_ready += 1;
             }
         }
 

@@ -3,8 +3,10 @@
 //! Source: Kubernetes v1.36, `pkg/quota/v1/evaluator/core` and the `resourcequota` admission
 //! plugin.
 //!
-//! Not modeled: the controller's backoff after a rejection, and that a pod stuck in Terminating
-//! stops counting at the first resync after its grace period.
+//! Not modeled:
+//! - The workload controller's backoff after a rejection.
+//! - Releasing the quota of a pod that is stuck Terminating, which Kubernetes does at the first
+//!   resync after the grace period.
 
 use crate::cluster::api::quota::ResourceQuota;
 use crate::cluster::api::spec::{ClaimSpec, PodSpec};

@@ -34,6 +34,7 @@ use crate::time::Millis;
 use alloc::vec::Vec;
 use core::cell::OnceCell;
 use core::cmp::Reverse;
+use node_fit::NodeRank;
 use topology::Topology;
 use volume_restrictions::VolumeRestrictions;
 use volume_zone::{VolumeLookup, VolumeZones};
@@ -43,12 +44,32 @@ struct PreFilterState<'w> {
     pod: &'w Pod,
     /// The PVs of the pod's bound PVCs.
     bound: Vec<VolumeId>,
-    /// The unbound PVCs, smallest first, each with the PVs that it could bind to on some node.
-    unbound: Vec<(&'w Quantity, ClaimId, Vec<VolumeId>)>,
+    /// The unbound PVCs, smallest first.
+    unbound: Vec<UnboundClaim<'w>>,
     rwop: VolumeRestrictions<'w>,
     zones: VolumeZones<'w>,
-    /// Visits every pod, so it is computed only once a node has passed the cheaper filters.
+    /// Computed only once a node has passed the cheaper filters, because it scans every pod.
     topology: OnceCell<Topology<'w>>,
+}
+
+/// An unbound PVC of the pod that is being scheduled. Ordered by size first.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct UnboundClaim<'w> {
+    size: &'w Quantity,
+    id: ClaimId,
+    /// The PVs that the PVC could bind to on some node.
+    candidates: Vec<VolumeId>,
+}
+
+/// The progress of PreBind for a pod whose node has been selected.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum PreBindStatus {
+    /// Volumes are still being provisioned.
+    Waiting,
+    /// The pod can be bound to the node.
+    Ready,
+    /// The selected node is no longer valid.
+    Failed,
 }
 
 /// For each unbound PVC, the available PV that it would bind to, or `None` if one would be
@@ -62,13 +83,19 @@ impl World {
         for &id in &self.live_pods {
             if let Some(due_at) = self.schedule_at(id) {
                 let priority = self.pods[id.index()].spec.priority;
-                let order = (Reverse(priority), self.placement_hash(id, u32::MAX));
+                let order = (Reverse(priority), self.queue_order_hash(id));
                 insert_sorted(&mut pending, (order, id, due_at));
             }
         }
         for (_, id, due_at) in pending {
             queue.add(Some(due_at), ControllerAction::Schedule(id));
         }
+    }
+
+    /// Returns the pod's pseudo-random position in a queue, or `None` without a placement seed.
+    pub(crate) fn queue_order_hash(&self, pod: PodId) -> Option<u32> {
+        // Node ranking passes a node ID as the decision, so use a value that no node has.
+        self.placement_hash(pod, u32::MAX)
     }
 
     /// Returns a reproducible pseudo-random number for one decision about a pod, or `None` without
@@ -89,7 +116,7 @@ impl World {
         }
         let due = match pod.selected_node {
             None => pod.last_attempt_generation != self.generation,
-            Some(_) => self.pre_bind_result(pod).is_some(),
+            Some(_) => self.pre_bind_status(pod) != PreBindStatus::Waiting,
         };
         due.then_some(self.now)
     }
@@ -97,16 +124,16 @@ impl World {
     /// Makes one scheduling attempt, or finishes binding a pod whose node is already selected.
     pub(crate) fn schedule(&mut self, id: PodId, log: &mut EventLog) {
         if let Some(node) = self.pods[id.index()].selected_node {
-            match self.pre_bind_result(&self.pods[id.index()]) {
-                Some(true) => self.bind_pod(id, node, log),
-                Some(false) => {
+            match self.pre_bind_status(&self.pods[id.index()]) {
+                PreBindStatus::Ready => self.bind_pod(id, node, log),
+                PreBindStatus::Failed => {
                     self.pods[id.index()].selected_node = None;
                     self.nodes[node.index()].pods.retain(|&pod| pod != id);
                     let refs = ObjectRefs::pod(id).with_node(Some(node));
                     self.record_event(log, Actor::Scheduler, EventKind::SelectedNodeCleared, refs);
                     self.bump_generation();
                 }
-                None => {}
+                PreBindStatus::Waiting => {}
             }
             return;
         }
@@ -136,23 +163,28 @@ impl World {
         }
     }
 
-    /// Returns whether a pod with a selected node can now be bound to it. `None` means that
-    /// provisioning is still in progress, and `Some(false)` that the selection is no longer valid.
-    fn pre_bind_result(&self, pod: &Pod) -> Option<bool> {
+    /// Returns whether a pod with a selected node can now be bound to it.
+    fn pre_bind_status(&self, pod: &Pod) -> PreBindStatus {
         let mut all_bound = true;
         for claim in self.claims_of(pod).flatten() {
             let claim = &self.claims[claim.index()];
             if !claim.bound {
                 all_bound = false;
                 if claim.selected_node != pod.selected_node {
-                    return Some(false);
+                    return PreBindStatus::Failed;
                 }
             }
         }
         let node_exists = pod
             .selected_node
             .is_some_and(|node| self.nodes[node.index()].removed_at.is_none());
-        all_bound.then_some(node_exists)
+        if !all_bound {
+            PreBindStatus::Waiting
+        } else if node_exists {
+            PreBindStatus::Ready
+        } else {
+            PreBindStatus::Failed
+        }
     }
 
     /// Returns the best feasible node, or the number of nodes that each reason excludes.
@@ -164,7 +196,7 @@ impl World {
         let state = self
             .pre_filter(id)
             .map_err(|rule| Vec::from([(rule, existing_nodes().count() as u32)]))?;
-        let mut best: Option<([u64; 4], NodeId, VolumeBindings)> = None;
+        let mut best: Option<(NodeRank, NodeId, VolumeBindings)> = None;
         let mut reasons: Vec<(Rule, u32)> = Vec::new();
         for (node, _) in existing_nodes() {
             match self.filter_node(&state, node, &[]) {
@@ -208,7 +240,11 @@ impl World {
                 VolumeLookup::Unset if self.waits_for_consumer(claim) => {
                     insert_sorted(
                         &mut unbound,
-                        (&claim.spec.size, id, self.candidate_volumes(id)),
+                        UnboundClaim {
+                            size: &claim.spec.size,
+                            id,
+                            candidates: self.candidate_volumes(id),
+                        },
                     );
                 }
                 _ => return Err(Rule::UnboundImmediateClaim),
@@ -293,7 +329,7 @@ impl World {
         }
 
         let mut bindings: VolumeBindings = Vec::new();
-        for (_, id, candidates) in &state.unbound {
+        for UnboundClaim { id, candidates, .. } in &state.unbound {
             let claim = &self.claims[id.index()];
             if claim.selected_node.is_some_and(|selected| selected != node) {
                 return Err(Rule::NoVolumeToBind);
@@ -406,7 +442,7 @@ impl World {
                 continue;
             }
 
-            // Spare each pod that does not have to go.
+            // Spare each victim whose preemption is not needed for the pod to fit.
             for pod in victims.clone() {
                 let reduced: Vec<PodId> = victims
                     .iter()

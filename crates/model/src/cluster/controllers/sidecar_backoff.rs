@@ -3,9 +3,8 @@
 //! Source: `--retry-interval-start` and `--retry-interval-max` of external-provisioner,
 //! external-attacher and external-resizer.
 //!
-//! Nothing in a cluster shows how much of the current interval has passed. So once the cause of a
-//! failure is removed, the next retry comes at any time within one interval, depending on the
-//! timing.
+//! Nothing in a cluster shows how much of the current interval has passed. Once the cause of a
+//! failure is removed, the next retry can therefore come at any time within one interval.
 
 use crate::cluster::api::object::DriverCall;
 use crate::cluster::state::world::World;
@@ -14,7 +13,8 @@ use crate::time::{Millis, Timing};
 /// The default `--retry-interval-max`.
 pub(crate) const MAX_INTERVAL: Millis = Millis::minutes(5);
 
-/// Enough to take any initial interval to [`MAX_INTERVAL`].
+/// Caps the exponent to avoid an overflow. Even 1 ms exceeds [`MAX_INTERVAL`] after this many
+/// doublings.
 const MAX_DOUBLINGS: u32 = 20;
 
 impl World {
@@ -25,8 +25,8 @@ impl World {
         Millis(initial.0.saturating_mul(factor)).min(MAX_INTERVAL)
     }
 
-    /// Schedules the retry of a call that has just failed, after `failures` earlier failures.
-    pub(crate) fn schedule_retry(&self, failures: u32) -> DriverCall {
+    /// Returns the backoff for a call that has just failed, after `failures` earlier failures.
+    pub(crate) fn backoff_after(&self, failures: u32) -> DriverCall {
         DriverCall::Backoff(self.now + self.retry_interval(failures + 1), failures + 1)
     }
 

@@ -122,8 +122,8 @@ impl World {
             .filter(move |(_, pod)| pod.is_active() && is_match(pod))
     }
 
-    /// Returns the next pod that a ReplicaSet creates or deletes to reach its desired count. The
-    /// least useful pods are deleted first.
+    /// Returns the next pod that a ReplicaSet creates or deletes to reach its desired count. As in
+    /// Kubernetes, unscheduled, Pending, unready and newer pods are deleted first, in that order.
     fn replica_set_step(&self, workload: &Workload) -> Option<SyncStep> {
         workload.replica_sets.iter().find_map(|set| {
             let count = self.replica_set_pods(workload, set.revision).count() as u32;
@@ -139,10 +139,10 @@ impl World {
             if count == set.replicas {
                 return None;
             }
-            let usefulness = |pod: &Pod| (pod.node.is_some(), pod.phase, pod.ready);
+            let deletion_rank = |pod: &Pod| (pod.node.is_some(), pod.phase, pod.ready);
             let pods = self.replica_set_pods(workload, set.revision);
-            let least_useful = pods.min_by_key(|(id, pod)| (usefulness(pod), Reverse(*id)));
-            least_useful.map(|(id, _)| SyncStep::DeletePod(id))
+            let victim = pods.min_by_key(|(id, pod)| (deletion_rank(pod), Reverse(*id)));
+            victim.map(|(id, _)| SyncStep::DeletePod(id))
         })
     }
 
@@ -274,13 +274,13 @@ impl World {
 
     /// Returns the quota that keeps a ReplicaSet of this workload below its replica count.
     pub(crate) fn replica_set_quota(&self, workload: &Workload) -> Option<&Name> {
-        let is_short = |set: &&ReplicaSet| {
+        let is_missing_pods = |set: &&ReplicaSet| {
             (self.replica_set_pods(workload, set.revision).count() as u32) < set.replicas
         };
         let mut templates = workload
             .replica_sets
             .iter()
-            .filter(is_short)
+            .filter(is_missing_pods)
             .map(|set| workload.template_of(set.revision));
         templates.find_map(|template| Some(&self.rejecting_quota(template, &[])?.name))
     }
@@ -296,9 +296,9 @@ impl World {
         Some((id, &self.pods[id.index()]))
     }
 
-    /// Creates missing pods, then removes surplus ones, then updates outdated ones. With
-    /// `OrderedReady`, each step waits until all lower ordinals are Ready. A Terminating pod holds
-    /// its name until it is gone.
+    /// Returns the next step of a StatefulSet, which creates missing pods, then removes surplus
+    /// ones, then updates outdated ones. With `OrderedReady`, each step waits until all lower
+    /// ordinals are Ready. A Terminating pod is not replaced until it is gone.
     fn stateful_set_step(&self, workload: &Workload) -> Option<SyncStep> {
         let policy = workload.spec.stateful_set_policy;
         let replicas = workload.spec.replicas;
@@ -424,7 +424,8 @@ impl World {
             Arc::make_mut(&mut spec).claims.extend(claim_names);
         }
 
-        // Pods without labels, as in lessons and stories, keep sharing the template.
+        // Add the StatefulSet labels only if the template has labels. This avoids cloning the spec
+        // for the unlabeled pods of lessons and stories.
         if is_stateful_set && !spec.scheduling.labels.is_empty() {
             let labels = &mut Arc::make_mut(&mut Arc::make_mut(&mut spec).scheduling).labels;
             labels.retain(|label| ![POD_NAME_LABEL, POD_INDEX_LABEL].contains(&&*label.key));

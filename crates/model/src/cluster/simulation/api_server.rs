@@ -35,14 +35,13 @@ impl World {
             Command::CreateStorageClass(class) => self.create_storage_class(class, log),
             Command::CreateVolume(spec) => self.create_volume(spec, log),
             Command::DeleteVolume(id) => self.delete_volume(*id, log),
-            Command::ClearClaimRef {
-                volume: id,
-                uid_only,
-            } => self.clear_claim_ref(*id, *uid_only, log),
-            Command::SetReclaimPolicy(id, reclaim) => self.set_reclaim_policy(*id, *reclaim, log),
-            Command::FinishPod { pod: id, succeeded } => {
-                self.require_pod(*id)?;
-                self.finish_pod(*id, *succeeded, log);
+            Command::ClearClaimRef { volume, uid_only } => {
+                self.clear_claim_ref(*volume, *uid_only, log)
+            }
+            Command::SetReclaimPolicy(id, policy) => self.set_reclaim_policy(*id, *policy, log),
+            Command::FinishPod { pod, succeeded } => {
+                self.require_pod(*pod)?;
+                self.finish_pod(*pod, *succeeded, log);
                 Ok(())
             }
             Command::CreatePod(spec) => self.create_pod(spec, log),
@@ -57,11 +56,15 @@ impl World {
             Command::CreateWorkload(spec) => self.create_workload(spec, log),
             Command::Rollout(id) => self.rollout(*id, log),
             Command::RolloutUndo(id) => self.rollout_undo(*id, log),
-            Command::ReplaceWorkload(id, spec, revision) => {
-                self.replace_workload(*id, spec, *revision, log)
-            }
+            Command::ReplaceWorkload {
+                workload,
+                spec,
+                revision,
+            } => self.replace_workload(*workload, spec, *revision, log),
             Command::SetStrategy(id, kind) => self.set_strategy(*id, *kind, log),
-            Command::DeleteWorkload(id, orphan) => self.delete_workload(*id, *orphan, log),
+            Command::DeleteWorkload { workload, orphan } => {
+                self.delete_workload(*workload, *orphan, log)
+            }
             Command::Scale(id, replicas) => self.scale(*id, *replicas, log),
             Command::PowerOff(id) => self.power_off(*id, log),
             Command::PowerOn(id) => self.power_on(*id, log),
@@ -287,8 +290,7 @@ impl World {
         Ok(())
     }
 
-    /// Changes the update strategy of a Deployment. A StatefulSet has only one strategy in this
-    /// model.
+    /// Changes the update strategy of a Deployment. This is a no-op for a StatefulSet.
     fn set_strategy(
         &mut self,
         id: WorkloadId,
@@ -351,12 +353,12 @@ impl World {
         let refs = ObjectRefs::node(id);
         self.record_event(log, Actor::Environment, EventKind::PoweredOff, refs);
         self.discard_page_cache(id, log);
-        self.stop_processes(id);
+        self.halt_machine(id);
         Ok(())
     }
 
-    /// Stops all processes on a machine without notifying the control plane.
-    fn stop_processes(&mut self, id: NodeId) {
+    /// Powers off a machine and stops all its processes, without notifying the control plane.
+    fn halt_machine(&mut self, id: NodeId) {
         let now = self.now;
         let node = &mut self.nodes[id.index()];
         node.powered = false;
@@ -520,7 +522,7 @@ impl World {
             }
             Some(_) => {
                 self.discard_page_cache(id, log);
-                self.stop_processes(id);
+                self.halt_machine(id);
                 let old = &self.nodes[id.index()];
                 self.nodes[id.index()] = Node {
                     machine_generation: old.machine_generation + 1,

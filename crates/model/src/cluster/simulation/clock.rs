@@ -36,6 +36,8 @@ impl World {
     #[must_use]
     pub fn canonicalize(&self) -> World {
         let mut world = self.clone();
+        // Only whether a pod's last attempt is current matters, so renumber the generations as 1
+        // (current) and 0 (stale).
         for pod in &mut world.pods {
             pod.last_attempt_generation =
                 u64::from(pod.last_attempt_generation == world.generation);

@@ -1,4 +1,4 @@
-//! The eviction loop of `kubectl drain`, and the PodDisruptionBudgets that hold it back.
+//! The eviction loop of `kubectl drain`, and the PodDisruptionBudgets that can block it.
 //!
 //! Source: Kubernetes v1.36, `pkg/registry/core/pod/storage/eviction.go` and `kubectl/pkg/drain`.
 
@@ -18,25 +18,25 @@ const RETRY_INTERVAL: Millis = Millis::secs(5);
 pub struct DisruptionBudget {
     /// The name of the PodDisruptionBudget.
     pub name: Name,
-    /// The pods that it covers.
+    /// The pods that the budget covers.
     pub pods: PodSelector,
     /// `status.desiredHealthy`. `None` if the controller cannot compute it, which allows no
     /// disruption.
     pub desired_healthy: Option<u32>,
-    /// The number of Ready pods that it covers outside the simulation.
+    /// The number of covered Ready pods that are outside the simulation.
     pub background_healthy: u32,
     /// `unhealthyPodEvictionPolicy: AlwaysAllow`
     pub always_evicts_unhealthy: bool,
 }
 
-/// Why a drain never gets past a pod.
+/// The reason why a pod blocks a drain indefinitely.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum DrainBlocker {
-    /// Evicting it would violate this PodDisruptionBudget.
+    /// Evicting the pod would violate this PodDisruptionBudget.
     Budget(Name),
-    /// Several PodDisruptionBudgets cover it, which the eviction API does not support.
+    /// Several PodDisruptionBudgets cover the pod, which the eviction API does not support.
     MultipleBudgets,
-    /// It was evicted or deleted, but stays Terminating.
+    /// The pod was evicted or deleted, but stays Terminating.
     StuckTerminating,
 }
 
@@ -58,7 +58,7 @@ impl World {
         log: &mut EventLog,
     ) {
         let mut remaining = pods.to_vec();
-        remaining.sort_by_key(|id| self.placement_hash(*id, u32::MAX));
+        remaining.sort_by_key(|id| self.queue_order_hash(*id));
         loop {
             for &id in &remaining {
                 if self.pods[id.index()].is_active() && self.check_eviction(id, budgets).is_ok() {

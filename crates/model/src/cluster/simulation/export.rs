@@ -102,7 +102,7 @@ impl World {
             heartbeat_resumes_at: node.heartbeat_resumes_at,
             no_execute_since: node.no_execute_since,
             out_of_service: node.out_of_service,
-            removed: node.removed_at,
+            removed_at: node.removed_at,
             volumes_in_use: Some(in_use.map(|&volume| self.volume_name(volume)).collect()),
         }
     }
@@ -244,17 +244,14 @@ fn observe_workload(workload: &object::Workload) -> Workload {
     }
 }
 
-/// Renumbers the snapshot's volume by its index among the existing volumes. A deleted volume gets
-/// an invalid index.
+/// Exports a VolumeSnapshot. Its source volume is renumbered by its index in `volume_ids`, or
+/// becomes [`VolumeId::UNKNOWN`] if it has been deleted.
 fn observe_snapshot(snapshot: &Snapshot, volume_ids: &[VolumeId]) -> Snapshot {
     let content = snapshot.content.clone().map(|content| {
-        let index = volume_ids
+        let volume = volume_ids
             .binary_search(&content.volume)
-            .unwrap_or(u32::MAX as usize);
-        SnapshotContent {
-            volume: VolumeId(index as u32),
-            ..content
-        }
+            .map_or(VolumeId::UNKNOWN, |index| VolumeId(index as u32));
+        SnapshotContent { volume, ..content }
     });
     Snapshot {
         content,

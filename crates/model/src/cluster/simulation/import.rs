@@ -1,7 +1,7 @@
 //! Restores a simulated cluster from a snapshot of an observed one.
 //!
-//! Controllers are assumed to have already reported and concluded whatever they would immediately,
-//! so a stable cluster stays stable after it is restored.
+//! The controllers are assumed to have already synced every object and reported its events, so a
+//! stable cluster stays stable after it is restored.
 
 use crate::cluster::api::call::OperationKind;
 use crate::cluster::api::id::{ClaimId, PodId, VolumeId};
@@ -11,7 +11,7 @@ use crate::cluster::api::observed::{
     Attachment, Claim, ClaimOwner, ClaimPhase, ClusterSnapshot, InvalidSnapshot, Node, Pod,
     SnapshotProblem, Volume, Workload,
 };
-use crate::cluster::api::spec::{ClaimRef, VolumeSpec, WorkloadKind};
+use crate::cluster::api::spec::{ClaimRef, WorkloadKind};
 use crate::cluster::sorted_set::insert_sorted;
 use crate::cluster::state::world::{EventLog, InFlightCall, World};
 use crate::names::{Name, NodeId};
@@ -134,7 +134,7 @@ impl World {
 
     fn restore_node(&mut self, observed: &Node) {
         let id = NodeId(self.nodes.len() as u32);
-        let exists = observed.removed.is_none();
+        let exists = observed.removed_at.is_none();
         // If the power state is unknown, assume that the machine's processes are still running.
         let powered = observed.powered.unwrap_or(true);
         let not_ready_since = (exists && !observed.ready).then_some(observed.last_transition_time);
@@ -146,7 +146,7 @@ impl World {
                 .is_none_or(|outage_start| since < outage_start)
         });
         self.nodes.push(object::Node {
-            removed_at: observed.removed,
+            removed_at: observed.removed_at,
             powered,
             connected: !(partitioned && powered && observed.heartbeat_resumes_at.is_none()),
             api_writable: self.api_outage_since.is_none(),
@@ -231,10 +231,9 @@ impl World {
     /// Adds a placeholder for a deleted PV that is still referenced.
     fn add_deleted_volume(&mut self, name: &Name) -> VolumeId {
         let id = VolumeId(self.volumes.len() as u32);
-        let spec = VolumeSpec {
-            name: name.clone(),
-            ..Volume::bound(name.clone(), name.clone(), name.clone(), name.clone()).spec
-        };
+        // Only the PV's name is known, so it also fills in for the driver and the `claimRef`.
+        let unknown = || name.clone();
+        let spec = Volume::bound(name.clone(), unknown(), unknown(), unknown()).spec;
         self.volumes.push(object::Volume {
             phase: VolumePhase::Deleted,
             ..object::Volume::new(spec)
@@ -432,11 +431,12 @@ impl World {
         };
         let is_first_attach = kind == OperationKind::Attach && observed.error.is_none();
         if !is_first_attach {
+            let confirmed = observed.attached && observed.error.is_none();
             self.controller.restore_attachment(
                 volume,
                 node,
                 multi_attach_allowed,
-                observed.attached && observed.error.is_none(),
+                confirmed,
                 observed.deleting,
             );
             self.controller
@@ -490,7 +490,7 @@ impl World {
         node_object.volumes_attached = attached;
         self.mark_node_status_dirty(id);
 
-        // The kubelet has known about a volume since the pod that needs it was scheduled.
+        // The status became dirty when the first pod with an unreported volume was scheduled.
         let node_object = &self.nodes[index];
         let has_unreported_volume = |pod: &&object::Pod| {
             let mut volumes = pod.volumes.iter().flatten();
@@ -561,7 +561,7 @@ impl World {
         }
     }
 
-    /// Restores what the controllers have already concluded and reported.
+    /// Restores the in-memory state of the controllers, and the errors that they have reported.
     fn restore_controller_state(&mut self) {
         self.update_zone_states(&mut EventLog::new());
         for node in &self.nodes {
@@ -587,7 +587,7 @@ impl World {
                 && (volume.deletion_timestamp.is_some() || volume.should_delete_backing_volume())
             {
                 let blocker = self.volume_delete_blocker(VolumeId(index as u32));
-                // No object records when the failures began, so assume the earliest.
+                // No object records when the failures began, so assume the start of the epoch.
                 self.volumes[index].delete_failing_since = (blocker.is_some()
                     && volume.should_delete_backing_volume())
                 .then_some(Millis::ZERO);
@@ -601,7 +601,7 @@ impl World {
         self.request_reconcile();
     }
 
-    /// Restores what has already been reported about a waiting pod.
+    /// Restores a waiting pod's Multi-Attach report, selected node or scheduling failure.
     fn restore_pending_pod(&mut self, id: PodId) {
         let pod = &self.pods[id.index()];
         if let Some(node) = pod.node_id() {
@@ -621,7 +621,7 @@ impl World {
             .find_map(|claim| claim.selected_node);
         let is_deleted = |node: &NodeId| self.nodes[node.index()].removed_at.is_some();
         match self.find_node(id) {
-            // As far as the scheduler knows, the pod's volumes are being provisioned on that node.
+            // The scheduler is waiting for the pod's volumes to be provisioned on that node.
             Ok((node, _)) if selected == Some(node) => self.restore_selected_node(id, node),
             Err(_) if let Some(node) = selected.filter(is_deleted) => {
                 self.restore_selected_node(id, node);

@@ -8,9 +8,11 @@ use alloc::vec::Vec;
 impl World {
     /// Returns the first violated invariant.
     ///
-    /// These are deliberately not checked, because they do not hold: a volume has one writer at a
-    /// time; every attachment is desired; a deleted pod has stopped. The state space exploration
-    /// tests find counterexamples.
+    /// The following are not invariants, and the state space exploration tests find
+    /// counterexamples to them:
+    /// - A volume has one writer at a time.
+    /// - Every attachment is desired.
+    /// - A deleted pod has stopped.
     pub(crate) fn check_invariants(&self) -> Option<&'static str> {
         let mut desired = Vec::new();
         for (id, pod) in self.pods() {

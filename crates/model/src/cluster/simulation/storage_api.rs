@@ -1,7 +1,7 @@
 //! Handles the API requests that create StorageClasses and create, change or delete PVs.
 //!
-//! Not modeled: changing or deleting a StorageClass, and an unknown driver, which real clusters
-//! accept.
+//! Not modeled: changing or deleting a StorageClass. Unlike a real cluster, the model rejects an
+//! object that refers to an unknown driver.
 
 use crate::cluster::api::command::Actor;
 use crate::cluster::api::event::{EventKind, ObjectRefs};
@@ -125,10 +125,12 @@ impl World {
         let volume = &mut self.volumes[id.index()];
         volume.claim = None;
         volume.spec.claim_ref = remaining_ref;
-        let kind = match (unchanged, uid_only) {
-            (true, _) => EventKind::NothingToDo,
-            (false, true) => EventKind::ClaimUidCleared,
-            (false, false) => EventKind::ClaimRefCleared,
+        let kind = if unchanged {
+            EventKind::NothingToDo
+        } else if uid_only {
+            EventKind::ClaimUidCleared
+        } else {
+            EventKind::ClaimRefCleared
         };
         if !unchanged {
             volume.phase = VolumePhase::Available;

@@ -143,7 +143,9 @@ impl AttachDetachController {
             }
         };
         let scheduled_pods = &mut self.desired[index].scheduled_pods;
-        if let Err(index) = scheduled_pods.binary_search_by_key(&scheduled_pod.pod, |p| p.pod) {
+        if let Err(index) =
+            scheduled_pods.binary_search_by_key(&scheduled_pod.pod, |other| other.pod)
+        {
             scheduled_pods.insert(index, scheduled_pod);
         }
     }
@@ -370,8 +372,8 @@ impl AttachDetachController {
         }
     }
 
-    /// Restores the operation for an attachment: whether a call is pending, and the time and
-    /// consecutive count of the failures before it.
+    /// Restores the operation for an attachment. `last_failure` is the time of the last failed call
+    /// and the number of consecutive failures.
     pub(crate) fn restore_operation(
         &mut self,
         volume: VolumeId,

@@ -1,8 +1,8 @@
 //! Failures whose cause is outside the model, such as a storage backend error, a missing Secret, or
 //! a controller that does not remove its finalizer.
 //!
-//! The model does not know the cause. It knows which action is blocked, what waits for that action,
-//! and when it is retried after a repair.
+//! The cause itself is not simulated. A stall only blocks the affected actions, until their first
+//! retry after a repair.
 //!
 //! Not modeled: individual retries. A stalled call stays in flight.
 
@@ -66,7 +66,7 @@ impl World {
         self.record_event(log, Actor::Environment, kind, refs);
     }
 
-    /// Returns when an action that is due at `due` really runs, or `None` if it needs a repair
+    /// Returns when an action that is due at `due` actually runs, or `None` if it needs a repair
     /// first.
     pub(crate) fn delayed_by_stalls(
         &self,
@@ -74,7 +74,7 @@ impl World {
         mut due: Millis,
     ) -> Option<Millis> {
         for stall in &self.stalls {
-            if self.is_part_of(action, stall.operation) {
+            if self.is_blocked_by(action, stall.operation) {
                 let retry_at = stall.repaired_at? + stall.operation.backoff().at(self.pace);
                 due = due.max(retry_at);
             }
@@ -83,7 +83,7 @@ impl World {
     }
 
     /// Returns `true` if `action` cannot complete while `operation` is stalled.
-    fn is_part_of(&self, action: ControllerAction, operation: Operation) -> bool {
+    fn is_blocked_by(&self, action: ControllerAction, operation: Operation) -> bool {
         let is_terminating =
             |claim: ClaimId| self.claims[claim.index()].deletion_timestamp.is_some();
         match (operation, action) {

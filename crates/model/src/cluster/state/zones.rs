@@ -8,8 +8,8 @@ use crate::time::Millis;
 use alloc::vec::Vec;
 use strum::IntoStaticStr;
 
-/// The fraction of NotReady nodes at which a zone is partially disrupted. The upstream code also
-/// uses 32-bit floats, which matters for 11 of 20 nodes.
+/// The fraction of NotReady nodes at which a zone is partially disrupted. It is an `f32` as in
+/// Kubernetes, so that an exact 55% (11 of 20 nodes) rounds the same way.
 const UNHEALTHY_ZONE_THRESHOLD: f32 = 0.55;
 
 /// A zone with more nodes than this counts as large.
@@ -51,7 +51,7 @@ impl ZoneState {
     }
 }
 
-/// The time between tainting two nodes of a zone, or `None` if no nodes are tainted.
+/// The time between tainting two nodes of a zone, or `None` if tainting has stopped.
 pub type EvictionInterval = Option<Millis>;
 
 /// `--node-eviction-rate`: 0.1 nodes per second.
@@ -72,6 +72,17 @@ pub struct ZoneStatus {
     pub eviction_interval: EvictionInterval,
     /// When the next node in the zone may be tainted.
     pub next_taint_at: Millis,
+}
+
+/// The numbers of Ready and NotReady nodes in a zone.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NodeCounts {
+    /// The zone, or `None` for the nodes without one.
+    pub zone: Option<Zone>,
+    /// The number of Ready nodes.
+    pub ready: u32,
+    /// The number of NotReady nodes.
+    pub not_ready: u32,
 }
 
 /// A change in whether all zones are fully disrupted.
@@ -109,10 +120,10 @@ impl Zones {
     }
 
     /// Updates the zones from their numbers of Ready and NotReady nodes.
-    pub fn observe(&mut self, counts: &[(Option<Zone>, u32, u32)]) -> DisruptionChange {
+    pub fn observe(&mut self, counts: &[NodeCounts]) -> DisruptionChange {
         self.0
-            .retain(|status| counts.iter().any(|(zone, ..)| *zone == status.zone));
-        for (zone, ..) in counts {
+            .retain(|status| counts.iter().any(|count| count.zone == status.zone));
+        for NodeCounts { zone, .. } in counts {
             if let Err(index) = self.0.binary_search_by(|status| status.zone.cmp(zone)) {
                 let new_status = ZoneStatus {
                     zone: zone.clone(),
@@ -126,16 +137,17 @@ impl Zones {
 
         let full_disruption = Some(ZoneState::FullDisruption);
         let all_were_down = self.0.iter().all(|status| status.state == full_disruption);
-        let all_are_down = counts.iter().all(|&(_, ready, not_ready)| {
-            Some(ZoneState::from_counts(ready, not_ready)) == full_disruption
+        let all_are_down = counts.iter().all(|count| {
+            ZoneState::from_counts(count.ready, count.not_ready) == ZoneState::FullDisruption
         });
         if all_are_down && all_were_down {
             return DisruptionChange::None;
         }
 
         for status in &mut self.0 {
-            let Some(&(_, ready, not_ready)) =
-                counts.iter().find(|(zone, ..)| *zone == status.zone)
+            let Some(&NodeCounts {
+                ready, not_ready, ..
+            }) = counts.iter().find(|count| count.zone == status.zone)
             else {
                 continue;
             };
@@ -153,10 +165,12 @@ impl Zones {
             }
         }
 
-        match (all_are_down, all_were_down) {
-            (true, _) => DisruptionChange::Entered,
-            (_, true) => DisruptionChange::Exited,
-            _ => DisruptionChange::None,
+        if all_are_down {
+            DisruptionChange::Entered
+        } else if all_were_down {
+            DisruptionChange::Exited
+        } else {
+            DisruptionChange::None
         }
     }
 }

@@ -10,6 +10,21 @@ use crate::cluster::api::spec::{Label, PodSpec};
 use crate::cluster::state::world::World;
 use crate::names::NodeId;
 
+/// The rank of a feasible node. The fields are compared in order, and the lowest rank wins.
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct NodeRank {
+    /// With a placement seed, a pseudo-random number that replaces all other criteria.
+    placement_hash: Option<u32>,
+    /// The total weight of the preferred node affinity terms that the node does not match.
+    unmet_weight: u64,
+    /// The number of pods of the same workload on the node.
+    siblings: usize,
+    /// The requested CPU plus the requested memory, each as a percentage of the allocatable amount.
+    utilization: u64,
+    /// The abstract capacity that the node's pods request.
+    capacity_used: u32,
+}
+
 impl PodSpec {
     /// Returns `true` if a node matches the `nodeSelector` and the required node affinity.
     pub(crate) fn selects(&self, node: &Node) -> bool {
@@ -110,11 +125,13 @@ impl World {
             .sum()
     }
 
-    /// Ranks a feasible node; the lowest rank wins. This approximates the default scores with, in
-    /// order: preferred node affinity, fewest pods of the same workload, and least allocated.
-    pub(crate) fn rank(&self, id: PodId, node_id: NodeId) -> [u64; 4] {
+    /// Ranks a feasible node. This approximates the scores of the default plugins.
+    pub(crate) fn rank(&self, id: PodId, node_id: NodeId) -> NodeRank {
         if let Some(hash) = self.placement_hash(id, node_id.0) {
-            return [hash.into(), 0, 0, 0];
+            return NodeRank {
+                placement_hash: Some(hash),
+                ..NodeRank::default()
+            };
         }
         let pod = &self.pods[id.index()];
         let node = &self.nodes[node_id.index()];
@@ -141,12 +158,17 @@ impl World {
         };
 
         let unmet_weight = unmet.map(|(weight, _)| u64::from(*weight)).sum();
-        let siblings = self.pods_on(node, &[]).filter(is_sibling).count() as u64;
+        let siblings = self.pods_on(node, &[]).filter(is_sibling).count();
         let utilization = ["cpu", "memory"]
             .into_iter()
             .filter_map(percent_used)
             .fold(0, u64::saturating_add);
-        let capacity_used = self.capacity_used(node, &[]).into();
-        [unmet_weight, siblings, utilization, capacity_used]
+        NodeRank {
+            placement_hash: None,
+            unmet_weight,
+            siblings,
+            utilization,
+            capacity_used: self.capacity_used(node, &[]),
+        }
     }
 }

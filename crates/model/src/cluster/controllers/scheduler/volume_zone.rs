@@ -21,9 +21,19 @@ const TOPOLOGY_LABELS: [(&str, &str); 4] = [
     (REGION, REGION),
 ];
 
-/// The zones that a pod's volumes require, as keys from `TOPOLOGY_LABELS` and their values.
+/// A zone or region label of a PV.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct TopologyLabel<'w> {
+    key: &'static str,
+    /// The key to look up on a node that has no label with `key`.
+    fallback: &'static str,
+    /// The allowed zones or regions, separated by `__`.
+    value: &'w str,
+}
+
+/// The zones and regions that a pod's volumes require.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct VolumeZones<'w>(Vec<((&'static str, &'static str), &'w str)>);
+pub struct VolumeZones<'w>(Vec<TopologyLabel<'w>>);
 
 impl World {
     /// Returns the zones that the pod's volumes require.
@@ -43,7 +53,11 @@ impl World {
                         if let Some(value) = Label::find(labels, key)
                             && is_valid_zone_set(value)
                         {
-                            zones.0.push(((key, fallback), value));
+                            zones.0.push(TopologyLabel {
+                                key,
+                                fallback,
+                                value,
+                            });
                         }
                     }
                 }
@@ -98,10 +112,15 @@ impl VolumeZones<'_> {
         if !TOPOLOGY_LABELS.iter().any(has_label) {
             return Ok(());
         }
-        for ((key, fallback), values) in &self.0 {
+        for TopologyLabel {
+            key,
+            fallback,
+            value,
+        } in &self.0
+        {
             let node_value = Label::find(node, key).or_else(|| Label::find(node, fallback));
-            let mut allowed = values.split("__").map(str::trim);
-            if !allowed.any(|value| Some(value) == node_value) {
+            let mut allowed = value.split("__").map(str::trim);
+            if !allowed.any(|zone| Some(zone) == node_value) {
                 return Err(Rule::VolumeZoneConflict);
             }
         }

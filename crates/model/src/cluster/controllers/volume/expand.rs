@@ -142,7 +142,7 @@ impl World {
                 Some(DriverCall::Backoff(_, failures)) => failures,
                 _ => 0,
             };
-            let retry = self.schedule_retry(failures);
+            let retry = self.backoff_after(failures);
             let claim = &mut self.claims[id.index()];
             claim.driver_call = Some(retry);
             claim.last_error = Some(rule);
@@ -155,7 +155,7 @@ impl World {
         self.record_event(log, Actor::Resizer, EventKind::Resizing, refs);
     }
 
-    /// Returns why the driver rejects expanding the volume to this size, if it does.
+    /// Returns why the driver rejects expanding the volume to this size, or `None` on success.
     fn expansion_error(&self, volume: VolumeId, size: &Quantity) -> Option<Rule> {
         let driver = self.driver_of(volume)?;
         if let Some(max_size) = &driver.max_size

@@ -18,6 +18,7 @@ use crate::cluster::controllers::scheduler::volume_zone::VolumeLookup;
 use crate::cluster::controllers::work_queue::WorkQueue;
 use crate::cluster::sorted_set::insert_sorted;
 use crate::cluster::state::world::{EventLog, World};
+use crate::hash::fnv_1;
 use crate::names::{Name, NodeId};
 use crate::time::Millis;
 use alloc::vec::Vec;
@@ -74,8 +75,8 @@ impl World {
         (due && !claim.removed).then_some(claim.next_sync_at.unwrap_or(self.now))
     }
 
-    /// Removes a Terminating PVC, or binds a PVC, assigns its default StorageClass, or reports why
-    /// it is still Pending.
+    /// Syncs a PVC. A Terminating PVC is removed. Any other PVC is bound, assigned the default
+    /// StorageClass, or reported as still Pending.
     pub(crate) fn sync_claim(&mut self, id: ClaimId, log: &mut EventLog) {
         let claim = &self.claims[id.index()];
         if claim.deletion_timestamp.is_some() {
@@ -278,7 +279,7 @@ impl World {
         };
         match self.provisioning_error(claim) {
             Some(rule) => {
-                let retry = self.schedule_retry(failures);
+                let retry = self.backoff_after(failures);
                 let claim = &mut self.claims[id.index()];
                 claim.driver_call = Some(retry);
                 claim.last_error = Some(rule);
@@ -330,7 +331,7 @@ impl World {
             && !waiting.any(|pod| self.claims_of(pod).any(|claim| claim == Some(id)))
     }
 
-    /// Schedules the retry that will succeed.
+    /// Schedules the next retry, after the cause of the last provisioning failure has been removed.
     fn retry_provision(&mut self, id: ClaimId, failures: u32) {
         let claim = &self.claims[id.index()];
         let time = if is_rescheduled(claim) {
@@ -493,9 +494,11 @@ impl World {
     }
 }
 
-/// Returns `true` if the provisioner handed a PVC back to the scheduler, which selected a node
-/// again. That resets the backoff (`errStopProvision` in sig-storage-lib-external-provisioner). The
-/// model delays only those retries that change nothing.
+/// Returns `true` if the provisioner cleared a PVC's selected node for lack of capacity, and the
+/// scheduler has selected a node again.
+///
+/// Upstream, this resets the backoff (`errStopProvision` in sig-storage-lib-external-provisioner).
+/// The model keeps the backoff only if the retry would fail again.
 fn is_rescheduled(claim: &Claim) -> bool {
     claim.selected_node.is_some()
         && claim.last_error.and_then(Rule::code) == Some(Code::ResourceExhausted)
@@ -512,7 +515,5 @@ fn zone_spread_hash(name: &Name) -> u32 {
         ordinal = number;
         stem = before.rsplit_once('-').map_or(before, |(_, set)| set);
     }
-    // 32-bit FNV-1, as in Go's `fnv.New32`.
-    let fnv = |hash: u32, byte: u8| hash.wrapping_mul(16_777_619) ^ u32::from(byte);
-    stem.bytes().fold(2_166_136_261, fnv).wrapping_add(ordinal)
+    fnv_1(stem.as_bytes()).wrapping_add(ordinal)
 }

@@ -2,8 +2,10 @@
 //!
 //! Source: external-snapshotter `pkg/common-controller` and `pkg/sidecar-controller`.
 //!
-//! Not modeled: VolumeSnapshotContents as separate objects, so a retained content
-//! (`deletionPolicy: Retain`) cannot be bound to another VolumeSnapshot manually; group snapshots.
+//! Not modeled:
+//! - VolumeSnapshotContents as separate objects. Retained content (`deletionPolicy: Retain`)
+//!   therefore cannot be bound to another VolumeSnapshot.
+//! - Group snapshots.
 
 use crate::cluster::api::command::{Actor, ControllerAction};
 use crate::cluster::api::event::{EventKind, ObjectRefs};

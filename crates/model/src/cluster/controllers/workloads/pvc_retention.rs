@@ -12,12 +12,10 @@ use crate::cluster::api::command::Actor;
 use crate::cluster::api::event::{EventKind, ObjectRefs};
 use crate::cluster::api::id::{ClaimId, PodId, WorkloadId};
 use crate::cluster::api::object::{MissedDeletion, Owner, ReplicaStatus, SyncTriggers, Workload};
-use crate::cluster::api::spec::ClaimSpec;
-use crate::cluster::api::spec::WorkloadKind;
+use crate::cluster::api::spec::{ClaimSpec, WorkloadKind};
 use crate::cluster::state::world::{EventLog, World};
 use crate::names::Name;
 use crate::volume::ReclaimPolicy;
-
 use alloc::vec::Vec;
 
 impl World {

@@ -24,8 +24,8 @@ pub(crate) struct PendingOperations(Vec<Operation>);
 struct Operation {
     volume: VolumeId,
     node: Option<NodeId>,
-    /// The kind that created this entry. It is kept when another kind starts after the backoff has
-    /// expired. This quirk of the upstream code determines which kind is delayed next.
+    /// The kind of operation to which the backoff applies. As in the upstream code, it is not
+    /// updated if an operation of the other kind starts after the backoff has expired.
     kind: OperationKind,
     pending: bool,
     failed_at: Millis,
@@ -33,7 +33,7 @@ struct Operation {
 }
 
 impl Operation {
-    /// Returns the last instant at which the same kind is still blocked (`elapsed <= delay`).
+    /// Returns the last instant at which a retry is still blocked (`elapsed <= delay`).
     fn backoff_until(&self) -> Millis {
         self.failed_at + self.delay
     }
@@ -108,8 +108,8 @@ impl PendingOperations {
         operation.pending = false;
     }
 
-    /// Restores an earlier operation: whether it is pending, and the time and consecutive count of
-    /// its failures.
+    /// Restores an earlier operation. `last_failure` is the time of its last failure and the number
+    /// of consecutive failures.
     pub(crate) fn restore(
         &mut self,
         volume: VolumeId,

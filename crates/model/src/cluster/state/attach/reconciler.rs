@@ -41,7 +41,7 @@ pub struct MultiAttachError {
 /// The cause of a Multi-Attach error.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum MultiAttachCause {
-    /// The volume is attached to another node, where no pod needs it any more.
+    /// The volume is attached to another node, where no pod needs it anymore.
     AttachedElsewhere,
     /// Pods on another node use the volume.
     UsedByPods {
@@ -135,10 +135,12 @@ impl AttachDetachController {
             .operations
             .start(now, volume, key, OperationKind::Detach)
         {
-            let forced = match (in_use, out_of_service) {
-                (true, true) => Some(ForceDetachReason::OutOfService),
-                (true, false) => Some(ForceDetachReason::Timeout),
-                (false, _) => None,
+            let forced = if !in_use {
+                None
+            } else if out_of_service {
+                Some(ForceDetachReason::OutOfService)
+            } else {
+                Some(ForceDetachReason::Timeout)
             };
             let verify_safe_to_detach = !timed_out && !out_of_service;
             result.calls.push(AttachOperation {
