@@ -142,12 +142,12 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
             on_volume: Some(_), ..
         } => EventText::ReadyOnVolume,
         Event::AgentStarted {
-            cwd: Cwd::Volume(..),
+            cwd: Cwd::Volume { .. },
             delayed_by_cache: false,
             ..
         } => EventText::AgentStarted,
         Event::AgentStarted {
-            cwd: Cwd::Volume(..),
+            cwd: Cwd::Volume { .. },
             delayed_by_cache: true,
             ..
         } => EventText::AgentStartedLate,
@@ -526,8 +526,8 @@ pub fn verdict(world: &World, claim: ClaimId, lang: Lang) -> (Tone, String) {
         (None, Some(pod)) if pod.containers == ContainerState::Stopped => StatusText::Stopped,
         (None, Some(pod)) if pod.containers != ContainerState::Running => StatusText::Starting,
         (None, Some(pod)) => match pod.agent {
-            Agent::Working(Cwd::Volume(..)) if pod.write_blocked => StatusText::WriteBlocked,
-            Agent::Working(Cwd::Volume(..)) => StatusText::Working,
+            Agent::Working(Cwd::Volume { .. }) if pod.write_blocked => StatusText::WriteBlocked,
+            Agent::Working(Cwd::Volume { .. }) => StatusText::Working,
             _ if mounted && pod.signaled => StatusText::Signaled,
             _ if mounted => StatusText::Mounted,
             _ if claim_volume.is_some_and(|volume| volume.phase == VolumePhase::Pending) => {
@@ -545,7 +545,7 @@ pub fn verdict(world: &World, claim: ClaimId, lang: Lang) -> (Tone, String) {
     // Name the volume that the pod actually uses or has mounted, even if it is not the intended
     // one.
     let volume = pod_state.and_then(|pod| match pod.agent {
-        Agent::Working(Cwd::Volume(volume, _)) => Some(volume),
+        Agent::Working(Cwd::Volume { volume, .. }) => Some(volume),
         _ => pod.mounts.last().map(|mount| mount.volume),
     });
     let refs = ObjectRefs {

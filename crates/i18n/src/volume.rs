@@ -203,10 +203,10 @@ fn rejection_args(rejection: &Rejection) -> TemplateArgs<'_> {
             args.node = Some(*node);
             args.holder = *attached_node;
         }
-        Rejection::ReadWriteOncePodConflict { volume, user, pod } => {
+        Rejection::ReadWriteOncePodConflict { volume, existing_pod, pod } => {
             args.volume = Some(*volume);
             args.pod = pod.as_str();
-            args.other = user.as_str();
+            args.other = existing_pod.as_str();
         }
         Rejection::StillMounted { volume, pods } => {
             args.volume = Some(*volume);

@@ -44,14 +44,15 @@
 //! [`World::writers`] returns the pods that can really write.
 //!
 //! Not modeled:
-//! - Time. The five minutes after which a pool replaces an unready member, and the two seconds that
-//!   a claim waits for one, are commands. The `late-binding` lesson has the latency of each step.
+//! - Time. Timeouts are triggered by commands instead: a pool replaces an unready member after five
+//!   minutes, and a claim waits two seconds for a starting member. The `late-binding` lesson shows
+//!   the latency of each step.
 //! - Taint-based eviction from an unreachable node, because warm pods tolerate those taints.
 //! - Snapshots, quotas on a shared volume, multiple namespaces, Services and network policies.
 //! - The daemon's own authentication, and a daemon that recreates a pod directory that the kubelet
 //!   has removed.
-//! - Mounts that an agent creates, and its open files. Its working directory stands in for the
-//!   latter.
+//! - Mounts that an agent creates.
+//! - Open files. Only the agent's working directory keeps a mount busy.
 //! - Status conditions, whose information is in the objects' fields instead.
 
 mod api;

@@ -118,9 +118,9 @@ impl Timing {
     /// ```
     /// use tsunagu_model::time::{Millis, Pace, Timing};
     ///
-    /// let report = Timing::secs(0, 5, 10);
-    /// assert_eq!(report.at(Pace::Typical), Millis::secs(5));
-    /// assert_eq!(Pace::ALL.map(|pace| report.at(pace).0), [0, 5_000, 10_000]);
+    /// let delay = Timing::secs(0, 5, 10);
+    /// assert_eq!(delay.at(Pace::Typical), Millis::secs(5));
+    /// assert_eq!(Pace::ALL.map(|pace| delay.at(pace).0), [0, 5_000, 10_000]);
     /// ```
     #[must_use]
     pub const fn at(self, pace: Pace) -> Millis {

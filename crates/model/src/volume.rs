@@ -14,14 +14,14 @@
 //!
 //! let name = |text| Name::new(text).expect("the name is valid");
 //! let class = StorageClass {
-//!     name: name("late"),
+//!     name: name("standard"),
 //!     binding_mode: VolumeBindingMode::WaitForFirstConsumer,
 //!     reclaim_policy: ReclaimPolicy::Delete,
 //! };
 //! let node = Node { name: name("node-a"), zone: Zone::new("zone-a").ok() };
 //! let mut world = World::new([class], [node]).expect("the names are unique");
 //!
-//! let spec = ClaimSpec::new(name("data"), name("late"), 20, AccessMode::ReadWriteOnce);
+//! let spec = ClaimSpec::new(name("data"), name("standard"), 20, AccessMode::ReadWriteOnce);
 //! world.apply(&Command::CreateClaim(spec)).expect("the StorageClass exists");
 //! let claim = world.claim_named(&name("data")).expect("the PVC exists");
 //! assert!(world.volume_of(claim).is_err(), "nothing is provisioned before a node is known");

@@ -32,7 +32,8 @@ pub enum Command {
         dependencies: Dependencies,
         /// Whether the member joins as a non-voting learner.
         learner: bool,
-        /// Direct links to other members, in addition to the links between domains.
+        /// Direct links in addition to those between domains, each as the peer, the domains that
+        /// the link passes through, and the round-trip time.
         links: Vec<(MemberId, Dependencies, Millis)>,
     },
     /// Starts the process of a newly added member.

@@ -3,17 +3,20 @@
 use super::placement::{DomainId, DomainKind, Domains, Placement};
 use alloc::vec::Vec;
 
+/// The largest number of simultaneous failures that `smallest_cuts` considers.
+const MAX_CUT_SIZE: usize = 3;
+
 impl Placement {
-    /// Returns the minimal sets of up to `size` domains whose failure, in addition to `failed`,
-    /// leaves no member that can become leader.
+    /// Returns the minimal sets of up to `max_size` domains whose failure, in addition to
+    /// `failed`, leaves no member that can become leader.
     ///
     /// The sets are sorted by size and then by domain, and none contains another. If quorum is
     /// already lost, the result is one empty set.
     #[must_use]
-    pub fn minimal_cuts(&self, failed: Domains, size: usize) -> Vec<Domains> {
+    pub fn minimal_cuts(&self, failed: Domains, max_size: usize) -> Vec<Domains> {
         let mut cuts = Vec::new();
         let candidates = self.used_domains().difference(failed);
-        for size in 0..=size {
+        for size in 0..=max_size {
             self.collect_cuts(failed, candidates, Domains::EMPTY, size, &mut cuts);
         }
         cuts
@@ -23,7 +26,7 @@ impl Placement {
     /// three.
     #[must_use]
     pub fn smallest_cuts(&self, failed: Domains) -> Vec<Domains> {
-        (0..=3)
+        (0..=MAX_CUT_SIZE)
             .map(|size| self.minimal_cuts(failed, size))
             .find(|cuts| !cuts.is_empty())
             .unwrap_or_default()

@@ -121,7 +121,7 @@ impl World {
     /// `--strict-reconfig-check`: a quorum of the new configuration must have been started.
     fn require_enough_started(&self, started: usize, voters: usize) -> CheckResult {
         let quorum = quorum(voters);
-        // Raft itself refuses to remove the last voting member.
+        // Raft rejects the removal of the last voting member even without the flag.
         if started < quorum && (self.settings.strict_reconfig || voters == 0) {
             return Err(Rejection::NotEnoughStartedMembers {
                 started: started as u8,
@@ -147,7 +147,7 @@ impl Draft {
         self.events.push(event);
     }
 
-    /// Emits one event per domain. `event` receives whether the domain has currently failed.
+    /// Emits one event per domain. The first argument of `event` is `true` if the domain is down.
     fn emit_for_each_domain(
         &mut self,
         domains: Domains,
@@ -241,7 +241,8 @@ impl Draft {
         let started = self.world.started_count(voters);
         // A single-member cluster may always add a second member, which is how a cluster is
         // rebuilt.
-        if !learner && (started, voters.len()) != (1, 1) {
+        let is_single_member = voters.len() == 1 && started == 1;
+        if !learner && !is_single_member {
             self.world
                 .require_enough_started(started, voters.len() + 1)?;
         }
@@ -302,8 +303,8 @@ impl Draft {
                 .require_enough_started(self.world.started_count(rest), rest.len())?;
             let unreachable = self.world.unreachable_voters(leader);
             // An unreachable member is not part of any quorum, so removing it is safe.
-            let reachable = rest.len() + 1 - unreachable.len();
-            let unhealthy = !unreachable.contains(id) && reachable - 1 < quorum(rest.len());
+            let reachable_after = rest.difference(unreachable).len();
+            let unhealthy = !unreachable.contains(id) && reachable_after < quorum(rest.len());
             self.world.require_healthy(unreachable, unhealthy)?;
         }
         self.emit(Event::MemberRemoved(id));

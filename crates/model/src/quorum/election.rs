@@ -1,5 +1,5 @@
-//! The duration of the write outage after a leader is lost, and the commit latency while there is
-//! one.
+//! The duration of the write outage after a leader is lost, and the commit latency of a healthy
+//! leader.
 
 use super::placement::{Domains, MemberId, Members, Placement};
 use super::reach::Reachability;
@@ -105,8 +105,8 @@ pub enum WritePause {
     /// Enough voting members lost the old leader to elect a new one as soon as they time out.
     #[strum(serialize = "free")]
     Election,
-    /// Every quorum includes a member that still hears from the old leader, and refuses to vote
-    /// until that leader steps down. This needs at least four voting members.
+    /// Every quorum includes a member that still receives heartbeats from the old leader, and does
+    /// not vote until that leader steps down. This needs at least four voting members.
     #[strum(serialize = "lease-blocked")]
     LeaseBlocked,
     /// There was no leader, and enough voting members reconnected.
@@ -168,12 +168,12 @@ impl Placement {
     /// Returns the round-trip time between two members, summed over all links between them.
     #[must_use]
     pub fn round_trip(&self, a: MemberId, b: MemberId) -> Millis {
-        let paths = self
+        let member_links = self
             .member_links
             .iter()
-            .filter(|path| (path.a, path.b) == (a, b) || (path.b, path.a) == (a, b));
-        paths.fold(Millis::ZERO, |sum, path| {
-            sum + self.links[usize::from(path.link)].round_trip
+            .filter(|link| (link.a, link.b) == (a, b) || (link.b, link.a) == (a, b));
+        member_links.fold(Millis::ZERO, |sum, member_link| {
+            sum + self.links[usize::from(member_link.link)].round_trip
         })
     }
 

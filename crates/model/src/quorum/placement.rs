@@ -12,8 +12,8 @@ use strum::{VariantArray, VariantNames};
 /// The maximum number of links in a new placement.
 const MAX_LINKS: usize = 4096;
 
-/// The ID of a failure domain in a placement. IDs start at 0, in the order in which the domains
-/// were given.
+/// The ID of a failure domain in a placement. It is the domain's index in the list passed to
+/// [`Placement::new`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct DomainId(pub(super) u8);
 

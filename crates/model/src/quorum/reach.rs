@@ -62,8 +62,8 @@ impl Placement {
     /// Returns the members that can become leader while these domains are down: the running voting
     /// members with direct two-way links to a quorum, counting themselves.
     ///
-    /// If the logs are equal, one of them is elected. This matches etcd's own Raft library in all
-    /// 630 tested scenarios.
+    /// If the logs are equal, one of them is elected. The conformance tests compare this with
+    /// results recorded from etcd's Raft library.
     #[must_use]
     pub fn possible_leaders(&self, failed: Domains) -> Members {
         self.reachability(failed).possible_leaders()
@@ -95,7 +95,7 @@ impl World {
         let largest_group = || {
             up.iter()
                 .map(reachable_voters)
-                .max_by_key(|votes| votes.len())
+                .max_by_key(|group| group.len())
         };
         let connected = self
             .leader()
@@ -155,16 +155,16 @@ impl Reachability {
             .collect()
     }
 
-    /// Returns `true` if some electable member has a quorum in which nobody still hears from the
-    /// old leader. Otherwise the old leader's lease blocks the election until it steps down.
+    /// Returns `true` if some electable member can reach a quorum of members that have all lost
+    /// contact with the old leader. Otherwise its lease blocks the election until it steps down.
     #[must_use]
     pub fn can_elect_without(&self, old_leader: MemberId, electable: Members) -> bool {
         let leased = self.reachable_from(old_leader);
-        let free_voters = self.voters.difference(leased);
+        let unleased_voters = self.voters.difference(leased);
         let needed = quorum(self.voters.len());
         electable
             .difference(leased)
             .iter()
-            .any(|id| self.reachable_from(id).intersection(free_voters).len() >= needed)
+            .any(|id| self.reachable_from(id).intersection(unleased_voters).len() >= needed)
     }
 }

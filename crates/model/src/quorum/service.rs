@@ -117,8 +117,8 @@ impl World {
 
     /// Returns the status of the API server with this index in [`World::api_servers`].
     #[must_use]
-    pub fn api_server_status(&self, server: usize) -> ApiServerStatus {
-        let Some(server) = self.api_servers.get(server) else {
+    pub fn api_server_status(&self, index: usize) -> ApiServerStatus {
+        let Some(server) = self.api_servers.get(index) else {
             return ApiServerStatus::default();
         };
         let up = server.dependencies.is_satisfied(self.failed);
@@ -131,11 +131,11 @@ impl World {
         }
     }
 
-    /// Returns `true` if the function is available. All functions are while some API server can
-    /// write.
+    /// Returns `true` if the function is available. Every function is available as long as some
+    /// API server can write.
     #[must_use]
     pub fn is_available(&self, function: ClusterFunction) -> bool {
         function.works_without_writes()
-            || (0..self.api_servers.len()).any(|server| self.api_server_status(server).serving)
+            || (0..self.api_servers.len()).any(|index| self.api_server_status(index).serving)
     }
 }

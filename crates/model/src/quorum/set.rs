@@ -86,7 +86,7 @@ impl<T: Numbered> BitSet<T> {
     /// Returns the set that contains only this item.
     #[must_use]
     pub fn singleton(item: T) -> BitSet<T> {
-        BitSet::from_bits(1 << (item.number() & 63))
+        BitSet::from_bits(1 << (usize::from(item.number()) % BitSet::<T>::CAPACITY))
     }
 
     /// Returns the set with the item added.
@@ -120,6 +120,7 @@ impl<T: Numbered> BitSet<T> {
         let mut rest = self.bits;
         core::iter::from_fn(move || {
             let next = BitSet::from_bits(rest).lowest();
+            // Clear the lowest set bit.
             rest &= rest.wrapping_sub(1);
             next
         })

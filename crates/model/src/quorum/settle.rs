@@ -114,8 +114,8 @@ impl Draft {
         }
     }
 
-    /// Returns the members that the leader reaches and whose logs differ from its own, each with
-    /// the number of entries that it will discard.
+    /// Returns the reachable members whose logs differ from the leader's, each with the number of
+    /// entries that the member will discard.
     fn lagging_members(&self, reach: &Reachability, leader: MemberId) -> Vec<(MemberId, u32)> {
         let log = &self.world.logs[leader.index()];
         let mut lagging = Vec::new();

@@ -51,8 +51,7 @@ pub fn warm_world() -> World {
     world
 }
 
-/// Returns the command that creates a session's claim, named `session-1` and so on as in the
-/// article.
+/// Returns the command that creates a session's claim, named `session-1` and so on.
 #[must_use]
 pub fn claim(session: usize) -> Command {
     Command::CreateClaim {
@@ -76,7 +75,7 @@ impl World {
         let _ = self.apply(&Command::Settle);
     }
 
-    /// Returns a careful orchestrator's next step to start a session: select a volume, add the
+    /// Returns the orchestrator's next safe step to start a session: select a volume, add the
     /// finalizer, mount, then signal. Returns `None` while it waits for other components, and when
     /// it is done.
     #[must_use]
@@ -114,7 +113,7 @@ impl World {
         }
     }
 
-    /// Returns a careful orchestrator's next step to pause a session: delete the claim, stop the
+    /// Returns the orchestrator's next safe step to pause a session: delete the claim, stop the
     /// agent, unmount, then remove the finalizers. Returns `None` when only other components have
     /// work left.
     #[must_use]

@@ -5,8 +5,11 @@ use super::spec::{ClaimId, ClaimSpec};
 use crate::names::{Name, NodeId};
 use serde::{Deserialize, Serialize};
 
-/// One step of the volume lifecycle. The user performs all of them here, and
-/// [`actor`](Command::actor) returns who does in a real cluster.
+/// One step of the volume lifecycle. In this model, the user performs every step.
+/// [`actor`](Command::actor) returns the component that is responsible in a real cluster.
+///
+/// A pod is *unconfirmed* if its volume was force-detached before the pod was known to have
+/// stopped.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Command {
     /// Creates a PVC. With an `Immediate` StorageClass, its volume is provisioned right away.

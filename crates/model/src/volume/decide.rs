@@ -181,11 +181,11 @@ impl World {
             });
         };
         if pv.mode == AccessMode::ReadWriteOncePod
-            && let Some(user) = attachment.pods.first()
+            && let Some(existing_pod) = attachment.pods.first()
         {
             return Err(Rejection::ReadWriteOncePodConflict {
                 volume,
-                user: user.clone(),
+                existing_pod: existing_pod.clone(),
                 pod: pod.clone(),
             });
         }
@@ -450,43 +450,43 @@ impl World {
     }
 
     /// Removes a Terminating PVC after its last pod is gone (`kubernetes.io/pvc-protection`).
-    fn finish_claim_deletion(&self, id: ClaimId, attached: usize, events: &mut Events) {
+    fn finish_claim_deletion(&self, id: ClaimId, remaining_attachments: usize, events: &mut Events) {
         if let Some(ClaimPhase::Terminating { volume }) = self.claim(id).map(|claim| claim.phase) {
-            self.emit_claim_deletion(id, volume, attached, events);
+            self.emit_claim_deletion(id, volume, remaining_attachments, events);
         }
     }
 
-    /// Removes a PVC and releases its PV. `attached` is the number of attachments that remain.
+    /// Removes a PVC and releases its PV.
     fn emit_claim_deletion(
         &self,
         claim: ClaimId,
         volume: VolumeId,
-        attached: usize,
+        remaining_attachments: usize,
         events: &mut Events,
     ) {
         events.emit(Event::ClaimDeleted { claim });
         events.emit(Event::Released { volume });
-        if attached == 0 && self.volume_at(volume).reclaim == ReclaimPolicy::Delete {
+        if remaining_attachments == 0 && self.volume_at(volume).reclaim == ReclaimPolicy::Delete {
             events.emit(Event::VolumeDeleted { volume });
         }
     }
 
-    /// Deletes a Released volume after its last detach, as the provisioner does. Emits an event if
-    /// there was nothing to detach.
-    fn reclaim_after_detach(&self, id: VolumeId, detaching: usize, events: &mut Events) {
+    /// Deletes a Released volume after its last detach, as the provisioner does. Emits
+    /// `NothingAttached` if there was nothing to detach.
+    fn reclaim_after_detach(&self, id: VolumeId, detached_count: usize, events: &mut Events) {
         let volume = self.volume_at(id);
-        if detaching == 0 {
+        if detached_count == 0 {
             events.emit(Event::NothingAttached { volume: id });
         }
         let released = matches!(volume.phase, VolumePhase::Released { .. });
-        let last = detaching > 0 && detaching == volume.attachments.len();
-        if released && last && volume.reclaim == ReclaimPolicy::Delete {
+        let is_last_detach = detached_count > 0 && detached_count == volume.attachments.len();
+        if released && is_last_detach && volume.reclaim == ReclaimPolicy::Delete {
             events.emit(Event::VolumeDeleted { volume: id });
         }
     }
 }
 
-/// Emits the confirmation for an unconfirmed pod. Returns `false` if the pod was not unconfirmed.
+/// Emits `PodConfirmed` if the pod is unconfirmed, and returns whether it was.
 fn confirm_pod(
     pv: &Volume,
     volume: VolumeId,

@@ -126,8 +126,8 @@ impl World {
         }
     }
 
-    /// Not inlined, like `volume_mut`, because each inlined index adds its own bounds check and
-    /// panic code.
+    // The two accessors are not inlined, to keep their bounds checks from being duplicated in the
+    // WebAssembly binary.
     #[inline(never)]
     fn claim_mut(&mut self, id: ClaimId) -> &mut Claim {
         &mut self.claims[id.index()]
@@ -139,7 +139,7 @@ impl World {
     }
 }
 
-/// Removes the first matching item. `retain` would scan the whole list and generate twice the code.
+/// Removes the first matching item. This compiles to less code than `Vec::retain`.
 fn remove_first<T>(list: &mut Vec<T>, predicate: impl Fn(&T) -> bool) {
     if let Some(index) = list.iter().position(predicate) {
         list.remove(index);

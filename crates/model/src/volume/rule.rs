@@ -119,7 +119,7 @@ pub enum Rejection {
         /// The volume.
         volume: VolumeId,
         /// The pod that is using the volume.
-        user: Name,
+        existing_pod: Name,
         /// The pod that requested the mount.
         pod: Name,
     },

@@ -159,15 +159,15 @@ ids! {
 pub struct ClaimSpec {
     /// The PVC's name.
     pub name: Name,
-    /// The name of the StorageClass, which may not exist.
+    /// The name of the StorageClass, which might not exist.
     pub class: Name,
     /// The size in GiB.
     pub size_gib: u32,
     /// The access mode. Real PVCs can list several, but this model uses one.
     pub mode: AccessMode,
-    /// The zone in which an `Immediate` StorageClass provisions. It stands in for
-    /// `allowedTopologies`. In Kubernetes these also restrict `WaitForFirstConsumer`, but here the
-    /// node alone decides in that case.
+    /// The zone in which an `Immediate` StorageClass provisions. This is a simplified
+    /// `allowedTopologies`. Unlike in Kubernetes, it has no effect with `WaitForFirstConsumer`,
+    /// where the node's zone is always used.
     pub zone: Option<Zone>,
 }
 

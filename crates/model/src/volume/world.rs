@@ -11,7 +11,7 @@ use alloc::vec::Vec;
 /// The state of the StorageClasses, nodes, PVCs and PVs.
 ///
 /// Deleted PVCs and PVs stay in their lists, so that IDs remain stable and past events can still
-/// refer to them. No command scans all of them.
+/// refer to them. Commands use indexes, so they do not slow down as the lists get longer.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct World {
     pub(super) classes: Vec<StorageClass>,

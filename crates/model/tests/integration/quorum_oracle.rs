@@ -21,7 +21,15 @@ struct PlacementSpec {
     domains: u8,
     voters: Vec<Groups>,
     learners: Vec<Groups>,
-    links: Vec<(usize, usize, Groups)>,
+    links: Vec<LinkSpec>,
+}
+
+/// A link between the members with the indexes `a` and `b`.
+#[derive(Clone, Debug)]
+struct LinkSpec {
+    a: usize,
+    b: usize,
+    groups: Groups,
 }
 
 fn placement_specs() -> impl Strategy<Value = PlacementSpec> {
@@ -31,14 +39,14 @@ fn placement_specs() -> impl Strategy<Value = PlacementSpec> {
             0..voters + learners,
             0..voters + learners,
             vec(btree_set(0..domains, 1..=2), 1..=2),
-        );
+        ).prop_map(|(a, b, groups)| LinkSpec { a, b, groups });
         let parts = (
             vec(groups(), voters),
             vec(groups(), learners),
             vec(link, 0..=8),
         );
         parts.prop_map(move |(voters, learners, links)| {
-            let links = links.into_iter().filter(|(a, b, _)| a != b).collect();
+            let links = links.into_iter().filter(|link| link.a != link.b).collect();
             PlacementSpec {
                 domains,
                 voters,
@@ -68,7 +76,7 @@ impl PlacementSpec {
         }
 
         let id = |index: usize| MemberId::numbered(order[index] as u8);
-        let links = self.links.iter().map(|(a, b, groups)| Link {
+        let links = self.links.iter().map(|LinkSpec { a, b, groups }| Link {
             ends: LinkEnds::Members(id(*a), id(*b)),
             dependencies: dependencies(groups),
             round_trip: Millis::ZERO,
@@ -102,14 +110,14 @@ impl PlacementSpec {
         for candidate in 0..voter_count {
             let mut votes = 0;
             for voter in 0..voter_count {
-                let is_between = |(a, b, _): &&(usize, usize, Groups)| {
-                    BTreeSet::from([*a, *b]) == BTreeSet::from([candidate, voter])
+                let is_between = |link: &&LinkSpec| {
+                    BTreeSet::from([link.a, link.b]) == BTreeSet::from([candidate, voter])
                 };
                 let connected = self
                     .links
                     .iter()
                     .filter(is_between)
-                    .all(|(_, _, groups)| is_up(groups));
+                    .all(|link| is_up(&link.groups));
                 if is_up(&self.voters[candidate]) && is_up(&self.voters[voter]) && connected {
                     votes += 1;
                 }
@@ -153,6 +161,7 @@ fn numbers<T: Numbered>(set: BitSet<T>) -> BTreeSet<u8> {
     set.iter().map(Numbered::number).collect()
 }
 
+/// Returns the members whose bits are set, with the lowest bit for the first member.
 fn members(bits: u8) -> Members {
     (0..8)
         .filter(|index| bits >> index & 1 == 1)
@@ -215,21 +224,21 @@ proptest! {
     #![proptest_config(config(1000))]
 
     #[test]
-    fn losing_more_never_helps(
+    fn additional_failure_never_improves_availability(
         spec in placement_specs(),
         lost in btree_set(0..8_u8, 0..4),
-        more in 0..8_u8,
+        extra in 0..8_u8,
     ) {
         let placement = spec.default_placement();
         let lost = domains(&lost).intersection(placement.domain_ids());
-        let extra = Domains::singleton(DomainId::numbered(more));
-        let more = lost.union(extra.intersection(placement.domain_ids()));
+        let extra = Domains::singleton(DomainId::numbered(extra));
+        let more_lost = lost.union(extra.intersection(placement.domain_ids()));
         prop_assert!(
             placement
-                .possible_leaders(more)
+                .possible_leaders(more_lost)
                 .is_subset(placement.possible_leaders(lost))
         );
-        prop_assert!(placement.up(more).is_subset(placement.up(lost)));
+        prop_assert!(placement.up(more_lost).is_subset(placement.up(lost)));
     }
 
     #[test]
@@ -243,12 +252,12 @@ proptest! {
         let original = spec.default_placement();
         let shuffled = spec.placement(&order);
         let lost = domains(&lost).intersection(original.domain_ids());
-        let moved: Members = original
+        let renumbered: Members = original
             .possible_leaders(lost)
             .iter()
             .map(|id| MemberId::numbered(order[id.index()] as u8))
             .collect();
-        prop_assert_eq!(moved, shuffled.possible_leaders(lost));
+        prop_assert_eq!(renumbered, shuffled.possible_leaders(lost));
         prop_assert_eq!(
             original.minimal_cuts(lost, 3),
             shuffled.minimal_cuts(lost, 3)
@@ -264,7 +273,7 @@ proptest! {
         let mut spec = spec;
         let voters = spec.voters.len();
         spec.learners.clear();
-        spec.links.retain(|&(a, b, _)| a < voters && b < voters);
+        spec.links.retain(|link| link.a < voters && link.b < voters);
         let without_learners = spec.default_placement();
         let lost = domains(&lost).intersection(with_learners.domain_ids());
         prop_assert_eq!(
@@ -319,43 +328,27 @@ proptest! {
 
         // The result depends on what the missing votes can still change.
         let missing = old.difference(yes).difference(no);
-        let won = |yes: Members| 2 * yes.intersection(old).len() > old.len() || old.is_empty();
-        let can = (won(yes), won(yes.union(missing)));
-        prop_assert_eq!(
-            vote_result(old, yes, no),
-            match can {
-                (true, _) => VoteResult::Won,
-                (_, false) => VoteResult::Lost,
-                _ => VoteResult::Pending,
-            }
-        );
+        let is_majority = |yes: Members| 2 * yes.intersection(old).len() > old.len() || old.is_empty();
+        let expected = if is_majority(yes) {
+            VoteResult::Won
+        } else if is_majority(yes.union(missing)) {
+            VoteResult::Pending
+        } else {
+            VoteResult::Lost
+        };
+        prop_assert_eq!(vote_result(old, yes, no), expected);
     }
 }
 
 #[test]
 fn quorum_sizes_match_raft() {
-    let table = [
-        (1, 1, 0, 1),
-        (2, 2, 0, 1),
-        (3, 2, 1, 2),
-        (4, 3, 1, 2),
-        (5, 3, 2, 3),
-        (6, 4, 2, 3),
-        (7, 4, 3, 4),
-    ];
-    for (voters, needed, tolerated, blocking_count) in table {
-        assert_eq!(
-            (
-                quorum(voters),
-                fault_tolerance(voters),
-                blocking_failures(voters)
-            ),
-            (needed, tolerated, blocking_count),
-            "{voters}"
-        );
-    }
+    let voters = [1, 2, 3, 4, 5, 6, 7];
+    assert_eq!(voters.map(quorum), [1, 2, 2, 3, 3, 4, 4]);
+    assert_eq!(voters.map(fault_tolerance), [0, 0, 1, 1, 2, 2, 3]);
+    assert_eq!(voters.map(blocking_failures), [1, 1, 2, 2, 3, 3, 4]);
 
-    // {1,2,3} becomes {3,4,5}: 1, 2, 4 and 5 commit; 1, 2 and 3 do not.
+    // During a change from members {1, 2, 3} to {3, 4, 5}, the votes of {1, 2, 4, 5} are enough,
+    // but those of {1, 2, 3} are not.
     let old = members(0b0_0111);
     let new = members(0b1_1100);
     assert_eq!(
@@ -418,6 +411,7 @@ fn recommended_change_is_minimal() {
 
         let change = change.unwrap_or_else(|| panic!("{counts:?} needs a change"));
         let used: Vec<usize> = counts.iter().copied().filter(|&count| count > 0).collect();
+        // Three new sites are always enough to survive the loss of any one site.
         let slots = used.len() + 3;
         let mut best = None;
         for target in (1..=9).flat_map(|voters| all_counts(voters, slots)) {
@@ -458,16 +452,14 @@ fn recommended_changes_for_known_placements() {
         let change = sites(counts)
             .recommend_change(DomainKind::Site)
             .expect("a change is recommended");
-        (
-            change.moved,
-            change.added,
-            change.removed,
-            change.new_domains,
+        format!(
+            "moved: {}, added: {}, removed: {}, new sites: {}",
+            change.moved, change.added, change.removed, change.new_domains,
         )
     };
-    assert_eq!(change(&[2, 1]), (1, 0, 0, 1));
-    assert_eq!(change(&[2, 1, 1]), (0, 0, 1, 0));
-    assert_eq!(change(&[3, 2]), (1, 0, 0, 1));
-    assert_eq!(change(&[2, 2]), (0, 1, 0, 1));
-    assert_eq!(change(&[1]), (0, 2, 0, 2));
+    assert_eq!(change(&[2, 1]), "moved: 1, added: 0, removed: 0, new sites: 1");
+    assert_eq!(change(&[2, 1, 1]), "moved: 0, added: 0, removed: 1, new sites: 0");
+    assert_eq!(change(&[3, 2]), "moved: 1, added: 0, removed: 0, new sites: 1");
+    assert_eq!(change(&[2, 2]), "moved: 0, added: 1, removed: 0, new sites: 1");
+    assert_eq!(change(&[1]), "moved: 0, added: 2, removed: 0, new sites: 2");
 }

@@ -1,4 +1,4 @@
-//! Property tests of undo, redo, seek, replay and branch on random histories.
+//! Property tests of undo, redo, seek and replay on random histories.
 
 use proptest::collection::vec;
 use proptest::prelude::*;

@@ -284,7 +284,7 @@ impl Event {
             }
             Event::AgentStarted { pod, cwd, .. } => {
                 refs.pod = Some(*pod);
-                if let Cwd::Volume(volume, _) = cwd {
+                if let Cwd::Volume { volume, .. } = cwd {
                     refs.volume = Some(*volume);
                 }
             }

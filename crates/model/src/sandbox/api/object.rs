@@ -139,7 +139,7 @@ pub enum MountPoint {
     Symlink,
 }
 
-/// A mount that the node has made for a pod.
+/// A mount on the node for a pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Mount {
     /// The mounted volume.
@@ -154,8 +154,13 @@ pub struct Mount {
 /// The location of the agent's working directory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Cwd {
-    /// In a volume, with or without write access. It stays there even if the volume is unmounted.
-    Volume(VolumeId, bool),
+    /// In a volume. The working directory stays there even if the volume is unmounted.
+    Volume {
+        /// The volume.
+        volume: VolumeId,
+        /// Whether the mount was writable.
+        writable: bool,
+    },
     /// In the emptyDir's own directory, underneath any later mount.
     Directory,
 }
@@ -212,8 +217,8 @@ pub struct Pod {
     pub unmounted_inside: bool,
     /// Whether `.ready` is in the emptyDir.
     pub has_ready_file: bool,
-    /// Whether the orchestrator has signaled that the volume is ready, and has not withdrawn that
-    /// yet.
+    /// Whether the orchestrator has signaled that the volume is ready. This is reset when the
+    /// agent exits or the volume is unmounted.
     pub signaled: bool,
     /// Whether `.ready` was written from another client, so that the agent sees it late.
     pub signaled_remotely: bool,

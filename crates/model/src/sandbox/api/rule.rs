@@ -12,6 +12,8 @@ rules! {
     ///
     /// The first variants are hard constraints. From [`ClaimFinalizer`](Rule::ClaimFinalizer) on,
     /// they are *guards*, which only a careful orchestrator enforces.
+    ///
+    /// In a source, `measured, <ID>` refers to the experiments in `tests/vectors/mounts.jsonl`.
     pub enum Rule;
 
     /// The claim does not exist.
@@ -60,7 +62,7 @@ rules! {
     Busy "busy" "Linux" "umount2(2), EBUSY; measured, BUSY-*";
     /// The volume is not visible inside the sandbox.
     NotVisible "not-visible" "Linux" "mount_namespaces(7); measured, PROP-*";
-    /// A claim must be created with its finalizer, not be given one later.
+    /// A claim must be created with its finalizer, rather than have it added later.
     ClaimFinalizer "claim-finalizer" "GKE, agent-sandbox-latebind" "step 2; kubernetes, Finalizers: the owner remains, so nothing is garbage-collected";
     /// Mount only after the claim owns the sandbox, and only the claim's own volume.
     MountBeforeOwnership "mount-before-ownership" "agent-sandbox" "sandboxclaim_controller.go: the sandbox's ownerReference";
@@ -101,7 +103,7 @@ pub struct ObjectRefs {
     pub sandbox: Option<SandboxId>,
     /// The pod.
     pub pod: Option<PodId>,
-    /// Another pod that is in the way.
+    /// Another pod that conflicts with the command.
     pub other_pod: Option<PodId>,
     /// The volume.
     pub volume: Option<VolumeId>,

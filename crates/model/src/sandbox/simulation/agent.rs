@@ -28,7 +28,7 @@ impl World {
         let Agent::Working(cwd) = pod.agent else {
             return reject(Rule::AgentNotRunning, ObjectRefs::for_pod(id));
         };
-        let Cwd::Volume(volume, writable) = cwd else {
+        let Cwd::Volume { volume, writable } = cwd else {
             // A directory created by the daemon is owned by root. Anything else here is
             // world-writable.
             if pod.mount_point == MountPoint::Root {
@@ -159,15 +159,16 @@ impl World {
         Ok(())
     }
 
-    /// Makes the agent change into whatever its working path resolves to now. It then stays there.
+    /// Starts the agent. Its working directory is whatever `user_data` resolves to now, and is not
+    /// affected by later mounts.
     pub(super) fn wake_agent(&self, id: PodId, events: &mut Events) {
         let pod = self.pod(id);
         let cwd = match self.mount_view(pod) {
-            MountView::Volume(mount) => Cwd::Volume(mount.volume, mount.mode.is_writable()),
+            MountView::Volume(mount) => Cwd::Volume { volume: mount.volume, writable: mount.mode.is_writable() },
             MountView::Directory | MountView::Internal => Cwd::Directory,
         };
         let delayed_by_cache =
-            pod.signaled_remotely && !pod.has_ready_file && matches!(cwd, Cwd::Volume(..));
+            pod.signaled_remotely && !pod.has_ready_file && matches!(cwd, Cwd::Volume { .. });
         events.emit(Event::AgentStarted {
             pod: id,
             cwd,

@@ -66,7 +66,7 @@ fn decide(world: &World, command: &Command) -> Result<Vec<Event>, Rejection> {
 impl World {
     fn dispatch(&self, command: &Command, events: &mut Events) -> CheckResult {
         match command {
-            Command::BypassGuard { guard, bypass } => self.set_guard(*guard, *bypass, events),
+            Command::BypassGuard { guard, bypass } => self.bypass_guard(*guard, *bypass, events),
             Command::Settle => self.settle(events),
             Command::EditTemplate { template } => self.edit_template(template, events),
             Command::EditPool { replicas, strategy } => {
@@ -149,9 +149,9 @@ impl World {
         Ok(())
     }
 
-    fn set_guard(&self, guard: Rule, bypass: bool, events: &mut Events) -> CheckResult {
-        let changes = guard.is_guard() && self.is_bypassed(guard) != bypass;
-        events.emit(if changes {
+    fn bypass_guard(&self, guard: Rule, bypass: bool, events: &mut Events) -> CheckResult {
+        let is_change = guard.is_guard() && self.is_bypassed(guard) != bypass;
+        events.emit(if is_change {
             Event::GuardBypassChanged { guard, bypass }
         } else {
             Event::NothingToDo

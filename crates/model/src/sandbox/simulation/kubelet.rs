@@ -16,7 +16,7 @@ impl World {
             && !terminating
     }
 
-    /// Finalizers do not keep the kubelet from stopping containers.
+    /// Returns `true` if the pod's containers should be stopped. Finalizers do not delay this.
     pub(super) fn should_stop(&self, pod: &Pod) -> bool {
         let node_up = self.node_health(pod) == NodeHealth::Up;
         node_up && (pod.terminating || pod.removed) && pod.containers != ContainerState::Stopped
@@ -51,8 +51,8 @@ impl World {
         pod.terminating && !pod.removed && !pod.finalizer && stopped
     }
 
-    /// Returns `true` if a removal that descends into this mount deletes files. It does not if the
-    /// mount is read-only, if root is squashed to `nobody`, or if there are no files.
+    /// Returns `true` if a removal that descends into this mount deletes files. Nothing is
+    /// deleted if the mount is read-only, root is squashed to `nobody`, or the volume is empty.
     pub(super) fn would_wipe(&self, mount: Mount) -> bool {
         let volume = self.volume(mount.volume);
         let squashed = self.storage.root_squash && volume.files_owner == FileOwner::Agent;

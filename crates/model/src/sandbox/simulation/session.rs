@@ -1,4 +1,4 @@
-//! The orchestrator's commands, from creating a claim to mounting its volume, and the reverse.
+//! The orchestrator's commands, which set up and tear down a session's claim, volume and mount.
 
 use super::decide::{CheckResult, Events, reject};
 use crate::sandbox::api::event::Event;
@@ -91,9 +91,9 @@ impl World {
             // recreate it.
             return reject(Rule::UnknownPod, ObjectRefs::for_pod(id));
         }
-        let share = self.require_volume(volume)?;
+        let object = self.require_volume(volume)?;
         let refs = ObjectRefs::for_pod(id).with_volume(volume);
-        if share.phase == VolumePhase::Pending {
+        if object.phase == VolumePhase::Pending {
             return reject(Rule::PvcNotBound, refs);
         }
         let pod = self.require_daemon(id)?;
@@ -126,8 +126,8 @@ impl World {
 
         // A read-only session does not need to own the files. Once changed, the ownership is
         // permanent.
-        if mode.is_writable() && share.files_owner == FileOwner::Root {
-            let files = share.files();
+        if mode.is_writable() && object.files_owner == FileOwner::Root {
+            let files = object.files();
             events.emit(if self.storage.root_squash {
                 Event::ChownDenied { pod: id, volume }
             } else {

@@ -203,7 +203,9 @@ impl World {
             }
             Event::UnmountedInside { pod } => {
                 let pod = self.pod_mut(*pod);
-                pod.unmounted_inside = pod.private_mount.take().is_none();
+                // If the agent has a private copy, only that copy is removed.
+                pod.unmounted_inside = pod.private_mount.is_none();
+                pod.private_mount = None;
             }
             Event::Suspended { sandbox } => {
                 self.sandbox_mut(*sandbox).phase = SandboxPhase::Suspended
@@ -398,7 +400,7 @@ impl Pod {
     /// Returns `true` if the agent's working directory is in this volume.
     #[must_use]
     pub fn works_in(&self, volume: VolumeId) -> bool {
-        matches!(self.agent, Agent::Working(Cwd::Volume(current, _)) if current == volume)
+        matches!(self.agent, Agent::Working(Cwd::Volume { volume: current, .. }) if current == volume)
     }
 
     /// Returns the topmost mount inside the emptyDir, which a removal would descend into.

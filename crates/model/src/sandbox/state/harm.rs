@@ -28,7 +28,7 @@ pub enum Harm {
     /// A volume is mounted at an unintended path on the node.
     #[strum(serialize = "mount-outside-pod")]
     MountOutsidePod(PodId),
-    /// The agent was told that its volume is ready, but works outside it.
+    /// The agent was signaled that its volume is ready, but its working directory is outside it.
     #[strum(serialize = "working-outside-volume")]
     WorkingOutsideVolume(PodId),
     /// The agent was signaled but cannot see `.ready`, so it waits forever.

@@ -18,7 +18,7 @@ pub enum MountView {
 }
 
 impl World {
-    /// Returns `true` if mounts that the node makes later propagate to the pod's containers.
+    /// Returns `true` if new mounts on the node propagate to the pod's containers.
     #[must_use]
     pub fn propagates_mounts(&self, pod: &Pod) -> bool {
         let template = &self.sandbox(pod.sandbox).template;
@@ -30,8 +30,8 @@ impl World {
 
     /// Returns what a fresh path lookup inside the container finds.
     ///
-    /// On plain Linux, a lookup sees a mount over the emptyDir itself. gVisor's file server keeps
-    /// the old directory open and does not.
+    /// On plain Linux, a lookup sees a mount over the emptyDir itself. Under gVisor it does not,
+    /// because the file server keeps the old directory open.
     #[must_use]
     pub fn mount_view(&self, pod: &Pod) -> MountView {
         let template = &self.sandbox(pod.sandbox).template;
@@ -86,7 +86,7 @@ impl World {
             MountView::Directory | MountView::Internal => false,
         };
         self.is_running(pod)
-            && (pod.agent == Agent::Working(Cwd::Volume(volume, true)) || by_path())
+            && (pod.agent == Agent::Working(Cwd::Volume { volume, writable: true }) || by_path())
     }
 
     /// Returns the pods that can really write to the volume now.

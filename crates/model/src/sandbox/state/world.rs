@@ -149,7 +149,8 @@ impl World {
     /// Returns the claim that owns the pod's sandbox.
     #[must_use]
     pub fn claim_of(&self, pod: PodId) -> Option<ClaimId> {
-        match self.sandboxes[self.pods.get(pod.index())?.sandbox.index()].owner {
+        let pod = self.pods.get(pod.index())?;
+        match self.sandbox(pod.sandbox).owner {
             SandboxOwner::Claim(claim) => Some(claim),
             SandboxOwner::Pool => None,
         }
@@ -192,7 +193,7 @@ impl World {
     /// Returns the name of a pod, which is that of its sandbox.
     #[must_use]
     pub fn pod_name(&self, pod: PodId) -> &Name {
-        &self.sandboxes[self.pods[pod.index()].sandbox.index()].name
+        &self.sandbox(self.pod(pod).sandbox).name
     }
 
     /// Returns the pod with this ID.

@@ -5,49 +5,28 @@ use tsunagu_model::cluster::csi::{Code, CsiAccessMode, Rpc, VolumeState};
 use tsunagu_model::cluster::{AccessModes, Rule};
 use tsunagu_model::volume::AccessMode;
 
-/// Each set of access modes and the CSI mode sent to the driver, without and with the
-/// SINGLE_NODE_MULTI_WRITER capability. Sets that are not listed have no CSI equivalent.
-const MODES: [(&[&str], CsiAccessMode, CsiAccessMode); 7] = [
-    (
-        &["ReadWriteOnce"],
-        CsiAccessMode::SingleNodeWriter,
-        CsiAccessMode::SingleNodeMultiWriter,
-    ),
-    (
-        &["ReadWriteOncePod"],
-        CsiAccessMode::SingleNodeWriter,
-        CsiAccessMode::SingleNodeSingleWriter,
-    ),
-    (
-        &["ReadOnlyMany"],
-        CsiAccessMode::MultiNodeReaderOnly,
-        CsiAccessMode::MultiNodeReaderOnly,
-    ),
-    (
-        &["ReadWriteMany"],
-        CsiAccessMode::MultiNodeMultiWriter,
-        CsiAccessMode::MultiNodeMultiWriter,
-    ),
-    (
-        &["ReadWriteOnce", "ReadWriteMany"],
-        CsiAccessMode::MultiNodeMultiWriter,
-        CsiAccessMode::MultiNodeMultiWriter,
-    ),
-    (
-        &["ReadOnlyMany", "ReadWriteMany"],
-        CsiAccessMode::MultiNodeMultiWriter,
-        CsiAccessMode::MultiNodeMultiWriter,
-    ),
-    (
-        &["ReadWriteOnce", "ReadOnlyMany", "ReadWriteMany"],
-        CsiAccessMode::MultiNodeMultiWriter,
-        CsiAccessMode::MultiNodeMultiWriter,
-    ),
+/// A set of access modes, and the CSI mode that a driver receives without and with the
+/// SINGLE_NODE_MULTI_WRITER capability.
+struct Mapping {
+    modes: &'static [&'static str],
+    without_capability: CsiAccessMode,
+    with_capability: CsiAccessMode,
+}
+
+/// Sets that are not listed have no CSI equivalent.
+const MAPPINGS: [Mapping; 7] = [
+    Mapping { modes: &["ReadWriteOnce"], without_capability: CsiAccessMode::SingleNodeWriter, with_capability: CsiAccessMode::SingleNodeMultiWriter },
+    Mapping { modes: &["ReadWriteOncePod"], without_capability: CsiAccessMode::SingleNodeWriter, with_capability: CsiAccessMode::SingleNodeSingleWriter },
+    Mapping { modes: &["ReadOnlyMany"], without_capability: CsiAccessMode::MultiNodeReaderOnly, with_capability: CsiAccessMode::MultiNodeReaderOnly },
+    Mapping { modes: &["ReadWriteMany"], without_capability: CsiAccessMode::MultiNodeMultiWriter, with_capability: CsiAccessMode::MultiNodeMultiWriter },
+    Mapping { modes: &["ReadWriteOnce", "ReadWriteMany"], without_capability: CsiAccessMode::MultiNodeMultiWriter, with_capability: CsiAccessMode::MultiNodeMultiWriter },
+    Mapping { modes: &["ReadOnlyMany", "ReadWriteMany"], without_capability: CsiAccessMode::MultiNodeMultiWriter, with_capability: CsiAccessMode::MultiNodeMultiWriter },
+    Mapping { modes: &["ReadWriteOnce", "ReadOnlyMany", "ReadWriteMany"], without_capability: CsiAccessMode::MultiNodeMultiWriter, with_capability: CsiAccessMode::MultiNodeMultiWriter },
 ];
 
 /// Returns every subset of the access modes, starting with the empty one.
 fn access_mode_sets() -> impl Iterator<Item = Vec<AccessMode>> {
-    (0..16_u8).map(|bits| {
+    (0..1_u8 << AccessMode::ALL.len()).map(|bits| {
         AccessMode::ALL
             .into_iter()
             .filter(|&mode| bits & (1 << mode as u8) != 0)
@@ -59,14 +38,14 @@ fn access_mode_sets() -> impl Iterator<Item = Vec<AccessMode>> {
 fn access_modes_map_to_at_most_one_csi_mode() {
     for modes in access_mode_sets() {
         let names: Vec<&str> = modes.iter().map(|mode| mode.as_str()).collect();
-        let found = MODES.iter().find(|(listed, ..)| {
-            listed.len() == names.len() && listed.iter().all(|name| names.contains(name))
+        let found = MAPPINGS.iter().find(|mapping| {
+            mapping.modes.len() == names.len() && mapping.modes.iter().all(|name| names.contains(name))
         });
         let csi_mode = |multi_writer| AccessModes::from_slice(&modes).to_csi(multi_writer);
         match found {
-            Some((_, without_capability, with_capability)) => assert_eq!(
+            Some(mapping) => assert_eq!(
                 (csi_mode(false), csi_mode(true)),
-                (Ok(*without_capability), Ok(*with_capability))
+                (Ok(mapping.without_capability), Ok(mapping.with_capability))
             ),
             None => assert_eq!(csi_mode(false), Err(Rule::AccessModesConflict), "{names:?}"),
         }
@@ -88,8 +67,8 @@ fn multi_node_access_modes_map_to_multi_node_csi_modes() {
     }
 }
 
-/// A rule that cites CSI names the call and the code with which a driver rejects it, and the error
-/// table of that call agrees.
+/// A rule cites the CSI specification if and only if it appears in the error table of an RPC. Its
+/// source must then name that RPC and the gRPC status code.
 #[test]
 fn error_codes_match_rule_sources() {
     for &rule in Rule::ALL {

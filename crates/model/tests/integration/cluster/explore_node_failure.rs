@@ -2,7 +2,7 @@
 //! faults and user actions at every point. The cluster has one single-node volume, two nodes and
 //! one Deployment, so at most two pods exist at a time.
 
-use super::explorer::{Actions, Exploration, Search, assert_counts, explore};
+use super::explorer::{Counts, Actions, Exploration, Search, assert_counts, explore};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::examples::{self, Workload};
 use tsunagu_model::cluster::{Command, Damage, EventKind, PodId, TaintEffect, World};
@@ -71,17 +71,29 @@ fn search(actions: Actions, max_actions: u32) -> Search {
     }
 }
 
-fn settled_world(force_detach_disabled: bool) -> World {
+/// Whether the attach/detach controller force-detaches a volume after its timeout.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum ForceDetach {
+    Enabled,
+    Disabled,
+}
+
+fn unsettled_world(force_detach: ForceDetach) -> World {
+    let disable_force_detach = force_detach == ForceDetach::Disabled;
+    examples::unsettled_world(Workload::Deployment, Pace::Typical, disable_force_detach)
+}
+
+fn settled_world(force_detach: ForceDetach) -> World {
     let mut world =
-        examples::unsettled_world(Workload::Deployment, Pace::Typical, force_detach_disabled);
+        unsettled_world(force_detach);
     world.apply(&Command::Settle(Millis::minutes(5))).unwrap();
     world
 }
 
 #[test]
 fn faults_and_user_actions_at_every_point() {
-    let result = explore(settled_world(false), &search(all_actions, 2));
-    assert_counts("all actions, at most 2", &result, 13_100, 16_716, 0);
+    let result = explore(settled_world(ForceDetach::Enabled), &search(all_actions, 2));
+    assert_counts("all actions, at most 2", &result, &Counts { states: 13_100, transitions: 16_716, truncated: 0 });
     for kind in [
         EventKind::MultiAttachByNode,
         EventKind::MultiAttachByPod,
@@ -106,14 +118,14 @@ fn faults_and_user_actions_at_every_point() {
 }
 
 /// Starts before the controllers' first step. Here a single fault causes damage without any user
-/// action: a node that is disconnected while a container starts keeps running it, the API server
-/// believes that it never started, and five plus six minutes later its volume is force-detached and
-/// attached for the next pod.
+/// action. If a node is disconnected while a container starts, the container runs but is never
+/// reported as started. After the five-minute eviction timeout and the six-minute force detach
+/// timeout, the volume is attached for the replacement pod.
 #[test]
 fn faults_during_initial_provisioning() {
-    let start = examples::unsettled_world(Workload::Deployment, Pace::Typical, false);
+    let start = unsettled_world(ForceDetach::Enabled);
     let result = explore(start, &search(all_actions, 1));
-    assert_counts("from the start, 1 action", &result, 2301, 2764, 0);
+    assert_counts("from the start, 1 action", &result, &Counts { states: 2301, transitions: 2764, truncated: 0 });
     assert_eq!(
         history_to_two_writers(&result),
         Some(&vec![Command::Disconnect(NODE_A)])
@@ -125,23 +137,21 @@ fn faults_during_initial_provisioning() {
 /// still being unmounted.
 #[test]
 fn single_action_causes_damage_only_with_late_timing() {
-    for (timing, states, transitions) in [
-        (Pace::Earliest, 211, 231),
-        (Pace::Typical, 236, 258),
-        (Pace::Latest, 204, 212),
+    for (pace, counts) in [
+        (Pace::Earliest, Counts { states: 211, transitions: 231, truncated: 0 }),
+        (Pace::Typical, Counts { states: 236, transitions: 258, truncated: 0 }),
+        (Pace::Latest, Counts { states: 204, transitions: 212, truncated: 0 }),
     ] {
         for workload in [Workload::Deployment, Workload::StatefulSet] {
-            let result = explore(examples::world(workload, timing), &search(all_actions, 1));
+            let result = explore(examples::world(workload, pace), &search(all_actions, 1));
             let taint = vec![Command::TaintOutOfService(NODE_A, TaintEffect::NoExecute)];
-            let damage = (timing == Pace::Latest).then_some((Damage::DetachedWhileMounted, taint));
+            let damage = (pace == Pace::Latest).then_some((Damage::DetachedWhileMounted, taint));
             assert_eq!(result.damage, Vec::from_iter(damage));
             if workload == Workload::Deployment {
                 assert_counts(
-                    &format!("all actions, {timing:?}, at most 1"),
+                    &format!("all actions, {pace:?}, at most 1"),
                     &result,
-                    states,
-                    transitions,
-                    0,
+&counts,
                 );
             }
         }
@@ -151,14 +161,10 @@ fn single_action_causes_damage_only_with_late_timing() {
 /// If the user forces nothing and force detach is disabled, there is only ever one writer.
 #[test]
 fn single_writer_without_force_detach() {
-    let result = explore(settled_world(true), &search(non_forcing_actions, 3));
+    let result = explore(settled_world(ForceDetach::Disabled), &search(non_forcing_actions, 3));
     assert_counts(
         "non-forcing, force detach disabled, 3 actions",
-        &result,
-        60_568,
-        80_279,
-        14,
-    );
+        &result, &Counts { states: 60_568, transitions: 80_279, truncated: 14 });
     assert_eq!(result.damage, []);
     assert!(!result.event_kinds.contains(&EventKind::ForceDetaching));
     assert_eq!(result.outside_csi, 0, "calls follow the CSI state diagram");
@@ -168,11 +174,11 @@ fn single_writer_without_force_detach() {
 /// has rebooted is disconnected while a container starts, before it reports that container.
 #[test]
 fn force_detach_timeout_alone_allows_two_writers() {
-    let two_faults = explore(settled_world(false), &search(non_forcing_actions, 2));
-    assert_counts("non-forcing, 2 actions", &two_faults, 1894, 2415, 0);
+    let two_faults = explore(settled_world(ForceDetach::Enabled), &search(non_forcing_actions, 2));
+    assert_counts("non-forcing, 2 actions", &two_faults, &Counts { states: 1894, transitions: 2415, truncated: 0 });
     assert_eq!(two_faults.damage, []);
-    let three_faults = explore(settled_world(false), &search(non_forcing_actions, 3));
-    assert_counts("non-forcing, 3 actions", &three_faults, 70_257, 91_193, 14);
+    let three_faults = explore(settled_world(ForceDetach::Enabled), &search(non_forcing_actions, 3));
+    assert_counts("non-forcing, 3 actions", &three_faults, &Counts { states: 70_257, transitions: 91_193, truncated: 14 });
     let faults = vec![
         Command::PowerOff(NODE_A),
         Command::PowerOn(NODE_A),
@@ -203,7 +209,7 @@ fn shortest_histories_to_two_writers() {
     ];
 
     for actions in cases {
-        let world = settled_world(false);
+        let world = settled_world(ForceDetach::Enabled);
         let expected = actions(&world);
         let result = explore(world, &search(actions, 2));
         assert_eq!(history_to_two_writers(&result), Some(&expected));

@@ -1,8 +1,7 @@
 //! Explores statically provisioned PVs and their PVCs in every order of creation, deletion, release
-//! and use, with user actions at every point. See `explorer.rs` for the bounds of the
-//! search.
+//! and use, with user actions at every point. See `explorer.rs` for the bounds of the search.
 
-use super::explorer::{Search, assert_counts, explore};
+use super::explorer::{Counts, Search, assert_counts, explore};
 use tsunagu_model::cluster::{
     Claim, ClaimSpec, Command, CsiDriver, EventKind, InitialState, NodeSpec, PodSpec, Quantity,
     VolumePhase, VolumeSpec, World,
@@ -14,13 +13,13 @@ fn name(text: &str) -> Name {
     Name::new(text).unwrap()
 }
 
-fn volume(text: &str, gibibytes: u32, reclaim_policy: ReclaimPolicy) -> VolumeSpec {
+fn volume(volume_name: &str, size_gib: u32, reclaim_policy: ReclaimPolicy) -> VolumeSpec {
     VolumeSpec {
-        name: name(text),
+        name: name(volume_name),
         driver: name("share"),
-        handle: text.into(),
+        handle: volume_name.into(),
         class: None,
-        size: Quantity::from_gib(gibibytes),
+        size: Quantity::from_gib(size_gib),
         access_modes: AccessMode::ReadWriteMany.into(),
         block: false,
         attributes_class: None,
@@ -32,13 +31,13 @@ fn volume(text: &str, gibibytes: u32, reclaim_policy: ReclaimPolicy) -> VolumeSp
     }
 }
 
-fn claim(text: &str, gibibytes: u32, volume_name: Option<&str>) -> ClaimSpec {
+fn claim(claim_name: &str, size_gib: u32, volume_name: Option<&str>) -> ClaimSpec {
     ClaimSpec {
         namespace: name("default"),
-        name: name(text),
+        name: name(claim_name),
         class: None,
         explicitly_no_class: true,
-        size: Quantity::from_gib(gibibytes),
+        size: Quantity::from_gib(size_gib),
         access_modes: AccessMode::ReadWriteMany.into(),
         block: false,
         attributes_class: None,
@@ -114,8 +113,8 @@ fn actions(world: &World) -> Vec<Command> {
 fn is_in_use(world: &World, claim: &Claim) -> bool {
     let spec = &claim.spec;
     world.pods().any(|(_, pod)| {
-        let uses = pod.spec.namespace == spec.namespace && pod.spec.claims.contains(&spec.name);
-        !pod.removed && pod.node.is_some() && uses
+        let uses_claim = pod.spec.namespace == spec.namespace && pod.spec.claims.contains(&spec.name);
+        !pod.removed && pod.node.is_some() && uses_claim
     })
 }
 
@@ -196,5 +195,5 @@ fn static_volumes_and_their_claims() {
             "{kind:?} never occurred"
         );
     }
-    assert_counts("static volumes, 4 actions", &result, 18_880, 31_367, 152);
+    assert_counts("static volumes, 4 actions", &result, &Counts { states: 18_880, transitions: 31_367, truncated: 152 });
 }

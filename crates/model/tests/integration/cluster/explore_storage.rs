@@ -1,7 +1,7 @@
 //! Explores expansion, snapshots, clones, static binding and disk contents in every order, with a
 //! statically provisioned PV, a PVC that binds to it, a pod that writes, and user actions on them.
 
-use super::explorer::{Actions, Search, assert_counts, explore};
+use super::explorer::{Counts, Actions, Search, assert_counts, explore};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
     AccessModes, Claim, ClaimId, ClaimSpec, Command, CsiDriver, DataSource, EventKind,
@@ -54,9 +54,9 @@ fn initial_world() -> World {
         ..NodeSpec::new(name("node-a"))
     };
     let volume = VolumeSpec {
-        name: name("given"),
+        name: name("existing-pv"),
         driver: name("disk"),
-        handle: "given".into(),
+        handle: "existing-pv".into(),
         class: Some(name("disk")),
         size: Quantity::from_gib(2),
         access_modes: AccessModes::from(AccessMode::ReadWriteOnce),
@@ -70,7 +70,7 @@ fn initial_world() -> World {
     };
 
     let snapshot_class = SnapshotClass {
-        name: name("kept"),
+        name: name("disk-snapshots"),
         driver: name("disk"),
         deletion_policy: ReclaimPolicy::Delete,
         is_default: true,
@@ -98,10 +98,10 @@ fn initial_world() -> World {
 /// Returns the actions that expand, write, snapshot, clone and delete.
 fn storage_actions(world: &World) -> Vec<Command> {
     let find_claim = |claim_name: &str| world.claim_named(&name("default"), &name(claim_name));
-    let write = |record, sync| Command::Write {
+    let write = |sync| Command::Write {
         pod: WEB,
         claim: name("data"),
-        record: name(record),
+        record: name(if sync { "synced" } else { "buffered" }),
         sync,
     };
     let mut actions = vec![
@@ -109,9 +109,10 @@ fn storage_actions(world: &World) -> Vec<Command> {
         Command::DeleteClaim(DATA),
         Command::DeletePod(WEB),
         Command::DeleteSnapshot(SNAP),
-        write("slow", false),
-        write("sure", true),
     ];
+    for sync in [false, true] {
+        actions.push(write(sync));
+    }
     if world.snapshots().next().is_none() {
         actions.push(Command::CreateSnapshot(SnapshotSpec {
             namespace: name("default"),
@@ -232,7 +233,7 @@ fn search(actions: Actions, max_actions: u32) -> Search {
 #[test]
 fn stored_data_survives_every_interleaving() {
     let result = explore(initial_world(), &search(storage_actions, 3));
-    assert_counts("storage, 3 actions", &result, 90_948, 111_559, 2654);
+    assert_counts("storage, 3 actions", &result, &Counts { states: 90_948, transitions: 111_559, truncated: 2654 });
     for kind in [
         EventKind::FileSystemResized,
         EventKind::SnapshotReady,

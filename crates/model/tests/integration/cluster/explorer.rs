@@ -1,8 +1,9 @@
 //! Explores every interleaving of a cluster's controllers, with user actions and faults at every
 //! point.
 //!
-//! The clock advances only when nothing is due, so a controller can be delayed by any number of
-//! other steps at the same instant, but not by time; the timing variants in other tests cover that.
+//! The clock advances only when nothing is due, so only steps at the same instant are reordered.
+//! Slow controllers are covered by running a search with each `Pace`.
+//!
 //! There are two bounds: a history has at most [`Search::max_actions`] user actions and faults, and
 //! lasts at most [`HORIZON`]. Histories that reach the bounds are counted.
 
@@ -19,13 +20,16 @@ pub(crate) const HORIZON: Millis = Millis::minutes(20);
 /// A search that exceeds this many states is assumed not to terminate.
 const MAX_STATES: usize = 3_000_000;
 
+/// A detach that ends sooner than this was aborted before it reached the driver.
+const ABORTED_DETACH_LIMIT: Millis = Millis(100);
+
 pub(crate) type Actions = fn(&World) -> Vec<Command>;
 
 /// What to explore, and how far.
 pub(crate) struct Search {
     /// Returns the user actions and faults to try.
     pub(crate) actions: Actions,
-    /// The maximum number of them in one history.
+    /// The maximum number of user actions and faults in one history.
     pub(crate) max_actions: u32,
     /// An additional check of every transition.
     pub(crate) check: fn(&World, &World),
@@ -47,6 +51,23 @@ pub(crate) struct Exploration {
     pub(crate) damage: Vec<(Damage, Vec<Command>)>,
 }
 
+/// The expected size of a search.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct Counts {
+    pub(crate) states: usize,
+    pub(crate) transitions: usize,
+    pub(crate) truncated: usize,
+}
+
+/// A state that has been reached but not yet expanded.
+struct QueuedState {
+    world: World,
+    /// The number of user actions and faults so far.
+    actions: u32,
+    /// The index of the state's entry in the list of paths.
+    path: usize,
+}
+
 /// Searches breadth-first, so the first history that reaches a state is a shortest one.
 pub(crate) fn explore(start: World, search: &Search) -> Exploration {
     let mut result = Exploration::default();
@@ -55,8 +76,8 @@ pub(crate) fn explore(start: World, search: &Search) -> Exploration {
     let mut visited: HashMap<u64, u32> = HashMap::new();
     // For each queued state, the index of its parent and the action that led to it.
     let mut paths: Vec<(usize, Option<Command>)> = vec![(0, None)];
-    let mut queue = VecDeque::from([(start, 0, 0)]);
-    while let Some((world, actions, path)) = queue.pop_front() {
+    let mut queue = VecDeque::from([QueuedState { world: start, actions: 0, path: 0 }]);
+    while let Some(QueuedState { world, actions, path }) = queue.pop_front() {
         result.states += 1;
         assert_eq!(world.violated_invariant(), None);
         result.outside_csi += usize::from(is_outside_csi_diagram(&world));
@@ -120,7 +141,7 @@ pub(crate) fn explore(start: World, search: &Search) -> Exploration {
                     .damage
                     .push((damage, history(&paths, paths.len() - 1)));
             }
-            queue.push_back((after, actions, paths.len() - 1));
+            queue.push_back(QueuedState { world: after, actions, path: paths.len() - 1 });
             assert!(visited.len() <= MAX_STATES, "more than {MAX_STATES} states");
         }
     }
@@ -181,7 +202,7 @@ fn check_step(before: &World, command: &Command, events: &[Event], after: &World
     {
         let volume = event.refs.volume.unwrap();
         let node = event.refs.node.unwrap();
-        let used = before
+        let in_use = before
             .node(node)
             .is_some_and(|node| node.removed_at.is_none() && node.volumes_in_use.contains(&volume));
         // If the volume is in use, the controller reads the Node again and aborts the call.
@@ -189,10 +210,10 @@ fn check_step(before: &World, command: &Command, events: &[Event], after: &World
             .in_flight_calls()
             .iter()
             .filter(|in_flight| in_flight.call.volume == volume);
-        let rejected =
-            in_flight_calls.any(|in_flight| in_flight.ends_at - in_flight.started_at < Millis(100));
+        let aborted =
+            in_flight_calls.any(|in_flight| in_flight.ends_at - in_flight.started_at < ABORTED_DETACH_LIMIT);
         assert!(
-            !used || rejected,
+            !in_use || aborted,
             "a volume in use is detached without force or taint"
         );
     }
@@ -284,17 +305,12 @@ fn is_force_detach(command: &Command) -> bool {
 pub(crate) fn assert_counts(
     name: &str,
     result: &Exploration,
-    states: usize,
-    transitions: usize,
-    truncated: usize,
+    expected: &Counts,
 ) {
     println!(
         "{name}: {} states, {} transitions, {} histories truncated at the horizon",
         result.states, result.transitions, result.truncated
     );
-    assert_eq!(
-        (result.states, result.transitions, result.truncated),
-        (states, transitions, truncated),
-        "{name}: states, transitions, truncated histories"
-    );
+    let actual = Counts { states: result.states, transitions: result.transitions, truncated: result.truncated };
+    assert_eq!(&actual, expected, "{name}");
 }

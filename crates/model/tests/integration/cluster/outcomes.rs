@@ -1,6 +1,7 @@
 //! The outcome of a node failure for each workload, failure and fix, as computed by the model.
 //!
-//! No row matches the commonly quoted "5 + 6 = 11 minutes".
+//! Recovery is often said to take 11 minutes (five until eviction and six until force detach), but
+//! none of these cases recovers that way without a fix.
 
 use tsunagu_model::Model;
 use tsunagu_model::cluster::examples::{
@@ -67,9 +68,9 @@ fn outcomes_match_table() {
             damage,
             ..
         } = Outage::new(workload, failure, fix).outcome();
-        let tenths = |time: Millis| format!("{}.{}", time.0 / 1000, time.0 % 1000 / 100);
+        let format_seconds = |time: Millis| format!("{}.{}", time.0 / 1000, time.0 % 1000 / 100);
         let recovery = recovery.map_or("never".into(), |(from, to)| {
-            format!("{}..{}", tenths(from), tenths(to))
+            format!("{}..{}", format_seconds(from), format_seconds(to))
         });
         let damage = damage.map_or("none", |damage| damage.as_str());
         let [workload, failure, fix] = [workload.as_str(), failure.as_str(), fix.as_str()];
@@ -137,7 +138,7 @@ fn retained_volume_needs_claim_ref_cleared() {
     let name = |text| Name::new(text).unwrap();
     let mut world = examples::world(Workload::Pod, Pace::Typical);
     let (volume, _) = world.volumes().last().unwrap();
-    let (old, claim) = world.claims().last().unwrap();
+    let (old_claim, claim) = world.claims().last().unwrap();
     let spec = ClaimSpec {
         volume_name: Some(world.volume(volume).unwrap().spec.name.clone()),
         ..claim.spec.clone()
@@ -146,7 +147,7 @@ fn retained_volume_needs_claim_ref_cleared() {
     for command in [
         Command::SetReclaimPolicy(volume, ReclaimPolicy::Retain),
         Command::DeletePod(pod),
-        Command::DeleteClaim(old),
+        Command::DeleteClaim(old_claim),
         Command::Settle(examples::HORIZON),
         Command::CreateClaim(spec.clone()),
         Command::CreatePod(PodSpec::new(name("next"), vec![spec.name])),
@@ -167,7 +168,7 @@ fn retained_volume_needs_claim_ref_cleared() {
 }
 
 /// Every blocker that is predicted to resolve does so within its range, and one that is predicted
-/// never to resolve is still there a day later.
+/// never to resolve is still there at the end of the forecast horizon.
 #[test]
 fn blockers_resolve_as_predicted() {
     let (mut resolved, mut never) = (0, 0);
@@ -236,7 +237,7 @@ fn check_predictions(world: &World, resolved: &mut u32, never: &mut u32) {
                 );
                 *resolved += 1;
             }
-            Resolution::WithNext => panic!("the last blocker depends on a next one: {blockers:?}"),
+            Resolution::WithNext => panic!("the root cause depends on another blocker: {blockers:?}"),
         }
     }
 }

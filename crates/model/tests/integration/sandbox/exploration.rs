@@ -2,17 +2,20 @@
 //! one fault, with one volume, two sandboxes and two nodes.
 //!
 //! With all guards enabled, no reachable state has any harm. With one guard disabled, the
-//! breadth-first search finds the harm with the shortest history. Those histories are pinned here,
-//! and the page shows them as a table.
+//! breadth-first search finds the shortest history that causes harm. Each of those histories is
+//! also a story in `tests/stories/sandbox/guards`.
 //!
-//! Bounds: one volume that already has files, so no agent has to write to it first; at most two
-//! claims, each selecting the volume when it is created; the pool is not refilled after an
-//! adoption; with two sessions there is no third pod, and the second claim gets its sandbox
-//! immediately; one fault, which affects something that a claim uses, and its repair. [`Sessions`]
-//! determines which faults apply. Commands that are useless to an orchestrator are omitted:
-//! protecting free pool members (unless that guard is bypassed) and deleting a claim twice.
-//! Commands beyond the bounds are not followed. States are identified by a 64-bit fingerprint;
-//! among a million states, the chance of a collision is one in 10^7.
+//! The search is bounded as follows:
+//! - There is one volume, which already has files.
+//! - There are at most two claims, and each selects the volume when it is created.
+//! - The pool is not refilled after an adoption.
+//! - A history has at most one fault, and its repair. The fault affects something that a claim
+//!   uses, and [`Sessions`] determines which kinds of fault are possible.
+//! - The orchestrator does not delete a claim twice, and does not touch unclaimed pool members
+//!   unless `MountBeforeOwnership` is bypassed.
+//!
+//! States are identified by a 64-bit fingerprint. Among a million states, the chance of a collision
+//! is less than one in 10^7.
 
 use std::collections::{BTreeSet, HashSet, VecDeque};
 use std::hash::{Hash, Hasher};
@@ -21,19 +24,29 @@ use tsunagu_model::names::Name;
 use tsunagu_model::sandbox::{
     Agent, Cascade, ClaimSpec, Command, Cwd, FileOwner, Harm, MountMethod, MountMode,
     MountPropagation, MountTarget, NodeHealth, Pod, PodId, ReadyLocation, Rule, SandboxOwner,
-    SandboxPhase, Setup, TamperAction, Template, VolumeId, VolumePhase, VolumeSpec, World, presets,
+    SandboxPhase, Setup, TamperAction, VolumeId, VolumePhase, VolumeSpec, World, presets,
 };
 
 /// A search that exceeds this many states is assumed not to terminate.
 const MAX_STATES: usize = 3_000_000;
 
-/// The number of sessions. With one, every fault can occur and a third pod replaces a deleted one.
-/// With two, which share the volume, only machine faults occur, and the second claim gets its
-/// sandbox immediately.
+/// The number of sessions that use the volume.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Sessions {
+    /// Every kind of fault can occur, and a deleted pod is recreated once.
     One,
+    /// Only pods, nodes and the file server fail, and pods are not recreated. The second claim gets
+    /// its sandbox immediately.
     Two,
+}
+
+impl Sessions {
+    fn count(self) -> usize {
+        match self {
+            Sessions::One => 1,
+            Sessions::Two => 2,
+        }
+    }
 }
 
 /// Whether the kubelet may evict a pod under pressure.
@@ -62,10 +75,8 @@ fn initial_world_with(setup: Setup) -> World {
     world
 }
 
-fn initial_world(root_squash: bool) -> World {
-    let mut setup = presets::setup();
-    setup.storage.root_squash = root_squash;
-    initial_world_with(setup)
+fn initial_world() -> World {
+    initial_world_with(presets::setup())
 }
 
 fn volume(world: &World) -> VolumeId {
@@ -73,7 +84,7 @@ fn volume(world: &World) -> VolumeId {
 }
 
 /// Returns the possible faults. A history contains at most one.
-fn faults(world: &World, eviction: Eviction, all_kinds: bool) -> Vec<Command> {
+fn faults(world: &World, eviction: Eviction, sessions: Sessions) -> Vec<Command> {
     let is_used =
         |pod: &PodId| world.claim_of(*pod).is_some() && !world.pods()[pod.index()].removed;
     let node_of = |pod: PodId| world.pods()[pod.index()].node;
@@ -92,7 +103,7 @@ fn faults(world: &World, eviction: Eviction, all_kinds: bool) -> Vec<Command> {
             Command::Disconnect { node },
             Command::StopDaemon { node },
         ]);
-        if all_kinds {
+        if sessions == Sessions::One {
             faults.push(Command::Drain { node });
         }
     }
@@ -107,7 +118,7 @@ fn faults(world: &World, eviction: Eviction, all_kinds: bool) -> Vec<Command> {
         }
     }
 
-    if !all_kinds {
+    if sessions == Sessions::Two {
         return faults;
     }
     for claim in world
@@ -150,7 +161,7 @@ fn orchestrator_commands(world: &World, sessions: Sessions) -> Vec<Command> {
     let mut commands = Vec::new();
     let volume = volume(world);
     let bound = world.volumes()[volume.index()].phase == VolumePhase::Bound;
-    if world.claims().len() <= sessions as usize && bound {
+    if world.claims().len() < sessions.count() && bound {
         let name = Name::new(["session-1", "session-2"][world.claims().len()]).unwrap();
         for finalizer in [true, false] {
             commands.push(Command::CreateClaim {
@@ -324,7 +335,7 @@ fn explore_for(
             .map(|command| (command, has_fault))
             .collect();
         if !has_fault {
-            for command in faults(&world, eviction, sessions == Sessions::One) {
+            for command in faults(&world, eviction, sessions) {
                 commands.push((command, true));
             }
         }
@@ -415,10 +426,10 @@ fn violated_transition_invariant(
         }
     }
 
-    let is_unbound =
-        |volume: &VolumePhase, next: &VolumePhase| *volume == VolumePhase::Bound && volume != next;
+    let became_unbound =
+        |phase: &VolumePhase, next: &VolumePhase| *phase == VolumePhase::Bound && phase != next;
     let mut volumes = before.volumes().iter().zip(after.volumes());
-    if volumes.any(|(volume, next)| is_unbound(&volume.phase, &next.phase))
+    if volumes.any(|(volume, next)| became_unbound(&volume.phase, &next.phase))
         && !matches!(command, Command::DeleteVolume { .. })
     {
         return Some("a volume was deleted with its session");
@@ -442,7 +453,7 @@ fn history(parents: &[(usize, Option<Command>)], mut index: usize) -> Vec<Comman
 fn record_coverage(world: &World, covered: &mut BTreeSet<&'static str>) {
     let volume = volume(world);
     let is_working = |pod: &&Pod| {
-        world.is_running(pod) && pod.agent == Agent::Working(Cwd::Volume(volume, true))
+        world.is_running(pod) && pod.agent == Agent::Working(Cwd::Volume { volume, writable: true })
     };
     let working = world.pods().iter().filter(is_working).count();
     let finished = world.claims().iter().filter(|claim| claim.removed).count();
@@ -511,7 +522,7 @@ fn story_commands(guard: Rule) -> String {
 
 #[test]
 fn no_harm_with_all_guards_enabled() {
-    let one_session = explore(initial_world(false), Eviction::Disabled, Sessions::One);
+    let one_session = explore(initial_world(), Eviction::Disabled, Sessions::One);
     assert!(one_session.harm.is_none(), "{:?}", one_session.harm);
     assert_eq!(one_session.states, 18_932);
     let common = [
@@ -528,7 +539,7 @@ fn no_harm_with_all_guards_enabled() {
 
     // Two sessions reach 40 times as many states.
     if tsunagu_tests::is_full_run() {
-        let two_sessions = explore(initial_world(false), Eviction::Disabled, Sessions::Two);
+        let two_sessions = explore(initial_world(), Eviction::Disabled, Sessions::Two);
         assert!(two_sessions.harm.is_none(), "{:?}", two_sessions.harm);
         assert_eq!(two_sessions.states, 771_688);
         let only_with_two = [
@@ -542,11 +553,11 @@ fn no_harm_with_all_guards_enabled() {
     }
 }
 
-/// An eviction deletes no object, so nothing that watches objects can stop the kubelet. A server
-/// with root squash can, even if every other precaution is missing.
+/// A node-pressure eviction deletes no API object, so finalizers cannot keep the kubelet from
+/// wiping the volume. Only `root_squash` on the file server prevents it.
 #[test]
 fn only_root_squash_protects_against_eviction() {
-    let result = explore(initial_world(false), Eviction::Enabled, Sessions::One);
+    let result = explore(initial_world(), Eviction::Enabled, Sessions::One);
     let (harm, commands) = result.harm.unwrap();
     assert!(matches!(harm, Harm::FilesWiped(_)), "{harm:?}");
     assert_eq!(
@@ -555,9 +566,11 @@ fn only_root_squash_protects_against_eviction() {
          begin-empty-dir-removal finish-empty-dir-removal"
     );
 
+    let mut setup = presets::setup();
+    setup.storage.root_squash = true;
     let is_wiped = |harm: &Harm| matches!(harm, Harm::FilesWiped(_));
     let result = explore_for(
-        initial_world(true),
+        initial_world_with(setup),
         Eviction::Enabled,
         Sessions::One,
         is_wiped,
@@ -565,94 +578,101 @@ fn only_root_squash_protects_against_eviction() {
     assert_eq!((result.harm, result.states), (None, 16_364));
 }
 
-/// Each guard, with the shortest history that causes harm without it.
-const SHORTEST_HISTORIES: [(Rule, &str); Rule::GUARDS.len()] = [
-    (
-        Rule::ClaimFinalizer,
-        "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount delete-claim \
-         collect-sandbox stop-containers begin-empty-dir-removal finish-empty-dir-removal",
-    ),
-    (Rule::MountBeforeOwnership, "add-finalizer bind-mount"),
-    (
-        Rule::PodUnprotected,
-        "create-claim pick-sandbox adopt-sandbox drain bind-mount stop-containers \
-         begin-empty-dir-removal finish-empty-dir-removal",
-    ),
-    (
-        Rule::MountOnRoot,
-        "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount signal-ready",
-    ),
-    (
-        Rule::MountPointOutside,
-        "create-claim tamper pick-sandbox adopt-sandbox add-finalizer bind-mount",
-    ),
-    (
-        Rule::IncompatibleTemplate,
-        "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount signal-ready \
-         wake-agent",
-    ),
-    (
-        Rule::AlreadyMounted,
-        "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount bind-mount",
-    ),
-    (
-        Rule::VolumeHasLiveWriter,
-        "create-claim create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount \
-         pick-sandbox adopt-sandbox add-finalizer bind-mount",
-    ),
-    (
-        Rule::SignalBeforeMount,
-        "create-claim pick-sandbox adopt-sandbox signal-ready wake-agent",
-    ),
-    (
-        Rule::ReadyOnVolume,
-        "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount signal-ready",
-    ),
-    (
-        Rule::StopWritersFirst,
-        "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount signal-ready \
-         wake-agent unmount delete-sandbox pick-sandbox adopt-sandbox add-finalizer bind-mount",
-    ),
-    (
-        Rule::FinalizerBeforeUnmount,
-        "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount delete-claim \
-         remove-finalizers collect-sandbox stop-containers begin-empty-dir-removal \
-         finish-empty-dir-removal",
-    ),
-    (
-        Rule::UnmountFirst,
-        "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount drain stop-containers \
-         begin-empty-dir-removal finish-empty-dir-removal",
-    ),
-    (
-        Rule::NodeNotFenced,
-        "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount delete-claim \
-         disconnect remove-finalizers restore-node collect-sandbox stop-containers \
-         begin-empty-dir-removal finish-empty-dir-removal",
-    ),
-    (
-        Rule::VolumeInUse,
-        "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount delete-volume",
-    ),
-];
+/// The first harm that occurs without a guard, and the shortest history that causes it.
+struct Counterexample {
+    guard: Rule,
+    harm: &'static str,
+    history: &'static str,
+}
 
-/// The first harm that occurs without each guard.
-const FIRST_HARMS: [&str; Rule::GUARDS.len()] = [
-    "FilesWiped",
-    "ForeignVolume",
-    "FilesWiped",
-    "StaleReady",
-    "MountOutsidePod",
-    "WorkingOutsideVolume",
-    "StackedMounts",
-    "ConcurrentWriters",
-    "WorkingOutsideVolume",
-    "StaleReady",
-    "ConcurrentWriters",
-    "FilesWiped",
-    "FilesWiped",
-    "FilesWiped",
-    "DeletedWhileMounted",
+const COUNTEREXAMPLES: [Counterexample; Rule::GUARDS.len()] = [
+    Counterexample {
+        guard: Rule::ClaimFinalizer,
+        harm: "FilesWiped",
+        history: "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount delete-claim \
+                  collect-sandbox stop-containers begin-empty-dir-removal \
+                  finish-empty-dir-removal",
+    },
+    Counterexample {
+        guard: Rule::MountBeforeOwnership,
+        harm: "ForeignVolume",
+        history: "add-finalizer bind-mount",
+    },
+    Counterexample {
+        guard: Rule::PodUnprotected,
+        harm: "FilesWiped",
+        history: "create-claim pick-sandbox adopt-sandbox drain bind-mount stop-containers \
+                  begin-empty-dir-removal finish-empty-dir-removal",
+    },
+    Counterexample {
+        guard: Rule::MountOnRoot,
+        harm: "StaleReady",
+        history: "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount signal-ready",
+    },
+    Counterexample {
+        guard: Rule::MountPointOutside,
+        harm: "MountOutsidePod",
+        history: "create-claim tamper pick-sandbox adopt-sandbox add-finalizer bind-mount",
+    },
+    Counterexample {
+        guard: Rule::IncompatibleTemplate,
+        harm: "WorkingOutsideVolume",
+        history: "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount signal-ready \
+                  wake-agent",
+    },
+    Counterexample {
+        guard: Rule::AlreadyMounted,
+        harm: "StackedMounts",
+        history: "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount bind-mount",
+    },
+    Counterexample {
+        guard: Rule::VolumeHasLiveWriter,
+        harm: "ConcurrentWriters",
+        history: "create-claim create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount \
+                  pick-sandbox adopt-sandbox add-finalizer bind-mount",
+    },
+    Counterexample {
+        guard: Rule::SignalBeforeMount,
+        harm: "WorkingOutsideVolume",
+        history: "create-claim pick-sandbox adopt-sandbox signal-ready wake-agent",
+    },
+    Counterexample {
+        guard: Rule::ReadyOnVolume,
+        harm: "StaleReady",
+        history: "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount signal-ready",
+    },
+    Counterexample {
+        guard: Rule::StopWritersFirst,
+        harm: "ConcurrentWriters",
+        history: "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount signal-ready \
+                  wake-agent unmount delete-sandbox pick-sandbox adopt-sandbox add-finalizer \
+                  bind-mount",
+    },
+    Counterexample {
+        guard: Rule::FinalizerBeforeUnmount,
+        harm: "FilesWiped",
+        history: "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount delete-claim \
+                  remove-finalizers collect-sandbox stop-containers begin-empty-dir-removal \
+                  finish-empty-dir-removal",
+    },
+    Counterexample {
+        guard: Rule::UnmountFirst,
+        harm: "FilesWiped",
+        history: "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount drain \
+                  stop-containers begin-empty-dir-removal finish-empty-dir-removal",
+    },
+    Counterexample {
+        guard: Rule::NodeNotFenced,
+        harm: "FilesWiped",
+        history: "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount delete-claim \
+                  disconnect remove-finalizers restore-node collect-sandbox stop-containers \
+                  begin-empty-dir-removal finish-empty-dir-removal",
+    },
+    Counterexample {
+        guard: Rule::VolumeInUse,
+        harm: "DeletedWhileMounted",
+        history: "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount delete-volume",
+    },
 ];
 
 /// Returns the first harm that occurs without `guard`, and the history that leads to it.
@@ -684,10 +704,8 @@ fn first_harm_without(guard: Rule, setup: Setup) -> (String, String) {
 
 #[test]
 fn each_guard_is_needed() {
-    for ((&(guard, commands), harm), listed) in
-        SHORTEST_HISTORIES.iter().zip(FIRST_HARMS).zip(Rule::GUARDS)
-    {
-        assert_eq!(guard, *listed);
+    assert_eq!(COUNTEREXAMPLES.map(|example| example.guard), Rule::GUARDS);
+    for Counterexample { guard, harm, history } in COUNTEREXAMPLES {
         let mut setup = presets::setup();
         match guard {
             Rule::IncompatibleTemplate => setup.template.propagation = MountPropagation::None,
@@ -697,45 +715,37 @@ fn each_guard_is_needed() {
         }
         assert_eq!(
             first_harm_without(guard, setup),
-            (harm.to_owned(), commands.to_owned()),
+            (harm.to_owned(), history.to_owned()),
             "{guard:?}"
         );
         assert_eq!(
             story_commands(guard),
-            commands,
+            history,
             "the story of {guard:?} is the shortest history"
         );
     }
 }
 
-/// The other ways in which a template can be unsuitable.
+/// Mount propagation is not enough: the emptyDir and the node's mounts must also be shared.
 #[test]
 fn each_part_of_the_template_is_needed() {
-    let late_binding = presets::setup().template;
-    let not_visible =
-        "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount signal-ready";
-    let outside_volume =
-        "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount signal-ready wake-agent";
-    for (template, shared, harm, commands) in [
-        (
-            Template {
-                force_shared: false,
-                ..late_binding
-            },
-            true,
-            "ReadyNotVisible",
-            not_visible,
-        ),
-        (late_binding, false, "WorkingOutsideVolume", outside_volume),
-    ] {
-        let mut setup = presets::setup();
-        setup.template = template;
-        for node in &mut setup.nodes {
-            node.shared_mounts = shared;
-        }
-        assert_eq!(
-            first_harm_without(Rule::IncompatibleTemplate, setup),
-            (harm.to_owned(), commands.to_owned())
-        );
+    let mut without_force_shared = presets::setup();
+    without_force_shared.template.force_shared = false;
+    let (harm, history) = first_harm_without(Rule::IncompatibleTemplate, without_force_shared);
+    assert_eq!(harm, "ReadyNotVisible");
+    assert_eq!(
+        history,
+        "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount signal-ready"
+    );
+
+    let mut with_private_mounts = presets::setup();
+    for node in &mut with_private_mounts.nodes {
+        node.shared_mounts = false;
     }
+    let (harm, history) = first_harm_without(Rule::IncompatibleTemplate, with_private_mounts);
+    assert_eq!(harm, "WorkingOutsideVolume");
+    assert_eq!(
+        history,
+        "create-claim pick-sandbox adopt-sandbox add-finalizer bind-mount signal-ready wake-agent"
+    );
 }

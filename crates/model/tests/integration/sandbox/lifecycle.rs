@@ -38,8 +38,9 @@ fn running_sandboxes(world: &World) -> impl Iterator<Item = &Sandbox> {
     sandboxes.filter(|sandbox| sandbox.phase == SandboxPhase::Running)
 }
 
-/// Runs a careful orchestrator's steps, and lets the other components act in between.
-fn use_volume(world: &mut World, claim: ClaimId, volume: VolumeId) -> Vec<&'static str> {
+/// Runs the steps that start a session, and returns their names. The other components act in
+/// between.
+fn start_session(world: &mut World, claim: ClaimId, volume: VolumeId) -> Vec<&'static str> {
     let mut steps = Vec::new();
     loop {
         world.run_until_stable();
@@ -52,7 +53,7 @@ fn use_volume(world: &mut World, claim: ClaimId, volume: VolumeId) -> Vec<&'stat
 }
 
 /// Runs the steps that pause a session, and returns their names.
-fn pause(world: &mut World, claim: ClaimId) -> Vec<&'static str> {
+fn pause_session(world: &mut World, claim: ClaimId) -> Vec<&'static str> {
     let mut steps = Vec::new();
     while let Some(next) = world.next_pause_step(claim) {
         steps.push(next.as_str());
@@ -62,15 +63,23 @@ fn pause(world: &mut World, claim: ClaimId) -> Vec<&'static str> {
     steps
 }
 
-/// Returns a working session that has written one line to its volume.
-fn working_session() -> (World, ClaimId, VolumeId, PodId) {
+/// A cluster with one session, and the IDs of the session's objects.
+struct Session {
+    world: World,
+    claim: ClaimId,
+    volume: VolumeId,
+    pod: PodId,
+}
+
+/// Returns a running session that has written one line to its volume.
+fn running_session() -> Session {
     let mut world = presets::warm_world();
     apply_ok(&mut world, presets::claim(1));
     apply_ok(&mut world, presets::volume(1));
     let claim = world.claim_ids().next().unwrap();
     let volume = world.volume_ids().next().unwrap();
     assert_eq!(
-        use_volume(&mut world, claim, volume),
+        start_session(&mut world, claim, volume),
         [
             "select-volume",
             "add-finalizer",
@@ -81,15 +90,15 @@ fn working_session() -> (World, ClaimId, VolumeId, PodId) {
     let pod = world.pod_of(claim).unwrap();
     apply_ok(&mut world, Command::VerifyMount { pod });
     apply_ok(&mut world, Command::Write { pod });
-    (world, claim, volume, pod)
+    Session { world, claim, volume, pod }
 }
 
 #[test]
 fn paused_session_resumes_in_another_pod_with_its_files() {
-    let (mut world, claim, volume, first) = working_session();
+    let Session { mut world, claim, volume, pod: first } = running_session();
     assert_eq!(world.sandboxes().len(), 3, "the pool was refilled");
     assert_eq!(
-        pause(&mut world, claim),
+        pause_session(&mut world, claim),
         ["delete-claim", "stop-agent", "unmount", "remove-finalizers"]
     );
     assert!(world.pods()[first.index()].removed);
@@ -101,7 +110,7 @@ fn paused_session_resumes_in_another_pod_with_its_files() {
 
     apply_ok(&mut world, presets::claim(2));
     let next_claim = world.claim_ids().last().unwrap();
-    use_volume(&mut world, next_claim, volume);
+    start_session(&mut world, next_claim, volume);
     let second = world.pod_of(next_claim).unwrap();
     assert_ne!(first, second);
     apply_ok(&mut world, Command::Write { pod: second });
@@ -240,7 +249,7 @@ fn pool_replaces_unready_members_but_not_unschedulable_ones() {
 
 #[test]
 fn deleting_the_pool_blocks_new_claims_and_keeps_claimed_sandboxes() {
-    let (mut world, claim, _, pod) = working_session();
+    let Session { mut world, claim, pod, .. } = running_session();
     apply_ok(&mut world, Command::DeletePool);
     world.run_until_stable();
     assert_eq!(
@@ -260,7 +269,7 @@ fn deleting_the_pool_blocks_new_claims_and_keeps_claimed_sandboxes() {
 
 #[test]
 fn resumed_sandbox_gets_a_new_pod_and_needs_a_new_mount() {
-    let (mut world, claim, volume, first) = working_session();
+    let Session { mut world, claim, volume, pod: first } = running_session();
     let sandbox = world.claims()[claim.index()].sandbox.unwrap();
     assert_rejected(&mut world, Command::Suspend { sandbox }, Rule::UnmountFirst);
     apply_ok(&mut world, Command::StopAgent { pod: first });
@@ -287,7 +296,7 @@ fn resumed_sandbox_gets_a_new_pod_and_needs_a_new_mount() {
         "the new pod has the same name but a new UID"
     );
     assert_eq!(
-        use_volume(&mut world, claim, volume),
+        start_session(&mut world, claim, volume),
         ["add-finalizer", "bind-mount", "signal-ready"]
     );
 }
@@ -356,7 +365,7 @@ fn template_disk_is_reclaimed_with_its_sandbox_but_session_volume_is_not() {
 
 #[test]
 fn session_on_a_failed_node_moves_only_after_fencing() {
-    let (mut world, claim, volume, pod) = working_session();
+    let Session { mut world, claim, volume, pod } = running_session();
     let node = world.pods()[pod.index()].node.unwrap();
     apply_ok(&mut world, Command::PowerOff { node });
     let command = Command::DeleteClaim {
@@ -375,7 +384,7 @@ fn session_on_a_failed_node_moves_only_after_fencing() {
     apply_ok(&mut world, presets::claim(2));
 
     let next_claim = world.claim_ids().last().unwrap();
-    use_volume(&mut world, next_claim, volume);
+    start_session(&mut world, next_claim, volume);
     let second = world.pod_of(next_claim).unwrap();
     apply_ok(&mut world, Command::Write { pod: second });
     let volume = &world.volumes()[volume.index()];

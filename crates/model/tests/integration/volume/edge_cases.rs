@@ -19,10 +19,10 @@ fn zone(text: &str) -> Option<Zone> {
 /// (WaitForFirstConsumer, Retain) and `delete` (Immediate, Delete). It has one node in each of two
 /// zones, and `node-no-zone` without a zone.
 fn world() -> World {
-    let class = |text, binding, reclaim| StorageClass {
+    let class = |text, binding_mode, reclaim_policy| StorageClass {
         name: name(text),
-        binding_mode: binding,
-        reclaim_policy: reclaim,
+        binding_mode,
+        reclaim_policy,
     };
     let node = |text, zone| Node {
         name: name(text),
@@ -381,7 +381,7 @@ fn detach_from_one_node_ignores_other_nodes() {
         .unwrap()
         .attachments
         .iter()
-        .map(|attached| attached.node)
+        .map(|attachment| attachment.node)
         .collect();
     assert_eq!(attached, [a, b], "attachments are sorted by node");
     assert_eq!(
@@ -425,11 +425,11 @@ fn claim_stays_terminating_until_all_nodes_are_force_detached() {
     }
 
     world.apply(&Command::DeleteClaim { claim }).unwrap();
-    let force = |node| Command::ForceDetach {
+    let force_detach = |node| Command::ForceDetach {
         claim,
         node: Some(node),
     };
-    world.apply(&force(a)).unwrap();
+    world.apply(&force_detach(a)).unwrap();
     assert_eq!(
         world.claim(claim).unwrap().phase,
         ClaimPhase::Terminating { volume }
@@ -448,7 +448,7 @@ fn claim_stays_terminating_until_all_nodes_are_force_detached() {
         Event::VolumeDeleted { volume },
     ];
     assert_eq!(
-        world.apply(&force(b)),
+        world.apply(&force_detach(b)),
         Ok(expected.to_vec()),
         "no pod is known to use the volume"
     );
@@ -524,7 +524,7 @@ fn unmount_confirms_an_unconfirmed_pod() {
     assert_eq!(
         world.apply(&unmount(b)),
         Ok(vec![Event::NothingMounted { claim }]),
-        "another node's pod"
+        "the pod is on another node"
     );
     assert_eq!(
         world.apply(&Command::UnmountAll { claim }),
@@ -587,7 +587,7 @@ fn remounted_unconfirmed_pod_does_not_conflict_with_itself() {
     };
     assert!(
         other.apply(&mount("web-2")).unwrap().contains(&conflict),
-        "ReadWriteOncePod counts pods"
+        "under ReadWriteOncePod, pods on the same node conflict"
     );
 
     let events = world.apply(&mount("web-1")).unwrap();

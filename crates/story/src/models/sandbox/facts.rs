@@ -257,7 +257,7 @@ fn observe_pod(world: &World, id: PodId) -> Fact {
         Agent::Waiting => ("waiting", None),
         Agent::Exited => ("exited", None),
         Agent::Working(Cwd::Directory) => ("working", None),
-        Agent::Working(Cwd::Volume(volume, _)) => ("working", Some(volume)),
+        Agent::Working(Cwd::Volume { volume, .. }) => ("working", Some(volume)),
     };
     let empty_dir = match pod.removal {
         EmptyDirRemoval::NotStarted => "present",
