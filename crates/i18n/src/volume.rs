@@ -203,7 +203,11 @@ fn rejection_args(rejection: &Rejection) -> TemplateArgs<'_> {
             args.node = Some(*node);
             args.holder = *attached_node;
         }
-        Rejection::ReadWriteOncePodConflict { volume, existing_pod, pod } => {
+        Rejection::ReadWriteOncePodConflict {
+            volume,
+            existing_pod,
+            pod,
+        } => {
             args.volume = Some(*volume);
             args.pod = pod.as_str();
             args.other = existing_pod.as_str();

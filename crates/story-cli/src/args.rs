@@ -31,12 +31,12 @@ pub(crate) enum Command {
         on_cluster: bool,
         /// Skip stories that would take longer than this on the control plane
         #[arg(
-            long,
+            long = "longest",
             value_name = "MINUTES",
             default_value_t = 30,
             requires = "on_cluster"
         )]
-        longest: u32,
+        max_minutes: u32,
         /// Print the result as JSON
         #[arg(long)]
         json: bool,

@@ -43,7 +43,8 @@ fn render(line: &Line, lang: Lang) -> String {
         ("", LineKind::Plain) => format!("   {body}\n"),
         ("", _) => format!("{body}\n"),
         (label, _) => {
-            // Padding counts characters, and Japanese characters are two columns wide.
+            // Pad the labels to a common width. Padding counts characters, and Japanese characters
+            // are two columns wide.
             let width = if lang == Lang::Ja { 4 } else { 10 };
             format!("   {DIM}{label:width$}{DIM:#}{body}\n")
         }

@@ -24,8 +24,8 @@ fn main() -> ExitCode {
             files,
             json,
             on_cluster: true,
-            longest,
-        } => on_cluster::run(&files, longest, json),
+            max_minutes,
+        } => on_cluster::run(&files, max_minutes, json),
         #[cfg(not(feature = "cluster"))]
         Command::Run {
             on_cluster: true, ..

@@ -116,8 +116,13 @@ fn render(version: &str, comparisons: &ByFile<Comparison>, skipped: &ByFile<Stri
 /// Renders the discrepancies of one story as a table with aligned columns.
 fn render_table(comparison: &Comparison) -> String {
     let mut rows = vec![["STEP", "FACT", "MODEL", "CLUSTER"].map(String::from)];
-    for item in comparison.all_discrepancies() {
-        rows.push([item.step.to_string(), item.path, item.model, item.cluster]);
+    for discrepancy in comparison.all_discrepancies() {
+        rows.push([
+            discrepancy.step.to_string(),
+            discrepancy.path,
+            discrepancy.model,
+            discrepancy.cluster,
+        ]);
     }
     let [step_width, fact_width, model_width] = [0, 1, 2].map(|column| {
         let widths = rows.iter().map(|row| row[column].chars().count());

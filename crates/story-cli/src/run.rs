@@ -38,8 +38,8 @@ pub(crate) fn run(paths: &[PathBuf], as_json: bool) -> Output {
 /// Returns the total numbers of passed and failed expectations.
 fn totals(reports: &[Report]) -> (usize, usize) {
     let counts = reports.iter().map(Report::count);
-    counts.fold((0, 0), |total, (passed, failed)| {
-        (total.0 + passed, total.1 + failed)
+    counts.fold((0, 0), |(total_passed, total_failed), (passed, failed)| {
+        (total_passed + passed, total_failed + failed)
     })
 }
 

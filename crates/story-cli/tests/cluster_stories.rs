@@ -20,7 +20,7 @@ given:
   nodes: [{name: node-a}]
 steps:
   - create-class: {name: disk, provisioner: block}
-  - create-class: {name: fast, provisioner: nobody}
+  - create-class: {name: fast, provisioner: unknown}
     expect: {outcome: unknown-driver}
 ";
 

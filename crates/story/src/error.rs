@@ -76,10 +76,12 @@ impl SourceError {
     }
 }
 
-/// Puts input text in backticks, truncated to 40 characters of its first line.
+/// Puts input text in backticks, truncated to the start of its first line.
 pub(crate) fn quote(text: &str) -> String {
+    const MAX_QUOTED_CHARS: usize = 40;
+
     let first_line = text.lines().next().unwrap_or_default();
-    let start: String = first_line.chars().take(40).collect();
+    let start: String = first_line.chars().take(MAX_QUOTED_CHARS).collect();
     let ellipsis = if start.len() < text.len() { "…" } else { "" };
     format!("`{start}{ellipsis}`")
 }
@@ -114,6 +116,7 @@ pub(crate) fn suggestion<'a>(word: &str, candidates: impl IntoIterator<Item = &'
             (distance, candidate)
         })
         .min();
+    // As in rustc, a similar name differs in at most a third of its characters.
     if let Some((distance, candidate)) = closest
         && distance <= (candidate.len() / 3).max(1)
     {

@@ -450,7 +450,12 @@ impl World {
     }
 
     /// Removes a Terminating PVC after its last pod is gone (`kubernetes.io/pvc-protection`).
-    fn finish_claim_deletion(&self, id: ClaimId, remaining_attachments: usize, events: &mut Events) {
+    fn finish_claim_deletion(
+        &self,
+        id: ClaimId,
+        remaining_attachments: usize,
+        events: &mut Events,
+    ) {
         if let Some(ClaimPhase::Terminating { volume }) = self.claim(id).map(|claim| claim.phase) {
             self.emit_claim_deletion(id, volume, remaining_attachments, events);
         }

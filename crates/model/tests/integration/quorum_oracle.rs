@@ -39,7 +39,8 @@ fn placement_specs() -> impl Strategy<Value = PlacementSpec> {
             0..voters + learners,
             0..voters + learners,
             vec(btree_set(0..domains, 1..=2), 1..=2),
-        ).prop_map(|(a, b, groups)| LinkSpec { a, b, groups });
+        )
+            .prop_map(|(a, b, groups)| LinkSpec { a, b, groups });
         let parts = (
             vec(groups(), voters),
             vec(groups(), learners),
@@ -328,7 +329,8 @@ proptest! {
 
         // The result depends on what the missing votes can still change.
         let missing = old.difference(yes).difference(no);
-        let is_majority = |yes: Members| 2 * yes.intersection(old).len() > old.len() || old.is_empty();
+        let is_majority =
+            |yes: Members| 2 * yes.intersection(old).len() > old.len() || old.is_empty();
         let expected = if is_majority(yes) {
             VoteResult::Won
         } else if is_majority(yes.union(missing)) {
@@ -457,9 +459,21 @@ fn recommended_changes_for_known_placements() {
             change.moved, change.added, change.removed, change.new_domains,
         )
     };
-    assert_eq!(change(&[2, 1]), "moved: 1, added: 0, removed: 0, new sites: 1");
-    assert_eq!(change(&[2, 1, 1]), "moved: 0, added: 0, removed: 1, new sites: 0");
-    assert_eq!(change(&[3, 2]), "moved: 1, added: 0, removed: 0, new sites: 1");
-    assert_eq!(change(&[2, 2]), "moved: 0, added: 1, removed: 0, new sites: 1");
+    assert_eq!(
+        change(&[2, 1]),
+        "moved: 1, added: 0, removed: 0, new sites: 1"
+    );
+    assert_eq!(
+        change(&[2, 1, 1]),
+        "moved: 0, added: 0, removed: 1, new sites: 0"
+    );
+    assert_eq!(
+        change(&[3, 2]),
+        "moved: 1, added: 0, removed: 0, new sites: 1"
+    );
+    assert_eq!(
+        change(&[2, 2]),
+        "moved: 0, added: 1, removed: 0, new sites: 1"
+    );
     assert_eq!(change(&[1]), "moved: 0, added: 2, removed: 0, new sites: 2");
 }

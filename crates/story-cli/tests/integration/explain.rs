@@ -29,7 +29,7 @@ fn failed_expectation_is_shown_but_exits_with_0() {
 }
 
 #[test]
-fn because_is_omitted_if_it_names_the_rejecting_rule() {
+fn because_field_is_omitted_if_it_names_the_rejecting_rule() {
     let because_lines = |reason: &str| {
         let story = PASSING.replace(
             ": attached-elsewhere}",
@@ -50,7 +50,7 @@ fn because_is_omitted_if_it_names_the_rejecting_rule() {
 
 #[test]
 fn language_comes_from_the_flag_or_the_locale() {
-    const JAPANESE: &str = "二台目は断られる";
+    const JAPANESE: &str = "2 台目のノードは拒否される";
     const ENGLISH: &str = "A second node is rejected";
     let title = |args: &[&str], env: &[(&str, &str)]| {
         let output = run_with_env(args, PASSING, env);
@@ -77,8 +77,8 @@ fn time_flag_has_no_effect_on_a_model_without_a_clock() {
 }
 
 #[test]
-fn given_is_shown_with_one_line_per_list_item() {
-    let story = "{title: 一, model: sandbox, given: {nodes: [{name: node-a}, {name: node-b}], \
+fn given_section_is_shown_with_one_line_per_list_item() {
+    let story = "{title: Example, model: sandbox, given: {nodes: [{name: node-a}, {name: node-b}], \
                  pool: {name: warm, replicas: 2}, storage: {mount: bind}}, steps: []}";
     let output = run_with_stdin(&["explain", "-"], story);
     output.assert_success();

@@ -40,19 +40,18 @@ fn usage_errors_go_to_stderr() {
 /// Tests have no terminal, so `CLICOLOR_FORCE` stands in for one.
 #[test]
 fn color_needs_a_terminal_and_respects_no_color() {
-    let has_color = |env: &[(&str, &str)]| {
-        ["run", "explain"].map(|name| {
-            run_with_env(&[name, "-"], &failing(), env)
-                .stdout
-                .contains('\u{1b}')
-        })
-    };
-    assert_eq!(has_color(&[]), [false, false]);
-    assert_eq!(has_color(&[("CLICOLOR_FORCE", "1")]), [true, true]);
-    assert_eq!(
-        has_color(&[("CLICOLOR_FORCE", "1"), ("NO_COLOR", "1")]),
-        [false, false]
-    );
+    for name in ["run", "explain"] {
+        let has_color = |env: &[(&str, &str)]| {
+            let output = run_with_env(&[name, "-"], &failing(), env);
+            output.stdout.contains('\u{1b}')
+        };
+        assert!(!has_color(&[]), "{name}");
+        assert!(has_color(&[("CLICOLOR_FORCE", "1")]), "{name}");
+        assert!(
+            !has_color(&[("CLICOLOR_FORCE", "1"), ("NO_COLOR", "1")]),
+            "{name}"
+        );
+    }
 }
 
 #[test]

@@ -13,7 +13,7 @@ fn link_decodes_to_the_story() {
     let script = Script::parse_permalink(body).unwrap();
     assert_eq!(
         (lesson, script.title.ja.as_str()),
-        ("volumes", "二台目は断られる")
+        ("volumes", "2 台目のノードは拒否される")
     );
     let expectations: Vec<_> = script
         .expectations

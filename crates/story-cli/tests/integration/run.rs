@@ -130,7 +130,7 @@ fn json_output_lists_stories_and_errors() {
     let story = |name: &str, passed: u8, failures: &[Value]| {
         json!({
             "file": path(name),
-            "title": { "ja": "二台目は断られる", "en": "A second node is rejected" },
+            "title": { "ja": "2 台目のノードは拒否される", "en": "A second node is rejected" },
             "model": "volume",
             "steps": 2,
             "passed": passed,

@@ -6,7 +6,7 @@ use std::process::{Child, Command, Stdio};
 
 /// A story with two expectations that pass.
 pub(crate) const PASSING: &str = "\
-title: {ja: 二台目は断られる, en: A second node is rejected}
+title: {ja: 2 台目のノードは拒否される, en: A second node is rejected}
 model: volume
 given:
   classes: [{name: disk}]

@@ -102,7 +102,8 @@ impl Matcher {
                         .zip(actual)
                         .all(|(item, fact)| item.matches(fact))
             }
-            // A set has no duplicates, so equal lengths and one inclusion imply equality.
+            // Sets have no duplicates, so it is enough to compare the lengths and find each
+            // expected item.
             (Matcher::Set(expected), Fact::List(actual)) => {
                 expected.len() == actual.len()
                     && expected
@@ -170,7 +171,8 @@ impl Comparison {
             } else {
                 format!("{path}.{key}")
             };
-            // A missing set is empty: for example, the pods on a node that lacks the volume.
+            // An absent set counts as empty, such as the pods on a node where the volume is not
+            // attached.
             let default = if let Matcher::Set(_) = matcher {
                 Fact::List(Vec::new())
             } else {

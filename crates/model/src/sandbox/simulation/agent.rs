@@ -164,7 +164,10 @@ impl World {
     pub(super) fn wake_agent(&self, id: PodId, events: &mut Events) {
         let pod = self.pod(id);
         let cwd = match self.mount_view(pod) {
-            MountView::Volume(mount) => Cwd::Volume { volume: mount.volume, writable: mount.mode.is_writable() },
+            MountView::Volume(mount) => Cwd::Volume {
+                volume: mount.volume,
+                writable: mount.mode.is_writable(),
+            },
             MountView::Directory | MountView::Internal => Cwd::Directory,
         };
         let delayed_by_cache =

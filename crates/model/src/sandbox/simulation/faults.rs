@@ -109,7 +109,10 @@ impl World {
 
         for (id, pod) in self.pod_ids().zip(&self.pods) {
             if pod.write_blocked
-                && let Agent::Working(Cwd::Volume { volume, writable: true }) = pod.agent
+                && let Agent::Working(Cwd::Volume {
+                    volume,
+                    writable: true,
+                }) = pod.agent
                 && self.is_running(pod)
                 && self.volume(volume).phase != VolumePhase::Deleted
             {

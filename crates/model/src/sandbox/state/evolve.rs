@@ -400,7 +400,7 @@ impl Pod {
     /// Returns `true` if the agent's working directory is in this volume.
     #[must_use]
     pub fn works_in(&self, volume: VolumeId) -> bool {
-        matches!(self.agent, Agent::Working(Cwd::Volume { volume: current, .. }) if current == volume)
+        matches!(self.agent, Agent::Working(Cwd::Volume { volume: id, .. }) if id == volume)
     }
 
     /// Returns the topmost mount inside the emptyDir, which a removal would descend into.

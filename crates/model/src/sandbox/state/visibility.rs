@@ -86,7 +86,12 @@ impl World {
             MountView::Directory | MountView::Internal => false,
         };
         self.is_running(pod)
-            && (pod.agent == Agent::Working(Cwd::Volume { volume, writable: true }) || by_path())
+            && (pod.agent
+                == Agent::Working(Cwd::Volume {
+                    volume,
+                    writable: true,
+                })
+                || by_path())
     }
 
     /// Returns the pods that can really write to the volume now.

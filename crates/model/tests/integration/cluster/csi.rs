@@ -15,13 +15,41 @@ struct Mapping {
 
 /// Sets that are not listed have no CSI equivalent.
 const MAPPINGS: [Mapping; 7] = [
-    Mapping { modes: &["ReadWriteOnce"], without_capability: CsiAccessMode::SingleNodeWriter, with_capability: CsiAccessMode::SingleNodeMultiWriter },
-    Mapping { modes: &["ReadWriteOncePod"], without_capability: CsiAccessMode::SingleNodeWriter, with_capability: CsiAccessMode::SingleNodeSingleWriter },
-    Mapping { modes: &["ReadOnlyMany"], without_capability: CsiAccessMode::MultiNodeReaderOnly, with_capability: CsiAccessMode::MultiNodeReaderOnly },
-    Mapping { modes: &["ReadWriteMany"], without_capability: CsiAccessMode::MultiNodeMultiWriter, with_capability: CsiAccessMode::MultiNodeMultiWriter },
-    Mapping { modes: &["ReadWriteOnce", "ReadWriteMany"], without_capability: CsiAccessMode::MultiNodeMultiWriter, with_capability: CsiAccessMode::MultiNodeMultiWriter },
-    Mapping { modes: &["ReadOnlyMany", "ReadWriteMany"], without_capability: CsiAccessMode::MultiNodeMultiWriter, with_capability: CsiAccessMode::MultiNodeMultiWriter },
-    Mapping { modes: &["ReadWriteOnce", "ReadOnlyMany", "ReadWriteMany"], without_capability: CsiAccessMode::MultiNodeMultiWriter, with_capability: CsiAccessMode::MultiNodeMultiWriter },
+    Mapping {
+        modes: &["ReadWriteOnce"],
+        without_capability: CsiAccessMode::SingleNodeWriter,
+        with_capability: CsiAccessMode::SingleNodeMultiWriter,
+    },
+    Mapping {
+        modes: &["ReadWriteOncePod"],
+        without_capability: CsiAccessMode::SingleNodeWriter,
+        with_capability: CsiAccessMode::SingleNodeSingleWriter,
+    },
+    Mapping {
+        modes: &["ReadOnlyMany"],
+        without_capability: CsiAccessMode::MultiNodeReaderOnly,
+        with_capability: CsiAccessMode::MultiNodeReaderOnly,
+    },
+    Mapping {
+        modes: &["ReadWriteMany"],
+        without_capability: CsiAccessMode::MultiNodeMultiWriter,
+        with_capability: CsiAccessMode::MultiNodeMultiWriter,
+    },
+    Mapping {
+        modes: &["ReadWriteOnce", "ReadWriteMany"],
+        without_capability: CsiAccessMode::MultiNodeMultiWriter,
+        with_capability: CsiAccessMode::MultiNodeMultiWriter,
+    },
+    Mapping {
+        modes: &["ReadOnlyMany", "ReadWriteMany"],
+        without_capability: CsiAccessMode::MultiNodeMultiWriter,
+        with_capability: CsiAccessMode::MultiNodeMultiWriter,
+    },
+    Mapping {
+        modes: &["ReadWriteOnce", "ReadOnlyMany", "ReadWriteMany"],
+        without_capability: CsiAccessMode::MultiNodeMultiWriter,
+        with_capability: CsiAccessMode::MultiNodeMultiWriter,
+    },
 ];
 
 /// Returns every subset of the access modes, starting with the empty one.
@@ -39,7 +67,8 @@ fn access_modes_map_to_at_most_one_csi_mode() {
     for modes in access_mode_sets() {
         let names: Vec<&str> = modes.iter().map(|mode| mode.as_str()).collect();
         let found = MAPPINGS.iter().find(|mapping| {
-            mapping.modes.len() == names.len() && mapping.modes.iter().all(|name| names.contains(name))
+            mapping.modes.len() == names.len()
+                && mapping.modes.iter().all(|name| names.contains(name))
         });
         let csi_mode = |multi_writer| AccessModes::from_slice(&modes).to_csi(multi_writer);
         match found {

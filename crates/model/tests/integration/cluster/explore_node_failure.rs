@@ -2,7 +2,7 @@
 //! faults and user actions at every point. The cluster has one single-node volume, two nodes and
 //! one Deployment, so at most two pods exist at a time.
 
-use super::explorer::{Counts, Actions, Exploration, Search, assert_counts, explore};
+use super::explorer::{Actions, Counts, Exploration, Search, assert_counts, explore};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::examples::{self, Workload};
 use tsunagu_model::cluster::{Command, Damage, EventKind, PodId, TaintEffect, World};
@@ -84,8 +84,7 @@ fn unsettled_world(force_detach: ForceDetach) -> World {
 }
 
 fn settled_world(force_detach: ForceDetach) -> World {
-    let mut world =
-        unsettled_world(force_detach);
+    let mut world = unsettled_world(force_detach);
     world.apply(&Command::Settle(Millis::minutes(5))).unwrap();
     world
 }
@@ -93,7 +92,15 @@ fn settled_world(force_detach: ForceDetach) -> World {
 #[test]
 fn faults_and_user_actions_at_every_point() {
     let result = explore(settled_world(ForceDetach::Enabled), &search(all_actions, 2));
-    assert_counts("all actions, at most 2", &result, &Counts { states: 13_100, transitions: 16_716, truncated: 0 });
+    assert_counts(
+        "all actions, at most 2",
+        &result,
+        &Counts {
+            states: 13_100,
+            transitions: 16_716,
+            truncated: 0,
+        },
+    );
     for kind in [
         EventKind::MultiAttachByNode,
         EventKind::MultiAttachByPod,
@@ -125,7 +132,15 @@ fn faults_and_user_actions_at_every_point() {
 fn faults_during_initial_provisioning() {
     let start = unsettled_world(ForceDetach::Enabled);
     let result = explore(start, &search(all_actions, 1));
-    assert_counts("from the start, 1 action", &result, &Counts { states: 2301, transitions: 2764, truncated: 0 });
+    assert_counts(
+        "from the start, 1 action",
+        &result,
+        &Counts {
+            states: 2301,
+            transitions: 2764,
+            truncated: 0,
+        },
+    );
     assert_eq!(
         history_to_two_writers(&result),
         Some(&vec![Command::Disconnect(NODE_A)])
@@ -138,9 +153,30 @@ fn faults_during_initial_provisioning() {
 #[test]
 fn single_action_causes_damage_only_with_late_timing() {
     for (pace, counts) in [
-        (Pace::Earliest, Counts { states: 211, transitions: 231, truncated: 0 }),
-        (Pace::Typical, Counts { states: 236, transitions: 258, truncated: 0 }),
-        (Pace::Latest, Counts { states: 204, transitions: 212, truncated: 0 }),
+        (
+            Pace::Earliest,
+            Counts {
+                states: 211,
+                transitions: 231,
+                truncated: 0,
+            },
+        ),
+        (
+            Pace::Typical,
+            Counts {
+                states: 236,
+                transitions: 258,
+                truncated: 0,
+            },
+        ),
+        (
+            Pace::Latest,
+            Counts {
+                states: 204,
+                transitions: 212,
+                truncated: 0,
+            },
+        ),
     ] {
         for workload in [Workload::Deployment, Workload::StatefulSet] {
             let result = explore(examples::world(workload, pace), &search(all_actions, 1));
@@ -151,7 +187,7 @@ fn single_action_causes_damage_only_with_late_timing() {
                 assert_counts(
                     &format!("all actions, {pace:?}, at most 1"),
                     &result,
-&counts,
+                    &counts,
                 );
             }
         }
@@ -161,10 +197,19 @@ fn single_action_causes_damage_only_with_late_timing() {
 /// If the user forces nothing and force detach is disabled, there is only ever one writer.
 #[test]
 fn single_writer_without_force_detach() {
-    let result = explore(settled_world(ForceDetach::Disabled), &search(non_forcing_actions, 3));
+    let result = explore(
+        settled_world(ForceDetach::Disabled),
+        &search(non_forcing_actions, 3),
+    );
     assert_counts(
         "non-forcing, force detach disabled, 3 actions",
-        &result, &Counts { states: 60_568, transitions: 80_279, truncated: 14 });
+        &result,
+        &Counts {
+            states: 60_568,
+            transitions: 80_279,
+            truncated: 14,
+        },
+    );
     assert_eq!(result.damage, []);
     assert!(!result.event_kinds.contains(&EventKind::ForceDetaching));
     assert_eq!(result.outside_csi, 0, "calls follow the CSI state diagram");
@@ -174,11 +219,33 @@ fn single_writer_without_force_detach() {
 /// has rebooted is disconnected while a container starts, before it reports that container.
 #[test]
 fn force_detach_timeout_alone_allows_two_writers() {
-    let two_faults = explore(settled_world(ForceDetach::Enabled), &search(non_forcing_actions, 2));
-    assert_counts("non-forcing, 2 actions", &two_faults, &Counts { states: 1894, transitions: 2415, truncated: 0 });
+    let two_faults = explore(
+        settled_world(ForceDetach::Enabled),
+        &search(non_forcing_actions, 2),
+    );
+    assert_counts(
+        "non-forcing, 2 actions",
+        &two_faults,
+        &Counts {
+            states: 1894,
+            transitions: 2415,
+            truncated: 0,
+        },
+    );
     assert_eq!(two_faults.damage, []);
-    let three_faults = explore(settled_world(ForceDetach::Enabled), &search(non_forcing_actions, 3));
-    assert_counts("non-forcing, 3 actions", &three_faults, &Counts { states: 70_257, transitions: 91_193, truncated: 14 });
+    let three_faults = explore(
+        settled_world(ForceDetach::Enabled),
+        &search(non_forcing_actions, 3),
+    );
+    assert_counts(
+        "non-forcing, 3 actions",
+        &three_faults,
+        &Counts {
+            states: 70_257,
+            transitions: 91_193,
+            truncated: 14,
+        },
+    );
     let faults = vec![
         Command::PowerOff(NODE_A),
         Command::PowerOn(NODE_A),

@@ -113,7 +113,8 @@ fn actions(world: &World) -> Vec<Command> {
 fn is_in_use(world: &World, claim: &Claim) -> bool {
     let spec = &claim.spec;
     world.pods().any(|(_, pod)| {
-        let uses_claim = pod.spec.namespace == spec.namespace && pod.spec.claims.contains(&spec.name);
+        let uses_claim =
+            pod.spec.namespace == spec.namespace && pod.spec.claims.contains(&spec.name);
         !pod.removed && pod.node.is_some() && uses_claim
     })
 }
@@ -195,5 +196,13 @@ fn static_volumes_and_their_claims() {
             "{kind:?} never occurred"
         );
     }
-    assert_counts("static volumes, 4 actions", &result, &Counts { states: 18_880, transitions: 31_367, truncated: 152 });
+    assert_counts(
+        "static volumes, 4 actions",
+        &result,
+        &Counts {
+            states: 18_880,
+            transitions: 31_367,
+            truncated: 152,
+        },
+    );
 }

@@ -1,7 +1,7 @@
 //! Explores expansion, snapshots, clones, static binding and disk contents in every order, with a
 //! statically provisioned PV, a PVC that binds to it, a pod that writes, and user actions on them.
 
-use super::explorer::{Counts, Actions, Search, assert_counts, explore};
+use super::explorer::{Actions, Counts, Search, assert_counts, explore};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
     AccessModes, Claim, ClaimId, ClaimSpec, Command, CsiDriver, DataSource, EventKind,
@@ -233,7 +233,15 @@ fn search(actions: Actions, max_actions: u32) -> Search {
 #[test]
 fn stored_data_survives_every_interleaving() {
     let result = explore(initial_world(), &search(storage_actions, 3));
-    assert_counts("storage, 3 actions", &result, &Counts { states: 90_948, transitions: 111_559, truncated: 2654 });
+    assert_counts(
+        "storage, 3 actions",
+        &result,
+        &Counts {
+            states: 90_948,
+            transitions: 111_559,
+            truncated: 2654,
+        },
+    );
     for kind in [
         EventKind::FileSystemResized,
         EventKind::SnapshotReady,

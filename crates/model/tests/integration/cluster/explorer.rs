@@ -76,8 +76,17 @@ pub(crate) fn explore(start: World, search: &Search) -> Exploration {
     let mut visited: HashMap<u64, u32> = HashMap::new();
     // For each queued state, the index of its parent and the action that led to it.
     let mut paths: Vec<(usize, Option<Command>)> = vec![(0, None)];
-    let mut queue = VecDeque::from([QueuedState { world: start, actions: 0, path: 0 }]);
-    while let Some(QueuedState { world, actions, path }) = queue.pop_front() {
+    let mut queue = VecDeque::from([QueuedState {
+        world: start,
+        actions: 0,
+        path: 0,
+    }]);
+    while let Some(QueuedState {
+        world,
+        actions,
+        path,
+    }) = queue.pop_front()
+    {
         result.states += 1;
         assert_eq!(world.violated_invariant(), None);
         result.outside_csi += usize::from(is_outside_csi_diagram(&world));
@@ -141,7 +150,11 @@ pub(crate) fn explore(start: World, search: &Search) -> Exploration {
                     .damage
                     .push((damage, history(&paths, paths.len() - 1)));
             }
-            queue.push_back(QueuedState { world: after, actions, path: paths.len() - 1 });
+            queue.push_back(QueuedState {
+                world: after,
+                actions,
+                path: paths.len() - 1,
+            });
             assert!(visited.len() <= MAX_STATES, "more than {MAX_STATES} states");
         }
     }
@@ -210,8 +223,8 @@ fn check_step(before: &World, command: &Command, events: &[Event], after: &World
             .in_flight_calls()
             .iter()
             .filter(|in_flight| in_flight.call.volume == volume);
-        let aborted =
-            in_flight_calls.any(|in_flight| in_flight.ends_at - in_flight.started_at < ABORTED_DETACH_LIMIT);
+        let aborted = in_flight_calls
+            .any(|in_flight| in_flight.ends_at - in_flight.started_at < ABORTED_DETACH_LIMIT);
         assert!(
             !in_use || aborted,
             "a volume in use is detached without force or taint"
@@ -302,15 +315,15 @@ fn is_force_detach(command: &Command) -> bool {
 
 /// Prints the size of the search and compares it with the expected counts.
 #[track_caller]
-pub(crate) fn assert_counts(
-    name: &str,
-    result: &Exploration,
-    expected: &Counts,
-) {
+pub(crate) fn assert_counts(name: &str, result: &Exploration, expected: &Counts) {
     println!(
         "{name}: {} states, {} transitions, {} histories truncated at the horizon",
         result.states, result.transitions, result.truncated
     );
-    let actual = Counts { states: result.states, transitions: result.transitions, truncated: result.truncated };
+    let actual = Counts {
+        states: result.states,
+        transitions: result.transitions,
+        truncated: result.truncated,
+    };
     assert_eq!(&actual, expected, "{name}");
 }

@@ -168,7 +168,7 @@ fn retained_volume_needs_claim_ref_cleared() {
 }
 
 /// Every blocker that is predicted to resolve does so within its range, and one that is predicted
-/// never to resolve is still there at the end of the forecast horizon.
+/// never to resolve is still there a day later.
 #[test]
 fn blockers_resolve_as_predicted() {
     let (mut resolved, mut never) = (0, 0);
@@ -237,7 +237,9 @@ fn check_predictions(world: &World, resolved: &mut u32, never: &mut u32) {
                 );
                 *resolved += 1;
             }
-            Resolution::WithNext => panic!("the root cause depends on another blocker: {blockers:?}"),
+            Resolution::WithNext => {
+                panic!("the root cause depends on another blocker: {blockers:?}")
+            }
         }
     }
 }

@@ -453,7 +453,12 @@ fn history(parents: &[(usize, Option<Command>)], mut index: usize) -> Vec<Comman
 fn record_coverage(world: &World, covered: &mut BTreeSet<&'static str>) {
     let volume = volume(world);
     let is_working = |pod: &&Pod| {
-        world.is_running(pod) && pod.agent == Agent::Working(Cwd::Volume { volume, writable: true })
+        world.is_running(pod)
+            && pod.agent
+                == Agent::Working(Cwd::Volume {
+                    volume,
+                    writable: true,
+                })
     };
     let working = world.pods().iter().filter(is_working).count();
     let finished = world.claims().iter().filter(|claim| claim.removed).count();
@@ -705,7 +710,12 @@ fn first_harm_without(guard: Rule, setup: Setup) -> (String, String) {
 #[test]
 fn each_guard_is_needed() {
     assert_eq!(COUNTEREXAMPLES.map(|example| example.guard), Rule::GUARDS);
-    for Counterexample { guard, harm, history } in COUNTEREXAMPLES {
+    for Counterexample {
+        guard,
+        harm,
+        history,
+    } in COUNTEREXAMPLES
+    {
         let mut setup = presets::setup();
         match guard {
             Rule::IncompatibleTemplate => setup.template.propagation = MountPropagation::None,

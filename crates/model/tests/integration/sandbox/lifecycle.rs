@@ -90,12 +90,22 @@ fn running_session() -> Session {
     let pod = world.pod_of(claim).unwrap();
     apply_ok(&mut world, Command::VerifyMount { pod });
     apply_ok(&mut world, Command::Write { pod });
-    Session { world, claim, volume, pod }
+    Session {
+        world,
+        claim,
+        volume,
+        pod,
+    }
 }
 
 #[test]
 fn paused_session_resumes_in_another_pod_with_its_files() {
-    let Session { mut world, claim, volume, pod: first } = running_session();
+    let Session {
+        mut world,
+        claim,
+        volume,
+        pod: first,
+    } = running_session();
     assert_eq!(world.sandboxes().len(), 3, "the pool was refilled");
     assert_eq!(
         pause_session(&mut world, claim),
@@ -249,7 +259,12 @@ fn pool_replaces_unready_members_but_not_unschedulable_ones() {
 
 #[test]
 fn deleting_the_pool_blocks_new_claims_and_keeps_claimed_sandboxes() {
-    let Session { mut world, claim, pod, .. } = running_session();
+    let Session {
+        mut world,
+        claim,
+        pod,
+        ..
+    } = running_session();
     apply_ok(&mut world, Command::DeletePool);
     world.run_until_stable();
     assert_eq!(
@@ -269,7 +284,12 @@ fn deleting_the_pool_blocks_new_claims_and_keeps_claimed_sandboxes() {
 
 #[test]
 fn resumed_sandbox_gets_a_new_pod_and_needs_a_new_mount() {
-    let Session { mut world, claim, volume, pod: first } = running_session();
+    let Session {
+        mut world,
+        claim,
+        volume,
+        pod: first,
+    } = running_session();
     let sandbox = world.claims()[claim.index()].sandbox.unwrap();
     assert_rejected(&mut world, Command::Suspend { sandbox }, Rule::UnmountFirst);
     apply_ok(&mut world, Command::StopAgent { pod: first });
@@ -365,7 +385,12 @@ fn template_disk_is_reclaimed_with_its_sandbox_but_session_volume_is_not() {
 
 #[test]
 fn session_on_a_failed_node_moves_only_after_fencing() {
-    let Session { mut world, claim, volume, pod } = running_session();
+    let Session {
+        mut world,
+        claim,
+        volume,
+        pod,
+    } = running_session();
     let node = world.pods()[pod.index()].node.unwrap();
     apply_ok(&mut world, Command::PowerOff { node });
     let command = Command::DeleteClaim {

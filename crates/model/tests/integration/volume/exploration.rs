@@ -1,22 +1,19 @@
 //! Explores every reachable state of two nodes, two PVCs and three pods, for every access mode,
 //! binding mode and reclaim policy, with and without zones.
 //!
-//! The search does not use stateright, for three reasons. First, many properties here concern
-//! transitions (a zone never changes, a rejection changes nothing), whereas stateright checks
-//! properties of states. Second, its `next_state` returns `None` for a rejection, but the reason is
-//! what we count. Third, it compares whole states, and ours retain deleted objects, so a PVC can be
-//! created and deleted forever. [`key`] therefore identifies a state by its live objects, encoded
-//! as one exact number, which makes the state space finite. The last test shows that this loses
-//! nothing.
+//! The model keeps deleted objects, so it has infinitely many states. [`key`] identifies a state by
+//! its live objects only, and `deleted_objects_do_not_affect_outcomes` checks that this is sound.
+//! In addition, at most [`MAX_VOLUMES`] volumes exist at a time, including the volume of a deleted
+//! PVC. Transitions that exceed this bound are counted but not followed.
 //!
-//! One bound remains: at most [`VOLUMES`] volumes exist at a time, including the volume of a
-//! deleted PVC. Transitions that exceed it are counted but not followed.
+//! The search does not use stateright, because it checks properties of transitions as well as
+//! states, and records the reason for each rejection.
 
 mod properties;
 mod state_space;
 
 use AccessMode::{ReadOnlyMany, ReadWriteMany, ReadWriteOnce, ReadWriteOncePod};
-use state_space::{Setting, VOLUMES, all_commands, key};
+use state_space::{Config, MAX_VOLUMES, all_commands, key};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use tsunagu_model::Model;
 use tsunagu_model::volume::{AccessMode, Command, ReclaimPolicy, World};
@@ -50,26 +47,27 @@ impl Exploration {
     }
 }
 
-/// Applies every command in every reachable state. `next` takes the next state from the queue.
+/// Applies every command in every reachable state. Force detach is tried only with `allow_force`.
+/// `next` takes the next state from the queue, and so determines the search order.
 fn explore(
-    setting: Setting,
-    force: bool,
+    config: Config,
+    allow_force: bool,
     next: fn(&mut VecDeque<World>) -> Option<World>,
 ) -> Exploration {
-    let start = setting.initial_world();
+    let start = config.initial_world();
     let mut result = Exploration {
         states: BTreeMap::from([(key(&start), Vec::new())]),
         covered: BTreeSet::new(),
     };
     let mut queue = VecDeque::from([start]);
     while let Some(world) = next(&mut queue) {
-        let commands = all_commands(setting, &world);
+        let commands = all_commands(config, &world);
         properties::check_state(&world, &commands, &mut result.covered);
         let current_key = key(&world);
         let mut edges = Vec::new();
         let mut after = world.clone();
         for command in commands {
-            if !force && matches!(command, Command::ForceDetach { .. }) {
+            if !allow_force && matches!(command, Command::ForceDetach { .. }) {
                 continue;
             }
             let outcome = after.apply(&command);
@@ -96,7 +94,7 @@ fn explore(
                         edges.push(("ok", Some(current_key)));
                         continue;
                     }
-                    let reached = (after.volumes().count() <= VOLUMES).then(|| key(&after));
+                    let reached = (after.volumes().count() <= MAX_VOLUMES).then(|| key(&after));
                     edges.push(("ok", reached));
                     let next_world = std::mem::replace(&mut after, world.clone());
                     if let Some(reached) = reached
@@ -112,93 +110,115 @@ fn explore(
         result.states.insert(current_key, edges);
         assert!(
             result.states.len() <= MAX_STATES,
-            "{setting:?}: more than {MAX_STATES} states"
+            "{config:?}: more than {MAX_STATES} states"
         );
     }
     result
 }
 
-/// The number of states with and without force detach, for zones off and on. The multi-node access
-/// modes share their counts: they differ only in what a driver lets pods do, which is not modeled
-/// here.
-type Counts = [[(usize, usize); 2]; 4];
+/// The number of reachable states in one configuration.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct StateCounts {
+    with_force: usize,
+    without_force: usize,
+}
+
+/// The expected counts for one access mode, in the order of [`Config::all`].
+type Counts = [StateCounts; 8];
 
 #[rustfmt::skip]
 const RWO_COUNTS: Counts = [
-    [(9113, 359), (4259, 292)], // Immediate, Delete
-    [(17849, 571), (32021, 1631)], // Immediate, Retain
-    [(13364, 490), (2572, 556)], // WaitForFirstConsumer, Delete
-    [(34996, 986), (8260, 1396)], // WaitForFirstConsumer, Retain
+    StateCounts { with_force: 9113, without_force: 359 }, // Immediate, Delete
+    StateCounts { with_force: 4259, without_force: 292 }, // Immediate, Delete, zones
+    StateCounts { with_force: 17_849, without_force: 571 }, // Immediate, Retain
+    StateCounts { with_force: 32_021, without_force: 1631 }, // Immediate, Retain, zones
+    StateCounts { with_force: 13_364, without_force: 490 }, // WaitForFirstConsumer, Delete
+    StateCounts { with_force: 2572, without_force: 556 }, // WaitForFirstConsumer, Delete, zones
+    StateCounts { with_force: 34_996, without_force: 986 }, // WaitForFirstConsumer, Retain
+    StateCounts { with_force: 8260, without_force: 1396 }, // WaitForFirstConsumer, Retain, zones
 ];
+
+/// The multi-node access modes differ only in whether pods may write, which is not modeled here.
 #[rustfmt::skip]
 const MULTI_NODE_COUNTS: Counts = [
-    [(29413, 1729), (8529, 657)], // Immediate, Delete
-    [(48653, 2309), (70745, 4169)], // Immediate, Retain
-    [(40820, 2132), (2572, 556)], // WaitForFirstConsumer, Delete
-    [(86420, 3412), (8260, 1396)], // WaitForFirstConsumer, Retain
+    StateCounts { with_force: 29_413, without_force: 1729 }, // Immediate, Delete
+    StateCounts { with_force: 8529, without_force: 657 }, // Immediate, Delete, zones
+    StateCounts { with_force: 48_653, without_force: 2309 }, // Immediate, Retain
+    StateCounts { with_force: 70_745, without_force: 4169 }, // Immediate, Retain, zones
+    StateCounts { with_force: 40_820, without_force: 2132 }, // WaitForFirstConsumer, Delete
+    StateCounts { with_force: 2572, without_force: 556 }, // WaitForFirstConsumer, Delete, zones
+    StateCounts { with_force: 86_420, without_force: 3412 }, // WaitForFirstConsumer, Retain
+    StateCounts { with_force: 8260, without_force: 1396 }, // WaitForFirstConsumer, Retain, zones
 ];
+
 #[rustfmt::skip]
 const RWOP_COUNTS: Counts = [
-    [(8049, 259), (3749, 202)], // Immediate, Delete
-    [(16273, 439), (28865, 1191)], // Immediate, Retain
-    [(12036, 370), (2284, 428)], // WaitForFirstConsumer, Delete
-    [(32644, 802), (7684, 1172)], // WaitForFirstConsumer, Retain
+    StateCounts { with_force: 8049, without_force: 259 }, // Immediate, Delete
+    StateCounts { with_force: 3749, without_force: 202 }, // Immediate, Delete, zones
+    StateCounts { with_force: 16_273, without_force: 439 }, // Immediate, Retain
+    StateCounts { with_force: 28_865, without_force: 1191 }, // Immediate, Retain, zones
+    StateCounts { with_force: 12_036, without_force: 370 }, // WaitForFirstConsumer, Delete
+    StateCounts { with_force: 2284, without_force: 428 }, // WaitForFirstConsumer, Delete, zones
+    StateCounts { with_force: 32_644, without_force: 802 }, // WaitForFirstConsumer, Retain
+    StateCounts { with_force: 7684, without_force: 1172 }, // WaitForFirstConsumer, Retain, zones
 ];
 
 /// Larger configurations are explored only in a full run.
 const SHORT_RUN_MAX_STATES: usize = 10_000;
 
 #[track_caller]
-fn explore_all_settings(mode: AccessMode, counts: Counts) {
-    let mut reached = Vec::new();
+fn explore_all_configs(mode: AccessMode, counts: Counts) {
+    let mut actual = Vec::new();
     let mut expected = Vec::new();
-    for (setting, count) in Setting::all(mode).into_iter().zip(counts.concat()) {
-        let (states, _) = count;
-        if states > SHORT_RUN_MAX_STATES && !is_full_run() {
+    for (config, count) in Config::all(mode).into_iter().zip(counts) {
+        if count.with_force > SHORT_RUN_MAX_STATES && !is_full_run() {
             continue;
         }
         expected.push(count);
-        let forced = explore(setting, true, VecDeque::pop_front);
-        let unforced = explore(setting, false, VecDeque::pop_front);
-        for (result, force) in [(&forced, true), (&unforced, false)] {
+        let [with_force, without_force] = [true, false].map(|allow_force| {
+            let result = explore(config, allow_force, VecDeque::pop_front);
             assert_eq!(
                 result.covered,
-                setting.expected_coverage(force),
-                "{setting:?}, force detach: {force}"
+                config.expected_coverage(allow_force),
+                "{config:?}, force detach: {allow_force}"
             );
-        }
-        let states = forced.states.len();
-        let unforced_states = unforced.states.len();
+            result
+        });
+        let states = with_force.states.len();
+        let states_without_force = without_force.states.len();
         println!(
-            "{setting}: {states} states ({unforced_states} without force detach), \
-             {} transitions, {} beyond {VOLUMES} volumes",
-            forced.edge_count(),
-            forced.pruned_count()
+            "{config}: {states} states ({states_without_force} without force detach), \
+             {} transitions, {} beyond {MAX_VOLUMES} volumes",
+            with_force.edge_count(),
+            with_force.pruned_count()
         );
-        reached.push((states, unforced_states));
+        actual.push(StateCounts {
+            with_force: states,
+            without_force: states_without_force,
+        });
     }
-    assert!(!reached.is_empty());
-    assert_eq!(reached, expected, "states with and without force detach");
+    assert!(!actual.is_empty());
+    assert_eq!(actual, expected);
 }
 
 #[test]
 fn read_write_once() {
-    explore_all_settings(ReadWriteOnce, RWO_COUNTS);
+    explore_all_configs(ReadWriteOnce, RWO_COUNTS);
 }
 
 #[test]
 fn read_only_many() {
-    explore_all_settings(ReadOnlyMany, MULTI_NODE_COUNTS);
+    explore_all_configs(ReadOnlyMany, MULTI_NODE_COUNTS);
 }
 
 #[test]
 fn read_write_many() {
-    explore_all_settings(ReadWriteMany, MULTI_NODE_COUNTS);
+    explore_all_configs(ReadWriteMany, MULTI_NODE_COUNTS);
 }
 
 #[test]
 fn read_write_once_pod() {
-    explore_all_settings(ReadWriteOncePod, RWOP_COUNTS);
+    explore_all_configs(ReadWriteOncePod, RWOP_COUNTS);
 }
 
 /// Depth-first search reaches each state through a different and much longer history, with other
@@ -208,15 +228,15 @@ fn deleted_objects_do_not_affect_outcomes() {
     let modes = AccessMode::ALL
         .into_iter()
         .filter(|mode| is_full_run() || *mode == ReadWriteOnce);
-    for setting in modes.flat_map(Setting::all) {
-        let force = is_full_run()
-            && setting.mode == ReadWriteOncePod
-            && setting.reclaim == ReclaimPolicy::Delete;
-        let breadth_first = explore(setting, force, VecDeque::pop_front);
-        let depth_first = explore(setting, force, VecDeque::pop_back);
+    for config in modes.flat_map(Config::all) {
+        let allow_force = is_full_run()
+            && config.mode == ReadWriteOncePod
+            && config.reclaim == ReclaimPolicy::Delete;
+        let breadth_first = explore(config, allow_force, VecDeque::pop_front);
+        let depth_first = explore(config, allow_force, VecDeque::pop_back);
         assert!(
             breadth_first.states == depth_first.states,
-            "{setting:?}: breadth-first and depth-first search disagree"
+            "{config:?}: breadth-first and depth-first search disagree"
         );
     }
 }

@@ -3,14 +3,14 @@
 
 use tsunagu_model::Model;
 use tsunagu_model::names::NodeId;
-use tsunagu_model::volume::{Command, Node, Rejection, Rule, StorageClass, World};
+use tsunagu_model::volume::{Command, Rejection, Rule};
 use tsunagu_tests::volume_fixture::{Fixture, name};
 
 /// Returns a scenario that triggers `rule`, and the next rule in precedence. There is no wildcard
 /// arm, so a new rule does not compile until it has a scenario and a position.
 fn scenario(rule: Rule) -> (Fixture, Command, Option<Rule>) {
     let scenario = |setup: &[&str], line: &str, next| {
-        let fixture = Fixture::with_commands(true, setup);
+        let fixture = Fixture::with_commands(ZONES, setup);
         let command = fixture.command(line).unwrap();
         (fixture, command, next)
     };
@@ -32,7 +32,7 @@ fn scenario(rule: Rule) -> (Fixture, Command, Option<Rule>) {
             (fixture, command, next)
         }
         Rule::UnknownNode => {
-            let fixture = Fixture::with_commands(true, &[data]);
+            let fixture = Fixture::with_commands(ZONES, &[data]);
             let command = Command::Attach {
                 claim: fixture.claim("data"),
                 node: unknown_node(),
@@ -81,15 +81,7 @@ fn scenario(rule: Rule) -> (Fixture, Command, Option<Rule>) {
 
 /// Returns a node ID that does not exist in a two-node cluster.
 fn unknown_node() -> NodeId {
-    let nodes = ["node-a", "node-b", "node-c"].map(|text| Node {
-        name: name(text),
-        zone: None,
-    });
-    World::new([] as [StorageClass; 0], nodes)
-        .unwrap()
-        .node_ids()
-        .last()
-        .unwrap()
+    NodeId::from_index(2)
 }
 
 /// Asserts that `rule` rejects the command, that `decide` and `apply` agree, and that the state is
@@ -163,17 +155,27 @@ struct Pair {
     later_only: Case,
 }
 
-/// Whether the cluster has zones, the commands that set it up, and the command to reject.
-type Case = (bool, &'static [&'static str], &'static str);
+/// A command to reject, and the cluster in which it runs.
+struct Case {
+    zones: bool,
+    setup: &'static [&'static str],
+    line: &'static str,
+}
+
+impl Case {
+    fn new(zones: bool, setup: &'static [&'static str], line: &'static str) -> Case {
+        Case { zones, setup, line }
+    }
+}
 
 const ZONES: bool = true;
 const NO_ZONES: bool = false;
-const USED: &[&str] = &[
+const MOUNTED: &[&str] = &[
     "request data now",
     "attach data node-a",
     "mount data node-a web-1",
 ];
-const USED_LATE: &[&str] = &[
+const MOUNTED_WFFC: &[&str] = &[
     "request data late",
     "attach data node-a",
     "mount data node-a web-1",
@@ -184,13 +186,13 @@ const TERMINATING: &[&str] = &[
     "mount data node-a web-1",
     "delete-claim data",
 ];
-const TERMINATING_LATE: &[&str] = &[
+const TERMINATING_WFFC: &[&str] = &[
     "request data late",
     "attach data node-a",
     "mount data node-a web-1",
     "delete-claim data",
 ];
-const RWOP_USED: &[&str] = &[
+const RWOP_MOUNTED: &[&str] = &[
     "request data now ReadWriteOncePod",
     "attach data node-a",
     "mount data node-a web-1",
@@ -221,72 +223,72 @@ fn earlier_of_two_violated_rules_is_reported() {
         pair(
             UnknownStorageClass,
             InvalidSize,
-            (NO_ZONES, &[], "request data gold ReadWriteOnce 0"),
-            (NO_ZONES, &[], "request data now ReadWriteOnce 0"),
+            Case::new(NO_ZONES, &[], "request data gold ReadWriteOnce 0"),
+            Case::new(NO_ZONES, &[], "request data now ReadWriteOnce 0"),
         ),
         pair(
             UnknownStorageClass,
             ClaimExists,
-            (NO_ZONES, PENDING, "request data gold"),
-            (NO_ZONES, PENDING, "request data now"),
+            Case::new(NO_ZONES, PENDING, "request data gold"),
+            Case::new(NO_ZONES, PENDING, "request data now"),
         ),
         pair(
             InvalidSize,
             ClaimExists,
-            (NO_ZONES, PENDING, "request data now ReadWriteOnce 0"),
-            (NO_ZONES, PENDING, "request data now ReadWriteOnce 20"),
+            Case::new(NO_ZONES, PENDING, "request data now ReadWriteOnce 0"),
+            Case::new(NO_ZONES, PENDING, "request data now ReadWriteOnce 20"),
         ),
         pair(
             UnknownVolume,
             NotReleased,
-            (
+            Case::new(
                 NO_ZONES,
                 &["request data now", "delete-claim data"],
                 "clear-claim-ref pv-1",
             ),
-            (NO_ZONES, &["request data now"], "clear-claim-ref pv-1"),
+            Case::new(NO_ZONES, &["request data now"], "clear-claim-ref pv-1"),
         ),
         pair(
             ClaimTerminating,
             ZoneMismatch,
-            (ZONES, TERMINATING_LATE, "attach data node-b"),
-            (ZONES, USED_LATE, "attach data node-b"),
+            Case::new(ZONES, TERMINATING_WFFC, "attach data node-b"),
+            Case::new(ZONES, MOUNTED_WFFC, "attach data node-b"),
         ),
         pair(
             ClaimTerminating,
             AttachedElsewhere,
-            (NO_ZONES, TERMINATING, "attach data node-b"),
-            (NO_ZONES, USED, "attach data node-b"),
+            Case::new(NO_ZONES, TERMINATING, "attach data node-b"),
+            Case::new(NO_ZONES, MOUNTED, "attach data node-b"),
         ),
         pair(
             ClaimTerminating,
             NotAttachedToNode,
-            (NO_ZONES, TERMINATING, "mount data node-b web-2"),
-            (NO_ZONES, USED, "mount data node-b web-2"),
+            Case::new(NO_ZONES, TERMINATING, "mount data node-b web-2"),
+            Case::new(NO_ZONES, MOUNTED, "mount data node-b web-2"),
         ),
         pair(
             ClaimTerminating,
             ReadWriteOncePodConflict,
-            (NO_ZONES, RWOP_TERMINATING, "mount data node-a web-2"),
-            (NO_ZONES, RWOP_USED, "mount data node-a web-2"),
+            Case::new(NO_ZONES, RWOP_TERMINATING, "mount data node-a web-2"),
+            Case::new(NO_ZONES, RWOP_MOUNTED, "mount data node-a web-2"),
         ),
         pair(
             NotProvisioned,
             NotAttachedToNode,
-            (NO_ZONES, PENDING, "mount data node-a web-1"),
-            (NO_ZONES, &["request data now"], "mount data node-a web-1"),
+            Case::new(NO_ZONES, PENDING, "mount data node-a web-1"),
+            Case::new(NO_ZONES, &["request data now"], "mount data node-a web-1"),
         ),
         pair(
             ZoneMismatch,
             AttachedElsewhere,
-            (ZONES, USED_LATE, "attach data node-b"),
-            (NO_ZONES, USED_LATE, "attach data node-b"),
+            Case::new(ZONES, MOUNTED_WFFC, "attach data node-b"),
+            Case::new(NO_ZONES, MOUNTED_WFFC, "attach data node-b"),
         ),
         pair(
             NotAttachedToNode,
             ReadWriteOncePodConflict,
-            (NO_ZONES, RWOP_USED, "mount data node-b web-2"),
-            (NO_ZONES, RWOP_USED, "mount data node-a web-2"),
+            Case::new(NO_ZONES, RWOP_MOUNTED, "mount data node-b web-2"),
+            Case::new(NO_ZONES, RWOP_MOUNTED, "mount data node-a web-2"),
         ),
     ];
     for Pair {
@@ -297,7 +299,7 @@ fn earlier_of_two_violated_rules_is_reported() {
     } in pairs
     {
         assert!(earlier < later);
-        for (rule, (zones, setup, line)) in [(earlier, both), (later, later_only)] {
+        for (rule, Case { zones, setup, line }) in [(earlier, both), (later, later_only)] {
             let mut fixture = Fixture::with_commands(zones, setup);
             let command = fixture.command(line).unwrap();
             assert_rejected(&mut fixture, &command, rule);
@@ -351,7 +353,7 @@ fn unknown_node_precedes_all_later_rules() {
     let later = [
         (PENDING, [None, Some(NotProvisioned), Some(NotProvisioned)]),
         (
-            USED,
+            MOUNTED,
             [Some(AttachedElsewhere), Some(NotAttachedToNode), None],
         ),
         (

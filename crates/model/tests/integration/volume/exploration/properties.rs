@@ -3,11 +3,9 @@
 use super::state_space::existing_volumes;
 use std::collections::BTreeSet;
 use tsunagu_model::Model;
-use tsunagu_model::names::NodeId;
 use tsunagu_model::testing::Explorable;
 use tsunagu_model::volume::{
-    AccessMode, ClaimId, ClaimPhase, Command, Event, ReclaimPolicy, Rejection, Rule, VolumeId,
-    VolumePhase, World,
+    AccessMode, ClaimPhase, Command, Event, ReclaimPolicy, Rejection, Rule, VolumePhase, World,
 };
 
 /// Checks a state and its candidate commands, and records the conditions that it covers.
@@ -108,16 +106,7 @@ pub(crate) fn check_transition(
         "{command:?} led to {after:?}"
     );
     for event in events {
-        let (claim, volume, node) = referenced_ids(event);
-        assert!(
-            claim.is_none_or(|id| after.claim(id).is_some()),
-            "{event:?}"
-        );
-        assert!(
-            volume.is_none_or(|id| after.volume(id).is_some()),
-            "{event:?}"
-        );
-        assert!(node.is_none_or(|id| after.node(id).is_some()), "{event:?}");
+        assert!(has_known_ids(event, after), "{event:?}");
     }
 
     for id in before.volume_ids() {
@@ -142,7 +131,7 @@ pub(crate) fn check_transition(
         )
     };
     if events.iter().all(is_noop) {
-        cover(covered, true, "a command is a no-op");
+        covered.insert("a command is a no-op");
         assert_eq!(
             before, after,
             "{command:?} was a no-op but changed the state"
@@ -150,13 +139,13 @@ pub(crate) fn check_transition(
     }
 
     if let Command::Mount { claim, node, .. } = command {
-        let attached = |world: &World| {
+        let is_attached = |world: &World| {
             world
                 .volume_of(*claim)
                 .is_ok_and(|volume| volume.attachment_on(*node).is_some())
         };
         assert!(
-            attached(before) && attached(after),
+            is_attached(before) && is_attached(after),
             "{command:?} succeeded although the volume is not attached"
         );
         let reported = events
@@ -241,17 +230,20 @@ fn cover(covered: &mut BTreeSet<&'static str>, occurred: bool, label: &'static s
     }
 }
 
-/// Returns the IDs that an event refers to. There is no wildcard arm, so every new event must be
-/// listed.
-fn referenced_ids(event: &Event) -> (Option<ClaimId>, Option<VolumeId>, Option<NodeId>) {
+/// Returns `true` if all IDs in an event are known. There is no wildcard arm, so every new event
+/// must be listed.
+fn has_known_ids(event: &Event, world: &World) -> bool {
+    let has_claim = |id| world.claim(id).is_some();
+    let has_volume = |id| world.volume(id).is_some();
+    let has_node = |id| world.node(id).is_some();
     match *event {
         Event::ClaimCreated { claim, .. }
         | Event::WaitForFirstConsumer { claim }
         | Event::NothingMounted { claim }
         | Event::ClaimTerminating { claim, .. }
-        | Event::ClaimDeleted { claim } => (Some(claim), None, None),
+        | Event::ClaimDeleted { claim } => has_claim(claim),
         Event::Provisioned { volume, claim, .. } | Event::Bound { volume, claim } => {
-            (Some(claim), Some(volume), None)
+            has_claim(claim) && has_volume(volume)
         }
         Event::Attached { volume, node }
         | Event::AlreadyAttached { volume, node }
@@ -261,11 +253,11 @@ fn referenced_ids(event: &Event) -> (Option<ClaimId>, Option<VolumeId>, Option<N
         | Event::Unmounted { volume, node, .. }
         | Event::Detached { volume, node }
         | Event::ForceDetached { volume, node }
-        | Event::PodUnconfirmed { volume, node, .. } => (None, Some(volume), Some(node)),
+        | Event::PodUnconfirmed { volume, node, .. } => has_volume(volume) && has_node(node),
         Event::ConcurrentWritersPossible { volume, .. }
         | Event::NothingAttached { volume }
         | Event::Released { volume }
         | Event::VolumeDeleted { volume }
-        | Event::MadeAvailable { volume } => (None, Some(volume), None),
+        | Event::MadeAvailable { volume } => has_volume(volume),
     }
 }

@@ -1,4 +1,4 @@
-//! A small model instance: its settings, its commands, and the key that identifies its states.
+//! The configurations and commands to explore, and the key that identifies a state.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -9,7 +9,7 @@ use tsunagu_model::volume::{
 };
 
 /// The maximum number of volumes that exist at a time.
-pub(crate) const VOLUMES: usize = 2;
+pub(crate) const MAX_VOLUMES: usize = 2;
 /// The PVC names. Either PVC may bind to a volume that the other released.
 const CLAIMS: [&str; 2] = ["data", "logs"];
 /// The pods, each with the index of its node. Any pod may use either or both PVCs.
@@ -17,19 +17,19 @@ const PODS: [(usize, &str); 3] = [(0, "web-1"), (0, "web-2"), (1, "web-3")];
 
 /// The configuration of one search.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Setting {
+pub(crate) struct Config {
     pub(crate) mode: AccessMode,
     pub(crate) binding: VolumeBindingMode,
     pub(crate) reclaim: ReclaimPolicy,
     pub(crate) zones: bool,
 }
 
-impl Setting {
-    pub(crate) fn all(mode: AccessMode) -> Vec<Setting> {
+impl Config {
+    pub(crate) fn all(mode: AccessMode) -> Vec<Config> {
         let mut all = Vec::new();
         for binding in VolumeBindingMode::ALL {
             for reclaim in ReclaimPolicy::ALL {
-                all.extend([false, true].map(|zones| Setting {
+                all.extend([false, true].map(|zones| Config {
                     mode,
                     binding,
                     reclaim,
@@ -63,21 +63,21 @@ impl Setting {
 
     /// Returns the spec of a PVC. `data` requests a zone and `logs` does not. For `logs`, an
     /// `Immediate` StorageClass provisions a volume without a zone, which every node can attach.
-    fn spec(self, text: &str) -> ClaimSpec {
-        let zone = (self.zones && text == CLAIMS[0]).then(|| Zone::new("zone-a").unwrap());
+    fn spec(self, claim_name: &str) -> ClaimSpec {
+        let zone = (self.zones && claim_name == CLAIMS[0]).then(|| Zone::new("zone-a").unwrap());
         ClaimSpec {
             zone,
-            ..ClaimSpec::new(name(text), name("disk"), 20, self.mode)
+            ..ClaimSpec::new(name(claim_name), name("disk"), 20, self.mode)
         }
     }
 
-    /// Returns whether a volume can exist that both nodes can attach.
+    /// Returns `true` if some volume can be accessible from both nodes.
     fn can_reach_both_nodes(self) -> bool {
         !self.zones || self.binding == VolumeBindingMode::Immediate
     }
 
     /// Returns exactly the conditions that the search must cover; no others may occur.
-    pub(crate) fn expected_coverage(self, force: bool) -> BTreeSet<&'static str> {
+    pub(crate) fn expected_coverage(self, allow_force: bool) -> BTreeSet<&'static str> {
         let multi_attach = self.mode.is_multi_attach_allowed();
         let single_pod = self.mode == AccessMode::ReadWriteOncePod;
         let retain = self.reclaim == ReclaimPolicy::Retain;
@@ -107,18 +107,18 @@ impl Setting {
             ),
             ("a Released volume is still attached", true),
             ("an Available volume is still attached", retain),
-            ("a pod's termination is unconfirmed", force),
+            ("a pod's termination is unconfirmed", allow_force),
             (
                 "two pods may be writing",
-                force && !multi_attach && (single_pod || self.can_reach_both_nodes()),
+                allow_force && !multi_attach && (single_pod || self.can_reach_both_nodes()),
             ),
             // Transitions.
             ("a PVC is deleted after its last unmount", true),
-            ("a PVC is deleted after a force detach", force),
+            ("a PVC is deleted after a force detach", allow_force),
             ("a PVC reuses the name of a Released volume's PVC", true),
             ("a retained volume is bound again", retain),
             ("a volume is deleted after its last detach", !retain),
-            ("a node confirms termination late", force),
+            ("a node confirms termination late", allow_force),
             ("a command is a no-op", true),
         ];
         rows.into_iter()
@@ -128,7 +128,7 @@ impl Setting {
     }
 }
 
-impl fmt::Display for Setting {
+impl fmt::Display for Config {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mode = self.mode.as_str();
         let binding = self.binding.as_str();
@@ -146,13 +146,13 @@ pub(crate) fn name(text: &str) -> Name {
 }
 
 /// Returns every command, in an order that does not depend on deleted objects.
-pub(crate) fn all_commands(setting: Setting, world: &World) -> Vec<Command> {
+pub(crate) fn all_commands(config: Config, world: &World) -> Vec<Command> {
     let nodes: Vec<NodeId> = world.node_ids().collect();
     let targets = || [None, Some(nodes[0]), Some(nodes[1])];
     let mut commands = Vec::new();
-    for text in CLAIMS {
-        commands.push(Command::CreateClaim(setting.spec(text)));
-        let Ok(claim) = world.claim_named(&name(text)) else {
+    for claim_name in CLAIMS {
+        commands.push(Command::CreateClaim(config.spec(claim_name)));
+        let Ok(claim) = world.claim_named(&name(claim_name)) else {
             continue;
         };
         commands.extend(nodes.iter().map(|&node| Command::Attach { claim, node }));
@@ -188,8 +188,8 @@ pub(crate) fn all_commands(setting: Setting, world: &World) -> Vec<Command> {
     commands
 }
 
-/// Encodes the live objects of a state as one number. Deleted PVCs and volumes are omitted, and the
-/// rest are renumbered in creation order.
+/// Encodes the live objects of a state as a mixed-radix number, with one digit per property.
+/// Deleted PVCs and volumes are omitted, and the rest are renumbered in creation order.
 pub(crate) fn key(world: &World) -> u64 {
     let volumes: Vec<(VolumeId, &Volume)> = existing_volumes(world).collect();
     let slot = |id| volumes.iter().position(|&(other, _)| other == id).unwrap() as u64;
@@ -198,22 +198,22 @@ pub(crate) fn key(world: &World) -> u64 {
         assert!(value < base);
         key = key * base + value;
     };
-    for text in CLAIMS {
+    for claim_name in CLAIMS {
         // Take the newest PVC with this name; older ones are deleted.
         let claims = world.claim_ids().map(|id| world.claim(id).unwrap());
         let newest = claims
-            .filter(|claim| claim.spec.name.as_str() == text)
+            .filter(|claim| claim.spec.name.as_str() == claim_name)
             .last();
         let value = match newest.map(|claim| claim.phase) {
             None | Some(ClaimPhase::Deleted { .. }) => 0,
             Some(ClaimPhase::Pending) => 1,
             Some(ClaimPhase::Bound { volume }) => 2 + slot(volume),
-            Some(ClaimPhase::Terminating { volume }) => 2 + VOLUMES as u64 + slot(volume),
+            Some(ClaimPhase::Terminating { volume }) => 2 + MAX_VOLUMES as u64 + slot(volume),
         };
-        push_digit(value, 2 + 2 * VOLUMES as u64);
+        push_digit(value, 2 + 2 * MAX_VOLUMES as u64);
     }
 
-    push_digit(volumes.len() as u64, 1 + VOLUMES as u64);
+    push_digit(volumes.len() as u64, 1 + MAX_VOLUMES as u64);
     for (_, volume) in &volumes {
         let phase = match volume.phase {
             VolumePhase::Available { .. } => 0,
