@@ -13,6 +13,8 @@ const NODES = 200;
 const PODS = 5000;
 const CLAIMS = 3000;
 const NAMESPACES = 20;
+const ZONES = 3;
+const ROLLOUTS = 30;
 
 const [tsunagu, kubectl] = process.argv.slice(2);
 const kubeconfig = JSON.parse(
@@ -48,19 +50,19 @@ const forEachIndex = (count, createOne) =>
   Promise.all(Array.from({ length: count }, (_, index) => createOne(index)));
 const ZONE = 'topology.kubernetes.io/zone';
 const node = index => `node-${String(index % NODES).padStart(3, '0')}`;
-const zone = index => `zone-${1 + ((index % NODES) % 3)}`;
+const zone = index => `zone-${1 + ((index % NODES) % ZONES)}`;
 const namespace = index => `team-${index % NAMESPACES}`;
 const collectionPath = (index, plural) => `/api/v1/namespaces/${namespace(index)}/${plural}`;
 const readyCondition = status => ({
   conditions: [{ type: 'Ready', status, lastTransitionTime: new Date().toISOString() }],
 });
 
-function createPod(index, name, nodeIndex, running) {
+function createPod(index, { name, nodeIndex, running }) {
   const ownerReferences = [
     { apiVersion: 'apps/v1', kind: 'ReplicaSet', name, uid: name, controller: true },
   ];
   const containers = [
-    { name: 'app', image: 'app:1', resources: { requests: { cpu: '250m', peakMemory: '512Mi' } } },
+    { name: 'app', image: 'app:1', resources: { requests: { cpu: '250m', memory: '512Mi' } } },
   ];
   const volumes =
     index < CLAIMS ? [{ name: 'data', persistentVolumeClaim: { claimName: `data-${index}` } }] : [];
@@ -129,11 +131,13 @@ await forEachIndex(NODES, index =>
     '/api/v1/nodes',
     { name: node(index), labels: { [ZONE]: zone(index) } },
     {},
-    { ...readyCondition('True'), allocatable: { cpu: '16', peakMemory: '64Gi' } },
+    { ...readyCondition('True'), allocatable: { cpu: '16', memory: '64Gi' } },
   ),
 );
 await forEachIndex(CLAIMS, createVolume);
-await forEachIndex(PODS, index => createPod(index, `app${index}-5d7fd5569f`, index, true));
+await forEachIndex(PODS, index =>
+  createPod(index, { name: `app${index}-5d7fd5569f`, nodeIndex: index, running: true }),
+);
 
 for (const line of [
   'why -A',
@@ -164,49 +168,60 @@ try {
   });
 
   let peakMemory = 0;
+  function sampleMemory() {
+    const residentKibibytes = execFileSync('ps', ['-o', 'rss=', '-p', watch.pid]);
+    peakMemory = Math.max(peakMemory, residentKibibytes / 1024);
+  }
+
   /**
-   * Returns the milliseconds from the API server acknowledging a change until the page shows it.
+   * Returns the milliseconds from the API server acknowledging `change` until the page's heading
+   * counts at least `stuckCount` objects.
    */
-  async function measureLatency(change, waiting) {
+  async function measureLatency(change, stuckCount) {
     await change;
     const startedAt = performance.now();
     await page.waitForFunction(
       count => parseInt(document.querySelector('h1').textContent) >= count,
-      waiting,
+      stuckCount,
       { polling: 20 },
     );
     const elapsed = Math.round(performance.now() - startedAt);
-    peakMemory = Math.max(peakMemory, execFileSync('ps', ['-o', 'rss=', '-p', watch.pid]) / 1024);
+    sampleMemory();
     return elapsed;
   }
 
   const times = [];
-  for (let index = 0; index < 30; index += 1) {
+  for (let rollout = 0; rollout < ROLLOUTS; rollout += 1) {
     await sleep(Math.random() * 600);
-    times.push(
-      await measureLatency(
-        createPod(3 * index + 1, `app${3 * index + 1}-64b84d5f4c`, 3 * index + 4, false),
-        index + 1,
-      ),
-    );
+    // A pod in zone-2 gets a replacement on another node of that zone, which waits for the volume.
+    const index = ZONES * rollout + 1;
+    const replacement = createPod(index, {
+      name: `app${index}-64b84d5f4c`,
+      nodeIndex: index + ZONES,
+      running: false,
+    });
+    times.push(await measureLatency(replacement, rollout + 1));
   }
   times.sort((a, b) => a - b);
   console.log(
-    `30 rollouts deadlock, one at a time: shown after ${times[15]} ms (median), ${times[29]} ms at most`,
+    `${ROLLOUTS} rollouts deadlock, one at a time: ` +
+      `shown after ${times[ROLLOUTS / 2]} ms (median), ${times.at(-1)} ms at most`,
   );
 
-  const failedNodes = Math.ceil(NODES / 3);
+  // Every node in zone-1 becomes unreachable.
+  const failedNodes = Math.ceil(NODES / ZONES);
   const outage = forEachIndex(failedNodes, index =>
-    api('PATCH', `/api/v1/nodes/${node(3 * index)}/status`, { status: readyCondition('Unknown') }),
+    api('PATCH', `/api/v1/nodes/${node(ZONES * index)}/status`, {
+      status: readyCondition('Unknown'),
+    }),
   );
-  const latency = await measureLatency(outage, 30 + (failedNodes * CLAIMS) / NODES);
+  const latency = await measureLatency(outage, ROLLOUTS + (failedNodes * CLAIMS) / NODES);
   console.log(`${failedNodes} nodes fail at once: shown after ${latency} ms`);
 
   await sleep(6000);
-  await measureLatency(null, 0);
-  console.log(
-    `frames above 50 ms: [${await page.evaluate(() => longFrames)}]; peak memory ${Math.round(peakMemory)} MB`,
-  );
+  sampleMemory();
+  const frames = await page.evaluate(() => longFrames);
+  console.log(`frames above 50 ms: [${frames}]; peak memory ${Math.round(peakMemory)} MiB`);
   await page.screenshot({
     path: new URL('../target/bench-watch.png', import.meta.url).pathname,
     fullPage: true,

@@ -23,12 +23,12 @@ await page.evaluate(() => {
     requestAnimationFrame(onFrame);
   });
   addEventListener('keydown', event => (window.startedAt = event.timeStamp), true);
-  const answers = document.querySelector('.diagnoses');
+  const diagnoses = document.querySelector('.diagnoses');
   const observer = new MutationObserver(() => {
-    answers.getBoundingClientRect(); // Forces layout.
+    diagnoses.getBoundingClientRect(); // Forces layout.
     window.elapsed = performance.now() - window.startedAt;
   });
-  observer.observe(answers, { attributes: true });
+  observer.observe(diagnoses, { attributes: true });
 });
 
 /** Returns the intervals between frames while `act` runs. */
@@ -90,7 +90,7 @@ for (const key of 'kubectl get') {
 printRow('10,000 lines, longest frame per key', typingGaps, 50);
 
 const scrollingGaps = await measureFrames(async () => {
-  for (let turn = 0; turn < 60; turn++) await page.mouse.wheel(0, 400);
+  for (let step = 0; step < 60; step++) await page.mouse.wheel(0, 400);
 });
 printRow('10,000 lines, frames while scrolling', scrollingGaps, 20);
 

@@ -118,12 +118,12 @@ fn statuses(json: &Value) -> Vec<StatusRow> {
 fn unreachable_endpoints(stderr: &str) -> Vec<String> {
     stderr
         .lines()
-        .filter(|line| line.starts_with("Failed to get the status"))
-        .map(|line| line.split_whitespace().nth(7).unwrap().to_owned())
+        .filter_map(|line| line.strip_prefix("Failed to get the status of endpoint "))
+        .map(|rest| rest.split_whitespace().next().unwrap().to_owned())
         .collect()
 }
 
-/// Returns the error that parsing standard error alone must give.
+/// Returns the expected error for input that consists only of `stderr`.
 fn expected_error(stderr: &str) -> ParseError {
     match stderr.lines().find_map(|line| line.strip_prefix("Error: ")) {
         Some(error) if !error.contains("deadline exceeded") => {
@@ -146,6 +146,7 @@ fn assert_matches_json(case: &str, format: &str, stdout: &str, stderr: &str, jso
         match parse(&text) {
             Ok(Output::Members(rows)) => {
                 let mut expected = members(json);
+                // With `--hex`, etcd 3.5 misspells `clientURLs` and omits `isLearner`.
                 if format == "json-hex" && stdout.contains("clientURLS") {
                     for member in &mut expected {
                         member.is_learner = None;
@@ -322,8 +323,8 @@ proptest! {
     }
 }
 
-/// etcd 3.6 prints more columns, taken here from its documentation. People also tend to paste the
-/// command line.
+/// etcd 3.6 prints more columns, which are copied here from its documentation. The input also
+/// includes the command line, as terminal output often does.
 #[test]
 fn parses_3_6_columns_and_skips_the_command_line() {
     let status = |id, is_leader| StatusRow {

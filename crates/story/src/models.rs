@@ -38,7 +38,7 @@ impl ModelInfo {
         ModelInfo {
             name: M::NAME,
             parse: |root| Ok(Arc::new(Scenario::<M>::parse(root)?)),
-            rules: M::NARRATOR.rules,
+            rules: M::FORMATTERS.rules,
             schema: model_schema::<M>,
         }
     }

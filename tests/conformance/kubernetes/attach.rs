@@ -1,5 +1,5 @@
-//! Replays traces against the attach/detach controller call by call, with the storage backend that
-//! the traces assume.
+//! Replays traces against the attach/detach controller call by call. A fake storage backend
+//! behaves like the one that the traces were recorded with.
 
 use super::{array, modes, text};
 use serde_json::{Value, json};
@@ -11,11 +11,12 @@ use tsunagu_model::cluster::{AccessModes, PodId, VolumeId};
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::time::Millis;
 
-/// The duration of a call, and of each read of a Node.
+/// The duration of one backend call, or of one read of a Node.
 const CALL_LATENCY: Millis = Millis(10);
 const LOOP_PERIOD: Millis = Millis(100);
 
-/// Checks that, over all node iteration orders, the results are exactly those in `allowed`.
+/// Replays a trace for each order in which the reconciler can visit the nodes, and checks that the
+/// set of results equals `allowed`.
 pub(crate) fn check_trace(row: &Value, allowed: &[Value]) -> Result<(), String> {
     let nodes: Vec<&str> = array(&row["nodes"]).iter().map(text).collect();
     let orders = if allowed.len() == 1 {
@@ -103,7 +104,7 @@ struct Harness<'t> {
     in_use: BTreeMap<NodeId, Vec<VolumeId>>,
     attached: BTreeMap<NodeId, Vec<VolumeId>>,
     /// The actual attachments in the backend.
-    disks: BTreeSet<(VolumeId, NodeId)>,
+    backend_attachments: BTreeSet<(VolumeId, NodeId)>,
     faults: Vec<Fault<'t>>,
 }
 
@@ -123,7 +124,7 @@ fn run(row: &Value, order: &[usize]) -> Value {
         deleted_nodes: BTreeSet::new(),
         in_use: BTreeMap::new(),
         attached: BTreeMap::new(),
-        disks: BTreeSet::new(),
+        backend_attachments: BTreeSet::new(),
         faults: Vec::new(),
     };
     array(&row["steps"])
@@ -333,22 +334,22 @@ impl<'t> Harness<'t> {
             .access_modes
             .is_multi_attach_allowed();
         let attached_elsewhere = self
-            .disks
+            .backend_attachments
             .iter()
-            .any(|&(disk, host)| disk == volume && host != node);
+            .any(|&(other_volume, other_node)| other_volume == volume && other_node != node);
         let succeeded = match (call.kind, fault) {
             (OperationKind::Detach, None) => {
-                self.disks.remove(&(volume, node));
+                self.backend_attachments.remove(&(volume, node));
                 true
             }
             (OperationKind::Attach, None) if multi_attach || !attached_elsewhere => {
-                self.disks.insert((volume, node));
+                self.backend_attachments.insert((volume, node));
                 true
             }
             (OperationKind::Attach, Some("attach_fail_landed"))
                 if multi_attach || !attached_elsewhere =>
             {
-                self.disks.insert((volume, node));
+                self.backend_attachments.insert((volume, node));
                 false
             }
             _ => false,

@@ -1,5 +1,6 @@
-//! Static matching: which PV a PVC binds to, through the binder, through the scheduler, and by
-//! name. Where the upstream result depends on map order, any result listed in the row is accepted.
+//! Which existing PV a PVC binds to: as chosen by the PV controller, as chosen by the scheduler,
+//! and as named in `volumeName`. Where the upstream result depends on map iteration order, any
+//! result listed in the row is accepted.
 
 use super::{array, check_eq, labels, modes, optional_name, parse_name, text};
 use serde_json::Value;
@@ -131,45 +132,46 @@ pub(crate) fn check_match(row: &Value) -> Result<(), String> {
         .map(|pv| volume(pv, &row["claim"]))
         .collect();
     let all = || (0..).map(VolumeId::from_index).zip(&volumes);
-    let node = labels(&row["node"]["labels"]);
+    let node_labels = labels(&row["node"]["labels"]);
     let same_class = || all().filter(|(_, volume)| volume.spec.class == spec.class);
-    for (path, result) in [
-        ("immediate", matcher.find_best_match(all(), false)),
-        ("immediate_delayed", matcher.find_best_match(all(), true)),
-        ("scheduler", matcher.find_match_on_node(same_class(), &node)),
+    let immediate = matcher.find_best_match(all(), /* delayed */ false);
+    let delayed = matcher.find_best_match(all(), /* delayed */ true);
+    for (key, result) in [
+        ("immediate", immediate),
+        ("immediate_delayed", delayed),
+        ("scheduler", matcher.find_match_on_node(same_class(), &node_labels)),
         (
             "scheduler_all_classes",
-            matcher.find_match_on_node(all(), &node),
+            matcher.find_match_on_node(all(), &node_labels),
         ),
     ] {
         let name = result.map(|id| volumes[id.index()].spec.name.to_string());
         let actual = name.map_or(Value::Null, Value::from);
-        if !array(&row[path]).contains(&actual) {
-            return Err(format!("{path}: expected {}, got {actual}", row[path]));
+        if !array(&row[key]).contains(&actual) {
+            return Err(format!("{key}: expected {}, got {actual}", row[key]));
         }
     }
 
     // The per-volume checks must agree with the search results.
-    let is_match = |id: VolumeId, node| matcher.check_match(&volumes[id.index()], node).is_ok();
-    let found = matcher.find_best_match(all(), false);
+    let is_match = |id: VolumeId, labels| matcher.check_match(&volumes[id.index()], labels).is_ok();
     let has_match = all().any(|(id, _)| is_match(id, None));
     check_eq(
         "the immediate search",
-        found.map(|id| is_match(id, None)),
+        immediate.map(|id| is_match(id, None)),
         has_match.then_some(true),
     )?;
 
-    let found = matcher.find_match_on_node(same_class(), &node);
-    // A pre-bound PV that the node cannot reach is not skipped in favor of another.
+    let found = matcher.find_match_on_node(same_class(), &node_labels);
+    // If the node cannot reach a pre-bound PV, the search fails even if another PV matches.
     let is_prebound_elsewhere = all().any(|(_, volume)| {
         volume.is_reserved_for(matcher)
-            && matcher.check_match(volume, Some(&node)) == Err(Rule::VolumeNodeAffinityConflict)
+            && matcher.check_match(volume, Some(&node_labels)) == Err(Rule::VolumeNodeAffinityConflict)
     });
-    let has_match = all().any(|(id, _)| is_match(id, Some(&node)));
+    let has_match = all().any(|(id, _)| is_match(id, Some(&node_labels)));
     if found.is_some() || !is_prebound_elsewhere {
         check_eq(
             "the scheduler's search",
-            found.map(|id| is_match(id, Some(&node))),
+            found.map(|id| is_match(id, Some(&node_labels))),
             has_match.then_some(true),
         )?;
     }
@@ -179,7 +181,7 @@ pub(crate) fn check_match(row: &Value) -> Result<(), String> {
         check_eq(
             "node affinity",
             row["node_affinity_ok"][name].as_bool(),
-            Some(volume.spec.is_accessible_from(&node)),
+            Some(volume.spec.is_accessible_from(&node_labels)),
         )?;
         check_eq(
             name,

@@ -1,8 +1,10 @@
 //! Parsing and comparison of quantities.
 //!
-//! Known differences: artifacts of 64-bit arithmetic are not reproduced. Where a row says that its
-//! number is inexact, ours is exact. A suffix that upstream `String` drops beyond `E` is kept.
-//! Upstream `String` returns some inputs verbatim, whereas ours are always canonical.
+//! The model differs from apimachinery in these known ways:
+//!
+//! - It returns the exact value where upstream's 64-bit arithmetic does not.
+//! - It keeps the suffix of quantities of 1000E and above, which upstream's `String` drops.
+//! - It always prints the canonical form, whereas upstream's `String` returns some inputs verbatim.
 
 use super::{check_eq, text};
 use serde_json::Value;
@@ -25,11 +27,8 @@ pub(crate) fn check_parse(row: &Value) -> Result<(), String> {
             } else {
                 "format"
             };
-            return check_eq(
-                "error",
-                (false, text(&row["error"])),
-                (row["ok"] == true, error_kind),
-            );
+            check_eq("ok", row["ok"] == true, false)?;
+            return check_eq("error", text(&row["error"]), error_kind);
         }
     };
     check_eq("ok", row["ok"].as_bool().unwrap(), true)?;
@@ -81,8 +80,9 @@ fn exact_digits(quantity: &Quantity) -> String {
         .unwrap_or(whole.len());
     let zeros = match &whole[suffix_start..] {
         "" => 0,
-        power if power.len() > 1 => power[1..].parse().unwrap(),
-        suffix => 3 + 3 * "kMGTPE".find(suffix).unwrap(),
+        exponent if exponent.len() > 1 => exponent[1..].parse().unwrap(),
+        // Each SI suffix adds three zeros.
+        suffix => 3 * (1 + "kMGTPE".find(suffix).unwrap()),
     };
     whole[..suffix_start].to_owned() + &"0".repeat(zeros)
 }

@@ -16,6 +16,7 @@ fn name(value: &Value) -> Name {
 
 fn node(name: &str) -> NodeSpec {
     NodeSpec {
+        // Large enough that resource requests never exclude the node.
         capacity: 1000,
         ..NodeSpec::new(parse_name(name))
     }
@@ -122,7 +123,7 @@ pub(crate) fn check_read_write_once_pod(row: &Value) -> Result<(), String> {
     for pod in array(&row["existing_pods"]) {
         create_pod(&mut world, pod, &pod["node"]);
         if pod["terminating"] == true {
-            let id = world.pods().last().unwrap().0;
+            let (id, _) = world.pods().last().unwrap();
             world.apply(&Command::DeletePod(id)).unwrap();
         }
     }
@@ -144,18 +145,17 @@ pub(crate) fn check_read_write_once_pod(row: &Value) -> Result<(), String> {
 }
 
 pub(crate) fn check_zone(row: &Value) -> Result<(), String> {
-    let binding = |mode: &Value| match text(mode) {
+    let binding_mode = |mode: &Value| match text(mode) {
         "Immediate" => VolumeBindingMode::Immediate,
         _ => VolumeBindingMode::WaitForFirstConsumer,
     };
     let classes = row["classes"].as_object().unwrap().iter();
     let mut initial = initial_state(row);
     initial.classes = classes
-        .map(|(name, mode)| class(name, "drv-a", binding(mode)))
+        .map(|(name, mode)| class(name, "drv-a", binding_mode(mode)))
         .collect();
+    // The model also adds a hostname label, which the zone filter ignores.
     initial.nodes[0].labels = labels(&row["node_labels"]);
-    // The row's node has only these labels. Ours also has a hostname label, which is not a zone
-    // label.
     let mut world = World::new(initial).unwrap();
     create_pod(
         &mut world,

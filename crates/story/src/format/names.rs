@@ -42,7 +42,9 @@ impl Names {
         Ok(())
     }
 
-    /// Declares an `as` alias. Call this after declaring all real names, which it must differ from.
+    /// Declares an `as` alias.
+    ///
+    /// An alias must not be the name of an object, so declare all object names first.
     pub(crate) fn declare_alias(&mut self, kind: &'static str, alias: &NameRef) -> Result<()> {
         let text = alias.as_str();
         if let Some(first) = self.aliases.insert(text.to_owned(), alias.location) {

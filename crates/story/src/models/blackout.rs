@@ -6,7 +6,7 @@ mod input;
 use super::topology::{find_id, placement_error, resolve_domains, resolve_needs};
 use crate::error::Result;
 use crate::expect::Fact;
-use crate::runner::{Aliases, Context, ModelAdapter, Narrator, RuleInfo};
+use crate::runner::{Aliases, Context, ModelAdapter, Formatters, RuleInfo};
 use crate::unit::Unit;
 use crate::yaml::Spanned;
 use input::{Action, Given, WorkloadKind};
@@ -31,7 +31,7 @@ impl ModelAdapter for Adapter {
 
     const NAME: &'static str = "blackout";
     const ACTORS: &'static [&'static str] = &["environment"];
-    const NARRATOR: Narrator<World> = Narrator {
+    const FORMATTERS: Formatters<World> = Formatters {
         rules: |lang| RuleInfo::list(Rule::ALL, Rule::as_str, Rule::source, messages::rule, lang),
         actor: |_, lang| messages::actor(lang),
         event: |world, event, lang| {

@@ -7,14 +7,14 @@ mod objects;
 use crate::error::Result;
 use crate::expect::Fact;
 use crate::format::{Duration, Keyword, NameRef, Names};
-use crate::runner::{self, AliasedAction, Aliases, ModelAdapter, Narrator, RuleInfo, SetupAction};
+use crate::runner::{self, AliasedAction, Aliases, ModelAdapter, Formatters, RuleInfo, SetupAction};
 use crate::unit::Unit;
 use crate::yaml::Spanned;
 use input::{Action, FinalPhase, Given, TaintEffectInput};
 use objects::{Namespace, workload_kind};
 use tsunagu_i18n::{Lang, cluster as messages};
 use tsunagu_model::cluster::{
-    self as model, Actor, ClaimId, ClassId, Command, ControllerAction, Event, EventKind,
+    self as model, Actor, ClaimId, ClassId, Command, Event, EventKind,
     InvalidInitialState, PodId, Rule, SnapshotId, TaintEffect, VolumeId, WorkloadId, World,
 };
 use tsunagu_model::names::NodeId;
@@ -44,8 +44,8 @@ impl ModelAdapter for Adapter {
         kind: "pod",
     });
     const SETUP_KEYS: &'static [&'static str] = &["claims", "pods", "deployments", "statefulSets"];
-    const VARIANTS: &'static [&'static str] = &["usual", "earliest", "latest"];
-    const NARRATOR: Narrator<World> = Narrator {
+    const VARIANTS: &'static [&'static str] = &["typical", "earliest", "latest"];
+    const FORMATTERS: Formatters<World> = Formatters {
         rules: |lang| RuleInfo::list(Rule::ALL, Rule::as_str, Rule::source, messages::rule, lang),
         actor: |command, lang| messages::actor(command.actor(), lang),
         event: describe_event,
@@ -295,7 +295,7 @@ fn setup_actions<T: Clone>(
 }
 
 fn step_duration(context: &Context<'_>, Duration(duration): Duration) -> Result<Millis> {
-    if duration.0 > MAX_STEP_HOURS * 3_600_000 {
+    if duration > Millis::hours(MAX_STEP_HOURS) {
         let message = format!("a step can advance the clock by at most {MAX_STEP_HOURS}h");
         return Err(context.location.error(message));
     }
@@ -317,13 +317,7 @@ fn describe_event(world: &World, event: &Event, lang: Lang) -> String {
 }
 
 /// Lists each blocked pod, PVC and snapshot with its chain of causes.
-fn describe_blocked_objects(world: &World, command: &Command, lang: Lang) -> Vec<String> {
-    if matches!(
-        command,
-        Command::RunController(ControllerAction::ReconcileAttachments)
-    ) {
-        return Vec::new();
-    }
+fn describe_blocked_objects(world: &World, _: &Command, lang: Lang) -> Vec<String> {
     let pods = world
         .pods()
         .map(|(id, pod)| (&pod.name, world.pod_blockers(id)));
@@ -356,9 +350,7 @@ fn resolve_pod(context: &Context<'_>, namespace: &Namespace, name: &NameRef) -> 
         .pods()
         .filter(|(_, pod)| pod.spec.namespace == namespace)
         .map(|(id, pod)| (id, pod.name.as_str()));
-    context.resolve_latest("pod", name, found, pods, || {
-        Some(PodId::from_index(u32::MAX))
-    })
+    context.resolve_latest("pod", name, found, pods, PodId::UNKNOWN)
 }
 
 fn resolve_claim(context: &Context<'_>, namespace: &Namespace, name: &NameRef) -> Result<ClaimId> {
@@ -369,9 +361,7 @@ fn resolve_claim(context: &Context<'_>, namespace: &Namespace, name: &NameRef) -
         .claims()
         .filter(|(_, claim)| claim.spec.namespace == namespace)
         .map(|(id, claim)| (id, claim.spec.name.as_str()));
-    context.resolve_latest("claim", name, found, claims, || {
-        Some(ClaimId::from_index(u32::MAX))
-    })
+    context.resolve_latest("claim", name, found, claims, ClaimId::UNKNOWN)
 }
 
 fn resolve_snapshot(
@@ -384,9 +374,7 @@ fn resolve_snapshot(
         .world
         .snapshots()
         .map(|(_, snapshot)| snapshot.spec.name.as_str());
-    context.resolve("snapshot", name, found, names, || {
-        Some(SnapshotId::from_index(u32::MAX))
-    })
+    context.resolve("snapshot", name, found, names, SnapshotId::UNKNOWN)
 }
 
 fn resolve_workload(
@@ -399,9 +387,7 @@ fn resolve_workload(
         .world
         .workloads()
         .map(|(_, workload)| workload.name().as_str());
-    context.resolve("workload", name, found, names, || {
-        Some(WorkloadId::from_index(u32::MAX))
-    })
+    context.resolve("workload", name, found, names, WorkloadId::UNKNOWN)
 }
 
 fn resolve_node(context: &Context<'_>, name: &NameRef) -> Result<NodeId> {
@@ -410,9 +396,7 @@ fn resolve_node(context: &Context<'_>, name: &NameRef) -> Result<NodeId> {
         .world
         .nodes()
         .map(|(_, node)| node.spec.name.as_str());
-    context.resolve("node", name, found, names, || {
-        Some(NodeId::from_index(u32::MAX))
-    })
+    context.resolve("node", name, found, names, NodeId::UNKNOWN)
 }
 
 fn resolve_volume(context: &Context<'_>, name: &NameRef) -> Result<VolumeId> {
@@ -421,9 +405,7 @@ fn resolve_volume(context: &Context<'_>, name: &NameRef) -> Result<VolumeId> {
         .world
         .volumes()
         .map(|(_, volume)| volume.spec.name.as_str());
-    context.resolve("volume", name, found, names, || {
-        Some(VolumeId::from_index(u32::MAX))
-    })
+    context.resolve("volume", name, found, names, VolumeId::UNKNOWN)
 }
 
 fn resolve_class(context: &Context<'_>, name: &NameRef) -> Result<ClassId> {
@@ -433,7 +415,5 @@ fn resolve_class(context: &Context<'_>, name: &NameRef) -> Result<ClassId> {
         .iter()
         .map(|class| class.name.as_str());
     let classes = (0..).map(ClassId::from_index).zip(names);
-    context.resolve_latest("class", name, None, classes, || {
-        Some(ClassId::from_index(u32::MAX))
-    })
+    context.resolve_latest("class", name, None, classes, ClassId::UNKNOWN)
 }

@@ -7,7 +7,7 @@ use super::topology::{find_id, id_from_index, placement_error, resolve_domains, 
 use crate::error::Result;
 use crate::expect::Fact;
 use crate::format::{NameRef, Names};
-use crate::runner::{self, AliasedAction, Aliases, ModelAdapter, Narrator, RuleInfo};
+use crate::runner::{self, AliasedAction, Aliases, ModelAdapter, Formatters, RuleInfo};
 use crate::yaml::Spanned;
 use input::{Action, Given};
 use tsunagu_i18n::{Lang, quorum as messages};
@@ -34,7 +34,7 @@ impl ModelAdapter for Adapter {
         action: "add-member",
         kind: "member",
     });
-    const NARRATOR: Narrator<World> = Narrator {
+    const FORMATTERS: Formatters<World> = Formatters {
         rules: |lang| RuleInfo::list(Rule::ALL, Rule::as_str, Rule::source, messages::rule, lang),
         actor: |command, lang| messages::actor(command.actor(), lang),
         event: messages::event,
@@ -252,7 +252,6 @@ fn resolve_member(context: &Context<'_>, name: &NameRef) -> Result<MemberId> {
         .or_else(|| world.member_named(name.as_str()).ok());
     let members = world.placement().members().iter().enumerate();
     let members = members.map(|(index, member)| (id_from_index(index), &*member.name));
-    context.resolve_latest("member", name, found, members, || {
-        Some(id_from_index(usize::MAX))
-    })
+    let nonexistent = id_from_index(usize::MAX);
+    context.resolve_latest("member", name, found, members, nonexistent)
 }

@@ -6,7 +6,7 @@ mod input;
 use crate::error::Result;
 use crate::expect::Fact;
 use crate::format::{Keyword, NameRef, Names};
-use crate::runner::{self, Aliases, ModelAdapter, Narrator, RuleInfo};
+use crate::runner::{self, Aliases, ModelAdapter, Formatters, RuleInfo};
 use crate::yaml::Spanned;
 use input::{Action, Given};
 use tsunagu_i18n::{Lang, sandbox as messages};
@@ -18,7 +18,7 @@ use tsunagu_model::sandbox::{
     Template, UpdateStrategy, VolumeId, VolumeSpec, World,
 };
 
-/// The limit for the replicas of a pool and the files of a volume.
+/// The maximum number of replicas in a pool, and of files on a volume.
 const MAX_COUNT: u32 = 1_000_000;
 
 pub(crate) struct Adapter;
@@ -48,7 +48,7 @@ impl ModelAdapter for Adapter {
         "kubelet",
         "garbage-collector",
     ];
-    const NARRATOR: Narrator<World> = Narrator {
+    const FORMATTERS: Formatters<World> = Formatters {
         rules: |lang| RuleInfo::list(Rule::ALL, Rule::as_str, Rule::source, messages::rule, lang),
         actor: |command, lang| messages::actor(command.actor(), lang),
         event: messages::event,
@@ -87,7 +87,7 @@ impl ModelAdapter for Adapter {
             template,
             pool: Pool {
                 name: given.pool.name.get(),
-                replicas: bounded(given.pool.replicas.as_ref(), 1)?,
+                replicas: bounded_count(given.pool.replicas.as_ref(), 1)?,
                 strategy: Keyword::or(given.pool.update_strategy, UpdateStrategy::OnReplenish),
                 exists: true,
             },
@@ -133,7 +133,7 @@ impl ModelAdapter for Adapter {
                 replicas,
                 update_strategy,
             } => Command::EditPool {
-                replicas: bounded(replicas.as_ref(), world.pool().replicas)?,
+                replicas: bounded_count(replicas.as_ref(), world.pool().replicas)?,
                 strategy: Keyword::or(*update_strategy, world.pool().strategy),
             },
             Action::DeletePool {} => Command::DeletePool,
@@ -288,9 +288,11 @@ fn describe_claims_and_damage(world: &World, _: &Command, lang: Lang) -> Vec<Str
         .claim_ids()
         .zip(world.claims())
         .filter(|(_, claim)| !claim.removed);
-    let mut lines: Vec<String> = claims
-        .map(|(id, _)| messages::verdict(world, id, lang).1)
-        .collect();
+    let mut lines = Vec::new();
+    for (id, _) in claims {
+        let (_tone, status) = messages::verdict(world, id, lang);
+        lines.push(status);
+    }
     for harm in world.harms() {
         let line = messages::harm(world, harm, lang);
         if !lines.contains(&line) {
@@ -301,7 +303,7 @@ fn describe_claims_and_damage(world: &World, _: &Command, lang: Lang) -> Vec<Str
 }
 
 /// Returns the value of an optional field, which must not exceed [`MAX_COUNT`].
-fn bounded(field: Option<&Spanned<u32>>, default: u32) -> Result<u32> {
+fn bounded_count(field: Option<&Spanned<u32>>, default: u32) -> Result<u32> {
     match field {
         Some(count) if count.value > MAX_COUNT => {
             Err(count.location.error(format!("the maximum is {MAX_COUNT}")))
@@ -341,7 +343,7 @@ fn volume_spec(volume: &input::Volume) -> Result<VolumeSpec> {
         binding: Keyword::or(volume.volume_binding_mode, defaults.binding),
         reclaim: Keyword::or(volume.reclaim_policy, defaults.reclaim),
         owner: Keyword::or(volume.files_owner, defaults.owner),
-        files: bounded(volume.files.as_ref(), defaults.files)?,
+        files: bounded_count(volume.files.as_ref(), defaults.files)?,
         nested: volume.nested.unwrap_or(defaults.nested),
         ..defaults
     })
@@ -353,7 +355,7 @@ fn resolve_claim(context: &Context<'_>, name: &NameRef) -> Result<ClaimId> {
         .claim_ids()
         .zip(world.claims().iter().map(|claim| claim.spec.name.as_str()));
     let found = world.claim_named(&name.get());
-    context.resolve_latest("claim", name, found, claims, || Some(ClaimId::UNKNOWN))
+    context.resolve_latest("claim", name, found, claims, ClaimId::UNKNOWN)
 }
 
 fn resolve_sandbox(context: &Context<'_>, name: &NameRef) -> Result<SandboxId> {
@@ -364,15 +366,13 @@ fn resolve_sandbox(context: &Context<'_>, name: &NameRef) -> Result<SandboxId> {
         .iter()
         .map(|sandbox| sandbox.name.as_str());
     let sandboxes = world.sandbox_ids().zip(names);
-    context.resolve_latest("sandbox", name, found, sandboxes, || {
-        Some(SandboxId::UNKNOWN)
-    })
+    context.resolve_latest("sandbox", name, found, sandboxes, SandboxId::UNKNOWN)
 }
 
 fn resolve_pod(context: &Context<'_>, name: &NameRef) -> Result<PodId> {
     let world = context.world;
     let pods = world.pod_ids().map(|id| (id, world.pod_name(id).as_str()));
-    context.resolve_latest("pod", name, None, pods, || Some(PodId::UNKNOWN))
+    context.resolve_latest("pod", name, None, pods, PodId::UNKNOWN)
 }
 
 fn resolve_volume(context: &Context<'_>, name: &NameRef) -> Result<VolumeId> {
@@ -383,13 +383,11 @@ fn resolve_volume(context: &Context<'_>, name: &NameRef) -> Result<VolumeId> {
         .iter()
         .map(|volume| volume.spec.name.as_str());
     let volumes = world.volume_ids().zip(names);
-    context.resolve_latest("volume", name, found, volumes, || Some(VolumeId::UNKNOWN))
+    context.resolve_latest("volume", name, found, volumes, VolumeId::UNKNOWN)
 }
 
 fn resolve_node(context: &Context<'_>, name: &NameRef) -> Result<NodeId> {
     let world = context.world;
     let names = world.nodes().iter().map(|node| node.name.as_str());
-    context.resolve("node", name, world.node_named(&name.get()), names, || {
-        Some(NodeId::from_index(u32::MAX))
-    })
+    context.resolve("node", name, world.node_named(&name.get()), names, NodeId::UNKNOWN)
 }

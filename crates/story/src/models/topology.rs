@@ -71,7 +71,8 @@ pub(super) fn resolve_domains<'a, M: ModelAdapter>(
             .iter()
             .enumerate()
             .map(|(index, domain)| (id_from_index(index), &*domain.name));
-        let nonexistent = || Some(id_from_index(Domains::CAPACITY - 1));
+        // The ID must fit in a `Domains` set, so use the highest one.
+        let nonexistent = id_from_index(Domains::CAPACITY - 1);
         domains = domains.with(context.resolve_latest("domain", name, None, known, nonexistent)?);
     }
     Ok(domains)

@@ -6,16 +6,16 @@ mod input;
 use crate::error::Result;
 use crate::expect::Fact;
 use crate::format::{Keyword, NameRef, Names, Zone};
-use crate::runner::{self, AliasedAction, Aliases, ModelAdapter, Narrator, RuleInfo, SetupAction};
+use crate::runner::{self, AliasedAction, Aliases, ModelAdapter, Formatters, RuleInfo, SetupAction};
 use crate::yaml::Spanned;
 use input::{Action, Claim, Given, VolumeName};
 use tsunagu_i18n::{Lang, volume as messages};
-use tsunagu_model::names::{Name, NodeId};
+use tsunagu_model::names::NodeId;
 use tsunagu_model::volume::{
-    self as model, AccessMode, Actor, ClaimId, ClaimSpec, Command, Event, Node, ReclaimPolicy,
+    self as model, Actor, ClaimId, ClaimSpec, Command, Event, Node, ReclaimPolicy,
     Rule, StorageClass, VolumeBindingMode, VolumeId, World,
 };
-use tsunagu_model::{Model, Start};
+use tsunagu_model::Start;
 
 pub(crate) struct Adapter;
 
@@ -35,7 +35,7 @@ impl ModelAdapter for Adapter {
         kind: "claim",
     });
     const SETUP_KEYS: &'static [&'static str] = &["claims"];
-    const NARRATOR: Narrator<World> = Narrator {
+    const FORMATTERS: Formatters<World> = Formatters {
         rules: |lang| RuleInfo::list(Rule::ALL, Rule::as_str, Rule::source, messages::rule, lang),
         actor: |command, lang| messages::actor(command.actor(), lang),
         event: messages::event,
@@ -60,13 +60,13 @@ impl ModelAdapter for Adapter {
     }
 
     fn setup(given: &Given) -> Vec<SetupAction<Action>> {
-        let requests = given.claims.iter().map(|entry| SetupAction {
+        let actions = given.claims.iter().map(|entry| SetupAction {
             location: entry.location,
             name: "create-claim",
             action: Action::CreateClaim(entry.claim.clone()),
             alias: entry.alias.clone(),
         });
-        requests.collect()
+        actions.collect()
     }
 
     fn command(action: &Action, context: &Context<'_>) -> Result<Command> {
@@ -128,7 +128,7 @@ impl ModelAdapter for Adapter {
     }
 }
 
-/// Converts `given` to the simulator's initial state, followed by the `setup` commands.
+/// Converts `given` to an initial state in which the `setup` commands create the PVCs.
 pub(crate) fn initial_state(
     given: &Spanned<Given>,
     setup: Vec<Command>,
@@ -192,9 +192,7 @@ fn resolve_claim(context: &Context<'_>, name: &NameRef) -> Result<ClaimId> {
     let claims = world
         .claim_ids()
         .filter_map(|id| Some((id, world.claim(id)?.spec.name.as_str())));
-    context.resolve_latest("claim", name, found, claims, || {
-        larger_world(context)?.claim_ids().last()
-    })
+    context.resolve_latest("claim", name, found, claims, ClaimId::UNKNOWN)
 }
 
 fn resolve_node(context: &Context<'_>, name: &NameRef) -> Result<NodeId> {
@@ -202,9 +200,7 @@ fn resolve_node(context: &Context<'_>, name: &NameRef) -> Result<NodeId> {
     let nodes = world
         .node_ids()
         .filter_map(|id| Some((id, world.node(id)?.name.as_str())));
-    context.resolve_latest("node", name, None, nodes, || {
-        Some(NodeId::from_index(u32::MAX))
-    })
+    context.resolve_latest("node", name, None, nodes, NodeId::UNKNOWN)
 }
 
 fn resolve_volume(context: &Context<'_>, name: &Spanned<VolumeName>) -> Result<VolumeId> {
@@ -216,28 +212,5 @@ fn resolve_volume(context: &Context<'_>, name: &Spanned<VolumeName>) -> Result<V
     let volumes = world
         .volume_ids()
         .filter_map(|id| Some((id, world.volume(id)?.name.as_str())));
-    context.resolve_latest("volume", &name, None, volumes, || {
-        larger_world(context)?.volume_ids().last()
-    })
-}
-
-/// Builds a cluster with more PVCs and PVs than the story can create, so that its last IDs are
-/// unknown to the story's cluster. This simulator has no other way to construct such IDs.
-fn larger_world(context: &Context<'_>) -> Option<World> {
-    let name = |index: usize| Name::new(&format!("n{index}")).ok();
-    let class = StorageClass {
-        name: name(0)?,
-        binding_mode: VolumeBindingMode::Immediate,
-        reclaim_policy: ReclaimPolicy::Delete,
-    };
-    let node = Node {
-        name: name(0)?,
-        zone: None,
-    };
-    let mut world = World::new([class], [node]).ok()?;
-    for index in 0..=context.action_count {
-        let spec = ClaimSpec::new(name(index)?, name(0)?, 1, AccessMode::ReadWriteOnce);
-        world.apply(&Command::CreateClaim(spec)).ok()?;
-    }
-    Some(world)
+    context.resolve_latest("volume", &name, None, volumes, VolumeId::UNKNOWN)
 }

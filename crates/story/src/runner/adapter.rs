@@ -34,12 +34,12 @@ pub(crate) trait ModelAdapter: Sized + 'static {
     const NAME: &'static str;
     /// The values that [`ModelAdapter::actor`] can return.
     const ACTORS: &'static [&'static str];
-    const NARRATOR: Narrator<Self::World>;
+    const FORMATTERS: Formatters<Self::World>;
     /// The action that accepts `as`, if there is one.
     const ALIASED_ACTION: Option<AliasedAction> = None;
     /// The keys of `given` that [`ModelAdapter::setup`] turns into actions.
     const SETUP_KEYS: &'static [&'static str] = &[];
-    /// A story runs once per variant and must pass in all of them. The report narrates the first.
+    /// A story runs once per variant and must pass in all of them. The report shows the first.
     const VARIANTS: &'static [&'static str] = &["default"];
 
     /// Declares the names of the objects that `given` and `actions` create.
@@ -83,7 +83,7 @@ pub(crate) trait ModelAdapter: Sized + 'static {
 }
 
 /// The functions that describe a simulator's behavior in a given language.
-pub(crate) struct Narrator<W: Model> {
+pub(crate) struct Formatters<W: Model> {
     pub(crate) rules: fn(Lang) -> Vec<RuleInfo>,
     pub(crate) actor: fn(&W::Command, Lang) -> &'static str,
     pub(crate) event: fn(&W, &W::Event, Lang) -> String,
@@ -95,7 +95,7 @@ pub(crate) struct Narrator<W: Model> {
 /// An action whose result can be named with `as`.
 pub(crate) struct AliasedAction {
     pub(crate) action: &'static str,
-    /// The kind of object that it aliased.
+    /// The kind of object that the action creates.
     pub(crate) kind: &'static str,
 }
 
@@ -113,8 +113,6 @@ pub(crate) struct Context<'a, M: ModelAdapter> {
     pub(crate) world: &'a M::World,
     /// The location of the action's arguments.
     pub(crate) location: Location,
-    /// The number of actions in the whole story.
-    pub(crate) action_count: usize,
     pub(super) aliases: &'a Aliases<M::AliasId>,
     pub(super) names: &'a Names,
     pub(super) expected_outcome: Option<&'a str>,
@@ -126,7 +124,7 @@ impl<'a, M: ModelAdapter> Context<'a, M> {
         self.aliases.get(name.as_str()).copied()
     }
 
-    /// Checks a name that is passed to the simulator unresolved.
+    /// Checks that `name` is declared. Use this if a command takes a name instead of an ID.
     pub(crate) fn check_declared(&self, kind: &str, name: &NameRef) -> Result<()> {
         if is_expected_unknown(self.expected_outcome, kind) {
             return Ok(());
@@ -137,22 +135,20 @@ impl<'a, M: ModelAdapter> Context<'a, M> {
     /// Returns `found`, or else an error that suggests one of the `candidates`.
     ///
     /// If the step expects the outcome `unknown-KIND`, a missing object is not an error. The result
-    /// is then the ID from `nonexistent`, which the simulator will reject.
+    /// is then `nonexistent`, an ID that the simulator will reject.
     pub(crate) fn resolve<Id>(
         &self,
         kind: &str,
         name: &NameRef,
         found: Option<Id>,
         candidates: impl Iterator<Item = &'a str>,
-        nonexistent: impl FnOnce() -> Option<Id>,
+        nonexistent: Id,
     ) -> Result<Id> {
         if let Some(id) = found {
             return Ok(id);
         }
-        if is_expected_unknown(self.expected_outcome, kind)
-            && let Some(id) = nonexistent()
-        {
-            return Ok(id);
+        if is_expected_unknown(self.expected_outcome, kind) {
+            return Ok(nonexistent);
         }
 
         let is_declared = self.names.check(kind, name.as_str(), name.location).is_ok();
@@ -177,7 +173,7 @@ impl<'a, M: ModelAdapter> Context<'a, M> {
         name: &NameRef,
         found: Option<Id>,
         objects: impl Iterator<Item = (Id, &'a str)>,
-        nonexistent: impl FnOnce() -> Option<Id>,
+        nonexistent: Id,
     ) -> Result<Id> {
         let objects: Vec<_> = objects.collect();
         let latest = objects

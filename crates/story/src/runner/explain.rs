@@ -12,7 +12,7 @@ use tsunagu_i18n::explain::{self, LinePrefix, Phrase};
 pub struct Line {
     /// The role of the line, which determines its style.
     pub kind: LineKind,
-    /// The label in the left column, such as `who` or `expected`. Empty for headings.
+    /// The label in the left column, such as `actor` or `expected`. Empty for headings.
     pub label: &'static str,
     /// The content.
     pub text: String,

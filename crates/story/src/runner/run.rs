@@ -12,11 +12,11 @@ use tsunagu_model::{Model, Timeline};
 
 /// A [`Scenario`] of any model.
 pub(crate) trait Runnable: Any + Send + Sync {
-    /// Runs every variant, and narrates the first in `lang`.
+    /// Runs every variant, and reports the first in `lang`.
     fn report(&self, file: &str, lang: Lang) -> Result<Report>;
 }
 
-/// The result of running one variant without narration.
+/// The result of running one variant, without the descriptions of a [`Report`].
 pub(crate) struct Trace<W: Model> {
     pub(crate) timeline: Timeline<W>,
     /// The number of commands at the start of the timeline that come from `given`.
@@ -46,17 +46,17 @@ impl<M: ModelAdapter> Scenario<M> {
 
 impl<M: ModelAdapter> Runnable for Scenario<M> {
     fn report(&self, file: &str, lang: Lang) -> Result<Report> {
-        let rules = (M::NARRATOR.rules)(lang);
+        let rules = (M::FORMATTERS.rules)(lang);
         let mut run = Run::new(self, 0)?;
         let mut setup = Vec::new();
         for (number, step) in (1..).zip(&self.setup) {
             run.set_up(step)?;
-            setup.extend(run.narrate(number, step, Vec::new(), &rules, lang));
+            setup.extend(run.describe_step(number, step, Vec::new(), &rules, lang));
         }
         let mut steps = Vec::new();
         for (number, step) in (1..).zip(&self.steps) {
             let checks = run.run_step(number, step)?;
-            steps.extend(run.narrate(number, step, checks, &rules, lang));
+            steps.extend(run.describe_step(number, step, checks, &rules, lang));
         }
         let mut final_checks = run.check_facts(self.expect.as_ref(), None);
 
@@ -107,7 +107,7 @@ impl<'a, M: ModelAdapter> Run<'a, M> {
         if let Some(last) = self.timeline.last()
             && let Some(rejection) = last.rejection()
         {
-            let reason = (M::NARRATOR.rejection)(self.timeline.now(), rejection, Lang::En);
+            let reason = (M::FORMATTERS.rejection)(self.timeline.now(), rejection, Lang::En);
             let slug = last.slug();
             let message = format!("this entry of `given` is rejected ({slug}): {reason}");
             return Err(step.location.error(message));
@@ -147,7 +147,6 @@ impl<'a, M: ModelAdapter> Run<'a, M> {
         let context = Context::<M> {
             world: self.timeline.now(),
             location: step.arguments_location,
-            action_count: self.scenario.setup.len() + self.scenario.steps.len(),
             aliases: &self.aliases,
             names: &self.scenario.names,
             expected_outcome: step.outcome.as_ref().map(|outcome| outcome.as_str()),
@@ -179,7 +178,7 @@ impl<'a, M: ModelAdapter> Run<'a, M> {
     }
 
     /// Describes the step that was applied last.
-    fn narrate(
+    fn describe_step(
         &self,
         number: usize,
         step: &Step<M::Action>,
@@ -187,7 +186,7 @@ impl<'a, M: ModelAdapter> Run<'a, M> {
         rules: &[RuleInfo],
         lang: Lang,
     ) -> Option<StepReport> {
-        let narrator = M::NARRATOR;
+        let formatters = M::FORMATTERS;
         let world = self.timeline.now();
         let last = self.timeline.last()?;
         let events = last.outcome.as_deref().unwrap_or_default();
@@ -196,21 +195,21 @@ impl<'a, M: ModelAdapter> Run<'a, M> {
             .rejection()
             .zip(rule)
             .map(|(rejection, rule)| Rejection {
-                message: (narrator.rejection)(world, rejection, lang),
+                message: (formatters.rejection)(world, rejection, lang),
                 rule: rule.clone(),
             });
         Some(StepReport {
             number,
             location: step.location,
             action: step.text.clone(),
-            actor: (narrator.actor)(&last.command, lang),
+            actor: (formatters.actor)(&last.command, lang),
             outcome: last.slug(),
             events: events
                 .iter()
-                .map(|event| (narrator.event)(world, event, lang))
+                .map(|event| (formatters.event)(world, event, lang))
                 .collect(),
             rejection,
-            state: (narrator.state)(world, &last.command, lang),
+            state: (formatters.state)(world, &last.command, lang),
             time: M::time(world),
             checks,
             because: step.because.clone(),

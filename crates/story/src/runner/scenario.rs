@@ -40,7 +40,7 @@ pub(super) struct Step<Action> {
 
 /// Returns `ok`, followed by the slugs of the model's rules.
 pub(super) fn outcomes<M: ModelAdapter>() -> Vec<&'static str> {
-    let slugs = (M::NARRATOR.rules)(Lang::En)
+    let slugs = (M::FORMATTERS.rules)(Lang::En)
         .into_iter()
         .map(|rule| rule.slug);
     ["ok"].into_iter().chain(slugs).collect()
@@ -146,11 +146,11 @@ impl<M: ModelAdapter> Scenario<M> {
         if let Some(expect) = step.expect {
             validated.outcome = expect
                 .outcome
-                .map(|word| require_one_of("outcome", word, outcomes))
+                .map(|value| require_one_of("outcome", value, outcomes))
                 .transpose()?;
             validated.actor = expect
                 .actor
-                .map(|word| require_one_of("actor", word, M::ACTORS))
+                .map(|value| require_one_of("actor", value, M::ACTORS))
                 .transpose()?;
             let scope = Scope {
                 names,
@@ -175,12 +175,12 @@ impl<M: ModelAdapter> Scenario<M> {
     }
 }
 
-fn require_one_of(kind: &str, word: Spanned<String>, allowed: &[&str]) -> Result<Spanned<String>> {
-    if allowed.contains(&word.as_str()) {
-        Ok(word)
+fn require_one_of(kind: &str, value: Spanned<String>, allowed: &[&str]) -> Result<Spanned<String>> {
+    if allowed.contains(&value.as_str()) {
+        Ok(value)
     } else {
-        let message = unknown(kind, &word, allowed.iter().copied());
-        Err(word.location.error(message))
+        let message = unknown(kind, &value, allowed.iter().copied());
+        Err(value.location.error(message))
     }
 }
 

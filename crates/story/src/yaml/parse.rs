@@ -253,6 +253,7 @@ mod tests {
 
     /// Returns the type and text of a scalar, or `None` for null.
     fn scalar(text: &str) -> Option<(ScalarType, String)> {
+        // The multi-byte prefix checks that spans are byte offsets.
         let root = parse(format!("[日本語, {text}]").as_bytes()).expect("valid YAML");
         match &root.as_list().expect("a list")[1].value {
             Value::Scalar(scalar_type, text) => Some((*scalar_type, text.clone())),

@@ -21,39 +21,39 @@ fn reference_is_up_to_date() {
     let schema = tsunagu_story::schema();
     let mut text = format!("{handwritten}{MARKER}");
     for model in MODELS {
-        let mut chapter = Chapter {
+        let mut reference = ModelReference {
             model: &schema["$defs"][model.name],
             text: String::new(),
         };
-        chapter.write(model.name);
-        text += &chapter.text;
+        reference.write(model.name);
+        text += &reference.text;
     }
     expect_file![path].assert_eq(&text);
 }
 
 /// The reference of one model.
-struct Chapter<'a> {
+struct ModelReference<'a> {
     model: &'a Value,
     text: String,
 }
 
-impl Chapter<'_> {
+impl ModelReference<'_> {
     fn write(&mut self, name: &str) {
         let fields = &self.model["properties"];
-        let step = &fields["steps"]["items"]["properties"];
+        let step = &fields["steps"]["items"];
 
         self.text += &format!("\n## Reference: `{name}`\n\n### `given`\n\n");
         self.write_fields(&fields["given"], 0);
 
         self.text += "\n### Actions\n\n";
-        for (action, arguments) in sorted_entries(step) {
+        for action in sorted_entries(&step["properties"]).into_keys() {
             if !["as", "expect", "because"].contains(&action) {
-                self.write_field(action, arguments, false, 0);
+                self.write_field(step, action, 0);
             }
         }
 
         self.text += "\n### `expect`\n\n";
-        let actors = &step["expect"]["properties"]["actor"]["enum"];
+        let actors = &step["properties"]["expect"]["properties"]["actor"]["enum"];
         let actors = format_alternatives(actors.as_array().unwrap());
         self.write_item(&format!("`actor` ({actors}): Only in a step."), 0);
         self.write_fields(&fields["expect"], 0);
@@ -77,17 +77,18 @@ impl Chapter<'_> {
     }
 
     fn write_fields(&mut self, object: &Value, depth: usize) {
-        let required = object["required"].as_array().map_or(&[][..], Vec::as_slice);
-        for (name, schema) in sorted_entries(&object["properties"]) {
-            self.write_field(name, schema, required.contains(&name.into()), depth);
+        for name in sorted_entries(&object["properties"]).into_keys() {
+            self.write_field(object, name, depth);
         }
     }
 
-    fn write_field(&mut self, name: &str, schema: &Value, required: bool, depth: usize) {
+    fn write_field(&mut self, object: &Value, name: &str, depth: usize) {
+        let schema = &object["properties"][name];
+        let is_required = object["required"].as_array().is_some_and(|names| names.contains(&name.into()));
         let is_inline_object = schema["additionalProperties"] == false;
         let mut line = format!("`{name}`");
         if !is_inline_object {
-            let suffix = if required { ", required" } else { "" };
+            let suffix = if is_required { ", required" } else { "" };
             line += &format!(" ({}{suffix})", self.type_name(schema));
         }
         if let Some(description) = schema["description"].as_str() {

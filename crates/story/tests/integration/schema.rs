@@ -117,7 +117,7 @@ const SEMANTIC_ERRORS: [&str; 9] = [
 #[test]
 fn agrees_with_the_parser_on_mutated_stories() {
     let mut story = read_as_json(&fixture_path("edge-cases/name-resolution.yaml"));
-    // Two requests, an attach and a mount are representative of the other steps.
+    // A sample of the steps is enough: `create-claim` (twice), `attach` and `mount`.
     story["steps"] = [3, 5, 6, 10]
         .map(|index| story["steps"][index].clone())
         .into();

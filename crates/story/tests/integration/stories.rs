@@ -38,6 +38,6 @@ fn examples_in_the_documentation_pass() {
     for example in examples {
         let report = run("docs/story-format.md", example.as_bytes()).unwrap();
         assert!(report.checks().count() > 3, "{report:?}");
-        assert_eq!(report.failures().collect::<Vec<_>>(), [""; 0]);
+        assert_eq!(report.failures().collect::<Vec<_>>(), Vec::<String>::new());
     }
 }

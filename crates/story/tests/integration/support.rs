@@ -37,12 +37,12 @@ pub(crate) fn valid_files() -> Vec<PathBuf> {
     [stories(), edge_cases].concat()
 }
 
-/// Returns the step by which a long test samples its cases: `short` by default, 1 in a full run.
-pub(crate) fn stride(short: usize) -> usize {
+/// Returns `n`, so that a slow test runs every `n`th case, or 1 if `TSUNAGU_FULL=1` is set.
+pub(crate) fn stride(n: usize) -> usize {
     if std::env::var_os("TSUNAGU_FULL").is_some_and(|value| value == "1") {
         1
     } else {
-        short
+        n
     }
 }
 

@@ -164,7 +164,7 @@ pub(super) fn observe(world: &World) -> Fact {
         .workloads()
         .iter()
         .zip(&report.workloads)
-        .map(|(workload, app)| (workload.name.as_str(), observe_workload(report, app)));
+        .map(|(spec, workload)| (spec.name.as_str(), observe_workload(report, workload)));
     let volumes = report.volumes.iter().filter_map(|volume| {
         let name = report.end.cluster.volume(volume.volume)?.spec.name.as_str();
         Some((name, observe_volume(layout, report, volume)))
@@ -233,17 +233,17 @@ fn observe_load_balancer(
     }))
 }
 
-fn observe_workload(report: &OutageReport, app: &WorkloadReport) -> Fact {
-    let min_working = app
+fn observe_workload(report: &OutageReport, workload: &WorkloadReport) -> Fact {
+    let min_working = workload
         .working
         .iter()
         .map(|(_, pods)| *pods)
         .min()
         .unwrap_or_default();
-    let (first_from, first_to) = recovery_times(app.first_pod_recovery);
-    let (all_from, all_to) = recovery_times(app.all_pods_recovery);
-    let runs_on = phases(&app.nodes, |nodes| node_names(report, nodes));
-    let blocked_by = phases(&app.blockers, |blockers| {
+    let (first_from, first_to) = recovery_times(workload.first_pod_recovery);
+    let (all_from, all_to) = recovery_times(workload.all_pods_recovery);
+    let runs_on = phases(&workload.nodes, |nodes| node_names(report, nodes));
+    let blocked_by = phases(&workload.blockers, |blockers| {
         Fact::optional(blockers.last().map(|blocker| blocker.rule.as_str()))
     });
     Fact::record([
@@ -258,13 +258,13 @@ fn observe_workload(report: &OutageReport, app: &WorkloadReport) -> Fact {
 }
 
 fn observe_volume(layout: &Layout, report: &OutageReport, volume: &VolumeReport) -> Fact {
-    let store = volume
+    let backend = volume
         .storage_backend
         .map(|index| &layout.machines()[index].name);
     let attached = phases(&volume.attached, |nodes| node_names(report, nodes));
     let risk = phases(&volume.risk, |risk| Fact::text(risk.as_str()));
     Fact::record([
-        ("storageBackend", Fact::optional(store)),
+        ("storageBackend", Fact::optional(backend)),
         ("attached", attached),
         ("risk", risk),
     ])

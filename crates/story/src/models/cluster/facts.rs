@@ -397,12 +397,9 @@ fn observe_volume(world: &World, id: VolumeId, volume: &Volume) -> Fact {
         VolumePhase::Failed => "Failed",
         VolumePhase::Deleted => return Fact::Absent,
     };
-    let attached_nodes = |confirmed| {
-        let entries = world.attach_detach().entries(id);
-        entries
-            .filter(move |entry| entry.confirmed == confirmed)
-            .map(|entry| entry.node)
-    };
+    let entries = || world.attach_detach().entries(id);
+    let attached = entries().filter(|entry| entry.confirmed).map(|entry| entry.node);
+    let uncertain = entries().filter(|entry| !entry.confirmed).map(|entry| entry.node);
     let attachments = world.attachments_of(id).map(|attachment| attachment.node);
     let csi_states = world.nodes().filter_map(|(node_id, node)| {
         let state = match world.csi_state(id, node_id) {
@@ -435,8 +432,8 @@ fn observe_volume(world: &World, id: VolumeId, volume: &Volume) -> Fact {
         ("capacity", Fact::text(&volume.spec.size)),
         ("claim", Fact::optional(claim)),
         ("terminating", Fact::Bool(terminating)),
-        ("attached", node_names(world, attached_nodes(true))),
-        ("uncertain", node_names(world, attached_nodes(false))),
+        ("attached", node_names(world, attached)),
+        ("uncertain", node_names(world, uncertain)),
         ("attachments", node_names(world, attachments)),
         ("topology", Fact::texts(topology_values)),
         ("csi", Fact::record(csi_states)),

@@ -20,11 +20,11 @@ facts! {
         outage: OutageFacts,
         /// The voting members that can reach a quorum.
         possible_leaders: Set<MemberName>,
-        /// How many more of the members that the leader reaches can fail without losing the quorum.
+        /// The number of reachable voting members that can still fail without loss of quorum.
         failure_tolerance: Count,
         /// The single points of failure: domains whose failure would stop all writes.
         single_points_of_failure: Set<DomainName>,
-        /// The pairs of domains whose failure would stop all writes, although neither does alone.
+        /// The pairs of domains that would stop all writes only if both failed.
         fatal_pairs: List<Set<DomainName>>,
         /// The number of writes that were acknowledged to clients.
         acknowledged_writes: Count,
@@ -120,13 +120,14 @@ vocabulary! {
 
 pub(super) fn observe(world: &World, aliases: &Aliases<MemberId>) -> Fact {
     let placement = world.placement();
-    let reach = world.reachability();
+    let reachability = world.reachability();
     let leader = world.leader();
     let voters = placement.voters();
-    let margin = leader.map(|leader| {
-        reach.reachable_from(leader).intersection(voters).len() - quorum(voters.len())
+    let failure_tolerance = leader.map(|leader| {
+        reachability.reachable_from(leader).intersection(voters).len() - quorum(voters.len())
     });
     let latency = leader.and_then(|leader| placement.commit_latency(leader, world.failed()));
+    // The sets of one or two domains whose failure would stop all writes.
     let cuts = placement.minimal_cuts(world.failed(), 2);
     let cuts_of_size = |size: usize| cuts.iter().copied().filter(move |cut| cut.len() == size);
     let single_points = cuts_of_size(1).fold(Domains::EMPTY, Domains::union);
@@ -137,7 +138,7 @@ pub(super) fn observe(world: &World, aliases: &Aliases<MemberId>) -> Fact {
         .map(|function| function.as_str());
     let leader_name = leader.map(|id| member_name(world, id));
     let pause = leader.map(|_| world.write_pause().as_str());
-    let possible_leaders = member_names(world, reach.possible_leaders());
+    let possible_leaders = member_names(world, reachability.possible_leaders());
     let split_brain_leaders = member_names(world, world.split_brain_leaders());
     let committed_writes = world.committed_writes() as usize;
     let snapshot_writes = world
@@ -149,7 +150,7 @@ pub(super) fn observe(world: &World, aliases: &Aliases<MemberId>) -> Fact {
         ("writePause", Fact::optional(pause)),
         ("outage", observe_outage(world)),
         ("possibleLeaders", possible_leaders),
-        ("failureTolerance", margin.map_or(Fact::Absent, Fact::count)),
+        ("failureTolerance", failure_tolerance.map_or(Fact::Absent, Fact::count)),
         ("singlePointsOfFailure", domain_names(world, single_points)),
         ("fatalPairs", Fact::List(fatal_pairs.collect())),
         ("acknowledgedWrites", Fact::count(committed_writes)),
@@ -223,10 +224,10 @@ fn observe_member(world: &World, id: MemberId) -> Fact {
 fn observe_domains(world: &World) -> Fact {
     let placement = world.placement();
     Fact::record(placement.domain_ids().iter().filter_map(|id| {
-        let weight = placement.voters_lost_with(world.failed(), id);
+        let voters = placement.voters_lost_with(world.failed(), id);
         let facts = Fact::record([
             ("failed", Fact::Bool(world.failed().contains(id))),
-            ("voters", Fact::count(weight)),
+            ("voters", Fact::count(voters)),
         ]);
         Some((&*placement.domain(id)?.name, facts))
     }))

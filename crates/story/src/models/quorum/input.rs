@@ -13,7 +13,7 @@ pub(crate) struct Given {
     pub(super) domains: Vec<Domain>,
     /// The etcd members, all of which are running.
     pub(super) members: Vec<Member>,
-    /// Network links. Two members that no link connects can always reach each other.
+    /// Network links. Members without a link between them are assumed to be always connected.
     #[serde(default)]
     pub(super) links: Vec<Spanned<Link>>,
     /// The initial leader. Defaults to the first member that can be elected.
