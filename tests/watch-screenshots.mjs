@@ -32,12 +32,13 @@ try {
   page.setDefaultTimeout(120_000);
   await page.goto(address);
 
-  /** Waits for `text` to appear, then saves a screenshot if `picture` is given. */
-  async function capture(text, picture) {
+  /** Waits for `text` to appear, then saves a screenshot if `name` is set. */
+  async function capture(text, name) {
     await page.getByText(text).first().waitFor();
+    // Wait for the rest of the page to settle.
     await sleep(7000);
     await page.evaluate(() => scrollTo(0, 0));
-    if (picture) await page.screenshot({ path: `docs/watch/${picture}.png`, fullPage: true });
+    if (name) await page.screenshot({ path: `docs/watch/${name}.png`, fullPage: true });
   }
 
   await capture('Nothing is waiting');

@@ -9,24 +9,27 @@ use std::collections::BTreeSet;
 use tsunagu_model::quorum::{Command, Domains, Settings, World, quorum};
 use tsunagu_model::{Model, Timeline};
 use tsunagu_tests::placements::{
-    domains_named, member, member_numbers, numbers, placement_from_case,
+    domains_named, member, member_number, member_numbers, numbers, placement_from_case,
 };
 
 const BUILT_IN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/quorum.json");
 
-/// Returns the cases, and whether they come from the built-in file.
-fn cases() -> (Vec<Value>, bool) {
+fn cases() -> Vec<Value> {
     let override_path = std::env::var("TSUNAGU_QUORUM_CASES").ok();
     let path = override_path.as_deref().unwrap_or(BUILT_IN);
     let text = std::fs::read_to_string(path).unwrap_or_else(|error| panic!("{path}: {error}"));
-    let cases = serde_json::from_str(&text).unwrap_or_else(|error| panic!("{path}: {error}"));
-    (cases, override_path.is_none())
+    let cases: Vec<Value> =
+        serde_json::from_str(&text).unwrap_or_else(|error| panic!("{path}: {error}"));
+    match override_path {
+        None => assert_eq!(cases.len(), 15, "the built-in file is incomplete"),
+        Some(path) => assert!(!cases.is_empty(), "{path} contains no cases"),
+    }
+    cases
 }
 
 #[test]
 fn every_case_matches() {
-    let (cases, built_in) = cases();
-    for row in &cases {
+    for row in &cases() {
         let (id, expect) = (&row["id"], &row["expect"]);
         let placement = placement_from_case(row);
         let failed = domains_named(&placement, &row["fail"]);
@@ -82,19 +85,13 @@ fn every_case_matches() {
             "{id}: cuts"
         );
     }
-
-    if built_in {
-        assert_eq!(cases.len(), 15, "the built-in file is incomplete");
-    } else {
-        assert!(!cases.is_empty());
-    }
 }
 
 /// The simulation agrees with the static analysis of the placement, whichever member leads when the
 /// domains fail.
 #[test]
 fn simulation_matches_each_case_and_recovers_after_repair() {
-    for row in cases().0 {
+    for row in cases() {
         let (id, expect) = (&row["id"], &row["expect"]);
         let placement = placement_from_case(&row);
         let failed = domains_named(&placement, &row["fail"]);
@@ -105,8 +102,8 @@ fn simulation_matches_each_case_and_recovers_after_repair() {
             timeline.apply(Command::Fail(failed));
             let world = timeline.now();
             assert_eq!(world.violated_invariant(), None, "{id}");
-            let leader = world.leader().map(|leader| leader.index() as u64 + 1);
-            let old_leader = start.index() as u64 + 1;
+            let leader = world.leader().map(member_number);
+            let old_leader = member_number(start);
             let expected = if possible_leaders.contains(&old_leader) {
                 Some(old_leader)
             } else {
@@ -118,7 +115,7 @@ fn simulation_matches_each_case_and_recovers_after_repair() {
             );
             for member_id in placement.current_members().iter() {
                 let endpoint = world.endpoint(member_id);
-                let number = member_id.index() as u64 + 1;
+                let number = member_number(member_id);
                 let served = leader.is_some_and(|leader| {
                     numbers(&expect["endpoints_served_by_leader"][leader.to_string()])
                         .contains(&number)

@@ -1,4 +1,5 @@
-//! Compares the model with etcd's raft library in 420 scenarios and with real etcd in 180 faults.
+//! Compares the model with 420 scenarios recorded from etcd's raft library, and with 180 failures
+//! injected into a real etcd cluster.
 //!
 //! Set `TSUNAGU_RAFT_VECTORS=/path/x.jsonl` to use another file of scenarios.
 // An unreadable vector should fail the test, so helpers may unwrap.
@@ -13,8 +14,7 @@ use tsunagu_model::quorum::{
 use tsunagu_model::time::{Millis, Timing};
 use tsunagu_model::{Model, Timeline};
 use tsunagu_tests::placements::{
-    domain, domains_named, failed_domains, member, member_numbers, mesh, numbers,
-    placement_from_case,
+    domains_named, failed_domains, member, member_numbers, mesh, numbers, placement_from_case,
 };
 
 const VECTORS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/etcd/");
@@ -45,9 +45,21 @@ fn scenarios() -> Vec<Value> {
 
 fn parse_scenario(row: &Value) -> (Placement, Domains) {
     let voters = row["voters"].as_u64().unwrap() as usize;
-    let placement = mesh(voters, &numbers(&row["learners"]), 0);
+    let placement = mesh(voters, &numbers(&row["learners"]));
     let failed = failed_domains(&placement, row);
     (placement, failed)
+}
+
+/// Returns every subset of `items`.
+fn subsets<T: Copy, S: FromIterator<T>>(items: impl Iterator<Item = T>) -> Vec<S> {
+    let mut subsets = vec![Vec::new()];
+    for item in items {
+        for mut subset in subsets.clone() {
+            subset.push(item);
+            subsets.push(subset);
+        }
+    }
+    subsets.into_iter().map(S::from_iter).collect()
 }
 
 #[track_caller]
@@ -214,17 +226,13 @@ fn in_flight_entry_blocks_election(
     failed: Domains,
 ) -> bool {
     let world = World::new(placement.clone(), Settings::default(), Some(start)).unwrap();
-    (0..1_u64 << placement.voters().len()).any(|holders| {
+    let member_sets: Vec<Members> = subsets(placement.voters().iter());
+    member_sets.into_iter().any(|recipients| {
         let mut world = world.clone();
-        let subset = placement
-            .voters()
-            .iter()
-            .filter(|id| holders >> id.index() & 1 == 1)
-            .collect();
         world
             .apply(&Command::Write {
                 via: start,
-                replicate_to: Some(subset),
+                replicate_to: Some(recipients),
             })
             .unwrap();
         world.apply(&Command::Fail(failed)).unwrap();
@@ -232,8 +240,8 @@ fn in_flight_entry_blocks_election(
     })
 }
 
-/// The two scenarios, both with client traffic, in which the library disagrees with the rule that
-/// assumes equal logs.
+/// The static analysis assumes that all members have the same log. In two scenarios, client traffic
+/// breaks that assumption and the raft library gives a different result.
 #[test]
 fn unequal_logs_explain_both_disagreements() {
     let rows = built_in_rows("disagreements.jsonl");
@@ -262,19 +270,19 @@ fn unequal_logs_explain_both_disagreements() {
                 world.apply(&Command::Fail(failed)).unwrap();
                 assert!(
                     world.leader().is_some(),
-                    "without such an entry, a leader is elected"
+                    "without an entry in flight, a leader is elected"
                 );
             }
-            other => panic!("a new disagreement: {other}"),
+            other => panic!("unexpected scenario: {other}"),
         }
     }
 }
 
-/// The leader of four members replicates an entry to one follower and fails, one link is cut, and
-/// the hub lacks the entry. This cannot happen with three voting members.
+/// The leader, m4, replicates an entry only to m1 and fails, and the link between m1 and m3 is cut.
+/// Only m2 can still reach a quorum, but m1 will not vote for it because m2 lacks the entry.
 #[test]
-fn log_recency_blocks_elections_only_with_four_or_more_voters() {
-    let placement = mesh(4, &BTreeSet::new(), 0);
+fn outdated_log_can_block_an_election_with_four_voters() {
+    let placement = mesh(4, &BTreeSet::new());
     let mut timeline =
         Timeline::new(World::new(placement.clone(), Settings::default(), Some(member(4))).unwrap());
     timeline.apply(Command::Write {
@@ -300,33 +308,29 @@ fn log_recency_blocks_elections_only_with_four_or_more_voters() {
         Some(member(1)),
         "only a member with the entry can lead"
     );
+}
 
-    let three = mesh(3, &BTreeSet::new(), 0);
-    for start in three.voters().iter() {
-        for holders in 0..8_u64 {
-            for failed in 0..64_u64 {
-                let is_set_in = |bits: u64| move |index: &u8| bits >> index & 1 == 1;
-                let holders = (0..3)
-                    .filter(is_set_in(holders))
-                    .map(|index| member(index as usize + 1))
-                    .collect();
-                let failed: Domains = (0..6)
-                    .filter(is_set_in(failed))
-                    .map(|index| domain(index as usize))
-                    .collect();
+#[test]
+fn outdated_log_never_blocks_an_election_with_three_voters() {
+    let placement = mesh(3, &BTreeSet::new());
+    let member_sets: Vec<Members> = subsets(placement.voters().iter());
+    let domain_sets: Vec<Domains> = subsets(placement.domain_ids().iter());
+    for start in placement.voters().iter() {
+        for &recipients in &member_sets {
+            for &failed in &domain_sets {
                 let mut world =
-                    World::new(three.clone(), Settings::default(), Some(start)).unwrap();
+                    World::new(placement.clone(), Settings::default(), Some(start)).unwrap();
                 world
                     .apply(&Command::Write {
                         via: start,
-                        replicate_to: Some(holders),
+                        replicate_to: Some(recipients),
                     })
                     .unwrap();
                 if !failed.is_empty() {
                     world.apply(&Command::Fail(failed)).unwrap();
                     assert_eq!(
                         world.leader().is_some(),
-                        !three.possible_leaders(failed).is_empty()
+                        !placement.possible_leaders(failed).is_empty()
                     );
                 }
             }
@@ -354,7 +358,7 @@ fn cases() -> Vec<Value> {
 }
 
 #[test]
-fn real_etcd_agrees_in_every_fault() {
+fn real_etcd_agrees_on_every_failure() {
     let rows = built_in_rows("real.jsonl");
     let cases = cases();
     let timers = Timers::default();

@@ -39,21 +39,29 @@ impl CandidateFix {
             .any(|command| matches!(command, Command::RolloutUndo(_) | Command::Scale(..)))
     }
 
-    /// Returns the sort key that [`search_fixes`] describes. Lower is better.
-    fn cost(&self) -> (Option<Damage>, bool, usize, bool, Millis) {
-        let (certain, latest) = match self.ready {
-            Eta::Within(_, latest) => (true, latest),
-            Eta::Uncertain(_, latest) => (false, latest),
-            Eta::Never => (false, HORIZON),
+    fn cost(&self) -> Cost {
+        let latest_recovery = match self.ready {
+            Eta::Within(_, latest) | Eta::Uncertain(_, latest) => latest,
+            Eta::Never => HORIZON,
         };
-        (
-            self.damage,
-            !certain,
-            self.stopped_pods.len(),
-            self.abandons_intent(),
-            latest,
-        )
+        Cost {
+            damage: self.damage,
+            is_uncertain: !matches!(self.ready, Eta::Within(..)),
+            stopped_pods: self.stopped_pods.len(),
+            abandons_intent: self.abandons_intent(),
+            latest_recovery,
+        }
     }
+}
+
+/// The sort key of a fix. Fields are compared in order, and lower is better.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Cost {
+    damage: Option<Damage>,
+    is_uncertain: bool,
+    stopped_pods: usize,
+    abandons_intent: bool,
+    latest_recovery: Millis,
 }
 
 /// Searches all single actions for those that get a pod running. The fixes of `tsunagu why` are
@@ -123,8 +131,8 @@ pub fn evaluate_fix(
     })
 }
 
-/// Returns the pods that were running in `before` and are not now, unless their workload has made
-/// up for them.
+/// Returns the pods that were running in `before` and are not now, unless their workload has
+/// replaced them.
 fn stopped_since(world: &World, before: &World) -> Vec<PodId> {
     let is_running = |world: &World, id: PodId| {
         let pod = world.pod(id).unwrap();
@@ -134,12 +142,12 @@ fn stopped_since(world: &World, before: &World) -> Vec<PodId> {
         let pods = &world.workload(id).unwrap().pods;
         pods.iter().filter(|&&pod| is_running(world, pod)).count()
     };
-    let has_fewer =
+    let has_fewer_ready_pods =
         |owner: Owner| ready_count(world, owner.workload) < ready_count(before, owner.workload);
     before
         .pods()
         .filter(|&(id, _)| is_running(before, id) && !is_running(world, id))
-        .filter(|(_, pod)| pod.owner.is_none_or(has_fewer))
+        .filter(|(_, pod)| pod.owner.is_none_or(has_fewer_ready_pods))
         .map(|(id, _)| id)
         .collect()
 }
@@ -169,13 +177,13 @@ fn candidate_fixes(world: &World, id: PodId) -> Vec<Vec<Command>> {
         .flat_map(|refs| [refs.node, refs.other_node])
         .flatten()
         .collect();
-    let live: Vec<PodId> = world
+    let existing_pods: Vec<PodId> = world
         .pods()
         .filter(|(_, pod)| !pod.removed)
         .map(|(id, _)| id)
         .collect();
-    if target.node_id().is_none() && live.len() <= MAX_PODS_FOR_FULL_SEARCH {
-        pods.extend(&live);
+    if target.node_id().is_none() && existing_pods.len() <= MAX_PODS_FOR_FULL_SEARCH {
+        pods.extend(&existing_pods);
         nodes.extend(world.nodes().map(|(node, _)| node));
     }
     let volumes = refs().filter_map(|refs| refs.volume);
@@ -216,7 +224,7 @@ fn candidate_fixes(world: &World, id: PodId) -> Vec<Vec<Command>> {
     fixes
 }
 
-/// Returns the actions that could repair a node or release what it holds.
+/// Returns the actions that could repair a node or release its pods and volumes.
 fn node_fixes(world: &World, id: NodeId) -> Vec<Vec<Command>> {
     let node = world.node(id).unwrap();
     let mut fixes = Vec::new();

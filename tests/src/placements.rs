@@ -56,7 +56,7 @@ pub fn placement_from_case(row: &Value) -> Placement {
 
 /// Builds a full mesh of voting members and learners. Each member (`m1`) and each link (`1-2`) has
 /// its own failure domain.
-pub fn mesh(voters: usize, learners: &BTreeSet<u64>, round_trip_ms: u64) -> Placement {
+pub fn mesh(voters: usize, learners: &BTreeSet<u64>) -> Placement {
     let count = voters + learners.len();
     let mut domains: Vec<Domain> = (1..=count)
         .map(|n| Domain {
@@ -87,7 +87,7 @@ pub fn mesh(voters: usize, learners: &BTreeSet<u64>, round_trip_ms: u64) -> Plac
             links.push(Link {
                 ends,
                 dependencies,
-                round_trip: Millis(round_trip_ms),
+                round_trip: Millis::ZERO,
             });
         }
     }
@@ -134,7 +134,12 @@ pub fn numbers(list: &Value) -> BTreeSet<u64> {
         .collect()
 }
 
+/// Returns the 1-based number of a member.
+pub fn member_number(id: MemberId) -> u64 {
+    id.index() as u64 + 1
+}
+
 /// Converts members to 1-based numbers.
 pub fn member_numbers(members: Members) -> BTreeSet<u64> {
-    members.iter().map(|id| id.index() as u64 + 1).collect()
+    members.iter().map(member_number).collect()
 }

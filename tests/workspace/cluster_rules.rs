@@ -1,5 +1,5 @@
-//! Checks that every cluster rule is covered, either by a story that expects it or by a blocker
-//! observed here, and that each renders in both languages with all the names it needs.
+//! Checks that every cluster rule is triggered by a story or by a scenario in this file, and that
+//! messages render in both languages without missing object names.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -26,14 +26,14 @@ fn rules_expected_by_stories() -> BTreeSet<&'static str> {
             .lines()
             .map(str::trim_start)
             .filter(|line| !line.starts_with('#') && !line.starts_with("because"));
-        let words =
+        let tokens =
             lines.flat_map(|line| line.split(|c: char| !c.is_ascii_alphanumeric() && c != '-'));
-        let words: BTreeSet<&str> = words.collect();
+        let tokens: BTreeSet<&str> = tokens.collect();
         found.extend(
             Rule::ALL
                 .iter()
                 .map(|rule| rule.as_str())
-                .filter(|slug| words.contains(slug)),
+                .filter(|slug| tokens.contains(slug)),
         );
     }
     found
@@ -49,6 +49,12 @@ fn advance_and_observe(
         let events = world.apply(&Command::Advance(Millis(100))).unwrap();
         observe(world, &events);
     }
+}
+
+/// Returns the example cluster before any controller has run.
+fn unsettled_world(workload: Workload) -> World {
+    let disable_force_detach = false;
+    examples::unsettled_world(workload, Pace::Typical, disable_force_detach)
 }
 
 /// Returns clusters whose replicas are blocked by constraints that stories cannot express.
@@ -87,8 +93,7 @@ fn constrained_worlds() -> Vec<World> {
         },
     ];
     let build = |scheduling: Scheduling| {
-        let mut state =
-            examples::unsettled_world(Workload::Deployment, Pace::Typical, false).to_snapshot();
+        let mut state = unsettled_world(Workload::Deployment).to_snapshot();
         let spec = &mut state.workloads[0].spec;
         spec.replicas = 9;
         spec.template.scheduling = scheduling.into();
@@ -107,14 +112,14 @@ fn constrained_worlds() -> Vec<World> {
     constraints.map(build).into()
 }
 
-/// Visits every workload, failure and fix from the start, as well as failing calls and scheduling
-/// constraints.
+/// Simulates every combination of example workload, failure and fix, as well as failed CSI calls
+/// and scheduling constraints. Calls `observe` after each step.
 fn visit_scenarios(mut observe: impl FnMut(&World, &[Event])) {
     for mut world in constrained_worlds() {
         advance_and_observe(&mut world, Millis::secs(20), &mut observe);
     }
     for workload in Workload::ALL {
-        let mut world = examples::unsettled_world(workload, Pace::Typical, false);
+        let mut world = unsettled_world(workload);
         advance_and_observe(&mut world, Millis::secs(20), &mut observe);
         for failure in Failure::ALL {
             for fix in Fix::ALL {
@@ -128,7 +133,7 @@ fn visit_scenarios(mut observe: impl FnMut(&World, &[Event])) {
         }
     }
 
-    let mut world = examples::unsettled_world(Workload::Pod, Pace::Typical, false);
+    let mut world = unsettled_world(Workload::Pod);
     let mut stalled = world.clone();
     let mount = Operation::Mount(PodId::from_index(0));
     for command in [
@@ -238,8 +243,8 @@ fn events_and_blockers_render_with_names() {
     }
 }
 
-/// Events that only stories trigger also render with names: expansion, snapshots, disk contents and
-/// rejections.
+/// Covers the messages that only stories trigger: those about expansion, snapshots, disk contents
+/// and rejections.
 #[test]
 fn stories_render_with_names() {
     let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("stories/cluster");

@@ -1,5 +1,5 @@
-//! Checks that the fixes the model finds are the ones that worked on a real control plane
-//! (Kubernetes 1.34), where each of them was tried.
+//! Compares the fixes that the model finds with those that worked on a real control plane
+//! (Kubernetes 1.34).
 
 use tsunagu_model::cluster::{Command, Eta, Forecast, World};
 use tsunagu_model::time::{Millis, Pace};

@@ -15,6 +15,9 @@ use std::path::Path;
 /// The number of mutated inputs per target.
 const ROUNDS: usize = 5_000;
 
+/// The initial state of the generator. Any nonzero value works.
+const RNG_SEED: u64 = 0x7473_756e_6167_7521;
+
 /// Reads all files under these workspace directories, in sorted order.
 fn seeds(dirs: &[&str]) -> Vec<Vec<u8>> {
     fn walk(dir: &Path, found: &mut Vec<Vec<u8>>) {
@@ -112,7 +115,7 @@ fn fuzz(target: impl Fn(&[u8]) + RefUnwindSafe, seeds: &[Vec<u8>], rounds: usize
     for seed in seeds {
         check(seed);
     }
-    let mut rng = Rng(0x7473_756e_6167_7521);
+    let mut rng = Rng(RNG_SEED);
     for _ in 0..rounds {
         let mut input = seeds[rng.below(seeds.len())].clone();
         for _ in 0..=rng.below(4) {

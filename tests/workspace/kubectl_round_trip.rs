@@ -15,8 +15,8 @@ use tsunagu_model::names::Name;
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_tests::fix_search;
 
-/// The stories or steps whose outcome depends on something that `kubectl` does not print, and what
-/// that is.
+/// The cases whose outcome depends on something that `kubectl` does not print. Each entry is a
+/// prefix of `STORY STEP FORMAT`, and the information that is missing.
 const UNOBSERVABLE: [(&str, &str); 7] = [
     (
         "R22-no-schedule-effect 5 text",
@@ -37,7 +37,7 @@ const UNOBSERVABLE: [(&str, &str); 7] = [
     ),
     (
         "pv-without-deleter 15 text",
-        "that an empty PV table is missing among the others",
+        "that there are no PVs, because an empty table is not printed",
     ),
     ("brief-write-outage", "that the API server rejects writes"),
 ];
@@ -69,12 +69,12 @@ fn kubectl_outputs(world: &World, history: &[Event]) -> [(&'static str, String);
 /// Translates a suggested kubectl command into a model command, independently of the translation in
 /// `tsunagu-diagnose` that it checks.
 fn parse_command(world: &World, namespace: &Name, line: &str) -> Option<Command> {
-    let words: Vec<&str> = line.split_whitespace().collect();
+    let args: Vec<&str> = line.split_whitespace().collect();
     let name = |text: &str| Name::new(text.rsplit('/').next().unwrap()).unwrap();
     let pod = |text| world.pod_named(namespace, &name(text)).unwrap();
     let node = |text| world.node_named(&name(text)).unwrap();
     let workload = |text| world.workload_named(namespace, &name(text)).unwrap();
-    Some(match words[1..] {
+    Some(match args[1..] {
         ["delete", "pod", target, ..] if line.contains("--force") => {
             Command::ForceDeletePod(pod(target))
         }
@@ -155,7 +155,7 @@ fn overlaps(eta: Eta, [earliest, latest]: [u64; 2]) -> bool {
 
 /// Describes how a conclusive diagnosis differs from the full model in resolution, time, cause or
 /// fixes.
-fn difference(
+fn find_mismatch(
     world: &World,
     goal: Goal,
     diagnosis: &LocalizedDiagnostic,
@@ -163,12 +163,13 @@ fn difference(
 ) -> Option<String> {
     let forecast = Forecast::from(world);
     let eta = forecast.eta(goal);
-    let last = world.goal_blockers(goal).pop();
+    let root_cause = world.goal_blockers(goal).pop();
     let is_correct = match (eta, diagnosis.resolution) {
         (Eta::Within(_, Millis::ZERO), resolution) => resolution == Resolution::Healthy,
         (Eta::Never, Resolution::Healthy) => diagnosis.cause == Cause::WaitsForFirstConsumer,
-        (Eta::Never, Resolution::Never) => last.as_ref().is_none_or(|last| {
-            !last.resolution.is_never() || allowed_causes(last.rule).contains(&diagnosis.cause)
+        (Eta::Never, Resolution::Never) => root_cause.as_ref().is_none_or(|blocker| {
+            !blocker.resolution.is_never()
+                || allowed_causes(blocker.rule).contains(&diagnosis.cause)
         }),
         (_, resolution) => {
             resolution == Resolution::Automatic
@@ -180,7 +181,7 @@ fn difference(
     if !is_correct {
         return Some(format!(
             "{eta:?} {:?}, diagnosed {:?} {:?}: {}",
-            last.map(|blocker| blocker.rule),
+            root_cause.map(|blocker| blocker.rule),
             diagnosis.resolution,
             diagnosis.recovery_secs,
             diagnosis.headline
@@ -274,14 +275,15 @@ fn diagnosis_of_kubectl_output_matches_the_model() {
                     if resolution == Resolution::Unknown {
                         continue;
                     }
-                    let Some(difference) = difference(&world, goal, &diagnosis, &mut fixes_checked)
+                    let Some(mismatch) =
+                        find_mismatch(&world, goal, &diagnosis, &mut fixes_checked)
                     else {
                         continue;
                     };
                     if let Some(known) = known {
                         known_mismatches.insert(known);
                     } else {
-                        mismatches.push(format!("{location} {}: {difference}", diagnosis.object));
+                        mismatches.push(format!("{location} {}: {mismatch}", diagnosis.object));
                     }
                 }
             }
@@ -291,10 +293,8 @@ fn diagnosis_of_kubectl_output_matches_the_model() {
     println!("{counts:?}, {fixes_checked} fixes");
     assert!(mismatches.is_empty(), "{}", mismatches.join("\n"));
     assert_eq!(known_mismatches, UNOBSERVABLE.iter().collect());
-    assert!(
-        counts["Never"] + counts["Automatic"] > 420
-            && counts["Unknown"] < 135
-            && fixes_checked > 100,
-        "{counts:?}"
-    );
+    // Inconclusive diagnoses are not compared, so make sure that most are conclusive.
+    assert!(counts["Never"] + counts["Automatic"] > 420, "{counts:?}");
+    assert!(counts["Unknown"] < 135, "{counts:?}");
+    assert!(fixes_checked > 100, "only {fixes_checked} fixes checked");
 }

@@ -5,8 +5,8 @@ use tsunagu_model::cluster::EventKind;
 use tsunagu_model::time::Pace;
 use tsunagu_story::{Story, cluster};
 
-/// Returns the seconds from the last `cause` to the last `effect` in a story, with early and with
-/// late timing.
+/// Returns the seconds from the last `cause` to the last `effect` in a story, with the earliest and
+/// with the latest timings.
 fn delay_secs(story: &str, cause: EventKind, effect: EventKind) -> [u64; 2] {
     let story = Story::read("story", story.as_bytes()).expect("valid story");
     [Pace::Earliest, Pace::Latest].map(|pace| {
@@ -43,7 +43,7 @@ fn a_failed_delete_is_retried_within_five_minutes() {
 #[test]
 fn a_failed_attach_is_retried_within_five_minutes() {
     let story = include_str!("../stories/cluster/R26-orphaned-attachment.yaml");
-    // Two calls of 1 to 15 seconds surround the backoff.
+    // The delay also includes the failed call and the retry, which take 1 to 15 seconds each.
     assert_eq!(
         delay_secs(story, EventKind::Attaching, EventKind::Attached),
         [2, 330]

@@ -13,14 +13,14 @@ use tsunagu_model::cluster::{
 use tsunagu_model::names::Name;
 use tsunagu_model::time::{Millis, Pace};
 
-/// Returns the state after each step of each cluster story, with the story name and the step index.
-fn story_states(pace: Pace) -> Vec<(String, usize, World)> {
+/// Returns the state after each step of each cluster story, labeled with the story and the step.
+fn story_states(pace: Pace) -> Vec<(String, World)> {
     let mut states = Vec::new();
     for (name, timeline) in cluster_stories(pace) {
         let mut world = timeline.start().clone();
         for (index, step) in timeline.past().iter().enumerate() {
             let _ = world.apply(&step.command);
-            states.push((name.clone(), index, world.clone()));
+            states.push((format!("{name} {index}"), world.clone()));
         }
     }
     assert!(states.len() > 400);
@@ -49,8 +49,8 @@ fn final_state(start: &World) -> BTreeMap<String, String> {
             .and_then(|id| world.node(id))
             .map(|node| node.spec.name.to_string());
         let rules = rules_of(&world.pod_blockers(id));
-        // The phases of the controller loops and of the volume binder's sync period are not
-        // observable.
+        // A snapshot does not record when each controller loop runs next. Compare whole seconds,
+        // and skip the comparison if the start time depends on the PV controller's periodic sync.
         let since = pod
             .running_since
             .filter(|_| !has_unbound_claims)
@@ -128,24 +128,24 @@ fn differences(
 fn resumed_state_behaves_like_the_original() {
     for pace in Pace::ALL {
         let (mut mismatches, mut checked) = (Vec::new(), 0);
-        for (story, step, mut world) in story_states(pace) {
+        for (label, mut world) in story_states(pace) {
             // First run everything that is due at this instant.
             let _ = world.apply(&Command::Settle(Millis::ZERO));
             // Skip what is not observable: a fault injected into an in-flight call, and a call
             // whose VolumeAttachment is gone.
-            let is_hidden = |in_flight: &InFlightCall| {
+            let is_unobservable = |in_flight: &InFlightCall| {
                 let mut attachments = world.attachments_of(in_flight.call.volume);
                 in_flight.fault.is_some()
                     || !attachments.any(|attachment| attachment.node == in_flight.call.node)
             };
-            if world.in_flight_calls().iter().any(is_hidden) {
+            if world.in_flight_calls().iter().any(is_unobservable) {
                 continue;
             }
             checked += 1;
             let resumed = match World::from_snapshot(world.to_snapshot()) {
                 Ok(resumed) => resumed,
                 Err(error) => {
-                    mismatches.push(format!("{story} {step}: {error:?}"));
+                    mismatches.push(format!("{label}: {error:?}"));
                     continue;
                 }
             };
@@ -156,13 +156,13 @@ fn resumed_state_behaves_like_the_original() {
                 &blockers(&world),
                 &blockers(&resumed),
             ));
-            let a = format!("{:?}", world.to_snapshot());
-            let b = format!("{:?}", resumed.to_snapshot());
-            if a != b {
-                diffs.push(first_difference(&a, &b));
+            let original_text = format!("{:?}", world.to_snapshot());
+            let resumed_text = format!("{:?}", resumed.to_snapshot());
+            if original_text != resumed_text {
+                diffs.push(first_difference(&original_text, &resumed_text));
             }
             if !diffs.is_empty() {
-                mismatches.push(format!("{story} {step}: {}", diffs.join("\n   ")));
+                mismatches.push(format!("{label}: {}", diffs.join("\n   ")));
             }
         }
         assert!(checked > 0, "{pace:?}: no state was checked");
@@ -196,49 +196,54 @@ fn invalid_snapshot_is_rejected_with_the_reason() {
         snapshot
     };
     assert!(World::from_snapshot(valid()).is_ok());
+    let invalid = |kind, object, problem| InvalidSnapshot {
+        kind,
+        name: name(object),
+        problem,
+    };
     type Mutation = fn(&mut ClusterSnapshot);
-    let cases: [(Mutation, &str, &str, SnapshotProblem); 8] = [
+    let cases: [(Mutation, InvalidSnapshot); 8] = [
         (
             |snapshot| snapshot.nodes.push(snapshot.nodes[0].clone()),
-            "node",
-            "node-a",
-            SnapshotProblem::Duplicate,
+            invalid("node", "node-a", SnapshotProblem::Duplicate),
         ),
         (
             |snapshot| snapshot.pods.push(snapshot.pods[0].clone()),
-            "pod",
-            "web",
-            SnapshotProblem::Duplicate,
+            invalid("pod", "web", SnapshotProblem::Duplicate),
         ),
         (
             |snapshot| snapshot.drivers.clear(),
-            "pv",
-            "pv",
-            SnapshotProblem::MissingReference("csidriver", name("disk")),
+            invalid(
+                "pv",
+                "pv",
+                SnapshotProblem::MissingReference("csidriver", name("disk")),
+            ),
         ),
         (
             |snapshot| snapshot.volumes.clear(),
-            "pvc",
-            "data",
-            SnapshotProblem::MissingReference("pv", name("pv")),
+            invalid(
+                "pvc",
+                "data",
+                SnapshotProblem::MissingReference("pv", name("pv")),
+            ),
         ),
         (
-            |snapshot| drop(snapshot.nodes.remove(0)),
-            "pod",
-            "web",
-            SnapshotProblem::MissingReference("node", name("node-a")),
+            |snapshot| {
+                snapshot.nodes.remove(0);
+            },
+            invalid(
+                "pod",
+                "web",
+                SnapshotProblem::MissingReference("node", name("node-a")),
+            ),
         ),
         (
             |snapshot| snapshot.pods[0].node = None,
-            "pod",
-            "web",
-            SnapshotProblem::MissingBinding,
+            invalid("pod", "web", SnapshotProblem::MissingBinding),
         ),
         (
             |snapshot| snapshot.claims[0].spec.volume_name = None,
-            "pvc",
-            "data",
-            SnapshotProblem::MissingBinding,
+            invalid("pvc", "data", SnapshotProblem::MissingBinding),
         ),
         (
             |snapshot| {
@@ -248,21 +253,16 @@ fn invalid_snapshot_is_rejected_with_the_reason() {
                 };
                 snapshot.attachments.push(second);
             },
-            "volumeattachment",
-            "pv",
-            SnapshotProblem::MultiAttached(name("node-a")),
+            invalid(
+                "volumeattachment",
+                "pv",
+                SnapshotProblem::MultiAttached(name("node-a")),
+            ),
         ),
     ];
-    for (mutate, kind, object, problem) in cases {
+    for (mutate, expected) in cases {
         let mut snapshot = valid();
         mutate(&mut snapshot);
-        assert_eq!(
-            World::from_snapshot(snapshot),
-            Err(InvalidSnapshot {
-                kind,
-                name: name(object),
-                problem
-            })
-        );
+        assert_eq!(World::from_snapshot(snapshot), Err(expected));
     }
 }

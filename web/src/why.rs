@@ -41,7 +41,7 @@ use yew::prelude::*;
 pub struct WhyProps {
     /// The display language.
     pub lang: Lang,
-    /// Whether to focus the input, because it is what the reader came for.
+    /// Whether to focus the input on mount.
     #[prop_or_default]
     pub focus: bool,
     /// The initial text. If empty, the reader's previous draft is restored.
@@ -49,8 +49,10 @@ pub struct WhyProps {
     pub text: AttrValue,
 }
 
-/// The input and its diagnosis. Once this is rendered, the document can no longer make network
-/// requests.
+/// The input and its diagnosis.
+///
+/// Mounting this component installs a Content Security Policy that blocks all network requests
+/// from the document, so that the input cannot leave the browser.
 #[component]
 pub fn Why(WhyProps { lang, focus, text }: &WhyProps) -> Html {
     let lang = *lang;
@@ -98,50 +100,16 @@ pub fn Why(WhyProps { lang, focus, text }: &WhyProps) -> Html {
         .and_then(Analysis::diagnostic)
         .map(highlights::Marks::new)
         .unwrap_or_default();
-    let render_analysis = |input: &Rc<Input>, analysis: &Analysis| {
-        let Some(diagnostic) = analysis.diagnostic() else {
-            return html! { <p class="empty-state">{ inline_code(Label::NoDiagnosis.text(lang)) }</p> };
-        };
-        let diagnostics = &analysis.diagnostics;
-        let figure = analysis
-            .quorum
-            .clone()
-            .map(|code| html! { <Members {lang} {code} resolution={diagnostic.resolution} /> });
-        let object_button = |(index, item): (usize, &LocalizedDiagnostic)| {
-            let selected = selected.setter();
-            let current = (index == analysis.selected).then_some("true");
-            html! {
-                <button type="button" aria-current={current} onclick={move |_| selected.set(index)}>
-                    { &item.object }
-                </button>
-            }
-        };
-        html! {
-            <>
-                if diagnostics.items.len() > 1 {
-                    <nav class="objects" aria-label={Label::Objects.text(lang)}>
-                        { for diagnostics.items.iter().enumerate().map(object_button) }
-                    </nav>
-                }
-                <DiagnosisView
-                    {lang}
-                    diagnostic={diagnostic.clone()}
-                    pictures={analysis.pictures.clone()}
-                    {figure}
-                    next_steps={diagnostics.next_steps.clone()}
-                    highlighted={*highlighted}
-                    onhighlight={&onhighlight}
-                >
-                    if analysis.recognized {
-                        <Share {lang} {input} selected={analysis.selected} />
-                    }
-                </DiagnosisView>
-            </>
-        }
-    };
     let content = match (&*input, &reply) {
         (None, _) => html! { <Examples {lang} {onchoose} /> },
-        (Some(input), Reply::Ready(analysis)) => render_analysis(input, analysis),
+        (Some(input), Reply::Ready(analysis)) => render_analysis(
+            lang,
+            input,
+            analysis,
+            &selected.setter(),
+            *highlighted,
+            &onhighlight,
+        ),
         (_, Reply::Failed) => {
             html! { <p class="notice" role="alert">{ inline_code(Label::Failed.text(lang)) }</p> }
         }
@@ -189,6 +157,56 @@ pub fn Why(WhyProps { lang, focus, text }: &WhyProps) -> Html {
     }
 }
 
+/// Renders the selected diagnosis, below a list of the objects if there are several.
+fn render_analysis(
+    lang: Lang,
+    input: &Rc<Input>,
+    analysis: &Analysis,
+    selected: &UseStateSetter<usize>,
+    highlighted: Option<usize>,
+    onhighlight: &Callback<Option<usize>>,
+) -> Html {
+    let Some(diagnostic) = analysis.diagnostic() else {
+        return html! { <p class="empty-state">{ inline_code(Label::NoDiagnosis.text(lang)) }</p> };
+    };
+    let diagnostics = &analysis.diagnostics;
+    let figure = analysis
+        .quorum
+        .clone()
+        .map(|code| html! { <Members {lang} {code} resolution={diagnostic.resolution} /> });
+    let object_button = |(index, item): (usize, &LocalizedDiagnostic)| {
+        let selected = selected.clone();
+        let current = (index == analysis.selected).then_some("true");
+        html! {
+            <button type="button" aria-current={current} onclick={move |_| selected.set(index)}>
+                { &item.object }
+            </button>
+        }
+    };
+    html! {
+        <>
+            if diagnostics.items.len() > 1 {
+                <nav class="objects" aria-label={Label::Objects.text(lang)}>
+                    { for diagnostics.items.iter().enumerate().map(object_button) }
+                </nav>
+            }
+            <DiagnosisView
+                {lang}
+                diagnostic={diagnostic.clone()}
+                pictures={analysis.pictures.clone()}
+                {figure}
+                next_steps={diagnostics.next_steps.clone()}
+                {highlighted}
+                {onhighlight}
+            >
+                if analysis.recognized {
+                    <Share {lang} {input} selected={analysis.selected} />
+                }
+            </DiagnosisView>
+        </>
+    }
+}
+
 /// The worker's last reply.
 #[derive(Clone)]
 enum Reply {
@@ -215,14 +233,15 @@ fn use_analysis(input: Option<Rc<Input>>, lang: Lang, selected: usize) -> (Reply
         )
     });
     let last = use_state(|| (None, Reply::Pending));
-    let running = use_mut_ref(|| false);
+    let in_flight = use_mut_ref(|| false);
     let (last_request, reply) = &*last;
     let busy = *last_request != request;
     let reply = reply.clone();
 
     use_effect_with((), |()| worker::warm_up());
     use_effect(move || {
-        if busy && !running.replace(true) {
+        if busy && !*in_flight.borrow() {
+            in_flight.replace(true);
             spawn_local(async move {
                 let reply = match &request {
                     Some((input, request)) => match worker::send(input, request).await {
@@ -231,7 +250,7 @@ fn use_analysis(input: Option<Rc<Input>>, lang: Lang, selected: usize) -> (Reply
                     },
                     None => Reply::Pending,
                 };
-                running.replace(false);
+                in_flight.replace(false);
                 last.set((request, reply));
             });
         }

@@ -7,7 +7,7 @@ mod run;
 mod scenario;
 mod schema;
 
-pub(crate) use adapter::{AliasedAction, Aliases, Context, ModelAdapter, Formatters, SetupAction};
+pub(crate) use adapter::{AliasedAction, Aliases, Context, Formatters, ModelAdapter, SetupAction};
 pub use explain::{Line, LineKind};
 pub use report::{Rejection, Report, RuleInfo, StepReport};
 pub(crate) use run::Runnable;

@@ -71,8 +71,7 @@ fn parse_duration(text: &str) -> Option<u64> {
     let mut total = 0_u64;
     for (suffix, factor) in DURATION_SUFFIXES {
         let (digits, tail) = rest.split_at(rest.bytes().take_while(u8::is_ascii_digit).count());
-        let (unit, tail) =
-            tail.split_at(tail.bytes().take_while(u8::is_ascii_lowercase).count());
+        let (unit, tail) = tail.split_at(tail.bytes().take_while(u8::is_ascii_lowercase).count());
         if unit == suffix {
             total = total.checked_add(parse_digits(digits)?.checked_mul(factor)?)?;
             rest = tail;

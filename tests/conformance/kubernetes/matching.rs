@@ -139,7 +139,10 @@ pub(crate) fn check_match(row: &Value) -> Result<(), String> {
     for (key, result) in [
         ("immediate", immediate),
         ("immediate_delayed", delayed),
-        ("scheduler", matcher.find_match_on_node(same_class(), &node_labels)),
+        (
+            "scheduler",
+            matcher.find_match_on_node(same_class(), &node_labels),
+        ),
         (
             "scheduler_all_classes",
             matcher.find_match_on_node(all(), &node_labels),
@@ -165,7 +168,8 @@ pub(crate) fn check_match(row: &Value) -> Result<(), String> {
     // If the node cannot reach a pre-bound PV, the search fails even if another PV matches.
     let is_prebound_elsewhere = all().any(|(_, volume)| {
         volume.is_reserved_for(matcher)
-            && matcher.check_match(volume, Some(&node_labels)) == Err(Rule::VolumeNodeAffinityConflict)
+            && matcher.check_match(volume, Some(&node_labels))
+                == Err(Rule::VolumeNodeAffinityConflict)
     });
     let has_match = all().any(|(id, _)| is_match(id, Some(&node_labels)));
     if found.is_some() || !is_prebound_elsewhere {

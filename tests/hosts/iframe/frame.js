@@ -6,4 +6,5 @@ addEventListener('message', ({ source, data }) => {
   if (source === frame.contentWindow && data?.source === 'tsunagu')
     frame.style.height = `${data.height}px`;
 });
-frame.src = `${params.get('from')}/tsunagu/index.html?lesson=volumes&lang=${params.get('lang')}&theme=${params.get('theme')}`;
+const query = `lesson=volumes&lang=${params.get('lang')}&theme=${params.get('theme')}`;
+frame.src = `${params.get('from')}/tsunagu/index.html?${query}`;

@@ -22,7 +22,7 @@ pub(crate) struct DiagnosisViewProps {
     /// The diagrams of the diagnosis, if it can be drawn.
     #[prop_or_default]
     pub(crate) pictures: Option<Pictures>,
-    /// An additional figure of another kind.
+    /// An additional figure, such as the diagram of the etcd members.
     #[prop_or_default]
     pub(crate) figure: Option<Html>,
     /// The controls shown next to the "Copy as Markdown" button.
@@ -54,15 +54,14 @@ pub(crate) fn DiagnosisView(props: &DiagnosisViewProps) -> Html {
     } = props;
     let lang = *lang;
     let cause = |(index, reason): (usize, &LocalizedReason)| {
-        let highlight = |to: Option<usize>| onhighlight.reform(move |()| to);
         html! {
             <li key={index}>
                 <button
                     type="button"
                     class={classes!((*highlighted == Some(index)).then_some("highlighted"))}
-                    onclick={highlight(Some(index)).reform(|_: MouseEvent| ())}
-                    onpointerenter={highlight(Some(index)).reform(|_: PointerEvent| ())}
-                    onfocus={highlight(Some(index)).reform(|_: FocusEvent| ())}
+                    onclick={onhighlight.reform(move |_: MouseEvent| Some(index))}
+                    onpointerenter={onhighlight.reform(move |_: PointerEvent| Some(index))}
+                    onfocus={onhighlight.reform(move |_: FocusEvent| Some(index))}
                 >
                     <span class="number">{ index + 1 }</span><span>{ &reason.message }</span>
                 </button>
@@ -76,6 +75,7 @@ pub(crate) fn DiagnosisView(props: &DiagnosisViewProps) -> Html {
             .flatten()
             .chain(&pictures.without_action)
     });
+    // All timelines share one time scale.
     let span = frames.map(|frame| frame.at).max().unwrap_or(0);
     let fix = |(index, fix): (usize, &LocalizedFix)| {
         let preview = pictures.as_ref().and_then(|pictures| {
@@ -203,7 +203,7 @@ pub(super) fn CopyButton(props: &CopyButtonProps) -> Html {
     let last_attempt = use_state(|| None::<(bool, AttrValue)>);
     let copied = last_attempt
         .as_ref()
-        .filter(|(_, old)| old == text)
+        .filter(|(_, attempted_text)| attempted_text == text)
         .map(|(copied, _)| *copied);
     let onclick = {
         let text = text.clone();

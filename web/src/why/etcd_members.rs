@@ -17,11 +17,12 @@ pub(super) struct MembersProps {
     pub(super) lang: Lang,
     /// A permalink code for the `quorum` lesson.
     pub(super) code: AttrValue,
-    /// How the diagnosis says that the problem resolves.
+    /// The resolution of the diagnosis.
     pub(super) resolution: Resolution,
 }
 
-/// The reader's etcd members, drawn in the lesson's diagram. A click continues in the lesson.
+/// Draws the etcd members with the diagram of the `quorum` lesson. Clicking a failure domain opens
+/// the lesson with that domain toggled.
 #[component]
 pub(super) fn Members(props: &MembersProps) -> Html {
     let MembersProps {

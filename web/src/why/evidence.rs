@@ -17,8 +17,8 @@ pub(super) struct EvidenceProps {
     pub(super) onhighlight: Callback<Option<usize>>,
 }
 
-/// Quotes the supporting lines together and unclipped. In the input, they may be far apart and
-/// overflow its width.
+/// Lists the supporting lines of each cause. They can be hard to read in the input field, where
+/// they may be far apart or too long to fit.
 #[component]
 pub(super) fn Evidence(props: &EvidenceProps) -> Html {
     let EvidenceProps {

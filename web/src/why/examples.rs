@@ -1,4 +1,4 @@
-//! Sample output from real clusters, for readers who have nothing to paste.
+//! Sample output from real clusters, for trying the page without a cluster.
 
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::why::Label;
@@ -55,13 +55,13 @@ pub(super) fn Examples(ExamplesProps { lang, onchoose }: &ExamplesProps) -> Html
     }
 }
 
-/// Returns the site outage example. Unlike the others, it is simulated, by the `blackout` lesson.
+/// Returns the site outage example. Unlike the others, it is output of the `blackout` simulation.
 fn site_outage() -> String {
-    let code = LessonState {
+    let state = LessonState {
         example: Example::ThreeSites,
         actions: vec![UserAction::ToggleFailure("site-a")],
-    }
-    .permalink(1);
+    };
+    let code = state.permalink(state.actions.len());
     crate::lessons::terminal::output(&code)
         .ok()
         .flatten()

@@ -63,7 +63,7 @@ pub(super) fn Field(props: &FieldProps) -> Html {
         .map(|chunk| chunk.lines)
         .sum();
     let (chunk_marks, area_marks) = marks.split(chunk_lines);
-    let (top, onscroll) = use_scroll(editor.area.clone(), area_marks.clone(), highlighted);
+    let (scroll_top, onscroll) = use_scroll(editor.area.clone(), area_marks.clone(), highlighted);
 
     use_effect_with(editor.clone(), move |editor| {
         editor.restore_draft();
@@ -104,16 +104,16 @@ pub(super) fn Field(props: &FieldProps) -> Html {
         }
     });
     let onmousemove = on_line.reform(move |event: MouseEvent| {
-        chunk_lines + (event.offset_y() + top - PADDING) / LINE_HEIGHT + 1
+        chunk_lines + (event.offset_y() + scroll_top - PADDING) / LINE_HEIGHT + 1
     });
     let clear = use_callback(editor.clone(), |_: MouseEvent, editor| {
         editor.replace(Vec::new(), &"".into());
         editor.notify_change();
         editor.focus();
     });
-    let onedit = use_callback(editor.clone(), |(index, new): (usize, Chunk), editor| {
+    let onedit = use_callback(editor.clone(), |(index, edited): (usize, Chunk), editor| {
         if let Some(chunk) = editor.chunks.borrow_mut().get_mut(index) {
-            *chunk = new;
+            *chunk = edited;
         }
         editor.notify_change();
     });
@@ -137,7 +137,7 @@ pub(super) fn Field(props: &FieldProps) -> Html {
                 <LongText {lang} {input} marks={chunk_marks} {highlighted} {on_line} {onedit} />
             }
             <div class="editor">
-                { area_marks.render(highlighted, top) }
+                { area_marks.render(highlighted, scroll_top) }
                 <textarea
                     ref={area}
                     id="why-field"
@@ -167,6 +167,7 @@ fn on_paste(editor: &Editor, event: &Event) {
     };
     let text = data.unchecked_ref::<Transfer>().get_data("text/plain");
     let in_area = event.target().as_ref() == Some(area.as_ref());
+    // A single line can also be pasted directly into one of the chunks.
     let in_chunk =
         event.target_dyn_into::<HtmlTextAreaElement>().is_some() && !text.includes("\n", 0);
     if !(in_area || in_chunk) || !editor.fits(&text) {
@@ -183,10 +184,11 @@ fn on_paste(editor: &Editor, event: &Event) {
             editor.append(&text);
         });
     } else if in_area && area.selection_end() == Ok(Some(editor.cursor())) {
-        // A single word is inserted at the cursor, but command output is never inserted into the
-        // middle of other output.
+        // Nothing is selected. Command output replaces an example or goes on a new line at the end,
+        // so that it never splits other output. Anything shorter is inserted at the cursor.
         let at_end = editor.cursor() == editor.area_text().length();
-        if text.includes("\n", 0) || (at_end && text.includes(" ", 0)) {
+        let is_command_output = text.includes("\n", 0) || (at_end && text.includes(" ", 0));
+        if is_command_output {
             if editor.is_example() {
                 area.select();
             } else {

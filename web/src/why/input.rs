@@ -27,7 +27,7 @@ pub(super) struct Input {
 // `Eq` lets `Rc` compare by pointer before comparing the contents.
 impl Eq for Input {}
 
-/// A run of whole lines from a long text, without the final line break.
+/// Consecutive whole lines from a long text, without the final line break.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Chunk {
     pub(super) text: JsString,
@@ -109,12 +109,12 @@ impl Editor {
     /// Replaces the whole input.
     pub(super) fn replace(&self, chunks: Vec<Chunk>, area_text: &JsString) {
         self.chunks.replace(chunks);
-        self.write(area_text);
+        self.set_area_text(area_text);
         self.oninput.emit(self.input());
     }
 
     pub(super) fn show_example(&self, text: &str) {
-        self.write(&text.into());
+        self.set_area_text(&text.into());
         EXAMPLE.set(self.input());
         self.notify_change();
     }
@@ -131,7 +131,7 @@ impl Editor {
         }
     }
 
-    fn write(&self, text: &JsString) {
+    fn set_area_text(&self, text: &JsString) {
         if let Some(area) = self.area() {
             let _ = Reflect::set(&area, &"value".into(), text);
         }
@@ -147,7 +147,7 @@ impl Editor {
     pub(super) fn end_line(&self) {
         let area_text = self.area_text();
         if area_text.length() > 0 && !area_text.ends_with("\n", area_text.length() as i32) {
-            self.write(&area_text.concat(&"\n".into()));
+            self.set_area_text(&area_text.concat(&"\n".into()));
         }
     }
 
@@ -155,15 +155,15 @@ impl Editor {
     /// cluster.
     pub(super) fn append(&self, text: &JsString) {
         if self.is_example() {
-            self.write(&"".into());
+            self.set_area_text(&"".into());
         }
         if self.fits(text) {
             self.end_line();
-            self.write(&self.area_text().concat(text));
+            self.set_area_text(&self.area_text().concat(text));
         } else {
             self.add_chunks(&self.area_text());
             self.add_chunks(text);
-            self.write(&"".into());
+            self.set_area_text(&"".into());
         }
         self.notify_change();
     }
@@ -188,8 +188,8 @@ pub(super) fn count_lines(text: &JsString) -> i32 {
     text.split("\n").length() as i32
 }
 
-/// Waits for the next paint. Reading a long text from the clipboard, chunking it and sending it to
-/// the worker each take about a frame.
+/// Waits a little longer than one frame, so that the browser can paint between slow steps. Reading
+/// a long text from the clipboard, chunking it and sending it to the worker each take a frame.
 pub(super) async fn after_paint() {
     yew::platform::time::sleep(std::time::Duration::from_millis(20)).await;
 }

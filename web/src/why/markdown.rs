@@ -49,7 +49,7 @@ mod tests {
     use crate::why::query::{Analysis, respond};
 
     #[test]
-    fn tickets_and_quoted_lines_contain_no_credentials() {
+    fn markdown_and_quoted_lines_contain_no_credentials() {
         let input = "MountVolume.SetUp failed for volume \"v\" : mount -o user=bob,password=hunter2 failed\n";
         let reply = respond(r#"{"Analyze":{"lang":"en","selected":0}}"#, input)
             .expect("the worker should respond");

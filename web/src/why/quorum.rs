@@ -26,6 +26,8 @@ pub(super) fn quorum_permalink(
     }
 
     let (members, mut failed) = members(observed, count)?;
+    // Without a member list or `--endpoints`, fewer than three rows are probably not the whole
+    // cluster.
     let is_list_complete = !etcd.members.is_empty() || etcd.requested_endpoints > 0 || count > 2;
     if !is_list_complete || members.len() < count.max(etcd.requested_endpoints) {
         return None;
@@ -174,15 +176,16 @@ mod tests {
                 "Failed to get the status of endpoint https://{name}:2379 (context deadline exceeded)\n"
             )
         };
-        let row = |name, is_leader, error| {
+        let row = |name, error| {
+            let is_leader = name == "b";
             format!(
                 "https://{name}:2379, {name}, 3.5.21, 20 kB, {is_leader}, false, 2, 4, 4, {error}\n"
             )
         };
-        let leaderless = row("a", false, "etcdserver: no leader");
+        let leaderless = row("a", "etcdserver: no leader");
         assert_eq!(votes(&(down("b") + &down("c") + &leaderless)), Some((1, 3)));
         assert_eq!(
-            votes(&(row("b", true, "") + &row("c", false, "") + &leaderless)),
+            votes(&(row("b", "") + &row("c", "") + &leaderless)),
             Some((2, 3))
         );
         assert_eq!(votes(&leaderless), None, "the member count is unknown");

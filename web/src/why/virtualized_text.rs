@@ -14,8 +14,10 @@ use yew::prelude::*;
 
 /// The distance from the top of the viewport within which chunks are rendered, in pixels.
 const RENDER_MARGIN: i32 = 600;
-/// A chunk longer than this, which means one very long line, is shown truncated and read-only.
+/// A longer chunk is shown truncated and read-only. This happens only with very long lines.
 const MAX_CHUNK_CHARS: u32 = 20_000;
+/// The extra width of a chunk beyond its longest line, in characters.
+const EXTRA_WIDTH: usize = 8;
 
 /// Properties for [`LongText`].
 #[derive(Clone, PartialEq, Properties)]
@@ -46,12 +48,12 @@ pub(super) fn LongText(props: &LongTextProps) -> Html {
         onedit,
     } = props;
     let node = use_node_ref();
-    let (top, onscroll) = use_scroll(node.clone(), marks.clone(), *highlighted);
+    let (scroll_top, onscroll) = use_scroll(node.clone(), marks.clone(), *highlighted);
     let mut lines_above = 0;
     let mut visible = Vec::new();
     for (index, chunk) in input.chunks.iter().enumerate() {
-        if lines_above * LINE_HEIGHT < top + RENDER_MARGIN
-            && (lines_above + chunk.lines) * LINE_HEIGHT > top - RENDER_MARGIN
+        if lines_above * LINE_HEIGHT < scroll_top + RENDER_MARGIN
+            && (lines_above + chunk.lines) * LINE_HEIGHT > scroll_top - RENDER_MARGIN
         {
             visible.push(html! {
                 <ChunkField
@@ -69,7 +71,7 @@ pub(super) fn LongText(props: &LongTextProps) -> Html {
     }
     html! {
         <div class="editor long">
-            { marks.render(*highlighted, top) }
+            { marks.render(*highlighted, scroll_top) }
             <div class="viewport" ref={node} {onscroll}>
                 <div style={format!("height: {}px", lines_above * LINE_HEIGHT + 2 * PADDING)}>
                     { for visible }
@@ -102,7 +104,7 @@ fn ChunkField(props: &ChunkFieldProps) -> Html {
         onedit,
     } = props.clone();
     let value = String::from(chunk.text.slice(0, MAX_CHUNK_CHARS));
-    let width = value.lines().map(str::len).max().unwrap_or(0) + 8;
+    let width = value.lines().map(str::len).max().unwrap_or(0) + EXTRA_WIDTH;
     let area = |event: &Event| event.target_unchecked_into::<HtmlTextAreaElement>();
     let cursor_line = |area: &HtmlTextAreaElement| {
         let cursor = area.selection_start().ok().flatten().unwrap_or(0);

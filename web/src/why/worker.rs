@@ -1,4 +1,4 @@
-//! The page's side of the worker, which guarantees that pasted text cannot leave the browser.
+//! Starts the web worker and sends requests to it. The input can never leave the browser.
 //!
 //! Everything that the worker needs is fetched first. The document then gets a Content Security
 //! Policy that blocks all requests, even to its own origin. Only then is the worker created, from a
@@ -40,9 +40,10 @@ pub(crate) fn preload() {
 /// compilation.
 pub(super) fn warm_up() {
     spawn_local(async {
+        let (_, example) = EXAMPLES[0];
         let input = Input {
             chunks: Vec::new(),
-            area_text: EXAMPLES[0].1.into(),
+            area_text: example.into(),
         };
         let request = WorkerRequest::Analyze {
             lang: String::new(),

@@ -71,7 +71,7 @@ pub(crate) fn WaitingObjects(ViewProps { view }: &ViewProps) -> Html {
     }
 }
 
-/// Renders the maximum time until a wait resolves. `watch.js` counts it down.
+/// Renders the maximum time until the object recovers. `watch.js` counts it down.
 fn countdown(diagnostic: &LocalizedDiagnostic, lang: Lang) -> Html {
     let (value, label) = match (diagnostic.resolution, diagnostic.recovery_secs) {
         (Resolution::Never, _) => ("∞".into(), Label::Never),
@@ -100,7 +100,7 @@ fn diagnosis(view: &View, diagnostic: &LocalizedDiagnostic) -> Html {
         .fixes
         .iter()
         .enumerate()
-        .map(|fix| fix_item(view, diagnostic, fix, pictures.as_ref()));
+        .map(|(index, fix)| fix_item(view, diagnostic, index, fix, pictures.as_ref()));
     html! {
         <article class="diagnosis" data-resolution={slug(diagnostic.resolution)}>
             { headline(diagnostic) }
@@ -124,7 +124,8 @@ fn diagnosis(view: &View, diagnostic: &LocalizedDiagnostic) -> Html {
 fn fix_item(
     view: &View,
     diagnostic: &LocalizedDiagnostic,
-    (index, fix): (usize, &LocalizedFix),
+    index: usize,
+    fix: &LocalizedFix,
     pictures: Option<&Pictures>,
 ) -> Html {
     let (lang, route) = (view.lang, &view.route);
@@ -132,7 +133,7 @@ fn fix_item(
     html! {
         <li>
             { instructions(fix, lang) }
-            if let Some(end) = pictures.and_then(|pictures| pictures.fixes.get(index)?.last()) {
+            if let Some(last_frame) = pictures.and_then(|pictures| pictures.fixes.get(index)?.last()) {
                 <a
                     class="pill"
                     data-action="try"
@@ -142,9 +143,9 @@ fn fix_item(
                     <Icon shape={Shape::Play} />{ why::Label::Simulate.text(lang) }
                 </a>
                 if previewed {
-                    <TimelineView {lang} now={end.picture.clone()} />
+                    <TimelineView {lang} now={last_frame.picture.clone()} />
                     <p class="caption">
-                        { messages::forecast(&why::time_offset(end.at, lang), lang) }
+                        { messages::forecast(&why::time_offset(last_frame.at, lang), lang) }
                     </p>
                 }
             }

@@ -1,7 +1,7 @@
 //! The web page of `tsunagu watch`.
 //!
-//! It is meant for cluster operators, who know their object names. They read the headline, click
-//! their stuck object, and learn what holds the disk, for how long, and which command to run.
+//! It lists the stuck objects of a cluster. For the selected object, it shows the cause, the
+//! expected recovery time and the commands that fix it.
 //!
 //! The page is rendered on the server with the lessons' components. The binary therefore needs no
 //! WebAssembly build, and only the visible part of a large cluster is transferred. All view state

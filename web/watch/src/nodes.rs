@@ -23,7 +23,7 @@ const MAX_LISTED_PODS: usize = 12;
 #[component]
 pub(crate) fn Nodes(ViewProps { view }: &ViewProps) -> Html {
     let (lang, nodes) = (view.lang, &view.snapshot.nodes);
-    let open = nodes
+    let expanded = nodes
         .iter()
         .find(|node| view.route.node.as_ref() == Some(&node.name));
     let is_large = nodes.len() > MAX_NODES_TO_DRAW_ALL;
@@ -32,10 +32,11 @@ pub(crate) fn Nodes(ViewProps { view }: &ViewProps) -> Html {
         .filter(|node| !is_large || node.needs_attention())
         .collect();
     if is_large {
+        // Put unhealthy nodes first.
         drawn.sort_by_key(|node| node.state == NodeState::Healthy);
         drawn.truncate(MAX_UNHEALTHY_NODES);
     }
-    drawn.retain(|node| Some(*node) != open);
+    drawn.retain(|node| Some(*node) != expanded);
 
     let mut zones: BTreeMap<&str, Vec<&NodeOverview>> = BTreeMap::new();
     if is_large {
@@ -44,10 +45,10 @@ pub(crate) fn Nodes(ViewProps { view }: &ViewProps) -> Html {
             zones.entry(name).or_default().push(node);
         }
     }
-    let cards = open
+    let cards = expanded
         .into_iter()
         .chain(drawn)
-        .map(|node| card(view, node, Some(node) == open));
+        .map(|node| card(view, node, Some(node) == expanded));
 
     html! {
         <section id="nodes">
@@ -111,7 +112,7 @@ fn card(view: &View, node: &NodeOverview, open: bool) -> Html {
     } else {
         node.volumes.len().min(MAX_COLLAPSED_DISKS)
     };
-    let toggle = view
+    let toggle_url = view
         .route
         .node_url((!open).then_some(node.name.as_str()), None);
     let action_link = |(action, label): (WhatIfAction, Label)| {
@@ -165,7 +166,7 @@ fn card(view: &View, node: &NodeOverview, open: bool) -> Html {
                     { for actions.into_iter().map(action_link) }
                 }
                 if open || visible_disks < node.volumes.len() {
-                    <a class="pill toggle" href={toggle}>{ toggle_label }</a>
+                    <a class="pill toggle" href={toggle_url}>{ toggle_label }</a>
                 }
             </div>
             { view.route.what_if.filter(|_| open).map(|action| what_if(view, node, action)) }

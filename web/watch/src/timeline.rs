@@ -11,6 +11,10 @@ use yew::prelude::*;
 
 /// The maximum number of transitions listed.
 const MAX_LISTED_TRANSITIONS: usize = 10;
+/// The number of positions to which the slider's markers are rounded, which limits their number.
+const MARKER_POSITIONS: Time = 200;
+/// How far before a transition its "before" link goes, in milliseconds.
+const BEFORE_OFFSET_MS: Time = 2000;
 
 /// Formats a timestamp as the local time of day.
 #[must_use]
@@ -29,14 +33,14 @@ pub(crate) fn Slider(ViewProps { view }: &ViewProps) -> Html {
     let lang = view.lang;
     let (from, to) = view.span;
     let at = view.snapshot.at;
+    // The slider's unit is seconds since the start, rounded up.
     let seconds = |at: Time| (at - from + 999) / 1000;
     let started = view
         .transitions
         .iter()
         .filter(|transition| transition.kind == TransitionKind::Began);
-    // Markers are rounded to half a percent of the width, so that their number is bounded.
-    let marks: BTreeSet<Time> = started
-        .map(|transition| (transition.at - from) * 200 / (to - from).max(1))
+    let positions: BTreeSet<Time> = started
+        .map(|transition| (transition.at - from) * MARKER_POSITIONS / (to - from).max(1))
         .collect();
     let (status_label, return_label) = match view.status.connection {
         Connection::Live => (Label::Live, Label::ToLive),
@@ -53,8 +57,8 @@ pub(crate) fn Slider(ViewProps { view }: &ViewProps) -> Html {
         route.what_if = None;
         route.fix = None;
     });
-    let markers = marks.iter().map(|&mark| {
-        let x = format!("{}%", mark as f32 / 2.0);
+    let markers = positions.iter().map(|&position| {
+        let x = format!("{}%", (100 * position) as f32 / MARKER_POSITIONS as f32);
         html! { <circle cx={x} cy="4" r="3" /> }
     });
 
@@ -93,10 +97,10 @@ pub(crate) fn Slider(ViewProps { view }: &ViewProps) -> Html {
 #[component]
 pub(crate) fn History(ViewProps { view }: &ViewProps) -> Html {
     let lang = view.lang;
-    let past = view
+    let past_count = view
         .transitions
         .partition_point(|transition| transition.at <= view.snapshot.at);
-    let end = (past + MAX_LISTED_TRANSITIONS / 2)
+    let end = (past_count + MAX_LISTED_TRANSITIONS / 2)
         .max(MAX_LISTED_TRANSITIONS)
         .min(view.transitions.len());
     let row = |transition: &Transition| {
@@ -123,7 +127,7 @@ pub(crate) fn History(ViewProps { view }: &ViewProps) -> Html {
                         class="pill"
                         data-action="before"
                         data-scroll-to-top=""
-                        href={url_at(transition.at - 2000)}
+                        href={url_at(transition.at - BEFORE_OFFSET_MS)}
                     >
                         { Label::Before.text(lang) }
                     </a>

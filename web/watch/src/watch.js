@@ -1,6 +1,10 @@
 // The server renders the page. This script patches the DOM to match the latest rendering and leaves
 // unchanged nodes alone, which preserves the focus, the selection and running animations.
 
+const RECONNECT_DELAY_MS = 3000;
+const SLIDER_THROTTLE_MS = 120;
+const COUNTDOWN_INTERVAL_MS = 250;
+
 const page = document.querySelector('.watch');
 const slider = page.querySelector('input[type=range]');
 let abortController = new AbortController();
@@ -63,7 +67,7 @@ async function follow(onRendered = () => {}) {
     page.dataset.live = page.ariaBusy = 'false';
     setTimeout(() => {
       if (!signal.aborted) follow();
-    }, 3000);
+    }, RECONNECT_DELAY_MS);
   }
 }
 
@@ -97,13 +101,13 @@ slider.addEventListener('input', () => {
     if (slider.value === slider.max) query.delete('at');
     history.replaceState(null, '', `?${query}`);
     follow();
-  }, 120);
+  }, SLIDER_THROTTLE_MS);
 });
 slider.addEventListener('pointerdown', () => (dragging = true));
 for (const end of ['pointerup', 'pointercancel']) addEventListener(end, () => (dragging = false));
 addEventListener('popstate', () => follow());
 
-// Counts down the remaining time of each wait between updates.
+// Counts down the recovery time of each object between updates.
 setInterval(() => {
   if (page.dataset.live !== 'true') return;
   for (const clock of page.querySelectorAll('[data-seconds]')) {
@@ -113,6 +117,6 @@ setInterval(() => {
     );
     clock.textContent = `${Math.floor(remaining / 60)}:${String(remaining % 60).padStart(2, '0')}`;
   }
-}, 250);
+}, COUNTDOWN_INTERVAL_MS);
 
 if (page.dataset.follows === 'true') follow();

@@ -25,7 +25,7 @@ impl Fixture {
     }
 
     fn with_settings(voters: usize, learners: &[u64], settings: Settings) -> Fixture {
-        let placement = mesh(voters, &learners.iter().copied().collect(), 0);
+        let placement = mesh(voters, &learners.iter().copied().collect());
         Fixture {
             world: World::new(placement, settings, None).unwrap(),
         }

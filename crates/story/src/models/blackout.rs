@@ -6,7 +6,7 @@ mod input;
 use super::topology::{find_id, placement_error, resolve_domains, resolve_needs};
 use crate::error::Result;
 use crate::expect::Fact;
-use crate::runner::{Aliases, Context, ModelAdapter, Formatters, RuleInfo};
+use crate::runner::{Aliases, Context, Formatters, ModelAdapter, RuleInfo};
 use crate::unit::Unit;
 use crate::yaml::Spanned;
 use input::{Action, Given, WorkloadKind};

@@ -7,15 +7,17 @@ mod objects;
 use crate::error::Result;
 use crate::expect::Fact;
 use crate::format::{Duration, Keyword, NameRef, Names};
-use crate::runner::{self, AliasedAction, Aliases, ModelAdapter, Formatters, RuleInfo, SetupAction};
+use crate::runner::{
+    self, AliasedAction, Aliases, Formatters, ModelAdapter, RuleInfo, SetupAction,
+};
 use crate::unit::Unit;
 use crate::yaml::Spanned;
 use input::{Action, FinalPhase, Given, TaintEffectInput};
 use objects::{Namespace, workload_kind};
 use tsunagu_i18n::{Lang, cluster as messages};
 use tsunagu_model::cluster::{
-    self as model, Actor, ClaimId, ClassId, Command, Event, EventKind,
-    InvalidInitialState, PodId, Rule, SnapshotId, TaintEffect, VolumeId, WorkloadId, World,
+    self as model, Actor, ClaimId, ClassId, Command, Event, EventKind, InvalidInitialState, PodId,
+    Rule, SnapshotId, TaintEffect, VolumeId, WorkloadId, World,
 };
 use tsunagu_model::names::NodeId;
 use tsunagu_model::time::{Millis, Pace};

@@ -7,7 +7,7 @@ use super::topology::{find_id, id_from_index, placement_error, resolve_domains, 
 use crate::error::Result;
 use crate::expect::Fact;
 use crate::format::{NameRef, Names};
-use crate::runner::{self, AliasedAction, Aliases, ModelAdapter, Formatters, RuleInfo};
+use crate::runner::{self, AliasedAction, Aliases, Formatters, ModelAdapter, RuleInfo};
 use crate::yaml::Spanned;
 use input::{Action, Given};
 use tsunagu_i18n::{Lang, quorum as messages};

@@ -6,7 +6,7 @@ mod input;
 use crate::error::Result;
 use crate::expect::Fact;
 use crate::format::{Keyword, NameRef, Names};
-use crate::runner::{self, Aliases, ModelAdapter, Formatters, RuleInfo};
+use crate::runner::{self, Aliases, Formatters, ModelAdapter, RuleInfo};
 use crate::yaml::Spanned;
 use input::{Action, Given};
 use tsunagu_i18n::{Lang, sandbox as messages};
@@ -389,5 +389,11 @@ fn resolve_volume(context: &Context<'_>, name: &NameRef) -> Result<VolumeId> {
 fn resolve_node(context: &Context<'_>, name: &NameRef) -> Result<NodeId> {
     let world = context.world;
     let names = world.nodes().iter().map(|node| node.name.as_str());
-    context.resolve("node", name, world.node_named(&name.get()), names, NodeId::UNKNOWN)
+    context.resolve(
+        "node",
+        name,
+        world.node_named(&name.get()),
+        names,
+        NodeId::UNKNOWN,
+    )
 }

@@ -6,16 +6,18 @@ mod input;
 use crate::error::Result;
 use crate::expect::Fact;
 use crate::format::{Keyword, NameRef, Names, Zone};
-use crate::runner::{self, AliasedAction, Aliases, ModelAdapter, Formatters, RuleInfo, SetupAction};
+use crate::runner::{
+    self, AliasedAction, Aliases, Formatters, ModelAdapter, RuleInfo, SetupAction,
+};
 use crate::yaml::Spanned;
 use input::{Action, Claim, Given, VolumeName};
 use tsunagu_i18n::{Lang, volume as messages};
+use tsunagu_model::Start;
 use tsunagu_model::names::NodeId;
 use tsunagu_model::volume::{
-    self as model, Actor, ClaimId, ClaimSpec, Command, Event, Node, ReclaimPolicy,
-    Rule, StorageClass, VolumeBindingMode, VolumeId, World,
+    self as model, Actor, ClaimId, ClaimSpec, Command, Event, Node, ReclaimPolicy, Rule,
+    StorageClass, VolumeBindingMode, VolumeId, World,
 };
-use tsunagu_model::Start;
 
 pub(crate) struct Adapter;
 

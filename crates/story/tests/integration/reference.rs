@@ -84,7 +84,9 @@ impl ModelReference<'_> {
 
     fn write_field(&mut self, object: &Value, name: &str, depth: usize) {
         let schema = &object["properties"][name];
-        let is_required = object["required"].as_array().is_some_and(|names| names.contains(&name.into()));
+        let is_required = object["required"]
+            .as_array()
+            .is_some_and(|names| names.contains(&name.into()));
         let is_inline_object = schema["additionalProperties"] == false;
         let mut line = format!("`{name}`");
         if !is_inline_object {

@@ -398,8 +398,12 @@ fn observe_volume(world: &World, id: VolumeId, volume: &Volume) -> Fact {
         VolumePhase::Deleted => return Fact::Absent,
     };
     let entries = || world.attach_detach().entries(id);
-    let attached = entries().filter(|entry| entry.confirmed).map(|entry| entry.node);
-    let uncertain = entries().filter(|entry| !entry.confirmed).map(|entry| entry.node);
+    let attached = entries()
+        .filter(|entry| entry.confirmed)
+        .map(|entry| entry.node);
+    let uncertain = entries()
+        .filter(|entry| !entry.confirmed)
+        .map(|entry| entry.node);
     let attachments = world.attachments_of(id).map(|attachment| attachment.node);
     let csi_states = world.nodes().filter_map(|(node_id, node)| {
         let state = match world.csi_state(id, node_id) {

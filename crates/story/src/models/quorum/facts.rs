@@ -124,7 +124,11 @@ pub(super) fn observe(world: &World, aliases: &Aliases<MemberId>) -> Fact {
     let leader = world.leader();
     let voters = placement.voters();
     let failure_tolerance = leader.map(|leader| {
-        reachability.reachable_from(leader).intersection(voters).len() - quorum(voters.len())
+        reachability
+            .reachable_from(leader)
+            .intersection(voters)
+            .len()
+            - quorum(voters.len())
     });
     let latency = leader.and_then(|leader| placement.commit_latency(leader, world.failed()));
     // The sets of one or two domains whose failure would stop all writes.
@@ -150,7 +154,10 @@ pub(super) fn observe(world: &World, aliases: &Aliases<MemberId>) -> Fact {
         ("writePause", Fact::optional(pause)),
         ("outage", observe_outage(world)),
         ("possibleLeaders", possible_leaders),
-        ("failureTolerance", failure_tolerance.map_or(Fact::Absent, Fact::count)),
+        (
+            "failureTolerance",
+            failure_tolerance.map_or(Fact::Absent, Fact::count),
+        ),
         ("singlePointsOfFailure", domain_names(world, single_points)),
         ("fatalPairs", Fact::List(fatal_pairs.collect())),
         ("acknowledgedWrites", Fact::count(committed_writes)),
