@@ -198,12 +198,12 @@ impl Etcd {
         };
         // `-w fields` separates its records by blank lines.
         let is_field = |line: &Line<'_>| line.trimmed().starts_with('"');
-        let belongs = |&index: &usize| {
+        let is_part_of_output = |&index: &usize| {
             let text = &lines[index].text;
             (!text.is_empty() && command(text).is_none())
                 || (is_field(first) && lines.get(index + 1).is_some_and(is_field))
         };
-        let length = (0..lines.len()).take_while(belongs).count();
+        let length = (0..lines.len()).take_while(is_part_of_output).count();
         match output::parse_lines(&lines[..length]) {
             Ok(Output::Members(rows)) => {
                 self.members = rows.into_iter().map(Member::from).collect()
@@ -272,7 +272,7 @@ impl Etcd {
 
     fn add_statuses(&mut self, rows: Vec<StatusRow>, first_line: u32) {
         let leaders = Vec::from_iter(rows.iter().filter(|row| row.is_leader));
-        // A cluster has only one leader.
+        // A cluster has only one leader, so different leaders indicate different clusters.
         if leaders.iter().any(|leader| leader.id != leaders[0].id) {
             self.symptoms.push((Symptom::ClusterIdMismatch, first_line));
             self.mentioned_members

@@ -13,7 +13,7 @@ mod scheduler;
 mod tests;
 
 pub use kind::{Fault, FilterReason, MessageKind};
-pub use scheduler::{reason_phrases, reasons, rules_out_storage};
+pub use scheduler::{ReportedReason, reason_phrases, reasons, rules_out_storage};
 
 use crate::phrases::Phrases;
 use crate::redact::redact;
@@ -22,6 +22,9 @@ use std::sync::LazyLock;
 
 /// A driver error without any prefix.
 const RPC_ERROR: &str = "rpc error: code = {_} desc = {error}";
+
+/// An unclassified error with fewer bytes than this is assumed to be truncated.
+const MIN_ERROR_LEN: usize = 12;
 
 /// Returns the longest literal in a pattern. A text that does not contain it cannot match.
 fn longest_literal(pattern: &'static str) -> &'static str {
@@ -145,7 +148,7 @@ impl Message {
     pub const OMITTED: &str = "(details omitted)";
 
     /// Rebuilds the message from its pattern. `fill` receives the name and value of each
-    /// placeholder. Of an error, only the text that identifies its [`Fault`] is kept.
+    /// placeholder. An embedded error is reduced to the text that identifies its [`Fault`].
     pub fn reformat(&self, fill: &dyn Fn(&str, &str) -> String) -> Option<String> {
         let lowercase = self.text.to_ascii_lowercase();
         let render = |pattern: &'static str, error: &str| {
@@ -190,7 +193,8 @@ impl Message {
     /// Returns whether the error is too short to be complete.
     pub fn is_truncated(&self) -> bool {
         let error = self.error();
-        self.fault == Fault::Other && (error.len() < 12 || error.starts_with("rpc error"))
+        self.fault == Fault::Other
+            && (error.len() < MIN_ERROR_LEN || error.starts_with("rpc error"))
     }
 
     /// Returns the underlying error, without the text that wraps it.

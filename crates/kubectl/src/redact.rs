@@ -12,7 +12,13 @@ const CREDENTIAL_SUFFIXES: &str = "\
     password passwordin passwd passphrase pwd token signature credential clientsecret chapsecret \
     keysecret secretkey accesskey accesskeyid accountkey apikey privatekey userkey adminkey \
     encryptionkey";
-/// How Go and JSON write a delimiter inside a quoted string, after the backslash.
+/// The length of a Ceph key in base64.
+const CEPH_KEY_LEN: usize = 40;
+const AWS_ACCESS_KEY_ID_LEN: usize = 20;
+/// The minimum length of a value that is redacted only because it looks random.
+const MIN_RANDOM_LEN: usize = 16;
+/// The escape sequences with which Go and JSON encode delimiters in a string, without the
+/// backslash.
 const ESCAPES: [&str; 4] = ["u0026", "n", "r", "t"];
 
 /// Replaces passwords, keys and tokens with `[REDACTED]`.
@@ -20,7 +26,7 @@ const ESCAPES: [&str; 4] = ["u0026", "n", "r", "t"];
 /// Recognizes `name=value`, `name: value` and `--name value` by the name, as well as user info in
 /// URLs and DSNs, `Authorization` headers, JWTs, PEM keys, AWS key pairs and Ceph keys. Names of
 /// Secrets, keys within Secrets, and taints are kept, except after an unquoted `secret=`. A
-/// credential that none of these patterns marks cannot be recognized.
+/// credential that matches none of these patterns is not redacted.
 #[must_use]
 pub fn redact(text: &str) -> String {
     let is_name = |c: char| c.is_ascii_alphanumeric() || "_-.".contains(c);
@@ -48,7 +54,7 @@ pub fn redact(text: &str) -> String {
 fn find_credential(text: &str, word_range: Range<usize>) -> Option<Range<usize>> {
     let Range { start, end } = word_range;
     let word = &text[start..end];
-    if let Some(length) = bare_token(&text[start..], word) {
+    if let Some(length) = bare_token_length(&text[start..], word) {
         return Some(start..start + length);
     }
     let before = &text[text.ceil_char_boundary(start.saturating_sub(MAX_CONTEXT_BYTES))..start];
@@ -59,11 +65,11 @@ fn find_credential(text: &str, word_range: Range<usize>) -> Option<Range<usize>>
 }
 
 /// Returns the length of the JWT or Ceph key at the start of `text`, whose first word is `word`.
-fn bare_token(text: &str, word: &str) -> Option<usize> {
+fn bare_token_length(text: &str, word: &str) -> Option<usize> {
     if word.starts_with("eyJ") && word.contains('.') {
         return Some(word.len());
     }
-    text.get(..40)
+    text.get(..CEPH_KEY_LEN)
         .filter(|key| key.starts_with("AQ") && key.ends_with("==") && !key.contains(' '))
         .map(str::len)
 }
@@ -71,15 +77,19 @@ fn bare_token(text: &str, word: &str) -> Option<usize> {
 /// Returns the position in `rest` of a credential that only the syntax around `word` identifies.
 fn unnamed_credential(before: &str, word: &str, rest: &str) -> Option<Range<usize>> {
     let value_after = |delimiters: &[char], start| {
-        let range = value_range(rest, start, false);
+        let range = value_range(rest, start, ValueSyntax::Word);
         rest[range.clone()]
             .find(delimiters)
             .map(|offset| range.start + offset + 1..range.end)
     };
     match word {
-        _ if let Some(url) = rest.strip_prefix("://") => user_info(url).map(|length| 3..3 + length),
+        _ if let Some(url) = rest.strip_prefix("://") => {
+            let start = "://".len();
+            user_info_length(url).map(|length| start..start + length)
+        }
         "Bearer" | "bearer" | "Basic" if rest.starts_with(' ') => {
-            Some(value_range(rest, 1, false)).filter(|range| !is_prose(&rest[range.clone()]))
+            Some(value_range(rest, 1, ValueSyntax::Word))
+                .filter(|range| !is_prose(&rest[range.clone()]))
         }
         "-----BEGIN" => {
             let (label, body) = rest.split_once("-----")?;
@@ -100,11 +110,14 @@ fn unnamed_credential(before: &str, word: &str, rest: &str) -> Option<Range<usiz
             value_after(&['%', ':'], 1).filter(|range| rest[range.clone()].parse::<u32>().is_err())
         }
         "-p" if before.ends_with("sshpass ") && rest.starts_with(' ') => {
-            Some(value_range(rest, 1, false))
+            Some(value_range(rest, 1, ValueSyntax::Word))
         }
         // The password file of s3fs has `ACCESS_KEY_ID:SECRET`.
-        _ if word.len() == 20 && word.starts_with("AKIA") && rest.starts_with(':') => {
-            Some(value_range(rest, 1, false))
+        _ if word.len() == AWS_ACCESS_KEY_ID_LEN
+            && word.starts_with("AKIA")
+            && rest.starts_with(':') =>
+        {
+            Some(value_range(rest, 1, ValueSyntax::Word))
         }
         // `//user:password@host/share`, and Go's `user:password@tcp(host)/database`.
         _ => {
@@ -152,8 +165,12 @@ fn named_credential(before: &str, name: &str, rest: &str) -> Option<Range<usize>
         return None;
     }
 
-    let is_mount_option = before.ends_with(',') || !fragment.is_empty();
-    let range = value_range(rest, separator.len(), is_mount_option);
+    let syntax = if before.ends_with(',') || !fragment.is_empty() {
+        ValueSyntax::MountOption
+    } else {
+        ValueSyntax::Word
+    };
+    let range = value_range(rest, separator.len(), syntax);
     let value = &rest[range.clone()];
     if value.ends_with("NoSchedule") || value.ends_with("NoExecute") || before.ends_with("taint {")
     {
@@ -210,11 +227,19 @@ fn separator<'t>(name: &str, rest: &'t str) -> Option<&'t str> {
     (name.starts_with("--") && !is_flag).then(|| up_to(argument))
 }
 
-/// Returns the range of the value that begins at byte `start`, without its quotation marks. A mount
-/// option in a comma-separated list may contain spaces if another option follows.
-fn value_range(text: &str, start: usize, is_mount_option: bool) -> Range<usize> {
+/// Determines where an unquoted value ends.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum ValueSyntax {
+    /// The value cannot contain whitespace.
+    Word,
+    /// The value is in a comma-separated list, and may contain spaces if another option follows.
+    MountOption,
+}
+
+/// Returns the range of the value that begins at byte `start`, without its quotation marks.
+fn value_range(text: &str, start: usize, syntax: ValueSyntax) -> Range<usize> {
     let text = &text[start..];
-    let range = quoted_range(text).unwrap_or_else(|| 0..unquoted_length(text, is_mount_option));
+    let range = quoted_range(text).unwrap_or_else(|| 0..unquoted_length(text, syntax));
     start + range.start..start + range.end
 }
 
@@ -236,8 +261,8 @@ fn quoted_range(text: &str) -> Option<Range<usize>> {
 }
 
 /// Returns the length of the unquoted value at the start of `text`.
-fn unquoted_length(text: &str, is_mount_option: bool) -> usize {
-    if is_mount_option {
+fn unquoted_length(text: &str, syntax: ValueSyntax) -> usize {
+    if syntax == ValueSyntax::MountOption {
         let options_end = [" /", " -", ": ", "; "]
             .iter()
             .filter_map(|delimiter| text.find(delimiter))
@@ -252,8 +277,8 @@ fn unquoted_length(text: &str, is_mount_option: bool) -> usize {
     find_next_option(word, &[',', ';', '&']).unwrap_or(trimmed.len())
 }
 
-/// Returns the offset of the first delimiter that starts another `name=`. Any other may be part of
-/// a password.
+/// Returns the offset of the first delimiter that starts another `name=`. Other delimiters may be
+/// part of a password.
 fn find_next_option(text: &str, delimiters: &[char]) -> Option<usize> {
     text.match_indices(delimiters)
         .map(|(offset, _)| offset)
@@ -265,9 +290,10 @@ fn find_next_option(text: &str, delimiters: &[char]) -> Option<usize> {
 }
 
 /// Returns the length of `user:password` or of a token before the `@` of a URL without its scheme.
-fn user_info(url: &str) -> Option<usize> {
+fn user_info_length(url: &str) -> Option<usize> {
     let (info, host) = url.split([' ', '\n', '"', '\'']).next()?.rsplit_once('@')?;
-    // Unescaped secret keys contain slashes, but so does `host:port/path@revision`.
+    // A slash before the `@` may be part of an unescaped secret key. It starts a path only if it
+    // follows a host, as in `host:port/path@revision`.
     let in_path = info.split_once('/').is_some_and(|(authority, _)| {
         authority
             .split_once(':')
@@ -289,11 +315,11 @@ fn is_prose(word: &str) -> bool {
 /// Whether a value looks like base64 or hex, and not like a Kubernetes name or an environment
 /// variable.
 fn looks_random(value: &str) -> bool {
-    let has = |class: fn(&u8) -> bool| value.as_bytes().iter().any(class);
-    let mixed = has(u8::is_ascii_uppercase) && has(u8::is_ascii_lowercase) && !value.contains('.');
-    value.len() >= 16
-        && has(u8::is_ascii_digit)
-        && (mixed || value.bytes().all(|byte| byte.is_ascii_hexdigit()))
+    let has = |predicate: fn(&u8) -> bool| value.as_bytes().iter().any(predicate);
+    let is_base64 =
+        has(u8::is_ascii_uppercase) && has(u8::is_ascii_lowercase) && !value.contains('.');
+    let is_hex = value.bytes().all(|byte| byte.is_ascii_hexdigit());
+    value.len() >= MIN_RANDOM_LEN && has(u8::is_ascii_digit) && (is_base64 || is_hex)
 }
 
 #[cfg(test)]
@@ -302,6 +328,7 @@ mod tests {
 
     #[test]
     fn credentials_are_replaced_and_their_context_is_kept() {
+        // `§` marks the position of the credential.
         let templates = [
             "-t cifs -o username=bob,password=§,vers=3.0 //files/share",
             "-o user=bob%§,vers=3.0",
@@ -348,6 +375,10 @@ mod tests {
                 assert_eq!(redact(&expected), expected);
             }
         }
+    }
+
+    #[test]
+    fn credentials_with_a_special_syntax_are_replaced() {
         for (template, secret) in [
             ("redis://§@cache:6379/1", ":p@ss"),
             ("s3://§@bucket/path", "AKIA:wJalr/K7"),

@@ -61,7 +61,7 @@ fn every_setting() -> impl Iterator<Item = Settings> {
 }
 
 /// Visits every state that is two clicks beyond a prefix.
-fn walk(mut observe: impl FnMut(&Timeline<World, InitialState>)) {
+fn for_each_state(mut observe: impl FnMut(&Timeline<World, InitialState>)) {
     for settings in every_setting() {
         for prefix in PREFIXES {
             for first in UserAction::ALL {
@@ -73,6 +73,9 @@ fn walk(mut observe: impl FnMut(&Timeline<World, InitialState>)) {
         }
     }
 }
+
+/// The number of variants of [`Event`].
+const EVENT_VARIANTS: usize = 21;
 
 fn event_name(event: &Event) -> &'static str {
     match event {
@@ -118,7 +121,7 @@ fn page_events_render_in_both_languages() {
             &settings.initial_state().initial_events(),
         );
     }
-    walk(|timeline| {
+    for_each_state(|timeline| {
         for step in timeline.past() {
             if let Ok(events) = &step.outcome {
                 check(timeline.now(), events);
@@ -127,14 +130,19 @@ fn page_events_render_in_both_languages() {
     });
     // The page always creates a new pod and never unmounts a single one, so these two events occur
     // only in the model. They are tested below.
-    assert_eq!(covered.len(), 21 - 2, "covered: {covered:?}");
-    assert!(!covered.contains("AlreadyMounted") && !covered.contains("PodConfirmed"));
+    let model_only = ["AlreadyMounted", "PodConfirmed"];
+    assert_eq!(
+        covered.len(),
+        EVENT_VARIANTS - model_only.len(),
+        "covered: {covered:?}"
+    );
+    assert!(model_only.iter().all(|name| !covered.contains(name)));
 }
 
 #[test]
 fn page_rejections_render_in_both_languages() {
     let mut covered = BTreeMap::new();
-    walk(|timeline| {
+    for_each_state(|timeline| {
         for rejection in timeline.past().iter().filter_map(|step| step.rejection()) {
             for lang in Lang::ALL {
                 assert_well_formed(&volume::rejection(timeline.now(), rejection, lang), lang);
@@ -186,36 +194,35 @@ fn model_only_events_render() {
 fn story_only_rejections_include_the_requested_name() {
     let fixture = Fixture::new(false);
     let requested = || Name::new("something").unwrap();
-    let rejections = [
-        (Rejection::UnknownStorageClass { class: requested() }, true),
-        (Rejection::InvalidSize { claim: requested() }, true),
-        (
-            Rejection::UnknownNode {
-                node: Some(requested()),
-            },
-            true,
-        ),
-        (Rejection::UnknownNode { node: None }, false),
-        (
-            Rejection::UnknownClaim {
-                claim: Some(requested()),
-            },
-            true,
-        ),
-        (Rejection::UnknownClaim { claim: None }, false),
-        (
-            Rejection::UnknownVolume {
-                volume: Some(requested()),
-            },
-            true,
-        ),
-        (Rejection::UnknownVolume { volume: None }, false),
+    let with_name = [
+        Rejection::UnknownStorageClass { class: requested() },
+        Rejection::InvalidSize { claim: requested() },
+        Rejection::UnknownNode {
+            node: Some(requested()),
+        },
+        Rejection::UnknownClaim {
+            claim: Some(requested()),
+        },
+        Rejection::UnknownVolume {
+            volume: Some(requested()),
+        },
     ];
-    for (rejection, has_name) in rejections {
-        for lang in Lang::ALL {
-            let message = volume::rejection(&fixture.world, &rejection, lang);
+    let without_name = [
+        Rejection::UnknownNode { node: None },
+        Rejection::UnknownClaim { claim: None },
+        Rejection::UnknownVolume { volume: None },
+    ];
+    for lang in Lang::ALL {
+        let render = |rejection: &Rejection| {
+            let message = volume::rejection(&fixture.world, rejection, lang);
             assert_well_formed(&message, lang);
-            assert_eq!(message.contains("something"), has_name, "{message}");
+            message
+        };
+        for message in with_name.iter().map(render) {
+            assert!(message.contains("something"), "{message}");
+        }
+        for message in without_name.iter().map(render) {
+            assert!(!message.contains("something"), "{message}");
         }
     }
 }
@@ -251,7 +258,7 @@ fn link_errors_render_with_their_numbers() {
 #[test]
 fn every_state_has_a_verdict_and_a_badge() {
     let mut tones = BTreeSet::new();
-    walk(|timeline| {
+    for_each_state(|timeline| {
         let world = timeline.now();
         for claim in world.claim_ids() {
             for lang in Lang::ALL {
@@ -270,7 +277,7 @@ fn every_state_has_a_verdict_and_a_badge() {
 
 #[test]
 fn two_writers_always_have_the_danger_tone() {
-    walk(|timeline| {
+    for_each_state(|timeline| {
         let world = timeline.now();
         for claim in world.claim_ids() {
             if world
@@ -317,10 +324,10 @@ fn language_is_selected_by_tag() {
     }
 }
 
-/// These rejections need input that the chapter's controls cannot produce.
+/// These rejections need input that only a story can provide, not the controls on the page.
 #[test]
-fn chapter_never_triggers_story_only_rejections() {
-    walk(|timeline| {
+fn page_never_triggers_story_only_rejections() {
+    for_each_state(|timeline| {
         let rejection = timeline.last().and_then(|step| step.rejection());
         let story_only = matches!(
             rejection,

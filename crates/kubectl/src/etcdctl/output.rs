@@ -1,6 +1,6 @@
 //! Parses the output of `etcdctl member list`, `endpoint status` and `endpoint health`.
 //!
-//! Standard error may be mixed in, since people copy whole screens.
+//! Standard error may be mixed in, because the text is often copied from a terminal.
 
 mod formats;
 
@@ -91,8 +91,8 @@ pub enum ParseError {
     Empty,
     /// The text is larger than [`MAX_BYTES`].
     TooLong,
-    /// etcdctl timed out. Without quorum, 3.5 does so even for `member list`, whereas 3.4 prints
-    /// the local list.
+    /// etcdctl timed out. Without quorum, even `member list` times out in etcd 3.5, whereas 3.4
+    /// prints the local list.
     TimedOut,
     /// etcdctl failed with this message.
     CommandFailed(String),
@@ -153,7 +153,7 @@ pub(super) fn parse_lines(lines: &[Line<'_>]) -> Result<Output, ParseError> {
     match formats::parse(&stdout)? {
         Output::Members(members) if members.is_empty() => Err(ParseError::NoRows),
         Output::Members(mut members) => {
-            // The list may have been pasted twice, or once from each member.
+            // The input may contain the list several times, for example once from each member.
             let mut ids = HashSet::new();
             members.retain(|member| member.id == 0 || ids.insert(member.id));
             Ok(Output::Members(members))

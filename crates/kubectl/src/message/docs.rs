@@ -6,11 +6,11 @@ use std::fmt::Debug;
 use std::fs;
 
 const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/messages.md");
-const MARKER: &str = "<!-- The rest is made from patterns.rs. -->\n";
+const MARKER: &str = "<!-- The rest is generated from patterns.rs. -->\n";
 const ENUMS: &str = include_str!("kind.rs");
 
 /// Returns the line offset and doc comment of an enum variant.
-fn meaning(enum_name: &str, variant: &impl Debug) -> (usize, &'static str) {
+fn variant_doc(enum_name: &str, variant: &impl Debug) -> (usize, &'static str) {
     let (_, variants) = ENUMS
         .split_once(&format!("enum {enum_name} {{"))
         .expect("the enum should be defined");
@@ -27,9 +27,9 @@ fn meaning(enum_name: &str, variant: &impl Debug) -> (usize, &'static str) {
 fn table<T: Debug>(title: &str, enum_name: &str, patterns: &[Pattern<T>]) -> String {
     let mut rows: Vec<_> = patterns
         .iter()
-        .map(|row| (meaning(enum_name, &row.kind), row))
+        .map(|row| (variant_doc(enum_name, &row.kind), row))
         .collect();
-    rows.sort_by_key(|(meaning, _)| *meaning);
+    rows.sort_by_key(|(doc, _)| *doc);
     let mut text = format!(
         "\n## {title}\n\n| Pattern | Meaning | Component | Versions | Source |\n|---|---|---|---|---|\n"
     );

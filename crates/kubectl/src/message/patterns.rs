@@ -249,7 +249,8 @@ pub(super) const FAULTS: &[Pattern<Fault>] = table! { Fault:
     Full, "not enough", "any", "common words", "";
     Full, "no space left", "any", "common words", "";
     VolumeGone, "invalidvolume.notfound", "kubernetes-sigs/aws-ebs-csi-driver", "429e202e", "pkg/cloud/cloud.go";
-    // This ends in "timed out", but no driver was called.
+    // This precedes `Timeout`, because the message ends in "timed out" although no driver was
+    // called.
     Transient, "failed to sync {_} cache", "kubelet", "1.16–1.36", "pkg/kubelet/util/manager/watch_based_manager.go";
     Timeout, "csi driver to attach volume {volume}", "attach/detach controller", "1.25–1.36", "pkg/volume/csi/csi_attacher.go";
     Timeout, "timeout for volume", "attach/detach controller", "1.9–1.31", "pkg/volume/csi/csi_attacher.go";
@@ -287,7 +288,7 @@ pub(super) const REASONS: &[Pattern<FilterReason>] = table! { FilterReason:
     Unbound, "unbound persistentvolumeclaims", "scheduler", "1.9–1.10", "pkg/controller/volume/persistentvolume/scheduler_binder.go";
     Unbound, "persistentvolumeclaim is not bound", "scheduler", "1.6–1.14", "pkg/scheduler/algorithm/predicates/predicates.go";
     Unbound, "waiting for ephemeral volume controller", "scheduler", "1.23–1.36", "pkg/scheduler/framework/plugins/volumebinding/volume_binding.go";
-    // Later versions say only "had untolerated taint(s)", which may also mean an unreachable node.
+    // Later versions omit the taint key, so an unreachable node matches the `Taint` row instead.
     Unreachable, "node.kubernetes.io/unreachable", "scheduler", "1.18–1.33", "pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go";
     Unreachable, "node.kubernetes.io/not-ready", "scheduler", "1.18–1.33", "pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go";
     Unreachable, "were not ready", "scheduler", "1.10–1.17", "pkg/scheduler/algorithm/predicates/error.go";

@@ -4,6 +4,17 @@
 use super::kind::FilterReason;
 use super::patterns::REASONS;
 
+/// One of the reasons in a FailedScheduling message.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ReportedReason {
+    /// The classification of the reason.
+    pub kind: FilterReason,
+    /// The number of nodes that it applies to, or 0 if the message has no count.
+    pub count: u32,
+    /// The scheduler's text, without the count and the `node(s)` prefix.
+    pub wording: String,
+}
+
 /// Whether every reason in a scheduler message is known to be unrelated to storage. Extended
 /// resources, scheduler extenders and startup taints may all belong to a CSI driver.
 pub fn rules_out_storage(message: &str) -> bool {
@@ -19,20 +30,17 @@ pub fn rules_out_storage(message: &str) -> bool {
         "ports",
         "no nodes",
     ];
-    reasons(message).into_iter().all(|(reason, _, wording)| {
-        let mentions = |words: &[&str]| {
-            words
-                .iter()
-                .any(|word| wording.to_ascii_lowercase().contains(word))
-        };
-        !reason.is_storage_related()
+    reasons(message).into_iter().all(|reason| {
+        let wording = reason.wording.to_ascii_lowercase();
+        let mentions = |words: &[&str]| words.iter().any(|word| wording.contains(word));
+        !reason.kind.is_storage_related()
             && !mentions(&["csi", "disk", "storage", "volume"])
-            && (reason != FilterReason::Other || mentions(&UNRELATED))
+            && (reason.kind != FilterReason::Other || mentions(&UNRELATED))
     })
 }
 
-/// Parses a message into its reasons, each with its node count and wording.
-pub fn reasons(message: &str) -> Vec<(FilterReason, u32, String)> {
+/// Parses a message into its reasons.
+pub fn reasons(message: &str) -> Vec<ReportedReason> {
     // Ignore the preemption result and the trailing plugin messages.
     let end = ["preemption:", "no new claims to deallocate"]
         .iter()
@@ -42,7 +50,7 @@ pub fn reasons(message: &str) -> Vec<(FilterReason, u32, String)> {
     let list = message
         .split_once("available:")
         .map_or(message, |(_, list)| list);
-    let mut reasons: Vec<(FilterReason, u32, String)> = Vec::new();
+    let mut reasons: Vec<ReportedReason> = Vec::new();
     for part in split_reasons(list) {
         let part = part.trim().trim_end_matches('.');
         if part.is_empty() || part == "not found" {
@@ -55,11 +63,11 @@ pub fn reasons(message: &str) -> Vec<(FilterReason, u32, String)> {
         let known = REASONS
             .iter()
             .find(|known| lowercase.contains(known.pattern));
-        reasons.push((
-            known.map_or(FilterReason::Other, |known| known.kind),
+        reasons.push(ReportedReason {
+            kind: known.map_or(FilterReason::Other, |known| known.kind),
             count,
-            wording.into(),
-        ));
+            wording: wording.into(),
+        });
     }
 
     // Every node has at least one reason, so a list that covers fewer nodes is truncated.
@@ -68,12 +76,12 @@ pub fn reasons(message: &str) -> Vec<(FilterReason, u32, String)> {
         .and_then(|(before, _)| before.trim().rsplit('/').next()?.parse::<u32>().ok());
     let counted: u32 = reasons
         .iter()
-        .map(|(_, count, _)| *count)
+        .map(|reason| reason.count)
         .fold(0, u32::saturating_add);
     if total.is_some_and(|total| counted > 0 && counted < total)
         && !reasons
             .iter()
-            .any(|(reason, ..)| reason.is_storage_related())
+            .any(|reason| reason.kind.is_storage_related())
     {
         reasons.clear();
     }
@@ -83,7 +91,7 @@ pub fn reasons(message: &str) -> Vec<(FilterReason, u32, String)> {
         && !message.trim_end().ends_with('.')
         && reasons
             .last()
-            .is_some_and(|(reason, ..)| *reason == FilterReason::Other)
+            .is_some_and(|reason| reason.kind == FilterReason::Other)
     {
         reasons.pop();
     }
@@ -95,8 +103,8 @@ pub fn reason_phrases() -> impl Iterator<Item = &'static str> {
     REASONS.iter().map(|reason| reason.pattern)
 }
 
-/// Splits the list at each comma or period that precedes a number, so that those inside a reason
-/// are kept.
+/// Splits the list at each comma or period that precedes a number, so that punctuation inside a
+/// reason is kept.
 fn split_reasons(list: &str) -> Vec<&str> {
     let mut parts = Vec::new();
     let mut start = 0;
@@ -121,7 +129,10 @@ mod tests {
     fn parses_predicate_names_of_old_schedulers() {
         let message =
             "0/3 nodes are available: 1 VolumeBindingNoMatch, 2 VolumeNodeAffinityConflict.";
-        let found: Vec<_> = reasons(message).into_iter().map(|entry| entry.0).collect();
+        let found: Vec<_> = reasons(message)
+            .into_iter()
+            .map(|reason| reason.kind)
+            .collect();
         assert_eq!(
             found,
             [FilterReason::NoVolume, FilterReason::VolumeAffinity]
@@ -134,7 +145,7 @@ mod tests {
              {node.kubernetes.io/unreachable: }, 2 node(s) had volume node affinity conflict, 8 Insufficient cpu. preemption: 0/12 nodes are available: 1 No";
         let found: Vec<_> = reasons(message)
             .into_iter()
-            .map(|(reason, count, _)| (reason, count))
+            .map(|reason| (reason.kind, reason.count))
             .collect();
         assert_eq!(
             found,

@@ -29,7 +29,7 @@ fn patterns_are_lowercase_and_not_shadowed() {
     }
     for row in REASONS {
         assert_eq!(
-            reasons(&format!("1 {}.", row.pattern))[0].0,
+            reasons(&format!("1 {}.", row.pattern))[0].kind,
             row.kind,
             "{}",
             row.pattern

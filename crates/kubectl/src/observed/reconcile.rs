@@ -65,7 +65,8 @@ impl ObservedState {
         }
     }
 
-    /// Adds the PVs that only a failed detach names, so that the failure is diagnosed.
+    /// Adds the PVs that are known only from a VolumeAttachment with a detach error, so that the
+    /// error is diagnosed.
     fn infer_volumes_from_attachments(&mut self) {
         for attachment in self.attachments.iter() {
             if attachment.detach_error.is_some()
@@ -130,7 +131,7 @@ impl ObservedState {
         }
     }
 
-    /// Adds the pods and PVCs that only an event names.
+    /// Adds the pods and PVCs that are known only from an event.
     fn infer_objects_from_events(&mut self) {
         for event in &self.events {
             if !event.name.is_empty() && self.would_list(event.kind, &event.name) {
@@ -200,7 +201,7 @@ fn only_match<T: Object>(table: &Table<T>, predicate: impl Fn(&T) -> bool) -> Op
 #[derive(Default)]
 struct Lifetime {
     /// When it was last known to be unscheduled (a pod) or unbound (a PVC).
-    pending: Option<u64>,
+    last_pending: Option<u64>,
     /// The oldest event in its `kubectl describe` output, which selects events by UID.
     oldest_described: u64,
 }
@@ -233,7 +234,9 @@ fn remove_stale_events(observed: &mut ObservedState) {
         let lifetime = lifetimes
             .entry((event.kind, &meta.namespace, &meta.name))
             .or_default();
-        lifetime.pending = lifetime.pending.into_iter().chain(pending_at(event)).min();
+        if let Some(age) = pending_age(event) {
+            lifetime.last_pending = Some(lifetime.last_pending.map_or(age, |last| last.min(age)));
+        }
         if event.described {
             lifetime.oldest_described = lifetime
                 .oldest_described
@@ -244,22 +247,32 @@ fn remove_stale_events(observed: &mut ObservedState) {
     let is_stale = observed.events.iter().zip(&subjects).map(|(event, meta)| {
         let Some(meta) = meta else { return false };
         let lifetime = lifetimes.get(&(event.kind, &meta.namespace, &meta.name));
-        let described = lifetime
+        let described_limit = lifetime
             .filter(|_| meta.described && !event.described)
             .map(|lifetime| lifetime.oldest_described.max(REPEAT_INTERVAL_SECS));
-        let superseded = lifetime.and_then(|lifetime| superseded_before(event, lifetime.pending?));
-        // The margin allows for kubectl rounding ages down.
-        [meta.creation_timestamp.max_age(), described, superseded]
-            .into_iter()
-            .flatten()
-            .any(|limit| event.last_seen.min_age_secs > Some(limit.saturating_add(limit / 8 + 5)))
+        let superseded_limit =
+            lifetime.and_then(|lifetime| max_relevant_age(event, lifetime.last_pending?));
+        [
+            meta.creation_timestamp.max_age(),
+            described_limit,
+            superseded_limit,
+        ]
+        .into_iter()
+        .flatten()
+        .any(|limit| event.last_seen.min_age_secs > Some(with_rounding_margin(limit)))
     });
     let mut is_stale = is_stale.collect::<Vec<_>>().into_iter();
     observed.events.retain(|_| is_stale.next() == Some(false));
 }
 
-/// Returns the age at which an event shows its object to have been unscheduled or unbound.
-fn pending_at(event: &Event) -> Option<u64> {
+/// Adds a margin of one eighth plus five seconds to an age, because kubectl rounds ages down.
+fn with_rounding_margin(age_secs: u64) -> u64 {
+    age_secs.saturating_add(age_secs / 8 + 5)
+}
+
+/// Returns how many seconds ago the object of an event was still unscheduled or unbound, if the
+/// event shows that.
+fn pending_age(event: &Event) -> Option<u64> {
     use MessageKind::*;
     match (event.kind, event.message.kind) {
         (Kind::Pod, kind)
@@ -276,15 +289,15 @@ fn pending_at(event: &Event) -> Option<u64> {
     }
 }
 
-/// Returns the age beyond which an event cannot apply to an object that was still pending `pending`
-/// seconds ago.
-fn superseded_before(event: &Event, pending: u64) -> Option<u64> {
+/// Returns the maximum age at which an event can still apply to its object, given that the object
+/// was pending `last_pending` seconds ago. Returns `None` if there is no limit.
+fn max_relevant_age(event: &Event, last_pending: u64) -> Option<u64> {
     use MessageKind::*;
     match (event.kind, event.message.kind) {
         (Kind::Pod, Unschedulable | BindingFailed | ScaleUp | Other) => None,
-        (Kind::Pod, _) | (Kind::Pvc, Provisioned) => Some(pending),
+        (Kind::Pod, _) | (Kind::Pvc, Provisioned) => Some(last_pending),
         (Kind::Pvc, ProvisioningFailed | ClassMissing) => {
-            Some(pending.saturating_add(REPEAT_INTERVAL_SECS))
+            Some(last_pending.saturating_add(REPEAT_INTERVAL_SECS))
         }
         _ => None,
     }

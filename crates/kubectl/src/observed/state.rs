@@ -50,8 +50,8 @@ pub struct ObservedState {
     pub quotas: Table<ResourceQuota>,
     /// LimitRanges.
     pub limit_ranges: Table<LimitRange>,
-    /// Whether the input says which kinds were requested. If so, a kind missing from `listed` was
-    /// not read. Otherwise it may simply have no objects.
+    /// Whether the input shows which kinds were requested. If it does, a kind that is not in
+    /// `listed` was not read. If it does not, the cluster may just have no objects of that kind.
     pub request_known: bool,
     /// The kinds that kubectl was not allowed to list.
     pub forbidden: Vec<Kind>,
@@ -68,7 +68,7 @@ pub struct ObservedState {
     /// The `--context` of the input. Suggested commands repeat it, so that they target the same
     /// cluster.
     pub context: Option<String>,
-    /// The `--kubeconfig` of the input, for the same reason.
+    /// The `--kubeconfig` of the input. Suggested commands repeat it too.
     pub kubeconfig: Option<String>,
     /// The single namespace that the input covers, if that is known.
     pub scope: Option<String>,
@@ -88,8 +88,8 @@ pub struct ObservedState {
     pub unparsed_lines: Vec<Lines>,
     /// The latest timestamp in the input, in Unix seconds.
     pub now: Option<i64>,
-    /// Whether `now` is close to the present. Heartbeats and events show that; a creation date does
-    /// not.
+    /// Whether `now` is close to the time when the input was captured. This is the case if the
+    /// input has a heartbeat or an event, but not if it has only creation timestamps.
     pub has_clock: bool,
 }
 
@@ -112,10 +112,11 @@ impl ObservedState {
         self.all_events_complete || self.complete_events.contains(&(kind, name.to_owned()))
     }
 
-    /// Returns the newest PV whose `claimRef` still names a PVC that is missing or Pending. It is
-    /// Available if the UID has been cleared, as after an interrupted rebinding.
+    /// Returns the PV that was previously bound to a PVC that is now missing or Pending, preferring
+    /// the Retain policy and then the newest PV. The PV is Released, or Available if the UID in its
+    /// `claimRef` has been cleared, as after an interrupted rebinding.
     pub fn former_volume(&self, namespace: &str, claim: &str) -> Option<&Volume> {
-        // A PVC without a status is only named by events, which outlive it.
+        // A PVC without a status is known only from events, so it may no longer exist.
         let status = self
             .claims
             .get(namespace, claim)
@@ -172,7 +173,8 @@ impl ObservedState {
         self.listed.contains(&kind)
     }
 
-    /// Returns whether an object would be in the input if it existed. kubectl sorts lists by name.
+    /// Returns whether an object would be in the input if it existed. kubectl sorts lists by name,
+    /// so a truncated list is still complete up to its last row.
     pub fn would_list(&self, kind: Kind, name: &str) -> bool {
         let may_be_cut_off = self
             .last_row
@@ -185,7 +187,8 @@ impl ObservedState {
         (self.lists(kind) && !may_be_cut_off) || is_reported_missing
     }
 
-    /// Returns whether a PVC is known not to exist. A list covers only one namespace.
+    /// Returns whether a PVC is known not to exist, which requires a list of the PVCs in its
+    /// namespace.
     pub fn lacks_claim(&self, namespace: &str, name: &str) -> bool {
         let namespace_listed = || {
             self.scope.as_deref() == Some(namespace)
@@ -201,7 +204,7 @@ impl ObservedState {
     }
 
     /// Removes the objects that a later output shows to be gone.
-    pub(crate) fn forget(&mut self, kind: Kind, is_gone: impl Fn(&Meta) -> bool) {
+    pub(crate) fn remove_objects(&mut self, kind: Kind, is_gone: impl Fn(&Meta) -> bool) {
         let keep = |meta: &Meta| !is_gone(meta);
         match kind {
             Kind::Pod => self.pods.retain(keep),

@@ -111,6 +111,10 @@ mod tests {
                 "{line}"
             );
         }
+    }
+
+    #[test]
+    fn selectors_names_and_pipes_filter_the_output() {
         for line in [
             "kubectl get pods -lapp=web",
             "kubectl get pod web-0",

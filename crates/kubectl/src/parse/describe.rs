@@ -66,13 +66,16 @@ const KEYS: &[&str] = &[
     "API Version",
 ];
 
+/// Longer text before a colon is assumed to be a sentence rather than a key.
+const MAX_KEY_LEN: usize = 59;
+
 /// Splits a line into a key and a value. Returns `None` if it does not look like `kubectl describe`
 /// output.
-pub(crate) fn entry(text: &str, line: u32) -> Option<Entry<'_>> {
+pub(crate) fn parse_entry(text: &str, line: u32) -> Option<Entry<'_>> {
     let trimmed = text.trim_start();
     let (key, value) = trimmed.split_once(':')?;
     let has_space = value.is_empty() || value.starts_with(' ');
-    let is_key = key.len() < 60 && key.starts_with(|c: char| c.is_ascii_alphabetic());
+    let is_key = key.len() <= MAX_KEY_LEN && key.starts_with(|c: char| c.is_ascii_alphabetic());
     (has_space && is_key).then(|| Entry {
         line,
         indent: text.len() - trimmed.len(),
@@ -83,17 +86,24 @@ pub(crate) fn entry(text: &str, line: u32) -> Option<Entry<'_>> {
 
 /// Returns whether `kubectl describe` output starts or resumes at this line.
 pub(crate) fn is_start(text: &str, line: u32) -> bool {
-    entry(text, line).is_some_and(|entry| entry.indent == 0 && KEYS.contains(&entry.key))
+    parse_entry(text, line).is_some_and(|entry| entry.indent == 0 && KEYS.contains(&entry.key))
 }
 
-/// Records the described object and returns its kind, namespace and name. `context` is the
-/// namespace and name from its events, used if the beginning of the output was cut off.
+/// Identifies the object that `kubectl describe` output is about.
+pub(crate) struct ObjectRef {
+    pub(crate) kind: Kind,
+    pub(crate) namespace: String,
+    pub(crate) name: String,
+}
+
+/// Records the described object and returns a reference to it. `context` is the namespace and name
+/// from its events, used if the beginning of the output was cut off.
 pub(crate) fn parse(
     entries: &[Entry<'_>],
     namespace: &str,
     context: Option<&(String, String)>,
     observed: &mut ObservedState,
-) -> Option<(Kind, String, String)> {
+) -> Option<ObjectRef> {
     let description = Description { entries };
     let kind = description.kind()?;
     let name = description
@@ -118,22 +128,26 @@ pub(crate) fn parse(
             description.read_pod_status(pod);
         }
         Kind::Pvc => {
-            description.read_claim(description.object(&mut observed.claims, namespace, name))
+            description.read_claim(description.upsert(&mut observed.claims, namespace, name))
         }
-        Kind::Pv => description.read_volume(description.object(&mut observed.volumes, "", name)),
+        Kind::Pv => description.read_volume(description.upsert(&mut observed.volumes, "", name)),
         Kind::Node => {
-            description.read_node(description.object(&mut observed.nodes, "", name));
+            description.read_node(description.upsert(&mut observed.nodes, "", name));
             description.read_node_pods(name, &mut observed.pods);
         }
         Kind::StorageClass => {
-            description.read_class(description.object(&mut observed.classes, "", name))
+            description.read_class(description.upsert(&mut observed.classes, "", name))
         }
         Kind::VolumeAttachment => {
-            description.read_attachment(description.object(&mut observed.attachments, "", name));
+            description.read_attachment(description.upsert(&mut observed.attachments, "", name));
         }
         _ => return None,
     }
-    Some((kind, namespace.into(), name.into()))
+    Some(ObjectRef {
+        kind,
+        namespace: namespace.into(),
+        name: name.into(),
+    })
 }
 
 /// The `kubectl describe` output of one object, without its events.
@@ -255,8 +269,8 @@ impl<'e, 't> Description<'e, 't> {
         Some(Fact::new(When::from_age(age), status.line))
     }
 
-    /// Returns the described object in `table`, with its metadata updated.
-    fn object<'s, T: Object>(
+    /// Finds or inserts the described object in `table`, and updates its metadata.
+    fn upsert<'s, T: Object>(
         &self,
         table: &'s mut Table<T>,
         namespace: &str,
@@ -407,6 +421,7 @@ impl<'e, 't> Description<'e, 't> {
     fn read_attachment(&self, attachment: &mut Attachment) {
         let error_message = |key| {
             let (_, fields) = self.split_at(&[key])?;
+            // An error has at most three fields: `Error Code`, `Message` and `Time`.
             let message = fields.iter().take(3).find(|entry| entry.key == "Message")?;
             fact(message.value, message.line)
         };
@@ -435,7 +450,7 @@ impl<'e, 't> Description<'e, 't> {
         } else if let Some(name) = self.get("Name")
             && self.has("Volumes")
         {
-            // An owner would be listed between these two keys, so no controller recreates this pod.
+            // `Controlled By` would appear between `Name` and `Volumes`, so the pod has no owner.
             pod.owner = Some(Fact::new(None, name.line));
         }
 
@@ -488,7 +503,7 @@ impl<'e, 't> Description<'e, 't> {
         {
             pod.node_unreachable = Some(Fact::new(true, row.line));
         }
-        // The conditions are listed between these two keys.
+        // The conditions appear between `Status` and `QoS Class`, so none of them was cut off.
         if self.has("Status") && self.has("QoS Class") {
             pod.seen_by_scheduler = Some(condition("PodScheduled").is_some());
         }
@@ -511,9 +526,9 @@ impl<'e, 't> Description<'e, 't> {
                 && reason.value != PodStatus::Completed
         });
         let earlier_status = pod.status.take().filter(|earlier| match earlier.value {
-            // `kubectl get` shows this for a pod that is Pending here.
+            // `kubectl describe` shows a pod with scheduling gates as Pending.
             PodStatus::SchedulingGated => phase.value == PodStatus::Pending,
-            // Only its manifest shows that a terminated pod is being deleted.
+            // `kubectl describe` does not show that a terminated pod is being deleted.
             PodStatus::Terminating => is_terminal,
             _ => false,
         });

@@ -173,7 +173,7 @@ pub(crate) fn parse_log_line(line: &str, number: u32) -> Option<Event> {
     (event.message.kind != MessageKind::Other).then_some(event)
 }
 
-/// Returns the only kind of object that a message can refer to, for messages that do not name one.
+/// Infers the kind of the involved object from a message that does not name the object.
 pub(crate) fn implied_kind(message: &Message) -> Kind {
     match message.kind {
         // The scheduler's message names the PV. The PV controller's does not.
@@ -211,33 +211,27 @@ mod tests {
     #[test]
     fn parses_columns_of_all_kubectl_versions() {
         let lines = [
-            "  Warning  FailedMount  5s (x3 over 2m)  kubelet, node-a  it says",
-            "2m   Warning   FailedMount   pod/web-0   it says",
-            "shop  5s   Warning   FailedMount   pod/web-0   it says",
-            "2m 5s 3 kubelet, node-a Warning FailedMount it says",
-            "Warning FailedMount kubelet it says",
+            "  Warning  FailedMount  5s (x3 over 2m)  kubelet, node-a  mount failed",
+            "2m   Warning   FailedMount   pod/web-0   mount failed",
+            "shop  5s   Warning   FailedMount   pod/web-0   mount failed",
+            "2m 5s 3 kubelet, node-a Warning FailedMount mount failed",
+            "Warning FailedMount kubelet mount failed",
         ];
         for line in lines {
             let (event, message) = parse_row(line, 1).expect(line);
             assert!(
-                event.reason == "FailedMount" && message.ends_with("it says"),
+                event.reason == "FailedMount" && message.ends_with("mount failed"),
                 "{line}: {message}"
             );
         }
         let (event, message) = parse_row(lines[0], 1).expect("the row should parse");
-        assert_eq!(
-            (
-                event.last_seen.min_age_secs,
-                event.first_seen.min_age_secs,
-                message
-            ),
-            (Some(5), Some(120), "it says")
-        );
+        assert_eq!(event.last_seen.min_age_secs, Some(5));
+        assert_eq!(event.first_seen.min_age_secs, Some(120));
+        assert_eq!(message, "mount failed");
         let (event, _) = parse_row(lines[2], 1).expect("the row should parse");
-        assert_eq!(
-            (event.namespace.as_str(), event.name.as_str(), event.kind),
-            ("shop", "web-0", Kind::Pod)
-        );
-        assert!(parse_row("Normal people say things", 1).is_none());
+        assert_eq!(event.kind, Kind::Pod);
+        assert_eq!(event.namespace, "shop");
+        assert_eq!(event.name, "web-0");
+        assert!(parse_row("Normal text is ignored", 1).is_none());
     }
 }

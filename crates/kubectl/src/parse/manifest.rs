@@ -30,7 +30,8 @@ pub(crate) fn parse<'n>(node: &'n Node<'_>, observed: &mut ObservedState) -> &'n
     kind
 }
 
-/// Whether an object was cut or edited so that it would seem to be unaffected by a drain.
+/// Whether a pod or PodDisruptionBudget lacks fields because it was truncated or edited. Without
+/// them, a drain would wrongly appear not to affect it.
 fn lacks_required_fields(node: &Node<'_>, kind: Kind) -> bool {
     let has_fields = |path: &[&str]| node.at(path).is_some_and(|node| !node.pairs().is_empty());
     match kind {
@@ -42,7 +43,8 @@ fn lacks_required_fields(node: &Node<'_>, kind: Kind) -> bool {
                 || (is_running && node.text_at(&["spec", "nodeName"]).is_none())
         }
         Kind::DisruptionBudget => {
-            // A PDB may have no selector, but only a status shows that it was not cut before it.
+            // The selector is optional. If it is absent, the status, which comes after it, shows
+            // that the manifest is not truncated.
             let has_selector = node
                 .at(&["spec", "selector"])
                 .is_some_and(|selector| matches!(selector.value, Value::Map(_)));

@@ -66,10 +66,18 @@ pub fn read(text: &str) -> ObservedState {
     observed.has_incomplete_document |= unparsed
         .iter()
         .filter_map(|&number| lines.get((number as usize).checked_sub(1)?))
-        .any(document::is_remnant);
+        .any(document::is_document_fragment);
     observed.unparsed_lines = ranges(unparsed);
     observed.finalize(TIMESTAMP_UNCERTAINTY_SECS);
     observed
+}
+
+/// The rows of one kind in a table.
+#[derive(Default)]
+struct RowSummary {
+    count: usize,
+    /// Whether their names have a `kind/` prefix.
+    has_kind_prefix: bool,
 }
 
 struct Reader<'t> {
@@ -180,8 +188,7 @@ impl<'t> Reader<'t> {
 
     /// Reads the rows below a table header.
     fn read_table(&mut self, header: &Header) {
-        // For each kind, the number of rows and whether their names have a `kind/` prefix.
-        let mut kinds: BTreeMap<Kind, (usize, bool)> = BTreeMap::new();
+        let mut kinds: BTreeMap<Kind, RowSummary> = BTreeMap::new();
         let mut names = HashSet::new();
         let mut last_row = None;
         while let Some(line) = self.lines.get(self.position)
@@ -207,9 +214,9 @@ impl<'t> Reader<'t> {
                 &mut self.observed,
             ) {
                 Row::Object(kind, name) => {
-                    let (count, has_kind_prefix) = kinds.entry(kind).or_default();
-                    *count += 1;
-                    *has_kind_prefix = line.text.contains(&format!("/{name} "));
+                    let rows = kinds.entry(kind).or_default();
+                    rows.count += 1;
+                    rows.has_kind_prefix = line.text.contains(&format!("/{name} "));
                     names.insert(name.clone());
                     last_row = Some((kind, name));
                 }
@@ -231,17 +238,18 @@ impl<'t> Reader<'t> {
             .lines
             .get(self.position)
             .is_some_and(|line| line.text.contains("...") || line.text.contains('…'));
-        for (kind, (count, has_kind_prefix)) in kinds {
+        for (kind, rows) in kinds {
             // A single row may be the result of a request by name.
-            let is_list = count > 1 || has_kind_prefix || self.requested_kinds.contains(&kind);
+            let is_list =
+                rows.count > 1 || rows.has_kind_prefix || self.requested_kinds.contains(&kind);
             if is_list && !is_elided && !self.filtered {
                 self.record_complete_table(kind, &names);
             }
         }
     }
 
-    /// Records that a table lists all objects of a kind. If it is a later copy of an earlier table,
-    /// the objects that are gone are removed.
+    /// Records that a table lists all objects of a kind. If the same table appeared earlier in the
+    /// input, the objects that it no longer lists are removed.
     fn record_complete_table(&mut self, kind: Kind, names: &HashSet<String>) {
         if !self.observed.lists(kind) {
             self.observed.listed.push(kind);
@@ -251,7 +259,7 @@ impl<'t> Reader<'t> {
             return;
         };
         if self.requested_kinds.contains(&kind) || !earlier.is_disjoint(names) {
-            self.observed.forget(kind, |meta| {
+            self.observed.remove_objects(kind, |meta| {
                 earlier.contains(&meta.name)
                     && !names.contains(&meta.name)
                     && (self.namespace.is_empty() || meta.namespace == self.namespace)
@@ -266,7 +274,7 @@ impl<'t> Reader<'t> {
         let starts_next_object = has_entries
             && text.starts_with("Name:")
             && next.is_some_and(|next| is_description_header(&next.text));
-        // A message that was pasted separately, below the `describe` output.
+        // A message from another source may follow the `describe` output.
         let is_standalone_message = has_entries
             && (!text.starts_with(' ') || self.lines[self.position - 1].text.is_empty())
             && !describe::is_start(text, line.number)
@@ -292,7 +300,7 @@ impl<'t> Reader<'t> {
             self.position += 1;
             if let Some(event) = self.read_event(line) {
                 events.push(event);
-            } else if let Some(entry) = describe::entry(text, line.number) {
+            } else if let Some(entry) = describe::parse_entry(text, line.number) {
                 // The value on an unterminated last line may be truncated.
                 if !self.unterminated || self.position < self.lines.len() {
                     entries.push(entry);
@@ -319,23 +327,25 @@ impl<'t> Reader<'t> {
         if object.is_none() && events.is_empty() {
             self.unparsed.extend(entries.iter().map(|entry| entry.line));
         }
-        if let Some((kind, _, name)) = &object
+        if let Some(object) = &object
             && self.has_more_output()
         {
-            self.observed.complete_events.insert((*kind, name.clone()));
+            self.observed
+                .complete_events
+                .insert((object.kind, object.name.clone()));
         }
         for mut event in events {
-            if let Some((kind, namespace, name)) = &object {
-                event.kind = *kind;
-                event.namespace.clone_from(namespace);
-                event.name.clone_from(name);
+            if let Some(object) = &object {
+                event.kind = object.kind;
+                event.namespace.clone_from(&object.namespace);
+                event.name.clone_from(&object.name);
                 event.described = true;
             }
             self.add_event(event);
         }
     }
 
-    /// Returns whether other output follows.
+    /// Returns whether the next non-blank line exists and is not an event.
     fn has_more_output(&self) -> bool {
         let next = self.lines[self.position..]
             .iter()
@@ -470,7 +480,7 @@ impl<'t> Reader<'t> {
             MessageKind::NotFound | MessageKind::ForceDeleted => {
                 let kind = Kind::from_name(message.get("kind").unwrap_or("pod"));
                 let name = message.get("name").unwrap_or_default();
-                self.observed.forget(kind, |meta| {
+                self.observed.remove_objects(kind, |meta| {
                     meta.name == name
                         && (meta.namespace.is_empty()
                             || meta.namespace == self.namespace
@@ -518,8 +528,8 @@ impl<'t> Reader<'t> {
     }
 }
 
-/// Returns the namespace and name of the object of unnamed events, from an event whose message
-/// contains them.
+/// Finds an event of `message_kind` that has no involved object, and returns the namespace and name
+/// in the `key` placeholder of its message.
 fn object_in_message(
     events: &[Event],
     message_kind: MessageKind,
@@ -554,8 +564,8 @@ fn infer_namespace(events: &mut [Event]) {
     }
 }
 
-/// Returns whether a line can be the second line of `describe` output. A nested `Name:` is followed
-/// by other keys.
+/// Returns whether a line can be the second line of `describe` output. This distinguishes the
+/// `Name:` of a new object from a nested `Name:` field.
 fn is_description_header(line: &str) -> bool {
     [
         "Namespace:",

@@ -34,7 +34,8 @@ impl Resource {
     /// Parses an object from JSON. Returns `None` if it is irrelevant to any diagnostic.
     #[must_use]
     pub fn from_json(json: &str) -> Option<Resource> {
-        // Puts every value on line 0, which means that there is no input text to refer to.
+        // Newlines are removed so that every value is on line 0, which means that there is no input
+        // text to refer to.
         let json = replace_unsupported(json).replace(char::is_control, " ");
         let node = parse_json(&json, 0).ok()?;
         let mut observed = ObservedState::default();
@@ -60,8 +61,8 @@ impl Resource {
         Some(Resource(data))
     }
 
-    /// Returns whether the object is relevant to a namespace. Only a PV that belongs to a PVC of
-    /// another namespace is not.
+    /// Returns whether the object is relevant to a namespace. Every object is, except a PV that is
+    /// bound to a PVC in another namespace.
     #[must_use]
     pub fn is_relevant_to(&self, namespace: &str) -> bool {
         let ResourceData::Volume(volume) = &self.0 else {

@@ -42,7 +42,8 @@ impl Header {
             return None;
         }
 
-        // A two-word name that kubectl does not have is really two columns.
+        // A name with a space that is not a known column is really several columns, which shows
+        // that the padding was collapsed.
         let collapsed = split_cells(line, false)
             .iter()
             .any(|(_, name)| name.contains(' ') && !TWO_WORD_COLUMNS.contains(&name.as_str()));
@@ -136,6 +137,8 @@ fn join_two_word_columns(words: Vec<(usize, String)>) -> Vec<(usize, String)> {
 /// Infers the kind of a table from its column names, which have no spaces or hyphens.
 fn infer_kind(columns: &[(usize, String)]) -> Kind {
     let has = |name: &str| columns.iter().any(|(_, column)| column == name);
+    // A StatefulSet table has only NAME, READY and AGE, and NAMESPACE with `--all-namespaces`.
+    let stateful_set_columns = if has("NAMESPACE") { 4 } else { 3 };
     if has("LASTSEEN") {
         Kind::Event
     } else if has("ATTACHER") {
@@ -156,8 +159,7 @@ fn infer_kind(columns: &[(usize, String)]) -> Kind {
         Kind::Deployment
     } else if has("READY")
         && has("AGE")
-        && ((has("CONTAINERS") && !has("DESIRED"))
-            || columns.len() == 3 + usize::from(has("NAMESPACE")))
+        && ((has("CONTAINERS") && !has("DESIRED")) || columns.len() == stateful_set_columns)
     {
         Kind::StatefulSet
     } else {
@@ -281,8 +283,8 @@ impl Cells<'_> {
         }
     }
 
-    /// Returns the row's object in `table`, with its age updated.
-    fn entry<'s, T: Object>(
+    /// Finds or inserts the row's object in `table`, and updates its age.
+    fn upsert<'s, T: Object>(
         &self,
         table: &'s mut Table<T>,
         namespace: &str,
@@ -318,7 +320,7 @@ fn add_object(
 ) {
     match kind {
         Kind::Pod => {
-            let pod = cells.entry(&mut observed.pods, namespace, name);
+            let pod = cells.upsert(&mut observed.pods, namespace, name);
             update(&mut pod.status, parsed(cells.fact("STATUS")));
             update(&mut pod.node, cells.fact_or_empty("NODE"));
             let nominated = cells.fact("NOMINATEDNODE");
@@ -331,7 +333,7 @@ fn add_object(
             }
         }
         Kind::Pvc => {
-            let claim = cells.entry(&mut observed.claims, namespace, name);
+            let claim = cells.upsert(&mut observed.claims, namespace, name);
             update(&mut claim.status, parsed(cells.fact("STATUS")));
             update(&mut claim.volume, cells.fact_or_empty("VOLUME"));
             update(&mut claim.capacity, parsed(cells.fact_or_empty("CAPACITY")));
@@ -340,7 +342,7 @@ fn add_object(
             update(&mut claim.volume_mode, parsed(cells.fact("VOLUMEMODE")));
         }
         Kind::Pv => {
-            let volume = cells.entry(&mut observed.volumes, "", name);
+            let volume = cells.upsert(&mut observed.volumes, "", name);
             update(&mut volume.status, parsed(cells.fact("STATUS")));
             update(&mut volume.claim, cells.fact_or_empty("CLAIM"));
             update(&mut volume.capacity, parsed(cells.fact("CAPACITY")));
@@ -350,11 +352,11 @@ fn add_object(
             update(&mut volume.volume_mode, parsed(cells.fact("VOLUMEMODE")));
         }
         Kind::Node => {
-            let node = cells.entry(&mut observed.nodes, "", name);
+            let node = cells.upsert(&mut observed.nodes, "", name);
             update(&mut node.status, parsed(cells.fact("STATUS")));
         }
         Kind::StorageClass => {
-            let class = cells.entry(&mut observed.classes, "", name);
+            let class = cells.upsert(&mut observed.classes, "", name);
             update(&mut class.provisioner, cells.fact("PROVISIONER"));
             update(&mut class.binding, parsed(cells.fact("VOLUMEBINDINGMODE")));
             update(&mut class.reclaim, parsed(cells.fact("RECLAIMPOLICY")));
@@ -364,7 +366,7 @@ fn add_object(
             }
         }
         Kind::VolumeAttachment => {
-            let attachment = cells.entry(&mut observed.attachments, "", name);
+            let attachment = cells.upsert(&mut observed.attachments, "", name);
             update(&mut attachment.driver, cells.fact("ATTACHER"));
             update(&mut attachment.volume, cells.fact("PV"));
             update(&mut attachment.node, cells.fact("NODE"));
@@ -373,7 +375,7 @@ fn add_object(
             }
         }
         Kind::CsiDriver => {
-            let driver = cells.entry(&mut observed.drivers, "", name);
+            let driver = cells.upsert(&mut observed.drivers, "", name);
             if let Some(cell) = cells.get("ATTACHREQUIRED") {
                 driver.attach_required = Some(cell != "false");
             }
@@ -452,14 +454,9 @@ mod tests {
                 .claims
                 .get("", "data")
                 .expect("the PVC should be recorded");
-            assert_eq!(
-                (
-                    claim.status.value(),
-                    text(&claim.class),
-                    claim.meta.creation_timestamp.min_age_secs
-                ),
-                (Some(&ClaimStatus::Pending), Some("disk"), Some(20))
-            );
+            assert_eq!(claim.status.value(), Some(&ClaimStatus::Pending));
+            assert_eq!(text(&claim.class), Some("disk"));
+            assert_eq!(claim.meta.creation_timestamp.min_age_secs, Some(20));
             assert_eq!(text(&claim.volume), Some(""));
         }
     }
@@ -473,9 +470,7 @@ mod tests {
             .pods
             .get("shop", "web-0")
             .expect("the pod should be recorded");
-        assert_eq!(
-            (pod.status.value(), text(&pod.node)),
-            (Some(&PodStatus::Running), Some("node-a"))
-        );
+        assert_eq!(pod.status.value(), Some(&PodStatus::Running));
+        assert_eq!(text(&pod.node), Some("node-a"));
     }
 }

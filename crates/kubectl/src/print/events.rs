@@ -36,7 +36,7 @@ pub(super) struct EventRow {
     pub(super) message: String,
 }
 
-/// Returns the Kubernetes events for a simulation event. Most have none.
+/// Returns the Kubernetes events for a simulation event. Most simulation events produce none.
 pub(super) fn to_event_rows(world: &World, event: &Event) -> Vec<EventRow> {
     let source = Source { world, event };
     let mut rows = Vec::new();
@@ -143,7 +143,8 @@ impl Source<'_> {
                 recorder.record(NORMAL, "Scheduled", SCHEDULER, message);
             }
             EventKind::Unschedulable => {
-                // The event has only the first reason. The pod has them all, unless they changed.
+                // The event records only the first reason. Use the pod's full list of reasons,
+                // unless it has changed since the event.
                 let first_reason = refs.rule.map(|rule| (rule, refs.count));
                 let reasons = if pod.unschedulable.first() == first_reason.as_ref() {
                     &pod.unschedulable
@@ -327,7 +328,7 @@ impl Source<'_> {
                 rows,
                 at: self.event.at,
                 kind: VOLUME_KIND,
-                // The events of a cluster-scoped object are stored here.
+                // The events of cluster-scoped objects are stored in the default namespace.
                 namespace: "default",
                 name,
             };
@@ -343,7 +344,7 @@ impl Source<'_> {
 }
 
 /// Formats a driver's error as grpc-go does. The wording differs between drivers, so the rule's
-/// name is used where there is no common one.
+/// name is used unless there is a common message.
 pub(super) fn rpc_error(rule: Rule) -> String {
     let code = rule
         .code()
@@ -402,23 +403,24 @@ pub(super) fn unschedulable_message(world: &World, pod: &Pod, reasons: &[(Rule, 
 
     let mut counts: BTreeMap<&str, u32> = BTreeMap::new();
     for &(rule, count) in reasons {
-        let mut rest = count;
+        let mut remaining = count;
         if rule == Rule::NodeUnavailable {
             let cordoned = nodes()
                 .filter(|(_, node)| node.is_ready() && node.cordoned)
                 .count() as u32;
-            rest = count.saturating_sub(cordoned);
+            remaining = count.saturating_sub(cordoned);
             counts.insert("node(s) were unschedulable", cordoned);
         }
-        *counts.entry(filter_message(rule)).or_default() += rest;
+        *counts.entry(filter_message(rule)).or_default() += remaining;
     }
-    let counted = counts
+    let parts: Vec<String> = counts
         .into_iter()
         .filter(|(_, count)| *count > 0)
-        .map(|(text, count)| format!("{count} {text}"));
-    let counted = counted.collect::<Vec<_>>().join(", ");
+        .map(|(text, count)| format!("{count} {text}"))
+        .collect();
+    let summary = parts.join(", ");
     format!(
-        "0/{total} nodes are available: {counted}. \
+        "0/{total} nodes are available: {summary}. \
          preemption: 0/{total} nodes are available: \
          {total} Preemption is not helpful for scheduling."
     )

@@ -32,7 +32,8 @@ pub(super) fn short_modes(modes: AccessModes) -> String {
     AccessModeList::of(modes.iter()).to_string()
 }
 
-/// Returns whether the pod was last reported as running. An unreachable node reports nothing newer.
+/// Returns whether the pod was last reported as running. The status is stale if its node is
+/// unreachable.
 pub(super) fn is_running(pod: &Pod) -> bool {
     pod.phase == PodPhase::Running
 }

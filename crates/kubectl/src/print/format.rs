@@ -30,6 +30,8 @@ pub fn table<R: AsRef<[String]>>(header: &[&str], rows: Vec<R>, gap: &str) -> St
 }
 
 /// Formats a duration as in the AGE column of `kubectl`.
+///
+/// Source: `HumanDuration` in `k8s.io/apimachinery/pkg/util/duration`.
 pub fn age(duration: Millis) -> String {
     let seconds = duration.0 / 1000;
     let minutes = seconds / 60;
@@ -39,14 +41,20 @@ pub fn age(duration: Millis) -> String {
         0 => format!("{major}{major_unit}"),
         _ => format!("{major}{major_unit}{minor}{minor_unit}"),
     };
-    match seconds {
-        0..120 => format!("{seconds}s"),
-        120..600 => two_units(minutes, 'm', seconds % 60, 's'),
-        600..10_800 => format!("{minutes}m"),
-        10_800..28_800 => two_units(hours, 'h', minutes % 60, 'm'),
-        28_800..172_800 => format!("{hours}h"),
-        172_800..691_200 => two_units(days, 'd', hours % 24, 'h'),
-        _ => format!("{days}d"),
+    if minutes < 2 {
+        format!("{seconds}s")
+    } else if minutes < 10 {
+        two_units(minutes, 'm', seconds % 60, 's')
+    } else if hours < 3 {
+        format!("{minutes}m")
+    } else if hours < 8 {
+        two_units(hours, 'h', minutes % 60, 'm')
+    } else if days < 2 {
+        format!("{hours}h")
+    } else if days < 8 {
+        two_units(days, 'd', hours % 24, 'h')
+    } else {
+        format!("{days}d")
     }
 }
 
@@ -56,13 +64,18 @@ mod tests {
 
     #[test]
     fn formats_ages_like_kubectl() {
-        let ages = [61, 120, 391, 600, 3600, 10_800, 86_400, 200_000, 900_000]
-            .map(|seconds| age(Millis::secs(seconds)));
-        assert_eq!(
-            ages,
-            [
-                "61s", "2m", "6m31s", "10m", "60m", "3h", "24h", "2d7h", "10d"
-            ]
-        );
+        for (seconds, expected) in [
+            (61, "61s"),
+            (120, "2m"),
+            (391, "6m31s"),
+            (600, "10m"),
+            (3600, "60m"),
+            (10_800, "3h"),
+            (86_400, "24h"),
+            (200_000, "2d7h"),
+            (900_000, "10d"),
+        ] {
+            assert_eq!(age(Millis::secs(seconds)), expected);
+        }
     }
 }

@@ -8,7 +8,7 @@ mod recovery;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use boundary::{is_remnant, starts_document};
+pub(crate) use boundary::{is_document_fragment, starts_document};
 
 use crate::syntax::lines::Line;
 use crate::syntax::tree::{Node, Value};
@@ -66,13 +66,13 @@ impl<'t> Document<'t> {
     fn has_only_whole_objects(&self) -> bool {
         let has = |key| self.root.at(&[key]).is_some();
         if let Some(items) = self.root.at(&["items"]) {
-            // kubectl prints the kind of a List after its items, so losing either end separates
-            // the two.
+            // kubectl prints `kind` after `items`, so a List that has both is not truncated.
+            let has_kind = has("kind");
             let is_sequence = matches!(items.value, Value::List(_));
-            // A List has neither field, so they belong to the next object.
+            // A List has no `spec` or `status`. Such a field belongs to an object that follows it.
             let has_stray_field = has("spec") || has("status");
             let has_stray_object = self.root.at(&["metadata"]).is_some_and(has_absorbed_output);
-            return has("kind")
+            return has_kind
                 && is_sequence
                 && !has_stray_field
                 && !has_stray_object
@@ -94,7 +94,7 @@ impl<'t> Document<'t> {
 }
 
 /// Whether a node is exactly one object: it has a kind and a name, and its `spec` was not replaced
-/// with a note.
+/// with text such as `<omitted>`.
 fn is_object(node: &Node<'_>) -> bool {
     let has_text = |path: &[&str]| node.text_at(path).is_some();
     has_text(&["kind"])
@@ -103,7 +103,8 @@ fn is_object(node: &Node<'_>) -> bool {
         && !has_absorbed_fields(node)
 }
 
-/// Whether indented output was parsed as part of the `metadata`, `spec` or `status` of an object.
+/// Whether unrelated, indented output was mistakenly parsed as part of the `metadata`, `spec` or
+/// `status` of an object.
 fn has_absorbed_fields(object: &Node<'_>) -> bool {
     ["metadata", "spec", "status"]
         .into_iter()
@@ -174,7 +175,10 @@ pub(crate) fn read_stream(
             && rest
                 .last()
                 .is_some_and(|line| !boundary::has_complete_value(&line.text));
-        extent.end -= usize::from(may_be_truncated);
+        if may_be_truncated {
+            // Leave out the last line.
+            extent.end -= 1;
+        }
         let truncated = may_be_truncated || extent.is_followed_by_ellipsis(rest, has_start_marker);
         read_document(rest, &extent, truncated, loader, &mut visit);
         position += extent.end;
@@ -245,10 +249,13 @@ impl<V: FnMut(&Document<'_>)> DocumentReader<'_, V> {
         true
     }
 
-    /// Visits the document and returns `true` if it is well-formed as it is, and what looked like
-    /// edits is the content of scalars, such as `...` in a script.
+    /// Visits the document and returns `true` if it is well-formed as it is and every suspected
+    /// edit is really part of a scalar, such as `...` in a script.
     fn try_parse_unedited(&mut self, lines: &[Line<'_>], truncated: bool) -> bool {
-        let (Some(first), false) = (lines.first(), self.edited_lines.is_empty()) else {
+        if self.edited_lines.is_empty() {
+            return false;
+        }
+        let Some(first) = lines.first() else {
             return false;
         };
         let cleaned: String = lines.iter().flat_map(|line| [&*line.text, "\n"]).collect();
@@ -259,7 +266,8 @@ impl<V: FnMut(&Document<'_>)> DocumentReader<'_, V> {
         {
             let text = replace_unsupported(text);
             let parsed = self.loader.parse(&text, first.number);
-            // An unindented line is the rest of a hard-wrapped one.
+            // An unindented line is not scalar content, but the continuation of a hard-wrapped
+            // line.
             let is_content = |&number: &u32| {
                 let line = lines.get((number - first.number) as usize);
                 parsed.is_in_scalar(number) && line.is_some_and(|line| line.indent() > 0)
@@ -276,12 +284,13 @@ impl<V: FnMut(&Document<'_>)> DocumentReader<'_, V> {
     /// Reads JSON values that are not separated by line breaks, such as `{…}{…}`. The last one may
     /// be cut off.
     fn read_json_stream(&mut self, text: &str, first_line: u32, truncated: bool) {
-        // Only the first document reports the edited lines, but they may belong to any.
+        // The edited lines are reported with the first document, but may belong to any document, so
+        // all are marked as truncated.
         let truncated = truncated || !self.edited_lines.is_empty();
         let values = boundary::split_concatenated(text);
         let mut line = first_line;
         for value in &values {
-            // A single value has already failed to parse.
+            // If there is only one value, the caller has already failed to parse it.
             let is_parsed = (values.len() > 1 && self.try_parse(value, line, truncated))
                 || recovery::close_brackets(value)
                     .is_some_and(|closed| self.try_parse(&closed, line, true));

@@ -57,8 +57,8 @@ pub(crate) fn clean(text: &str) -> Vec<Line<'_>> {
     lines
 }
 
-/// Returns the characters that end a line. A carriage return does so only if most lines end with
-/// one alone, since terminals also use it to redraw a line.
+/// Returns the characters that end a line. Terminals also use a carriage return to redraw a line,
+/// so it counts only if most lines end with a carriage return and no line feed.
 fn line_terminators(text: &str) -> &'static [char] {
     // A terminal behind `ssh -t` ends each line with `\r\r\n`.
     if text.matches('\r').count() > 2 * text.matches('\n').count() {
@@ -77,13 +77,15 @@ fn normalize(line: &str) -> Cow<'_, str> {
         text = Cow::Owned(replace_special_chars(&text));
     }
     let unquoted = text.trim_start_matches("> ");
-    let quote_length = text.len() - if unquoted == ">" { 0 } else { unquoted.len() };
+    let is_empty_quote = unquoted == ">";
+    let quote_length = if is_empty_quote {
+        text.len()
+    } else {
+        text.len() - unquoted.len()
+    };
     remove_prefix(&mut text, quote_length);
     let trimmed = text.trim_start();
-    if trimmed.starts_with("```")
-        || trimmed.starts_with("~~~")
-        || (trimmed.starts_with('`') && trimmed.len() == 1)
-    {
+    if trimmed.starts_with("```") || trimmed.starts_with("~~~") || trimmed == "`" {
         return Cow::Borrowed("");
     }
     // Markdown inline code.
@@ -256,7 +258,7 @@ mod tests {
     }
 
     #[test]
-    fn strips_timestamps_only_if_every_line_has_one() {
+    fn strips_timestamps_only_if_nearly_every_line_has_one() {
         assert_eq!(
             texts("2026-12-24T18:01:14.12Z kind: Pod\n2026-12-24T18:01:14.12Z   name: a"),
             ["kind: Pod", "  name: a"]

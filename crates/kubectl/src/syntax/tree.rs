@@ -1,8 +1,7 @@
 //! The tree of a YAML or JSON document, with the input line of every node.
 //!
 //! The types of `k8s-openapi` do not fit here: they need a complete object and keep no positions,
-//! whereas pasted input may be truncated anywhere and a diagnosis cites the lines that it is based
-//! on.
+//! whereas the input may be truncated anywhere and a diagnosis cites the lines that it is based on.
 
 use std::borrow::Cow;
 

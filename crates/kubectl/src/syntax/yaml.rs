@@ -1,5 +1,6 @@
-//! Builds a [`Node`] tree from one YAML document, using `granit-parser`. JSON takes the same path,
-//! since it is a subset of YAML apart from long keys and what [`replace_unsupported`] replaces.
+//! Builds a [`Node`] tree from one YAML document, using `granit-parser`. JSON is parsed as YAML, of
+//! which it is a subset, apart from long keys and the characters that [`replace_unsupported`]
+//! replaces.
 //!
 //! Aliases and merge keys are resolved, and tags are ignored.
 
@@ -89,7 +90,7 @@ impl Loader {
         };
         let root = builder
             .next_event()
-            .and_then(|(event, line)| builder.node(event, line, 0));
+            .and_then(|(event, line)| builder.build_node(event, line, 0));
         let second_root = builder.next_event().map(|(_, line)| line);
         Parsed {
             root: root.unwrap_or_default(),
@@ -109,8 +110,8 @@ pub(crate) fn parse_json(text: &str, first_line: u32) -> Result<Node<'_>, u32> {
         .map_or(Ok(parsed.root), Err)
 }
 
-/// Whether text stands for something that was left out, as `...`, `[…]` and `<snip>` do. kubectl
-/// would quote an ellipsis.
+/// Whether text stands for something that was left out, as `...`, `[…]` and `<snip>` do. If an
+/// ellipsis were a real value, kubectl would quote it.
 pub(crate) fn is_omission(text: &str) -> bool {
     let inner = text.trim_matches(['[', ']', '(', ')', '<', '>', ' ']);
     let is_bracketed = text.starts_with(['[', '(', '<']);
@@ -204,14 +205,14 @@ impl<'t> TreeBuilder<'_, 't> {
 
     /// Builds the node that starts with `event`. Returns `None` for an alias that cannot be
     /// expanded.
-    fn node(&mut self, event: Event<'t>, line: u32, depth: usize) -> Option<Node<'t>> {
+    fn build_node(&mut self, event: Event<'t>, line: u32, depth: usize) -> Option<Node<'t>> {
         let anchor = event.anchor_id();
         let value = match event {
             Event::Scalar(text, style, _, tag) => {
                 scalar(text, style == ScalarStyle::Plain && tag.is_none())
             }
-            Event::SequenceStart(..) => self.sequence(depth + 1),
-            Event::MappingStart(..) => self.mapping(depth + 1),
+            Event::SequenceStart(..) => self.build_sequence(depth + 1),
+            Event::MappingStart(..) => self.build_mapping(depth + 1),
             _ => {
                 let Some(value) = event.alias_id().and_then(|id| self.expand(id, depth)) else {
                     self.skipped_lines.push(line);
@@ -230,28 +231,28 @@ impl<'t> TreeBuilder<'_, 't> {
         Some(node)
     }
 
-    fn sequence(&mut self, depth: usize) -> Value<'t> {
+    fn build_sequence(&mut self, depth: usize) -> Value<'t> {
         let mut items = Vec::new();
         while let Some((event, line)) = self.next_event()
             && !matches!(event, Event::SequenceEnd)
         {
-            items.extend(self.node(event, line, depth));
+            items.extend(self.build_node(event, line, depth));
         }
         Value::List(items)
     }
 
-    fn mapping(&mut self, depth: usize) -> Value<'t> {
+    fn build_mapping(&mut self, depth: usize) -> Value<'t> {
         let mut entries = Vec::new();
         let mut merged = Vec::new();
         while let Some((event, line)) = self.next_event()
             && !matches!(event, Event::MappingEnd)
         {
             let is_merge_key = event.scalar() == Some(("<<", ScalarStyle::Plain));
-            let key = self.node(event, line, depth);
+            let key = self.build_node(event, line, depth);
             // A value is cited by the line of its key.
             let value = self
                 .next_event()
-                .and_then(|(event, _)| self.node(event, line, depth));
+                .and_then(|(event, _)| self.build_node(event, line, depth));
             match (key.map(|key| key.value), value) {
                 (_, Some(value)) if is_merge_key => self.merge(value, &mut merged),
                 (Some(Value::Text(key)), Some(value)) => entries.push((key, value)),
@@ -311,7 +312,7 @@ impl<'t> TreeBuilder<'_, 't> {
         allowed.then(|| self.anchors[&id].0.value.clone())
     }
 
-    /// Charges a copy to the budget. Returns `false` if it does not fit.
+    /// Counts a copy against [`MAX_ALIAS_BYTES`]. Returns `false` if it does not fit.
     fn reserve(&mut self, size: Size) -> bool {
         let fits = size.bytes <= MAX_ALIAS_BYTES - *self.alias_bytes;
         if fits {
@@ -321,7 +322,7 @@ impl<'t> TreeBuilder<'_, 't> {
     }
 }
 
-/// Converts a scalar. Only one that is `untyped` (neither quoted nor tagged) can be null.
+/// Converts a scalar. It can be null only if it is `untyped`, that is, neither quoted nor tagged.
 ///
 /// Line breaks and other control characters become spaces, because values are printed on one line
 /// of a terminal.

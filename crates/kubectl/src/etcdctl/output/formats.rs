@@ -28,6 +28,9 @@ const STATUS_COLUMNS: [&str; 10] = [
     "ERRORS",
 ];
 
+/// The index of `IS LEADER` in [`STATUS_COLUMNS`].
+const LEADER_COLUMN: usize = 4;
+
 /// Parses the lines of standard output. The first one determines the format.
 pub(super) fn parse(lines: &[&Line<'_>]) -> Result<Output, ParseError> {
     match lines.first().and_then(|line| line.trimmed().chars().next()) {
@@ -152,7 +155,7 @@ fn parse_fields(lines: &[&Line<'_>]) -> Result<Output, ParseError> {
     })
 }
 
-/// `member list` prints an object with `members`, and `endpoint status` an array.
+/// Parses JSON: an object with `members` for `member list`, or an array for `endpoint status`.
 fn parse_json_format(lines: &[&Line<'_>]) -> Result<Output, ParseError> {
     let text = Vec::from_iter(lines.iter().map(|line| line.trimmed())).join("\n");
     // Standard error was removed from `lines`, so their numbers are not consecutive.
@@ -266,15 +269,15 @@ fn member_row(cells: &[&str], line: u32) -> Option<MemberRow> {
     (*status == expected_status).then_some(member)
 }
 
-/// Converts cells in the order of [`STATUS_COLUMNS`]. 3.6 adds four cells before `IS LEADER` and
-/// two at the end.
+/// Converts cells in the order of [`STATUS_COLUMNS`]. etcdctl 3.6 adds four cells before
+/// `IS LEADER` and two at the end.
 fn status_row(cells: &[&str], line: u32) -> Option<StatusRow> {
     let leader_column = cells
         .iter()
         .position(|cell| matches!(*cell, "true" | "false"))?;
-    let end = cells
-        .len()
-        .checked_sub(if leader_column > 4 { 2 } else { 0 })?;
+    let is_v3_6 = leader_column > LEADER_COLUMN;
+    let extra_trailing_cells = if is_v3_6 { 2 } else { 0 };
+    let end = cells.len().checked_sub(extra_trailing_cells)?;
     let [endpoint, id, version, ..] = cells else {
         return None;
     };

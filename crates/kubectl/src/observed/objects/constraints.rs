@@ -80,7 +80,7 @@ impl Constraints {
         };
         match toleration(UNREACHABLE, "").map(|toleration| toleration.seconds) {
             None => NoExecuteToleration::default(),
-            // The model's `Forever` includes the out-of-service taint.
+            // In the model, `Forever` also tolerates the out-of-service taint.
             Some(None) if toleration(OUT_OF_SERVICE, "nodeshutdown").is_some() => {
                 NoExecuteToleration::Forever
             }

@@ -4,8 +4,8 @@ use crate::message::{Message, MessageKind};
 use crate::observed::values::{Kind, When};
 use crate::syntax::lines::Lines;
 
-/// An ongoing error is reported again within this many seconds: backoff and event throttling take
-/// up to five minutes each.
+/// An ongoing error is reported again within this many seconds. It allows five minutes each for
+/// backoff, for event throttling and as a margin.
 pub const REPEAT_INTERVAL_SECS: u64 = 900;
 
 /// An event, or a standalone message.

@@ -17,12 +17,12 @@ pub struct Meta {
     pub deleted: Option<Fact<When>>,
     /// The finalizers.
     pub finalizers: Option<Fact<Vec<String>>>,
-    /// Whether the input has its `kubectl describe` output, down to the events.
+    /// Whether the input has its `kubectl describe` output, including the `Events` section.
     pub described: bool,
     /// Whether the input has its YAML or JSON as stored by the API server.
     pub has_manifest: bool,
-    /// The paths of its fields that the simulator does not model. A pod has them in its
-    /// constraints.
+    /// The paths of its fields that the simulator does not model. For a pod, see
+    /// `Constraints::unmodeled` instead.
     pub unmodeled: Vec<String>,
 }
 
@@ -41,8 +41,8 @@ impl Meta {
         }
     }
 
-    /// Returns its finalizers other than PVC and PV protection, which Kubernetes removes once the
-    /// object is unused.
+    /// Returns its finalizers as a comma-separated list, or `None` if there are none. The PVC and
+    /// PV protection finalizers are omitted, because Kubernetes removes them automatically.
     pub fn foreign_finalizers(&self) -> Option<String> {
         let finalizers = self.finalizers.as_ref()?.value.iter().map(String::as_str);
         let foreign: Vec<&str> = finalizers

@@ -14,12 +14,12 @@ objects! {
         taints: Option<Vec<Fact<NodeTaint>>>,
         /// The last transition time of its Ready condition.
         last_transition: When,
-        /// In a hypothetical state, whether the scheduler filters it out for the blocked pod for a
-        /// reason other than storage.
+        /// Whether a scheduler filter that is unrelated to storage rejects this node for the
+        /// blocked pod. Only set in a hypothesis.
         filtered_out: bool,
         /// `status.allocatable`
         allocatable: Option<ResourceList>,
-        /// In a hypothetical state, the node's pods that are not simulated.
+        /// The pods on this node that are not simulated. Only set in a hypothesis.
         background: Background,
         /// Its labels.
         labels: Vec<(String, String)>,
@@ -83,7 +83,10 @@ impl Node {
             })
         });
         taints.filter(|taint| {
-            ![UNREACHABLE, NOT_READY, OUT_OF_SERVICE, Taint::UNSCHEDULABLE].contains(&&*taint.key)
+            !matches!(
+                &*taint.key,
+                UNREACHABLE | NOT_READY | OUT_OF_SERVICE | Taint::UNSCHEDULABLE
+            )
         })
     }
 
@@ -95,7 +98,7 @@ impl Node {
         *limit
     }
 
-    /// Whether its CSINode is in the input and does not list a driver.
+    /// Whether its CSINode is in the input and does not list `driver`.
     pub fn lacks_driver(&self, driver: &str) -> bool {
         self.drivers
             .as_ref()

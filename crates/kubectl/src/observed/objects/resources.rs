@@ -82,7 +82,7 @@ impl PodResources {
         }
     }
 
-    /// What the pod takes from a node's `allocatable`.
+    /// The requests that count against a node's `allocatable`.
     pub fn node_requests(&self) -> ResourceList {
         let mut requests = self.sum(|resources| &resources.requests);
         requests.set("pods", ResourceList::UNIT);
@@ -104,16 +104,16 @@ impl PodResources {
         }
         let mut total = select(&self.pod_level).clone();
         total.default_to(&peak);
-        // A pod-level limit stands in for a request only if no container has one.
+        // The request defaults to the pod-level limit only if no container sets a request.
         total.default_to(&self.pod_level.limits);
         total.add(&self.overhead);
         total
     }
 
-    /// The CPU and memory requests and limits that some container omits. Pod-level resources waive
-    /// them.
+    /// The CPU and memory requests and limits that some container omits. Empty if the pod sets
+    /// pod-level resources.
     pub(super) fn unspecified(&self) -> Vec<&'static str> {
-        let waived = self
+        let has_pod_level_resources = self
             .pod_level
             .cpu_and_memory()
             .iter()
@@ -123,7 +123,7 @@ impl PodResources {
             .iter()
             .flat_map(|container| container.resources.cpu_and_memory());
         amounts
-            .filter(|(_, amount)| amount.is_none() && !waived)
+            .filter(|(_, amount)| amount.is_none() && !has_pod_level_resources)
             .map(|(name, _)| name)
             .collect()
     }

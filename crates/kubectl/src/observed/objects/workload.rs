@@ -70,7 +70,7 @@ objects! {
         replicas: u32,
         /// `status.readyReplicas`, if the input has its status.
         ready_replicas: Option<Fact<u32>>,
-        /// Whether its status shows fewer pods than desired, Ready or not.
+        /// Whether its status shows that fewer pods exist than desired, regardless of readiness.
         lacks_pods: bool,
         /// Its update strategy.
         strategy: Option<WorkloadKind>,
@@ -86,7 +86,8 @@ objects! {
         min_ready_seconds: u32,
         /// How a Job replaces its pods.
         job: Option<JobPolicy>,
-        /// In a hypothetical state, whether only some of its pods are simulated, each on its own.
+        /// Whether only some of its pods are simulated, as individual pods. Only set in a
+        /// hypothesis.
         partial: bool,
         /// Its pod template.
         template: Pod,
@@ -162,8 +163,8 @@ impl Pod {
             .map(|owner| (owner.kind, owner.name.as_str()))
     }
 
-    /// Whether the pod's nodeSelector, node affinity and tolerations allow a node. Unknown labels
-    /// match the selector.
+    /// Whether the pod's nodeSelector, node affinity and tolerations allow a node. If the node's
+    /// labels are unknown, the nodeSelector is assumed to match.
     pub fn allows(&self, node: &Node) -> bool {
         let scheduling = &self.constraints.scheduling;
         let has_label = |label: &Fact<_>| node.labels.contains(&label.value);
@@ -206,7 +207,7 @@ impl Workload {
             .map(|owner| owner.name.as_str())
     }
 
-    /// Identifies a Deployment or StatefulSet.
+    /// Returns the key that identifies this Deployment or StatefulSet.
     pub fn key(&self) -> WorkloadKey<'_> {
         let kind = match self.strategy {
             Some(WorkloadKind::StatefulSet) => Kind::StatefulSet,
@@ -222,7 +223,8 @@ impl Workload {
                 self.update_revision.is_some()
                     && self.update_revision.as_deref() == pod.revision_hash()
             }
-            // Only a ReplicaSet without an owner is edited in place.
+            // A Deployment never changes the template of its ReplicaSets, but the template of a
+            // standalone ReplicaSet may have been edited since the pod was created.
             Some((Kind::ReplicaSet, name)) => name == self.meta.name && self.owner.is_some(),
             Some((Kind::Job, _)) => true,
             _ => false,

@@ -1,4 +1,4 @@
-//! An open set of values around one of the model's closed enums.
+//! A wrapper for the model's enums that preserves unrecognized values.
 
 use std::fmt;
 use std::str::FromStr;

@@ -59,7 +59,7 @@ pub enum PodStatus {
     Unknown,
     /// The pod's node is unreachable.
     NodeLost,
-    /// Any other reason, such as `Init:0/2` or `ImagePullBackOff`. The set is open.
+    /// Any other reason, such as `Init:0/2` or `ImagePullBackOff`.
     #[strum(default)]
     Other(String),
 }
@@ -189,11 +189,20 @@ pub struct NodeStatus {
 
 impl NodeStatus {
     /// Ready and schedulable.
-    pub const READY: Self = Self::new(true, false);
+    pub const READY: Self = Self {
+        readiness: Readiness::Ready,
+        cordoned: false,
+    };
     /// NotReady, and not cordoned.
-    pub const NOT_READY: Self = Self::new(false, false);
+    pub const NOT_READY: Self = Self {
+        readiness: Readiness::NotReady,
+        cordoned: false,
+    };
     /// Ready, but cordoned.
-    pub const CORDONED: Self = Self::new(true, true);
+    pub const CORDONED: Self = Self {
+        readiness: Readiness::Ready,
+        cordoned: true,
+    };
 
     pub(crate) const fn new(ready: bool, cordoned: bool) -> Self {
         Self {
@@ -253,11 +262,15 @@ mod tests {
     }
 
     #[test]
-    fn a_truncated_node_status_is_not_ready() {
+    fn scheduling_disabled_is_parsed_as_cordoned() {
         assert_eq!(
             NodeStatus::from("Ready,SchedulingDisabled"),
             NodeStatus::CORDONED
         );
+    }
+
+    #[test]
+    fn a_truncated_node_status_is_unrecognized() {
         assert_eq!(
             NodeStatus::from("Rea").readiness,
             Readiness::Other("Rea".into())

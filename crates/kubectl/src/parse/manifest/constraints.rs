@@ -8,9 +8,12 @@ use crate::syntax::tree::Node;
 use tsunagu_model::cluster::{Label, Scheduling};
 use tsunagu_model::names::Name;
 
+/// The default of `terminationGracePeriodSeconds`.
+const DEFAULT_GRACE_PERIOD_SECONDS: u32 = 30;
+
 impl Constraints {
-    /// Reads a pod or pod template. `extra_label` is one that the controller adds to the
-    /// template's.
+    /// Reads a pod or pod template. `extra_label` is a label that the controller adds to the pods
+    /// that it creates.
     pub(super) fn read(pod: &Node<'_>, namespace: &str, extra_label: Option<Label>) -> Constraints {
         let Some(spec) = pod.at(&["spec"]) else {
             return Constraints::default();
@@ -46,7 +49,7 @@ impl Constraints {
             has_deadline: spec.at(&["activeDeadlineSeconds"]).is_some(),
             grace_period_seconds: spec
                 .parsed_at(&["terminationGracePeriodSeconds"])
-                .unwrap_or(30),
+                .unwrap_or(DEFAULT_GRACE_PERIOD_SECONDS),
             has_empty_dir: volumes
                 .iter()
                 .any(|volume| volume.at(&["emptyDir"]).is_some()),

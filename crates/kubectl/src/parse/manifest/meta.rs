@@ -34,14 +34,14 @@ pub(super) fn owner_references<'n, 't>(object: &'n Node<'t>) -> &'n [Node<'t>] {
     object.list_at(&["metadata", "ownerReferences"])
 }
 
-/// Returns the owner with `controller: true`. A reference without a `uid` was trimmed, and may have
-/// lost that field too.
+/// Returns the owner with `controller: true`. A reference without a `uid` has been abridged and may
+/// have lost its `controller` field too, so it is assumed to be the controller.
 pub(super) fn controller(object: &Node<'_>) -> Option<Fact<Owner>> {
     owner_references(object)
         .iter()
         .find(|owner| {
-            let is_trimmed = owner.at(&["uid"]).is_none();
-            owner.bool_at(&["controller"]).unwrap_or(is_trimmed)
+            let is_abridged = owner.at(&["uid"]).is_none();
+            owner.bool_at(&["controller"]).unwrap_or(is_abridged)
         })
         .and_then(parse_owner)
 }

@@ -9,13 +9,14 @@ use crate::observed::{
 use crate::syntax::tree::Node;
 use tsunagu_model::cluster::Label;
 
-/// Reads the metadata and spec. `extra_label` is one that a controller adds to its template's.
+/// Reads the metadata and spec. `extra_label` is a label that the controller adds to the pods that
+/// it creates.
 pub(super) fn read_spec(node: &Node<'_>, pod: &mut Pod, extra_label: Option<Label>) {
     read_meta(node, &mut pod.meta);
     let spec = node.at(&["spec"]);
     pod.owner = match controller(node) {
         Some(owner) => Some(Fact::new(Some(owner.value), owner.line)),
-        // If the input has both the metadata and the spec, it would also show an owner.
+        // The spec follows the metadata, so if it is present, no owner reference was cut off.
         None => spec.map(|_| Fact::new(None, node.line)),
     };
 
@@ -118,8 +119,8 @@ fn read_conditions(node: &Node<'_>, pod: &mut Pod) {
         .map(|ready| Fact::new(true, ready.line));
 }
 
-/// The reason and message of a container that is waiting or has failed. One that has completed, as
-/// init containers do, says nothing about the pod's status.
+/// The reason and message of a container that is waiting or has failed. A completed container, such
+/// as an init container, does not affect the pod's status.
 fn stop_reason(container: &Node<'_>) -> Option<(Fact<PodStatus>, TextFact)> {
     let failed = container
         .at(&["state", "terminated"])

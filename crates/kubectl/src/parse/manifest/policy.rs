@@ -9,17 +9,21 @@ use crate::observed::{
 use crate::syntax::tree::Node;
 use tsunagu_model::cluster::{Operator, Requirement, ResourceList};
 
+/// The default of a Job's `spec.backoffLimit`.
+const DEFAULT_BACKOFF_LIMIT: u32 = 6;
+
 impl JobPolicy {
     pub(super) fn read(job: &Node<'_>) -> JobPolicy {
         let count = |key| job.parsed_at(&["status", key]).unwrap_or(0_u32);
         // A work queue Job creates no more pods once one has succeeded.
         let is_finishing = job.at(&["spec", "completions"]).is_none() && count("succeeded") > 0;
-        // A failure policy may ignore evictions. It is not modeled, so the verdict is "cannot
-        // tell".
+        // A `podFailurePolicy` may ignore evictions, so no limit is assumed. The field is not
+        // modeled, which makes the verdict inconclusive.
         let limit = if job.at(&["spec", "podFailurePolicy"]).is_some() {
             u32::MAX
         } else {
-            job.parsed_at(&["spec", "backoffLimit"]).unwrap_or(6)
+            job.parsed_at(&["spec", "backoffLimit"])
+                .unwrap_or(DEFAULT_BACKOFF_LIMIT)
         };
         JobPolicy {
             retries_left: if is_finishing {

@@ -68,8 +68,9 @@ impl SchedulingReader<'_> {
                 .any(|requirement| *requirement.key != *NAMESPACE_NAME_LABEL);
             if needs_namespace_labels {
                 self.unmodeled.push(format!("{path}.namespaceSelector"));
-                // Namespace labels are unknown. The lenient reading keeps "unsafe" verdicts
-                // certain.
+                // Namespace labels are unknown, so assume what restricts scheduling least: the
+                // selector matches all namespaces for affinity, and none for anti-affinity. A pod
+                // that is still unschedulable is then certain to be unschedulable.
                 pods.namespace_selector = (field == "podAffinity").then(Vec::new);
             }
             Some(PodAffinityTerm {
@@ -98,7 +99,8 @@ impl SchedulingReader<'_> {
         })
     }
 
-    /// Reads the pods that a term selects. `path` is the field to report if that is not modeled.
+    /// Reads the pod selector of a term. If the selector cannot be modeled, it is reported under
+    /// `path`.
     fn pod_selector(&mut self, term: &Node<'_>, path: &str) -> PodSelector {
         let texts = |key| term.list_at(&[key]).iter().filter_map(Node::text);
         let mut labels = optional_selector(term.at(&["labelSelector"]));

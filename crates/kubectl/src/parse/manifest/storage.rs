@@ -15,8 +15,8 @@ use tsunagu_model::volume::VolumeBindingMode;
 pub(super) fn read_claim(node: &Node<'_>, claim: &mut Claim) {
     read_meta(node, &mut claim.meta);
     claim.meta.unmodeled = unmodeled_fields(Kind::Pvc, node);
-    // A PVC is garbage-collected only once all its owners are gone. Only pods and Jobs are deleted
-    // as a side effect.
+    // A PVC is garbage-collected only once all its owners are gone, so record the longest-lived
+    // owner. Pods and Jobs are the only owners that an eviction can delete.
     let owners = owner_references(node);
     let long_lived = owners
         .iter()

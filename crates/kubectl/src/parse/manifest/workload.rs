@@ -53,7 +53,8 @@ fn strategy(node: &Node<'_>, kind: Kind, replicas: u32) -> WorkloadKind {
     if node.text_at(&["spec", "strategy", "type"]) == Some("Recreate") {
         return WorkloadKind::Recreate;
     }
-    let hundredths_of_a_pod = |key| {
+    // Returns a number of pods, multiplied by 100 so that the caller can choose how to round it.
+    let scaled_pod_count = |key| {
         let text = node
             .text_at(&["spec", "strategy", "rollingUpdate", key])
             .unwrap_or("25%");
@@ -64,11 +65,15 @@ fn strategy(node: &Node<'_>, kind: Kind, replicas: u32) -> WorkloadKind {
         number.parse().unwrap_or(0_u32).saturating_mul(scale)
     };
     // `maxSurge` is rounded up and `maxUnavailable` down, but they cannot both be zero.
-    let max_surge = hundredths_of_a_pod("maxSurge").div_ceil(100);
-    let max_unavailable = hundredths_of_a_pod("maxUnavailable") / 100;
+    let max_surge = scaled_pod_count("maxSurge").div_ceil(100);
+    let max_unavailable = scaled_pod_count("maxUnavailable") / 100;
     WorkloadKind::RollingUpdate {
         max_surge,
-        max_unavailable: max_unavailable.max(u32::from(max_surge == 0)),
+        max_unavailable: if max_surge == 0 {
+            max_unavailable.max(1)
+        } else {
+            max_unavailable
+        },
     }
 }
 
@@ -108,7 +113,7 @@ fn read_replacement_policy(node: &Node<'_>, kind: Kind, workload: &mut Workload)
 
     let mut unmodeled = unmodeled_fields(kind, node);
     // Without a partition, the revision of a recreated pod depends on `status.currentReplicas` at
-    // that instant.
+    // the time when it is recreated.
     if workload.current_revision != workload.update_revision
         && partition.is_none()
         && !workload.stateful.on_delete

@@ -9,7 +9,8 @@ use std::collections::HashSet;
 /// How many other keys may precede the first one that identifies a Kubernetes object.
 const MAX_LEADING_KEYS: usize = 16;
 
-/// How many lines of comments or of a flow mapping are searched for such a key.
+/// How many lines of comments or of a flow mapping are searched for a key that identifies an
+/// object.
 const MAX_LOOKAHEAD_LINES: usize = 64;
 
 /// The narrowest terminal or chat window whose line wrapping is recognized, in columns.
@@ -40,7 +41,7 @@ pub(super) struct Extent {
 
 impl Extent {
     /// The document at the start of `lines`, after any separators. `previous` is the style of the
-    /// one before it.
+    /// previous document.
     pub(super) fn find(lines: &[Line<'_>], previous: Option<Style>) -> Option<Extent> {
         let body = count_separators(lines);
         let (preamble, rest) = lines.split_at(body);
@@ -70,7 +71,7 @@ impl Extent {
     /// Whether an ellipsis after the document shows that the rest of the output was omitted.
     ///
     /// `...` is also YAML's end marker. kubectl never prints one, so it counts as a marker only
-    /// after directives, or if the stream `has_start_marker`.
+    /// if the document has directives or the stream starts with `---`.
     pub(super) fn is_followed_by_ellipsis(
         &self,
         lines: &[Line<'_>],
@@ -95,14 +96,15 @@ pub(crate) fn starts_document(lines: &[Line<'_>]) -> bool {
         && (starts_block(rest) || starts_flow(rest))
 }
 
-/// Whether the first document of a stream has a `---` marker, which a separator would not explain.
+/// Whether the first document of a stream has a `---` marker. Unlike a `---` between documents,
+/// this shows that the author uses document markers.
 pub(super) fn has_start_marker(lines: &[Line<'_>]) -> bool {
     let mut head = lines.iter().take(count_separators(lines) + 1);
     head.any(|line| line.text == "---" || line.text.starts_with("--- "))
 }
 
-/// Whether an unparsed line is what is left of a document that is too damaged to be recognized.
-pub(crate) fn is_remnant(line: &Line<'_>) -> bool {
+/// Whether an unparsed line is a fragment of a document that is too damaged to be recognized.
+pub(crate) fn is_document_fragment(line: &Line<'_>) -> bool {
     let text = line.trimmed();
     let is_unclosed = text == "[" || (text.starts_with('{') && !text.contains('}'));
     let is_json_member = text
@@ -149,13 +151,13 @@ fn starts_block(lines: &[Line<'_>]) -> bool {
 
     // Keys may come in any order: kubectl prints `allowVolumeExpansion` before `apiVersion`. A
     // value of several words is more likely a log line, such as `mount: permission denied`.
-    let is_terse = |value: &str| {
+    let is_plausible_value = |value: &str| {
         !without_comment(value).contains(' ') || value.starts_with(['{', '[', '"', '\''])
     };
     let Some((first_key, value)) = top_level_field(text) else {
         return false;
     };
-    if first.indent() > 0 || !is_terse(value) {
+    if first.indent() > 0 || !is_plausible_value(value) {
         return false;
     }
     let key_indent = first.text.len() - text.len();
@@ -234,7 +236,7 @@ fn block_length(lines: &[Line<'_>]) -> usize {
     let mut expects_items = is_sequence;
     let mut keys = HashSet::new();
     let mut length = 1;
-    // The length without the `LEADING_CLASS_KEYS` that the document ends with so far.
+    // Trailing `LEADING_CLASS_KEYS` may belong to the next object. This is the length without them.
     let mut length_before_class_keys = None;
     let mut nested = NestedLines::default();
     for (index, line) in lines.iter().enumerate() {
@@ -242,7 +244,7 @@ fn block_length(lines: &[Line<'_>]) -> usize {
         if line.indent() > indent && nested.starts_object(&lines[index..]) {
             break;
         }
-        let belongs = if line.indent() > indent
+        let is_in_document = if line.indent() > indent
             || text.starts_with(['}', ']'])
             || is_wrapped_remainder(lines, index)
         {
@@ -272,7 +274,7 @@ fn block_length(lines: &[Line<'_>]) -> usize {
             // An explicit key or its value.
             matches!(text.split(' ').next(), Some("?" | ":"))
         };
-        if !belongs {
+        if !is_in_document {
             break;
         }
         nested.scan(lines, index, length);
@@ -281,10 +283,11 @@ fn block_length(lines: &[Line<'_>]) -> usize {
     nested.length_before_output.unwrap_or(length).min(length)
 }
 
-/// Recognizes indented output after a block document, which YAML would take for its last value.
+/// Recognizes indented output after a block document, which a YAML parser would read as part of
+/// the last value.
 #[derive(Default)]
 struct NestedLines {
-    /// The length of the document without the other output that it ends with so far.
+    /// If the lines so far end with other output, the length of the document without that output.
     length_before_output: Option<usize>,
     /// The column of the key or dash whose block, quoted or flow value may still continue.
     open_value: Option<usize>,
@@ -372,8 +375,8 @@ fn is_other_output(line: &Line<'_>, previous: &Line<'_>) -> bool {
     }
 }
 
-/// Whether the StorageClass fields at `lines[length]` may belong to the object before them. It has
-/// to be a handwritten StorageClass, because kubectl would have printed them first.
+/// Whether the StorageClass fields at `lines[length]` may belong to the preceding object. That is
+/// possible only for a handwritten StorageClass, because kubectl prints these fields first.
 fn may_continue_class(lines: &[Line<'_>], length: usize) -> bool {
     let (object, indent) = (&lines[..length], lines[0].indent());
     let is_class = object.iter().any(|line| {
@@ -404,11 +407,11 @@ pub(super) fn is_wrapped_remainder(lines: &[Line<'_>], index: usize) -> bool {
             && !is_other_syntax
             && command(&line.text).is_none()
     };
-    let strays = (index..lines.len())
+    let stray_count = (index..lines.len())
         .take(MAX_LOOKAHEAD_LINES)
         .take_while(is_stray)
         .count();
-    strays > 0 && lines.get(index + strays).is_some_and(is_yaml)
+    stray_count > 0 && lines.get(index + stray_count).is_some_and(is_yaml)
 }
 
 /// The number of lines up to the closing bracket or, if that is missing, up to the next output.

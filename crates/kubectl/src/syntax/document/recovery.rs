@@ -36,7 +36,7 @@ pub(super) fn undo_edits(lines: &[Line<'_>], style: Style) -> (String, Vec<u32>)
 }
 
 /// Cuts truncated JSON after its last complete token and closes its brackets. Returns `None` if
-/// none is open.
+/// no bracket is open.
 pub(super) fn close_brackets(text: &str) -> Option<String> {
     let brackets = Brackets::scan(text);
     if brackets.closers.is_empty() {
@@ -76,8 +76,10 @@ pub(super) fn salvage<'t>(
         skipped_lines: Vec::new(),
     };
     let root = match rows.first() {
-        Some(first) if first.text.starts_with(['{', '[']) => salvager.flow_collection(&rows, 0),
-        _ => salvager.block_collection(&rows, 0),
+        Some(first) if first.text.starts_with(['{', '[']) => {
+            salvager.salvage_flow_collection(&rows, 0)
+        }
+        _ => salvager.salvage_block_collection(&rows, 0),
     };
     (Node::new(first_line, root), salvager.skipped_lines)
 }
@@ -102,20 +104,20 @@ struct Salvager<'l, 't> {
 }
 
 impl<'t> Salvager<'_, 't> {
-    fn block_collection(&mut self, rows: &[Row<'t>], depth: usize) -> Value<'t> {
+    fn salvage_block_collection(&mut self, rows: &[Row<'t>], depth: usize) -> Value<'t> {
         match rows.first() {
             Some(_) if depth > MAX_SPLIT_DEPTH => {
                 self.skip(rows);
                 Value::Null
             }
             Some(first) if is_item(first.text) => Value::List(
-                split(rows)
-                    .filter_map(|item| self.block_item(item, depth))
+                split_entries(rows)
+                    .filter_map(|item| self.salvage_block_item(item, depth))
                     .collect(),
             ),
             Some(_) => Value::Map(
-                split(rows)
-                    .flat_map(|entry| self.entry(entry, depth))
+                split_entries(rows)
+                    .flat_map(|entry| self.salvage_entry(entry, depth))
                     .collect(),
             ),
             None => Value::Null,
@@ -123,7 +125,7 @@ impl<'t> Salvager<'_, 't> {
     }
 
     /// Salvages a collection whose opening bracket ends the first row.
-    fn flow_collection(&mut self, rows: &[Row<'t>], depth: usize) -> Value<'t> {
+    fn salvage_flow_collection(&mut self, rows: &[Row<'t>], depth: usize) -> Value<'t> {
         let (opener, mut inner) = (rows[0], &rows[1..]);
         if !opener.text.ends_with(['{', '[']) || depth > MAX_SPLIT_DEPTH {
             // There is no indentation to follow, so keep what precedes the error.
@@ -141,20 +143,24 @@ impl<'t> Salvager<'_, 't> {
         }
         if opener.text.ends_with('{') {
             return Value::Map(
-                split(inner)
-                    .flat_map(|entry| self.entry(entry, depth))
+                split_entries(inner)
+                    .flat_map(|entry| self.salvage_entry(entry, depth))
                     .collect(),
             );
         }
         let item = |rows: &[Row<'t>]| {
-            self.parse(rows)
-                .unwrap_or_else(|| Node::new(rows[0].number, self.flow_collection(rows, depth + 1)))
+            self.parse(rows).unwrap_or_else(|| {
+                Node::new(
+                    rows[0].number,
+                    self.salvage_flow_collection(rows, depth + 1),
+                )
+            })
         };
-        Value::List(split(inner).map(item).collect())
+        Value::List(split_entries(inner).map(item).collect())
     }
 
     /// Salvages one `- item` and the rows below it.
-    fn block_item(&mut self, rows: &[Row<'t>], depth: usize) -> Option<Node<'t>> {
+    fn salvage_block_item(&mut self, rows: &[Row<'t>], depth: usize) -> Option<Node<'t>> {
         let first = rows[0];
         if !is_item(first.text) {
             self.skip(rows);
@@ -181,12 +187,12 @@ impl<'t> Salvager<'_, 't> {
         content.extend(&rows[1..]);
         Some(Node::new(
             first.number,
-            self.block_collection(&content, depth + 1),
+            self.salvage_block_collection(&content, depth + 1),
         ))
     }
 
     /// Salvages one `key: value` and the rows below it.
-    fn entry(&mut self, rows: &[Row<'t>], depth: usize) -> Vec<Entry<'t>> {
+    fn salvage_entry(&mut self, rows: &[Row<'t>], depth: usize) -> Vec<Entry<'t>> {
         if let Some(Node {
             value: Value::Map(entries),
             ..
@@ -196,13 +202,13 @@ impl<'t> Salvager<'_, 't> {
         }
         let first = rows[0];
         let value = match key_value(first.text) {
-            Some((key, "{" | "[")) => Some((key, self.flow_collection(rows, depth + 1))),
+            Some((key, "{" | "[")) => Some((key, self.salvage_flow_collection(rows, depth + 1))),
             Some((key, value)) if is_blank(value) => {
-                Some((key, self.block_collection(&rows[1..], depth + 1)))
+                Some((key, self.salvage_block_collection(&rows[1..], depth + 1)))
             }
             Some(_) if rows.len() > 1 => {
                 self.skip(&rows[1..]);
-                return self.entry(&rows[..1], depth);
+                return self.salvage_entry(&rows[..1], depth);
             }
             // A message that contains a colon and has lost its quotes.
             Some((key, value)) if value.starts_with(char::is_alphanumeric) => {
@@ -219,7 +225,7 @@ impl<'t> Salvager<'_, 't> {
     /// Returns the node in `rows` if they are well-formed.
     fn parse(&mut self, rows: &[Row<'t>]) -> Option<Node<'t>> {
         let (first, last) = (rows[0], rows[rows.len() - 1]);
-        // A collection around a known error is subdivided at once. Otherwise every level would
+        // A collection around a known error is subdivided directly. Otherwise every level would
         // parse the same text again.
         let is_collection = first.text.ends_with([':', '{', '['])
             || (is_item(first.text) && key_value(first.text).is_some());
@@ -250,15 +256,15 @@ impl<'t> Salvager<'_, 't> {
 }
 
 /// Splits the rows of a collection into its entries or items, none of which is empty.
-fn split<'r, 't>(mut rows: &'r [Row<'t>]) -> impl Iterator<Item = &'r [Row<'t>]> {
+fn split_entries<'r, 't>(mut rows: &'r [Row<'t>]) -> impl Iterator<Item = &'r [Row<'t>]> {
     std::iter::from_fn(move || {
         let (first, rest) = rows.split_first()?;
-        let belongs = |row: &&Row<'_>| {
+        let is_child = |row: &&Row<'_>| {
             let is_unindented_child = row.text.starts_with(['}', ']'])
                 || (is_item(row.text) && first.text.ends_with(':'));
             row.indent > first.indent || (row.indent == first.indent && is_unindented_child)
         };
-        let (entry, remaining) = rows.split_at(1 + rest.iter().take_while(belongs).count());
+        let (entry, remaining) = rows.split_at(1 + rest.iter().take_while(is_child).count());
         rows = remaining;
         Some(entry)
     })

@@ -177,11 +177,13 @@ fn leading_keys_of_a_storage_class_stay_with_it() {
     let class = "apiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata:\n  name: a\n";
     let stored_class = format!("{class}  uid: 5c9041d8\n");
     let keys = "allowVolumeExpansion: true\nallowedTopologies:\n- matchLabelExpressions: []\n";
+    let in_first_document = [true, false];
+    let in_second_document = [false, true];
     for (previous, expected) in [
-        (YAML_LIST, [false, true]),
-        (&stored_class, [false, true]),
-        // People write these keys last.
-        (class, [true, false]),
+        (YAML_LIST, in_second_document),
+        (&stored_class, in_second_document),
+        // A handwritten StorageClass may end with these keys.
+        (class, in_first_document),
     ] {
         let mut has_keys = Vec::new();
         visit_all(&format!("{previous}{keys}{class}"), |document| {
@@ -246,6 +248,7 @@ fn a_truncated_list_is_never_complete() {
                 "{}",
                 &list[..cut]
             );
+            // Input whose beginning is missing must not cause a panic.
             summarize(&list[cut..]);
         }
     }
@@ -467,34 +470,30 @@ fn json_that_is_not_read_is_incomplete() {
 
 #[test]
 fn an_object_without_its_required_fields_is_incomplete() {
-    for (kind, fields, expected) in [
-        ("PodDisruptionBudget", "", true),
-        ("PodDisruptionBudget", "spec:\n  selector:\n", true),
-        ("PodDisruptionBudget", "spec:\n  selector: {}\n", false),
-        ("Pod", "  uid: 5c9041d8\nspec: {priority: 0}\n", true),
-        (
-            "Pod",
-            "spec: {priority: 0}\nstatus: {phase: Running}\n",
-            true,
-        ),
-        (
-            "Pod",
-            "spec: {nodeName: n}\nstatus: {phase: Running}\n",
-            false,
-        ),
-    ] {
+    let is_incomplete = |kind: &str, fields: &str| {
         let text = format!("kind: {kind}\nmetadata:\n  name: a\n{fields}");
-        assert_eq!(
-            crate::read(&text).has_incomplete_document,
-            expected,
-            "{text}"
-        );
+        crate::read(&text).has_incomplete_document
+    };
+    for (kind, fields) in [
+        ("PodDisruptionBudget", ""),
+        ("PodDisruptionBudget", "spec:\n  selector:\n"),
+        ("Pod", "  uid: 5c9041d8\nspec: {priority: 0}\n"),
+        ("Pod", "spec: {priority: 0}\nstatus: {phase: Running}\n"),
+    ] {
+        assert!(is_incomplete(kind, fields), "{kind}: {fields}");
+    }
+    for (kind, fields) in [
+        ("PodDisruptionBudget", "spec:\n  selector: {}\n"),
+        ("Pod", "spec: {nodeName: n}\nstatus: {phase: Running}\n"),
+    ] {
+        assert!(!is_incomplete(kind, fields), "{kind}: {fields}");
     }
 }
 
 #[test]
 fn salvaging_does_not_parse_an_error_again_at_each_level() {
-    // Every parse charges the anchor to the alias budget, which lasts for only a few copies.
+    // Each parse counts the large anchor against the alias budget. If it were parsed at each level,
+    // the budget would run out and the aliases on the last line would be skipped.
     let levels = String::from_iter((0..12).map(|depth| format!("{}a:\n", " ".repeat(depth))));
     let (indent, large) = (" ".repeat(12), "x".repeat(500_000));
     let text = format!(
