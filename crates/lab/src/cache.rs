@@ -87,7 +87,7 @@ impl Object {
         matches!(self.status["phase"].text(), "Succeeded" | "Failed")
     }
 
-    /// Whether an owner reference is of this kind.
+    /// Whether the object has an owner of this kind.
     pub(crate) fn is_owned_by(&self, kind: &str) -> bool {
         self.metadata
             .owner_references
@@ -152,8 +152,14 @@ impl Cache {
     /// Waits until the next reconciliation is due: one second, or less if an object changes.
     /// Returns whether anything changed.
     pub(crate) async fn tick(&mut self) -> bool {
-        sleep(self.speed.limit(Duration::from_millis(250), 100)).await;
-        let max_wait = self.speed.limit(Duration::from_millis(750), 200);
+        sleep(
+            self.speed
+                .limit(Duration::from_millis(250), Duration::from_millis(100)),
+        )
+        .await;
+        let max_wait = self
+            .speed
+            .limit(Duration::from_millis(750), Duration::from_millis(200));
         timeout(max_wait, self.objects.changed()).await.is_ok()
     }
 }

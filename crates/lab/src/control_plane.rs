@@ -19,8 +19,8 @@ pub(crate) const CONTROLLER_MANAGER: &str = "kube-controller-manager";
 pub(crate) const SCHEDULER: &str = "kube-scheduler";
 
 /// A shell script that kills the processes and removes the directory. It receives a line with the
-/// running PIDs on every change. Its stdin closes however this process exits (Ctrl-C, abort,
-/// `kill -9`), so no signal handler is needed.
+/// running PIDs on every change. Its stdin is closed no matter how this process exits (Ctrl-C,
+/// abort, `kill -9`), so no signal handler is needed.
 const CLEANUP_SCRIPT: &str = r#"pids=
 while read -r line; do pids=$line; done
 [ -n "$pids" ] && kill -9 $pids && sleep 1
@@ -46,16 +46,16 @@ pub(crate) enum Speed {
 }
 
 impl Speed {
-    /// Returns `default`, capped at `millis` when accelerated.
-    pub(crate) fn limit(self, default: Duration, millis: u64) -> Duration {
+    /// Returns `default`, capped at `max` when accelerated.
+    pub(crate) fn limit(self, default: Duration, max: Duration) -> Duration {
         match self {
             Speed::RealTime => default,
-            Speed::Accelerated => default.min(Duration::from_millis(millis)),
+            Speed::Accelerated => default.min(max),
         }
     }
 
-    /// Accelerated control planes run side by side, so they trade memory and parallelism for CPU
-    /// time.
+    /// Returns the environment of the processes. Several accelerated control planes run at once, so
+    /// each uses one thread and collects garbage less often, to save CPU time.
     fn environment(self) -> &'static [(&'static str, &'static str)] {
         match self {
             Speed::RealTime => &[],
@@ -84,7 +84,7 @@ impl Speed {
     }
 }
 
-/// The scheduler's backoff has no command-line flag.
+/// A configuration file that shortens the scheduler's backoff, which has no command-line flag.
 const ACCELERATED_SCHEDULER: &str = "
 apiVersion: kubescheduler.config.k8s.io/v1
 kind: KubeSchedulerConfiguration

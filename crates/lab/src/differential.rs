@@ -94,7 +94,7 @@ pub fn run(binaries: &Binaries, options: &Options) -> Result<Report> {
 }
 
 /// Runs one seed at a time on its own control plane: nodes, StorageClasses and the scheduler's
-/// messages are cluster-wide, so seeds that shared one would affect each other.
+/// messages are cluster-wide, so seeds that shared a control plane would affect each other.
 struct Worker<'a> {
     binaries: &'a Binaries,
     options: &'a Options,

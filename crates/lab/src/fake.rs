@@ -150,7 +150,7 @@ impl Fakes {
 
     /// Sleeps for the duration of a call to a driver's controller.
     async fn simulate_latency(&self) {
-        tokio::time::sleep(self.speed.limit(CALL_LATENCY, 50)).await;
+        tokio::time::sleep(self.speed.limit(CALL_LATENCY, Duration::from_millis(50))).await;
     }
 
     fn backend(&self) -> MutexGuard<'_, Backend> {
@@ -193,7 +193,9 @@ impl Fakes {
     /// Spawns a job unless it is already running or backing off. The sidecars retry after 1 s, 2 s,
     /// 4 s and so on, up to 5 minutes.
     fn spawn_job(self: &Arc<Self>, (name, job): Job) {
-        let max_delay = self.speed.limit(Duration::from_secs(300), 1000);
+        let max_delay = self
+            .speed
+            .limit(Duration::from_secs(300), Duration::from_secs(1));
         let new_backoff = move || Backoff::up_to(max_delay);
         let due = self
             .backend()

@@ -216,16 +216,7 @@ impl Lab {
     /// Adds a node with 16 cores, 16 GiB of memory and all drivers, and waits until it is
     /// schedulable.
     pub fn add_node(&self, name: &str, zone: &str) -> Result<()> {
-        let mut limits = Vec::new();
-        let mut node_drivers = Vec::new();
-        for (driver, advertised) in drivers()? {
-            limits.push(VolumeLimit {
-                driver: driver.name.clone(),
-                advertised,
-                actual: None,
-            });
-            node_drivers.push(driver);
-        }
+        let (node_drivers, limits) = split_volume_limits(drivers()?);
         let zone =
             Zone::new(zone).map_err(|error| anyhow!("invalid zone name `{zone}`: {error:?}"))?;
         let spec = NodeSpec {
@@ -344,6 +335,23 @@ pub(crate) fn drivers() -> Result<[(CsiDriver, Option<u32>); 3]> {
         (CsiDriver::disk(parse_name("few.csi.example")?), Some(2)),
         (CsiDriver::file(parse_name("share.csi.example")?), None),
     ])
+}
+
+/// Splits drivers and their attach limits into the drivers and the volume limits of a node.
+pub(crate) fn split_volume_limits(
+    drivers: impl IntoIterator<Item = (CsiDriver, Option<u32>)>,
+) -> (Vec<CsiDriver>, Vec<VolumeLimit>) {
+    drivers
+        .into_iter()
+        .map(|(driver, advertised)| {
+            let limit = VolumeLimit {
+                driver: driver.name.clone(),
+                advertised,
+                actual: None,
+            };
+            (driver, limit)
+        })
+        .unzip()
 }
 
 pub(crate) fn parse_name(name: &str) -> Result<Name> {

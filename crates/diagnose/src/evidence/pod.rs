@@ -317,7 +317,7 @@ impl<'s> Evidence<'s> {
         let unbound = self.scheduler_message(pod).is_some_and(|(message, _)| {
             reasons(&message.text)
                 .iter()
-                .any(|(reason, ..)| *reason == FilterReason::Unbound)
+                .any(|reason| reason.kind == FilterReason::Unbound)
         });
         if unbound
             && self.lifecycle(pod) == PodLifecycle::Unscheduled

@@ -171,7 +171,7 @@ impl DiagnosticBuilder<'_> {
         let message = &event.message.text;
         if reasons(message)
             .iter()
-            .any(|(reason, ..)| *reason == FilterReason::VolumeAffinity)
+            .any(|reason| reason.kind == FilterReason::VolumeAffinity)
         {
             self.add_reason(
                 localized!(
@@ -534,7 +534,7 @@ impl DiagnosticBuilder<'_> {
         self.add_scheduler_reasons(name);
         let unmodeled = reasons(&message.text)
             .into_iter()
-            .map(|(reason, ..)| reason)
+            .map(|reason| reason.kind)
             .find(|reason| reason.is_unmodeled());
         match unmodeled {
             Some(FilterReason::DriverMissing) => self.set_cause(

@@ -5,7 +5,7 @@ use crate::diagnostic::Cause;
 use crate::simulation::Objects;
 use crate::text::localized;
 use std::collections::BTreeMap;
-use tsunagu_kubectl::message::{reasons, rules_out_storage};
+use tsunagu_kubectl::message::{ReportedReason, reasons, rules_out_storage};
 use tsunagu_kubectl::observed::{
     Claim, ClaimStatus, Kind, Node, Observation, Pod, Topology, lines, non_empty, text,
 };
@@ -188,14 +188,14 @@ impl<'a> DiagnosticBuilder<'a> {
             return;
         };
         // Restores the scheduler's own format: `1 Insufficient cpu, 2 node(s) had …`.
-        let format_reason = |(_, count, summary): (_, u32, String)| {
+        let format_reason = |ReportedReason { count, wording, .. }| {
             let verbs = ["did", "had ", "exceed ", "were "];
             if count == 0 {
-                summary
-            } else if verbs.iter().any(|verb| summary.starts_with(verb)) {
-                format!("{count} node(s) {summary}")
+                wording
+            } else if verbs.iter().any(|verb| wording.starts_with(verb)) {
+                format!("{count} node(s) {wording}")
             } else {
-                format!("{count} {summary}")
+                format!("{count} {wording}")
             }
         };
         let summary = reasons(&message.text)

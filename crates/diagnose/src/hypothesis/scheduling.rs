@@ -90,7 +90,7 @@ impl HypothesisBuilder<'_> {
             return (Vec::new(), false);
         }
         let reported = reasons(&message.text);
-        let mut reasons: Vec<FilterReason> = reported.iter().map(|(reason, ..)| *reason).collect();
+        let mut reasons: Vec<FilterReason> = reported.iter().map(|reason| reason.kind).collect();
         if reasons.iter().any(|reason| reason.is_unmodeled()) {
             self.add_persistent_failure(
                 Operation::Schedule(id),
@@ -102,7 +102,7 @@ impl HypothesisBuilder<'_> {
         // Discard an outdated message: it reports a cordoned node, but no node is cordoned now. A
         // truncated node list is enough to show that, if it has at least as many nodes as the
         // message counts.
-        let node_count: usize = reported.iter().map(|(_, count, _)| *count as usize).sum();
+        let node_count: usize = reported.iter().map(|reason| reason.count as usize).sum();
         if reasons.contains(&FilterReason::Cordoned)
             && (self.observed.lists(Kind::Node) || self.observed.has_incomplete_document)
             && !self.observed.nodes.iter().any(Node::is_cordoned)
@@ -114,7 +114,7 @@ impl HypothesisBuilder<'_> {
         // Newer schedulers do not name the taint, so it may be that of an unreachable node.
         let has_unnamed_taint = reported
             .iter()
-            .any(|(reason, _, wording)| *reason == FilterReason::Taint && !wording.contains('{'));
+            .any(|reason| reason.kind == FilterReason::Taint && !reason.wording.contains('{'));
         if has_unnamed_taint
             && !self.observed.lists(Kind::Node)
             && !reasons.iter().any(|reason| reason.is_storage_related())
@@ -124,7 +124,7 @@ impl HypothesisBuilder<'_> {
 
         let crowded = reported
             .iter()
-            .any(|(reason, _, wording)| reason.is_caused_by_other_pods(wording));
+            .any(|reason| reason.kind.is_caused_by_other_pods(&reason.wording));
         (reasons, crowded)
     }
 

@@ -1,12 +1,12 @@
-//! The control plane of one seed: changes it, waits for it to settle, and empties it for the next
-//! seed.
+//! Operations on the cluster of one seed: applying changes, waiting for it to settle, and resetting
+//! it for the next seed.
 
 use super::generate::{self, DEDICATED, GPU, HIGH_PRIORITY, Manifest, RACK};
 use super::state::{State, claim_names};
 use crate::api::{Api, JsonExt, Key, Kind, ignore_status};
 use crate::cache::Object;
 use crate::control_plane::{Flags, Speed};
-use crate::lab::parse_name;
+use crate::lab::{parse_name, split_volume_limits};
 use crate::{Binaries, Call, Lab, Power};
 use anyhow::{Context, Result, ensure};
 use kube::api::DeleteParams;
@@ -17,10 +17,10 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 use std::{env, thread};
-use tsunagu_model::cluster::{CsiDriver, HOSTNAME, Label, NodeSpec, VolumeLimit, ZONE};
+use tsunagu_model::cluster::{CsiDriver, HOSTNAME, Label, NodeSpec, ZONE};
 use tsunagu_model::names::Zone;
 
-const POLL: Duration = Duration::from_millis(100);
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// The cluster has settled after this long without a change, if all pods are Ready.
 const QUIET_HEALTHY: Duration = Duration::from_millis(800);
 /// The quiet period if a pod is stuck: longer than the retry periods of the scheduler, binder and
@@ -32,8 +32,8 @@ pub(super) const QUIET_COMMAND: Duration = Duration::from_secs(10);
 /// work left.
 pub(super) const QUIET_CONFIRMED: Duration = Duration::from_secs(25);
 /// The quiet period while the attach/detach controller has work left. It notices a missed pod
-/// deletion at its next sweep (60 s), and waits for a VolumeAttachment that has vanished until
-/// `csiTimeout` (120 s).
+/// deletion at its next resync (60 s), and waits up to `csiTimeout` (120 s) for a VolumeAttachment
+/// that no longer exists.
 const QUIET_ATTACH: Duration = Duration::from_secs(140);
 const TIMEOUT: Duration = Duration::from_secs(360);
 
@@ -131,16 +131,7 @@ impl<'a> Cluster<'a> {
     pub(super) fn add_nodes(&mut self, nodes: &[generate::Node]) -> Result<()> {
         for node in nodes {
             self.log(format!("{node:?}"));
-            let mut limits = Vec::new();
-            let mut node_drivers = Vec::new();
-            for (driver, advertised) in drivers()? {
-                limits.push(VolumeLimit {
-                    driver: driver.name.clone(),
-                    advertised,
-                    actual: None,
-                });
-                node_drivers.push(driver);
-            }
+            let (node_drivers, limits) = split_volume_limits(drivers()?);
             let labels = node
                 .rack
                 .iter()
@@ -175,8 +166,8 @@ impl<'a> Cluster<'a> {
         Ok(())
     }
 
-    /// Adds a large node in every zone and in a new one, with the labels that a workload's pods
-    /// select.
+    /// Adds a large node in every existing zone and in one new zone, with the labels that the pods
+    /// of `app` select.
     pub(super) fn add_spare_nodes(&mut self, app: &str) -> Result<()> {
         let nodes = generate::spare_nodes(&self.namespace);
         self.add_nodes(&nodes)?;
@@ -246,7 +237,7 @@ impl<'a> Cluster<'a> {
         self.send_ignoring_not_found(self.api.delete(key, &DeleteParams::default()))
     }
 
-    /// Blocks on a request, which also succeeds if its object no longer exists.
+    /// Blocks on a request, and treats a NotFound error as success.
     fn send_ignoring_not_found(
         &self,
         request: impl Future<Output = kube::Result<()>>,
@@ -263,7 +254,7 @@ impl<'a> Cluster<'a> {
     }
 
     /// Makes a driver call fail for a PV, or for a whole Namespace.
-    pub(super) fn fail(&mut self, call: Call, object: &Key) -> Result<()> {
+    pub(super) fn fail_driver_call(&mut self, call: Call, object: &Key) -> Result<()> {
         self.failing.push((call, object.clone()));
         self.set_driver_error(
             call,
@@ -272,16 +263,16 @@ impl<'a> Cluster<'a> {
         )
     }
 
-    pub(super) fn repair_driver(&mut self) -> Result<()> {
+    pub(super) fn clear_driver_errors(&mut self) -> Result<()> {
         for (call, object) in std::mem::take(&mut self.failing) {
             self.set_driver_error(call, &object, None)?;
         }
         Ok(())
     }
 
-    /// Clears the injected driver errors that no call has hit yet: no dump reveals that a future
-    /// call will fail.
-    pub(super) fn repair_hidden_errors(&mut self) -> Result<()> {
+    /// Clears the injected driver errors that no call has hit yet, because a dump cannot show that
+    /// a future call will fail.
+    pub(super) fn clear_hidden_driver_errors(&mut self) -> Result<()> {
         let state = self.state();
         let (visible, hidden) = self
             .failing
@@ -309,7 +300,8 @@ impl<'a> Cluster<'a> {
     }
 
     /// Waits until `done`, or until the cluster has settled and not changed for at least
-    /// `min_quiet`. Quiet time is counted in polls, so that it stretches when the machine stalls.
+    /// `min_quiet`. The quiet time is counted in polls rather than wall-clock time, so that an
+    /// overloaded machine waits longer.
     pub(super) fn wait(
         &self,
         min_quiet: Duration,
@@ -323,10 +315,10 @@ impl<'a> Cluster<'a> {
         {
             ensure!(start.elapsed() < TIMEOUT, "the cluster did not settle");
             self.lab.check()?;
-            thread::sleep(POLL);
+            thread::sleep(POLL_INTERVAL);
             let previous = std::mem::replace(&mut state, self.state());
             quiet = if state.is_same_as(&previous) {
-                quiet + POLL
+                quiet + POLL_INTERVAL
             } else {
                 Duration::ZERO
             };
@@ -371,8 +363,13 @@ impl<'a> Cluster<'a> {
     fn is_node_change_pending(&self, state: &State) -> bool {
         state.all(Kind::Node).any(|node| {
             let powered_on = self.lab.fakes().power(node.name()) == Some(Power::On);
-            powered_on != node.has_condition("Ready")
-                || powered_on == has_no_execute_taint(node, "node.kubernetes.io/unreachable")
+            let is_ready = node.has_condition("Ready");
+            let is_tainted = has_no_execute_taint(node, "node.kubernetes.io/unreachable");
+            if powered_on {
+                !is_ready || is_tainted
+            } else {
+                is_ready || !is_tainted
+            }
         })
     }
 
@@ -408,6 +405,8 @@ impl<'a> Cluster<'a> {
             || (self.failing.is_empty() && state.all(Kind::Attachment).any(is_unreported))
     }
 
+    /// Skips the wait before a force detach.
+    ///
     /// The attach/detach controller force-detaches a volume that no pod needs from an unhealthy
     /// node after 6 minutes (`ReconcilerMaxWaitForUnmountDuration`, which has no flag). Removing
     /// the volume from `volumesInUse` has the same effect immediately.
@@ -436,7 +435,7 @@ impl<'a> Cluster<'a> {
 
     /// Runs a command through `sh -c` in `directory`, and returns whether it succeeded. It is
     /// killed if it is still running after the cluster has been idle for `idle_timeout`.
-    pub(super) fn shell(
+    pub(super) fn run_shell(
         &mut self,
         command: &str,
         directory: &Path,
@@ -478,7 +477,7 @@ impl<'a> Cluster<'a> {
 
     /// Deletes everything but the Namespace and its Events, which no later seed reads.
     pub(super) fn reset(&mut self) -> Result<()> {
-        self.repair_driver()?;
+        self.clear_driver_errors()?;
         self.lab.fakes().remove_machines();
         let delete_all = |kind, namespace| self.lab.block_on(self.api.delete_all(kind, namespace));
         for kind in NAMESPACED {

@@ -7,7 +7,7 @@ use anyhow::Result;
 use k8s_openapi::jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 
-/// How much older [`age`] makes a dump.
+/// How much older [`simulate_aging`] makes a dump.
 const AGE: SignedDuration = SignedDuration::from_mins(15);
 /// How often a failed operation is retried in that time, at the longest backoff of 5 minutes.
 const RETRIES: u64 = 3;
@@ -50,9 +50,9 @@ pub(super) fn to_json(items: &[Value]) -> String {
     )
 }
 
-/// Turns the dump of a settled cluster into the one it would give 15 minutes later: every timestamp
-/// is older, except for the heartbeats of Ready nodes and the warnings that keep recurring.
-pub(super) fn age(items: &mut [Value], state: &State) {
+/// Makes the dump of a settled cluster look as if it were taken 15 minutes later. Every timestamp
+/// is backdated, except for the heartbeats of Ready nodes and the warnings that keep recurring.
+pub(super) fn simulate_aging(items: &mut [Value], state: &State) {
     let now = format!("{:.0}", Timestamp::now());
     for item in items {
         backdate(item);

@@ -10,6 +10,9 @@ use anyhow::Result;
 use serde_json::{Value, json};
 use tsunagu_model::cluster::{HOSTNAME, ZONE};
 
+/// The CPU that the pod of [`Fault::FillNode`] leaves for other pods.
+const UNFILLED_MILLICORES: u32 = 600;
+
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Fault {
     NodeDown,
@@ -65,8 +68,8 @@ impl Fault {
         }
     }
 
-    /// Injects the fault near a scheduled pod with a PVC. With `trigger`, also deletes that pod
-    /// where the fault would otherwise stay latent.
+    /// Picks a scheduled pod with a PVC, and injects the fault into its node, workload or volume.
+    /// With `trigger`, also deletes that pod if the fault would otherwise stay latent.
     pub(super) fn inject(
         self,
         cluster: &mut Cluster<'_>,
@@ -111,7 +114,7 @@ impl Fault {
     }
 }
 
-/// The objects that a fault is injected around.
+/// The target pod of a fault, and its related objects.
 struct Injection<'a, 'lab> {
     cluster: &'a mut Cluster<'lab>,
     random: &'a mut Random,
@@ -159,6 +162,7 @@ impl Injection<'_, '_> {
         Ok(())
     }
 
+    /// Patches the spec of every node in the pod's zone if `whole_zone`, and otherwise of one node.
     fn patch_nodes(&mut self, whole_zone: bool, spec: fn(&Object) -> Value) -> Result<()> {
         let nodes = if whole_zone {
             self.state
@@ -207,12 +211,13 @@ impl Injection<'_, '_> {
             self.random_node_selector(),
             json!({"containers": [{"name": "app", "resources": resources}]}),
         ];
-        let mut spec = match (self.workload.key.kind, self.random.percent(75)) {
-            (Kind::Deployment, _) => json!({"paused": true}),
-            (_, true) => json!({"updateStrategy": {"type": "OnDelete", "rollingUpdate": null}}),
-            (_, false) => json!({
-                "updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"partition": 3}},
-            }),
+        let uses_on_delete = self.random.percent(75);
+        let mut spec = if self.workload.key.kind == Kind::Deployment {
+            json!({"paused": true})
+        } else if uses_on_delete {
+            json!({"updateStrategy": {"type": "OnDelete", "rollingUpdate": null}})
+        } else {
+            json!({"updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"partition": 3}}})
         };
         spec["template"]["spec"] = self.random.pick(changes);
         self.patch_workload(spec)
@@ -265,7 +270,7 @@ impl Injection<'_, '_> {
         let cores: u32 = self.other_node.status["capacity"]["cpu"].text().parse()?;
         let mut pod = self.pod_on_other_node();
         pod["containers"][0]["resources"]["requests"]["cpu"] =
-            format!("{}m", cores * 1000 - 600).into();
+            format!("{}m", cores * 1000 - UNFILLED_MILLICORES).into();
         self.add_workload(Kind::Deployment, "filler", pod, None)
     }
 
@@ -289,7 +294,7 @@ impl Injection<'_, '_> {
             self.cluster
                 .patch(&self.node.key, json!({"spec": {"unschedulable": true}}))?;
         }
-        self.cluster.fail(
+        self.cluster.fail_driver_call(
             call,
             &Kind::Volume.named(self.claim.spec["volumeName"].text()),
         )
@@ -303,11 +308,12 @@ impl Injection<'_, '_> {
             Kind::Pod,
         ]);
         let mut claim = generate::claim(Some("disk"), "ReadWriteOnce");
+        // Pick the reason why the PVC cannot bind.
         match self.random.0.u32(..6) {
             // A deliberate misspelling of `disk`.
             0 | 1 => claim["spec"]["storageClassName"] = "dsik".into(),
             2 => claim["spec"]["storageClassName"] = Value::Null,
-            3 => self.cluster.fail(
+            3 => self.cluster.fail_driver_call(
                 Call::Provision,
                 &Kind::Namespace.named(&self.pod.key.namespace),
             )?,

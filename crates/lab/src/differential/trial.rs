@@ -91,7 +91,7 @@ impl<'a> Trial<'a> {
         self.populate()?;
         self.inject_faults(disruptive)?;
         for _ in 0..MAX_ATTEMPTS {
-            self.cluster.repair_hidden_errors()?;
+            self.cluster.clear_hidden_driver_errors()?;
             let before = self.cluster.state();
             self.cluster.log(format!("before:{}", before.summary()));
             let outcome = if disruptive && !before.is_healthy() {

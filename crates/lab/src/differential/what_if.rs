@@ -100,9 +100,11 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
         QUIET_COMMAND
     };
     let succeeded = match effect {
-        Effect::Command(command) => trial
-            .cluster
-            .shell(&command, trial.directory, idle_timeout)?,
+        Effect::Command(command) => {
+            trial
+                .cluster
+                .run_shell(&command, trial.directory, idle_timeout)?
+        }
         Effect::PowerOff(nodes) => {
             for node in &nodes {
                 trial.cluster.set_power(node, Power::Off)?;

@@ -146,7 +146,7 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
     // dump.
     if !is_final && !promises_recovery(&output, before) {
         trial.cluster.log("querying again with an aged dump");
-        dump::age(&mut items, before);
+        dump::simulate_aging(&mut items, before);
         let Some((_, later)) = trial.query(&query, &items)? else {
             return no_output();
         };
@@ -291,7 +291,7 @@ fn apply(trial: &mut Trial<'_>, fix: &Fix, target: &Target<'_>) -> Result<bool> 
         return Ok(false);
     }
     if fix.manual_steps.contains(&ManualStep::RepairDriver) {
-        trial.cluster.repair_driver()?;
+        trial.cluster.clear_driver_errors()?;
     }
     if fix.manual_steps.contains(&ManualStep::CreateClaim) {
         trial.cluster.recreate_claims()?;
@@ -315,5 +315,5 @@ fn run(trial: &mut Trial<'_>, script: &str) -> Result<bool> {
     }
     trial
         .cluster
-        .shell(script, trial.directory, QUIET_CONFIRMED)
+        .run_shell(script, trial.directory, QUIET_CONFIRMED)
 }

@@ -156,7 +156,13 @@ impl Kubelet {
         if power == Power::Off || outages != self.outages {
             self.workers.clear();
             self.outages = outages;
-            self.boot_done_at = Some(Instant::now() + self.fakes.speed.limit(BOOT_TIME, 500));
+            self.boot_done_at = Some(
+                Instant::now()
+                    + self
+                        .fakes
+                        .speed
+                        .limit(BOOT_TIME, Duration::from_millis(500)),
+            );
         }
         let is_booting = self
             .boot_done_at
@@ -174,7 +180,8 @@ impl Kubelet {
             self.heartbeat().await?;
             // A sync may start up to one second late.
             let interval = HEARTBEAT_INTERVAL - Duration::from_secs(1);
-            self.next_heartbeat = Instant::now() + self.fakes.speed.limit(interval, 3000);
+            self.next_heartbeat =
+                Instant::now() + self.fakes.speed.limit(interval, Duration::from_secs(3));
         } else if self.fakes.speed == Speed::Accelerated {
             self.report_status().await?;
         }

@@ -135,7 +135,11 @@ impl PodWorker {
             .pod
             .annotation(EXIT_CODE)
             .filter(|_| self.pod.spec["restartPolicy"] == "Never");
-        let delay_elapsed = self.since.elapsed() >= self.fakes.speed.limit(CONTAINER_DELAY, 100);
+        let delay_elapsed = self.since.elapsed()
+            >= self
+                .fakes
+                .speed
+                .limit(CONTAINER_DELAY, Duration::from_millis(100));
         Ok(match self.stage {
             Stage::Waiting | Stage::Starting if should_stop => Some(Stage::Stopped),
             Stage::Waiting => self.mount(published).await?.then_some(Stage::Starting),
