@@ -263,7 +263,7 @@ impl HypothesisBuilder<'_> {
 
         match event.message.fault {
             _ if event.is_outdated() => true,
-            Fault::Timeout | Fault::Transient | Fault::Busy | Fault::HeldElsewhere => brief,
+            Fault::Timeout | Fault::Transient | Fault::Busy | Fault::InUseElsewhere => brief,
             Fault::DriverMissing => {
                 first_attempt
                     || age < Some(DRIVER_REGISTRATION_SECS) && self.node_may_be_new(operation)

@@ -65,7 +65,7 @@ impl Evidence<'_> {
             ClassMissing,
             NoClass,
             ProvisioningFailed,
-            VolumeTaken,
+            VolumeAlreadyBound,
             VolumeMismatch,
         ];
         let implies_bound = [

@@ -130,7 +130,7 @@ impl Evidence<'_> {
         let timer_starts = self.events_of(pod).filter(|event| {
             matches!(
                 event.message.kind,
-                MessageKind::NodeNotReady | MessageKind::EvictionCancelled
+                MessageKind::NodeNotReady | MessageKind::EvictionCanceled
             )
         });
         !timer_starts

@@ -325,7 +325,7 @@ impl DiagnosticBuilder<'_> {
                     },
                 )
             }
-            (Operation::Attach(..), _, Fault::TooMany) => (
+            (Operation::Attach(..), _, Fault::VolumeLimit) => (
                 Cause::TooManyVolumes,
                 localized!(
                     "{node} がアタッチ可能なボリューム数の上限に達しているため、{name} のボリュームをアタッチできません。",

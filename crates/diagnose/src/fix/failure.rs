@@ -61,7 +61,7 @@ impl Context<'_> {
         ));
 
         match (operation, self.outcome.goal) {
-            (Operation::Attach(..), Goal::Pod(pod)) if message.fault == Fault::TooMany => {
+            (Operation::Attach(..), Goal::Pod(pod)) if message.fault == Fault::VolumeLimit => {
                 let description = localized!(
                     "{node} を cordon してから Pod を削除し、別のノードにスケジュールさせる。Pod が起動したら uncordon します。",
                     "Cordon {node} and delete the pod so that it is scheduled on another node. Uncordon the node once the pod is running."
@@ -159,7 +159,7 @@ fn repair_instruction(operation: Operation, message: &Message, objects: &Objects
                 "Free up or add storage capacity."
             )
         }
-        (Operation::Provision(_), _, Fault::Full) => localized!(
+        (Operation::Provision(_), _, Fault::InsufficientCapacity) => localized!(
             "Released の PV のうちデータが不要なものを削除して空き容量を確保するか、クォータや容量の上限を引き上げる。",
             "Free up capacity by deleting Released PVs whose data is no longer needed, or raise the quota or capacity limit."
         ),
@@ -167,7 +167,7 @@ fn repair_instruction(operation: Operation, message: &Message, objects: &Objects
             "CSI ドライバーの DaemonSet の Pod が {node} で実行されるようにする(taint と toleration、nodeSelector、Pod のログを確認)。",
             "Make sure that the CSI driver's DaemonSet pod runs on {node}. Check the node's taints, and the pod's nodeSelector and logs."
         ),
-        (Operation::Attach(..), _, Fault::TooMany) => {
+        (Operation::Attach(..), _, Fault::VolumeLimit) => {
             localized!(
                 "{node} から不要なボリュームをデタッチする。",
                 "Detach a volume that is no longer needed from {node}."

@@ -327,7 +327,7 @@ impl HypothesisBuilder<'_> {
             .events_of(held.pod)
             .filter(|event| {
                 event.message.kind == MessageKind::AttachedElsewhere
-                    || event.message.fault == Fault::HeldElsewhere
+                    || event.message.fault == Fault::InUseElsewhere
             })
             .map(|event| event.first_seen)
             .max_by_key(|first| first.min_age_secs);

@@ -36,7 +36,7 @@ impl HypothesisBuilder<'_> {
         let claim = observed_or_default(&self.observed.claims, self.namespace, name);
         let rejection = evidence.latest_event(
             &claim,
-            &[MessageKind::VolumeTaken, MessageKind::VolumeMismatch],
+            &[MessageKind::VolumeAlreadyBound, MessageKind::VolumeMismatch],
         );
         let provisioning_event = evidence.latest_event(
             &claim,
@@ -241,7 +241,7 @@ impl HypothesisBuilder<'_> {
         let volume_id = self.add_matching_volume(id, name);
         let Some(event) = rejection else { return };
         let line = event.lines.0;
-        if event.message.kind == MessageKind::VolumeTaken {
+        if event.message.kind == MessageKind::VolumeAlreadyBound {
             if observed_volume.is_none_or(|volume| volume.status.is_none()) {
                 let released = self.assume_likely(Question::VolumeReleased(name.into()));
                 self.volume(volume_id).status = assumed(if released {

@@ -239,12 +239,13 @@ impl HypothesisBuilder<'_> {
         }
         let unbound = has(FilterReason::Unbound)
             || has(FilterReason::NoVolume)
-            || has(FilterReason::Full)
+            || has(FilterReason::InsufficientCapacity)
             || message.kind == MessageKind::BindingFailed;
         match unobserved {
             Some(name)
                 if !has_lost_claim
-                    && (has(FilterReason::Lost) || message.kind == MessageKind::ClaimLost) =>
+                    && (has(FilterReason::VolumeMissing)
+                        || message.kind == MessageKind::ClaimLost) =>
             {
                 self.mount(id, &name);
                 self.add_lost_claim(&name, message.get("volume"));
@@ -259,7 +260,7 @@ impl HypothesisBuilder<'_> {
         let Some(claim) = self.prioritize_pending_claim(id, &pending) else {
             return false;
         };
-        if has(FilterReason::Full) {
+        if has(FilterReason::InsufficientCapacity) {
             self.hypothesis
                 .failures
                 .retain(|failure| !matches!(failure.symptom, Symptom::Unobserved));
@@ -370,7 +371,7 @@ impl HypothesisBuilder<'_> {
     /// `crowded` is whether any of those reasons can clear when another pod leaves a node.
     fn add_nodes_from_reasons(&mut self, id: PodId, reasons: &[FilterReason], crowded: bool) {
         let has = |reason| reasons.contains(&reason);
-        if (has(FilterReason::VolumeAffinity) || has(FilterReason::TooMany))
+        if (has(FilterReason::VolumeAffinity) || has(FilterReason::VolumeLimit))
             && self.mounted_claims(id).is_empty()
         {
             self.mount(id, placeholder::CLAIM);
@@ -394,11 +395,11 @@ impl HypothesisBuilder<'_> {
         self.infer_volume_topology(id, &volumes, reasons);
 
         let capacity_freed = crowded
-            && (has(FilterReason::TooMany) || has(FilterReason::Other))
+            && (has(FilterReason::VolumeLimit) || has(FilterReason::Other))
             && self.assume_capacity_freed(&volumes);
         let pod_does_not_fit =
             (has(FilterReason::Other) || has(FilterReason::Taint)) && !capacity_freed;
-        self.override_node_limits(has(FilterReason::TooMany) && !capacity_freed);
+        self.override_node_limits(has(FilterReason::VolumeLimit) && !capacity_freed);
         self.filter_out_nodes(&volumes, reasons, pod_does_not_fit);
 
         // The scheduler checks volumes only on nodes that pass the pod's node selector and
@@ -506,9 +507,9 @@ impl HypothesisBuilder<'_> {
                     volume.status.is(VolumeStatus::Available) && is_accessible(volume, node)
                 })
             } else {
-                !(has(FilterReason::TooMany)
+                !(has(FilterReason::VolumeLimit)
                     || has(FilterReason::SinglePod)
-                    || has(FilterReason::Full))
+                    || has(FilterReason::InsufficientCapacity))
             };
             let ruled_out = pod_does_not_fit
                 || (placeholder::is_placeholder(&node.meta.name)

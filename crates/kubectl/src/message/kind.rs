@@ -50,7 +50,7 @@ pub enum MessageKind {
     /// The volume was provisioned.
     Provisioned,
     /// The PV that the PVC names is bound to another PVC.
-    VolumeTaken,
+    VolumeAlreadyBound,
     /// The PV that the PVC names does not match it.
     VolumeMismatch,
     /// The PVC has lost its PV.
@@ -78,7 +78,7 @@ pub enum MessageKind {
     /// The pod is being evicted because its node is unreachable.
     Evicting,
     /// The eviction was canceled, or the pod no longer exists.
-    EvictionCancelled,
+    EvictionCanceled,
     /// The pod sandbox, which includes its network, could not be created.
     SandboxFailed,
     /// An image could not be pulled.
@@ -147,13 +147,13 @@ pub enum Fault {
     /// The driver is not registered with the kubelet.
     DriverMissing,
     /// The node has reached its volume limit.
-    TooMany,
+    VolumeLimit,
     /// The driver did not respond in time.
     Timeout,
     /// The VolumeAttachment is being deleted.
     AttachmentDeleted,
     /// The storage backend has the volume attached to another machine.
-    HeldElsewhere,
+    InUseElsewhere,
     /// A directory or file is missing on the node.
     PathMissing,
     /// Another pod is using the ReadWriteOncePod volume.
@@ -161,7 +161,7 @@ pub enum Fault {
     /// An earlier operation on the same volume is still in progress.
     Busy,
     /// The account's quota or the storage capacity is exhausted.
-    Full,
+    InsufficientCapacity,
     /// The volume is not accessible from the node.
     WrongTopology,
     /// A retry may succeed.
@@ -178,13 +178,13 @@ pub enum FilterReason {
     /// No PV can be bound or provisioned for the PVC on the node.
     NoVolume,
     /// The node has reached its volume limit.
-    TooMany,
+    VolumeLimit,
     /// Another pod is using the ReadWriteOncePod PVC.
     SinglePod,
     /// The node does not have enough free storage.
-    Full,
+    InsufficientCapacity,
     /// The PVC is bound to a PV that does not exist.
-    Lost,
+    VolumeMissing,
     /// A PVC has to be bound first.
     Unbound,
     /// The CSI driver is not installed on the node.
@@ -215,7 +215,7 @@ impl FilterReason {
     /// Returns whether this reason, with this `wording`, can clear when another pod leaves the
     /// node.
     pub fn is_caused_by_other_pods(self, wording: &str) -> bool {
-        self == FilterReason::TooMany
+        self == FilterReason::VolumeLimit
             || (self == FilterReason::Other && !wording.contains("selector"))
     }
 

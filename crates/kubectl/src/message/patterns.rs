@@ -129,7 +129,7 @@ pub(super) const MESSAGES: &[Pattern<MessageKind>] = table! { MessageKind:
     NodeNotReady, "node is not ready", "node controller", "1.19–1.36", "pkg/controller/util/node/controller_utils.go";
     NodeNotReady, "status is now: nodenotready", "node controller", "1.6–1.36", "pkg/controller/util/node/controller_utils.go";
     Evicting, "marking for deletion pod {pod}", "taint eviction controller", "1.6–1.36", "pkg/controller/tainteviction/taint_eviction.go";
-    EvictionCancelled, "cancelling deletion of pod {pod}", "taint eviction controller", "1.6–1.36", "pkg/controller/tainteviction/taint_eviction.go";
+    EvictionCanceled, "cancelling deletion of pod {pod}", "taint eviction controller", "1.6–1.36", "pkg/controller/tainteviction/taint_eviction.go";
     // Binding and provisioning.
     WaitForFirstConsumer, "waiting for first consumer to be created before binding", "PV controller", "1.9–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
     WaitForPodScheduled, "waiting for pod {pod} to be scheduled", "PV controller", "1.19–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
@@ -144,7 +144,7 @@ pub(super) const MESSAGES: &[Pattern<MessageKind>] = table! { MessageKind:
     ProvisioningFailed, "failed to get target node: {error}", "PV controller", "1.13–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
     ProvisioningFailed, "failed to create a volume{error}", "unknown", "not found", "";
     ProvisioningFailed, "no volume plugin matched{error}", "PV controller", "1.6–1.36", "pkg/volume/plugins.go";
-    VolumeTaken, r#"volume "{volume}" already bound to a different claim"#, "PV controller", "1.19–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
+    VolumeAlreadyBound, r#"volume "{volume}" already bound to a different claim"#, "PV controller", "1.19–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
     VolumeMismatch, r#"cannot bind to requested volume "{volume}": {error}"#, "PV controller", "1.10–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
     VolumeMismatch, r#"cannot bind persistentvolume "{volume}" to requested persistentvolumeclaim due to {error}"#, "PV controller", "1.13–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
     ClaimLost, "bound claim has lost {_}persistentvolume", "PV controller", "1.6–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
@@ -203,39 +203,39 @@ pub(super) const FAULTS: &[Pattern<Fault>] = table! { Fault:
     DriverMissing, "csinode {node} does not contain driver {driver}", "external-attacher", "1.1–4.12", "pkg/controller/csi_handler.go";
     DriverMissing, "no volume plugin matched", "kubelet", "1.6–1.36", "pkg/volume/plugins.go";
     SinglePod, "readwriteoncepod access mode and is already in use", "kubelet", "1.23–1.36", "pkg/volume/util/operationexecutor/operation_generator.go";
-    // These precede `HeldElsewhere` and `Full`, because they also contain "already attached" and
-    // "ResourceExhausted".
-    TooMany, "node has reached its volume attachment limit", "kubelet", "1.34–1.36", "pkg/kubelet/volumemanager/volume_manager.go";
-    TooMany, "maximum number of data disks allowed to be attached", "Azure", "report", "kubernetes-sigs/azuredisk-csi-driver#879";
-    TooMany, "attachmentlimitexceeded", "kubernetes-sigs/aws-ebs-csi-driver", "429e202e", "pkg/cloud/cloud.go";
-    TooMany, "attachment limit exceeded", "kubernetes-sigs/aws-ebs-csi-driver", "429e202e", "pkg/driver/controller.go";
-    TooMany, "disks count should be less than or equal to", "Compute Engine", "report", "kubernetes-sigs/gcp-compute-persistent-disk-csi-driver#1819";
-    TooMany, "maximum allowed number of disk devices", "OpenStack", "report", "rackerlabs/spot#210";
-    TooMany, "max number of attachments per server reached", "hetznercloud/csi-driver", "53ead0b", "internal/volumes/service.go";
-    TooMany, "max number of volumes {_}already attached to instance", "linode/linode-blockstorage-csi-driver", "def6be4", "internal/driver/errors.go";
-    TooMany, "cannot attach more volumes to the droplet", "digitalocean/csi-digitalocean", "0711283d", "driver/controller.go";
-    TooMany, "volumes to a single droplet", "digitalocean/csi-digitalocean", "0711283d", "driver/controller.go";
-    TooMany, "cannot attach more", "any", "common words", "";
-    TooMany, "volume_attachment_limit", "unknown", "not found", "";
-    TooMany, "maximum number of attached", "unknown", "not found", "";
-    TooMany, "too many volumes", "unknown", "not found", "";
+    // These precede `InUseElsewhere` and `InsufficientCapacity`, because they also contain "already
+    // attached" and "ResourceExhausted".
+    VolumeLimit, "node has reached its volume attachment limit", "kubelet", "1.34–1.36", "pkg/kubelet/volumemanager/volume_manager.go";
+    VolumeLimit, "maximum number of data disks allowed to be attached", "Azure", "report", "kubernetes-sigs/azuredisk-csi-driver#879";
+    VolumeLimit, "attachmentlimitexceeded", "kubernetes-sigs/aws-ebs-csi-driver", "429e202e", "pkg/cloud/cloud.go";
+    VolumeLimit, "attachment limit exceeded", "kubernetes-sigs/aws-ebs-csi-driver", "429e202e", "pkg/driver/controller.go";
+    VolumeLimit, "disks count should be less than or equal to", "Compute Engine", "report", "kubernetes-sigs/gcp-compute-persistent-disk-csi-driver#1819";
+    VolumeLimit, "maximum allowed number of disk devices", "OpenStack", "report", "rackerlabs/spot#210";
+    VolumeLimit, "max number of attachments per server reached", "hetznercloud/csi-driver", "53ead0b", "internal/volumes/service.go";
+    VolumeLimit, "max number of volumes {_}already attached to instance", "linode/linode-blockstorage-csi-driver", "def6be4", "internal/driver/errors.go";
+    VolumeLimit, "cannot attach more volumes to the droplet", "digitalocean/csi-digitalocean", "0711283d", "driver/controller.go";
+    VolumeLimit, "volumes to a single droplet", "digitalocean/csi-digitalocean", "0711283d", "driver/controller.go";
+    VolumeLimit, "cannot attach more", "any", "common words", "";
+    VolumeLimit, "volume_attachment_limit", "unknown", "not found", "";
+    VolumeLimit, "maximum number of attached", "unknown", "not found", "";
+    VolumeLimit, "too many volumes", "unknown", "not found", "";
     AttachmentDeleted, "volume attachment is being deleted", "attach/detach controller", "1.9–1.36", "pkg/volume/csi/csi_attacher.go";
     WrongTopology, "zonemismatch", "EBS", "report", "kubernetes-sigs/aws-ebs-csi-driver#52";
     WrongTopology, "not in the same availability zone", "EBS", "report", "kubernetes-sigs/aws-ebs-csi-driver#52";
-    HeldElsewhere, "already attached to the node {node}", "Longhorn", "report", "longhorn/longhorn#2445";
-    HeldElsewhere, "currently attached to different node {node}", "Longhorn", "report", "longhorn/longhorn#7313";
-    HeldElsewhere, "already attached to node({node})", "Azure", "report", "Azure/aks-engine#3838";
-    HeldElsewhere, "already attached to {node}", "linode/linode-blockstorage-csi-driver", "def6be4", "internal/driver/errors.go";
-    HeldElsewhere, "is attached to the wrong droplet", "digitalocean/csi-digitalocean", "0711283d", "driver/controller.go";
-    HeldElsewhere, "is attached to a different instance", "OpenStack", "report", "kubernetes/kubernetes#70349";
-    HeldElsewhere, "failed to publish volume: volume is attached", "hetznercloud/csi-driver", "53ead0b", "internal/driver/controller.go";
-    HeldElsewhere, "is still being used", "ceph/ceph-csi", "52fcb7b00", "internal/rbd/rbd_attach.go";
-    HeldElsewhere, "resource 'volume' is in use", "vSphere", "report", "kubernetes-sigs/vsphere-csi-driver#320";
-    HeldElsewhere, "volume is still in use by node", "attach/detach controller", "1.6–1.36", "pkg/volume/util/operationexecutor/operation_generator.go";
-    HeldElsewhere, "already being used by", "Compute Engine", "report", "openshift/release#7550";
-    HeldElsewhere, "volumeinuse", "EBS", "report", "portworx/px-dev#42";
-    HeldElsewhere, "resource_in_use", "Compute Engine", "report", "openshift/release#7550";
-    HeldElsewhere, "still has watchers", "Ceph", "report", "rook/rook#720";
+    InUseElsewhere, "already attached to the node {node}", "Longhorn", "report", "longhorn/longhorn#2445";
+    InUseElsewhere, "currently attached to different node {node}", "Longhorn", "report", "longhorn/longhorn#7313";
+    InUseElsewhere, "already attached to node({node})", "Azure", "report", "Azure/aks-engine#3838";
+    InUseElsewhere, "already attached to {node}", "linode/linode-blockstorage-csi-driver", "def6be4", "internal/driver/errors.go";
+    InUseElsewhere, "is attached to the wrong droplet", "digitalocean/csi-digitalocean", "0711283d", "driver/controller.go";
+    InUseElsewhere, "is attached to a different instance", "OpenStack", "report", "kubernetes/kubernetes#70349";
+    InUseElsewhere, "failed to publish volume: volume is attached", "hetznercloud/csi-driver", "53ead0b", "internal/driver/controller.go";
+    InUseElsewhere, "is still being used", "ceph/ceph-csi", "52fcb7b00", "internal/rbd/rbd_attach.go";
+    InUseElsewhere, "resource 'volume' is in use", "vSphere", "report", "kubernetes-sigs/vsphere-csi-driver#320";
+    InUseElsewhere, "volume is still in use by node", "attach/detach controller", "1.6–1.36", "pkg/volume/util/operationexecutor/operation_generator.go";
+    InUseElsewhere, "already being used by", "Compute Engine", "report", "openshift/release#7550";
+    InUseElsewhere, "volumeinuse", "EBS", "report", "portworx/px-dev#42";
+    InUseElsewhere, "resource_in_use", "Compute Engine", "report", "openshift/release#7550";
+    InUseElsewhere, "still has watchers", "Ceph", "report", "rook/rook#720";
     PathMissing, "hostpath type check failed: {path} is not", "kubelet", "1.8–1.36", "pkg/volume/hostpath/host_path.go";
     PathMissing, r#"path "{path}" does not exist"#, "kubelet", "1.9–1.36", "pkg/volume/util/hostutil/hostutil.go";
     Busy, "an operation with the given volume{_} already exists", "ceph/ceph-csi", "52fcb7b00", "internal/util/idlocker.go";
@@ -244,10 +244,10 @@ pub(super) const FAULTS: &[Pattern<Fault>] = table! { Fault:
     WrongTopology, "node affinity check failed", "kubelet", "1.7–1.9", "pkg/volume/util/operationexecutor/operation_generator.go";
     WrongTopology, "no topology key found", "external-provisioner", "1.1–6.3", "pkg/controller/topology.go";
     WrongTopology, "is not in requisite", "external-provisioner", "1.0–6.3", "pkg/controller/topology.go";
-    Full, "quota", "any", "common words", "";
-    Full, "resourceexhausted", "any driver", "gRPC status", "";
-    Full, "not enough", "any", "common words", "";
-    Full, "no space left", "any", "common words", "";
+    InsufficientCapacity, "quota", "any", "common words", "";
+    InsufficientCapacity, "resourceexhausted", "any driver", "gRPC status", "";
+    InsufficientCapacity, "not enough", "any", "common words", "";
+    InsufficientCapacity, "no space left", "any", "common words", "";
     VolumeGone, "invalidvolume.notfound", "kubernetes-sigs/aws-ebs-csi-driver", "429e202e", "pkg/cloud/cloud.go";
     // This precedes `Timeout`, because the message ends in "timed out" although no driver was
     // called.
@@ -279,11 +279,11 @@ pub(super) const REASONS: &[Pattern<FilterReason>] = table! { FilterReason:
     DriverMissing, "csi driver is not installed on the node", "scheduler", "1.35–1.36", "pkg/scheduler/framework/plugins/nodevolumelimits/csi.go";
     DiskConflict, "had no available disk", "scheduler", "1.10–1.36", "pkg/scheduler/framework/plugins/volumerestrictions/volume_restrictions.go";
     NotOwner, "(pod is not owner)", "scheduler", "1.23–1.36", "k8s.io/component-helpers/storage/ephemeral/ephemeral.go";
-    TooMany, "exceed max volume count", "scheduler", "1.10–1.36", "pkg/scheduler/framework/plugins/nodevolumelimits/csi.go";
-    TooMany, "maxvolumecount", "scheduler", "1.6–1.17", "pkg/scheduler/algorithm/predicates/error.go";
+    VolumeLimit, "exceed max volume count", "scheduler", "1.10–1.36", "pkg/scheduler/framework/plugins/nodevolumelimits/csi.go";
+    VolumeLimit, "maxvolumecount", "scheduler", "1.6–1.17", "pkg/scheduler/algorithm/predicates/error.go";
     SinglePod, "readwriteoncepod access mode", "scheduler", "1.23–1.36", "pkg/scheduler/framework/plugins/volumerestrictions/volume_restrictions.go";
-    Full, "did not have enough free storage", "scheduler", "1.19–1.36", "pkg/scheduler/framework/plugins/volumebinding/binder.go";
-    Lost, "bound to non-existent pv", "scheduler", "1.20–1.36", "pkg/scheduler/framework/plugins/volumebinding/binder.go";
+    InsufficientCapacity, "did not have enough free storage", "scheduler", "1.19–1.36", "pkg/scheduler/framework/plugins/volumebinding/binder.go";
+    VolumeMissing, "bound to non-existent pv", "scheduler", "1.20–1.36", "pkg/scheduler/framework/plugins/volumebinding/binder.go";
     Unbound, "unbound immediate persistentvolumeclaims", "scheduler", "1.13–1.36", "pkg/scheduler/framework/plugins/volumebinding/volume_binding.go";
     Unbound, "unbound persistentvolumeclaims", "scheduler", "1.9–1.10", "pkg/controller/volume/persistentvolume/scheduler_binder.go";
     Unbound, "persistentvolumeclaim is not bound", "scheduler", "1.6–1.14", "pkg/scheduler/algorithm/predicates/predicates.go";

@@ -283,7 +283,7 @@ fn pending_age(event: &Event) -> Option<u64> {
         (
             Kind::Pvc,
             WaitForFirstConsumer | WaitForPodScheduled | NoClass | ClassMissing
-            | ExternalProvisioning | Provisioning | VolumeTaken | VolumeMismatch,
+            | ExternalProvisioning | Provisioning | VolumeAlreadyBound | VolumeMismatch,
         ) => event.first_seen.min_age_secs,
         _ => None,
     }

@@ -186,7 +186,7 @@ pub(crate) fn implied_kind(message: &Message) -> Kind {
         | MessageKind::Provisioning
         | MessageKind::ProvisioningFailed
         | MessageKind::Provisioned
-        | MessageKind::VolumeTaken
+        | MessageKind::VolumeAlreadyBound
         | MessageKind::VolumeMismatch
         | MessageKind::ClaimLost
         | MessageKind::Resizing
