@@ -30,6 +30,10 @@ use tsunagu_model::cluster::{CsiDriver, NodeSpec, Quantity};
 
 /// The latency of a call to a driver's controller plugin.
 const CALL_LATENCY: Duration = Duration::from_secs(2);
+const ACCELERATED_CALL_LATENCY: Duration = Duration::from_millis(50);
+/// `--retry-interval-max` of the sidecars.
+const MAX_RETRY_DELAY: Duration = Duration::from_secs(300);
+const ACCELERATED_MAX_RETRY_DELAY: Duration = Duration::from_secs(1);
 
 pub(crate) struct Fakes {
     pub(crate) api: Api,
@@ -55,9 +59,15 @@ struct Machine {
     spec: NodeSpec,
     /// The drivers whose node plugin runs on this machine.
     drivers: Vec<CsiDriver>,
-    /// The power state and the number of power-offs, so that the kubelet notices an outage between
-    /// two syncs.
-    power: Mutex<(Power, u32)>,
+    power: Mutex<PowerStatus>,
+}
+
+#[derive(Clone, Copy)]
+struct PowerStatus {
+    state: Power,
+    /// How often the machine has been powered off. It lets the kubelet detect a power cycle that
+    /// happened between two syncs.
+    power_off_count: u32,
 }
 
 impl Machine {
@@ -67,7 +77,10 @@ impl Machine {
 
     fn set_power(&self, state: Power) {
         let mut power = lock(&self.power);
-        *power = (state, power.1 + u32::from(state == Power::Off));
+        power.state = state;
+        if state == Power::Off {
+            power.power_off_count += 1;
+        }
     }
 
     fn has_driver(&self, driver: &str) -> bool {
@@ -112,7 +125,10 @@ impl Fakes {
         let machine = Arc::new(Machine {
             spec,
             drivers,
-            power: Mutex::new((Power::On, 0)),
+            power: Mutex::new(PowerStatus {
+                state: Power::On,
+                power_off_count: 0,
+            }),
         });
         kubelet::register(self, &machine).await?;
         self.backend()
@@ -138,10 +154,10 @@ impl Fakes {
 
     /// The power state of a node, or `None` if there is no such machine.
     pub(crate) fn power(&self, node: &str) -> Option<Power> {
-        self.machine(node).map(|machine| lock(&machine.power).0)
+        self.machine(node).map(|machine| lock(&machine.power).state)
     }
 
-    /// Stops every kubelet and forgets its disks. The API objects remain.
+    /// Stops every kubelet and detaches all disks. The API objects remain.
     pub(crate) fn remove_machines(&self) {
         let mut backend = self.backend();
         backend.machines.clear();
@@ -150,7 +166,7 @@ impl Fakes {
 
     /// Sleeps for the duration of a call to a driver's controller.
     async fn simulate_latency(&self) {
-        tokio::time::sleep(self.speed.limit(CALL_LATENCY, Duration::from_millis(50))).await;
+        tokio::time::sleep(self.speed.limit(CALL_LATENCY, ACCELERATED_CALL_LATENCY)).await;
     }
 
     fn backend(&self) -> MutexGuard<'_, Backend> {
@@ -195,7 +211,7 @@ impl Fakes {
     fn spawn_job(self: &Arc<Self>, (name, job): Job) {
         let max_delay = self
             .speed
-            .limit(Duration::from_secs(300), Duration::from_secs(1));
+            .limit(MAX_RETRY_DELAY, ACCELERATED_MAX_RETRY_DELAY);
         let new_backoff = move || Backoff::up_to(max_delay);
         let due = self
             .backend()
@@ -229,7 +245,7 @@ impl Fakes {
             .backend()
             .events
             .entry(name.clone())
-            .and_modify(|entry| entry.1 += 1)
+            .and_modify(|(_, count)| *count += 1)
             .or_insert((now(), 1))
             .clone();
         let namespace = object.metadata.namespace.as_deref();

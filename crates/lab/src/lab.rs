@@ -99,8 +99,8 @@ impl Lab {
         lab.control_plane().start(CONTROLLER_MANAGER)?;
         lab.control_plane().start(SCHEDULER)?;
 
-        // The controllers have no health port. A pod that the controller manager creates and the
-        // scheduler rejects shows that both are running.
+        // The controller manager and the scheduler have no health port. Both are running once a
+        // probe pod has been created and marked as unschedulable.
         let probe = Kind::Deployment.namespaced("kube-system", "probe");
         let labels = json!({"app": "probe"});
         let deployment = json!({"spec": {

@@ -92,20 +92,19 @@ fn slow_powered_off_node_becomes_not_ready_and_recovers() -> Result<()> {
 #[ignore = "needs a control plane: cargo xtask test cluster"]
 fn namespaced_kubeconfig_is_limited_to_its_namespace() -> Result<()> {
     let kubeconfig = LAB.namespaced_kubeconfig("shop")?;
-    for (resources, allowed) in [
-        ("pods,pvc,events", true),
-        ("pods -n default", false),
-        ("nodes", false),
-        ("pv", false),
-    ] {
+    let can_get = |resources: &str| -> Result<bool> {
         let output = Command::new(LAB.kubectl_path())
             .env("KUBECONFIG", &kubeconfig)
             .env("KUBECACHEDIR", kubeconfig.with_file_name("cache"))
             .arg("get")
             .args(resources.split(' '))
             .output()?;
-        assert_eq!(output.status.success(), allowed, "{resources}");
-    }
+        Ok(output.status.success())
+    };
+    assert!(can_get("pods,pvc,events")?);
+    assert!(!can_get("pods -n default")?);
+    assert!(!can_get("nodes")?);
+    assert!(!can_get("pv")?);
     Ok(())
 }
 
@@ -135,7 +134,9 @@ fn cleans_up_after_sigkill() -> Result<()> {
     let before = count_processes();
     lab.kill()?;
     lab.wait()?;
+    // The processes are etcd, the API server, the controller manager and the scheduler.
     assert_eq!(before, if cfg!(target_os = "linux") { 4 } else { 0 });
+    // Poll for up to a minute.
     let gone = (0..600).any(|_| {
         std::thread::sleep(Duration::from_millis(100));
         !dir.exists() && count_processes() == 0

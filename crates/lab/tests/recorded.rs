@@ -103,9 +103,9 @@ fn every_discrepancy_has_a_documented_reason() {
     let mut unexplained: BTreeMap<_, Vec<&str>> = BTreeMap::new();
     for (file, versions) in &*COMPARISONS {
         for (version, comparison) in versions {
-            for item in comparison.all_discrepancies() {
+            for discrepancy in comparison.all_discrepancies() {
                 unexplained
-                    .entry((file, item.step, item.path, item.model, item.cluster))
+                    .entry((file, discrepancy))
                     .or_default()
                     .push(version);
             }
@@ -131,19 +131,21 @@ fn every_discrepancy_has_a_documented_reason() {
                 .any(|prefix| path.starts_with(prefix))
         };
         let rows: String = unexplained
-            .extract_if(.., |(file, _, path, ..), _| matches_reason(file, path))
-            .map(|((file, step, path, model, cluster), versions)| {
+            .extract_if(.., |(file, discrepancy), _| {
+                matches_reason(file, &discrepancy.path)
+            })
+            .map(|((file, discrepancy), versions)| {
                 row([
                     story_link(file),
-                    step.to_string(),
-                    format!("`{path}`"),
-                    model,
-                    cluster,
+                    discrepancy.step.to_string(),
+                    format!("`{}`", discrepancy.path),
+                    discrepancy.model,
+                    discrepancy.cluster,
                     versions.join(", "),
                 ])
             })
             .collect();
-        // A race may have matched the model in this recording.
+        // A discrepancy that is caused by a race may be absent from the current recordings.
         if !rows.is_empty() {
             text += &format!(
                 "\n## {title}\n\n{why}\n{}{rows}",
@@ -215,7 +217,7 @@ fn comparison_table_is_up_to_date() {
 
     text += "\n## Stories not run\n";
     text += &table_header(&["reason", "stories"]);
-    for (reason, stories) in unrecorded() {
+    for (reason, stories) in unrecorded_stories() {
         text += &row([reason, stories.join(", ")]);
     }
     assert_up_to_date("docs/on-cluster.md", &text);
@@ -238,7 +240,7 @@ fn story_row(file: &str, versions: &BTreeMap<&str, Comparison>) -> String {
                 .find(|other| (longest.step, &longest.path) == (other.step, &other.path))
         });
         let time = same_change
-            .map(|timing| format!("{} ", timing.format_times()[1]))
+            .map(|timing| format!("{} ", timing.format_cluster_time()))
             .unwrap_or_default();
         match comparison.all_discrepancies().count() {
             0 => format!("{time}✓"),
@@ -248,7 +250,7 @@ fn story_row(file: &str, versions: &BTreeMap<&str, Comparison>) -> String {
     let wait = longest.map(|timing| {
         [
             format!("`{}`: {}", timing.path, timing.value),
-            timing.format_times()[0].clone(),
+            timing.format_model_time(),
         ]
     });
     row([story_link(file), newest.facts.to_string()]
@@ -258,7 +260,7 @@ fn story_row(file: &str, versions: &BTreeMap<&str, Comparison>) -> String {
 }
 
 /// Returns the storage stories that have no recording, grouped by reason.
-fn unrecorded() -> BTreeMap<String, Vec<String>> {
+fn unrecorded_stories() -> BTreeMap<String, Vec<String>> {
     let mut by_reason: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for dir in ["cluster", "rule-book", "reports", "chapter"] {
         let dir = root().join("tests/stories").join(dir);

@@ -68,27 +68,29 @@ impl LessonState {
 mod tests {
     use super::*;
 
+    #[track_caller]
+    fn assert_round_trips(outage: Outage, guess: Option<usize>) {
+        let state = LessonState { outage, guess };
+        let link = state.permalink();
+        let (lesson, body) = permalink::decode(&link).expect("a valid link");
+        assert_eq!(lesson, LESSON);
+        assert_eq!(LessonState::parse_permalink(body), Ok(state));
+    }
+
     #[test]
     fn every_state_round_trips() {
         for workload in Workload::ALL {
             for failure in Failure::ALL {
                 for fix in Fix::ALL {
-                    for (minute, shared, guess) in
-                        [(0, false, None), (10, true, Some(3)), (12, false, Some(0))]
-                    {
-                        let fix_delay = Millis::minutes(minute);
-                        let outage = Outage {
-                            shared,
-                            fix_delay,
-                            ..Outage::new(workload, failure, fix)
-                        };
-                        let state = LessonState { outage, guess };
-                        let link = state.permalink();
-                        let (lesson, body) = permalink::decode(&link).expect("a valid link");
-                        assert_eq!(
-                            (lesson, LessonState::parse_permalink(body)),
-                            (LESSON, Ok(state))
-                        );
+                    for shared in [false, true] {
+                        for (minutes, guess) in [(0, None), (10, Some(3)), (12, Some(0))] {
+                            let outage = Outage {
+                                shared,
+                                fix_delay: Millis::minutes(minutes),
+                                ..Outage::new(workload, failure, fix)
+                            };
+                            assert_round_trips(outage, guess);
+                        }
                     }
                 }
             }

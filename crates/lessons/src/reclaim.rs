@@ -52,12 +52,12 @@ const SETTLE_TIME: Millis = Millis::minutes(5);
 /// Returns a cluster with one pod that has written to its PVC. The StorageClass has the given
 /// reclaim policy.
 #[must_use]
-pub fn world(reclaim: ReclaimPolicy) -> World {
+pub fn world(reclaim_policy: ReclaimPolicy) -> World {
     let class = StorageClass {
         name: Name::new_unchecked("standard"),
         driver: Name::new_unchecked("disk"),
         binding_mode: VolumeBindingMode::Immediate,
-        reclaim_policy: reclaim,
+        reclaim_policy,
         allow_volume_expansion: false,
         is_default: true,
         allowed_topologies: Vec::new(),
@@ -199,8 +199,8 @@ mod tests {
     use super::UserAction::{ClearClaimRef, ToggleClaim, TogglePod};
     use super::*;
 
-    fn run_actions(reclaim: ReclaimPolicy, actions: &[UserAction]) -> (World, DataLocation) {
-        let mut world = world(reclaim);
+    fn run_actions(policy: ReclaimPolicy, actions: &[UserAction]) -> (World, DataLocation) {
+        let mut world = world(policy);
         for action in actions {
             action.apply(&mut world);
         }

@@ -95,7 +95,7 @@ mod tests {
             UserAction::SetSize(String::new()),
         ];
         actions.extend((0..VOLUMES.len()).map(UserAction::Guess));
-        actions.extend((0..4).map(UserAction::SetAccessMode));
+        actions.extend((0..AccessMode::ALL.len()).map(UserAction::SetAccessMode));
         for field in Field::ALL {
             actions.extend(
                 (0..field.options().len()).map(|index| UserAction::SelectOption(field, index)),
@@ -116,9 +116,9 @@ mod tests {
     fn actions_out_of_range_are_rejected() {
         let too_long = UserAction::SetSize("1".repeat(MAX_SIZE_LEN + 1));
         for action in [
-            UserAction::SetAccessMode(4),
-            UserAction::Guess(5),
-            UserAction::SelectOption(Field::Class, 4),
+            UserAction::SetAccessMode(AccessMode::ALL.len()),
+            UserAction::Guess(VOLUMES.len()),
+            UserAction::SelectOption(Field::Class, Field::Class.options().len()),
             too_long,
         ] {
             let link = permalink(&[UserAction::Guess(0), action.clone()]);

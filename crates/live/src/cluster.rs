@@ -213,6 +213,7 @@ impl Cluster {
             match event.map_err(root_cause)? {
                 Event::Init => {}
                 Event::InitApply(object) => listed.extend(kind.convert(object)),
+                // A watch has restarted and listed its objects again.
                 Event::InitDone if pending_lists == 0 => break,
                 Event::InitDone => {
                     pending_lists -= 1;

@@ -111,8 +111,8 @@ impl Object {
     }
 }
 
-/// The fields to retain: only those that `tsunagu_diagnose` reads. Recordings get shared, and a
-/// pod's environment or a driver's parameters may contain secrets. Heartbeats are dropped too, so
+/// The fields to retain: only those that `tsunagu_diagnose` reads. Users may share recordings, and
+/// a pod's environment or a driver's parameters may contain secrets. Heartbeats are dropped too, so
 /// that they do not count as changes.
 static FIELDS: LazyLock<Value> = LazyLock::new(|| {
     let mut fields = Value::Object(Map::new());
@@ -134,8 +134,8 @@ static FIELDS: LazyLock<Value> = LazyLock::new(|| {
     fields
 });
 
-/// Removes the fields that are not in the tree `fields`. Where it has `*`, other keys are kept with
-/// an empty value.
+/// Removes the fields that are not in the tree `fields`. In a map for which the tree has the key
+/// `*`, all other keys are kept, but their values are cleared.
 fn retain_fields(value: &mut Value, fields: &Value) {
     match (value, fields) {
         (Value::Array(items), _) => {

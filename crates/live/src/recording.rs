@@ -16,7 +16,8 @@ use tsunagu_kubectl::observed::Kind;
 
 /// The maximum number of changes, each about 2 kB. Older changes are folded into the initial state.
 const MAX_CHANGES: usize = 30_000;
-/// How long a deleted pod can still affect when its volume is detached, in milliseconds.
+/// How long a deleted pod is remembered, in milliseconds. The time of its deletion determines when
+/// its volume is force detached.
 const DELETION_RETENTION: Time = 7 * 60 * 1000;
 /// The latest time that a recording file may contain, so that time arithmetic cannot overflow.
 const MAX_TIME: Time = (1 << 47) - 1;
@@ -288,7 +289,7 @@ impl Recording {
             "line 1: invalid timestamps"
         );
 
-        // Whoever opens the file may have a different current context.
+        // The file may be opened on a machine with a different current context.
         header.source.explicit_context = true;
         let mut recording = Recording::new(header.source.clone(), header.from, Vec::new());
         for (number, line) in (2..).zip(lines).filter(|(_, line)| !line.is_empty()) {

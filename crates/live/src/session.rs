@@ -1,4 +1,4 @@
-//! A recording that is being viewed and may still be growing.
+//! Diagnoses a recording, and keeps it up to date while a cluster is being watched.
 
 use crate::Time;
 use crate::cluster::{Cluster, Update};
@@ -13,14 +13,16 @@ use tsunagu_diagnose::{LocalizedDiagnostic, NodeOverview};
 use tsunagu_i18n::{Lang, watch as messages};
 use tsunagu_kubectl::ObservedState;
 
-/// The refresh interval. A diagnosis can change through the passage of time alone.
-const TICK: Duration = Duration::from_secs(2);
+/// How often to diagnose again without a change, because a diagnosis also depends on the time.
+const REFRESH_INTERVAL: Duration = Duration::from_secs(2);
 /// Changes that arrive within this interval are diagnosed together.
 const DEBOUNCE: Duration = Duration::from_millis(100);
 /// The initial delay between connection attempts.
 const MIN_RECONNECT_DELAY: Duration = Duration::from_millis(500);
 /// The maximum delay between connection attempts.
 const MAX_RECONNECT_DELAY: Duration = Duration::from_secs(8);
+/// The reconnect delay is reset after a connection has lasted this long.
+const STABLE_CONNECTION_TIME: Duration = Duration::from_secs(32);
 
 /// The state of a cluster at one point in time, with its diagnoses.
 #[derive(Debug)]
@@ -104,7 +106,7 @@ impl Session {
         })
     }
 
-    /// Locks the recording. It does not grow while the guard is held.
+    /// Locks the recording. No changes are appended while the guard is held.
     pub fn recording(&self) -> MutexGuard<'_, Recording> {
         self.recording
             .lock()
@@ -164,7 +166,7 @@ impl Session {
             };
             let error = cluster.watch(&source, on_update).await;
             self.publish(|status| status.connection = Connection::Lost(format!("{error:#}")));
-            delay = if started.elapsed() > 4 * MAX_RECONNECT_DELAY {
+            delay = if started.elapsed() > STABLE_CONNECTION_TIME {
                 MIN_RECONNECT_DELAY
             } else {
                 (delay * 2).min(MAX_RECONNECT_DELAY)
@@ -173,7 +175,7 @@ impl Session {
         }
     }
 
-    /// Publishes a new snapshot after each change, and at least once per `TICK`.
+    /// Publishes a new snapshot after each change, and at least once per `REFRESH_INTERVAL`.
     async fn diagnose(
         self: &Arc<Self>,
         cluster: &Cluster,
@@ -186,7 +188,7 @@ impl Session {
         drop(first);
 
         loop {
-            let _ = timeout(TICK, changed.notified()).await;
+            let _ = timeout(REFRESH_INTERVAL, changed.notified()).await;
             sleep(DEBOUNCE).await;
             // Do not advance time while disconnected: a lack of updates does not mean that nothing
             // happened.
@@ -196,7 +198,7 @@ impl Session {
             let now = self.recording().header.to.max(cluster.now());
             self.recording().header.to = now;
             let session = Arc::clone(self);
-            // Propagate a panic: a frozen page that says "Live" would be worse than no page.
+            // Propagate a panic. Otherwise the page would stop updating but still appear live.
             let snapshot = spawn_blocking(move || session.snapshot_at(Time::MAX))
                 .await
                 .expect("diagnosis does not panic");

@@ -14,7 +14,7 @@ const MIN_STABLE_TIME: Time = 3000;
 pub struct Transition {
     /// When the transition occurred.
     pub at: Time,
-    /// When it had been stable long enough to be reported.
+    /// When the transition was reported, after the diagnosis had become stable.
     #[serde(rename = "told")]
     pub reported_at: Time,
     /// The kind of transition.

@@ -17,6 +17,10 @@ use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 
 const NODES: u32 = 100;
+const STATEFUL_SETS: u32 = 20;
+const DEPLOYMENTS: u32 = 20;
+/// The simulation advances in steps of 15 minutes.
+const STEPS_PER_HOUR: u32 = 4;
 /// The time budget, in seconds.
 const BUDGET_SECS: f64 = 1.0;
 
@@ -27,8 +31,8 @@ fn main() {
         let (world, events) = simulate_day();
         let secs = started.elapsed().as_secs_f64();
         times.push(secs);
-        let running = world.pods().filter(|(_, pod)| pod.ready).count();
-        println!("{secs:.3} s: {events} events, {running} pods ready");
+        let ready = world.pods().filter(|(_, pod)| pod.ready).count();
+        println!("{secs:.3} s: {events} events, {ready} pods ready");
         assert_eq!(world.now(), Millis::hours(24));
         assert_eq!(world.violated_invariant(), None);
     }
@@ -50,36 +54,41 @@ fn simulate_day() -> (World, usize) {
     let mut events = 0;
     let mut apply =
         |world: &mut World, command: Command| events += world.apply(&command).unwrap().len();
-    for quarter in 0..24 * 4_u32 {
-        let node = NodeId::from_index(quarter * 37 % NODES);
-        if quarter % 2 == 0 {
+    for step in 0..24 * STEPS_PER_HOUR {
+        let node = failing_node(step);
+        if step % 2 == 0 {
             apply(&mut world, Command::PowerOff(node));
         } else {
             apply(&mut world, Command::Disconnect(node));
         }
-        if quarter % 8 == 2 {
+        if step % (2 * STEPS_PER_HOUR) == 2 {
             apply(
                 &mut world,
                 Command::TaintOutOfService(node, TaintEffect::NoExecute),
             );
         }
 
-        if let Some(earlier) = quarter.checked_sub(2) {
-            let node = NodeId::from_index(earlier * 37 % NODES);
+        if let Some(earlier) = step.checked_sub(2) {
+            let node = failing_node(earlier);
             apply(&mut world, Command::PowerOn(node));
             apply(&mut world, Command::Connect(node));
             apply(&mut world, Command::RemoveOutOfServiceTaint(node));
         }
 
-        if quarter % 4 == 3 {
-            apply(
-                &mut world,
-                Command::Rollout(WorkloadId::from_index(20 + quarter / 4 % 20)),
-            );
+        if step % STEPS_PER_HOUR == STEPS_PER_HOUR - 1 {
+            let hour = step / STEPS_PER_HOUR;
+            let deployment = WorkloadId::from_index(STATEFUL_SETS + hour % DEPLOYMENTS);
+            apply(&mut world, Command::Rollout(deployment));
         }
         apply(&mut world, Command::Advance(Millis::minutes(15)));
     }
     (world, events)
+}
+
+/// Returns the node that fails in a step. The stride is coprime to `NODES`, so no node fails twice.
+fn failing_node(step: u32) -> NodeId {
+    const STRIDE: u32 = 37;
+    NodeId::from_index(step * STRIDE % NODES)
 }
 
 fn initial_world() -> World {
@@ -121,8 +130,8 @@ fn initial_world() -> World {
         volume_name: None,
     };
 
-    for index in 0..40 {
-        let (kind, replicas, claim_templates) = if index < 20 {
+    for index in 0..STATEFUL_SETS + DEPLOYMENTS {
+        let (kind, replicas, claim_templates) = if index < STATEFUL_SETS {
             (WorkloadKind::StatefulSet, 40, vec![claim.clone()])
         } else {
             let kind = WorkloadKind::RollingUpdate {

@@ -9,20 +9,29 @@ use tsunagu_model::quorum::{
 };
 use tsunagu_model::time::Millis;
 
+// The index of the first failure domain of each kind. The three sites come first.
+const FIRST_HOST: usize = 3;
+const FIRST_POWER_FEED: usize = 10;
+const FIRST_SWITCH: usize = 16;
+const FIRST_STORAGE: usize = 22;
+const FIRST_LINK: usize = 25;
+const DOMAINS: usize = 30;
+
 /// Returns seven voting members across three sites, with 30 failure domains including hosts,
 /// redundant power feeds, switches and links.
 fn large_placement() -> Placement {
     let domain = |index: usize| DomainId::numbered(index as u8);
     let single = |index: usize| Domains::singleton(domain(index));
+    let either = |first: usize| single(first).with(domain(first + 1));
     let kind = |index: usize| match index {
-        0..3 => DomainKind::Site,
-        3..10 => DomainKind::Host,
-        10..16 => DomainKind::Power,
-        16..22 => DomainKind::Switch,
-        22..25 => DomainKind::Storage,
+        0..FIRST_HOST => DomainKind::Site,
+        FIRST_HOST..FIRST_POWER_FEED => DomainKind::Host,
+        FIRST_POWER_FEED..FIRST_SWITCH => DomainKind::Power,
+        FIRST_SWITCH..FIRST_STORAGE => DomainKind::Switch,
+        FIRST_STORAGE..FIRST_LINK => DomainKind::Storage,
         _ => DomainKind::Link,
     };
-    let domains = (0..30)
+    let domains = (0..DOMAINS)
         .map(|index| Domain {
             name: format!("d{index}").into(),
             kind: kind(index),
@@ -30,27 +39,25 @@ fn large_placement() -> Placement {
         .collect();
     let voter = |index: usize| {
         let site = index % 3;
-        let pair = |first: usize| single(first + 2 * site).with(domain(first + 2 * site + 1));
         let dependencies = Dependencies(vec![
             single(site),
-            single(3 + index),
-            pair(10),
-            pair(16),
-            single(22 + site),
+            single(FIRST_HOST + index),
+            either(FIRST_POWER_FEED + 2 * site),
+            either(FIRST_SWITCH + 2 * site),
+            single(FIRST_STORAGE + site),
         ]);
         Member::voter(&format!("m{index}"), dependencies)
     };
 
-    let link = |a: usize, b: usize, dependencies: Dependencies| Link {
+    let link = |a: usize, b: usize, via: Domains| Link {
         ends: LinkEnds::Domains(domain(a), domain(b)),
-        dependencies,
+        dependencies: Dependencies(vec![via]),
         round_trip: Millis(10),
     };
-    let redundant = |index: usize| Dependencies(vec![single(index).with(domain(index + 1))]);
     let links = vec![
-        link(0, 1, redundant(25)),
-        link(0, 2, redundant(27)),
-        link(1, 2, Dependencies(vec![single(29)])),
+        link(0, 1, either(FIRST_LINK)),
+        link(0, 2, either(FIRST_LINK + 2)),
+        link(1, 2, single(FIRST_LINK + 4)),
     ];
     Placement::new(domains, (0..7).map(voter).collect(), links).expect("the placement is valid")
 }
@@ -65,8 +72,6 @@ fn main() {
             best = best.min(start.elapsed());
         }
         let cuts = placement.minimal_cuts(Domains::EMPTY, size).len();
-        println!(
-            "30 domains, 7 voting members, up to size {size}: {cuts} minimal cuts in {best:?}"
-        );
+        println!("{DOMAINS} domains, 7 voters, up to size {size}: {cuts} minimal cuts in {best:?}");
     }
 }

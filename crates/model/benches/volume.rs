@@ -6,12 +6,12 @@
 //!   With a million volumes, nothing that a command needs is in the CPU caches.
 //! - *in turn*: uses the same scattered order, but applies all ten commands to one PVC before the
 //!   next. This resembles real use.
-//! - *same*: uses the same 100 PVCs repeatedly in both clusters. Any remaining difference comes
-//!   from the model's logic, and the rest from memory latency.
+//! - *same*: uses the same 100 PVCs repeatedly in both clusters. This excludes memory latency, so
+//!   any remaining difference comes from the model's logic.
 //!
 //! The budget applies to *in turn*. *spread* is the worst case, dominated by at least two or three
-//! cache misses per command. No layout that stores PVCs and PVs separately can bring that below
-//! three times the cost in a cluster that fits in the L1 cache.
+//! cache misses per command. As long as PVCs and PVs are stored separately, it costs at least
+//! three times as much as in a cluster that fits in the L1 cache.
 //!
 //! Each round measures both clusters, and the medians of the rounds are reported, so that other
 //! load on the machine affects both equally.
@@ -36,19 +36,33 @@ const MAX_RATIO: f64 = 3.0;
 /// The budget for the cost in the large cluster, in nanoseconds per command.
 const MAX_NANOS: f64 = 500.0;
 
+#[derive(Clone, Copy, Debug)]
+enum CommandKind {
+    Attach,
+    RejectedAttach,
+    Mount,
+    SecondMount,
+    RejectedDetach,
+    Unmount,
+    UnmountAll,
+    Detach,
+    DeleteClaim,
+    CreateClaim,
+}
+
 /// The commands in the lifecycle of a PVC. Together they leave the number of existing volumes
 /// unchanged.
-const COMMAND_KINDS: [&str; 10] = [
-    "attach",
-    "attach, rejected",
-    "mount",
-    "second mount",
-    "detach, rejected",
-    "unmount",
-    "unmount all",
-    "detach",
-    "delete claim",
-    "create claim",
+const COMMAND_KINDS: [CommandKind; 10] = [
+    CommandKind::Attach,
+    CommandKind::RejectedAttach,
+    CommandKind::Mount,
+    CommandKind::SecondMount,
+    CommandKind::RejectedDetach,
+    CommandKind::Unmount,
+    CommandKind::UnmountAll,
+    CommandKind::Detach,
+    CommandKind::DeleteClaim,
+    CommandKind::CreateClaim,
 ];
 
 /// Nanoseconds for each kind of command.
@@ -73,11 +87,11 @@ fn main() {
         println!("{name:<24}{small:>10.1}{large:>12.1}{:>8.2}", large / small);
     };
 
-    for (kind, name) in COMMAND_KINDS.iter().enumerate() {
+    for (index, kind) in COMMAND_KINDS.iter().enumerate() {
         let medians = spread
             .each_ref()
-            .map(|costs| median(costs, |costs| costs[kind]));
-        print_row(&format!("spread, {name}"), medians);
+            .map(|costs| median(costs, |costs| costs[index]));
+        print_row(&format!("spread, {kind:?}"), medians);
     }
 
     let mean = |costs: &Costs| costs.iter().sum::<f64>() / COMMAND_KINDS.len() as f64;
@@ -117,15 +131,15 @@ impl Fixture {
             pods: ["web-1", "web-2"].map(name),
         };
         for number in 0..volumes {
-            let create_claim = fixture.create_claim(number);
+            let create_claim = fixture.create_claim_command(number);
             fixture.world.apply(&create_claim).unwrap();
         }
         fixture.order = fixture.world.claim_ids().zip(0..).collect();
         fixture
     }
 
-    /// Scatters the access order. Golden-ratio steps through the creation order visit every PVC
-    /// once.
+    /// Scatters the access order. The step is about 0.618 times the count (the golden ratio) and
+    /// coprime to it, so every PVC is visited once.
     fn shuffle(&mut self) {
         self.order.sort();
         let count = self.order.len();
@@ -138,11 +152,12 @@ impl Fixture {
     }
 
     /// Applies each kind of command to the first `width` PVCs before moving on to the next kind.
+    /// Repeats until `claims` lifecycles are complete.
     fn measure_spread(&mut self, claims: usize, width: usize) -> Costs {
         self.shuffle();
         let mut costs = Costs::default();
         for _ in 0..claims / width {
-            for (kind, cost) in costs.iter_mut().enumerate() {
+            for (kind, cost) in COMMAND_KINDS.into_iter().zip(&mut costs) {
                 for batch_start in (0..width).step_by(BATCH_SIZE) {
                     let indices = batch_start..width.min(batch_start + BATCH_SIZE);
                     let commands: Vec<Command> = indices
@@ -165,7 +180,7 @@ impl Fixture {
         for _ in 0..claims / width {
             for batch_start in (0..width).step_by(BATCH_SIZE) {
                 let indices = batch_start..width.min(batch_start + BATCH_SIZE);
-                let lifecycle = |index| (0..COMMAND_KINDS.len()).map(move |kind| (kind, index));
+                let lifecycle = |index| COMMAND_KINDS.map(|kind| (kind, index));
                 let commands = indices
                     .clone()
                     .flat_map(lifecycle)
@@ -193,38 +208,42 @@ impl Fixture {
         time
     }
 
-    /// Returns the command of this kind in `COMMAND_KINDS` for the PVC at this index in the access
-    /// order.
-    fn command(&self, kind: usize, index: usize) -> Command {
+    /// Returns the command of this kind for the PVC at this index in the access order.
+    fn command(&self, kind: CommandKind, index: usize) -> Command {
         let (claim, number) = self.order[index];
         let mut nodes = self.world.node_ids();
         let node = nodes.next().unwrap();
         let other = nodes.next().unwrap();
         let pod = |index: usize| self.pods[index].clone();
         match kind {
-            0 => Command::Attach { claim, node },
-            1 => Command::Attach { claim, node: other },
-            2 | 3 => Command::Mount {
-                claim,
-                node,
-                pod: pod(kind - 2),
-            },
-            4 | 7 => Command::Detach {
-                claim,
-                node: Some(node),
-            },
-            5 => Command::Unmount {
+            CommandKind::Attach => Command::Attach { claim, node },
+            CommandKind::RejectedAttach => Command::Attach { claim, node: other },
+            CommandKind::Mount => Command::Mount {
                 claim,
                 node,
                 pod: pod(0),
             },
-            6 => Command::UnmountAll { claim },
-            8 => Command::DeleteClaim { claim },
-            _ => self.create_claim(number),
+            CommandKind::SecondMount => Command::Mount {
+                claim,
+                node,
+                pod: pod(1),
+            },
+            CommandKind::RejectedDetach | CommandKind::Detach => Command::Detach {
+                claim,
+                node: Some(node),
+            },
+            CommandKind::Unmount => Command::Unmount {
+                claim,
+                node,
+                pod: pod(0),
+            },
+            CommandKind::UnmountAll => Command::UnmountAll { claim },
+            CommandKind::DeleteClaim => Command::DeleteClaim { claim },
+            CommandKind::CreateClaim => self.create_claim_command(number),
         }
     }
 
-    fn create_claim(&self, number: usize) -> Command {
+    fn create_claim_command(&self, number: usize) -> Command {
         let claim = name(&format!("claim-{number}"));
         Command::CreateClaim(ClaimSpec::new(
             claim,

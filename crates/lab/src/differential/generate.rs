@@ -1,4 +1,4 @@
-//! Generates the nodes and manifests of a seed.
+//! Generates random nodes and manifests from a seed.
 
 use crate::api::Kind;
 use fastrand::Rng;
@@ -54,7 +54,7 @@ pub(super) struct Node {
 pub(super) type Manifest = (Kind, String, Value);
 
 /// Generates the nodes. Their names include the seed, because controllers remember the nodes of
-/// earlier seeds.
+/// earlier seeds. The first node always has GPUs and is never dedicated.
 pub(super) fn nodes(random: &mut Random, seed: u32) -> Vec<Node> {
     let zones = [
         "zone-1",
@@ -78,7 +78,8 @@ pub(super) fn nodes(random: &mut Random, seed: u32) -> Vec<Node> {
     ('a'..).zip(zones).take(count).map(node).collect()
 }
 
-/// The nodes that are added when a fix asks for one. Which zone and rack help depends on the pod.
+/// Returns the nodes to add when a fix requires a new node. There is one per zone, each in a new
+/// rack, because the pod's constraints may require a particular zone or rack.
 pub(super) fn spare_nodes(suffix: &str) -> [Node; 4] {
     [
         ("zone-1", "rack-4"),
@@ -132,17 +133,17 @@ pub(super) fn workloads(random: &mut Random) -> Vec<Manifest> {
         };
         let has_claim = previous.is_none() || (kind != DaemonSet && random.percent(35));
         let claim = has_claim.then(|| random_claim(random));
-        let exclusive = claim
+        let is_single_node_claim = claim
             .as_ref()
             .is_some_and(|claim| claim["spec"]["storageClassName"] != "share");
-        let replicas = if exclusive && kind != StatefulSet {
+        let replicas = if is_single_node_claim && kind != StatefulSet {
             1
         } else {
             random.pick([1, 2, 2, 3])
         };
         let mut pod = pod_spec(random);
         if kind != DaemonSet {
-            constrain(random, &mut pod, name, previous);
+            add_constraints(random, &mut pod, name, previous);
         }
 
         let workload = Workload {
@@ -247,7 +248,7 @@ fn pod_spec(random: &mut Random) -> Value {
 }
 
 /// Adds scheduling constraints, which may refer to the pods of `neighbor`.
-fn constrain(random: &mut Random, pod: &mut Value, name: &str, neighbor: Option<&str>) {
+fn add_constraints(random: &mut Random, pod: &mut Value, name: &str, neighbor: Option<&str>) {
     const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
     const PREFERRED: &str = "preferredDuringSchedulingIgnoredDuringExecution";
     const KEYS: [&str; 5] = [HOSTNAME, HOSTNAME, HOSTNAME, ZONE, RACK];

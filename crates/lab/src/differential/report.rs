@@ -5,7 +5,7 @@ use std::fmt;
 
 const MAX_INCONCLUSIVE_PERCENT: f64 = 10.0;
 const MAX_FALSE_ALARM_PERCENT: f64 = 5.0;
-const MAX_UNTESTED_FIXES_PERCENT: f64 = 15.0;
+const MAX_MANUAL_FIXES_PERCENT: f64 = 15.0;
 const MIN_WORKING_FIXES_PERCENT: f64 = 95.0;
 const MAX_SETUP_ERROR_PERCENT: f64 = 2.0;
 
@@ -55,9 +55,9 @@ const LABELS: [(Finding, &str); 17] = [
     (Unsafe, "unsafe, as predicted"),
     (FalseSafe, "false safe"),
     (FalseAlarm, "false alarm"),
-    (SchedulerDependent, "\"perhaps\", and was safe"),
+    (SchedulerDependent, "scheduler-dependent, was safe"),
     (Inconclusive, "inconclusive"),
-    (FalseRecovery, "false \"healthy\" or \"resolves\""),
+    (FalseRecovery, "false recovery"),
     (FirstFixWorked, "first-ranked fix worked"),
     (FirstFixFailed, "first-ranked fix failed"),
     (NoFix, "no fix offered"),
@@ -126,7 +126,7 @@ impl Report {
                 MAX_INCONCLUSIVE_PERCENT,
             )
             && at_most(self.share_of_verdicts(FalseAlarm), MAX_FALSE_ALARM_PERCENT)
-            && at_most(manual_fixes, MAX_UNTESTED_FIXES_PERCENT)
+            && at_most(manual_fixes, MAX_MANUAL_FIXES_PERCENT)
             && at_most(setup_errors, MAX_SETUP_ERROR_PERCENT)
             && at_least(self.share_of_working_fixes(), MIN_WORKING_FIXES_PERCENT)
     }
@@ -164,11 +164,8 @@ impl fmt::Display for Report {
             }
             writeln!(f)?;
         }
-        let [inconclusive, working] = [
-            self.share_of_verdicts(Inconclusive),
-            self.share_of_working_fixes(),
-        ]
-        .map(|percent| percent.map_or("n/a".to_owned(), |percent| format!("{percent:.1}%")));
+        let inconclusive = format_percent(self.share_of_verdicts(Inconclusive));
+        let working = format_percent(self.share_of_working_fixes());
         writeln!(
             f,
             "\ninconclusive: {inconclusive} (at most {MAX_INCONCLUSIVE_PERCENT}%)"
@@ -178,6 +175,10 @@ impl fmt::Display for Report {
             "first-ranked fixes that work: {working} (at least {MIN_WORKING_FIXES_PERCENT}%)"
         )
     }
+}
+
+fn format_percent(percent: Option<f64>) -> String {
+    percent.map_or("n/a".to_owned(), |percent| format!("{percent:.1}%"))
 }
 
 #[cfg(test)]

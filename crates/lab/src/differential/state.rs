@@ -16,6 +16,7 @@ const WORKLOADS: [Kind; 4] = [
     Kind::Job,
 ];
 
+/// The nodes, pods, workloads and storage objects of the cluster at one point in time.
 pub(super) struct State(Vec<Arc<Object>>);
 
 /// The name of a pod's workload, or of the pod itself if it has no controller.
@@ -64,7 +65,7 @@ impl State {
         self.all(kind).find(|object| object.name() == name)
     }
 
-    /// This snapshot's version of an object, by UID.
+    /// Returns the object in this snapshot that has the same UID as `object`.
     pub(super) fn find(&self, object: &Object) -> Option<&Object> {
         self.all(object.key.kind)
             .find(|other| other.uid == object.uid)
@@ -134,11 +135,11 @@ impl State {
             .all(|name| self.unavailable_count(name) == 0)
     }
 
-    /// Whether a workload lost a Ready pod, or a pod that was stopped or added is not Ready. Pods
-    /// that were scaled away, or were stuck before and are untouched, do not count.
+    /// Whether a workload has lost a Ready pod, or has a new or replacement pod that is not Ready.
+    /// Pods removed by a scale-down do not count, nor do pods that were already stuck.
     pub(super) fn degraded_since(&self, before: &State, name: &str) -> bool {
         let is_stuck = |pod: &&Object| is_active(pod) && !is_ready(pod);
-        let stopped = before
+        let stopped_while_stuck = before
             .pods(name)
             .filter(is_stuck)
             .filter(|pod| !self.find(pod).is_some_and(is_active))
@@ -149,15 +150,16 @@ impl State {
             .saturating_sub(before.desired_replicas(name));
         let removed = self.desired_replicas(name)..before.desired_replicas(name);
         let retained = match self.workload(name).map(|workload| workload.key.kind) {
-            // A Deployment that shrinks removes its stuck pods first, and a StatefulSet its
-            // highest ordinals.
-            Some(Kind::Deployment) => ready + stopped.saturating_sub(removed.len()),
+            // When scaled down, a Deployment removes its stuck pods first, and a StatefulSet
+            // removes the pods with the highest ordinals.
+            Some(Kind::Deployment) => ready + stopped_while_stuck.saturating_sub(removed.len()),
             Some(Kind::StatefulSet) => {
                 let pods = removed
                     .filter_map(|ordinal| before.get(Kind::Pod, &format!("{name}-{ordinal}")));
-                (ready + stopped).saturating_sub(pods.filter(|pod| is_active(pod)).count())
+                (ready + stopped_while_stuck)
+                    .saturating_sub(pods.filter(|pod| is_active(pod)).count())
             }
-            _ => (ready + stopped).saturating_sub(removed.len()),
+            _ => (ready + stopped_while_stuck).saturating_sub(removed.len()),
         };
         let expected = added + retained;
 
@@ -224,7 +226,7 @@ impl State {
         })
     }
 
-    /// Whether the scheduler or a workload's controller has yet to look at a new object.
+    /// Whether the scheduler or a workload's controller has not yet processed a new object.
     pub(super) fn has_unprocessed_object(&self) -> bool {
         let mut workloads = self
             .all(Kind::Deployment)
@@ -259,7 +261,7 @@ impl State {
             && (volume.status["phase"] == "Released" || claim.is_some_and(Object::is_terminating))
     }
 
-    /// The PVs (`pv/NAME`) whose UID is gone, or whose deletion is now pending.
+    /// Returns the PVs (`pv/NAME`) that have been deleted, or whose deletion is now pending.
     pub(super) fn deleted_since(&self, before: &State) -> Vec<String> {
         let deleted = before.all(Kind::Volume).filter(|old| {
             self.find(old)
@@ -270,7 +272,7 @@ impl State {
             .collect()
     }
 
-    /// The PVs (`pv/NAME`) whose PVC name is now bound to another volume.
+    /// Returns the PVs (`pv/NAME`) whose PVC, identified by name, is now bound to another PV.
     pub(super) fn replaced_since(&self, before: &State) -> Vec<String> {
         let replaced = before.all(Kind::Claim).filter_map(|claim| {
             let old = before.volume_of(claim.name())?;
@@ -292,7 +294,7 @@ impl State {
         self.0.len() == other.0.len() && self.0.iter().zip(&other.0).all(same)
     }
 
-    /// One line for each node, pod, PVC and PV.
+    /// Formats one line for each node, pod, PVC and PV.
     pub(super) fn summary(&self) -> String {
         let line = |object: &Arc<Object>| {
             let (spec, phase) = (&object.spec, &object.status["phase"]);
@@ -378,21 +380,18 @@ mod tests {
 
     #[test]
     fn only_pods_that_an_action_affects_count() {
-        for (before, replicas, after, degraded) in [
-            ("AB", 2, "AC", false),
-            ("AB", 2, "Ac", true),
-            ("AB", 2, "A", true),
-            ("AB", 1, "A", false),
-            ("AB", 3, "AB", true),
-            ("Ab", 2, "Cb", false),
-            ("Ab", 2, "Ac", true),
-            ("Ab", 2, "A", true),
-            ("ab", 1, "a", false),
-            ("A", 1, "", true),
-        ] {
-            let actual = deployment(replicas, after).degraded_since(&deployment(2, before), "web");
-            assert_eq!(actual, degraded, "{before} -> {after} of {replicas}");
-        }
+        let is_degraded = |before: State, after: State| after.degraded_since(&before, "web");
+        assert!(is_degraded(deployment(2, "AB"), deployment(2, "Ac")));
+        assert!(is_degraded(deployment(2, "AB"), deployment(2, "A")));
+        assert!(is_degraded(deployment(2, "AB"), deployment(3, "AB")));
+        assert!(is_degraded(deployment(2, "Ab"), deployment(2, "Ac")));
+        assert!(is_degraded(deployment(2, "Ab"), deployment(2, "A")));
+        assert!(is_degraded(deployment(2, "A"), deployment(1, "")));
+
+        assert!(!is_degraded(deployment(2, "AB"), deployment(2, "AC")));
+        assert!(!is_degraded(deployment(2, "AB"), deployment(1, "A")));
+        assert!(!is_degraded(deployment(2, "Ab"), deployment(2, "Cb")));
+        assert!(!is_degraded(deployment(2, "ab"), deployment(1, "a")));
     }
 
     #[test]

@@ -19,6 +19,7 @@ pub(super) const DUMP: &str = "dump.json";
 /// runs.
 const MAX_ATTEMPTS: usize = 4;
 
+/// The findings of one seed, with a description for the log.
 pub(super) struct Outcome {
     pub(super) findings: Vec<Finding>,
     pub(super) detail: String,
@@ -57,6 +58,7 @@ impl fmt::Display for Outcome {
     }
 }
 
+/// One run of a seed: its cluster, its random choices and its artifact directory.
 pub(super) struct Trial<'a> {
     pub(super) cluster: Cluster<'a>,
     pub(super) random: Random,
@@ -132,11 +134,14 @@ impl<'a> Trial<'a> {
         let two_faults = random.percent(35);
         for is_last in [!two_faults, true] {
             let trigger = disruptive && (is_last || random.percent(30));
-            let fault = match (trigger, disruptive && random.percent(40)) {
-                (true, _) => Fault::disruptive(random),
-                // Any fix that stops the pod then puts its data at risk.
-                (false, true) => Fault::DeleteClaim,
-                (false, false) => Fault::latent(random),
+            let delete_claim = disruptive && random.percent(40);
+            let fault = if trigger {
+                Fault::disruptive(random)
+            } else if delete_claim {
+                // With a Terminating PVC, any fix that stops the pod puts its data at risk.
+                Fault::DeleteClaim
+            } else {
+                Fault::latent(random)
             };
             fault.inject(cluster, random, trigger)?;
             let healthy = cluster.settle()?.is_healthy();
@@ -171,7 +176,8 @@ impl<'a> Trial<'a> {
     /// Evaluates the settled cluster. A mismatch counts only if it outlasts the controllers' retry
     /// backoff.
     ///
-    /// An error causes the seed to be run again, so it must not hide data loss.
+    /// Unannounced data loss is reported even if the cluster does not settle. Returning the error
+    /// instead would rerun the seed and discard that finding.
     pub(super) fn evaluate(&self, compare: impl Fn(&State) -> Outcome) -> Result<Outcome> {
         self.evaluate_settled(&compare).or_else(|error| {
             let outcome = compare(&self.cluster.state());

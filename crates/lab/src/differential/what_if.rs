@@ -37,6 +37,7 @@ fn choose_action(random: &mut Random, state: &State, namespace: &str) -> Option<
         effect: Effect::Command(format!("kubectl {arguments}{flags}")),
         arguments,
     };
+    // The width of each range is the probability of the action, in percent.
     Some(match (random.0.u32(..100), pod) {
         (0..4, _) => kubectl(format!("cordon {}", node.name()), ""),
         (4..22, Some(pod)) => kubectl(format!("delete pod/{} -n {namespace}", pod.name()), ""),
@@ -78,7 +79,8 @@ fn choose_action(random: &mut Random, state: &State, namespace: &str) -> Option<
     })
 }
 
-/// Returns `None`, without acting, if the cluster is no longer in the state `before`.
+/// Checks the prediction for a random action. Returns `None`, without performing the action, if the
+/// cluster is no longer in the state `before`.
 pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outcome>> {
     let action = choose_action(&mut trial.random, before, &trial.cluster.namespace);
     let Action { arguments, effect } = action.context("the cluster is empty")?;
@@ -130,7 +132,7 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
     trial.evaluate(compare).map(Some)
 }
 
-/// The first reason why the action was unsafe.
+/// Returns the first reason why the action was unsafe, if there is any.
 fn find_harm(before: &State, after: &State) -> Option<String> {
     let deleted = after
         .deleted_since(before)

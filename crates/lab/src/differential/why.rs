@@ -68,9 +68,9 @@ impl Fix {
         }
     }
 
-    /// Returns the PVs that the fix says it deletes, plus those in `replaced` that its warning
-    /// names.
-    fn announced(&self, replaced: &[String]) -> Vec<String> {
+    /// Returns the PVs that the fix lists as deleted, plus those in `replaced` that its warning
+    /// mentions.
+    fn announced_losses(&self, replaced: &[String]) -> Vec<String> {
         let warns = |volume: &&String| {
             self.risk
                 .as_ref()
@@ -129,7 +129,8 @@ impl<'a> Target<'a> {
     }
 }
 
-/// Returns `None`, without acting, if the cluster is no longer in the state `before`.
+/// Checks the diagnosis of an unhealthy cluster. Returns `None`, without applying a fix, if the
+/// cluster is no longer in the state `before`.
 pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outcome>> {
     let no_output = || Ok(Some(Outcome::new(Finding::NoOutput, "why".into())));
     let query = format!("why {DUMP}");
@@ -142,8 +143,8 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
         .iter()
         .all(|diagnosis| diagnosis.resolution == "never")
         && first_diagnosis(&output, before).is_some();
-    // A fault is only seconds old here, so "cannot tell yet" can be right. Query again with an aged
-    // dump.
+    // The fault was injected only seconds ago, so an inconclusive diagnosis may be correct. Query
+    // again with the dump that the cluster would produce later.
     if !is_final && !promises_recovery(&output, before) {
         trial.cluster.log("querying again with an aged dump");
         dump::simulate_aging(&mut items, before);
@@ -219,12 +220,12 @@ fn check_diagnosis(
             .enumerate()
             .filter(|(_, fix)| fix.is_executable())
     };
-    let lower = trial
+    let lower_ranked = trial
         .random
         .choose(executable().skip(1))
         .filter(|_| trial.random.percent(LOWER_RANKED_PERCENT));
     let query = format!("why {} [{}]", diagnosis.object, diagnosis.cause);
-    let Some((rank, fix)) = lower.or(executable().next()) else {
+    let Some((rank, fix)) = lower_ranked.or(executable().next()) else {
         return Ok(Outcome::new(
             Finding::FirstFixManual,
             format!("{query}: {}", diagnosis.fixes[0].description),
@@ -248,7 +249,7 @@ fn check_diagnosis(
         let deleted = after.deleted_since(before);
         let mut replaced = after.replaced_since(before);
         replaced.retain(|volume| !deleted.contains(volume));
-        let announced = fix.announced(&replaced);
+        let announced = fix.announced_losses(&replaced);
         Outcome::new(
             finding,
             format!(
@@ -279,8 +280,9 @@ fn failure_reason(fix: &Fix, target: &Target<'_>, before: &State, after: &State)
         .map(|app| format!("{app} lost a pod without a warning"))
 }
 
-/// Runs the commands in order, and returns whether all succeeded. A quota is raised first. Other
-/// manual steps are done where the commands wait for the node, or else at the end.
+/// Runs the commands of a fix in order, and returns whether all succeeded. A quota is raised before
+/// the first command. Other manual steps are performed just before `kubectl wait node`, or after
+/// the last command if the fix does not wait for a node.
 fn apply(trial: &mut Trial<'_>, fix: &Fix, target: &Target<'_>) -> Result<bool> {
     if fix.manual_steps.contains(&ManualStep::RaiseQuota) {
         trial.cluster.delete_quotas()?;

@@ -99,7 +99,7 @@ async fn attach(fakes: &Fakes, driver: &CsiDriver, attachment: &Object) -> Resul
         .await?;
 
     fakes.simulate_latency().await;
-    fakes.check_fault(Call::Attach, &volume, node)?;
+    fakes.check_fault(Call::Attach, &volume, Some(node))?;
     {
         let disks = &mut fakes.backend().disks;
         disks.retain(|(disk, holder)| disk != volume.name() || holder.name() != node);
@@ -136,13 +136,13 @@ async fn detach(fakes: &Fakes, driver: &CsiDriver, attachment: &Object) -> Resul
     let volume = volume_of(fakes, attachment)?;
     let node = attachment.spec["nodeName"].text();
     fakes.simulate_latency().await;
-    fakes.check_fault(Call::Detach, &volume, node)?;
+    fakes.check_fault(Call::Detach, &volume, Some(node))?;
     if let Some(machine) = fakes
         .attached_machines(volume.name())
         .iter()
         .find(|machine| machine.name() == node)
     {
-        let decommissioned = lock(&machine.power).0 == Power::Off
+        let decommissioned = lock(&machine.power).state == Power::Off
             && fakes.cache.get(&Kind::Node.named(node)).is_none();
         let gone = decommissioned || fakes.is_replaced(machine);
         ensure!(

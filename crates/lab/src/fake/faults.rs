@@ -68,21 +68,27 @@ impl Call {
 }
 
 impl Fakes {
-    /// Returns the error that an annotation injects into `call` for this PVC or PV, if any.
-    pub(super) fn check_fault(&self, call: Call, object: &Object, node: &str) -> Result<()> {
+    /// Fails if an annotation injects an error into `call` for this PVC or PV. `node` is the node
+    /// that the call concerns, if any.
+    pub(super) fn check_fault(
+        &self,
+        call: Call,
+        object: &Object,
+        node: Option<&str>,
+    ) -> Result<()> {
         let reference = &object.spec["claimRef"];
         let namespace = reference["namespace"]
             .as_str()
             .unwrap_or(&object.key.namespace);
         let claim = Kind::Claim.namespaced(namespace, reference["name"].text());
         let keys = [
-            object.key.clone(),
-            claim,
-            Kind::Node.named(node),
-            Kind::Namespace.named(namespace),
+            Some(object.key.clone()),
+            Some(claim),
+            node.map(|node| Kind::Node.named(node)),
+            Some(Kind::Namespace.named(namespace)),
         ];
         let annotation = call.annotation();
-        for object in keys.iter().filter_map(|key| self.cache.get(key)) {
+        for object in keys.iter().flatten().filter_map(|key| self.cache.get(key)) {
             if let Some(error) = object.annotation(&annotation) {
                 return Err(parse_error(error));
             }

@@ -14,9 +14,11 @@ use tsunagu_model::cluster::{CsiDriver, HOSTNAME, ZONE};
 
 /// The interval between lease renewals, and `nodeStatusUpdateFrequency`.
 const HEARTBEAT_INTERVAL: Duration = Duration::from_secs(10);
+const ACCELERATED_HEARTBEAT_INTERVAL: Duration = Duration::from_secs(3);
 /// `nodeStatusReportFrequency`: how often the status is written even if nothing has changed.
 const STATUS_REPORT_INTERVAL: Duration = Duration::from_secs(300);
 const BOOT_TIME: Duration = Duration::from_secs(10);
+const ACCELERATED_BOOT_TIME: Duration = Duration::from_millis(500);
 
 /// The type, status, reason and message of each condition of a healthy node.
 const HEALTHY_CONDITIONS: [[&str; 4]; 4] = [
@@ -121,7 +123,7 @@ pub(super) async fn run(fakes: Arc<Fakes>, machine: Arc<Machine>) {
         machine,
         workers: Vec::new(),
         power_annotation: None,
-        outages: 0,
+        power_off_count: 0,
         boot_done_at: None,
         next_heartbeat: start,
         last_report: start,
@@ -141,7 +143,7 @@ struct Kubelet {
     /// The last observed value of the power annotation.
     power_annotation: Option<String>,
     /// The machine's number of power-offs at the last sync.
-    outages: u32,
+    power_off_count: u32,
     /// When the machine finishes booting.
     boot_done_at: Option<Instant>,
     /// When the next heartbeat is due.
@@ -152,22 +154,17 @@ struct Kubelet {
 impl Kubelet {
     async fn sync(&mut self) -> kube::Result<()> {
         self.apply_power_annotation().await;
-        let (power, outages) = *lock(&self.machine.power);
-        if power == Power::Off || outages != self.outages {
+        let power = *lock(&self.machine.power);
+        if power.state == Power::Off || power.power_off_count != self.power_off_count {
             self.workers.clear();
-            self.outages = outages;
-            self.boot_done_at = Some(
-                Instant::now()
-                    + self
-                        .fakes
-                        .speed
-                        .limit(BOOT_TIME, Duration::from_millis(500)),
-            );
+            self.power_off_count = power.power_off_count;
+            let boot_time = self.fakes.speed.limit(BOOT_TIME, ACCELERATED_BOOT_TIME);
+            self.boot_done_at = Some(Instant::now() + boot_time);
         }
         let is_booting = self
             .boot_done_at
             .is_some_and(|done_at| Instant::now() < done_at);
-        if power != Power::On || is_booting {
+        if power.state != Power::On || is_booting {
             return Ok(());
         }
         if self.boot_done_at.is_some() {
@@ -177,11 +174,14 @@ impl Kubelet {
 
         self.sync_pods().await;
         if self.next_heartbeat <= Instant::now() {
-            self.heartbeat().await?;
+            self.send_heartbeat().await?;
             // A sync may start up to one second late.
             let interval = HEARTBEAT_INTERVAL - Duration::from_secs(1);
-            self.next_heartbeat =
-                Instant::now() + self.fakes.speed.limit(interval, Duration::from_secs(3));
+            let interval = self
+                .fakes
+                .speed
+                .limit(interval, ACCELERATED_HEARTBEAT_INTERVAL);
+            self.next_heartbeat = Instant::now() + interval;
         } else if self.fakes.speed == Speed::Accelerated {
             self.report_status().await?;
         }
@@ -231,7 +231,7 @@ impl Kubelet {
         workers.retain(|worker| !worker.is_done());
     }
 
-    async fn heartbeat(&mut self) -> kube::Result<()> {
+    async fn send_heartbeat(&mut self) -> kube::Result<()> {
         let (api, name) = (&self.fakes.api, self.machine.name());
         let lease = json!({"spec": {
             "holderIdentity": name,

@@ -17,8 +17,15 @@ use tsunagu_model::cluster::ExpansionSupport;
 
 /// How long containers take to start or stop.
 const CONTAINER_DELAY: Duration = Duration::from_secs(1);
+const ACCELERATED_CONTAINER_DELAY: Duration = Duration::from_millis(100);
 /// `syncFrequency`: how often the volumes of a running pod are checked.
 const SYNC_FREQUENCY: Duration = Duration::from_secs(60);
+/// `maxDurationBeforeRetry`: the longest delay between two attempts at a volume operation.
+const MAX_MOUNT_BACKOFF: Duration = Duration::from_secs(122);
+/// The exit code that the kubelet reports for a container that it cannot find.
+const EXIT_CODE_NOT_FOUND: i32 = 137;
+/// The exit code of a process that was terminated by SIGTERM.
+const EXIT_CODE_SIGTERM: i32 = 143;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Stage {
@@ -61,9 +68,8 @@ impl PodWorker {
             since: Instant::now(),
             volumes: Vec::new(),
             mounted: false,
-            // The exit code that the kubelet reports for a container that it cannot find.
-            exit_code: 137,
-            backoff: Backoff::up_to(Duration::from_secs(122)),
+            exit_code: EXIT_CODE_NOT_FOUND,
+            backoff: Backoff::up_to(MAX_MOUNT_BACKOFF),
         }
     }
 
@@ -135,11 +141,11 @@ impl PodWorker {
             .pod
             .annotation(EXIT_CODE)
             .filter(|_| self.pod.spec["restartPolicy"] == "Never");
-        let delay_elapsed = self.since.elapsed()
-            >= self
-                .fakes
-                .speed
-                .limit(CONTAINER_DELAY, Duration::from_millis(100));
+        let delay = self
+            .fakes
+            .speed
+            .limit(CONTAINER_DELAY, ACCELERATED_CONTAINER_DELAY);
+        let delay_elapsed = self.since.elapsed() >= delay;
         Ok(match self.stage {
             Stage::Waiting | Stage::Starting if should_stop => Some(Stage::Stopped),
             Stage::Waiting => self.mount(published).await?.then_some(Stage::Starting),
@@ -163,7 +169,11 @@ impl PodWorker {
             }
             Stage::Running if should_stop => {
                 // A server shuts down cleanly on SIGTERM, but an interrupted Job has not succeeded.
-                self.exit_code = if self.pod.is_owned_by("Job") { 143 } else { 0 };
+                self.exit_code = if self.pod.is_owned_by("Job") {
+                    EXIT_CODE_SIGTERM
+                } else {
+                    0
+                };
                 self.record_container_events("Killing", |container| {
                     format!("Stopping container {}", container["name"].text())
                 })
@@ -297,7 +307,7 @@ impl PodWorker {
             rpc_error("NotFound", "failed to find device path")
         );
         self.fakes
-            .check_fault(Call::Stage, volume, self.machine.name())
+            .check_fault(Call::Stage, volume, Some(self.machine.name()))
     }
 
     fn publish_volume(&self, volume: &Object, shared: bool) -> Result<()> {
@@ -315,7 +325,7 @@ impl PodWorker {
             );
         }
         self.fakes
-            .check_fault(Call::Mount, volume, self.machine.name())
+            .check_fault(Call::Mount, volume, Some(self.machine.name()))
     }
 
     /// Unmounts the volumes and returns whether that succeeded. No event is recorded, because the
@@ -323,14 +333,15 @@ impl PodWorker {
     fn unmount(&mut self) -> bool {
         let fails = |volume: &Arc<Object>| {
             self.fakes
-                .check_fault(Call::Unmount, volume, self.machine.name())
+                .check_fault(Call::Unmount, volume, Some(self.machine.name()))
                 .is_err()
         };
-        self.mounted &= self.volumes.iter().any(fails);
-        if !self.mounted {
-            self.volumes.clear();
+        if self.mounted && self.volumes.iter().any(fails) {
+            return false;
         }
-        !self.mounted
+        self.mounted = false;
+        self.volumes.clear();
+        true
     }
 
     async fn expand_file_systems(&self) -> kube::Result<()> {
@@ -359,8 +370,8 @@ impl PodWorker {
         Ok(())
     }
 
-    /// Writes the pod status if it differs from the one in the API server, even if the node
-    /// lifecycle controller set that.
+    /// Writes the pod status if it differs from the one in the API server. This also overwrites a
+    /// status that the node lifecycle controller has set.
     async fn report_status(&self) -> kube::Result<()> {
         let (pod, code) = (&self.pod, self.exit_code);
         let (phase, ready) = match self.stage {

@@ -196,13 +196,9 @@ impl Request {
             claim.spec["selector"].is_null(),
             "claim Selector is not supported"
         );
-        let source_volume = self.clone_source()?;
+        let source_volume = self.volume_to_clone()?;
         let affinity = self.affinity(source_volume.as_deref().and_then(topology_value))?;
-        fakes.check_fault(
-            Call::Provision,
-            claim,
-            claim.annotation(SELECTED_NODE).unwrap_or_default(),
-        )?;
+        fakes.check_fault(Call::Provision, claim, claim.annotation(SELECTED_NODE))?;
 
         let requested = &claim.spec["resources"]["requests"];
         ensure!(
@@ -250,7 +246,7 @@ impl Request {
     }
 
     /// Returns the PV to clone, if the PVC has a data source.
-    fn clone_source(&self) -> Result<Option<Arc<Object>>> {
+    fn volume_to_clone(&self) -> Result<Option<Arc<Object>>> {
         let Request {
             fakes,
             driver,
@@ -343,14 +339,16 @@ impl Request {
 /// Returns the FNV-1 hash of the PVC name or, for a StatefulSet's PVC, the hash of the StatefulSet
 /// name plus the ordinal, as `getPVCNameHashAndIndexOffset` does.
 fn hash_claim_name(claim: &str) -> u32 {
+    const FNV_OFFSET_BASIS: u32 = 0x811c_9dc5;
+    const FNV_PRIME: u32 = 0x0100_0193;
     let mut parts = claim.rsplit('-');
     let numbered = parts
         .next()
         .and_then(|last| last.parse().ok())
         .zip(parts.next());
     let (ordinal, stem) = numbered.unwrap_or((0, claim));
-    let hash = stem.bytes().fold(0x811c_9dc5_u32, |hash, byte| {
-        hash.wrapping_mul(0x0100_0193) ^ u32::from(byte)
+    let hash = stem.bytes().fold(FNV_OFFSET_BASIS, |hash, byte| {
+        hash.wrapping_mul(FNV_PRIME) ^ u32::from(byte)
     });
     hash.wrapping_add(ordinal)
 }
@@ -384,5 +382,5 @@ fn check_deletable(fakes: &Fakes, driver: &CsiDriver, volume: &Object) -> Result
             rpc_error("Unavailable", &format!("node {host} not found"))
         );
     }
-    fakes.check_fault(Call::Delete, volume, "")
+    fakes.check_fault(Call::Delete, volume, None)
 }

@@ -112,7 +112,7 @@ async fn expand(
     requested: &Value,
 ) -> Result<()> {
     if driver.controller_expand {
-        fakes.check_fault(Call::Expand, volume, "")?;
+        fakes.check_fault(Call::Expand, volume, None)?;
         ensure!(
             driver.max_size.is_none() || storage_size(requested) <= driver.max_size,
             rpc_error("OutOfRange", "requested size exceeds the maximum")

@@ -19,7 +19,8 @@ pub(super) enum Action {
     RemoveAttachment { volume: String, node: String },
     SetPower(String, Power),
     RestartControllers,
-    FreezeEtcd(bool),
+    FreezeEtcd,
+    UnfreezeEtcd,
 }
 
 impl Action {
@@ -42,7 +43,7 @@ impl Action {
             names.namespaced_key(kind, &spec.template.namespace, &spec.template.name)
         };
 
-        // The key of the object with a model ID.
+        // These look up the API key of an object by its ID in the model.
         let claim = |id| Some(claim_key(&world.claim(id)?.spec));
         let workload = |id| Some(workload_key(&world.workload(id)?.spec));
         let pod = |id| {
@@ -168,8 +169,8 @@ impl Action {
                 node: node(node_id)?.name,
             },
             Command::RestartControllers => Action::RestartControllers,
-            Command::StartApiOutage => Action::FreezeEtcd(true),
-            Command::EndApiOutage => Action::FreezeEtcd(false),
+            Command::StartApiOutage => Action::FreezeEtcd,
+            Command::EndApiOutage => Action::UnfreezeEtcd,
             _ => return None,
         })
     }

@@ -22,16 +22,16 @@ pub struct Comparison {
     /// The number of outcomes and facts compared. After each wait, this covers every fact that is
     /// visible through the API server and on which all timings of the model agree.
     pub facts: usize,
-    /// The facts that differ. A discrepancy that lasts for several steps is reported at the first.
+    /// The facts that differ. A discrepancy that lasts for several steps is reported only once.
     pub discrepancies: Vec<Discrepancy>,
     /// The changes that occurred in both the model and the cluster, with their times.
     pub times: Vec<Timing>,
 }
 
 /// A difference between the cluster and the model.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Discrepancy {
-    /// The 1-based step after which it was observed; 0 is `given`.
+    /// The 1-based step after which it was observed, or 0 for the story's `given` section.
     pub step: usize,
     /// The path in story syntax, such as `pods.web-0.status`, or `outcome`.
     pub path: String,
@@ -61,22 +61,30 @@ impl Timing {
     /// seconds.
     #[must_use]
     pub fn is_within_tolerance(&self) -> bool {
-        (self.model[0].saturating_sub(TOLERANCE_MS)..=self.model[1] + TOLERANCE_MS)
-            .contains(&self.cluster)
+        let [earliest, latest] = self.model;
+        (earliest.saturating_sub(TOLERANCE_MS)..=latest + TOLERANCE_MS).contains(&self.cluster)
     }
 
-    /// Formats the model's range and the cluster's time in whole seconds.
+    /// Formats the model's range in whole seconds.
     #[must_use]
-    pub fn format_times(&self) -> [String; 2] {
-        let [from, to, observed] =
-            [self.model[0], self.model[1], self.cluster].map(|time| (time + 500) / 1000);
-        let model = if from == to {
-            format!("{to} s")
+    pub fn format_model_time(&self) -> String {
+        let [earliest, latest] = self.model.map(round_to_seconds);
+        if earliest == latest {
+            format!("{latest} s")
         } else {
-            format!("{from}–{to} s")
-        };
-        [model, format!("{observed} s")]
+            format!("{earliest}–{latest} s")
+        }
     }
+
+    /// Formats the cluster's time in whole seconds.
+    #[must_use]
+    pub fn format_cluster_time(&self) -> String {
+        format!("{} s", round_to_seconds(self.cluster))
+    }
+}
+
+fn round_to_seconds(millis: u64) -> u64 {
+    (millis + 500) / 1000
 }
 
 impl Comparison {
@@ -86,16 +94,11 @@ impl Comparison {
             .times
             .iter()
             .filter(|timing| !timing.is_within_tolerance())
-            .map(|timing| {
-                let [model, cluster] = timing
-                    .format_times()
-                    .map(|time| format!("{} after {time}", timing.value));
-                Discrepancy {
-                    step: timing.step,
-                    path: timing.path.clone(),
-                    model,
-                    cluster,
-                }
+            .map(|timing| Discrepancy {
+                step: timing.step,
+                path: timing.path.clone(),
+                model: format!("{} after {}", timing.value, timing.format_model_time()),
+                cluster: format!("{} after {}", timing.value, timing.format_cluster_time()),
             });
         self.discrepancies.iter().cloned().chain(mistimed)
     }
@@ -157,9 +160,11 @@ impl Script {
                 }
                 let (_, value) = typical.before(path, end);
                 let (since, observed) = actual.before(path, end);
-                let was_near = end.saturating_sub(wait_start) < TOLERANCE_MS
-                    && had_value_near(actual, path, end, value);
-                comparison.check_fact(number, path, value, if was_near { value } else { observed });
+                // A real cluster cannot be expected to match the exact end of a very short wait.
+                let is_short_wait = end.saturating_sub(wait_start) < TOLERANCE_MS;
+                let is_tolerated = is_short_wait && had_value_near(actual, path, end, value);
+                let cluster_value = if is_tolerated { value } else { observed };
+                comparison.check_fact(number, path, value, cluster_value);
 
                 let times = || models.iter().map(|model| model.before(path, end).0);
                 let model = [times().min(), times().max()].map(Option::unwrap_or_default);
@@ -200,7 +205,7 @@ fn is_comparable(models: &[Trace], actual: &Trace, path: &str, instant: u64) -> 
     let ever_set = sides
         .iter()
         .any(|trace| trace.changes(path).any(|(time, _)| time < instant));
-    // If an object is missing on one side, report only that and not each of its fields.
+    // An object that is missing on one side is reported once, not once per field.
     let primary = primary_path(path);
     let exists_in_both = sides
         .iter()
@@ -214,8 +219,7 @@ fn primary_path(path: &str) -> String {
     format!("{object}.{}", observe::fields(path).first().unwrap_or(&""))
 }
 
-/// Returns whether `path` had `value` close to `instant`. A real cluster cannot match a wait as
-/// short as 100 ms.
+/// Returns whether `path` had `value` within `TOLERANCE_MS` of `instant`.
 fn had_value_near(actual: &Trace, path: &str, instant: u64, value: &str) -> bool {
     actual.before(path, instant.saturating_sub(TOLERANCE_MS)).1 == value
         || actual

@@ -59,7 +59,7 @@ pub(super) fn volume(names: &Names, volume: &VolumeSpec) -> Value {
         "metadata": {"labels": labels(&volume.labels)},
         "spec": {
             "capacity": {"storage": volume.size.to_string()},
-            "accessModes": modes(volume.access_modes),
+            "accessModes": access_modes(volume.access_modes),
             "volumeMode": volume.block.then_some("Block"),
             "storageClassName": volume.class.as_ref().map(|class| names.cluster_name(class)),
             "volumeAttributesClassName": volume.attributes_class.as_ref().map(Name::as_str),
@@ -93,7 +93,7 @@ pub(super) fn claim(names: &Names, claim: &ClaimSpec) -> Value {
         "metadata": {"name": claim.name.as_str()},
         "spec": {
             "resources": {"requests": {"storage": claim.size.to_string()}},
-            "accessModes": modes(claim.access_modes),
+            "accessModes": access_modes(claim.access_modes),
             "volumeMode": claim.block.then_some("Block"),
             "storageClassName": class.or(claim.explicitly_no_class.then(String::new)),
             "volumeAttributesClassName": claim.attributes_class.as_ref().map(Name::as_str),
@@ -158,9 +158,8 @@ fn tolerations(pod: &PodSpec) -> Value {
 }
 
 fn affinity(names: &Names, pod: &PodSpec) -> Value {
-    // The scheduler breaks ties at random, but a story assumes the first node. So each node is
-    // preferred slightly less than the one before, by less than one pod's requests affect the
-    // score.
+    // The scheduler breaks ties at random, but a story assumes that the first node wins. Decreasing
+    // weights break the tie. Their effect on the score is smaller than that of one pod's requests.
     let preferences = (1..=100)
         .rev()
         .zip(&names.nodes)
@@ -237,7 +236,7 @@ fn node_name_term(name: &str) -> Value {
     json!({"matchFields": [{"key": "metadata.name", "operator": "In", "values": [name]}]})
 }
 
-fn modes(modes: AccessModes) -> Value {
+fn access_modes(modes: AccessModes) -> Value {
     modes.iter().map(|mode| mode.as_str()).collect()
 }
 

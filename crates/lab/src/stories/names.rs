@@ -12,17 +12,19 @@ use tsunagu_model::names::Name;
 /// The label that identifies a pod's workload.
 pub(super) const WORKLOAD_LABEL: &str = "app";
 
+/// The name mapping of one story.
 pub(super) struct Names {
     /// The prefix of the names of namespaces and all other cluster-scoped objects.
     prefix: String,
-    /// The cluster names of all nodes that the story ever has, in story order.
+    /// The prefixed names of all nodes in the story, including those added later, in order.
     pub(super) nodes: Vec<String>,
     /// The PVs that the model provisions but the cluster has not provisioned yet, each with the key
     /// of its PVC.
     expected_volumes: Vec<(Key, String)>,
     /// The story names of the objects whose names the cluster generated.
     generated: BTreeMap<Key, String>,
-    /// The PVs by unique volume name, which an unreachable node still lists after the PV is gone.
+    /// The key of each PV by unique volume name. Entries are never removed, because the status of
+    /// an unreachable node can still list a volume after its PV is deleted.
     disks: BTreeMap<String, Key>,
     /// The number of pods that each Deployment has created.
     pod_counts: BTreeMap<Key, usize>,

@@ -128,8 +128,8 @@ pub(super) fn facts(cache: &Cache, names: &mut Names) -> Facts {
     facts
 }
 
-/// Extracts the values of an object in the order of [`fields`]. An empty string means that the
-/// field is absent.
+/// A view of one story's objects. Its methods return the values of an object in the order of
+/// [`fields`], with an empty string for an absent field.
 struct View<'s> {
     cache: &'s Cache,
     names: &'s Names,
@@ -143,7 +143,7 @@ impl View<'_> {
             .filter(move |object| object.key.kind == kind)
     }
 
-    fn name(&self, kind: Kind, cluster_name: &str) -> String {
+    fn story_name(&self, kind: Kind, cluster_name: &str) -> String {
         self.names.story_name(&kind.named(cluster_name)).to_owned()
     }
 
@@ -193,7 +193,7 @@ impl View<'_> {
         let scheduler_message = pod.condition("PodScheduled")["message"].text();
         vec![
             status.to_owned(),
-            self.name(Kind::Node, node),
+            self.story_name(Kind::Node, node),
             pod.has_condition("Ready").to_string(),
             summarize_unschedulable(scheduler_message, self.all(Kind::Node).count()),
             multi_attach_count.to_string(),
@@ -224,12 +224,12 @@ impl View<'_> {
         let selected_node = claim.annotation(SELECTED_NODE).unwrap_or_default();
         vec![
             status.to_owned(),
-            self.name(Kind::Volume, volume),
-            self.name(Kind::StorageClass, claim.spec["storageClassName"].text()),
+            self.story_name(Kind::Volume, volume),
+            self.story_name(Kind::StorageClass, claim.spec["storageClassName"].text()),
             requests["storage"].text().to_owned(),
             claim.status["capacity"]["storage"].text().to_owned(),
             condition.unwrap_or_default().to_owned(),
-            self.name(Kind::Node, selected_node),
+            self.story_name(Kind::Node, selected_node),
         ]
     }
 
@@ -241,7 +241,7 @@ impl View<'_> {
         let attached_nodes = self
             .cache
             .attachments_of(volume.name())
-            .map(|attachment| self.name(Kind::Node, attachment.spec["nodeName"].text()));
+            .map(|attachment| self.story_name(Kind::Node, attachment.spec["nodeName"].text()));
         vec![
             volume.status["phase"].text().to_owned(),
             volume.spec["capacity"]["storage"].text().to_owned(),
@@ -267,7 +267,7 @@ impl View<'_> {
     }
 }
 
-/// Formats `members` as a sorted format_list, such as `[a, b]`.
+/// Formats `members` as a sorted list, such as `[a, b]`.
 fn format_list(members: impl Iterator<Item = String>) -> String {
     let mut members: Vec<String> = members.collect();
     members.sort();
@@ -310,11 +310,11 @@ mod tests {
     #[test]
     fn counts_only_nodes_of_the_story() {
         let filtered = "0/9 nodes are available: 1 Insufficient cpu, 1 Insufficient memory, \
-            1 node(s) sulk, 7 node(s) didn't satisfy plugin(s) [NodeAffinity]. \
+            1 node(s) were unknown, 7 node(s) didn't satisfy plugin(s) [NodeAffinity]. \
             preemption: 0/9 nodes are available: 9 No victims.";
         assert_eq!(
             summarize_unschedulable(filtered, 2),
-            "[1 node(s) sulk: 1, insufficient-resources: 1]"
+            "[1 node(s) were unknown: 1, insufficient-resources: 1]"
         );
         let prefiltered =
             "0/9 nodes are available: persistentvolumeclaim \"data\" not found. not found";

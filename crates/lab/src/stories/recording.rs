@@ -52,8 +52,8 @@ impl Trace {
             .unwrap_or((0, ABSENT))
     }
 
-    /// Returns the time of the last change. Ignores a selected node that is set and cleared
-    /// indefinitely, and events that expire.
+    /// Returns the time of the last change. Ignores `selectedNode`, which may be set and cleared
+    /// indefinitely, and `visibleMultiAttachEvents`, which changes when an event expires.
     pub(super) fn last_change(&self) -> u64 {
         self.0
             .iter()

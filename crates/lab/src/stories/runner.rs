@@ -84,9 +84,11 @@ impl Runner<'_> {
     /// Creates the objects that exist before the first action.
     async fn set_up(&self) -> Result<()> {
         let fakes = self.lab.fakes();
-        let end = self.script.timelines[0].now();
-        let templates = end.workloads().map(|(_, workload)| &workload.template);
-        let pods: Vec<_> = end
+        let final_state = self.script.timelines[0].now();
+        let templates = final_state
+            .workloads()
+            .map(|(_, workload)| &workload.template);
+        let pods: Vec<_> = final_state
             .pods()
             .map(|(_, pod)| &pod.spec)
             .chain(templates)
@@ -94,7 +96,7 @@ impl Runner<'_> {
         let namespaces = pods
             .iter()
             .map(|pod| &pod.namespace)
-            .chain(end.claims().map(|(_, claim)| &claim.spec.namespace));
+            .chain(final_state.claims().map(|(_, claim)| &claim.spec.namespace));
         for namespace in namespaces.chain([&parse_name("default")?]) {
             let key = self.names.global_key(Kind::Namespace, namespace);
             fakes.api.ensure(&key, json!({})).await?;
@@ -156,7 +158,7 @@ impl Runner<'_> {
             }
             self.recording.steps.push((self.now(), outcome));
         }
-        // The effect that a short final wait is meant to show may take a little longer.
+        // Keep recording briefly, because the cluster may lag behind a short final wait.
         let end = Millis(self.now()) + Millis::secs(3);
         self.watch(end, end).await?;
         Ok(self.recording)
@@ -183,12 +185,12 @@ impl Runner<'_> {
             let matches_model = expected
                 .iter()
                 .all(|(path, value)| facts.before(path, u64::MAX).1 == value);
-            let quiet = if matches_model {
+            let quiet_period = if matches_model {
                 QUIET
             } else {
                 QUIET_NODE_DOWN
             };
-            let end = (facts.last_change() + quiet.0).clamp(earliest_end.0, latest_end.0);
+            let end = (facts.last_change() + quiet_period.0).clamp(earliest_end.0, latest_end.0);
             let remaining = end.saturating_sub(self.now());
             if remaining == 0 {
                 // Make sure that the last recorded change falls within this step.
@@ -213,7 +215,10 @@ impl Runner<'_> {
     async fn execute_with_outcome(&self, action: Action) -> Result<Option<String>> {
         if matches!(
             action,
-            Action::SetPower(..) | Action::RestartControllers | Action::FreezeEtcd(_)
+            Action::SetPower(..)
+                | Action::RestartControllers
+                | Action::FreezeEtcd
+                | Action::UnfreezeEtcd
         ) {
             self.execute(action).await?;
             return Ok(None);
@@ -240,8 +245,8 @@ impl Runner<'_> {
 
     async fn execute(&self, action: Action) -> Result<()> {
         let fakes = self.lab.fakes();
-        // Admission observes a StorageClass with a delay. Also, the newer of two default
-        // StorageClasses wins, and timestamps have a resolution of one second.
+        // The admission plugins see a new StorageClass only after a delay. Also, the newer of two
+        // default StorageClasses wins, and timestamps have a resolution of one second.
         let pause = match &action {
             Action::Create(key, _) | Action::Patch(key, _) if key.kind == Kind::StorageClass => {
                 Duration::from_secs(1)
@@ -284,7 +289,8 @@ impl Runner<'_> {
             }
             Action::SetPower(node, power) => fakes.set_power(&node, power)?,
             Action::RestartControllers => self.lab.control_plane().start(CONTROLLER_MANAGER)?,
-            Action::FreezeEtcd(frozen) => self.lab.control_plane().freeze_etcd(frozen)?,
+            Action::FreezeEtcd => self.lab.control_plane().freeze_etcd(true)?,
+            Action::UnfreezeEtcd => self.lab.control_plane().freeze_etcd(false)?,
         }
         sleep(pause).await;
         Ok(())
@@ -300,7 +306,7 @@ impl Runner<'_> {
         self.world.drivers().iter().map(rename).collect()
     }
 
-    /// Returns the node spec with cluster names. A separate region gives the story its own zones,
+    /// Returns the node spec with prefixed names. A separate region gives the story its own zones,
     /// which the node lifecycle controller uses for counting and rate limiting.
     fn node_spec(&self, mut spec: NodeSpec) -> Result<NodeSpec> {
         let region = Label::new(

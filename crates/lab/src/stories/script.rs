@@ -22,11 +22,11 @@ const LOOK_AHEAD: Millis = Millis::minutes(10);
 
 /// A story that the lab can run.
 pub struct Script {
-    /// The path of the story file, as given.
+    /// The path of the story file.
     pub file: String,
     /// The timelines with typical, early and late timing.
     pub(super) timelines: Vec<Timeline<World>>,
-    /// The number of steps that `given` expands to.
+    /// The number of steps that the story's `given` section expands to.
     pub(super) given_steps: usize,
     /// The minimum time for which each step is observed.
     pub(super) waits: Vec<Millis>,
@@ -39,10 +39,10 @@ pub struct Script {
 pub(super) enum Isolation {
     /// Unique names are sufficient.
     Names,
-    /// It uses the default StorageClass, or PVCs or PVs without a StorageClass, which names cannot
-    /// isolate.
+    /// The story uses the default StorageClass, or PVCs or PVs without a StorageClass. Unique
+    /// names cannot isolate these.
     Classless,
-    /// It acts on the control plane itself or on all nodes.
+    /// The story acts on the control plane itself or on all nodes.
     Exclusive,
 }
 
@@ -51,8 +51,8 @@ pub(super) enum Isolation {
 pub struct Unsupported(String);
 
 impl Script {
-    /// Plans the waits. Each lasts as long as the story specifies while anything is in progress
-    /// under any timing, and is cut short once the model has settled.
+    /// Converts a story to a script. A wait is shortened if the model settles before its end with
+    /// every timing.
     ///
     /// # Errors
     /// If the lab lacks a feature that the story needs, or the story would take longer than
@@ -94,7 +94,7 @@ impl Script {
         let mut world = start.clone();
         let mut exclusive = flags != Flags::default();
         for command in commands() {
-            // A story may expect a rejection, which leaves the model unchanged.
+            // These commands were all accepted when the story ran.
             let _ = world.apply(command);
             let all_unreachable = world.nodes().next().is_some()
                 && world.nodes().all(|(_, node)| !node.is_reachable());
@@ -210,15 +210,15 @@ fn time_to_settle(world: &World, length: Millis) -> Millis {
     let node_down = world
         .nodes()
         .any(|(id, _)| later.node(id).is_some_and(|node| !node.is_reachable()));
-    let waiting = later
+    let has_waiting_pod = later
         .pods()
         .any(|(_, pod)| !(pod.removed || (pod.ready && pod.process_running)));
-    let quiet = if node_down && waiting {
+    let quiet_period = if node_down && has_waiting_pod {
         QUIET_NODE_DOWN
     } else {
         QUIET
     };
-    length.min(settled_at(&trace) - start + quiet)
+    length.min(settled_at(&trace) - start + quiet_period)
 }
 
 /// Advances the model to `until` and records the facts that an API server would show along the way.

@@ -95,8 +95,8 @@ pub(super) fn runbook_steps(layout: &Layout, report: &OutageReport) -> Vec<Runbo
             }
             continue;
         }
-        // If the node will return and none of its pods has been evicted yet, keep waiting as the
-        // cluster does.
+        // Do not recommend the taint if the outage is temporary and none of the node's pods has
+        // been evicted yet.
         let is_evicted = |(_, pod): (_, &cluster::Pod)| {
             pod.node_id() == Some(id) && pod.deletion_timestamp.is_some()
         };
@@ -182,7 +182,7 @@ fn workloads_recovered_by_taint(
     report
         .workloads
         .iter()
-        .map(|report| report.workload)
+        .map(|workload_report| workload_report.workload)
         .filter(|&id| working_pods(&tainted, id) > working_pods(&untainted, id))
         .collect()
 }

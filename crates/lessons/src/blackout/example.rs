@@ -110,6 +110,13 @@ const THREE_SITE_LINKS: LinkTable = &[
     ("site-b", "site-c", "vpn-bc"),
 ];
 
+/// The infrastructure of an example.
+struct Tables {
+    machines: MachineTable,
+    domains: DomainTable,
+    links: LinkTable,
+}
+
 impl Example {
     /// All examples.
     pub const ALL: [Example; 2] = variants();
@@ -122,15 +129,25 @@ impl Example {
 
     /// Returns the names of the failure domains in order. The machines come last.
     pub fn domains(self) -> impl Iterator<Item = &'static str> {
-        let (machines, domains, _) = self.tables();
+        let Tables {
+            machines, domains, ..
+        } = self.tables();
         let machine_names = machines.iter().map(|&(name, ..)| name);
         domains.iter().map(|&(name, _)| name).chain(machine_names)
     }
 
-    const fn tables(self) -> (MachineTable, DomainTable, LinkTable) {
+    const fn tables(self) -> Tables {
         match self {
-            Example::TwoSites => (TWO_SITE_MACHINES, TWO_SITE_DOMAINS, TWO_SITE_LINKS),
-            Example::ThreeSites => (THREE_SITE_MACHINES, THREE_SITE_DOMAINS, THREE_SITE_LINKS),
+            Example::TwoSites => Tables {
+                machines: TWO_SITE_MACHINES,
+                domains: TWO_SITE_DOMAINS,
+                links: TWO_SITE_LINKS,
+            },
+            Example::ThreeSites => Tables {
+                machines: THREE_SITE_MACHINES,
+                domains: THREE_SITE_DOMAINS,
+                links: THREE_SITE_LINKS,
+            },
         }
     }
 
@@ -139,7 +156,11 @@ impl Example {
     /// volume, in sites B and A respectively. Three sessions are active.
     #[must_use]
     pub fn layout(self) -> Layout {
-        let (machines, domains, links) = self.tables();
+        let Tables {
+            machines,
+            domains,
+            links,
+        } = self.tables();
         let id = |name: &str| {
             let index = domains.iter().position(|&(other, _)| other == name);
             DomainId::numbered(index.unwrap_or_default() as u8)
@@ -159,20 +180,23 @@ impl Example {
             dependencies: Dependencies::all([id(via)]),
             round_trip: Millis(20),
         };
-        let deployment = |name, replicas, has_volume| AppSpec {
+        let deployment_with_volume = |name, replicas| AppSpec {
             name: Name::new_unchecked(name),
             stateful: false,
             replicas,
-            has_volume,
+            has_volume: true,
         };
         let workloads = [
-            deployment("web", 3, false),
+            AppSpec {
+                has_volume: false,
+                ..deployment_with_volume("web", 3)
+            },
             AppSpec {
                 stateful: true,
-                ..deployment("db", 2, true)
+                ..deployment_with_volume("db", 2)
             },
-            deployment("shop", 1, true),
-            deployment("wiki", 1, true),
+            deployment_with_volume("shop", 1),
+            deployment_with_volume("wiki", 1),
         ];
         let sessions = 3;
 
@@ -200,7 +224,11 @@ mod tests {
     #[test]
     fn all_domain_names_resolve() {
         for example in Example::ALL {
-            let (machines, domains, links) = example.tables();
+            let Tables {
+                machines,
+                domains,
+                links,
+            } = example.tables();
             let is_known = |name: &str| domains.iter().any(|&(other, _)| other == name);
             for (_, _, location) in machines {
                 assert!(location.concat().into_iter().all(is_known));

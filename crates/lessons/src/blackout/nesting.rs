@@ -57,12 +57,13 @@ impl Layout {
         self.domains()[id.index()].kind
     }
 
-    /// Power feeds and network links never contain other domains.
+    /// Returns `true` for a power feed or a network link, which never contain other domains.
     fn is_power_or_link(&self, id: DomainId) -> bool {
         matches!(self.kind(id), DomainKind::Power | DomainKind::Link)
     }
 
-    /// Returns the nesting depth for the kind of this domain.
+    /// Returns the nesting depth of a domain. From the outside in, the levels are site, power feed,
+    /// rack, shared equipment such as a hypervisor, and machine.
     fn depth(&self, id: DomainId) -> usize {
         match self.kind(id) {
             DomainKind::Site | DomainKind::Link => 0,

@@ -53,17 +53,25 @@ pub struct AtCheckpoints<T> {
     pub end: T,
 }
 
-/// When something returns to normal.
+/// When the API or a workload returns to normal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Recovery {
-    /// It was never interrupted.
+    /// There was no interruption.
     Unaffected,
-    /// It recovers between these earliest and latest times.
+    /// Recovery happens between the earliest and the latest time.
     Between(Millis, Millis),
-    /// It recovers at this time at the earliest, but never with unfavorable timing.
+    /// Recovery happens at this time at the earliest. With unfavorable timing, it never happens.
     Uncertain(Millis),
-    /// It will not recover without action.
+    /// There is no recovery without action.
     Never,
+}
+
+impl Recovery {
+    /// Returns `true` if there was no interruption, or recovery is certain without action.
+    #[must_use]
+    pub const fn is_guaranteed(self) -> bool {
+        matches!(self, Recovery::Unaffected | Recovery::Between(..))
+    }
 }
 
 /// The effect of an outage on a load balancer.
@@ -184,14 +192,6 @@ pub struct Checkpoint {
     pub sandbox: sandbox::World,
 }
 
-impl Recovery {
-    /// Returns `true` if it was never interrupted or is certain to recover without action.
-    #[must_use]
-    pub const fn is_guaranteed(self) -> bool {
-        matches!(self, Recovery::Unaffected | Recovery::Between(..))
-    }
-}
-
 /// Returns the time from which `holds` stays true until the end of the series, if there is one.
 fn holds_since<T>(series: &TimeSeries<T>, holds: impl Fn(&T) -> bool) -> Option<Millis> {
     let start = series
@@ -259,10 +259,10 @@ pub(super) fn build_report(layout: &Layout, outage: Outage) -> OutageReport {
     let runs =
         [Pace::Typical, Pace::Earliest, Pace::Latest].map(|pace| simulate(layout, &outage, pace));
 
-    let mut apps = Vec::new();
-    let workloads = runs[0].during_outage.cluster.workloads();
-    for (index, (spec, (id, _))) in layout.workloads().iter().zip(workloads).enumerate() {
-        apps.push(workload_report(&runs, index, spec, id));
+    let mut workloads = Vec::new();
+    let simulated = runs[0].during_outage.cluster.workloads();
+    for (index, (spec, (id, _))) in layout.workloads().iter().zip(simulated).enumerate() {
+        workloads.push(workload_report(&runs, index, spec, id));
     }
     let write_recovery = recovery_range(&runs, |run| {
         holds_since(&run.writable, |&writable| writable)
@@ -292,7 +292,7 @@ pub(super) fn build_report(layout: &Layout, outage: Outage) -> OutageReport {
         write_recovery,
         api_servers,
         balancers,
-        workloads: apps,
+        workloads,
         volumes,
         sessions,
         steps: Vec::new(),
@@ -378,8 +378,8 @@ pub(super) fn is_owned_by(pod: &cluster::Pod, workload: WorkloadId) -> bool {
     pod.owner.is_some_and(|owner| owner.workload == workload)
 }
 
-/// Returns why a workload lacks some of its pods. While the API is not writable, it still lists all
-/// of them.
+/// Returns why a workload lacks some of its pods. While the API is not writable, stopped pods are
+/// still listed as running, so this falls back to the blockers of the first stopped pod.
 fn missing_pod_blockers(world: &cluster::World, workload: WorkloadId) -> Vec<Blocker> {
     let blockers = world.workload_blockers(workload);
     let stopped = world
@@ -449,14 +449,11 @@ impl Checkpoint {
                 .node(*node)
                 .is_some_and(|node| !(node.powered && node.connected))
         };
+        let is_down = |machine| !layout.connectivity(self.failed).is_up(machine);
         match volume.and_then(cluster::Volume::damage) {
             Some(Damage::ConcurrentWriters) => Risk::ConcurrentWriters,
             Some(Damage::DetachedWhileMounted) => Risk::UnflushedWritesLost,
-            None if storage
-                .is_some_and(|storage| !layout.connectivity(self.failed).is_up(storage)) =>
-            {
-                Risk::StorageDown
-            }
+            None if storage.is_some_and(is_down) => Risk::StorageDown,
             None if self.attached_nodes(id).iter().any(is_unreachable) => Risk::OnUnreachableNode,
             None => Risk::None,
         }

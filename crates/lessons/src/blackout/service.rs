@@ -150,13 +150,20 @@ impl OutageReport {
         let none_served =
             availabilities().all(|availability| matches!(availability, Availability::None(_)));
         let has_quorum = self.during_outage.quorum.leader().is_some();
-        match (has_quorum, all_served, none_served) {
-            (true, true, _) => Outcome::QuorumAndService,
-            (true, false, false) => Outcome::QuorumAndPartialService,
-            (true, false, true) => Outcome::QuorumOnly,
-            (false, true, _) => Outcome::ServiceOnly,
-            (false, false, false) => Outcome::PartialServiceOnly,
-            (false, false, true) => Outcome::Neither,
+        let (with_quorum, without_quorum) = if all_served {
+            (Outcome::QuorumAndService, Outcome::ServiceOnly)
+        } else if none_served {
+            (Outcome::QuorumOnly, Outcome::Neither)
+        } else {
+            (
+                Outcome::QuorumAndPartialService,
+                Outcome::PartialServiceOnly,
+            )
+        };
+        if has_quorum {
+            with_quorum
+        } else {
+            without_quorum
         }
     }
 }

@@ -20,8 +20,7 @@ pub enum SessionStatus {
     /// The session has stopped, and nothing can be done because the API is not writable.
     #[strum(serialize = "api-unavailable")]
     ApiUnavailable,
-    /// The session has stopped, and a careful orchestrator can resume it in the same sandbox or
-    /// another one.
+    /// The session has stopped, and can be resumed in the same sandbox or in another one.
     #[strum(serialize = "resumable")]
     Resumable,
     /// The session can resume once its unreachable node is fenced. Until then, this rule blocks it.
@@ -30,7 +29,7 @@ pub enum SessionStatus {
     /// The session has stopped, and this rule blocks it.
     #[strum(serialize = "blocked")]
     Blocked(Rule),
-    /// Nothing blocks the session, but what it needs is still being created.
+    /// Nothing blocks the session, but its new sandbox is not ready yet.
     #[strum(serialize = "pending")]
     Pending,
 }
@@ -80,8 +79,8 @@ pub(super) fn with_active_sessions(layout: &Layout) -> World {
     world
 }
 
-/// Runs the steps of a careful orchestrator until the session is working. Returns the rule that
-/// rejected a step, if any.
+/// Applies the recommended steps until the session is working. Returns the rule that rejected a
+/// step, if any.
 fn start_session(world: &mut World, claim: ClaimId, volume: VolumeId) -> Result<(), Rule> {
     for _ in 0..MAX_STEPS {
         let Some(next) = world.next_start_step(claim, volume) else {
@@ -93,7 +92,7 @@ fn start_session(world: &mut World, claim: ClaimId, volume: VolumeId) -> Result<
     Ok(())
 }
 
-/// Runs the steps of a careful orchestrator until the session is paused.
+/// Applies the recommended steps until the session is paused.
 fn pause_session(world: &mut World, claim: ClaimId) -> Result<(), Rule> {
     for _ in 0..MAX_STEPS {
         let Some(next) = world.next_pause_step(claim) else {
@@ -170,11 +169,12 @@ fn status_after_fencing(
     }
 }
 
-/// Pauses the session and mounts its volume in a new session. Returns whether that one works.
+/// Pauses the session and mounts its volume in a new session. Returns whether the new session is
+/// working.
 fn resume_elsewhere(world: &World, claim: ClaimId, volume: VolumeId) -> Result<bool, Rule> {
     let mut world = world.clone();
     pause_session(&mut world, claim)?;
-    let name = Name::numbered("again-", claim.index() + 1);
+    let name = Name::numbered("resumed-", claim.index() + 1);
     let spec = ClaimSpec::new(name);
     world
         .apply(&Command::CreateClaim { spec })

@@ -63,7 +63,7 @@ pub(super) struct Simulation<'l> {
     quorum: quorum::World,
     cluster: cluster::World,
     sandbox: sandbox::World,
-    run: SimulationResult,
+    result: SimulationResult,
 }
 
 /// Simulates an outage.
@@ -77,11 +77,11 @@ pub(super) fn simulate(layout: &Layout, outage: &Outage, pace: Pace) -> Simulati
         simulation.begin_stage(stage);
         simulation.advance_to(stages.get(index + 1).map_or(end_time, |next| next.at));
         if index == 0 {
-            simulation.run.during_outage = simulation.checkpoint();
+            simulation.result.during_outage = simulation.checkpoint();
         }
     }
-    simulation.run.end = simulation.checkpoint();
-    simulation.run
+    simulation.result.end = simulation.checkpoint();
+    simulation.result
 }
 
 /// Splits an outage into stages. A machine starts booting when power returns, and stays down until
@@ -137,7 +137,7 @@ impl<'l> Simulation<'l> {
             quorum,
             cluster,
             sandbox,
-            run: SimulationResult {
+            result: SimulationResult {
                 writable: vec![(Millis::ZERO, true)],
                 working: vec![Vec::new(); layout.workloads().len()],
                 served: vec![
@@ -169,7 +169,7 @@ impl<'l> Simulation<'l> {
     }
 
     fn record_event(&mut self, at: Millis, event: ModelEvent) {
-        self.run.events.push(TimedEvent { at, event });
+        self.result.events.push(TimedEvent { at, event });
     }
 
     /// Switches to the stage's set of failed domains.
@@ -197,21 +197,21 @@ impl<'l> Simulation<'l> {
         match (self.quorum.leader(), self.cluster.api_outage_since()) {
             (None, None) => {
                 self.apply_to_cluster(&Command::StartApiOutage);
-                self.run.writable.push((stage.at, false));
+                self.result.writable.push((stage.at, false));
             }
             (None, Some(_)) => {}
             (Some(_), None) => {
                 self.update_connectivity();
                 if pause > Millis::ZERO {
-                    self.run.writable.push((stage.at, false));
-                    self.run.writable.push((writable_at, true));
+                    self.result.writable.push((stage.at, false));
+                    self.result.writable.push((writable_at, true));
                 }
             }
             (Some(_), Some(_)) => {
                 self.advance_to(writable_at);
                 self.update_connectivity();
                 self.apply_to_cluster(&Command::EndApiOutage);
-                self.run.writable.push((writable_at, true));
+                self.result.writable.push((writable_at, true));
             }
         }
 
@@ -273,9 +273,9 @@ impl<'l> Simulation<'l> {
                 .enumerate()
         };
         let reaches_api_from = |machine: usize| {
-            control_planes().any(|(index, control)| {
+            control_planes().any(|(index, control_plane)| {
                 self.quorum.api_server_status(index).serving
-                    && self.connectivity.can_reach(machine, control)
+                    && self.connectivity.can_reach(machine, control_plane)
             })
         };
         let mut balancers = self
@@ -291,7 +291,7 @@ impl<'l> Simulation<'l> {
     }
 
     fn apply_to_cluster(&mut self, command: &Command) {
-        // Commands from the environment are never rejected.
+        // Power, network and clock commands are never rejected.
         for event in self.cluster.apply(command).unwrap_or_default() {
             let at = event.at - self.start_time;
             if !matches!(
@@ -312,15 +312,16 @@ impl<'l> Simulation<'l> {
         for (index, &machine) in self.nodes.iter().enumerate() {
             let node = NodeId::from_index(index as u32);
             let health = self.sandbox.nodes()[index].health;
-            let is_up = self.connectivity.is_up(machine);
-            commands.push(match (is_up, writable && self.reaches_api(machine)) {
-                (false, _) => SandboxCommand::PowerOff { node },
-                (true, true) if health != NodeHealth::Up => SandboxCommand::RestoreNode { node },
-                (true, false) if writable && health == NodeHealth::Up => {
-                    SandboxCommand::Disconnect { node }
+            if !self.connectivity.is_up(machine) {
+                commands.push(SandboxCommand::PowerOff { node });
+            } else if writable {
+                let reaches_api = self.reaches_api(machine);
+                if reaches_api && health != NodeHealth::Up {
+                    commands.push(SandboxCommand::RestoreNode { node });
+                } else if !reaches_api && health == NodeHealth::Up {
+                    commands.push(SandboxCommand::Disconnect { node });
                 }
-                _ => continue,
-            });
+            }
         }
         let file_server = self.layout.machines_with_role(MachineRole::Storage).next();
         if file_server.is_none_or(|machine| self.connectivity.is_up(machine)) {
@@ -371,7 +372,7 @@ impl<'l> Simulation<'l> {
         for workload in 0..self.layout.workloads().len() {
             let pods = self.endpoints(workload);
             let working = pods.iter().filter(|pod| pod.working).count() as u32;
-            record_change(&mut self.run.working[workload], now, working);
+            record_change(&mut self.result.working[workload], now, working);
             for (index, &balancer) in balancers.iter().enumerate() {
                 let is_up = self.connectivity.is_up(balancer);
                 let reaches = |pod: &Endpoint| {
@@ -379,7 +380,7 @@ impl<'l> Simulation<'l> {
                         .can_reach(balancer, self.nodes[pod.node.index()])
                 };
                 let served = Availability::from_endpoints(is_up, &pods, reaches);
-                record_change(&mut self.run.served[index][workload], now, served);
+                record_change(&mut self.result.served[index][workload], now, served);
             }
         }
     }
@@ -438,6 +439,7 @@ fn record_change<T: PartialEq>(series: &mut TimeSeries<T>, now: Millis, value: T
 fn steady_state(layout: &Layout, pace: Pace) -> cluster::World {
     let node = |index: usize| NodeSpec {
         zone: layout.zone(index),
+        // Load is not modeled, so the capacity is effectively unlimited.
         capacity: u32::MAX / 2,
         ..NodeSpec::new(layout.machines()[index].name.clone())
     };
@@ -465,8 +467,8 @@ fn steady_state(layout: &Layout, pace: Pace) -> cluster::World {
             workload,
             claim_names,
         )));
-        // Create the workloads one at a time, so that each is scheduled into the capacity that the
-        // earlier ones left.
+        // Create the workloads one at a time, so that the scheduler takes the pods of the earlier
+        // ones into account.
         let _ = world.apply(&Command::Settle(Millis::minutes(5)));
     }
     world

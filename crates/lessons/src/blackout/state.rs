@@ -185,18 +185,13 @@ mod tests {
             actions: actions.into(),
         };
         let scenario = state.scenario(3);
-        assert_eq!(
-            (
-                failed_domain_name(scenario),
-                scenario.example,
-                scenario.duration
-            ),
-            (Some("hv-a"), Example::ThreeSites, OutageDuration::Permanent)
-        );
+        assert_eq!(failed_domain_name(scenario), Some("hv-a"));
+        assert_eq!(scenario.example, Example::ThreeSites);
+        assert_eq!(scenario.duration, OutageDuration::Permanent);
         assert_eq!(
             failed_domain_name(state.scenario(4)),
             None,
-            "a second click restores the domain"
+            "a second toggle restores the domain"
         );
     }
 

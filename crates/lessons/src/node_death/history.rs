@@ -11,7 +11,7 @@ use tsunagu_model::time::{Millis, Pace};
 /// How long to simulate. Nothing changes after this time, as long as the user acts within the first
 /// twelve minutes.
 pub const DURATION: Millis = Millis::minutes(30);
-/// Shorter states are too brief to draw and are omitted.
+/// States that last less than this are too brief to draw and are omitted.
 const MIN_VISIBLE_DURATION: Millis = Millis::secs(1);
 
 /// A sequence of states, each with its start time relative to the failure. The last state lasts
@@ -30,10 +30,10 @@ pub struct OutageTrace {
     pub wait_reasons: TimeSeries<WaitReason>,
 }
 
-/// The reason why no pod is Ready.
+/// Whether a pod is Ready, or the reason why none is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum WaitReason {
-    /// A pod is Ready, so nothing is waiting.
+    /// A pod is Ready.
     Ready,
     /// This rule is the root cause.
     Blocked(Rule),
@@ -69,7 +69,7 @@ pub fn trace_outage(outage: &Outage) -> OutageTrace {
     let Some((old_pod, _)) = world.pods().next() else {
         return trace;
     };
-    let tracked = Tracked {
+    let objects = TracedObjects {
         old_pod,
         volume: world.volumes().next().map(|(id, _)| id),
         workload: world.workloads().next().map(|(id, _)| id),
@@ -87,7 +87,7 @@ pub fn trace_outage(outage: &Outage) -> OutageTrace {
         // First run the actions that are already due. Advancing the clock is never rejected.
         let _ = world.apply(&Command::Advance(Millis::ZERO));
         loop {
-            tracked.sample(&world, failed_at, &mut trace);
+            objects.sample(&world, failed_at, &mut trace);
             if world.now() >= until {
                 break;
             }
@@ -114,14 +114,14 @@ fn time_to_next_change(world: &World, deadline: Millis) -> Millis {
     (next - now).max(Millis(1))
 }
 
-/// The objects that are traced.
-struct Tracked {
+/// The objects of the scenario whose state is recorded in the trace.
+struct TracedObjects {
     old_pod: PodId,
     volume: Option<VolumeId>,
     workload: Option<WorkloadId>,
 }
 
-impl Tracked {
+impl TracedObjects {
     fn sample(&self, world: &World, failed_at: Millis, trace: &mut OutageTrace) {
         let now = world.now() - failed_at;
         for (node, series) in trace.running.iter_mut().enumerate() {

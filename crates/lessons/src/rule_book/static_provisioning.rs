@@ -287,19 +287,21 @@ impl Request {
             .map(|volume| Volume::new(volume.spec()))
             .collect();
         let all_volumes = || (0..).map(VolumeId::from_index).zip(&volumes);
-        let node = [Label::new(HOSTNAME, self.value_of(Field::Node))];
+        let node_labels = [Label::new(HOSTNAME, self.value_of(Field::Node))];
         let delayed = self.waits_for_consumer();
         let mut found = matcher.find_best_match(all_volumes(), delayed);
-        let node_labels = (delayed && found.is_none()).then_some(&node[..]);
-        if let Some(node) = node_labels {
+        // With delayed binding, the PV controller only binds a reserved PV. If there is none, the
+        // scheduler looks for a PV that is accessible from the pod's node.
+        let selected_node = (delayed && found.is_none()).then_some(&node_labels[..]);
+        if let Some(labels) = selected_node {
             let same_class = all_volumes().filter(|(_, volume)| volume.spec.class == spec.class);
-            found = matcher.find_match_on_node(same_class, node);
+            found = matcher.find_match_on_node(same_class, labels);
         }
 
         let chosen = found.map(|id| &volumes[id.index()]);
         let matches = core::array::from_fn(|index| {
             let volume = &volumes[index];
-            if let Err(rule) = matcher.check_match(volume, node_labels) {
+            if let Err(rule) = matcher.check_match(volume, selected_node) {
                 return VolumeMatch::Mismatch(rule);
             }
             match chosen {
@@ -319,7 +321,7 @@ impl Request {
         };
         let pod = match (outcome, chosen) {
             (Outcome::Pending(rule), _) => Err(rule),
-            (_, Some(chosen)) if !chosen.spec.is_accessible_from(&node) => {
+            (_, Some(chosen)) if !chosen.spec.is_accessible_from(&node_labels) => {
                 Err(Rule::VolumeNodeAffinityConflict)
             }
             _ => Ok(()),

@@ -114,7 +114,7 @@ fn unknown_claim_is_reported_as_the_cause() {
             "{command}"
         );
     }
-    // A pending PVC exists, so only here is the missing volume the cause.
+    // Once a Pending PVC exists, the missing volume is reported instead.
     fixture.apply_ok("request data late");
     assert_eq!(
         fixture.rejected_by("mount data node-a web-1"),

@@ -15,26 +15,26 @@ const ROWS: &str = include_str!("../../../../tests/vectors/mounts.jsonl");
 
 /// The ID prefixes of the rows that the model does not cover, with the reason.
 const SKIPPED: [(&str, &str); 14] = [
+    ("RM-nested2", "a mount inside the volume is not modeled"),
+    ("PROP-out", "mounts created by the agent are not modeled"),
     (
-        "RM-nested2",
-        "a mount inside the volume: the daemon has only one mount point",
+        "BUSY-cwd-host",
+        "host processes that use a volume are not modeled",
     ),
-    (
-        "PROP-out",
-        "the agent mounts nothing; what it could unmount is modeled",
-    ),
-    ("BUSY-cwd-host", "no host process uses a volume"),
     (
         "BUSY-force",
         "umount -f is not modeled: it behaves like a plain umount",
     ),
-    ("LAZY-device", "a volume is a share, not a local device"),
-    ("STACK-mountpoint", "how a tool detects a mount"),
-    ("STACK-samedev", "how a tool detects a mount"),
+    ("LAZY-device", "local block devices are not modeled"),
     (
-        "STACK-same-device",
-        "a volume is a share, not a local device",
+        "STACK-mountpoint",
+        "the way in which tools detect a mount point is not modeled",
     ),
+    (
+        "STACK-samedev",
+        "the way in which tools detect a mount point is not modeled",
+    ),
+    ("STACK-same-device", "local block devices are not modeled"),
     (
         "NFSv3-RM-openfile",
         "containers are stopped before the kubelet removes the directory",
@@ -43,12 +43,18 @@ const SKIPPED: [(&str, &str); 14] = [
         "NFSv4.1-RM-openfile",
         "containers are stopped before the kubelet removes the directory",
     ),
-    ("CHOWN-noop-syscalls", "system calls on a local disk"),
-    ("CHOWN-", "timings on a local disk; session volumes are NFS"),
-    ("TIME-ext4-cold", "a volume is a share, not a local device"),
+    (
+        "CHOWN-noop-syscalls",
+        "system calls on a local disk are not modeled",
+    ),
+    (
+        "CHOWN-",
+        "measured on a local disk, but session volumes use NFS",
+    ),
+    ("TIME-ext4-cold", "local block devices are not modeled"),
     (
         "TIME-bind-",
-        "several containers on one mount; a pod has only one",
+        "measured with several containers, but a modeled pod has only one",
     ),
 ];
 

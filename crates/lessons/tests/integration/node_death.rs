@@ -78,7 +78,7 @@ fn diagram_recovery_time_matches_the_table() {
 
 #[test]
 fn diagram_shows_two_pods_when_there_are_two_writers() {
-    // At the instant of the failure, the outcome depends on whether the node receives the action.
+    // A fix without a delay races with the failure, so those outages are skipped.
     for outage in all_outages().filter(|outage| outage.fix_delay > Millis::ZERO) {
         let [first, second] = trace_outage(&outage).running;
         let is_running = |history: &[(Millis, bool)], instant| {
@@ -114,17 +114,17 @@ fn states_are_ordered_and_fit_the_diagram() {
     }
 }
 
-/// The six-minute timer has not started: everything waits for confirmation that the pod has
-/// terminated.
+/// The six-minute force detach timer never starts, because the kubelet never confirms that the old
+/// pod has terminated.
 #[test]
-fn waiting_alone_blocks_on_unconfirmed_termination() {
+fn without_a_fix_recovery_is_blocked_by_unconfirmed_termination() {
     for workload in [Workload::Deployment, Workload::StatefulSet] {
         for failure in Failure::ALL {
             let last = trace_outage(&Outage::new(workload, failure, Fix::Wait))
                 .wait_reasons
                 .pop();
             assert_eq!(
-                last.map(|last| last.1),
+                last.map(|(_, reason)| reason),
                 Some(WaitReason::Blocked(Rule::TerminationUnconfirmed))
             );
         }

@@ -1,4 +1,4 @@
-//! Permalinks round-trip, and no input makes a decoder panic.
+//! Tests that permalinks round-trip, and that no input makes a decoder panic.
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -342,7 +342,7 @@ proptest! {
         script in script(),
     ) {
         let demo = settings.permalink(actions);
-let story = script.permalink();
+        let story = script.permalink();
         prop_assert_eq!(parse_script(&demo), Err(LinkError::InvalidState));
         prop_assume!(story.len() <= permalink::MAX_LEN);
         prop_assert_eq!(parse_demo(&story), Err(LinkError::InvalidState));
@@ -422,8 +422,11 @@ fn a_story_with_too_many_nodes_is_rejected() {
         };
         parse_script(&script.permalink())
     };
-    assert!(with_nodes(12).is_ok());
-    assert_eq!(with_nodes(13), Err(LinkError::InvalidState));
+    assert!(with_nodes(Script::MAX_OBJECTS).is_ok());
+    assert_eq!(
+        with_nodes(Script::MAX_OBJECTS + 1),
+        Err(LinkError::InvalidState)
+    );
 }
 
 #[test]

@@ -39,7 +39,7 @@ impl Fixture {
     }
 
     #[track_caller]
-    fn ok(&mut self, command: &Command) -> Vec<Event> {
+    fn apply_ok(&mut self, command: &Command) -> Vec<Event> {
         let events = self
             .world
             .apply(command)
@@ -65,11 +65,11 @@ impl Fixture {
     }
 
     fn fail(&mut self, names: &[&str]) -> Vec<Event> {
-        self.ok(&Command::Fail(self.domains(names)))
+        self.apply_ok(&Command::Fail(self.domains(names)))
     }
 
     fn repair(&mut self, names: &[&str]) -> Vec<Event> {
-        self.ok(&Command::Repair(self.domains(names)))
+        self.apply_ok(&Command::Repair(self.domains(names)))
     }
 
     fn leader(&self) -> Option<u64> {
@@ -84,18 +84,27 @@ fn write(number: usize) -> Command {
     }
 }
 
-fn write_reaching(number: usize, replicas: &[usize]) -> Command {
+fn write_replicated_to(number: usize, replicas: &[usize]) -> Command {
     Command::Write {
         via: member(number),
         replicate_to: Some(replicas.iter().copied().map(member).collect()),
     }
 }
 
-fn add(name: &str, learner: bool) -> Command {
+fn add_voter(name: &str) -> Command {
     Command::AddMember {
         name: name.into(),
         dependencies: Dependencies::default(),
-        learner,
+        learner: false,
+        links: Vec::new(),
+    }
+}
+
+fn add_learner(name: &str) -> Command {
+    Command::AddMember {
+        name: name.into(),
+        dependencies: Dependencies::default(),
+        learner: true,
         links: Vec::new(),
     }
 }
@@ -107,14 +116,15 @@ fn scenario(rule: Rule) -> (Fixture, Command, Option<Rule>) {
     let (command, next) = match rule {
         Rule::UnknownDomain => (Command::Fail(Domains::EMPTY), Some(Rule::UnknownMember)),
         Rule::UnknownMember => (write(9), Some(Rule::MemberExists)),
-        Rule::MemberExists => (add("m2", false), Some(Rule::TooManyMembers)),
+        Rule::MemberExists => (add_voter("m2"), Some(Rule::TooManyMembers)),
         Rule::TooManyMembers => {
-            for _ in 3..64 {
-                fixture.ok(&add("next", true));
+            // Member IDs are not reused, so this uses up all of them.
+            for _ in 3..Members::CAPACITY {
+                fixture.apply_ok(&add_learner("next"));
                 let id = fixture.world.member_named("next").unwrap();
-                fixture.ok(&Command::RemoveMember(id));
+                fixture.apply_ok(&Command::RemoveMember(id));
             }
-            (add("next", true), Some(Rule::MemberDown))
+            (add_learner("next"), Some(Rule::MemberDown))
         }
         Rule::MemberDown => {
             fixture.fail(&["m2"]);
@@ -139,10 +149,10 @@ fn scenario(rule: Rule) -> (Fixture, Command, Option<Rule>) {
         }
         Rule::TooManyLearners => {
             fixture = Fixture::new(3, &[4]);
-            (add("m5", true), Some(Rule::LearnerNotReady))
+            (add_learner("m5"), Some(Rule::LearnerNotReady))
         }
         Rule::LearnerNotReady => {
-            fixture.ok(&add("m4", true));
+            fixture.apply_ok(&add_learner("m4"));
             (
                 Command::PromoteMember(member(4)),
                 Some(Rule::NotEnoughStartedMembers),
@@ -152,7 +162,7 @@ fn scenario(rule: Rule) -> (Fixture, Command, Option<Rule>) {
             // m3 is added but never started, so only one of the two remaining members would be
             // started.
             fixture = Fixture::new(2, &[]);
-            fixture.ok(&add("m3", false));
+            fixture.apply_ok(&add_voter("m3"));
             (
                 Command::RemoveMember(member(2)),
                 Some(Rule::UnhealthyCluster),
@@ -160,7 +170,7 @@ fn scenario(rule: Rule) -> (Fixture, Command, Option<Rule>) {
         }
         Rule::UnhealthyCluster => {
             fixture.fail(&["m3"]);
-            (add("m4", false), Some(Rule::NoSnapshot))
+            (add_voter("m4"), Some(Rule::NoSnapshot))
         }
         Rule::NoSnapshot => (Command::RestoreSnapshot, None),
     };
@@ -201,8 +211,8 @@ fn every_rule_is_triggered_in_order_of_precedence() {
 #[test]
 fn adding_a_second_member_loses_quorum_until_it_starts() {
     let mut fixture = Fixture::new(1, &[]);
-    fixture.ok(&write(1));
-    let events = fixture.ok(&add("m2", false));
+    fixture.apply_ok(&write(1));
+    let events = fixture.apply_ok(&add_voter("m2"));
     assert!(
         matches!(events[1], Event::LeaderPartitioned(id) if id == member(1)),
         "{events:?}"
@@ -211,9 +221,9 @@ fn adding_a_second_member_loses_quorum_until_it_starts() {
     assert_eq!(
         fixture.rejected_by(&Command::RemoveMember(member(2))),
         "no-leader",
-        "it cannot be undone"
+        "the new member cannot be removed without quorum"
     );
-    let events = fixture.ok(&Command::StartMember(member(2)));
+    let events = fixture.apply_ok(&Command::StartMember(member(2)));
     let Some(Event::CaughtUp {
         member: caught_up, ..
     }) = events.last()
@@ -223,17 +233,17 @@ fn adding_a_second_member_loses_quorum_until_it_starts() {
     assert_eq!(*caught_up, member(2));
     assert_eq!(fixture.leader(), Some(1));
     assert_eq!(fixture.world.committed_writes_on(member(2)), 1);
-    fixture.ok(&write(2));
+    fixture.apply_ok(&write(2));
 }
 
-/// Adding before removing, and the strict reconfiguration check that prevents it.
+/// The strict reconfiguration check rejects a new member while another one is down.
 #[test]
 fn failed_member_must_be_removed_before_adding_another() {
     let mut fixture = Fixture::new(3, &[]);
     fixture.fail(&["m3"]);
-    assert_eq!(fixture.rejected_by(&add("m4", false)), "unhealthy-cluster");
+    assert_eq!(fixture.rejected_by(&add_voter("m4")), "unhealthy-cluster");
     assert_eq!(
-        fixture.rejected_by(&add("m4", true)),
+        fixture.rejected_by(&add_learner("m4")),
         "unhealthy-cluster",
         "a learner is rejected too"
     );
@@ -242,22 +252,30 @@ fn failed_member_must_be_removed_before_adding_another() {
         "unhealthy-cluster",
         "a healthy member cannot be removed"
     );
-    fixture.ok(&Command::RemoveMember(member(3)));
-    fixture.ok(&add("m3", false));
+    fixture.apply_ok(&Command::RemoveMember(member(3)));
+    fixture.apply_ok(&add_voter("m3"));
     assert_eq!(fixture.world.placement().voters().len(), 3);
-    assert_eq!(fixture.leader(), Some(1), "two of three");
-    fixture.ok(&Command::StartMember(member(4)));
+    assert_eq!(
+        fixture.leader(),
+        Some(1),
+        "two of three members are a quorum"
+    );
+    fixture.apply_ok(&Command::StartMember(member(4)));
     fixture.fail(&["m2"]);
-    assert_eq!(fixture.leader(), Some(1), "the new member counts");
+    assert_eq!(
+        fixture.leader(),
+        Some(1),
+        "the new member counts toward the quorum"
+    );
 
-    // Without the check, the unstarted member costs the quorum and cannot be removed again.
+    // Without the check, adding the member loses quorum, and the member can no longer be removed.
     let settings = Settings {
         strict_reconfig: false,
         ..Settings::default()
     };
     let mut fixture = Fixture::with_settings(3, &[], settings);
     fixture.fail(&["m3"]);
-    let events = fixture.ok(&add("m4", false));
+    let events = fixture.apply_ok(&add_voter("m4"));
     let no_quorum = Event::NoQuorum { up: 2, quorum: 3 };
     assert!(events.contains(&no_quorum), "{events:?}");
     assert_eq!(
@@ -270,27 +288,35 @@ fn failed_member_must_be_removed_before_adding_another() {
 #[test]
 fn learner_does_not_affect_quorum_until_promoted() {
     let mut fixture = Fixture::new(2, &[]);
-    fixture.ok(&add("m3", true));
-    assert_eq!(fixture.leader(), Some(1), "a learner does not count");
+    fixture.apply_ok(&add_learner("m3"));
+    assert_eq!(
+        fixture.leader(),
+        Some(1),
+        "a learner does not count toward the quorum"
+    );
     assert_eq!(
         fixture.rejected_by(&Command::PromoteMember(member(3))),
         "learner-not-ready"
     );
-    fixture.ok(&Command::StartMember(member(3)));
-    fixture.ok(&Command::PromoteMember(member(3)));
+    fixture.apply_ok(&Command::StartMember(member(3)));
+    fixture.apply_ok(&Command::PromoteMember(member(3)));
     fixture.fail(&["m2"]);
-    assert_eq!(fixture.leader(), Some(1), "two of three");
+    assert_eq!(
+        fixture.leader(),
+        Some(1),
+        "two of three members are a quorum"
+    );
     let endpoint = fixture.world.endpoint(member(3));
     assert!(endpoint.writes && !endpoint.stale);
 }
 
-/// Two of three machines are either destroyed at once or removed one at a time.
+/// Destroying two of three members at once loses quorum, but removing them one at a time does not.
 #[test]
 fn members_must_be_removed_one_at_a_time() {
     let mut fixture = Fixture::new(3, &[]);
-    fixture.ok(&write(1));
-    fixture.ok(&Command::LoseDisk(member(2)));
-    fixture.ok(&Command::LoseDisk(member(3)));
+    fixture.apply_ok(&write(1));
+    fixture.apply_ok(&Command::LoseDisk(member(2)));
+    fixture.apply_ok(&Command::LoseDisk(member(3)));
     assert_eq!(
         (fixture.leader(), fixture.rejected_by(&write(1))),
         (None, "no-leader")
@@ -302,22 +328,22 @@ fn members_must_be_removed_one_at_a_time() {
     assert_eq!(
         fixture.rejected_by(&Command::StartMember(member(2))),
         "member-down",
-        "it cannot restart with its old identity"
+        "a member without its data cannot restart with its old ID"
     );
-    let events = fixture.ok(&Command::ForceNewCluster(member(1)));
+    let events = fixture.apply_ok(&Command::ForceNewCluster(member(1)));
     assert!(matches!(
         events[0],
         Event::NewClusterForced { lost_writes: 0, .. }
     ));
-    fixture.ok(&add("m2", false));
+    fixture.apply_ok(&add_voter("m2"));
 
     let mut fixture = Fixture::new(3, &[]);
-    fixture.ok(&Command::RemoveMember(member(3)));
+    fixture.apply_ok(&Command::RemoveMember(member(3)));
     fixture.fail(&["m3"]);
     assert_eq!(fixture.leader(), Some(1));
-    fixture.ok(&Command::RemoveMember(member(2)));
+    fixture.apply_ok(&Command::RemoveMember(member(2)));
     fixture.fail(&["m2"]);
-    fixture.ok(&write(1));
+    fixture.apply_ok(&write(1));
     assert_eq!(
         fixture.rejected_by(&Command::RemoveMember(member(1))),
         "not-enough-started-members",
@@ -329,7 +355,7 @@ fn members_must_be_removed_one_at_a_time() {
 #[test]
 fn the_leader_may_remove_itself() {
     let mut fixture = Fixture::new(4, &[]);
-    let events = fixture.ok(&Command::RemoveMember(member(1)));
+    let events = fixture.apply_ok(&Command::RemoveMember(member(1)));
     let elected = Event::Elected {
         leader: member(2),
         pause: WritePause::Election,
@@ -343,18 +369,18 @@ fn the_leader_may_remove_itself() {
 fn force_new_cluster_loss_depends_on_leader_location() {
     let site_a = ["m1", "m2"];
     let mut fixture = Fixture::new(3, &[]);
-    fixture.ok(&write(1));
-    fixture.ok(&write_reaching(1, &[2]));
-    fixture.ok(&write_reaching(1, &[2]));
+    fixture.apply_ok(&write(1));
+    fixture.apply_ok(&write_replicated_to(1, &[2]));
+    fixture.apply_ok(&write_replicated_to(1, &[2]));
     assert!(
         !fixture.world.have_all_writes(Members::singleton(member(3))),
-        "both members that acknowledged are in A"
+        "both members that acknowledged the writes are in site A"
     );
     let site_a_members = [member(1), member(2)].into_iter().collect();
     assert!(fixture.world.have_all_writes(site_a_members));
     fixture.fail(&site_a);
     assert_eq!(fixture.rejected_by(&write(3)), "no-leader");
-    let events = fixture.ok(&Command::ForceNewCluster(member(3)));
+    let events = fixture.apply_ok(&Command::ForceNewCluster(member(3)));
     assert!(
         matches!(events[0], Event::NewClusterForced { lost_writes: 2, .. }),
         "{events:?}"
@@ -368,11 +394,11 @@ fn force_new_cluster_loss_depends_on_leader_location() {
     assert_eq!(events.last(), Some(&split_brain));
 
     let mut fixture = Fixture::new(3, &[]);
-    fixture.ok(&Command::MoveLeader(member(3)));
-    fixture.ok(&write_reaching(3, &[1]));
+    fixture.apply_ok(&Command::MoveLeader(member(3)));
+    fixture.apply_ok(&write_replicated_to(3, &[1]));
     assert!(fixture.world.have_all_writes(Members::singleton(member(3))));
     fixture.fail(&site_a);
-    let events = fixture.ok(&Command::ForceNewCluster(member(3)));
+    let events = fixture.apply_ok(&Command::ForceNewCluster(member(3)));
     assert!(
         matches!(events[0], Event::NewClusterForced { lost_writes: 0, .. }),
         "{events:?}"
@@ -382,19 +408,19 @@ fn force_new_cluster_loss_depends_on_leader_location() {
 #[test]
 fn restore_loses_writes_after_the_snapshot() {
     let mut fixture = Fixture::new(3, &[]);
-    fixture.ok(&write(1));
-    let events = fixture.ok(&Command::SaveSnapshot(member(2)));
+    fixture.apply_ok(&write(1));
+    let events = fixture.apply_ok(&Command::SaveSnapshot(member(2)));
     assert!(matches!(
         events[..],
         [Event::SnapshotTaken { writes: 1, .. }]
     ));
-    fixture.ok(&write(1));
-    fixture.ok(&write(1));
+    fixture.apply_ok(&write(1));
+    fixture.apply_ok(&write(1));
     for number in [1, 2] {
-        fixture.ok(&Command::LoseDisk(member(number)));
+        fixture.apply_ok(&Command::LoseDisk(member(number)));
     }
     fixture.fail(&["m3"]);
-    let events = fixture.ok(&Command::RestoreSnapshot);
+    let events = fixture.apply_ok(&Command::RestoreSnapshot);
     let restored = Event::SnapshotRestored {
         members: [member(1), member(2)].into_iter().collect(),
         lost_writes: 2,
@@ -404,7 +430,7 @@ fn restore_loses_writes_after_the_snapshot() {
         (fixture.leader(), fixture.world.committed_writes()),
         (Some(1), 1)
     );
-    fixture.ok(&write(1));
+    fixture.apply_ok(&write(1));
     let events = fixture.repair(&["m3"]);
     assert!(
         fixture.world.split_brain_leaders().is_empty(),
@@ -416,13 +442,13 @@ fn restore_loses_writes_after_the_snapshot() {
 fn restore_can_recover_writes_lost_by_force_new_cluster() {
     let mut fixture = Fixture::new(3, &[]);
     fixture.fail(&["m3"]);
-    fixture.ok(&write(1));
-    fixture.ok(&Command::SaveSnapshot(member(1)));
+    fixture.apply_ok(&write(1));
+    fixture.apply_ok(&Command::SaveSnapshot(member(1)));
     fixture.fail(&["m1", "m2"]);
     fixture.repair(&["m3"]);
-    fixture.ok(&Command::ForceNewCluster(member(3)));
+    fixture.apply_ok(&Command::ForceNewCluster(member(3)));
     assert_eq!(fixture.world.committed_writes(), 0);
-    let events = fixture.ok(&Command::RestoreSnapshot);
+    let events = fixture.apply_ok(&Command::RestoreSnapshot);
     assert!(
         matches!(events[0], Event::SnapshotRestored { lost_writes: 0, .. }),
         "{events:?}"
@@ -441,12 +467,12 @@ fn rejoining_member_drops_uncommitted_entries() {
         ..Settings::default()
     };
     let mut fixture = Fixture::with_settings(3, &[], settings);
-    let cut = ["1-2", "1-3"];
-    let events = fixture.fail(&cut);
+    let links = ["1-2", "1-3"];
+    let events = fixture.fail(&links);
     let replicas = Members::singleton(member(1));
     assert!(events.contains(&Event::UncommittedAppended { replicas }));
     assert_eq!(fixture.leader(), Some(2));
-    let events = fixture.repair(&cut);
+    let events = fixture.repair(&links);
     let dropped = events
         .iter()
         .any(|event| matches!(event, Event::CaughtUp { dropped: 1, .. }));
@@ -504,12 +530,12 @@ fn commit_latency_is_the_round_trip_that_completes_the_quorum() {
     assert_eq!(
         latency(1, Domains::EMPTY),
         Some(Millis::ZERO),
-        "the other member in A is local"
+        "the other member in site A is local"
     );
     assert_eq!(
         latency(3, Domains::EMPTY),
         Some(Millis(20)),
-        "every write crosses the tunnel"
+        "every write crosses the VPN"
     );
     assert_eq!((latency(1, b), latency(3, a)), (Some(Millis::ZERO), None));
     let hub = Preset::HubAndSpoke.placement();
@@ -520,8 +546,8 @@ fn commit_latency_is_the_round_trip_that_completes_the_quorum() {
 }
 
 #[test]
-fn article_placements_have_the_expected_single_points_of_failure() {
-    let points = |preset: Preset| {
+fn presets_have_the_expected_single_points_of_failure() {
+    let single_points = |preset: Preset| {
         let placement = preset.placement();
         let cuts = placement.minimal_cuts(Domains::EMPTY, 1);
         let names = cuts.iter().flat_map(|cut| cut.iter());
@@ -529,11 +555,17 @@ fn article_placements_have_the_expected_single_points_of_failure() {
             .map(|id| placement.domain(id).unwrap().name.to_string())
             .collect::<Vec<_>>()
     };
-    assert_eq!(points(Preset::TwoSites), ["site-a", "switch-a", "ups-a"]);
-    assert_eq!(points(Preset::SharedHypervisor), ["site-a", "host-1"]);
-    assert_eq!(points(Preset::OneHypervisor), ["host-1", "switch-1"]);
-    assert!(points(Preset::ThreeSites).is_empty());
-    assert_eq!(points(Preset::HubAndSpoke), ["site-a"]);
+    assert_eq!(
+        single_points(Preset::TwoSites),
+        ["site-a", "switch-a", "ups-a"]
+    );
+    assert_eq!(
+        single_points(Preset::SharedHypervisor),
+        ["site-a", "host-1"]
+    );
+    assert_eq!(single_points(Preset::OneHypervisor), ["host-1", "switch-1"]);
+    assert!(single_points(Preset::ThreeSites).is_empty());
+    assert_eq!(single_points(Preset::HubAndSpoke), ["site-a"]);
     let recommended_change = |preset: Preset| {
         let change = preset
             .placement()
@@ -547,7 +579,7 @@ fn article_placements_have_the_expected_single_points_of_failure() {
     assert_eq!(
         recommended_change(Preset::HubAndSpoke),
         (0, 1),
-        "its members are spread out, but its links are not"
+        "the members are spread across sites, but all links go through one site"
     );
     assert_eq!(recommended_change(Preset::TwoSites), (1, 0));
     assert_eq!(
@@ -565,7 +597,8 @@ fn next_random(state: u64) -> u64 {
         .wrapping_add(1_442_695_040_888_963_407)
 }
 
-/// Picks one of the candidate commands, or one that affects a random member.
+/// Picks one of the candidate commands, or one that affects a random member. Each choice uses
+/// different high bits of `random`, because the low bits of the generator have short periods.
 fn random_command(world: &World, step: u64, random: u64) -> Command {
     let placement = world.placement();
     let members: Vec<MemberId> = placement.current_members().iter().collect();
@@ -642,7 +675,8 @@ fn random_walks_preserve_invariants() {
         }
     }
     println!("events {event_kinds:?}\nrejections {rejections:?}");
-    // With three voting members, log recency never blocks an election; everything else occurs.
+    // The counts ensure that the walks keep reaching the same kinds of events and rejections. With
+    // three voting members, an outdated log never blocks an election.
     assert_eq!((event_kinds.len(), rejections.len()), (24, 10));
 }
 

@@ -38,7 +38,7 @@ fn requests(size: &str) -> Vec<Request> {
 
 /// Returns every subset of the access modes.
 fn access_mode_sets() -> impl Iterator<Item = AccessModes> {
-    (0..16).map(|bits| {
+    (0..1_u32 << AccessMode::ALL.len()).map(|bits| {
         let modes: Vec<AccessMode> = AccessMode::ALL
             .into_iter()
             .filter(|&mode| bits & (1 << mode as u32) != 0)
@@ -62,7 +62,8 @@ fn lesson_binding_matches_the_cluster_model() {
             covered.insert(rule);
         }
 
-        // Run every seventh request; 7 is coprime to the option counts.
+        // Simulate only every seventh request, to save time. Because 7 is coprime to the number of
+        // options of each field, every option is still covered.
         if index % 7 != 0 {
             continue;
         }
@@ -86,9 +87,9 @@ fn lesson_binding_matches_the_cluster_model() {
 
         let claim = world.claim(ClaimId::from_index(0)).unwrap();
         let volume = claim.volume.filter(|_| claim.bound).map(|id| id.index());
-        let (pod, web) = world.pods().last().unwrap();
+        let (pod_id, pod) = world.pods().last().unwrap();
         assert_eq!(
-            web.node_id().is_some(),
+            pod.node_id().is_some(),
             evaluation.pod.is_ok(),
             "{request:?}: {evaluation:?}"
         );
@@ -106,7 +107,7 @@ fn lesson_binding_matches_the_cluster_model() {
                 Rule::NoVolumeToBind | Rule::VolumeNodeAffinityConflict
             );
             let blockers = if blocks_pod {
-                world.pod_blockers(pod)
+                world.pod_blockers(pod_id)
             } else {
                 world.claim_blockers(ClaimId::from_index(0))
             };

@@ -1,4 +1,5 @@
-//! A failing operation blocks its goal until it is repaired, and is reported as the blocker.
+//! Tests that a failing operation blocks its goal until it is repaired, and is reported as the
+//! blocker.
 
 use tsunagu_lessons::reclaim;
 use tsunagu_model::Model;
@@ -16,7 +17,10 @@ const POD: PodId = PodId::from_index(0);
 const CLAIM: ClaimId = ClaimId::from_index(0);
 const VOLUME: VolumeId = VolumeId::from_index(0);
 
-const HOUR: Command = Command::Advance(Millis::hours(1));
+const WAIT_AN_HOUR: Command = Command::Advance(Millis::hours(1));
+
+/// How long the remaining steps may take once the backoff has expired.
+const MAX_REMAINING_SECS: u64 = 100;
 
 /// Stalls `operation` and applies `commands`. Asserts that `goal` is blocked until the operation is
 /// repaired, and is then reached soon after a backoff of `backoff_secs`.
@@ -32,7 +36,7 @@ fn assert_blocks(
     for command in commands {
         world.apply(command).unwrap();
     }
-    world.apply(&HOUR).unwrap();
+    world.apply(&WAIT_AN_HOUR).unwrap();
 
     let forecast = Forecast::from(&world);
     assert_eq!(forecast.eta(goal), Eta::Never, "{operation:?}");
@@ -43,7 +47,7 @@ fn assert_blocks(
 
     let repaired = forecast.with_command(&Command::Repair(operation)).unwrap();
     let eta = repaired.eta(goal);
-    let expected = backoff_secs..=backoff_secs + 100;
+    let expected = backoff_secs..=backoff_secs + MAX_REMAINING_SECS;
     assert!(
         matches!(eta, Eta::Within(_, to) if expected.contains(&to.as_secs_ceil())),
         "{operation:?}: {eta:?}"
@@ -72,7 +76,11 @@ fn stalled_startup_blocks_the_pod() {
 fn stalled_attach_blocks_a_recreated_pod() {
     let world = running_cluster();
     let spec = (*world.pod(POD).unwrap().spec).clone();
-    let commands = [Command::DeletePod(POD), HOUR, Command::CreatePod(spec)];
+    let commands = [
+        Command::DeletePod(POD),
+        WAIT_AN_HOUR,
+        Command::CreatePod(spec),
+    ];
     let operation = Operation::Attach(VOLUME, NodeId::from_index(0));
     let goal = Goal::Pod(PodId::from_index(1));
     assert_blocks(world, &commands, operation, goal, 300);
@@ -82,7 +90,7 @@ fn stalled_attach_blocks_a_recreated_pod() {
 fn stalled_expansion_blocks_the_claim() {
     let commands = [
         Command::SetAllowVolumeExpansion(ClassId::from_index(0), true),
-        Command::ResizeClaim(CLAIM, Quantity::from_bytes(20 << 30)),
+        Command::ResizeClaim(CLAIM, Quantity::from_gib(20)),
     ];
     let operation = Operation::Expand(CLAIM);
     let goal = Goal::Claim(CLAIM);

@@ -14,6 +14,23 @@ pub(crate) struct Harness {
     pub(crate) pod: PodId,
 }
 
+/// The configuration of the node and the NFS export.
+#[derive(Clone, Copy)]
+pub(crate) struct HostOptions {
+    /// Whether the node's mounts have shared propagation.
+    pub(crate) shared_mounts: bool,
+    pub(crate) root_squash: bool,
+}
+
+impl Default for HostOptions {
+    fn default() -> HostOptions {
+        HostOptions {
+            shared_mounts: true,
+            root_squash: false,
+        }
+    }
+}
+
 /// Returns a plain Linux (runc) template with the mount propagation named in a row's ID.
 pub(crate) fn linux_template(id: &str) -> Template {
     let is_shared = id.contains("shared") && !id.ends_with("rslave") && !id.ends_with("hostshared");
@@ -34,21 +51,20 @@ pub(crate) fn linux_template(id: &str) -> Template {
 
 impl Harness {
     pub(crate) fn new(template: Template, mount_method: MountMethod) -> Harness {
-        Harness::with_options(template, mount_method, true, false)
+        Harness::with_options(template, mount_method, HostOptions::default())
     }
 
     pub(crate) fn with_options(
         template: Template,
         mount_method: MountMethod,
-        shared_mounts: bool,
-        root_squash: bool,
+        options: HostOptions,
     ) -> Harness {
         let mut setup = presets::setup();
         setup.template = template;
         setup.storage.mount_method = mount_method;
-        setup.storage.root_squash = root_squash;
+        setup.storage.root_squash = options.root_squash;
         setup.nodes.truncate(1);
-        setup.nodes[0].shared_mounts = shared_mounts;
+        setup.nodes[0].shared_mounts = options.shared_mounts;
 
         let mut world = World::new(setup);
         world.run_until_stable();
@@ -63,29 +79,41 @@ impl Harness {
         Harness { world, pod }
     }
 
-    /// Returns the second pod.
+    /// Returns another pod on the same node.
     pub(crate) fn second_pod(&self) -> PodId {
         self.world.pod_ids().nth(1).unwrap()
     }
 
-    /// Provisions a volume with `files` files owned by the agent.
-    pub(crate) fn create_volume(&mut self, name: &str, files: u32, nested: bool) -> VolumeId {
-        self.create_volume_owned_by(name, files, nested, FileOwner::Agent)
+    /// Provisions a volume with `files` files in a subdirectory, owned by the agent.
+    pub(crate) fn create_volume(&mut self, name: &str, files: u32) -> VolumeId {
+        self.create_volume_owned_by(name, files, FileOwner::Agent)
+    }
+
+    /// Provisions a volume with `files` files directly in its root, owned by the agent.
+    pub(crate) fn create_flat_volume(&mut self, name: &str, files: u32) -> VolumeId {
+        self.provision(VolumeSpec {
+            files,
+            nested: false,
+            owner: FileOwner::Agent,
+            ..VolumeSpec::new(Name::new(name).unwrap())
+        })
     }
 
     pub(crate) fn create_volume_owned_by(
         &mut self,
         name: &str,
         files: u32,
-        nested: bool,
         owner: FileOwner,
     ) -> VolumeId {
-        let spec = VolumeSpec {
+        self.provision(VolumeSpec {
             files,
-            nested,
+            nested: true,
             owner,
             ..VolumeSpec::new(Name::new(name).unwrap())
-        };
+        })
+    }
+
+    fn provision(&mut self, spec: VolumeSpec) -> VolumeId {
         self.apply(Command::CreateVolume { spec });
         let volume = self.world.volume_ids().last().unwrap();
         self.apply(Command::BindVolume { volume });
@@ -123,7 +151,7 @@ impl Harness {
         })
     }
 
-    pub(crate) fn bind_second(&mut self, volume: VolumeId) {
+    pub(crate) fn bind_to_second_pod(&mut self, volume: VolumeId) {
         self.apply(Command::BindMount {
             pod: self.second_pod(),
             volume,
@@ -217,7 +245,7 @@ impl Harness {
         )
     }
 
-    pub(crate) fn sees_ready(&self) -> bool {
+    pub(crate) fn sees_ready_file(&self) -> bool {
         self.world.sees_ready_file(self.pod_state())
     }
 

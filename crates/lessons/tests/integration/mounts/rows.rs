@@ -1,12 +1,15 @@
 //! Maps each row ID to its steps and to the measurements that the model can reproduce.
 
-use super::harness::{Harness, linux_template};
+use super::harness::{Harness, HostOptions, linux_template};
 use super::storage::{replay_nfs, replay_other};
 use serde_json::{Value, json};
 use tsunagu_model::sandbox::{
     Command, Event, MountMethod, MountMode, MountPropagation, MountTarget, ReadyLocation, Runtime,
     TamperAction, Template, VolumeId, Wiped,
 };
+
+/// The exit code of umount(8) if the target is not mounted.
+const UMOUNT_FAILED: i32 = 32;
 
 /// A measured value and what the model predicts for it.
 pub(crate) struct Comparison {
@@ -69,14 +72,19 @@ pub(crate) fn replay(id: &str, measurements: &Value) -> Vec<Comparison> {
 
 /// Converts a measured removal error to the name that the harness uses.
 fn removal_result(error: &Value) -> &'static str {
+    const EACCES: &str = "errno=13";
+    const EBUSY: &str = "errno=16";
+    const EROFS: &str = "errno=30";
+    const ESTALE: &str = "errno=116";
     let text = error.as_str().unwrap_or_default();
-    // EROFS, EACCES and ESTALE.
-    let harmless_errors = ["errno=30", "errno=13", "errno=116"];
     if text.ends_with("RemoveAll ok") {
         "ok"
-    } else if text.contains("errno=16") {
+    } else if text.contains(EBUSY) {
         "busy"
-    } else if harmless_errors.iter().any(|errno| text.contains(errno)) {
+    } else if [EROFS, EACCES, ESTALE]
+        .iter()
+        .any(|errno| text.contains(errno))
+    {
         "not-wiped"
     } else {
         panic!("unexpected error: {text}")
@@ -96,11 +104,10 @@ pub(crate) fn count_files(listing: &Value, dir: &str) -> usize {
 }
 
 fn replay_removal(id: &str, row: &mut Row<'_>) {
-    let (kind, retry) = match id.strip_suffix("-b") {
-        Some(first) => (first, true),
-        None => (id, false),
-    };
-    let kind = kind
+    // Rows with the suffix `-b` measure a second attempt, after everything was unmounted.
+    let retry = id.ends_with("-b");
+    let kind = id
+        .trim_end_matches("-b")
         .trim_start_matches("RM-")
         .trim_end_matches("-go119")
         .trim_end_matches("-go124");
@@ -110,8 +117,8 @@ fn replay_removal(id: &str, row: &mut Row<'_>) {
         MountMethod::Bind
     };
     let mut harness = Harness::new(linux_template("rslave"), mount_method);
-    let a = harness.create_volume("a", 4, true);
-    let b = harness.create_volume("b", 2, true);
+    let a = harness.create_volume("a", 4);
+    let b = harness.create_volume("b", 2);
     match kind {
         "sub-bind-samefs" | "sub-bind-otherfs" | "sub-direct-fs" => {
             harness.bind(a);
@@ -157,18 +164,18 @@ fn replay_removal(id: &str, row: &mut Row<'_>) {
         _ => panic!("unknown kind of row: {id}"),
     }
 
-    let mut error = harness.remove_empty_dir();
+    let mut result = harness.remove_empty_dir();
     let mut mounts = harness.mount_count();
-    if retry && error != "ok" {
+    if retry && result != "ok" {
         while harness.mount_count() > 0 {
             row.compare("umount", "ok", harness.umount());
         }
         // Nothing blocks the removal any more, so the kubelet retries.
         harness.apply(Command::BeginEmptyDirRemoval { pod: harness.pod });
-        error = harness.finish_removal();
+        result = harness.finish_removal();
         mounts = harness.mount_count();
     }
-    row.compare_removal("error", error);
+    row.compare_removal("error", result);
     let listing = &row.result["volume_files_after"];
     let directories = match kind {
         "stack2-umount1-diff" | "stack2-umount0" | "ro-over-rw" => vec![(a, "a/"), (b, "b/")],
@@ -187,10 +194,13 @@ fn replay_removal(id: &str, row: &mut Row<'_>) {
 }
 
 fn replay_race(id: &str, row: &mut Row<'_>) {
-    let nested = id.contains("nested");
     let lazy = id.contains("lazy");
     let mut harness = Harness::new(linux_template("rslave"), MountMethod::Bind);
-    let volume = harness.create_volume("a", 20_000, nested);
+    let volume = if id.contains("nested") {
+        harness.create_volume("a", 20_000)
+    } else {
+        harness.create_flat_volume("a", 20_000)
+    };
     harness.bind(volume);
     harness.begin_removal();
     let umount = if lazy {
@@ -201,22 +211,25 @@ fn replay_race(id: &str, row: &mut Row<'_>) {
     let measured = row.result["umount"].as_str().unwrap().to_lowercase();
     row.compare("umount", measured.replace("ebusy", "busy"), umount);
     row.compare_removal("removeall", harness.finish_removal());
-    let left = match row.result["files_left_at_end"].as_u64().unwrap() {
+    let wiped = match row.result["files_left_at_end"].as_u64().unwrap() {
         0 => Wiped::All,
         _ => Wiped::Partly,
     };
     row.compare(
         "files_left_at_end",
-        format!("{left:?}"),
+        format!("{wiped:?}"),
         format!("{:?}", harness.wiped(volume)),
     );
 }
 
 fn replay_propagation(id: &str, row: &mut Row<'_>) {
     let template = linux_template(id.rsplit('-').next().unwrap());
-    let shared_mounts = id.contains("hostshared");
-    let mut harness = Harness::with_options(template, MountMethod::Bind, shared_mounts, false);
-    let volume = harness.create_volume("a", 1, true);
+    let options = HostOptions {
+        shared_mounts: id.contains("hostshared"),
+        ..HostOptions::default()
+    };
+    let mut harness = Harness::with_options(template, MountMethod::Bind, options);
+    let volume = harness.create_volume("a", 1);
     let pod = harness.pod;
     let root = id.contains("-root-");
     let target = if root {
@@ -242,7 +255,7 @@ fn replay_propagation(id: &str, row: &mut Row<'_>) {
         let not_mounted = matches!(events[..], [Event::NothingMounted { .. }]);
         row.compare(
             "umount_in_container",
-            row.result["umount_in_container"][0] == 32,
+            row.result["umount_in_container"][0] == UMOUNT_FAILED,
             not_mounted,
         );
         let left = row.result["host_mounts_left"].as_array().unwrap().len();
@@ -264,23 +277,22 @@ fn replay_propagation(id: &str, row: &mut Row<'_>) {
         let on_volume = harness.world.volume(volume).has_ready_file;
         let key = ".ready written by host after the mount lands on volume";
         row.compare_field(key, on_volume);
-        row.compare_field(".ready seen by path", harness.sees_ready());
+        row.compare_field(".ready seen by path", harness.sees_ready_file());
         // A gVisor gofer keeps the old root open, like the process that held the root fd.
         if template.propagation != MountPropagation::Bidirectional {
             let gvisor = Template {
                 runtime: Runtime::Gvisor,
                 ..template
             };
-            let mut harness =
-                Harness::with_options(gvisor, MountMethod::Bind, shared_mounts, false);
-            let volume = harness.create_volume("a", 1, true);
+            let mut harness = Harness::with_options(gvisor, MountMethod::Bind, options);
+            let volume = harness.create_volume("a", 1);
             harness.bind_as(volume, MountMode::ReadWrite, target);
             harness.signal_ready(ReadyLocation::Directory);
-            row.compare_field(".ready seen via root fd/cwd", harness.sees_ready());
+            row.compare_field(".ready seen via root fd/cwd", harness.sees_ready_file());
             let sees_old_root =
                 row.result["via_root_fd_from_before"] == json!(["early.txt", "user_data"]);
             row.compare(
-                "the old directory by root fd",
+                "the root fd still refers to the old directory",
                 sees_old_root,
                 !harness.sees_volume(),
             );
@@ -301,7 +313,7 @@ fn replay_busy(id: &str, row: &mut Row<'_>) {
         "BUSY-privatecopy" => Harness::new(linux_template("rprivate"), MountMethod::Bind),
         _ => Harness::new(linux_template(id), MountMethod::Bind),
     };
-    let volume = harness.create_volume("a", 1, true);
+    let volume = harness.create_volume("a", 1);
     let pod = harness.pod;
     harness.bind(volume);
     if id == "BUSY-privatecopy" {
@@ -327,7 +339,7 @@ fn replay_busy(id: &str, row: &mut Row<'_>) {
 
 fn replay_lazy_unmount(id: &str, row: &mut Row<'_>) {
     let mut harness = Harness::new(linux_template(id), MountMethod::Bind);
-    let volume = harness.create_volume("a", 2, true);
+    let volume = harness.create_volume("a", 2);
     lazy_unmount_with_writer(&mut harness, volume, row);
     if id.ends_with("-teardown") {
         row.compare_removal("error", harness.remove_empty_dir());
@@ -364,10 +376,10 @@ pub(crate) fn lazy_unmount_with_writer(harness: &mut Harness, volume: VolumeId, 
         harness.sees_volume(),
     );
     row.compare("write after the lazy unmount", "ok", harness.write(pod));
-    harness.bind_second(volume);
+    harness.bind_to_second_pod(volume);
     harness.start_agent(second);
     row.compare(
-        "the second pod sees it",
+        "the second pod sees the volume",
         true,
         harness.pod_sees_volume(second),
     );
@@ -376,21 +388,21 @@ pub(crate) fn lazy_unmount_with_writer(harness: &mut Harness, volume: VolumeId, 
 
 fn replay_ready(id: &str, row: &mut Row<'_>) {
     let mut harness = Harness::new(linux_template("rslave"), MountMethod::Bind);
-    let volume = harness.create_volume("a", 1, true);
+    let volume = harness.create_volume("a", 1);
     let pod = harness.pod;
     match id {
         "READY-parent" | "READY-after-unbind" => {
             harness.signal_ready(ReadyLocation::Directory);
             harness.bind(volume);
             if id == "READY-parent" {
-                row.compare_field("before_visible", harness.sees_ready());
+                row.compare_field("before_visible", harness.sees_ready_file());
                 harness.signal_ready(ReadyLocation::Directory);
-                row.compare_field("after_visible", harness.sees_ready());
+                row.compare_field("after_visible", harness.sees_ready_file());
             } else {
-                row.compare_field("before", harness.sees_ready());
+                row.compare_field("before", harness.sees_ready_file());
                 harness.signal_ready(ReadyLocation::Directory);
                 row.compare("umount", "ok", harness.umount());
-                row.compare_field("after", harness.sees_ready());
+                row.compare_field("after", harness.sees_ready_file());
             }
             row.compare(
                 "on_volume",
@@ -430,24 +442,24 @@ fn replay_ready(id: &str, row: &mut Row<'_>) {
             }
         }
         "READY-inside-volume" => {
-            for (template, inner, root) in [
+            for (propagation, inner_key, root_key) in [
                 ("rprivate", "private_sees_inner", "private_sees_root_ready"),
                 ("rslave", "slave_sees_inner", "slave_sees_root_ready"),
             ] {
-                let mut harness = Harness::new(linux_template(template), MountMethod::Bind);
-                let volume = harness.create_volume("a", 1, true);
+                let mut harness = Harness::new(linux_template(propagation), MountMethod::Bind);
+                let volume = harness.create_volume("a", 1);
                 harness.bind(volume);
                 harness.signal_ready(ReadyLocation::Volume);
-                row.compare_field(inner, harness.sees_ready());
+                row.compare_field(inner_key, harness.sees_ready_file());
                 harness.signal_ready(ReadyLocation::Directory);
-                row.compare_field(root, harness.sees_ready());
+                row.compare_field(root_key, harness.sees_ready_file());
             }
         }
         _ => {
             harness.bind(volume);
             harness.signal_ready(ReadyLocation::Volume);
             row.compare("umount", "ok", harness.umount());
-            harness.bind_second(volume);
+            harness.bind_to_second_pod(volume);
             let second = harness.world.pod(harness.second_pod());
             row.compare_field("stale", harness.world.sees_ready_file(second));
         }
@@ -462,7 +474,7 @@ fn replay_tampering(id: &str, row: &mut Row<'_>) {
         ..linux_template(if slave { "rslave" } else { "rprivate" })
     };
     let mut harness = Harness::new(template, MountMethod::Bind);
-    let volume = harness.create_volume("a", 1, true);
+    let volume = harness.create_volume("a", 1);
     harness.bind(volume);
     if slave {
         let removed = harness.try_apply(Command::RemoveFiles { pod: harness.pod });
@@ -481,13 +493,17 @@ fn replay_tampering(id: &str, row: &mut Row<'_>) {
         return;
     }
     let rmdir = harness.tamper(TamperAction::Remove);
-    let rc = row
+    let exit_code = row
         .result
         .get("rmdir_rc")
         .unwrap_or(&row.result["rmdir_in_private_container"][0]);
     row.compare(
         "rmdir",
-        if *rc == 0 { "ok" } else { "permission-denied" },
+        if *exit_code == 0 {
+            "ok"
+        } else {
+            "permission-denied"
+        },
         rmdir,
     );
     let left = row

@@ -1,21 +1,23 @@
 //! Rows about the storage itself: NFS, root squash, stacked mounts, ownership and timing.
 
-use super::harness::{Harness, linux_template};
+use super::harness::{Harness, HostOptions, linux_template};
 use super::rows::{Row, count_files, lazy_unmount_with_writer};
 use serde_json::{Value, json};
 use tsunagu_lessons::late_binding::latency::{self, Phase};
 use tsunagu_model::sandbox::{
     Command, Event, FileOwner, MountMethod, MountMode, MountTarget, ReadyLocation, TamperAction,
-    Template,
+    Template, VolumeId,
 };
 use tsunagu_model::time::Timing;
+
+const EBUSY: i32 = 16;
 
 pub(crate) fn replay_nfs(id: &str, row: &mut Row<'_>) {
     let (version, kind) = id.split_once('-').unwrap();
     let mut harness = Harness::new(linux_template("rslave"), MountMethod::Nfs);
     match kind {
         "RM-sub" | "RM-root" | "RM-ro" => {
-            let volume = harness.create_volume("a", 4, true);
+            let volume = harness.create_volume("a", 4);
             let (mode, target) = match kind {
                 "RM-root" => (MountMode::ReadWrite, MountTarget::Root),
                 "RM-ro" => (MountMode::ReadOnly, MountTarget::Subdirectory),
@@ -29,32 +31,10 @@ pub(crate) fn replay_nfs(id: &str, row: &mut Row<'_>) {
                 harness.files_left(volume),
             );
         }
-        "RM-bindsub" | "RM-bindtwice" => {
-            // The session's directory within a share that all sessions use.
-            let mut harness = Harness::new(linux_template("rslave"), MountMethod::Bind);
-            let own = harness.create_volume("u1", 1, true);
-            let rest = harness.create_volume("rest", 4, true);
-            harness.bind(own);
-            if kind == "RM-bindtwice" {
-                harness.bind(own);
-                row.compare("umount", "ok", harness.umount());
-            }
-            row.compare_removal("removeall", harness.remove_empty_dir());
-            let listing = &row.result["server_files_after"];
-            row.compare(
-                "users/u1",
-                count_files(listing, "users/u1/"),
-                harness.files_left(own),
-            );
-            row.compare(
-                "other files",
-                count_files(listing, ""),
-                harness.files_left(rest),
-            );
-        }
+        "RM-bindsub" | "RM-bindtwice" => replay_subdirectory_removal(kind, row),
         "STACK" | "STACK-bind" => replay_stack(kind, row),
         "BUSY-cwd" | "BUSY-openfd" | "BUSY-idle" => {
-            let volume = harness.create_volume("a", 1, true);
+            let volume = harness.create_volume("a", 1);
             harness.bind(volume);
             row.compare_field("visible_in_container", harness.sees_volume());
             if kind != "BUSY-idle" {
@@ -69,47 +49,24 @@ pub(crate) fn replay_nfs(id: &str, row: &mut Row<'_>) {
             row.compare_field("container_still_sees", harness.sees_volume());
         }
         "LAZY" => {
-            let volume = harness.create_volume("a", 4, true);
+            let volume = harness.create_volume("a", 4);
             lazy_unmount_with_writer(&mut harness, volume, row);
             row.compare_field("create_cwd", harness.write(harness.pod));
             row.compare_removal("teardown_first", harness.remove_empty_dir());
             row.compare("files left", 4, harness.files_left(volume));
         }
         "ROOT_SQUASH" | "NO_ROOT_SQUASH" => replay_root_squash(kind == "ROOT_SQUASH", row),
-        "GONE" => {
-            let volume = harness.create_volume("a", 4, true);
-            let pod = harness.pod;
-            harness.bind(volume);
-            harness.start_agent(pod);
-            harness.apply(Command::DeleteVolume { volume });
-            let create = harness.write(pod);
-            row.compare(
-                "create",
-                row.result["create"] == "ERR ENOENT",
-                create == "stale-handle",
-            );
-            row.compare(
-                "umount_busy",
-                row.result["umount_busy"]["rc"] == 16,
-                harness.umount() == "busy",
-            );
-            row.compare_removal("removeall", harness.remove_empty_dir());
-            row.compare(
-                "umount_after_exit",
-                row.result["umount_after_exit"]["rc"] == 0,
-                harness.umount() == "ok",
-            );
-        }
+        "GONE" => replay_deleted_export(&mut harness, row),
         "DOWN" => replay_server_down(&mut harness, row),
         "DOWN-idle" => {
-            let volume = harness.create_volume("a", 4, true);
+            let volume = harness.create_volume("a", 4);
             harness.bind(volume);
             harness.apply(Command::StorageDown);
             row.compare("umount", "ok", harness.umount());
             row.compare_field("mounted_after", harness.mount_count());
         }
         "RPC" => {
-            let volume = harness.create_volume_owned_by("a", 1_000, true, FileOwner::Root);
+            let volume = harness.create_volume_owned_by("a", 1_000, FileOwner::Root);
             let events = harness.bind(volume);
             let calls = row.result["chown_R_1000_files"]["calls"].as_u64().unwrap();
             let chowned = events.iter().find_map(|event| match event {
@@ -127,6 +84,55 @@ pub(crate) fn replay_nfs(id: &str, row: &mut Row<'_>) {
     }
 }
 
+/// Mounts and removes one session's directory within a share that all sessions use.
+fn replay_subdirectory_removal(kind: &str, row: &mut Row<'_>) {
+    let mut harness = Harness::new(linux_template("rslave"), MountMethod::Bind);
+    let own = harness.create_volume("u1", 1);
+    let rest = harness.create_volume("rest", 4);
+    harness.bind(own);
+    if kind == "RM-bindtwice" {
+        harness.bind(own);
+        row.compare("umount", "ok", harness.umount());
+    }
+    row.compare_removal("removeall", harness.remove_empty_dir());
+    let listing = &row.result["server_files_after"];
+    row.compare(
+        "users/u1",
+        count_files(listing, "users/u1/"),
+        harness.files_left(own),
+    );
+    row.compare(
+        "other files",
+        count_files(listing, ""),
+        harness.files_left(rest),
+    );
+}
+
+fn replay_deleted_export(harness: &mut Harness, row: &mut Row<'_>) {
+    let volume = harness.create_volume("a", 4);
+    let pod = harness.pod;
+    harness.bind(volume);
+    harness.start_agent(pod);
+    harness.apply(Command::DeleteVolume { volume });
+    let create = harness.write(pod);
+    row.compare(
+        "create",
+        row.result["create"] == "ERR ENOENT",
+        create == "stale-handle",
+    );
+    row.compare(
+        "umount_busy",
+        row.result["umount_busy"]["rc"] == EBUSY,
+        harness.umount() == "busy",
+    );
+    row.compare_removal("removeall", harness.remove_empty_dir());
+    row.compare(
+        "umount_after_exit",
+        row.result["umount_after_exit"]["rc"] == 0,
+        harness.umount() == "ok",
+    );
+}
+
 fn replay_stack(kind: &str, row: &mut Row<'_>) {
     let mount_method = if kind == "STACK" {
         MountMethod::Nfs
@@ -134,8 +140,8 @@ fn replay_stack(kind: &str, row: &mut Row<'_>) {
         MountMethod::Bind
     };
     let mut harness = Harness::new(linux_template("rslave"), mount_method);
-    let a = harness.create_volume("a", 1, true);
-    let b = harness.create_volume("b", 1, true);
+    let a = harness.create_volume("a", 1);
+    let b = harness.create_volume("b", 1);
     harness.bind(a);
     harness.bind(a);
     if kind == "STACK-bind" {
@@ -174,17 +180,21 @@ fn write_result(value: &Value) -> &'static str {
     }
 }
 
-fn replay_root_squash(squash: bool, row: &mut Row<'_>) {
+fn replay_root_squash(root_squash: bool, row: &mut Row<'_>) {
+    let options = HostOptions {
+        root_squash,
+        ..HostOptions::default()
+    };
+
     // A share owned by root.
-    let mut harness =
-        Harness::with_options(linux_template("rslave"), MountMethod::Nfs, true, squash);
-    let volume = harness.create_volume_owned_by("a", 4, true, FileOwner::Root);
+    let mut harness = Harness::with_options(linux_template("rslave"), MountMethod::Nfs, options);
+    let volume = harness.create_volume_owned_by("a", 4, FileOwner::Root);
     let chown_denied = harness
         .bind(volume)
         .iter()
         .any(|event| matches!(event, Event::ChownDenied { .. }));
     row.compare("chown", row.result["chown"]["rc"] == 1, chown_denied);
-    if squash {
+    if root_squash {
         harness.start_agent(harness.pod);
         let create = write_result(&row.result["uid1000_create_root_owned_export"]);
         row.compare(
@@ -195,9 +205,8 @@ fn replay_root_squash(squash: bool, row: &mut Row<'_>) {
     }
 
     // A share owned by the agent.
-    let mut harness =
-        Harness::with_options(linux_template("rslave"), MountMethod::Nfs, true, squash);
-    let volume = harness.create_volume("a", 4, true);
+    let mut harness = Harness::with_options(linux_template("rslave"), MountMethod::Nfs, options);
+    let volume = harness.create_volume("a", 4);
     harness.bind(volume);
     harness.start_agent(harness.pod);
     let create = write_result(&row.result["uid1000_create_export_owned_by_1000"]);
@@ -212,7 +221,7 @@ fn replay_root_squash(squash: bool, row: &mut Row<'_>) {
 }
 
 fn replay_server_down(harness: &mut Harness, row: &mut Row<'_>) {
-    let volume = harness.create_volume("a", 4, true);
+    let volume = harness.create_volume("a", 4);
     let pod = harness.pod;
     harness.bind(volume);
     harness.start_agent(pod);
@@ -253,12 +262,12 @@ fn replay_server_down(harness: &mut Harness, row: &mut Row<'_>) {
 
 pub(crate) fn replay_other(id: &str, row: &mut Row<'_>) {
     let mut harness = Harness::new(linux_template("rslave"), MountMethod::Bind);
-    let volume = harness.create_volume("a", 1, true);
+    let volume = harness.create_volume("a", 1);
     let pod = harness.pod;
     match id {
         "FD-walk" => {
             let mut harness = Harness::new(Template::LATE_BINDING, MountMethod::Bind);
-            let volume = harness.create_volume("a", 1, true);
+            let volume = harness.create_volume("a", 1);
             let before = harness.sees_volume();
             harness.bind(volume);
             row.compare_field("dev_changed", before != harness.sees_volume());
@@ -279,6 +288,7 @@ pub(crate) fn replay_other(id: &str, row: &mut Row<'_>) {
         "STACK-inside" => {
             harness.bind(volume);
             harness.bind(volume);
+            // Inside the container, the emptyDir itself counts as one more mount.
             row.compare_field("after_two_binds", 1 + harness.mount_count());
             harness.umount();
             row.compare_field("after_one_umount", 1 + harness.mount_count());
@@ -302,35 +312,7 @@ pub(crate) fn replay_other(id: &str, row: &mut Row<'_>) {
                 harness.umount() == "ok",
             );
         }
-        "NFS-CACHE" => {
-            harness.bind(volume);
-            harness.signal_ready(ReadyLocation::Server);
-            let events = harness.apply(Command::WakeAgent { pod });
-            let delayed = matches!(
-                events[..],
-                [Event::AgentStarted {
-                    delayed_by_cache: true,
-                    ..
-                }]
-            );
-            let phases = latency::warm_start(MountMethod::Nfs, 0, ReadyLocation::Server);
-            let cache = phases
-                .iter()
-                .find(|entry| entry.phase == Phase::NegativeCache)
-                .unwrap()
-                .duration;
-            for version in ["v3 default", "v4.1 default"] {
-                for seconds in row.result[version].as_array().unwrap() {
-                    let millis = (seconds.as_f64().unwrap() * 1000.0) as u64;
-                    let in_range = (cache.earliest.0..=cache.latest.0).contains(&millis);
-                    row.compare(
-                        "seconds until visible",
-                        millis > 20_000,
-                        delayed && in_range,
-                    );
-                }
-            }
-        }
+        "NFS-CACHE" => replay_negative_cache(&mut harness, volume, row),
         "NFS-CACHE-self" => {
             harness.bind(volume);
             harness.signal_ready(ReadyLocation::Volume);
@@ -344,48 +326,82 @@ pub(crate) fn replay_other(id: &str, row: &mut Row<'_>) {
             );
             row.compare_field("visible", immediate);
         }
-        "TIME-bind-0ctr" | "TIME-nsenter-ext4" => {
-            let key = if id == "TIME-bind-0ctr" {
-                "bind_cmd"
-            } else {
-                "nsenter_mount_bind_cmd"
-            };
-            row.compare(
-                "bind mount command, ms",
-                true,
-                is_in_range(
-                    MountMethod::Bind,
-                    Phase::Mount,
-                    &row.result[key]["median_ms"],
-                ),
-            );
-        }
-        "NFS-TIME" => {
-            // The machine is emulated, so only the ratio of an NFS mount to a bind mount is
-            // meaningful.
-            let mount = &row.result["mount_v3_cmd"][0];
-            let bind = &row.result["bind_cmd"][0];
-            let ratio = mount.as_f64().unwrap() / bind.as_f64().unwrap();
-            let bind = timing_of(MountMethod::Bind, Phase::Mount);
-            let scaled = json!(ratio * bind.typical.0 as f64);
-            row.compare(
-                "NFS mount time relative to a bind mount",
-                true,
-                is_in_range(MountMethod::Nfs, Phase::Mount, &scaled),
-            );
-        }
-        "NFS-CHOWN" => {
-            for version in ["v3", "v4.1"] {
-                let per_file = row.result[version]["first_ms_per_file"].as_f64().unwrap();
-                let thousand = json!(per_file * 1_000.0);
-                row.compare(
-                    "ms for a thousand files",
-                    true,
-                    is_in_range(MountMethod::Nfs, Phase::Chown, &thousand),
-                );
-            }
-        }
+        "TIME-bind-0ctr" => compare_bind_mount_time("bind_cmd", row),
+        "TIME-nsenter-ext4" => compare_bind_mount_time("nsenter_mount_bind_cmd", row),
+        "NFS-TIME" => compare_nfs_mount_time(row),
+        "NFS-CHOWN" => compare_nfs_chown_time(row),
         _ => {}
+    }
+}
+
+/// Creates the ready file on the server, where the client's negative lookup cache hides it.
+fn replay_negative_cache(harness: &mut Harness, volume: VolumeId, row: &mut Row<'_>) {
+    let pod = harness.pod;
+    harness.bind(volume);
+    harness.signal_ready(ReadyLocation::Server);
+    let events = harness.apply(Command::WakeAgent { pod });
+    let delayed = matches!(
+        events[..],
+        [Event::AgentStarted {
+            delayed_by_cache: true,
+            ..
+        }]
+    );
+    let phases = latency::warm_start(MountMethod::Nfs, 0, ReadyLocation::Server);
+    let cache = phases
+        .iter()
+        .find(|entry| entry.phase == Phase::NegativeCache)
+        .unwrap()
+        .duration;
+    for version in ["v3 default", "v4.1 default"] {
+        for seconds in row.result[version].as_array().unwrap() {
+            let millis = (seconds.as_f64().unwrap() * 1000.0) as u64;
+            let in_range = (cache.earliest.0..=cache.latest.0).contains(&millis);
+            row.compare(
+                "seconds until visible",
+                millis > 20_000,
+                delayed && in_range,
+            );
+        }
+    }
+}
+
+fn compare_bind_mount_time(key: &str, row: &mut Row<'_>) {
+    row.compare(
+        "bind mount command, ms",
+        true,
+        is_in_range(
+            MountMethod::Bind,
+            Phase::Mount,
+            &row.result[key]["median_ms"],
+        ),
+    );
+}
+
+fn compare_nfs_mount_time(row: &mut Row<'_>) {
+    // The machine is emulated, so only the ratio of an NFS mount to a bind mount is
+    // meaningful.
+    let mount = &row.result["mount_v3_cmd"][0];
+    let bind = &row.result["bind_cmd"][0];
+    let ratio = mount.as_f64().unwrap() / bind.as_f64().unwrap();
+    let bind = timing_of(MountMethod::Bind, Phase::Mount);
+    let scaled = json!(ratio * bind.typical.0 as f64);
+    row.compare(
+        "NFS mount time relative to a bind mount",
+        true,
+        is_in_range(MountMethod::Nfs, Phase::Mount, &scaled),
+    );
+}
+
+fn compare_nfs_chown_time(row: &mut Row<'_>) {
+    for version in ["v3", "v4.1"] {
+        let per_file = row.result[version]["first_ms_per_file"].as_f64().unwrap();
+        let per_thousand_files = json!(per_file * 1_000.0);
+        row.compare(
+            "ms for a thousand files",
+            true,
+            is_in_range(MountMethod::Nfs, Phase::Chown, &per_thousand_files),
+        );
     }
 }
 
@@ -404,10 +420,10 @@ fn is_in_range(mount_method: MountMethod, phase: Phase, millis: &Value) -> bool 
 }
 
 fn replay_permissions(row: &mut Row<'_>) {
-    let running_agent = |squash: bool| {
+    let running_agent = |options| {
         let mut harness =
-            Harness::with_options(linux_template("rslave"), MountMethod::Bind, true, squash);
-        let volume = harness.create_volume_owned_by("a", 1, true, FileOwner::Root);
+            Harness::with_options(linux_template("rslave"), MountMethod::Bind, options);
+        let volume = harness.create_volume_owned_by("a", 1, FileOwner::Root);
         harness.bind(volume);
         harness.start_agent(harness.pod);
         harness
@@ -415,37 +431,40 @@ fn replay_permissions(row: &mut Row<'_>) {
 
     // Files stay owned by root unless they are chowned to the agent, which root squash prevents
     // here.
-    let mut before = running_agent(true);
+    let mut root_owned = running_agent(HostOptions {
+        root_squash: true,
+        ..HostOptions::default()
+    });
     let measured = write_result(&row.result["after_mount_volume_root_owned"]);
     row.compare(
         "after_mount_volume_root_owned",
         measured,
-        before.write(before.pod),
+        root_owned.write(root_owned.pod),
     );
 
-    let mut after = running_agent(false);
-    row.compare_field("after_chown", after.write(after.pod));
-    let rename = after.tamper(TamperAction::OwnDirectory);
+    let mut chowned = running_agent(HostOptions::default());
+    row.compare_field("after_chown", chowned.write(chowned.pod));
+    let rename = chowned.tamper(TamperAction::OwnDirectory);
     row.compare(
         "rename while mounted",
         row.result["rename_user_data_by_1000_while_mounted"] == "EBUSY",
         rename == "busy",
     );
-    after.umount_lazy();
-    let pod = after.pod;
-    after.apply(Command::RestartContainer { pod });
-    after.apply(Command::WakeAgent { pod });
+    chowned.umount_lazy();
+    let pod = chowned.pod;
+    chowned.apply(Command::RestartContainer { pod });
+    chowned.apply(Command::WakeAgent { pod });
     row.compare(
         "after_umount_new_file",
         write_result(&row.result["after_umount_new_file"]),
-        after.write(pod),
+        chowned.write(pod),
     );
     row.compare(
         "uid1000_in_root_made_dir",
         write_result(&row.result["uid1000_in_root_made_dir"]),
-        after.write(pod),
+        chowned.write(pod),
     );
-    let renamed = after.tamper(TamperAction::OwnDirectory);
+    let renamed = chowned.tamper(TamperAction::OwnDirectory);
     row.compare(
         "rename",
         row.result["rmdir_user_data_by_1000_in_0777"] == "renamed ok",

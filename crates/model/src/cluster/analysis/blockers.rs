@@ -81,8 +81,8 @@ impl World {
 
         let other_pod = refs.other_pod;
         let claim = refs.claim;
-        let missed = claim.is_some_and(|claim| self.claims[claim.index()].removed);
-        let rule = if missed {
+        let is_claim_gone = claim.is_some_and(|claim| self.claims[claim.index()].removed);
+        let rule = if is_claim_gone {
             Rule::ClaimDeletionMissed
         } else {
             rule
@@ -257,7 +257,8 @@ impl World {
             }
             (_, None) if evictions_stopped => (Rule::EvictionStopped, Resolution::Never),
             (NoExecuteToleration::For(toleration), None) => {
-                // The node is still queued for its taint, and a zone gets one every 10 s.
+                // The node has not been tainted yet. The node lifecycle controller taints one node
+                // per zone every 10 s.
                 let time = self.now + toleration;
                 let resolution = Resolution::Between(time, time + Millis::secs(10));
                 (Rule::TaintTolerated, resolution)
@@ -294,14 +295,14 @@ impl World {
         for &(rule, count) in &pod.unschedulable {
             chain.push(rule, ObjectRefs::pod(id).with_count(count as usize));
         }
-        let has_root_cause = |rule: &Rule| {
+        let has_further_cause = |rule: &Rule| {
             matches!(
                 rule,
                 Rule::UnboundImmediateClaim | Rule::ReadWriteOncePodConflict
             )
         };
         let mut reasons = pod.unschedulable.iter().map(|&(rule, _)| rule);
-        match reasons.find(has_root_cause) {
+        match reasons.find(has_further_cause) {
             Some(Rule::UnboundImmediateClaim) => {
                 if let Some(claim) = self.first_unbound_claim(pod) {
                     self.explain_unbound_claim(claim, chain);
@@ -416,10 +417,10 @@ impl World {
             return;
         }
 
-        let holder = self
+        let other_attachment = self
             .attachments_of(volume)
             .find(|attachment| attachment.attached_in_backend && attachment.node != node);
-        match (last_error, holder) {
+        match (last_error, other_attachment) {
             (Some(rule), Some(other)) => {
                 chain.push(rule, refs().with_other_node(Some(other.node)));
                 match other.last_error {
@@ -437,7 +438,7 @@ impl World {
             (Some(rule), None) if rule != Rule::PublishedToAnotherNode => {
                 chain.push_permanent(rule, refs())
             }
-            // Nothing holds the volume any more, so the attach will be retried.
+            // No attach has failed yet, or the volume has since been detached from the other node.
             (_, None) | (None, _) => {
                 self.explain_attach_retry(volume, node, chain);
             }
@@ -536,7 +537,7 @@ impl World {
         Resolution::Between(earliest, latest + RECONCILE_SLACK)
     }
 
-    /// Appends the reason why a pod keeps a volume that another pod waits for.
+    /// Appends the reason why the pod `user` is still using a volume that another pod needs.
     fn explain_volume_user(&self, user: PodId, volume: Option<VolumeId>, chain: &mut BlockerChain) {
         let pod = &self.pods[user.index()];
         let refs = ObjectRefs::pod(user)
