@@ -13,7 +13,7 @@ const OPTIONS: &[&str] = &[
     "--cluster",
 ];
 
-/// Whether a word needs no quoting and is not an option.
+/// Returns whether a word needs no quoting and is not an option.
 pub(crate) fn is_plain(word: &str) -> bool {
     !word.starts_with('-')
         && word
@@ -21,16 +21,16 @@ pub(crate) fn is_plain(word: &str) -> bool {
             .all(|byte| byte.is_ascii_alphanumeric() || b"-._/=:,@".contains(&byte))
 }
 
-/// Returns whether a command is safe to suggest. Its names come from untrusted input, so none may
-/// have a special meaning to a shell or be an option.
+/// Returns whether a command is safe to suggest. The object names in it come from untrusted input,
+/// so they must not look like options or contain shell metacharacters.
 pub(crate) fn is_safe(command: &str) -> bool {
     command
         .split(' ')
         .all(|word| is_plain(word) || OPTIONS.contains(&word))
 }
 
-/// Returns ` -n shop` if the namespace is known. This includes `default`, which need not be the
-/// namespace of the current context.
+/// Returns ` -n NAMESPACE`, or an empty string if the namespace is unknown. Even `default` is
+/// passed explicitly, because the current context may use another namespace.
 pub(crate) fn namespace_option(namespace: &str) -> String {
     if namespace.is_empty() {
         String::new()

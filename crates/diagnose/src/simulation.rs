@@ -34,7 +34,7 @@ pub enum Resolution {
     Automatic,
     /// Nothing is blocked.
     Healthy,
-    /// The input is not enough to tell.
+    /// The input is not enough to determine the outcome.
     #[default]
     Unknown,
 }
@@ -216,14 +216,14 @@ impl Outcome {
             let volume = self.hypothesis.cluster.volumes.iter().nth(id.index())?;
             Some((id, volume, rule))
         };
-        let unbound = |id: &ClaimId| {
+        let is_unbound = |id: &ClaimId| {
             blocker.rule == Rule::NoVolumeToBind
                 && self.world.claim(*id).is_some_and(|claim| !claim.bound)
         };
         let id = blocker
             .refs
             .claim
-            .or_else(|| self.claims(blocker).find(unbound))?;
+            .or_else(|| self.claims(blocker).find(is_unbound))?;
         let claim = self
             .world
             .claim(id)
@@ -235,7 +235,7 @@ impl Outcome {
         // Find the PVs that the PVC could have been meant to bind to. If the scheduler found no PV,
         // consider only Released ones: it may have rejected an Available PV for its node affinity,
         // which `mismatched_volumes` does not check.
-        let released = |volume: &cluster::Volume| {
+        let is_released = |volume: &cluster::Volume| {
             blocker.rule == Rule::NoVolumeToBind
                 && volume.phase == VolumePhase::Released
                 && volume.spec.class == claim.spec.class
@@ -245,7 +245,7 @@ impl Outcome {
             Rule::StorageClassNotFound | Rule::NoStorageClass | Rule::NoProvisioner
         );
         let candidates = self.world.mismatched_volumes(id).filter(|(volume, _)| {
-            released(volume) || static_provisioning && volume.phase != VolumePhase::Bound
+            is_released(volume) || static_provisioning && volume.phase != VolumePhase::Bound
         });
         // Ignore PVs of another StorageClass, which may be intended for another application. The
         // closest match is the PV that passes the most checks before it fails one.

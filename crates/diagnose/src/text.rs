@@ -38,8 +38,8 @@ impl Text {
         }
     }
 
-    /// Appends an instruction that is carried out after this one. Consecutive steps start with
-    /// different words.
+    /// Appends an instruction that is carried out after this one. Consecutive steps alternate
+    /// between "Then" and "Next".
     pub(crate) fn then(self, next: &Text) -> Text {
         let Text { ja, mut en } = next.clone();
         if let Some(first) = en.get_mut(..1) {
@@ -80,19 +80,24 @@ fn alternate(text: &str, connectives: [&str; 2]) -> String {
         .collect()
 }
 
+/// Times are rounded up to a multiple of this, because the simulation is not more precise.
+const PRECISION_SECS: u64 = 5;
+/// The longest time that is shown in seconds instead of minutes.
+const MAX_SHOWN_SECS: u64 = 90;
+
 /// Formats a range of seconds, such as `in 4 to 6 minutes` or `within 2 minutes`.
 pub(crate) fn format_time_range(earliest: u64, latest: u64, lang: Lang) -> String {
     let minutes = |seconds: u64| seconds.div_ceil(60);
-    // Round up, because the timings are not more precise than this.
-    let latest = latest.max(1).next_multiple_of(5);
-    let use_seconds = latest <= 90;
-    match (lang, earliest < 60) {
-        (Lang::Ja, _) if use_seconds => format!(" {latest} 秒以内に"),
-        (Lang::En, _) if use_seconds => format!("within {latest} seconds"),
-        (Lang::Ja, true) => format!(" {} 分以内に", minutes(latest)),
-        (Lang::En, true) => format!("within {} minutes", minutes(latest)),
-        (Lang::Ja, false) => format!(" {}〜{} 分で", earliest / 60, minutes(latest)),
-        (Lang::En, false) => format!("in {} to {} minutes", earliest / 60, minutes(latest)),
+    let latest = latest.max(1).next_multiple_of(PRECISION_SECS);
+    let use_seconds = latest <= MAX_SHOWN_SECS;
+    let omit_earliest = earliest < 60;
+    match lang {
+        Lang::Ja if use_seconds => format!(" {latest} 秒以内に"),
+        Lang::En if use_seconds => format!("within {latest} seconds"),
+        Lang::Ja if omit_earliest => format!(" {} 分以内に", minutes(latest)),
+        Lang::En if omit_earliest => format!("within {} minutes", minutes(latest)),
+        Lang::Ja => format!(" {}〜{} 分で", earliest / 60, minutes(latest)),
+        Lang::En => format!("in {} to {} minutes", earliest / 60, minutes(latest)),
     }
 }
 
@@ -141,8 +146,9 @@ pub(crate) fn format_pods(names: &[&str]) -> String {
     format!("{kind} {}", format_list(names))
 }
 
-/// The Japanese and English description of each placeholder. A placeholder that follows its kind is
-/// dropped. Earlier entries take precedence, so phrases come before bare placeholders.
+/// The text to replace, and its Japanese and English replacements. Every placeholder starts with
+/// `\u{1}`. Entries are applied in order, so a phrase that contains a placeholder comes before the
+/// bare placeholder. A replacement is empty if the phrase does not occur in that language.
 const DESCRIPTIONS: &[(&str, &str, &str)] = &[
     ("Delete Pod \u{1}other-pod", "", "Delete the other pod"),
     ("stops Pod \u{1}other-pod", "", "stops the other pod"),
@@ -183,6 +189,7 @@ fn substitute(mut ja: String, mut en: String) -> (String, String) {
     // Capitalize a description but not a real name: "web-0 is waiting", but "The pod is waiting".
     let capitalize =
         en.ends_with('.') && DESCRIPTIONS.iter().any(|(name, ..)| en.starts_with(name));
+    // Strip the suffix that `placeholder::numbered` appends.
     (ja, en) = (ja.replace('\u{2}', ""), en.replace('\u{2}', ""));
     for (name, japanese, english) in DESCRIPTIONS.iter().copied() {
         // Japanese text has spaces only around Latin characters.

@@ -45,7 +45,7 @@ pub enum Action {
         /// The new replica count.
         replicas: u32,
     },
-    /// A node loses power permanently, and nobody intervenes.
+    /// A node loses power permanently, and no administrator intervenes.
     LoseNode(String),
     /// Every node of a zone loses power.
     LoseZone(String),
@@ -177,7 +177,7 @@ impl PodOutcome {
     }
 }
 
-/// Simulates an action. Incomplete input gives [`Verdict::Unknown`].
+/// Simulates an action. Incomplete input results in [`Verdict::Unknown`].
 ///
 /// # Errors
 /// Returns a message in `lang` if the input has no Kubernetes objects, or the action's target is

@@ -67,12 +67,12 @@ pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
 /// Describes one blocker in the chain from symptom to root cause, and when it resolves.
 #[must_use]
 pub fn blocker(world: &World, blocker: &Blocker, lang: Lang) -> String {
-    let status = match blocker.rule {
-        // A pending PVC names its StorageClass, so the message can too.
+    let template = match blocker.rule {
+        // Unlike a rejection, a blocker refers to a PVC, so the name of its StorageClass is known.
         Rule::StorageClassNotFound => Fragment::NoClass.text(lang),
         rule => blocker_text(rule).text(lang),
     };
-    let mut output = fill_names(world, &blocker.refs, status);
+    let mut output = fill_names(world, &blocker.refs, template);
     let when = match blocker.resolution {
         Resolution::WithNext => return output,
         Resolution::Never => Fragment::Never.text(lang).to_string(),
@@ -221,13 +221,13 @@ mod tests {
     #[test]
     fn texts_match_variant_order() {
         let debug_name = |item: &dyn std::fmt::Debug| format!("{item:?}");
-        for (rule, (status, reason)) in Rule::ALL
+        for (rule, (blocker, reason)) in Rule::ALL
             .iter()
             .zip(BlockerText::ALL.iter().zip(Reason::ALL))
         {
             assert_eq!(
                 [debug_name(rule), debug_name(rule)],
-                [debug_name(status), debug_name(reason)]
+                [debug_name(blocker), debug_name(reason)]
             );
         }
         for (kind, text) in EventKind::ALL.iter().zip(EventText::ALL) {

@@ -1,4 +1,4 @@
-//! Line prefixes and connecting phrases for the output of `tsunagu explain`.
+//! Line prefixes and connecting phrases for the output of `cargo xtask story explain`.
 
 use crate::Lang;
 use crate::template::fill;

@@ -22,7 +22,7 @@ texts! {
             "The link is truncated or corrupted, so the lesson was reset.";
         InvalidState:
             "リンクに保存された状態が無効なため、初期状態から始める。",
-            "The link contains an invalid state, so the lesson starts from the beginning.";
+            "The link contains an invalid state, so the lesson was reset.";
         UnknownLesson:
             "レッスン「{name}」は存在しない。最初のレッスンを開いた。",
             "Lesson “{name}” does not exist. Showing the first lesson instead.";

@@ -8,9 +8,11 @@
 pub(crate) fn fill(template: &str, values: &[(&str, &str)]) -> String {
     let mut text = String::new();
     for (index, piece) in split(template, |ch| matches!(ch, '{' | '}')).enumerate() {
+        // The pieces alternate between literal text and placeholder names.
+        let is_placeholder = index % 2 == 1;
         let mut replacement = piece;
         for (name, value) in values {
-            if index % 2 == 1 && *name == piece {
+            if is_placeholder && *name == piece {
                 replacement = value;
             }
         }

@@ -1,4 +1,4 @@
-//! Labels and messages around the diagnoses of a live cluster.
+//! Labels and messages for `tsunagu watch` and `tsunagu what-if`.
 
 use crate::Lang;
 use crate::texts::texts;
@@ -91,7 +91,7 @@ pub fn more(count: usize, lang: Lang) -> String {
     }
 }
 
-/// Names the node that holds a disk needed elsewhere.
+/// Returns the label for a disk that is attached to another node, `node`.
 #[must_use]
 pub fn held_by(node: &str, lang: Lang) -> String {
     match lang {
@@ -103,10 +103,10 @@ pub fn held_by(node: &str, lang: Lang) -> String {
 /// Returns the caption below the diagram of a fix. `time` is the time that the diagram shows.
 #[must_use]
 pub fn forecast(time: &str, lang: Lang) -> String {
-    let untouched = Label::Untouched.text(lang);
+    let disclaimer = Label::Untouched.text(lang);
     match lang {
-        Lang::Ja => format!("{time}の状態。{untouched}"),
-        Lang::En => format!("Predicted state {time}. {untouched}"),
+        Lang::Ja => format!("{time}の状態。{disclaimer}"),
+        Lang::En => format!("Predicted state {time}. {disclaimer}"),
     }
 }
 

@@ -1,4 +1,4 @@
-//! Labels and messages around the diagnosis of pasted output.
+//! Labels and messages for the page that diagnoses `kubectl` and `etcdctl` output.
 
 use crate::Lang;
 use crate::texts::texts;

@@ -153,7 +153,7 @@ impl HypothesisBuilder<'_> {
         self.pod(pod).claim_names().map(Into::into).collect()
     }
 
-    /// Adds a node. Returns `None` if it has been deleted.
+    /// Adds a node. Returns `None` if `name` is empty or the node has been deleted.
     pub(super) fn add_node(&mut self, name: &str) -> Option<NodeId> {
         if name.is_empty() || self.evidence.node_health(name) == NodeHealth::Deleted {
             return None;
@@ -186,13 +186,13 @@ impl HypothesisBuilder<'_> {
         name: &str,
         volume: Option<&str>,
     ) -> (ClaimId, VolumeId) {
-        let known = self
+        let existing = self
             .hypothesis
             .cluster
             .claims
             .position(name)
             .map(ClaimId::from_index);
-        let id = known.unwrap_or_else(|| self.add_claim(name, ClaimStatus::Bound));
+        let id = existing.unwrap_or_else(|| self.add_claim(name, ClaimStatus::Bound));
         let placeholder = placeholder::numbered(placeholder::VOLUME, id.index());
         let claim = self.claim(id);
         let volume = non_empty(&claim.volume)
@@ -281,14 +281,14 @@ impl HypothesisBuilder<'_> {
         attachment
     }
 
-    /// Returns the PVs of a pod. Its PVCs are assumed to be bound, unless they were already added
-    /// in another phase.
+    /// Adds and returns the PVs of a pod. Its PVCs are assumed to be bound, unless they were
+    /// already added with another status.
     pub(super) fn volumes_of(&mut self, pod: PodId) -> Vec<VolumeId> {
         let mut names = self.mounted_claims(pod);
         names.retain(|name| {
-            let known = self.hypothesis.cluster.claims.get("", name);
+            let existing = self.hypothesis.cluster.claims.get("", name);
             self.missing_claim.as_ref() != Some(name)
-                && known.is_none_or(|claim| claim.status.is(ClaimStatus::Bound))
+                && existing.is_none_or(|claim| claim.status.is(ClaimStatus::Bound))
         });
         names
             .iter()
@@ -296,8 +296,8 @@ impl HypothesisBuilder<'_> {
             .collect()
     }
 
-    /// Returns the name of the PVC and the PV that a message about a pod refers to. Adds them if
-    /// necessary.
+    /// Adds the PV that a message about a pod refers to, and its PVC, unless they already exist.
+    /// Returns the name of the PVC and the ID of the PV.
     pub(super) fn referenced_volume(
         &mut self,
         pod: PodId,
@@ -320,6 +320,8 @@ impl HypothesisBuilder<'_> {
                 .find(|claim| volume.is_some() && text(&claim.volume) == volume)
         };
         let mounted = || names.iter().map(String::as_str);
+        // Prefer a PVC of the pod that is bound to the PV, then any PVC that is bound to it, and
+        // then a PVC of the pod whose PV is unknown.
         let claim = mounted()
             .find(|name| volume.is_none() || volume_name(name) == volume)
             .or_else(|| by_volume().map(Claim::name))

@@ -5,6 +5,7 @@ use super::objects::{assume, assumed};
 use super::question::Question;
 use super::{HypothesisBuilder, MAX_NEIGHBORS, SLOW_CALL_SECS, Symptom};
 use crate::evidence::{NodeHealth, PodLifecycle};
+use std::cmp;
 use tsunagu_kubectl::message::{Fault, Message, MessageKind};
 use tsunagu_kubectl::observed::{
     AccessModeList, ClaimStatus, Event, Fact, Kind, NodeStatus, NodeTaint, OUT_OF_SERVICE,
@@ -20,7 +21,7 @@ use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
 /// image pull.
 const SLOW_START_SECS: u64 = 60;
 /// The longest termination grace period that is simulated. A longer one could outlast the
-/// simulation, which covers 24 hours, so it makes the diagnosis unknown.
+/// simulation, which covers 24 hours, so the outcome for such a pod is reported as unknown.
 const MAX_GRACE_PERIOD: Millis = Millis::hours(12);
 
 impl HypothesisBuilder<'_> {
@@ -151,7 +152,7 @@ impl HypothesisBuilder<'_> {
             .deleted
             .as_ref()
             .and_then(|deleted| deleted.value.max_age());
-        let limit = self.allow_grace_period(pod) + self.release_secs();
+        let max_termination_secs = self.allow_grace_period(pod) + self.release_secs();
         if let Some(event) = self
             .evidence
             .latest_event(pod, &[MessageKind::UnmountFailed])
@@ -165,7 +166,7 @@ impl HypothesisBuilder<'_> {
             {
                 self.add_persistent_failure(Operation::Unmount(id), Symptom::State);
             }
-        } else if deletion_age.is_none_or(|age| age > limit)
+        } else if deletion_age.is_none_or(|age| age > max_termination_secs)
             // Ages in a manifest are measured from the latest timestamp in the input. That may be
             // this pod's own, so the unmount may have started much earlier than it appears.
             || unmounting_since(pod).is_some_and(|since| since.max_age() != since.min_age_secs)
@@ -198,7 +199,7 @@ impl HypothesisBuilder<'_> {
 
     /// Handles a pod whose containers fail for a reason other than its volumes.
     fn add_container_failure(&mut self, pod: &Pod, id: PodId) {
-        let image = || {
+        let image_event = || {
             self.evidence
                 .latest_event_matching(pod, |event| event.message.get("image").is_some())
         };
@@ -208,7 +209,7 @@ impl HypothesisBuilder<'_> {
         let event = self
             .evidence
             .latest_event(pod, &[MessageKind::ConfigMissing])
-            .or_else(image)
+            .or_else(image_event)
             .filter(|_| !has_started);
         self.assume_attached(id);
         self.add_persistent_failure(
@@ -251,14 +252,15 @@ impl HypothesisBuilder<'_> {
         for event in &errors {
             self.handle_volume_error(pod, id, node, event);
         }
-        if !self.check_attachments(pod, id, node, &errors) && errors.is_empty() {
+        let has_attachment_error = self.add_attachment_errors(pod, id, node, &errors);
+        if errors.is_empty() && !has_attachment_error {
             self.handle_no_volume_errors(pod, id, node);
         }
     }
 
-    /// Checks the VolumeAttachments of the volumes that no event mentions. Returns whether any
-    /// shows a problem.
-    fn check_attachments(
+    /// Adds the errors that VolumeAttachments show for the volumes that no event in `reported`
+    /// mentions. Returns whether there were any.
+    fn add_attachment_errors(
         &mut self,
         pod: &Pod,
         id: PodId,
@@ -374,13 +376,13 @@ impl HypothesisBuilder<'_> {
             }
         }
 
-        let mounted = evidence.mount_evidence(pod);
-        if let Some(event) = mounted
+        let mount_event = evidence.mount_evidence(pod);
+        if let Some(event) = mount_event
             && event.message.kind == MessageKind::SandboxFailed
         {
             self.assume_attached(id);
             self.add_error(Operation::Start(id), event);
-        } else if mounted.is_none()
+        } else if mount_event.is_none()
             && let Some(event) = evidence.latest_event(pod, &[MessageKind::ChangingOwnership])
         {
             self.assume_attached(id);
@@ -433,14 +435,15 @@ impl HypothesisBuilder<'_> {
         let warning = evidence.latest_event_matching(pod, |event| {
             event.is_unrecognized_failure() && event.reason != "FailedScheduling"
         });
-        let recent = timeout.or(warning).is_none() && age.is_some_and(|age| age < slow_after_secs);
-        if let Some(event) = scheduled.filter(|_| recent) {
+        let is_recent =
+            timeout.or(warning).is_none() && age.is_some_and(|age| age < slow_after_secs);
+        if let Some(event) = scheduled.filter(|_| is_recent) {
             self.cite(Kind::Pod, pod.name(), &event.message, event.lines);
         }
 
         // The absence of error events shows that nothing failed only if the input has all of the
         // pod's events.
-        let all_events = self.observed.has_all_events(Kind::Pod, &pod.meta.name);
+        let has_all_events = self.observed.has_all_events(Kind::Pod, &pod.meta.name);
         let attached = evidence
             .latest_event(pod, &[MessageKind::Attached])
             .or(evidence.mount_evidence(pod))
@@ -453,11 +456,11 @@ impl HypothesisBuilder<'_> {
                 .index
                 .volume_of(claim)
                 .is_none_or(|volume| evidence.is_attachable(volume))
-            && !(recent || attached || self.observed.lists(Kind::VolumeAttachment))
+            && !(is_recent || attached || self.observed.lists(Kind::VolumeAttachment))
             && attachments.is_empty()
             && pod.node_name().is_some()
             && evidence.consumer_on_other_node(pod, claim.name()).is_some()
-            && (all_events || self.assume_likely(Question::AttachedElsewhere))
+            && (has_all_events || self.assume_likely(Question::AttachedElsewhere))
         {
             self.add_volume_on_other_node(pod, id, non_empty(&claim.volume), None);
             return;
@@ -477,7 +480,7 @@ impl HypothesisBuilder<'_> {
         // If the pod bypassed the scheduler, nothing has checked that the volumes are accessible
         // from the node.
         let topology_checked = scheduled.is_some() || !self.node(node).labels.is_empty();
-        if !(recent && all_events && topology_checked) {
+        if !(is_recent && has_all_events && topology_checked) {
             self.add_possible_failure(
                 Operation::Start(id),
                 Question::Blocked(Kind::Pod, pod.name().into()),
@@ -490,8 +493,13 @@ impl HypothesisBuilder<'_> {
 /// on, the kubelet waits only for its volumes to unmount (`SyncTerminatedPod` in
 /// pkg/kubelet/kubelet.go).
 pub(super) fn unmounting_since(pod: &Pod) -> Option<When> {
-    pod.claim_names().next()?;
-    [pod.finished_at?, pod.meta.deleted.as_ref()?.value]
-        .into_iter()
-        .min_by_key(|when| when.min_age_secs)
+    let has_claim = pod.claim_names().next().is_some();
+    if !has_claim {
+        return None;
+    }
+    let finished_at = pod.finished_at?;
+    let deleted_at = pod.meta.deleted.as_ref()?.value;
+    Some(cmp::min_by_key(finished_at, deleted_at, |when| {
+        when.min_age_secs
+    }))
 }

@@ -19,6 +19,9 @@ use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 /// The number of seconds within which the PV controller is expected to bind a matching PV, or a
 /// provisioner to report that it has started.
 const PROMPT_RESPONSE_SECS: u64 = 20;
+/// An event counts as repeated if its first and last occurrences are more than this many seconds
+/// apart.
+const REPEATED_EVENT_SECS: u64 = 60;
 
 impl HypothesisBuilder<'_> {
     /// Adds a Pending PVC. `binding` is the binding mode of its StorageClass, if the state of a pod
@@ -62,15 +65,14 @@ impl HypothesisBuilder<'_> {
                 .any(|other| event.is_older_than(other))
         });
 
-        // The PVC may have been bound since the PV controller reported this error, because events
-        // are kept for an hour. Consider that if the status is unknown and the error did not
-        // repeat.
-        let outdated = claim.status.is_none()
+        // Events are kept for an hour. If the status of the PVC is unknown and the error did not
+        // repeat, the PVC may have been bound since the PV controller reported it.
+        let may_be_outdated = claim.status.is_none()
             && !placeholder::is_placeholder(name)
             && class_error.is_some_and(|event| {
                 event.last_seen.min_age_secs.is_some() && event.first_seen == event.last_seen
             });
-        if outdated && !self.assume_likely(Question::ClaimPending(name.into())) {
+        if may_be_outdated && !self.assume_likely(Question::ClaimPending(name.into())) {
             return self.add_bound_claim(name, None).0;
         }
 
@@ -161,14 +163,14 @@ impl HypothesisBuilder<'_> {
         let mut candidates = observed.classes.iter().filter(is_candidate);
         let only_candidate = candidates.next().filter(|_| candidates.next().is_none());
 
-        // Decide whether an empty `storageClassName` really means that the PVC has no StorageClass
-        // and no PV to bind to. The default StorageClass is set when a PVC is created, and a
-        // matching PV is bound soon after.
-        let settled = lines(&claim.status).0 > 0
+        // The default StorageClass is set when a PVC is created, and a matching PV is bound soon
+        // after. So an empty `storageClassName` means that the PVC has no StorageClass only if the
+        // PVC has been Pending for a while, or if it can be compared with a list of the PVs.
+        let is_settled = lines(&claim.status).0 > 0
             && (claim.meta.creation_timestamp.min_age_secs >= Some(PROMPT_RESPONSE_SECS)
                 || observed.lists(Kind::Pv) && claim.request.is_some());
         let name = non_empty(&claim.class).or(class_in_event);
-        if name.is_none() && (error.is_some() || claim.class.is_some() && settled) {
+        if name.is_none() && (error.is_some() || claim.class.is_some() && is_settled) {
             assume(&mut self.claim(id).class, "");
             return;
         }
@@ -216,10 +218,11 @@ impl HypothesisBuilder<'_> {
     fn add_matching_volume(&mut self, id: ClaimId, name: &str) -> VolumeId {
         let volume_id = self.add_volume(name);
         let claim = self.claim(id);
+        // A request of one byte fits any PV.
         claim.request = claim.request.take().or(assumed(Size::from("1")));
         let claim = claim.clone();
         let volume = self.volume(volume_id);
-        // Assume the Retain policy: a Released PV that still exists is evidently not being deleted.
+        // Assume the Retain policy, because a Released PV would otherwise have been deleted.
         assume(&mut volume.reclaim, Parsed::Known(ReclaimPolicy::Retain));
         volume.capacity = volume.capacity.take().or(claim.request);
         match_unless_both_observed(
@@ -257,6 +260,7 @@ impl HypothesisBuilder<'_> {
         let is_block = self.claim(id).volume_mode.is(VolumeMode::Block);
         let class = text(&self.claim(id).class).map(String::from);
         match event.message.fault {
+            // Request more than any PV offers.
             Fault::TooSmall => self.claim(id).request = assumed(Size::from("1Ei")),
             Fault::VolumeMode => {
                 let other = if is_block {
@@ -350,13 +354,15 @@ impl HypothesisBuilder<'_> {
             return;
         };
         let name = &class.meta.name;
-        let is_static = name.contains("local")
+        // In case the provisioner is unknown, guess it from the names of the StorageClass and its
+        // PVs. Dynamically provisioned PVs are named `pvc-<UID>`.
+        let looks_static = name.contains("local")
             || self.observed.volumes.iter().any(|volume| {
                 text(&volume.class) == Some(name) && !volume.meta.name.starts_with("pvc-")
             });
         let provisions = match text(&class.provisioner) {
             Some(placeholder::DRIVER) => {
-                self.branch(Question::ClassProvisions(name.clone()), !is_static)
+                self.branch(Question::ClassProvisions(name.clone()), !looks_static)
             }
             provisioner => provisioner != Some(NO_PROVISIONER),
         };
@@ -370,9 +376,9 @@ impl HypothesisBuilder<'_> {
             return;
         }
         assume(&mut class.provisioner, NO_PROVISIONER);
-        let claim_is_complete = self.claim(id).selector.is_some();
+        let is_selector_known = self.claim(id).selector.is_some();
         for volume in self.add_candidates(id) {
-            if !claim_is_complete || affinity(self.volume(volume)).is_none() {
+            if !is_selector_known || affinity(self.volume(volume)).is_none() {
                 self.pin_to_node(volume, NOWHERE);
             }
         }
@@ -388,26 +394,26 @@ impl HypothesisBuilder<'_> {
             return;
         }
 
-        let since = self.provisioning_secs(claim);
-        let all_events = (claim.status.is_some() || placeholder::is_placeholder(claim.name()))
+        let elapsed_secs = self.provisioning_secs(claim);
+        let has_all_events = (claim.status.is_some() || placeholder::is_placeholder(claim.name()))
             && self
                 .observed
                 .has_all_events(Kind::Pvc, placeholder::observed_name(claim.name()));
         let started = evidence.latest_event(claim, &[MessageKind::Provisioning]);
-        let repeated = requested
-            .last_seen
-            .min_age_secs
-            .is_none_or(|last| requested.first_seen.min_age_secs > Some(last.saturating_add(60)));
-        let is_working = match since {
-            _ if started.is_some() => {
-                (all_events && since.is_some_and(|since| since <= SLOW_CALL_SECS)).then_some(true)
-            }
+        let repeated = requested.last_seen.min_age_secs.is_none_or(|last| {
+            requested.first_seen.min_age_secs > Some(last.saturating_add(REPEATED_EVENT_SECS))
+        });
+        // Whether the provisioner works, or `None` if the input does not show it.
+        let is_working = match elapsed_secs {
+            _ if started.is_some() => (has_all_events
+                && elapsed_secs.is_some_and(|secs| secs <= SLOW_CALL_SECS))
+            .then_some(true),
             // Every dynamically provisioned PVC gets an `ExternalProvisioning` event, so without
             // its age the event does not show whether the provisioner works.
             None => None,
             // The provisioner may have reported that it started, in an event that the input omits.
-            Some(_) if !all_events && !repeated => None,
-            Some(since) if since < PROMPT_RESPONSE_SECS => claim
+            Some(_) if !has_all_events && !repeated => None,
+            Some(secs) if secs < PROMPT_RESPONSE_SECS => claim
                 .meta
                 .creation_timestamp
                 .max_age()

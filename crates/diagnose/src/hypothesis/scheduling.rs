@@ -20,6 +20,8 @@ use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
 const SCHEDULER_LATENCY_SECS: u64 = 10;
 /// Seconds until the cluster-autoscaler notices an unschedulable pod (`--scan-interval`).
 const AUTOSCALER_SCAN_SECS: u64 = 10;
+/// The maximum number of unschedulable nodes that are each considered as the location of a PV.
+const MAX_VOLUME_NODE_CANDIDATES: usize = 2;
 
 impl HypothesisBuilder<'_> {
     /// Adds an unscheduled pod, and the PVCs and nodes that explain why it is not scheduled.
@@ -34,12 +36,13 @@ impl HypothesisBuilder<'_> {
         self.cite(Kind::Pod, pod.name(), &message, source_lines);
         self.check_scheduler_event_age(pod, &message);
 
-        let (reasons, crowded) = self.interpret_filter_reasons(id, &message, source_lines);
+        let (reasons, caused_by_other_pods) =
+            self.interpret_filter_reasons(id, &message, source_lines);
         let has_pending_claim =
             self.add_claims_from_message(pod, id, &message, source_lines, &reasons);
         let holder_terminating =
             reasons.contains(&FilterReason::SinglePod) && self.add_single_pod_claim(pod, id);
-        self.add_nodes_from_reasons(id, &reasons, crowded);
+        self.add_nodes_from_reasons(id, &reasons, caused_by_other_pods);
 
         let schedule = Operation::Schedule(id);
         let node_selected = self
@@ -99,9 +102,8 @@ impl HypothesisBuilder<'_> {
             reasons.retain(|reason| reason.is_unmodeled());
         }
 
-        // Discard an outdated message: it reports a cordoned node, but no node is cordoned now. A
-        // truncated node list is enough to show that, if it has at least as many nodes as the
-        // message counts.
+        // The message is outdated if it reports a cordoned node but no node is cordoned now. Even a
+        // truncated node list shows this, if it has as many nodes as the message counts.
         let node_count: usize = reported.iter().map(|reason| reason.count as usize).sum();
         if reasons.contains(&FilterReason::Cordoned)
             && (self.observed.lists(Kind::Node) || self.observed.has_incomplete_document)
@@ -122,10 +124,10 @@ impl HypothesisBuilder<'_> {
             reasons.push(FilterReason::Unreachable);
         }
 
-        let crowded = reported
+        let caused_by_other_pods = reported
             .iter()
             .any(|reason| reason.kind.is_caused_by_other_pods(&reason.wording));
-        (reasons, crowded)
+        (reasons, caused_by_other_pods)
     }
 
     /// Leaves the diagnosis unknown if a FailedScheduling event is too old or too recent to prove
@@ -137,7 +139,7 @@ impl HypothesisBuilder<'_> {
         else {
             return;
         };
-        let fresh = event.count == Some(1)
+        let is_recent = event.count == Some(1)
             && self
                 .evidence
                 .blocked_since(Subject::Pod(pod))
@@ -145,7 +147,7 @@ impl HypothesisBuilder<'_> {
                 .is_some_and(|age| age < AUTOSCALER_SCAN_SECS);
         if pod.status.is_none() && event.is_outdated() {
             self.hypothesis.unexplored = Some(Question::Blocked(Kind::Pod, pod.name().into()));
-        } else if fresh
+        } else if is_recent
             && event.message.text.contains("Insufficient")
             && !self.observed.lists(Kind::Node)
         {
@@ -162,8 +164,8 @@ impl HypothesisBuilder<'_> {
             .is_some_and(|gates| !gates.value.is_empty())
             || pod.status.is(PodStatus::SchedulingGated);
         // A pod can look unprocessed while its volumes are provisioned, because the scheduler
-        // records the selected node on the PVC before it updates the pod. Ruling that out takes the
-        // details of every PVC.
+        // records the selected node on the PVC before it updates the pod. That can be ruled out
+        // only if the input has the details of every PVC.
         let claims_known = pod.claim_names().all(|name| {
             self.observed
                 .claims
@@ -299,8 +301,8 @@ impl HypothesisBuilder<'_> {
         self.add_persistent_failure(Operation::FinalizeClaim(claim), Symptom::Unobserved);
     }
 
-    /// Adds another pod that uses a ReadWriteOncePod PVC of this one. Returns whether that pod is
-    /// terminating.
+    /// Adds a ReadWriteOncePod PVC of `pod`, and the other pod that is using it. Returns whether
+    /// the other pod is terminating or assumed to finish.
     pub(super) fn add_single_pod_claim(&mut self, pod: &Pod, id: PodId) -> bool {
         let evidence = self.evidence;
         let observed = self.observed;
@@ -337,6 +339,7 @@ impl HypothesisBuilder<'_> {
         let mut holders = self.consumers(&name);
         holders.retain(may_hold);
         if holders.is_empty() {
+            // Two candidates are enough to show that there is more than one.
             holders.extend(
                 observed
                     .pods
@@ -368,8 +371,14 @@ impl HypothesisBuilder<'_> {
     }
 
     /// Adds nodes to the hypothesis so that it reproduces the reasons in the scheduler's message.
-    /// `crowded` is whether any of those reasons can clear when another pod leaves a node.
-    fn add_nodes_from_reasons(&mut self, id: PodId, reasons: &[FilterReason], crowded: bool) {
+    /// `caused_by_other_pods` is whether any of those reasons can clear when another pod leaves a
+    /// node.
+    fn add_nodes_from_reasons(
+        &mut self,
+        id: PodId,
+        reasons: &[FilterReason],
+        caused_by_other_pods: bool,
+    ) {
         let has = |reason| reasons.contains(&reason);
         if (has(FilterReason::VolumeAffinity) || has(FilterReason::VolumeLimit))
             && self.mounted_claims(id).is_empty()
@@ -394,7 +403,7 @@ impl HypothesisBuilder<'_> {
         let volumes = self.volumes_of(id);
         self.infer_volume_topology(id, &volumes, reasons);
 
-        let capacity_freed = crowded
+        let capacity_freed = caused_by_other_pods
             && (has(FilterReason::VolumeLimit) || has(FilterReason::Other))
             && self.assume_capacity_freed(&volumes);
         let pod_does_not_fit =
@@ -403,7 +412,7 @@ impl HypothesisBuilder<'_> {
         self.filter_out_nodes(&volumes, reasons, pod_does_not_fit);
 
         // The scheduler checks volumes only on nodes that pass the pod's node selector and
-        // affinity. Drop those constraints if the message does not blame them, or if no node labels
+        // affinity. Drop those constraints if the message does not mention them, or if no node labels
         // are known to check them against.
         let labels_known = self
             .hypothesis
@@ -486,9 +495,9 @@ impl HypothesisBuilder<'_> {
         }
     }
 
-    /// Marks as unusable for the pod the schedulable nodes that its volumes would allow. The
-    /// scheduler rejected every node, so it must have rejected these for another reason in its
-    /// message, such as CPU, taints, labels or other pods.
+    /// Excludes the schedulable nodes that satisfy the pod's volumes. The scheduler rejected every
+    /// node, so it must have rejected these for another reason in its message, such as CPU,
+    /// taints, labels or other pods.
     fn filter_out_nodes(
         &mut self,
         volumes: &[VolumeId],
@@ -585,7 +594,7 @@ impl HypothesisBuilder<'_> {
                 .then_some(node),
             None => unavailable
                 .into_iter()
-                .take(2)
+                .take(MAX_VOLUME_NODE_CANDIDATES)
                 .find(|node| self.assume_likely(Question::VolumeAtNode(node.clone()))),
         };
         self.pin_to_node(

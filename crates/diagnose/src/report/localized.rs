@@ -51,10 +51,10 @@ impl Diagnostics {
                 });
             }
         }
-        let cluster = cluster_options(observed);
+        let options = cluster_options(observed);
         for step in &mut steps {
             if step.command.starts_with("kubectl") {
-                step.command += &cluster;
+                step.command += &options;
             }
         }
 

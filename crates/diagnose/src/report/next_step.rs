@@ -11,14 +11,14 @@ use tsunagu_kubectl::parse::KubectlArgs;
 /// has everything it asks for, suggests a dump of the namespace, and after that a watch.
 pub(crate) fn next_steps(diagnostic: &Diagnostic, observed: &ObservedState) -> Vec<NextStep> {
     let is_new = |step: &NextStep| !has_output(observed, &step.command);
-    let new: Vec<NextStep> = diagnostic
+    let new_steps: Vec<NextStep> = diagnostic
         .next_steps
         .iter()
         .filter(|step| is_new(step))
         .cloned()
         .collect();
-    if !new.is_empty() || diagnostic.resolution != Resolution::Unknown {
-        return new;
+    if !new_steps.is_empty() || diagnostic.resolution != Resolution::Unknown {
+        return new_steps;
     }
     let Some(first) = diagnostic.next_steps.first() else {
         return Vec::new();
@@ -43,21 +43,23 @@ pub(crate) fn next_steps(diagnostic: &Diagnostic, observed: &ObservedState) -> V
         .collect()
 }
 
-/// Whether the input has everything that a kubectl command would print.
+/// Returns whether the input has everything that a kubectl command would print.
 fn has_output(observed: &ObservedState, command: &str) -> bool {
     let wanted = KubectlArgs::parse(command);
-    // Events and nodes together come from a dump, in which a kind without objects leaves no trace.
-    let dump = observed.lists(Kind::Event) && observed.lists(Kind::Node) && wanted.kinds.len() > 1;
+    // An input that lists both events and nodes is taken to be a dump of several kinds. If a kind
+    // does not appear in a dump, the cluster has no objects of that kind.
+    let is_dump =
+        observed.lists(Kind::Event) && observed.lists(Kind::Node) && wanted.kinds.len() > 1;
     let has_kind = |&kind: &Kind| {
         was_run(observed, &wanted, kind)
             || !wanted.watch
                 && has_objects(observed, &wanted, kind)
-                    .unwrap_or(dump && kind != Kind::StorageClass)
+                    .unwrap_or(is_dump && kind != Kind::StorageClass)
     };
     !observed.truncated && !wanted.kinds.is_empty() && wanted.kinds.iter().all(has_kind)
 }
 
-/// Whether a command line in the input covers `wanted` for one kind.
+/// Returns whether a command line in the input covers `wanted` for one kind.
 fn was_run(observed: &ObservedState, wanted: &KubectlArgs<'_>, kind: Kind) -> bool {
     let namespaced = matches!(kind, Kind::Pod | Kind::Pvc | Kind::Event);
     observed
@@ -90,8 +92,8 @@ fn was_run(observed: &ObservedState, wanted: &KubectlArgs<'_>, kind: Kind) -> bo
         })
 }
 
-/// Whether the input shows the wanted objects in the wanted detail. `None` if it has no trace of
-/// the kind.
+/// Returns whether the input shows the requested objects in enough detail, or `None` if it has no
+/// objects of this kind.
 fn has_objects(observed: &ObservedState, wanted: &KubectlArgs<'_>, kind: Kind) -> Option<bool> {
     match kind {
         _ if wanted.verb == "logs" || wanted.all_namespaces => Some(false),
@@ -140,6 +142,7 @@ fn has_table_objects<T: Object>(
                 .is_some_and(is_shown),
         );
     }
+    // A table at the very end of the input may have been cut off.
     let listed = observed.lists(T::KIND)
         && observed
             .last_row

@@ -90,6 +90,7 @@ pub fn overview(observed: &ObservedState) -> Vec<NodeOverview> {
             };
             let state = pod_state(pod, node_state(node));
             let volume = by_node.entry(node).or_default();
+            // Without VolumeAttachments, a pod that has started shows where the volume is mounted.
             volume.attached_here |= attachments.is_empty() && state != PodState::Waiting;
             volume.pods.push(PodPicture {
                 name: pod.meta.name.clone(),
@@ -103,13 +104,13 @@ pub fn overview(observed: &ObservedState) -> Vec<NodeOverview> {
             .find(|(_, volume)| volume.attached_here && !shared)
             .map(|(node, _)| *node);
         let is_blocked = |volume: &VolumeOverview| !volume.attached_here && volume.is_awaited();
-        let wanted = by_node.values().any(is_blocked);
+        let has_blocked_node = by_node.values().any(is_blocked);
         for (node, volume) in by_node {
             nodes.entry(node).or_default().push(VolumeOverview {
                 namespace: claim.meta.namespace.clone(),
                 claim: claim.meta.name.clone(),
                 held_by: holder.filter(|_| is_blocked(&volume)).map(Into::into),
-                wanted_elsewhere: wanted && holder == Some(node),
+                wanted_elsewhere: has_blocked_node && holder == Some(node),
                 ..volume
             });
         }

@@ -82,7 +82,7 @@ pub enum PodState {
 pub struct Pictures {
     /// The current state.
     pub now: Picture,
-    /// What happens if no action is taken. Empty if it will not recover or the outcome is unknown.
+    /// What happens if no action is taken. Empty if action is needed or the outcome is unknown.
     #[serde(rename = "itself")]
     pub without_action: Vec<Frame>,
     /// What happens after each of the diagnostic's fixes.
@@ -180,7 +180,7 @@ fn remove_assumptions(picture: &mut Picture, observed: &ObservedState, namespace
     }
 }
 
-/// One volume of an outcome, with the nodes and pods that involve it.
+/// One volume of an outcome, with the nodes and pods that use or need it.
 struct Scene<'o> {
     outcome: &'o Outcome,
     volume: VolumeId,
@@ -194,14 +194,14 @@ impl Scene<'_> {
             .forecast
             .world_after(self.outcome.goal, commands)?;
         let mut world = self.outcome.forecast.world().clone();
-        let last = (end.now() - world.now()).as_secs_ceil().max(1);
+        let duration_secs = (end.now() - world.now()).as_secs_ceil().max(1);
         for command in commands {
             world.apply(command).ok()?;
         }
 
-        let step = last.div_ceil(MAX_SAMPLES);
+        let step = duration_secs.div_ceil(MAX_SAMPLES);
         let mut frames = Vec::new();
-        for at in (step..last).step_by(step as usize) {
+        for at in (step..duration_secs).step_by(step as usize) {
             world.apply(&Command::Advance(Millis::secs(step))).ok()?;
             frames.push(Frame {
                 at,
@@ -210,7 +210,7 @@ impl Scene<'_> {
         }
         frames.dedup_by(|later, earlier| later.picture == earlier.picture);
         frames.push(Frame {
-            at: last,
+            at: duration_secs,
             picture: self.draw(&end)?,
         });
         Some(frames)
@@ -287,7 +287,8 @@ impl Scene<'_> {
     fn draw_pod(&self, world: &World, id: PodId, node: NodeState) -> Option<PodPicture> {
         let pod = world.pod(id)?;
         let observed = &self.outcome.hypothesis.cluster.pods;
-        let same_name = || {
+        // A StatefulSet recreates a pod under the same name.
+        let stateful_set_pod = || {
             observed
                 .get("", world.workload(pod.owner?.workload)?.name().as_str())
                 .filter(|pod| matches!(pod.controller(), Some((Kind::StatefulSet, _))))
@@ -296,14 +297,14 @@ impl Scene<'_> {
             .iter()
             .nth(id.index())
             .or(observed.get("", pod.name.as_str()))
-            .or_else(same_name);
+            .or_else(stateful_set_pod);
         let name = match original {
             Some(observed) => placeholder::observed_name(observed.name()).into(),
             // The controller generates a random suffix for its name.
             None => {
-                let owner = format!("{}-", world.workload(pod.owner?.workload)?.name());
-                if observed.iter().any(|pod| pod.name().starts_with(&owner)) {
-                    owner + "…"
+                let prefix = format!("{}-", world.workload(pod.owner?.workload)?.name());
+                if observed.iter().any(|pod| pod.name().starts_with(&prefix)) {
+                    prefix + "…"
                 } else {
                     String::new()
                 }

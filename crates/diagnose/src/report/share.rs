@@ -1,5 +1,5 @@
 //! Minimizes the input behind a diagnostic so that it fits in a link: the names and states of its
-//! objects, and its events in the fixed wording of Kubernetes.
+//! objects, and its events without any free-form text.
 
 mod anonymize;
 mod print;
@@ -23,14 +23,15 @@ pub fn minimize(
     diagnostic: &LocalizedDiagnostic,
     names: Names,
 ) -> Option<String> {
-    let names = anonymize::Anonymizer::new(names);
+    let anonymizer = anonymize::Anonymizer::new(names);
     let object = match diagnostic.object.split_once('/') {
-        Some((kind, name)) => format!("{kind}/{}", names.anonymize(name)),
+        Some((kind, name)) => format!("{kind}/{}", anonymizer.anonymize(name)),
         None => diagnostic.object.clone(),
     };
-    let diagnose = |items: &[Item], prompt| {
+    let diagnose = |items: &[Item], trailing_prompt| {
         let diagnostics =
-            localized::diagnose_all(&read(&print(observed, items, prompt)), Lang::En).items;
+            localized::diagnose_all(&read(&print(observed, items, trailing_prompt)), Lang::En)
+                .items;
         let mut found = diagnostics
             .into_iter()
             .find(|candidate| candidate.object == object)?;
@@ -39,20 +40,25 @@ pub fn minimize(
         }
         Some(found)
     };
-    let mut items = items(observed, diagnostic, &names);
+    let mut items = items(observed, diagnostic, &anonymizer);
     let is_equivalent = |other: &LocalizedDiagnostic| {
         (other.cause, other.resolution) == (diagnostic.cause, diagnostic.resolution)
     };
-    let (prompt, expected) = [true, false]
-        .into_iter()
-        .find_map(|prompt| Some((prompt, diagnose(&items, prompt).filter(is_equivalent)?)))?;
+    // A trailing shell prompt marks the events as complete. Omit it if that changes the diagnosis.
+    let mut trailing_prompt = true;
+    let expected = diagnose(&items, trailing_prompt)
+        .filter(is_equivalent)
+        .or_else(|| {
+            trailing_prompt = false;
+            diagnose(&items, trailing_prompt).filter(is_equivalent)
+        })?;
 
     // Drop everything that does not affect the diagnostic, so that it is not shared.
     for index in (0..items.len()).rev() {
         let item = items.remove(index);
-        if item.needed || diagnose(&items, prompt).as_ref() != Some(&expected) {
+        if item.is_cited || diagnose(&items, trailing_prompt).as_ref() != Some(&expected) {
             items.insert(index, item);
         }
     }
-    Some(print(observed, &items, prompt))
+    Some(print(observed, &items, trailing_prompt))
 }

@@ -54,8 +54,7 @@ pub(crate) enum Gap {
     ControlPlane { node: String },
     /// This Deployment is scaled in the middle of a rollout.
     ProportionalScaling(String),
-    /// A ResourceQuota rejects the pods of this workload, which may get the quota that the action
-    /// frees.
+    /// This workload is waiting for a ResourceQuota, and may take the quota that the action frees.
     QuotaContender(String),
     /// The Terminating pod counts against a ResourceQuota until the next resync.
     QuotaResync { pod: String },
@@ -234,13 +233,13 @@ impl<'a, 's> Coverage<'a, 's> {
     }
 
     /// Reports a gap if a pod depends on a `hostPath` volume and could be scheduled to a node other
-    /// than `proven_node`. That is the node of the pod it replaces, the only one known to have the
-    /// path.
-    pub(crate) fn check_host_path(&mut self, pod: &Pod, proven_node: Option<&str>) {
+    /// than `current_node`. Only that node, on which the pod being replaced runs, is known to have
+    /// the path.
+    pub(crate) fn check_host_path(&mut self, pod: &Pod, current_node: Option<&str>) {
         if pod.constraints.depends_on_host_path
             && self
                 .feasible_nodes(pod)
-                .any(|node| proven_node != Some(&node.meta.name))
+                .any(|node| current_node != Some(&node.meta.name))
         {
             self.gaps
                 .push(Gap::field(Kind::Pod, pod.name(), "spec.volumes.hostPath"));
@@ -377,8 +376,7 @@ impl<'a, 's> Coverage<'a, 's> {
                 &quota.meta.unmodeled,
             ));
             // A CPU or memory quota rejects pods without requests or limits. If the old pod got
-            // those from a LimitRange, the LimitRanges are needed to tell whether the new pod is
-            // admitted.
+            // those from a LimitRange, the LimitRanges determine whether the new pod is admitted.
             let limits_compute = quota
                 .hard
                 .iter()
@@ -430,10 +428,10 @@ impl<'a, 's> Coverage<'a, 's> {
                 self.gaps
                     .push(Gap::OutdatedStatus(Kind::Node.format_object(name)));
             }
-            let mut evicting = node
+            let mut no_execute_taints = node
                 .custom_taints()
                 .filter(|taint| taint.effect == TaintEffect::NoExecute);
-            if evicting.any(|taint| {
+            if no_execute_taints.any(|taint| {
                 scheduling
                     .toleration(&taint.key, &taint.value, taint.effect)
                     .is_some_and(|toleration| toleration.seconds.is_some())
@@ -475,8 +473,8 @@ impl<'a, 's> Coverage<'a, 's> {
         let name = &volume.meta.name;
         let attachments = self.index.attachments(name);
         // With node affinity, a hostPath PV behaves like a local one.
-        let local = volume.affinity.is_some() && volume.meta.unmodeled == ["spec.hostPath"];
-        if attachments.is_empty() && !local {
+        let is_local = volume.affinity.is_some() && volume.meta.unmodeled == ["spec.hostPath"];
+        if attachments.is_empty() && !is_local {
             self.gaps
                 .extend(Gap::fields(Kind::Pv, name, &volume.meta.unmodeled));
         }
@@ -496,8 +494,8 @@ impl<'a, 's> Coverage<'a, 's> {
         }
     }
 
-    /// Looks for evidence that the real driver can provision the PVC. The simulated driver
-    /// provisions anything anywhere.
+    /// Looks for evidence that the real driver can provision the PVC, because provisioning always
+    /// succeeds in the simulation.
     pub(crate) fn check_provisioning(&mut self, claim: &Claim, pod: &Pod) {
         let observed = self.index.observed;
         self.gaps
@@ -534,11 +532,12 @@ impl<'a, 's> Coverage<'a, 's> {
         };
         let registered = |node: &Node| node.drivers.is_some() && !node.lacks_driver(driver);
         let is_csi = observed.nodes.iter().any(registered);
-        let proven = existing_volumes().any(|volume| volume.modes.value() == claim.modes.value())
+        let is_supported = existing_volumes()
+            .any(|volume| volume.modes.value() == claim.modes.value())
             || is_csi && claim.modes.is(AccessMode::ReadWriteOnce);
         // If the PVC already exists and was handed to the provisioner but still has no PV,
         // provisioning may be failing.
-        if !proven || claim.provisioner.is_some() {
+        if !is_supported || claim.provisioner.is_some() {
             self.gaps.push(Gap::Provisioning {
                 class: name.clone(),
             });
@@ -579,7 +578,7 @@ impl<'a, 's> Coverage<'a, 's> {
             .quotas
             .in_namespace(&pod.meta.namespace)
             .flat_map(|quota| quota.hard.iter());
-        let limited = quotas.any(|(name, _)| {
+        let has_storage_quota = quotas.any(|(name, _)| {
             name.ends_with("persistentvolumeclaims") || name.ends_with("requests.storage")
         });
         let class = self.class_of(template);
@@ -595,7 +594,7 @@ impl<'a, 's> Coverage<'a, 's> {
             node.attach_limit(driver)
                 .is_some_and(|limit| attached.saturating_add(needed) > limit)
         };
-        if limited
+        if has_storage_quota
             || class.is_none_or(|class| class.is_static() || class.topology.is_some())
             || self.feasible_nodes(pod).any(lacks_slots)
         {

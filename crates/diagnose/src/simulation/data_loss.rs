@@ -6,7 +6,7 @@ use tsunagu_kubectl::observed::{Claim, Kind, ObservedState, text};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{DataLoss, LossKind, World};
 
-/// Harm to the data on one PV.
+/// The loss or corruption of the data on one PV.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Loss {
     pub(crate) kind: LossKind,
@@ -16,7 +16,9 @@ pub(crate) struct Loss {
     pub(crate) claim: String,
     /// Whether it is a generic ephemeral volume, which is meant to be deleted with its pod.
     pub(crate) ephemeral: bool,
+    /// Whether the input omits the PV's reclaim policy, so that Delete is assumed.
     reclaim_assumed: bool,
+    /// Whether the input omits the StatefulSet's PVC retention policy, so that Delete is assumed.
     retention_assumed: bool,
 }
 
@@ -96,29 +98,30 @@ impl Loss {
         }
     }
 
-    /// Like [`Loss::subject`], but starts with a condition if a deletion depends on a policy that the
-    /// input does not show.
+    /// Like [`Loss::subject`], but starts with a condition if a deletion depends on a policy that
+    /// the input does not show.
     fn deletion_subject(&self) -> Text {
         let Text { ja, en } = self.subject();
         let retention = "persistentVolumeClaimRetentionPolicy";
-        match (
-            self.kind.is_deletion(),
-            self.reclaim_assumed,
-            self.retention_assumed,
-        ) {
-            (true, true, true) => localized!(
+        let depends_on_reclaim = self.kind.is_deletion() && self.reclaim_assumed;
+        let depends_on_retention = self.kind.is_deletion() && self.retention_assumed;
+        if depends_on_reclaim && depends_on_retention {
+            localized!(
                 "{ja} の再クレームポリシーと StatefulSet の {retention} がどちらも Delete の場合、その PV",
                 "if the reclaim policy of {en} and the StatefulSet's {retention} are both Delete, the PV"
-            ),
-            (true, true, false) => localized!(
+            )
+        } else if depends_on_reclaim {
+            localized!(
                 "{ja} の再クレームポリシーが Delete の場合、その PV",
                 "if the reclaim policy of {en} is Delete, the PV"
-            ),
-            (true, false, true) => localized!(
+            )
+        } else if depends_on_retention {
+            localized!(
                 "StatefulSet の {retention} が Delete の場合、{ja}",
                 "if the StatefulSet's {retention} is Delete, {en}"
-            ),
-            _ => Text { ja, en },
+            )
+        } else {
+            Text { ja, en }
         }
     }
 
@@ -135,8 +138,8 @@ impl Loss {
         }
     }
 
-    /// Explains why the PV is retained, for each policy behind a deletion that the input does not
-    /// show.
+    /// Returns a note for each unknown policy that a deletion depends on. The note explains why a
+    /// fix retains the PV as a precaution.
     pub(crate) fn assumptions(&self) -> impl Iterator<Item = Text> {
         let reclaim = self.reclaim_assumed.then(|| {
             localized!(
@@ -177,12 +180,12 @@ fn has_unknown_retention(input: &ObservedState, claim: &Claim) -> bool {
     let mut owners = consumers
         .filter(|pod| claim.name().ends_with(pod.name()))
         .filter_map(|pod| pod.controller());
-    let unknown = |name| {
+    let is_policy_unknown = |name| {
         input
             .stateful_sets
             .get(namespace, name)
             .is_none_or(|set| set.when_scaled.is_none())
     };
     claim.meta.deleted.is_none()
-        && owners.any(|(kind, name)| kind == Kind::StatefulSet && unknown(name))
+        && owners.any(|(kind, name)| kind == Kind::StatefulSet && is_policy_unknown(name))
 }

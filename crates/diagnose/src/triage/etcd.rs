@@ -183,7 +183,7 @@ fn diagnose_member_mismatch(etcd: &Etcd) -> Option<Diagnostic> {
 }
 
 /// Diagnoses whether etcd has quorum. Returns `None` if the endpoints in the input are not enough
-/// to tell.
+/// to determine that.
 fn diagnose_quorum(etcd: &Etcd, voters: &Voters<'_>) -> Option<Diagnostic> {
     let Voters { total, up, .. } = *voters;
     let endpoints = &voters.endpoints;
@@ -199,7 +199,8 @@ fn diagnose_quorum(etcd: &Etcd, voters: &Voters<'_>) -> Option<Diagnostic> {
         .iter()
         .copied()
         .find(|endpoint| endpoint.leaderless);
-    // Without the full member list, other members may be reachable.
+    // Without the full member list, other members may be reachable. Three or more endpoints are
+    // assumed to be the whole cluster.
     let list_complete = voters.listed > 0 || etcd.requested_endpoints > 0 || endpoints.len() > 2;
     let too_many_down = list_complete && up < needed && endpoints.len() - up > total - needed;
 
@@ -351,17 +352,17 @@ fn diagnose_rejected_reconfiguration(etcd: &Etcd) -> Option<Diagnostic> {
     Some(diagnostic)
 }
 
-/// Diagnoses a member that was added but never started. `members` is the number of voting members.
-fn diagnose_unstarted_member(etcd: &Etcd, members: usize) -> Option<Diagnostic> {
+/// Diagnoses a member that was added but never started. `total` is the number of voting members.
+fn diagnose_unstarted_member(etcd: &Etcd, total: usize) -> Option<Diagnostic> {
     let voting_members = || etcd.members.iter().filter(|member| !member.learner);
     let unstarted = voting_members().find(|member| !member.started)?;
     let started = voting_members().filter(|member| member.started).count();
     let name = &unstarted.name;
-    let needed = quorum(members);
+    let needed = quorum(total);
 
     let summary = localized!(
-        "etcd のメンバー {name} は一度も起動していません。メンバー数が {members} になったため、クォーラムは {needed} です。",
-        "etcd member {name} was added but never started. With {members} members, quorum is {needed}."
+        "etcd のメンバー {name} は一度も起動していません。メンバー数が {total} になったため、クォーラムは {needed} です。",
+        "etcd member {name} was added but never started. With {total} members, quorum is {needed}."
     );
     let (resolution, cause, fix, commands) = if started < needed {
         let fix = localized!(
@@ -418,7 +419,7 @@ fn diagnose_timeout(etcd: &Etcd) -> Option<Diagnostic> {
     Some(with_health_check(diagnostic))
 }
 
-/// Reports what little the input shows when it does not reveal whether there is a quorum.
+/// Reports the unreachable endpoints or the cluster size, if it is unknown whether there is quorum.
 fn diagnose_unknown_health(voters: &Voters<'_>) -> Option<Diagnostic> {
     if voters.listed == 0
         && let Some((unreachable, source_lines)) = voters.unreachable()

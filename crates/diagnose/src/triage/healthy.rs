@@ -9,7 +9,7 @@ use crate::text::{Text, localized};
 use std::collections::HashSet;
 use tsunagu_kubectl::message::MessageKind;
 use tsunagu_kubectl::observed::{
-    Claim, ClaimStatus, Event, Kind, Observation, Pod, VolumeStatus, lines,
+    Claim, ClaimStatus, Event, Kind, Node, Observation, Pod, VolumeStatus, lines,
 };
 
 /// The number of seconds after a Multi-Attach error during which the volume may still be attached
@@ -77,7 +77,7 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
     diagnostics
 }
 
-/// Returns whether a PVC is known to be Bound only from its PV. That proves little, because a PV
+/// Returns whether a PVC is known to be Bound only from its PV. That is not reliable, because a PV
 /// stays Bound while its PVC is being deleted.
 fn is_inferred_from_volume(evidence: &Evidence<'_>, claim: &Claim) -> bool {
     evidence.index.volume_of(claim).is_some_and(|volume| {
@@ -191,26 +191,7 @@ pub(super) fn diagnose_pod(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
             .iter()
             .find(|node| node.is_not_ready())
     {
-        let source_lines = lines(&node.status);
-        let node = &node.meta.name;
-        let summary = localized!(
-            "{name} は Running と表示されていますが、{node} は NotReady です。",
-            "Pod {name} is shown as Running, but {node} is NotReady."
-        );
-        return Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, summary)
-            .with_outlook(Text::default())
-            .with_reason(
-                localized!(
-                    "到達できないノードの Pod は、Running のまま表示されます。",
-                    "Pods on an unreachable node continue to show their last reported status."
-                ),
-                &[],
-                &[source_lines],
-            )
-            .with_next_step(
-                format!("kubectl get pod{namespace_flag} -o wide"),
-                localized!("{node} にある Pod", "which pods are on {node}"),
-            );
+        return report_not_ready_node(pod, node);
     }
 
     let started = pod.status.is_some()
@@ -221,27 +202,7 @@ pub(super) fn diagnose_pod(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
         || started
         || evidence.observed.has_all_events(Kind::Pod, &pod.meta.name);
     if !confirmed {
-        let summary = localized!(
-            "{name} は実行中のようです。",
-            "Pod {name} appears to be running."
-        );
-        return Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, summary)
-            .with_outlook(localized!(
-                "入力には一部の情報しかありません。",
-                "The input is incomplete."
-            ))
-            .with_reason(
-                localized!("{name} は起動済みです。", "Pod {name} has started."),
-                &[],
-                &[(line, line)],
-            )
-            .with_next_step(
-                format!("kubectl get pod {name}{namespace_flag} -o wide"),
-                localized!(
-                    "{name} が現在も実行中か",
-                    "whether Pod {name} is still running"
-                ),
-            );
+        return report_unconfirmed(pod);
     }
 
     let summary = localized!(
@@ -265,6 +226,62 @@ pub(super) fn diagnose_pod(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
         ),
         None => diagnostic,
     }
+}
+
+/// Reports a Running pod whose node is unknown, and may therefore be the NotReady `node`.
+fn report_not_ready_node(pod: &Pod, node: &Node) -> Diagnostic {
+    let name = pod.name();
+    let object = Kind::Pod.format_object(&pod.meta.name);
+    let namespace_flag = namespace_option(&pod.meta.namespace);
+    let source_lines = lines(&node.status);
+    let node = &node.meta.name;
+    let summary = localized!(
+        "{name} は Running と表示されていますが、{node} は NotReady です。",
+        "Pod {name} is shown as Running, but {node} is NotReady."
+    );
+    Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, summary)
+        .with_outlook(Text::default())
+        .with_reason(
+            localized!(
+                "到達できないノードの Pod は、Running のまま表示されます。",
+                "Pods on an unreachable node continue to show their last reported status."
+            ),
+            &[],
+            &[source_lines],
+        )
+        .with_next_step(
+            format!("kubectl get pod{namespace_flag} -o wide"),
+            localized!("{node} にある Pod", "which pods are on {node}"),
+        )
+}
+
+/// Reports a pod that has started, if the input does not confirm that it is still running.
+fn report_unconfirmed(pod: &Pod) -> Diagnostic {
+    let name = pod.name();
+    let object = Kind::Pod.format_object(&pod.meta.name);
+    let namespace_flag = namespace_option(&pod.meta.namespace);
+    let (line, _) = pod.lines();
+    let summary = localized!(
+        "{name} は実行中のようです。",
+        "Pod {name} appears to be running."
+    );
+    Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, summary)
+        .with_outlook(localized!(
+            "入力には一部の情報しかありません。",
+            "The input is incomplete."
+        ))
+        .with_reason(
+            localized!("{name} は起動済みです。", "Pod {name} has started."),
+            &[],
+            &[(line, line)],
+        )
+        .with_next_step(
+            format!("kubectl get pod {name}{namespace_flag} -o wide"),
+            localized!(
+                "{name} が現在も実行中か",
+                "whether Pod {name} is still running"
+            ),
+        )
 }
 
 /// Diagnoses a running pod whose volume has just moved between nodes, because the detach from the

@@ -1,5 +1,4 @@
-//! Diagnoses objects that are not visibly waiting, but that the evidence does not show to be
-//! healthy either.
+//! Diagnoses objects that are not known to be blocked, but are not known to be healthy either.
 
 use super::{MAX_DIAGNOSTICS, with_namespace};
 use crate::diagnostic::{Cause, Diagnostic};
@@ -36,7 +35,7 @@ pub(super) fn diagnose_unexplained(
     let pods = observed
         .pods
         .iter()
-        .filter(|pod| !is_leftover(evidence, pod) && !evidence.is_blocked(Subject::Pod(pod)))
+        .filter(|pod| !is_ignorable(evidence, pod) && !evidence.is_blocked(Subject::Pod(pod)))
         .filter_map(|pod| diagnose_pod(evidence, pod));
     let claims = observed
         .claims
@@ -66,9 +65,9 @@ pub(super) fn diagnose_unexplained(
     unexplained
 }
 
-/// Returns whether a pod has terminated and can be ignored. A terminated StatefulSet pod cannot,
-/// because it is not replaced while it exists.
-fn is_leftover(evidence: &Evidence<'_>, pod: &Pod) -> bool {
+/// Returns whether a pod has terminated and can be ignored. A terminated StatefulSet pod is never
+/// ignored, because its replacement cannot be created until it is deleted.
+fn is_ignorable(evidence: &Evidence<'_>, pod: &Pod) -> bool {
     // `kubectl get pods` also shows Completed or Error for a pod whose container is about to
     // restart, so those statuses alone do not prove that the pod has terminated.
     let ambiguous = pod.terminal.is_none()
@@ -84,7 +83,8 @@ fn is_leftover(evidence: &Evidence<'_>, pod: &Pod) -> bool {
     !matches!(workload, Some((Kind::StatefulSet, _)))
 }
 
-/// Diagnoses the workloads that lack ready replicas, unless one of their pods explains that.
+/// Diagnoses the workloads that lack ready replicas, except those with a pod that is blocked or
+/// already has a diagnostic.
 fn diagnose_workloads<'a>(
     evidence: &Evidence<'a>,
     diagnostics: impl Iterator<Item = &'a Diagnostic>,
@@ -143,8 +143,8 @@ fn diagnose_attachment(evidence: &Evidence<'_>, attachment: &Attachment) -> Opti
     ))
 }
 
-/// Diagnoses a running or terminated pod that cannot be called healthy. Returns `None` if there is
-/// no reason for doubt.
+/// Diagnoses a running or terminated pod that may be unhealthy. Returns `None` if there is no sign
+/// of a problem.
 pub(super) fn diagnose_pod(evidence: &Evidence<'_>, pod: &Pod) -> Option<Diagnostic> {
     let name = pod.name();
     let status = pod.status.display().unwrap_or_default();
@@ -229,7 +229,7 @@ pub(super) fn diagnose_pod(evidence: &Evidence<'_>, pod: &Pod) -> Option<Diagnos
     }
 }
 
-/// Diagnoses a PVC that is not Pending but cannot be called healthy.
+/// Diagnoses a PVC that is not Pending but may be unhealthy.
 pub(super) fn diagnose_claim(evidence: &Evidence<'_>, claim: &Claim) -> Option<Diagnostic> {
     let warning = diagnose_volume_warning(evidence, claim);
     if warning.is_none() && claim.status.is_none() {
@@ -238,7 +238,7 @@ pub(super) fn diagnose_claim(evidence: &Evidence<'_>, claim: &Claim) -> Option<D
     warning
 }
 
-/// Diagnoses a PV that is not Terminating but cannot be called healthy.
+/// Diagnoses a PV that is not Terminating but may be unhealthy.
 pub(super) fn diagnose_volume(volume: &Volume) -> Option<Diagnostic> {
     let name = &volume.meta.name;
     match volume.status.value() {

@@ -22,10 +22,10 @@ pub(super) fn diagnose_resize(evidence: &Evidence<'_>, claim: &Claim) -> Option<
         "PVC {name} のサイズ変更は拒否されました。何も変更されておらず、ブロックされているものもありません。",
         "The resize of PVC {name} was rejected. Nothing was changed, and nothing is blocked."
     );
-    let class = Vec::from_iter(
+    let objects = Vec::from_iter(
         non_empty(&claim.class).map(|class| Kind::StorageClass.format_object(class)),
     );
-    let rule = localized!(
+    let reason = localized!(
         "拡張できるのは、Bound で、StorageClass が拡張を許可している PVC だけです。縮小はできません。",
         "Only a Bound PVC whose StorageClass allows volume expansion can be expanded. A PVC cannot be shrunk."
     );
@@ -39,7 +39,7 @@ pub(super) fn diagnose_resize(evidence: &Evidence<'_>, claim: &Claim) -> Option<
         Cause::Resize,
         summary,
     )
-    .with_reason(rule, &class, &[event.lines])
+    .with_reason(reason, &objects, &[event.lines])
     .with_manual_fix(fix, &[], None);
     Some(diagnostic)
 }
@@ -67,16 +67,16 @@ pub(super) fn diagnose_failed_creations(
         .filter(move |((kind, ..), _)| controllers.contains(kind));
     objects.filter_map(move |(_, events)| {
         let is_failure = |event: &&Event| event.message.kind == MessageKind::CreateFailed;
-        let last = newest(events.iter().copied().filter(is_creation)).filter(is_failure)?;
+        let latest = newest(events.iter().copied().filter(is_creation)).filter(is_failure)?;
         // Each retry by a ReplicaSet uses a new pod name, so it creates a new event instead of
         // increasing the count of the previous one.
-        let recent = events
+        let recent_failures = events
             .iter()
             .copied()
             .filter(is_failure)
             .filter(|event| event.last_seen.min_age_secs <= Some(MAX_BACKOFF_SECS));
-        let repeated = last.count != Some(1) || recent.count() > 1;
-        (!is_resolved(evidence, last)).then(|| report_failed_creation(last, repeated))
+        let repeated = latest.count != Some(1) || recent_failures.count() > 1;
+        (!is_resolved(evidence, latest)).then(|| report_failed_creation(latest, repeated))
     })
 }
 
@@ -118,11 +118,11 @@ fn is_resolved(evidence: &Evidence<'_>, event: &Event) -> bool {
 }
 
 /// Reports the latest FailedCreate event of a controller. `repeated` is whether it has recurred.
-fn report_failed_creation(last: &Event, repeated: bool) -> Diagnostic {
-    let kind = last.kind;
-    let name = last.name.as_str();
-    let name_in_message = |key: &str| last.message.get(key).filter(|name| !name.contains(' '));
-    let error = last.message.error();
+fn report_failed_creation(latest: &Event, repeated: bool) -> Diagnostic {
+    let kind = latest.kind;
+    let name = latest.name.as_str();
+    let name_in_message = |key: &str| latest.message.get(key).filter(|name| !name.contains(' '));
+    let error = latest.message.error();
     let (object, object_name) = match (name_in_message("claim"), name_in_message("pod")) {
         (Some(claim), _) => (Kind::Pvc.format_object(claim), claim),
         (None, Some(pod)) => (Kind::Pod.format_object(pod), pod),
@@ -154,7 +154,7 @@ fn report_failed_creation(last: &Event, repeated: bool) -> Diagnostic {
     };
 
     // A controller retries immediately, so an error that occurred only once may have cleared.
-    let ongoing = last.last_seen.min_age_secs <= Some(MAX_BACKOFF_SECS)
+    let ongoing = latest.last_seen.min_age_secs <= Some(MAX_BACKOFF_SECS)
         && repeated
         && cause != Cause::InUseProtection;
     let resolution = if ongoing {
@@ -163,9 +163,12 @@ fn report_failed_creation(last: &Event, repeated: bool) -> Diagnostic {
         Resolution::Unknown
     };
     let reason = localized!("API サーバーのエラー: {error}", "API server error: {error}");
-    let mut diagnostic =
-        Diagnostic::new(object, resolution, cause, summary).with_reason(reason, &[], &[last.lines]);
-    diagnostic.namespace.clone_from(&last.namespace);
+    let mut diagnostic = Diagnostic::new(object, resolution, cause, summary).with_reason(
+        reason,
+        &[],
+        &[latest.lines],
+    );
+    diagnostic.namespace.clone_from(&latest.namespace);
     if !ongoing {
         return diagnostic
             .with_outlook(localized!(
@@ -175,7 +178,7 @@ fn report_failed_creation(last: &Event, repeated: bool) -> Diagnostic {
             .with_next_step(
                 format!(
                     "kubectl get deployment,statefulset,pod,pvc{}",
-                    namespace_option(&last.namespace)
+                    namespace_option(&latest.namespace)
                 ),
                 localized!(
                     "その後 Pod が作成されたか",

@@ -28,12 +28,12 @@ pub(super) fn prerequisites(observed: &ObservedState, action: &Action) -> Vec<Ga
         replicas,
     } = action
     {
-        let provisions =
+        let creates_claims =
             |set: &Workload| *replicas > set.replicas && !set.claim_templates.is_empty();
         kinds.push(*kind);
         if observed
             .manifest(*kind, namespace, name)
-            .is_some_and(provisions)
+            .is_some_and(creates_claims)
         {
             kinds.push(Kind::StorageClass);
         }
@@ -158,8 +158,9 @@ fn policy_gaps(index: &Index<'_>, action: &Action, target: &Target<'_>) -> Vec<G
 /// Returns the gaps that concern the workload that is being scaled.
 fn scale_gaps<'s>(index: &Index<'s>, action: &Action, workload: &'s Workload) -> Vec<Gap> {
     let key = workload.key();
+    let (kind, ..) = key;
     let name = &workload.meta.name;
-    let mut gaps: Vec<Gap> = Gap::fields(key.0, name, &workload.meta.unmodeled).collect();
+    let mut gaps: Vec<Gap> = Gap::fields(kind, name, &workload.meta.unmodeled).collect();
     if index.is_rolling_out(key) {
         gaps.push(Gap::ProportionalScaling(action.object()));
     }
@@ -205,15 +206,16 @@ pub(super) fn pod_gaps<'s>(
         coverage.check_replacement(pod);
         // If other pods of the same controller are unhealthy, the replacement may fail in the same
         // way. That is ruled out if the old pod is Ready and has the latest revision.
-        let latest = index
+        let latest_revision = index
             .observed
             .controller_of(pod)
             .and_then(|owner| owner.update_revision.as_deref());
-        let proven = pod.is_ready() && (latest.is_none() || latest == pod.revision_hash());
+        let is_revision_healthy =
+            pod.is_ready() && (latest_revision.is_none() || latest_revision == pod.revision_hash());
         let same_owner = |other: &&Pod| {
             other.meta.namespace == pod.meta.namespace && other.controller() == pod.controller()
         };
-        if !proven && pod.controller().is_some() {
+        if !is_revision_healthy && pod.controller().is_some() {
             coverage
                 .gaps
                 .extend(unhealthy.filter(same_owner).map(unhealthy_gap));
@@ -344,8 +346,9 @@ fn limited_scope(observed: &ObservedState) -> Option<String> {
         .iter()
         .filter(|volume| volume.status.is(VolumeStatus::Bound));
     let mut claims = bound.filter_map(|volume| volume.claim_ref());
-    let outside = |(namespace, name)| {
+    let is_outside_input = |(namespace, name)| {
         !namespaces.contains(&namespace) && observed.claims.get(namespace, name).is_none()
     };
-    (namespaced || namespaces.len() == 1 && claims.any(outside)).then(|| namespaces.join(", "))
+    (namespaced || namespaces.len() == 1 && claims.any(is_outside_input))
+        .then(|| namespaces.join(", "))
 }

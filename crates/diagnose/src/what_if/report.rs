@@ -89,7 +89,9 @@ impl Report<'_, '_> {
                 .iter()
                 .filter_map(|loss| fix::retain_command(self.index.observed, loss))
                 .collect(),
-            rebind: self.rebinding(&losses).map(|text| self.localize(&text)),
+            rebind: self
+                .rebind_instructions(&losses)
+                .map(|text| self.localize(&text)),
             blockers: self.localize_all(blockers),
             unknown: self.localize_all(gaps.iter().map(Gap::description)),
             assumes: self.localize_all(self.assumptions(&pods)),
@@ -147,7 +149,7 @@ impl Report<'_, '_> {
     }
 
     /// Explains how to get the data back, if a PV loses its PVC.
-    fn rebinding(&self, losses: &[Loss]) -> Option<Text> {
+    fn rebind_instructions(&self, losses: &[Loss]) -> Option<Text> {
         let Simulation {
             likely,
             arbitrary,
@@ -166,11 +168,11 @@ impl Report<'_, '_> {
                 .then(fix::rebind_instructions);
         }
         let volumes = format_list(&released);
-        let kept = localized!(
+        let warning = localized!(
             "次の PV はデータを残したまま Released になり、その PVC は削除されます: {volumes}。同じ名前の新しい PVC は空のボリュームになります。",
             "The following PVs keep their data but become Released because their PVCs are deleted: {volumes}. A new PVC with the same name gets an empty volume."
         );
-        Some(kept.and(&fix::rebind_instructions()))
+        Some(warning.and(&fix::rebind_instructions()))
     }
 
     /// Returns the outcome for one pod, by combining its results with the scheduler's likely node
@@ -267,12 +269,12 @@ impl Report<'_, '_> {
                 },
             );
         }
-        let blocking = impact
+        let blocking_pod = impact
             .blockers
             .first()
             .and_then(|blocker| blocker.refs.pod)
             .filter(|id| impact.successor.is_none() && *id != impact.pod);
-        if let Some(name) = blocking.and_then(|id| Some(&impact.end.pod(id)?.name)) {
+        if let Some(name) = blocking_pod.and_then(|id| Some(&impact.end.pod(id)?.name)) {
             reasons.push(localized!(
                 "{name} が Ready になるまで再作成されません。",
                 "It is not recreated until {name} is Ready."
@@ -295,8 +297,8 @@ impl Report<'_, '_> {
             .collect()
     }
 
-    /// Returns a sentence about a blocker that is more specific than that of `describe_generic`, if
-    /// there is one.
+    /// Describes a blocker in more detail than `describe_generic`. Returns `None` if there is no
+    /// detail to add.
     fn describe(&self, world: &World, blocker: &Blocker) -> Option<Text> {
         let id = blocker.refs.pod?;
         let pod = world.pod(id)?;
@@ -583,7 +585,7 @@ fn qualified_name(pod: &Pod) -> String {
     format!("{}/{}", pod.meta.namespace_or_default(), pod.name())
 }
 
-/// Returns the model's sentence for a blocker, without its timing.
+/// Returns the standard description of a blocker, without the estimate of when it resolves.
 fn describe_generic(world: &World, blocker: &Blocker) -> Text {
     let untimed = Blocker {
         resolution: Resolution::WithNext,

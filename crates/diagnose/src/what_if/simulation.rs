@@ -16,8 +16,8 @@ use tsunagu_model::cluster::{
 const MAX_VICTIMS: usize = 200;
 /// The maximum number of simulation runs in which the scheduler may pick any feasible node.
 const MAX_PLACEMENTS: usize = 48;
-/// The approximate limit on the number of those runs times the number of pods in each. A larger
-/// simulation therefore gets fewer runs.
+/// The approximate maximum number of pods to simulate across all of those runs, so that a larger
+/// simulation gets fewer runs.
 const PLACEMENT_BUDGET: usize = 2000;
 
 /// The results of simulating an action.
@@ -43,15 +43,17 @@ impl<'s> Simulation<'s> {
         action: &Action,
         target: &Target<'s>,
     ) -> Result<Simulation<'s>, Vec<Gap>> {
-        let live = || index.observed.pods.iter().filter(|pod| !pod.is_finished());
+        let active_pods = || index.observed.pods.iter().filter(|pod| !pod.is_finished());
         // Also simulate the unscheduled pods. They are already in the scheduler's queue, so they
         // may take the capacity that the action frees.
         let mut pods = target.pods.clone();
-        pods.extend(live().filter(|pod| pod.node_name().is_none()));
-        let first = Simulation::run_on(index, action, target, pods.clone())?;
-        let victims: Vec<&Pod> = live().filter(|pod| first.may_preempt(pod)).collect();
+        pods.extend(active_pods().filter(|pod| pod.node_name().is_none()));
+        let simulation = Simulation::run_on(index, action, target, pods.clone())?;
+        let victims: Vec<&Pod> = active_pods()
+            .filter(|pod| simulation.may_preempt(pod))
+            .collect();
         if victims.is_empty() || victims.len() > MAX_VICTIMS {
-            return Ok(first);
+            return Ok(simulation);
         }
         Simulation::run_on(index, action, target, [pods, victims].concat())
     }
@@ -287,12 +289,12 @@ fn convert_budget(
     slice: &Slice<'_>,
     budget: &observed::DisruptionBudget,
 ) -> Option<DisruptionBudget> {
-    let simulated = slice.membership();
+    let is_simulated = slice.membership();
     let healthy = index
         .observed
         .pods
         .iter()
-        .filter(|pod| covers(budget, pod) && pod.is_ready() && !simulated(pod));
+        .filter(|pod| covers(budget, pod) && pod.is_ready() && !is_simulated(pod));
     Some(DisruptionBudget {
         name: convert::name(&budget.meta.name)?,
         pods: PodSelector {

@@ -38,7 +38,7 @@ const VISIBLE_ONLY_ON_OTHER_OBJECT: [&str; 4] = [
 ];
 
 /// The number of random cuts per input. `TSUNAGU_CUTS` overrides it.
-fn rounds() -> usize {
+fn cuts_per_input() -> usize {
     let default = if is_full_run() { 100 } else { 4 };
     std::env::var("TSUNAGU_CUTS").map_or(default, |count| {
         count.parse().expect("TSUNAGU_CUTS should be a number")
@@ -54,11 +54,12 @@ fn truncation_never_makes_a_diagnostic_wrong() {
         for Input {
             format,
             text,
-            complete,
+            completeness,
         } in case.inputs()
         {
-            for round in 0..rounds() {
-                // Users truncate at the end of a line, and buffers truncate anywhere.
+            for round in 0..cuts_per_input() {
+                // Alternate between cutting anywhere, as a full buffer does, and cutting at the end
+                // of a line, as a user does.
                 let mut cut = || {
                     let index = floor_char_boundary(&text, rng.below(text.len()));
                     if round % 2 == 0 {
@@ -75,10 +76,12 @@ fn truncation_never_makes_a_diagnostic_wrong() {
                     let Some(subject) = case.subject_diagnostic(&diagnostics) else {
                         continue;
                     };
-                    let excused = may_look_healthy
+                    let is_acceptable = may_look_healthy
                         && subject.resolution == Resolution::Healthy
                         && !diagnostics.next_steps.is_empty();
-                    if grade(&case.expected, &diagnostics, complete) == Grade::Wrong && !excused {
+                    if grade(&case.expected, &diagnostics, completeness) == Grade::Wrong
+                        && !is_acceptable
+                    {
                         let lines =
                             [range.start, range.end].map(|index| text[..index].lines().count());
                         wrong.insert(
@@ -117,7 +120,7 @@ fn an_object_with_omitted_fields_is_not_healthy() {
 }
 
 #[test]
-fn a_pod_that_only_events_name_is_not_certainly_stuck_if_the_list_is_damaged() {
+fn a_pod_known_only_from_events_is_inconclusive_if_the_list_is_damaged() {
     let text = "\
 kind: List
 items:
@@ -153,11 +156,13 @@ fn corrupted_input_does_not_panic() {
         let first = &inputs[rng.below(inputs.len())];
         let other = &inputs[rng.below(inputs.len())];
         let mut text = match round % 4 {
+            // Splice two inputs.
             0 => format!(
                 "{}{}",
                 &first[..floor_char_boundary(first, rng.below(first.len()))],
                 &other[floor_char_boundary(other, rng.below(other.len()))..]
             ),
+            // Shuffle the lines.
             1 => {
                 let mut lines: Vec<&str> = first.lines().collect();
                 for index in 0..lines.len() {
@@ -166,7 +171,9 @@ fn corrupted_input_does_not_panic() {
                 }
                 lines.join("\n")
             }
+            // Collapse all whitespace.
             2 => first.split_whitespace().collect::<Vec<_>>().join(" "),
+            // Remove the indentation and use CRLF line endings.
             _ => first
                 .lines()
                 .map(str::trim)
@@ -174,6 +181,7 @@ fn corrupted_input_does_not_panic() {
                 .join("\r\n"),
         }
         .into_bytes();
+        // Overwrite a few bytes.
         for _ in 0..rng.below(20) {
             let index = rng.below(text.len());
             if let Some(byte) = text.get_mut(index) {
@@ -221,7 +229,7 @@ fn inconsistent_states_can_be_diagnosed() {
         .flat_map(|case| case.inputs())
         .map(|input| input.text)
         .collect();
-    for round in 0..100 * rounds() {
+    for round in 0..100 * cuts_per_input() {
         let mut text = inputs[rng.below(inputs.len())].clone();
         if round % 2 == 0 {
             text += &inputs[rng.below(inputs.len())];

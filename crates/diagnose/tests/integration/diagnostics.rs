@@ -1,31 +1,44 @@
 //! Properties of every diagnostic, whatever its cause.
 
-use crate::support::{Grade, Input, all_cases, cases};
+use crate::support::{Case, Completeness, Grade, Input, all_cases, cases};
 use tsunagu_diagnose::{Diagnostics, Resolution, diagnose_all};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
 
-/// Returns the name, text and diagnostics of every Kubernetes case in every format.
-fn diagnose_cases(lang: Lang) -> Vec<(String, String, Diagnostics)> {
-    let cases = all_cases()
-        .into_iter()
-        .filter(|case| case.expected["object"] != "etcd");
-    let inputs = cases.flat_map(|case| {
-        case.inputs()
-            .into_iter()
-            .map(move |input| (format!("{}/{}", case.name, input.format), input.text))
-    });
-    inputs
-        .map(|(name, text)| {
-            let diagnostics = diagnose_all(&read(&text), lang);
-            (name, text, diagnostics)
-        })
-        .collect()
+/// One input of a case, and its diagnostics.
+struct Diagnosed {
+    /// The case and the format, as `case/format`.
+    name: String,
+    text: String,
+    diagnostics: Diagnostics,
+}
+
+/// Diagnoses every Kubernetes case in every format.
+fn diagnose_cases(lang: Lang) -> Vec<Diagnosed> {
+    let mut diagnosed = Vec::new();
+    for case in all_cases() {
+        if case.expected["object"] == "etcd" {
+            continue;
+        }
+        for input in case.inputs() {
+            diagnosed.push(Diagnosed {
+                name: format!("{}/{}", case.name, input.format),
+                diagnostics: diagnose_all(&read(&input.text), lang),
+                text: input.text,
+            });
+        }
+    }
+    diagnosed
 }
 
 #[test]
 fn placeholder_names_never_appear_in_output() {
-    for (name, text, diagnostics) in Lang::ALL.into_iter().flat_map(diagnose_cases) {
+    for Diagnosed {
+        name,
+        text,
+        diagnostics,
+    } in Lang::ALL.into_iter().flat_map(diagnose_cases)
+    {
         assert!(
             !serde_json::to_string(&diagnostics)
                 .expect("JSON")
@@ -48,7 +61,10 @@ fn placeholder_names_never_appear_in_output() {
 #[test]
 fn stuck_object_cites_lines_and_has_a_complete_or_manual_fix() {
     let mut violations = Vec::new();
-    for (name, _, diagnostics) in diagnose_cases(Lang::En) {
+    for Diagnosed {
+        name, diagnostics, ..
+    } in diagnose_cases(Lang::En)
+    {
         // An object that the API server rejected does not exist, so it cannot be simulated.
         let stuck = diagnostics.items.iter().filter(|candidate| {
             candidate.resolution == Resolution::Never && !candidate.headline.contains("API server")
@@ -72,47 +88,59 @@ fn stuck_object_cites_lines_and_has_a_complete_or_manual_fix() {
     assert!(violations.is_empty(), "{violations:#?}");
 }
 
-/// The recorded `get` output has all kinds, so it stands in for any table. The YAML stands in for
-/// anything else that was not recorded.
+/// Returns the recorded output that best matches a kubectl command. The `get` section has all
+/// kinds, so it is used for any table. The YAML is used for anything that was not recorded.
+fn recorded_output<'a>(case: &'a Case, command: &str) -> &'a str {
+    let args: Vec<&str> = command.split(' ').collect();
+    let section = if args.contains(&"yaml") {
+        "yaml".into()
+    } else if args[1] == "get" {
+        "get".into()
+    } else {
+        format!("describe-{}", args[2])
+    };
+    let output = case.section(&section).or(case.section("yaml"));
+    output.unwrap_or_default()
+}
+
+/// The maximum number of times that the next steps are followed for one input.
+const MAX_ROUNDS: usize = 2;
+
+/// Appends the output of the suggested next steps to `text` until the diagnostic is correct.
+/// Returns the number of rounds that this takes, or `None` if it takes more than [`MAX_ROUNDS`].
+fn rounds_until_correct(case: &Case, mut text: String) -> Option<usize> {
+    for round in 0..=MAX_ROUNDS {
+        if case.grade(&text, Completeness::Partial) == Grade::Correct {
+            return Some(round);
+        }
+        for step in diagnose_all(&read(&text), Lang::En).next_steps {
+            text += &format!("\n$\n{}\n$\n", recorded_output(case, &step.command));
+        }
+    }
+    None
+}
+
 #[test]
 fn following_the_next_steps_makes_a_diagnostic_conclusive() {
-    let mut rounds = [0; 3];
+    let mut inputs_by_rounds = [0; MAX_ROUNDS + 1];
     let mut unresolved = Vec::new();
     let mut cases = cases();
     cases.retain(|case| {
-        case.section("yaml").is_some() && case.grade(&case.text(), false) == Grade::Correct
+        case.section("yaml").is_some()
+            && case.grade(&case.text(), Completeness::Partial) == Grade::Correct
     });
     for case in cases {
-        for Input {
-            format, mut text, ..
-        } in case.inputs()
-        {
-            let round = (0..rounds.len()).find(|_| {
-                let correct = case.grade(&text, false) == Grade::Correct;
-                for step in diagnose_all(&read(&text), Lang::En).next_steps {
-                    let words: Vec<&str> = step.command.split(' ').collect();
-                    let section = if words.contains(&"yaml") {
-                        "yaml".into()
-                    } else if words[1] == "get" {
-                        "get".into()
-                    } else {
-                        format!("describe-{}", words[2])
-                    };
-                    let output = case
-                        .section(&section)
-                        .or(case.section("yaml"))
-                        .unwrap_or_default();
-                    text = format!("{text}\n$\n{output}\n$\n");
-                }
-                correct
-            });
-            match round {
-                Some(round) => rounds[round] += 1,
+        for Input { format, text, .. } in case.inputs() {
+            match rounds_until_correct(&case, text) {
+                Some(rounds) => inputs_by_rounds[rounds] += 1,
                 None => unresolved.push(format!("{}/{format}", case.name)),
             }
         }
     }
-    println!("correct after 0, 1 and 2 next steps: {rounds:?}; unresolved: {unresolved:?}");
-    assert!(unresolved.is_empty());
-    assert!(rounds[1] > 10 * rounds[2]);
+    assert!(unresolved.is_empty(), "{unresolved:?}");
+    let [_, one_round, two_rounds] = inputs_by_rounds;
+    assert!(
+        one_round > 10 * two_rounds,
+        "a second round should rarely be needed: {inputs_by_rounds:?}"
+    );
 }

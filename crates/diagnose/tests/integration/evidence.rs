@@ -17,7 +17,7 @@ fn diagnose(input: &str) -> LocalizedDiagnostic {
 }
 
 #[test]
-fn a_terminated_pod_that_outlives_its_deletion_is_stuck_unmounting() {
+fn a_deleted_pod_that_remains_after_its_containers_exit_is_stuck_unmounting() {
     let dump = include_str!("../fixtures/dumps/unmount-stuck.yaml");
     let early = diagnose(dump);
     assert_eq!(
@@ -39,7 +39,7 @@ fn a_terminated_pod_that_outlives_its_deletion_is_stuck_unmounting() {
 }
 
 #[test]
-fn a_failed_creation_counts_only_while_it_is_current() {
+fn an_outdated_failed_create_event_is_not_conclusive() {
     assert_eq!(
         diagnose(include_str!("../fixtures/dumps/stale-event.yaml")).resolution,
         Resolution::Healthy
@@ -147,41 +147,28 @@ fn one_running_pod_does_not_make_the_rest_healthy() {
 
 #[test]
 fn storage_is_ruled_out_only_by_another_cause() {
-    for (input, ruled_out) in [
-        ("db-0  0/1  ImagePullBackOff  0  1h", true),
-        ("db-0  0/1  CrashLoopBackOff  9  1h", false),
-        ("db-0  0/1  CreateContainerConfigError  0  1h", false),
-        ("0/1 nodes are available: 1 Insufficient memory.", true),
-        (
-            "0/1 nodes are available: 1 Insufficient example.com/capacity.",
-            false,
-        ),
-        (
-            "0/1 nodes are available: 1 node(s) had untolerated taint {ebs.csi.aws.com/agent-not-ready: }.",
-            false,
-        ),
-        (
-            r#"MountVolume.SetUp failed for volume "tls" : secret "tls" not found"#,
-            true,
-        ),
-        (
-            r#"MountVolume.MountDevice failed for volume "smb" : kubernetes.io/csi: secrets "smb" not found"#,
-            false,
-        ),
-        (
-            "Error creating: exceeded quota: q, requested: requests.storage=1Ti",
-            false,
-        ),
-        (
-            include_str!("../fixtures/regressions/scale-up-with-zone-conflict.txt"),
-            false,
-        ),
-    ] {
-        assert_eq!(
-            diagnose(&format!("{input}\n")).cause == Cause::NotStorage,
-            ruled_out,
-            "{input}"
-        );
+    let cause = |input: &str| diagnose(&format!("{input}\n")).cause;
+
+    let unrelated_to_storage = [
+        "db-0  0/1  ImagePullBackOff  0  1h",
+        "0/1 nodes are available: 1 Insufficient memory.",
+        r#"MountVolume.SetUp failed for volume "tls" : secret "tls" not found"#,
+    ];
+    for input in unrelated_to_storage {
+        assert_eq!(cause(input), Cause::NotStorage, "{input}");
+    }
+
+    let possibly_storage = [
+        "db-0  0/1  CrashLoopBackOff  9  1h",
+        "db-0  0/1  CreateContainerConfigError  0  1h",
+        "0/1 nodes are available: 1 Insufficient example.com/capacity.",
+        "0/1 nodes are available: 1 node(s) had untolerated taint {ebs.csi.aws.com/agent-not-ready: }.",
+        r#"MountVolume.MountDevice failed for volume "smb" : kubernetes.io/csi: secrets "smb" not found"#,
+        "Error creating: exceeded quota: q, requested: requests.storage=1Ti",
+        include_str!("../fixtures/regressions/scale-up-with-zone-conflict.txt"),
+    ];
+    for input in possibly_storage {
+        assert_ne!(cause(input), Cause::NotStorage, "{input}");
     }
 }
 
@@ -213,7 +200,7 @@ fn an_error_is_permanent_only_after_it_has_repeated() {
 }
 
 #[test]
-fn a_slow_detach_is_not_yet_a_failed_one() {
+fn a_slow_detach_is_reported_as_failed_only_after_a_long_time() {
     let resolution = |age| {
         diagnose(&format!(
             "NAME  READY  STATUS  AGE  NODE\ndb-0  0/1  ContainerCreating  {age}  b\n\n\
@@ -236,7 +223,7 @@ fn a_slow_detach_is_not_yet_a_failed_one() {
 }
 
 #[test]
-fn the_usual_duration_is_quoted_only_for_a_wait_known_to_be_short() {
+fn the_usual_duration_is_mentioned_only_if_the_wait_is_known_to_be_short() {
     let outlook = |age| diagnose(&format!("data  Pending  fast  {age}\n")).outlook;
     assert!(outlook("3s").contains("usually"));
     assert!(outlook("61m").contains("61m") && !outlook("61m").contains("usually"));
@@ -272,7 +259,7 @@ fn a_missing_secret_does_not_hide_a_storage_error() {
 }
 
 #[test]
-fn a_scheduler_event_alone_proves_a_wait_only_while_it_is_current() {
+fn a_scheduler_event_is_conclusive_only_if_it_is_recent_and_repeated() {
     let resolution = |age| {
         diagnose(&format!(
             "Warning  FailedScheduling  {age}  default-scheduler  0/3 nodes are available: 3 Insufficient cpu.\n"
@@ -286,7 +273,7 @@ fn a_scheduler_event_alone_proves_a_wait_only_while_it_is_current() {
 }
 
 #[test]
-fn a_new_pod_with_an_unrecognized_warning_is_not_just_starting() {
+fn a_new_pod_with_an_unrecognized_warning_is_inconclusive() {
     let resolution = |extra| {
         diagnose(&format!(
             "LAST SEEN  TYPE  REASON  OBJECT  MESSAGE\n20s  Normal  Scheduled  pod/web  Successfully assigned a/web to n\n{extra}\n$\n"

@@ -1,6 +1,6 @@
 //! Tests that fixes never lose data without a warning, and that their commands are complete. The
-//! dumps in `tests/fixtures/dumps` come from real control planes on which earlier advice failed or
-//! deleted volumes.
+//! dumps in `tests/fixtures/dumps` come from real control planes on which a previously suggested
+//! fix failed or deleted volumes.
 
 use crate::support::{all_cases, fixture_files, recorded_dump};
 use tsunagu_diagnose::{
@@ -214,7 +214,7 @@ fn a_rollback_targets_the_working_revision() {
         &diagnose(&input).fixes[0],
         &[r#"--to-revision="$(kubectl get replicaset web-6bdc88d568 "#],
     );
-    let set = "---
+    let replica_set = "---
 apiVersion: apps/v1
 kind: ReplicaSet
 metadata:
@@ -227,7 +227,7 @@ metadata:
     name: web
 ";
     assert_eq!(
-        diagnose(&(input + set)).fixes[0].commands,
+        diagnose(&(input + replica_set)).fixes[0].commands,
         ["kubectl rollout undo deployment/web -n rollout-twice-undo --to-revision=1"]
     );
 }
@@ -255,7 +255,7 @@ fn scaling_to_zero_protects_the_volumes_of_every_replica() {
 }
 
 #[test]
-fn a_bad_node_selector_is_reverted_and_the_pvc_left_alone() {
+fn a_bad_node_selector_is_reverted_without_deleting_the_pvc() {
     let diagnostic = diagnose(&recorded_dump("deployment-wrong-zone"));
     assert_commands(
         &diagnostic.fixes[0],
@@ -403,16 +403,16 @@ fn the_default_namespace_is_explicit_in_commands() {
 }
 
 #[test]
-fn hostile_names_suppress_the_whole_sequence() {
+fn no_commands_are_suggested_if_a_name_is_unsafe() {
     let cases = [
         ("dead-node-and-deleted-pvc", "pvc-89785c64"),
         ("statefulset-storage-class-typo", "class-typo-sts"),
     ];
     for (case, name) in cases {
-        for hostile in [
+        for unsafe_name in [
             "x$(evil)", "x;evil", "--evil", "x'evil", "x\"evil", "x evil", "x>evil",
         ] {
-            let diagnostic = diagnose(&recorded_dump(case).replace(name, hostile));
+            let diagnostic = diagnose(&recorded_dump(case).replace(name, unsafe_name));
             assert!(
                 diagnostic.fixes.iter().all(|fix| fix.commands.is_empty()),
                 "{diagnostic:#?}"
@@ -425,8 +425,8 @@ fn hostile_names_suppress_the_whole_sequence() {
 fn violated_rule(fix: &LocalizedFix) -> Option<&'static str> {
     let lines = command_lines(fix);
     let has = |fragment: &str| lines.iter().any(|line| line.contains(fragment));
-    let blocks = |line: &&&str| line.contains("kubectl delete") || line.contains("kubectl wait");
-    let namespaced = |line: &&&str| {
+    let is_blocking = |line: &str| line.contains("kubectl delete") || line.contains("kubectl wait");
+    let is_namespaced = |line: &str| {
         [" pod ", " pvc ", " deployment", " statefulset ", " -f "]
             .iter()
             .any(|kind| line.contains(kind))
@@ -469,7 +469,7 @@ fn violated_rule(fix: &LocalizedFix) -> Option<&'static str> {
             "every namespaced command has the namespace",
             lines
                 .iter()
-                .filter(namespaced)
+                .filter(|line| is_namespaced(line))
                 .all(|line| line.contains(" -n "))
                 || warns(fix, "namespace"),
         ),
@@ -477,7 +477,7 @@ fn violated_rule(fix: &LocalizedFix) -> Option<&'static str> {
             "no command waits indefinitely",
             lines
                 .iter()
-                .filter(blocks)
+                .filter(|line| is_blocking(line))
                 .all(|line| line.contains("--timeout") || line.contains("--wait=false")),
         ),
         (
@@ -603,7 +603,7 @@ fn a_terminating_pvc_is_reported_even_if_its_pv_is_retained() {
 }
 
 #[test]
-fn a_pvc_that_is_only_named_like_a_template_is_recreated() {
+fn a_pvc_that_is_not_from_a_volume_claim_template_is_recreated() {
     let input = recorded_dump("what-if-pvc-terminating")
         .replace("volumeClaimTemplates:", "unrelated:")
         .replace(
@@ -700,7 +700,7 @@ fn a_job_without_retries_fails_and_its_pvcs_are_retained() {
 }
 
 #[test]
-fn a_described_bare_pod_may_own_its_pvcs() {
+fn a_bare_pod_in_describe_output_may_own_its_pvcs() {
     let holder = "$ kubectl describe pod db-0 -n shop
 Name:         db-0
 Namespace:    shop
@@ -772,7 +772,7 @@ fn a_released_pv_is_assigned_to_the_diagnosed_pvc() {
 }
 
 #[test]
-fn rebinding_is_not_promised_if_the_template_no_longer_matches_the_pv() {
+fn rebinding_is_not_suggested_if_the_template_no_longer_matches_the_pv() {
     let diagnostic = diagnose(&recorded_dump("template-larger-than-pv"));
     assert_commands(&diagnostic.fixes[0], &[RETAIN]);
     assert_commands(&diagnostic.fixes[1], &[RETAIN, "delete pod db-0"]);

@@ -1,6 +1,6 @@
 //! Checks every case in every input format.
 
-use crate::support::{Grade, Input, case, cases, cases_in};
+use crate::support::{Completeness, Grade, Input, case, cases, cases_in};
 
 #[test]
 fn no_diagnostic_is_wrong_and_nearly_all_complete_inputs_are_diagnosed() {
@@ -10,21 +10,22 @@ fn no_diagnostic_is_wrong_and_nearly_all_complete_inputs_are_diagnosed() {
         for Input {
             format,
             text,
-            complete,
+            completeness,
         } in case.inputs()
         {
-            let grade = case.grade(&text, complete);
-            if complete && grade != Grade::Correct {
+            let grade = case.grade(&text, completeness);
+            let is_complete = completeness == Completeness::Complete;
+            if is_complete && grade != Grade::Correct {
                 inconclusive.push(format!("{}/{format}", case.name));
             }
-            if grade == Grade::Wrong || !complete && grade == Grade::Vague {
+            if grade == Grade::Wrong || !is_complete && grade == Grade::Vague {
                 wrong.push(format!("{}/{format}", case.name));
             }
         }
     }
     assert!(wrong.is_empty(), "wrong: {wrong:?}");
-    // A failing unmount or a missing driver was recorded within a minute, when it still looks like
-    // a slow operation. The other outputs lack a name, a taint or the nodes.
+    // The unmount failures and the missing driver were recorded in their first minute, when they
+    // still look like slow operations. The other inputs lack a name, a taint or the node list.
     assert_eq!(
         inconclusive,
         [
@@ -46,16 +47,18 @@ fn no_diagnostic_is_wrong_and_nearly_all_complete_inputs_are_diagnosed() {
 #[test]
 fn independently_written_inputs_are_diagnosed() {
     let cases = cases_in("synthetic");
-    let grades = cases
-        .iter()
-        .map(|case| (case.name.as_str(), case.grade(&case.text(), true)));
-    let others: Vec<_> = grades
+    let grades = cases.iter().map(|case| {
+        (
+            case.name.as_str(),
+            case.grade(&case.text(), Completeness::Complete),
+        )
+    });
+    let not_correct: Vec<_> = grades
         .filter(|(_, grade)| *grade != Grade::Correct)
         .collect();
-    // An expert might say more about these, but each could be part of a different problem or go
-    // either way.
+    // These inputs are consistent with more than one cause or outcome, so they are inconclusive.
     assert_eq!(
-        others,
+        not_correct,
         [
             "autoscaler-adds-node-in-zone",
             "ephemeral-pvc-about-to-be-created",
@@ -79,13 +82,16 @@ fn message_after_describe_output_is_parsed_separately() {
     let claim = case("reported/bound-pvc-description");
     let message = case("reported/multi-attach-message-in-table-cell");
     let input = claim.text() + &message.text();
-    assert_eq!(message.grade(&input, true), Grade::Correct);
+    assert_eq!(
+        message.grade(&input, Completeness::Complete),
+        Grade::Correct
+    );
 }
 
 #[test]
 fn regression_cases_are_diagnosed_correctly() {
     let mut cases = cases_in("regressions");
-    cases.retain(|case| case.grade(&case.text(), true) != Grade::Correct);
+    cases.retain(|case| case.grade(&case.text(), Completeness::Complete) != Grade::Correct);
     let failing: Vec<_> = cases.iter().map(|case| &case.name).collect();
     assert!(failing.is_empty(), "{failing:?}");
 }

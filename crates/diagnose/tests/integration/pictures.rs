@@ -22,7 +22,7 @@ fn render(picture: &Picture) -> Vec<String> {
     let node = |node: &NodePicture| {
         let pods = node.pods.iter().map(|pod| match pod.state {
             PodState::Using => format!(" {}", pod.name),
-            PodState::Waiting => format!(" {} waits", pod.name),
+            PodState::Waiting => format!(" {} (waiting)", pod.name),
             PodState::Unconfirmed => format!(" {}?", pod.name),
         });
         format!(
@@ -58,7 +58,7 @@ fn volume_stays_on_an_unreachable_node_until_a_fix_is_applied() {
         render(&pictures[0].now),
         [
             "node-d [disk-1] web-bcd557559-l9pxq?",
-            "node-a [] web-bcd557559-9fbjc waits"
+            "node-a [] web-bcd557559-9fbjc (waiting)"
         ]
     );
     let after: Vec<_> = pictures[0]
@@ -95,7 +95,7 @@ fn node_known_only_from_an_event_has_no_name() {
         render(&pictures[0].now),
         [
             " [disk-1] web-bcd557559-l9pxq?",
-            "node-a [] web-bcd557559-9fbjc waits"
+            "node-a [] web-bcd557559-9fbjc (waiting)"
         ]
     );
     assert!(pictures[0].fixes.iter().all(Vec::is_empty));
@@ -143,7 +143,7 @@ fn pictures_use_only_names_from_the_input() {
             }
         }
     }
-    // A sketch needs a duration, which manual and unverified fixes do not have.
+    // Few fixes are drawn, because manual and unverified fixes have no recovery time.
     assert!(
         drawn_count > 150 && fix_count > 40,
         "only {drawn_count} diagnostics and {fix_count} fixes were drawn"
@@ -154,6 +154,8 @@ fn pictures_use_only_names_from_the_input() {
 fn each_cause_shows_the_volume_in_the_right_place() {
     let first_pictures =
         |name: &str| pictures_of(&case(&format!("recorded/{name}")).text()).swap_remove(0);
+    let with_volume = |state: NodeState| (state, true);
+    let empty = |state: NodeState| (state, false);
     let now = |name| {
         first_pictures(name)
             .now
@@ -164,20 +166,29 @@ fn each_cause_shows_the_volume_in_the_right_place() {
     };
     assert_eq!(
         now("storage-class-missing"),
-        [(NodeState::Storage, false), (NodeState::Unscheduled, false)]
+        [empty(NodeState::Storage), empty(NodeState::Unscheduled)]
     );
     assert_eq!(
         now("zone-conflict"),
-        [(NodeState::Storage, true), (NodeState::Unscheduled, false)]
+        [
+            with_volume(NodeState::Storage),
+            empty(NodeState::Unscheduled)
+        ]
     );
     assert_eq!(
         now("attach-fails"),
-        [(NodeState::Storage, true), (NodeState::Healthy, false)]
+        [with_volume(NodeState::Storage), empty(NodeState::Healthy)]
     );
-    assert_eq!(now("mountdevice-wrong-fs"), [(NodeState::Healthy, true)]);
+    assert_eq!(
+        now("mountdevice-wrong-fs"),
+        [with_volume(NodeState::Healthy)]
+    );
     assert_eq!(
         now("node-dead-statefulset-terminating"),
-        [(NodeState::Unreachable, true), (NodeState::Healthy, false)]
+        [
+            with_volume(NodeState::Unreachable),
+            empty(NodeState::Healthy)
+        ]
     );
     assert!(
         first_pictures("node-dead-statefulset-terminating")
@@ -208,17 +219,19 @@ fn share_link_has_the_evidence_but_no_input_text() {
 
 #[test]
 fn nearly_every_diagnostic_fits_in_an_anonymized_link() {
+    const MARKER: &str = "qy";
+    const MAX_LINK_BYTES: usize = 4000;
     let mut missed = Vec::new();
     let mut total = 0;
     for case in cases() {
         for Input { format, text, .. } in case.inputs() {
-            // Mark the names of the pods, PVCs, nodes, StorageClasses and zones of the recorded
-            // cluster.
+            // Mark the names of the pods, PVCs, nodes, StorageClasses and zones, so that a leak can
+            // be detected. The marker overwrites the start of a name to keep the tables aligned.
             let real_names = [
                 "web", "db", "node-a", "node-b", "node-d", "dsik", "zone-1", "data-",
             ];
             let text = real_names.iter().fold(text, |text, name| {
-                text.replace(name, &format!("qy{}", &name[2..]))
+                text.replace(name, &format!("{MARKER}{}", &name[MARKER.len()..]))
             });
             let observed = read(&text);
             let diagnostics = diagnose_all(&observed, Lang::Ja).items;
@@ -231,7 +244,7 @@ fn nearly_every_diagnostic_fits_in_an_anonymized_link() {
             total += 1;
             match minimize(&observed, first, Names::Replaced) {
                 Some(link) => assert!(
-                    !link.contains("qy") && link.len() < 4000,
+                    !link.contains(MARKER) && link.len() < MAX_LINK_BYTES,
                     "{}: {link}",
                     case.name
                 ),
@@ -239,12 +252,15 @@ fn nearly_every_diagnostic_fits_in_an_anonymized_link() {
             }
         }
     }
-    println!("{} of {total} have no link: {missed:#?}", missed.len());
-    assert!(missed.len() * 10 < total);
+    assert!(
+        missed.len() * 10 < total,
+        "{} of {total} have no link: {missed:#?}",
+        missed.len()
+    );
 }
 
 #[test]
-fn a_shared_link_keeps_the_event_reason_of_a_bare_driver_error() {
+fn a_share_link_keeps_the_event_reason_of_a_bare_driver_error() {
     let error = "rpc error: code = ResourceExhausted desc = the pool has no room for 10Gi";
     let observed = read(&format!(
         "9m  Warning  ProvisioningFailed  persistentvolumeclaim/data  {error}\n"

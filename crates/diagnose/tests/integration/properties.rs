@@ -1,4 +1,4 @@
-//! Tests how a diagnosis may change when the input grows.
+//! Tests how a diagnosis may change when more output is added to the input.
 
 use crate::support::{Case, all_cases, cases, fixture_files, is_full_run};
 use serde_json::json;
@@ -11,8 +11,8 @@ use tsunagu_kubectl::{ObservedState, read};
 
 const SECTIONS: [&str; 5] = ["get", "describe-pod", "describe-pvc", "events", "yaml"];
 
-/// Every input in a full run, and otherwise every fifth. Five is coprime to the number of formats
-/// of a case.
+/// Returns every input in a full run, and otherwise every fifth. The step differs from the number
+/// of formats of a case, so that the sample includes every format.
 fn sample<T>(inputs: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
     inputs
         .into_iter()
@@ -65,8 +65,8 @@ fn describe_change(before: &LocalizedDiagnostic, outputs: &[&str]) -> Option<Str
         let mut diagnostics = diagnose_objects(&observed, &[&before.object], Lang::En).ok()?;
         diagnostics.items.pop()
     };
-    // Any StorageClass is relevant to a fix that provisions a new volume.
-    let same_fixes = !outputs.last()?.starts_with("$ kubectl get sc ");
+    // Adding a StorageClass may change the fixes, because they can use it to provision a volume.
+    let compare_fixes = !outputs.last()?.starts_with("$ kubectl get sc ");
     let summary = |diagnostic: &LocalizedDiagnostic| {
         let commands: Vec<String> = diagnostic
             .fixes
@@ -78,7 +78,7 @@ fn describe_change(before: &LocalizedDiagnostic, outputs: &[&str]) -> Option<Str
             diagnostic.cause,
             diagnostic.recovery_secs,
             diagnostic.headline.clone(),
-            same_fixes.then_some(commands),
+            compare_fixes.then_some(commands),
         )
     };
     let after = listed.or_else(unlisted).as_ref().map(summary);
@@ -183,12 +183,13 @@ fn a_healthy_neighbor_changes_neither_a_diagnosis_nor_a_verdict() {
             let action = Action::Drain("node-a".into(), DrainOptions::default());
             what_if(&read(&session(outputs)), &action, Lang::En).ok()
         };
-        let Some(verdict) = drain(&[&text]) else {
+        let Some(prediction) = drain(&[&text]) else {
             continue;
         };
-        let other = neighbor(&verdict.namespaces[0], "node-b");
+        let other = neighbor(&prediction.namespaces[0], "node-b");
         // The neighbor can supply a kind that an inconclusive dump lacks.
-        if verdict.verdict != Verdict::Unknown && drain(&[&text, &other]).as_ref() != Some(&verdict)
+        if prediction.verdict != Verdict::Unknown
+            && drain(&[&text, &other]).as_ref() != Some(&prediction)
         {
             violations.push(format!("{}: the verdict changed", path.display()));
         }
@@ -204,8 +205,8 @@ fn a_healthy_neighbor_changes_neither_a_diagnosis_nor_a_verdict() {
     assert_none(&violations);
 }
 
-/// The recorded objects are minutes old, so these events are of a predecessor with the same name.
-/// The `paste` sections are skipped, because their objects can be older than the events.
+/// The recorded objects are minutes old, so these events belong to an earlier object with the same
+/// name. The `paste` sections are skipped, because their objects can be older than the events.
 #[test]
 fn stale_events_do_not_change_a_diagnosis() {
     const STALE: [(&str, &str, &str); 10] = [
@@ -288,15 +289,15 @@ fn read_sections(case: &Case, sections: &[&str]) -> ObservedState {
 fn more_output_of_the_same_state_never_makes_a_diagnosis_less_specific() {
     let mut violations = Vec::new();
     for case in sample(cases()) {
-        let verdict = |sections: &[&str]| {
+        let diagnose = |sections: &[&str]| {
             let observed = read_sections(&case, sections);
             let object = case.expected["object"].as_str()?;
             let mut diagnostics = diagnose_objects(&observed, &[object], Lang::En).ok()?;
             let diagnostic = diagnostics.items.pop()?;
-            // An unused PVC is healthy, and also never binds.
-            let idle = (diagnostic.resolution, diagnostic.cause)
+            // An unused PVC is healthy but never binds, so treat the two as the same.
+            let is_unused = (diagnostic.resolution, diagnostic.cause)
                 == (Resolution::Healthy, Cause::WaitsForFirstConsumer);
-            let resolution = if idle {
+            let resolution = if is_unused {
                 Resolution::Never
             } else {
                 diagnostic.resolution
@@ -304,8 +305,8 @@ fn more_output_of_the_same_state_never_makes_a_diagnosis_less_specific() {
             Some((resolution, diagnostic.cause))
         };
         for subset in subsets(&case) {
-            let Some(before @ (Resolution::Never | Resolution::Automatic, cause)) =
-                verdict(&subset)
+            let Some(before @ (resolution @ (Resolution::Never | Resolution::Automatic), cause)) =
+                diagnose(&subset)
             else {
                 continue;
             };
@@ -313,9 +314,10 @@ fn more_output_of_the_same_state_never_makes_a_diagnosis_less_specific() {
                 .into_iter()
                 .filter(|name| case.section(name).is_some() && !subset.contains(name))
             {
-                let after = verdict(&[&subset[..], &[extra]].concat());
-                let is_as_specific = after.is_some_and(|after| {
-                    after.0 == before.0 && (after.1 != Cause::Unknown || cause == Cause::Unknown)
+                let after = diagnose(&[&subset[..], &[extra]].concat());
+                let is_as_specific = after.is_some_and(|(new_resolution, new_cause)| {
+                    new_resolution == resolution
+                        && (new_cause != Cause::Unknown || cause == Cause::Unknown)
                 });
                 if !is_as_specific {
                     violations.push(format!(
@@ -334,11 +336,11 @@ fn output_that_is_in_the_input_is_not_requested() {
     let mut violations = Vec::new();
     for case in sample(cases()) {
         for subset in subsets(&case) {
-            let has = |section: &str, words: &str| {
+            let has = |section: &str, fragment: &str| {
                 subset.contains(&section)
                     && case
                         .section(section)
-                        .is_some_and(|text| text.contains(words))
+                        .is_some_and(|text| text.contains(fragment))
             };
             for step in diagnose_all(&read_sections(&case, &subset), Lang::En).next_steps {
                 let redundant = match step.command.split(' ').collect::<Vec<_>>()[1..] {

@@ -46,7 +46,7 @@ fn assert_snapshots(folder: &str, render_file: fn(&Path) -> String) {
     settings.set_omit_expression(true);
     settings.bind(|| {
         insta::glob!("../fixtures", &format!("{folder}/*.{{txt,yaml}}"), |file| {
-            insta::assert_snapshot!("answer", render_file(file));
+            insta::assert_snapshot!("diagnostics", render_file(file));
         });
     });
 }

@@ -23,8 +23,14 @@ pub(crate) struct Input {
     /// The name of the format, such as `describe` or `yaml`.
     pub(crate) format: &'static str,
     pub(crate) text: String,
-    /// Whether it has everything that is needed for a conclusive diagnosis.
-    pub(crate) complete: bool,
+    pub(crate) completeness: Completeness,
+}
+
+/// Whether an input has everything that is needed for a conclusive diagnosis.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Completeness {
+    Complete,
+    Partial,
 }
 
 /// How well a diagnostic matches the expectation of its case.
@@ -39,12 +45,12 @@ pub(crate) enum Grade {
     Wrong,
 }
 
-/// Whether `TSUNAGU_FULL=1` asks for the exhaustive form of the slow tests.
+/// Returns whether `TSUNAGU_FULL=1` is set, which runs the slow tests on all of their inputs.
 pub(crate) fn is_full_run() -> bool {
     std::env::var_os("TSUNAGU_FULL").is_some_and(|value| value == "1")
 }
 
-/// The files of a folder below `tests/fixtures`, sorted by name.
+/// Returns the files of a folder below `tests/fixtures`, sorted by name.
 pub(crate) fn fixture_files(folder: &str) -> Vec<PathBuf> {
     let entries = fs::read_dir(Path::new(FIXTURES).join(folder)).unwrap();
     let mut files: Vec<PathBuf> = entries.map(|entry| entry.unwrap().path()).collect();
@@ -53,12 +59,12 @@ pub(crate) fn fixture_files(folder: &str) -> Vec<PathBuf> {
     files
 }
 
-/// The contents of `tests/fixtures/dumps/{name}.yaml`.
+/// Returns the contents of `tests/fixtures/dumps/{name}.yaml`.
 pub(crate) fn recorded_dump(name: &str) -> String {
     fs::read_to_string(format!("{FIXTURES}/dumps/{name}.yaml")).unwrap()
 }
 
-/// The cases that come from real clusters: recordings and public reports.
+/// Returns the cases that come from real clusters: recordings and public reports.
 pub(crate) fn cases() -> Vec<Case> {
     ["recorded", "reported"]
         .into_iter()
@@ -66,7 +72,7 @@ pub(crate) fn cases() -> Vec<Case> {
         .collect()
 }
 
-/// The cases of every folder.
+/// Returns the cases of every folder.
 pub(crate) fn all_cases() -> Vec<Case> {
     ["recorded", "reported", "synthetic", "regressions"]
         .into_iter()
@@ -74,7 +80,7 @@ pub(crate) fn all_cases() -> Vec<Case> {
         .collect()
 }
 
-/// The cases of one folder below `tests/fixtures`.
+/// Returns the cases of one folder below `tests/fixtures`.
 pub(crate) fn cases_in(folder: &str) -> Vec<Case> {
     fixture_files(folder)
         .iter()
@@ -82,7 +88,7 @@ pub(crate) fn cases_in(folder: &str) -> Vec<Case> {
         .collect()
 }
 
-/// One case, such as `recorded/rolling-update`.
+/// Loads one case, such as `recorded/rolling-update`.
 pub(crate) fn case(name: &str) -> Case {
     Case::load(Path::new(&format!("{FIXTURES}/{name}.txt")))
 }
@@ -110,12 +116,12 @@ impl Case {
     /// Returns the case in each format that its sections allow.
     pub(crate) fn inputs(&self) -> Vec<Input> {
         let all = ["get", "describe-pod", "describe-pvc", "events"];
-        let formats: [(&str, &[&str], bool); 5] = [
-            ("all", &all, true),
-            ("describe", &["describe-pod"], false),
-            ("events", &["events"], false),
-            ("yaml", &["yaml"], true),
-            ("paste", &["paste"], true),
+        let formats: [(&str, &[&str], Completeness); 5] = [
+            ("all", &all, Completeness::Complete),
+            ("describe", &["describe-pod"], Completeness::Partial),
+            ("events", &["events"], Completeness::Partial),
+            ("yaml", &["yaml"], Completeness::Complete),
+            ("paste", &["paste"], Completeness::Complete),
         ];
         let join = |names: &[&str]| {
             let parts = names.iter().filter_map(|name| self.section(name));
@@ -123,10 +129,10 @@ impl Case {
         };
         formats
             .into_iter()
-            .map(|(format, sections, complete)| Input {
+            .map(|(format, sections, completeness)| Input {
                 format,
                 text: join(sections),
-                complete,
+                completeness,
             })
             .filter(|input| !input.text.is_empty())
             .collect()
@@ -137,11 +143,11 @@ impl Case {
         self.inputs().remove(0).text
     }
 
-    pub(crate) fn grade(&self, text: &str, complete: bool) -> Grade {
+    pub(crate) fn grade(&self, text: &str, completeness: Completeness) -> Grade {
         grade(
             &self.expected,
             &diagnose_all(&read(text), Lang::En),
-            complete,
+            completeness,
         )
     }
 
@@ -162,9 +168,13 @@ fn object_name(object: &str) -> &str {
     object.rsplit('/').next().unwrap()
 }
 
-/// Compares diagnostics with the expectation of a case. A `complete` input is also checked for the
+/// Compares diagnostics with the expectation of a case. A complete input is also checked for the
 /// expected names and recovery time.
-pub(crate) fn grade(expected: &Value, diagnostics: &Diagnostics, complete: bool) -> Grade {
+pub(crate) fn grade(
+    expected: &Value,
+    diagnostics: &Diagnostics,
+    completeness: Completeness,
+) -> Grade {
     let output = serde_json::to_value(diagnostics).unwrap();
     let object = expected["object"].as_str().unwrap();
     let resolution = &expected["ends"];
@@ -193,6 +203,7 @@ pub(crate) fn grade(expected: &Value, diagnostics: &Diagnostics, complete: bool)
             inconclusive
         };
     };
+    // A PVC that no pod uses never binds but is also healthy, so accept either resolution.
     if cause == "waits-for-first-consumer"
         && cause == &actual["cause"]
         && (actual["ends"] == "healthy" || actual["ends"] == "never")
@@ -210,11 +221,11 @@ pub(crate) fn grade(expected: &Value, diagnostics: &Diagnostics, complete: bool)
             let text = actual.to_string();
             let mut names = expected["names"].as_array().into_iter().flatten();
             let has_names = names.all(|name| text.contains(object_name(name.as_str().unwrap())));
-            let range = |value: &Value| Some((value[0].as_u64()?, value[1].as_u64()?));
+            let range = |value: &Value| Some(value[0].as_u64()?..=value[1].as_u64()?);
             let is_time_wrong = range(&expected["within"])
                 .zip(range(&actual["within"]))
-                .is_some_and(|(a, b)| b.1 < a.0 || a.1 < b.0);
-            if complete && (!has_names || is_time_wrong) {
+                .is_some_and(|(a, b)| b.end() < a.start() || a.end() < b.start());
+            if completeness == Completeness::Complete && (!has_names || is_time_wrong) {
                 Grade::Vague
             } else {
                 Grade::Correct

@@ -94,8 +94,8 @@ fn controller(pod: &Value) -> Value {
     })
 }
 
-/// Returns `shop/db-0` on `a` and `other/db-0` on `b`, after applying `change`. Missing controllers
-/// and CSINodes are added.
+/// Returns a cluster with `shop/db-0` on node `a` and `other/db-0` on node `b`, after applying
+/// `change`. Missing controllers and CSINodes are added.
 fn objects(change: impl FnOnce(&mut Vec<Value>)) -> Vec<Value> {
     let mut items = [
         &[node("a"), node("b")][..],
@@ -173,13 +173,13 @@ fn assert_verdict(prediction: WhatIf, verdict: Verdict, reason: &str) {
     );
 }
 
-/// Asserts that the action is safe if `allowed`, and otherwise unsafe for `reason`.
+/// Like [`assert_verdict`], but `reason` is expected only if the verdict is not safe.
 #[track_caller]
-fn assert_allowed(prediction: WhatIf, allowed: bool, reason: &str) {
-    let (verdict, reason) = if allowed {
-        (Verdict::Safe, "Safe")
+fn assert_safe_or_unsafe(prediction: WhatIf, verdict: Verdict, reason: &str) {
+    let reason = if verdict == Verdict::Safe {
+        "Safe"
     } else {
-        (Verdict::Unsafe, reason)
+        reason
     };
     assert_verdict(prediction, verdict, reason);
 }
@@ -271,23 +271,28 @@ fn unsimulated_pods_use_resources_and_attachment_slots() {
 
 #[test]
 fn the_owner_decides_whether_a_pod_is_recreated() {
-    let owned = |owners: Value| {
+    let with_owners = |owners: Value| {
         runs_after_drain(|items| items[POD]["metadata"]["ownerReferences"] = owners)
     };
-    assert_eq!(owned(json!([])), [Runs::Never]);
+    assert_eq!(with_owners(json!([])), [Runs::Never]);
     assert_eq!(
-        owned(json!([{"kind": "Cluster", "name": "db"}])),
+        with_owners(json!([{"kind": "Cluster", "name": "db"}])),
         [Runs::Unknown]
     );
     assert_eq!(
-        owned(json!([{"apiVersion": "apps.kruise.io/v1", "kind": "StatefulSet", "name": "db"}])),
+        with_owners(
+            json!([{"apiVersion": "apps.kruise.io/v1", "kind": "StatefulSet", "name": "db"}])
+        ),
         [Runs::Unknown]
     );
     assert_eq!(
-        owned(json!([{"kind": "StatefulSet", "name": "db", "uid": "1"}])),
+        with_owners(json!([{"kind": "StatefulSet", "name": "db", "uid": "1"}])),
         [Runs::Never]
     );
-    assert_eq!(owned(json!([{"kind": "DaemonSet", "name": "db"}])), []);
+    assert_eq!(
+        with_owners(json!([{"kind": "DaemonSet", "name": "db"}])),
+        []
+    );
 }
 
 #[test]
@@ -471,7 +476,7 @@ fn verdicts_match_what_happened_on_a_real_control_plane() {
 }
 
 #[test]
-fn a_missing_kind_is_named() {
+fn a_missing_kind_is_reported() {
     for kind in [
         "Pod",
         "Node",
@@ -510,7 +515,7 @@ fn a_missing_kind_is_named() {
 }
 
 #[test]
-fn a_field_outside_the_allowlist_is_named() {
+fn a_field_outside_the_allowlist_is_reported() {
     let by_namespace_label =
         json!([{"topologyKey": "rack", "namespaceSelector": {"matchLabels": {"a": "b"}}}]);
     for (field, value) in [
@@ -550,11 +555,11 @@ fn a_field_outside_the_allowlist_is_named() {
 
 #[test]
 fn a_pdb_allows_one_eviction_at_a_time_while_replacements_start() {
-    for (desired, allowed) in [(1, true), (2, false)] {
+    for (desired, verdict) in [(1, Verdict::Safe), (2, Verdict::Unsafe)] {
         for node in ["a", "b"] {
-            assert_allowed(
+            assert_safe_or_unsafe(
                 drain(|items| items.extend([stateless("web", node), budget(desired)])),
-                allowed,
+                verdict,
                 "team blocks",
             );
         }
@@ -568,11 +573,11 @@ fn a_pdb_allows_one_eviction_at_a_time_while_replacements_start() {
         Verdict::Unsafe,
         "team blocks the eviction of shop/web",
     );
-    let twice = drain(|items| {
+    let two_budgets = drain(|items| {
         items.push(budget(0));
         items.push_mut(budget(0))["metadata"]["name"] = "second".into();
     });
-    assert_verdict(twice, Verdict::Unsafe, "more than one");
+    assert_verdict(two_budgets, Verdict::Unsafe, "more than one");
     let crashing = drain(|items| {
         items.push(budget(1));
         items.push_mut(stateless("web", "b"))["status"]["containerStatuses"][0]["ready"] =
@@ -613,23 +618,26 @@ fn a_quota_applies_to_the_replacement_after_limit_range_defaults() {
             json!({"used": {resource: used}}),
         )
     };
-    for (resource, hard, used, allowed) in [
-        ("cpu", "1", "1", true),
-        ("cpu", "1", "1001m", false),
-        ("pods", "1", "2", false),
-        ("limits.cpu", "8", "0", false),
+    for (resource, hard, used, verdict) in [
+        ("cpu", "1", "1", Verdict::Safe),
+        ("cpu", "1", "1001m", Verdict::Unsafe),
+        ("pods", "1", "2", Verdict::Unsafe),
+        ("limits.cpu", "8", "0", Verdict::Unsafe),
     ] {
-        assert_allowed(
+        assert_safe_or_unsafe(
             drain(|items| items.push(quota(resource, hard, used))),
-            allowed,
+            verdict,
             "ResourceQuota team",
         );
     }
-    for (scope, allowed) in [("BestEffort", true), ("NotBestEffort", false)] {
+    for (scope, verdict) in [
+        ("BestEffort", Verdict::Safe),
+        ("NotBestEffort", Verdict::Unsafe),
+    ] {
         let prediction = drain(|items| {
             items.push_mut(quota("pods", "0", "1"))["spec"]["scopes"] = json!([scope])
         });
-        assert_allowed(prediction, allowed, "ResourceQuota team");
+        assert_safe_or_unsafe(prediction, verdict, "ResourceQuota team");
     }
     let range = |field: &str| {
         policy(
@@ -659,16 +667,16 @@ fn a_quota_applies_to_the_replacement_after_limit_range_defaults() {
 
 #[test]
 fn affinity_works_on_any_topology_key_and_across_namespaces() {
-    for (kind, namespace, allowed) in [
-        ("podAntiAffinity", "other", false),
-        ("podAntiAffinity", "shop", true),
-        ("podAffinity", "other", true),
-        ("podAffinity", "empty", false),
+    for (kind, namespace, verdict) in [
+        ("podAntiAffinity", "other", Verdict::Unsafe),
+        ("podAntiAffinity", "shop", Verdict::Safe),
+        ("podAffinity", "other", Verdict::Safe),
+        ("podAffinity", "empty", Verdict::Unsafe),
     ] {
         let term = json!({"topologyKey": "rack", "labelSelector": {}, "namespaces": [namespace]});
-        assert_allowed(
+        assert_safe_or_unsafe(
             drain(|items| items[POD]["spec"]["affinity"][kind][REQUIRED] = json!([term])),
-            allowed,
+            verdict,
             "affinity",
         );
     }
@@ -681,11 +689,11 @@ fn affinity_works_on_any_topology_key_and_across_namespaces() {
 
 #[test]
 fn a_cordoned_node_counts_for_topology_spread_unless_taints_are_honored() {
-    for (max_skew, taints, min_domains, allowed) in [
-        (1, "Ignore", 1, false),
-        (2, "Ignore", 1, true),
-        (1, "Honor", 1, true),
-        (1, "Honor", 2, false),
+    for (max_skew, taints, min_domains, verdict) in [
+        (1, "Ignore", 1, Verdict::Unsafe),
+        (2, "Ignore", 1, Verdict::Safe),
+        (1, "Honor", 1, Verdict::Safe),
+        (1, "Honor", 2, Verdict::Unsafe),
     ] {
         let prediction = drain(|items| {
             items.push(stateless("web", "b"));
@@ -694,28 +702,28 @@ fn a_cordoned_node_counts_for_topology_spread_unless_taints_are_honored() {
                 "maxSkew": max_skew, "nodeTaintsPolicy": taints, "minDomains": min_domains,
             }]);
         });
-        assert_allowed(prediction, allowed, "topology spread");
+        assert_safe_or_unsafe(prediction, verdict, "topology spread");
     }
 }
 
 #[test]
 fn requests_include_extended_resources_and_sidecars() {
     let gpu = json!({"resources": {"limits": {"example.com/gpu": "1"}}});
-    for (restart_policy, allowed) in [("Never", true), ("Always", false)] {
+    for (restart_policy, verdict) in [("Never", Verdict::Safe), ("Always", Verdict::Unsafe)] {
         let prediction = drain(|items| {
             items[NODE_B]["status"]["allocatable"]["example.com/gpu"] = "1".into();
             items[POD]["spec"]["initContainers"] = json!([gpu, gpu]);
             items[POD]["spec"]["initContainers"][0]["restartPolicy"] = restart_policy.into();
         });
-        assert_allowed(prediction, allowed, "insufficient resources");
+        assert_safe_or_unsafe(prediction, verdict, "insufficient resources");
     }
 }
 
 #[test]
 fn the_replacement_comes_from_the_current_template() {
-    for (strategy, allowed) in [
-        (json!({"type": "OnDelete"}), false),
-        (json!({"rollingUpdate": {"partition": 1}}), true),
+    for (strategy, verdict) in [
+        (json!({"type": "OnDelete"}), Verdict::Unsafe),
+        (json!({"rollingUpdate": {"partition": 1}}), Verdict::Safe),
     ] {
         let prediction = drain(|items| {
             let mut set = controller(&items[POD]);
@@ -725,13 +733,16 @@ fn the_replacement_comes_from_the_current_template() {
             items[POD]["metadata"]["labels"]["controller-revision-hash"] = "old".into();
             items.push(set);
         });
-        assert_allowed(prediction, allowed, "nodeSelector");
+        assert_safe_or_unsafe(prediction, verdict, "nodeSelector");
     }
 }
 
 #[test]
 fn an_ordered_stateful_set_waits_for_an_unready_lower_ordinal() {
-    for (policy, allowed) in [("OrderedReady", false), ("Parallel", true)] {
+    for (policy, verdict) in [
+        ("OrderedReady", Verdict::Unsafe),
+        ("Parallel", Verdict::Safe),
+    ] {
         let prediction = drain(|items| {
             let mut set = controller(&items[POD]);
             let mut first = stateless("db-0", "b");
@@ -743,18 +754,18 @@ fn an_ordered_stateful_set_waits_for_an_unready_lower_ordinal() {
             items[POD]["metadata"]["name"] = "db-1".into();
             items.extend([set, first]);
         });
-        assert_allowed(prediction, allowed, "until db-0 is Ready");
+        assert_safe_or_unsafe(prediction, verdict, "until db-0 is Ready");
     }
 }
 
 #[test]
 fn an_eviction_uses_up_a_retry_of_a_job() {
-    for (failed, allowed) in [(5, true), (6, false)] {
+    for (failed, verdict) in [(5, Verdict::Safe), (6, Verdict::Unsafe)] {
         let prediction = drain(|items| {
             items[POD]["metadata"]["ownerReferences"][0]["kind"] = "Job".into();
             items.push_mut(controller(&items[POD]))["status"]["failed"] = failed.into();
         });
-        assert_allowed(prediction, allowed, "backoffLimit");
+        assert_safe_or_unsafe(prediction, verdict, "backoffLimit");
     }
 }
 
@@ -774,7 +785,7 @@ fn a_result_that_depends_on_scoring_is_not_safe() {
 }
 
 #[test]
-fn why_does_not_promise_recovery_through_an_unmodeled_field() {
+fn a_diagnosis_is_inconclusive_if_recovery_depends_on_an_unmodeled_field() {
     for (scheduler, resolution) in [
         ("default-scheduler", Resolution::Automatic),
         ("volcano", Resolution::Unknown),
@@ -793,14 +804,21 @@ fn why_does_not_promise_recovery_through_an_unmodeled_field() {
     }
 }
 
-/// Adds `shop/db-N` on `b`, without volumes, and the StatefulSet that has all these replicas.
-fn add_replicas(items: &mut Vec<Value>, ready: &[bool]) {
+#[derive(Clone, Copy, PartialEq)]
+enum Readiness {
+    Ready,
+    NotReady,
+}
+
+/// Adds the pods `shop/db-1`, `shop/db-2` and so on to node `b`, without volumes, and their
+/// StatefulSet.
+fn add_replicas(items: &mut Vec<Value>, replicas: &[Readiness]) {
     let mut set = controller(&items[POD]);
-    set["spec"]["replicas"] = (ready.len() + 1).into();
-    for (ordinal, ready) in (1..).zip(ready) {
+    set["spec"]["replicas"] = (replicas.len() + 1).into();
+    for (ordinal, readiness) in (1..).zip(replicas) {
         let mut pod = stateless(&format!("db-{ordinal}"), "b");
         pod["metadata"]["ownerReferences"] = items[POD]["metadata"]["ownerReferences"].clone();
-        pod["status"]["containerStatuses"][0]["ready"] = (*ready).into();
+        pod["status"]["containerStatuses"][0]["ready"] = (*readiness == Readiness::Ready).into();
         items.push(pod);
     }
     items.push(set);
@@ -808,14 +826,15 @@ fn add_replicas(items: &mut Vec<Value>, ready: &[bool]) {
 
 #[test]
 fn an_ordered_scale_down_removes_only_the_first_unhealthy_pod() {
-    for (ready, allowed) in [
-        ([true, false], true),
-        ([false, true], true),
-        ([false, false], false),
+    use Readiness::{NotReady, Ready};
+    for (replicas, verdict) in [
+        ([Ready, NotReady], Verdict::Safe),
+        ([NotReady, Ready], Verdict::Safe),
+        ([NotReady, NotReady], Verdict::Unsafe),
     ] {
-        assert_allowed(
-            predict(&scale("shop", 1), |items| add_replicas(items, &ready)),
-            allowed,
+        assert_safe_or_unsafe(
+            predict(&scale("shop", 1), |items| add_replicas(items, &replicas)),
+            verdict,
             "does not reach",
         );
     }
@@ -824,7 +843,7 @@ fn an_ordered_scale_down_removes_only_the_first_unhealthy_pod() {
 #[test]
 fn a_scale_down_may_hang_on_a_finalizer_or_be_reverted_by_an_operator() {
     let finalizer = predict(&scale("shop", 1), |items| {
-        add_replicas(items, &[true]);
+        add_replicas(items, &[Readiness::Ready]);
         items.iter_mut().nth_back(1).unwrap()["metadata"]["finalizers"] =
             json!(["example.com/hold"]);
     });
@@ -838,7 +857,7 @@ fn a_scale_down_may_hang_on_a_finalizer_or_be_reverted_by_an_operator() {
 
 #[test]
 fn a_quota_for_the_default_class_applies_to_a_template_without_a_class() {
-    for (hard, allowed) in [("1", false), ("2", true)] {
+    for (hard, verdict) in [("1", Verdict::Unsafe), ("2", Verdict::Safe)] {
         let prediction = predict(&scale("shop", 2), |items| {
             let mut set = controller(&items[POD]);
             let count = "disk.storageclass.storage.k8s.io/persistentvolumeclaims";
@@ -866,18 +885,18 @@ fn a_quota_for_the_default_class_applies_to_a_template_without_a_class() {
                 ),
             ]);
         });
-        assert_allowed(prediction, allowed, "ResourceQuota team");
+        assert_safe_or_unsafe(prediction, verdict, "ResourceQuota team");
     }
 }
 
 #[test]
 fn deleting_a_pod_on_an_unreachable_node_hangs() {
-    for (ready, allowed) in [("True", true), ("Unknown", false)] {
+    for (ready, verdict) in [("True", Verdict::Safe), ("Unknown", Verdict::Unsafe)] {
         let prediction = predict(&delete_web(), |items| {
             items.push(stateless("web", "a"));
             items[NODE_A]["status"]["conditions"][0]["status"] = ready.into();
         });
-        assert_allowed(prediction, allowed, "shop/web stays Terminating");
+        assert_safe_or_unsafe(prediction, verdict, "shop/web stays Terminating");
     }
 }
 
@@ -934,7 +953,7 @@ fn a_command_line_without_all_namespaces_marks_a_partial_dump() {
 }
 
 #[test]
-fn a_scale_down_names_the_retained_pvs_that_lose_their_pvc() {
+fn a_scale_down_reports_the_retained_pvs_that_lose_their_pvc() {
     let input = recorded_dump("what-if-scale-down-deletes-pvc").replace(
         "persistentVolumeReclaimPolicy: Delete",
         "persistentVolumeReclaimPolicy: Retain",
@@ -1096,7 +1115,7 @@ fn a_replacement_inherits_resources_from_a_webhook_but_not_from_an_old_limit_ran
 }
 
 #[test]
-fn a_workload_that_waits_for_quota_may_take_it_first() {
+fn a_workload_that_waits_for_quota_competes_with_the_replacement() {
     for (pods, verdict, reason) in [
         ("1", Verdict::Unknown, "replicaset/web is waiting"),
         ("2", Verdict::Safe, "db-0"),
@@ -1115,12 +1134,15 @@ fn a_workload_that_waits_for_quota_may_take_it_first() {
 
 #[test]
 fn a_pod_level_limit_is_a_request_only_if_no_container_has_one() {
-    for (requests, allowed) in [(json!({"cpu": "500m"}), true), (json!({}), false)] {
+    for (requests, verdict) in [
+        (json!({"cpu": "500m"}), Verdict::Safe),
+        (json!({}), Verdict::Unsafe),
+    ] {
         let prediction = drain(|items| {
             items[POD]["spec"]["resources"] = json!({"limits": {"cpu": "2"}});
             items[POD]["spec"]["containers"][0]["resources"]["requests"] = requests;
         });
-        assert_allowed(prediction, allowed, "insufficient resources");
+        assert_safe_or_unsafe(prediction, verdict, "insufficient resources");
     }
 }
 
@@ -1138,7 +1160,7 @@ fn a_statefulset_pod_is_recreated_with_its_name_label() {
 }
 
 #[test]
-fn a_scale_up_is_not_promised_with_allowed_topologies_of_several_keys() {
+fn a_scale_up_is_inconclusive_if_allowed_topologies_has_several_keys() {
     let input = recorded_dump("what-if-scale-down-deletes-pvc").replace(
         "\n  kind: StorageClass\n",
         "\n  kind: StorageClass\n  allowedTopologies:\n  - matchLabelExpressions:\n    \

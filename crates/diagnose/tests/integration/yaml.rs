@@ -18,12 +18,13 @@ fn every_yaml_style_gives_the_same_diagnosis() {
             format!("This is what I applied:\n{manifests}$ kubectl apply -f pvc.yaml\n");
         for input in [&text, &surrounded] {
             let observed = read(input);
+            // Some files have the manifest of a PV `ghost` inside a string.
             assert!(
                 observed.volumes.get("", "ghost").is_none(),
                 "a string was read as an object:\n{input}"
             );
-            let diagnoses = diagnose_all(&observed, Lang::En).items;
-            let found = diagnoses.iter().any(|diagnostic| {
+            let diagnostics = diagnose_all(&observed, Lang::En).items;
+            let found = diagnostics.iter().any(|diagnostic| {
                 (diagnostic.resolution, diagnostic.cause)
                     == (Resolution::Never, Cause::NoMatchingVolume)
             });

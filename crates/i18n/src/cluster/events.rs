@@ -60,10 +60,10 @@ texts! {
             "The driver was asked to expand {volume}.";
         VolumeResized:
             "{volume} のディスクが拡張された。",
-            "The disk behind {volume} was expanded.";
+            "The backing volume of {volume} was expanded.";
         ControllerResizeSkipped:
             "{volume} の容量が更新された。残りの処理はノードが行う。",
-            "The capacity of {volume} was updated; the node does the rest.";
+            "The capacity of {volume} was updated. The node completes the expansion.";
         VolumeResizeFailed: "{volume} の拡張に失敗した。", "Expansion of {volume} failed.";
         FileSystemResized:
             "{volume} のファイルシステムが拡張され、PVC {claim} の容量が増えた。",
@@ -239,7 +239,7 @@ texts! {
             "The VolumeAttachment for {volume} on {node} was removed manually.";
         CallFaultInjected:
             "{node} の {volume} に対するドライバー呼び出しで障害が起きる。",
-            "A fault affects the driver call for {volume} on {node}.";
+            "A fault was injected into the driver call for {volume} on {node}.";
         Stalled: "以降、ある操作が失敗し続ける。", "An operation will keep failing from now on.";
         Repaired: "失敗の原因が解消された。", "The cause of the failure was fixed.";
     }

@@ -104,10 +104,10 @@ texts! {
         NoProvisioner:
             "PVC {claim} の StorageClass にはプロビジョナーがない。",
             "The StorageClass of {claim} has no provisioner.";
-        // The parentheses quote kubectl's message, which is what people search for.
+        // The parentheses quote the PV controller's message, so that users can search for it.
         VolumeAlreadyBound:
             "PVC {claim} が指定した PV は、別の PVC のもの（already bound to a different claim）。",
-            "The PV named by {claim} is taken (already bound to a different claim).";
+            "The PV named by {claim} belongs to another PVC (already bound to a different claim).";
         VolumeDeleting:
             "PVC {claim} が指定した PV は削除中。",
             "The PV named by {claim} is being deleted.";
@@ -218,8 +218,8 @@ texts! {
             "{volume} のデタッチ元のマシンを、ドライバーが見つけられない。",
             "The driver cannot find the machine to detach {volume} from.";
         StillDesired:
-            "{node} の {pod} がまだ必要としていると見なされている。",
-            "{pod} on {node} is still considered to need it.";
+            "{node} の {pod} がまだボリュームを必要としていると見なされている。",
+            "{pod} on {node} is still considered to need the volume.";
         NotReportedInUse:
             "{node} は {volume} をまだ使用中と報告していない。",
             "{node} has not yet reported {volume} as in use.";
@@ -259,7 +259,7 @@ texts! {
         VolumeBound: "{volume} は PVC にバインドされている。", "{volume} is bound to a PVC.";
         NoDeleter:
             "{volume} のディスクを削除できるプラグインがない。",
-            "No plugin can delete the storage behind {volume}.";
+            "No plugin can delete the backing volume of {volume}.";
         ClaimInUse: "PVC {claim} は {pod} が使用中。", "PVC {claim} is in use by {pod}.";
         TerminationUnconfirmed:
             "{pod} は Terminating だが、{node} の kubelet が停止を確認していない。",
@@ -275,7 +275,7 @@ texts! {
             "ResourceQuota {name} rejects the new pod: it exceeds the quota, or omits a required request or limit.";
         ClaimDeletionMissed:
             "PVC {claim} は削除済みだが、{workload} かその Pod が変更されるまで次の Pod は作成されない。",
-            "PVC {claim} is gone, but {workload} creates no pod until it or one of its pods changes.";
+            "PVC {claim} was deleted, but no pod is created until {workload} or one of its pods changes.";
         RolloutWaiting:
             "{workload} は新しい Pod が Ready になるまで {other} を残す。",
             "{workload} keeps {other} until the new pod is Ready.";
@@ -483,7 +483,7 @@ texts! {
             "The disk is expanded first, then the file system.";
         OfflineExpansionOnly:
             "アタッチ中は拡張できないドライバーがある。Pod を停止すれば再開する。",
-            "Some drivers expand only detached volumes. Expansion continues once the pods are gone.";
+            "Some drivers expand only detached volumes. Expansion continues once the pods have stopped.";
         FileSystemResizePending:
             "ファイルシステムは、読み書き可能な状態でマウントしているノードの kubelet が拡張する。",
             "The file system is expanded by the kubelet that mounts it read-write.";

@@ -1,36 +1,35 @@
-//! Snapshot test of the outage tables for the default cluster and the one it is compared with. Each
-//! failure domain is lost for one minute, for 15 minutes and permanently. Anything that a table
-//! does not list is unchanged.
+//! Snapshot test of the outage tables of the example clusters. Each failure domain is lost for one
+//! minute, for 15 minutes and permanently. Anything that a table does not list is unchanged.
 //!
-//! The tables were reviewed line by line against this behavior of Kubernetes and etcd:
+//! When you review a change to a table, check it against this behavior of Kubernetes and etcd:
 //!
-//! - `writes`: never while two of three voting members are down; once they are back, after boot (10
-//!   to 120 s) and an election. Losing the leader of three costs 0.8 to 4 s (0.86 to 2.65 measured,
-//!   plus one split vote); losing any other single member costs nothing. With dual power supplies,
-//!   losing power-b has no effect.
-//! - `api`: etcd is stacked, so a member that cannot reach the leader serves nothing. This affects
-//!   cp-3 across the VPN, and all members when there is no quorum.
-//! - `stale-endpoints` lasts 50 s if writes work, which is when Ready becomes Unknown, and
-//!   otherwise for as long as writes fail.
-//! - web with one node down: 340 to 360 s plus 1 to 10 s of startup; 10 s more if a second node in
-//!   the zone is tainted first.
-//! - db: never recovers without an operator or the node. wiki: never recovers, because of
-//!   Multi-Attach while the old pod is still in the desired state if its zone has another node, and
-//!   otherwise because of volume-node-affinity-conflict. The same applies to shop.
-//! - `for 1 minute`: no eviction, because 50 + 300 s have not elapsed; pods restart on the same
-//!   nodes.
-//! - Without a quorum, no pod is evicted in any row (hv-a, rack-a1, power-a, site-a of two sites).
-//!   None is evicted after the quorum returns either, because each node gets its full grace period
-//!   again.
-//! - lb-a and rack-a2 of two sites: kubelets connect through the load balancer, so all zones are
-//!   down and there is no taint and no eviction (`handleDisruption`). The quorum survives but the
-//!   service does not. With hv-a, the service survives but the quorum does not.
-//! - vpn: the pods in B keep running unobserved. A pod evicted there gets a second copy in A (web)
-//!   or none (shop, whose disk is in B).
-//! - `runbook taint`: only for a node that is powered off, and only if the model shows that it
-//!   unblocks a pod.
-//! - sessions: nothing resumes without writes, an unreachable node is fenced first, and a power
-//!   loss also loses the mounts.
+//! - `writes`: Writes fail while two of three voting members are down, and resume after the members
+//!   have booted (10 to 120 s) and elected a leader. Losing the leader pauses writes for 0.8 to 4 s
+//!   (0.86 to 2.65 s was measured, and one split vote is added). Losing any other single member has
+//!   no effect, and neither does losing power-b if the machines have dual power supplies.
+//! - `api`: etcd is stacked, so an API server is unavailable if its etcd member cannot reach the
+//!   leader. This applies to cp-3 when the VPN is down, and to all of them when quorum is lost.
+//! - `stale-endpoints`: Endpoints stay stale for 50 s, until the node's Ready condition becomes
+//!   Unknown. If writes fail, they stay stale until writes resume.
+//! - `web`: A pod on a failed node is replaced after 340 to 360 s, and takes 1 to 10 s to start. It
+//!   takes 10 s longer if another node in the zone is tainted first.
+//! - `db`: The pod does not recover until its node returns or an administrator intervenes.
+//! - `wiki` and `shop`: The pod does not recover. If its zone has another node, the replacement
+//!   gets a Multi-Attach error. Otherwise it has a volume node affinity conflict.
+//! - A one-minute outage evicts no pods, because it is shorter than the grace period (50 s) plus
+//!   the toleration (300 s). The pods restart on the same nodes.
+//! - No pod is evicted while quorum is lost (hv-a, rack-a1, power-a and site-a in the two-site
+//!   cluster). When quorum returns, each node gets its full grace period again.
+//! - Kubelets connect through the load balancer. If it fails (lb-a and rack-a2 in the two-site
+//!   cluster), all zones appear to be down, so no node is tainted and no pod is evicted
+//!   (`handleDisruption`). etcd keeps its quorum, but the applications are unreachable. Losing hv-a
+//!   has the opposite effect.
+//! - If the VPN fails, the pods in site B keep running, but the control plane cannot see them. An
+//!   evicted `web` pod is replaced in site A. A `shop` pod is not, because its disk is in site B.
+//! - `runbook`: Tainting a node is suggested only if the node is powered off and the simulation
+//!   shows that the taint unblocks a pod.
+//! - `session-N`: A session cannot resume while writes fail, or before its unreachable node is
+//!   fenced. A node that loses power also loses its mounts.
 
 use expect_test::expect_file;
 use std::fmt::Write;
@@ -299,7 +298,7 @@ impl<'a> Changes<'a> {
     }
 }
 
-fn table(example: Example) -> String {
+fn format_table(example: Example) -> String {
     let mut text = String::new();
     let mut world = example.world();
     for id in world.layout().domain_ids().iter() {
@@ -326,7 +325,8 @@ fn table(example: Example) -> String {
 #[test]
 fn tables_match_reviewed_snapshots() {
     for example in Example::ALL {
-        expect_file![format!("blackout/{}.txt", example.as_str())].assert_eq(&table(example));
+        expect_file![format!("blackout/{}.txt", example.as_str())]
+            .assert_eq(&format_table(example));
     }
 }
 

@@ -8,10 +8,14 @@ mod volume;
 
 use tsunagu_i18n::Lang;
 
+/// Returns whether a character is kana or kanji.
+fn is_japanese(c: char) -> bool {
+    matches!(c, '\u{3040}'..='\u{30ff}' | '\u{4e00}'..='\u{9fff}')
+}
+
 /// Asserts that a message is complete and is written in `lang`.
 #[track_caller]
 fn assert_well_formed(text: &str, lang: Lang) {
-    let is_japanese = |c: char| matches!(c, '\u{3040}'..='\u{30ff}' | '\u{4e00}'..='\u{9fff}');
     assert!(!text.trim().is_empty(), "empty message in {}", lang.tag());
     assert!(
         !text.contains('?') || text.ends_with('?'),

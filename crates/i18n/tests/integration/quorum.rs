@@ -13,7 +13,7 @@ use tsunagu_model::quorum::{
 };
 use tsunagu_tests::placements::{domain, member};
 
-/// Returns every kind of event, with members and domains from the source article's placement.
+/// Returns every kind of event, with members and domains from the two-site placement.
 fn events() -> Vec<Event> {
     let (m1, all) = (member(1), Members::first_n(3));
     let added = |learner| Event::MemberAdded {
@@ -214,7 +214,7 @@ fn every_state_has_a_verdict() {
 }
 
 #[test]
-fn article_rows_render_as_expected() {
+fn two_site_verdicts_render_as_expected() {
     let mut world = Preset::TwoSites.world();
     let verdict_text = |world: &World, lang| messages::verdict(world, lang).full_text(lang);
     assert_eq!(
@@ -242,7 +242,7 @@ fn article_rows_render_as_expected() {
     );
 }
 
-/// Checks the four questions and the runbook for every built-in placement and every leader.
+/// Checks the explanations and the runbook for every built-in placement and every leader.
 #[test]
 fn every_placement_has_answers_and_a_runbook() {
     for preset in Preset::ALL {
@@ -266,7 +266,7 @@ fn every_placement_has_answers_and_a_runbook() {
 }
 
 #[test]
-fn article_placement_has_the_expected_answers() {
+fn two_site_placement_has_the_expected_answers() {
     let mut world = Preset::TwoSites.world();
     let [_, sites, links, remaining] = messages::answers(&world, Lang::En);
     assert_eq!(

@@ -49,7 +49,7 @@ impl Fixture {
     }
 }
 
-/// IDs are allocated sequentially, so the first object of each kind always has the same ID.
+// IDs are allocated sequentially, so the first object of each kind always has the same ID.
 const CLAIM: ClaimId = presets::SESSION;
 const POD: PodId = presets::POD;
 const SANDBOX: SandboxId = presets::SANDBOX;
@@ -71,7 +71,7 @@ fn signal() -> Command {
     }
 }
 
-/// A session whose pod has the finalizer.
+/// Returns the commands for a session whose pod has the finalizer.
 fn protected_session() -> Vec<Command> {
     vec![
         presets::claim(1),
@@ -85,12 +85,12 @@ fn protected_session() -> Vec<Command> {
     ]
 }
 
-/// A session whose volume is mounted.
+/// Returns the commands for a session whose volume is mounted.
 fn mounted_session() -> Vec<Command> {
     [protected_session(), vec![bind()]].concat()
 }
 
-/// A session whose agent is working on its volume.
+/// Returns the commands for a session whose agent is working on its volume.
 fn working_session() -> Vec<Command> {
     [mounted_session(), vec![signal(), Command::Settle]].concat()
 }
@@ -106,9 +106,9 @@ fn scenario(rule: Rule) -> (Fixture, Command) {
         world.run_until_stable();
         Fixture::with_world(world, commands)
     };
-    let after_both = |mut commands: Vec<Command>, more: &[Command]| {
-        commands.extend_from_slice(more);
-        Fixture::after(&commands)
+    let after_session = |mut session: Vec<Command>, commands: &[Command]| {
+        session.extend_from_slice(commands);
+        Fixture::after(&session)
     };
     match rule {
         Rule::UnknownClaim => (
@@ -182,16 +182,16 @@ fn scenario(rule: Rule) -> (Fixture, Command) {
             (Fixture::after(&commands), bind())
         }
         Rule::NodeUnreachable => (
-            after_both(protected_session(), &[Command::Disconnect { node }]),
+            after_session(protected_session(), &[Command::Disconnect { node }]),
             bind(),
         ),
         Rule::NodeStillReachable => (Fixture::after(&[]), Command::Fence { node }),
         Rule::NoDaemonOnNode => (
-            after_both(protected_session(), &[Command::StopDaemon { node }]),
+            after_session(protected_session(), &[Command::StopDaemon { node }]),
             bind(),
         ),
         Rule::StorageUnreachable => (
-            after_both(protected_session(), &[Command::StorageDown]),
+            after_session(protected_session(), &[Command::StorageDown]),
             bind(),
         ),
         Rule::AgentNotRunning => (
@@ -203,7 +203,7 @@ fn scenario(rule: Rule) -> (Fixture, Command) {
                 guard: Rule::VolumeInUse,
                 bypass: true,
             };
-            let fixture = after_both(
+            let fixture = after_session(
                 working_session(),
                 &[bypass, Command::DeleteVolume { volume: VOLUME }],
             );
@@ -217,7 +217,7 @@ fn scenario(rule: Rule) -> (Fixture, Command) {
                 mode,
                 target,
             };
-            let fixture = after_both(protected_session(), &[bind, signal(), Command::Settle]);
+            let fixture = after_session(protected_session(), &[bind, signal(), Command::Settle]);
             (fixture, Command::Write { pod: POD })
         }
         Rule::PermissionDenied => (
@@ -230,7 +230,7 @@ fn scenario(rule: Rule) -> (Fixture, Command) {
                 bypass: true,
             };
             (
-                after_both(working_session(), &[bypass]),
+                after_session(working_session(), &[bypass]),
                 Command::Unmount {
                     pod: POD,
                     lazy: false,
@@ -274,7 +274,7 @@ fn scenario(rule: Rule) -> (Fixture, Command) {
             )
         }
         Rule::MountPointOutside => (
-            after_both(
+            after_session(
                 protected_session(),
                 &[Command::Tamper {
                     pod: POD,
@@ -337,7 +337,7 @@ fn scenario(rule: Rule) -> (Fixture, Command) {
         ),
         Rule::UnmountFirst => (Fixture::after(&mounted_session()), Command::Drain { node }),
         Rule::NodeNotFenced => (
-            after_both(mounted_session(), &[Command::PowerOff { node }]),
+            after_session(mounted_session(), &[Command::PowerOff { node }]),
             Command::RemoveFinalizers { claim: CLAIM },
         ),
         Rule::VolumeInUse => (
@@ -394,8 +394,8 @@ fn every_rule_has_a_slug_that_matches_its_name_and_a_source() {
     }
 }
 
-/// When several rules reject a command, the earliest is reported. This violates every check of a
-/// bind and then fixes them one at a time.
+/// When several rules reject a command, the earliest is reported. This test starts with a bind
+/// mount that violates every rule, and then fixes the violations one at a time.
 #[test]
 fn bind_is_rejected_in_order_of_precedence() {
     let mut setup = presets::setup();
@@ -480,29 +480,16 @@ fn bind_is_rejected_in_order_of_precedence() {
         fixture.apply(fix);
     }
     fixture.apply(bind());
-    assert_eq!(
-        rejecting_rule(&fixture, &bind()),
-        Rule::MountPointOutside.max(Rule::AlreadyMounted)
-    );
+    assert_eq!(rejecting_rule(&fixture, &bind()), Rule::AlreadyMounted);
 }
 
-/// Like the shared check, but rejects any `?` and accepts the untranslated name `kubelet`.
+/// Like [`crate::assert_well_formed`], but rejects any `?`, and accepts a Japanese message that
+/// only names the kubelet.
+#[track_caller]
 fn assert_well_formed(text: &str, lang: Lang) {
-    let japanese = |c: char| matches!(c, '\u{3040}'..='\u{30ff}' | '\u{4e00}'..='\u{9fff}');
-    assert!(!text.trim().is_empty(), "empty message in {}", lang.tag());
     assert!(!text.contains('?'), "a name is missing: {text}");
-    assert!(!text.contains(['{', '}']), "unfilled placeholder: {text}");
-    assert!(
-        !text.contains("  ") && text.trim() == text,
-        "stray space: {text:?}"
-    );
-    match lang {
-        Lang::Ja => assert!(
-            text.chars().any(japanese) || text.contains("kubelet"),
-            "no Japanese: {text}"
-        ),
-        Lang::En => assert!(!text.chars().any(japanese), "not English: {text}"),
-    }
+    let is_untranslated = text.contains("kubelet") && !text.chars().any(crate::is_japanese);
+    crate::assert_well_formed(text, if is_untranslated { Lang::En } else { lang });
 }
 
 /// Visits every state of a long random walk over the candidate commands, with guards both bypassed
@@ -515,11 +502,15 @@ fn walk(mut observe: impl FnMut(&World, &Command, Result<&[Event], &Rejection>))
         (seed >> 8) as usize % limit.max(1)
     };
     for round in 0..600 {
+        // Each setting varies with a different period, so that the rounds cover many combinations.
         let mut setup = presets::setup();
         setup.storage.mount_method = [MountMethod::Nfs, MountMethod::Bind][round % 2];
         setup.storage.root_squash = round % 5 == 4;
-        setup.template.propagation = [MountPropagation::HostToContainer, MountPropagation::None]
-            [usize::from(round % 3 == 2)];
+        setup.template.propagation = if round % 3 == 2 {
+            MountPropagation::None
+        } else {
+            MountPropagation::HostToContainer
+        };
         setup.template.privileged = round % 4 == 3;
         setup.template.disk =
             (round % 7 == 6).then_some(tsunagu_model::volume::ReclaimPolicy::Delete);
@@ -544,6 +535,8 @@ fn walk(mut observe: impl FnMut(&World, &Command, Result<&[Event], &Rejection>))
 
         for step in 0..80 {
             let mut commands = world.candidate_commands();
+            // Allow failures and user actions only on every sixth step, so that the controllers can
+            // make progress in between.
             if step % 6 > 0 {
                 commands
                     .retain(|command| !matches!(command.actor(), Actor::Environment | Actor::User));
@@ -558,7 +551,7 @@ fn walk(mut observe: impl FnMut(&World, &Command, Result<&[Event], &Rejection>))
     }
 }
 
-/// Returns commands that need arguments to be chosen.
+/// Returns additional candidate commands, with arguments that vary with `step`.
 fn parameterized_commands(world: &World, step: usize) -> Vec<Command> {
     let current = *world.template();
     let mut commands = vec![
@@ -599,6 +592,7 @@ fn parameterized_commands(world: &World, step: usize) -> Vec<Command> {
         ..VolumeSpec::new(name("flat"))
     };
     commands.push(Command::CreateVolume { spec });
+    // Delete the pool only near the end of a round, because no session can start without it.
     if step % 75 == 74 {
         commands.push(Command::DeletePool);
     }
@@ -652,8 +646,10 @@ fn parameterized_commands(world: &World, step: usize) -> Vec<Command> {
 
 #[test]
 fn random_walk_messages_render_in_both_languages() {
+    const EVENT_KINDS: usize = 71;
+    const HARM_KINDS: usize = 11;
     let (mut events, mut harms) = (BTreeSet::new(), BTreeSet::new());
-    let kind = |debug: String| debug.split([' ', '(']).next().unwrap().to_owned();
+    let variant_name = |debug: String| debug.split([' ', '(']).next().unwrap().to_owned();
     walk(|world, command, outcome| {
         for lang in Lang::ALL {
             assert_well_formed(messages::actor(command.actor(), lang), lang);
@@ -661,7 +657,7 @@ fn random_walk_messages_render_in_both_languages() {
                 Ok(emitted) => {
                     for event in emitted {
                         assert_well_formed(&messages::event(world, event, lang), lang);
-                        events.insert(kind(format!("{event:?}")));
+                        events.insert(variant_name(format!("{event:?}")));
                     }
                     assert_well_formed(&messages::events(world, emitted, lang), lang);
                 }
@@ -671,7 +667,7 @@ fn random_walk_messages_render_in_both_languages() {
             }
             for harm in world.harms() {
                 assert_well_formed(&messages::harm(world, harm, lang), lang);
-                harms.insert(kind(format!("{harm:?}")));
+                harms.insert(variant_name(format!("{harm:?}")));
             }
             for claim in world.claim_ids() {
                 assert_well_formed(&messages::verdict(world, claim, lang).1, lang);
@@ -680,7 +676,7 @@ fn random_walk_messages_render_in_both_languages() {
     });
     assert_eq!(
         (events.len(), harms.len()),
-        (71, 11),
+        (EVENT_KINDS, HARM_KINDS),
         "an event or harm kind was not covered"
     );
 }

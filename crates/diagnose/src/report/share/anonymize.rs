@@ -57,19 +57,20 @@ impl Anonymizer {
         }
         let is_separator = |c: char| !c.is_alphanumeric();
         // A single small number is an ordinal. Several numbers may be an address.
-        let numbers = name
+        let number_count = name
             .split(is_separator)
             .filter(|word| word.parse::<u32>().is_ok())
             .count();
         let anonymize_piece = |piece: &str| {
-            let (word, gap) = piece.split_at(piece.trim_end_matches(is_separator).len());
-            let ordinal = numbers == 1 && word.parse::<u8>().is_ok();
-            let keep =
-                word.is_empty() || ordinal || COMMON_WORDS.split(' ').any(|common| common == word);
+            let (word, separator) = piece.split_at(piece.trim_end_matches(is_separator).len());
+            let is_ordinal = number_count == 1 && word.parse::<u8>().is_ok();
+            let keep = word.is_empty()
+                || is_ordinal
+                || COMMON_WORDS.split(' ').any(|common| common == word);
             if keep {
                 piece.to_owned()
             } else {
-                self.pseudonym(word) + gap
+                self.pseudonym(word) + separator
             }
         };
         name.split_inclusive(is_separator)
@@ -87,19 +88,23 @@ impl Anonymizer {
                 words.push(word.to_owned());
                 words.len() - 1
             });
+        // The random suffix of a pod has 5 characters, and a pod template hash has 8 to 10.
         if matches!(word.len(), 5 | 8..=10)
             && word.bytes().all(|byte| GENERATED_ALPHABET.contains(&byte))
         {
-            // Keep it looking generated, because that identifies the pod of a Deployment.
+            // The pods of a Deployment are recognized by these suffixes, so the replacement must
+            // look like one. Encode the index in three repeating digits, each shifted by an
+            // arbitrary offset so that the result does not look like `bbbbb`.
             let base = GENERATED_ALPHABET.len();
             let char_at = |position: usize| {
-                GENERATED_ALPHABET[(index / base.pow(position as u32 % 3) + 7 * position) % base]
-                    as char
+                let digit = index / base.pow(position as u32 % 3);
+                let offset = 7 * position;
+                GENERATED_ALPHABET[(digit + offset) % base] as char
             };
             return (0..word.len()).map(char_at).collect();
         }
         if word.bytes().all(|byte| byte.is_ascii_hexdigit()) && word.contains(char::is_numeric) {
-            // Keep it numeric, but larger than any ordinal.
+            // Replace a number with a number that is too large to be taken for an ordinal (a `u8`).
             return (256 + index).to_string();
         }
         match index / PSEUDONYMS.len() {

@@ -10,16 +10,18 @@ use tsunagu_kubectl::observed::{
 use tsunagu_kubectl::print::{age, table};
 use tsunagu_model::time::Millis;
 
-/// The maximum number of objects per kind. Those that the diagnostic names come first.
+/// The maximum number of objects per kind. Those that the diagnostic mentions come first.
 const MAX_OBJECTS: usize = 30;
+/// The maximum number of events.
+const MAX_EVENTS: usize = 60;
 
 /// The name of a column or field, and its value if that is known.
 type Cell = (&'static str, Option<String>);
 
 /// A piece of output that can be dropped independently.
 pub(super) struct Item {
-    /// Whether the diagnostic names the object.
-    pub(super) needed: bool,
+    /// Whether the diagnostic mentions the object, in which case the item is never dropped.
+    pub(super) is_cited: bool,
     output: Output,
 }
 
@@ -33,9 +35,9 @@ enum Output {
     Text(String),
 }
 
-/// Prints the items, merging rows with the same columns into one table. A trailing `prompt` shows
-/// that no event was cut off.
-pub(super) fn print(observed: &ObservedState, items: &[Item], prompt: bool) -> String {
+/// Prints the items, merging rows with the same columns into one table. `trailing_prompt` ends the
+/// output with a shell prompt, which shows that no event was cut off.
+pub(super) fn print(observed: &ObservedState, items: &[Item], trailing_prompt: bool) -> String {
     let same_table = |a: &Item, b: &Item| match (&a.output, &b.output) {
         (Output::Row { header: a, .. }, Output::Row { header: b, .. }) => a == b,
         _ => false,
@@ -49,7 +51,8 @@ pub(super) fn print(observed: &ObservedState, items: &[Item], prompt: bool) -> S
                 Output::Text(_) => None,
             });
             let (names, rows): (Vec<_>, Vec<_>) = rows.unzip();
-            // A second complete list would replace the first.
+            // Print at most one table per kind as a complete list, because the parser keeps only
+            // the last such list.
             let complete = observed.lists(*kind) && !listed.contains(kind);
             listed.push(*kind);
             let selection = if complete || *kind == Kind::Event {
@@ -64,7 +67,7 @@ pub(super) fn print(observed: &ObservedState, items: &[Item], prompt: bool) -> S
             )
         }
     };
-    let end = if prompt { "\n$\n" } else { "" };
+    let end = if trailing_prompt { "\n$\n" } else { "" };
     items
         .chunk_by(same_table)
         .map(output)
@@ -77,12 +80,12 @@ pub(super) fn print(observed: &ObservedState, items: &[Item], prompt: bool) -> S
 pub(super) fn items(
     observed: &ObservedState,
     diagnostic: &LocalizedDiagnostic,
-    names: &Anonymizer,
+    anonymizer: &Anonymizer,
 ) -> Vec<Item> {
     if diagnostic.object == "etcd" {
         return vec![Item {
-            needed: true,
-            output: Output::Text(format_etcd(&observed.etcd, names)),
+            is_cited: true,
+            output: Output::Text(format_etcd(&observed.etcd, anonymizer)),
         }];
     }
     let objects = diagnostic
@@ -96,7 +99,7 @@ pub(super) fn items(
 
     let related = related_names(observed, &diagnostic.namespace, &cited);
     let mut printer = Printer {
-        names,
+        anonymizer,
         cited,
         related,
         items: Vec::new(),
@@ -158,8 +161,8 @@ fn related_names<'s>(
 
 /// Collects the items for the objects and events of the input.
 struct Printer<'s> {
-    names: &'s Anonymizer,
-    /// The kinds and names of the objects that the diagnostic names.
+    anonymizer: &'s Anonymizer,
+    /// The kinds and names of the objects that the diagnostic mentions.
     cited: Vec<(&'s str, &'s str)>,
     /// The names of those objects and of the objects that they refer to.
     related: Vec<&'s str>,
@@ -180,50 +183,53 @@ impl Printer<'_> {
     }
 
     fn name_cell(&self, name: Option<&str>) -> Option<String> {
-        cell_text(name.map(|name| self.names.anonymize(name)).as_deref())
+        cell_text(name.map(|name| self.anonymizer.anonymize(name)).as_deref())
     }
 
     /// Formats values one per line, as `describe` prints labels.
     fn format_list(&self, values: impl Iterator<Item = String>) -> Option<String> {
-        let values: Vec<_> = values.map(|value| self.names.anonymize(&value)).collect();
+        let values: Vec<_> = values
+            .map(|value| self.anonymizer.anonymize(&value))
+            .collect();
         cell_text(Some(&values.join("\n    ")))
     }
 
-    fn message(&self, message: &Message) -> Option<String> {
-        message.reformat(&|placeholder, text| self.names.placeholder_value(placeholder, text))
+    fn format_message(&self, message: &Message) -> Option<String> {
+        message.reformat(&|placeholder, text| self.anonymizer.placeholder_value(placeholder, text))
     }
 
     fn add_text(&mut self, text: String) {
         self.items.push(Item {
-            needed: false,
+            is_cited: false,
             output: Output::Text(text),
         });
     }
 
-    fn namespace(&self, namespace: &str) -> Option<String> {
-        (!namespace.is_empty()).then(|| self.names.anonymize(namespace))
+    fn namespace_cell(&self, namespace: &str) -> Option<String> {
+        (!namespace.is_empty()).then(|| self.anonymizer.anonymize(namespace))
     }
 
-    /// Adds a table row. An object that appears only in events has no first cell, and gets no row.
+    /// Adds a table row. Does nothing if the value of the first cell is unknown, as it is for an
+    /// object that appears only in events. `suffix` is appended to the name.
     fn add_row(&mut self, kind: Kind, meta: &Meta, suffix: &str, cells: &[Cell]) {
         if cells[0].1.is_none() {
             return;
         }
-        let name = self.names.anonymize(&meta.name);
-        let first = [
-            ("NAMESPACE", self.namespace(&meta.namespace)),
+        let name = self.anonymizer.anonymize(&meta.name);
+        let common_cells = [
+            ("NAMESPACE", self.namespace_cell(&meta.namespace)),
             ("NAME", Some(format!("{name}{suffix}"))),
         ];
-        let all_cells = first
+        let all_cells = common_cells
             .into_iter()
             .chain(cells.iter().cloned())
             .chain([("AGE", Some(format_age(meta.creation_timestamp)))]);
         let (header, cells) = all_cells
             .filter_map(|(column, cell)| Some((column, cell?)))
             .unzip();
-        let needed = self.cited.contains(&(kind.short_name(), &meta.name));
+        let is_cited = self.cited.contains(&(kind.short_name(), &meta.name));
         self.items.push(Item {
-            needed,
+            is_cited,
             output: Output::Row {
                 kind,
                 name,
@@ -235,11 +241,11 @@ impl Printer<'_> {
 
     /// Adds the output of `kubectl describe` for an object.
     fn add_description(&mut self, kind: Kind, meta: &Meta, entries: &[Cell]) {
-        let name = self.names.anonymize(&meta.name);
+        let name = self.anonymizer.anonymize(&meta.name);
         let command = format!("$ kubectl describe {} {name}\n", kind.short_name());
-        let first = [
+        let common_entries = [
             ("Name", Some(name)),
-            ("Namespace", self.namespace(&meta.namespace)),
+            ("Namespace", self.namespace_cell(&meta.namespace)),
             (
                 "Status",
                 meta.deleted
@@ -249,11 +255,14 @@ impl Printer<'_> {
             (
                 "Finalizers",
                 meta.finalizers.as_ref().map(|finalizers| {
-                    format!("[{}]", self.names.anonymize(&finalizers.value.join(" ")))
+                    format!(
+                        "[{}]",
+                        self.anonymizer.anonymize(&finalizers.value.join(" "))
+                    )
                 }),
             ),
         ];
-        let lines = first
+        let lines = common_entries
             .iter()
             .chain(entries)
             .filter_map(|(key, value)| Some(format!("{key}: {}\n", value.as_ref()?)));
@@ -274,7 +283,7 @@ impl Printer<'_> {
         self.add_row(Kind::Pod, &pod.meta, "", &cells);
         let owner = pod.controller();
         let claim = |claim: &observed::Fact<String>| {
-            format!("\n  ClaimName: {}", self.names.anonymize(&claim.value))
+            format!("\n  ClaimName: {}", self.anonymizer.anonymize(&claim.value))
         };
         let selector = pod
             .selector
@@ -285,7 +294,7 @@ impl Printer<'_> {
             (
                 "Controlled By",
                 owner.map(|(kind, name)| {
-                    format!("{}/{}", kind.short_name(), self.names.anonymize(name))
+                    format!("{}/{}", kind.short_name(), self.anonymizer.anonymize(name))
                 }),
             ),
             (
@@ -309,7 +318,7 @@ impl Printer<'_> {
                 "Scheduling Gates",
                 pod.gates
                     .as_ref()
-                    .map(|gates| self.names.anonymize(&gates.value.join(", "))),
+                    .map(|gates| self.anonymizer.anonymize(&gates.value.join(", "))),
             ),
         ];
         self.add_description(Kind::Pod, &pod.meta, &entries);
@@ -365,11 +374,11 @@ impl Printer<'_> {
         let term = |(index, (key, values)): (usize, &(String, Vec<String>))| {
             let values: Vec<String> = values
                 .iter()
-                .map(|value| self.names.anonymize(value))
+                .map(|value| self.anonymizer.anonymize(value))
                 .collect();
             format!(
                 "\n  Term {index}: {} in [{}]",
-                self.names.anonymize(key),
+                self.anonymizer.anonymize(key),
                 values.join(", ")
             )
         };
@@ -473,10 +482,10 @@ impl Printer<'_> {
                 !self.related.contains(&event.name.as_str()),
             )
         });
-        events.truncate(2 * MAX_OBJECTS);
+        events.truncate(MAX_EVENTS);
         events.sort_by_key(|event| event.lines);
         for event in events {
-            let Some(message) = self.message(&event.message) else {
+            let Some(message) = self.format_message(&event.message) else {
                 continue;
             };
             let reason = if event.reason.is_empty() {
@@ -489,10 +498,10 @@ impl Printer<'_> {
             } else {
                 "Normal"
             };
-            let name = self.names.anonymize(&event.name);
+            let name = self.anonymizer.anonymize(&event.name);
             let object = format!("{}/{name}", event.kind.short_name());
             let cells = [
-                ("NAMESPACE", self.namespace(&event.namespace)),
+                ("NAMESPACE", self.namespace_cell(&event.namespace)),
                 ("LAST SEEN", Some(format_age(event.last_seen))),
                 ("FIRST SEEN", Some(format_age(event.first_seen))),
                 ("TYPE", Some(event_type.into())),
@@ -511,7 +520,7 @@ impl Printer<'_> {
                 cells,
             };
             self.items.push(Item {
-                needed: false,
+                is_cited: false,
                 output,
             });
         }
@@ -520,13 +529,13 @@ impl Printer<'_> {
 
 /// Prints the etcd members and endpoints. IDs, versions and sizes were not recorded, so they are
 /// placeholders.
-fn format_etcd(etcd: &tsunagu_kubectl::etcdctl::Etcd, names: &Anonymizer) -> String {
+fn format_etcd(etcd: &tsunagu_kubectl::etcdctl::Etcd, anonymizer: &Anonymizer) -> String {
     let mut text = String::new();
     if !etcd.members.is_empty() {
         text += "$ etcdctl member list\n";
     }
     for (member, id) in etcd.members.iter().zip(1..) {
-        let name = names.anonymize(&member.name);
+        let name = anonymizer.anonymize(&member.name);
         let learner = member.learner;
         text += &if member.started {
             format!(
@@ -542,12 +551,12 @@ fn format_etcd(etcd: &tsunagu_kubectl::etcdctl::Etcd, names: &Anonymizer) -> Str
     for endpoint in etcd.endpoints.iter().filter(|endpoint| !endpoint.up) {
         text += &format!(
             "Failed to get the status of endpoint {} (no answer)\n",
-            names.anonymize(&endpoint.address)
+            anonymizer.anonymize(&endpoint.address)
         );
     }
     let reachable = etcd.endpoints.iter().filter(|endpoint| endpoint.up);
     for (endpoint, id) in reachable.zip(1..) {
-        let address = names.anonymize(&endpoint.address);
+        let address = anonymizer.anonymize(&endpoint.address);
         let error = if endpoint.leaderless {
             "etcdserver: no leader"
         } else {
@@ -566,8 +575,11 @@ fn format_etcd(etcd: &tsunagu_kubectl::etcdctl::Etcd, names: &Anonymizer) -> Str
 }
 
 /// Formats a cell, printing `<none>` if it is empty.
-fn cell_text(word: Option<&str>) -> Option<String> {
-    word.map(|word| if word.is_empty() { "<none>" } else { word }.to_owned())
+fn cell_text(value: Option<&str>) -> Option<String> {
+    match value? {
+        "" => Some("<none>".into()),
+        value => Some(value.into()),
+    }
 }
 
 fn format_age(when: When) -> String {
