@@ -50,7 +50,7 @@ impl HypothesisBuilder<'_> {
     ) {
         let evidence = self.evidence;
         let own_node = pod.node_name().unwrap_or_default();
-        let (claim, volume) = self.referenced_volume(id, volume);
+        let (claim, volume) = self.add_referenced_volume(id, volume);
         assume(
             &mut self.volume(volume).modes,
             AccessModeList::of([AccessMode::ReadWriteOnce]),

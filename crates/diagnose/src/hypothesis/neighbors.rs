@@ -228,7 +228,7 @@ impl HypothesisBuilder<'_> {
     /// none. Does nothing if the input lists all VolumeAttachments, because a missing one is then
     /// not needed.
     fn attach_used_volumes(&mut self, id: PodId) {
-        let volumes = self.volumes_of(id);
+        let volumes = self.add_volumes_of(id);
         let pod = self.pod(id);
         let Some(node) = pod
             .node_name()
@@ -256,7 +256,7 @@ impl HypothesisBuilder<'_> {
     /// one each that can and cannot access its volumes.
     pub(super) fn add_nodes_for(&mut self, id: PodId) {
         let volumes: Vec<Volume> = self
-            .volumes_of(id)
+            .add_volumes_of(id)
             .into_iter()
             .map(|volume_id| self.volume(volume_id).clone())
             .collect();
@@ -354,7 +354,7 @@ impl HypothesisBuilder<'_> {
             .map(|label| label.value.clone())
             .collect();
         let terms = self
-            .volumes_of(id)
+            .add_volumes_of(id)
             .into_iter()
             .filter_map(|volume_id| affinity(self.volume(volume_id))?.into_iter().next());
         let required = terms

@@ -283,7 +283,7 @@ impl HypothesisBuilder<'_> {
 
     /// Adds and returns the PVs of a pod. Its PVCs are assumed to be bound, unless they were
     /// already added with another status.
-    pub(super) fn volumes_of(&mut self, pod: PodId) -> Vec<VolumeId> {
+    pub(super) fn add_volumes_of(&mut self, pod: PodId) -> Vec<VolumeId> {
         let mut names = self.mounted_claims(pod);
         names.retain(|name| {
             let existing = self.hypothesis.cluster.claims.get("", name);
@@ -298,7 +298,7 @@ impl HypothesisBuilder<'_> {
 
     /// Adds the PV that a message about a pod refers to, and its PVC, unless they already exist.
     /// Returns the name of the PVC and the ID of the PV.
-    pub(super) fn referenced_volume(
+    pub(super) fn add_referenced_volume(
         &mut self,
         pod: PodId,
         volume: Option<&str>,

@@ -49,7 +49,7 @@ impl HypothesisBuilder<'_> {
                 self.assume_controller(id);
             }
             if pod.claims.is_none() {
-                self.referenced_volume(id, None);
+                self.add_referenced_volume(id, None);
             }
             self.add_possible_out_of_service_taint(pod, &node, None);
             return id;
@@ -221,7 +221,7 @@ impl HypothesisBuilder<'_> {
     /// Attaches the volumes of a pod to its node, unless they already have an attachment.
     fn assume_attached(&mut self, id: PodId) {
         let node = self.pod(id).node_name().unwrap_or_default().to_owned();
-        for volume in self.volumes_of(id) {
+        for volume in self.add_volumes_of(id) {
             let cluster = &self.hypothesis.cluster;
             let name = cluster.volumes[volume.index()].meta.name.as_str();
             if !cluster
@@ -298,7 +298,7 @@ impl HypothesisBuilder<'_> {
                         first_seen: attachment.meta.creation_timestamp,
                         ..Event::default()
                     };
-                    let (_, volume) = self.referenced_volume(id, Some(name));
+                    let (_, volume) = self.add_referenced_volume(id, Some(name));
                     self.add_error(Operation::Attach(volume, node), &event);
                 }
                 _ => continue,
@@ -342,17 +342,17 @@ impl HypothesisBuilder<'_> {
                 self.assume_attached(id);
             }
             (_, Fault::WrongTopology) => {
-                let (_, volume) = self.referenced_volume(id, volume);
+                let (_, volume) = self.add_referenced_volume(id, volume);
                 self.add_node(placeholder::OTHER_NODE);
                 self.pin_to_node(volume, placeholder::OTHER_NODE);
             }
             (_, Fault::AttachmentDeleted) => {
-                let (_, volume) = self.referenced_volume(id, volume);
+                let (_, volume) = self.add_referenced_volume(id, volume);
                 self.attach(volume, &node_name).meta.deleted = assumed(When::default());
                 self.add_error(Operation::Detach(volume), event);
             }
             (MessageKind::AttachFailed, _) => {
-                let (_, volume) = self.referenced_volume(id, volume);
+                let (_, volume) = self.add_referenced_volume(id, volume);
                 self.attach(volume, &node_name).attached = assumed(false);
                 self.add_error(Operation::Attach(volume, node), event);
             }
@@ -468,7 +468,7 @@ impl HypothesisBuilder<'_> {
 
         // Nothing suggests that an attachment to another node blocks these volumes. Treat them as
         // ReadWriteMany, so that the simulation does not report a Multi-Attach error.
-        for volume in self.volumes_of(id) {
+        for volume in self.add_volumes_of(id) {
             assume(
                 &mut self.volume(volume).modes,
                 AccessModeList::of([AccessMode::ReadWriteMany]),

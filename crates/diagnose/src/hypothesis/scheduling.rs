@@ -400,7 +400,7 @@ impl HypothesisBuilder<'_> {
             self.node(node).status = assumed(NodeStatus::CORDONED);
         }
 
-        let volumes = self.volumes_of(id);
+        let volumes = self.add_volumes_of(id);
         self.infer_volume_topology(id, &volumes, reasons);
 
         let capacity_freed = caused_by_other_pods
