@@ -1,7 +1,7 @@
 //! A test fixture for the `volume` model, with commands written as one line each.
 //!
-//! StorageClasses: `now` and `now-kept` (Immediate), `late` and `late-kept` (WaitForFirstConsumer).
-//! The `-kept` ones have the reclaim policy Retain. Nodes: `node-a` and `node-b`.
+//! The nodes are `node-a` and `node-b`. The StorageClasses are `immediate`, `wffc`
+//! (WaitForFirstConsumer), `immediate-retain` and `wffc-retain`.
 
 use tsunagu_model::Model;
 use tsunagu_model::names::{Name, NodeId, Zone};
@@ -10,6 +10,15 @@ use tsunagu_model::volume::{
     Volume, VolumeBindingMode, World,
 };
 
+/// Whether the nodes have zones.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Topology {
+    /// The nodes have no zone.
+    Flat,
+    /// `node-a` is in `zone-a`, and `node-b` is in `zone-b`.
+    Zonal,
+}
+
 /// A volume model that tests drive with one-line commands.
 pub struct Fixture {
     /// The current state.
@@ -17,32 +26,36 @@ pub struct Fixture {
 }
 
 impl Fixture {
-    /// Creates two nodes and four StorageClasses. With `zones`, each node is in its own zone.
-    pub fn new(zones: bool) -> Fixture {
+    /// Creates two nodes and four StorageClasses.
+    pub fn new(topology: Topology) -> Fixture {
         let class = |text, binding_mode, reclaim_policy| StorageClass {
             name: name(text),
             binding_mode,
             reclaim_policy,
         };
-        let zone = |text| zones.then(|| Zone::new(text).unwrap());
+        let zone = |text| (topology == Topology::Zonal).then(|| Zone::new(text).unwrap());
         let node = |text, zone| Node {
             name: name(text),
             zone,
         };
         let classes = [
-            class("now", VolumeBindingMode::Immediate, ReclaimPolicy::Delete),
             class(
-                "now-kept",
+                "immediate",
+                VolumeBindingMode::Immediate,
+                ReclaimPolicy::Delete,
+            ),
+            class(
+                "immediate-retain",
                 VolumeBindingMode::Immediate,
                 ReclaimPolicy::Retain,
             ),
             class(
-                "late",
+                "wffc",
                 VolumeBindingMode::WaitForFirstConsumer,
                 ReclaimPolicy::Delete,
             ),
             class(
-                "late-kept",
+                "wffc-retain",
                 VolumeBindingMode::WaitForFirstConsumer,
                 ReclaimPolicy::Retain,
             ),
@@ -57,8 +70,8 @@ impl Fixture {
     }
 
     /// Creates a fixture and applies these commands, all of which must be accepted.
-    pub fn with_commands(zones: bool, lines: &[&str]) -> Fixture {
-        let mut fixture = Fixture::new(zones);
+    pub fn with_commands(topology: Topology, lines: &[&str]) -> Fixture {
+        let mut fixture = Fixture::new(topology);
         for line in lines {
             fixture.apply_ok(line);
         }
@@ -85,38 +98,41 @@ impl Fixture {
         self.world.apply(&command)
     }
 
-    /// Parses a command: its name and the PVC, followed by either node and pod, or StorageClass,
-    /// access mode, size and zone.
+    /// Parses a command in one of these forms:
+    ///
+    /// - `create-claim PVC CLASS [ACCESS_MODE [SIZE_GIB [ZONE]]]`
+    /// - `clear-claim-ref PV`
+    /// - `VERB PVC [NODE [POD]]`, such as `mount data node-a web-1`
     pub fn command(&self, line: &str) -> Result<Command, Rejection> {
-        let words: Vec<&str> = line.split(' ').collect();
-        let word = |index: usize| words.get(index).copied();
-        if words[0] == "request" {
-            let mode = word(3).unwrap_or("ReadWriteOnce");
+        let args: Vec<&str> = line.split(' ').collect();
+        let optional_arg = |index: usize| args.get(index).copied();
+        if args[0] == "create-claim" {
+            let mode = optional_arg(3).unwrap_or("ReadWriteOnce");
             return Ok(Command::CreateClaim(ClaimSpec {
-                name: name(words[1]),
-                class: name(words[2]),
-                size_gib: word(4).map_or(20, |size| size.parse().unwrap()),
+                name: name(args[1]),
+                class: name(args[2]),
+                size_gib: optional_arg(4).map_or(20, |size| size.parse().unwrap()),
                 mode: *AccessMode::ALL
                     .iter()
                     .find(|candidate| candidate.as_str() == mode)
                     .unwrap(),
-                zone: word(5).map(|zone| Zone::new(zone).unwrap()),
+                zone: optional_arg(5).map(|zone| Zone::new(zone).unwrap()),
             }));
         }
-        if words[0] == "clear-claim-ref" {
+        if args[0] == "clear-claim-ref" {
             let mut ids = self.world.volume_ids();
             let volume = ids
-                .find(|&id| self.world.volume(id).unwrap().name.as_str() == words[1])
+                .find(|&id| self.world.volume(id).unwrap().name.as_str() == args[1])
                 .unwrap();
             return Ok(Command::ClearClaimRef { volume });
         }
-        let claim = self.world.claim_named(&name(words[1]))?;
-        let maybe_node = word(2)
+        let claim = self.world.claim_named(&name(args[1]))?;
+        let maybe_node = optional_arg(2)
             .map(|node| self.world.node_named(&name(node)))
             .transpose()?;
         let node = || maybe_node.unwrap();
-        let pod = || name(words[3]);
-        Ok(match words[0] {
+        let pod = || name(args[3]);
+        Ok(match args[0] {
             "attach" => Command::Attach {
                 claim,
                 node: node(),
@@ -177,7 +193,7 @@ impl Fixture {
         })
     }
 
-    /// Returns the names of the existing volumes, in model order.
+    /// Returns the names of the existing volumes, in creation order.
     pub fn volumes(&self) -> Vec<&str> {
         self.world
             .volumes()

@@ -129,11 +129,12 @@ fn fix_item(
     pictures: Option<&Pictures>,
 ) -> Html {
     let (lang, route) = (view.lang, &view.route);
+    let last_frame = pictures.and_then(|pictures| pictures.fixes.get(index)?.last());
     let previewed = route.fix == Some(index) && route.object == Some(id(diagnostic));
     html! {
         <li>
             { instructions(fix, lang) }
-            if let Some(last_frame) = pictures.and_then(|pictures| pictures.fixes.get(index)?.last()) {
+            if let Some(last_frame) = last_frame {
                 <a
                     class="pill"
                     data-action="try"

@@ -12,7 +12,7 @@ use tsunagu_model::volume::{
     AccessMode, Event, InitialState, ReclaimPolicy, Rejection, Rule, VolumeBindingMode, World,
 };
 use tsunagu_model::{Model, Timeline};
-use tsunagu_tests::volume_fixture::Fixture;
+use tsunagu_tests::volume_fixture::{Fixture, Topology};
 
 /// Click sequences that reach interesting states. Each is extended with every possible click.
 const PREFIXES: [&[UserAction]; 8] = [
@@ -172,8 +172,11 @@ fn page_rejections_render_in_both_languages() {
 #[test]
 fn model_only_events_render() {
     let mut fixture = Fixture::with_commands(
-        false,
-        &["request data now ReadWriteOnce", "attach data node-a"],
+        Topology::Flat,
+        &[
+            "create-claim data immediate ReadWriteOnce",
+            "attach data node-a",
+        ],
     );
     fixture.apply_ok("mount data node-a web-1");
     let repeated = fixture.apply_ok("mount data node-a web-1");
@@ -192,7 +195,7 @@ fn model_only_events_render() {
 
 #[test]
 fn story_only_rejections_include_the_requested_name() {
-    let fixture = Fixture::new(false);
+    let fixture = Fixture::new(Topology::Flat);
     let requested = || Name::new("something").unwrap();
     let with_name = [
         Rejection::UnknownStorageClass { class: requested() },

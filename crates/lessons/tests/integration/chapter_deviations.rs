@@ -4,13 +4,16 @@
 use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings};
 use tsunagu_model::Model;
 use tsunagu_model::volume::{AccessMode, ClaimPhase, Command, Event, VolumePhase};
-use tsunagu_tests::volume_fixture::{Fixture, name};
+use tsunagu_tests::volume_fixture::{Fixture, Topology, name};
 
 #[test]
 fn read_write_many_attaches_to_several_nodes() {
     let mut fixture = Fixture::with_commands(
-        false,
-        &["request data now ReadWriteMany", "attach data node-a"],
+        Topology::Flat,
+        &[
+            "create-claim data immediate ReadWriteMany",
+            "attach data node-a",
+        ],
     );
     fixture.apply_ok("mount data node-a web-1");
     fixture.apply_ok("attach data node-b");
@@ -38,8 +41,11 @@ fn read_write_many_attaches_to_several_nodes() {
 #[test]
 fn read_only_many_is_supported() {
     let mut fixture = Fixture::with_commands(
-        false,
-        &["request data now ReadOnlyMany", "attach data node-a"],
+        Topology::Flat,
+        &[
+            "create-claim data immediate ReadOnlyMany",
+            "attach data node-a",
+        ],
     );
     fixture.apply_ok("attach data node-b");
     fixture.apply_ok("mount data node-a web-1");
@@ -50,8 +56,11 @@ fn read_only_many_is_supported() {
 #[test]
 fn read_write_once_pod_is_supported() {
     let mut fixture = Fixture::with_commands(
-        false,
-        &["request data now ReadWriteOncePod", "attach data node-a"],
+        Topology::Flat,
+        &[
+            "create-claim data immediate ReadWriteOncePod",
+            "attach data node-a",
+        ],
     );
     fixture.apply_ok("mount data node-a web-1");
     assert_eq!(
@@ -106,7 +115,7 @@ fn unknown_claim_is_reported_as_the_cause() {
         "force-detach",
         "delete-claim",
     ];
-    let mut fixture = Fixture::new(false);
+    let mut fixture = Fixture::new(Topology::Flat);
     for command in commands {
         assert_eq!(
             fixture.rejected_by(&format!("{command} data node-a web-1")),
@@ -115,7 +124,7 @@ fn unknown_claim_is_reported_as_the_cause() {
         );
     }
     // Once a Pending PVC exists, the missing volume is reported instead.
-    fixture.apply_ok("request data late");
+    fixture.apply_ok("create-claim data wffc");
     assert_eq!(
         fixture.rejected_by("mount data node-a web-1"),
         "not-provisioned"
@@ -125,11 +134,14 @@ fn unknown_claim_is_reported_as_the_cause() {
 
 #[test]
 fn duplicate_claim_is_rejected() {
-    let mut fixture = Fixture::with_commands(false, &["request data now"]);
-    assert_eq!(fixture.rejected_by("request data now"), "claim-exists");
+    let mut fixture = Fixture::with_commands(Topology::Flat, &["create-claim data immediate"]);
+    assert_eq!(
+        fixture.rejected_by("create-claim data immediate"),
+        "claim-exists"
+    );
     assert_eq!(fixture.volumes(), ["pv-1"]);
     fixture.apply_ok("delete-claim data");
-    fixture.apply_ok("request data now");
+    fixture.apply_ok("create-claim data immediate");
     assert_eq!(
         fixture.volumes(),
         ["pv-2"],
@@ -139,7 +151,10 @@ fn duplicate_claim_is_rejected() {
 
 #[test]
 fn pvc_protection_keeps_a_claim_in_use_terminating() {
-    let mut fixture = Fixture::with_commands(false, &["request data now", "attach data node-a"]);
+    let mut fixture = Fixture::with_commands(
+        Topology::Flat,
+        &["create-claim data immediate", "attach data node-a"],
+    );
     fixture.apply_ok("mount data node-a web-1");
     fixture.apply_ok("mount data node-a web-2");
     let claim = fixture.claim("data");
@@ -173,8 +188,11 @@ fn pvc_protection_keeps_a_claim_in_use_terminating() {
 #[test]
 fn released_volume_is_deleted_after_its_last_detach() {
     let mut fixture = Fixture::with_commands(
-        false,
-        &["request data now ReadWriteMany", "attach data node-a"],
+        Topology::Flat,
+        &[
+            "create-claim data immediate ReadWriteMany",
+            "attach data node-a",
+        ],
     );
     fixture.apply_ok("attach data node-b");
     let volume = fixture.world.volume_ids().next().unwrap();
@@ -209,7 +227,10 @@ fn released_volume_is_deleted_after_its_last_detach() {
 
 #[test]
 fn force_detach_leaves_unconfirmed_writers() {
-    let mut fixture = Fixture::with_commands(false, &["request data now", "attach data node-a"]);
+    let mut fixture = Fixture::with_commands(
+        Topology::Flat,
+        &["create-claim data immediate", "attach data node-a"],
+    );
     fixture.apply_ok("mount data node-a web-1");
     fixture.apply_ok("force-detach data");
     let volume = fixture.volume_of("data");
@@ -247,9 +268,9 @@ fn force_detach_leaves_unconfirmed_writers() {
 
 #[test]
 fn volumes_sort_in_natural_order() {
-    let mut fixture = Fixture::new(false);
+    let mut fixture = Fixture::new(Topology::Flat);
     for number in 1..=11 {
-        fixture.apply_ok(&format!("request data-{number} now"));
+        fixture.apply_ok(&format!("create-claim data-{number} immediate"));
     }
     let expected: Vec<String> = (1..=11).map(|number| format!("pv-{number}")).collect();
     assert_eq!(fixture.volumes(), expected);
@@ -261,7 +282,10 @@ fn volumes_sort_in_natural_order() {
 
 #[test]
 fn repeated_commands_are_idempotent_and_emit_an_event() {
-    let mut fixture = Fixture::with_commands(false, &["request data now", "attach data node-a"]);
+    let mut fixture = Fixture::with_commands(
+        Topology::Flat,
+        &["create-claim data immediate", "attach data node-a"],
+    );
     fixture.apply_ok("mount data node-a web-1");
     let volume = fixture.world.volume_ids().next().unwrap();
     let claim = fixture.claim("data");

@@ -6,7 +6,7 @@ use proptest::sample::select;
 use std::collections::BTreeSet;
 use tsunagu_model::volume::{Command, World};
 use tsunagu_model::{Model, Step, Timeline};
-use tsunagu_tests::volume_fixture::Fixture;
+use tsunagu_tests::volume_fixture::{Fixture, Topology};
 
 /// An operation on a timeline.
 #[derive(Clone, Debug)]
@@ -20,12 +20,18 @@ enum Op {
 /// Returns commands that often interact: two names, every kind of StorageClass, two nodes and two
 /// pods. Some use IDs that do not exist yet, so every kind of rejection occurs.
 fn commands() -> Vec<Command> {
-    let mut fixture = Fixture::new(true);
+    let mut fixture = Fixture::new(Topology::Zonal);
     let mut lines = Vec::new();
-    for class in ["now", "now-kept", "late", "late-kept", "gold"] {
+    for class in [
+        "immediate",
+        "immediate-retain",
+        "wffc",
+        "wffc-retain",
+        "gold",
+    ] {
         for mode in ["ReadWriteOnce", "ReadWriteMany", "ReadWriteOncePod"] {
-            lines.push(format!("request data {class} {mode}"));
-            lines.push(format!("request logs {class} {mode} 10 zone-b"));
+            lines.push(format!("create-claim data {class} {mode}"));
+            lines.push(format!("create-claim logs {class} {mode} 10 zone-b"));
         }
     }
 
@@ -34,7 +40,7 @@ fn commands() -> Vec<Command> {
         .filter_map(|line| fixture.command(line).ok())
         .collect();
     for name in ["one", "two", "three"] {
-        fixture.apply_ok(&format!("request {name} now"));
+        fixture.apply_ok(&format!("create-claim {name} immediate"));
         let mut lines = vec![];
         for node in ["node-a", "node-b"] {
             for verb in ["attach", "detach", "force-detach"] {
@@ -70,7 +76,7 @@ fn ops() -> impl Strategy<Value = Vec<Op>> {
 }
 
 fn initial_world() -> World {
-    Fixture::new(true).world
+    Fixture::new(Topology::Zonal).world
 }
 
 /// Returns the state after these commands, computed without a timeline.

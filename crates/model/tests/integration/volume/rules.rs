@@ -4,27 +4,37 @@
 use tsunagu_model::Model;
 use tsunagu_model::names::NodeId;
 use tsunagu_model::volume::{Command, Rejection, Rule};
-use tsunagu_tests::volume_fixture::{Fixture, name};
+use tsunagu_tests::volume_fixture::{Fixture, Topology, name};
 
 /// Returns a scenario that triggers `rule`, and the next rule in precedence. There is no wildcard
 /// arm, so a new rule does not compile until it has a scenario and a position.
 fn scenario(rule: Rule) -> (Fixture, Command, Option<Rule>) {
     let scenario = |setup: &[&str], line: &str, next| {
-        let fixture = Fixture::with_commands(ZONES, setup);
+        let fixture = Fixture::with_commands(Topology::Zonal, setup);
         let command = fixture.command(line).unwrap();
         (fixture, command, next)
     };
-    let data = "request data late";
+    let data = "create-claim data wffc";
     let mounted = [data, "attach data node-a", "mount data node-a web-1"];
-    let rwop_mounted = ["request data late ReadWriteOncePod", mounted[1], mounted[2]];
+    let rwop_mounted = [
+        "create-claim data wffc ReadWriteOncePod",
+        mounted[1],
+        mounted[2],
+    ];
     match rule {
-        Rule::UnknownStorageClass => scenario(&[], "request data gold", Some(Rule::InvalidSize)),
+        Rule::UnknownStorageClass => {
+            scenario(&[], "create-claim data gold", Some(Rule::InvalidSize))
+        }
         Rule::InvalidSize => scenario(
             &[],
-            "request data now ReadWriteOnce 0",
+            "create-claim data immediate ReadWriteOnce 0",
             Some(Rule::ClaimExists),
         ),
-        Rule::ClaimExists => scenario(&[data], "request data now", Some(Rule::UnknownClaim)),
+        Rule::ClaimExists => scenario(
+            &[data],
+            "create-claim data immediate",
+            Some(Rule::UnknownClaim),
+        ),
         Rule::UnknownClaim => {
             let (mut fixture, command, next) =
                 scenario(&[data], "attach data node-a", Some(Rule::UnknownNode));
@@ -32,7 +42,7 @@ fn scenario(rule: Rule) -> (Fixture, Command, Option<Rule>) {
             (fixture, command, next)
         }
         Rule::UnknownNode => {
-            let fixture = Fixture::with_commands(ZONES, &[data]);
+            let fixture = Fixture::with_commands(Topology::Zonal, &[data]);
             let command = Command::Attach {
                 claim: fixture.claim("data"),
                 node: unknown_node(),
@@ -40,7 +50,7 @@ fn scenario(rule: Rule) -> (Fixture, Command, Option<Rule>) {
             (fixture, command, Some(Rule::UnknownVolume))
         }
         Rule::UnknownVolume => scenario(
-            &["request data now", "delete-claim data"],
+            &["create-claim data immediate", "delete-claim data"],
             "clear-claim-ref pv-1",
             Some(Rule::ClaimTerminating),
         ),
@@ -56,12 +66,12 @@ fn scenario(rule: Rule) -> (Fixture, Command, Option<Rule>) {
             scenario(&[data], "mount data node-a web-1", Some(Rule::ZoneMismatch))
         }
         Rule::ZoneMismatch => scenario(
-            &["request data now ReadWriteOnce 20 zone-a"],
+            &["create-claim data immediate ReadWriteOnce 20 zone-a"],
             "attach data node-b",
             Some(Rule::AttachedElsewhere),
         ),
         Rule::AttachedElsewhere => {
-            let setup = ["request data now", "attach data node-a"];
+            let setup = ["create-claim data immediate", "attach data node-a"];
             scenario(&setup, "attach data node-b", Some(Rule::NotAttachedToNode))
         }
         Rule::NotAttachedToNode => scenario(
@@ -157,53 +167,55 @@ struct Pair {
 
 /// A command to reject, and the cluster in which it runs.
 struct Case {
-    zones: bool,
+    topology: Topology,
     setup: &'static [&'static str],
     line: &'static str,
 }
 
 impl Case {
-    fn new(zones: bool, setup: &'static [&'static str], line: &'static str) -> Case {
-        Case { zones, setup, line }
+    fn new(topology: Topology, setup: &'static [&'static str], line: &'static str) -> Case {
+        Case {
+            topology,
+            setup,
+            line,
+        }
     }
 }
 
-const ZONES: bool = true;
-const NO_ZONES: bool = false;
 const MOUNTED: &[&str] = &[
-    "request data now",
+    "create-claim data immediate",
     "attach data node-a",
     "mount data node-a web-1",
 ];
 const MOUNTED_WFFC: &[&str] = &[
-    "request data late",
+    "create-claim data wffc",
     "attach data node-a",
     "mount data node-a web-1",
 ];
 const TERMINATING: &[&str] = &[
-    "request data now",
+    "create-claim data immediate",
     "attach data node-a",
     "mount data node-a web-1",
     "delete-claim data",
 ];
 const TERMINATING_WFFC: &[&str] = &[
-    "request data late",
+    "create-claim data wffc",
     "attach data node-a",
     "mount data node-a web-1",
     "delete-claim data",
 ];
 const RWOP_MOUNTED: &[&str] = &[
-    "request data now ReadWriteOncePod",
+    "create-claim data immediate ReadWriteOncePod",
     "attach data node-a",
     "mount data node-a web-1",
 ];
 const RWOP_TERMINATING: &[&str] = &[
-    "request data now ReadWriteOncePod",
+    "create-claim data immediate ReadWriteOncePod",
     "attach data node-a",
     "mount data node-a web-1",
     "delete-claim data",
 ];
-const PENDING: &[&str] = &["request data late"];
+const PENDING: &[&str] = &["create-claim data wffc"];
 
 #[test]
 fn earlier_of_two_violated_rules_is_reported() {
@@ -223,72 +235,96 @@ fn earlier_of_two_violated_rules_is_reported() {
         pair(
             UnknownStorageClass,
             InvalidSize,
-            Case::new(NO_ZONES, &[], "request data gold ReadWriteOnce 0"),
-            Case::new(NO_ZONES, &[], "request data now ReadWriteOnce 0"),
+            Case::new(
+                Topology::Flat,
+                &[],
+                "create-claim data gold ReadWriteOnce 0",
+            ),
+            Case::new(
+                Topology::Flat,
+                &[],
+                "create-claim data immediate ReadWriteOnce 0",
+            ),
         ),
         pair(
             UnknownStorageClass,
             ClaimExists,
-            Case::new(NO_ZONES, PENDING, "request data gold"),
-            Case::new(NO_ZONES, PENDING, "request data now"),
+            Case::new(Topology::Flat, PENDING, "create-claim data gold"),
+            Case::new(Topology::Flat, PENDING, "create-claim data immediate"),
         ),
         pair(
             InvalidSize,
             ClaimExists,
-            Case::new(NO_ZONES, PENDING, "request data now ReadWriteOnce 0"),
-            Case::new(NO_ZONES, PENDING, "request data now ReadWriteOnce 20"),
+            Case::new(
+                Topology::Flat,
+                PENDING,
+                "create-claim data immediate ReadWriteOnce 0",
+            ),
+            Case::new(
+                Topology::Flat,
+                PENDING,
+                "create-claim data immediate ReadWriteOnce 20",
+            ),
         ),
         pair(
             UnknownVolume,
             NotReleased,
             Case::new(
-                NO_ZONES,
-                &["request data now", "delete-claim data"],
+                Topology::Flat,
+                &["create-claim data immediate", "delete-claim data"],
                 "clear-claim-ref pv-1",
             ),
-            Case::new(NO_ZONES, &["request data now"], "clear-claim-ref pv-1"),
+            Case::new(
+                Topology::Flat,
+                &["create-claim data immediate"],
+                "clear-claim-ref pv-1",
+            ),
         ),
         pair(
             ClaimTerminating,
             ZoneMismatch,
-            Case::new(ZONES, TERMINATING_WFFC, "attach data node-b"),
-            Case::new(ZONES, MOUNTED_WFFC, "attach data node-b"),
+            Case::new(Topology::Zonal, TERMINATING_WFFC, "attach data node-b"),
+            Case::new(Topology::Zonal, MOUNTED_WFFC, "attach data node-b"),
         ),
         pair(
             ClaimTerminating,
             AttachedElsewhere,
-            Case::new(NO_ZONES, TERMINATING, "attach data node-b"),
-            Case::new(NO_ZONES, MOUNTED, "attach data node-b"),
+            Case::new(Topology::Flat, TERMINATING, "attach data node-b"),
+            Case::new(Topology::Flat, MOUNTED, "attach data node-b"),
         ),
         pair(
             ClaimTerminating,
             NotAttachedToNode,
-            Case::new(NO_ZONES, TERMINATING, "mount data node-b web-2"),
-            Case::new(NO_ZONES, MOUNTED, "mount data node-b web-2"),
+            Case::new(Topology::Flat, TERMINATING, "mount data node-b web-2"),
+            Case::new(Topology::Flat, MOUNTED, "mount data node-b web-2"),
         ),
         pair(
             ClaimTerminating,
             ReadWriteOncePodConflict,
-            Case::new(NO_ZONES, RWOP_TERMINATING, "mount data node-a web-2"),
-            Case::new(NO_ZONES, RWOP_MOUNTED, "mount data node-a web-2"),
+            Case::new(Topology::Flat, RWOP_TERMINATING, "mount data node-a web-2"),
+            Case::new(Topology::Flat, RWOP_MOUNTED, "mount data node-a web-2"),
         ),
         pair(
             NotProvisioned,
             NotAttachedToNode,
-            Case::new(NO_ZONES, PENDING, "mount data node-a web-1"),
-            Case::new(NO_ZONES, &["request data now"], "mount data node-a web-1"),
+            Case::new(Topology::Flat, PENDING, "mount data node-a web-1"),
+            Case::new(
+                Topology::Flat,
+                &["create-claim data immediate"],
+                "mount data node-a web-1",
+            ),
         ),
         pair(
             ZoneMismatch,
             AttachedElsewhere,
-            Case::new(ZONES, MOUNTED_WFFC, "attach data node-b"),
-            Case::new(NO_ZONES, MOUNTED_WFFC, "attach data node-b"),
+            Case::new(Topology::Zonal, MOUNTED_WFFC, "attach data node-b"),
+            Case::new(Topology::Flat, MOUNTED_WFFC, "attach data node-b"),
         ),
         pair(
             NotAttachedToNode,
             ReadWriteOncePodConflict,
-            Case::new(NO_ZONES, RWOP_MOUNTED, "mount data node-b web-2"),
-            Case::new(NO_ZONES, RWOP_MOUNTED, "mount data node-a web-2"),
+            Case::new(Topology::Flat, RWOP_MOUNTED, "mount data node-b web-2"),
+            Case::new(Topology::Flat, RWOP_MOUNTED, "mount data node-a web-2"),
         ),
     ];
     for Pair {
@@ -299,8 +335,16 @@ fn earlier_of_two_violated_rules_is_reported() {
     } in pairs
     {
         assert!(earlier < later);
-        for (rule, Case { zones, setup, line }) in [(earlier, both), (later, later_only)] {
-            let mut fixture = Fixture::with_commands(zones, setup);
+        for (
+            rule,
+            Case {
+                topology,
+                setup,
+                line,
+            },
+        ) in [(earlier, both), (later, later_only)]
+        {
+            let mut fixture = Fixture::with_commands(topology, setup);
             let command = fixture.command(line).unwrap();
             assert_rejected(&mut fixture, &command, rule);
         }
@@ -335,7 +379,7 @@ fn commands_on_node(fixture: &Fixture, node: NodeId) -> [Command; 5] {
 
 #[test]
 fn unknown_claim_precedes_unknown_node() {
-    let mut fixture = Fixture::with_commands(NO_ZONES, PENDING);
+    let mut fixture = Fixture::with_commands(Topology::Flat, PENDING);
     let commands = commands_on_node(&fixture, unknown_node());
     for command in &commands {
         assert_rejected(&mut fixture, command, Rule::UnknownNode);
@@ -362,7 +406,7 @@ fn unknown_node_precedes_all_later_rules() {
         ),
     ];
     for (setup, rules) in later {
-        let mut fixture = Fixture::with_commands(NO_ZONES, setup);
+        let mut fixture = Fixture::with_commands(Topology::Flat, setup);
         for command in &commands_on_node(&fixture, unknown_node()) {
             assert_rejected(&mut fixture, command, Rule::UnknownNode);
         }
@@ -380,7 +424,7 @@ fn unknown_node_precedes_all_later_rules() {
 
 #[test]
 fn unknown_name_is_included_in_the_rejection() {
-    let fixture = Fixture::new(NO_ZONES);
+    let fixture = Fixture::new(Topology::Flat);
     let claim = name("data");
     assert_eq!(
         fixture.world.claim_named(&claim),
