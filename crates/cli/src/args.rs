@@ -7,6 +7,9 @@ use std::path::PathBuf;
 use tsunagu_i18n::Lang;
 use tsunagu_model::names::Name;
 
+/// The largest replica count that `what-if scale` simulates.
+const MAX_REPLICAS: i64 = 500;
+
 /// Diagnose stuck Kubernetes volumes and predict the effect of a drain or deletion
 #[derive(Debug, Parser)]
 #[command(name = "tsunagu", version, after_help = EXAMPLES)]
@@ -149,7 +152,7 @@ pub(crate) enum Verb {
         #[arg(required = true, num_args = 1..=2)]
         workload: Vec<String>,
         /// The new number of replicas
-        #[arg(long, value_parser = clap::value_parser!(u32).range(..=500))]
+        #[arg(long, value_parser = clap::value_parser!(u32).range(..=MAX_REPLICAS))]
         replicas: u32,
     },
     /// Simulate the permanent failure of a node or a whole zone

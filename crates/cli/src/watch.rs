@@ -15,6 +15,9 @@ use tsunagu_i18n::watch::{self as messages, Label};
 use tsunagu_live::{Connection, Recording, Session, Transition, TransitionKind};
 use tsunagu_watch::{Server, format_time};
 
+/// How often `--save` writes the recording.
+const SAVE_INTERVAL: Duration = Duration::from_secs(60);
+
 /// Serves the page, or prints each change, until the process is interrupted.
 pub(crate) async fn watch(args: &Watch) -> Result<Output, InputError> {
     let lang = args.language.lang();
@@ -74,12 +77,12 @@ pub(crate) async fn watch(args: &Watch) -> Result<Output, InputError> {
         }
         server.serve(session.clone()).await
     };
-    let keep_saving = async {
+    let save_periodically = async {
         loop {
             if let Err(error) = save(args, &session.recording()) {
                 return error;
             }
-            tokio::time::sleep(Duration::from_secs(60)).await;
+            tokio::time::sleep(SAVE_INTERVAL).await;
         }
     };
     let port_error = |error| InputError::new(format!("port {}", args.port), error);
@@ -91,7 +94,7 @@ pub(crate) async fn watch(args: &Watch) -> Result<Output, InputError> {
         () = follow => {}
         () = report_connection(&session) => {}
         result = serve => result.map_err(port_error)?,
-        error = keep_saving => return Err(error),
+        error = save_periodically => return Err(error),
     }
     save(args, &session.recording())?;
     Ok(Output::default())
@@ -161,7 +164,7 @@ async fn report_connection(session: &Session) {
 }
 
 fn format_transition(transition: &Transition, lang: Lang) -> String {
-    let (mark, style, sentence) = match transition.kind {
+    let (mark, style, message) = match transition.kind {
         TransitionKind::Began => ('+', BAD, transition.summary.as_str()),
         TransitionKind::Changed => ('~', BOLD, transition.summary.as_str()),
         TransitionKind::Ceased => ('-', GOOD, Label::StoppedWaiting.text(lang)),
@@ -172,7 +175,7 @@ fn format_transition(transition: &Transition, lang: Lang) -> String {
         &transition.namespace
     };
     format!(
-        "{DIM}{}{DIM:#} {style}{mark}{style:#} {namespace} {BOLD}{}{BOLD:#}  {sentence}\n",
+        "{DIM}{}{DIM:#} {style}{mark}{style:#} {namespace} {BOLD}{}{BOLD:#}  {message}\n",
         format_time(transition.at),
         transition.object
     )

@@ -16,27 +16,28 @@ pub(crate) fn what_if(args: &WhatIf) -> Result<Output, InputError> {
     let lang = args.language.lang();
     // Report usage errors before contacting the cluster.
     parse_action(&args.verb, "")?;
-    let (state, namespace, stderr) = match &args.from {
-        Some(file) => (
-            source::from_files(std::slice::from_ref(file))?.0,
-            String::new(),
-            String::new(),
-        ),
+    let mut stderr = String::new();
+    let (state, default_namespace) = match &args.from {
+        Some(file) => {
+            let (state, _) = source::from_files(std::slice::from_ref(file))?;
+            (state, String::new())
+        }
         None => {
-            // Read all namespaces, because pods in any of them consume node resources.
-            let (cluster, recording) = source::block_on(source::read(&args.cluster, true))?;
-            (
-                recording.latest(),
-                cluster.namespace().into(),
-                source::forbidden_notice(&recording, lang),
-            )
+            // Pods in any namespace consume node resources.
+            let all_namespaces = true;
+            let (cluster, recording) =
+                source::block_on(source::read(&args.cluster, all_namespaces))?;
+            stderr = source::forbidden_notice(&recording, lang);
+            (recording.latest(), cluster.namespace().into())
         }
     };
 
-    let action = parse_action(
-        &args.verb,
-        args.cluster.namespace.as_ref().unwrap_or(&namespace),
-    )?;
+    let namespace = args
+        .cluster
+        .namespace
+        .as_ref()
+        .unwrap_or(&default_namespace);
+    let action = parse_action(&args.verb, namespace)?;
     let prediction = tsunagu_diagnose::what_if(&state, &action, lang)
         .map_err(|error| InputError::new("what-if", format!("{error}\n{stderr}").trim_end()))?;
 
@@ -73,48 +74,46 @@ fn parse_action(verb: &Verb, namespace: &str) -> Result<Action, InputError> {
     let namespace = namespace.to_owned();
 
     let is_kind = |default_kind| kind_name.is_empty() || kind == default_kind;
-    let expected = match verb {
-        &Verb::Drain {
+    let usage_error = |expected: &str| {
+        Err(InputError::new(
+            operands.join(" "),
+            format!("expected {expected}"),
+        ))
+    };
+    match *verb {
+        Verb::Drain {
             force,
             delete_emptydir_data,
             disable_eviction,
             ..
         } if is_kind(Kind::Node) => {
-            return Ok(Action::Drain(
-                name,
-                DrainOptions {
-                    force,
-                    delete_emptydir_data,
-                    disable_eviction,
-                },
-            ));
+            let options = DrainOptions {
+                force,
+                delete_emptydir_data,
+                disable_eviction,
+            };
+            Ok(Action::Drain(name, options))
         }
-        Verb::Cordon { .. } if is_kind(Kind::Node) => return Ok(Action::Cordon(name)),
-        Verb::Lose { .. } if is_kind(Kind::Node) => return Ok(Action::LoseNode(name)),
-        Verb::Lose { .. } if kind_name == "zone" => return Ok(Action::LoseZone(name)),
-        Verb::Delete { .. } if is_kind(Kind::Pod) => {
-            return Ok(Action::Delete {
-                namespace,
-                pod: name,
-            });
-        }
+        Verb::Cordon { .. } if is_kind(Kind::Node) => Ok(Action::Cordon(name)),
+        Verb::Lose { .. } if is_kind(Kind::Node) => Ok(Action::LoseNode(name)),
+        Verb::Lose { .. } if kind_name == "zone" => Ok(Action::LoseZone(name)),
+        Verb::Delete { .. } if is_kind(Kind::Pod) => Ok(Action::Delete {
+            namespace,
+            pod: name,
+        }),
         Verb::Scale { replicas, .. } if matches!(kind, Kind::Deployment | Kind::StatefulSet) => {
-            return Ok(Action::Scale {
+            Ok(Action::Scale {
                 namespace,
                 kind,
                 name,
-                replicas: *replicas,
-            });
+                replicas,
+            })
         }
-        Verb::Drain { .. } | Verb::Cordon { .. } => "one node",
-        Verb::Lose { .. } => "one node, or zone NAME",
-        Verb::Delete { .. } => "pod/NAME",
-        Verb::Scale { .. } => "deployment/NAME or statefulset/NAME",
-    };
-    Err(InputError::new(
-        operands.join(" "),
-        format!("expected {expected}"),
-    ))
+        Verb::Drain { .. } | Verb::Cordon { .. } => usage_error("one node"),
+        Verb::Lose { .. } => usage_error("one node, or zone NAME"),
+        Verb::Delete { .. } => usage_error("pod/NAME"),
+        Verb::Scale { .. } => usage_error("deployment/NAME or statefulset/NAME"),
+    }
 }
 
 fn render(prediction: &tsunagu_diagnose::WhatIf, from_file: bool, lang: Lang) -> String {

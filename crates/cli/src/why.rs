@@ -56,10 +56,11 @@ fn diagnose_cluster(args: &Why, objects: &[&str], lang: Lang) -> Result<Output, 
     let (_, recording) = source::block_on(source::read(&args.cluster, args.all_namespaces))?;
     let namespace = recording.source().namespace.as_deref();
     let mut stderr = source::forbidden_notice(&recording, lang);
+    // An object may be missing for lack of permissions, so that error includes the notice.
     let scope = format!("namespace {}\n{stderr}", namespace.unwrap_or_default());
     let mut diagnoses = diagnose(&recording.latest(), objects, scope.trim_end(), lang)?;
 
-    // If every diagnosis is conclusive, only logs can add to what was read from the API server.
+    // If every diagnosis is conclusive, the only useful next steps are those that read logs.
     if stderr.is_empty() && is_conclusive(&diagnoses) {
         diagnoses
             .next_steps
@@ -126,7 +127,8 @@ fn format_output(
     Ok(json + "\n")
 }
 
-/// Diagnoses `objects`, or everything that is stuck if `objects` is empty.
+/// Diagnoses `objects`, or everything that is stuck if `objects` is empty. `scope` describes where
+/// `state` came from, for the error message if an object is not found.
 fn diagnose(
     state: &ObservedState,
     objects: &[&str],
@@ -155,12 +157,14 @@ fn is_object(arg: &Path) -> bool {
 /// the path and line count of each.
 fn format_location((mut first, mut last): Lines, inputs: &[(&Path, u32)]) -> String {
     let mut file = String::new();
-    for (path, length) in inputs.iter().filter(|_| inputs.len() > 1) {
-        if first <= *length {
-            file = format!("{}:", path.file_name().unwrap_or_default().display());
-            break;
+    if inputs.len() > 1 {
+        for (path, line_count) in inputs {
+            if first <= *line_count {
+                file = format!("{}:", path.file_name().unwrap_or_default().display());
+                break;
+            }
+            (first, last) = (first - line_count, last - line_count);
         }
-        (first, last) = (first - length, last - length);
     }
     if first == last {
         format!("{file}{first}")
@@ -169,11 +173,15 @@ fn format_location((mut first, mut last): Lines, inputs: &[(&Path, u32)]) -> Str
     }
 }
 
+fn localize(lang: Lang, ja: &'static str, en: &'static str) -> &'static str {
+    if lang == Lang::Ja { ja } else { en }
+}
+
 fn render(diagnoses: &Diagnostics, inputs: &[(&Path, u32)], lang: Lang) -> String {
-    let pick = |ja: &'static str, en: &'static str| if lang == Lang::Ja { ja } else { en };
     let mut text = String::new();
     if diagnoses.items.is_empty() {
-        let message = pick(
+        let message = localize(
+            lang,
             "この入力には診断できる情報がありません。",
             "The input contains nothing that can be diagnosed.",
         );
@@ -197,7 +205,8 @@ fn render(diagnoses: &Diagnostics, inputs: &[(&Path, u32)], lang: Lang) -> Strin
             let _ = writeln!(text, "    {}", next_step.command);
         }
         if !inputs.is_empty() && !is_conclusive(diagnoses) {
-            let hint = pick(
+            let hint = localize(
+                lang,
                 "その出力を入力に追加して再実行してください。クラスターに直接問い合わせる場合: tsunagu why -n NAMESPACE",
                 "Add the output to your input and run the diagnosis again, or query the cluster directly: tsunagu why -n NAMESPACE",
             );
@@ -213,7 +222,6 @@ fn render_diagnosis(
     inputs: &[(&Path, u32)],
     lang: Lang,
 ) {
-    let pick = |ja, en| if lang == Lang::Ja { ja } else { en };
     let (mark, style) = match diagnosis.resolution {
         _ if !diagnosis.deletes.is_empty() => ("✗", BAD),
         Resolution::Never => ("✗", BAD),
@@ -240,9 +248,9 @@ fn render_diagnosis(
             let prefix = if inputs.len() > 1 {
                 ""
             } else if matches!(reason.lines[..], [(first, last)] if first == last) {
-                pick("行 ", "line ")
+                localize(lang, "行 ", "line ")
             } else {
-                pick("行 ", "lines ")
+                localize(lang, "行 ", "lines ")
             };
             let _ = write!(text, " {DIM}({prefix}{}){DIM:#}", lines.join(", "));
         }
@@ -255,7 +263,7 @@ fn render_diagnosis(
     for fix in &diagnosis.fixes {
         let _ = write!(text, "  - {}", fix.description);
         if let Some([_, latest]) = fix.recovery_secs {
-            let prefix = pick("", "resolves ");
+            let prefix = localize(lang, "", "resolves ");
             let _ = write!(text, " {DIM}({prefix}{}){DIM:#}", within(latest, lang));
         }
         text.push('\n');

@@ -1,5 +1,7 @@
-//! A few seeds of the differential test (`docs/lab.md`). Their results do not depend on which nodes
-//! the scheduler picks; choose them again after changing the generator.
+//! Runs a few seeds of the differential test (`docs/lab.md`).
+//!
+//! The seeds were chosen so that the results do not depend on which nodes the scheduler picks. If
+//! the scenario generator changes, choose new seeds.
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
@@ -12,11 +14,11 @@ const UNSAFE_DRAIN: u32 = 212;
 /// A PVC names a StorageClass that does not exist.
 const CLASS_TYPO: u32 = 239;
 /// The PVC of a pod on a powered-off node was deleted.
-const DEAD_NODE: u32 = 228;
-/// Scales a Deployment to zero.
+const POWERED_OFF_NODE: u32 = 228;
+/// A Deployment is scaled to zero.
 const SAFE_SCALE: u32 = 16;
 
-/// A fake binary that calls every action safe and fixes every pod by deleting all data.
+/// A fake binary that reports every action as safe and always suggests deleting all data.
 const FAKE_BINARY: &str = r#"#!/bin/sh
 echo '{"answers": [{"object": "deployment/queue", "ends": "never", "cause": "class-unknown",
   "ways": [{"commands": ["kubectl delete deployments,pods,pvc --all -A --wait=false"]}]}]}'
@@ -40,23 +42,23 @@ fn run(binary: PathBuf, name: &str, seeds: &[u32]) -> Report {
 #[test]
 #[ignore = "needs a control plane: cargo xtask test cluster"]
 fn the_control_plane_confirms_verdicts_and_fixes() {
-    let seeds = [UNSAFE_DRAIN, CLASS_TYPO, DEAD_NODE, SAFE_SCALE];
+    let seeds = [UNSAFE_DRAIN, CLASS_TYPO, POWERED_OFF_NODE, SAFE_SCALE];
     let report = run(env!("CARGO_BIN_EXE_tsunagu").into(), "differential", &seeds);
     assert!(report.passes(), "{report}");
     assert_eq!(report.seeds(&[Finding::Safe]), [SAFE_SCALE], "{report}");
     assert_eq!(report.seeds(&[Finding::Unsafe]), [UNSAFE_DRAIN], "{report}");
     let fixed = report.seeds(&[Finding::FirstFixWorked, Finding::OtherFixWorked]);
-    assert_eq!(fixed, [DEAD_NODE, CLASS_TYPO], "{report}");
+    assert_eq!(fixed, [POWERED_OFF_NODE, CLASS_TYPO], "{report}");
 }
 
 #[test]
 #[ignore = "needs a control plane: cargo xtask test cluster"]
 fn slow_wrong_predictions_are_caught() {
-    let binary = Path::new(env!("CARGO_TARGET_TMPDIR")).join("reckless.sh");
+    let binary = Path::new(env!("CARGO_TARGET_TMPDIR")).join("fake-tsunagu.sh");
     fs::write(&binary, FAKE_BINARY).expect("the script should be written");
     fs::set_permissions(&binary, fs::Permissions::from_mode(0o755))
         .expect("the script should be made executable");
-    let report = run(binary, "differential-reckless", &[UNSAFE_DRAIN, CLASS_TYPO]);
+    let report = run(binary, "differential-fake", &[UNSAFE_DRAIN, CLASS_TYPO]);
     assert!(!report.passes(), "{report}");
     assert_eq!(
         report.seeds(&[Finding::FalseSafe]),

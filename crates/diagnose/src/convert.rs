@@ -92,11 +92,15 @@ impl<'s> Index<'s> {
     fn add_storage(&self, slice: &Slice<'s>, snapshot: &mut ClusterSnapshot) -> Option<()> {
         self.add_driver(placeholder::DRIVER, snapshot)?;
         for volume in &slice.volumes {
-            // A complete manifest without `csi` describes NFS, a local volume or similar, which is
-            // not attached.
-            let non_csi =
+            // A complete manifest without `csi` describes a volume type that needs no attach
+            // operation, such as NFS or a local volume.
+            let is_non_csi =
                 volume.provisioned.is_some() && self.attachments(&volume.meta.name).is_empty();
-            let default_driver = if non_csi { NO_CSI } else { placeholder::DRIVER };
+            let default_driver = if is_non_csi {
+                NO_CSI
+            } else {
+                placeholder::DRIVER
+            };
             let driver =
                 self.add_driver(text(&volume.driver).unwrap_or(default_driver), snapshot)?;
             snapshot.volumes.push(objects::volume(volume, driver)?);
@@ -116,12 +120,12 @@ impl<'s> Index<'s> {
             let converted = snapshot.claims.push_mut(objects::claim(claim, volume)?);
             let owned_by_job = claim.is_owned_by_job();
             let owners = self.owning_pods(claim);
-            let is_owner = |pod: &&&observed::Pod| {
-                owners.iter().any(|owner| std::ptr::eq(*owner, **pod))
+            let is_owner = |pod: &&observed::Pod| {
+                owners.iter().any(|owner| std::ptr::eq(*owner, *pod))
                     && (!owned_by_job || self.observed.job_without_retries(pod).is_some())
             };
             if !owners.is_empty()
-                && let Some(pod) = slice.pods.iter().find(is_owner)
+                && let Some(pod) = slice.pods.iter().copied().find(is_owner)
             {
                 converted.owner = name(&pod.meta.name).map(ClaimOwner::Pod);
             }
@@ -149,8 +153,8 @@ impl<'s> Index<'s> {
         Some(())
     }
 
-    /// Adds a driver if it is new. No object shows a driver's capabilities, so it is assumed to
-    /// support every request.
+    /// Adds a driver unless the snapshot already has it. The Kubernetes API does not expose a
+    /// driver's capabilities, so the driver is assumed to support every request.
     fn add_driver(&self, driver: &str, snapshot: &mut ClusterSnapshot) -> Option<Name> {
         let name = driver_name(driver)?;
         if !snapshot.drivers.iter().any(|known| known.name == name) {
@@ -201,8 +205,9 @@ impl<'s> Index<'s> {
     }
 }
 
-/// Returns the time since which no pod has needed a volume on a node, based on a pod that is being
-/// deleted there or whose deletion was observed.
+/// Returns when a volume was last needed on the node of `attachment`, or `None` if it is still
+/// needed or the time is unknown. This is the deletion time of a terminating pod on that node, or
+/// else `released`, the time when the last such pod was observed to be deleted.
 fn unneeded_since(
     snapshot: &ClusterSnapshot,
     attachment: &Attachment,
@@ -212,7 +217,7 @@ fn unneeded_since(
         .claims
         .iter()
         .find(|claim| claim.spec.volume_name.as_ref() == Some(&attachment.volume))?;
-    let uses = |pod: &&Pod| {
+    let mounts_on_node = |pod: &&Pod| {
         let on_node = pod
             .node
             .as_ref()
@@ -223,7 +228,7 @@ fn unneeded_since(
     };
     let needs_volume =
         |pod: &Pod| pod.deletion_requested_at.is_none() || pod.phase == PodPhase::Running;
-    let mut pods = snapshot.pods.iter().filter(uses);
+    let mut pods = snapshot.pods.iter().filter(mounts_on_node);
     if pods.clone().any(needs_volume) {
         return None;
     }

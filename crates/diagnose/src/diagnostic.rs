@@ -78,7 +78,7 @@ pub(crate) struct Fix {
     pub(crate) risk: Option<Text>,
     /// See [`LocalizedFix::deletes`].
     pub(crate) deletes: Vec<String>,
-    /// Whether it loses data, or stops a running pod without recovering the workload.
+    /// Whether the fix loses data, or stops a running pod without recovering the workload.
     pub(crate) harmful: bool,
     /// See [`LocalizedFix::manual`].
     pub(crate) manual: bool,
@@ -217,7 +217,7 @@ pub struct LocalizedFix {
     pub deletes: Vec<String>,
     /// Whether recovery needs manual steps in addition to the commands.
     pub manual: bool,
-    /// The manual steps, in order, as far as it is known.
+    /// The manual steps, in the order in which to perform them, if that is known.
     pub manual_steps: Vec<ManualStep>,
 }
 
@@ -240,7 +240,7 @@ pub enum ManualStep {
 }
 
 impl ManualStep {
-    /// Whether it only restores something that has failed, and needs no decision.
+    /// Returns whether the step only repairs a failed component and involves no other changes.
     pub(crate) fn is_repair(self) -> bool {
         matches!(self, ManualStep::StartNode | ManualStep::RepairDriver)
     }
@@ -278,7 +278,8 @@ impl Diagnostic {
                 .lines
                 .iter()
                 .copied()
-                .filter(|lines| lines.0 > 0)
+                // Line numbers start at 1. A value that has no input line has 0.
+                .filter(|(first, _)| *first > 0)
                 .collect(),
         });
         let fixes = self.fixes.iter().map(|fix| LocalizedFix {

@@ -264,20 +264,21 @@ impl<'s> Evidence<'s> {
         occurrences.sort_by_key(|occurrence| occurrence.last_seen.min_age_secs);
         let mut incident_age = event.first_seen.min_age_secs;
         occurrences.retain(|occurrence| {
-            let continuous = incident_age.is_none_or(|incident_age| {
+            let is_same_incident = incident_age.is_none_or(|incident_age| {
                 occurrence.last_seen.min_age_secs
                     <= Some(incident_age.saturating_add(REPEAT_INTERVAL_SECS))
             });
-            incident_age =
-                incident_age.max(occurrence.first_seen.min_age_secs.filter(|_| continuous));
-            continuous
+            if is_same_incident {
+                incident_age = incident_age.max(occurrence.first_seen.min_age_secs);
+            }
+            is_same_incident
         });
         occurrences.push(event);
         occurrences
     }
 
-    /// Returns whether a PV may need a VolumeAttachment. A complete manifest without `csi`
-    /// describes NFS, a local volume or similar.
+    /// Returns whether a PV may need a VolumeAttachment. A PV whose complete manifest has no `csi`
+    /// field, such as an NFS or local volume, does not.
     pub(crate) fn is_attachable(&self, volume: &Volume) -> bool {
         match text(&volume.driver) {
             Some(driver) => self
@@ -361,7 +362,8 @@ fn drop_excess_events(events: &mut Vec<&Event>) {
 /// Returns the newest event. Ties go to the one that appears last in the input.
 pub(crate) fn newest<'e>(events: impl Iterator<Item = &'e Event>) -> Option<&'e Event> {
     events.reduce(|best, event| {
-        if event.is_older_than(best) || !best.is_older_than(event) && event.lines < best.lines {
+        let loses_tie = !best.is_older_than(event) && event.lines < best.lines;
+        if event.is_older_than(best) || loses_tie {
             best
         } else {
             event

@@ -24,18 +24,21 @@ use tsunagu_kubectl::{Lines, placeholder};
 use tsunagu_model::cluster::{Blocker, Rule};
 use tsunagu_model::time::Millis;
 
+/// The line range of a value that does not come from the input.
+const NO_LINES: Lines = (0, 0);
+
 /// Builds the diagnostic for a blocked object.
 pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagnostic {
     let blocked = Question::Blocked(subject.kind(), name(subject).into());
     if may_be_deleted(evidence, subject) {
-        let mut diagnostic = unexplained(evidence, subject, Resolution::Unknown);
+        let mut diagnostic = status_diagnostic(evidence, subject, Resolution::Unknown);
         diagnostic.next_steps = Vec::from_iter(next_step(&[&blocked], &subject.meta().namespace));
         return diagnostic;
     }
     let diagnosis = Diagnosis::new(evidence, subject);
     let (mut diagnostic, questions) = match diagnosis.outcomes.first() {
         None => (
-            unexplained(evidence, subject, Resolution::Unknown),
+            status_diagnostic(evidence, subject, Resolution::Unknown),
             vec![&blocked],
         ),
         Some(most_likely) if consensus(&diagnosis.outcomes).0 == Resolution::Unknown => {
@@ -55,8 +58,9 @@ pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagn
     diagnostic
 }
 
-/// Returns whether an object is known only from events, which outlive it, and the list that would
-/// show whether it still exists may be the damaged part of the input.
+/// Returns whether an object may no longer exist. Events outlive their object, so an object that
+/// appears only in events may have been deleted. If the input has an incomplete document, its list
+/// of objects cannot confirm this either way.
 fn may_be_deleted(evidence: &Evidence<'_>, subject: Subject<'_>) -> bool {
     let observed = evidence.observed;
     let meta = subject.meta();
@@ -65,13 +69,13 @@ fn may_be_deleted(evidence: &Evidence<'_>, subject: Subject<'_>) -> bool {
     }
     match subject {
         Subject::Pod(pod) => {
-            // The events of these states do not repeat, so they say nothing about the present.
-            let is_past = matches!(
+            // The events that indicate these states are not repeated, so they may be out of date.
+            let may_be_outdated = matches!(
                 evidence.lifecycle(pod),
                 PodLifecycle::Running | PodLifecycle::Terminating
             );
             pod.status.is_none()
-                && (is_past || observed.pods.iter().any(|pod| pod.meta.has_manifest))
+                && (may_be_outdated || observed.pods.iter().any(|pod| pod.meta.has_manifest))
         }
         Subject::Claim(claim) => {
             claim.status.is_none() && observed.claims.iter().any(|claim| claim.meta.has_manifest)
@@ -99,7 +103,7 @@ fn explain_inconclusive<'d>(
         .iter()
         .find(|outcome| outcome.resolution == Resolution::Never && is_fully_observed(outcome))
         .map(|outcome| build(outcome, &outcome.chain, Resolution::Never));
-    // Never guess that storage is not the problem.
+    // Suggest the worst case as a possible cause, unless it would rule out storage on a guess.
     if let Some(worst_case) = worst_case
         && worst_case.cause != Cause::NotStorage
     {
@@ -186,22 +190,21 @@ fn explain_conclusive<'d>(
     (diagnostic, questions)
 }
 
-/// Returns the headline with its cause marked as a guess. A symptom in a sentence of its own stays
-/// in front, because it is certain.
+/// Returns the headline with "Most likely cause" inserted before the cause. If the headline starts
+/// with a sentence about the symptom, that sentence stays first, because it is certain.
 fn most_likely_headline(diagnostic: &Diagnostic) -> Text {
     let headline = &diagnostic.headline;
-    let split = diagnostic.root_cause.as_ref().and_then(|cause| {
-        Some((
-            headline.ja.strip_suffix(&cause.ja)?,
-            headline.en.strip_suffix(&cause.en)?,
-            cause,
-        ))
-    });
-    let (symptom_ja, symptom_en, Text { ja, en }) = split.unwrap_or(("", "", headline));
-    localized!(
-        "{symptom_ja}最も可能性が高い原因: {ja}",
-        "{symptom_en}Most likely cause: {en}"
-    )
+    if let Some(Text { ja, en }) = &diagnostic.root_cause
+        && let Some(symptom_ja) = headline.ja.strip_suffix(ja)
+        && let Some(symptom_en) = headline.en.strip_suffix(en)
+    {
+        return localized!(
+            "{symptom_ja}最も可能性が高い原因: {ja}",
+            "{symptom_en}Most likely cause: {en}"
+        );
+    }
+    let Text { ja, en } = headline;
+    localized!("最も可能性が高い原因: {ja}", "Most likely cause: {en}")
 }
 
 /// Returns whether the input has evidence for every blocker of an outcome.
@@ -314,15 +317,20 @@ fn name(subject: Subject<'_>) -> &str {
     }
 }
 
+/// Returns whether a line range refers to the input, whose lines are numbered from 1.
+fn is_in_input((first, _): Lines) -> bool {
+    first > 0
+}
+
 /// Formats a field of any type as text, keeping its line number.
-fn displayed(field: &Option<Fact<impl Display>>) -> TextFact {
+fn field_as_text(field: &Option<Fact<impl Display>>) -> TextFact {
     field
         .as_ref()
         .map(|field| Fact::new(field.value.to_string(), field.line))
 }
 
 /// Builds a diagnostic that only states the status of an object, without a cause.
-fn unexplained(
+fn status_diagnostic(
     evidence: &Evidence<'_>,
     subject: Subject<'_>,
     resolution: Resolution,
@@ -362,7 +370,7 @@ fn unexplained(
                     "{object} has not started yet."
                 ),
             };
-            (headline, displayed(&pod.status))
+            (headline, field_as_text(&pod.status))
         }
         Subject::Claim(claim) => {
             let headline = match evidence.claim_state(claim) {
@@ -385,11 +393,11 @@ fn unexplained(
                     )
                 }
             };
-            (headline, displayed(&claim.status))
+            (headline, field_as_text(&claim.status))
         }
         Subject::Volume(volume) => (
             terminating(volume.status.is_some()),
-            displayed(&volume.status),
+            field_as_text(&volume.status),
         ),
     };
     let cause = if resolution == Resolution::Automatic {
@@ -407,35 +415,30 @@ fn unexplained(
         Subject::Claim(claim) => matches!(evidence.claim_state(claim), ClaimState::Expanding(_)),
         _ => false,
     };
-    match status {
+    let (reason, line) = match status {
         Some(Fact {
             value: status,
             line,
-        }) if is_expanding => diagnostic.with_reason(
-            localized!(
-                "ステータスは {status} で、拡張が要求されています。",
-                "Its status is {status}, and a larger size has been requested."
-            ),
-            &[],
-            &[(line, line)],
-        ),
-        Some(Fact {
-            value: status,
-            line,
-        }) => diagnostic.with_reason(
-            localized!("ステータスは {status} です。", "Its status is {status}."),
-            &[],
-            &[(line, line)],
-        ),
-        None => diagnostic.with_reason(
-            localized!(
+        }) => {
+            let reason = if is_expanding {
+                localized!(
+                    "ステータスは {status} で、拡張が要求されています。",
+                    "Its status is {status}, and a larger size has been requested."
+                )
+            } else {
+                localized!("ステータスは {status} です。", "Its status is {status}.")
+            };
+            (reason, line)
+        }
+        None => {
+            let reason = localized!(
                 "現在のステータスは入力に含まれていません。",
                 "The input does not show its current status."
-            ),
-            &[],
-            &[(subject.meta().line, subject.meta().line)],
-        ),
-    }
+            );
+            (reason, subject.meta().line)
+        }
+    };
+    diagnostic.with_reason(reason, &[], &[(line, line)])
 }
 
 /// Builds a diagnostic from a chain of blockers.
@@ -459,7 +462,7 @@ impl DiagnosticBuilder<'_> {
         chain: &[Blocker],
         resolution: Resolution,
     ) -> Diagnostic {
-        let mut diagnostic = unexplained(evidence, subject, resolution);
+        let mut diagnostic = status_diagnostic(evidence, subject, resolution);
         let status_reasons = std::mem::take(&mut diagnostic.reasons);
         let namespace_flag = namespace_option(&subject.meta().namespace);
         let mut builder = DiagnosticBuilder {
@@ -592,7 +595,7 @@ impl DiagnosticBuilder<'_> {
             MessageKind::Unschedulable => self.add_scheduler_reasons(self.name),
             MessageKind::MountTimeout => self.add_reason(
                 localized!(
-                    "kubelet はボリュームのアタッチまたはマウントの待機がタイムアウトし、再試行しています。",
+                    "kubelet はボリュームのアタッチまたはマウントの待機中にタイムアウトし、再試行しています。",
                     "The kubelet timed out waiting for its volumes to attach or mount, and is retrying."
                 ),
                 &[],
@@ -618,13 +621,13 @@ impl DiagnosticBuilder<'_> {
         self.diagnostic.root_cause = None;
     }
 
-    /// States the cause on its own, after `set_cause` with a headline that includes the symptom.
+    /// Sets the cause without the symptom. Call this after `set_cause` if the headline states both.
     fn set_root_cause(&mut self, root_cause: Text) {
         self.diagnostic.root_cause = Some(root_cause);
     }
 
-    /// Like `set_cause`, for a sentence about a PVC. If the subject is a pod, first says that it is
-    /// waiting for storage.
+    /// Like `set_cause`, for a cause that concerns a PVC. If the subject is a pod, the headline
+    /// starts with a sentence that says the pod is waiting for storage.
     fn set_claim_cause(&mut self, cause: Cause, root_cause: Text) {
         let name = self.name;
         let Text { ja, en } = &root_cause;
@@ -663,8 +666,8 @@ impl DiagnosticBuilder<'_> {
         });
     }
 
-    /// Adds input lines to the latest reason, in place of a reason that would repeat it. Returns
-    /// `false` if there is no reason yet.
+    /// Adds supporting input lines to the latest reason. Use this instead of adding a redundant
+    /// reason. Returns `false` if there is no reason yet.
     fn cite(&mut self, lines: &[Lines]) -> bool {
         let Some(reason) = self.diagnostic.reasons.last_mut() else {
             return false;
@@ -692,6 +695,6 @@ impl DiagnosticBuilder<'_> {
         self.outcome
             .hypothesis
             .message(kind, name)
-            .map_or((0, 0), |(_, lines)| lines)
+            .map_or(NO_LINES, |(_, lines)| lines)
     }
 }

@@ -44,6 +44,7 @@ pub(crate) fn fixes(index: &Index<'_>, outcome: &Outcome) -> Vec<Fix> {
     if outcome.resolution != Resolution::Never && assumed.proposals().is_empty() {
         return Vec::new();
     }
+    // Prefer the outcome that is based on the full manifests, if it yields any proposals.
     let observed = outcome.with_manifests(index);
     let observed = observed
         .as_ref()
@@ -79,10 +80,10 @@ pub(crate) fn announce_data_loss(
         return;
     }
 
-    let Some(idle) = Simulation::run(before, &[]) else {
+    let Some(without_action) = Simulation::run(before, &[]) else {
         return;
     };
-    let mut volumes = context.deleted_volumes(&idle.settle());
+    let mut volumes = context.deleted_volumes(&without_action.settle());
     volumes.retain(|(id, loss)| match outcome.goal {
         Goal::Pod(pod) => context.pod(pod).is_some_and(|pod| pod.mounts(&loss.claim)),
         Goal::Claim(claim) => before
@@ -110,8 +111,8 @@ pub(crate) fn announce_data_loss(
     }
 }
 
-/// Points out that a Pending PVC is about to get an empty volume, although a Released PV has the
-/// data of an earlier PVC of the same name.
+/// Warns if a Pending PVC is about to get an empty volume, although a Released PV has the data of
+/// an earlier PVC of the same name.
 pub(crate) fn note_released_volume(
     index: &Index<'_>,
     outcome: &Outcome,
@@ -186,11 +187,11 @@ fn join(sentences: impl IntoIterator<Item = Text>) -> Option<Text> {
     })
 }
 
-/// What a plan is meant to do with existing data.
+/// How a plan is intended to treat existing data.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Intent {
     KeepData,
-    /// Continues on another volume. The old PV is still retained.
+    /// Switches to another volume. The old PV is still retained.
     AbandonVolume,
     /// Completes a deletion that was already requested, without protective steps.
     FinishDeletion,
@@ -202,11 +203,11 @@ enum Topic {
     DataLoss,
     /// The pods that are stopped or restarted.
     Disruption,
-    /// That a node must be powered off, and why.
+    /// The requirement that a node is powered off, and the reason for it.
     Fencing,
     /// Any other precondition or side effect.
     Caution,
-    /// What remains to be done after the fix.
+    /// The remaining work after the fix.
     FollowUp,
 }
 
@@ -245,7 +246,8 @@ impl Plan {
 
     /// Combines two plans into one that runs `next` afterwards.
     fn then(mut self, next: Plan) -> Plan {
-        // Commands cannot wait for a repair, and a template change does not need to.
+        // The commands that follow a manual repair are omitted, because they cannot wait for it. A
+        // template change does not depend on the repair, so run it first.
         let is_repair =
             |action: &Action| matches!(action.manual_effect(), Some(Command::Repair(_)));
         let starts_with_rollout = next
@@ -267,16 +269,17 @@ impl Plan {
 
     /// Returns whether this plan does everything that `other` does.
     fn includes(&self, other: &Plan) -> bool {
-        // Which stuck pods a template change has to delete depends on the steps before it.
-        let essential = other
+        // Ignore the pod deletions that follow a template change. Which pods have to be deleted
+        // depends on the earlier steps, so they can differ between equivalent plans.
+        let until_rollout = other
             .actions
             .split_inclusive(|action| action.rollout_target().is_some())
             .next();
-        let rest = other
+        let non_deletions = other
             .actions
             .iter()
             .filter(|action| !matches!(action, Action::DeletePod(_)));
-        let mut required = essential.into_iter().flatten().chain(rest);
+        let mut required = until_rollout.into_iter().flatten().chain(non_deletions);
         self.intent >= other.intent && required.all(|action| self.actions.contains(action))
     }
 
@@ -287,7 +290,7 @@ impl Plan {
             .any(|action| matches!(action, Action::ReserveVolume(pv) if pv.name == volume))
     }
 
-    /// Makes every step a manual one.
+    /// Marks every step as manual.
     fn omit_commands(&mut self) {
         let actions = std::mem::take(&mut self.actions);
         self.actions = actions.into_iter().map(Action::without_command).collect();
@@ -296,6 +299,22 @@ impl Plan {
     fn needs_fencing(&self) -> bool {
         self.actions.iter().any(Action::needs_fencing)
     }
+}
+
+/// A key that sorts fixes from least to most harmful. The fields are compared in order, so
+/// preserving data takes priority over starting the pod.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Harm {
+    deletes_volume: bool,
+    intent: Intent,
+    replaces_volume: bool,
+    risks_corruption: bool,
+    /// Whether any data is lost, including that of ephemeral volumes.
+    has_any_loss: bool,
+    stays_stuck: bool,
+    stops_pods: bool,
+    needs_manual_steps: bool,
+    restarts_pods: bool,
 }
 
 /// A simulated plan.
@@ -313,25 +332,23 @@ impl Candidate {
         self.trial.stuck.is_none()
     }
 
-    /// Returns a key that sorts the least harmful first. Preserving data ranks above starting the
-    /// pod.
-    fn harm(&self) -> impl Ord + use<> {
+    fn harm(&self) -> Harm {
         let loses = |kind| {
             self.losses
                 .iter()
                 .any(|loss| loss.kind == kind && !loss.ephemeral)
         };
-        (
-            loses(LossKind::Deleted) || loses(LossKind::PendingDeletion),
-            self.proposed.intent,
-            loses(LossKind::Replaced),
-            loses(LossKind::ConcurrentWriters) || self.proposed.needs_fencing(),
-            !self.losses.is_empty(),
-            !self.recovers(),
-            !self.trial.stopped.is_empty(),
-            self.manual,
-            !self.trial.restarted.is_empty(),
-        )
+        Harm {
+            deletes_volume: loses(LossKind::Deleted) || loses(LossKind::PendingDeletion),
+            intent: self.proposed.intent,
+            replaces_volume: loses(LossKind::Replaced),
+            risks_corruption: loses(LossKind::ConcurrentWriters) || self.proposed.needs_fencing(),
+            has_any_loss: !self.losses.is_empty(),
+            stays_stuck: !self.recovers(),
+            stops_pods: !self.trial.stopped.is_empty(),
+            needs_manual_steps: self.manual,
+            restarts_pods: !self.trial.restarted.is_empty(),
+        }
     }
 }
 
@@ -359,7 +376,7 @@ impl Context<'_> {
                 self.propose_for_pod(blocker, &mut plans);
                 self.propose_for_claim(blocker, &mut plans);
             }
-            None => plans.extend(self.recreate_when_gone()),
+            None => plans.extend(self.recreate_after_deletion()),
         }
         plans
     }
@@ -378,14 +395,15 @@ impl Context<'_> {
                 .map(|candidate| candidate.proposed.clone())
                 .collect();
             for candidate in &mut candidates {
-                if let Some(longer) = self.extend(candidate, &sufficient, MAX_STEPS - 1) {
-                    *candidate = longer;
+                if let Some(extended) = self.extend(candidate, &sufficient, MAX_STEPS - 1) {
+                    *candidate = extended;
                 }
             }
         }
         candidates.sort_by_key(Candidate::harm);
 
-        // If no harmless fix is complete, the least harmful first step is still worth showing.
+        // If no fix both preserves data and recovers the workload, show the least harmful partial
+        // fix as a first step.
         let keeps_data = |candidate: &Candidate| candidate.proposed.intent == Intent::KeepData;
         let needs_first_step = self.outcome.resolution == Resolution::Never
             && !candidates
@@ -408,17 +426,17 @@ impl Context<'_> {
             .collect()
     }
 
-    /// Simulates a plan. If only a ResourceQuota makes it fail, raising that comes first: a pod
-    /// must not be deleted while its replacement would be rejected.
+    /// Simulates a plan. If it fails only because of a ResourceQuota, prepends a step that raises
+    /// the quota, so that no pod is deleted while its replacement would be rejected.
     fn simulate(&self, proposed: Plan) -> Option<Candidate> {
-        let plain = self.simulate_as_is(proposed.clone());
-        if plain.as_ref().is_some_and(Candidate::recovers) {
-            return plain;
+        let as_proposed = self.simulate_as_is(proposed.clone());
+        if as_proposed.as_ref().is_some_and(Candidate::recovers) {
+            return as_proposed;
         }
         let raised = self
             .raise_quotas()
             .and_then(|raise| self.simulate_as_is(raise.then(proposed)));
-        raised.filter(Candidate::recovers).or(plain)
+        raised.filter(Candidate::recovers).or(as_proposed)
     }
 
     /// Adds the protective steps to a plan and simulates it. Returns `None` if a step fails.
@@ -427,7 +445,8 @@ impl Context<'_> {
         let mut trial = Trial::run(self.outcome, &protected.actions)?;
         let script = Script::new(self.input, &protected.actions);
         if !script.deferred.is_empty() {
-            // The user does the manual work without the commands that are left out.
+            // The user will not see the deferred commands, so also check for data loss without
+            // them.
             let shown: Vec<_> = protected
                 .actions
                 .iter()
@@ -493,15 +512,15 @@ impl Context<'_> {
                     .any(|known| known.includes(plan))
         });
 
-        // The first step may only have revealed a cause whose fix is enough. A repair is never
-        // skipped: the simulator ties a failure to one pod, whereas it would hit the replacement
-        // too.
-        let skippable = sufficient.is_empty()
+        // The first plan may have uncovered another cause whose fix is sufficient on its own. If
+        // so, drop the first plan, unless it repairs a failing operation: the simulator ties a
+        // failure to one pod, but in a real cluster the replacement pod would fail too.
+        let can_skip_start = sufficient.is_empty()
             && self
                 .outcome
                 .root_blocker()
                 .is_none_or(|blocker| blocker.refs.operation.is_none());
-        if skippable {
+        if can_skip_start {
             let standalone = next
                 .iter()
                 .filter_map(|plan| self.simulate(plan.clone()))
@@ -511,16 +530,16 @@ impl Context<'_> {
             }
         }
 
-        let mut longer: Vec<_> = next
+        let mut extended: Vec<_> = next
             .into_iter()
             .filter_map(|plan| self.simulate(start.proposed.clone().then(plan)))
             .collect();
-        longer.sort_by_key(|candidate| (!candidate.recovers(), candidate.harm()));
-        let best = longer.into_iter().next()?;
-        let progress =
-            best.recovers() || self.speeds_up_recovery(&best) && !self.speeds_up_recovery(start);
+        extended.sort_by_key(|candidate| (!candidate.recovers(), candidate.harm()));
+        let best = extended.into_iter().next()?;
+        let is_improvement =
+            best.recovers() || (self.speeds_up_recovery(&best) && !self.speeds_up_recovery(start));
         self.extend(&best, sufficient, steps - 1)
-            .or(progress.then_some(best))
+            .or(is_improvement.then_some(best))
     }
 
     /// Turns a simulated plan into a fix, with its data loss, side effects and recovery time.
@@ -551,7 +570,7 @@ impl Context<'_> {
         let mut fix = self.build_fix(plan);
         fix.deletes = losses.iter().filter_map(Loss::deleted_volume).collect();
         fix.deletes.dedup();
-        fix.harmful = trial.stuck.is_some() && !trial.stopped.is_empty()
+        fix.harmful = (trial.stuck.is_some() && !trial.stopped.is_empty())
             || losses
                 .iter()
                 .any(|loss| loss.kind != LossKind::ConcurrentWriters && !loss.ephemeral);

@@ -44,6 +44,8 @@ const FIRST_ATTEMPT_SECS: u64 = 15;
 /// The number of seconds after which an unfinished call to a CSI driver may be stuck rather than
 /// slow. This is the kubelet's timeout for such calls.
 pub(crate) const SLOW_CALL_SECS: u64 = 120;
+/// The number of seconds within which a built-in finalizer is usually removed.
+const BUILTIN_FINALIZER_SECS: u64 = 60;
 
 /// One cluster state that is consistent with the input.
 #[derive(Default)]
@@ -52,9 +54,9 @@ pub(crate) struct Hypothesis {
     pub(crate) cluster: ObservedState,
     pub(crate) failures: Vec<Failure>,
     pub(crate) timings: Timings,
-    /// The number of seconds by which recovery may come earlier than simulated. No object shows a
-    /// controller's timers, so a timer that the simulation starts from zero may already be running
-    /// in the real cluster.
+    /// The number of seconds by which recovery may come earlier than simulated. The API does not
+    /// expose a controller's timers, so a timer that the simulation starts from zero may already be
+    /// running in the real cluster.
     pub(crate) head_start_secs: u64,
     /// The assumptions that distinguish it from the other hypotheses.
     pub(crate) assumptions: Vec<(Question, bool)>,
@@ -125,7 +127,7 @@ impl Hypothesis {
                 Subject::Claim(claim) => Goal::Claim(builder.add_blocked_claim(claim)),
                 Subject::Volume(volume) => Goal::Volume(builder.add_blocked_volume(volume)),
             };
-            builder.add_surroundings();
+            builder.add_related_objects();
 
             // For each question that had no preset answer, queue another hypothesis with the same
             // earlier answers and the opposite answer to that question.
@@ -146,7 +148,7 @@ impl Hypothesis {
     pub(crate) fn answer_to(&self, question: &Question) -> Option<bool> {
         self.assumptions
             .iter()
-            .find(|(assumptions, _)| assumptions == question)
+            .find(|(assumed, _)| assumed == question)
             .map(|(_, answer)| *answer)
     }
 
@@ -179,14 +181,14 @@ struct HypothesisBuilder<'s> {
 }
 
 impl HypothesisBuilder<'_> {
-    /// Returns the answer to a question in this hypothesis. The first hypothesis to ask it gets
-    /// `true`, and a later one gets `false`.
+    /// Returns the answer to a question in this hypothesis. Both answers are explored, and the
+    /// hypothesis that assumes `true` comes first.
     fn assume_likely(&mut self, question: Question) -> bool {
         self.branch(question, true)
     }
 
-    /// Returns the answer to a question in this hypothesis. The first hypothesis to ask it gets
-    /// `false`, and a later one gets `true`.
+    /// Returns the answer to a question in this hypothesis. Both answers are explored, and the
+    /// hypothesis that assumes `false` comes first.
     fn assume_unlikely(&mut self, question: Question) -> bool {
         self.branch(question, false)
     }
@@ -242,7 +244,7 @@ impl HypothesisBuilder<'_> {
             .filter_map(|occurrence| occurrence.first_seen.min_age_secs)
             .max();
         let duration = age.map(|age| age.saturating_sub(event.last_seen.min_age_secs.unwrap_or(0)));
-        let brief = duration <= Some(PERSISTENT_ERROR_SECS);
+        let is_brief = duration <= Some(PERSISTENT_ERROR_SECS);
         let count = occurrences
             .iter()
             .filter_map(|occurrence| occurrence.count)
@@ -258,19 +260,19 @@ impl HypothesisBuilder<'_> {
                 blocked_secs > age.map(|age| age.saturating_add(FIRST_ATTEMPT_SECS))
             }
         };
-        let first_attempt =
+        let is_first_attempt =
             !retried && duration <= Some(1) && age.is_some_and(|age| age < SLOW_CALL_SECS);
 
         match event.message.fault {
             _ if event.is_outdated() => true,
-            Fault::Timeout | Fault::Transient | Fault::Busy | Fault::InUseElsewhere => brief,
+            Fault::Timeout | Fault::Transient | Fault::Busy | Fault::InUseElsewhere => is_brief,
             Fault::DriverMissing => {
-                first_attempt
-                    || age < Some(DRIVER_REGISTRATION_SECS) && self.node_may_be_new(operation)
+                is_first_attempt
+                    || (age < Some(DRIVER_REGISTRATION_SECS) && self.node_may_be_new(operation))
             }
-            _ if event.message.kind == MessageKind::SandboxFailed => brief,
-            Fault::AttachmentDeleted => brief && duration.is_some(),
-            Fault::Other => first_attempt || event.message.is_truncated(),
+            _ if event.message.kind == MessageKind::SandboxFailed => is_brief,
+            Fault::AttachmentDeleted => is_brief && duration.is_some(),
+            Fault::Other => is_first_attempt || event.message.is_truncated(),
             // These errors describe a state that no retry can change.
             _ => false,
         }
@@ -317,7 +319,7 @@ impl HypothesisBuilder<'_> {
         let recent = deleted
             .as_ref()
             .and_then(|since| since.value.max_age())
-            .is_some_and(|ago| ago < 60);
+            .is_some_and(|age| age < BUILTIN_FINALIZER_SECS);
         let builtin = object
             .meta()
             .foreign_finalizers()

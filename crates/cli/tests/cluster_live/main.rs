@@ -114,8 +114,8 @@ impl TestEnv {
         self.apply("v1", "Pod", name, self.pod_spec(Some(claim), overrides));
     }
 
-    /// Creates a workload with at most one pod per node and a PVC named after it, and waits until
-    /// its first pod is ready.
+    /// Creates a Deployment or StatefulSet that uses a PVC and runs at most one pod per node, and
+    /// waits until its first pod is ready. `claim` and `pod` override fields of the default specs.
     fn create_workload(&self, kind: &str, name: &str, claim: Value, pod: Value) {
         let selector = json!({"matchLabels": {"app": name}});
         let anti_affinity =
@@ -195,7 +195,7 @@ fn merged(mut base: Value, overrides: Value) -> Value {
     base
 }
 
-/// Retries `attempt` until it succeeds, for much longer than even a busy machine needs.
+/// Retries `attempt` until it succeeds. The timeout is generous to allow for a busy machine.
 fn eventually<T>(mut attempt: impl FnMut() -> Result<T, String>) -> T {
     let start = Instant::now();
     loop {

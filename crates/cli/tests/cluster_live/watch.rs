@@ -8,32 +8,52 @@ use std::process::{Child, Command};
 use std::sync::{Arc, Mutex};
 use std::{io, thread};
 
-/// The open connections of the proxy, or `None` while it drops all connections.
-type Connections = Arc<Mutex<Option<Vec<TcpStream>>>>;
+/// A TCP proxy that can simulate a network outage.
+struct Proxy {
+    address: String,
+    /// The open client connections, or `None` during an outage.
+    connections: Arc<Mutex<Option<Vec<TcpStream>>>>,
+}
 
-fn start_proxy(to: String) -> (String, Connections) {
-    let (listener, connections) = (
-        TcpListener::bind("127.0.0.1:0").unwrap(),
-        Arc::new(Mutex::new(Some(Vec::new()))),
-    );
-    let proxy = (
-        listener.local_addr().unwrap().to_string(),
-        Arc::clone(&connections),
-    );
-    thread::spawn(move || {
-        for client in listener.incoming().flatten() {
-            if let Some(connections) = &mut *connections.lock().unwrap() {
-                let upstream = TcpStream::connect(&to).unwrap();
-                for [mut from, mut to] in [[&client, &upstream], [&upstream, &client]]
-                    .map(|streams| streams.map(|stream| stream.try_clone().unwrap()))
-                {
-                    thread::spawn(move || io::copy(&mut from, &mut to));
+impl Proxy {
+    fn start(upstream_address: String) -> Proxy {
+        let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+        let connections = Arc::new(Mutex::new(Some(Vec::new())));
+        let proxy = Proxy {
+            address: listener.local_addr().unwrap().to_string(),
+            connections: Arc::clone(&connections),
+        };
+        thread::spawn(move || {
+            for client in listener.incoming().flatten() {
+                if let Some(connections) = &mut *connections.lock().unwrap() {
+                    let upstream = TcpStream::connect(&upstream_address).unwrap();
+                    forward(&client, &upstream);
+                    forward(&upstream, &client);
+                    connections.push(client);
                 }
-                connections.push(client);
             }
+        });
+        proxy
+    }
+
+    /// Closes the open connections, and drops new ones until [`Proxy::resume`] is called.
+    fn disconnect(&self) {
+        let connections = self.connections.lock().unwrap().take().unwrap();
+        for connection in connections {
+            let _ = connection.shutdown(Shutdown::Both);
         }
-    });
-    proxy
+    }
+
+    fn resume(&self) {
+        *self.connections.lock().unwrap() = Some(Vec::new());
+    }
+}
+
+/// Copies data from one stream to the other on a new thread.
+fn forward(from: &TcpStream, to: &TcpStream) {
+    let mut from = from.try_clone().unwrap();
+    let mut to = to.try_clone().unwrap();
+    thread::spawn(move || io::copy(&mut from, &mut to));
 }
 
 /// Kills the child process on drop, so that it does not outlive a failed test.
@@ -52,18 +72,13 @@ fn recovery_during_a_disconnect_is_reported_and_saved() {
     let env = TestEnv::new("watched");
     env.create_workload("Deployment", "web", Null, Null);
     let [kubeconfig, log, saved] =
-        ["relayed", "watch.log", "saved.jsonl"].map(|name| LAB.kubeconfig().with_file_name(name));
+        ["proxied", "watch.log", "saved.jsonl"].map(|name| LAB.kubeconfig().with_file_name(name));
     let server = env
         .kubectl("config view -o jsonpath={.clusters[0].cluster.server}")
         .replace("https://", "");
-    let (address, connections) = start_proxy(server.clone());
-    fs::write(
-        &kubeconfig,
-        fs::read_to_string(LAB.kubeconfig())
-            .unwrap()
-            .replace(&server, &address),
-    )
-    .unwrap();
+    let proxy = Proxy::start(server.clone());
+    let config = fs::read_to_string(LAB.kubeconfig()).unwrap();
+    fs::write(&kubeconfig, config.replace(&server, &proxy.address)).unwrap();
     let file = File::create(&log).unwrap();
     let mut command = support::cli(&[
         "watch",
@@ -83,31 +98,22 @@ fn recovery_during_a_disconnect_is_reported_and_saved() {
     );
     let wait_for_output = |text: &str| {
         eventually(|| {
-            fs::read_to_string(&log)
-                .map(|output| {
-                    if output.contains(text) {
-                        Ok(output)
-                    } else {
-                        Err(output)
-                    }
-                })
-                .unwrap()
+            let output = fs::read_to_string(&log).unwrap();
+            if output.contains(text) {
+                Ok(output)
+            } else {
+                Err(output)
+            }
         })
     };
 
     wait_for_output("Nothing is waiting");
     env.kubectl("set image deployment/web app=app:2");
     wait_for_output("This will not recover without action");
-    connections
-        .lock()
-        .unwrap()
-        .take()
-        .unwrap()
-        .iter()
-        .for_each(|connection| _ = connection.shutdown(Shutdown::Both));
+    proxy.disconnect();
     wait_for_output("No connection");
     env.kubectl("delete deployment web --cascade=foreground");
-    *connections.lock().unwrap() = Some(Vec::new());
+    proxy.resume();
     wait_for_output("Reconnected");
     let printed = wait_for_output("stopped waiting");
 

@@ -14,29 +14,33 @@ const OBSERVATION_PERIOD: Duration = Duration::from_secs(25);
 /// The exit code of `what-if` when it cannot tell whether an action is safe.
 const INCONCLUSIVE: i32 = 3;
 
-/// Returns the app of a pod name: `web` for both `web-0` and `web-5d7f-x2x`.
-fn app(pod: &Value) -> String {
+/// Returns the workload name that a pod name starts with: `web` for both `web-0` and
+/// `web-5d7f-x2x`.
+fn workload_name(pod: &Value) -> String {
     pod.as_str().unwrap().split('-').next().unwrap().into()
 }
 
+fn is_ready(pod: &Value) -> bool {
+    let mut conditions = pod["status"]["conditions"].as_array().into_iter().flatten();
+    conditions.any(|condition| condition["type"] == "Ready" && condition["status"] == "True")
+        && pod["metadata"]["deletionTimestamp"].is_null()
+}
+
 impl TestEnv {
-    /// Returns the app of each Ready pod, by UID.
-    fn ready(&self) -> BTreeMap<String, String> {
-        let pods: Value = serde_json::from_str(&self.kubectl("get pods -o json")).unwrap();
-        let ready = |pod: &&Value| {
-            let mut conditions = pod["status"]["conditions"].as_array().into_iter().flatten();
-            conditions
-                .any(|condition| condition["type"] == "Ready" && condition["status"] == "True")
-                && pod["metadata"]["deletionTimestamp"].is_null()
-        };
-        let pods = pods["items"].as_array().unwrap().iter().filter(ready);
-        pods.map(|pod| {
-            (
-                pod["metadata"]["uid"].to_string(),
-                app(&pod["metadata"]["name"]),
-            )
-        })
-        .collect()
+    /// Returns the workload name of each Ready pod, by UID.
+    fn ready_pods(&self) -> BTreeMap<String, String> {
+        let list: Value = serde_json::from_str(&self.kubectl("get pods -o json")).unwrap();
+        let pods = list["items"].as_array().unwrap();
+        pods.iter()
+            .filter(|pod| is_ready(pod))
+            .map(|pod| &pod["metadata"])
+            .map(|metadata| {
+                (
+                    metadata["uid"].to_string(),
+                    workload_name(&metadata["name"]),
+                )
+            })
+            .collect()
     }
 
     /// Runs `what-if` and returns its JSON output and exit code.
@@ -53,60 +57,72 @@ impl TestEnv {
         })
     }
 
-    /// Asserts that the prediction equals `expected`, that it comes true for the pods it names, and
-    /// that no other pod is affected.
-    fn compare(&self, verb: &str, expected: &[&str], act: impl FnOnce()) {
+    /// Asserts that the prediction for `verb` equals `expected`. Then calls `act` to perform the
+    /// action, and asserts that the listed pods behave as predicted and no other pod is affected.
+    fn assert_prediction(&self, verb: &str, expected: &[&str], act: impl FnOnce()) {
         let (predicted, code) = self.predict(verb);
         let pods = predicted["pods"].as_array().unwrap();
         let summary: Vec<String> = pods
             .iter()
-            .map(|pod| format!("{} {}", app(&pod["pod"]), pod["runs"].as_str().unwrap()))
+            .map(|pod| {
+                format!(
+                    "{} {}",
+                    workload_name(&pod["pod"]),
+                    pod["runs"].as_str().unwrap()
+                )
+            })
             .collect();
         assert_eq!(summary, expected, "{predicted:#}");
-        let never = pods.iter().any(|pod| pod["runs"] == "never");
-        assert_eq!(code, i32::from(never), "{predicted:#}");
+        let expects_stuck_pod = pods.iter().any(|pod| pod["runs"] == "never");
+        assert_eq!(code, i32::from(expects_stuck_pod), "{predicted:#}");
 
-        let (before, start, mut ready_after) = (self.ready(), Instant::now(), BTreeMap::new());
+        let before = self.ready_pods();
+        let start = Instant::now();
+        let mut seconds_until_ready = BTreeMap::new();
         act();
-        let mut settled = None;
-        let now = eventually(|| {
-            let now = self.ready();
-            for (_, app) in now.iter().filter(|(uid, _)| !before.contains_key(*uid)) {
-                ready_after
-                    .entry(app.clone())
+        let mut settled_at = None;
+        let after = eventually(|| {
+            let ready = self.ready_pods();
+            for (_, name) in ready.iter().filter(|(uid, _)| !before.contains_key(*uid)) {
+                seconds_until_ready
+                    .entry(name.clone())
                     .or_insert(start.elapsed().as_secs());
             }
-            let all_ready = pods
-                .iter()
-                .all(|pod| pod["runs"] == "never" || ready_after.contains_key(&app(&pod["pod"])));
+            let all_ready = pods.iter().all(|pod| {
+                pod["runs"] == "never"
+                    || seconds_until_ready.contains_key(&workload_name(&pod["pod"]))
+            });
             let done = all_ready
-                && (!never
-                    || settled.get_or_insert_with(Instant::now).elapsed() > OBSERVATION_PERIOD);
+                && (!expects_stuck_pod
+                    || settled_at.get_or_insert_with(Instant::now).elapsed() > OBSERVATION_PERIOD);
             if done {
-                Ok(now)
+                Ok(ready)
             } else {
-                Err(format!("{verb}: only {ready_after:?} of {predicted:#}"))
+                Err(format!(
+                    "{verb}: ready: {seconds_until_ready:?}, predicted: {predicted:#}"
+                ))
             }
         });
         for (uid, name) in &before {
             assert!(
-                now.contains_key(uid) || pods.iter().any(|pod| app(&pod["pod"]) == *name),
+                after.contains_key(uid)
+                    || pods.iter().any(|pod| workload_name(&pod["pod"]) == *name),
                 "{name} has stopped"
             );
         }
         for pod in pods {
-            let name = app(&pod["pod"]);
+            let name = workload_name(&pod["pod"]);
             assert_eq!(
-                ready_after.contains_key(&name),
+                seconds_until_ready.contains_key(&name),
                 pod["runs"] == "yes",
                 "{verb}: {pod}"
             );
             let predicted = pod["within"].as_array().map_or("never".into(), |span| {
                 format!("{} to {} s", span[0], span[1])
             });
-            let actual = ready_after.get(&name).map_or(
+            let actual = seconds_until_ready.get(&name).map_or(
                 format!("not after {} s", start.elapsed().as_secs()),
-                |after| format!("{after} s"),
+                |seconds| format!("{seconds} s"),
             );
             println!("| `{verb}` | {name} | {predicted} | {actual} |");
         }
@@ -124,7 +140,7 @@ fn drain() {
         env.create_workload("StatefulSet", "db", Null, Null);
     });
     env.create_workload("Deployment", "pinned", Null, on_node(&env.node_a));
-    env.compare(
+    env.assert_prediction(
         "drain drain-a --force",
         &["bare never", "pinned never", "db yes", "web yes"],
         || {
@@ -139,17 +155,17 @@ fn cordon_and_delete() {
     let env = TestEnv::new("cordon");
     env.on_node_a(|| env.create_workload("StatefulSet", "db", Null, Null));
     env.kubectl("taint node cordon-b dedicated=batch:NoSchedule");
-    env.compare("delete pod/db-0", &["db yes"], || {
+    env.assert_prediction("delete pod/db-0", &["db yes"], || {
         _ = env.kubectl("delete pod db-0")
     });
     assert_eq!(
         env.predict("cordon cordon-a").0["stranded"][0]["pod"],
         "db-0"
     );
-    env.compare("cordon cordon-a", &[], || {
+    env.assert_prediction("cordon cordon-a", &[], || {
         _ = env.kubectl("cordon cordon-a")
     });
-    env.compare("delete pod/db-0", &["db never"], || {
+    env.assert_prediction("delete pod/db-0", &["db never"], || {
         _ = env.kubectl("delete pod db-0")
     });
 }
@@ -164,7 +180,7 @@ fn scale() {
         ("scale statefulset/db --replicas=2", "db yes"),
         ("scale deployment/web --replicas=2", "web never"),
     ] {
-        env.compare(verb, &[expected], || _ = env.kubectl(verb));
+        env.assert_prediction(verb, &[expected], || _ = env.kubectl(verb));
     }
 }
 
@@ -177,7 +193,7 @@ fn slow_lose_a_node() {
         env.create_workload("Deployment", "files", shared_claim(), Null);
         env.create_workload("StatefulSet", "db", Null, Null);
     });
-    env.compare(
+    env.assert_prediction(
         "lose lose-a",
         &["db never", "web never", "files yes"],
         || LAB.set_power(&env.node_a, Power::Off).unwrap(),
@@ -188,15 +204,15 @@ fn slow_lose_a_node() {
 #[ignore = "needs a control plane"]
 fn slow_lose_a_zone() {
     let env = TestEnv::new("east");
-    env.kubectl("label node east-a east-b pool=wide");
-    let wide = || json!({"nodeSelector": {"pool": "wide"}});
-    env.create_workload("Deployment", "web", Null, wide());
-    env.create_workload("Deployment", "files", shared_claim(), wide());
+    env.kubectl("label node east-a east-b pool=multi-zone");
+    let in_pool = || json!({"nodeSelector": {"pool": "multi-zone"}});
+    env.create_workload("Deployment", "web", Null, in_pool());
+    env.create_workload("Deployment", "files", shared_claim(), in_pool());
     LAB.add_node("west-a", "west").unwrap();
-    env.kubectl("label node west-a pool=wide");
-    env.compare("lose zone east", &["web never", "files yes"], || {
-        [&env.node_a, &env.node_b]
-            .into_iter()
-            .for_each(|node| LAB.set_power(node, Power::Off).unwrap());
+    env.kubectl("label node west-a pool=multi-zone");
+    env.assert_prediction("lose zone east", &["web never", "files yes"], || {
+        for node in [&env.node_a, &env.node_b] {
+            LAB.set_power(node, Power::Off).unwrap();
+        }
     });
 }

@@ -7,8 +7,8 @@ use serde_json::{Value, json};
 use tsunagu_lab::{Call, Power};
 
 impl TestEnv {
-    /// Diagnoses `object`, or the first stuck object if it is empty. `expected` is the resolution
-    /// followed by the cause.
+    /// Asserts the diagnosis of `object`, or the first diagnosis in the namespace if `object` is
+    /// empty. `expected` is the resolution and the cause, separated by a space.
     fn assert_diagnosis(&self, object: &str, expected: &str) {
         let summary = |json: &Value| {
             ["ends", "cause"]
@@ -32,13 +32,13 @@ impl TestEnv {
         assert!(
             *resolution == admin["answers"][0]["ends"]
                 || resolution == "unknown" && json["ask"][0].is_object(),
-            "{command}: {expected}, not {json:#}"
+            "{command}: expected {expected}, got {json:#}"
         );
         assert!(support::err(&output).contains(
             "You do not have permission to list: nodes, persistentvolumes, volumeattachments"
         ));
         println!(
-            "{}: {command}: {expected}; in the namespace: {}",
+            "{}: {command}: {expected}; with namespace permissions: {}",
             self.name,
             summary(&json)
         );
@@ -87,26 +87,27 @@ fn volume_held_by_another_pod() {
 #[ignore = "needs a control plane"]
 fn access_modes() {
     let env = TestEnv::new("modes");
-    let single = json!({"accessModes": ["ReadWriteOncePod"]});
+    let once_pod = json!({"accessModes": ["ReadWriteOncePod"]});
+    // The name, the PVC overrides, the node of the second pod, and the diagnosis of that pod.
     let cases = [
-        ("once", Null, &env.node_a, "healthy healthy"),
-        ("many", shared_claim(), &env.node_b, "healthy healthy"),
-        ("single", single, &env.node_a, "never rwop"),
+        ("rwo", Null, &env.node_a, "healthy healthy"),
+        ("rwx", shared_claim(), &env.node_b, "healthy healthy"),
+        ("rwop", once_pod, &env.node_a, "never rwop"),
     ];
     for (name, claim, ..) in &cases {
         env.create_pod_with_claim(name, claim.clone(), on_node(&env.node_a));
     }
     for (name, _, node, expected) in cases {
         env.wait_until_running(name);
-        env.create_pod(&format!("{name}-too"), name, on_node(node));
-        env.assert_diagnosis(&format!("pod/{name}-too"), expected);
+        env.create_pod(&format!("{name}-second"), name, on_node(node));
+        env.assert_diagnosis(&format!("pod/{name}-second"), expected);
     }
 }
 
 #[test]
 #[ignore = "needs a control plane"]
 fn slow_node_shutdown() {
-    let env = TestEnv::new("dead");
+    let env = TestEnv::new("shutdown");
     env.on_node_a(|| env.create_workload("StatefulSet", "db", Null, Null));
     LAB.set_power(&env.node_a, Power::Off).unwrap();
     env.wait_for("get pod db-0", "Terminating");
@@ -124,7 +125,7 @@ fn slow_node_shutdown() {
 #[test]
 #[ignore = "needs a control plane"]
 fn slow_node_deletion() {
-    let env = TestEnv::new("gone");
+    let env = TestEnv::new("deletion");
     env.on_node_a(|| env.create_workload("Deployment", "web", Null, Null));
     LAB.set_power(&env.node_a, Power::Off).unwrap();
     env.kubectl(&format!("delete node {}", env.node_a));
@@ -137,10 +138,16 @@ fn slow_node_deletion() {
 fn unbound_claims() {
     let env = TestEnv::new("pending");
     let class = |name: Value| json!({"storageClassName": name});
+    // The name, the PVC overrides, the pod overrides, and the expected diagnosis.
     let cases = [
         ("classless", class(Null), Null, "never no-class"),
         ("typo", class("dsik".into()), Null, "never class-unknown"),
-        ("nowhere", Null, on_node("nowhere"), "never not-storage"),
+        (
+            "no-such-node",
+            Null,
+            on_node("nowhere"),
+            "never not-storage",
+        ),
         (
             "gated",
             Null,
@@ -148,19 +155,19 @@ fn unbound_claims() {
             "never not-storage",
         ),
         (
-            "named",
+            "node-name",
             Null,
             json!({"nodeName": env.node_a}),
             "never node-name-set",
         ),
         (
-            "foreign",
+            "other-scheduler",
             Null,
             json!({"schedulerName": "nobody"}),
             "never not-storage",
         ),
         (
-            "silent",
+            "no-provisioner",
             class("old-nfs".into()),
             Null,
             "never provisioner-silent",
@@ -246,7 +253,7 @@ fn driver_errors() {
 #[test]
 #[ignore = "needs a control plane"]
 fn slow_detach_and_unmount_failures() {
-    let env = TestEnv::new("kept");
+    let env = TestEnv::new("teardown");
     let cases = [("detach", Call::Detach), ("unmount", Call::Unmount)];
     for (name, _) in &cases {
         env.create_pod_with_claim(name, Null, on_node(&env.node_a));
@@ -266,9 +273,9 @@ fn slow_detach_and_unmount_failures() {
 #[ignore = "needs a control plane"]
 fn limits_zones_expansion_and_deletion() {
     let env = TestEnv::new("bound");
-    let few = || json!({"storageClassName": "disk-few"});
+    let low_limit = || json!({"storageClassName": "disk-few"});
     for name in ["one", "two"] {
-        env.create_pod_with_claim(name, few(), on_node(&env.node_a));
+        env.create_pod_with_claim(name, low_limit(), on_node(&env.node_a));
     }
     for name in ["three", "four"] {
         env.create_pod_with_claim(name, Null, Null);
@@ -276,10 +283,10 @@ fn limits_zones_expansion_and_deletion() {
     for name in ["one", "two", "three", "four"] {
         env.wait_until_running(name);
     }
-    env.create_pod_with_claim("more", few(), on_node(&env.node_a));
-    env.assert_diagnosis("pod/more", "never too-many-volumes");
-    env.create_pod("far", "two", on_node("node-c"));
-    env.assert_diagnosis("pod/far", "never zone-conflict");
+    env.create_pod_with_claim("over-limit", low_limit(), on_node(&env.node_a));
+    env.assert_diagnosis("pod/over-limit", "never too-many-volumes");
+    env.create_pod("wrong-zone", "two", on_node("node-c"));
+    env.assert_diagnosis("pod/wrong-zone", "never zone-conflict");
     env.kubectl("delete pvc one --wait=false");
     env.assert_diagnosis("pvc/one", "never in-use-protection");
 

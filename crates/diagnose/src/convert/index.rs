@@ -15,6 +15,7 @@ pub(crate) struct Index<'s> {
     pub(crate) observed: &'s ObservedState,
     /// The pods that mount each PVC, by PVC name.
     consumers: HashMap<&'s str, Vec<&'s Pod>>,
+    /// The pods that have not terminated, by workload.
     replicas: HashMap<WorkloadKey<'s>, Vec<&'s Pod>>,
     /// The PVCs that can be garbage-collected as a result of deleting a pod, each paired with the
     /// pods whose deletion can cause that.
@@ -43,7 +44,7 @@ pub(crate) struct Slice<'s> {
 }
 
 impl Slice<'_> {
-    /// Returns a predicate for whether a pod of the same observed state is in the slice.
+    /// Returns a predicate that tests whether a pod is in the slice. Pods are compared by address.
     pub(crate) fn membership(&self) -> impl Fn(&Pod) -> bool + use<> {
         let pods: HashSet<*const Pod> = self.pods.iter().map(|pod| ptr::from_ref(*pod)).collect();
         move |pod| pods.contains(&ptr::from_ref(pod))
@@ -90,6 +91,7 @@ impl<'s> Index<'s> {
             }
         }
 
+        // `kubectl describe pvc` lists consumers whose own volumes may be missing from the input.
         for claim in observed.claims.iter() {
             let names = claim.used_by.iter().flat_map(|consumers| &consumers.value);
             let consumers = names.filter_map(|name| observed.pods.get(&claim.meta.namespace, name));
@@ -144,8 +146,8 @@ impl<'s> Index<'s> {
         self.pods_on.get(node).map_or(&[], Vec::as_slice)
     }
 
-    /// Returns whether a pod's requests fit next to the other pods on a node. They are assumed to
-    /// if the capacity is unknown.
+    /// Returns whether a node has enough unreserved resources for a pod's requests. Returns `true`
+    /// if the node's allocatable resources are unknown.
     pub(crate) fn has_room(&self, node: &Node, pod: &Pod) -> bool {
         let Some(mut free) = node.allocatable.clone() else {
             return true;
@@ -171,8 +173,8 @@ impl<'s> Index<'s> {
             .filter(|_| kind == Kind::Deployment)
     }
 
-    /// Returns the PVCs that a new pod of a workload could mount. Those of a StatefulSet outlive
-    /// its pods.
+    /// Returns the PVCs that a new pod of a workload could mount, by namespace and name. This
+    /// includes the PVCs that earlier pods of a StatefulSet left behind.
     fn claims_for(&self, workload: &'s Workload) -> Vec<(&'s str, &'s str)> {
         let namespace = workload.meta.namespace.as_str();
         let mut names: Vec<&str> = workload.template.claim_names().collect();
@@ -208,7 +210,7 @@ impl<'s> Index<'s> {
         self.observed.volumes.get("", text(&claim.volume)?)
     }
 
-    /// Returns the pods whose deletion can get a PVC garbage-collected.
+    /// Returns the pods whose deletion can cause a PVC to be garbage-collected.
     pub(crate) fn owning_pods(&self, claim: &Claim) -> &[&'s Pod] {
         self.owned_claims
             .iter()

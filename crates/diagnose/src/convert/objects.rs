@@ -14,8 +14,8 @@ use tsunagu_model::names::{Name, Zone};
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 
-/// The simulated time that stands for the moment when the input was captured. It is large enough
-/// that any age can be subtracted from it.
+/// The simulated time at which the input was captured. It is large enough that any
+/// age can be subtracted from it.
 pub(super) const NOW: Millis = Millis::hours(24 * 3650);
 /// The age in seconds that is used for unknown times, and the upper limit for known ones.
 const MAX_AGE_SECS: u64 = 30 * 24 * 3600;
@@ -59,8 +59,8 @@ fn modes(modes: Option<&AccessModeList>) -> AccessModes {
     modes.map_or(AccessMode::ReadWriteOnce.into(), AccessModeList::to_model)
 }
 
-/// Converts a reclaim or retention policy. One that the input does not show is assumed to be
-/// destructive.
+/// Converts a reclaim or retention policy. If the input does not show the policy, it is assumed to
+/// be `Delete`, so that possible data loss is reported.
 pub(super) fn policy(policy: Option<&Parsed<ReclaimPolicy>>) -> ReclaimPolicy {
     if policy == Some(&Parsed::Known(ReclaimPolicy::Retain)) {
         ReclaimPolicy::Retain
@@ -89,6 +89,7 @@ pub(super) fn volume(volume: &observed::Volume, driver: Name) -> Option<Volume> 
         _ if claim_ref.is_none() => VolumePhase::Available,
         _ => VolumePhase::Bound,
     };
+    // The last two arguments are placeholders for the `claimRef`, which is replaced below.
     let mut converted = Volume {
         phase,
         ..Volume::bound(name.clone(), driver, name.clone(), name)
@@ -230,25 +231,28 @@ pub(super) fn node(node: &observed::Node, not_ready_since: observed::When) -> Op
     };
     converted.cordoned = status.cordoned;
 
-    let effect = |key: &str| {
-        let taints = node
+    let strongest_effect = |key: &str| {
+        let taints: Vec<_> = node
             .taints
             .iter()
             .flatten()
-            .filter(|taint| taint.value.key == key);
-        let no_execute = taints
-            .map(|taint| taint.value.effect == ObservedEffect::NoExecute)
-            .max()?;
-        Some(if no_execute {
-            TaintEffect::NoExecute
+            .filter(|taint| taint.value.key == key)
+            .collect();
+        if taints.is_empty() {
+            None
+        } else if taints
+            .iter()
+            .any(|taint| taint.value.effect == ObservedEffect::NoExecute)
+        {
+            Some(TaintEffect::NoExecute)
         } else {
-            TaintEffect::NoSchedule
-        })
+            Some(TaintEffect::NoSchedule)
+        }
     };
-    converted.out_of_service = effect(OUT_OF_SERVICE).map(|effect| (effect, NOW));
+    converted.out_of_service = strongest_effect(OUT_OF_SERVICE).map(|effect| (effect, NOW));
     if node.taints.is_some()
         && ![UNREACHABLE, NOT_READY]
-            .map(effect)
+            .map(strongest_effect)
             .contains(&Some(TaintEffect::NoExecute))
     {
         converted.no_execute_since = None;

@@ -47,24 +47,24 @@ impl<'a> AffinityScope<'a> {
         self.selectors
             .iter()
             .any(|selector| selector.matches(pod.meta.namespace_or_default(), &other.labels))
-            || other.depends_on_other_pods() && self.pods.iter().any(conflicts_with)
+            || (other.depends_on_other_pods() && self.pods.iter().any(conflicts_with))
     }
 }
 
 impl<'s> Index<'s> {
     /// Returns the load on a node that stays constant during a simulation, including the pods on it
-    /// for which `simulated` returns `false`.
+    /// for which `is_simulated` returns `false`.
     pub(crate) fn background(
         &self,
         node: &Node,
-        simulated: impl Fn(&Pod) -> bool,
+        is_simulated: impl Fn(&Pod) -> bool,
         scope: &AffinityScope<'_>,
     ) -> Background {
         let mut background = node.background.clone();
         for pod in self
             .pods_on(&node.meta.name)
             .iter()
-            .filter(|pod| !simulated(pod))
+            .filter(|pod| !is_simulated(pod))
         {
             let scheduling = pod.constraints.scheduling.clone();
             background.requests.add(&scheduling.requests);
@@ -97,7 +97,7 @@ impl<'s> Index<'s> {
                 .map(|spec| (spec.namespace.as_str(), &*spec.scheduling))
                 .collect(),
         );
-        let simulated = slice.membership();
+        let is_simulated = slice.membership();
         let attachments: Vec<_> = slice
             .volumes
             .iter()
@@ -110,7 +110,7 @@ impl<'s> Index<'s> {
             let spec = &mut converted.spec;
             spec.allocatable.clone_from(&node.allocatable);
             spec.taints = node.custom_taints().collect();
-            spec.background = self.background(node, &simulated, &scope).into();
+            spec.background = self.background(node, &is_simulated, &scope).into();
             for (driver, count) in node.drivers.iter().flat_map(|drivers| &drivers.value) {
                 let simulated_attachments = attachments.iter().filter(|attachment| {
                     text(&attachment.node) == Some(node_name)
@@ -195,8 +195,8 @@ impl<'s> Index<'s> {
         Some(spec)
     }
 
-    fn exclude_nodes(&self, spec: &mut PodSpec, excluded: impl Fn(&Node) -> bool) {
-        for node in self.observed.nodes.iter().filter(|node| excluded(node)) {
+    fn exclude_nodes(&self, spec: &mut PodSpec, is_excluded: impl Fn(&Node) -> bool) {
+        for node in self.observed.nodes.iter().filter(|node| is_excluded(node)) {
             Arc::make_mut(&mut spec.scheduling)
                 .excluded_nodes
                 .extend(name(&node.meta.name));

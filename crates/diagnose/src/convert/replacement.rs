@@ -1,8 +1,8 @@
 //! Builds the pod that a controller would create now.
 //!
 //! The new pod is built from the controller's template, which may have changed since the running
-//! pod was created. What admission adds, such as the priority, sidecars and the node selector of a
-//! RuntimeClass, is not in the template and is copied from the running pod.
+//! pod was created. Fields that are set during admission, such as the priority, sidecars and the
+//! node selector of a RuntimeClass, are not in the template and are copied from the running pod.
 
 use super::Index;
 use std::sync::Arc;
@@ -10,16 +10,17 @@ use tsunagu_kubectl::observed::{Kind, Pod, Workload, text};
 use tsunagu_model::cluster::{Label, NODE_NAME_FIELD, NodeSelectorTerm, Requirement, Toleration};
 
 impl Index<'_> {
-    /// Returns the replacement of a pod, under the same name. Without a template it is a copy of
-    /// the pod.
+    /// Returns the pod that would replace `pod`, with the same name. If the input has no template
+    /// for it, returns a copy of `pod`.
     pub(crate) fn replacement(&self, pod: &Pod) -> Pod {
-        let partitioned = |owner: &&Workload| {
+        // A StatefulSet recreates pods below its partition from their current revision.
+        let is_below_partition = |owner: &&Workload| {
             super::ordinal(pod).is_some_and(|ordinal| ordinal < owner.stateful.partition)
         };
         let Some(owner) = self
             .observed
             .controller_of(pod)
-            .filter(|owner| !partitioned(owner))
+            .filter(|owner| !is_below_partition(owner))
         else {
             return self.copy_of(pod);
         };
@@ -73,8 +74,8 @@ impl Index<'_> {
     }
 
     /// Sets the priority and preemption policy of a new pod from any existing pod with the same
-    /// PriorityClass. Marks the PriorityClass as unmodeled if there is no such pod, and a
-    /// RuntimeClass always.
+    /// PriorityClass. If there is no such pod, `priorityClassName` is marked as unmodeled.
+    /// `runtimeClassName` is always marked as unmodeled.
     fn resolve_classes(&self, pod: &mut Pod) {
         let constraints = &mut pod.constraints;
         let mut existing = self.observed.pods.iter().map(|pod| &pod.constraints);

@@ -1,5 +1,5 @@
-//! Converts the controllers of a slice's pods, from their manifests or else from what the pods
-//! reveal.
+//! Converts the controllers of a slice's pods, from their manifests if available. Otherwise they
+//! are inferred from the pods.
 
 use super::objects::{self, name};
 use super::{Index, Slice};
@@ -13,6 +13,13 @@ use tsunagu_model::volume::ReclaimPolicy;
 
 /// The maximum replica count of a workload that can be simulated.
 const MAX_REPLICAS: u32 = 5000;
+
+/// Whether a revision is the latest one of its workload.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum RevisionAge {
+    Latest,
+    Older,
+}
 
 /// Returns the Deployment or StatefulSet that a pod belongs to.
 pub(crate) fn workload_key(pod: &Pod) -> Option<WorkloadKey<'_>> {
@@ -37,23 +44,23 @@ impl<'s> Index<'s> {
             .filter(|workload| workload.strategy.is_some())
     }
 
-    /// Returns whether a Deployment has pods of more than one revision, or none of its latest.
+    /// Returns whether a Deployment has pods of a revision other than its latest.
     pub(crate) fn is_rolling_out(&self, key: WorkloadKey<'s>) -> bool {
         key.0 == Kind::Deployment && self.revisions(key).len() > 1
     }
 
-    /// Returns whether a pod is replaced without regard to any other: one of a Job, a DaemonSet, an
-    /// operator, or a ReplicaSet that no Deployment is resizing. It is simulated as a workload with
-    /// one replica.
+    /// Returns whether a pod's controller replaces it independently of its other pods. This is true
+    /// of Jobs, DaemonSets, operators, and ReplicaSets that no Deployment is resizing. Each such
+    /// pod is simulated as a workload with one replica.
     fn is_independent(&self, pod: &'s Pod) -> bool {
         let Some(key) = workload_key(pod) else {
             return pod.controller().is_some();
         };
-        let standalone =
+        let is_standalone =
             |set: &observed::Workload| key.0 == Kind::Deployment && set.deployment().is_none();
-        self.observed.controller_of(pod).is_some_and(standalone)
+        self.observed.controller_of(pod).is_some_and(is_standalone)
             || self.workload(key).is_some_and(|workload| {
-                workload.partial || workload.paused && self.is_rolling_out(key)
+                workload.partial || (workload.paused && self.is_rolling_out(key))
             })
     }
 
@@ -114,16 +121,14 @@ impl<'s> Index<'s> {
         revisions.dedup();
         revisions.sort_by_cached_key(|&revision| {
             let pods = || pods.iter().filter(|pod| self.revision(pod) == revision);
-            let active = pods().any(|pod| pod.meta.deleted.is_none());
+            let has_active_pod = pods().any(|pod| pod.meta.deleted.is_none());
             let age = pods()
                 .map(|pod| pod.meta.creation_timestamp.min_age_secs)
                 .max();
-            (
-                Some(revision) == latest,
-                Some(revision) != current,
-                active,
-                Reverse(age),
-            )
+            let is_latest = Some(revision) == latest;
+            let is_current = Some(revision) == current;
+            // `false` sorts first, so the latest revision comes last and the current one first.
+            (is_latest, !is_current, has_active_pod, Reverse(age))
         });
         revisions
     }
@@ -131,11 +136,16 @@ impl<'s> Index<'s> {
     /// Builds a new pod of a workload's latest revision.
     pub(crate) fn latest_pod(&self, key: WorkloadKey<'s>) -> Option<Pod> {
         let latest = self.revisions(key).last().copied().unwrap_or_default();
-        self.pod_of_revision(key, latest, true)
+        self.pod_of_revision(key, latest, RevisionAge::Latest)
     }
 
     /// Builds a new pod of a revision from its template, or else by copying an existing pod.
-    fn pod_of_revision(&self, key: WorkloadKey<'s>, revision: &str, latest: bool) -> Option<Pod> {
+    fn pod_of_revision(
+        &self,
+        key: WorkloadKey<'s>,
+        revision: &str,
+        age: RevisionAge,
+    ) -> Option<Pod> {
         let (kind, namespace, name) = key;
         let existing = self
             .replicas(key)
@@ -145,7 +155,7 @@ impl<'s> Index<'s> {
         let manifest = self
             .observed
             .manifest(kind, namespace, name)
-            .filter(|_| latest);
+            .filter(|_| age == RevisionAge::Latest);
         let owner = match kind {
             Kind::StatefulSet => manifest,
             _ => self
@@ -215,7 +225,7 @@ impl<'s> Index<'s> {
         Some((kind, replicas))
     }
 
-    /// Converts a Deployment or StatefulSet, which the model will know as `model_name`.
+    /// Converts a Deployment or StatefulSet, and names it `model_name` in the model.
     fn convert_workload(
         &self,
         key: WorkloadKey<'s>,
@@ -226,10 +236,10 @@ impl<'s> Index<'s> {
             Some(pod) => self.drivers_of(pod).collect(),
             None => Vec::new(),
         };
-        let template = |revision: &str, latest| {
+        let template = |revision: &str, age| {
             Some(PodSpec {
                 name: model_name.clone(),
-                ..self.template_spec(&self.pod_of_revision(key, revision, latest)?, &drivers)?
+                ..self.template_spec(&self.pod_of_revision(key, revision, age)?, &drivers)?
             })
         };
 
@@ -240,14 +250,14 @@ impl<'s> Index<'s> {
         let mut workload = new_workload(
             kind,
             replicas,
-            template(latest, true)?,
+            template(latest, RevisionAge::Latest)?,
             self.claim_templates(key),
         );
         workload.revision = older.len() as u32;
         for (number, revision) in (0..).zip(older) {
             workload
                 .old_templates
-                .push((number, template(revision, false)?.into()));
+                .push((number, template(revision, RevisionAge::Older)?.into()));
         }
 
         let manifest = self.workload(key);

@@ -26,7 +26,7 @@ impl ObjectRef {
         }
     }
 
-    /// Returns the namespace and name under which the simulator knows the object.
+    /// Returns the namespace and name that the object has in the simulator.
     pub(crate) fn model_name(&self) -> Option<(Name, Name)> {
         let namespace = placeholder::name_or(&self.namespace, "default");
         convert::name(namespace).zip(convert::name(&self.name))
@@ -49,7 +49,7 @@ impl ObjectRef {
 #[derive(Clone, Debug, Eq)]
 pub(crate) struct WorkloadRef {
     pub(crate) object: ObjectRef,
-    /// One of its pods in the input, through which the simulation finds it.
+    /// A pod of the workload, which is used to look up the workload in the simulation.
     pub(crate) pod: ObjectRef,
 }
 
@@ -59,15 +59,15 @@ impl PartialEq for WorkloadRef {
     }
 }
 
-/// A PV and its PVC. If the input does not name it, commands look it up through its PVC.
+/// A PV and its PVC. If the input does not name the PV, commands read the name from the PVC.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct VolumeRef {
     pub(crate) name: String,
     pub(crate) claim: ObjectRef,
 }
 
-/// A change to a pod or pod template. Each also clears `nodeName`, so that the pod goes through the
-/// scheduler.
+/// A change to a pod or pod template. Every variant also clears `nodeName`, so that the pod goes
+/// through the scheduler.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum PodEdit {
     /// Only clears `nodeName`.
@@ -80,16 +80,16 @@ pub(crate) enum PodEdit {
     },
     /// Removes the required node affinity.
     RemoveNodeAffinity,
-    /// Removes whatever restricts the choice of node. There is no command for this.
+    /// Removes all scheduling constraints. No command is generated for this edit.
     Unconstrain,
 }
 
 /// How a recreated PVC differs from the original.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum ClaimEdit {
-    /// It binds to the same PV again.
+    /// Binds to the same PV again.
     Rebind,
-    /// It gets a new volume from this StorageClass.
+    /// Provisions a new volume from this StorageClass.
     Provision(String),
 }
 
@@ -113,8 +113,8 @@ pub(crate) enum Action {
     /// Sets the reclaim policy to `Retain`.
     RetainVolume(VolumeRef),
     /// Removes the UID from `claimRef`, which reserves the PV for the next PVC of the same name.
-    /// Doing so before the old PVC is gone leaves no window in which its successor could get an
-    /// empty volume.
+    /// This is done before the old PVC is deleted, so that an empty volume is never provisioned for
+    /// the new PVC.
     ReserveVolume(VolumeRef),
     /// Points the `claimRef` of a Released PV at a Pending PVC.
     AssignReleased(VolumeRef),
@@ -127,12 +127,12 @@ pub(crate) enum Action {
     CheckBound(VolumeRef),
     /// Writes a manifest to a file in the current directory.
     Save(Manifest),
-    /// Waits until the original is gone, then creates a saved manifest.
+    /// Waits until the original object is deleted, then recreates it from the saved manifest.
     Create(Manifest),
-    /// Deletes a PVC without waiting: kubectl can mistake the successor from a StatefulSet for it,
-    /// and hang.
+    /// Deletes a PVC without waiting. If a StatefulSet recreates the PVC immediately, kubectl can
+    /// mistake the new PVC for the old one and hang.
     DeleteClaim(ObjectRef),
-    /// Lets a StatefulSet recreate one of its PVCs, which needs no command.
+    /// Waits for a StatefulSet to recreate one of its PVCs. This needs no command.
     AwaitClaim(ObjectRef),
     /// Deletes a pod without waiting.
     DeletePod(ObjectRef),
@@ -144,15 +144,15 @@ pub(crate) enum Action {
         node: String,
         key: String,
     },
-    /// A manual step that later commands can wait for.
+    /// Restarts a node. This is a manual step, but later commands can wait for it to complete.
     RestartNode(String),
     Scale(WorkloadRef, u32),
     /// Sets `persistentVolumeClaimRetentionPolicy.whenScaled` to `Retain`.
     RetainClaims(WorkloadRef),
     UseRecreateStrategy(WorkloadRef),
     EditTemplate(WorkloadRef, PodEdit),
-    /// Rolls a workload back to the template of [`WorkloadRef::pod`], which the ReplicaSet or
-    /// ControllerRevision named `history` holds.
+    /// Rolls a workload back to the template of [`WorkloadRef::pod`]. `history` is the name of the
+    /// ReplicaSet or ControllerRevision that stores this template.
     RollBack {
         workload: WorkloadRef,
         history: String,
@@ -166,7 +166,7 @@ pub(crate) enum Action {
     },
     /// A manual step that writes the manifest of a missing PVC.
     CreateMissingClaim(ObjectRef),
-    /// A step for which the input shows too little to print a command.
+    /// A step whose command cannot be generated, because the input lacks the necessary details.
     WithoutCommand(Box<Action>),
     /// A manual step, such as adding a node, with its assumed effect.
     Manual(Box<Command>),
@@ -199,7 +199,7 @@ impl Action {
         }
     }
 
-    /// Whether it is safe even if the steps around it are skipped.
+    /// Returns whether this step is safe even if the other steps of the fix are skipped.
     pub(crate) fn is_independent(&self) -> bool {
         matches!(
             self,
@@ -241,7 +241,7 @@ impl Action {
         }
     }
 
-    /// Returns the node on which this step lets Terminating pods finish.
+    /// Returns the node whose Terminating pods can be removed as a result of this step.
     pub(crate) fn cleared_node(&self) -> Option<&str> {
         match self {
             Action::TaintOutOfService(node) | Action::RestartNode(node) => Some(node),
@@ -281,13 +281,13 @@ impl Action {
             // (`DesiredStateOfWorldPopulatorLoopSleepPeriod`).
             Action::ReserveVolume(_) => 60,
             // The scheduler can miss the change and retry only after
-            // `podMaxInUnschedulablePodsDuration`.
-            Action::SetDefaultClass(_) => 330,
+            // `podMaxInUnschedulablePodsDuration` (5 minutes), which it checks every 30 seconds.
+            Action::SetDefaultClass(_) => 5 * 60 + 30,
             _ => 0,
         }
     }
 
-    /// Whether it deletes, stops or unbinds something that may be in use.
+    /// Returns whether this step deletes, stops or unbinds something that may be in use.
     pub(crate) fn is_destructive(&self) -> bool {
         matches!(
             self,
@@ -299,7 +299,7 @@ impl Action {
         )
     }
 
-    /// Whether it is safe only if a node is really powered off.
+    /// Returns whether this step is safe only if the node is confirmed to be powered off.
     pub(crate) fn needs_fencing(&self) -> bool {
         matches!(
             self,

@@ -9,10 +9,12 @@ use tsunagu_model::cluster::ResizeCondition;
 
 /// The number of seconds without a new `ExternalProvisioning` event after which a PVC of unknown
 /// status is assumed to be bound.
-const BINDER_QUIET_SECS: u64 = 45;
+const PROVISIONING_EVENT_GAP_SECS: u64 = 45;
 /// The longest expected interval in seconds between repeats of a throttled event. After 25
 /// occurrences, an event is recorded only once every five minutes (client-go `EventCorrelator`).
 const THROTTLED_INTERVAL_SECS: u64 = 330;
+/// The number of seconds that an event must have been repeating before it may be throttled.
+const THROTTLING_START_SECS: u64 = 60;
 
 /// The lifecycle state of a PVC.
 pub(crate) enum ClaimState<'s> {
@@ -80,15 +82,15 @@ impl Evidence<'_> {
             return failures.contains(&last.message.kind);
         }
 
-        // The PV controller repeats this event every 15 s while it waits. If it has stopped, the
-        // volume was provisioned.
+        // The PV controller repeats this event every 15 seconds until the volume is provisioned,
+        // so the PVC is still unbound if the event is recent.
         let Some(request) = self.latest_event(claim, &[ExternalProvisioning]) else {
             return true;
         };
         request.last_seen.min_age_secs.is_none_or(|age| {
-            age < BINDER_QUIET_SECS
+            age < PROVISIONING_EVENT_GAP_SECS
                 || (age < THROTTLED_INTERVAL_SECS
-                    && request.first_seen.min_age_secs > Some(age + 60))
+                    && request.first_seen.min_age_secs > Some(age + THROTTLING_START_SECS))
         })
     }
 
@@ -178,6 +180,7 @@ impl Evidence<'_> {
     /// Returns whether the input proves that no running pod uses a PVC: `is_known_unused` holds, or
     /// no node lists the volume in `status.volumesInUse`.
     pub(crate) fn is_known_idle(&self, claim: &Claim) -> bool {
+        // Each entry has the form `kubernetes.io/csi/DRIVER^HANDLE`.
         let may_use = |handle: &str, node: &Node| {
             node.volumes_in_use.as_ref().is_none_or(|in_use| {
                 in_use

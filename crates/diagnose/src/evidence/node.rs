@@ -6,6 +6,11 @@ use tsunagu_kubectl::observed::{Kind, Observation, Pod, PodStatus, lines, text};
 use tsunagu_kubectl::{Lines, placeholder};
 use tsunagu_model::cluster::NoExecuteToleration;
 
+/// The age in seconds below which the deletion of a pod counts as recent.
+const RECENT_DELETION_SECS: u64 = 60;
+/// A deletion within this many seconds of the expiry of `tolerationSeconds` counts as an eviction.
+const EVICTION_TIME_MARGIN_SECS: u64 = 30;
+
 /// The health of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum NodeHealth {
@@ -21,13 +26,11 @@ pub(crate) enum NodeHealth {
 
 impl Evidence<'_> {
     pub(crate) fn node_health(&self, name: &str) -> NodeHealth {
-        match self
-            .observed
-            .nodes
-            .get("", name)
-            .filter(|node| node.status.is_some())
-        {
-            _ if placeholder::observed_name(name).is_empty() => NodeHealth::Unknown,
+        if placeholder::observed_name(name).is_empty() {
+            return NodeHealth::Unknown;
+        }
+        let node = self.observed.nodes.get("", name);
+        match node.filter(|node| node.status.is_some()) {
             Some(node) if node.out_of_service_taint().is_some() => NodeHealth::OutOfService,
             Some(node) if node.is_not_ready() => NodeHealth::NotReady,
             Some(node) if node.is_ready() => NodeHealth::Ready,
@@ -118,7 +121,8 @@ impl Evidence<'_> {
         let Some(deletion_age) = deletion_age else {
             return false;
         };
-        if deletion_age >= 60 || self.lifecycle(pod) != PodLifecycle::Terminating {
+        if deletion_age >= RECENT_DELETION_SECS || self.lifecycle(pod) != PodLifecycle::Terminating
+        {
             return false;
         }
         let NoExecuteToleration::For(tolerated) = pod.constraints.unreachable_toleration() else {
@@ -135,6 +139,6 @@ impl Evidence<'_> {
         });
         !timer_starts
             .filter_map(|event| event.last_seen.min_age_secs?.checked_sub(deletion_age))
-            .any(|waited| waited.abs_diff(tolerated.as_secs_ceil()) <= 30)
+            .any(|waited| waited.abs_diff(tolerated.as_secs_ceil()) <= EVICTION_TIME_MARGIN_SECS)
     }
 }

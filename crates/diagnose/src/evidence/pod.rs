@@ -30,6 +30,10 @@ pub(crate) enum PodLifecycle {
 
 /// How long the cluster-autoscaler waits for a node, in seconds (`--max-node-provision-time`).
 const NODE_PROVISION_SECS: u64 = 900;
+/// The maximum number of PVCs that are attributed to a pod whose spec is not in the input.
+const MAX_GUESSED_CLAIMS: usize = 2;
+/// The length of the random suffix that the API server appends to `generateName`.
+const GENERATED_SUFFIX_LEN: usize = 5;
 
 impl<'s> Evidence<'s> {
     pub(crate) fn lifecycle(&self, pod: &Pod) -> PodLifecycle {
@@ -86,33 +90,31 @@ impl<'s> Evidence<'s> {
             }
             (Some(_), _) => PodLifecycle::Failing,
             (None, Some(_)) => PodLifecycle::Scheduled,
-            (None, None) => {
-                let is_claim_error = |event: &Event| {
-                    matches!(
-                        event.message.kind,
-                        MessageKind::ClaimMissing
-                            | MessageKind::ClaimDeleted
-                            | MessageKind::ClaimLost
-                    )
-                };
-                let implies_scheduled = |event: &Event| {
-                    !is_claim_error(event)
-                        && !matches!(
-                            event.message.kind,
-                            MessageKind::Other
-                                | MessageKind::CreateFailed
-                                | MessageKind::PodCreated
-                        )
-                };
-                match (
-                    self.latest_event_matching(pod, is_claim_error),
-                    self.latest_event_matching(pod, implies_scheduled),
-                ) {
-                    (_, Some(_)) => PodLifecycle::Scheduled,
-                    (Some(_), None) => PodLifecycle::Unscheduled,
-                    (None, None) => PodLifecycle::Unknown,
-                }
-            }
+            (None, None) => self.lifecycle_from_volume_events(pod),
+        }
+    }
+
+    /// Infers the state of a pod that has no events about its scheduling or its containers.
+    fn lifecycle_from_volume_events(&self, pod: &Pod) -> PodLifecycle {
+        let is_claim_error = |event: &Event| {
+            matches!(
+                event.message.kind,
+                MessageKind::ClaimMissing | MessageKind::ClaimDeleted | MessageKind::ClaimLost
+            )
+        };
+        let implies_scheduled = |event: &Event| {
+            !is_claim_error(event)
+                && !matches!(
+                    event.message.kind,
+                    MessageKind::Other | MessageKind::CreateFailed | MessageKind::PodCreated
+                )
+        };
+        if self.events_of(pod).any(implies_scheduled) {
+            PodLifecycle::Scheduled
+        } else if self.events_of(pod).any(is_claim_error) {
+            PodLifecycle::Unscheduled
+        } else {
+            PodLifecycle::Unknown
         }
     }
 
@@ -123,8 +125,8 @@ impl<'s> Evidence<'s> {
             return Some(PodLifecycle::Running);
         }
         let confirmed = pod.status.is_some()
-            || self.observed.has_all_events(Kind::Pod, &pod.meta.name)
-                && self.node_lost_evidence(pod).is_none();
+            || (self.observed.has_all_events(Kind::Pod, &pod.meta.name)
+                && self.node_lost_evidence(pod).is_none());
         Some(self.lifecycle(pod)).filter(|lifecycle| {
             confirmed && !matches!(lifecycle, PodLifecycle::Unscheduled | PodLifecycle::Unknown)
         })
@@ -188,14 +190,14 @@ impl<'s> Evidence<'s> {
             if kind == MessageKind::ConfigMissing || is_unresolved {
                 // If neither event is older, prefer the one from the later stage: a mount failure
                 // over a successful attach, and that over an attach error.
-                let step = |event: &Event| {
+                let stage = |event: &Event| {
                     [MessageKind::Attached, MessageKind::MountFailed]
                         .iter()
                         .position(|kind| *kind == event.message.kind)
                 };
                 let current = latest.entry(event.message.get("volume")).or_insert(event);
                 if current.is_older_than(event)
-                    || !event.is_older_than(current) && step(event) >= step(current)
+                    || (!event.is_older_than(current) && stage(event) >= stage(current))
                 {
                     *current = event;
                 }
@@ -206,11 +208,11 @@ impl<'s> Evidence<'s> {
             let attachment = volume
                 .zip(pod.node_name())
                 .and_then(|(volume, node)| self.attachment(volume, node));
-            let attached = event.message.kind.is_multi_attach()
+            let is_resolved = event.message.kind.is_multi_attach()
                 && attachment.is_some_and(|attachment| {
                     attachment.is_attached() && attachment.meta.deleted.is_none()
                 });
-            event.message.kind != MessageKind::Attached && !attached
+            event.message.kind != MessageKind::Attached && !is_resolved
         });
 
         let mut errors: Vec<&Event> = latest.into_values().collect();
@@ -223,8 +225,8 @@ impl<'s> Evidence<'s> {
         errors
     }
 
-    /// Returns a file system error in the logs of a pod. Logs that were pasted without their
-    /// `kubectl logs` command may belong to any pod, so they match every pod.
+    /// Returns a file system error in the logs of a pod. If the input omits the `kubectl logs`
+    /// command, the logs could come from any pod, so they match every pod.
     pub(crate) fn io_error(&self, pod: &Pod) -> Option<&'s Fact<&'static str>> {
         self.observed
             .io_errors
@@ -309,7 +311,7 @@ impl<'s> Evidence<'s> {
                 }
                 (_, None) => true,
             };
-            return candidates().filter(fits).take(2).collect();
+            return candidates().filter(fits).take(MAX_GUESSED_CLAIMS).collect();
         }
 
         // If this is the only unscheduled pod and the scheduler reports unbound PVCs, assume that
@@ -325,7 +327,7 @@ impl<'s> Evidence<'s> {
         {
             return candidates()
                 .filter(|claim| claim.used_by.is_none() && self.is_pending(claim))
-                .take(2)
+                .take(MAX_GUESSED_CLAIMS)
                 .collect();
         }
         Vec::new()
@@ -339,11 +341,9 @@ pub(crate) fn may_finish(pod: &Pod) -> bool {
         Some(owner) => owner.as_ref().is_some_and(|owner| owner.kind == Kind::Job),
         None => {
             infer_owner(&pod.meta.name).is_none()
-                && pod
-                    .meta
-                    .name
-                    .rsplit_once('-')
-                    .is_some_and(|(_, suffix)| suffix.len() == 5 && is_generated(suffix))
+                && pod.meta.name.rsplit_once('-').is_some_and(|(_, suffix)| {
+                    suffix.len() == GENERATED_SUFFIX_LEN && is_generated(suffix)
+                })
         }
     }
 }
@@ -366,7 +366,7 @@ pub(crate) fn infer_owner(pod: &str) -> Option<Owner> {
     // since 1970) in place of the template hash.
     let is_timestamp = hash.len() == 8 && hash.parse::<u32>().is_ok();
     let is_template_hash = !is_timestamp && (8..=10).contains(&hash.len()) && is_generated(hash);
-    (is_template_hash && suffix.len() == 5 && is_generated(suffix))
+    (is_template_hash && suffix.len() == GENERATED_SUFFIX_LEN && is_generated(suffix))
         .then(|| Owner::new(Kind::ReplicaSet, rest))
 }
 

@@ -1,6 +1,6 @@
 //! Explains blockers that involve a pod's node, or the node that a volume is attached to.
 
-use super::DiagnosticBuilder;
+use super::{DiagnosticBuilder, NO_LINES, is_in_input};
 use crate::convert::workload_key;
 use crate::diagnostic::Cause;
 use crate::simulation::{Objects, Resolution};
@@ -15,10 +15,8 @@ impl DiagnosticBuilder<'_> {
     pub(super) fn explain_attachment(&mut self, blocker: &Blocker, objects: &Objects) -> bool {
         let subject = self.subject();
         let name = self.name;
-        let other = objects.pod.name();
         let node = objects.node.meta.name.as_str();
         let volume = objects.volume.meta.name.as_str();
-        let involved = [(Kind::Pod, other), (Kind::Node, node)];
         let awaiting_detach = matches!(
             self.diagnostic.cause,
             Cause::ForceDetachWait | Cause::HeldByRunningPod
@@ -30,33 +28,9 @@ impl DiagnosticBuilder<'_> {
                 self.add_terminating_reason(objects)
             }
             Rule::StillDesired if blocker.refs.volume.is_none() => {
-                self.explain_single_pod_access(objects)
+                self.explain_read_write_once_pod(objects)
             }
-            Rule::StillDesired => {
-                let headline = if placeholder::is_placeholder(node) {
-                    localized!(
-                        "{name} は、{other} が使用中のボリュームを待っています。",
-                        "{subject} is waiting for a volume that is in use by Pod {other}."
-                    )
-                } else {
-                    localized!(
-                        "{name} は、{node} 上の {other} が使用中のボリュームを待っています。",
-                        "{subject} is waiting for a volume that is in use by Pod {other} on {node}."
-                    )
-                };
-                self.set_cause(Cause::HeldByRunningPod, headline);
-                let reason = match objects.pod.running {
-                    Some(true) => localized!(
-                        "{other} が実行中のため、ボリュームはアタッチされたままです。",
-                        "Pod {other} is still running, so the volume stays attached."
-                    ),
-                    _ => localized!(
-                        "{other} は実行中ではありませんが、存在する間はボリュームがアタッチされたままです。",
-                        "Pod {other} is not running, but the volume stays attached as long as that pod exists."
-                    ),
-                };
-                self.add_reason(reason, &involved, &[objects.pod.lines()]);
-            }
+            Rule::StillDesired => self.explain_held_by_pod(objects),
             Rule::RolloutWaiting => {
                 let old = self.outcome.other_objects(blocker).pod;
                 let deployment =
@@ -89,98 +63,13 @@ impl DiagnosticBuilder<'_> {
                     &[lines(&objects.node.status)],
                 );
             }
-            Rule::TerminationUnconfirmed => {
-                if other == name {
-                    self.set_cause(
-                        Cause::SlowButNormal,
-                        localized!(
-                            "{name} は {node} で終了処理中です。",
-                            "{subject} is terminating on {node}."
-                        ),
-                    );
-                }
-                let reason = if other == name {
-                    localized!(
-                        "削除された Pod は、kubelet が終了を確認するまで残ります。",
-                        "A deleted pod remains until the kubelet confirms that it has terminated."
-                    )
-                } else {
-                    localized!(
-                        "{other} は削除され、{node} で終了処理中です。",
-                        "Pod {other} was deleted and is terminating on {node}."
-                    )
-                };
-                self.add_reason(reason, &involved, &[objects.pod.lines()]);
-            }
+            Rule::TerminationUnconfirmed => self.explain_terminating_pod(objects),
             Rule::OperationPending
             | Rule::ContainerCreating
             | Rule::NotReportedInUse
-            | Rule::BackOff => {
-                let attachment = self.evidence.attachment(volume, node);
-                if attachment.is_some_and(|attachment| !attachment.is_attached()) {
-                    self.set_cause(
-                        Cause::SlowButNormal,
-                        localized!(
-                            "{name} のボリュームを {node} にアタッチしています。",
-                            "The volume for {subject} is being attached to {node}."
-                        ),
-                    );
-                }
-                let source_lines = attachment.map_or_else(
-                    || self.first_pod_lines(),
-                    |attachment| lines(&attachment.attached),
-                );
-                self.add_reason(
-                    localized!(
-                        "エラーは報告されていません。",
-                        "No errors have been reported."
-                    ),
-                    &[(Kind::Node, node)],
-                    &[source_lines],
-                );
-            }
-            Rule::MountNodeAffinityMismatch => {
-                self.set_cause(
-                    Cause::ZoneConflict,
-                    localized!(
-                        "{name} の PV は、ノードアフィニティが競合するため {node} からは利用できません。",
-                        "{subject} has a volume node affinity conflict: its PV is not accessible from {node}."
-                    ),
-                );
-                let source_lines = [
-                    lines(&objects.volume.topology),
-                    lines(&objects.pod.node),
-                    self.message_lines(Kind::Pod, name),
-                ];
-                self.add_reason(
-                    localized!(
-                        "{name} は、PV が許可するゾーンやノードの外に割り当てられました。",
-                        "{subject} was assigned to a node that does not match the node affinity of its PV."
-                    ),
-                    &[(Kind::Node, node), (Kind::Pv, volume)],
-                    &source_lines,
-                );
-            }
-            Rule::VolumeMarkedForDeletion => {
-                self.set_cause(
-                    Cause::AttachFailed,
-                    localized!(
-                        "{name} が使う {volume} は削除中のため、アタッチできません。",
-                        "PV {volume}, which {subject} uses, is marked for deletion, so it can no longer be attached."
-                    ),
-                );
-                self.add_reason(
-                    localized!(
-                        "PV は削除されましたが、Terminating のまま残っています。",
-                        "The PV was deleted and is still Terminating."
-                    ),
-                    &[(Kind::Pv, volume)],
-                    &[
-                        lines(&objects.volume.meta.deleted),
-                        (objects.volume.meta.line, objects.volume.meta.line),
-                    ],
-                );
-            }
+            | Rule::BackOff => self.explain_operation_in_progress(objects),
+            Rule::MountNodeAffinityMismatch => self.explain_node_affinity_mismatch(objects),
+            Rule::VolumeMarkedForDeletion => self.explain_terminating_volume(objects),
             Rule::StillAttached => {
                 self.set_cause(
                     Cause::InUseProtection,
@@ -203,6 +92,151 @@ impl DiagnosticBuilder<'_> {
         true
     }
 
+    /// Explains a volume that stays attached because another pod uses it.
+    fn explain_held_by_pod(&mut self, objects: &Objects) {
+        let subject = self.subject();
+        let name = self.name;
+        let other = objects.pod.name();
+        let node = objects.node.meta.name.as_str();
+        let involved = [(Kind::Pod, other), (Kind::Node, node)];
+        let headline = if placeholder::is_placeholder(node) {
+            localized!(
+                "{name} は、{other} が使用中のボリュームを待っています。",
+                "{subject} is waiting for a volume that is in use by Pod {other}."
+            )
+        } else {
+            localized!(
+                "{name} は、{node} 上の {other} が使用中のボリュームを待っています。",
+                "{subject} is waiting for a volume that is in use by Pod {other} on {node}."
+            )
+        };
+        self.set_cause(Cause::HeldByRunningPod, headline);
+        let reason = match objects.pod.running {
+            Some(true) => localized!(
+                "{other} が実行中のため、ボリュームはアタッチされたままです。",
+                "Pod {other} is still running, so the volume stays attached."
+            ),
+            _ => localized!(
+                "{other} は実行中ではありませんが、存在する間はボリュームがアタッチされたままです。",
+                "Pod {other} is not running, but the volume stays attached as long as that pod exists."
+            ),
+        };
+        self.add_reason(reason, &involved, &[objects.pod.lines()]);
+    }
+
+    /// Explains a pod that is terminating on a reachable node.
+    fn explain_terminating_pod(&mut self, objects: &Objects) {
+        let subject = self.subject();
+        let name = self.name;
+        let other = objects.pod.name();
+        let node = objects.node.meta.name.as_str();
+        let involved = [(Kind::Pod, other), (Kind::Node, node)];
+        if other == name {
+            self.set_cause(
+                Cause::SlowButNormal,
+                localized!(
+                    "{name} は {node} で終了処理中です。",
+                    "{subject} is terminating on {node}."
+                ),
+            );
+        }
+        let reason = if other == name {
+            localized!(
+                "削除された Pod は、kubelet が終了を確認するまで残ります。",
+                "A deleted pod remains until the kubelet confirms that it has terminated."
+            )
+        } else {
+            localized!(
+                "{other} は削除され、{node} で終了処理中です。",
+                "Pod {other} was deleted and is terminating on {node}."
+            )
+        };
+        self.add_reason(reason, &involved, &[objects.pod.lines()]);
+    }
+
+    /// Explains a pod whose startup is in progress and has reported no errors.
+    fn explain_operation_in_progress(&mut self, objects: &Objects) {
+        let subject = self.subject();
+        let name = self.name;
+        let node = objects.node.meta.name.as_str();
+        let volume = objects.volume.meta.name.as_str();
+        let attachment = self.evidence.attachment(volume, node);
+        if attachment.is_some_and(|attachment| !attachment.is_attached()) {
+            self.set_cause(
+                Cause::SlowButNormal,
+                localized!(
+                    "{name} のボリュームを {node} にアタッチしています。",
+                    "The volume for {subject} is being attached to {node}."
+                ),
+            );
+        }
+        let source_lines = attachment.map_or_else(
+            || self.first_pod_lines(),
+            |attachment| lines(&attachment.attached),
+        );
+        self.add_reason(
+            localized!(
+                "エラーは報告されていません。",
+                "No errors have been reported."
+            ),
+            &[(Kind::Node, node)],
+            &[source_lines],
+        );
+    }
+
+    /// Explains a pod on a node from which its PV is not accessible.
+    fn explain_node_affinity_mismatch(&mut self, objects: &Objects) {
+        let subject = self.subject();
+        let name = self.name;
+        let node = objects.node.meta.name.as_str();
+        let volume = objects.volume.meta.name.as_str();
+        self.set_cause(
+            Cause::ZoneConflict,
+            localized!(
+                "{name} の PV は、ノードアフィニティが競合するため {node} からは利用できません。",
+                "{subject} has a volume node affinity conflict: its PV is not accessible from {node}."
+            ),
+        );
+        let source_lines = [
+            lines(&objects.volume.topology),
+            lines(&objects.pod.node),
+            self.message_lines(Kind::Pod, name),
+        ];
+        self.add_reason(
+            localized!(
+                "{name} は、PV が許可するゾーンやノードの外に割り当てられました。",
+                "{subject} was assigned to a node that does not match the node affinity of its PV."
+            ),
+            &[(Kind::Node, node), (Kind::Pv, volume)],
+            &source_lines,
+        );
+    }
+
+    /// Explains a PV that cannot be attached because it is marked for deletion.
+    fn explain_terminating_volume(&mut self, objects: &Objects) {
+        let subject = self.subject();
+        let name = self.name;
+        let volume = objects.volume.meta.name.as_str();
+        self.set_cause(
+            Cause::AttachFailed,
+            localized!(
+                "{name} が使う {volume} は削除中のため、アタッチできません。",
+                "PV {volume}, which {subject} uses, is marked for deletion, so it can no longer be attached."
+            ),
+        );
+        self.add_reason(
+            localized!(
+                "PV は削除されましたが、Terminating のまま残っています。",
+                "The PV was deleted and is still Terminating."
+            ),
+            &[(Kind::Pv, volume)],
+            &[
+                lines(&objects.volume.meta.deleted),
+                (objects.volume.meta.line, objects.volume.meta.line),
+            ],
+        );
+    }
+
     /// Returns the input lines of the first simulated pod.
     fn first_pod_lines(&self) -> Lines {
         self.outcome
@@ -211,7 +245,7 @@ impl DiagnosticBuilder<'_> {
             .pods
             .iter()
             .next()
-            .map_or((0, 0), |pod| pod.lines())
+            .map_or(NO_LINES, |pod| pod.lines())
     }
 
     /// Returns the input line of the VolumeAttachment of `volume` on `node`.
@@ -221,7 +255,7 @@ impl DiagnosticBuilder<'_> {
             .find(|attachment| {
                 text(&attachment.volume) == Some(volume) && text(&attachment.node) == Some(node)
             })
-            .map_or((0, 0), |attachment| {
+            .map_or(NO_LINES, |attachment| {
                 (attachment.meta.line, attachment.meta.line)
             })
     }
@@ -283,27 +317,24 @@ impl DiagnosticBuilder<'_> {
             ),
         }
 
-        let reason = match (
-            placeholder::is_placeholder(node),
-            placeholder::is_placeholder(&attached_node),
-        ) {
-            (true, true) => {
+        let reason = match (known_name(node), known_name(&attached_node)) {
+            (None, None) => {
                 localized!(
-                    "ボリュームは同時に 1 つのノードにしかアタッチできず、別のノードが使用しています。",
+                    "ボリュームは同時に 1 つのノードにしかアタッチできず、すでに別のノードにアタッチされています。",
                     "The volume can be attached to only one node at a time, and is already attached to another node."
                 )
             }
-            (true, false) => {
+            (None, Some(attached_node)) => {
                 localized!(
                     "ボリュームは {attached_node} にアタッチされています。",
                     "The volume is attached to {attached_node}."
                 )
             }
-            (false, true) => localized!(
+            (Some(node), None) => localized!(
                 "{name} は {node} にスケジュールされていますが、ボリュームは別のノードにアタッチされています。",
                 "{subject} is scheduled on {node}, but its volume is attached to another node."
             ),
-            (false, false) => localized!(
+            (Some(node), Some(attached_node)) => localized!(
                 "{name} は {node} にスケジュールされていますが、ボリュームは {attached_node} にアタッチされています。",
                 "{subject} is scheduled on {node}, but its volume is attached to {attached_node}."
             ),
@@ -314,10 +345,10 @@ impl DiagnosticBuilder<'_> {
             .cluster
             .pods
             .get("", name)
-            .map_or((0, 0), |pod| lines(&pod.node));
+            .map_or(NO_LINES, |pod| lines(&pod.node));
         let event_lines = self.message_lines(Kind::Pod, name);
         let source_lines = [
-            if event_lines.0 > 0 {
+            if is_in_input(event_lines) {
                 event_lines
             } else {
                 node_lines
@@ -371,7 +402,7 @@ impl DiagnosticBuilder<'_> {
             .volumes(blocker)
             .iter()
             .all(|volume| volume.spec.access_modes.is_multi_attach_allowed());
-        // A pod of a Deployment whose volumes can be shared does not hold up its replacement.
+        // A pod of a Deployment whose volumes can be shared does not block its replacement.
         let deployment = workload_key(&objects.pod)
             .filter(|(kind, ..)| *kind == Kind::Deployment && is_subject && are_volumes_shareable);
         if terminating && !has_no_claims && self.kind == Kind::Pod && deployment.is_none() {
@@ -396,29 +427,32 @@ impl DiagnosticBuilder<'_> {
                 ),
             );
         } else if self.kind == Kind::Pod {
-            // A node that was deleted or tainted out-of-service need not be NotReady.
+            // A node that was deleted or tainted out-of-service is not necessarily NotReady.
             let (ja_state, en_state) = if objects.node.is_not_ready() {
                 ("NotReady の", "NotReady")
             } else {
                 ("利用できない", "unavailable")
             };
-            let headline = match (is_subject, terminating) {
-                (true, _) if objects.node.status.is_none() => localized!(
-                    "{name} が動いていた {node} はすでに存在せず、Pod を再作成するコントローラーもありません。",
-                    "{subject} was on {node}, which no longer exists, and no controller will recreate the pod."
-                ),
-                (true, true) => localized!(
-                    "{name} は、{ja_state} {node} で Terminating のままになっています。",
-                    "{subject} is stuck Terminating on {node}, which is {en_state}."
-                ),
-                (true, false) => localized!(
-                    "{name} は、{ja_state} {node} 上にあります。",
-                    "{subject} is on {node}, which is {en_state}."
-                ),
-                (false, _) => localized!(
+            let headline = if !is_subject {
+                localized!(
                     "{name} は、{ja_state} {node} にアタッチされたままのボリュームを待っています。",
                     "{subject} is waiting for a volume that is still attached to {node}, which is {en_state}."
-                ),
+                )
+            } else if objects.node.status.is_none() {
+                localized!(
+                    "{name} が動いていた {node} はすでに存在せず、Pod を再作成するコントローラーもありません。",
+                    "{subject} was on {node}, which no longer exists, and no controller will recreate the pod."
+                )
+            } else if terminating {
+                localized!(
+                    "{name} は、{ja_state} {node} で Terminating のままになっています。",
+                    "{subject} is stuck Terminating on {node}, which is {en_state}."
+                )
+            } else {
+                localized!(
+                    "{name} は、{ja_state} {node} 上にあります。",
+                    "{subject} is on {node}, which is {en_state}."
+                )
             };
             self.set_cause(Cause::NodeUnreachable, headline);
             if objects.node.is_not_ready() {
@@ -509,4 +543,9 @@ impl DiagnosticBuilder<'_> {
             ),
         }
     }
+}
+
+/// Returns `name`, or `None` if it is a placeholder for a name that the input does not show.
+fn known_name(name: &str) -> Option<&str> {
+    (!placeholder::is_placeholder(name)).then_some(name)
 }

@@ -1,6 +1,6 @@
 //! Explains why a PVC is not bound, not expanded or not deleted.
 
-use super::{DiagnosticBuilder, displayed};
+use super::{DiagnosticBuilder, field_as_text, is_in_input};
 use crate::diagnostic::Cause;
 use crate::simulation::{Objects, Resolution};
 use crate::text::{Text, format_list, format_pods, localized};
@@ -11,15 +11,16 @@ use tsunagu_kubectl::observed::{
 use tsunagu_kubectl::{Lines, placeholder};
 use tsunagu_model::cluster::{Blocker, Rule};
 
+/// The maximum number of other PVCs that are listed as having the same problem.
+const MAX_LISTED_CLAIMS: usize = 5;
+
 impl DiagnosticBuilder<'_> {
     /// Appends the explanation of a PVC blocker. Returns `false` if `blocker` is not one.
     pub(super) fn explain_claim(&mut self, blocker: &Blocker, objects: &Objects) -> bool {
         let claim = &objects.claim;
         let name = objects.claim.name();
-        let source_lines = [
-            self.message_lines(Kind::Pvc, name),
-            (claim.meta.line, claim.meta.line),
-        ];
+        let event_lines = self.message_lines(Kind::Pvc, name);
+        let source_lines = [event_lines, (claim.meta.line, claim.meta.line)];
         if let Some((_, volume, rule)) = self.outcome.volume_mismatch(blocker) {
             self.explain_volume_mismatch(claim, volume, rule, &source_lines);
             return true;
@@ -30,26 +31,9 @@ impl DiagnosticBuilder<'_> {
             }
             Rule::WaitForFirstConsumer => self.explain_first_consumer(claim, &source_lines),
             Rule::VolumeLost if claim.status.is(ClaimStatus::Lost) => {
-                self.explain_lost_claim(claim, source_lines[0])
+                self.explain_lost_claim(claim, event_lines)
             }
-            Rule::VolumeLost => {
-                let wanted = text(&claim.volume).unwrap_or_default();
-                self.set_claim_cause(
-                    Cause::NoMatchingVolume,
-                    localized!(
-                        "PVC {name} が volumeName で指定している PV {wanted} は存在しません。",
-                        "PVC {name} requests PV {wanted} in spec.volumeName, but that PV does not exist."
-                    ),
-                );
-                self.add_reason(
-                    localized!(
-                        "volumeName を指定した PVC は、ほかの PV にはバインドされません。",
-                        "A PVC that sets volumeName cannot bind to any other PV."
-                    ),
-                    &[],
-                    &[lines(&claim.volume)],
-                );
-            }
+            Rule::VolumeLost => self.explain_missing_volume(claim),
             Rule::VolumesPending => {
                 self.set_claim_cause(
                     Cause::SlowButNormal,
@@ -81,34 +65,12 @@ impl DiagnosticBuilder<'_> {
                         "Dynamic provisioning does not support a PVC with a selector."
                     ),
                     &[],
-                    &[source_lines[0], lines(&claim.selector)],
+                    &[event_lines, lines(&claim.selector)],
                 );
             }
             Rule::ClaimInUse => self.explain_claim_in_use(claim, &source_lines),
             Rule::FileSystemResizePending if blocker.resolution.is_never() => {
-                self.set_cause(
-                    Cause::Resize,
-                    localized!(
-                        "PVC {name} のファイルシステムは、Pod がマウントするまで拡張されません。",
-                        "The file system of PVC {name} will not be resized until a pod mounts it."
-                    ),
-                );
-                self.set_root_cause(localized!(
-                    "PVC をマウントしている Pod がないため、ファイルシステムを拡張できません。",
-                    "No pod has mounted the PVC, so its file system cannot be resized."
-                ));
-                self.set_stuck_outlook(localized!(
-                    "対処しない限り、拡張は完了しません。",
-                    "The resize will not complete without action."
-                ));
-                self.add_reason(
-                    localized!(
-                        "ボリューム自体は拡張済みです。残りはノード上でのファイルシステムの拡張です。",
-                        "The volume has already been expanded, but its file system still has to be resized on a node."
-                    ),
-                    &[],
-                    &[lines(&claim.request)],
-                );
+                self.explain_offline_resize(claim)
             }
             Rule::FileSystemResizePending | Rule::Resizing => {
                 self.set_cause(
@@ -124,40 +86,92 @@ impl DiagnosticBuilder<'_> {
                     &[lines(&claim.request)],
                 );
             }
-            Rule::VolumeBound => {
-                let name = self.name;
-                let claim = claim_ref_name(&objects.volume);
-                self.set_cause(
-                    Cause::InUseProtection,
-                    localized!(
-                        "PV {name} は、PVC {claim} にバインドされている間は削除されません。",
-                        "PV {name} cannot be deleted while it is bound to PVC {claim}."
-                    ),
-                );
-                self.set_root_cause(localized!(
-                    "PV はまだ PVC {claim} にバインドされています。",
-                    "The PV is still bound to PVC {claim}."
-                ));
-                self.add_reason(
-                    localized!(
-                        "PV は削除されましたが、PVC {claim} がまだ存在します。",
-                        "The PV is marked for deletion, but PVC {claim} still exists."
-                    ),
-                    &[(Kind::Pvc, claim)],
-                    &[lines(&objects.volume.claim)],
-                );
-                self.add_reason(
-                    localized!(
-                        "PVC にバインドされている PV は、pv-protection ファイナライザーにより削除されません。実行中の Pod は動き続けます。",
-                        "The pv-protection finalizer prevents a PV from being removed while it is bound to a PVC. Pods that are already running continue to run."
-                    ),
-                    &[],
-                    &[lines(&objects.volume.status)],
-                );
-            }
+            Rule::VolumeBound => self.explain_bound_volume(objects),
             _ => return false,
         }
         true
+    }
+
+    /// Explains a PVC whose `spec.volumeName` refers to a PV that does not exist.
+    fn explain_missing_volume(&mut self, claim: &Claim) {
+        let name = claim.name();
+        let wanted = text(&claim.volume).unwrap_or_default();
+        self.set_claim_cause(
+            Cause::NoMatchingVolume,
+            localized!(
+                "PVC {name} が volumeName で指定している PV {wanted} は存在しません。",
+                "PVC {name} requests PV {wanted} in spec.volumeName, but that PV does not exist."
+            ),
+        );
+        self.add_reason(
+            localized!(
+                "volumeName を指定した PVC は、ほかの PV にはバインドされません。",
+                "A PVC that sets volumeName cannot bind to any other PV."
+            ),
+            &[],
+            &[lines(&claim.volume)],
+        );
+    }
+
+    /// Explains a PVC whose file system cannot be resized because no pod mounts it.
+    fn explain_offline_resize(&mut self, claim: &Claim) {
+        let name = claim.name();
+        self.set_cause(
+            Cause::Resize,
+            localized!(
+                "PVC {name} のファイルシステムは、Pod がマウントするまで拡張されません。",
+                "The file system of PVC {name} will not be resized until a pod mounts it."
+            ),
+        );
+        self.set_root_cause(localized!(
+            "PVC をマウントしている Pod がないため、ファイルシステムを拡張できません。",
+            "No pod has mounted the PVC, so its file system cannot be resized."
+        ));
+        self.set_stuck_outlook(localized!(
+            "対処しない限り、拡張は完了しません。",
+            "The resize will not complete without action."
+        ));
+        self.add_reason(
+            localized!(
+                "ボリューム自体は拡張済みですが、ノード上でのファイルシステムの拡張が完了していません。",
+                "The volume has already been expanded, but its file system still has to be resized on a node."
+            ),
+            &[],
+            &[lines(&claim.request)],
+        );
+    }
+
+    /// Explains a Terminating PV that is still bound to a PVC.
+    fn explain_bound_volume(&mut self, objects: &Objects) {
+        let name = self.name;
+        let claim = claim_ref_name(&objects.volume);
+        self.set_cause(
+            Cause::InUseProtection,
+            localized!(
+                "PV {name} は、PVC {claim} にバインドされている間は削除されません。",
+                "PV {name} cannot be deleted while it is bound to PVC {claim}."
+            ),
+        );
+        self.set_root_cause(localized!(
+            "PV はまだ PVC {claim} にバインドされています。",
+            "The PV is still bound to PVC {claim}."
+        ));
+        self.add_reason(
+            localized!(
+                "PV は削除されましたが、PVC {claim} がまだ存在します。",
+                "The PV is marked for deletion, but PVC {claim} still exists."
+            ),
+            &[(Kind::Pvc, claim)],
+            &[lines(&objects.volume.claim)],
+        );
+        self.add_reason(
+            localized!(
+                "PVC にバインドされている PV は、pv-protection ファイナライザーにより削除されません。実行中の Pod は動き続けます。",
+                "The pv-protection finalizer prevents a PV from being removed while it is bound to a PVC. Pods that are already running continue to run."
+            ),
+            &[],
+            &[lines(&objects.volume.status)],
+        );
     }
 
     /// Explains a PVC for which no volume is provisioned, because its StorageClass is missing,
@@ -276,7 +290,7 @@ impl DiagnosticBuilder<'_> {
                 lines(&other.class),
             ))
         });
-        let (names, source_lines): (Vec<_>, Vec<_>) = others.take(5).unzip();
+        let (names, source_lines): (Vec<_>, Vec<_>) = others.take(MAX_LISTED_CLAIMS).unzip();
         if !names.is_empty() {
             let names = names.join(", ");
             self.add_reason(
@@ -300,78 +314,8 @@ impl DiagnosticBuilder<'_> {
     ) {
         let name = claim.name();
         let volume_name = volume.meta.name.as_str();
-        let owner = claim_ref_name(volume);
         let released = volume.status.is(VolumeStatus::Released);
-        let with_values = |actual: TextFact, requested: TextFact, Text { ja, en }| {
-            let value_of = |fact: &TextFact| {
-                (lines(fact).0 > 0).then(|| non_empty(fact).unwrap_or("\"\"").to_owned())
-            };
-            match value_of(&actual).zip(value_of(&requested)) {
-                Some((actual, requested)) => {
-                    localized!(
-                        "{ja}(PV は {actual}、PVC は {requested})",
-                        "{en} (PV: {actual}, PVC: {requested})"
-                    )
-                }
-                None => Text { ja, en },
-            }
-        };
-        let Text { ja, en } = match rule {
-            Rule::VolumeAlreadyBound if released => localized!(
-                "削除済みの {owner} を claimRef で参照したままです",
-                "still has a claimRef to {owner}, which was deleted"
-            ),
-            Rule::VolumeAlreadyBound if volume.status.is(VolumeStatus::Available) => {
-                localized!(
-                    "claimRef で {owner} 用に予約されています",
-                    "is reserved for {owner} by its claimRef"
-                )
-            }
-            Rule::VolumeAlreadyBound => localized!(
-                "すでに {owner} にバインドされています",
-                "is already bound to {owner}"
-            ),
-            Rule::VolumeDeleting => localized!("削除中です", "is being deleted"),
-            Rule::VolumeTooSmall => with_values(
-                displayed(&volume.capacity),
-                displayed(&claim.request),
-                localized!("容量が足りません", "is too small"),
-            ),
-            Rule::StorageClassMismatch => with_values(
-                displayed(&volume.class),
-                displayed(&claim.class),
-                localized!("StorageClass が異なります", "has a different StorageClass"),
-            ),
-            Rule::VolumeModeMismatch => with_values(
-                displayed(&volume.volume_mode),
-                displayed(&claim.volume_mode),
-                localized!("volumeMode が異なります", "has a different volumeMode"),
-            ),
-            Rule::AccessModesMismatch => with_values(
-                displayed(&volume.modes),
-                displayed(&claim.modes),
-                localized!(
-                    "要求されたアクセスモードに対応していません",
-                    "does not support the requested access mode"
-                ),
-            ),
-            _ if lines(&claim.selector).0 > 0 => {
-                localized!(
-                    "ラベルが PVC の selector に一致しません",
-                    "has labels that do not match the PVC's selector"
-                )
-            }
-            _ => {
-                self.set_next_step(
-                    format!("kubectl get pvc,pv{} -o yaml", self.namespace_flag),
-                    localized!("どの条件が一致しないか", "which requirement does not match"),
-                );
-                localized!(
-                    "容量、アクセスモード、ラベルのいずれかが一致しません",
-                    "does not match the requested capacity, access modes or labels"
-                )
-            }
-        };
+        let Text { ja, en } = self.describe_mismatch(claim, volume, rule);
         let headline = match non_empty(&claim.volume) {
             Some(requested_name) => localized!(
                 "PVC {name} が volumeName で指定している PV {requested_name} は、{ja}。",
@@ -389,7 +333,7 @@ impl DiagnosticBuilder<'_> {
         };
         self.set_claim_cause(cause, headline);
 
-        // An earlier reason has already said that the PVC is unbound.
+        // If there is an earlier reason, it already says that the PVC is unbound.
         if !self.cite(source_lines) {
             self.add_reason(
                 localized!("PVC {name} は Pending です。", "PVC {name} is Pending."),
@@ -416,12 +360,89 @@ impl DiagnosticBuilder<'_> {
             )
         };
         let status_lines = lines(&volume.status);
-        let reason_lines = if status_lines.0 > 0 {
+        let reason_lines = if is_in_input(status_lines) {
             status_lines
         } else {
             source_lines[0]
         };
         self.add_reason(reason, &[(Kind::Pv, volume_name)], &[reason_lines]);
+    }
+
+    /// Returns a phrase such as "is too small" that says why `volume` does not match `claim`. If
+    /// the input does not show why, also sets a next step.
+    fn describe_mismatch(&mut self, claim: &Claim, volume: &Volume, rule: Rule) -> Text {
+        let owner = claim_ref_name(volume);
+        let released = volume.status.is(VolumeStatus::Released);
+        let with_values = |actual: TextFact, requested: TextFact, Text { ja, en }| {
+            let value_of = |fact: &TextFact| {
+                is_in_input(lines(fact)).then(|| non_empty(fact).unwrap_or("\"\"").to_owned())
+            };
+            match value_of(&actual).zip(value_of(&requested)) {
+                Some((actual, requested)) => {
+                    localized!(
+                        "{ja}(PV は {actual}、PVC は {requested})",
+                        "{en} (PV: {actual}, PVC: {requested})"
+                    )
+                }
+                None => Text { ja, en },
+            }
+        };
+        match rule {
+            Rule::VolumeAlreadyBound if released => localized!(
+                "削除済みの {owner} を claimRef で参照したままです",
+                "still has a claimRef to {owner}, which was deleted"
+            ),
+            Rule::VolumeAlreadyBound if volume.status.is(VolumeStatus::Available) => {
+                localized!(
+                    "claimRef で {owner} 用に予約されています",
+                    "is reserved for {owner} by its claimRef"
+                )
+            }
+            Rule::VolumeAlreadyBound => localized!(
+                "すでに {owner} にバインドされています",
+                "is already bound to {owner}"
+            ),
+            Rule::VolumeDeleting => localized!("削除中です", "is being deleted"),
+            Rule::VolumeTooSmall => with_values(
+                field_as_text(&volume.capacity),
+                field_as_text(&claim.request),
+                localized!("容量が足りません", "is too small"),
+            ),
+            Rule::StorageClassMismatch => with_values(
+                field_as_text(&volume.class),
+                field_as_text(&claim.class),
+                localized!("StorageClass が異なります", "has a different StorageClass"),
+            ),
+            Rule::VolumeModeMismatch => with_values(
+                field_as_text(&volume.volume_mode),
+                field_as_text(&claim.volume_mode),
+                localized!("volumeMode が異なります", "has a different volumeMode"),
+            ),
+            Rule::AccessModesMismatch => with_values(
+                field_as_text(&volume.modes),
+                field_as_text(&claim.modes),
+                localized!(
+                    "要求されたアクセスモードに対応していません",
+                    "does not support the requested access mode"
+                ),
+            ),
+            _ if is_in_input(lines(&claim.selector)) => {
+                localized!(
+                    "ラベルが PVC の selector に一致しません",
+                    "has labels that do not match the PVC's selector"
+                )
+            }
+            _ => {
+                self.set_next_step(
+                    format!("kubectl get pvc,pv{} -o yaml", self.namespace_flag),
+                    localized!("どの条件が一致しないか", "which requirement does not match"),
+                );
+                localized!(
+                    "容量、アクセスモード、ラベルのいずれかが一致しません",
+                    "does not match the requested capacity, access modes or labels"
+                )
+            }
+        }
     }
 
     /// Explains a PVC whose StorageClass uses `WaitForFirstConsumer`.

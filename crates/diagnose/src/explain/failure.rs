@@ -5,13 +5,20 @@ use super::DiagnosticBuilder;
 use crate::diagnostic::Cause;
 use crate::hypothesis::Symptom;
 use crate::simulation::{Objects, Resolution};
-use crate::text::{format_object, localized};
+use crate::text::{Text, format_object, localized};
 use tsunagu_kubectl::message::{
     Fault, FilterReason, Message, MessageKind, reasons, rules_out_storage,
 };
 use tsunagu_kubectl::observed::{Fact, Kind, Meta, Observation, Pod, PodStatus, lines, text};
 use tsunagu_kubectl::{Lines, placeholder};
 use tsunagu_model::cluster::{Blocker, Operation};
+
+/// The cause of a failure, with the text that presents it.
+struct Explanation {
+    cause: Cause,
+    headline: Text,
+    reason: Text,
+}
 
 impl DiagnosticBuilder<'_> {
     /// Appends the explanation of a failed operation. Returns `false` if `blocker` is not one.
@@ -44,7 +51,7 @@ impl DiagnosticBuilder<'_> {
             (_, Operation::Start(_)) => self.explain_container_failure(&objects.pod),
             (_, Operation::Unmount(_))
                 if self.kind == Kind::Pvc
-                    || self.kind == Kind::Pod && objects.pod.name() == self.name =>
+                    || (self.kind == Kind::Pod && objects.pod.name() == self.name) =>
             {
                 self.explain_stuck_unmount(objects)
             }
@@ -147,7 +154,7 @@ impl DiagnosticBuilder<'_> {
         ));
         self.add_reason(
             localized!(
-                "{pod} のコンテナは終了済みです。kubelet はアンマウントが終わるまで Pod を削除せず、エラーは kubelet のログにだけ出ます。",
+                "{pod} のコンテナは終了済みです。kubelet はアンマウントが終わるまで Pod を削除せず、エラーは kubelet のログにのみ出力されます。",
                 "The containers of Pod {pod} have exited. The kubelet removes a pod only after unmounting its volumes, and reports unmount errors only in its own log."
             ),
             &[(Kind::Node, node)],
@@ -155,7 +162,8 @@ impl DiagnosticBuilder<'_> {
         );
     }
 
-    /// Derives the cause from the scheduler's reasons, because a scale-up event does not show it.
+    /// Returns why a pod needs a new node. A scale-up event does not show this, so it is derived
+    /// from the scheduler's latest message.
     fn explain_scale_up(&mut self, pod: &Pod) -> Cause {
         let observed_pod = self
             .evidence
@@ -175,7 +183,7 @@ impl DiagnosticBuilder<'_> {
         {
             self.add_reason(
                 localized!(
-                    "PV のノードアフィニティと競合しています。新しいノードは PV と同じゾーンに必要です。",
+                    "PV のノードアフィニティと競合しています。新しいノードは PV と同じゾーンに追加する必要があります。",
                     "The scheduler reports a volume node affinity conflict. A new node helps only if it is in the same zone as the PV."
                 ),
                 &[],
@@ -198,227 +206,19 @@ impl DiagnosticBuilder<'_> {
         source_lines: Lines,
         objects: &Objects,
     ) {
-        let subject = self.subject();
-        let name = self.name;
-        let node = objects.node.meta.name.as_str();
         let volume = objects.volume.meta.name.as_str();
-        let error = message.error();
         let node = message
             .get("node")
             .filter(|_| message.fault == Fault::DriverMissing)
-            .unwrap_or(node);
-        let claim = message.get("claim").unwrap_or(placeholder::CLAIM);
-        let driver_error = localized!("ドライバーのエラー: {error}", "Driver error: {error}");
-        let kubelet_error = localized!("kubelet のエラー: {error}", "Kubelet error: {error}");
-        // A Secret that a CSI driver needs is part of the storage configuration.
-        let from_driver = ["kubernetes.io/csi", "rpc error", "MountDevice"]
-            .iter()
-            .any(|marker| message.text.contains(marker));
-
-        let (cause, headline, reason) = match (operation, message.kind, message.fault) {
-            _ if !from_driver && let Some((kind, key)) = message.missing_key() => (
-                Cause::NotStorage,
-                localized!(
-                    "{name} は、{kind} に存在しないキー {key} を参照しています。ストレージの問題ではありません。",
-                    "{subject} references key {key}, which does not exist in the {kind}. This is not a storage issue."
-                ),
-                kubelet_error,
-            ),
-            _ if !from_driver && let Some((kind, object_name)) = message.missing_object() => (
-                Cause::NotStorage,
-                localized!(
-                    "{name} は {kind} {object_name} を待っています。ストレージの問題ではありません。",
-                    "{subject} is waiting for {kind} {object_name}. This is not a storage issue."
-                ),
-                kubelet_error,
-            ),
-            (Operation::Mount(_), _, Fault::ClaimDeleted) => (
-                Cause::InUseProtection,
-                localized!(
-                    "{name} は、削除中の PVC {claim} を参照しています。",
-                    "{subject} references PVC {claim}, which is being deleted."
-                ),
-                kubelet_error,
-            ),
-            (Operation::Mount(_), _, Fault::ClaimMissing) => (
-                Cause::ClaimMissing,
-                localized!(
-                    "{name} は、存在しない PVC {claim} を参照しています。",
-                    "{subject} references PVC {claim}, which does not exist."
-                ),
-                kubelet_error,
-            ),
-            (_, MessageKind::SandboxFailed, _) => (
-                Cause::NotStorage,
-                localized!(
-                    "{name} の Pod サンドボックス(ネットワークなど)を作成できません。ストレージの問題ではありません。",
-                    "The kubelet cannot create the sandbox for {subject}, which includes setting up its network. This is not a storage issue."
-                ),
-                kubelet_error,
-            ),
-            (_, MessageKind::ImageFailed, _) => {
-                let image = message.get("image").unwrap_or_default();
-                (
-                    Cause::NotStorage,
-                    localized!(
-                        "{name} はイメージ {image} を待っています。ストレージの問題ではありません。",
-                        "{subject} is waiting for image {image}. This is not a storage issue."
-                    ),
-                    localized!("イメージを取得できません。", "The image cannot be pulled."),
-                )
-            }
-            (_, MessageKind::ScaleUp, _) => (
-                Cause::Unknown,
-                localized!(
-                    "{name} は、オートスケーラーがノードを追加するのを待っています。",
-                    "{subject} is waiting for an autoscaler to add a node."
-                ),
-                localized!(
-                    "クラスターのスケールアップが開始されました。",
-                    "A cluster scale-up was triggered."
-                ),
-            ),
-            (_, MessageKind::ChangingOwnership, _) => {
-                self.diagnostic.outlook = localized!(
-                    "自動的に完了します。所要時間はファイル数によります。",
-                    "This will finish on its own. How long it takes depends on the number of files."
-                );
-                (
-                    Cause::SlowButNormal,
-                    localized!(
-                        "kubelet が、{name} のボリューム内の全ファイルの所有権を変更しています。",
-                        "The kubelet is recursively changing file ownership on a volume used by {subject}."
-                    ),
-                    localized!(
-                        "fsGroup を設定すると、fsGroupChangePolicy が OnRootMismatch でない限り、マウントのたびに実行されます。",
-                        "With fsGroup set, this happens on every mount unless fsGroupChangePolicy is OnRootMismatch."
-                    ),
-                )
-            }
-            (Operation::Attach(..) | Operation::Mount(_), _, Fault::DriverMissing) => {
-                let driver = message.get("driver").map_or(placeholder::DRIVER, |name| {
-                    name.trim_end_matches(['.', ',', ')', '"'])
-                });
-                self.set_next_step(
-                    format!("kubectl describe csinode {node}"),
-                    localized!(
-                        "ノードに登録されている CSI ドライバー",
-                        "which CSI drivers are registered on the node"
-                    ),
-                );
-                (
-                    Cause::DriverMissing,
-                    localized!(
-                        "{name} は、CSI ドライバー {driver} が {node} に登録されるのを待っています。",
-                        "{subject} is waiting for the CSI driver {driver} to register on {node}."
-                    ),
-                    if self.diagnostic.resolution == Resolution::Never {
-                        localized!(
-                            "{driver} が登録されるまで、{node} ではそのボリュームを使用できません。",
-                            "Volumes of {driver} cannot be used on {node} until the driver is registered there."
-                        )
-                    } else {
-                        localized!(
-                            "起動直後のノードでは、ドライバーの登録に 1〜2 分かかることがあります。",
-                            "On a new node, it can take a minute or two for the driver to register."
-                        )
-                    },
-                )
-            }
-            (Operation::Attach(..), _, Fault::VolumeLimit) => (
-                Cause::TooManyVolumes,
-                localized!(
-                    "{node} がアタッチ可能なボリューム数の上限に達しているため、{name} のボリュームをアタッチできません。",
-                    "The volume for {subject} cannot be attached because {node} has reached its volume attachment limit."
-                ),
-                localized!(
-                    "クラウドプロバイダーのエラー: {error}",
-                    "Cloud provider error: {error}"
-                ),
-            ),
-            (Operation::Attach(..), ..) => (
-                Cause::AttachFailed,
-                localized!(
-                    "{name} のボリュームを {node} にアタッチできません。",
-                    "The volume for {subject} failed to attach to {node}."
-                ),
-                // The attach/detach controller reports errors of its own, too.
-                localized!("アタッチのエラー: {error}", "Attach error: {error}"),
-            ),
-            (_, _, Fault::AttachmentDeleted) => {
-                self.set_next_step(
-                    "kubectl describe volumeattachment".into(),
-                    localized!("デタッチのエラー(Detach Error)", "the detach error"),
-                );
-                (
-                    Cause::DetachFailed,
-                    localized!(
-                        "{name} は、デタッチが完了しない {volume} を待っています。",
-                        "{subject} is waiting for PV {volume}, which is stuck detaching."
-                    ),
-                    localized!(
-                        "VolumeAttachment が削除中のまま残っています。削除が完了するまで、ボリュームは再アタッチできません。",
-                        "Its VolumeAttachment is marked for deletion but still exists. The volume cannot be reattached until the VolumeAttachment is removed."
-                    ),
-                )
-            }
-            (Operation::Detach(_), ..) if self.kind == Kind::Pv => (
-                Cause::DetachFailed,
-                localized!(
-                    "{volume} を {node} からデタッチできません。",
-                    "PV {volume} failed to detach from {node}."
-                ),
-                driver_error,
-            ),
-            (Operation::Detach(_), ..) => (
-                Cause::DetachFailed,
-                localized!(
-                    "{name} のボリュームを {node} からデタッチできません。",
-                    "The volume for {subject} failed to detach from {node}."
-                ),
-                driver_error,
-            ),
-            (Operation::Unmount(_), ..) if objects.pod.name() == name => (
-                Cause::DetachFailed,
-                localized!(
-                    "{node} でボリュームをアンマウントできないため、{name} は Terminating のままです。",
-                    "{subject} is stuck Terminating because {node} cannot unmount its volume."
-                ),
-                kubelet_error,
-            ),
-            (Operation::Unmount(_), ..) => (
-                Cause::DetachFailed,
-                localized!(
-                    "{name} は、{node} でアンマウントできないボリュームを待っています。",
-                    "{subject} is waiting for a volume that {node} cannot unmount."
-                ),
-                kubelet_error,
-            ),
-            (Operation::Expand(_), ..) => (
-                Cause::Resize,
-                localized!(
-                    "PVC {name} の拡張に失敗しています。",
-                    "Volume expansion failed for PVC {name}."
-                ),
-                driver_error,
-            ),
-            (Operation::FinalizeVolume(_), ..) => (
-                Cause::Finalizer,
-                localized!(
-                    "{name} の削除が完了していません。",
-                    "Deletion of {subject} has not completed."
-                ),
-                driver_error,
-            ),
-            _ => (
-                Cause::MountFailed,
-                localized!(
-                    "{name} のボリュームを {node} でマウントできません。",
-                    "A volume for {subject} failed to mount on {node}."
-                ),
-                kubelet_error,
-            ),
-        };
+            .unwrap_or(&objects.node.meta.name);
+        let Explanation {
+            cause,
+            headline,
+            reason,
+        } = self
+            .describe_startup_error(operation, message)
+            .or_else(|| self.describe_attach_error(operation, message, node, volume))
+            .unwrap_or_else(|| self.describe_operation_error(operation, message, node, objects));
 
         if matches!(operation, Operation::FinalizeVolume(_)) {
             self.set_next_step(
@@ -444,6 +244,271 @@ impl DiagnosticBuilder<'_> {
         }
     }
 
+    /// Describes a message about the startup of a pod, other than a failed volume operation.
+    /// Returns `None` for any other message.
+    fn describe_startup_error(
+        &mut self,
+        operation: Operation,
+        message: &Message,
+    ) -> Option<Explanation> {
+        let subject = self.subject();
+        let name = self.name;
+        let error = message.error();
+        let claim = message.get("claim").unwrap_or(placeholder::CLAIM);
+        let kubelet_error = localized!("kubelet のエラー: {error}", "Kubelet error: {error}");
+        // A Secret that a CSI driver needs is part of the storage configuration.
+        let from_driver = ["kubernetes.io/csi", "rpc error", "MountDevice"]
+            .iter()
+            .any(|marker| message.text.contains(marker));
+
+        let explanation = match (operation, message.kind, message.fault) {
+            _ if !from_driver && let Some((kind, key)) = message.missing_key() => Explanation {
+                cause: Cause::NotStorage,
+                headline: localized!(
+                    "{name} は、{kind} に存在しないキー {key} を参照しています。ストレージの問題ではありません。",
+                    "{subject} references key {key}, which does not exist in the {kind}. This is not a storage issue."
+                ),
+                reason: kubelet_error,
+            },
+            _ if !from_driver && let Some((kind, object_name)) = message.missing_object() => {
+                Explanation {
+                    cause: Cause::NotStorage,
+                    headline: localized!(
+                        "{name} は {kind} {object_name} を待っています。ストレージの問題ではありません。",
+                        "{subject} is waiting for {kind} {object_name}. This is not a storage issue."
+                    ),
+                    reason: kubelet_error,
+                }
+            }
+            (Operation::Mount(_), _, Fault::ClaimDeleted) => Explanation {
+                cause: Cause::InUseProtection,
+                headline: localized!(
+                    "{name} は、削除中の PVC {claim} を参照しています。",
+                    "{subject} references PVC {claim}, which is being deleted."
+                ),
+                reason: kubelet_error,
+            },
+            (Operation::Mount(_), _, Fault::ClaimMissing) => Explanation {
+                cause: Cause::ClaimMissing,
+                headline: localized!(
+                    "{name} は、存在しない PVC {claim} を参照しています。",
+                    "{subject} references PVC {claim}, which does not exist."
+                ),
+                reason: kubelet_error,
+            },
+            (_, MessageKind::SandboxFailed, _) => Explanation {
+                cause: Cause::NotStorage,
+                headline: localized!(
+                    "{name} の Pod サンドボックス(ネットワークなど)を作成できません。ストレージの問題ではありません。",
+                    "The kubelet cannot create the sandbox for {subject}, which includes setting up its network. This is not a storage issue."
+                ),
+                reason: kubelet_error,
+            },
+            (_, MessageKind::ImageFailed, _) => {
+                let image = message.get("image").unwrap_or_default();
+                Explanation {
+                    cause: Cause::NotStorage,
+                    headline: localized!(
+                        "{name} はイメージ {image} を待っています。ストレージの問題ではありません。",
+                        "{subject} is waiting for image {image}. This is not a storage issue."
+                    ),
+                    reason: localized!("イメージを取得できません。", "The image cannot be pulled."),
+                }
+            }
+            (_, MessageKind::ScaleUp, _) => Explanation {
+                cause: Cause::Unknown,
+                headline: localized!(
+                    "{name} は、オートスケーラーがノードを追加するのを待っています。",
+                    "{subject} is waiting for an autoscaler to add a node."
+                ),
+                reason: localized!(
+                    "クラスターのスケールアップが開始されました。",
+                    "A cluster scale-up was triggered."
+                ),
+            },
+            (_, MessageKind::ChangingOwnership, _) => {
+                self.diagnostic.outlook = localized!(
+                    "自動的に完了します。所要時間はファイル数によります。",
+                    "This will finish on its own. How long it takes depends on the number of files."
+                );
+                Explanation {
+                    cause: Cause::SlowButNormal,
+                    headline: localized!(
+                        "kubelet が、{name} のボリューム内の全ファイルの所有権を変更しています。",
+                        "The kubelet is recursively changing file ownership on a volume used by {subject}."
+                    ),
+                    reason: localized!(
+                        "fsGroup を設定すると、fsGroupChangePolicy が OnRootMismatch でない限り、マウントのたびに実行されます。",
+                        "With fsGroup set, this happens on every mount unless fsGroupChangePolicy is OnRootMismatch."
+                    ),
+                }
+            }
+            _ => return None,
+        };
+        Some(explanation)
+    }
+
+    /// Describes a failed attach, a missing CSI driver or a VolumeAttachment that is stuck in
+    /// deletion. Returns `None` for any other error.
+    fn describe_attach_error(
+        &mut self,
+        operation: Operation,
+        message: &Message,
+        node: &str,
+        volume: &str,
+    ) -> Option<Explanation> {
+        let subject = self.subject();
+        let name = self.name;
+        let error = message.error();
+
+        let explanation = match (operation, message.fault) {
+            (Operation::Attach(..) | Operation::Mount(_), Fault::DriverMissing) => {
+                let driver = message.get("driver").map_or(placeholder::DRIVER, |name| {
+                    name.trim_end_matches(['.', ',', ')', '"'])
+                });
+                self.set_next_step(
+                    format!("kubectl describe csinode {node}"),
+                    localized!(
+                        "ノードに登録されている CSI ドライバー",
+                        "which CSI drivers are registered on the node"
+                    ),
+                );
+                Explanation {
+                    cause: Cause::DriverMissing,
+                    headline: localized!(
+                        "{name} は、CSI ドライバー {driver} が {node} に登録されるのを待っています。",
+                        "{subject} is waiting for the CSI driver {driver} to register on {node}."
+                    ),
+                    reason: if self.diagnostic.resolution == Resolution::Never {
+                        localized!(
+                            "{driver} が登録されるまで、{node} ではそのボリュームを使用できません。",
+                            "Volumes of {driver} cannot be used on {node} until the driver is registered there."
+                        )
+                    } else {
+                        localized!(
+                            "起動直後のノードでは、ドライバーの登録に 1〜2 分かかることがあります。",
+                            "On a new node, it can take a minute or two for the driver to register."
+                        )
+                    },
+                }
+            }
+            (Operation::Attach(..), Fault::VolumeLimit) => Explanation {
+                cause: Cause::TooManyVolumes,
+                headline: localized!(
+                    "{node} がアタッチ可能なボリューム数の上限に達しているため、{name} のボリュームをアタッチできません。",
+                    "The volume for {subject} cannot be attached because {node} has reached its volume attachment limit."
+                ),
+                reason: localized!(
+                    "クラウドプロバイダーのエラー: {error}",
+                    "Cloud provider error: {error}"
+                ),
+            },
+            (Operation::Attach(..), _) => Explanation {
+                cause: Cause::AttachFailed,
+                headline: localized!(
+                    "{name} のボリュームを {node} にアタッチできません。",
+                    "The volume for {subject} failed to attach to {node}."
+                ),
+                // The error may come from the attach/detach controller rather than the driver.
+                reason: localized!("アタッチのエラー: {error}", "Attach error: {error}"),
+            },
+            (_, Fault::AttachmentDeleted) => {
+                self.set_next_step(
+                    "kubectl describe volumeattachment".into(),
+                    localized!("デタッチのエラー(Detach Error)", "the detach error"),
+                );
+                Explanation {
+                    cause: Cause::DetachFailed,
+                    headline: localized!(
+                        "{name} は、デタッチが完了しない {volume} を待っています。",
+                        "{subject} is waiting for PV {volume}, which is stuck detaching."
+                    ),
+                    reason: localized!(
+                        "VolumeAttachment が削除中のまま残っています。削除が完了するまで、ボリュームは再アタッチできません。",
+                        "Its VolumeAttachment is marked for deletion but still exists. The volume cannot be reattached until the VolumeAttachment is removed."
+                    ),
+                }
+            }
+            _ => return None,
+        };
+        Some(explanation)
+    }
+
+    /// Describes a failed detach, unmount, expansion, deletion or mount.
+    fn describe_operation_error(
+        &self,
+        operation: Operation,
+        message: &Message,
+        node: &str,
+        objects: &Objects,
+    ) -> Explanation {
+        let subject = self.subject();
+        let name = self.name;
+        let volume = objects.volume.meta.name.as_str();
+        let error = message.error();
+        let driver_error = localized!("ドライバーのエラー: {error}", "Driver error: {error}");
+        let kubelet_error = localized!("kubelet のエラー: {error}", "Kubelet error: {error}");
+
+        match operation {
+            Operation::Detach(_) if self.kind == Kind::Pv => Explanation {
+                cause: Cause::DetachFailed,
+                headline: localized!(
+                    "{volume} を {node} からデタッチできません。",
+                    "PV {volume} failed to detach from {node}."
+                ),
+                reason: driver_error,
+            },
+            Operation::Detach(_) => Explanation {
+                cause: Cause::DetachFailed,
+                headline: localized!(
+                    "{name} のボリュームを {node} からデタッチできません。",
+                    "The volume for {subject} failed to detach from {node}."
+                ),
+                reason: driver_error,
+            },
+            Operation::Unmount(_) if objects.pod.name() == name => Explanation {
+                cause: Cause::DetachFailed,
+                headline: localized!(
+                    "{node} でボリュームをアンマウントできないため、{name} は Terminating のままです。",
+                    "{subject} is stuck Terminating because {node} cannot unmount its volume."
+                ),
+                reason: kubelet_error,
+            },
+            Operation::Unmount(_) => Explanation {
+                cause: Cause::DetachFailed,
+                headline: localized!(
+                    "{name} は、{node} でアンマウントできないボリュームを待っています。",
+                    "{subject} is waiting for a volume that {node} cannot unmount."
+                ),
+                reason: kubelet_error,
+            },
+            Operation::Expand(_) => Explanation {
+                cause: Cause::Resize,
+                headline: localized!(
+                    "PVC {name} の拡張に失敗しています。",
+                    "Volume expansion failed for PVC {name}."
+                ),
+                reason: driver_error,
+            },
+            Operation::FinalizeVolume(_) => Explanation {
+                cause: Cause::Finalizer,
+                headline: localized!(
+                    "{name} の削除が完了していません。",
+                    "Deletion of {subject} has not completed."
+                ),
+                reason: driver_error,
+            },
+            _ => Explanation {
+                cause: Cause::MountFailed,
+                headline: localized!(
+                    "{name} のボリュームを {node} でマウントできません。",
+                    "A volume for {subject} failed to mount on {node}."
+                ),
+                reason: kubelet_error,
+            },
+        }
+    }
+
     /// Explains a PVC from the latest message about its provisioning.
     fn explain_provisioning(&mut self, message: &Message, source_lines: Lines, objects: &Objects) {
         let name = objects.claim.name();
@@ -453,18 +518,18 @@ impl DiagnosticBuilder<'_> {
             "PVC {name} のボリュームのプロビジョニングに失敗しています。",
             "Provisioning failed for PVC {name}."
         );
-        let (cause, headline, reason) = match message.kind {
-            MessageKind::Provisioning => (
-                Cause::SlowButNormal,
-                localized!(
+        let explanation = match message.kind {
+            MessageKind::Provisioning => Explanation {
+                cause: Cause::SlowButNormal,
+                headline: localized!(
                     "PVC {name} のボリュームはプロビジョニング中です。",
                     "The volume for PVC {name} is being provisioned."
                 ),
-                localized!(
+                reason: localized!(
                     "プロビジョナーは処理を開始しており、エラーは報告されていません。",
                     "The provisioner has started, and no errors have been reported."
                 ),
-            ),
+            },
             MessageKind::ExternalProvisioning
                 if self.diagnostic.resolution == Resolution::Never =>
             {
@@ -475,52 +540,52 @@ impl DiagnosticBuilder<'_> {
                         "whether the provisioner pod for {provisioner} is running"
                     ),
                 );
-                (
-                    Cause::ProvisionerUnresponsive,
-                    localized!(
+                Explanation {
+                    cause: Cause::ProvisionerUnresponsive,
+                    headline: localized!(
                         "PVC {name} は {provisioner} によるプロビジョニングを待っていますが、外部プロビジョナーが応答していません。",
                         "PVC {name} is Pending because the external provisioner for {provisioner} is not responding."
                     ),
-                    localized!(
+                    reason: localized!(
                         "プロビジョニングは要求済みですが、{provisioner} からのイベントがありません。",
                         "Provisioning was requested, but there are no events from {provisioner}."
                     ),
-                )
+                }
             }
-            MessageKind::ExternalProvisioning => (
-                Cause::ProvisionerUnresponsive,
-                localized!(
+            MessageKind::ExternalProvisioning => Explanation {
+                cause: Cause::ProvisionerUnresponsive,
+                headline: localized!(
                     "PVC {name} は、{provisioner} がボリュームをプロビジョニングするのを待っています。",
                     "PVC {name} is Pending until {provisioner} provisions its volume."
                 ),
-                localized!(
+                reason: localized!(
                     "{provisioner} からのイベントはまだありません。",
                     "There are no events from {provisioner} yet."
                 ),
-            ),
-            MessageKind::Unschedulable => (
-                Cause::ProvisioningFailed,
-                failed,
-                localized!(
+            },
+            MessageKind::Unschedulable => Explanation {
+                cause: Cause::ProvisioningFailed,
+                headline: failed,
+                reason: localized!(
                     "十分なストレージの空き容量があるノードがありません。",
                     "No node has enough free storage capacity."
                 ),
-            ),
+            },
             _ => {
                 self.set_stuck_outlook(localized!(
                     "最長 5 分間隔で再試行されますが、原因を解消しない限り復旧しません。",
                     "Kubernetes retries at least every 5 minutes, but this will not recover until the cause is fixed."
                 ));
-                (
-                    Cause::ProvisioningFailed,
-                    failed,
-                    localized!("ドライバーのエラー: {error}", "Driver error: {error}"),
-                )
+                Explanation {
+                    cause: Cause::ProvisioningFailed,
+                    headline: failed,
+                    reason: localized!("ドライバーのエラー: {error}", "Driver error: {error}"),
+                }
             }
         };
-        self.set_claim_cause(cause, headline);
+        self.set_claim_cause(explanation.cause, explanation.headline);
         self.add_reason(
-            reason,
+            explanation.reason,
             &[(
                 Kind::StorageClass,
                 text(&objects.claim.class).unwrap_or_default(),
@@ -730,7 +795,7 @@ impl DiagnosticBuilder<'_> {
             ),
         );
         self.set_stuck_outlook(localized!(
-            "正常ならデタッチが完了している時間です。デタッチに数分かかるストレージでなければ、対処しない限り復旧しません。",
+            "通常であれば、すでにデタッチが完了しているはずです。デタッチに数分かかるストレージでなければ、対処しない限り復旧しません。",
             "Detaching would normally have finished by now. Unless your storage system takes several minutes to detach a volume, this will not recover without action."
         ));
         let mut pods = self.outcome.hypothesis.cluster.pods.iter();

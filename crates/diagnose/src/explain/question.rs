@@ -7,6 +7,35 @@ use crate::text::{Text, format_object, localized};
 use tsunagu_kubectl::observed::Kind;
 use tsunagu_kubectl::placeholder;
 
+/// The maximum number of questions that the topic of a next step mentions.
+const MAX_TOPICS: usize = 2;
+
+/// A `kubectl get` or `kubectl describe` command.
+struct Query<'a> {
+    verb: &'static str,
+    kind: Kind,
+    /// The name of the object, or an empty string for all objects of the kind.
+    name: &'a str,
+}
+
+impl<'a> Query<'a> {
+    fn get(kind: Kind, name: &'a str) -> Query<'a> {
+        Query {
+            verb: "get",
+            kind,
+            name,
+        }
+    }
+
+    fn describe(kind: Kind, name: &'a str) -> Query<'a> {
+        Query {
+            verb: "describe",
+            kind,
+            name,
+        }
+    }
+}
+
 impl Question {
     /// Returns the question as a clause, such as "whether node-a is currently Ready".
     pub(crate) fn to_clause(&self) -> Text {
@@ -110,42 +139,44 @@ impl Question {
         }
     }
 
-    /// Returns the kubectl verb that answers the question, and the kind and name of the object.
-    fn kubectl_query(&self) -> (&'static str, Kind, &str) {
+    /// Returns the kubectl query that answers the question.
+    fn kubectl_query(&self) -> Query<'_> {
         match self {
-            Self::NodeReachable(node) => ("get", Kind::Node, node),
-            Self::NodeJoins => ("get", Kind::Node, ""),
-            Self::PodRuns(pod) | Self::PodOnNode(pod, _) => ("get", Kind::Pod, pod),
-            Self::FreesCapacity(_) => ("get", Kind::Pod, ""),
-            Self::AttachedElsewhere => ("get", Kind::VolumeAttachment, ""),
-            Self::ClaimPending(claim) => ("get", Kind::Pvc, claim),
-            Self::ClaimExists(_) => ("get", Kind::Pvc, ""),
-            Self::DefaultClass => ("get", Kind::StorageClass, ""),
-            Self::VolumeReleased(volume) => ("get", Kind::Pv, volume),
-            Self::OutOfService(node) => ("describe", Kind::Node, node),
-            Self::PodFinishes(pod) | Self::UnmountFails(pod) => ("describe", Kind::Pod, pod),
-            Self::DetachFails => ("describe", Kind::VolumeAttachment, ""),
-            Self::VolumeAtNode(_) => ("describe", Kind::Pv, ""),
-            Self::ClaimUsed(claim) => ("describe", Kind::Pvc, claim),
-            Self::ClassProvisions(class) => ("describe", Kind::StorageClass, class),
-            Self::KeepsFailing(kind, name) | Self::Blocked(kind, name) => ("describe", *kind, name),
+            Self::NodeReachable(node) => Query::get(Kind::Node, node),
+            Self::NodeJoins => Query::get(Kind::Node, ""),
+            Self::PodRuns(pod) | Self::PodOnNode(pod, _) => Query::get(Kind::Pod, pod),
+            Self::FreesCapacity(_) => Query::get(Kind::Pod, ""),
+            Self::AttachedElsewhere => Query::get(Kind::VolumeAttachment, ""),
+            Self::ClaimPending(claim) => Query::get(Kind::Pvc, claim),
+            Self::ClaimExists(_) => Query::get(Kind::Pvc, ""),
+            Self::DefaultClass => Query::get(Kind::StorageClass, ""),
+            Self::VolumeReleased(volume) => Query::get(Kind::Pv, volume),
+            Self::OutOfService(node) => Query::describe(Kind::Node, node),
+            Self::PodFinishes(pod) | Self::UnmountFails(pod) => Query::describe(Kind::Pod, pod),
+            Self::DetachFails => Query::describe(Kind::VolumeAttachment, ""),
+            Self::VolumeAtNode(_) => Query::describe(Kind::Pv, ""),
+            Self::ClaimUsed(claim) => Query::describe(Kind::Pvc, claim),
+            Self::ClassProvisions(class) => Query::describe(Kind::StorageClass, class),
+            Self::KeepsFailing(kind, name) | Self::Blocked(kind, name) => {
+                Query::describe(*kind, name)
+            }
         }
     }
 }
 
 /// Returns one command that answers the first question, and as many of the others as it can.
 pub(crate) fn next_step(questions: &[&Question], namespace: &str) -> Option<NextStep> {
-    let (verb, _, name) = questions.first()?.kubectl_query();
+    let Query { verb, name, .. } = questions.first()?.kubectl_query();
 
     let mut answered = questions.to_vec();
     answered.retain(|question| {
-        question.kubectl_query().0 == verb
+        question.kubectl_query().verb == verb
             && (*question == questions[0] || !matches!(question, Question::Blocked(..)))
     });
     let mut objects: Vec<(Kind, &str)> = answered
         .iter()
         .map(|question| question.kubectl_query())
-        .map(|(_, kind, name)| (kind, name))
+        .map(|query| (query.kind, query.name))
         .collect();
     // If the node is unnamed, only the pods and VolumeAttachments can identify it.
     if objects.contains(&(Kind::Node, placeholder::OTHER_NODE)) {
@@ -158,7 +189,7 @@ pub(crate) fn next_step(questions: &[&Question], namespace: &str) -> Option<Next
     let single_object = objects.len() == 1 && !name.is_empty() && is_safe(name);
     objects.dedup_by_key(|(kind, _)| *kind);
 
-    let has = |wanted| objects.iter().any(|(kind, _)| *kind == wanted);
+    let has_kind = |wanted| objects.iter().any(|(kind, _)| *kind == wanted);
     let kinds: Vec<&str> = objects.iter().map(|(kind, _)| kind.short_name()).collect();
     let mut command = format!("kubectl {verb} {}", kinds.join(","));
     if single_object {
@@ -167,16 +198,16 @@ pub(crate) fn next_step(questions: &[&Question], namespace: &str) -> Option<Next
     // `ClaimExists` is asked for a PV, whose PVC may be in any namespace.
     if matches!(questions[0], Question::ClaimExists(_)) {
         command += " -A";
-    } else if has(Kind::Pod) || has(Kind::Pvc) {
+    } else if has_kind(Kind::Pod) || has_kind(Kind::Pvc) {
         command += &namespace_option(namespace);
     }
-    if verb == "get" && has(Kind::Pod) {
+    if verb == "get" && has_kind(Kind::Pod) {
         command += " -o wide";
     }
 
     let (ja, en): (Vec<_>, Vec<_>) = answered
         .iter()
-        .take(2)
+        .take(MAX_TOPICS)
         .map(|question| question.to_clause())
         .map(|text| (text.ja, text.en))
         .unzip();

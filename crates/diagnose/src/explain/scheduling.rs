@@ -99,7 +99,7 @@ impl<'a> DiagnosticBuilder<'a> {
                     &[source_lines, lines(&claim.modes)],
                 );
                 if blocker.refs.other_pod.is_some() {
-                    self.explain_single_pod_access(&self.outcome.other_objects(blocker));
+                    self.explain_read_write_once_pod(&self.outcome.other_objects(blocker));
                 }
             }
             Rule::MaxVolumeCount => self.explain_volume_limit(name),
@@ -139,6 +139,7 @@ impl<'a> DiagnosticBuilder<'a> {
             &[source_lines],
         );
 
+        // For each node, the number of VolumeAttachments and the input lines of the first one.
         let mut nodes = BTreeMap::new();
         for attachment in self.evidence.observed.attachments.iter() {
             let (count, _) = nodes
@@ -146,8 +147,8 @@ impl<'a> DiagnosticBuilder<'a> {
                 .or_insert((0, lines(&attachment.node)));
             *count += 1;
         }
-        let busiest = nodes.into_iter().max_by_key(|(_, (count, _))| *count);
-        if let Some((Some(node), (count, source_lines))) = busiest {
+        let most_attached = nodes.into_iter().max_by_key(|(_, (count, _))| *count);
+        if let Some((Some(node), (count, source_lines))) = most_attached {
             self.add_reason(
                 localized!(
                     "{node} には {count} 個のボリュームがアタッチされています。",
@@ -312,7 +313,7 @@ impl<'a> DiagnosticBuilder<'a> {
                 self.set_cause(
                     Cause::ZoneConflict,
                     localized!(
-                        "{name} の PV は {node} から利用できますが、そのノードはスケジュール不可です。",
+                        "{name} の PV は {node} から利用できますが、そのノードにはスケジュールできません。",
                         "The PV used by Pod {name} is accessible from {node}, but that node is unschedulable."
                     ),
                 );
@@ -481,8 +482,8 @@ impl<'a> DiagnosticBuilder<'a> {
         }
     }
 
-    /// Names the pod that is using a ReadWriteOncePod PVC.
-    pub(super) fn explain_single_pod_access(&mut self, holder: &Objects) {
+    /// Explains which pod is using a ReadWriteOncePod PVC.
+    pub(super) fn explain_read_write_once_pod(&mut self, holder: &Objects) {
         let subject = self.subject();
         let name = self.name;
         let other = holder.pod.name();
@@ -523,7 +524,7 @@ impl<'a> DiagnosticBuilder<'a> {
         self.add_reason(reason, &[(Kind::Pod, other)], &[holder.pod.lines()]);
     }
 
-    /// Explains a pod whose PVC does not exist, and points out PVCs that may have been meant.
+    /// Explains a pod whose PVC does not exist, and suggests a PVC with the same or a similar name.
     fn explain_missing_claim(&mut self, pod: &Pod) {
         let name = pod.name();
         let observed = self.evidence.observed;
@@ -559,7 +560,7 @@ impl<'a> DiagnosticBuilder<'a> {
             &[self.message_lines(Kind::Pod, name), lines(&mount)],
         );
 
-        let namesake = observed
+        let in_other_namespace = observed
             .claims
             .iter()
             .map(|other| &other.meta)
@@ -575,7 +576,7 @@ impl<'a> DiagnosticBuilder<'a> {
             .find(|other| {
                 other.name != claim && !other.name.is_empty() && is_similar(&other.name, claim)
             });
-        if let Some(other) = namesake {
+        if let Some(other) = in_other_namespace {
             let namespace = &other.namespace;
             let source_lines = (other.line, other.line);
             self.add_reason(
@@ -612,8 +613,8 @@ fn format_topology(topologies: &Topology) -> String {
     values.join(", ")
 }
 
-/// Returns whether one name contains the other, or they differ only in their last one or two
-/// characters.
+/// Returns whether one name contains the other, or they share a prefix of at least three
+/// characters and differ only in their last one or two.
 fn is_similar(name: &str, other: &str) -> bool {
     let common_prefix = name
         .bytes()

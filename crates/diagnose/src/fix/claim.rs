@@ -1,5 +1,5 @@
-//! Plans for a PVC that is not bound or is stuck Terminating. If the user has to write a new
-//! object, the simulation uses a suitable stand-in.
+//! Plans for a PVC that is not bound or is stuck Terminating. If a plan requires the user to
+//! create an object, the simulation assumes that the object is configured correctly.
 
 use super::simulation::{satisfying_label, working_class};
 use super::{Context, Intent, Plan, Topic};
@@ -27,7 +27,7 @@ impl<'a> Context<'a> {
     pub(super) fn propose_for_claim(&self, blocker: &Blocker, plans: &mut Vec<Plan>) -> Option<()> {
         let world = &self.outcome.world;
         if blocker.rule == Rule::ClaimMissing {
-            plans.extend(self.create_missing(blocker));
+            plans.extend(self.create_missing_claim(blocker));
             return Some(());
         }
         let is_blocked =
@@ -37,7 +37,7 @@ impl<'a> Context<'a> {
             claims.find(|id| world.is_claim_lost(*id) || world.claim(*id).is_some_and(is_blocked))
         })?;
         if blocker.rule == Rule::VolumeBound {
-            plans.push(self.migrate(blocker, id)?);
+            plans.push(self.migrate_data(blocker, id)?);
             return Some(());
         }
         let spec = &world.claim(id)?.spec;
@@ -114,12 +114,13 @@ impl<'a> Context<'a> {
         Some(())
     }
 
-    /// Returns the StorageClass that a PVC most likely should have, among those that can provision
-    /// it.
+    /// Returns the best StorageClass for a PVC, among those that can provision it and for which
+    /// `is_allowed` returns `true`. A class whose name the PVC appears to misspell comes first,
+    /// followed by the default class.
     fn best_class(
         &self,
         claim: &Claim,
-        allowed: impl Fn(&StorageClass) -> bool,
+        is_allowed: impl Fn(&StorageClass) -> bool,
     ) -> Option<&'a str> {
         let distance = |class: &StorageClass| {
             let unknown = non_empty(&claim.class)
@@ -130,14 +131,16 @@ impl<'a> Context<'a> {
         let driver = |class: &StorageClass| self.input.drivers.get("", text(&class.provisioner)?);
         // A file share needs no attachment, unlike block storage, and binds immediately, unlike
         // node-local storage.
-        let shareable = |class: &StorageClass| {
+        let is_shareable = |class: &StorageClass| {
             let mut volumes = self
                 .input
                 .volumes
                 .iter()
                 .filter(|volume| text(&volume.class) == Some(&class.meta.name));
-            driver(class).is_some_and(|driver| driver.attach_required == Some(false))
-                && !has_delayed_binding(class)
+            let is_file_share = driver(class)
+                .is_some_and(|driver| driver.attach_required == Some(false))
+                && !has_delayed_binding(class);
+            is_file_share
                 || volumes.any(|volume| {
                     is_multi_node(&volume.modes) && !volume.volume_mode.is(VolumeMode::Block)
                 })
@@ -146,9 +149,9 @@ impl<'a> Context<'a> {
             .input
             .classes
             .iter()
-            .filter(|class| !class.is_static() && allowed(class));
+            .filter(|class| !class.is_static() && is_allowed(class));
         let classes = classes.filter(|class| {
-            !is_multi_node(&claim.modes) || shareable(class) || distance(class).is_some()
+            !is_multi_node(&claim.modes) || is_shareable(class) || distance(class).is_some()
         });
         let best = classes.min_by_key(|class| {
             (
@@ -161,8 +164,8 @@ impl<'a> Context<'a> {
         best.map(|class| class.meta.name.as_str())
     }
 
-    /// Recreates a PVC so that it gets a new volume of `class`. Without a class, the user has to
-    /// supply what `wanted` describes.
+    /// Recreates a PVC so that it gets a new volume of `class`. If `class` is `None`, the
+    /// user has to edit the PVC manually, and `wanted` completes "Recreate the PVC with …".
     fn reprovision(&self, claim: &'a Claim, class: Option<&str>, wanted: Text) -> Option<Plan> {
         let Text { ja, en } = class.map_or(wanted, |class| {
             localized!("StorageClass {class}", "StorageClass {class}")
@@ -197,10 +200,11 @@ impl<'a> Context<'a> {
         Some(plan)
     }
 
-    /// Handles a driver that rejects a multi-node access mode. No retry helps, because access modes
-    /// are immutable.
+    /// Handles a driver that rejects a multi-node access mode. Retrying does not help, because
+    /// access modes are immutable.
     pub(super) fn replace_unsupported_class(&self, id: ClaimId, error: &str) -> Option<Plan> {
-        // The terms of the CSI specification: `VolumeCapability.AccessMode.MULTI_NODE_*`.
+        // Look for the terms of the CSI specification, `VolumeCapability.AccessMode.MULTI_NODE_*`.
+        // The first term matches both "capability" and "capabilities".
         let error = error.to_lowercase().replace([' ', '_', '-'], "");
         let rejected = ["volumecapabilit", "accessmode", "multinode"]
             .iter()
@@ -227,9 +231,9 @@ impl<'a> Context<'a> {
         Some(plan)
     }
 
-    /// Whether a controller might recreate the PVC unchanged.
+    /// Returns whether a controller might recreate the PVC unchanged.
     fn may_have_template(&self, claim: &'a Claim) -> bool {
-        let numbered = claim
+        let has_ordinal = claim
             .name()
             .rsplit_once('-')
             .is_some_and(|(_, last)| last.parse::<u32>().is_ok());
@@ -238,10 +242,10 @@ impl<'a> Context<'a> {
             || self
                 .consumers(claim)
                 .any(|pod| pod.ephemeral.contains(&claim.meta.name))
-            || numbered
+            || (has_ordinal
                 && self
                     .consumers(claim)
-                    .all(|pod| self.input_owner(pod).is_none())
+                    .all(|pod| self.input_owner(pod).is_none()))
     }
 
     /// Makes a StatefulSet recreate a PVC, and its siblings that are Pending with the same
@@ -309,8 +313,8 @@ impl<'a> Context<'a> {
         Some(plan)
     }
 
-    /// Abandons a volume that is in the wrong topology. If the pod has several, the input has to
-    /// show which one.
+    /// Returns plans that replace a volume in the wrong topology with a new one. If the pod has
+    /// several volumes, only those whose topology is in the input are considered.
     pub(super) fn replace_volumes(&self, blocker: &Blocker) -> impl Iterator<Item = Plan> {
         let claims: Vec<_> = self
             .outcome
@@ -323,8 +327,8 @@ impl<'a> Context<'a> {
             if !is_only_claim && volume.is_none_or(|volume| volume.topology.is_none()) {
                 return None;
             }
-            // The deletion would hang on any other consumer, so commands require that the input
-            // shows them all.
+            // The deletion would hang if another pod uses the PVC. Suggest commands only if the
+            // input proves that no scheduled pod does.
             let mut others = self.input.pods.iter().filter(|pod| {
                 pod.node_name().is_some() && pod.meta.namespace == claim.meta.namespace
             });
@@ -381,8 +385,8 @@ impl<'a> Context<'a> {
         Some(())
     }
 
-    /// Handles a Terminating PVC. Its deletion cannot be canceled, so it has to finish. The
-    /// protective steps then rebind the PV.
+    /// Handles a Terminating PVC. A deletion cannot be canceled, so the plans complete it. The
+    /// protective steps then rebind the PV to a new PVC.
     fn propose_for_terminating_claim(&self, id: ClaimId, claim: &'a Claim, plans: &mut Vec<Plan>) {
         let name = claim.name();
         let finalize = Operation::FinalizeClaim(id);
@@ -437,10 +441,10 @@ impl<'a> Context<'a> {
         plans.push(delete);
         if self.outcome.goal == Goal::Claim(id) {
             let description = localized!(
-                "PVC もデータも不要なら、{names} を削除するだけにする。",
+                "PVC もデータも不要であれば、{names} を削除する。",
                 "If you no longer need the PVC or its data, delete {pods}."
             );
-            // Print no command that deletes a pod that nothing would recreate.
+            // Omit the commands if they would delete a pod that has no controller to recreate it.
             if holders
                 .iter()
                 .any(|pod| !pod.is_finished() && pod.controller().is_none())
@@ -455,7 +459,7 @@ impl<'a> Context<'a> {
     }
 
     /// Handles a PV that was deleted while it is still bound.
-    fn migrate(&self, blocker: &Blocker, id: ClaimId) -> Option<Plan> {
+    fn migrate_data(&self, blocker: &Blocker, id: ClaimId) -> Option<Plan> {
         let volume = self.outcome.objects(&blocker.refs).volume;
         let claim = text(&volume.claim)?.trim_start_matches('/');
         let mut plan = Plan::new(
@@ -473,7 +477,7 @@ impl<'a> Context<'a> {
     }
 
     /// Creates a pod's missing PVC, and rebinds it if its PV still exists.
-    fn create_missing(&self, blocker: &Blocker) -> Option<Plan> {
+    fn create_missing_claim(&self, blocker: &Blocker) -> Option<Plan> {
         let world = &self.outcome.world;
         let pod = &world.pod(blocker.refs.pod?)?.spec;
         let missing = pod
@@ -628,7 +632,8 @@ fn has_delayed_binding(class: &StorageClass) -> bool {
     class.binding.is(VolumeBindingMode::WaitForFirstConsumer)
 }
 
-/// Returns a step that checks that a PVC is still as the input shows it, before it is deleted.
+/// Returns a step that checks that a PVC has not been bound or rebound since the input was
+/// captured. It runs before the PVC is deleted.
 fn check_unchanged(claim: &Claim) -> Action {
     match non_empty(&claim.volume).filter(|_| !claim.status.is(ClaimStatus::Pending)) {
         Some(volume) => Action::CheckBound(VolumeRef {
@@ -681,7 +686,7 @@ fn create_volume(claim: &ClaimSpec) -> Option<Plan> {
     ))
 }
 
-/// Returns the name of an object that the user has yet to create.
+/// Returns a placeholder name for an object that the user has to create.
 fn new_object_name() -> String {
     placeholder::numbered(placeholder::CLASS, 1)
 }

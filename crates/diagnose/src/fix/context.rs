@@ -15,12 +15,13 @@ pub(super) struct Context<'a> {
 }
 
 impl<'a> Context<'a> {
-    /// Returns the simulated objects, in the order of their IDs.
+    /// Returns the objects from which the simulation started, in the order of their IDs.
     pub(super) fn cluster(&self) -> &'a ObservedState {
         &self.outcome.hypothesis.cluster
     }
 
-    /// Returns a simulated pod, or the one that it has replaced under the same name.
+    /// Returns the observed pod for a simulated one. If the pod was created during the simulation,
+    /// returns the earlier pod of the same name.
     pub(super) fn pod(&self, id: PodId) -> Option<&'a Pod> {
         let pods = &self.cluster().pods;
         let pod = self.outcome.world.pod(id)?;
@@ -29,7 +30,8 @@ impl<'a> Context<'a> {
             .or_else(|| pods.get(pod.spec.namespace.as_str(), pod.name.as_str()))
     }
 
-    /// Returns a simulated PVC, or the one that it has replaced.
+    /// Returns the observed PVC for a simulated one. If the PVC was created during the simulation,
+    /// returns the earlier PVC of the same name.
     pub(super) fn claim(&self, id: ClaimId) -> Option<&'a Claim> {
         let claims = &self.cluster().claims;
         let spec = &self.outcome.world.claim(id)?.spec;
@@ -97,7 +99,7 @@ impl<'a> Context<'a> {
             .map(Option::as_ref)
     }
 
-    /// Whether the input shows that a PVC has no volume.
+    /// Returns whether the input shows that a PVC has no volume.
     pub(super) fn is_unbound(&self, claim: &Claim) -> bool {
         self.input
             .claims
@@ -122,7 +124,7 @@ impl<'a> Context<'a> {
     /// Returns the Deployment or StatefulSet of a pod.
     pub(super) fn workload(&self, pod: &Pod) -> Option<WorkloadRef> {
         let (kind, namespace, name) = workload_key(pod)?;
-        // A ReplicaSet can also stand alone or belong to another controller.
+        // A ReplicaSet can also have no owner, or belong to another controller.
         let set = self
             .input
             .replica_sets

@@ -9,7 +9,7 @@ use crate::simulation::coverage::{Coverage, Gap};
 use crate::simulation::{Outcome, Resolution};
 use crate::text::localized;
 
-/// Removes the duration of a fix that depends on something unmodeled, and says why.
+/// Removes the recovery time of a fix that depends on unmodeled behavior, and adds a warning.
 pub(super) fn qualify_fix(index: &Index<'_>, outcome: &Outcome, fix: &mut Fix) {
     if fix.recovery_secs.is_none() {
         return;
@@ -30,8 +30,8 @@ pub(super) fn qualify_fix(index: &Index<'_>, outcome: &Outcome, fix: &mut Fix) {
     );
 }
 
-/// Turns "resolves on its own" into "unknown" if a manifest has something unmodeled that could
-/// prevent recovery. What the input omits is already covered by the hypotheses.
+/// Changes the resolution from `Automatic` to `Unknown` if a manifest has an unmodeled field that
+/// could prevent recovery. Missing input is ignored here, because the hypotheses account for it.
 pub(crate) fn qualify_recovery(index: &Index<'_>, outcome: &Outcome, diagnostic: &mut Diagnostic) {
     if diagnostic.resolution != Resolution::Automatic {
         return;
@@ -55,13 +55,14 @@ pub(crate) fn qualify_recovery(index: &Index<'_>, outcome: &Outcome, diagnostic:
     }
 }
 
-/// Returns the gaps around every pod that has to be scheduled or replaced after `actions`.
+/// Returns the gaps in the model's coverage that affect the pods that have to be scheduled or
+/// replaced after `actions`.
 fn gaps(index: &Index<'_>, outcome: &Outcome, actions: &[Action]) -> Vec<Gap> {
     let before = outcome.forecast.world();
-    let Some(end) = Simulation::run(before, actions).map(Simulation::settle) else {
+    let Some(after) = Simulation::run(before, actions).map(Simulation::settle) else {
         return Vec::new();
     };
-    let scheduled: Vec<_> = end
+    let scheduled: Vec<_> = after
         .pods()
         .filter(|(id, pod)| {
             pod.node_id().is_some() && before.pod(*id).is_none_or(|old| old.node_id().is_none())
@@ -70,10 +71,10 @@ fn gaps(index: &Index<'_>, outcome: &Outcome, actions: &[Action]) -> Vec<Gap> {
 
     let mut coverage = Coverage::new(index);
     for ((id, old), pod) in before.pods().zip(outcome.hypothesis.cluster.pods.iter()) {
-        let deleted = end.pod(id).is_some_and(|pod| !pod.is_active());
+        let deleted = after.pod(id).is_some_and(|pod| !pod.is_active());
         let needs_scheduling = scheduled
             .iter()
-            .any(|(new_id, new)| *new_id == id || deleted && are_related(old, new));
+            .any(|(new_id, new)| *new_id == id || (deleted && are_related(old, new)));
         if !needs_scheduling {
             continue;
         }
@@ -84,7 +85,7 @@ fn gaps(index: &Index<'_>, outcome: &Outcome, actions: &[Action]) -> Vec<Gap> {
             Some(pod) => coverage.check_new_pod(&index.copy_of(pod)),
         }
     }
-    // The diagnosis judges provisioners and failing volumes from their events.
+    // Provisioners and failing volumes are already diagnosed from their events.
     coverage
         .gaps
         .retain(|gap| !matches!(gap, Gap::Provisioning { .. } | Gap::Unhealthy(_)));

@@ -9,8 +9,19 @@ use tsunagu_kubectl::message::{Fault, Message, MessageKind};
 use tsunagu_kubectl::observed::{Observation, PodStatus};
 use tsunagu_model::cluster::{Blocker, Command, Goal, Operation, PodId};
 
+/// Terms in an expansion error that suggest that the driver cannot expand an attached volume.
+const OFFLINE_EXPANSION_TERMS: [&str; 6] = [
+    "online",
+    "offline",
+    "in use",
+    "in-use",
+    "attached",
+    "published",
+];
+
 impl Context<'_> {
-    /// Proposes fixes for a terminating pod whose unmount is failing. Returns `false` if it is not.
+    /// Proposes fixes for a terminating pod whose volume fails to unmount. Returns `false` for any
+    /// other pod.
     pub(super) fn propose_for_stuck_unmount(&self, pod: PodId, plans: &mut Vec<Plan>) -> bool {
         let cause = self.outcome.world.pod_blockers(pod).pop();
         cause.is_some_and(|blocker| {
@@ -74,7 +85,7 @@ impl Context<'_> {
                     ],
                 ));
             }
-            // There is no command: `kubectl drain` would hang on the pod that cannot be unmounted.
+            // Suggest no command: `kubectl drain` would hang on the pod whose unmount is failing.
             (Operation::Unmount(_), _) => {
                 let id = blocker.refs.node?;
                 let description = localized!(
@@ -103,7 +114,7 @@ impl Context<'_> {
 fn repair_instruction(operation: Operation, message: &Message, objects: &Objects) -> Text {
     let node = &objects.node.meta.name;
     let text = message.text.to_ascii_lowercase();
-    let mentions = |words: &[&str]| words.iter().any(|word| text.contains(word));
+    let mentions = |terms: &[&str]| terms.iter().any(|term| text.contains(term));
     match (operation, message.kind, message.fault) {
         _ if let Some((kind, key)) = message.missing_key() => localized!(
             "{kind} にキー {key} を追加するか、Pod が参照するキーを修正する。",
@@ -197,16 +208,7 @@ fn repair_instruction(operation: Operation, message: &Message, objects: &Objects
             "CSI ドライバーの external-attacher が実行中かを確認し、デタッチのエラーを修正する。",
             "Check that the CSI driver's external-attacher is running, and fix the detach error."
         ),
-        (Operation::Expand(_), ..)
-            if mentions(&[
-                "online",
-                "offline",
-                "in use",
-                "in-use",
-                "attached",
-                "published",
-            ]) =>
-        {
+        (Operation::Expand(_), ..) if mentions(&OFFLINE_EXPANSION_TERMS) => {
             localized!(
                 "ドライバーがオフライン拡張にしか対応していない場合は、拡張が終わるまで PVC を使う Pod を停止する。",
                 "If the driver supports only offline expansion, stop the pods that use the PVC until the volume has been expanded."

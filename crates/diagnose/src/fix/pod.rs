@@ -1,4 +1,5 @@
-//! Plans for an unreachable node, a pod that holds a volume, and the lack of a suitable node.
+//! Plans for a pod that is on an unreachable node, waits for a volume that another pod uses, or
+//! cannot be scheduled.
 
 use super::simulation::satisfying_label;
 use super::{Context, Intent, Plan, Topic, script};
@@ -17,6 +18,15 @@ use tsunagu_model::volume::AccessMode;
 
 /// The maximum number of unavailable nodes for which a plan is proposed.
 const MAX_NODES: usize = 4;
+
+/// The requirements that the labels of a new node satisfy.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum NodeFit {
+    /// The node affinity of the pod's volumes.
+    VolumesOnly,
+    /// The node affinity of the volumes, and the pod's own node selector and node affinity.
+    VolumesAndPod,
+}
 
 impl Context<'_> {
     /// Proposes fixes if `blocker` involves a pod's node, its scheduling or another pod.
@@ -49,7 +59,7 @@ impl Context<'_> {
                         "ノードを追加するか、ボリュームを使うほかの Pod を移動する。",
                         "Add a node, or move another pod off the node to free a volume attachment."
                     ),
-                    [self.add_node(blocker, true)?],
+                    [self.add_node(blocker, NodeFit::VolumesAndPod)?],
                 ));
             }
             Rule::NodeUnavailable
@@ -78,14 +88,14 @@ impl Context<'_> {
     }
 
     /// Returns a pod of the input that has the same template as a simulated one.
-    fn pod_like(&self, id: PodId) -> Option<&Pod> {
+    fn representative_pod(&self, id: PodId) -> Option<&Pod> {
         self.pod(id).or_else(|| Some(self.replicas(id).next()?.1))
     }
 
-    /// Changes a pod where it is defined: in its owner's template, or else by recreating it. Also
-    /// returns the start of the sentence that describes the change.
+    /// Returns the steps that apply `edit` to the template of a pod's owner, or that recreate the
+    /// pod if it has no owner. Also returns the start of a sentence that describes them.
     fn edit_pod(&self, id: PodId, edit: PodEdit) -> Option<(Text, Vec<Action>)> {
-        let pod = self.pod_like(id)?;
+        let pod = self.representative_pod(id)?;
         let object = ObjectRef::from_object(pod);
         let name = pod.name();
         if self.outcome.world.pod(id)?.owner.is_none() {
@@ -142,8 +152,8 @@ impl Context<'_> {
         ))
     }
 
-    /// Completes a template change: a StatefulSet does not replace a pod that has never become
-    /// Ready.
+    /// Returns the steps that roll out a template change. A StatefulSet does not replace a pod that
+    /// has never become Ready, so its Pending pods are deleted explicitly.
     fn roll_out(&self, id: PodId, change: Action) -> Vec<Action> {
         let world = &self.outcome.world;
         let stateful = change
@@ -179,7 +189,7 @@ impl Context<'_> {
     }
 
     /// Recreates the diagnosed pod after it has been deleted, if it has no controller.
-    pub(super) fn recreate_when_gone(&self) -> Option<Plan> {
+    pub(super) fn recreate_after_deletion(&self) -> Option<Plan> {
         let Goal::Pod(id) = self.outcome.goal else {
             return None;
         };
@@ -198,8 +208,8 @@ impl Context<'_> {
         ))
     }
 
-    /// Rolls a workload back to the revision that still has a Ready pod, which need not be the
-    /// previous one.
+    /// Rolls a workload back to the revision that still has a Ready pod, which is not
+    /// necessarily the previous revision.
     fn roll_back(&self) -> Option<Plan> {
         let world = &self.outcome.world;
         let waiting = self.waiting_pod()?;
@@ -238,7 +248,7 @@ impl Context<'_> {
     /// Returns the two plans that let the pods of an unreachable node terminate.
     pub(super) fn recover_node(&self, node: &str) -> [Plan; 2] {
         let description = localized!(
-            "{node} に out-of-service taint を付けて、すべての Pod を退避させる(1.26 以降)。",
+            "{node} に out-of-service taint を付けて、すべての Pod を退避させる(Kubernetes v1.26 以降)。",
             "Add the out-of-service taint to {node} to evict all of its pods (Kubernetes v1.26 or later)."
         );
         let mut taint = Plan::new(description, [Action::TaintOutOfService(node.into())]);
@@ -290,7 +300,7 @@ impl Context<'_> {
         let observed_node = self.outcome.node(id);
         let node = &observed_node.meta.name;
         if observed_node.status.is_none() {
-            plans.extend(self.recreate_when_gone());
+            plans.extend(self.recreate_after_deletion());
             return Some(());
         }
         plans.extend(self.recover_node(node));
@@ -325,16 +335,16 @@ impl Context<'_> {
             return Some(());
         }
         let waiting = self.waiting_pod()?;
-        let holder = self.pod_like(id)?;
-        let pod = self.pod_like(waiting)?;
+        let holder = self.representative_pod(id)?;
+        let pod = self.representative_pod(waiting)?;
         let workload = self.workload(holder);
-        let siblings = match workload.as_ref().zip(self.workload(pod)) {
+        let is_same_workload = match workload.as_ref().zip(self.workload(pod)) {
             Some((holding, blocked)) => holding.object == blocked.object,
             None => self
                 .input_owner(pod)
                 .is_some_and(|owner| owner.is_some() && Some(owner) == self.input_owner(holder)),
         };
-        if !siblings && self.outcome.world.pod(waiting)?.node_id().is_some() {
+        if !is_same_workload && self.outcome.world.pod(waiting)?.node_id().is_some() {
             plans.extend(self.colocate(waiting, id));
         }
 
@@ -349,7 +359,7 @@ impl Context<'_> {
                     0,
                 ))],
             ),
-            (_, Some(workload)) if siblings => self.stop_sharing(workload, waiting, id)?,
+            (_, Some(workload)) if is_same_workload => self.stop_sharing(workload, waiting, id)?,
             (_, Some(workload)) => {
                 let name = workload.object.kind.format_object(&workload.object.name);
                 let description = localized!(
@@ -432,7 +442,7 @@ impl Context<'_> {
     /// Returns the keys of a pod's `nodeSelector` that rule out a node.
     fn conflicting_keys(&self, pod: PodId, node: NodeId) -> Option<Vec<String>> {
         let labels = &self.outcome.world.node(node)?.labels;
-        let template_pod = self.pod_like(pod)?;
+        let template_pod = self.representative_pod(pod)?;
         let owner = self
             .workload(template_pod)
             .and_then(|WorkloadRef { object, .. }| {
@@ -520,8 +530,8 @@ impl Context<'_> {
                 (!keys.is_empty()).then_some((is_unavailable, keys))
             });
         let (_, remove) = options.min_by_key(|(unavailable, keys)| (*unavailable, keys.len()))?;
-        // On any other node the pod would then wait for the volume. ReadWriteOncePod rules out even
-        // that node.
+        // If a pod of another workload has the volume mounted, this pod can use it only on the same
+        // node. With ReadWriteOncePod, it cannot use the volume even there.
         let shareable = self.outcome.volumes(blocker).iter().all(|volume| {
             !volume
                 .spec
@@ -575,8 +585,8 @@ impl Context<'_> {
         Some(plan)
     }
 
-    /// Relaxes the constraints that relate a pod to other pods. Which one to give up is the owner's
-    /// decision.
+    /// Relaxes the constraints that relate a pod to other pods. The user has to decide which
+    /// constraint to remove.
     fn relax_constraints(&self, pod: PodId) -> Option<Plan> {
         let scheduling = &self.outcome.world.pod(pod)?.spec.scheduling;
         if !scheduling.depends_on_other_pods() {
@@ -590,28 +600,27 @@ impl Context<'_> {
         Some(Plan::new(description, actions))
     }
 
-    /// Adds a node that can access the pod's volumes. If `matching`, it also has the labels that
-    /// the pod selects.
-    fn add_node(&self, blocker: &Blocker, matching: bool) -> Option<Action> {
+    /// Returns the manual step that adds a node for the blocked pod.
+    fn add_node(&self, blocker: &Blocker, fit: NodeFit) -> Option<Action> {
+        let matches_pod = fit == NodeFit::VolumesAndPod;
         let volumes = self.outcome.volumes(blocker);
         let volume_requirements = volumes.iter().flat_map(|volume| volume.spec.requirements());
         let pod = &self.outcome.world.pod(blocker.refs.pod?)?.spec;
-        let affinity = pod
-            .scheduling
-            .node_affinity
-            .iter()
-            .flatten()
-            .take(matching.into())
+        // The terms are alternatives, so it is enough to satisfy the first.
+        let first_term = pod.scheduling.node_affinity.iter().flatten().next();
+        let affinity = first_term
+            .filter(|_| matches_pod)
+            .into_iter()
             .flat_map(|term| &term.expressions);
         let required = volume_requirements
             .chain(affinity)
             .filter(|requirement| matches!(requirement.operator, Operator::In | Operator::Exists));
         let mut labels: Vec<Label> = required.map(satisfying_label).collect();
-        // No new node has the hostname of an existing one.
+        // Skip the hostname, because a new node cannot reuse that of an existing node.
         labels.extend(
             pod.node_selector
                 .iter()
-                .filter(|label| matching && *label.key != *HOSTNAME)
+                .filter(|label| matches_pod && *label.key != *HOSTNAME)
                 .cloned(),
         );
 
@@ -646,8 +655,8 @@ impl Context<'_> {
         })))
     }
 
-    /// Proposes to bring back each unavailable node that can access the pod's volumes. Returns
-    /// whether there is one.
+    /// Proposes to restore each unavailable node that can access the pod's volumes. Returns whether
+    /// any plan was added.
     fn restore_nodes(&self, blocker: &Blocker, plans: &mut Vec<Plan>) -> bool {
         let count = plans.len();
         let nodes = self.outcome.accessible_nodes(blocker).into_iter();
@@ -679,7 +688,7 @@ impl Context<'_> {
                 .taints
                 .iter()
                 .find(|taint| !pod.scheduling.tolerates(taint))?;
-            is_ad_hoc(&taint.key).then(|| remove_taint(&node, &taint.key))
+            is_manual_taint(&taint.key).then(|| remove_taint(&node, &taint.key))
         }
     }
 
@@ -702,10 +711,10 @@ impl Context<'_> {
         if let Some(holder) = self.holders(blocker).find(is_active) {
             self.propose_for_holder(holder, plans);
         }
-        // During a rolling update, the old pod may be what takes up the only suitable node.
+        // During a rolling update, the old pod may be occupying the only suitable node.
         if relaxed.is_none() && !has_unavailable_node && self.roll_back().is_some() {
             let workload = self
-                .workload(self.pod_like(pod)?)
+                .workload(self.representative_pod(pod)?)
                 .filter(|workload| workload.object.kind == Kind::Deployment);
             plans.extend(workload.map(use_recreate_strategy));
         }
@@ -725,14 +734,17 @@ impl Context<'_> {
         let is_volume_conflict = matches!(
             blocker.rule,
             Rule::VolumeNodeAffinityConflict | Rule::VolumeZoneConflict
-        ) || has_unavailable_node && has_affinity;
+        ) || (has_unavailable_node && has_affinity);
 
         if !is_volume_conflict {
             let description = localized!(
                 "Pod の要件を満たすノードを追加する。",
                 "Add a node that meets the pod's requirements."
             );
-            plans.push(Plan::new(description, [self.add_node(blocker, true)?]));
+            plans.push(Plan::new(
+                description,
+                [self.add_node(blocker, NodeFit::VolumesAndPod)?],
+            ));
             if relaxed.is_none() {
                 plans.extend(self.relax_constraints(pod));
             }
@@ -742,18 +754,23 @@ impl Context<'_> {
                     "ボリュームのあるゾーンに、Pod の要件を満たすノードを追加する。",
                     "In the same zone as the volume, add a node that meets the pod's requirements."
                 );
-                plans.push(Plan::new(description, [self.add_node(blocker, true)?]));
+                plans.push(Plan::new(
+                    description,
+                    [self.add_node(blocker, NodeFit::VolumesAndPod)?],
+                ));
             }
             let description = localized!(
-                "ボリュームを利用できる場所で Pod を実行する。そこに空きのあるノードを用意し、nodeSelector と affinity を合わせます。",
+                "ボリュームを利用できるノードに空きを確保し、Pod の nodeSelector と affinity でそのノードを許可する。",
                 "Make sure that a node with free capacity can access the volume, and that the pod's nodeSelector and affinity allow that node."
             );
             let (_, edit) = self.edit_pod(pod, PodEdit::Unconstrain)?;
             plans.push(Plan::new(
                 description,
-                [self.add_node(blocker, false)?].into_iter().chain(edit),
+                [self.add_node(blocker, NodeFit::VolumesOnly)?]
+                    .into_iter()
+                    .chain(edit),
             ));
-            // A volume is not abandoned just because its node is full or tainted.
+            // Do not suggest replacing a volume if its node is merely full or tainted.
             if relaxed.is_some() || self.outcome.accessible_nodes(blocker).is_empty() {
                 plans.extend(self.replace_volumes(blocker).map(|plan| Plan {
                     intent: Intent::AbandonVolume,
@@ -765,7 +782,10 @@ impl Context<'_> {
                 "ボリュームがノードローカルではなくゾーン単位の場合は、そのゾーンにノードを追加する。",
                 "If the volume is zonal rather than node-local, add a node in the same zone."
             );
-            plans.push(Plan::new(description, [self.add_node(blocker, true)?]));
+            plans.push(Plan::new(
+                description,
+                [self.add_node(blocker, NodeFit::VolumesAndPod)?],
+            ));
         }
         Some(())
     }
@@ -807,10 +827,10 @@ fn remove_taint(node: &str, key: &str) -> Plan {
     plan
 }
 
-/// Whether a taint was probably set by a person. Controllers use a domain prefix or CamelCase, and
-/// their taints protect control planes, special hardware, and nodes that are starting or being
-/// removed.
-fn is_ad_hoc(key: &str) -> bool {
+/// Returns whether a taint was probably added manually. Taints from controllers have a domain
+/// prefix or a CamelCase key. They must not be removed, because they protect control plane nodes,
+/// special hardware, and nodes that are starting or being removed.
+fn is_manual_taint(key: &str) -> bool {
     !key.contains(|c: char| c == '/' || c.is_ascii_uppercase())
 }
 

@@ -1,6 +1,7 @@
-//! Adds steps to a fix that protect whatever the simulation shows it would destroy: PVs are
-//! retained and rebound, and PVCs and pods that no controller recreates are saved first and
-//! recreated afterwards.
+//! Adds protective steps to a fix, based on what the fix deletes in the simulation.
+//!
+//! PVs are retained and rebound. PVCs and pods that no controller would recreate are saved first
+//! and recreated afterwards.
 
 use super::simulation::{Simulation, losses_between};
 use super::{Context, Intent, Plan, Topic, script};
@@ -24,28 +25,28 @@ impl Context<'_> {
         }
         self.check_paused(&mut plan);
         let before = self.outcome.forecast.world();
-        let end = Simulation::run(before, &plan.actions)?.settle();
-        let deleted = self.deleted_volumes(&end);
+        let after = Simulation::run(before, &plan.actions)?.settle();
+        let deleted = self.deleted_volumes(&after);
 
         let changes_retention = self.retain_claims(&mut plan);
-        let end = if changes_retention {
+        let after = if changes_retention {
             Simulation::run(before, &plan.actions)?.settle()
         } else {
-            end
+            after
         };
-        self.restore_claims(&mut plan, &end);
-        self.restore_pods(&mut plan, &end);
+        self.restore_claims(&mut plan, &after);
+        self.restore_pods(&mut plan, &after);
         self.check_operators(&mut plan);
         self.check_finalizers(&mut plan);
-        let unverified = self.unverified_claim_warning(&plan, &end);
+        let unverified = self.unverified_claim_warning(&plan, &after);
         plan.warn_about(Topic::Caution, unverified)
-            .warn_about(Topic::FollowUp, self.terminating_claim_warnings(&end));
+            .warn_about(Topic::FollowUp, self.terminating_claim_warnings(&after));
 
         // Raise quotas first, so that they cannot block a later step.
         plan.actions.sort_by_key(|action| {
             !matches!(action.manual_effect(), Some(Command::DeleteQuota(..)))
         });
-        // The scheduler would reject a pod whose PVC is still missing.
+        // Recreate pods last, because the scheduler rejects a pod whose PVC is still missing.
         let reserves_volume = plan
             .actions
             .iter()
@@ -57,14 +58,15 @@ impl Context<'_> {
 
         let released =
             !changes_retention && deleted.iter().any(|(_, loss)| !plan.reserves(&loss.volume));
-        let abandoned = plan.intent != Intent::KeepData && !losses_between(before, &end).is_empty();
+        let abandoned =
+            plan.intent != Intent::KeepData && !losses_between(before, &after).is_empty();
         // A Terminating PV disappears with its PVC, so it cannot be rebound.
         let is_volume_deleted = matches!(self.outcome.goal, Goal::Volume(_));
         if (released || abandoned) && !is_volume_deleted {
             plan.warn_about(Topic::FollowUp, [super::rebind_instructions()]);
         }
         let retain = [
-            self.retain_possibly_owned(&end, &deleted),
+            self.retain_possibly_owned(&after, &deleted),
             self.retain_unsimulated(&plan, &deleted),
             self.retain_volumes(&deleted),
         ];
@@ -74,10 +76,10 @@ impl Context<'_> {
         Some(plan)
     }
 
-    /// Returns the PVs that are deleted or about to be deleted in `end`, except generic ephemeral
+    /// Returns the PVs that are deleted or about to be deleted in `after`, except generic ephemeral
     /// volumes.
-    pub(super) fn deleted_volumes(&self, end: &World) -> Vec<(VolumeId, Loss)> {
-        let losses = losses_between(self.outcome.forecast.world(), end).into_iter();
+    pub(super) fn deleted_volumes(&self, after: &World) -> Vec<(VolumeId, Loss)> {
+        let losses = losses_between(self.outcome.forecast.world(), after).into_iter();
         let losses = losses
             .filter(|loss| loss.kind.is_deletion())
             .filter_map(|loss| Some((loss.volume, self.loss(loss)?)));
@@ -86,10 +88,11 @@ impl Context<'_> {
 
     /// Returns the step that sets these PVs to `Retain`, if there are any.
     pub(super) fn retain_volumes(&self, volumes: &[(VolumeId, Loss)]) -> Option<Plan> {
-        let Text { ja, en } = match (volumes, volumes.len()) {
-            ([], _) => return None,
-            ([(_, loss)], _) => loss.subject(),
-            (_, count) => {
+        let Text { ja, en } = match volumes {
+            [] => return None,
+            [(_, loss)] => loss.subject(),
+            _ => {
+                let count = volumes.len();
                 let claims: Vec<&str> = volumes.iter().map(|(_, loss)| &*loss.claim).collect();
                 if claims.iter().any(|name| placeholder::is_placeholder(name)) {
                     localized!("{count} 個の PV", "{count} PVs")
@@ -130,9 +133,10 @@ impl Context<'_> {
         Some(plan)
     }
 
-    /// Retains the PVs whose PVC may be garbage-collected with its pod or Job, which only the PVC's
-    /// manifest would show. This is assumed for a bare pod or a Job's pod that is gone in `end`.
-    fn retain_possibly_owned(&self, end: &World, deleted: &[(VolumeId, Loss)]) -> Option<Plan> {
+    /// Retains the PVs whose PVC may be garbage-collected along with a pod or Job. Only the PVC's
+    /// manifest shows its owner. Without the manifest, a PVC is considered at risk if it is mounted
+    /// by a bare pod or a Job's pod that no longer exists in `after`.
+    fn retain_possibly_owned(&self, after: &World, deleted: &[(VolumeId, Loss)]) -> Option<Plan> {
         let input = self.input;
         let cluster = self.cluster();
         let may_own = |pod: &&Pod| {
@@ -147,11 +151,11 @@ impl Context<'_> {
             let volume = non_empty(&claim.volume).filter(|volume| {
                 !placeholder::is_placeholder(volume) || !placeholder::is_placeholder(name)
             })?;
-            let known = input
+            let has_manifest = input
                 .claims
                 .get(&pod.meta.namespace, name)
                 .is_some_and(|claim| claim.request.is_some());
-            if known
+            if has_manifest
                 || self.is_retained(volume, deleted)
                 || pod.ephemeral.iter().any(|own| own == name)
             {
@@ -163,7 +167,7 @@ impl Context<'_> {
             }))
         };
         let claims = self
-            .terminated_pods(end)
+            .terminated_pods(after)
             .filter(may_own)
             .flat_map(|pod| pod.claim_names().map(move |name| (pod, name)));
         let description = localized!(
@@ -174,9 +178,10 @@ impl Context<'_> {
         (!plan.actions.is_empty()).then_some(plan)
     }
 
-    /// Warns of the PVCs that only a running pod keeps from being deleted in `end`.
-    fn terminating_claim_warnings(&self, end: &World) -> impl Iterator<Item = Text> {
-        let in_use = end.claims().filter(|(_, claim)| {
+    /// Returns a warning for each PVC that is still Terminating in `after` because a running pod
+    /// uses it.
+    fn terminating_claim_warnings(&self, after: &World) -> impl Iterator<Item = Text> {
+        let in_use = after.claims().filter(|(_, claim)| {
             let holds = |pod: &cluster::Pod| {
                 pod.ready
                     && pod.spec.namespace == claim.spec.namespace
@@ -184,7 +189,7 @@ impl Context<'_> {
             };
             claim.deletion_timestamp.is_some()
                 && !claim.removed
-                && end.pods().any(|(_, pod)| holds(pod))
+                && after.pods().any(|(_, pod)| holds(pod))
         });
         in_use.filter_map(|(id, _)| self.claim(id)).map(|claim| {
             let name = claim.name();
@@ -195,9 +200,9 @@ impl Context<'_> {
         })
     }
 
-    /// Warns if the plan terminates pods whose PVCs or PVs may be Terminating, as far as the input
-    /// shows.
-    fn unverified_claim_warning(&self, plan: &Plan, end: &World) -> Option<Text> {
+    /// Returns a warning if the plan terminates a pod and the input does not show whether its PVCs
+    /// or PVs are Terminating.
+    fn unverified_claim_warning(&self, plan: &Plan, after: &World) -> Option<Text> {
         let input = self.input;
         // A Bound PV does not show whether its PVC is Terminating.
         let status_known = |pod: &Pod, name: &str| {
@@ -214,7 +219,7 @@ impl Context<'_> {
                     .is_some_and(|status| *status != ClaimStatus::Bound);
             let is_volume_known =
                 volume.is_some_and(|volume| volume.status.is_some()) || input.lists(Kind::Pv);
-            self.is_unbound(claim) || is_claim_known && is_volume_known
+            self.is_unbound(claim) || (is_claim_known && is_volume_known)
         };
         let unverified = |pod: &Pod| match input.pods.get(&pod.meta.namespace, &pod.meta.name) {
             Some(pod) if pod.claims.is_some() => {
@@ -222,7 +227,7 @@ impl Context<'_> {
             }
             _ => !input.lists(Kind::Pvc) || !input.lists(Kind::Pv),
         };
-        let terminated = self.terminated_pods(end).find(|pod| unverified(pod));
+        let terminated = self.terminated_pods(after).find(|pod| unverified(pod));
         let whole_node = plan
             .actions
             .iter()
@@ -240,9 +245,11 @@ impl Context<'_> {
         ))
     }
 
-    /// Retains the PVs that the simulation cannot show to be lost when the plan stops a pod: those
-    /// of Terminating PVCs outside it, and those that a failing Job owns, since each is simulated
-    /// with only one of the Job's pods.
+    /// Retains the PVs that stopping a pod may delete, but whose loss the simulation would miss:
+    ///
+    /// - The PVs of Terminating PVCs that are not part of the simulation.
+    /// - The PVs of PVCs owned by a Job that would fail. The simulator ties such a PVC to only one
+    ///   of the Job's pods.
     fn retain_unsimulated(&self, plan: &Plan, deleted: &[(VolumeId, Loss)]) -> Option<Plan> {
         let input = self.input;
         let is_stopped = |pod: &&Pod| {
@@ -260,8 +267,8 @@ impl Context<'_> {
             // Without a list of pods, any replica of a workload may be missing from the input.
             let mut workloads = plan.actions.iter().filter_map(Action::workload);
             stopped.iter().any(may_mount)
-                || !input.lists(Kind::Pod)
-                    && workloads.any(|workload| claim.meta.may_be_in(&workload.namespace))
+                || (!input.lists(Kind::Pod)
+                    && workloads.any(|workload| claim.meta.may_be_in(&workload.namespace)))
         };
         let fails_with_job = |claim: &Claim| {
             claim.is_owned_by_job()
@@ -277,7 +284,7 @@ impl Context<'_> {
             let name = non_empty(&claim.volume)?;
             let terminating = claim.status.is(ClaimStatus::Terminating)
                 && self.cluster().volumes.get("", name).is_none();
-            let may_be_deleted = terminating && at_risk(claim) || fails_with_job(claim);
+            let may_be_deleted = (terminating && at_risk(claim)) || fails_with_job(claim);
             if !may_be_deleted || self.is_retained(name, deleted) {
                 return None;
             }
@@ -303,7 +310,7 @@ impl Context<'_> {
     }
 
     /// Omits rollout commands for a paused Deployment. Resuming it would also roll out pending
-    /// changes that only its owner can review.
+    /// changes, which the user has to review first.
     fn check_paused(&self, plan: &mut Plan) {
         for action in &mut plan.actions {
             let Some(ObjectRef {
@@ -349,7 +356,7 @@ impl Context<'_> {
             return;
         };
         plan.warn(localized!(
-            "{workload} は {owner} (metadata.ownerReferences) に管理されています。直接の変更は元に戻されるので、そちらを変更してください。",
+            "{workload} は {owner} (metadata.ownerReferences) に管理されています。直接の変更は元に戻されるので、{owner} 側を変更してください。",
             "{workload} is managed by {owner} (metadata.ownerReferences). Make the change in that resource; otherwise, its operator will revert the change."
         ));
         for action in &mut plan.actions {
@@ -420,13 +427,13 @@ impl Context<'_> {
     }
 
     /// Rebinds the PVs whose PVC disappears as a side effect.
-    fn restore_claims(&self, plan: &mut Plan, end: &World) {
+    fn restore_claims(&self, plan: &mut Plan, after: &World) {
         let before = self.outcome.forecast.world();
         for ((id, old), claim) in before.claims().zip(self.cluster().claims.iter()) {
             let object = ObjectRef::from_object(claim);
             let disappears = old.bound
                 && !before.is_claim_lost(id)
-                && end.claim(id).is_some_and(|claim| claim.removed);
+                && after.claim(id).is_some_and(|claim| claim.removed);
             // A pod that has exited but is still Terminating is replaced, unless it belongs to a
             // Job.
             let replaced = |pod: &Pod| {
@@ -438,12 +445,12 @@ impl Context<'_> {
             let needed = self.consumers(claim).any(|pod| {
                 (!pod.is_finished() || replaced(pod)) && !pod.ephemeral.contains(&object.name)
             });
-            // It is deleted only some time after its Job has failed.
+            // A PVC that a Job owns is not deleted until some time after the Job has failed.
             let owned_by_job = claim.meta.deleted.is_none() && claim.is_owned_by_job();
             if !disappears
                 || !needed
                 || owned_by_job
-                || plan.has(&Action::DeleteClaim(object.clone()))
+                || plan.has_action(&Action::DeleteClaim(object.clone()))
             {
                 continue;
             }
@@ -494,13 +501,13 @@ impl Context<'_> {
     }
 
     /// Recreates the pods without a controller that disappear as a side effect.
-    fn restore_pods(&self, plan: &mut Plan, end: &World) {
+    fn restore_pods(&self, plan: &mut Plan, after: &World) {
         let before = self.outcome.forecast.world();
         let mut names = Vec::new();
         for ((id, old), pod) in before.pods().zip(self.cluster().pods.iter()) {
             let object = ObjectRef::from_object(pod);
-            // On an unreachable node, a Terminating pod was evicted. Elsewhere it was deleted on
-            // purpose.
+            // Assume that a Terminating pod on an unreachable node was evicted, and that any other
+            // Terminating pod was deleted on purpose.
             let evicted = old
                 .node_id()
                 .and_then(|node| before.node(node))
@@ -518,7 +525,7 @@ impl Context<'_> {
             let saved = plan.actions.iter().any(
                 |action| matches!(action.inner(), Action::Save(copy) if *copy.object() == object),
             );
-            if old.owner.is_some() || !wanted || saved || object.find_pod(end).is_some() {
+            if old.owner.is_some() || !wanted || saved || object.find_pod(after).is_some() {
                 continue;
             }
             let manifest = Manifest::Pod(object, PodEdit::Reschedule);
@@ -548,8 +555,8 @@ impl Context<'_> {
         }
     }
 
-    /// Whether a PV has the reclaim policy `Retain`, or gets it because the simulation has
-    /// `deleted` it.
+    /// Returns whether a PV has the reclaim policy `Retain`, or is in `deleted`, in which case
+    /// another step sets that policy.
     fn is_retained(&self, volume: &str, deleted: &[(VolumeId, Loss)]) -> bool {
         self.input
             .volumes
@@ -558,8 +565,8 @@ impl Context<'_> {
             || deleted.iter().any(|(_, loss)| loss.volume == volume)
     }
 
-    /// Returns the scheduled pods that are gone in `end`.
-    fn terminated_pods(&self, end: &World) -> impl Iterator<Item = &Pod> {
+    /// Returns the scheduled pods that no longer exist in `after`.
+    fn terminated_pods(&self, after: &World) -> impl Iterator<Item = &Pod> {
         let pods = self
             .outcome
             .forecast
@@ -567,7 +574,7 @@ impl Context<'_> {
             .pods()
             .zip(self.cluster().pods.iter());
         pods.filter(|((id, old), _)| {
-            old.node_id().is_some() && end.pod(*id).is_some_and(|pod| pod.removed)
+            old.node_id().is_some() && after.pod(*id).is_some_and(|pod| pod.removed)
         })
         .map(|(_, pod)| pod)
     }
@@ -580,7 +587,7 @@ impl Context<'_> {
 }
 
 impl Plan {
-    fn has(&self, action: &Action) -> bool {
+    fn has_action(&self, action: &Action) -> bool {
         self.actions
             .iter()
             .any(|existing| existing.inner() == action)

@@ -12,15 +12,15 @@ use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{Command, HOSTNAME, Operation};
 
 /// How long a command waits before it fails, in seconds.
-pub(super) const TIMEOUT: u64 = 180;
+pub(super) const TIMEOUT_SECS: u64 = 180;
 
-/// Leaves only the namespace and name in the `claimRef` of a PV.
-const RESERVE: &str = r#"{"claimRef":{"uid":null,"resourceVersion":null}}"#;
+/// A patch that leaves only the namespace and name in the `claimRef` of a PV.
+const RESERVE_PATCH: &str = r#"{"claimRef":{"uid":null,"resourceVersion":null}}"#;
 
 /// The commands of a fix.
 pub(super) struct Script {
-    /// One command per line, joined with `&&`: nothing runs after a failure, even when pasted as a
-    /// whole.
+    /// One command per line. They are joined with `&&`, so that nothing runs after a failure even
+    /// if the user pastes all of them into a shell at once.
     pub(super) text: Option<String>,
     /// The manual steps that the fix needs beyond the commands.
     pub(super) manual_steps: Vec<ManualStep>,
@@ -44,15 +44,16 @@ impl Script {
             .take_while(|action| kubectl.commands(action).is_some())
             .count();
         // Omit destructive commands if a later manual step still needs a decision from the user.
-        let open_ended = actions[printable..]
+        let needs_decision = actions[printable..]
             .iter()
             .any(|action| kubectl.commands(action).is_none() && !manual_step(action).is_repair());
-        // A repair lets a Terminating pod finish, so its PV has to be reserved by then.
-        let repairs = actions.iter().any(|action| manual_step(action).is_repair());
+        // A repair lets a Terminating pod finish, which deletes its PVC. The PV has to be reserved
+        // before that, so the reservation is not omitted.
+        let has_repair = actions.iter().any(|action| manual_step(action).is_repair());
         let is_withheld = |action: &Action| {
-            open_ended
+            needs_decision
                 && action.is_destructive()
-                && !(repairs && matches!(action, Action::ReserveVolume(_)))
+                && !(has_repair && matches!(action, Action::ReserveVolume(_)))
         };
         let printable = actions[..printable]
             .iter()
@@ -100,7 +101,7 @@ impl Script {
     }
 }
 
-/// Returns the kind of manual step that an action is if it has no command.
+/// Classifies an action that the user has to perform manually.
 fn manual_step(action: &Action) -> ManualStep {
     use Operation::{Attach, Detach, Expand, Mount, Provision, Unmount};
     match action {
@@ -118,8 +119,8 @@ fn manual_step(action: &Action) -> ManualStep {
     }
 }
 
-/// Returns the length of the longest prefix, up to `end`, that does not start to recreate an object
-/// without finishing.
+/// Returns the length of the longest prefix of `actions[..end]` that leaves no object partially
+/// recreated.
 fn complete_prefix(actions: &[Action], end: usize) -> usize {
     let recreated_later = |object: &ObjectRef| {
         actions[end..].iter().any(|later| match later.inner() {
@@ -174,7 +175,7 @@ impl Kubectl<'_> {
             }
             Action::Create(manifest) => {
                 let wait = format!(
-                    "wait {} --for=delete --timeout={TIMEOUT}s",
+                    "wait {} --for=delete --timeout={TIMEOUT_SECS}s",
                     self.object(manifest.object())?
                 );
                 return Some(vec![self.command(&wait), self.create(manifest.object())?]);
@@ -289,8 +290,8 @@ impl Kubectl<'_> {
         Some(format!("pv {}", safe_name(&volume.name)?))
     }
 
-    /// Reserves a PV, after checking that its PVC is still being deleted. On a second run, the
-    /// patch would make the PVC's successor Lost.
+    /// Reserves a PV, after checking that its PVC is still being deleted. Without the check,
+    /// running the commands a second time would put the recreated PVC into the Lost phase.
     fn reserve(&self, volume: &VolumeRef) -> Option<Vec<String>> {
         let claim = self
             .input
@@ -307,11 +308,11 @@ impl Kubectl<'_> {
                 "test -n {}",
                 self.lookup(&self.object(&volume.claim)?, field)
             ),
-            self.command(&patch(&self.volume(volume)?, RESERVE)),
+            self.command(&patch(&self.volume(volume)?, RESERVE_PATCH)),
         ])
     }
 
-    /// Fails if the object has changed its phase since the input was captured.
+    /// Returns a command that fails if the object is no longer in `phase`.
     fn check_phase(&self, object: &str, phase: &str) -> String {
         self.command(&format!(
             "wait {object} --for=jsonpath='{{.status.phase}}'={phase} --timeout=10s"
@@ -340,12 +341,13 @@ impl Kubectl<'_> {
         ])
     }
 
-    /// Creates the PVC first, so that the PV stays untouched if that fails.
+    /// Creates a PVC for a Released PV and binds the two. The PVC is created first, so that the PV
+    /// is unchanged if the creation fails.
     fn rebind_released(&self, volume: &VolumeRef) -> Option<Vec<String>> {
         const SPEC: &str = r#"volumeName: "{{.metadata.name}}", storageClassName: "{{or .spec.storageClassName ""}}", volumeMode: {{.spec.volumeMode}}, accessModes: [{{range .spec.accessModes}}{{.}},{{end}}], resources: {requests: {storage: "{{.spec.capacity.storage}}"}}"#;
         let object = format!("pv {}", safe_name(&volume.name)?);
         let claim = safe_name(&volume.claim.name)?;
-        // The tag keeps kubectl from taking flow-style YAML for JSON.
+        // The `!!map` tag prevents kubectl from parsing flow-style YAML as JSON.
         let template = format!(
             r#"!!map {{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {{name: "{claim}"}}, spec: {{{SPEC}}}}}"#
         );
@@ -355,16 +357,17 @@ impl Kubectl<'_> {
         Some(vec![
             self.check_phase(&object, safe_name(&phase)?),
             format!("{render} | {create}"),
-            self.command(&patch(&object, RESERVE)),
+            self.command(&patch(&object, RESERVE_PATCH)),
         ])
     }
 
-    /// Saves a manifest. It goes through a variable so that a second run, after the object is gone,
-    /// cannot truncate the only copy. The file is private because a pod spec can have credentials
-    /// in `env`.
+    /// Saves a manifest to a file. The manifest is stored in a shell variable first, so that
+    /// running the commands again after the object is deleted cannot truncate the only copy. Only
+    /// the owner can read the file, because a pod spec can have credentials in `env`.
     ///
     /// A server-side dry run then makes sure that RBAC and admission accept the copy, before the
-    /// original is deleted. It fails on any message except those that the original itself causes.
+    /// original is deleted. It ignores the errors that occur only because the original still
+    /// exists.
     fn save(&self, object: &ObjectRef, patch_type: &str, patch: &str) -> Option<Vec<String>> {
         let copy = format!(
             "patch {} --dry-run=client -o yaml --type={patch_type} -p '{patch}'",
@@ -381,8 +384,8 @@ impl Kubectl<'_> {
                 r#"(umask 077; printf '%s\n' "$manifest" > {})"#,
                 file(object)
             ),
-            // kubectl also fails with `AlreadyExists`, so its exit status must not count under
-            // `pipefail`.
+            // The expected `AlreadyExists` error makes kubectl fail, so `|| true` keeps the
+            // pipeline working under `set -o pipefail`.
             format!(
                 "(! {{ {dry_run} 2>&1 || true; }} | grep -vE 'AlreadyExists|exceeded quota|^Warning|dry run')"
             ),
@@ -400,7 +403,8 @@ impl Kubectl<'_> {
     fn roll_back(&self, workload: &ObjectRef, history: &str) -> Option<Vec<String>> {
         let target = workload.kind.format_object(safe_name(&workload.name)?);
         let namespace = self.namespace(workload)?;
-        // kubectl rejects an empty value, so a failed lookup rolls nothing back.
+        // kubectl rejects an empty value, so a failed lookup cannot roll back to the wrong
+        // revision.
         let lookup = |kind, path| {
             Some(self.lookup(&format!("{kind} {}{namespace}", safe_name(history)?), path))
         };
@@ -432,7 +436,7 @@ impl Kubectl<'_> {
         );
         let mut commands = self.save(set, "json", &patch)?;
         commands.push(self.command(&format!(
-            "delete {} --cascade=orphan --timeout={TIMEOUT}s",
+            "delete {} --cascade=orphan --timeout={TIMEOUT_SECS}s",
             self.object(set)?
         )));
         commands.push(self.create(set)?);

@@ -1,8 +1,10 @@
 //! Runs the actions of a fix in the simulator and collects the results.
 
-use super::script::TIMEOUT;
+use super::script::TIMEOUT_SECS;
 use crate::convert::name;
-use crate::diagnostic::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, WorkloadRef};
+use crate::diagnostic::action::{
+    Action, ClaimEdit, Manifest, ObjectRef, PodEdit, VolumeRef, WorkloadRef,
+};
 use crate::simulation::Outcome;
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -17,12 +19,12 @@ use tsunagu_model::names::Name;
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{ReclaimPolicy, VolumeBindingMode};
 
-/// How long the controllers get after a fix. Their longest chain, eviction and force detach, takes
-/// 12 minutes.
+/// How long the simulation continues after a fix. The longest sequence of controller actions, an
+/// eviction followed by a force detach, takes 12 minutes.
 const SETTLE_TIME: Millis = Millis::minutes(30);
 
 /// The result of a fix in every scenario of a forecast, including one in which a NotReady node is
-/// only partitioned.
+/// cut off from the network but still running.
 pub(super) struct Trial {
     /// When the goal is reached.
     pub(super) ready: Eta,
@@ -107,8 +109,8 @@ pub(super) fn losses_between(before: &World, after: &World) -> BTreeSet<DataLoss
     pending.chain(after.data_loss_since(before)).collect()
 }
 
-/// Whether the goal's PVC has been repaired and only waits for a pod to use it, which is as far as
-/// it can get.
+/// Returns whether the goal's PVC has been fixed and is only waiting for its first consumer. This
+/// counts as success, because the PVC cannot bind until a pod uses it.
 fn awaits_first_pod(world: &World, before: &World, goal: Goal) -> bool {
     let Goal::Claim(id) = goal else { return false };
     let is_unused = |world: &World| {
@@ -130,7 +132,7 @@ fn is_running(pod: &Pod) -> bool {
     pod.ready && pod.is_active()
 }
 
-/// Whether two pods belong to one workload, or one was recreated from the other.
+/// Returns whether two pods belong to one workload, or one was recreated from the other.
 pub(super) fn are_related(pod: &Pod, other: &Pod) -> bool {
     match pod.owner.zip(other.owner) {
         Some((pod, other)) => pod.workload == other.workload,
@@ -138,8 +140,10 @@ pub(super) fn are_related(pod: &Pod, other: &Pod) -> bool {
     }
 }
 
-/// Returns a pod that is not Ready and belongs to the workload of the goal's pod or of a consumer
-/// of its PVC. Failing that, returns one of those pods whose workload lacks replicas.
+/// Returns a pod whose workload has not recovered.
+///
+/// The affected pods are the goal's pod, or the consumers of the goal's PVC. The result is a pod of
+/// their workloads that is not Ready, or else an affected pod whose workload is missing replicas.
 fn waiting_pod(world: &World, before: &World, goal: Goal) -> Option<PodId> {
     let is_affected = |(id, pod): &(PodId, &Pod)| match goal {
         Goal::Pod(goal) => goal == *id,
@@ -199,12 +203,13 @@ impl<'a> Simulation<'a> {
         let rejected = match &command {
             Command::CreatePod(pod) => self.world.rejecting_quota(pod, &[]),
             Command::CreateClaim(claim) => {
-                let no_pod = PodSpec {
+                // The quota check takes a pod, so pass one that requests nothing.
+                let empty_pod = PodSpec {
                     namespace: claim.namespace.clone(),
                     ..PodSpec::new(claim.name.clone(), Vec::new())
                 };
                 self.world
-                    .rejecting_quota(&no_pod, std::slice::from_ref(claim))
+                    .rejecting_quota(&empty_pod, std::slice::from_ref(claim))
             }
             _ => None,
         };
@@ -219,7 +224,7 @@ impl<'a> Simulation<'a> {
     /// Advances time until `condition` holds. Returns `None` if the real command would time out.
     fn wait(&mut self, condition: impl Fn(&World) -> bool) -> Option<()> {
         let start = self.world.now();
-        let met = self.world.run_until(Millis::secs(TIMEOUT), condition);
+        let met = self.world.run_until(Millis::secs(TIMEOUT_SECS), condition);
         self.commands
             .push(Command::Advance(self.world.now() - start));
         met.then_some(())
@@ -243,28 +248,7 @@ impl<'a> Simulation<'a> {
                 uid_only: false,
             },
             Action::RebindReleased(pv) => {
-                let id = volume(&pv.name)?;
-                let (namespace, claim) = pv.claim.model_name()?;
-                let VolumeSpec {
-                    name,
-                    class,
-                    size,
-                    access_modes,
-                    block,
-                    ..
-                } = self.before.volume(id)?.spec.clone();
-                let spec = ClaimSpec {
-                    class,
-                    size,
-                    access_modes,
-                    block,
-                    ..observed::Claim::bound(namespace, claim, name).spec
-                };
-                self.apply(Command::CreateClaim(spec))?;
-                Command::ClearClaimRef {
-                    volume: id,
-                    uid_only: true,
-                }
+                return self.rebind_released(pv);
             }
             Action::SetDefaultClass(class) => {
                 // The simulator cannot change a StorageClass, so a copy becomes the default.
@@ -414,7 +398,7 @@ impl<'a> Simulation<'a> {
         })
     }
 
-    /// Returns a StorageClass. One that is not in the simulation is added, and assumed to work.
+    /// Returns the StorageClass with this name. If the simulation has none, adds a working one.
     fn ensure_class(&mut self, class: &str) -> Option<StorageClass> {
         let name = name(class)?;
         if !self.world.classes().iter().any(|class| class.name == name) {
@@ -427,7 +411,33 @@ impl<'a> Simulation<'a> {
             .cloned()
     }
 
-    /// Waits until a PVC is gone, then recreates it.
+    /// Creates a PVC that matches a Released PV, and reserves the PV for it.
+    fn rebind_released(&mut self, pv: &VolumeRef) -> Option<()> {
+        let id = self.before.volume_named(&name(&pv.name)?)?;
+        let (namespace, claim) = pv.claim.model_name()?;
+        let VolumeSpec {
+            name,
+            class,
+            size,
+            access_modes,
+            block,
+            ..
+        } = self.before.volume(id)?.spec.clone();
+        let spec = ClaimSpec {
+            class,
+            size,
+            access_modes,
+            block,
+            ..observed::Claim::bound(namespace, claim, name).spec
+        };
+        self.apply(Command::CreateClaim(spec))?;
+        self.apply(Command::ClearClaimRef {
+            volume: id,
+            uid_only: true,
+        })
+    }
+
+    /// Waits until a PVC is deleted, then recreates it.
     fn create_claim(&mut self, claim: &ObjectRef, edit: &ClaimEdit) -> Option<()> {
         let mut spec = self
             .before

@@ -1,5 +1,5 @@
-//! Builds hypotheses for a volume that is attached to the wrong node: which node it is, and which
-//! pod uses it there.
+//! Builds hypotheses for a volume that is attached to a node other than that of its pod. Each
+//! hypothesis determines that node and the pod that uses the volume there.
 
 use super::objects::{assume, assumed, observed_or_default};
 use super::pod::unmounting_since;
@@ -27,8 +27,8 @@ struct HeldVolume<'s> {
 }
 
 impl HeldVolume<'_> {
-    /// Returns whether the event says that another pod used the volume. That pod was deleted at
-    /// some point since, possibly just now.
+    /// Returns whether the event says that another pod used the volume. If so, the volume may
+    /// have been released at any time after the event, even very recently.
     fn was_in_use(&self) -> bool {
         self.event.is_some_and(|event| {
             matches!(
@@ -91,9 +91,10 @@ impl HypothesisBuilder<'_> {
             return;
         };
 
-        let in_doubt =
+        let may_be_unreachable =
             state != PodLifecycle::Running || evidence.node_lost_evidence(&holder).is_some();
-        let reachable = self.resolve_node_reachability(&held.node, Some(&holder), in_doubt);
+        let reachable =
+            self.resolve_node_reachability(&held.node, Some(&holder), may_be_unreachable);
         let finishes = reachable
             && state == PodLifecycle::Running
             && may_finish(&holder)
@@ -134,9 +135,11 @@ impl HypothesisBuilder<'_> {
         }
     }
 
-    /// Returns the pod that uses the volume on the other node, or used it last, and its state. The
-    /// code calls this pod the holder. The variants of the Multi-Attach message say whether there
-    /// was such a pod and may name it, but it may have been deleted since the event.
+    /// Returns the holder, which is the pod that last used the volume on the other node, and its
+    /// state.
+    ///
+    /// The Multi-Attach message says whether there was such a pod and may name it, but the pod may
+    /// have been deleted since the event.
     fn find_holder(
         &mut self,
         pod: &Pod,
@@ -164,7 +167,7 @@ impl HypothesisBuilder<'_> {
             .iter()
             .filter(|name| observed.pods.get(self.namespace, name).is_none())
             .find_map(|name| infer_owner(name).filter(|owner| owner.kind == Kind::ReplicaSet));
-        let successor = replica_set.and_then(|replica_set| {
+        let replacement = replica_set.and_then(|replica_set| {
             observed.pods.iter().find(|other| {
                 node.is_some()
                     && other.node_name() == node
@@ -174,7 +177,7 @@ impl HypothesisBuilder<'_> {
         });
         let candidate = named_pods
             .chain(evidence.consumer_on_other_node(pod, claim))
-            .chain(successor)
+            .chain(replacement)
             .filter(is_on_node)
             .min_by_key(|other| evidence.lifecycle(other) != PodLifecycle::Running);
 
@@ -240,7 +243,7 @@ impl HypothesisBuilder<'_> {
         let released_at = self.observed.released.get(&key).copied();
 
         // A VolumeAttachment to the new node while the old one remains means that the detach
-        // failed: only then does the controller try to attach the volume to the new node.
+        // failed: otherwise the controller would not have tried to attach the volume there.
         let new_attachment = held
             .pod
             .node_name()
@@ -255,7 +258,9 @@ impl HypothesisBuilder<'_> {
             .attachment(&volume_name, &held.node)
             .and_then(|attachment| attachment.meta.deleted.as_ref())
             .map(|deleted| deleted.value);
-        if !self.resolve_node_reachability(&held.node, holder.map(|(pod, _)| pod), true) {
+        let may_be_unreachable = true;
+        let holder_pod = holder.map(|(pod, _)| pod);
+        if !self.resolve_node_reachability(&held.node, holder_pod, may_be_unreachable) {
             self.add_force_detach(held, released_at);
         } else if let Some(requested_at) = detach_requested_at
             && requested_at.min_age_secs <= Some(PERSISTENT_ERROR_SECS)

@@ -90,7 +90,9 @@ impl HypothesisBuilder<'_> {
         }
 
         if let Some(mut consumer) = consumer {
-            consumer.claims = consumer.claims.or(Some(Vec::from_iter(fact(name, 0))));
+            if consumer.claims.is_none() {
+                consumer.claims = Some(fact(name, 0).into_iter().collect());
+            }
             let bypasses_scheduler = self.evidence.lifecycle(&consumer) == PodLifecycle::Scheduled
                 && self
                     .evidence
@@ -120,6 +122,7 @@ impl HypothesisBuilder<'_> {
         let (id, _) = self.add_bound_claim(name, None);
         let mut consumers = self.consumers(name);
         consumers.retain(|consumer| self.evidence.lifecycle(consumer) != PodLifecycle::Unscheduled);
+        // Sort the active pods first, then the finished ones, then the Terminating ones.
         consumers.sort_by_key(|consumer| {
             (
                 self.evidence.lifecycle(consumer) == PodLifecycle::Terminating,
@@ -204,9 +207,9 @@ impl HypothesisBuilder<'_> {
         {
             // Some drivers reject expansion only while the volume is in use, so the error may clear
             // if all pods that still use it are terminating.
-            let freed = terminating && consumers.is_empty();
-            let persistent =
-                !freed || self.assume_likely(Question::KeepsFailing(Kind::Pvc, name.into()));
+            let is_being_released = terminating && consumers.is_empty();
+            let persistent = !is_being_released
+                || self.assume_likely(Question::KeepsFailing(Kind::Pvc, name.into()));
             self.add_failure(Operation::Expand(id), symptom, persistent);
             consumers = vec![self.unknown_consumer()];
         } else if consumers.is_empty()

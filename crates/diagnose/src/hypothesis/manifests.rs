@@ -6,7 +6,7 @@ use super::pod::unmounting_since;
 use super::{Failure, Hypothesis, SLOW_CALL_SECS, Symptom};
 use crate::convert::{Index, Slice};
 use tsunagu_kubectl::observed::{
-    Claim, ClaimStatus, Kind, Node, Object, Observation, ObservedState, Pod, PodStatus, Table,
+    Claim, ClaimStatus, Kind, Object, Observation, ObservedState, Pod, PodStatus, Table,
     VolumeStatus, non_empty, text,
 };
 use tsunagu_kubectl::placeholder;
@@ -132,7 +132,7 @@ impl Hypothesis {
         let consumers = |claim: &'s Claim| index.consumers(&claim.meta.namespace, &claim.meta.name);
         // A fix that fences or restarts a NotReady node also stops unrelated pods on it. Include
         // those that use a Terminating PVC or one that is garbage-collected with a pod, because
-        // stopping them can get that PVC deleted.
+        // stopping them can cause that PVC to be deleted.
         let unreachable = |pod: &&Pod| {
             nodes
                 .iter()
@@ -143,7 +143,7 @@ impl Hypothesis {
             .iter()
             .filter(|claim| claim.meta.deleted.is_some());
         let owned = index.owned_claims.iter().map(|(claim, _)| *claim);
-        let bystanders = terminating
+        let at_risk = terminating
             .chain(owned)
             .flat_map(consumers)
             .filter(unreachable);
@@ -151,7 +151,7 @@ impl Hypothesis {
             .iter()
             .copied()
             .chain(claims.iter().copied().flat_map(consumers))
-            .chain(bystanders);
+            .chain(at_risk);
         let mut slice = index.slice(wanted.collect(), None);
         if slice.pods.len() > MAX_PODS {
             return None;
@@ -201,6 +201,7 @@ impl Hypothesis {
 
 /// Returns whether the input has the full manifest of every object in `slice`.
 fn has_manifests(index: &Index<'_>, slice: &Slice<'_>) -> bool {
+    // The checks below test for fields that `kubectl get` tables do not show.
     let claim_is_complete = |claim: &&Claim| match index.volume_of(claim) {
         Some(volume) => volume.provisioned.is_some(),
         None if non_empty(&claim.volume).is_some() => !claim.status.is(ClaimStatus::Bound),
@@ -210,7 +211,7 @@ fn has_manifests(index: &Index<'_>, slice: &Slice<'_>) -> bool {
         && slice
             .nodes
             .iter()
-            .all(|node: &&Node| node.status.is_some() && !node.labels.is_empty())
+            .all(|node| node.status.is_some() && !node.labels.is_empty())
         && slice
             .pods
             .iter()

@@ -1,5 +1,5 @@
 //! Adds the context of a blocked object: the other pods of its workloads, and additional nodes. In
-//! a large cluster, a few of each represent the rest.
+//! a large cluster, only a sample of them is added.
 
 use super::objects::assumed;
 use super::{HypothesisBuilder, MAX_NEIGHBORS};
@@ -15,7 +15,7 @@ const MAX_NODES: usize = 3;
 
 impl HypothesisBuilder<'_> {
     /// Completes the hypothesis with the workloads, attachments and nodes around its pods.
-    pub(super) fn add_surroundings(&mut self) {
+    pub(super) fn add_related_objects(&mut self) {
         for pod in self.pod_ids() {
             self.add_workload(pod);
         }
@@ -225,8 +225,8 @@ impl HypothesisBuilder<'_> {
     }
 
     /// Adds a VolumeAttachment for each attachable single-node volume of a running pod that has
-    /// none. Does nothing if the input lists all VolumeAttachments, because a missing one is then
-    /// not needed.
+    /// none. Does nothing if the input lists all VolumeAttachments, because the volume is then
+    /// known not to be attached.
     fn attach_used_volumes(&mut self, id: PodId) {
         let volumes = self.add_volumes_of(id);
         let pod = self.pod(id);
@@ -252,8 +252,8 @@ impl HypothesisBuilder<'_> {
         }
     }
 
-    /// Adds a sample of nodes: some that fit the pod, some that would if they were schedulable, and
-    /// one each that can and cannot access its volumes.
+    /// Adds a sample of nodes: some that the pod fits on, some that are not schedulable, one that
+    /// can access the pod's volumes and one that cannot.
     pub(super) fn add_nodes_for(&mut self, id: PodId) {
         let volumes: Vec<Volume> = self
             .add_volumes_of(id)
@@ -310,7 +310,7 @@ impl HypothesisBuilder<'_> {
         // same if the list has just one node and it is down, because such a list is more likely an
         // excerpt than the whole cluster.
         if !observed.lists(Kind::Node)
-            || observed.nodes.iter().len() <= 1 && !observed.nodes.iter().any(Node::is_ready)
+            || (observed.nodes.iter().len() <= 1 && !observed.nodes.iter().any(Node::is_ready))
         {
             self.add_node(placeholder::SPARE_NODE);
         }

@@ -41,9 +41,9 @@ impl HypothesisBuilder<'_> {
             return id;
         }
 
-        let in_doubt = state == PodLifecycle::Terminating
+        let may_be_unreachable = state == PodLifecycle::Terminating
             || state == PodLifecycle::Running && self.evidence.node_lost_evidence(pod).is_some();
-        if !self.resolve_node_reachability(&node, Some(pod), in_doubt) {
+        if !self.resolve_node_reachability(&node, Some(pod), may_be_unreachable) {
             // If the owner is unknown, assume a controller, because most pods with a PVC have one.
             if self.pod(id).owner.is_none() {
                 self.assume_controller(id);
@@ -74,13 +74,13 @@ impl HypothesisBuilder<'_> {
     }
 
     /// Returns whether the node `name`, on which `pod` runs, is reachable in this hypothesis. If
-    /// the input does not show its health, it is assumed to be reachable, unless `in_doubt` is set.
-    /// In that case there is one hypothesis for each answer.
+    /// the input does not show its health, it is assumed to be reachable, unless
+    /// `may_be_unreachable` is set. In that case there is one hypothesis for each answer.
     pub(super) fn resolve_node_reachability(
         &mut self,
         name: &str,
         pod: Option<&Pod>,
-        in_doubt: bool,
+        may_be_unreachable: bool,
     ) -> bool {
         let Some(id) = self.add_node(name) else {
             let gc_delay = self.hypothesis.timings.orphaned_pod_gc.earliest;
@@ -95,7 +95,7 @@ impl HypothesisBuilder<'_> {
                 false
             }
             NodeHealth::Unknown => {
-                !in_doubt
+                !may_be_unreachable
                     || self.branch(
                         Question::NodeReachable(name.into()),
                         node_lost_lines.is_none(),
