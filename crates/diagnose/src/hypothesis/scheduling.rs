@@ -412,8 +412,8 @@ impl HypothesisBuilder<'_> {
         self.filter_out_nodes(&volumes, reasons, pod_does_not_fit);
 
         // The scheduler checks volumes only on nodes that pass the pod's node selector and
-        // affinity. Drop those constraints if the message does not mention them, or if no node labels
-        // are known to check them against.
+        // affinity. Drop those constraints if the message does not mention them, or if no node
+        // labels are known to check them against.
         let labels_known = self
             .hypothesis
             .cluster
