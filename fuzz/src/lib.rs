@@ -6,7 +6,7 @@ use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink::{self, LinkError};
 use tsunagu_lessons::quorum::Plan;
 use tsunagu_lessons::volumes::script::Script;
-use tsunagu_lessons::volumes::{LESSON, Settings, UserAction};
+use tsunagu_lessons::volumes::{SLUG, Settings, UserAction};
 use tsunagu_model::{Model, Timeline};
 use tsunagu_story::{Story, volume};
 
@@ -26,9 +26,9 @@ pub fn permalink(bytes: &[u8]) {
         check_script(body);
         check_quorum(body);
     }
-    let link = permalink::encode(LESSON, text);
+    let link = permalink::encode(SLUG, text);
     match permalink::decode(&link) {
-        Ok(parts) => assert_eq!(parts, (LESSON, text), "a link round-trips"),
+        Ok(parts) => assert_eq!(parts, (SLUG, text), "a link round-trips"),
         Err(error) => assert!(link.len() > permalink::MAX_LEN, "{error:?} for {link}"),
     }
     check_demo(text);

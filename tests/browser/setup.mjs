@@ -1,11 +1,15 @@
 // Shared setup for the browser tests and benchmarks: paths, Chromium and the served files.
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright-core';
 
 export const repoPath = path => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 
-/** The `tsunagu` binary. `cargo test` builds it. */
-export const cliPath = process.env.TSUNAGU_CLI ?? repoPath('target/debug/tsunagu');
+/** Returns the path of a binary or example that `cargo test --workspace` builds. */
+export const binaryPath = name =>
+  join(process.env.TSUNAGU_BINARIES ?? repoPath('target/debug'), name);
+
+export const cliPath = binaryPath('tsunagu');
 
 const flags =
   '--disable-gpu --disable-quic --no-first-run --disable-background-networking --disable-component-update --disable-sync';

@@ -8,7 +8,7 @@ use std::{env, error::Error, fs, path::Path};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::why::Label;
 use tsunagu_ui::style::PAGE_STYLE;
-use tsunagu_web::lessons::{LESSONS, LessonView, LessonViewProps};
+use tsunagu_web::lessons::{FigureView, FigureViewProps, LESSONS};
 use tsunagu_web::page::{Page, PageProps};
 use tsunagu_web::style::stylesheet;
 use yew::{AttrValue, BaseComponent, Callback, ServerRenderer};
@@ -63,7 +63,7 @@ fn embed(dir: &Path) -> Result<(), Box<dyn Error>> {
     let mut markup = serde_json::Map::new();
     for lesson in LESSONS {
         for lang in Lang::ALL {
-            let html = render::<LessonView>(move || LessonViewProps {
+            let html = render::<FigureView>(move || FigureViewProps {
                 lesson: lesson.slug.into(),
                 state: AttrValue::default(),
                 lang,

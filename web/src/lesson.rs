@@ -1,82 +1,214 @@
-//! The interface that every lesson implements: its properties and its events.
+//! A lesson: an article with interactive figures in it.
+//!
+//! The text is Markdown in `web/articles/`, which `build.rs` converts to HTML. A comment on a line of
+//! its own inserts generated content:
+//!
+//! | Comment | Content |
+//! |---|---|
+//! | `<!-- figure SLUG -->` | One of [`Lesson::figures`] |
+//! | `<!-- table NAME -->` | One of [`Lesson::tables`] |
+//! | `<!-- next -->` | The link to the next lesson. The reference material follows it |
+//! | `<!-- rules -->` | The table of [`Lesson::rules`] |
 
-use serde::Serialize;
-use tsunagu_i18n::Lang;
-use tsunagu_lessons::permalink::LinkError;
+use crate::figure::{Figure, FigureView};
+use tsunagu_i18n::{Lang, Listing};
+use tsunagu_model::Source;
 use yew::prelude::*;
 
-/// An entry in the lesson list.
-#[derive(Clone, Copy)]
+/// A page of the site. Only its figures are part of the custom element.
 pub struct Lesson {
-    /// The identifier used in attributes, links and tests.
+    /// The name in URLs, which is also the slug of its main figure.
     pub slug: &'static str,
-    /// Returns the title.
-    pub title: fn(Lang) -> &'static str,
-    /// Renders the lesson's component.
-    pub view: fn(LessonProps) -> Html,
-    /// Validates a permalink body.
-    pub validate: fn(&str) -> Result<(), LinkError>,
+    /// Returns the article as HTML. It starts with the title, as an `h1` of plain text.
+    pub article: fn(Lang) -> &'static str,
+    /// The figures, in reading order.
+    pub figures: &'static [Figure],
+    /// A thumbnail, as SVG that uses the classes in `page.css`.
+    pub thumbnail: &'static str,
+    /// The question that introduces the lesson in the list.
+    pub question: Listing,
+    /// Returns the rules that the lesson demonstrates.
+    pub rules: fn(Lang) -> Vec<RuleRow>,
+    /// The reference tables that are computed from a simulator.
+    pub tables: &'static [Table],
 }
 
-/// The properties of every lesson.
-#[derive(Clone, PartialEq, Properties)]
-pub struct LessonProps {
-    /// The display language. Changing it preserves the lesson's state.
-    pub lang: Lang,
-    /// The permalink body to start from. An empty string gives the initial state.
-    #[prop_or_default]
-    pub state: AttrValue,
-    /// Whether to show the undo, redo and permalink controls.
-    #[prop_or(true)]
-    pub full: bool,
-    /// Called for each lesson event.
-    #[prop_or_default]
-    pub on_event: Callback<LessonEvent>,
+/// A table that an article can insert by name.
+pub struct Table {
+    /// The name in the article's `<!-- table NAME -->` comment.
+    pub name: &'static str,
+    /// Renders the table.
+    pub view: fn(Lang) -> Html,
 }
 
-/// An event that a lesson reports to its host.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-#[serde(tag = "type", rename_all = "lowercase")]
-pub enum LessonEvent {
-    /// The lesson is rendered and interactive.
-    Ready {
-        /// The slug of the lesson.
-        lesson: &'static str,
-    },
-    /// A step was taken, undone or redone.
-    Step {
-        /// The slug of the lesson.
-        lesson: &'static str,
-        /// The number of steps taken so far.
-        step: usize,
-        /// The outcome of the last step: `ok`, or the slug of the rule that rejected it.
-        outcome: &'static str,
-    },
-    /// A link could not be opened, or the lesson is unknown.
-    Error {
-        /// The lesson that was requested.
-        lesson: String,
-        /// The error message, in the reader's language.
-        reason: String,
-    },
-    /// The reader asked to open another lesson.
-    Open {
-        /// The slug of the lesson to open.
-        lesson: &'static str,
-    },
+/// A row of the rule table.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct RuleRow {
+    /// The slug of the rule.
+    pub slug: &'static str,
+    /// The rationale for the rule.
+    pub rationale: &'static str,
+    /// The upstream source of the rule.
+    pub source: Source,
 }
 
-/// Runs an effect whenever `value` changes, but not on the first render, which is not a step.
-#[hook]
-pub fn use_change<T, F>(value: T, on_change: F)
-where
-    T: PartialEq + 'static,
-    F: FnOnce(&T) + 'static,
-{
-    let is_first_render = use_mut_ref(|| true);
-    use_effect_with(value, move |value| {
-        if !is_first_render.replace(false) {
-            on_change(value);
+/// The figure that the URL refers to.
+pub struct Target<'a> {
+    /// The requested slug. If the lesson has no such figure, its first one shows a notice.
+    pub slug: &'a str,
+    /// A permalink code, or an empty string.
+    pub state: &'a str,
+    /// Changes whenever a link is followed, so that the same link restores its state again.
+    pub visit: u32,
+}
+
+/// Includes the HTML of `web/articles/NAME.ja.md` and `NAME.en.md`, for [`Lesson::article`].
+macro_rules! article {
+    ($name:literal) => {
+        |lang| match lang {
+            tsunagu_i18n::Lang::Ja => {
+                include_str!(concat!(env!("OUT_DIR"), "/", $name, ".ja.html"))
+            }
+            tsunagu_i18n::Lang::En => {
+                include_str!(concat!(env!("OUT_DIR"), "/", $name, ".en.html"))
+            }
         }
-    });
+    };
+}
+pub(crate) use article;
+
+/// Builds the table rows from rules that have `as_str` and `source`, and a function that returns
+/// their rationale.
+macro_rules! rules {
+    ($all:expr, $rationale:path) => {
+        |lang| {
+            let mut rows = Vec::new();
+            for &rule in $all {
+                rows.push(crate::lesson::RuleRow {
+                    slug: rule.as_str(),
+                    rationale: $rationale(rule, lang),
+                    source: rule.source(),
+                });
+            }
+            rows
+        }
+    };
+}
+pub(crate) use rules;
+
+impl Lesson {
+    /// Returns the title of the article.
+    #[must_use]
+    pub fn title(&self, lang: Lang) -> &'static str {
+        (self.article)(lang)
+            .strip_prefix("<h1>")
+            .and_then(|rest| rest.split_once("</h1>"))
+            .map_or(self.slug, |(title, _)| title)
+    }
+
+    /// Returns the figure with this slug.
+    #[must_use]
+    pub fn figure(&self, slug: &str) -> Option<&'static Figure> {
+        self.figures.iter().find(|figure| figure.slug == slug)
+    }
+
+    /// Renders the article. `next` is the link to the next lesson.
+    #[must_use]
+    pub fn view(&self, target: &Target, next: Html, lang: Lang) -> Html {
+        let html = (self.article)(lang);
+        let (body, reference) = html.split_once("<!-- next -->").unwrap_or((html, ""));
+        html! {
+            <article class="article" key={self.slug}>
+                { self.expand(body, target, lang) }
+                { next }
+                <div class="reference">{ self.expand(reference, target, lang) }</div>
+            </article>
+        }
+    }
+
+    /// Renders HTML, replacing each comment with the content that it names.
+    fn expand(&self, html: &'static str, target: &Target, lang: Lang) -> Html {
+        let section = |piece: &'static str| {
+            let (comment, prose) = piece.split_once(" -->").unwrap_or(("", piece));
+            let content = match comment.split_once(' ').unwrap_or((comment, "")) {
+                ("figure", slug) => self
+                    .figure(slug)
+                    .map(|figure| self.figure_view(figure, target, lang)),
+                ("table", name) => {
+                    let table = self.tables.iter().find(|table| table.name == name);
+                    table.map(|table| (table.view)(lang))
+                }
+                ("rules", _) => Some(rule_table((self.rules)(lang), lang)),
+                _ => None,
+            };
+            html! {
+                <>
+                    { content }
+                    <div class="prose">{ Html::from_html_unchecked(prose.into()) }</div>
+                </>
+            }
+        };
+        html.split("<!-- ").map(section).collect()
+    }
+
+    fn figure_view(&self, figure: &'static Figure, target: &Target, lang: Lang) -> Html {
+        let is_target = self.figure(target.slug).or(self.figures.first()) == Some(figure);
+        let (slug, state) = if is_target {
+            (target.slug, target.state)
+        } else {
+            (figure.slug, "")
+        };
+        let key = if state.is_empty() { 0 } else { target.visit };
+        html! {
+            <div class={classes!("figure", is_target.then_some("target"))}>
+                <FigureView
+                    {key}
+                    figures={std::slice::from_ref(figure)}
+                    slug={slug.to_owned()}
+                    state={state.to_owned()}
+                    {lang}
+                />
+            </div>
+        }
+    }
+}
+
+fn rule_table(rules: Vec<RuleRow>, lang: Lang) -> Html {
+    let row = |rule: RuleRow| {
+        html! {
+            <tr key={rule.slug}>
+                <td><code>{ rule.slug }</code></td>
+                <td>{ rule.rationale }</td>
+                <td>{ rule.source.document }{ ", " }{ rule.source.location }</td>
+            </tr>
+        }
+    };
+    html! {
+        <>
+            <h2>{ Listing::Rules.text(lang) }</h2>
+            <p>{ Listing::RulesLead.text(lang) }</p>
+            <table>
+                <thead>
+                    <tr>
+                        <th>{ Listing::Rule.text(lang) }</th>
+                        <th>{ Listing::Meaning.text(lang) }</th>
+                        <th>{ Listing::Source.text(lang) }</th>
+                    </tr>
+                </thead>
+                <tbody>{ for rules.into_iter().map(row) }</tbody>
+            </table>
+        </>
+    }
+}
+
+/// Renders text, formatting the spans between backticks as code.
+pub(crate) fn inline_code(text: &str) -> Html {
+    let span = |(index, span): (usize, &str)| {
+        if index % 2 == 1 {
+            html! { <code>{ span }</code> }
+        } else {
+            html! { { span } }
+        }
+    };
+    text.split('`').enumerate().map(span).collect()
 }

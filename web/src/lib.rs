@@ -1,10 +1,10 @@
 //! The interactive lessons and the diagnosis page.
 //!
-//! Each of the [`lessons`] is a Yew component that implements the interface in [`lesson`] and is
-//! built from the shared components of `tsunagu-ui`. [`page`] is the site around them, and [`why`]
-//! diagnoses pasted output.
+//! Each of the [`lessons`] is an article (a [`lesson`]) with one or more interactive figures. A
+//! [`figure`] is a Yew component built from the shared components of `tsunagu-ui`. [`page`] is the
+//! site around them, and [`why`] diagnoses pasted output.
 
-pub mod article;
+pub mod figure;
 pub mod lesson;
 pub mod lessons;
 pub mod page;

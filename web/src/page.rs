@@ -1,13 +1,16 @@
 //! The page around the lessons: routing, language and theme.
 
-use crate::article::{Article, article};
-use crate::lesson::LessonEvent;
-use crate::lessons::{ARTICLES, LESSONS, LessonView, terminal};
+use crate::figure::FigureView;
+use crate::lesson::{Lesson, Target};
+use crate::lessons::{LESSONS, terminal, volumes};
 use crate::why::{Why, preload, text_from_fragment};
 use gloo::events::EventListener;
 use gloo::utils::{document, document_element, window};
+use std::rc::Rc;
 use tsunagu_i18n::{Lang, Listing, invalid_link, why};
 use tsunagu_ui::components::{Brand, Terminal};
+use wasm_bindgen::JsCast;
+use web_sys::Element;
 use yew::prelude::*;
 
 /// Properties for [`Page`].
@@ -43,7 +46,7 @@ pub enum Route {
         /// The whole URL fragment.
         fragment: String,
     },
-    /// A lesson, by slug or by permalink code.
+    /// A lesson, by the slug or the permalink code of one of its figures.
     Lesson {
         /// The slug, or an empty string if the code names the lesson.
         lesson: String,
@@ -84,7 +87,15 @@ impl Route {
         }
     }
 
-    /// Returns the browser's current route. Legacy links name the lesson in the query string.
+    /// Returns the slug of the figure that the route refers to, if it leads to a lesson.
+    fn figure(&self) -> Option<&str> {
+        match self {
+            Route::Lesson { lesson, state } => Some(state.split('.').nth(1).unwrap_or(lesson)),
+            _ => None,
+        }
+    }
+
+    /// Returns the browser's current route. Without a fragment, `?lesson=` selects a lesson.
     #[must_use]
     pub fn current() -> Route {
         let location = window().location();
@@ -102,36 +113,84 @@ impl Route {
     }
 }
 
+/// The current route.
+#[derive(PartialEq)]
+struct Navigation {
+    route: Route,
+    /// The number of links followed since the page was loaded.
+    visit: u32,
+}
+
+impl Reducible for Navigation {
+    type Action = Route;
+
+    fn reduce(self: Rc<Navigation>, route: Route) -> Rc<Navigation> {
+        Rc::new(Navigation {
+            route,
+            visit: self.visit + 1,
+        })
+    }
+}
+
+/// Follows the URL fragment, and scrolls to what it refers to.
+#[hook]
+fn use_navigation(initial: &Route) -> UseReducerHandle<Navigation> {
+    let navigation = use_reducer(|| Navigation {
+        route: initial.clone(),
+        visit: 0,
+    });
+    use_effect_with(navigation.dispatcher(), |navigation| {
+        let on_hash_change = EventListener::new(&window(), "hashchange", {
+            let navigation = navigation.clone();
+            move |_| navigation.dispatch(Route::current())
+        });
+        // The browser reports no change for a link to the current fragment.
+        let on_click = EventListener::new(&window(), "click", {
+            let navigation = navigation.clone();
+            move |event| {
+                if link_target(event).is_some_and(|href| Ok(href) == window().location().hash()) {
+                    navigation.dispatch(Route::current());
+                }
+            }
+        });
+        move || drop((on_hash_change, on_click))
+    });
+    use_effect_with(
+        (navigation.route.clone(), navigation.visit),
+        |(route, visit)| {
+            let is_lesson = |slug: &str| LESSONS.iter().any(|lesson| lesson.slug == slug);
+            let is_lesson_top = matches!(route, Route::Lesson { lesson, .. } if is_lesson(lesson));
+            match document().query_selector(".figure.target") {
+                Ok(Some(figure)) if !is_lesson_top => figure.scroll_into_view(),
+                _ if *visit > 0 => window().scroll_to_with_x_and_y(0.0, 0.0),
+                _ => {}
+            }
+        },
+    );
+    navigation
+}
+
+/// Returns the `href` of the link that was clicked, if any.
+fn link_target(click: &Event) -> Option<String> {
+    let element = click.target()?.dyn_into::<Element>().ok()?;
+    element.closest("a").ok()??.get_attribute("href")
+}
+
 /// The root component of the page.
 #[component]
 pub fn Page(props: &PageProps) -> Html {
-    let route = use_state(|| props.route.clone());
+    let navigation = use_navigation(&props.route);
+    let route = &navigation.route;
     let lang_state = use_state(|| props.lang);
     let lang = *lang_state;
     let theme = use_state(|| props.theme);
-    use_effect_with((), {
-        let route = route.clone();
-        move |()| {
-            preload();
-            let listener = EventListener::new(&window(), "hashchange", move |_| {
-                route.set(Route::current());
-                window().scroll_to_with_x_and_y(0.0, 0.0);
-            });
-            move || drop(listener)
-        }
-    });
+    use_effect_with((), |()| preload());
     use_effect_with((lang, *theme, route.clone()), |(lang, theme, route)| {
         let root = document_element();
         // These only set attributes on the root element, so failures are ignored.
         let _ = root.set_attribute("lang", lang.tag());
         let _ = root.set_attribute("data-theme", theme);
         document().set_title(&title(route, *lang));
-    });
-
-    let on_event = Callback::from(|event| {
-        if let LessonEvent::Open { lesson } = event {
-            let _ = window().location().set_hash(lesson);
-        }
     });
 
     let terminal = use_callback((), |code: AttrValue, ()| terminal::has_output(&code));
@@ -157,11 +216,11 @@ pub fn Page(props: &PageProps) -> Html {
         })
     };
 
-    let current = article_for(&route);
-    let cards = ARTICLES.iter().map(|article| {
-        let is_current = current.is_some_and(|current| current.lesson.slug == article.lesson.slug);
-        card(article, is_current, lang)
-    });
+    let current = route.figure().map(lesson_index);
+    let cards = LESSONS
+        .iter()
+        .enumerate()
+        .map(|(index, lesson)| card(lesson, current == Some(index), lang));
     html! {
         <div class={classes!("page", current.is_none().then_some("wide"))}>
             <header class="banner">
@@ -187,7 +246,7 @@ pub fn Page(props: &PageProps) -> Html {
             </header>
             <main>
                 <ContextProvider<Terminal> context={terminal}>
-                    { route_view(&route, on_event, lang) }
+                    { route_view(&navigation, lang) }
                 </ContextProvider<Terminal>>
                 <nav class="lessons" aria-label={Listing::Lessons.text(lang)}>
                     <h2>{ Listing::Lessons.text(lang) }</h2>
@@ -199,8 +258,8 @@ pub fn Page(props: &PageProps) -> Html {
 }
 
 /// Renders the main content for a route.
-fn route_view(route: &Route, on_event: Callback<LessonEvent>, lang: Lang) -> Html {
-    match route {
+fn route_view(navigation: &Navigation, lang: Lang) -> Html {
+    match &navigation.route {
         Route::Front => html! {
             <>
                 <div class="hero">
@@ -208,7 +267,7 @@ fn route_view(route: &Route, on_event: Callback<LessonEvent>, lang: Lang) -> Htm
                         <h1>{ Listing::Headline.text(lang) }</h1>
                         <p>{ Listing::Lead.text(lang) }</p>
                     </hgroup>
-                    <LessonView lesson={LESSONS[0].slug} {lang} {on_event} />
+                    <FigureView figures={volumes::LESSON.figures} slug={volumes::FIGURE.slug} {lang} />
                 </div>
                 <h2 class="stuck">{ why::Label::Title.text(lang) }</h2>
                 <Why key="stuck" {lang} />
@@ -230,24 +289,33 @@ fn route_view(route: &Route, on_event: Callback<LessonEvent>, lang: Lang) -> Htm
             Some(text) => diagnosis_view(Ok(Some(text)), lang),
             None => diagnosis_view(Err(why::Label::InvalidLink.text(lang).to_owned()), lang),
         },
-        Route::Lesson { lesson, state } => {
-            let current = article_for(route);
-            html! {
-                <>
-                    <h1 class="visually-hidden">
-                        { for current.map(|current| current.question.text(lang)) }
-                    </h1>
-                    <LessonView
-                        key="lesson"
-                        lesson={lesson.clone()}
-                        state={state.clone()}
-                        {lang}
-                        {on_event}
-                    />
-                    { for current.map(|current| article(current, lang)) }
-                </>
-            }
+        route @ Route::Lesson { state, .. } => {
+            let target = Target {
+                slug: route.figure().unwrap_or_default(),
+                state,
+                visit: navigation.visit,
+            };
+            let index = lesson_index(target.slug);
+            LESSONS[index].view(&target, next_link(LESSONS.get(index + 1), lang), lang)
         }
+    }
+}
+
+/// Renders the link to the next lesson or, after the last one, to the diagnosis page.
+fn next_link(next: Option<&Lesson>, lang: Lang) -> Html {
+    let Some(lesson) = next else {
+        return html! {
+            <a class="next-lesson" href="#why">
+                <strong>{ why::Label::Title.text(lang) }{ " →" }</strong>
+            </a>
+        };
+    };
+    html! {
+        <a class="next-lesson" href={format!("#{}", lesson.slug)}>
+            <small>{ Listing::NextLesson.text(lang) }</small>
+            <strong>{ lesson.title(lang) }{ " →" }</strong>
+            <span>{ lesson.question.text(lang) }</span>
+        </a>
     }
 }
 
@@ -267,44 +335,34 @@ fn diagnosis_view(input: Result<Option<String>, String>, lang: Lang) -> Html {
 }
 
 /// Renders a link to a lesson, with its title and question.
-fn card(article: &Article, is_current: bool, lang: Lang) -> Html {
-    let Article {
-        lesson,
-        thumbnail,
-        question,
-        ..
-    } = article;
+fn card(lesson: &Lesson, is_current: bool, lang: Lang) -> Html {
     html! {
         <a
             key={lesson.slug}
             href={format!("#{}", lesson.slug)}
             aria-current={is_current.then_some("page")}
         >
-            { Html::from_html_unchecked((*thumbnail).into()) }
-            <strong>{ (lesson.title)(lang) }</strong>
-            <span>{ question.text(lang) }</span>
+            { Html::from_html_unchecked(lesson.thumbnail.into()) }
+            <strong>{ lesson.title(lang) }</strong>
+            <span>{ lesson.question.text(lang) }</span>
         </a>
     }
 }
 
-/// Returns the article of the lesson that a route leads to.
-fn article_for(route: &Route) -> Option<&'static Article> {
-    let Route::Lesson { lesson, state } = route else {
-        return None;
-    };
-    let name = state.split('.').nth(1).unwrap_or(lesson);
-    Some(
-        ARTICLES
-            .iter()
-            .find(|candidate| candidate.lesson.slug == name)
-            .unwrap_or(&ARTICLES[0]),
-    )
+/// Returns the index of the lesson that contains a figure, or of the first lesson if none does.
+fn lesson_index(figure: &str) -> usize {
+    LESSONS
+        .iter()
+        .position(|lesson| lesson.figure(figure).is_some())
+        .unwrap_or(0)
 }
 
 fn title(route: &Route, lang: Lang) -> String {
     let title = match route {
         Route::Why { .. } | Route::Shared { .. } => Some(why::Label::Title.text(lang)),
-        route => article_for(route).map(|candidate| (candidate.lesson.title)(lang)),
+        route => route
+            .figure()
+            .map(|figure| LESSONS[lesson_index(figure)].title(lang)),
     };
     title.map_or("Tsunagu".to_owned(), |title| format!("{title} — Tsunagu"))
 }

@@ -20,7 +20,7 @@ pub(crate) use link::text_from_fragment;
 pub use query::respond;
 pub(crate) use worker::preload;
 
-use crate::article::inline_code;
+use crate::lesson::inline_code;
 use etcd_members::Members;
 use evidence::Evidence;
 use examples::Examples;

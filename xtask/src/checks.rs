@@ -257,7 +257,7 @@ fn run_check(check: &Check, full: bool) -> Result<Outcome> {
     println!("[{name}] {}", line.trim_end());
     let mut command = process::command(&line);
     command.env("RUSTDOCFLAGS", "-D warnings");
-    command.env("TSUNAGU_CLI", compiled_binary("tsunagu")?);
+    command.env("TSUNAGU_BINARIES", binary_dir()?);
     if full {
         command.env("TSUNAGU_FULL", "1");
     }
@@ -308,14 +308,14 @@ fn run_logged(name: &str, mut command: Command) -> Result<(bool, String)> {
     }
 }
 
-/// Returns the path of a binary that the `compile` check has built.
-fn compiled_binary(name: &str) -> Result<PathBuf> {
-    Ok(std::env::current_exe()?.with_file_name(name))
+/// Returns the directory of the binaries that the `compile` check has built.
+fn binary_dir() -> Result<PathBuf> {
+    Ok(std::env::current_exe()?.with_file_name(""))
 }
 
 /// Returns why Kubernetes cannot be installed on this machine, if that is the case.
 fn missing_control_plane() -> Option<String> {
-    let lab = compiled_binary("tsunagu-lab").ok()?;
+    let lab = binary_dir().ok()?.join("tsunagu-lab");
     let output = Command::new(lab).arg("missing").output().ok()?;
     let reason = String::from_utf8_lossy(&output.stdout).trim().to_owned();
     (output.status.success() && !reason.is_empty()).then_some(reason)

@@ -15,6 +15,8 @@ texts! {
         CopyManually: "ここからコピー", "Copy from here";
         Terminal: "ターミナルでの表示", "Terminal view";
         Log: "ログ", "Log";
+        Try: "試す", "Try";
+        Takeaway: "まとめ", "Takeaway";
     }
 }
 
@@ -27,9 +29,9 @@ texts! {
             "ReadWriteOnce は「Pod 1 つだけ」ではない。",
             "ReadWriteOnce does not mean one pod.";
         Lead:
-            "ディスクが Pod にマウントされるまでを、Kubernetes のルールで再現する。枠の光るボタンから試そう。",
+            "ボリュームが Pod にマウントされるまでを、Kubernetes のルールで再現する。破線で囲んだボタンから試そう。",
             "See how Kubernetes attaches and mounts a volume, and what can go wrong.";
-        Lessons: "1 つの疑問を、1 画面で", "One question per screen";
+        Lessons: "レッスン", "Lessons";
         Language: "日本語", "English";
         ThemeAuto: "自動", "Auto";
         ThemeLight: "ライト", "Light";
@@ -41,7 +43,7 @@ texts! {
         RulesLead:
             "上から順に評価し、最初に該当したルールが適用される。",
             "Rules are checked from top to bottom, and the first match applies.";
-        Discrepancies: "書籍の章との違い", "Differences from the book";
+        NextLesson: "次のレッスン", "Next lesson";
         VolumesQuestion:
             "同じノードの Pod はボリュームを共有できる。別のノードが拒否されるのはなぜか。",
             "Pods on one node can share a volume. Why is a second node rejected?";

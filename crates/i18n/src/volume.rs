@@ -6,15 +6,16 @@ mod state;
 mod template_args;
 
 use crate::template::{fill, join_events};
-use crate::texts::texts;
 use crate::{Lang, Tone};
-pub use label::{Label, StoryLabel};
-use messages::{ActorName, ComparisonText, EventText, Punctuation, Reason, RejectionText};
+pub use label::{Hint, Label, StoryLabel};
+use messages::{
+    ActorName, CommandText, ComparisonText, EventText, Punctuation, Reason, RejectionText, StepText,
+};
 use state::State;
 use template_args::TemplateArgs;
 use tsunagu_model::Step;
 use tsunagu_model::names::{Name, Zone};
-use tsunagu_model::volume::{Actor, ClaimId, Event, Rejection, Rule, World};
+use tsunagu_model::volume::{Actor, ClaimId, Command, Event, Rejection, Rule, World};
 
 /// Describes an event.
 #[must_use]
@@ -289,31 +290,108 @@ pub fn verdict(world: &World, claim: ClaimId, lang: Lang) -> Verdict {
     }
 }
 
-/// Compares the same actions under two settings. `steps` holds the first step whose outcome
-/// differs, before and after the change, or `None` if no outcome differs.
+/// Returns the verdict after a step: why it was rejected, that it changed nothing, or the status
+/// of the PVC.
 #[must_use]
-pub fn verdict_after_change(
+pub fn step_verdict(
     world: &World,
-    steps: Option<(&Step<World>, &Step<World>)>,
-    [before, after]: [&str; 2],
+    claim: ClaimId,
+    step: Option<&Step<World>>,
     lang: Lang,
 ) -> Verdict {
-    let (summary, reason) = match steps.map(|(before, after)| (&before.outcome, &after.outcome)) {
-        None => (ComparisonText::Same, String::new()),
-        Some((Err(_), Ok(now))) => (
-            ComparisonText::Allowed,
-            events(world, now, lang) + Punctuation::Period.text(lang),
-        ),
-        Some((Ok(_), Err(now))) => (ComparisonText::Rejected, rejection(world, now, lang)),
-        Some((_, Err(now))) => (ComparisonText::OtherRule, rejection(world, now, lang)),
-        Some((_, Ok(_))) => (ComparisonText::Same, String::new()),
-    };
-    let summary = fill(summary.text(lang), &[("before", before), ("after", after)]);
-    Verdict {
-        tone: Tone::Plain,
-        summary,
-        reason,
+    let status = verdict(world, claim, lang);
+    match step.map(|step| &step.outcome) {
+        Some(Err(error)) => Verdict {
+            tone: Tone::Plain,
+            summary: rejection(world, error, lang),
+            reason: rule(error.rule(), lang).to_owned(),
+        },
+        Some(Ok(events)) if is_noop(events) => Verdict {
+            summary: StepText::NothingToDo.text(lang).to_owned(),
+            reason: status.summary,
+            ..status
+        },
+        _ => status,
     }
+}
+
+/// Returns the log line for a step. For a rejection it names only the rule, because the verdict
+/// has the explanation.
+#[must_use]
+pub fn log_line(world: &World, step: &Step<World>, lang: Lang) -> String {
+    let template = match &step.outcome {
+        Ok(list) if !is_noop(list) => return events(world, list, lang),
+        Ok(_) => StepText::Unchanged,
+        Err(_) => StepText::Rejected,
+    };
+    let command = command(world, &step.command, lang);
+    fill(
+        template.text(lang),
+        &[("command", &command), ("rule", step.slug())],
+    )
+}
+
+fn is_noop(events: &[Event]) -> bool {
+    events.iter().all(|event| {
+        matches!(
+            event,
+            Event::AlreadyAttached { .. }
+                | Event::NothingMounted { .. }
+                | Event::NothingAttached { .. }
+        )
+    })
+}
+
+/// Names a command, such as "attach to node-b".
+fn command(world: &World, command: &Command, lang: Lang) -> String {
+    let (template, node) = match command {
+        Command::Attach { node, .. } => (CommandText::Attach, Some(*node)),
+        Command::Mount { node, .. } => (CommandText::Mount, Some(*node)),
+        Command::Unmount { .. } | Command::UnmountAll { .. } => (CommandText::Unmount, None),
+        Command::Detach { .. } => (CommandText::Detach, None),
+        Command::ForceDetach { .. } => (CommandText::ForceDetach, None),
+        Command::CreateClaim(_) => (CommandText::CreateClaim, None),
+        Command::DeleteClaim { .. } => (CommandText::DeleteClaim, None),
+        Command::ClearClaimRef { .. } => (CommandText::ClearClaimRef, None),
+    };
+    let args = TemplateArgs {
+        node,
+        ..TemplateArgs::default()
+    };
+    args.fill(template.text(lang), world)
+}
+
+/// How the reader's clicks fare under a changed setting.
+#[derive(Clone, Copy, Debug)]
+pub enum Comparison<'a> {
+    /// The demo started over from the PVC instead of replaying them.
+    Restarted,
+    /// Every step has the same outcome.
+    Same,
+    /// Every step has the same outcome, because both binding modes choose node-a's zone.
+    SameZone,
+    /// This step is the first with a different outcome.
+    Differs(&'a Step<World>),
+}
+
+/// Describes the effect of selecting the option labeled `setting`.
+#[must_use]
+pub fn comparison(world: &World, comparison: &Comparison, setting: &str, lang: Lang) -> String {
+    let (template, step) = match comparison {
+        Comparison::Restarted => (ComparisonText::Restarted, None),
+        Comparison::Same => (ComparisonText::Same, None),
+        Comparison::SameZone => (ComparisonText::SameZone, None),
+        Comparison::Differs(step) if step.outcome.is_ok() => (ComparisonText::Allowed, Some(step)),
+        Comparison::Differs(step) => (ComparisonText::Rejected, Some(step)),
+    };
+    let command = step.map(|step| command(world, &step.command, lang));
+    fill(
+        template.text(lang),
+        &[
+            ("setting", setting),
+            ("command", &command.unwrap_or_default()),
+        ],
+    )
 }
 
 /// Returns a short status badge: the volume and the nodes that it is attached to.
@@ -321,30 +399,4 @@ pub fn verdict_after_change(
 pub fn badge(world: &World, claim: ClaimId, lang: Lang) -> String {
     let state = State::new(world, claim);
     state.render(state.badge, lang)
-}
-
-texts! {
-    /// A deliberate difference between the page and the book's chapter.
-    pub enum Discrepancy {
-        /// A volume is attached to a set of nodes.
-        ManyNodes:
-            "実体（PV）は複数のノードに同時に繋がり、Pod はノードごとに数える。章のデモでは、ReadWriteMany でも 2 台目に繋ぐと 1 台目から外れる。",
-            "A volume can be attached to several nodes at once, and pods are counted per node. In the book's demo, attaching a ReadWriteMany volume to a second node takes it from the first.";
-        /// All four access modes can be selected.
-        FourModes:
-            "4 つのアクセスモードをすべて選べる。ReadOnlyMany と ReadWriteOncePod は章の本文と注にある。",
-            "All four access modes can be selected. ReadOnlyMany and ReadWriteOncePod appear in the chapter's text and notes.";
-        /// An existing PVC cannot be created again.
-        ClaimExists:
-            "同じ要求（PVC）を 2 回出しても、2 つ目の実体はできない。",
-            "Creating the same PVC twice does not provision a second PV.";
-        /// Deleting a PVC that is in use makes it Terminating.
-        Terminating:
-            "使用中の要求を消すと Terminating になり、使う Pod がなくなった時点で消える。Delete の実体は、最後のノードから外れた（デタッチ）時点で消える。",
-            "Deleting a PVC that is in use leaves it Terminating until no pod uses it. With the Delete policy, its PV is deleted once it is detached from the last node.";
-        /// A force detach leaves unconfirmed pods.
-        Unconfirmed:
-            "応答を待たずに外す（強制デタッチ）と、停止を確認していない Pod が「未確認」として残る。Kubernetes が待つのは、この Pod があるため。",
-            "After a force detach, pods that were never confirmed stopped remain as unconfirmed. They are the reason that Kubernetes waits.";
-    }
 }

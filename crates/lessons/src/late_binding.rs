@@ -26,8 +26,8 @@ use tsunagu_model::sandbox::{
 };
 use tsunagu_model::variants;
 
-/// The lesson's name in permalinks.
-pub const LESSON: &str = "late-binding";
+/// The figure's name in permalinks.
+pub const SLUG: &str = "late-binding";
 
 /// A step of the orchestrator, in order.
 #[derive(
@@ -104,7 +104,7 @@ impl Variation {
     /// Returns a link to the run with this variation.
     #[must_use]
     pub fn permalink(self) -> String {
-        permalink::create(LESSON, &self)
+        permalink::create(SLUG, &self)
     }
 
     /// Decodes the body of a link.
@@ -469,7 +469,7 @@ mod tests {
             let (lesson, body) = permalink::decode(&link).unwrap_or_default();
             assert_eq!(
                 (lesson, Variation::parse_permalink(body)),
-                (LESSON, Ok(variation))
+                (SLUG, Ok(variation))
             );
         }
         assert_eq!(

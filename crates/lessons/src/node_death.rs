@@ -8,8 +8,8 @@ use serde::{Deserialize, Serialize};
 use tsunagu_model::cluster::examples::{Failure, Fix, Outage, Workload};
 use tsunagu_model::time::Millis;
 
-/// The lesson's name in permalinks.
-pub const LESSON: &str = "node-death";
+/// The figure's name in permalinks.
+pub const SLUG: &str = "node-death";
 
 /// The guesses for the downtime, in minutes. `None` means that the pod never recovers.
 pub const GUESSES: [Option<u64>; 4] = [Some(1), Some(6), Some(11), None];
@@ -45,7 +45,7 @@ impl LessonState {
     /// Returns a link to this state.
     #[must_use]
     pub fn permalink(&self) -> String {
-        permalink::create(LESSON, self)
+        permalink::create(SLUG, self)
     }
 
     /// Decodes the body of a link.
@@ -73,7 +73,7 @@ mod tests {
         let state = LessonState { outage, guess };
         let link = state.permalink();
         let (lesson, body) = permalink::decode(&link).expect("a valid link");
-        assert_eq!(lesson, LESSON);
+        assert_eq!(lesson, SLUG);
         assert_eq!(LessonState::parse_permalink(body), Ok(state));
     }
 

@@ -5,4 +5,4 @@ mod examples;
 mod plan;
 
 pub use examples::Preset;
-pub use plan::{LESSON, Plan};
+pub use plan::{Plan, SLUG};

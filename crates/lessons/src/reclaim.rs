@@ -14,8 +14,8 @@ use tsunagu_model::names::Name;
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 
-/// The lesson's name in permalinks.
-pub const LESSON: &str = "reclaim";
+/// The figure's name in permalinks.
+pub const SLUG: &str = "reclaim";
 
 /// An action that the reader can take.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -183,7 +183,7 @@ impl DataLocation {
 /// Returns a link to the state after `actions` under this reclaim policy.
 #[must_use]
 pub fn permalink(policy: ReclaimPolicy, actions: &[UserAction]) -> String {
-    permalink::create(LESSON, &(policy, actions))
+    permalink::create(SLUG, &(policy, actions))
 }
 
 /// Decodes the body of a link.
@@ -257,14 +257,14 @@ mod tests {
         let (lesson, body) = permalink::decode(&link).expect("the permalink is valid");
         assert_eq!(
             (lesson, parse_permalink(body)),
-            (LESSON, Ok((ReclaimPolicy::Retain, actions.into())))
+            (SLUG, Ok((ReclaimPolicy::Retain, actions.into())))
         );
-        let unknown_policy = permalink::create(LESSON, &(2_u8, actions.as_slice()));
+        let unknown_policy = permalink::create(SLUG, &(2_u8, actions.as_slice()));
         assert_eq!(
             parse_permalink(permalink::body(&unknown_policy)),
             Err(LinkError::InvalidState)
         );
-        let unknown_action = permalink::create(LESSON, &(ReclaimPolicy::Delete, [3_u8].as_slice()));
+        let unknown_action = permalink::create(SLUG, &(ReclaimPolicy::Delete, [3_u8].as_slice()));
         assert_eq!(
             parse_permalink(permalink::body(&unknown_action)),
             Err(LinkError::InvalidState)

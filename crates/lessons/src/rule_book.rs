@@ -9,8 +9,8 @@ use serde::{Deserialize, Serialize};
 use static_provisioning::{Field, Request, VOLUMES};
 use tsunagu_model::volume::AccessMode;
 
-/// The lesson's name in permalinks.
-pub const LESSON: &str = "rule-book";
+/// The figure's name in permalinks.
+pub const SLUG: &str = "rule-book";
 
 /// The maximum length of a size in a link, in characters.
 const MAX_SIZE_LEN: usize = 40;
@@ -68,7 +68,7 @@ impl UserAction {
 /// Returns a link to the state after `actions`.
 #[must_use]
 pub fn permalink(actions: &[UserAction]) -> String {
-    permalink::create(LESSON, &actions)
+    permalink::create(SLUG, &actions)
 }
 
 /// Decodes the body of a link.
@@ -106,7 +106,7 @@ mod tests {
             let (lesson, body) = permalink::decode(&link).expect("the permalink is valid");
             assert_eq!(
                 (lesson, parse_permalink(body)),
-                (LESSON, Ok(actions[..count].to_vec())),
+                (SLUG, Ok(actions[..count].to_vec())),
                 "{link}"
             );
         }

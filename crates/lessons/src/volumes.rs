@@ -6,4 +6,4 @@ pub mod script;
 pub mod to_cluster;
 
 pub use demo::{NODE_A, NODE_B, Settings, UserAction, latest_claim};
-pub use link::{LESSON, LinkState};
+pub use link::{LinkState, SLUG};

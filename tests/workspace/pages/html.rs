@@ -3,7 +3,7 @@
 use std::pin::pin;
 use std::task::{Context, Poll, Waker};
 use tsunagu_i18n::Lang;
-use tsunagu_web::lessons::{LessonView, LessonViewProps};
+use tsunagu_web::lessons::{FigureView, FigureViewProps};
 use yew::{BaseComponent, Callback, LocalServerRenderer};
 
 /// Renders a component. Server-side rendering has no I/O to wait for here, so polling in a loop is
@@ -28,7 +28,7 @@ where
 
 /// Renders a lesson from a permalink, or from its initial state if `state` is empty.
 pub(crate) fn lesson(lesson: &str, state: &str, lang: Lang, full: bool) -> String {
-    html::<LessonView>(LessonViewProps {
+    html::<FigureView>(FigureViewProps {
         lesson: lesson.to_owned().into(),
         state: state.to_owned().into(),
         lang,

@@ -1,16 +1,30 @@
-//! The lessons as a JavaScript module: the Yew side of the custom element in `tsunagu.js`.
+//! The figures as a JavaScript module: the Yew side of the custom element in `tsunagu.js`.
 
 use gloo::utils::window;
 use js_sys::Function;
 use serde::Deserialize;
+use std::sync::LazyLock;
 use tsunagu_i18n::Lang;
-use tsunagu_web::lesson::LessonEvent;
-use tsunagu_web::lessons::{LessonView, LessonViewProps};
+use tsunagu_web::figure::{Figure, FigureEvent, FigureView, FigureViewProps};
+use tsunagu_web::lessons;
 use wasm_bindgen::prelude::*;
 use web_sys::{CustomEvent, CustomEventInit, Element};
 use yew::{AppHandle, Renderer, prelude::*};
 
-/// A DOM node that renders a lesson, or nothing.
+/// The figures of the enabled bundles. The linker removes the code of all others.
+static FIGURES: LazyLock<Vec<Figure>> = LazyLock::new(|| {
+    [
+        #[cfg(feature = "chapter")]
+        lessons::CHAPTER.figures,
+        #[cfg(feature = "cluster")]
+        lessons::CLUSTER.figures,
+        #[cfg(feature = "sandbox-quorum")]
+        lessons::SANDBOX_QUORUM.figures,
+    ]
+    .concat()
+});
+
+/// A DOM node that renders a figure, or nothing.
 ///
 /// Yew leaves the listeners of a destroyed app on its node, which leaks both. A mount that is no
 /// longer needed is therefore cleared and reused for the next element.
@@ -48,15 +62,15 @@ impl Mount {
         }
     }
 
-    /// Returns the DOM node that the lesson is rendered into.
+    /// Returns the DOM node that the figure is rendered into.
     #[wasm_bindgen(getter)]
     #[must_use]
     pub fn node(&self) -> Element {
         self.node.clone()
     }
 
-    /// Renders a lesson, or updates the attributes of the current one. `on_event` is called with
-    /// each [`LessonEvent`].
+    /// Renders a figure, or updates the attributes of the current one. `on_event` is called with
+    /// each [`FigureEvent`].
     ///
     /// # Errors
     /// Returns an error if an attribute is missing or has the wrong type.
@@ -67,27 +81,28 @@ impl Mount {
             state,
             full,
         } = serde_wasm_bindgen::from_value(attributes)?;
-        let on_event = Callback::from(move |event: LessonEvent| {
+        let on_event = Callback::from(move |event: FigureEvent| {
             if let Ok(event) = serde_wasm_bindgen::to_value(&event) {
                 // The browser already reports exceptions thrown by a listener.
                 let _ = on_event.call1(&JsValue::NULL, &event);
             }
         });
         let lang = Lang::from_tag(&lang);
-        let lesson = LessonViewProps {
-            lesson: lesson.into(),
+        let figure = FigureViewProps {
+            figures: &FIGURES,
+            slug: lesson.into(),
             state: state.into(),
             lang,
             full,
             on_event,
         };
         self.app.update(RootProps {
-            lesson: Some(lesson),
+            figure: Some(figure),
         });
         Ok(())
     }
 
-    /// Removes the lesson.
+    /// Removes the figure.
     pub fn clear(&mut self) {
         self.app.update(RootProps::default());
     }
@@ -96,15 +111,15 @@ impl Mount {
 #[derive(Clone, Default, PartialEq, Properties)]
 struct RootProps {
     #[prop_or_default]
-    lesson: Option<LessonViewProps>,
+    figure: Option<FigureViewProps>,
 }
 
 #[component]
 fn Root(props: &RootProps) -> Html {
     props
-        .lesson
+        .figure
         .clone()
-        .map(|lesson| html! { <LessonView ..lesson /> })
+        .map(|figure| html! { <FigureView ..figure /> })
         .unwrap_or_default()
 }
 

@@ -1,6 +1,7 @@
 //! The tests that `wasm-pack test --headless --chrome web/embed` runs.
 
+mod harness;
 mod model;
-mod mount;
+mod volumes;
 
 wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);

@@ -9,8 +9,8 @@ mod reducer;
 
 pub(crate) use reducer::simulate;
 
-use crate::article::{Article, rules};
-use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
+use crate::figure::{Figure, FigureEvent, FigureProps, use_change};
+use crate::lesson::{Lesson, Table, article, rules};
 use impact::Impact;
 use losses::Losses;
 use plan::Plan;
@@ -22,27 +22,32 @@ use tsunagu_lessons::blackout::{Example, Rule};
 use tsunagu_ui::components::{Choice, ChoiceOption, Tools, Verdict};
 use yew::prelude::*;
 
-/// The entry for this lesson in the lesson list.
-pub const LESSON: Lesson = Lesson {
-    slug: state::LESSON,
+/// The interactive figure.
+pub const FIGURE: Figure = Figure {
+    slug: state::SLUG,
     title: |lang| Label::Title.text(lang),
     view: |props| html! { <Blackout ..props /> },
     validate: |body| LessonState::parse_permalink(body).map(|_| ()),
 };
 
-/// The article shown below this lesson.
-pub const ARTICLE: Article = Article {
-    lesson: LESSON,
+/// The lesson page.
+pub const LESSON: Lesson = Lesson {
+    slug: FIGURE.slug,
+    article: article!("blackout"),
+    figures: &[FIGURE],
     thumbnail: include_str!("blackout/thumbnail.svg"),
     question: Listing::BlackoutQuestion,
     rules: rules!(Rule::ALL, messages::rule),
-    details: |lang| html! { <Losses {lang} /> },
+    tables: &[Table {
+        name: "details",
+        view: |lang| html! { <Losses {lang} /> },
+    }],
 };
 
-/// The root component of the lesson.
+/// The root component of the figure.
 #[component]
-pub fn Blackout(props: &LessonProps) -> Html {
-    let LessonProps {
+pub fn Blackout(props: &FigureProps) -> Html {
+    let FigureProps {
         lang,
         state,
         full,
@@ -52,8 +57,8 @@ pub fn Blackout(props: &LessonProps) -> Html {
     use_change(
         (demo.clicks().len(), demo.outcome(), demo.permalink()),
         move |&(step, outcome, _)| {
-            on_event.emit(LessonEvent::Step {
-                lesson: LESSON.slug,
+            on_event.emit(FigureEvent::Step {
+                lesson: FIGURE.slug,
                 step,
                 outcome,
             })
@@ -112,7 +117,7 @@ pub fn Blackout(props: &LessonProps) -> Html {
         <section
             class="lesson blackout"
             aria-label={Label::Title.text(lang)}
-            data-lesson={LESSON.slug}
+            data-lesson={FIGURE.slug}
             data-outcome={demo.outcome()}
         >
             <header class="lesson-header">

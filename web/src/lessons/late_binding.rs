@@ -6,8 +6,8 @@ mod notes;
 mod reducer;
 mod volume;
 
-use crate::article::{Article, rules};
-use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
+use crate::figure::{Figure, FigureEvent, FigureProps, use_change};
+use crate::lesson::{Lesson, Table, article, rules};
 use frame::Frame;
 use notes::Notes;
 use reducer::{Action, Demo};
@@ -19,27 +19,32 @@ use tsunagu_model::sandbox::Rule;
 use tsunagu_ui::components::{Button, Icon, Shape, Tools, Verdict};
 use yew::prelude::*;
 
-/// The entry for this lesson in the lesson list.
-pub const LESSON: Lesson = Lesson {
-    slug: late_binding::LESSON,
+/// The interactive figure.
+pub const FIGURE: Figure = Figure {
+    slug: late_binding::SLUG,
     title: |lang| Label::Title.text(lang),
     view: |props| html! { <LateBinding ..props /> },
     validate: |body| Variation::parse_permalink(body).map(|_| ()),
 };
 
-/// The article shown below this lesson.
-pub const ARTICLE: Article = Article {
-    lesson: LESSON,
+/// The lesson page.
+pub const LESSON: Lesson = Lesson {
+    slug: FIGURE.slug,
+    article: article!("late-binding"),
+    figures: &[FIGURE],
     thumbnail: include_str!("late_binding/thumbnail.svg"),
     question: Listing::LateBindingQuestion,
     rules: rules!(Rule::ALL, messages::rule),
-    details: |lang| html! { <Notes {lang} /> },
+    tables: &[Table {
+        name: "details",
+        view: |lang| html! { <Notes {lang} /> },
+    }],
 };
 
-/// The root component of the lesson.
+/// The root component of the figure.
 #[component]
-pub fn LateBinding(props: &LessonProps) -> Html {
-    let LessonProps {
+pub fn LateBinding(props: &FigureProps) -> Html {
+    let FigureProps {
         lang,
         state,
         full,
@@ -50,8 +55,8 @@ pub fn LateBinding(props: &LessonProps) -> Html {
     use_change(
         (demo.timeline.past().len(), outcome.as_str()),
         move |&(step, outcome)| {
-            on_event.emit(LessonEvent::Step {
-                lesson: LESSON.slug,
+            on_event.emit(FigureEvent::Step {
+                lesson: FIGURE.slug,
                 step,
                 outcome,
             })
@@ -96,7 +101,7 @@ pub fn LateBinding(props: &LessonProps) -> Html {
         <section
             class="lesson late-binding"
             aria-label={Label::Title.text(lang)}
-            data-lesson={LESSON.slug}
+            data-lesson={FIGURE.slug}
             data-outcome={outcome.as_str()}
         >
             <header class="lesson-header">

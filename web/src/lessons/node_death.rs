@@ -6,8 +6,8 @@ mod fixes;
 mod picture;
 mod reducer;
 
-use crate::article::{Article, rules};
-use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
+use crate::figure::{Figure, FigureEvent, FigureProps, use_change};
+use crate::lesson::{Lesson, Table, article, rules};
 use combinations::Combinations;
 use fixes::Fixes;
 use picture::Picture;
@@ -23,27 +23,32 @@ use tsunagu_ui::components::{Choice, ChoiceOption, Command, Tools, Verdict};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The entry for this lesson in the lesson list.
-pub const LESSON: Lesson = Lesson {
-    slug: node_death::LESSON,
+/// The interactive figure.
+pub const FIGURE: Figure = Figure {
+    slug: node_death::SLUG,
     title: |lang| Label::Title.text(lang),
     view: |props| html! { <NodeDeath ..props /> },
     validate: |body| LessonState::parse_permalink(body).map(|_| ()),
 };
 
-/// The article shown below this lesson.
-pub const ARTICLE: Article = Article {
-    lesson: LESSON,
+/// The lesson page.
+pub const LESSON: Lesson = Lesson {
+    slug: FIGURE.slug,
+    article: article!("node-death"),
+    figures: &[FIGURE],
     thumbnail: include_str!("node_death/thumbnail.svg"),
     question: Listing::NodeDeathQuestion,
     rules: rules!(&WAIT_RULES, cluster::rule),
-    details: |lang| html! { <Combinations {lang} /> },
+    tables: &[Table {
+        name: "details",
+        view: |lang| html! { <Combinations {lang} /> },
+    }],
 };
 
-/// The root component of the lesson.
+/// The root component of the figure.
 #[component]
-pub fn NodeDeath(props: &LessonProps) -> Html {
-    let LessonProps {
+pub fn NodeDeath(props: &FigureProps) -> Html {
+    let FigureProps {
         lang,
         state: body,
         full,
@@ -54,8 +59,8 @@ pub fn NodeDeath(props: &LessonProps) -> Html {
     let simulation = use_memo(state, Simulation::new);
     let outcome = simulation.outcome_slug(&state);
     use_change((demo.steps(), state), move |&(step, _)| {
-        on_event.emit(LessonEvent::Step {
-            lesson: LESSON.slug,
+        on_event.emit(FigureEvent::Step {
+            lesson: FIGURE.slug,
             step,
             outcome,
         })
@@ -92,7 +97,7 @@ pub fn NodeDeath(props: &LessonProps) -> Html {
         <section
             class="lesson node-death"
             aria-label={Label::Title.text(lang)}
-            data-lesson={LESSON.slug}
+            data-lesson={FIGURE.slug}
             data-outcome={outcome}
         >
             <header class="lesson-header">

@@ -11,40 +11,45 @@ mod votes;
 pub(crate) use picture::Picture;
 pub(crate) use reducer::toggle_command;
 
-use crate::article::{Article, rules};
-use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
+use crate::figure::{Figure, FigureEvent, FigureProps, use_change};
+use crate::lesson::{Lesson, Table, article, rules};
 use article::Background;
 use hint::Suggestion;
 use reducer::{Action, Demo, PLACEMENTS};
 use std::rc::Rc;
 use tsunagu_i18n::quorum::{self as messages, Label};
 use tsunagu_i18n::{Lang, Listing, volume};
-use tsunagu_lessons::quorum::{LESSON as SLUG, Plan, Preset};
+use tsunagu_lessons::quorum::{Plan, Preset, SLUG};
 use tsunagu_model::quorum::{Rule, World};
 use tsunagu_ui::components::{Choice, ChoiceOption, Log, LogLine, Tools, Verdict};
 use yew::prelude::*;
 
-/// The entry for this lesson in the lesson list.
-pub const LESSON: Lesson = Lesson {
+/// The interactive figure.
+pub const FIGURE: Figure = Figure {
     slug: SLUG,
     title: |lang| Label::Title.text(lang),
     view: |props| html! { <Quorum ..props /> },
     validate: |body| Plan::parse_permalink(body).map(|_| ()),
 };
 
-/// The article shown below this lesson.
-pub const ARTICLE: Article = Article {
-    lesson: LESSON,
+/// The lesson page.
+pub const LESSON: Lesson = Lesson {
+    slug: FIGURE.slug,
+    article: article!("quorum"),
+    figures: &[FIGURE],
     thumbnail: include_str!("quorum/thumbnail.svg"),
     question: Listing::QuorumQuestion,
     rules: rules!(Rule::ALL, messages::rule),
-    details: |lang| html! { <Background {lang} /> },
+    tables: &[Table {
+        name: "details",
+        view: |lang| html! { <Background {lang} /> },
+    }],
 };
 
-/// The root component of the lesson.
+/// The root component of the figure.
 #[component]
-pub fn Quorum(props: &LessonProps) -> Html {
-    let LessonProps {
+pub fn Quorum(props: &FigureProps) -> Html {
+    let FigureProps {
         lang,
         state,
         full,
@@ -54,7 +59,7 @@ pub fn Quorum(props: &LessonProps) -> Html {
     use_change(
         (demo.timeline.past().len(), demo.outcome(), demo.preset()),
         move |&(step, outcome, _)| {
-            on_event.emit(LessonEvent::Step {
+            on_event.emit(FigureEvent::Step {
                 lesson: SLUG,
                 step,
                 outcome,

@@ -4,8 +4,8 @@
 mod reducer;
 mod volume;
 
-use crate::article::{Article, rules};
-use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
+use crate::figure::{Figure, FigureEvent, FigureProps, use_change};
+use crate::lesson::{Lesson, article, rules};
 use reducer::{Action, Demo, Suggestion};
 use tsunagu_i18n::reclaim::{self as messages, Label};
 use tsunagu_i18n::{Lang, Listing, Tone};
@@ -16,17 +16,19 @@ use tsunagu_ui::components::{Button, Choice, ChoiceOption, Icon, Shape, Tools, V
 use volume::VolumeCard;
 use yew::prelude::*;
 
-/// The entry for this lesson in the lesson list.
-pub const LESSON: Lesson = Lesson {
-    slug: reclaim::LESSON,
+/// The interactive figure.
+pub const FIGURE: Figure = Figure {
+    slug: reclaim::SLUG,
     title: |lang| Label::Title.text(lang),
     view: |props| html! { <ReclaimLesson ..props /> },
     validate: |body| reclaim::parse_permalink(body).map(|_| ()),
 };
 
-/// The article shown below this lesson.
-pub const ARTICLE: Article = Article {
-    lesson: LESSON,
+/// The lesson page.
+pub const LESSON: Lesson = Lesson {
+    slug: FIGURE.slug,
+    article: article!("reclaim"),
+    figures: &[FIGURE],
     thumbnail: include_str!("reclaim/thumbnail.svg"),
     question: Listing::ReclaimQuestion,
     rules: rules!(
@@ -37,13 +39,13 @@ pub const ARTICLE: Article = Article {
         ],
         tsunagu_i18n::cluster::rule
     ),
-    details: |_| Html::default(),
+    tables: &[],
 };
 
-/// The root component of the lesson.
+/// The root component of the figure.
 #[component]
-pub fn ReclaimLesson(props: &LessonProps) -> Html {
-    let LessonProps {
+pub fn ReclaimLesson(props: &FigureProps) -> Html {
+    let FigureProps {
         lang,
         state,
         full,
@@ -53,8 +55,8 @@ pub fn ReclaimLesson(props: &LessonProps) -> Html {
     use_change(
         (demo.clicks().len(), demo.outcome(), demo.policy),
         move |&(step, outcome, _)| {
-            on_event.emit(LessonEvent::Step {
-                lesson: LESSON.slug,
+            on_event.emit(FigureEvent::Step {
+                lesson: FIGURE.slug,
                 step,
                 outcome,
             })
@@ -156,7 +158,7 @@ pub fn ReclaimLesson(props: &LessonProps) -> Html {
         <section
             class="lesson reclaim"
             aria-label={Label::Title.text(lang)}
-            data-lesson={LESSON.slug}
+            data-lesson={FIGURE.slug}
             data-outcome={demo.outcome()}
         >
             <header class="lesson-header">

@@ -5,11 +5,11 @@ mod hint;
 mod reducer;
 mod volumes;
 
-use crate::article::{Article, RuleRow, list};
-use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
+use crate::figure::{Figure, FigureEvent, FigureProps, use_change};
+use crate::lesson::{Lesson, RuleRow, article};
 use claim::ClaimCard;
 use reducer::{Action, Demo};
-use tsunagu_i18n::rule_book::{self as messages, AfterBinding, Label};
+use tsunagu_i18n::rule_book::{self as messages, Label};
 use tsunagu_i18n::{Lang, Listing, cluster};
 use tsunagu_lessons::rule_book::static_provisioning::{Preference, RULES};
 use tsunagu_lessons::rule_book::{self, UserAction};
@@ -17,26 +17,23 @@ use tsunagu_ui::components::{Tools, Verdict};
 use volumes::VolumeList;
 use yew::prelude::*;
 
-/// The entry for this lesson in the lesson list.
-pub const LESSON: Lesson = Lesson {
-    slug: rule_book::LESSON,
+/// The interactive figure.
+pub const FIGURE: Figure = Figure {
+    slug: rule_book::SLUG,
     title: |lang| Label::Title.text(lang),
     view: |props| html! { <RuleBook ..props /> },
     validate: |body| rule_book::parse_permalink(body).map(|_| ()),
 };
 
-/// The article shown below this lesson.
-pub const ARTICLE: Article = Article {
-    lesson: LESSON,
+/// The lesson page.
+pub const LESSON: Lesson = Lesson {
+    slug: FIGURE.slug,
+    article: article!("rule-book"),
+    figures: &[FIGURE],
     thumbnail: include_str!("rule_book/thumbnail.svg"),
     question: Listing::RuleBookQuestion,
     rules,
-    details: |lang| {
-        list(
-            Label::AfterBinding.text(lang),
-            AfterBinding::ALL.iter().map(|note| note.text(lang)),
-        )
-    },
+    tables: &[],
 };
 
 fn rules(lang: Lang) -> Vec<RuleRow> {
@@ -53,10 +50,10 @@ fn rules(lang: Lang) -> Vec<RuleRow> {
     rules.chain(preferences).collect()
 }
 
-/// The root component of the lesson.
+/// The root component of the figure.
 #[component]
-pub fn RuleBook(props: &LessonProps) -> Html {
-    let LessonProps {
+pub fn RuleBook(props: &FigureProps) -> Html {
+    let FigureProps {
         lang,
         state,
         full,
@@ -66,8 +63,8 @@ pub fn RuleBook(props: &LessonProps) -> Html {
     use_change(
         (demo.clicks().len(), demo.outcome()),
         move |&(step, outcome)| {
-            on_event.emit(LessonEvent::Step {
-                lesson: LESSON.slug,
+            on_event.emit(FigureEvent::Step {
+                lesson: FIGURE.slug,
                 step,
                 outcome,
             })
@@ -98,7 +95,7 @@ pub fn RuleBook(props: &LessonProps) -> Html {
         <section
             class="lesson rule-book"
             aria-label={Label::Title.text(lang)}
-            data-lesson={LESSON.slug}
+            data-lesson={FIGURE.slug}
             data-outcome={demo.outcome()}
         >
             <header class="lesson-header">

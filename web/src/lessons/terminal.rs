@@ -1,6 +1,6 @@
 //! Renders a lesson's state as terminal output, which [`Why`](crate::why::Why) then diagnoses.
 //!
-//! Only the full page uses this. It is kept out of [`Lesson`](crate::lesson::Lesson) so that the
+//! Only the full page uses this. It is kept out of [`Figure`](crate::figure::Figure) so that the
 //! custom element does not include it.
 
 use std::fmt::Write;
@@ -27,16 +27,16 @@ use tsunagu_model::{Model, Timeline};
 pub fn output(code: &str) -> Result<Option<String>, LinkError> {
     let (lesson, body) = permalink::decode(code)?;
     match lesson {
-        volumes::LESSON => volumes_output(body),
-        node_death::LESSON => node_death_output(body),
-        rule_book::LESSON => rule_book_output(body),
-        reclaim::LESSON => reclaim_output(body),
-        quorum::LESSON => {
+        volumes::SLUG => volumes_output(body),
+        node_death::SLUG => node_death_output(body),
+        rule_book::SLUG => rule_book_output(body),
+        reclaim::SLUG => reclaim_output(body),
+        quorum::SLUG => {
             let (plan, commands) = quorum::Plan::parse_permalink(body)?;
             Ok(Some(etcdctl_output(plan.replay(commands).now())))
         }
-        blackout::state::LESSON => blackout_output(body),
-        late_binding::LESSON => {
+        blackout::state::SLUG => blackout_output(body),
+        late_binding::SLUG => {
             let run = late_binding::GuideRun::new(late_binding::Variation::parse_permalink(body)?);
             Ok(Some(sandbox_output(run.final_state())))
         }
@@ -47,7 +47,7 @@ pub fn output(code: &str) -> Result<Option<String>, LinkError> {
 /// Returns the caveat to show with the output for a permalink code, if any.
 #[must_use]
 pub fn caveat(code: &str) -> Option<Label> {
-    matches!(permalink::decode(code), Ok((late_binding::LESSON, _)))
+    matches!(permalink::decode(code), Ok((late_binding::SLUG, _)))
         .then_some(Label::OutsideKubernetes)
 }
 
@@ -56,7 +56,7 @@ pub fn caveat(code: &str) -> Option<Label> {
 #[must_use]
 pub fn has_output(code: &str) -> bool {
     match permalink::decode(code) {
-        Ok((quorum::LESSON | blackout::state::LESSON | late_binding::LESSON, _)) => true,
+        Ok((quorum::SLUG | blackout::state::SLUG | late_binding::SLUG, _)) => true,
         _ => output(code).is_ok_and(|text| text.is_some()),
     }
 }

@@ -1,63 +1,59 @@
-//! The `volumes` lesson: one PVC, its disk, and two nodes that compete for it.
+//! The `volumes` lesson: one PVC, its volume, and two nodes that compete for it.
 
-mod hint;
 mod log;
 mod picture;
 mod reducer;
 mod settings;
 mod story;
+mod tour;
 mod verdict;
 
-use crate::article::{Article, list, rules};
-use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
-use hint::Suggestion;
+use crate::figure::{Figure, FigureEvent, FigureProps, use_change};
+use crate::lesson::{Lesson, article, rules};
 use log::use_log;
 use picture::Picture;
 use reducer::{Action, Demo};
-use settings::SettingsRows;
+use settings::SettingsPanel;
 use story::Story;
 use tsunagu_i18n::Listing;
-use tsunagu_i18n::volume::{self as messages, Discrepancy, Label};
+use tsunagu_i18n::volume::{self as messages, Hint, Label};
 use tsunagu_lessons::volumes;
 use tsunagu_lessons::volumes::script::Script;
 use tsunagu_model::volume::Rule;
-use tsunagu_ui::components::{Log, Tools, Verdict};
+use tsunagu_ui::components::{Guide, Log, Tools};
 use yew::prelude::*;
 
-/// The entry for this lesson in the lesson list.
-pub const LESSON: Lesson = Lesson {
-    slug: volumes::LESSON,
+/// The interactive figure.
+pub const FIGURE: Figure = Figure {
+    slug: volumes::SLUG,
     title: |lang| Label::Title.text(lang),
     view,
     validate: |body| volumes::LinkState::parse_permalink(body).map(|_| ()),
 };
 
-/// The article shown below this lesson.
-pub const ARTICLE: Article = Article {
-    lesson: LESSON,
+/// The lesson page.
+pub const LESSON: Lesson = Lesson {
+    slug: FIGURE.slug,
+    article: article!("volumes"),
+    figures: &[FIGURE],
     thumbnail: include_str!("volumes/thumbnail.svg"),
     question: Listing::VolumesQuestion,
     rules: rules!(Rule::ALL, messages::rule),
-    details: |lang| {
-        list(
-            Listing::Discrepancies.text(lang),
-            Discrepancy::ALL.iter().map(|item| item.text(lang)),
-        )
-    },
+    tables: &[],
 };
 
 /// Renders the demo or, if the link contains a story with its own nodes and PVCs, that story.
-fn view(props: LessonProps) -> Html {
+fn view(props: FigureProps) -> Html {
     match Script::parse_permalink(&props.state) {
         Ok(_) => html! { <Story ..props /> },
         Err(_) => html! { <Volumes ..props /> },
     }
 }
 
-/// The root component of the lesson.
+/// The root component of the figure.
 #[component]
-pub fn Volumes(props: &LessonProps) -> Html {
-    let LessonProps {
+pub fn Volumes(props: &FigureProps) -> Html {
+    let FigureProps {
         lang,
         state,
         full,
@@ -67,8 +63,8 @@ pub fn Volumes(props: &LessonProps) -> Html {
     use_change(
         (demo.timeline.past().len(), demo.outcome(), demo.settings),
         move |&(step, outcome, _)| {
-            on_event.emit(LessonEvent::Step {
-                lesson: LESSON.slug,
+            on_event.emit(FigureEvent::Step {
+                lesson: FIGURE.slug,
                 step,
                 outcome,
             })
@@ -88,41 +84,31 @@ pub fn Volumes(props: &LessonProps) -> Html {
     let (on_click, onchoose, [onundo, onredo, onreset]) = (*callbacks).clone();
 
     let lines = use_log(&demo.timeline, lang);
-    let next = demo.suggestion();
+    let (next, hint) = tour::suggest(&demo).unzip();
     let picture = Picture {
         timeline: &demo.timeline,
         claim: demo.claim(),
-        next,
+        next: match next {
+            Some(Action::Click(click)) => Some(click),
+            _ => None,
+        },
         on_click,
         lang,
     };
-    let volume = demo.volume();
-    let (rejected, verdict) = verdict::verdict(&demo, lang);
-    let messages::Verdict {
-        tone,
-        summary,
-        reason,
-    } = verdict;
-    let zone = volume
-        .and_then(|volume| volume.zone.as_ref())
-        .map(ToString::to_string);
     let suggested_settings = match next {
-        Some(Suggestion::Choose(settings)) => Some(settings),
+        Some(Action::Choose(settings)) => Some(settings),
         _ => None,
     };
-    let claim_name = demo
-        .world()
-        .claim(demo.claim())
-        .map(|claim| claim.spec.name.to_string())
-        .unwrap_or_default();
+    let volume = demo.volume();
+    let zone = volume.and_then(|volume| volume.zone.as_ref());
     html! {
         <section
             class="lesson volumes"
             aria-label={Label::Title.text(lang)}
-            data-lesson={LESSON.slug}
+            data-lesson={FIGURE.slug}
             data-outcome={demo.outcome()}
             data-provisioned={volume.is_some().to_string()}
-            data-volume-zone={zone}
+            data-volume-zone={zone.map(ToString::to_string)}
         >
             <header class="lesson-header">
                 <h2>{ Label::Title.text(lang) }</h2>
@@ -130,22 +116,20 @@ pub fn Volumes(props: &LessonProps) -> Html {
                     {lang}
                     {full}
                     code={demo.permalink()}
-                    next={next == Some(Suggestion::Reset)}
+                    next={next == Some(Action::Reset)}
                     {onundo}
                     {onredo}
                     {onreset}
                 />
             </header>
-            <SettingsRows
-                {lang}
-                settings={demo.settings}
-                next={suggested_settings}
-                claim={claim_name}
-                badge={messages::badge(demo.world(), demo.claim(), lang)}
-                {onchoose}
-            />
             { picture.render() }
-            <Verdict {rejected} {tone} {summary} {reason} />
+            { verdict::view(&demo, lang) }
+            <Guide
+                {lang}
+                hint={hint.map(|hint| AttrValue::from(hint.text(lang)))}
+                takeaway={Hint::Takeaway.text(lang)}
+            />
+            <SettingsPanel {lang} settings={demo.settings} next={suggested_settings} {onchoose} />
             <Log {lang} {lines} />
         </section>
     }

@@ -147,11 +147,11 @@ texts! {
             "作る（プロビジョニング）、繋ぐ（アタッチ）、見せる（マウント）の順。",
             "A volume is provisioned, then attached, then mounted.";
         ZoneMismatch:
-            "ディスクは作った区画（ゾーン）から動かせない。",
-            "A disk stays in the zone where it was provisioned.";
+            "実体は作った区画（ゾーン）から動かせない。",
+            "A volume stays in the zone where it was provisioned.";
         AttachedElsewhere:
-            "二つのノードが別々に書くと、中身が壊れる。",
-            "Uncoordinated writes from two nodes corrupt the data.";
+            "二つのノードが書くと中身が壊れる。これが Multi-Attach error。",
+            "Two nodes writing would corrupt the data. This is the Multi-Attach error.";
         NotAttachedToNode:
             "見せるのはノードの kubelet。ノードにないものは見せられない。",
             "The kubelet mounts only volumes attached to its node.";
@@ -159,7 +159,7 @@ texts! {
             "ReadWriteOncePod だけが Pod を数える。ほかのモードが数えるのはノード。",
             "Only ReadWriteOncePod counts pods. The other modes count nodes.";
         StillMounted:
-            "書き込み中のディスクは外さない。見えなくする（アンマウント）のが先。",
+            "使用中の実体は外さない。見えなくする（アンマウント）のが先。",
             "A volume must be unmounted from all pods before it is detached.";
         NotReleased:
             "実体は結びついた要求のもの。要求が消えても残るのは Retain の実体だけで、手動で空ける。",
@@ -183,6 +183,9 @@ texts! {
         Unconfirmed:
             "{unreachable} の {unconfirmed}は、まだ {volume} に書いているかもしれない。",
             "{unconfirmed} on {unreachable} may still be writing to {volume}.";
+        UnconfirmedReaders:
+            "{unreachable} の {unconfirmed}は、まだ {volume} を読んでいるかもしれない。",
+            "{unconfirmed} on {unreachable} may still be reading {volume}.";
         Zoned:
             "{volume} は {zone} にある。",
             "{volume} is in {zone}.";
@@ -244,7 +247,7 @@ texts! {
     pub(crate) enum StatusReason {
         Waiting:
             "ノードが決まってから、そこで実体を作る。",
-            "The PV is created in that pod's zone.";
+            "The PV will be provisioned where that pod is scheduled.";
         Terminating:
             "{pods}が使っているあいだ、pvc-protection が残す。",
             "pvc-protection keeps it while used by {pods}.";
@@ -275,18 +278,46 @@ texts! {
 }
 
 texts! {
-    /// Messages that compare the same actions under two settings.
+    /// Messages that compare the same clicks under two settings.
     pub(crate) enum ComparisonText {
+        Restarted:
+            "{setting} で、要求を出すところからやり直した。",
+            "{setting}: starting over from the PVC.";
         Allowed:
-            "{before} では拒否され、{after} なら通る。",
-            "Rejected with {before}, allowed with {after}.";
+            "{setting} で操作をやり直すと、{command}が通る。",
+            "{setting}, same clicks: the {command} succeeds.";
         Rejected:
-            "{before} なら通り、{after} では拒否される。",
-            "Allowed with {before}, rejected with {after}.";
-        OtherRule:
-            "{after} でも拒否される。ただし理由が違う。",
-            "Also rejected with {after}, for a different reason.";
-        Same: "{after} にしても、ここまでは同じ。", "With {after}, the result is the same.";
+            "{setting} で操作をやり直すと、{command}は拒否される。",
+            "{setting}, same clicks: the {command} is rejected.";
+        Same:
+            "{setting} で操作をやり直しても、結果は同じ。",
+            "{setting}, same clicks: same result.";
+        SameZone:
+            "{setting} でやり直しても同じ。最初に繋ぐ先が node-b なら変わる。",
+            "{setting}, same clicks: same result, unless node-b attaches first.";
+    }
+}
+
+texts! {
+    /// The name of each command, as a noun phrase.
+    pub(crate) enum CommandText {
+        Attach: "{node} に繋ぐ操作", "attach to {node}";
+        Mount: "{node} の Pod に見せる操作", "mount on {node}";
+        Unmount: "見えなくする操作", "unmount";
+        Detach: "外す操作", "detach";
+        ForceDetach: "応答を待たずに外す操作", "force detach";
+        CreateClaim: "要求の作成", "PVC creation";
+        DeleteClaim: "要求の削除", "PVC deletion";
+        ClearClaimRef: "実体を空ける操作", "claimRef removal";
+    }
+}
+
+texts! {
+    /// Messages for a step that changed nothing.
+    pub(crate) enum StepText {
+        NothingToDo: "すでにその状態なので、何も変わらない。", "Nothing to do.";
+        Unchanged: "{command}：変化なし", "{command}: no change";
+        Rejected: "{command}：拒否（{rule}）", "{command}: rejected ({rule})";
     }
 }
 

@@ -104,7 +104,7 @@ impl<'w> State<'w> {
         let reason = match self.status {
             StatusText::Terminating => StatusReason::Terminating,
             StatusText::ConcurrentWriters => StatusReason::ConcurrentWriters,
-            StatusText::Unconfirmed => StatusReason::Unconfirmed,
+            StatusText::Unconfirmed | StatusText::UnconfirmedReaders => StatusReason::Unconfirmed,
             // Unconfirmed pods take precedence over any other reason, unless the volume is deleted.
             StatusText::Deleted => return String::new(),
             _ if !usage.unconfirmed.is_empty() => StatusReason::ConcurrentWriters,
@@ -211,7 +211,10 @@ impl<'w> VolumeUsage<'w> {
     fn bound_status(&self) -> StatusText {
         match (self.nodes.len(), self.pods.len()) {
             _ if self.volume.may_have_concurrent_writers() => StatusText::ConcurrentWriters,
-            (0, _) if !self.unconfirmed.is_empty() => StatusText::Unconfirmed,
+            (0, _) if !self.unconfirmed.is_empty() => match self.volume.mode {
+                AccessMode::ReadOnlyMany => StatusText::UnconfirmedReaders,
+                _ => StatusText::Unconfirmed,
+            },
             (0, _) if self.volume.zone.is_some() => StatusText::Zoned,
             (0, _) => StatusText::Unattached,
             (_, 0) => StatusText::Attached,

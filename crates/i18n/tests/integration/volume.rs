@@ -3,7 +3,7 @@
 
 use crate::assert_well_formed;
 use std::collections::{BTreeMap, BTreeSet};
-use tsunagu_i18n::volume::{self, Discrepancy};
+use tsunagu_i18n::volume::{self, Hint};
 use tsunagu_i18n::{Label, Lang, Tone, invalid_link, unknown_lesson};
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings, UserAction};
@@ -267,6 +267,8 @@ fn every_state_has_a_verdict_and_a_badge() {
             for lang in Lang::ALL {
                 let verdict = volume::verdict(world, claim, lang);
                 assert_well_formed(&verdict.summary, lang);
+                let after_step = volume::step_verdict(world, claim, timeline.last(), lang);
+                assert_well_formed(&after_step.summary, lang);
                 tones.insert(verdict.tone as u8);
                 assert_well_formed(&volume::badge(world, claim, lang), lang);
             }
@@ -294,13 +296,33 @@ fn two_writers_always_have_the_danger_tone() {
 }
 
 #[test]
+fn a_read_only_volume_is_never_described_as_written_to() {
+    let settings = Settings {
+        mode: AccessMode::ReadOnlyMany,
+        ..Settings::default()
+    };
+    let timeline = UserAction::replay(
+        settings,
+        [
+            UserAction::Attach(NODE_A),
+            UserAction::Mount(NODE_A),
+            UserAction::ForceDetach,
+        ],
+    );
+    assert_eq!(
+        volume::verdict(timeline.now(), settings.world().1, Lang::En).summary,
+        "web-1 on node-a may still be reading pv-1."
+    );
+}
+
+#[test]
 fn fixed_texts_are_in_the_right_language() {
     for lang in Lang::ALL {
         for &rule in Rule::ALL {
             assert_well_formed(volume::rule(rule, lang), lang);
         }
-        for discrepancy in Discrepancy::ALL {
-            assert_well_formed(discrepancy.text(lang), lang);
+        for hint in Hint::ALL {
+            assert_well_formed(hint.text(lang), lang);
         }
     }
     for label in Label::ALL {

@@ -9,8 +9,8 @@ use strum::{IntoStaticStr, VariantArray};
 use tsunagu_model::time::Millis;
 use tsunagu_model::variants;
 
-/// The lesson's name in permalinks.
-pub const LESSON: &str = "blackout";
+/// The figure's name in permalinks.
+pub const SLUG: &str = "blackout";
 
 /// The duration of an outage.
 #[derive(
@@ -126,7 +126,7 @@ impl LessonState {
             example: self.example,
             actions: self.actions.iter().copied().take(count).collect(),
         };
-        permalink::create(LESSON, &state)
+        permalink::create(SLUG, &state)
     }
 
     /// Decodes the body of a link.
@@ -145,7 +145,7 @@ mod tests {
 
     fn read(link: &str) -> Result<LessonState, LinkError> {
         permalink::decode(link).and_then(|(lesson, body)| {
-            assert_eq!(lesson, LESSON);
+            assert_eq!(lesson, SLUG);
             LessonState::parse_permalink(body)
         })
     }

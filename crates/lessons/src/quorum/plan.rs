@@ -10,8 +10,8 @@ use tsunagu_model::quorum::{
 };
 use tsunagu_model::{Start, Timeline};
 
-/// The lesson's name in permalinks.
-pub const LESSON: &str = "quorum";
+/// The figure's name in permalinks.
+pub const SLUG: &str = "quorum";
 
 /// The initial state of the lesson: a placement, the etcd settings and the first leader.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -83,7 +83,7 @@ impl Plan {
     #[must_use]
     pub fn permalink<'c>(&self, commands: impl IntoIterator<Item = &'c Command>) -> String {
         let commands: Vec<Command> = commands.into_iter().cloned().collect();
-        permalink::create(LESSON, &(self.clone(), commands))
+        permalink::create(SLUG, &(self.clone(), commands))
     }
 
     /// Decodes the body of a link into the initial state and the commands to replay.
@@ -259,7 +259,7 @@ mod tests {
             "{link}"
         );
         let (lesson, body) = permalink::decode(&link).expect("a valid link");
-        assert_eq!(lesson, LESSON);
+        assert_eq!(lesson, SLUG);
         assert_eq!(
             Plan::parse_permalink(body),
             Ok((plan.clone(), commands.to_vec()))
@@ -269,7 +269,7 @@ mod tests {
     #[test]
     fn invalid_plans_are_rejected() {
         let read = |plan: EncodedPlan, commands: &[Command]| {
-            let link = permalink::create(LESSON, &(plan, commands));
+            let link = permalink::create(SLUG, &(plan, commands));
             Plan::parse_permalink(permalink::body(&link)).err()
         };
         let valid = || EncodedPlan::from(Plan::from_preset(Preset::TwoSites));

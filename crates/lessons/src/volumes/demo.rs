@@ -103,47 +103,6 @@ impl Settings {
         )
         .expect("the node names differ")
     }
-
-    /// The options of each setting: access mode, binding mode, zones and reclaim policy.
-    pub const CHOICES: [&[&str]; 4] = [
-        &[
-            AccessMode::ALL[0].as_str(),
-            AccessMode::ALL[1].as_str(),
-            AccessMode::ALL[2].as_str(),
-            AccessMode::ALL[3].as_str(),
-        ],
-        &[
-            VolumeBindingMode::ALL[0].as_str(),
-            VolumeBindingMode::ALL[1].as_str(),
-        ],
-        &["off", "on"],
-        &[
-            ReclaimPolicy::ALL[0].as_str(),
-            ReclaimPolicy::ALL[1].as_str(),
-        ],
-    ];
-
-    /// Returns the index of each selected option in [`CHOICES`](Settings::CHOICES).
-    #[must_use]
-    pub const fn selected_indices(self) -> [usize; 4] {
-        [
-            self.mode as usize,
-            self.binding as usize,
-            self.zones as usize,
-            self.reclaim as usize,
-        ]
-    }
-
-    /// Creates settings from option indices. Returns `None` if an index is out of range.
-    #[must_use]
-    pub fn from_indices([mode, binding, zones, reclaim]: [usize; 4]) -> Option<Settings> {
-        Some(Settings {
-            mode: *AccessMode::ALL.get(mode)?,
-            binding: *VolumeBindingMode::ALL.get(binding)?,
-            zones: *[false, true].get(zones)?,
-            reclaim: *ReclaimPolicy::ALL.get(reclaim)?,
-        })
-    }
 }
 
 /// Returns the PVC that the page shows. A recreated PVC replaces the deleted one.

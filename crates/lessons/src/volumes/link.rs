@@ -7,8 +7,8 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 
-/// The lesson's name in permalinks.
-pub const LESSON: &str = "volumes";
+/// The figure's name in permalinks.
+pub const SLUG: &str = "volumes";
 
 /// What a link to this lesson opens.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -42,7 +42,7 @@ impl Settings {
     #[must_use]
     pub fn permalink(self, actions: impl IntoIterator<Item = UserAction>) -> String {
         let state = LinkState::Demo(self, actions.into_iter().collect());
-        permalink::create(LESSON, &state)
+        permalink::create(SLUG, &state)
     }
 
     /// Decodes the body of a link to the demo.
@@ -63,7 +63,7 @@ impl Script {
     /// The limits [`Script::MAX_OBJECTS`] and [`permalink::MAX_LEN`] are checked when it is read.
     #[must_use]
     pub fn permalink(&self) -> String {
-        permalink::create(LESSON, &LinkState::Story(self.clone()))
+        permalink::create(SLUG, &LinkState::Story(self.clone()))
     }
 
     /// Decodes the body of a link to a story.

@@ -8,7 +8,7 @@ use proptest::sample::{Index, select};
 use tsunagu_lessons::permalink::{self, LinkError};
 use tsunagu_lessons::rule_book::static_provisioning::Request;
 use tsunagu_lessons::volumes::script::{Expectation, Script, Title};
-use tsunagu_lessons::volumes::{LESSON, NODE_A, NODE_B, Settings, UserAction};
+use tsunagu_lessons::volumes::{NODE_A, NODE_B, SLUG, Settings, UserAction};
 use tsunagu_lessons::{blackout, late_binding, node_death, quorum, reclaim, rule_book};
 use tsunagu_model::names::{Name, NodeId, Zone};
 use tsunagu_model::quorum::{DomainId, Domains, Numbered};
@@ -61,7 +61,7 @@ fn is_url_safe(link: &str) -> bool {
 /// Decodes a link to the `volumes` demo.
 fn parse_demo(link: &str) -> Result<(Settings, Vec<UserAction>), LinkError> {
     let (lesson, body) = permalink::decode(link)?;
-    assert_eq!(lesson, LESSON);
+    assert_eq!(lesson, SLUG);
     Settings::parse_permalink(body)
 }
 
@@ -137,7 +137,7 @@ proptest! {
         replacement in bytes(),
     ) {
         let body = tamper(&settings.permalink(actions), index, count, replacement);
-        let link = permalink::encode(LESSON, &body);
+        let link = permalink::encode(SLUG, &body);
         match parse_demo(&link) {
             Ok((settings, actions)) => {
                 let encoded = settings.permalink(actions.iter().copied());
@@ -293,7 +293,7 @@ prop_compose! {
 /// Decodes a link to a story.
 fn parse_script(link: &str) -> Result<Script, LinkError> {
     let (lesson, body) = permalink::decode(link)?;
-    assert_eq!(lesson, LESSON);
+    assert_eq!(lesson, SLUG);
     Script::parse_permalink(body)
 }
 

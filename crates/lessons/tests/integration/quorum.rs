@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 use tsunagu_lessons::permalink;
-use tsunagu_lessons::quorum::{LESSON, Plan, Preset};
+use tsunagu_lessons::quorum::{Plan, Preset, SLUG};
 use tsunagu_model::Model;
 use tsunagu_model::quorum::{
     ClusterFunction, Command, Dependencies, DomainKind, Domains, Event, MemberId, Members, Rule,
@@ -697,7 +697,7 @@ fn link_round_trips_the_history() {
             .permalink(timeline.past().iter().map(|step| &step.command));
         let (lesson, body) = permalink::decode(&link).unwrap();
         let (decoded, commands) = Plan::parse_permalink(body).unwrap();
-        assert_eq!((lesson, decoded.preset()), (LESSON, Some(preset)));
+        assert_eq!((lesson, decoded.preset()), (SLUG, Some(preset)));
         assert_eq!(decoded.replay(commands), timeline);
     }
 }

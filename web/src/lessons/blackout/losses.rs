@@ -1,6 +1,6 @@
 //! The table of single failures below the lesson.
 
-use crate::article::inline_code;
+use crate::lesson::inline_code;
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::blackout::{self as messages, Losses as Label};
 use tsunagu_lessons::blackout::state::OutageDuration;

@@ -180,6 +180,6 @@ impl Diagram<'_> {
                 html! { <i {class}>{ workload.name().as_str() }</i> }
             })
         });
-        html! { <span class="pods">{ for pods }</span> }
+        html! { <span class="replicas">{ for pods }</span> }
     }
 }

@@ -46,13 +46,9 @@ pub(super) fn use_log(timeline: &Timeline<World, InitialState>, lang: Lang) -> V
     cache.truncate(unchanged);
 
     for (step, number) in steps().skip(unchanged) {
-        let text = match &step.outcome {
-            Ok(events) => messages::events(world, events, lang),
-            Err(rejection) => messages::rejection(world, rejection, lang),
-        };
         let line = LogLine {
             step: number,
-            text: text.into(),
+            text: messages::log_line(world, step, lang).into(),
             outcome: step.slug(),
         };
         cache.push_back((step.clone(), line));

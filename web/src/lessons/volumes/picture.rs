@@ -1,41 +1,93 @@
-//! The diagram of the nodes, with the disk and pods of one PVC, and its buttons.
+//! The diagram of the three stages: the provisioned volume, the nodes that it is attached to, and
+//! the pods that mount it.
 
-use super::hint::Suggestion;
 use tsunagu_diagnose::{PodPicture, PodState};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::volume::{self as messages, Label};
 use tsunagu_lessons::volumes::UserAction;
 use tsunagu_model::names::{Name, NodeId};
-use tsunagu_model::volume::{ClaimId, Event, Rejection, Volume, World};
-use tsunagu_model::{Start, Step, Timeline};
-use tsunagu_ui::components::{Barrier, Button, NodeCard, Wire};
+use tsunagu_model::volume::{ClaimId, InitialState, Rejection, Volume, World};
+use tsunagu_model::{Step, Timeline};
+use tsunagu_ui::components::{Button, Disk, Icon, Pods, Shape};
 use yew::prelude::*;
 
 /// The state to draw, and the callback for clicks.
-pub(super) struct Picture<'t, S> {
-    pub(super) timeline: &'t Timeline<World, S>,
+pub(super) struct Picture<'t> {
+    pub(super) timeline: &'t Timeline<World, InitialState>,
     pub(super) claim: ClaimId,
     /// The click to highlight as the suggestion.
-    pub(super) next: Option<Suggestion>,
+    pub(super) next: Option<UserAction>,
     pub(super) on_click: Callback<UserAction>,
     pub(super) lang: Lang,
 }
 
-impl<S: Start<World>> Picture<'_, S> {
+/// A horizontal position in the diagram.
+#[derive(Clone, Copy, PartialEq)]
+enum Column {
+    Left,
+    Center,
+    Right,
+}
+
+impl Column {
+    /// The columns of the first two nodes. A story's other nodes are drawn below, without lines.
+    const OF_NODES: [Column; 2] = [Column::Left, Column::Right];
+
+    fn class(self) -> &'static str {
+        match self {
+            Column::Left => "left",
+            Column::Center => "center",
+            Column::Right => "right",
+        }
+    }
+
+    /// Returns the position as a percentage of the width.
+    fn x(self) -> u8 {
+        match self {
+            Column::Left => 24,
+            Column::Center => 50,
+            Column::Right => 76,
+        }
+    }
+}
+
+impl Picture<'_> {
     pub(super) fn render(&self) -> Html {
-        let world = self.timeline.now();
-        let barrier = self
-            .timeline
-            .last()
-            .and_then(Step::rejection)
-            .and_then(barrier);
+        let (world, lang) = (self.timeline.now(), self.lang);
+        let nodes = || Column::OF_NODES.into_iter().zip(world.node_ids());
+        let zone_of = |node| world.node(node).and_then(|node| node.zone.as_ref());
+        let volume_zone = self.volume().and_then(|volume| volume.zone.as_ref());
+        let is_in_volume_zone = |&(_, node): &(Column, NodeId)| zone_of(node) == volume_zone;
+        let volume_column = match nodes().filter(is_in_volume_zone).collect::<Vec<_>>()[..] {
+            [(column, _)] if volume_zone.is_some() => column,
+            _ => Column::Center,
+        };
+        let zones = nodes().filter_map(|(column, node)| {
+            let zone = zone_of(node)?.to_string();
+            Some(html! { <div class={classes!("zone", column.class())}>{ zone }</div> })
+        });
+        let attachments =
+            nodes().map(|(column, node)| self.attachment(node, volume_column, column));
+        let claim = world
+            .claim(self.claim)
+            .map(|claim| claim.spec.name.as_str());
         html! {
             <>
-                <div class="nodes">
-                    { for world.node_ids().filter_map(|id| self.node(id)) }
-                    if let Some(barrier) = barrier {
-                        <Wire key="wire" {barrier} />
-                    }
+                <div class="stages">
+                    <StageLabels {lang} />
+                    <p class="claim">
+                        { Label::Claim.text(lang) }{ " " }<b>{ claim }</b>{ " → " }
+                        <span data-role="badge">{ messages::badge(world, self.claim, lang) }</span>
+                    </p>
+                    <>{ for zones }</>
+                    <div class={classes!("volume", volume_column.class())}>
+                        <Disk
+                            volume={self.volume().map(|volume| volume.name.to_string())}
+                            empty={Label::NoVolume.text(lang)}
+                        />
+                    </div>
+                    <>{ for attachments }</>
+                    <>{ for world.node_ids().filter_map(|id| self.node(id)) }</>
                 </div>
                 <div class="actions">
                     { self.button("unmount-all", UserAction::UnmountAll, Label::UnmountAll) }
@@ -46,59 +98,101 @@ impl<S: Start<World>> Picture<'_, S> {
         }
     }
 
+    fn volume(&self) -> Option<&Volume> {
+        self.timeline.now().volume_of(self.claim).ok()
+    }
+
+    fn is_attached(&self, node: NodeId) -> bool {
+        self.volume()
+            .is_some_and(|volume| volume.attachment_on(node).is_some())
+    }
+
+    /// Renders the line from the volume to a node. It is crossed out after a rejected attach.
+    fn attachment(&self, id: NodeId, from: Column, to: Column) -> Html {
+        let is_blocked = matches!(
+            self.timeline.last().and_then(Step::rejection),
+            Some(Rejection::AttachedElsewhere { node, .. } | Rejection::ZoneMismatch { node, .. })
+                if *node == id
+        );
+        let class = classes!(
+            "attachment",
+            to.class(),
+            self.is_attached(id).then_some("attached"),
+            is_blocked.then_some("blocked")
+        );
+        html! {
+            <div {class} aria-hidden="true">
+                <svg viewBox="0 0 100 26" preserveAspectRatio="none">
+                    <path d={format!("M{} 0V10H{}V26", from.x(), to.x())} />
+                </svg>
+                if is_blocked {
+                    <Icon shape={Shape::Cross} />
+                }
+            </div>
+        }
+    }
+
+    fn node(&self, id: NodeId) -> Option<Html> {
+        let node = self.timeline.now().node(id)?;
+        let attached = self.is_attached(id);
+        let pods = self.volume().map(|volume| pods(volume, id));
+        Some(html! {
+            <section
+                key={node.name.as_str()}
+                class="node"
+                role="group"
+                aria-label={node.name.to_string()}
+                data-node={node.name.to_string()}
+                data-attached={attached.to_string()}
+                data-zone={node.zone.as_ref().map(ToString::to_string)}
+            >
+                <header>
+                    <b>{ node.name.as_str() }</b>
+                    if attached {
+                        <Icon shape={Shape::Check} />
+                    }
+                </header>
+                { self.button("attach", UserAction::Attach(id), Label::Attach) }
+                <Pods lang={self.lang} pods={pods.unwrap_or_default()} {attached} />
+                { self.button("mount", UserAction::Mount(id), Label::Mount) }
+            </section>
+        })
+    }
+
     fn button(&self, action: &'static str, click: UserAction, label: Label) -> Html {
-        let world = self.timeline.now();
-        let note = self
-            .noop_events(click)
-            .map(|events| AttrValue::from(messages::events(world, events, self.lang)));
-        let next = self.next == Some(Suggestion::Click(click));
         html! {
             <ActionButton
                 {action}
-                {note}
-                {next}
+                next={self.next == Some(click)}
                 {click}
                 onclick={&self.on_click}
                 label={label.text(self.lang)}
             />
         }
     }
+}
 
-    fn node(&self, id: NodeId) -> Option<Html> {
-        let world = self.timeline.now();
-        let node = world.node(id)?;
-        let volume = world.volume_of(self.claim).ok();
-        let attached =
-            volume.filter(|volume| volume.attachments.iter().any(|entry| entry.node == id));
-        Some(html! {
-            <NodeCard
-                key={node.name.as_str()}
-                lang={self.lang}
-                name={node.name.to_string()}
-                zone={node.zone.as_ref().map(ToString::to_string)}
-                volume={attached.map(|volume| volume.name.to_string())}
-                pods={volume.map(|volume| pods(volume, id)).unwrap_or_default()}
-            >
-                { self.button("attach", UserAction::Attach(id), Label::Attach) }
-                { self.button("mount", UserAction::Mount(id), Label::Mount) }
-            </NodeCard>
-        })
-    }
+#[derive(PartialEq, Properties)]
+struct StageLabelsProps {
+    lang: Lang,
+}
 
-    /// Returns the events of the last step if it was this click and changed nothing.
-    fn noop_events(&self, click: UserAction) -> Option<&[Event]> {
-        let step = self.timeline.last()?;
-        let events = step.outcome.as_ref().ok()?;
-        let is_noop = |event: &Event| {
-            matches!(
-                event,
-                Event::AlreadyAttached { .. }
-                    | Event::NothingMounted { .. }
-                    | Event::NothingAttached { .. }
-            )
-        };
-        (UserAction::from_command(&step.command) == Some(click) && events.iter().all(is_noop))
-            .then_some(events)
+/// The name of each stage, with its scope and the component that performs it.
+#[component]
+fn StageLabels(&StageLabelsProps { lang }: &StageLabelsProps) -> Html {
+    let stage = |slug: &'static str, name: Label, detail: Label| {
+        html! {
+            <p class="stage" data-stage={slug}>
+                <strong>{ name.text(lang) }</strong>{ " " }<small>{ detail.text(lang) }</small>
+            </p>
+        }
+    };
+    html! {
+        <>
+            { stage("provision", Label::ProvisionStage, Label::ProvisionDetail) }
+            { stage("attach", Label::AttachStage, Label::AttachDetail) }
+            { stage("mount", Label::MountStage, Label::MountDetail) }
+        </>
     }
 }
 
@@ -106,7 +200,6 @@ impl<S: Start<World>> Picture<'_, S> {
 struct ActionButtonProps {
     action: &'static str,
     label: &'static str,
-    note: Option<AttrValue>,
     next: bool,
     click: UserAction,
     onclick: Callback<UserAction>,
@@ -124,19 +217,16 @@ fn ActionButton(props: &ActionButtonProps) -> Html {
         ..
     } = *props;
     html! {
-        <Button {action} note={&props.note} {next} onclick={props.onclick.reform(move |()| click)}>
-            { label }
-        </Button>
+        <Button {action} {next} onclick={props.onclick.reform(move |()| click)}>{ label }</Button>
     }
 }
 
 /// Returns the pods on a node that mount the volume, and those whose termination is unconfirmed.
 fn pods(volume: &Volume, node: NodeId) -> Vec<PodPicture> {
     let mounted = volume
-        .attachments
-        .iter()
-        .filter(|entry| entry.node == node)
-        .flat_map(|entry| &entry.pods);
+        .attachment_on(node)
+        .into_iter()
+        .flat_map(|attachment| &attachment.pods);
     let unconfirmed = volume
         .unconfirmed
         .iter()
@@ -152,13 +242,4 @@ fn pods(volume: &Volume, node: NodeId) -> Vec<PodPicture> {
         .map(pod(PodState::Using))
         .chain(unconfirmed.map(pod(PodState::Unconfirmed)))
         .collect()
-}
-
-/// Returns the barrier to draw between the nodes for a rejection, if any.
-fn barrier(rejection: &Rejection) -> Option<Barrier> {
-    match rejection {
-        Rejection::AttachedElsewhere { .. } => Some(Barrier::Mode),
-        Rejection::ZoneMismatch { .. } => Some(Barrier::Zone),
-        _ => None,
-    }
 }

@@ -1,15 +1,15 @@
-//! The state of the lesson: the settings, a timeline of clicks, and the effect of changing a
+//! The state of the figure: the settings, a timeline of clicks, and the effect of changing a
 //! setting.
 
-use super::hint::Suggestion;
+use super::tour::Goal;
 use std::rc::Rc;
 use tsunagu_lessons::volumes::{self, NODE_A, Settings, UserAction};
 use tsunagu_model::volume::{ClaimId, InitialState, Rejection, Volume, World};
 use tsunagu_model::{Step, Timeline};
 use yew::Reducible;
 
-/// The clicks that set up the initial state: a pod on node-a with the disk mounted.
-const INITIAL_CLICKS: [UserAction; 2] = [UserAction::Attach(NODE_A), UserAction::Mount(NODE_A)];
+/// The steps that set up the first screen: a pod on node-a with the volume mounted.
+const OPENING_STEPS: [UserAction; 2] = [UserAction::Attach(NODE_A), UserAction::Mount(NODE_A)];
 
 /// An action that the reader can take.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,15 +35,32 @@ pub(super) struct Demo {
     pub(super) timeline: Timeline<World, InitialState>,
     /// The effect of the last settings change, kept until the next click.
     pub(super) change: Option<Change>,
+    /// The results of the tour that the reader has not seen yet.
+    pub(super) remaining_goals: Vec<Goal>,
+    /// Whether the timeline still starts with [`OPENING_STEPS`], which the reader did not choose.
+    has_opening_steps: bool,
 }
 
-/// A settings change, and the first step whose outcome it changed.
+/// A settings change.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Change {
     /// The previous settings.
     pub(super) before: Settings,
-    /// That step before and after the change, or `None` if no outcome changed.
-    pub(super) step: Option<(Step<World>, Step<World>)>,
+    /// What the change did to the timeline.
+    pub(super) effect: Effect,
+}
+
+/// What a settings change did to the timeline.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) enum Effect {
+    /// The timeline was empty.
+    NothingToReplay,
+    /// The timeline started over from the PVC.
+    Restarted,
+    /// Every step has the same outcome as before.
+    Same,
+    /// This step is the first with a different outcome.
+    Differs(Step<World>),
 }
 
 impl Reducible for Demo {
@@ -51,55 +68,77 @@ impl Reducible for Demo {
 
     fn reduce(self: Rc<Demo>, action: Action) -> Rc<Demo> {
         let mut demo = Rc::unwrap_or_clone(self);
+        demo.change = None;
         match action {
             Action::Click(click) => {
                 demo.timeline.apply(click.command(demo.timeline.now()));
             }
-            Action::Choose(settings) => return Rc::new(demo.with_settings(settings)),
+            Action::Choose(settings) => demo.change_settings(settings),
             Action::Undo => {
                 demo.timeline.undo();
             }
             Action::Redo => {
                 demo.timeline.redo();
             }
-            Action::Reset => demo.timeline = Timeline::from_start(demo.settings.initial_state()),
+            Action::Reset => {
+                demo.timeline = Timeline::from_start(demo.settings.initial_state());
+                if demo.remaining_goals.is_empty() {
+                    demo.remaining_goals = Goal::ALL.to_vec();
+                }
+            }
         }
-        demo.change = None;
+        demo.has_opening_steps &= !demo.timeline.past().is_empty();
+        demo.update_goals();
         Rc::new(demo)
     }
 }
 
 impl Demo {
-    /// Restores the state from a permalink body. An invalid body gives the initial state.
+    /// Restores the state from a permalink body. An invalid body gives the first screen.
     #[must_use]
     pub(super) fn from_permalink(body: &str) -> Demo {
-        let (settings, clicks) = Settings::parse_permalink(body)
-            .unwrap_or_else(|_| (Settings::default(), INITIAL_CLICKS.to_vec()));
-        Demo {
+        let link = Settings::parse_permalink(body).ok();
+        let has_opening_steps = link.is_none();
+        let (settings, clicks) = link.unwrap_or((Settings::default(), OPENING_STEPS.to_vec()));
+        let mut demo = Demo {
             settings,
             timeline: UserAction::replay(settings, clicks),
             change: None,
-        }
+            remaining_goals: Goal::ALL.to_vec(),
+            has_opening_steps,
+        };
+        demo.update_goals();
+        demo
     }
 
-    /// Replays the same clicks under other settings.
-    fn with_settings(&self, settings: Settings) -> Demo {
-        if settings == self.settings {
-            return self.clone();
-        }
-        let timeline = UserAction::replay(settings, self.clicks());
+    fn update_goals(&mut self) {
+        let mut goals = std::mem::take(&mut self.remaining_goals);
+        goals.retain(|goal| !goal.is_shown(self));
+        self.remaining_goals = goals;
+    }
+
+    /// Replays the clicks under other settings.
+    ///
+    /// The opening steps make node-a the first consumer, which hides the difference between the
+    /// binding modes. Changing the zones or the binding mode therefore starts over from the PVC
+    /// if the timeline still contains them.
+    fn change_settings(&mut self, settings: Settings) {
+        let before = self.settings;
+        let affects_provisioning =
+            before.zones != settings.zones || before.binding != settings.binding;
+        let restarts = self.has_opening_steps && affects_provisioning;
+        let timeline = UserAction::replay(settings, self.clicks().filter(|_| !restarts));
+
         let mut steps = self.timeline.past().iter().zip(timeline.past());
-        let step = steps
-            .find(|(before, after)| before.slug() != after.slug())
-            .map(|(before, after)| (before.clone(), after.clone()));
-        Demo {
-            settings,
-            timeline,
-            change: Some(Change {
-                before: self.settings,
-                step,
-            }),
-        }
+        let effect = match steps.find(|(before, after)| before.slug() != after.slug()) {
+            Some((_, step)) => Effect::Differs(step.clone()),
+            None if restarts => Effect::Restarted,
+            None if timeline.past().is_empty() => Effect::NothingToReplay,
+            None => Effect::Same,
+        };
+        self.settings = settings;
+        self.timeline = timeline;
+        self.change = Some(Change { before, effect });
     }
 
     /// Returns the applied clicks.
@@ -144,11 +183,5 @@ impl Demo {
     #[must_use]
     pub(super) fn rejection(&self) -> Option<&Rejection> {
         self.timeline.last().and_then(Step::rejection)
-    }
-
-    /// Returns the suggested next click.
-    #[must_use]
-    pub(super) fn suggestion(&self) -> Option<Suggestion> {
-        Suggestion::for_demo(self)
     }
 }

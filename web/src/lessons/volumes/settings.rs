@@ -3,12 +3,13 @@
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::volume::Label;
 use tsunagu_lessons::volumes::Settings;
+use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
 use tsunagu_ui::components::{Choice, ChoiceOption};
 use yew::prelude::*;
 
-/// Properties for [`SettingsRows`].
+/// Properties for [`SettingsPanel`].
 #[derive(Clone, PartialEq, Properties)]
-pub(super) struct SettingsRowsProps {
+pub(super) struct SettingsPanelProps {
     /// The display language.
     pub(super) lang: Lang,
     /// The current settings.
@@ -17,81 +18,80 @@ pub(super) struct SettingsRowsProps {
     pub(super) next: Option<Settings>,
     /// Called with the new settings.
     pub(super) onchoose: Callback<Settings>,
-    /// The name of the PVC, shown at the left end of the arrow to its PV.
-    pub(super) claim: AttrValue,
-    /// The PV and where it is attached, shown at the right end.
-    pub(super) badge: AttrValue,
 }
 
-/// The access mode and zone controls, above an arrow from PVC to PV that carries the binding mode
-/// control.
+/// One option of a control, and the settings that result from selecting it.
+struct SettingOption {
+    value: &'static str,
+    label: &'static str,
+    settings: Settings,
+}
+
+/// The three settings of the demo.
 #[component]
-pub(super) fn SettingsRows(props: &SettingsRowsProps) -> Html {
-    let SettingsRowsProps {
-        lang,
-        settings,
-        next,
-        onchoose,
-        claim,
-        badge,
-    } = props;
-    let chosen = settings.selected_indices();
-    let next = next.map(Settings::selected_indices);
-    // `index` is the position in `Settings::CHOICES`.
-    let callbacks = use_memo((chosen, onchoose.clone()), |_| {
-        [0, 1, 2].map(|index: usize| {
-            onchoose.reform(move |option| {
-                let mut chosen = chosen;
-                chosen[index] = option;
-                Settings::from_indices(chosen).unwrap_or_default()
-            })
-        })
+pub(super) fn SettingsPanel(props: &SettingsPanelProps) -> Html {
+    let SettingsPanelProps { lang, settings, .. } = *props;
+    let modes = AccessMode::ALL.map(|mode| SettingOption {
+        value: mode.as_str(),
+        label: mode.as_str(),
+        settings: Settings { mode, ..settings },
     });
-    let choice = |index: usize,
-                  control: &'static str,
-                  legend: Label,
-                  label: fn(&'static str, Lang) -> &'static str| {
-        let options = Settings::CHOICES[index].iter();
-        let options = options
-            .map(|&value| ChoiceOption {
-                value: value.into(),
-                label: label(value, *lang).into(),
-            })
-            .collect::<Vec<_>>();
-        let onchoose = &callbacks[index];
-        let next = next
-            .map(|next| next[index])
-            .filter(|&option| option != chosen[index]);
+    let bindings = VolumeBindingMode::ALL.map(|binding| SettingOption {
+        value: binding.as_str(),
+        label: binding.as_str(),
+        settings: Settings {
+            binding,
+            ..settings
+        },
+    });
+    let zones = [(false, "off"), (true, "on")].map(|(zones, value)| SettingOption {
+        value,
+        label: zones_label(zones, lang),
+        settings: Settings { zones, ..settings },
+    });
+
+    let choice = |control: &'static str, legend: Label, options: Vec<SettingOption>| {
+        let position = |settings| {
+            options
+                .iter()
+                .position(|option| option.settings == settings)
+        };
+        let chosen = position(settings).unwrap_or(0);
+        let next = props.next.and_then(position);
+        let labels = options.iter().map(|option| ChoiceOption {
+            value: option.value.into(),
+            label: option.label.into(),
+        });
+        let labels: Vec<_> = labels.collect();
+        let onchoose = props
+            .onchoose
+            .reform(move |index: usize| options[index].settings);
         html! {
-            <Choice
-                {control}
-                legend={legend.text(*lang)}
-                {options}
-                chosen={chosen[index]}
-                {onchoose}
-                {next}
-            />
+            <Choice {control} legend={legend.text(lang)} options={labels} {chosen} {onchoose} {next} />
         }
     };
     html! {
         <div class="settings">
-            { choice(0, "mode", Label::Mode, |value, _| value) }
-            { choice(2, "zones", Label::Zones, zones_label) }
-            <div class="binding-path">
-                <span>{ Label::Claim.text(*lang) }{ " " }<b>{ claim }</b></span>
-                <i class="line" />
-                { choice(1, "binding", Label::Binding, |value, _| value) }
-                <i class="line arrow" />
-                <span data-role="badge">{ badge }</span>
-            </div>
+            { choice("mode", Label::Mode, modes.into()) }
+            { choice("zones", Label::Zones, zones.into()) }
+            { choice("binding", Label::Binding, bindings.into()) }
         </div>
     }
 }
 
-/// Returns the label of a zone option, which the verdict also uses.
-#[must_use]
-pub(super) fn zones_label(value: &'static str, lang: Lang) -> &'static str {
-    let label = if value == "on" {
+/// Returns the label of the option that is selected in `after` but was not in `before`.
+pub(super) fn changed_label(before: Settings, after: Settings, lang: Lang) -> &'static str {
+    if before.mode != after.mode {
+        after.mode.as_str()
+    } else if before.binding != after.binding {
+        after.binding.as_str()
+    } else {
+        zones_label(after.zones, lang)
+    }
+}
+
+fn zones_label(zones: bool, lang: Lang) -> &'static str {
+    let label = if zones {
         Label::ZonesOn
     } else {
         Label::ZonesOff

@@ -3,16 +3,17 @@
 
 use super::log::use_log;
 use super::picture::Picture;
-use crate::lesson::{LessonEvent, LessonProps, use_change};
+use super::verdict::step_view;
+use crate::figure::{FigureEvent, FigureProps, use_change};
 use std::rc::Rc;
-use tsunagu_i18n::volume::{self as messages, Label, StoryLabel};
-use tsunagu_i18n::{Lang, Tone};
-use tsunagu_lessons::volumes::LESSON;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::volume::{Label, StoryLabel};
+use tsunagu_lessons::volumes::SLUG;
 use tsunagu_lessons::volumes::script::{Expectation, Script, Title};
 use tsunagu_lessons::volumes::{UserAction, latest_claim};
 use tsunagu_model::volume::{ClaimId, Event, InitialState, World};
 use tsunagu_model::{Step, Timeline};
-use tsunagu_ui::components::{Choice, ChoiceOption, Icon, Log, Shape, Tools, Verdict};
+use tsunagu_ui::components::{Choice, ChoiceOption, Icon, Log, Shape, Tools};
 use yew::prelude::*;
 
 /// An action that the reader can take.
@@ -40,7 +41,7 @@ struct Playback {
 impl Playback {
     /// Opens the story at its last step.
     fn open(body: &str) -> Playback {
-        // `LESSON.validate` has already validated the body.
+        // `FIGURE.validate` has already validated the body.
         let Script {
             title,
             initial_state,
@@ -126,8 +127,8 @@ fn current_claim(timeline: &Timeline<World, InitialState>) -> ClaimId {
 
 /// The root component for a story.
 #[component]
-pub(super) fn Story(props: &LessonProps) -> Html {
-    let LessonProps {
+pub(super) fn Story(props: &FigureProps) -> Html {
+    let FigureProps {
         lang,
         state,
         full,
@@ -139,8 +140,8 @@ pub(super) fn Story(props: &LessonProps) -> Html {
     use_change(
         (story.timeline.past().len(), outcome),
         move |&(step, outcome)| {
-            on_event.emit(LessonEvent::Step {
-                lesson: LESSON,
+            on_event.emit(FigureEvent::Step {
+                lesson: SLUG,
                 step,
                 outcome,
             })
@@ -160,14 +161,6 @@ pub(super) fn Story(props: &LessonProps) -> Html {
             exists || world.attached_leftover_volume(id).is_some() || id == story.claim
         })
         .collect();
-    let verdict = match story.timeline.last().and_then(Step::rejection) {
-        None => messages::verdict(world, story.claim, lang),
-        Some(rejection) => messages::Verdict {
-            tone: Tone::Plain,
-            summary: messages::rejection(world, rejection, lang),
-            reason: messages::rule(rejection.rule(), lang).to_owned(),
-        },
-    };
 
     let picture = Picture {
         timeline: &story.timeline,
@@ -191,7 +184,7 @@ pub(super) fn Story(props: &LessonProps) -> Html {
         <section
             class="lesson volumes"
             aria-label={title.clone()}
-            data-lesson={LESSON}
+            data-lesson={SLUG}
             data-outcome={outcome}
             data-provisioned={volume.is_some().to_string()}
             data-volume-zone={zone}
@@ -211,12 +204,7 @@ pub(super) fn Story(props: &LessonProps) -> Html {
                 { claim_choice(world, &claims, story.claim, &dispatcher, lang) }
             }
             { picture.render() }
-            <Verdict
-                rejected={outcome != "ok"}
-                tone={verdict.tone}
-                summary={verdict.summary}
-                reason={verdict.reason}
-            />
+            { step_view(world, story.claim, story.timeline.last(), lang) }
             <Log {lang} {lines} />
             { expectation_list(&story, lang) }
         </section>

@@ -1,66 +1,57 @@
-//! The lesson's verdict on the current state.
+//! The verdict on the last action. Its reason always describes the state in the picture.
 
-use super::reducer::{Change, Demo};
-use super::settings::zones_label;
-use tsunagu_i18n::volume::{self as messages, Label, Verdict};
-use tsunagu_i18n::{Lang, Tone};
-use tsunagu_lessons::volumes::{NODE_B, Settings, UserAction};
+use super::reducer::{Change, Demo, Effect};
+use super::settings::changed_label;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::volume::{self as messages, Comparison};
+use tsunagu_model::Step;
+use tsunagu_model::volume::{ClaimId, World};
+use tsunagu_ui::components::Verdict;
+use yew::prelude::*;
 
-/// Returns whether the verdict is a rejection, and the verdict itself: the effect of a settings
-/// change, the reason that the last click was rejected, or the current status.
-#[must_use]
-pub(super) fn verdict(demo: &Demo, lang: Lang) -> (bool, Verdict) {
+/// Renders the effect of the last settings change or, after a click, the result of that click.
+pub(super) fn view(demo: &Demo, lang: Lang) -> Html {
+    match &demo.change {
+        Some(change) if change.effect != Effect::NothingToReplay => change_view(demo, change, lang),
+        _ => step_view(demo.world(), demo.claim(), demo.timeline.last(), lang),
+    }
+}
+
+/// Renders why a step was rejected, that it changed nothing, or the state that it led to.
+pub(super) fn step_view(
+    world: &World,
+    claim: ClaimId,
+    step: Option<&Step<World>>,
+    lang: Lang,
+) -> Html {
+    let rejected = step.is_some_and(|step| step.outcome.is_err());
+    let messages::Verdict {
+        tone,
+        summary,
+        reason,
+    } = messages::step_verdict(world, claim, step, lang);
+    html! { <Verdict {rejected} {tone} {summary} {reason} /> }
+}
+
+fn change_view(demo: &Demo, change: &Change, lang: Lang) -> Html {
     let world = demo.world();
-    if let Some(change) = &demo.change
-        && !demo.timeline.past().is_empty()
-    {
-        return verdict_after_change(demo, change, lang);
-    }
-    if let Some(rejection) = demo.rejection() {
-        let verdict = Verdict {
-            tone: Tone::Plain,
-            summary: messages::rejection(world, rejection, lang),
-            reason: messages::rule(rejection.rule(), lang).to_owned(),
-        };
-        return (true, verdict);
-    }
-    let mut verdict = messages::verdict(world, demo.claim(), lang);
-    let second_node_untried = demo
-        .clicks()
-        .all(|click| click != UserAction::Attach(NODE_B));
-    if second_node_untried && verdict.tone == Tone::Success {
-        Label::Question.text(lang).clone_into(&mut verdict.reason);
-    }
-    (false, verdict)
-}
-
-fn verdict_after_change(demo: &Demo, change: &Change, lang: Lang) -> (bool, Verdict) {
-    let steps = change.step.as_ref().map(|(before, after)| (before, after));
-    let names = changed_values(change.before, demo.settings, lang);
-    let mut verdict = messages::verdict_after_change(demo.world(), steps, names, lang);
-    let rejection = match steps {
-        Some((_, after)) => after.rejection(),
-        None => demo.rejection(),
+    let before = change.before;
+    let comparison = match &change.effect {
+        Effect::Restarted => Comparison::Restarted,
+        Effect::Differs(step) => Comparison::Differs(step),
+        _ if demo.settings.zones && before.binding != demo.settings.binding => Comparison::SameZone,
+        _ => Comparison::Same,
     };
-    if verdict.reason.is_empty() {
-        verdict.reason = match rejection {
-            Some(rejection) => messages::rejection(demo.world(), rejection, lang),
-            None => messages::verdict(demo.world(), demo.claim(), lang).summary,
-        };
-    }
-    (rejection.is_some(), verdict)
-}
+    let setting = changed_label(before, demo.settings, lang);
+    let summary = messages::comparison(world, &comparison, setting, lang);
 
-/// Returns the value of the changed setting, before and after.
-fn changed_values(before: Settings, after: Settings, lang: Lang) -> [&'static str; 2] {
-    let (before, after) = (before.selected_indices(), after.selected_indices());
-    let index = (0..before.len())
-        .find(|&index| before[index] != after[index])
-        .unwrap_or(0);
-    [before, after].map(
-        |chosen| match (index, Settings::CHOICES[index][chosen[index]]) {
-            (2, value) => zones_label(value, lang),
-            (_, value) => value,
-        },
-    )
+    // The step that differs may not be the last, so the reason returns to the present.
+    let status = messages::verdict(world, demo.claim(), lang);
+    let reason = match demo.rejection() {
+        Some(rejection) => messages::rejection(world, rejection, lang),
+        None => status.summary,
+    };
+    let rejected = demo.rejection().is_some()
+        || matches!(comparison, Comparison::Differs(step) if step.outcome.is_err());
+    html! { <Verdict {rejected} tone={status.tone} {summary} {reason} /> }
 }

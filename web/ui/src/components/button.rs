@@ -15,9 +15,6 @@ pub struct ButtonProps {
     /// The state of a toggle button, or `None` for a plain one.
     #[prop_or_default]
     pub pressed: Option<bool>,
-    /// A note shown next to the button after a click that changed nothing.
-    #[prop_or_default]
-    pub note: Option<AttrValue>,
     /// The label.
     pub children: Html,
 }
@@ -31,23 +28,17 @@ pub fn Button(props: &ButtonProps) -> Html {
         onclick,
         next,
         pressed,
-        note,
         children,
     } = props;
     html! {
-        <span class="button-wrapper">
-            <button
-                type="button"
-                class={classes!("button", next.then_some("suggested"))}
-                data-action={*action}
-                aria-pressed={pressed.map(|on| on.to_string())}
-                onclick={onclick.reform(|_: MouseEvent| ())}
-            >
-                { children.clone() }
-            </button>
-            if let Some(note) = note {
-                <span class="note" role="status">{ note }</span>
-            }
-        </span>
+        <button
+            type="button"
+            class={classes!("button", next.then_some("suggested"))}
+            data-action={*action}
+            aria-pressed={pressed.map(|on| on.to_string())}
+            onclick={onclick.reform(|_: MouseEvent| ())}
+        >
+            { children.clone() }
+        </button>
     }
 }

@@ -24,19 +24,13 @@ pub struct LogProps {
     pub lines: Vec<LogLine>,
 }
 
-/// A scrollable event log, with the newest line on top.
+/// An event log with the newest line on top. The screen shows the last two lines in full, and
+/// screen readers and print have all of them.
 #[component]
 pub fn Log(LogProps { lang, lines }: &LogProps) -> Html {
     let line = |line: &LogLine| html! { <Line key={line.step} ..line.clone() /> };
     html! {
-        // A scrollable region must be reachable by keyboard.
-        <div
-            class="log"
-            data-role="log"
-            role="log"
-            aria-label={Label::Log.text(*lang)}
-            tabindex="0"
-        >
+        <div class="log" data-role="log" role="log" aria-label={Label::Log.text(*lang)}>
             <ol reversed=true>{ for lines.iter().map(line) }</ol>
         </div>
     }

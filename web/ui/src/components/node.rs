@@ -14,9 +14,6 @@ pub struct NodeCardProps {
     pub lang: Lang,
     /// The node's name.
     pub name: AttrValue,
-    /// The node's zone, if the cluster has more than one.
-    #[prop_or_default]
-    pub zone: Option<AttrValue>,
     /// A label for what is wrong with the node, if anything.
     #[prop_or_default]
     pub problem: Option<AttrValue>,
@@ -24,9 +21,6 @@ pub struct NodeCardProps {
     pub volume: Option<AttrValue>,
     /// The pods on the node that use the volume, may still be using it, or are waiting for it.
     pub pods: Vec<PodPicture>,
-    /// The action buttons for the node.
-    #[prop_or_default]
-    pub children: Html,
 }
 
 /// A node with its disk slot and the pods that use the disk.
@@ -35,11 +29,9 @@ pub fn NodeCard(props: &NodeCardProps) -> Html {
     let NodeCardProps {
         lang,
         name,
-        zone,
         problem,
         volume,
         pods,
-        children,
     } = props;
     html! {
         <section
@@ -48,18 +40,15 @@ pub fn NodeCard(props: &NodeCardProps) -> Html {
             aria-label={name}
             data-node={name}
             data-attached={volume.is_some().to_string()}
-            data-zone={zone}
         >
             <header>
                 <b>{ name }</b>
-                <span>{ zone.clone() }</span>
                 if let Some(problem) = problem {
                     <em>{ problem }</em>
                 }
             </header>
             <Disk volume={volume} empty={Label::NoDisk.text(*lang)} />
             <Pods lang={*lang} pods={pods.clone()} attached={volume.is_some()} />
-            <div class="actions">{ children.clone() }</div>
         </section>
     }
 }

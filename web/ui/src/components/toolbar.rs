@@ -111,7 +111,7 @@ pub fn Tools(props: &ToolsProps) -> Html {
         }
     };
     html! {
-        <div class="toolbar">
+        <div class="toolbar" data-permalink={&code}>
             if full {
                 { tool("undo", Label::Undo, Shape::Undo, onundo) }
                 { tool("redo", Label::Redo, Shape::Redo, onredo) }

@@ -1,6 +1,6 @@
 //! The diagram of a diagnosis, with a slider to step through its predicted states.
 
-use crate::components::{Barrier, NodeCard, Wire};
+use crate::components::{NodeCard, Wire};
 use gloo::utils::window;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -117,7 +117,7 @@ pub fn TimelineView(props: &TimelineViewProps) -> Html {
             <div class="nodes">
                 { for cards }
                 if blocked {
-                    <Wire key="wire" barrier={Barrier::Mode} />
+                    <Wire key="wire" />
                 }
             </div>
             if *never_recovers {

@@ -1,0 +1,48 @@
+//! Prints what a figure must draw for a permalink, using only the simulators and none of the
+//! components. `tests/browser/figures.test.mjs` compares the result with the page.
+//!
+//! Reads one permalink per line from standard input. Each line of output has a permalink, a CSS
+//! selector and the number of elements that must match it, separated by tabs.
+
+mod volumes;
+
+use std::error::Error;
+use std::io;
+use tsunagu_lessons::permalink::{self, LinkError};
+
+/// The elements that a picture must contain.
+#[derive(Default)]
+struct Expected {
+    counts: Vec<(String, usize)>,
+}
+
+impl Expected {
+    /// Expects `count` elements to match `selector`. A `bool` counts as one or none.
+    fn count(&mut self, selector: impl Into<String>, count: impl Into<usize>) {
+        self.counts.push((selector.into(), count.into()));
+    }
+
+    /// Expects exactly one element to match `selector`.
+    fn one(&mut self, selector: impl Into<String>) {
+        self.count(selector, true);
+    }
+}
+
+fn main() -> Result<(), Box<dyn Error>> {
+    for link in io::stdin().lines() {
+        let link = link?;
+        let expected = expected_picture(&link).map_err(|error| format!("{link}: {error:?}"))?;
+        for (selector, count) in expected.counts {
+            println!("{link}\t{selector}\t{count}");
+        }
+    }
+    Ok(())
+}
+
+fn expected_picture(link: &str) -> Result<Expected, LinkError> {
+    let (figure, body) = permalink::decode(link)?;
+    match figure {
+        "volumes" => volumes::expected(body),
+        _ => Err(LinkError::NotALink),
+    }
+}

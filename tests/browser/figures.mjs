@@ -1,0 +1,93 @@
+// The list of figures, and the checks that hold for all of them in every state.
+
+/** The maximum height of each figure in pixels, in a 688 px column and on a 360 px screen. */
+export const maxHeights = {
+  volumes: { wide: 600, narrow: 920 },
+
+  'node-death': { wide: 620, narrow: 1000 },
+  'rule-book': { wide: 680, narrow: 920 },
+  reclaim: { wide: 480, narrow: 700 },
+
+  'late-binding': { wide: 640, narrow: 800 },
+
+  quorum: { wide: 520, narrow: 760 },
+
+  blackout: { wide: 640, narrow: 920 },
+};
+
+/** The height in pixels that a small phone shows at once. A control and its verdict must fit. */
+export const PHONE_SCREEN_HEIGHT = 640;
+
+/** The elements that a reader can click. The links and the clipboard are tested elsewhere. */
+export const CONTROLS =
+  'button:not([data-action="copy-link"], [data-action="copy-command"]), input';
+
+/**
+ * Runs in the page. Returns the layout problems of a figure, which must be entirely in the viewport.
+ */
+export const layoutProblems = root => {
+  const problems = new Set();
+  const name = element =>
+    `"${(element.closest('label') ?? element).textContent.trim().slice(0, 40) || element.ariaLabel}"`;
+  const contains = (outer, inner, slack) =>
+    inner.left >= outer.left - 1 &&
+    inner.right <= outer.right + 1 &&
+    inner.top >= outer.top - slack &&
+    inner.bottom <= outer.bottom + slack;
+
+  for (const control of root.querySelectorAll('button, input, a')) {
+    const box = control.getBoundingClientRect();
+    const hit = root
+      .getRootNode()
+      .elementFromPoint(box.left + box.width / 2, box.top + box.height / 2);
+    if (!(control.closest('label') ?? control).contains(hit))
+      problems.add(`${name(control)} is covered`);
+    if (Math.min(box.width, box.height) < 23.5) problems.add(`${name(control)} is under 24 px`);
+  }
+
+  /** Returns the boxes that text in an element must stay inside, or null if it is hidden. */
+  const cache = new Map([[root, [root.getBoundingClientRect()]]]);
+  const boundsOf = element => {
+    if (cache.has(element)) return cache.get(element);
+    const outer = boundsOf(element.parentElement);
+    const style = outer && getComputedStyle(element);
+    let bounds = outer;
+    if (!outer || style.clipPath === 'inset(50%)' || style.opacity === '0') bounds = null;
+    else if (style.visibility === 'hidden') bounds = null;
+    else if (style.overflow !== 'visible' || element.matches('button, label'))
+      bounds = [...outer, element.getBoundingClientRect()];
+    cache.set(element, bounds);
+    return bounds;
+  };
+  const lines = [];
+  const range = document.createRange();
+  const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
+  for (let text; (text = walker.nextNode());) {
+    const element = text.parentElement;
+    const bounds = text.data.trim() && boundsOf(element);
+    if (!bounds) continue;
+    range.selectNode(text);
+    for (const box of range.getClientRects()) {
+      // A line box is taller than its glyphs, especially in CJK fonts.
+      const slack = box.height / 4;
+      if (!bounds.every(outer => contains(outer, box, slack)))
+        problems.add(`${name(element)} is clipped`);
+      const overlapped = lines.find(
+        other =>
+          Math.min(box.right, other.box.right) - Math.max(box.left, other.box.left) > 2 &&
+          Math.min(box.bottom, other.box.bottom) - Math.max(box.top, other.box.top) > 2 * slack,
+      );
+      if (overlapped) problems.add(`${name(element)} overlaps ${name(overlapped.element)}`);
+      lines.push({ box, element });
+    }
+  }
+
+  const hints = root.querySelectorAll('[data-role="hint"]').length;
+  const takeaways = root.querySelectorAll('[data-role="takeaway"]').length;
+  if (hints + takeaways !== 1) problems.add('expected either a hint or the takeaway');
+  if (hints > 0 !== !!root.querySelector('.suggested'))
+    problems.add('a hint and a suggested control must appear together');
+  if (root.querySelector(':disabled')) problems.add('a control is disabled');
+  if (document.documentElement.scrollWidth > innerWidth) problems.add('the page scrolls sideways');
+  return [...problems];
+};

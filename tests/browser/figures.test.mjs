@@ -1,0 +1,126 @@
+// Every figure, under real mouse clicks: first its hints, then random clicks, then the hints again.
+// After each click the layout must be sound and the picture must agree with the simulator.
+//
+// TSUNAGU_FIGURES=a,b selects figures, and TSUNAGU_SEED other random clicks.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { CONTROLS, PHONE_SCREEN_HEIGHT, layoutProblems, maxHeights } from './figures.mjs';
+import { binaryPath, test } from './harness.mjs';
+
+const RANDOM_CLICKS = 200;
+const MAX_HINTS = 40;
+
+/** The page's margins leave a 688 px column on a 720 px screen. */
+const screens = { wide: 720, narrow: 360 };
+
+/** Runs in the page. Defines `window.inspect`, which checks the figure and picks the next click. */
+const defineInspect = ({ slug, controls, maxHeight, screenHeight, seed }) => {
+  const random = () => (seed = (seed * 48271) % 2147483647) / 2147483647;
+  window.states = new Map();
+  let clicked;
+  window.inspect = async mode => {
+    await window.rendered();
+    const root = document.querySelector(`[data-lesson="${slug}"]`);
+    const { top, height } = root.getBoundingClientRect();
+    if (top < 0 || top + height > innerHeight) root.scrollIntoView();
+
+    const problems = window.layoutProblems(root);
+    if (height > maxHeight) problems.push(`${height} px high`);
+    if (screenHeight && clicked?.isConnected && !clicked.closest('.toolbar')) {
+      const [a, b] = [clicked, root.querySelector('[data-role="verdict"]')].map(element =>
+        element.getBoundingClientRect(),
+      );
+      const span = Math.max(a.bottom, b.bottom) - Math.min(a.top, b.top);
+      if (span > screenHeight) problems.push(`the control and the verdict span ${span} px`);
+    }
+    const { permalink } = root.querySelector('[data-permalink]').dataset;
+    window.states.set(permalink, [...(window.states.get(permalink) ?? []), root.cloneNode(true)]);
+
+    const candidates = root.querySelectorAll(mode === 'hint' ? '.suggested' : controls);
+    clicked = candidates[Math.floor(random() * candidates.length)];
+    if (!clicked) return { problems, permalink };
+    const box = clicked.getBoundingClientRect();
+    const x = box.left + box.width * (clicked.type === 'range' ? random() : 0.5);
+    return { problems, permalink, point: [x, box.top + box.height / 2] };
+  };
+};
+
+/** Asserts that each picture so far had the elements that the simulator's state calls for. */
+async function assertPicturesMatchModel(page) {
+  const permalinks = await page.evaluate(() => [...window.states.keys()]);
+  const output = execFileSync(binaryPath('examples/expected_picture'), {
+    input: permalinks.join('\n'),
+    encoding: 'utf8',
+    maxBuffer: Infinity,
+  });
+  const mismatches = await page.evaluate(
+    rows =>
+      rows.flatMap(([permalink, selector, expected]) =>
+        window.states
+          .get(permalink)
+          .map(root => root.querySelectorAll(selector).length + root.matches(selector))
+          .filter(actual => actual !== Number(expected))
+          .map(actual => `#${permalink}: ${actual} of ${selector}, expected ${expected}`),
+      ),
+    output
+      .trim()
+      .split('\n')
+      .map(line => line.split('\t')),
+  );
+  assert.deepEqual(mismatches.slice(0, 5), []);
+}
+
+let seed = Number(process.env.TSUNAGU_SEED ?? 1) * 1000;
+for (const slug of process.env.TSUNAGU_FIGURES?.split(',') ?? Object.keys(maxHeights))
+  for (const lang of ['ja', 'en'])
+    for (const [screen, width] of Object.entries(screens)) {
+      const settings = {
+        slug,
+        controls: CONTROLS,
+        maxHeight: maxHeights[slug][screen],
+        screenHeight: screen === 'narrow' && PHONE_SCREEN_HEIGHT,
+        seed: ++seed,
+      };
+      test(
+        `${slug}, ${lang}, ${width} px: the hints reach the takeaway, before and after ${RANDOM_CLICKS} random clicks`,
+        {
+          url: `/page/?lang=${lang}#${slug}`,
+          viewport: { width, height: settings.maxHeight + 100 },
+          reducedMotion: 'reduce',
+          timeout: 240_000,
+        },
+        async ({ page }) => {
+          await page.evaluate(`window.layoutProblems = ${layoutProblems}`);
+          await page.evaluate(defineInspect, settings);
+          /** Checks the figure, then clicks. Returns false if there is nothing to click. */
+          const step = async mode => {
+            const { problems, permalink, point } = await page.evaluate(`inspect('${mode}')`);
+            assert.deepEqual(problems, [], `#${permalink}: ${problems.join('; ')}`);
+            if (point) await page.mouse.click(...point);
+            return Boolean(point);
+          };
+          const followHints = async () => {
+            let hints = 0;
+            while (await step('hint')) assert.ok(++hints < MAX_HINTS, 'the hints never end');
+            return hints;
+          };
+
+          assert.ok((await followHints()) >= 2, 'the figure has a tour');
+          await assertPicturesMatchModel(page);
+          // Start again, so that the random clicks interfere with an unfinished tour.
+          await page.evaluate(async () => {
+            for (const hash of ['#why', location.hash]) {
+              location.hash = hash;
+              await new Promise(resolve => addEventListener('hashchange', resolve, { once: true }));
+              await window.rendered();
+            }
+          });
+          for (let click = 1; click <= RANDOM_CLICKS; click++) {
+            await step('random');
+            if (click === 5) await followHints();
+          }
+          await followHints();
+          await assertPicturesMatchModel(page);
+        },
+      );
+    }

@@ -1,0 +1,50 @@
+// Follows the clicks in docs/teaching.md, and checks that each figure shows what the table says.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { maxHeights } from './figures.mjs';
+import { repoPath, test } from './harness.mjs';
+
+const codeSpans = cell => [...cell.matchAll(/`([^`]+)`/g)].map(([, text]) => text);
+const rows = readFileSync(repoPath('docs/teaching.md'), 'utf8')
+  .split('\n')
+  .map(line => line.split('|').slice(1, -1))
+  .filter(cells => cells.length === 4 && cells[1].includes('`'))
+  .map(([idea, figure, clicks, result]) => ({
+    idea: idea.trim(),
+    slug: codeSpans(figure)[0],
+    clicks: codeSpans(clicks),
+    texts: codeSpans(result),
+  }));
+
+/** Finds a control by the start of its name. `node-a > Attach` looks inside the group node-a. */
+function control(figure, path) {
+  const [name, group] = path.split(' > ').reverse();
+  const scope = group ? figure.getByRole('group', { name: group, exact: true }) : figure;
+  const pattern = new RegExp(`^${name.replace(/[^\w ]/g, '\\$&')}(?![\\w-])`);
+  return ['button', 'radio', 'switch']
+    .map(role => scope.getByRole(role, { name: pattern }))
+    .reduce((all, locator) => all.or(locator));
+}
+
+for (const slug of process.env.TSUNAGU_FIGURES?.split(',') ?? Object.keys(maxHeights)) {
+  test(
+    `${slug} shows the ideas that docs/teaching.md lists`,
+    { url: '/page/?lang=en#why', reducedMotion: 'reduce' },
+    async ({ page }) => {
+      const ideas = rows.filter(row => row.slug === slug);
+      assert.ok(ideas.length > 0, 'the table has a row for the figure');
+      const figure = page.locator(`[data-lesson="${slug}"]`);
+      for (const { idea, clicks, texts } of ideas) {
+        await page.evaluate(slug => (location.hash = slug), slug);
+        await figure.waitFor();
+        for (const path of clicks) await control(figure, path).click();
+        await page.evaluate(() => window.rendered());
+        const shown = (await figure.innerText()).replace(/\s+/g, ' ');
+        assert.ok(texts.length > 0, `${idea}: the row has no result`);
+        for (const text of texts) assert.ok(shown.includes(text), `${idea}: "${text}" in ${shown}`);
+        await page.evaluate(() => (location.hash = 'why'));
+        await figure.waitFor({ state: 'detached' });
+      }
+    },
+  );
+}

@@ -1,0 +1,123 @@
+//! Mounts a figure in the document as the custom element does, and operates it through the DOM.
+
+use crate::Mount;
+use gloo::utils::{body, document, window};
+use js_sys::{Function, JSON, Promise};
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{Element, HtmlElement};
+
+/// A figure in English. It is removed from the document when dropped.
+pub(super) struct MountedFigure {
+    pub(super) mount: Mount,
+}
+
+impl MountedFigure {
+    /// Mounts the figure with this slug at its first screen.
+    pub(super) async fn new(slug: &str) -> MountedFigure {
+        let node = document().create_element("div").expect("a valid tag");
+        body().append_child(&node).expect("a valid child");
+        let attributes = format!(r#"{{"lesson":"{slug}","lang":"en","state":"","full":true}}"#);
+        let attributes = JSON::parse(&attributes).expect("valid JSON");
+        let mut mount = Mount::new(node);
+        mount
+            .show(attributes, Function::new_no_args(""))
+            .expect("valid attributes");
+        wait_for_render().await;
+        let figure = MountedFigure { mount };
+        figure.find(&format!("[data-lesson='{slug}']"));
+        figure
+    }
+
+    /// Clicks the only element that matches a CSS selector.
+    pub(super) async fn click(&self, selector: &str) {
+        self.find(selector).unchecked_into::<HtmlElement>().click();
+        wait_for_render().await;
+    }
+
+    /// Clicks the button with this `data-action`.
+    pub(super) async fn click_action(&self, action: &str) {
+        self.click(&format!("[data-action='{action}']")).await;
+    }
+
+    /// Selects an option of the setting with this `data-control`.
+    pub(super) async fn choose(&self, control: &str, value: &str) {
+        self.click(&format!(
+            "[data-control='{control}'] [data-value='{value}']"
+        ))
+        .await;
+    }
+
+    /// Returns the `data-outcome` of the figure.
+    pub(super) fn outcome(&self) -> String {
+        self.attribute("[data-lesson]", "data-outcome")
+    }
+
+    /// Returns an attribute of the only element that matches, or an empty string if it is not set.
+    pub(super) fn attribute(&self, selector: &str, name: &str) -> String {
+        self.find(selector).get_attribute(name).unwrap_or_default()
+    }
+
+    /// Returns an attribute of every element that matches.
+    pub(super) fn attributes(&self, selector: &str, name: &str) -> Vec<String> {
+        self.find_all(selector)
+            .iter()
+            .filter_map(|element| element.get_attribute(name))
+            .collect()
+    }
+
+    /// Returns the text of the only element that matches.
+    pub(super) fn text(&self, selector: &str) -> String {
+        self.find(selector).text_content().unwrap_or_default()
+    }
+
+    /// Returns the number of elements that match.
+    pub(super) fn count(&self, selector: &str) -> usize {
+        self.find_all(selector).len()
+    }
+
+    /// Returns the text of the verdict.
+    pub(super) fn verdict(&self) -> String {
+        self.text("[data-role=verdict]")
+    }
+
+    #[track_caller]
+    pub(super) fn assert_verdict_contains(&self, expected: &str) {
+        let verdict = self.verdict();
+        assert!(verdict.contains(expected), "{expected:?} in {verdict:?}");
+    }
+
+    #[track_caller]
+    fn find(&self, selector: &str) -> Element {
+        let mut matches = self.find_all(selector);
+        assert_eq!(matches.len(), 1, "elements that match {selector}");
+        matches.remove(0)
+    }
+
+    fn find_all(&self, selector: &str) -> Vec<Element> {
+        let nodes = self.mount.node.query_selector_all(selector);
+        let nodes = nodes.expect("a valid selector");
+        (0..nodes.length())
+            .filter_map(|index| nodes.item(index))
+            .map(JsCast::unchecked_into)
+            .collect()
+    }
+}
+
+impl Drop for MountedFigure {
+    fn drop(&mut self) {
+        self.mount.clear();
+        self.mount.node.remove();
+    }
+}
+
+/// Waits until Yew has no work left. It renders in a microtask, and continues in a timer whenever
+/// it has run for more than 16 ms. An idle callback runs after all of them.
+pub(super) async fn wait_for_render() {
+    let idle = Promise::new(&mut |resolve, _| {
+        window()
+            .request_idle_callback(&resolve)
+            .expect("Chrome supports requestIdleCallback");
+    });
+    JsFuture::from(idle).await.expect("the callback is called");
+}

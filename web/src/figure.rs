@@ -1,0 +1,209 @@
+//! An interactive figure, and the component that displays one by name or from a permalink.
+//!
+//! A figure is the unit of embedding. The custom element calls it a lesson, as in
+//! `<tsunagu-demo lesson="volumes">`.
+
+use serde::Serialize;
+use tsunagu_i18n::{Lang, invalid_link, unknown_lesson};
+use tsunagu_lessons::permalink::{self, LinkError};
+use yew::prelude::*;
+
+/// An interactive figure that fits on one screen.
+#[derive(Clone, Copy)]
+pub struct Figure {
+    /// The identifier used in attributes, links and tests.
+    pub slug: &'static str,
+    /// Returns the title.
+    pub title: fn(Lang) -> &'static str,
+    /// Renders the figure's component.
+    pub view: fn(FigureProps) -> Html,
+    /// Validates a permalink body.
+    pub validate: fn(&str) -> Result<(), LinkError>,
+}
+
+impl PartialEq for Figure {
+    fn eq(&self, other: &Figure) -> bool {
+        self.slug == other.slug
+    }
+}
+
+/// The properties of every figure.
+#[derive(Clone, PartialEq, Properties)]
+pub struct FigureProps {
+    /// The display language. Changing it preserves the figure's state.
+    pub lang: Lang,
+    /// The permalink body to start from. An empty string gives the initial state.
+    #[prop_or_default]
+    pub state: AttrValue,
+    /// Whether to show the undo, redo and permalink controls.
+    #[prop_or(true)]
+    pub full: bool,
+    /// Called for each event.
+    #[prop_or_default]
+    pub on_event: Callback<FigureEvent>,
+}
+
+/// An event that a figure reports to its host.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[serde(tag = "type", rename_all = "lowercase")]
+pub enum FigureEvent {
+    /// The figure is rendered and interactive.
+    Ready {
+        /// The slug of the figure.
+        lesson: &'static str,
+    },
+    /// A step was taken, undone or redone.
+    Step {
+        /// The slug of the figure.
+        lesson: &'static str,
+        /// The number of steps taken so far.
+        step: usize,
+        /// The outcome of the last step: `ok`, or the slug of the rule that rejected it.
+        outcome: &'static str,
+    },
+    /// A link could not be opened, or the figure is unknown.
+    Error {
+        /// The slug of the figure that is shown instead.
+        lesson: &'static str,
+        /// The error message, in the reader's language.
+        reason: String,
+    },
+}
+
+/// Runs an effect whenever `value` changes, but not on the first render, which is not a step.
+#[hook]
+pub fn use_change<T, F>(value: T, on_change: F)
+where
+    T: PartialEq + 'static,
+    F: FnOnce(&T) + 'static,
+{
+    let is_first_render = use_mut_ref(|| true);
+    use_effect_with(value, move |value| {
+        if !is_first_render.replace(false) {
+            on_change(value);
+        }
+    });
+}
+
+/// Properties for [`FigureView`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct FigureViewProps {
+    /// The figures to choose from. There must be at least one, and the first is the fallback.
+    pub figures: &'static [Figure],
+    /// The slug of the figure. A permalink overrides it.
+    pub slug: AttrValue,
+    /// A permalink code, or an empty string.
+    #[prop_or_default]
+    pub state: AttrValue,
+    /// See [`FigureProps::lang`].
+    pub lang: Lang,
+    /// See [`FigureProps::full`].
+    #[prop_or(true)]
+    pub full: bool,
+    /// See [`FigureProps::on_event`].
+    #[prop_or_default]
+    pub on_event: Callback<FigureEvent>,
+}
+
+/// Renders a figure by slug or from a permalink. If either is invalid, shows a notice and starts
+/// from the initial state.
+#[component]
+pub fn FigureView(props: &FigureViewProps) -> Html {
+    let FigureViewProps {
+        figures,
+        slug,
+        state,
+        lang,
+        full,
+        on_event,
+    } = props.clone();
+    let resolved = use_memo((figures, slug, state), |(figures, slug, state)| {
+        ResolvedFigure::new(figures, slug, state)
+    });
+    let notice = resolved.error.as_ref().map(|error| error.message(lang));
+    use_effect_with(resolved.clone(), {
+        let (on_event, notice) = (on_event.clone(), notice.clone());
+        move |resolved| {
+            let lesson = resolved.figure.slug;
+            on_event.emit(FigureEvent::Ready { lesson });
+            if let Some(reason) = notice {
+                on_event.emit(FigureEvent::Error { lesson, reason });
+            }
+        }
+    });
+    let figure = (resolved.figure.view)(FigureProps {
+        lang,
+        state: resolved.body.clone(),
+        full,
+        on_event,
+    });
+    // A figure reads its state only when it is mounted, so another state needs another key.
+    let key = format!("{} {}", resolved.figure.slug, resolved.body);
+    html! {
+        <div class="lesson-container" lang={lang.tag()}>
+            if let Some(notice) = notice {
+                <p class="notice" role="alert">{ notice }</p>
+            }
+            <div {key}>{ figure }</div>
+        </div>
+    }
+}
+
+/// The figure to render, and the state that it starts from.
+#[derive(PartialEq)]
+struct ResolvedFigure {
+    figure: Figure,
+    body: AttrValue,
+    error: Option<OpenError>,
+}
+
+/// The reason that the requested figure or state could not be opened.
+#[derive(Clone, Debug, PartialEq)]
+enum OpenError {
+    InvalidLink(LinkError),
+    UnknownFigure(String),
+}
+
+impl OpenError {
+    fn message(&self, lang: Lang) -> String {
+        match self {
+            OpenError::InvalidLink(error) => invalid_link(error, lang),
+            OpenError::UnknownFigure(name) => unknown_lesson(name, lang),
+        }
+    }
+}
+
+impl ResolvedFigure {
+    fn new(figures: &[Figure], slug: &str, state: &str) -> ResolvedFigure {
+        let from_start = |figure, error| ResolvedFigure {
+            figure,
+            body: AttrValue::default(),
+            error,
+        };
+        let find = |name: &str| figures.iter().copied().find(|figure| figure.slug == name);
+        let requested = find(slug);
+        let fallback = requested.unwrap_or(figures[0]);
+        if state.is_empty() {
+            let error = requested
+                .is_none()
+                .then(|| OpenError::UnknownFigure(slug.to_owned()));
+            return from_start(fallback, error);
+        }
+
+        let (name, body) = match permalink::decode(state) {
+            Ok(parts) => parts,
+            Err(error) => return from_start(fallback, Some(OpenError::InvalidLink(error))),
+        };
+        let Some(figure) = find(name) else {
+            return from_start(fallback, Some(OpenError::UnknownFigure(name.to_owned())));
+        };
+        match (figure.validate)(body) {
+            Ok(()) => ResolvedFigure {
+                figure,
+                body: body.to_owned().into(),
+                error: None,
+            },
+            Err(error) => from_start(figure, Some(OpenError::InvalidLink(error))),
+        }
+    }
+}

@@ -1,0 +1,213 @@
+//! The guided tour: the results that the reader should see, and the click that leads to the next.
+
+use super::reducer::{Action, Demo};
+use tsunagu_i18n::volume::Hint;
+use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings, UserAction};
+use tsunagu_model::names::NodeId;
+use tsunagu_model::volume::{AccessMode, Rejection, Rule, Volume, VolumeBindingMode};
+
+/// A result that the tour leads to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Goal {
+    /// A ReadWriteOnce volume cannot be attached to a second node.
+    SecondNode,
+    /// Two pods on one node share a ReadWriteOnce volume.
+    SecondPod,
+    /// A ReadWriteMany volume is attached to both nodes.
+    BothNodes,
+    /// A mounted volume cannot be detached.
+    StillMounted,
+    /// A force detach leaves two possible writers.
+    TwoWriters,
+    /// With `Immediate`, the volume is not in node-b's zone.
+    WrongZone,
+    /// With `WaitForFirstConsumer`, it is.
+    RightZone,
+}
+
+impl Goal {
+    /// All goals, in the order of the tour.
+    pub(super) const ALL: [Goal; 7] = [
+        Goal::SecondNode,
+        Goal::SecondPod,
+        Goal::BothNodes,
+        Goal::StillMounted,
+        Goal::TwoWriters,
+        Goal::WrongZone,
+        Goal::RightZone,
+    ];
+
+    /// Returns whether the figure shows this result now.
+    pub(super) fn is_shown(self, demo: &Demo) -> bool {
+        let Some(volume) = demo.volume() else {
+            return false;
+        };
+        let rule = demo.rejection().map(Rejection::rule);
+        let Settings { zones, binding, .. } = demo.settings;
+        match self {
+            Goal::SecondNode => rule == Some(Rule::AttachedElsewhere),
+            Goal::SecondPod => volume.mode == AccessMode::ReadWriteOnce && volume.mount_count() > 1,
+            Goal::BothNodes => volume.attachments.len() > 1,
+            Goal::StillMounted => rule == Some(Rule::StillMounted),
+            Goal::TwoWriters => volume.may_have_concurrent_writers(),
+            Goal::WrongZone => {
+                binding == VolumeBindingMode::Immediate && rule == Some(Rule::ZoneMismatch)
+            }
+            Goal::RightZone => zones && volume.attachment_on(NODE_B).is_some(),
+        }
+    }
+
+    /// Returns the first setting that must be changed for this goal, if any.
+    fn required_change(self, settings: Settings) -> Option<(Settings, Hint)> {
+        let with_mode = |mode| Settings { mode, ..settings };
+        let with_zones = |zones| Settings { zones, ..settings };
+        let with_binding = |binding| Settings {
+            binding,
+            ..settings
+        };
+        let one_zone = (with_zones(false), Hint::OneZone);
+        let two_zones = (with_zones(true), Hint::TwoZones);
+        let changes = match self {
+            Goal::BothNodes => [
+                one_zone,
+                (with_mode(AccessMode::ReadWriteMany), Hint::ReadWriteMany),
+            ],
+            Goal::WrongZone => [
+                two_zones,
+                (with_binding(VolumeBindingMode::Immediate), Hint::Immediate),
+            ],
+            Goal::RightZone => [
+                two_zones,
+                (
+                    with_binding(VolumeBindingMode::WaitForFirstConsumer),
+                    Hint::WaitForFirstConsumer,
+                ),
+            ],
+            Goal::SecondNode | Goal::SecondPod | Goal::StillMounted | Goal::TwoWriters => [
+                one_zone,
+                (with_mode(AccessMode::ReadWriteOnce), Hint::ReadWriteOnce),
+            ],
+        };
+        changes.into_iter().find(|(new, _)| *new != settings)
+    }
+
+    /// Returns the next action toward this goal, once the settings are right.
+    fn next_action(self, volume: Option<&Volume>) -> (Action, Hint) {
+        let click = |click, hint| (Action::Click(click), hint);
+        let attachment = volume.and_then(|volume| volume.attachments.first());
+        let unconfirmed_node = volume.and_then(|volume| Some(volume.unconfirmed.first()?.node));
+        let is_in_zone_a = volume
+            .and_then(|volume| volume.zone.as_ref())
+            .is_some_and(|zone| zone.as_str() == "zone-a");
+        match (self, attachment, unconfirmed_node) {
+            (Goal::RightZone, ..) if is_in_zone_a => (Action::Reset, Hint::Reset),
+            (Goal::WrongZone | Goal::RightZone, ..) => {
+                click(UserAction::Attach(NODE_B), Hint::AttachInZone)
+            }
+            (Goal::TwoWriters, None, Some(node)) => {
+                click(UserAction::Attach(other(node)), Hint::TakeOver)
+            }
+            (Goal::TwoWriters, Some(attachment), Some(node)) if attachment.node != node => {
+                click(UserAction::Mount(attachment.node), Hint::SecondWriter)
+            }
+            (_, None, _) => click(UserAction::Attach(NODE_A), Hint::Attach),
+            (Goal::SecondNode | Goal::BothNodes, Some(attachment), _) => {
+                click(UserAction::Attach(other(attachment.node)), Hint::SecondNode)
+            }
+            (_, Some(attachment), _) if attachment.pods.is_empty() => {
+                click(UserAction::Mount(attachment.node), Hint::Mount)
+            }
+            (Goal::SecondPod, Some(attachment), _) => {
+                click(UserAction::Mount(attachment.node), Hint::SecondPod)
+            }
+            (Goal::StillMounted, ..) => click(UserAction::Detach, Hint::Detach),
+            (Goal::TwoWriters, ..) => click(UserAction::ForceDetach, Hint::ForceDetach),
+        }
+    }
+}
+
+/// Returns the suggested action and its hint, or `None` once the reader has seen every result.
+pub(super) fn suggest(demo: &Demo) -> Option<(Action, Hint)> {
+    let goal = *demo.remaining_goals.first()?;
+    Some(match goal.required_change(demo.settings) {
+        Some((settings, hint)) => (Action::Choose(settings), hint),
+        None => goal.next_action(demo.volume()),
+    })
+}
+
+fn other(node: NodeId) -> NodeId {
+    if node == NODE_A { NODE_B } else { NODE_A }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lessons::terminal;
+    use std::rc::Rc;
+    use tsunagu_diagnose::Cause;
+    use yew::Reducible;
+
+    /// Follows the suggestions to the takeaway. Returns each action with the state after it.
+    fn follow(mut demo: Rc<Demo>) -> Vec<(Action, Rc<Demo>)> {
+        let mut steps = Vec::new();
+        while let Some((action, _)) = suggest(&demo) {
+            demo = demo.reduce(action);
+            steps.push((action, demo.clone()));
+            assert!(steps.len() < 30, "the tour loops at {}", demo.permalink());
+        }
+        steps
+    }
+
+    #[test]
+    fn tour_shows_every_result_without_a_reset() {
+        let steps = follow(Rc::new(Demo::from_permalink("")));
+        let rejections: Vec<_> = steps
+            .iter()
+            .map(|(_, demo)| demo.outcome())
+            .filter(|&outcome| outcome != "ok")
+            .collect();
+        assert_eq!(
+            rejections,
+            ["attached-elsewhere", "still-mounted", "zone-mismatch"]
+        );
+        for (action, demo) in steps {
+            assert_ne!(action, Action::Reset);
+            let cause = match demo.outcome() {
+                "attached-elsewhere" => Cause::HeldByRunningPod,
+                "zone-mismatch" => Cause::ZoneConflict,
+                _ => Cause::Healthy,
+            };
+            assert_eq!(terminal::cause(&demo.permalink()), Some(cause));
+        }
+    }
+
+    #[test]
+    fn tour_ends_after_any_three_actions() {
+        fn explore(demo: &Rc<Demo>, depth: usize) {
+            follow(demo.clone());
+            if depth == 0 {
+                return;
+            }
+            let settings = demo.settings;
+            let modes = AccessMode::ALL.map(|mode| Settings { mode, ..settings });
+            let bindings = VolumeBindingMode::ALL.map(|binding| Settings {
+                binding,
+                ..settings
+            });
+            let zones = [false, true].map(|zones| Settings { zones, ..settings });
+            let changes = (modes.into_iter().chain(bindings).chain(zones))
+                .filter(|&new| new != settings)
+                .map(Action::Choose);
+            let actions = UserAction::ALL
+                .into_iter()
+                .take_while(|&click| click != UserAction::DeleteClaim)
+                .map(Action::Click)
+                .chain(changes)
+                .chain([Action::Undo, Action::Reset]);
+            for action in actions {
+                explore(&demo.clone().reduce(action), depth - 1);
+            }
+        }
+        explore(&Rc::new(Demo::from_permalink("")), 3);
+    }
+}

@@ -1,0 +1,30 @@
+//! The line that leads the reader through a figure.
+
+use tsunagu_i18n::{Label, Lang};
+use yew::prelude::*;
+
+/// Properties for [`Guide`].
+#[derive(Clone, PartialEq, Properties)]
+pub struct GuideProps {
+    /// The display language.
+    pub lang: Lang,
+    /// The question that the suggested click answers, or `None` at the end of the tour.
+    pub hint: Option<AttrValue>,
+    /// The sentence that sums up the figure.
+    pub takeaway: AttrValue,
+}
+
+/// A hint, outlined like the `.suggested` control that it refers to, or else the takeaway.
+#[component]
+pub fn Guide(props: &GuideProps) -> Html {
+    let (role, label, text) = match &props.hint {
+        Some(hint) => ("hint", Label::Try, hint),
+        None => ("takeaway", Label::Takeaway, &props.takeaway),
+    };
+    html! {
+        <p class="guide" data-role={role}>
+            <span>{ label.text(props.lang) }</span>
+            { text }
+        </p>
+    }
+}
