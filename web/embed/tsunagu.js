@@ -1,11 +1,30 @@
 // The <tsunagu-demo> custom element, which embeds a lesson in any page. See docs/embedding.md.
-import init, { Mount } from './tsunagu_embed.js';
-import { markup, style } from './prerendered.js';
+import { recordClicks } from './early-clicks.js';
+import { bundleOf, markup, style } from './prerendered.js';
 
 const sheet = new CSSStyleSheet();
 sheet.replaceSync(style);
 
-const spareMounts = []; // unused mounts, kept for reuse
+/** The WebAssembly modules. The paths are literals so that bundlers can find them. */
+const bundles = {
+  chapter: { import: () => import('./chapter.js'), spareMounts: [] },
+  cluster: { import: () => import('./cluster.js'), spareMounts: [] },
+  'sandbox-quorum': { import: () => import('./sandbox-quorum.js'), spareMounts: [] },
+};
+
+/** Downloads and instantiates a bundle once, and returns its exports. A failure can be retried. */
+async function load(bundle) {
+  bundle.loading ??= bundle.import().then(async module => {
+    await module.default();
+    return module;
+  });
+  try {
+    return await bundle.loading;
+  } catch (error) {
+    bundle.loading = undefined;
+    throw error;
+  }
+}
 
 /** Loads a lesson when it approaches the viewport. */
 const viewportObserver = new IntersectionObserver(
@@ -18,14 +37,12 @@ class TsunaguDemo extends HTMLElement {
 
   #root = this.shadowRoot ?? this.attachShadow({ mode: 'open' }); // may already exist as declarative shadow DOM
   #mount;
-  #earlyClick; // the control that was clicked before the lesson was interactive
+  #mountedBundle;
+  #replayClicks; // set while the prerendered markup is shown
 
   constructor() {
     super();
     this.#root.adoptedStyleSheets = [sheet];
-    this.#root.addEventListener('click', ({ target }) => {
-      if (!this.#mount) this.#earlyClick = target.closest('button, input');
-    });
     // Book themes bind single keys to page navigation, so keep those keys inside the lesson.
     this.#root.addEventListener('keydown', event => {
       const forHost =
@@ -37,6 +54,7 @@ class TsunaguDemo extends HTMLElement {
   connectedCallback() {
     if (this.#mount) return; // the element was only moved
     if (!this.#root.childElementCount) this.#showPrerendered();
+    this.#replayClicks ??= recordClicks(this.#root);
     viewportObserver.observe(this);
   }
 
@@ -46,35 +64,56 @@ class TsunaguDemo extends HTMLElement {
       if (this.isConnected) return;
       viewportObserver.unobserve(this);
       this.#root.replaceChildren();
-      if (!this.#mount) return;
-      this.#mount.clear();
-      spareMounts.push(this.#mount);
-      this.#mount = undefined;
+      this.#unmount();
     });
   }
 
   attributeChangedCallback(name, oldValue, newValue) {
     if (oldValue === newValue) return;
-    if (this.#mount) this.#showLesson();
-    else if (oldValue !== null && this.isConnected) this.#showPrerendered();
+    if (!this.#mount) {
+      if (oldValue !== null && this.isConnected) this.#showPrerendered();
+    } else if (this.#bundle === this.#mountedBundle) {
+      this.#showLesson();
+    } else {
+      this.#unmount();
+      this.#showPrerendered();
+      this.connectedCallback();
+    }
   }
 
   async start() {
     viewportObserver.unobserve(this);
+    const bundle = this.#bundle;
+    let module;
     try {
-      await init();
+      module = await load(bundle);
     } catch (error) {
       return this.fail('loadFailed', error.message, () => this.start());
     }
     if (!this.isConnected || this.#mount) return;
-    const controls = () => [...this.#root.querySelectorAll('button, input')];
-    const earlyIndex = controls().indexOf(this.#earlyClick);
-    this.#mount = spareMounts.pop() ?? new Mount(document.createElement('div'));
+    if (bundle !== this.#bundle) return this.start(); // an attribute changed during the download
+
+    this.#mountedBundle = bundle;
+    this.#mount = bundle.spareMounts.pop() ?? new module.Mount(document.createElement('div'));
     this.#mount.node.translate = false; // page translators replace text nodes that Yew still references
     this.#showLesson();
     // Yew renders before the next paint, so replacing the prerendered markup is not visible.
     this.#root.replaceChildren(this.#mount.node);
-    if (earlyIndex >= 0) setTimeout(() => controls()[earlyIndex]?.click());
+    this.#replayClicks(this.#root);
+    this.#replayClicks = undefined;
+  }
+
+  #unmount() {
+    if (!this.#mount) return;
+    this.#mount.clear();
+    this.#mountedBundle.spareMounts.push(this.#mount);
+    this.#mount = undefined;
+  }
+
+  /** The bundle that contains the figure. A permalink overrides the `lesson` attribute. */
+  get #bundle() {
+    const { lesson, state } = this.#attributes;
+    return bundles[bundleOf.get(state.split('.')[1]) ?? bundleOf.get(lesson) ?? 'chapter'];
   }
 
   get #attributes() {
@@ -99,14 +138,7 @@ class TsunaguDemo extends HTMLElement {
   }
 
   #emit(type, detail) {
-    const event = new CustomEvent(`tsunagu:${type}`, {
-      detail,
-      bubbles: true,
-      composed: true,
-      cancelable: true,
-    });
-    const notCancelled = this.dispatchEvent(event);
-    if (type === 'open' && notCancelled) this.setAttribute('lesson', detail.lesson);
+    this.dispatchEvent(new CustomEvent(`tsunagu:${type}`, { detail, bubbles: true, composed: true }));
   }
 
   /** Shows an error and a retry button below the current content. */

@@ -8,7 +8,8 @@ use std::{env, error::Error, fs, path::Path};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::why::Label;
 use tsunagu_ui::style::PAGE_STYLE;
-use tsunagu_web::lessons::{FigureView, FigureViewProps, LESSONS};
+use tsunagu_web::figure::{FigureView, FigureViewProps};
+use tsunagu_web::lessons::{BUNDLES, figures};
 use tsunagu_web::page::{Page, PageProps};
 use tsunagu_web::style::stylesheet;
 use yew::{AttrValue, BaseComponent, Callback, ServerRenderer};
@@ -55,22 +56,23 @@ fn page(dir: &Path) -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-/// Writes the `prerendered.js` module, and an HTML snippet for each lesson in `snippets/`.
+/// Writes the `prerendered.js` module, and an HTML snippet for each figure in `snippets/`.
 fn embed(dir: &Path) -> Result<(), Box<dyn Error>> {
     let snippets = dir.join("snippets");
     fs::create_dir_all(&snippets)?;
     fs::write(dir.join("tsunagu.css"), stylesheet())?;
     let mut markup = serde_json::Map::new();
-    for lesson in LESSONS {
+    for figure in figures() {
         for lang in Lang::ALL {
             let html = render::<FigureView>(move || FigureViewProps {
-                lesson: lesson.slug.into(),
+                figures: std::slice::from_ref(figure),
+                slug: figure.slug.into(),
                 state: AttrValue::default(),
                 lang,
                 full: true,
                 on_event: Callback::default(),
             });
-            let (slug, lang) = (lesson.slug, lang.tag());
+            let (slug, lang) = (figure.slug, lang.tag());
             fs::write(
                 snippets.join(format!("{slug}.{lang}.html")),
                 snippet(slug, lang, &html),
@@ -80,7 +82,21 @@ fn embed(dir: &Path) -> Result<(), Box<dyn Error>> {
     }
     let style = serde_json::to_string(&minify_css(&stylesheet()))?;
     let markup = serde_json::to_string_pretty(&markup)?;
-    let module = format!("export const style = {style};\n\nexport const markup = {markup};\n");
+    let mut bundle_of = Vec::new();
+    for bundle in BUNDLES {
+        bundle_of.extend(
+            bundle
+                .figures
+                .iter()
+                .map(|figure| [figure.slug, bundle.name]),
+        );
+    }
+    let bundle_of = serde_json::to_string(&bundle_of)?;
+    let module = format!(
+        "export const bundleOf = new Map({bundle_of});\n\n\
+         export const style = {style};\n\n\
+         export const markup = {markup};\n"
+    );
     fs::write(dir.join("prerendered.js"), module)?;
     Ok(())
 }

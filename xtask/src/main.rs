@@ -7,6 +7,7 @@ mod tools;
 use anyhow::{Context, Result, bail};
 use process::{run, run_command, workspace_root};
 use std::net::TcpListener;
+use std::path::Path;
 use std::process::{Command, ExitCode};
 use std::{env, fs};
 use tools::Requirement;
@@ -26,6 +27,9 @@ Commands:
   bench                   Run the benchmarks
 
 Each command first installs the tools that it needs.";
+
+/// The oldest `wasm-opt` that the build has been tested with.
+const MIN_WASM_OPT_VERSION: u32 = 121;
 
 fn main() -> Result<ExitCode> {
     let args: Vec<String> = env::args().skip(1).collect();
@@ -55,7 +59,8 @@ fn serve() -> Result<()> {
 
 fn build() -> Result<()> {
     Requirement::install_all(&[Requirement::Trunk])?;
-    run("trunk build --skip-version-check")
+    run("trunk build --skip-version-check")?;
+    optimize_wasm(&workspace_root().join("dist/page"))
 }
 
 fn embed() -> Result<()> {
@@ -64,15 +69,20 @@ fn embed() -> Result<()> {
     if out.exists() {
         fs::remove_dir_all(&out).with_context(|| format!("cannot remove {}", out.display()))?;
     }
-    run(
-        "wasm-pack build web/embed --profile web --target web --no-typescript --no-pack \
-         --mode no-install --out-dir ../../dist/embed",
-    )?;
+    for bundle in ["chapter", "cluster", "sandbox-quorum"] {
+        run(&format!(
+            "wasm-pack build web/embed --profile web --target web --no-typescript --no-pack \
+             --mode no-install --out-dir ../../dist/embed --out-name {bundle} \
+             --no-default-features --features {bundle}"
+        ))?;
+    }
+    optimize_wasm(&out)?;
     // This file would keep a copy of the directory out of the book's repository.
     fs::remove_file(out.join(".gitignore")).context("cannot remove wasm-pack's .gitignore")?;
     run("cargo run --example prerender dist/embed")?;
     for name in [
         "tsunagu.js",
+        "early-clicks.js",
         "vue.js",
         "index.html",
         "frame.js",
@@ -85,6 +95,33 @@ fn embed() -> Result<()> {
         .with_context(|| format!("cannot copy web/embed/{name}"))?;
     }
     println!("\nBuilt dist/embed/. See docs/embedding.md for how to use it.");
+    Ok(())
+}
+
+/// Shrinks the WebAssembly modules in a directory, if a recent `wasm-opt` is installed. It is
+/// optional because it saves only about 1% after compression.
+fn optimize_wasm(directory: &Path) -> Result<()> {
+    // The output is `wasm-opt version 121 (version_121)`.
+    let version = process::output("wasm-opt --version")
+        .and_then(|text| text.split_whitespace().nth(2)?.parse::<u32>().ok());
+    if version.is_none_or(|version| version < MIN_WASM_OPT_VERSION) {
+        println!("Skipping wasm-opt: Binaryen {MIN_WASM_OPT_VERSION} or later was not found.");
+        return Ok(());
+    }
+    for entry in fs::read_dir(directory)? {
+        let path = entry?.path();
+        if path
+            .extension()
+            .is_some_and(|extension| extension == "wasm")
+        {
+            // Stripping removes the section that lists the features which rustc uses.
+            let mut wasm_opt = process::command(
+                "wasm-opt -Oz --enable-bulk-memory --enable-multivalue \
+                 --enable-nontrapping-float-to-int --enable-reference-types",
+            );
+            run_command(wasm_opt.arg(&path).arg("--output").arg(&path))?;
+        }
+    }
     Ok(())
 }
 

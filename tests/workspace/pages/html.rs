@@ -1,10 +1,14 @@
 //! Helpers that render components to the HTML a browser would receive.
 
 use std::pin::pin;
+use std::sync::LazyLock;
 use std::task::{Context, Poll, Waker};
 use tsunagu_i18n::Lang;
-use tsunagu_web::lessons::{FigureView, FigureViewProps};
+use tsunagu_web::figure::{Figure, FigureView, FigureViewProps};
+use tsunagu_web::lessons::figures;
 use yew::{BaseComponent, Callback, LocalServerRenderer};
+
+static FIGURES: LazyLock<Vec<Figure>> = LazyLock::new(|| figures().copied().collect());
 
 /// Renders a component. Server-side rendering has no I/O to wait for here, so polling in a loop is
 /// enough.
@@ -26,10 +30,11 @@ where
     panic!("the page was not rendered within 1000 polls");
 }
 
-/// Renders a lesson from a permalink, or from its initial state if `state` is empty.
+/// Renders a figure from a permalink, or from its initial state if `state` is empty.
 pub(crate) fn lesson(lesson: &str, state: &str, lang: Lang, full: bool) -> String {
     html::<FigureView>(FigureViewProps {
-        lesson: lesson.to_owned().into(),
+        figures: &FIGURES,
+        slug: lesson.to_owned().into(),
         state: state.to_owned().into(),
         lang,
         full,

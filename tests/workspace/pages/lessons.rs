@@ -4,13 +4,13 @@ use super::html::{count, html, lesson};
 use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink;
 use tsunagu_ui::style::PAGE_STYLE;
-use tsunagu_web::lessons::LESSONS;
+use tsunagu_web::lessons::{BUNDLES, LESSONS, figures};
 use tsunagu_web::page::{Page, PageProps, Route};
 use tsunagu_web::style::stylesheet;
 
 #[test]
-fn every_lesson_shows_its_title_in_both_languages() {
-    for entry in LESSONS {
+fn every_figure_shows_its_title_in_both_languages() {
+    for entry in figures() {
         for lang in Lang::ALL {
             let html = lesson(entry.slug, "", lang, true);
             assert_eq!(count(&html, "data-lesson", entry.slug), 1, "{}", entry.slug);
@@ -25,8 +25,8 @@ fn every_lesson_shows_its_title_in_both_languages() {
 
 /// The embedding site may forbid all of these.
 #[test]
-fn no_lesson_has_inline_styles_handlers_or_urls() {
-    for entry in LESSONS {
+fn no_figure_has_inline_styles_handlers_or_urls() {
+    for entry in figures() {
         let html = lesson(entry.slug, "", Lang::Ja, true);
         for forbidden in [" style=", " onclick=", "http:", "https:", "url("] {
             assert!(!html.contains(forbidden), "{forbidden} in {}", entry.slug);
@@ -137,27 +137,99 @@ fn front_page_shows_the_first_lesson_and_links_to_all() {
     }
 }
 
+/// Renders the page of a lesson.
+fn lesson_page(slug: &str, lang: Lang) -> String {
+    let route = Route::Lesson {
+        lesson: slug.to_owned(),
+        state: String::new(),
+    };
+    html::<Page>(PageProps {
+        lang,
+        theme: "auto",
+        route,
+    })
+}
+
+/// Returns the pieces of `text` between `start` and the next `end`.
+fn between<'a>(text: &'a str, start: &str, end: &str) -> Vec<&'a str> {
+    let pieces = text.split(start).skip(1);
+    pieces.filter_map(|rest| rest.split(end).next()).collect()
+}
+
 #[test]
-fn lesson_page_lists_its_rules() {
-    for (index, entry) in LESSONS.iter().enumerate() {
-        let route = Route::Lesson {
-            lesson: entry.slug.to_owned(),
-            state: String::new(),
-        };
-        let html = html::<Page>(PageProps {
-            lang: Lang::En,
-            theme: "auto",
-            route,
-        });
-        for rule in (tsunagu_web::lessons::ARTICLES[index].rules)(Lang::En) {
-            assert!(
-                html.contains(&format!("<code>{}</code>", rule.slug)),
-                "{}: {}",
-                entry.slug,
-                rule.slug
-            );
+fn lesson_page_has_its_figures_and_rules() {
+    for entry in LESSONS {
+        for lang in Lang::ALL {
+            let html = lesson_page(entry.slug, lang);
+            let slugs: Vec<_> = entry.figures.iter().map(|figure| figure.slug).collect();
+            assert_eq!(between(&html, "data-lesson=\"", "\""), slugs);
+            for rule in (entry.rules)(lang) {
+                let code = format!("<code>{}</code>", rule.slug);
+                assert!(html.contains(&code), "{}: {}", entry.slug, rule.slug);
+            }
         }
     }
+}
+
+#[test]
+fn articles_insert_exactly_what_their_lesson_provides() {
+    for entry in LESSONS {
+        let figures = entry
+            .figures
+            .iter()
+            .map(|figure| format!("figure {}", figure.slug));
+        let tables = entry
+            .tables
+            .iter()
+            .map(|table| format!("table {}", table.name));
+        let mut expected: Vec<_> = figures.chain(tables).collect();
+        expected.extend(["next".into(), "rules".into()]);
+        expected.sort();
+        for lang in Lang::ALL {
+            let article = (entry.article)(lang);
+            let mut comments = between(article, "<!-- ", " -->");
+            comments.sort_unstable();
+            assert_eq!(comments, expected, "{} in {lang:?}", entry.slug);
+            assert_ne!(entry.title(lang), entry.slug, "the article has a title");
+            assert!(
+                !entry.title(lang).contains(['<', '&']),
+                "{}",
+                entry.title(lang)
+            );
+            assert_eq!(article.matches("<blockquote>").count(), 1, "{}", entry.slug);
+            // CommonMark does not see emphasis next to some Japanese punctuation.
+            assert!(!article.contains("**"), "{} in {lang:?}", entry.slug);
+        }
+    }
+}
+
+#[test]
+fn in_page_links_lead_to_a_figure_or_the_diagnosis() {
+    for entry in LESSONS {
+        for lang in Lang::ALL {
+            let html = lesson_page(entry.slug, lang);
+            for link in between(&html, "href=\"#", "\"") {
+                if let Route::Lesson {
+                    lesson: slug,
+                    state,
+                } = Route::parse(link)
+                {
+                    let target = lesson(&slug, &state, lang, true);
+                    assert_eq!(count(&target, "role", "alert"), 0, "#{link}");
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn every_figure_is_in_exactly_one_bundle() {
+    let bundled = BUNDLES.iter().flat_map(|bundle| bundle.figures);
+    let mut bundled: Vec<_> = bundled.map(|figure| figure.slug).collect();
+    let mut all: Vec<_> = figures().map(|figure| figure.slug).collect();
+    bundled.sort_unstable();
+    all.sort_unstable();
+    assert_eq!(bundled, all);
 }
 
 /// An undefined property yields no color: a box turns black and a badge loses its background.

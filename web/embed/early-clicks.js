@@ -1,0 +1,44 @@
+// Keeps the clicks on prerendered markup, to repeat them once the WebAssembly has loaded. Both the
+// page and the custom element use this.
+
+const CONTROLS = 'button, input[type="radio"]';
+
+/**
+ * Starts to record the clicks on controls inside `root`, an element or a shadow root. A clicked
+ * control gets the class `queued`.
+ *
+ * Returns `replay(liveRoot)`, which stops recording and clicks the same controls in `liveRoot`.
+ */
+export function recordClicks(root) {
+  const clicks = [];
+  const record = control => {
+    const attributes = ['action', 'value'].filter(name => name in control.dataset);
+    const selector =
+      control.localName +
+      attributes.map(name => `[data-${name}="${CSS.escape(control.dataset[name])}"]`).join('');
+    // The page is prerendered once per language, and only one copy is shown.
+    const shown = [...root.querySelectorAll(selector)].filter(other => other.offsetParent);
+    clicks.push({ selector, index: shown.indexOf(control) });
+    (control.closest('label') ?? control).classList.add('queued');
+  };
+
+  // A click from before this script ran has left a changed radio button or a focused button.
+  for (const radio of root.querySelectorAll('input[type="radio"]:checked:not([checked])'))
+    record(radio);
+  const focused = root.querySelector('button:focus:not(:focus-visible)');
+  if (focused) record(focused);
+
+  const listener = ({ target }) => {
+    const control = target.closest(CONTROLS);
+    if (control?.offsetParent) record(control);
+  };
+  root.addEventListener('click', listener);
+  return async liveRoot => {
+    root.removeEventListener('click', listener);
+    for (const { selector, index } of clicks) {
+      // Let Yew render the result of the previous click.
+      await new Promise(resolve => setTimeout(resolve));
+      liveRoot.querySelectorAll(selector)[index]?.click();
+    }
+  };
+}
