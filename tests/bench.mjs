@@ -7,6 +7,14 @@ import { serve } from './browser/server.mjs';
 
 const CLICKS = 500;
 const COLD_STARTS = 15;
+const THROTTLED_STARTS = 5;
+/** Lighthouse's "slow 4G": a round trip of 150 ms, 1.6 Mbit/s down and 750 kbit/s up. */
+const SLOW_4G = {
+  offline: false,
+  latency: 150,
+  downloadThroughput: 1_600_000 / 8,
+  uploadThroughput: 750_000 / 8,
+};
 
 mounts.unshift({ at: '/book/', from: build('vitepress') });
 const site = await serve(mounts, { brotli: true });
@@ -75,6 +83,27 @@ const measureClicks = (page, { selector }, count) =>
     [selector, count],
   );
 
+/**
+ * Opens a URL on a throttled connection with an empty cache, and clicks as soon as there is a
+ * button. Returns the milliseconds from the start of the navigation until the result is shown.
+ */
+async function firstWorkingClick(url) {
+  const context = await browser.newContext({ viewport: { width: 688, height: 900 } });
+  const page = await context.newPage();
+  const client = await context.newCDPSession(page);
+  await client.send('Network.enable');
+  await client.send('Network.emulateNetworkConditions', SLOW_4G);
+  await page.goto(site.url + url, { waitUntil: 'commit' });
+  await page.locator('[data-node="node-b"] [data-action="attach"]:visible').click();
+  const time = await page.waitForFunction(() => {
+    const root = document.querySelector('tsunagu-demo')?.shadowRoot ?? document;
+    return root.querySelector('[data-outcome="attached-elsewhere"]') && performance.now();
+  });
+  const result = await time.jsonValue();
+  await context.close();
+  return result;
+}
+
 const quantile = (times, fraction) =>
   [...times].sort((a, b) => a - b)[Math.min(times.length - 1, Math.floor(times.length * fraction))];
 const ms = time => `${time.toFixed(3)} ms`;
@@ -104,6 +133,12 @@ for (let round = 0; round < COLD_STARTS; round++) {
   );
   await page.context().close();
 }
+const throttledTimes = new Map();
+for (const [name, url] of Object.entries({ embed: tsunagu.url, page: '/page/' })) {
+  const samples = [];
+  for (let round = 0; round < THROTTLED_STARTS; round++) samples.push(await firstWorkingClick(url));
+  throttledTimes.set(name, samples);
+}
 await browser.close();
 await site.close();
 
@@ -131,6 +166,9 @@ const rows = [
   ['ratio of medians', '', ratio.toFixed(2), '', `1 ${verdict(ratio <= 1)}`],
   startupRow('first click', firstClickTimes, 15),
   startupRow('ready after first byte', readyTimes, 150),
+  ...[...throttledTimes].map(([name, samples]) =>
+    clickRow(`first working click on 4G, ${name}`, samples),
+  ),
 ];
 const widths = rows[0].map((_, column) => Math.max(...rows.map(row => row[column].length)));
 for (const row of rows) {

@@ -35,3 +35,22 @@ for (const [colorMode, media] of Object.entries(colorModes)) {
     );
   }
 }
+
+for (const [lang, colorScheme] of [
+  ['ja', 'light'],
+  ['en', 'dark'],
+]) {
+  test(
+    `every lesson, ${lang}, ${colorScheme}`,
+    { url: `/page/?lang=${lang}`, reducedMotion: 'reduce', colorScheme },
+    async ({ page }) => {
+      for (const card of await page.locator('.lessons a').all()) {
+        await card.click();
+        await card.and(page.locator('[aria-current]')).waitFor();
+        for (const figure of await page.locator('[data-lesson]').all())
+          await figure.locator('.suggested').first().click();
+        await assertAccessible(page, page.url());
+      }
+    },
+  );
+}

@@ -1,6 +1,8 @@
 // The custom element in a host page: attributes, events, DOM moves, keyboard input and cleanup.
 import assert from 'node:assert/strict';
-import { demo, host, lesson, test } from './harness.mjs';
+import { bundleOf } from '../../dist/embed/prerendered.js';
+import { maxHeights } from './figures.mjs';
+import { demo, host, lesson, ready, test } from './harness.mjs';
 
 const oneElement = { url: '/one.html' };
 const twoElements = { url: '/two.html' };
@@ -55,6 +57,27 @@ test(
     assert.deepEqual(await demo.pods(), ['node-a/web-1']);
   },
 );
+
+test('the lesson attribute switches to every figure, in any bundle', oneElement, async ({ page }) => {
+  const requested = () =>
+    page.evaluate(() =>
+      performance
+        .getEntriesByType('resource')
+        .flatMap(({ name }) => name.match(/[\w-]+\.wasm$/) ?? []),
+    );
+  assert.deepEqual(await requested(), ['chapter_bg.wasm']);
+  const slugs = Object.keys(maxHeights);
+  assert.deepEqual([...bundleOf.keys()].sort(), slugs.toSorted(), 'figures.mjs lists every figure');
+  for (const slug of slugs.toReversed()) {
+    await setAttribute(page, 'lesson', slug);
+    await ready(page);
+    const figure = page.locator(`[data-lesson="${slug}"]`);
+    const link = await figure.locator('[data-permalink]').getAttribute('data-permalink');
+    await figure.locator('.suggested').first().click();
+    await figure.locator(`[data-permalink]:not([data-permalink="${link}"])`).waitFor();
+  }
+  assert.equal((await requested()).length, 3, 'each bundle is downloaded once');
+});
 
 test(
   'inherits lang from the nearest ancestor: English for the subtag en, otherwise Japanese',
@@ -229,7 +252,7 @@ test(
       const metricValue = name => metrics.find(metric => metric.name === name).value;
       const memory = await page.evaluate(
         async () =>
-          (await (await import('/tsunagu/tsunagu_embed.js')).default()).memory.buffer.byteLength,
+          (await (await import('/tsunagu/chapter.js')).default()).memory.buffer.byteLength,
       );
       return { listeners: metricValue('JSEventListeners'), nodes: metricValue('Nodes'), memory };
     };

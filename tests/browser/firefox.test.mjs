@@ -4,6 +4,7 @@ import { after, test as nodeTest } from 'node:test';
 import puppeteer from 'puppeteer-core';
 import { mounts } from './setup.mjs';
 import { cases, diagnoseWithCli, example, trySend, readDiagnosis } from './diagnosis.mjs';
+import { maxHeights } from './figures.mjs';
 import { serve } from './server.mjs';
 
 const browser = await puppeteer.launch({
@@ -62,31 +63,18 @@ test('pasted input is diagnosed and cannot be sent anywhere', '/page/?lang=en#wh
   assert.ok(!site.requests.includes('/leak'));
 });
 
-for (const [slug, maxHeight] of Object.entries({
-  volumes: 600,
-  'node-death': 620,
-  'rule-book': 680,
-  reclaim: 480,
-  'late-binding': 640,
-  quorum: 520,
-  blackout: 640,
-})) {
-  test(
-    `${slug} responds to a click and fits on one screen`,
-    `/page/?lang=en#${slug}`,
-    async page => {
-      const verdict = () => page.$eval('[data-role="verdict"]', element => element.textContent);
-      const before = await verdict();
-      await page.click(
-        { 'node-death': '[data-value="6"]', quorum: '[data-domain="site-a"] b' }[slug] ??
-          '.lesson .suggested',
-      );
-      assert.notEqual(await verdict(), before);
-      const height = await page.$eval('.lesson', element => element.offsetHeight);
-      assert.ok(height <= maxHeight, `${height} px`);
-    },
-  );
-}
+test('every figure responds to a click and fits on one screen', '/page/?lang=en', async page => {
+  for (const [slug, { wide }] of Object.entries(maxHeights)) {
+    await page.evaluate(slug => (location.hash = slug), slug);
+    const figure = await page.waitForSelector(`.article [data-lesson="${slug}"]`);
+    const text = () => figure.evaluate(element => element.textContent);
+    const before = await text();
+    await (await figure.$('.suggested')).click();
+    assert.notEqual(await text(), before, slug);
+    const height = await figure.evaluate(element => element.offsetHeight);
+    assert.ok(height <= wide, `${slug}: ${height} px`);
+  }
+});
 
 test('the element responds to a click', '/one.html', async page => {
   await page.click('tsunagu-demo >>> [data-node="node-b"] [data-action="attach"]');

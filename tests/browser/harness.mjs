@@ -100,6 +100,17 @@ export function test(
   });
 }
 
+/** Holds back the requests that match `pattern`. Returns a function that lets them through. */
+export async function delayRequests(page, pattern) {
+  let release;
+  const released = new Promise(resolve => (release = resolve));
+  await page.route(pattern, async route => {
+    await released;
+    await route.continue();
+  });
+  return release;
+}
+
 /** Clicks the label of a radio button as a user would, because the input itself may be restyled. */
 export const choose = (scope, control, value) =>
   scope.locator(`[data-control="${control}"] label:has([data-value="${value}"])`).click();

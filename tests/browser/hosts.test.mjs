@@ -4,9 +4,10 @@ import { readFileSync } from 'node:fs';
 import nodeTest from 'node:test';
 import { brotliCompressSync } from 'node:zlib';
 import { createServer } from 'vitepress';
+import { bundleOf } from '../../dist/embed/prerendered.js';
 import { build } from '../hosts/build.mjs';
 import { assertFitsViewport } from './accessibility.mjs';
-import { repoPath, lesson, mounts, ready, site, test, recordLayoutShifts } from './harness.mjs';
+import { delayRequests, repoPath, lesson, mounts, ready, site, test, recordLayoutShifts } from './harness.mjs';
 
 const strict =
   "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; connect-src 'self'; img-src 'self'";
@@ -145,29 +146,24 @@ test(
   },
 );
 
-test(
-  'a click before the wasm has loaded is replayed',
-  { url: '/book/', wait: false },
-  async ({ page }) => {
-    let release;
-    const released = new Promise(resolve => (release = resolve));
-    await page.route(/\.wasm$/, async route => {
-      await released;
-      await route.continue();
-    });
-    await page.goto(`${site().url}/plain/`);
-    const demo = lesson(page, 'tsunagu-demo');
-    await page.evaluate(() => customElements.whenDefined('tsunagu-demo').then(() => {}));
-    await demo.clickOnNode('node-b', 'attach');
-    release();
-    await ready(page);
-    await page.waitForFunction(
-      () =>
-        document.querySelector('tsunagu-demo').shadowRoot.querySelector('[data-lesson]').dataset
-          .outcome === 'attached-elsewhere',
-    );
-  },
-);
+for (const [resource, pattern] of [
+  ['the wasm', /\.wasm$/],
+  ['any script', /tsunagu\.js$/],
+]) {
+  test(
+    `clicks before ${resource} has loaded are replayed`,
+    { url: '/book/', wait: false },
+    async ({ page }) => {
+      const release = await delayRequests(page, pattern);
+      await page.goto(`${site().url}/plain/`, { waitUntil: 'commit' });
+      const demo = lesson(page, 'tsunagu-demo');
+      await demo.choose('mode', 'ReadWriteMany');
+      await demo.clickOnNode('node-b', 'attach');
+      release();
+      await demo.find('[data-node="node-b"][data-attached="true"]').waitFor();
+    },
+  );
+}
 
 test(
   'if the wasm fails to load, the prerendered lesson stays and an alert offers a retry',
@@ -215,10 +211,11 @@ for (const [lang, theme] of [
   );
 }
 
-nodeTest('a lesson downloads at most 350 kB with Brotli', () => {
-  const files = ['tsunagu.js', 'tsunagu_embed.js', 'tsunagu_embed_bg.wasm', 'prerendered.js'];
-  const sizes = files.map(file => brotliCompressSync(readFileSync(`${embed}/${file}`)).length);
-  const sum = sizes.reduce((sum, size) => sum + size);
-  console.log(`${Math.round(sum / 1000)} kB`);
-  assert.ok(sum <= 350_000, `${files.map((file, index) => `${file} ${sizes[index]}`)}`);
+nodeTest('a figure downloads at most 350 kB with Brotli', () => {
+  const size = file => brotliCompressSync(readFileSync(`${embed}/${file}`)).length;
+  const shared = size('tsunagu.js') + size('early-clicks.js') + size('prerendered.js');
+  for (const bundle of new Set(bundleOf.values())) {
+    const total = shared + size(`${bundle}.js`) + size(`${bundle}_bg.wasm`);
+    assert.ok(total <= 350_000, `${bundle}: ${total} bytes`);
+  }
 });

@@ -1,67 +1,69 @@
 // Visual checks: overflow, touch target sizes, forced colors and animation.
 import assert from 'node:assert/strict';
-import { assertFitsViewport } from './accessibility.mjs';
+import { layoutProblems } from './figures.mjs';
 import { demo, host, lesson, test } from './harness.mjs';
 import { runActions } from './actions.mjs';
 
 const midLesson = 'attach node-a, mount node-a, mount node-a, attach node-b';
-const states = ['', midLesson, 'force-detach, attach node-b, mount node-b, copy-link', 'reset'];
 
-/**
- * Returns the elements that overflow the viewport, clip their text or draw text outside their SVG.
- */
-const layoutProblems = root =>
-  [...root.querySelectorAll('*')].flatMap(element => {
-    const box = element.getBoundingClientRect();
-    const style = getComputedStyle(element);
-    const visible =
-      box.width > 1 && box.height > 1 && style.visibility !== 'hidden' && style.opacity !== '0';
-    if (!visible || element.closest('.visually-hidden')) return [];
-    const name = `<${element.tagName} class="${element.getAttribute('class') ?? ''}"> ${element.textContent.slice(0, 30)}`;
-    if (box.right > innerWidth + 0.5 || box.left < -0.5)
-      return [`${name} overflows the viewport: ${box.left} to ${box.right}`];
-    const picture =
-      element.tagName === 'text' && element.closest('svg[role="img"]')?.getBoundingClientRect();
-    if (
-      picture &&
-      (box.left < picture.left - 1 ||
-        box.right > picture.right + 1 ||
-        box.bottom > picture.bottom + 1)
-    )
-      return [`${name} is drawn outside its SVG`];
-    const clipped =
-      !element.childElementCount &&
-      element.clientWidth > 0 &&
-      element.scrollWidth > element.clientWidth + 1 &&
-      !(element instanceof SVGElement) &&
-      element.tagName !== 'INPUT';
-    return clipped && style.overflowX !== 'auto' && style.overflowX !== 'scroll'
-      ? [`${name} is clipped: ${element.scrollWidth} in ${element.clientWidth}`]
-      : [];
-  });
-
-for (const width of [320, 688, 1280]) {
-  for (const lang of ['ja', 'en']) {
-    for (const [target, url] of [
-      ['page', `/page/?lang=${lang}`],
-      ['element', host(`layout-${lang}.html`, demo(`lang="${lang}"`))],
-    ]) {
-      test(
-        `${target}, ${lang}, ${width} px: everything fits`,
-        { url, viewport: { width, height: 800 }, reducedMotion: 'reduce' },
-        async ({ page }) => {
-          const volumes = lesson(page);
-          for (const actions of states) {
-            await runActions(volumes, actions);
-            assert.deepEqual(await volumes.root.evaluate(layoutProblems), [], actions);
-            await assertFitsViewport(page, actions);
-          }
-          await volumes.choose('zones', 'on');
-          assert.deepEqual(await volumes.root.evaluate(layoutProblems), [], 'zones on');
-        },
-      );
+/** Runs in the page. Follows the hints of every figure, and returns the layout problems. */
+const problemsAlongTours = async () => {
+  const problems = new Set();
+  for (const root of document.querySelectorAll('[data-lesson]')) {
+    for (let step = 0; step < 40; step++) {
+      root.scrollIntoView();
+      for (const problem of window.layoutProblems(root))
+        problems.add(`${root.dataset.lesson}: ${problem}`);
+      const suggested = root.querySelector('.suggested');
+      if (!suggested) break;
+      const { left, top, width, height } = suggested.getBoundingClientRect();
+      const hit = document.elementFromPoint(left + width / 2, top + height / 2);
+      hit.closest('button, input, label').click();
+      await window.rendered();
     }
   }
+  for (const cell of document.querySelectorAll('.article td'))
+    if (cell.checkVisibility() && cell.textContent.length > 8 && cell.offsetWidth < 40)
+      problems.add(`"${cell.textContent}" is squeezed`);
+  return [...problems];
+};
+
+// figures.test.mjs covers 360 and 688 px. A 656 px screen leaves the book's 624 px column.
+for (const width of [320, 656]) {
+  for (const lang of ['ja', 'en']) {
+    test(
+      `every lesson fits a ${width} px screen, ${lang}`,
+      { url: `/page/?lang=${lang}`, viewport: { width, height: 1200 }, reducedMotion: 'reduce' },
+      async ({ page }) => {
+        await page.evaluate(`window.layoutProblems = ${layoutProblems}`);
+        const cards = await page.locator('.lessons a').all();
+        assert.ok(cards.length > 7);
+        const problems = [];
+        for (const card of cards) {
+          await card.click();
+          await card.and(page.locator('[aria-current]')).waitFor();
+          problems.push(...(await page.evaluate(problemsAlongTours)));
+        }
+        assert.deepEqual(problems, []);
+      },
+    );
+  }
+}
+
+for (const lang of ['ja', 'en']) {
+  test(
+    `in the book's 624 px column, the settings of volumes fill two rows, ${lang}`,
+    { url: host(`column-${lang}.html`, demo(`lang="${lang}"`)), viewport: { width: 624, height: 900 } },
+    async ({ page }) => {
+      const { root, find } = lesson(page);
+      const [mode, zones, binding] = await find('[data-control]').evaluateAll(controls =>
+        controls.map(control => control.getBoundingClientRect()),
+      );
+      assert.deepEqual([zones.top, zones.left, binding.right], [binding.top, mode.left, mode.right]);
+      assert.deepEqual(await root.evaluate(layoutProblems), []);
+      assert.ok((await find('fieldset, button:not(.toolbar *)').count()) <= 12);
+    },
+  );
 }
 
 test(

@@ -1,7 +1,7 @@
 // The standalone page: prerendered HTML, languages, themes and URLs.
 import assert from 'node:assert/strict';
 import { assertFitsViewport } from './accessibility.mjs';
-import { lesson, ready, site, test, recordLayoutShifts } from './harness.mjs';
+import { delayRequests, lesson, ready, site, test, recordLayoutShifts } from './harness.mjs';
 
 const plain = { url: '/page/?lang=ja&theme=light' };
 const japanese = /[ぁ-ん]/;
@@ -52,56 +52,63 @@ test(
   },
 );
 
-/**
- * Runs in the page. Returns a lesson's layout problems, initially and after each suggested action.
- */
-const layoutProblems = async root => {
-  const all = selector => [...root.querySelectorAll(selector)];
-  const box = element => element.getBoundingClientRect();
-  const errors = new Set();
-  for (let step = 0; step < 20; step++) {
-    if (root.scrollWidth > root.clientWidth) errors.add('wider than its column');
-    for (const element of all('.object header > * + *, [data-control="guess"] label + label')) {
-      const before = element.previousElementSibling;
-      if (box(element).top < box(before).bottom && box(element).left - box(before).right < 6)
-        errors.add(`"${before.textContent}" touches "${element.textContent}"`);
-    }
-    if (new Set(all('.frames .pod').map(pod => Math.round(box(pod).width))).size > 1)
-      errors.add('uneven column widths');
-    for (const text of all('svg text'))
-      if (box(text).right > box(root).right) errors.add(`"${text.textContent}" overflows`);
-    root.querySelector('.suggested, [data-control="guess"]:not(:has(:checked)) input')?.click();
-    await window.rendered();
-  }
-  return [...errors].map(error => `${root.dataset.lesson}: ${error}`);
-};
+test(
+  'clicks before the wasm has loaded are marked and then replayed in order',
+  { url: '/one.html', wait: false },
+  async ({ page }) => {
+    const release = await delayRequests(page, /tsunagu-web.*\.wasm$/);
+    await page.goto(`${site().url}/page/?lang=en`, { waitUntil: 'commit' });
+    const demo = lesson(page, '[lang="en"]:not(html)');
+    await demo.choose('mode', 'ReadWriteMany');
+    await demo.clickOnNode('node-b', 'attach');
+    await demo.clickOnNode('node-b', 'mount');
+    assert.equal(await demo.find('.queued').count(), 3);
+    release();
+    await page.locator('[data-node="node-b"] [data-pod]').waitFor();
+    assert.deepEqual(await lesson(page).pods(), ['node-a/web-1', 'node-b/web-1']);
+  },
+);
 
-for (const locale of ['ja', 'en'])
-  for (const width of [320, 360, 688]) {
-    test(
-      `no lesson page has horizontal scrolling, squeezed columns or touching labels: ${locale}, ${width} px`,
-      { url: '/page/', locale, viewport: { width, height: 900 } },
-      async ({ page }) => {
-        const cards = await page.locator('.lessons a').all();
-        assert.ok(cards.length > 6);
-        const errors = [];
-        for (const card of cards) {
-          await card.click();
-          await card.and(page.locator('[aria-current]')).waitFor();
-          if (await page.evaluate(() => document.documentElement.scrollWidth > innerWidth))
-            errors.push(`${page.url()} scrolls horizontally`);
-          const squeezed = await page
-            .locator('.article td:visible')
-            .evaluateAll(all =>
-              all.filter(cell => cell.offsetWidth < 40).map(cell => cell.textContent),
-            );
-          assert.deepEqual(squeezed, [], page.url());
-          errors.push(...(await page.locator('[data-lesson]').evaluate(layoutProblems)));
+test(
+  'every in-page link of every lesson works without a reload',
+  { url: '/page/?lang=en', reducedMotion: 'reduce' },
+  async ({ page }) => {
+    await page.evaluate(() => (window.sameDocument = true));
+    const hrefs = selector =>
+      page.locator(selector).evaluateAll(links => links.map(link => link.getAttribute('href')));
+    let permalinks = 0;
+    for (const lesson of await hrefs('.lessons a')) {
+      const open = async () => {
+        await page.evaluate(hash => (location.hash = hash), lesson);
+        await page.locator(`.lessons [href="${lesson}"][aria-current]`).waitFor();
+      };
+      await open();
+      for (const href of new Set(await hrefs('.article a[href^="#"]:not(.toolbar *)'))) {
+        await open();
+        const link = page.locator(`.article a[href="${href}"]`).first();
+        await link.evaluate(link => link.closest('details')?.setAttribute('open', ''));
+        await link.click();
+        const [name, slug] = href.slice(1).split('.');
+        if (!slug) {
+          await page.locator(name === 'why' ? '#why-field' : `[data-lesson="${name}"]`).waitFor();
+          continue;
         }
-        assert.deepEqual(errors, []);
-      },
-    );
-  }
+        const restored = page.locator(`[data-permalink="${href.slice(1)}"]`);
+        await restored.waitFor();
+        const { y } = await restored.boundingBox();
+        assert.ok(y >= 0 && y < 100, `${href} scrolls to its figure`);
+        if (permalinks++) continue;
+        // The same link restores its state again, although the URL does not change.
+        await page.locator(`[data-lesson="${slug}"] .suggested`).first().click();
+        await restored.waitFor({ state: 'detached' });
+        await link.click();
+        await restored.waitFor();
+      }
+    }
+    assert.ok(permalinks > 0);
+    assert.equal(await page.evaluate(() => window.sameDocument), true);
+  },
+);
 
 test(
   'switching the language keeps the lesson state and is remembered',

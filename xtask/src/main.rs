@@ -159,8 +159,8 @@ fn bench() -> Result<()> {
     Requirement::install_all(&[Requirement::NodePackages, Requirement::Chrome])?;
     run("cargo bench --package tsunagu-model --bench volume")?;
     embed()?;
-    run("node tests/bench.mjs")?;
     build()?;
+    run("node tests/bench.mjs")?;
     run("node tests/bench-why.mjs")?;
     run("cargo bench --package tsunagu-diagnose --package tsunagu --bench dump --bench watch")
 }

@@ -320,7 +320,7 @@ pub fn step_verdict(
 #[must_use]
 pub fn log_line(world: &World, step: &Step<World>, lang: Lang) -> String {
     let template = match &step.outcome {
-        Ok(list) if !is_noop(list) => return events(world, list, lang),
+        Ok(events) if !is_noop(events) => return abridged_events(world, events, lang),
         Ok(_) => StepText::Unchanged,
         Err(_) => StepText::Rejected,
     };
@@ -329,6 +329,27 @@ pub fn log_line(world: &World, step: &Step<World>, lang: Lang) -> String {
         template.text(lang),
         &[("command", &command), ("rule", step.slug())],
     )
+}
+
+/// Describes the events of a step in one short line, without the warnings that the verdict gives.
+fn abridged_events(world: &World, all: &[Event], lang: Lang) -> String {
+    const MAX_EVENTS: usize = 2;
+    let is_warning = |event: &Event| {
+        matches!(
+            event,
+            Event::PodUnconfirmed { .. } | Event::ConcurrentWritersPossible { .. }
+        )
+    };
+    let mut texts: Vec<String> = all
+        .iter()
+        .filter(|item| !is_warning(item))
+        .map(|item| event(world, item, lang))
+        .collect();
+    if texts.len() > MAX_EVENTS {
+        let omitted = texts.drain(1..).count().to_string();
+        texts.push(fill(EventText::More.text(lang), &[("count", &omitted)]));
+    }
+    texts.join(Punctuation::Separator.text(lang))
 }
 
 fn is_noop(events: &[Event]) -> bool {
@@ -370,7 +391,7 @@ pub enum Comparison<'a> {
     Same,
     /// Every step has the same outcome, because both binding modes choose node-a's zone.
     SameZone,
-    /// This step is the first with a different outcome.
+    /// This step has a different outcome.
     Differs(&'a Step<World>),
 }
 

@@ -10,9 +10,7 @@ texts! {
         ClaimCreated:
             "要求 {claim} が {count} GiB、{mode} を求めた",
             "PVC {claim} requested {count} GiB, {mode}";
-        WaitForFirstConsumer:
-            "要求 {claim} は、使う Pod の置き場所が決まるまで待つ",
-            "PVC {claim} waits until a pod that uses it has a node";
+        WaitForFirstConsumer: "要求 {claim} は最初の Pod を待つ", "PVC {claim} waits for its first pod";
         ProvisionedInZone: "{volume} を {zone} に作った", "{volume} was provisioned in {zone}";
         Provisioned: "{volume} を作った", "{volume} was provisioned";
         Bound:
@@ -281,19 +279,19 @@ texts! {
     /// Messages that compare the same clicks under two settings.
     pub(crate) enum ComparisonText {
         Restarted:
-            "{setting} で、要求を出すところからやり直した。",
+            "「{setting}」で、要求を出すところからやり直した。",
             "{setting}: starting over from the PVC.";
         Allowed:
-            "{setting} で操作をやり直すと、{command}が通る。",
+            "「{setting}」で操作をやり直すと、{command}が通る。",
             "{setting}, same clicks: the {command} succeeds.";
         Rejected:
-            "{setting} で操作をやり直すと、{command}は拒否される。",
+            "「{setting}」で操作をやり直すと、{command}は拒否される。",
             "{setting}, same clicks: the {command} is rejected.";
         Same:
-            "{setting} で操作をやり直しても、結果は同じ。",
+            "「{setting}」で操作をやり直しても、結果は同じ。",
             "{setting}, same clicks: same result.";
         SameZone:
-            "{setting} でやり直しても同じ。最初に繋ぐ先が node-b なら変わる。",
+            "「{setting}」でやり直しても同じ。最初に繋ぐ先が node-b なら変わる。",
             "{setting}, same clicks: same result, unless node-b attaches first.";
     }
 }

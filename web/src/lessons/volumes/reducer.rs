@@ -4,7 +4,7 @@
 use super::tour::Goal;
 use std::rc::Rc;
 use tsunagu_lessons::volumes::{self, NODE_A, Settings, UserAction};
-use tsunagu_model::volume::{ClaimId, InitialState, Rejection, Volume, World};
+use tsunagu_model::volume::{ClaimId, Command, InitialState, Rejection, Volume, World};
 use tsunagu_model::{Step, Timeline};
 use yew::Reducible;
 
@@ -59,7 +59,7 @@ pub(super) enum Effect {
     Restarted,
     /// Every step has the same outcome as before.
     Same,
-    /// This step is the first with a different outcome.
+    /// This step has a different outcome. If several do, the first attach is preferred.
     Differs(Step<World>),
 }
 
@@ -129,8 +129,11 @@ impl Demo {
         let restarts = self.has_opening_steps && affects_provisioning;
         let timeline = UserAction::replay(settings, self.clicks().filter(|_| !restarts));
 
-        let mut steps = self.timeline.past().iter().zip(timeline.past());
-        let effect = match steps.find(|(before, after)| before.slug() != after.slug()) {
+        let steps = self.timeline.past().iter().zip(timeline.past());
+        let changed_step = steps
+            .filter(|(before, after)| before.slug() != after.slug())
+            .min_by_key(|(_, step)| !matches!(step.command, Command::Attach { .. }));
+        let effect = match changed_step {
             Some((_, step)) => Effect::Differs(step.clone()),
             None if restarts => Effect::Restarted,
             None if timeline.past().is_empty() => Effect::NothingToReplay,

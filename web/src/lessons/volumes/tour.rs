@@ -128,8 +128,17 @@ impl Goal {
 
 /// Returns the suggested action and its hint, or `None` once the reader has seen every result.
 pub(super) fn suggest(demo: &Demo) -> Option<(Action, Hint)> {
-    let goal = *demo.remaining_goals.first()?;
-    Some(match goal.required_change(demo.settings) {
+    // If the reader has changed a setting, continue from there instead of changing it back.
+    let settings = demo.settings;
+    let goal = demo.remaining_goals.iter().min_by_key(|goal| {
+        let needs_zones = matches!(goal, Goal::WrongZone | Goal::RightZone);
+        let needs_change = goal.required_change(settings).is_some();
+        (
+            needs_zones != settings.zones,
+            needs_change && settings != Settings::default(),
+        )
+    })?;
+    Some(match goal.required_change(settings) {
         Some((settings, hint)) => (Action::Choose(settings), hint),
         None => goal.next_action(demo.volume()),
     })
