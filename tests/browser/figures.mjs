@@ -11,6 +11,8 @@ export const maxHeights = {
   'late-binding': { wide: 640, narrow: 800 },
 
   quorum: { wide: 520, narrow: 760 },
+  partition: { wide: 640, narrow: 610 },
+  placement: { wide: 640, narrow: 810 },
 
   blackout: { wide: 640, narrow: 920 },
 };

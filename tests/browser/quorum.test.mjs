@@ -1,164 +1,78 @@
-// The `quorum` lesson: fail a site, machine or link and change the placement, by mouse and by
-// keyboard.
+// The parts of the `quorum` lesson that need a real pointer or keyboard. The behavior of its
+// figures is tested in web/embed/src/tests/quorum.rs.
 import assert from 'node:assert/strict';
-import { assertFitsViewport } from './accessibility.mjs';
-import { choose, test } from './harness.mjs';
+import { test } from './harness.mjs';
 
-const optionsFor = (lang = 'en') => ({
-  url: `/page/?lang=${lang}&lesson=quorum`,
-  reducedMotion: 'reduce',
-});
-const placements = ['one-hypervisor', 'two-sites', 'three-sites', 'four-voters'];
+const options = { url: '/page/?lang=en#quorum', reducedMotion: 'reduce' };
 
-function quorum(page) {
-  const root = page.locator('[data-lesson="quorum"]');
-  const find = selector => root.locator(selector);
-  return {
-    root,
-    find,
-    /** Clicks the corner, because the contents of a site cover its toggle. */
-    toggle: name => find(`[data-domain="${name}"]`).click({ position: { x: 6, y: 6 } }),
-    place: name => choose(root, 'placement', name),
-    writes: () => root.getAttribute('data-writes'),
-    verdict: () => find('[data-role="verdict"]').innerText(),
-    members: () =>
-      find('[data-member]').evaluateAll(all => all.map(element => element.dataset.state).join(' ')),
-  };
-}
+const memberStates = async (page, figure) => {
+  await page.evaluate(() => window.rendered());
+  return figure
+    .locator('[data-member]')
+    .evaluateAll(members => members.map(member => member.dataset.state).join(' '));
+};
 
 test(
-  'three sites survive a site failure, but two sites or four voting members may not',
-  optionsFor(),
+  'on a phone, a tap anywhere on a card fails the site, and every switch has a label',
+  { ...options, viewport: { width: 380, height: 900 } },
   async ({ page }) => {
-    const demo = quorum(page);
-    await demo.toggle('site-b');
-    assert.equal(await demo.writes(), 'all');
-    await demo.toggle('site-b');
-    await demo.toggle('site-a');
-    assert.deepEqual([await demo.writes(), await demo.members()], ['none', 'down down stale']);
-    await demo.place('three-sites');
-    assert.deepEqual(
-      [await demo.writes(), await demo.members()],
-      ['all', 'down writes writes'],
-      'the same site is down',
-    );
-    assert.match(await demo.verdict(), /With two sites, this failure stopped writes/);
-    await demo.place('four-voters');
-    assert.equal(await demo.writes(), 'none');
-    assert.match(await demo.verdict(), /raises the quorum from 2 to 3/);
-  },
-);
+    const figure = page.locator('[data-lesson="quorum"]');
+    const site = figure.locator('[data-domain="site-a"]');
+    const { width, height } = await site.boundingBox();
+    for (const x of [0.1, 0.25, 0.5, 0.75, 0.9])
+      for (const y of [0.1, 0.5, 0.9]) {
+        for (const expected of ['down down stale', 'writes writes writes']) {
+          await site.click({ position: { x: x * width, y: y * height } });
+          assert.equal(await memberStates(page, figure), expected, `at ${x}, ${y}`);
+        }
+      }
 
-test(
-  'a machine, a shared dependency and a link can each fail and recover',
-  optionsFor(),
-  async ({ page }) => {
-    const demo = quorum(page);
-    for (const [name, members, writes] of [
-      ['host-1', 'down writes writes', 'all'],
-      ['ups-a', 'down down stale', 'none'],
-      ['vpn', 'writes writes stale', 'some'],
-    ]) {
-      await demo.toggle(name);
-      assert.deepEqual([await demo.members(), await demo.writes()], [members, writes], name);
-      assert.equal(
-        await demo.find(`[data-domain="${name}"]`).getAttribute('aria-checked'),
-        'false',
-      );
-      await demo.toggle(name);
-      assert.equal(await demo.members(), 'writes writes writes');
+    // The table's links open every placement, including those that the figure does not offer.
+    const links = await page.locator('.reference td a').all();
+    assert.equal(links.length, 6);
+    for (const link of links) {
+      const code = (await link.getAttribute('href')).slice(1);
+      await link.click();
+      await figure.locator(`[data-permalink="${code}"]`).waitFor();
+      for (const toggle of await figure.getByRole('switch').all()) {
+        const name = await toggle.innerText();
+        assert.ok((await toggle.boundingBox()).height >= 43.5, `${name} is easy to tap`);
+        assert.ok((await toggle.locator('b').boundingBox()).width > 15, `${name} is labeled`);
+      }
     }
   },
 );
 
-test(
-  'changing the placement and toggling a site work by keyboard and keep the focus',
-  optionsFor('ja'),
-  async ({ page }) => {
-    const demo = quorum(page);
-    const focus = () =>
-      page.evaluate(
-        () =>
-          document.activeElement.dataset.domain ??
-          document.activeElement.dataset.value ??
-          document.activeElement.dataset.action,
-      );
-    const tab = async expected => {
-      for (let count = 0; count < 40; count++) {
-        if ((await focus()) === expected) return;
-        await page.keyboard.press('Tab');
-      }
-      assert.fail(`Tab never reaches ${expected}`);
-    };
-    await tab('two-sites');
-    await page.keyboard.press('ArrowRight');
-    await demo.find('[data-domain="site-c"]').waitFor();
-    await tab('site-a');
-    await page.keyboard.press('Space');
-    await page.waitForFunction(() => document.activeElement.ariaChecked === 'false');
-    assert.equal(await demo.members(), 'down writes writes');
-    await page.keyboard.press('Enter');
-    await page.waitForFunction(() => document.activeElement.ariaChecked === 'true');
-    assert.equal(await focus(), 'site-a');
-  },
-);
+test('the figures work by keyboard and keep the focus', options, async ({ page }) => {
+  const focused = () =>
+    page.evaluate(() => {
+      const { dataset, ariaLabel } = document.activeElement;
+      return dataset.domain ?? dataset.value ?? dataset.member ?? ariaLabel;
+    });
+  const tabTo = async name => {
+    for (let count = 0; count < 60; count++) {
+      if ((await focused()) === name) return;
+      await page.keyboard.press('Tab');
+    }
+    assert.fail(`Tab never reaches ${name}`);
+  };
 
-for (const lang of ['ja', 'en']) {
-  for (const [width, maxHeight] of [
-    [688, 520],
-    [360, 620],
-  ]) {
-    test(
-      `${lang}, ${width} px: at most ${maxHeight} px high after any two clicks, and nothing is clipped`,
-      { ...optionsFor(lang), viewport: { width: width + 32, height: 900 } },
-      async ({ page }) => {
-        // The page has a margin on either side.
-        await page.addStyleTag({
-          content: `.page { padding-inline: 16px !important; max-width: ${width}px !important; box-sizing: content-box }`,
-        });
-        const result = await page.evaluate(async placements => {
-          const root = document.querySelector('[data-lesson="quorum"]');
-          const found = { width: root.clientWidth, tallest: 0, states: 0, clipped: [], small: [] };
-          const measure = () => {
-            found.states += 1;
-            found.tallest = Math.max(found.tallest, root.getBoundingClientRect().height);
-            const edge = root.getBoundingClientRect().right;
-            for (const element of root.querySelectorAll('b, small, button, span')) {
-              const box = element.getBoundingClientRect();
-              if (box.right > edge + 1 && !element.closest('.visually-hidden'))
-                found.clipped.push(element.textContent);
-            }
-            if (root.clientWidth <= 560) {
-              for (const element of root.querySelectorAll('[data-action="toggle-failure"]'))
-                if (element.getBoundingClientRect().height < 43.5)
-                  found.small.push(element.dataset.domain);
-            }
-          };
-          const click = async element => {
-            element.click();
-            await window.rendered();
-            measure();
-          };
-          for (const name of placements) {
-            await click(root.querySelector(`[data-value="${name}"]`));
-            await click(root.querySelector('[data-action="reset"]'));
-            const count = root.querySelectorAll('[data-action="toggle-failure"]').length;
-            for (let first = 0; first < count; first++) {
-              for (let second = first + 1; second < count; second++) {
-                for (const index of [first, second])
-                  await click(root.querySelectorAll('[data-action="toggle-failure"]')[index]);
-                await click(root.querySelector('[data-action="reset"]'));
-              }
-            }
-          }
-          return found;
-        }, placements);
-        assert.equal(result.width, width);
-        assert.ok(result.states > 300, `${result.states} states`);
-        assert.ok(result.tallest <= maxHeight, `${result.tallest} px`);
-        assert.deepEqual([[...new Set(result.clipped)], [...new Set(result.small)]], [[], []]);
-        await assertFitsViewport(page);
-      },
-    );
-  }
-}
+  const quorum = page.locator('[data-lesson="quorum"]');
+  await tabTo('two-sites');
+  await page.keyboard.press('ArrowRight');
+  await quorum.locator('[data-domain="site-c"]').waitFor();
+  await tabTo('site-a');
+  await page.keyboard.press('Space');
+  assert.equal(await memberStates(page, quorum), 'down writes writes');
+  await page.keyboard.press('Enter');
+  assert.equal(await memberStates(page, quorum), 'writes writes writes');
+  assert.equal(await focused(), 'site-a');
+
+  await tabTo('m3');
+  await page.keyboard.press('Enter');
+  await page.locator('[data-lesson="partition"][data-leader="m3"]').waitFor();
+
+  await tabTo('Move m2 to host-5');
+  await page.keyboard.press('Enter');
+  await page.locator('[data-domain="host-5"] [data-member="m2"]:focus').waitFor();
+});

@@ -265,6 +265,8 @@ test(
     await action(page, 'lesson').click();
     await page.locator('[data-lesson="quorum"]').waitFor();
     await page.goBack();
+    await page.locator('.members [data-member="cp-1"]').waitFor();
+    assert.equal(await page.locator('.members .crown').count(), 0, 'the list names no leader');
     await page.locator('.members [data-member="cp-1"]').click();
     await page.locator('[data-lesson="quorum"][data-writes="all"] [data-member="cp-2"]').click();
     await action(page, 'terminal').click();

@@ -62,6 +62,8 @@ pub const SANDBOX_QUORUM: Bundle = Bundle {
         late_binding::FIGURE,
         //
         quorum::FIGURE,
+        quorum::partition::FIGURE,
+        quorum::placement::FIGURE,
     ],
 };
 

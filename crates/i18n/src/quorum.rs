@@ -3,13 +3,14 @@
 mod answers;
 mod label;
 mod messages;
+pub mod partition;
+pub mod placement;
 mod verdict;
 
 use crate::Lang;
 use crate::template::{fill, list};
 pub use answers::{answers, runbook};
-pub use label::Label;
-pub use messages::Discrepancy;
+pub use label::{Hint, Label};
 use messages::{Advice, EventText, Name, Reason, RejectionText, StatusText};
 use tsunagu_lessons::quorum::Preset;
 use tsunagu_model::quorum::{
@@ -17,7 +18,7 @@ use tsunagu_model::quorum::{
     PlacementChange, Rejection, Rule, World, WritePause,
 };
 use tsunagu_model::time::{Millis, Timing};
-pub use verdict::{intro, quorum_label, smallest_cut_label, verdict, verdict_after_change};
+pub use verdict::{quorum_label, rejected, smallest_cut_label, verdict, verdict_after_change};
 
 /// The values that fill the placeholders of an event or rejection message.
 #[derive(Default)]

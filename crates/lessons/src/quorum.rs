@@ -1,8 +1,15 @@
 //! The `quorum` lesson: which failures an etcd cluster survives, depending on where its members
 //! run.
+//!
+//! [`Plan`] is the scenario of the lesson's first figure. [`partition`] and [`placement`] are those
+//! of the other two.
 
 mod examples;
+pub mod partition;
+pub mod placement;
 mod plan;
+mod status;
 
 pub use examples::Preset;
 pub use plan::{Plan, SLUG};
+pub use status::MemberStatus;

@@ -32,10 +32,10 @@ fn member_counts(html: &str) -> [usize; 3] {
 #[test]
 fn initial_view_asks_the_question_and_highlights_one_site() {
     let html = lesson("quorum", "", Lang::En, true);
-    assert!(html.contains("If one site loses power, do writes continue?"));
-    assert_eq!(html.matches("members-2 suggested").count(), 1, "site-a");
+    assert!(html.contains("do writes continue if site-a loses power?"));
+    assert_eq!(html.matches("domain-toggle suggested").count(), 1);
     assert_eq!(member_counts(&html), [3, 0, 0]);
-    for role in ["verdict", "log"] {
+    for role in ["verdict", "hint"] {
         assert_eq!(count(&html, "data-role", role), 1, "{role}");
     }
     for domain in [

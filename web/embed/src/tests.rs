@@ -2,6 +2,7 @@
 
 mod harness;
 mod model;
+mod quorum;
 mod volumes;
 
 wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);

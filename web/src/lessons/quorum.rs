@@ -1,30 +1,36 @@
-//! The quorum lesson: which failure stops all writes, depending on where the etcd members run?
+//! The `quorum` lesson: which failure stops all writes, depending on where the etcd members run?
+//!
+//! This module has the first figure. [`partition`] and [`placement`] have the other two.
 
-mod article;
 mod diagram;
-mod hint;
+mod failures;
+mod frame;
+pub mod partition;
 mod picture;
+pub mod placement;
 mod reducer;
-mod site;
+mod tables;
+mod tour;
 mod votes;
 
-pub(crate) use picture::Picture;
-pub(crate) use reducer::toggle_command;
+pub(crate) use diagram::ClickTarget;
+pub(crate) use failures::FailurePicture;
 
-use crate::figure::{Figure, FigureEvent, FigureProps, use_change};
-use crate::lesson::{Lesson, Table, article, rules};
-use article::Background;
-use hint::Suggestion;
+use crate::figure::{Figure, FigureProps};
+use crate::lesson::{Lesson, article, rules};
+use frame::{Frame, HistoryAction};
 use reducer::{Action, Demo, PLACEMENTS};
 use std::rc::Rc;
 use tsunagu_i18n::quorum::{self as messages, Label};
-use tsunagu_i18n::{Lang, Listing, volume};
-use tsunagu_lessons::quorum::{Plan, Preset, SLUG};
+use tsunagu_i18n::volume::Verdict;
+use tsunagu_i18n::{Lang, Listing};
+use tsunagu_lessons::quorum::{Plan, SLUG};
+use tsunagu_model::Step;
 use tsunagu_model::quorum::{Rule, World};
-use tsunagu_ui::components::{Choice, ChoiceOption, Log, LogLine, Tools, Verdict};
+use tsunagu_ui::components::{Choice, ChoiceOption};
 use yew::prelude::*;
 
-/// The interactive figure.
+/// The figure in which the reader fails sites, hosts and links.
 pub const FIGURE: Figure = Figure {
     slug: SLUG,
     title: |lang| Label::Title.text(lang),
@@ -36,117 +42,75 @@ pub const FIGURE: Figure = Figure {
 pub const LESSON: Lesson = Lesson {
     slug: FIGURE.slug,
     article: article!("quorum"),
-    figures: &[FIGURE],
+    figures: &[FIGURE, partition::FIGURE, placement::FIGURE],
     thumbnail: include_str!("quorum/thumbnail.svg"),
     question: Listing::QuorumQuestion,
     rules: rules!(Rule::ALL, messages::rule),
-    tables: &[Table {
-        name: "details",
-        view: |lang| html! { <Background {lang} /> },
-    }],
+    tables: tables::TABLES,
 };
 
-/// The root component of the figure.
 #[component]
-pub fn Quorum(props: &FigureProps) -> Html {
-    let FigureProps {
-        lang,
-        state,
-        full,
-        on_event,
-    } = props.clone();
-    let demo = use_reducer(|| Demo::from_permalink(&state));
-    use_change(
-        (demo.timeline.past().len(), demo.outcome(), demo.preset()),
-        move |&(step, outcome, _)| {
-            on_event.emit(FigureEvent::Step {
-                lesson: SLUG,
-                step,
-                outcome,
-            })
-        },
-    );
-    let dispatch = |action: Action| {
-        let demo = demo.dispatcher();
-        Callback::from(move |()| demo.dispatch(action.clone()))
-    };
-    let onclick = {
-        let demo = demo.dispatcher();
-        Callback::from(move |(domain, dependencies)| {
-            demo.dispatch(Action::Click(domain, dependencies))
-        })
-    };
-    let onchoose = {
-        let demo = demo.dispatcher();
-        Callback::from(move |index: usize| demo.dispatch(Action::Choose(PLACEMENTS[index])))
-    };
+fn Quorum(props: &FigureProps) -> Html {
+    let lang = props.lang;
+    let demo = use_reducer(|| Demo::from_permalink(&props.state));
+    let dispatch = use_callback(demo.dispatcher(), |action, demo| demo.dispatch(action));
 
     let world = Rc::new(demo.world().clone());
-    let next = demo.suggestion();
-    let suggested_domain = match next {
-        Some(Suggestion::Fail(domain)) => Some(domain),
+    let (next, hint) = demo.tour.suggest(demo.preset(), &world).unzip();
+    let suggested_domain = match &next {
+        Some(Action::Click(target)) => Some(target.domain),
         _ => None,
     };
-    let position = |preset| PLACEMENTS.iter().position(|&candidate| candidate == preset);
-    let options = PLACEMENTS.iter().map(|&preset| ChoiceOption {
+    let options = PLACEMENTS.map(|preset| ChoiceOption {
         value: preset.as_str().into(),
         label: messages::placement_name(preset, lang).into(),
     });
-    let notes = PLACEMENTS.iter().map(|preset| {
-        if demo.tried.contains(preset) {
+    // A placement reveals its weakest point once the reader has tried it.
+    let notes = PLACEMENTS.map(|preset| {
+        if demo.tried.contains(&preset) {
             AttrValue::from(messages::smallest_cut_label(&preset.world(), lang))
         } else {
             Label::Unknown.text(lang).into()
         }
     });
-    let leader = world.leader().and_then(|id| world.placement().member(id));
-    let volume::Verdict {
-        tone,
-        summary,
-        reason,
-    } = verdict(&demo, lang);
-    let suggested_placement = match next {
-        Some(Suggestion::Choose(preset)) => position(preset),
-        _ => None,
-    };
+    let chosen = PLACEMENTS
+        .iter()
+        .position(|&preset| demo.preset() == Some(preset));
+    let suggested_placement = PLACEMENTS
+        .iter()
+        .position(|&preset| next == Some(Action::Choose(preset)));
     html! {
-        <section
-            class="lesson quorum"
-            aria-label={Label::Title.text(lang)}
-            data-lesson={SLUG}
-            data-outcome={demo.outcome()}
-            data-writes={write_availability(&world)}
-            data-leader={leader.map(|leader| leader.name.to_string())}
+        <Frame
+            figure={FIGURE}
+            host={props.clone()}
+            code={demo.permalink()}
+            step={demo.timeline.past().len()}
+            outcome={demo.outcome()}
+            writes={write_availability(&world)}
+            leader={world.leader().map(|id| picture::member_name(&world, id))}
+            verdict={verdict(&demo, lang)}
+            rejected={world.leader().is_none() || demo.outcome() != "ok"}
+            hint={hint.map(|hint| hint.text(lang))}
+            takeaway={Label::Takeaway.text(lang)}
+            suggest_reset={next == Some(Action::History(HistoryAction::Reset))}
+            onhistory={dispatch.reform(Action::History)}
         >
-            <header class="lesson-header">
-                <h2>{ Label::Title.text(lang) }</h2>
-                <Tools
-                    {lang}
-                    {full}
-                    code={demo.permalink()}
-                    onundo={dispatch(Action::Undo)}
-                    onredo={dispatch(Action::Redo)}
-                    onreset={dispatch(Action::Reset)}
-                />
-            </header>
             <Choice
                 control="placement"
                 legend={Label::Placement.text(lang)}
-                options={options.collect::<Vec<_>>()}
-                notes={notes.collect::<Vec<_>>()}
-                chosen={demo.preset().and_then(position).unwrap_or(PLACEMENTS.len())}
+                options={options.to_vec()}
+                notes={notes.to_vec()}
+                chosen={chosen.unwrap_or(PLACEMENTS.len())}
                 next={suggested_placement}
-                {onchoose}
+                onchoose={dispatch.reform(|index: usize| Action::Choose(PLACEMENTS[index]))}
             />
-            <Picture {lang} world={world.clone()} next={suggested_domain} {onclick} />
-            <Verdict
-                rejected={world.leader().is_none() || demo.outcome() != "ok"}
-                {tone}
-                {summary}
-                {reason}
+            <FailurePicture
+                {lang}
+                world={world.clone()}
+                next={suggested_domain}
+                onclick={dispatch.reform(Action::Click)}
             />
-            <Log {lang} lines={log_lines(&demo, lang)} />
-        </section>
+        </Frame>
     }
 }
 
@@ -159,44 +123,13 @@ fn write_availability(world: &World) -> &'static str {
     }
 }
 
-fn verdict(demo: &Demo, lang: Lang) -> volume::Verdict {
+fn verdict(demo: &Demo, lang: Lang) -> Verdict {
     let world = demo.world();
-    if let Some(rejection) = demo.timeline.last().and_then(|step| step.rejection()) {
-        let summary = messages::rejection(world, rejection, lang);
-        return volume::Verdict {
-            tone: tsunagu_i18n::Tone::Plain,
-            summary,
-            reason: messages::rule(rejection.rule(), lang).into(),
-        };
+    if let Some(rejection) = demo.timeline.last().and_then(Step::rejection) {
+        messages::rejected(world, rejection, lang)
+    } else if let Some((preset, before)) = &demo.before {
+        messages::verdict_after_change((*preset, before), world, lang)
+    } else {
+        messages::verdict(world, lang)
     }
-    if let Some((preset, before)) = &demo.before {
-        return messages::verdict_after_change((*preset, before), world, lang);
-    }
-    let mut verdict = messages::verdict(world, lang);
-    if demo.tried.is_empty() && demo.preset() == Some(Preset::TwoSites) {
-        Label::Question.text(lang).clone_into(&mut verdict.reason);
-    }
-    verdict
-}
-
-/// Returns the log lines, newest first. The last line introduces the members.
-fn log_lines(demo: &Demo, lang: Lang) -> Vec<LogLine> {
-    let mut lines = vec![LogLine {
-        step: 0,
-        text: messages::intro(&demo.initial_world(), lang).into(),
-        outcome: "ok",
-    }];
-    for (index, step) in demo.timeline.past().iter().enumerate() {
-        let text = match &step.outcome {
-            Ok(events) => messages::events(demo.world(), &Demo::events_to_log(events), lang),
-            Err(rejection) => messages::rejection(demo.world(), rejection, lang),
-        };
-        lines.push(LogLine {
-            step: index + 1,
-            text: text.into(),
-            outcome: step.slug(),
-        });
-    }
-    lines.reverse();
-    lines
 }

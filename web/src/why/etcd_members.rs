@@ -1,6 +1,6 @@
 //! The diagram of the etcd members in the input.
 
-use crate::lessons::quorum::{Picture, toggle_command};
+use crate::lessons::quorum::{ClickTarget, FailurePicture};
 use gloo::utils::window;
 use std::rc::Rc;
 use tsunagu_diagnose::Resolution;
@@ -37,8 +37,9 @@ pub(super) fn Members(props: &MembersProps) -> Html {
     };
     let world = Rc::new(plan.clone().replay(commands.clone()).now().clone());
     let failed = world.failed();
-    let onclick = move |(domain, dependencies)| {
-        let command = toggle_command(domain, &dependencies, failed);
+    let mark_leader = plan.leader().is_some();
+    let onclick = move |target: ClickTarget| {
+        let command = target.toggle(failed);
         let _ = window()
             .location()
             .set_hash(&plan.permalink(commands.iter().chain([&command])));
@@ -49,7 +50,7 @@ pub(super) fn Members(props: &MembersProps) -> Html {
                 if *resolution == Resolution::Unknown {
                     <p>{ Label::IfAllMembersRespond.text(*lang) }</p>
                 }
-                <Picture lang={*lang} {world} {onclick} />
+                <FailurePicture lang={*lang} {world} {mark_leader} {onclick} />
                 <a href={format!("#{code}")} data-action="lesson">
                     { Label::OpenInLesson.text(*lang) }
                 </a>

@@ -1,4 +1,4 @@
-//! The lesson's short labels: buttons, headings and member statuses.
+//! The lesson's short labels and hints.
 
 use crate::texts::texts;
 
@@ -7,37 +7,48 @@ texts! {
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
         Title: "どの拠点なら失える？", "Which site can you lose?";
-        Question:
-            "片方の拠点が停電しても、もう片方で書き続けられるだろうか。",
-            "If one site loses power, do writes continue?";
+        Takeaway:
+            "書き込みには、互いに通信できる過半数が要る。台数を増やすより、同時に止まらない場所に置く。",
+            "Writes need a connected majority, so what members share matters more than how many there are.";
         Placement: "メンバーの配置", "Member placement";
         Unknown: "？", "?";
+        Leader: "リーダー", "leader";
+        IsolatedLeader: "旧リーダー", "old leader";
+        Follower: "フォロワー", "follower";
         Writable: "書込可", "writable";
-        StaleReads: "古い値のみ", "stale reads";
+        Leaderless: "書込不可", "no writes";
         Down: "停止", "down";
         Learner: "ラーナー", "learner";
-        NeverStarted: "未起動", "unstarted";
+        Unstarted: "未起動", "unstarted";
         Votes: "票", "Votes";
-        PasteMembers:
-            "自分の etcdctl member list を貼り付けて、この図で見る",
-            "Paste your own etcdctl member list to see it in this diagram";
-        Comparison: "配置の比較", "Placements compared";
         Quorum: "クォーラム", "Quorum";
-        SmallestCut: "停止する条件", "Writes stop";
+        SmallestCut: "停止する条件", "Weakest point";
         ToleratedSites: "失える拠点", "Sites you can lose";
-        Questions:
-            "承認前に確認する 4 つの問い（2 拠点の場合）",
-            "Four questions to ask before approval, answered for two sites";
-        QuestionPower: "同時に電源を失うのは何台か。", "How many members lose power at once?";
-        QuestionSite: "どの拠点なら失えるか。", "Which site can be lost?";
-        QuestionLink:
-            "回線が切れたとき、リーダーはどこにいるか。",
-            "Where is the leader when a link goes down?";
-        QuestionSurvivors: "残った拠点は何ができるか。", "What can the surviving sites do?";
-        KeepsWorking:
-            "書き込めない間も Kubernetes で動き続けるもの",
-            "What keeps working in Kubernetes without writes";
-        Runbook: "2 拠点構成の runbook の文例", "Sample runbook for two sites";
-        Discrepancies: "元記事の不正確な点と誤り", "Corrections to the source article";
+        Runbook: "この配置の runbook の文例", "A sample runbook for this placement";
+    }
+}
+
+texts! {
+    /// A question that the suggested click answers.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum Hint {
+        TwoSites:
+            "2 拠点のうち site-a が停電したら、書き込みは続くだろうか。",
+            "With two sites, do writes continue if site-a loses power?";
+        ThreeSites:
+            "3 拠点に 1 台ずつなら、site-a を失っても耐えられるだろうか。",
+            "Does one member in each of three sites survive losing site-a?";
+        FourVoters:
+            "site-a に 4 台目を足せば、もっと安全になるだろうか。",
+            "Does a fourth member, in site-a, make it safer still?";
+        BackToThreeSites:
+            "3 台に戻すと、残る 2 台は何に頼っているだろうか。",
+            "Back at three members, what do the two survivors rely on?";
+        Disconnected:
+            "2 台が動いてさえいれば、回線が切れても書けるだろうか。",
+            "Are two running members enough if they cannot reach each other?";
+        Reset:
+            "すべて復旧させると、どうなるだろうか。",
+            "What does the cluster look like with everything repaired?";
     }
 }

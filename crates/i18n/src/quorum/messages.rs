@@ -95,8 +95,8 @@ texts! {
             "{member} は停止しており、応答しない。",
             "{member} is down and does not respond.";
         LearnerOnlyReads:
-            "{member} はラーナーなので、ローカルの読み取りしか処理しない。",
-            "{member} is a learner and serves only local reads.";
+            "{member} はラーナーなので、serializable な読み取りしか処理しない。",
+            "{member} is a learner and serves only serializable reads.";
         NoLeader:
             "リーダーがいない。投票メンバー {total} 台のうち、稼働中は {count} 台。",
             "There is no leader. Voting members running: {count} of {total}.";
@@ -196,20 +196,17 @@ texts! {
         Margin: "あと {count} 台まで失える。", "You can lose {count} more.";
         NoMargin: "あと 1 台でも失うと止まる。", "Lose one more, and writes stop.";
         StaleReads:
-            "{members} からは読めるが、値が古い可能性がある。",
-            "{members} can still serve reads, but they may be stale.";
+            "{members} では通常の読み取りも失敗する。serializable 指定なら読めるが、値は古いかもしれない。",
+            "Default reads fail on {members} too. Only serializable reads work, and they may be stale.";
         SharedDependency:
-            "全メンバーが {domains} に依存していた。",
-            "All of them depended on {domains}.";
+            "{domains} の障害で、1 台も残らなかった。",
+            "The failure of {domains} left none running.";
         ConnectivityCounts:
             "稼働台数ではなく、相互に通信できる台数で決まる。",
             "Only members that reach each other count.";
         SingleFailure: "{domains} の障害で停止", "stops without {domains}";
         MultipleFailures: "{count} か所の障害で停止", "stops after {count} failures";
         Needed: "必要 {needed} 台", "{needed} needed";
-        Intro:
-            "etcd のメンバー {members} に 1 票ずつ。リーダーは {leader}。",
-            "etcd members {members} each have a vote; {leader} is leader.";
         SinglePoints: "単一障害点：{domains}。", "Single points of failure: {domains}.";
         Space: "", " ";
         Comma: "、", ", ";
@@ -221,12 +218,13 @@ texts! {
 texts! {
     /// Messages that compare two placements under the same failures.
     pub(crate) enum Changed {
+        Replayed: "{domains} の障害をこの配置で再現した。", "Replayed the failure of {domains}.";
         WritesContinue:
-            "{other}では、同じ障害で止まった。",
-            "With {other}, this failure stopped writes.";
+            "{other}では止まっていた。",
+            "With {other}, it stopped writes.";
         WritesStop:
-            "{other}なら、同じ障害でも書き込めた。",
-            "With {other}, writes survived the same failure.";
+            "{other}なら書き込めていた。",
+            "With {other}, writes survived it.";
         MoreNeeded:
             "1 台足すと、クォーラムも {needed_before} から {needed} に増える。",
             "One more member raises the quorum from {needed_before} to {needed}.";
@@ -302,48 +300,6 @@ texts! {
 }
 
 texts! {
-    /// A point on which the source article is imprecise, wrong or incomplete.
-    pub enum Discrepancy {
-        /// The command that lists the API server addresses.
-        EndpointsCommand:
-            "kubectl get endpoints kube-apiserver -n default では何も見つからない。オブジェクト名は kubernetes で、現在は kubectl get endpointslices -n default -l kubernetes.io/service-name=kubernetes で確認する。",
-            "kubectl get endpoints kube-apiserver -n default finds nothing: the object is called kubernetes. Use kubectl get endpointslices -n default -l kubernetes.io/service-name=kubernetes.";
-        /// Which writes cross the tunnel.
-        EveryCommitCrosses:
-            "すべてのコミットが回線を経由するわけではない。リーダーが 2 台の側にいれば、同じ拠点のもう 1 台の応答でコミットできる。経由するのは、リーダーかクライアントが 1 台の側にいるとき。",
-            "Not every commit crosses the link. If the leader is in the two-member site, an acknowledgment from its neighbor is enough. A commit crosses only when the leader or the client is in the one-member site.";
-        /// When the old leader steps down.
-        StepDown:
-            "旧リーダーが降格するのは、分断から選挙タイムアウトの 1〜2 倍の時間が経過した後。デフォルトでは 1〜2 秒。",
-            "The old leader steps down one to two election timeouts after the partition: 1 to 2 s by default.";
-        /// The comparison with a single-member cluster.
-        OneVoter:
-            "2 台を載せたホストは単一障害点であって、1 台構成のクラスターと同じではない。残る 1 台だけでは、やはり書き込めない。",
-            "A host with two voting members is a single point of failure, not a single-member cluster: the third member cannot accept writes alone either.";
-        /// The fourth row of the source article's table.
-        AllThreeUp:
-            "VPN だけが切れたとき、メンバーは 3 台とも動いている。重要なのは稼働している台数ではなく、相互に通信できる台数。",
-            "If only the VPN fails, all three members are still running. What matters is how many can reach each other, not how many are up.";
-        /// The state after the first row of the source article's table.
-        NoMarginLeft:
-            "拠点 B を失った後も書き込めるが、障害への耐性はなくなる。残る 2 台のどちらを失っても止まる。",
-            "After site B is lost, writes continue with no fault tolerance: losing either remaining member stops them.";
-        /// Availability per endpoint.
-        PerEndpoint:
-            "kubeadm の積層 etcd トポロジーでは、API サーバーは同じノードの etcd しか使わない。可用性は API サーバーごとに異なる。",
-            "In kubeadm's stacked topology, each API server uses only its local etcd member, so availability differs between API servers.";
-        /// Data loss in a disaster.
-        DataLoss:
-            "拠点 A が壊滅すると、A の 2 台にしかなかったコミット済みの書き込みも失われる。B の 1 台は遅延のあるレプリカにすぎない。",
-            "If site A is destroyed, committed writes held only by its two members are lost, because the third member may lag behind.";
-        /// The availability of two sites.
-        CopyNotUptime:
-            "2 拠点 2+1 構成の停止時間は、1 拠点に 3 台置く場合とほぼ同じ。得られるのはデータの複製であって、可用性ではない。",
-            "A 2+1 layout across two sites is down about as often as three members in one site. It adds an off-site copy, not availability.";
-    }
-}
-
-texts! {
     /// Answers to the source article's four questions, and the runbook entries.
     pub(crate) enum AnswerText {
         PowerLoss:
@@ -373,8 +329,8 @@ texts! {
             "{domain} を失っても、{members} が書き込みを受け付ける。",
             "Without {domain}, writes go through {members}.";
         SurvivorsRead:
-            "{domain} を失うと、すべての書き込みが止まる。{members} はローカルの古い値しか返せない。実行中の Pod は動き続けるが、新しい Pod は作成されず、障害が起きても置き換えられない。",
-            "Without {domain}, all writes stop, and {members} can serve only stale local reads. Existing pods keep running, but none are created or replaced.";
+            "{domain} を失うと、すべての書き込みが止まる。{members} が応答するのは serializable な読み取りだけで、値は古いかもしれない。実行中の Pod は動き続けるが、新しい Pod は作成されず、障害が起きても置き換えられない。",
+            "Without {domain}, all writes stop, and {members} can serve only serializable reads, which may be stale. Existing pods keep running, but none are created or replaced.";
         SurvivorsNone:
             "{domain} を失うと、メンバーが 1 台も残らない。",
             "Without {domain}, no members remain.";

@@ -6,7 +6,7 @@ use crate::template::fill;
 use crate::volume::Verdict;
 use crate::{Lang, Tone};
 use tsunagu_lessons::quorum::Preset;
-use tsunagu_model::quorum::{Domains, Members, VoteCount, World, fault_tolerance};
+use tsunagu_model::quorum::{Domains, Members, Rejection, VoteCount, World, fault_tolerance};
 
 /// Reports whether and where writes are accepted, and why.
 #[must_use]
@@ -33,22 +33,18 @@ pub fn verdict(world: &World, lang: Lang) -> Verdict {
             0 => render(StatusText::NoMargin, Members::EMPTY, 0),
             _ => render(StatusText::Margin, Members::EMPTY, spare),
         };
-        match (votes.isolated.is_empty(), connected == votes.total) {
-            (false, _) => {
-                let writable = voters
-                    .iter()
-                    .filter(|&id| world.endpoint(id).writes)
-                    .collect();
-                (
-                    render(StatusText::SomeWritable, writable, 0),
-                    render(StatusText::StaleReads, votes.isolated, 0),
-                )
-            }
-            (true, true) => (render(StatusText::Healthy, voters, connected), margin),
-            (true, false) => (
+        if !votes.isolated.is_empty() {
+            (
+                render(StatusText::SomeWritable, votes.connected, 0),
+                render(StatusText::StaleReads, votes.isolated, 0),
+            )
+        } else if connected == votes.total {
+            (render(StatusText::Healthy, voters, connected), margin)
+        } else {
+            (
                 render(StatusText::WritesContinue, voters, connected),
                 margin,
-            ),
+            )
         }
     } else if alive.is_empty() {
         (
@@ -92,28 +88,40 @@ pub fn verdict(world: &World, lang: Lang) -> Verdict {
     }
 }
 
-/// Like `verdict`, after switching to another placement with the same failures. The reason compares
-/// the two placements.
+/// Like [`verdict`], after the failures of `before` were replayed on another placement. The reason
+/// says so, and compares the two placements if their results differ.
 #[must_use]
 pub fn verdict_after_change(before: (Preset, &World), now: &World, lang: Lang) -> Verdict {
     let (preset, before) = before;
-    let mut verdict = verdict(now, lang);
-    let (needed_before, needed) = (before.votes().needed, now.votes().needed);
-    let reason = match (before.leader(), now.leader()) {
-        (None, Some(_)) => Changed::WritesContinue,
-        (Some(_), None) if needed > needed_before => Changed::MoreNeeded,
-        (Some(_), None) => Changed::WritesStop,
-        _ => return verdict,
-    };
-
+    let verdict = verdict(now, lang);
     let args = TemplateArgs {
+        domains: now.failed(),
         other: placement_name(preset, lang),
-        needed_before,
-        needed,
+        needed_before: before.votes().needed,
+        needed: now.votes().needed,
         ..TemplateArgs::default()
     };
-    verdict.reason = args.fill(reason.text(lang), now, lang);
-    verdict
+    let render = |text: Changed| args.fill(text.text(lang), now, lang);
+    let comparison = match (before.leader(), now.leader()) {
+        (None, Some(_)) => render(Changed::WritesContinue),
+        (Some(_), None) if args.needed > args.needed_before => render(Changed::MoreNeeded),
+        (Some(_), None) => render(Changed::WritesStop),
+        _ => verdict.reason,
+    };
+    Verdict {
+        reason: [render(Changed::Replayed), comparison].join(StatusText::Space.text(lang)),
+        ..verdict
+    }
+}
+
+/// Reports a rejected command, with the rationale for its rule.
+#[must_use]
+pub fn rejected(world: &World, rejection: &Rejection, lang: Lang) -> Verdict {
+    Verdict {
+        tone: Tone::Plain,
+        summary: super::rejection(world, rejection, lang),
+        reason: super::rule(rejection.rule(), lang).into(),
+    }
 }
 
 /// Summarizes the smallest set of failures that stops all writes.
@@ -141,15 +149,4 @@ pub fn quorum_label(votes: VoteCount, lang: Lang) -> String {
         StatusText::Needed.text(lang),
         &[("needed", &votes.needed.to_string())],
     )
-}
-
-/// Introduces the voting members and their leader.
-#[must_use]
-pub fn intro(world: &World, lang: Lang) -> String {
-    let args = TemplateArgs {
-        members: world.placement().voters(),
-        leader: world.leader(),
-        ..TemplateArgs::default()
-    };
-    args.fill(StatusText::Intro.text(lang), world, lang)
 }

@@ -3,7 +3,7 @@
 
 use crate::assert_well_formed;
 use std::collections::BTreeSet;
-use tsunagu_i18n::quorum::{self as messages, Discrepancy};
+use tsunagu_i18n::quorum as messages;
 use tsunagu_i18n::{Lang, Tone};
 use tsunagu_lessons::quorum::Preset;
 use tsunagu_model::Model;
@@ -167,9 +167,6 @@ fn fixed_texts_are_in_the_right_language() {
         for actor in [Actor::Environment, Actor::Client, Actor::Operator] {
             assert_well_formed(messages::actor(actor, lang), lang);
         }
-        for discrepancy in Discrepancy::ALL {
-            assert_well_formed(discrepancy.text(lang), lang);
-        }
     }
 }
 
@@ -229,11 +226,11 @@ fn two_site_verdicts_render_as_expected() {
     world.apply(&Command::Fail(vpn)).unwrap();
     assert_eq!(
         verdict_text(&world, Lang::Ja),
-        "書き込めるのは m1 と m2 だけ。m3 からは読めるが、値が古い可能性がある。"
+        "書き込めるのは m1 と m2 だけ。m3 では通常の読み取りも失敗する。serializable 指定なら読めるが、値は古いかもしれない。"
     );
     assert_eq!(
         verdict_text(&world, Lang::En),
-        "Only m1 and m2 can write. m3 can still serve reads, but they may be stale."
+        "Only m1 and m2 can write. Default reads fail on m3 too. Only serializable reads work, and they may be stale."
     );
     let site = world.placement().recommend_change(DomainKind::Site);
     assert_eq!(
@@ -276,7 +273,8 @@ fn two_site_placement_has_the_expected_answers() {
     assert_eq!(sites[1], "Sites whose loss stops all writes: site-a.");
     assert_eq!(links, ["If vpn goes down, m1 remains the leader."]);
     assert!(
-        remaining[0].starts_with("Without site-a, all writes stop, and m3 can serve only stale"),
+        remaining[0]
+            .starts_with("Without site-a, all writes stop, and m3 can serve only serializable"),
         "{remaining:?}"
     );
     assert_eq!(remaining[1], "Without site-b, writes go through m1 and m2.");

@@ -4,6 +4,7 @@
 //! Reads one permalink per line from standard input. Each line of output has a permalink, a CSS
 //! selector and the number of elements that must match it, separated by tabs.
 
+mod quorum;
 mod volumes;
 
 use std::error::Error;
@@ -43,6 +44,9 @@ fn expected_picture(link: &str) -> Result<Expected, LinkError> {
     let (figure, body) = permalink::decode(link)?;
     match figure {
         "volumes" => volumes::expected(body),
+        "quorum" => quorum::quorum(body),
+        "partition" => quorum::partition(body),
+        "placement" => quorum::placement(body),
         _ => Err(LinkError::NotALink),
     }
 }

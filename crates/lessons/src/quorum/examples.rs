@@ -56,19 +56,47 @@ pub enum Preset {
     FourVoters,
 }
 
-/// The description of a preset, which refers to failure domains by name.
-struct PresetSpec {
+/// The description of a placement, which refers to failure domains by name.
+pub(super) struct PlacementSpec {
     /// The failure domains. Permalinks refer to them by index, so new ones must be appended.
-    domains: &'static [(&'static str, DomainKind)],
+    pub(super) domains: &'static [(&'static str, DomainKind)],
     /// The domains that each voting member depends on.
-    voters: &'static [Names],
+    pub(super) voters: &'static [Names],
     /// Each row holds two sites and the domains that the link between them passes through.
-    links: &'static [(&'static str, &'static str, Names)],
+    pub(super) links: &'static [(&'static str, &'static str, Names)],
 }
 
 type Names = &'static [&'static str];
 
-const TWO_SITES: PresetSpec = PresetSpec {
+impl PlacementSpec {
+    /// Returns the placement. The members are named m1, m2 and so on.
+    pub(super) fn build(&self) -> Placement {
+        let id = |name: &str| {
+            // An unknown name gets an ID that is out of range, which `Placement::new` rejects.
+            let index = self.domains.iter().position(|&(other, _)| other == name);
+            DomainId::numbered(index.unwrap_or(self.domains.len()) as u8)
+        };
+        let dependencies = |names: Names| Dependencies::all(names.iter().map(|name| id(name)));
+
+        let domains = self.domains.iter().map(|&(name, kind)| Domain {
+            name: name.into(),
+            kind,
+        });
+        let members = ["m1", "m2", "m3", "m4"]
+            .into_iter()
+            .zip(self.voters)
+            .map(|(name, &domains)| Member::voter(name, dependencies(domains)));
+        let links = self.links.iter().map(|&(a, b, via)| Link {
+            ends: LinkEnds::Domains(id(a), id(b)),
+            dependencies: dependencies(via),
+            round_trip: Millis(20),
+        });
+        Placement::new(domains.collect(), members.collect(), links.collect())
+            .expect("the example placements are valid")
+    }
+}
+
+const TWO_SITES: PlacementSpec = PlacementSpec {
     domains: &[
         ("site-a", DomainKind::Site),
         ("site-b", DomainKind::Site),
@@ -87,7 +115,7 @@ const TWO_SITES: PresetSpec = PresetSpec {
     links: &[("site-a", "site-b", &["vpn"])],
 };
 
-const SHARED_HYPERVISOR: PresetSpec = PresetSpec {
+const SHARED_HYPERVISOR: PlacementSpec = PlacementSpec {
     domains: &[
         ("site-a", DomainKind::Site),
         ("site-b", DomainKind::Site),
@@ -103,7 +131,7 @@ const SHARED_HYPERVISOR: PresetSpec = PresetSpec {
     links: &[("site-a", "site-b", &["vpn"])],
 };
 
-const ONE_HYPERVISOR: PresetSpec = PresetSpec {
+const ONE_HYPERVISOR: PlacementSpec = PlacementSpec {
     domains: &[
         ("host-1", DomainKind::Host),
         ("switch-1", DomainKind::Switch),
@@ -119,7 +147,7 @@ const ONE_HYPERVISOR: PresetSpec = PresetSpec {
     links: &[],
 };
 
-const THREE_SITES: PresetSpec = PresetSpec {
+const THREE_SITES: PlacementSpec = PlacementSpec {
     domains: &[
         ("site-a", DomainKind::Site),
         ("site-b", DomainKind::Site),
@@ -143,7 +171,7 @@ const THREE_SITES: PresetSpec = PresetSpec {
     ],
 };
 
-const HUB_AND_SPOKE: PresetSpec = PresetSpec {
+const HUB_AND_SPOKE: PlacementSpec = PlacementSpec {
     domains: &[
         ("site-a", DomainKind::Site),
         ("site-b", DomainKind::Site),
@@ -159,7 +187,7 @@ const HUB_AND_SPOKE: PresetSpec = PresetSpec {
     ],
 };
 
-const FOUR_VOTERS: PresetSpec = PresetSpec {
+const FOUR_VOTERS: PlacementSpec = PlacementSpec {
     domains: &[
         ("site-a", DomainKind::Site),
         ("site-b", DomainKind::Site),
@@ -202,28 +230,7 @@ impl Preset {
             Preset::HubAndSpoke => &HUB_AND_SPOKE,
             Preset::FourVoters => &FOUR_VOTERS,
         };
-        let id = |name: &str| {
-            // An unknown name gets an ID that is out of range, which `Placement::new` rejects.
-            let index = spec.domains.iter().position(|&(other, _)| other == name);
-            DomainId::numbered(index.unwrap_or(spec.domains.len()) as u8)
-        };
-        let dependencies = |names: Names| Dependencies::all(names.iter().map(|name| id(name)));
-
-        let domains = spec.domains.iter().map(|&(name, kind)| Domain {
-            name: name.into(),
-            kind,
-        });
-        let members = ["m1", "m2", "m3", "m4"]
-            .into_iter()
-            .zip(spec.voters)
-            .map(|(name, &domains)| Member::voter(name, dependencies(domains)));
-        let links = spec.links.iter().map(|&(a, b, via)| Link {
-            ends: LinkEnds::Domains(id(a), id(b)),
-            dependencies: dependencies(via),
-            round_trip: Millis(20),
-        });
-        Placement::new(domains.collect(), members.collect(), links.collect())
-            .expect("the example placements are valid")
+        spec.build()
     }
 
     /// Returns a cluster with this placement, etcd's default settings, and m1 as the leader.

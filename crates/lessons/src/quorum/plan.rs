@@ -60,6 +60,12 @@ impl Plan {
         self.preset
     }
 
+    /// Returns the first leader, if the plan names one.
+    #[must_use]
+    pub fn leader(&self) -> Option<MemberId> {
+        self.leader
+    }
+
     /// Returns the members and their dependencies.
     #[must_use]
     pub fn placement(&self) -> &Placement {

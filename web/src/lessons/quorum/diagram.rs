@@ -2,12 +2,12 @@
 //! remaining domains.
 
 use tsunagu_model::quorum::{
-    Dependencies, DomainId, DomainKind, Domains, LinkEnds, MemberId, Members, Placement,
+    Command, Dependencies, DomainId, DomainKind, Domains, LinkEnds, MemberId, Members, Placement,
 };
 
 /// A clickable failure domain.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct ClickTarget {
+pub(crate) struct ClickTarget {
     /// The domain that fails on a click.
     pub(super) domain: DomainId,
     /// The domains that it depends on. For example, a switch is down when its site is.
@@ -19,7 +19,7 @@ pub(super) struct ClickTarget {
 pub(super) struct MemberSlot {
     /// The member.
     pub(super) member: MemberId,
-    /// The machine that fails on a click, or `None` if all of the member's dependencies are shared.
+    /// The host that runs only this member, if there is one.
     pub(super) machine: Option<ClickTarget>,
 }
 
@@ -95,8 +95,19 @@ impl Diagram {
 }
 
 impl ClickTarget {
+    /// Returns the command for a click: it fails the domain or, if the domain is down, repairs
+    /// whatever keeps it down.
+    pub(crate) fn toggle(&self, failed: Domains) -> Command {
+        let missing = self.dependencies.missing(failed);
+        if missing.is_empty() {
+            Command::Fail(Domains::singleton(self.domain))
+        } else {
+            Command::Repair(missing)
+        }
+    }
+
     /// Creates a target that depends on no other domain.
-    fn standalone(domain: DomainId) -> ClickTarget {
+    pub(super) fn standalone(domain: DomainId) -> ClickTarget {
         ClickTarget {
             domain,
             dependencies: Dependencies::all([domain]),
@@ -115,7 +126,7 @@ impl Group {
         let site_domains: Domains = site.into_iter().collect();
         *unassigned = unassigned.difference(site_domains);
 
-        // A host that only one member uses is drawn as that member.
+        // A host that only one member uses is drawn with that member.
         let mut slots = Vec::new();
         for id in members.iter() {
             let hosts = unassigned.intersection(placement.domains_of_kind(DomainKind::Host));
@@ -135,7 +146,7 @@ impl Group {
             });
         }
 
-        // Any other domain that only this group uses is drawn inside the group.
+        // Any other domain that only this group uses is drawn below the group.
         let is_exclusive = |&domain: &DomainId| {
             let dependents = dependents(placement, domain);
             !dependents.is_empty() && dependents.is_subset(members)

@@ -1,74 +1,155 @@
-//! The diagram of the sites, their members and the links between them.
+//! The picture that all figures of the lesson share: sites, their members and the links between
+//! them. Each figure supplies the controls.
 
 use super::diagram::{ClickTarget, Diagram, Group};
-use super::site::{DomainSwitch, Site};
-use super::votes::VoteBar;
-use std::rc::Rc;
 use tsunagu_i18n::Lang;
-use tsunagu_model::quorum::{Dependencies, DomainId, World};
+use tsunagu_i18n::quorum::Label;
+use tsunagu_lessons::quorum::MemberStatus;
+use tsunagu_model::quorum::{DomainId, MemberId, World};
+use tsunagu_ui::components::{Icon, Shape};
 use yew::prelude::*;
 
-/// Properties for [`Picture`].
-#[derive(Clone, PartialEq, Properties)]
-pub(crate) struct PictureProps {
-    /// The display language.
-    pub(crate) lang: Lang,
-    /// The state of the etcd cluster.
-    pub(crate) world: Rc<World>,
-    /// The domain to highlight as the suggested click.
-    #[prop_or_default]
-    pub(crate) next: Option<DomainId>,
-    /// Called with the clicked domain and its dependencies.
-    pub(crate) onclick: Callback<(DomainId, Dependencies)>,
+/// The sites of a cluster side by side, with their links.
+pub(super) struct Picture<'a> {
+    /// The state of the cluster.
+    pub(super) world: &'a World,
+    /// Renders a site's card and anything below it.
+    pub(super) site: &'a dyn Fn(&Group) -> Html,
+    /// Renders the label of a link. Without it, only the sites are drawn.
+    pub(super) link: Option<&'a dyn Fn(&ClickTarget) -> Html>,
 }
 
-/// A diagram of the sites with their members, the links between them, and the remaining votes.
-#[component]
-pub(crate) fn Picture(props: &PictureProps) -> Html {
-    let PictureProps {
-        lang,
-        world,
-        next,
-        onclick,
-    } = props.clone();
-    let onclick = onclick.reform(
-        |ClickTarget {
-             domain,
-             dependencies,
-         }| (domain, dependencies),
-    );
-    let link = |target: &ClickTarget| {
+impl Picture<'_> {
+    /// Renders the picture.
+    pub(super) fn render(&self) -> Html {
+        let diagram = Diagram::new(self.world.placement());
+        let group = |group: &Group| {
+            let name = group
+                .site
+                .as_ref()
+                .map(|site| domain_name(self.world, site.domain));
+            let width = format!("members-{}", group.slots.len());
+            html! {
+                <>
+                    <div class={classes!("group", width)} role="group" aria-label={name}>
+                        { (self.site)(group) }
+                    </div>
+                    if let (Some(link), Some(target)) = (self.link, &group.link) {
+                        <div class="line adjacent">{ link(target) }</div>
+                    }
+                </>
+            }
+        };
         html! {
-            <DomainSwitch
-                world={world.clone()}
-                target={target.clone()}
-                next={next == Some(target.domain)}
-                onclick={onclick.clone()}
-            />
+            <div class="picture">
+                if let Some(link) = self.link.filter(|_| !diagram.rest.is_empty()) {
+                    <div class="line non-adjacent">{ for diagram.rest.iter().map(link) }</div>
+                }
+                <div class="sites">{ for diagram.groups.iter().map(group) }</div>
+            </div>
         }
-    };
-    let group = |group: &Group| {
+    }
+}
+
+/// How a member is drawn.
+#[derive(Clone, Copy)]
+pub(super) struct Badge {
+    /// The value of `data-state`.
+    pub(super) state: &'static str,
+    shape: Shape,
+    label: Label,
+}
+
+impl Badge {
+    /// Returns the badge for a status.
+    pub(super) fn new(status: MemberStatus) -> Badge {
+        let (state, shape, label) = match status {
+            MemberStatus::Leader => ("writes", Shape::Crown, Label::Leader),
+            MemberStatus::Follower => ("writes", Shape::Check, Label::Follower),
+            MemberStatus::IsolatedLeader => ("stale", Shape::Crown, Label::IsolatedLeader),
+            MemberStatus::Leaderless => ("stale", Shape::Question, Label::Leaderless),
+            MemberStatus::Learner => ("learner", Shape::Dot, Label::Learner),
+            MemberStatus::Down => ("down", Shape::Cross, Label::Down),
+            MemberStatus::Unstarted => ("down", Shape::Cross, Label::Unstarted),
+        };
+        Badge {
+            state,
+            shape,
+            label,
+        }
+    }
+
+    /// Returns the badge for a status, without telling the leader from its followers.
+    pub(super) fn without_leader(status: MemberStatus) -> Badge {
+        match status {
+            MemberStatus::Leader | MemberStatus::Follower => Badge {
+                label: Label::Writable,
+                ..Badge::new(MemberStatus::Follower)
+            },
+            _ => Badge::new(status),
+        }
+    }
+
+    /// Renders the icon and the member's name.
+    pub(super) fn unlabeled(self, name: &AttrValue) -> Html {
+        let crown = (self.shape == Shape::Crown).then_some("crown");
         html! {
             <>
-                <Site
-                    {lang}
-                    world={world.clone()}
-                    group={group.clone()}
-                    {next}
-                    onclick={onclick.clone()}
-                />
-                if let Some(target) = &group.link { <div class="line">{ link(target) }</div> }
+                <span class={classes!("vote", crown)}><Icon shape={self.shape} /></span>
+                <b>{ name }</b>
             </>
         }
-    };
-    let diagram = Diagram::new(world.placement());
-    html! {
-        <>
-            <div class="sites">{ for diagram.groups.iter().map(group) }</div>
-            if !diagram.rest.is_empty() {
-                <div class="line non-adjacent">{ for diagram.rest.iter().map(link) }</div>
-            }
-            <VoteBar {lang} votes={world.votes()} />
-        </>
     }
+
+    /// Renders the icon, the member's name and its status.
+    pub(super) fn labeled(self, name: &AttrValue, lang: Lang) -> Html {
+        html! { <>{ self.unlabeled(name) }<small>{ self.label.text(lang) }</small></> }
+    }
+}
+
+/// Properties for [`DomainSwitch`].
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct DomainSwitchProps {
+    /// The name of the domain.
+    pub(super) name: AttrValue,
+    /// Whether the domain is up.
+    pub(super) is_up: bool,
+    /// Whether to highlight it as the suggested click.
+    pub(super) next: bool,
+    /// Called when the switch is clicked.
+    pub(super) onclick: Callback<()>,
+    /// The content shown after the name.
+    #[prop_or_default]
+    pub(super) children: Html,
+}
+
+/// A switch that fails a domain, and repairs it on the next click.
+#[component]
+pub(super) fn DomainSwitch(props: &DomainSwitchProps) -> Html {
+    html! {
+        <button
+            type="button"
+            class={classes!("domain-toggle", props.next.then_some("suggested"))}
+            role="switch"
+            aria-checked={props.is_up.to_string()}
+            data-action="toggle-failure"
+            data-domain={&props.name}
+            onclick={props.onclick.reform(|_: MouseEvent| ())}
+        >
+            <b>{ &props.name }</b>
+            { props.children.clone() }
+        </button>
+    }
+}
+
+/// Returns the name of a domain.
+pub(super) fn domain_name(world: &World, id: DomainId) -> AttrValue {
+    let domain = world.placement().domain(id);
+    domain.map_or_else(AttrValue::default, |domain| domain.name.to_string().into())
+}
+
+/// Returns the name of a member.
+pub(super) fn member_name(world: &World, id: MemberId) -> AttrValue {
+    let member = world.placement().member(id);
+    member.map_or_else(AttrValue::default, |member| member.name.to_string().into())
 }

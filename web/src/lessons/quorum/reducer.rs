@@ -1,14 +1,15 @@
-//! The state of the lesson: the placement, its failed domains, and the effect of switching
-//! placements.
+//! The state of the `quorum` figure: a placement and its failed domains.
 
-use super::hint::Suggestion;
+use super::diagram::ClickTarget;
+use super::frame::HistoryAction;
+use super::tour::Tour;
 use std::rc::Rc;
 use tsunagu_lessons::quorum::{Plan, Preset};
-use tsunagu_model::quorum::{Command, Dependencies, DomainId, Domains, Event, World};
-use tsunagu_model::{Start, Step, Timeline};
+use tsunagu_model::quorum::{Command, Domains, World};
+use tsunagu_model::{Step, Timeline};
 use yew::Reducible;
 
-/// The selectable placements, from a single host to three sites, plus one with a member too many.
+/// The selectable placements, in the order in which they are offered.
 pub(super) const PLACEMENTS: [Preset; 4] = [
     Preset::OneHypervisor,
     Preset::TwoSites,
@@ -20,29 +21,11 @@ pub(super) const PLACEMENTS: [Preset; 4] = [
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Action {
     /// Fails a domain or, if it is down, repairs whatever it depends on.
-    Click(DomainId, Dependencies),
+    Click(ClickTarget),
     /// Switches to another placement, keeping the same failures.
     Choose(Preset),
-    /// Undoes the last step.
-    Undo,
-    /// Redoes the last undone step.
-    Redo,
-    /// Returns to the state without failures.
-    Reset,
-}
-
-/// Returns the command for a click on a domain.
-pub(crate) fn toggle_command(
-    domain: DomainId,
-    dependencies: &Dependencies,
-    failed: Domains,
-) -> Command {
-    let missing = dependencies.missing(failed);
-    if missing.is_empty() {
-        Command::Fail(Domains::singleton(domain))
-    } else {
-        Command::Repair(missing)
-    }
+    /// Moves through the history.
+    History(HistoryAction),
 }
 
 /// A placement and its history.
@@ -54,6 +37,8 @@ pub(super) struct Demo {
     pub(super) before: Option<(Preset, World)>,
     /// The placements in which the reader has already caused a failure.
     pub(super) tried: Vec<Preset>,
+    /// The results that the reader has seen.
+    pub(super) tour: Tour,
 }
 
 impl Reducible for Demo {
@@ -61,30 +46,19 @@ impl Reducible for Demo {
 
     fn reduce(self: Rc<Demo>, action: Action) -> Rc<Demo> {
         let mut demo = Rc::unwrap_or_clone(self);
+        demo.before = None;
         match action {
-            Action::Click(domain, dependencies) => {
-                demo.apply(toggle_command(domain, &dependencies, demo.world().failed()))
-            }
-            Action::Choose(preset) if demo.preset() == Some(preset) => return Rc::new(demo),
-            Action::Choose(preset) => {
-                let before = demo.preset().map(|before| (before, demo.world().clone()));
-                let failed = demo.failed_in(preset);
-                demo.timeline = Timeline::from_start(Plan::from_preset(preset));
-                if !failed.is_empty() {
-                    demo.apply(Command::Fail(failed));
-                    demo.before = before;
-                    return Rc::new(demo);
-                }
-            }
-            Action::Undo => {
+            Action::Click(target) => demo.apply(target.toggle(demo.world().failed())),
+            Action::Choose(preset) => demo.choose(preset),
+            Action::History(HistoryAction::Undo) => {
                 demo.timeline.undo();
             }
-            Action::Redo => {
+            Action::History(HistoryAction::Redo) => {
                 demo.timeline.redo();
             }
-            Action::Reset => demo.timeline.seek(0),
+            Action::History(HistoryAction::Reset) => demo.timeline.seek(0),
         }
-        demo.before = None;
+        demo.tour.observe(demo.preset(), demo.timeline.now());
         Rc::new(demo)
     }
 }
@@ -99,11 +73,27 @@ impl Demo {
             timeline: Timeline::from_start(plan),
             before: None,
             tried: Vec::new(),
+            tour: Tour::default(),
         };
         for command in commands {
             demo.apply(command);
         }
+        demo.tour.observe(demo.preset(), demo.timeline.now());
         demo
+    }
+
+    /// Switches to another placement, and replays the failures of the domains that it also has.
+    fn choose(&mut self, preset: Preset) {
+        if self.preset() == Some(preset) {
+            return;
+        }
+        let before = self.preset().map(|before| (before, self.world().clone()));
+        let failed = self.failed_in(preset);
+        self.timeline = Timeline::from_start(Plan::from_preset(preset));
+        if !failed.is_empty() {
+            self.apply(Command::Fail(failed));
+            self.before = before;
+        }
     }
 
     fn apply(&mut self, command: Command) {
@@ -147,33 +137,6 @@ impl Demo {
     pub(super) fn outcome(&self) -> &'static str {
         self.timeline.last().map_or("ok", Step::slug)
     }
-
-    /// Returns the suggested next click.
-    #[must_use]
-    pub(super) fn suggestion(&self) -> Option<Suggestion> {
-        Suggestion::for_demo(self)
-    }
-
-    /// Returns the state before any failure.
-    #[must_use]
-    pub(super) fn initial_world(&self) -> World {
-        self.timeline.start().initial_state()
-    }
-
-    /// Returns the events that the diagram does not already show.
-    pub(super) fn events_to_log(events: &[Event]) -> Vec<Event> {
-        let is_logged = |event: &&Event| {
-            !matches!(
-                event,
-                Event::MemberDown(_)
-                    | Event::MemberUp(_)
-                    | Event::LeaderDown(_)
-                    | Event::NoQuorum { .. }
-                    | Event::CaughtUp { dropped: 0, .. }
-            )
-        };
-        events.iter().filter(is_logged).cloned().collect()
-    }
 }
 
 #[cfg(test)]
@@ -185,7 +148,7 @@ mod tests {
             .world()
             .domain_named(name)
             .expect("the domain should exist");
-        demo.reduce(Action::Click(domain, Dependencies::all([domain])))
+        demo.reduce(Action::Click(ClickTarget::standalone(domain)))
     }
 
     #[test]
@@ -204,7 +167,10 @@ mod tests {
             .domain_named("host-1")
             .expect("host-1 should exist");
         let dependencies = placement.members()[0].dependencies.clone();
-        let demo = demo.reduce(Action::Click(host, dependencies));
+        let demo = demo.reduce(Action::Click(ClickTarget {
+            domain: host,
+            dependencies,
+        }));
         assert!(demo.world().failed().is_empty());
     }
 
@@ -231,8 +197,14 @@ mod tests {
 
     #[test]
     fn reset_can_be_redone() {
-        let demo = click(Rc::new(Demo::from_permalink("")), "ups-a").reduce(Action::Reset);
+        let demo = click(Rc::new(Demo::from_permalink("")), "ups-a")
+            .reduce(Action::History(HistoryAction::Reset));
         assert!(demo.world().failed().is_empty());
-        assert_eq!(demo.reduce(Action::Redo).world().leader(), None);
+        assert_eq!(
+            demo.reduce(Action::History(HistoryAction::Redo))
+                .world()
+                .leader(),
+            None
+        );
     }
 }

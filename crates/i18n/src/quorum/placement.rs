@@ -1,0 +1,140 @@
+//! The texts of the `placement` figure.
+
+use super::TemplateArgs;
+use super::messages::StatusText;
+use crate::template::fill;
+use crate::texts::texts;
+use crate::volume::Verdict;
+use crate::{Lang, Tone};
+use tsunagu_lessons::quorum::placement::{Finding, Fourth, Layout};
+use tsunagu_model::quorum::{DomainKind, Domains};
+
+texts! {
+    /// A label of the figure.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum Label {
+        Title: "メンバーをどこに置く？", "Where should the members run?";
+        Takeaway:
+            "どの拠点の障害にも耐えるには、投票メンバーを 3 拠点に 1 台ずつ置く。ラーナーでは代わりにならない。",
+            "To survive the loss of any site, put one voting member in each of three. A learner is no substitute.";
+        Fourth: "4 台目（m4）", "Fourth member (m4)";
+        Absent: "なし", "none";
+        Learner: "ラーナー", "learner";
+        Voter: "投票メンバー", "full member";
+        Instructions:
+            "メンバーを選び、移動先の ＋ を押す。",
+            "Select a member, then a + to move it.";
+        SinglePoint: "SPOF", "SPOF";
+        SinglePointLegend: "失うと書き込みが止まる", "Losing it stops writes";
+    }
+}
+
+texts! {
+    /// A question that the suggested click answers.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum Hint {
+        SeparateHosts:
+            "site-a の 2 台を別々のホストに置けば十分だろうか。",
+            "Is it enough to give each member in site-a its own host?";
+        OtherSite:
+            "2 台を site-b の側に置いたら、どうだろうか。",
+            "Does it help to put two members in site-b instead?";
+        Learner:
+            "ラーナーを「証人」として足せば、1 票になるだろうか。",
+            "Does a learner, added as a “witness”, provide a vote?";
+        Voter: "m4 が投票メンバーなら、どうだろうか。", "What if m4 is a full member?";
+        RemoveFourth: "3 台のままでも解決できるだろうか。", "Can three members be enough?";
+        ThreeSites: "3 拠点に 1 台ずつ置いたら？", "What if each site has one member?";
+    }
+}
+
+texts! {
+    /// The sentences of the verdict, and the label of a move.
+    enum Message {
+        SinglePoints: "単一障害点は {domains}。", "Single point of failure: {domains}.";
+        SeveralPoints: "単一障害点は {domains}。", "Single points of failure: {domains}.";
+        NoSinglePoint: "どれか 1 つを失っても書き込める。", "No single failure stops writes.";
+        VotesLeft:
+            "{domain} を失うと残りは {total} 票中 {count} 票で、{needed} 票に届かない。",
+            "Losing {domain} leaves {count} of {total} votes, and {needed} are needed.";
+        EnoughVotesLeft:
+            "どの拠点を失っても、{total} 票中 {count} 票が残る。",
+            "Losing any site leaves {count} of {total} votes.";
+        SharedHost:
+            "同じホストの VM は、一緒に止まる。",
+            "VMs on one hypervisor fail together.";
+        MajoritySite:
+            "2 拠点では、どう分けても片方に半数以上が集まる。",
+            "However you split them, one of two sites has at least half.";
+        Learner: "ラーナーの m4 に票はない。", "The learner, m4, has no vote.";
+        FourVoters:
+            "m4 で 1 票増えたが、必要な票も増えた。",
+            "m4 adds a vote, but it also raises the quorum.";
+        Move: "{member} を {host} に移す", "Move {member} to {host}";
+    }
+}
+
+/// Names the single points of failure, and counts the votes that survive the worst of them.
+#[must_use]
+pub fn verdict(layout: Layout, lang: Lang) -> Verdict {
+    let world = layout.world();
+    let (points, votes) = (layout.single_points(), world.votes());
+    let (site, lost) = world
+        .placement()
+        .most_critical_domain(Domains::EMPTY, DomainKind::Site)
+        .expect("a layout has sites");
+    let render = |message: Message, domains| {
+        let args = TemplateArgs {
+            domains,
+            count: (votes.total - lost) as u32,
+            total: votes.total,
+            needed: votes.needed,
+            ..TemplateArgs::default()
+        };
+        args.fill(message.text(lang), &world, lang)
+    };
+
+    let (tone, summary, count) = match points.len() {
+        0 => (
+            Tone::Success,
+            Message::NoSinglePoint,
+            Message::EnoughVotesLeft,
+        ),
+        1 => (Tone::Danger, Message::SinglePoints, Message::VotesLeft),
+        _ => (Tone::Danger, Message::SeveralPoints, Message::VotesLeft),
+    };
+    let explanation = match layout.finding() {
+        Finding::SharedHost(_) => Some(Message::SharedHost),
+        Finding::MajoritySite(_) => Some(Message::MajoritySite),
+        Finding::Learner => Some(Message::Learner),
+        Finding::FourVoters => Some(Message::FourVoters),
+        Finding::NoSinglePoint => None,
+    };
+    let mut reason = vec![render(count, Domains::singleton(site))];
+    reason.extend(explanation.map(|message| message.text(lang).to_owned()));
+    Verdict {
+        tone,
+        summary: render(summary, points),
+        reason: reason.join(StatusText::Space.text(lang)),
+    }
+}
+
+/// Returns the name of a role of the fourth member.
+#[must_use]
+pub fn fourth(fourth: Fourth, lang: Lang) -> &'static str {
+    let label = match fourth {
+        Fourth::Absent => Label::Absent,
+        Fourth::Learner => Label::Learner,
+        Fourth::Voter => Label::Voter,
+    };
+    label.text(lang)
+}
+
+/// Returns the accessible name of the button that moves a member to a host.
+#[must_use]
+pub fn move_label(member: &str, host: &str, lang: Lang) -> String {
+    fill(
+        Message::Move.text(lang),
+        &[("member", member), ("host", host)],
+    )
+}

@@ -1,0 +1,104 @@
+//! The expected pictures of the `quorum`, `partition` and `placement` figures.
+
+use crate::Expected;
+use tsunagu_lessons::permalink::LinkError;
+use tsunagu_lessons::quorum::Plan;
+use tsunagu_lessons::quorum::partition::{self, Outcome, Partition, Stage};
+use tsunagu_lessons::quorum::placement::Layout;
+use tsunagu_model::quorum::{DomainKind, Domains, World};
+
+pub(crate) fn quorum(body: &str) -> Result<Expected, LinkError> {
+    let (plan, commands) = Plan::parse_permalink(body)?;
+    let timeline = plan.replay(commands);
+    let world = timeline.now();
+    let placement = world.placement();
+
+    let mut expected = Expected::default();
+    expect_members(&mut expected, world);
+    expect_votes(&mut expected, world);
+    expected.count(".crown", world.leader().is_some());
+    for (id, domain) in placement.domain_ids().iter().zip(placement.domains()) {
+        let switch = format!("[data-domain={}]", domain.name);
+        expected.one(&switch);
+        // Equipment is also drawn as down when something that it depends on has failed.
+        let is_failed = world.failed().contains(id);
+        if is_failed || matches!(domain.kind, DomainKind::Site | DomainKind::Link) {
+            expected.count(format!("{switch}[aria-checked=false]"), is_failed);
+        }
+    }
+    Ok(expected)
+}
+
+pub(crate) fn partition(body: &str) -> Result<Expected, LinkError> {
+    let state = Partition::replay(&partition::parse_permalink(body)?);
+    let stage = state.failover.map(|failover| failover.stage);
+
+    let mut expected = Expected::default();
+    expected.one(format!(
+        "[data-lesson][data-outcome={}]",
+        state.outcome_slug()
+    ));
+    expected.count("[data-domain=vpn][aria-checked=false]", state.is_cut());
+    if stage == Some(Stage::Cut) {
+        expected.count("[data-state=writes]", false);
+    } else {
+        expect_members(&mut expected, &state.world);
+    }
+    expected.count(
+        "[data-member=m3][data-state=stale] .crown",
+        stage.is_some_and(|stage| stage < Stage::SteppedDown),
+    );
+    let steps_done = match state.outcome {
+        Outcome::Committed(_) => 3,
+        _ => stage.map_or(0, |stage| stage as usize + 1),
+    };
+    expected.count("[data-step=done]", steps_done);
+    Ok(expected)
+}
+
+pub(crate) fn placement(body: &str) -> Result<Expected, LinkError> {
+    let world = Layout::parse_permalink(body)?.world();
+    let placement = world.placement();
+
+    let mut expected = Expected::default();
+    expect_votes(&mut expected, &world);
+    expected.count("[data-state=learner]", placement.learners().len());
+    for (id, domain) in placement.domain_ids().iter().zip(placement.domains()) {
+        let card = format!("[data-domain={}]", domain.name);
+        let stops_writes = placement
+            .possible_leaders(Domains::singleton(id))
+            .is_empty();
+        expected.count(format!("{card} > header .single-point"), stops_writes);
+        for member in placement.members() {
+            expected.count(
+                format!("{card} [data-member={}]", member.name),
+                member.dependencies.requires(id),
+            );
+        }
+    }
+    Ok(expected)
+}
+
+fn expect_members(expected: &mut Expected, world: &World) {
+    let placement = world.placement();
+    for (id, member) in placement.voters().iter().zip(placement.members()) {
+        let state = match world.endpoint(id) {
+            endpoint if endpoint.writes => "writes",
+            endpoint if endpoint.up => "stale",
+            _ => "down",
+        };
+        let badge = format!("[data-member={}]", member.name);
+        expected.one(format!("{badge}[data-state={state}]"));
+        expected.count(
+            format!("{badge}[data-state=writes] .crown"),
+            world.leader() == Some(id),
+        );
+    }
+}
+
+fn expect_votes(expected: &mut Expected, world: &World) {
+    let votes = world.votes();
+    expected.count(".votes li", votes.total);
+    expected.count(".votes .connected", votes.connected.len());
+    expected.one(format!(".votes li:nth-child({}) .needed", votes.needed));
+}

@@ -1,0 +1,282 @@
+//! The `placement` figure: the reader moves members between five hosts in three sites, and sees
+//! the single points of failure. The links between the sites are assumed to stay up.
+
+use crate::permalink::{self, LinkError};
+use alloc::string::String;
+use serde::{Deserialize, Serialize};
+use strum::{IntoStaticStr, VariantArray};
+use tsunagu_model::quorum::{
+    Dependencies, Domain, DomainId, DomainKind, Domains, Member, MemberId, Numbered, Placement,
+    Settings, World,
+};
+use tsunagu_model::variants;
+
+/// The figure's name in permalinks.
+pub const SLUG: &str = "placement";
+
+const SITES: [&str; 3] = ["site-a", "site-b", "site-c"];
+
+/// A hypervisor. The letter is its site.
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, VariantArray,
+)]
+pub enum Host {
+    /// The first host in site A.
+    #[strum(serialize = "host-1")]
+    A1,
+    /// The second host in site A.
+    #[strum(serialize = "host-2")]
+    A2,
+    /// The first host in site B.
+    #[strum(serialize = "host-3")]
+    B1,
+    /// The second host in site B.
+    #[strum(serialize = "host-4")]
+    B2,
+    /// The only host in site C.
+    #[strum(serialize = "host-5")]
+    C1,
+}
+
+impl Host {
+    /// All hosts, ordered by site.
+    pub const ALL: [Host; 5] = variants();
+
+    /// Returns the host's name.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        self.into()
+    }
+
+    /// Returns the host's own failure domain.
+    #[must_use]
+    pub fn domain(self) -> DomainId {
+        DomainId::numbered(SITES.len() as u8 + self as u8)
+    }
+
+    /// Returns the failure domain of the host's site.
+    #[must_use]
+    pub fn site(self) -> DomainId {
+        DomainId::numbered(match self {
+            Host::A1 | Host::A2 => 0,
+            Host::B1 | Host::B2 => 1,
+            Host::C1 => 2,
+        })
+    }
+}
+
+/// The role of the optional fourth member, m4.
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, VariantArray,
+)]
+#[strum(serialize_all = "lowercase")]
+pub enum Fourth {
+    /// There are only three members.
+    Absent,
+    /// It replicates the log but does not vote. etcd has nothing closer to a witness.
+    Learner,
+    /// It is a full member.
+    Voter,
+}
+
+impl Fourth {
+    /// All roles.
+    pub const ALL: [Fourth; 3] = variants();
+
+    /// Returns the stable slug.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+}
+
+/// What a layout demonstrates.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Finding {
+    /// This host runs a majority of three members.
+    SharedHost(DomainId),
+    /// This site has a majority of three members, on separate hosts.
+    MajoritySite(DomainId),
+    /// Three members survive any single failure.
+    NoSinglePoint,
+    /// A learner changes neither the votes nor the quorum size.
+    Learner,
+    /// A fourth vote raises the quorum size.
+    FourVoters,
+}
+
+/// Where the members run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Layout {
+    hosts: [Host; 4],
+    fourth: Fourth,
+}
+
+impl Default for Layout {
+    /// Returns two members on one host in site A, and one in site B.
+    fn default() -> Layout {
+        Layout {
+            hosts: [Host::A1, Host::A1, Host::B1, Host::C1],
+            fourth: Fourth::Absent,
+        }
+    }
+}
+
+impl Layout {
+    /// Returns each member of the cluster with its host.
+    pub fn members(self) -> impl Iterator<Item = (MemberId, Host)> {
+        let count = if self.fourth == Fourth::Absent { 3 } else { 4 };
+        (0..count).map(MemberId::numbered).zip(self.hosts)
+    }
+
+    /// Returns the role of the fourth member.
+    #[must_use]
+    pub fn fourth(self) -> Fourth {
+        self.fourth
+    }
+
+    /// Moves a member to a host. An unknown member is ignored.
+    #[must_use]
+    pub fn with_member_on(mut self, member: MemberId, host: Host) -> Layout {
+        if let Some(slot) = self.hosts.get_mut(member.index()) {
+            *slot = host;
+        }
+        self
+    }
+
+    /// Changes the role of the fourth member. A new member starts in site C.
+    #[must_use]
+    pub fn with_fourth(mut self, fourth: Fourth) -> Layout {
+        if self.fourth == Fourth::Absent {
+            self.hosts[3] = Host::C1;
+        }
+        Layout { fourth, ..self }
+    }
+
+    /// Returns a healthy cluster with this layout.
+    #[must_use]
+    pub fn world(self) -> World {
+        World::new(self.placement(), Settings::default(), None).expect("no leader is requested")
+    }
+
+    /// Returns the sites and hosts whose failure alone stops writes.
+    #[must_use]
+    pub fn single_points(self) -> Domains {
+        let cuts = self.placement().minimal_cuts(Domains::EMPTY, 1);
+        cuts.into_iter().fold(Domains::EMPTY, Domains::union)
+    }
+
+    /// Returns what the layout demonstrates.
+    #[must_use]
+    pub fn finding(self) -> Finding {
+        let (placement, points) = (self.placement(), self.single_points());
+        let point_of = |kind| {
+            points
+                .intersection(placement.domains_of_kind(kind))
+                .lowest()
+        };
+        match self.fourth {
+            Fourth::Learner => Finding::Learner,
+            Fourth::Voter => Finding::FourVoters,
+            Fourth::Absent => point_of(DomainKind::Host)
+                .map(Finding::SharedHost)
+                .or(point_of(DomainKind::Site).map(Finding::MajoritySite))
+                .unwrap_or(Finding::NoSinglePoint),
+        }
+    }
+
+    /// Returns a link to this layout.
+    #[must_use]
+    pub fn permalink(self) -> String {
+        permalink::create(SLUG, &self)
+    }
+
+    /// Decodes the body of a link.
+    ///
+    /// # Errors
+    /// [`LinkError::InvalidState`] if the body is malformed.
+    pub fn parse_permalink(body: &str) -> Result<Layout, LinkError> {
+        permalink::read(body)
+    }
+
+    fn placement(self) -> Placement {
+        let domain = |name: &str, kind| Domain {
+            name: name.into(),
+            kind,
+        };
+        let sites = SITES.map(|name| domain(name, DomainKind::Site));
+        let hosts = Host::ALL.map(|host| domain(host.name(), DomainKind::Host));
+        let members = self.members().map(|(id, host)| {
+            let name = ["m1", "m2", "m3", "m4"][id.index()];
+            let dependencies = Dependencies::all([host.site(), host.domain()]);
+            if name == "m4" && self.fourth == Fourth::Learner {
+                Member::learner(name, dependencies)
+            } else {
+                Member::voter(name, dependencies)
+            }
+        });
+        let domains = sites.into_iter().chain(hosts).collect();
+        Placement::new(domains, members.collect(), [].into()).expect("every layout is valid")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use alloc::vec::Vec;
+
+    /// Returns every layout of three members.
+    fn layouts() -> Vec<Layout> {
+        (0..3).fold([Layout::default()].into(), |layouts: Vec<_>, number| {
+            let member = MemberId::numbered(number);
+            let moves = |layout: Layout| Host::ALL.map(|host| layout.with_member_on(member, host));
+            layouts.into_iter().flat_map(moves).collect()
+        })
+    }
+
+    #[test]
+    fn a_shared_host_is_a_single_point_of_failure() {
+        let layout = Layout::default();
+        let expected = Domains::singleton(Host::A1.site()).with(Host::A1.domain());
+        assert_eq!(layout.single_points(), expected);
+        assert_eq!(layout.finding(), Finding::SharedHost(Host::A1.domain()));
+    }
+
+    #[test]
+    fn only_three_sites_remove_every_single_point() {
+        for layout in layouts() {
+            let sites: Domains = layout.members().map(|(_, host)| host.site()).collect();
+            assert_eq!(
+                layout.single_points().is_empty(),
+                sites.len() == 3,
+                "{layout:?}"
+            );
+        }
+    }
+
+    #[test]
+    fn a_learner_changes_nothing() {
+        for layout in layouts() {
+            let with_learner = layout.with_fourth(Fourth::Learner);
+            assert_eq!(with_learner.single_points(), layout.single_points());
+            assert_eq!(with_learner.world().votes(), layout.world().votes());
+        }
+    }
+
+    #[test]
+    fn four_voters_in_three_sites_always_have_a_single_point() {
+        for layout in layouts() {
+            let layout = layout.with_fourth(Fourth::Voter);
+            let votes = layout.world().votes();
+            assert_eq!((votes.total, votes.needed), (4, 3));
+            assert!(!layout.single_points().is_empty(), "{layout:?}");
+        }
+    }
+
+    #[test]
+    fn a_layout_round_trips_through_a_link() {
+        let layout = Layout::default().with_fourth(Fourth::Learner);
+        let link = layout.permalink();
+        assert_eq!(Layout::parse_permalink(permalink::body(&link)), Ok(layout));
+    }
+}

@@ -1,0 +1,170 @@
+//! The behavior of the `quorum`, `partition` and `placement` figures.
+
+use super::harness::MountedFigure;
+use wasm_bindgen_test::wasm_bindgen_test;
+
+async fn toggle(figure: &MountedFigure, domain: &str) {
+    figure.click(&format!("[data-domain={domain}]")).await;
+}
+
+async fn write_in(figure: &MountedFigure, site: &str) {
+    figure
+        .click(&format!("[aria-label={site}] [data-action=write]"))
+        .await;
+}
+
+async fn move_to(figure: &MountedFigure, host: &str) {
+    figure
+        .click(&format!("[data-domain={host}] [data-action=move]"))
+        .await;
+}
+
+fn member_states(figure: &MountedFigure) -> String {
+    figure.attributes("[data-member]", "data-state").join(" ")
+}
+
+fn writes(figure: &MountedFigure) -> String {
+    figure.attribute("[data-lesson]", "data-writes")
+}
+
+/// Returns the members that are marked as leaders.
+fn crowned(figure: &MountedFigure) -> Vec<String> {
+    figure.attributes("[data-member]:has(.crown)", "data-member")
+}
+
+fn single_points(figure: &MountedFigure) -> Vec<String> {
+    figure.attributes("[data-single-point=true]", "data-domain")
+}
+
+#[wasm_bindgen_test]
+async fn three_sites_survive_a_site_failure_but_two_sites_or_four_members_may_not() {
+    let figure = MountedFigure::new("quorum").await;
+    toggle(&figure, "site-b").await;
+    assert_eq!(writes(&figure), "all");
+    toggle(&figure, "site-b").await;
+    toggle(&figure, "site-a").await;
+    assert_eq!(writes(&figure), "none");
+    assert_eq!(member_states(&figure), "down down stale");
+
+    figure.choose("placement", "three-sites").await;
+    assert_eq!(writes(&figure), "all");
+    assert_eq!(member_states(&figure), "down writes writes");
+    figure.assert_verdict_contains("Replayed the failure of site-a. With two sites, it stopped");
+
+    figure.choose("placement", "four-voters").await;
+    assert_eq!(writes(&figure), "none");
+    figure.assert_verdict_contains("raises the quorum from 2 to 3");
+}
+
+#[wasm_bindgen_test]
+async fn a_host_a_power_supply_and_a_link_each_fail_and_recover() {
+    let figure = MountedFigure::new("quorum").await;
+    for (domain, states, availability) in [
+        ("host-1", "down writes writes", "all"),
+        ("ups-a", "down down stale", "none"),
+        ("vpn", "writes writes stale", "some"),
+    ] {
+        toggle(&figure, domain).await;
+        assert_eq!(member_states(&figure), states, "{domain}");
+        assert_eq!(writes(&figure), availability, "{domain}");
+        let switch = format!("[data-domain={domain}]");
+        assert_eq!(figure.attribute(&switch, "aria-checked"), "false");
+        toggle(&figure, domain).await;
+        assert_eq!(member_states(&figure), "writes writes writes");
+    }
+}
+
+#[wasm_bindgen_test]
+async fn the_leader_is_marked() {
+    let figure = MountedFigure::new("quorum").await;
+    assert_eq!(crowned(&figure), ["m1"]);
+    toggle(&figure, "host-1").await;
+    assert_eq!(crowned(&figure), ["m2"]);
+    toggle(&figure, "host-2").await;
+    assert!(crowned(&figure).is_empty());
+}
+
+#[wasm_bindgen_test]
+async fn a_site_card_has_one_control_and_hosts_are_named_outside_it() {
+    let figure = MountedFigure::new("quorum").await;
+    assert_eq!(
+        figure.attributes(".site button", "data-domain"),
+        ["site-a", "site-b"]
+    );
+    assert_eq!(figure.text("[data-domain=host-2]"), "host-2");
+}
+
+#[wasm_bindgen_test]
+async fn only_serializable_reads_work_without_quorum() {
+    let figure = MountedFigure::new("quorum").await;
+    toggle(&figure, "site-a").await;
+    figure.assert_verdict_contains("Default reads fail on m3 too. Only serializable reads work");
+}
+
+#[wasm_bindgen_test]
+async fn the_vpn_delays_a_write_only_if_the_leader_or_the_client_is_behind_it() {
+    let figure = MountedFigure::new("partition").await;
+    for (leader, site, latency) in [
+        ("m1", "site-a", 0),
+        ("m1", "site-b", 20),
+        ("m3", "site-b", 20),
+        ("m3", "site-a", 40),
+    ] {
+        figure.click(&format!("[data-member={leader}]")).await;
+        write_in(&figure, site).await;
+        figure.assert_verdict_contains(&format!("The VPN added {latency} ms"));
+    }
+}
+
+#[wasm_bindgen_test]
+async fn an_isolated_leader_is_replaced_and_forms_no_second_cluster() {
+    let figure = MountedFigure::new("partition").await;
+    figure.click("[data-member=m3]").await;
+    toggle(&figure, "vpn").await;
+    assert_eq!(member_states(&figure), "stale stale stale");
+    assert_eq!(crowned(&figure), ["m3"]);
+
+    figure.click_action("wait").await;
+    assert_eq!(member_states(&figure), "writes writes stale");
+    assert_eq!(crowned(&figure), ["m1", "m3"]);
+
+    figure.click_action("wait").await;
+    assert_eq!(crowned(&figure), ["m1"]);
+    assert_eq!(figure.count("[data-step=done]"), 3);
+
+    write_in(&figure, "site-b").await;
+    assert_eq!(figure.outcome(), "leader-unreachable");
+    figure.assert_verdict_contains("never becomes a second cluster");
+
+    toggle(&figure, "vpn").await;
+    assert_eq!(member_states(&figure), "writes writes writes");
+    assert_eq!(crowned(&figure), ["m1"]);
+}
+
+#[wasm_bindgen_test]
+async fn only_a_third_site_removes_every_single_point_of_failure() {
+    let figure = MountedFigure::new("placement").await;
+    assert_eq!(single_points(&figure), ["site-a", "host-1"]);
+    move_to(&figure, "host-2").await;
+    assert_eq!(single_points(&figure), ["site-a"]);
+    move_to(&figure, "host-4").await;
+    assert_eq!(single_points(&figure), ["site-b"]);
+    figure.click("[data-member=m3]").await;
+    move_to(&figure, "host-5").await;
+    assert!(single_points(&figure).is_empty());
+    figure.click_action("undo").await;
+    assert_eq!(single_points(&figure), ["site-b"]);
+}
+
+#[wasm_bindgen_test]
+async fn a_learner_adds_no_vote_but_a_full_member_does() {
+    let figure = MountedFigure::new("placement").await;
+    figure.choose("fourth", "learner").await;
+    assert_eq!(figure.count("[data-domain=site-c] [data-state=learner]"), 1);
+    assert_eq!(figure.count(".votes li"), 3);
+    assert_eq!(single_points(&figure), ["site-a", "host-1"]);
+
+    figure.choose("fourth", "voter").await;
+    assert_eq!(figure.count(".votes li"), 4);
+    figure.assert_verdict_contains("leaves 2 of 4 votes, and 3 are needed");
+}

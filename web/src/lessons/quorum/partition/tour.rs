@@ -1,0 +1,108 @@
+//! The hints of the `partition` figure.
+
+use tsunagu_i18n::quorum::partition::Hint;
+use tsunagu_lessons::quorum::partition::{Click, Outcome, Partition, Side, Stage};
+
+/// A result that the reader should see.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Goal {
+    /// A write that stays in the majority's site.
+    LocalCommit,
+    /// A write under a leader in the minority's site.
+    RemoteCommit,
+    /// The last stage of a failover.
+    Failover,
+    /// A write that fails on the minority's side.
+    MinorityWrite,
+}
+
+/// The goals that the reader has not seen yet.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Tour(Vec<Goal>);
+
+impl Default for Tour {
+    fn default() -> Tour {
+        Tour(vec![
+            Goal::LocalCommit,
+            Goal::RemoteCommit,
+            Goal::Failover,
+            Goal::MinorityWrite,
+        ])
+    }
+}
+
+impl Tour {
+    /// Records that the reader has seen this state.
+    pub(super) fn observe(&mut self, state: &Partition) {
+        let seen = match state.outcome {
+            Outcome::Committed(_) if Side::of(state.leader()) == Side::Minority => {
+                Goal::RemoteCommit
+            }
+            Outcome::Committed(commit) if commit.via == state.leader() => Goal::LocalCommit,
+            Outcome::Failover(Stage::SteppedDown) => Goal::Failover,
+            Outcome::Rejected(Click::Write(_), _) => Goal::MinorityWrite,
+            _ => return,
+        };
+        self.0.retain(|&goal| goal != seen);
+    }
+
+    /// Returns the next click toward the first remaining goal, with its hint. A failover in
+    /// progress is finished first.
+    pub(super) fn suggest(&self, state: &Partition) -> Option<(Click, Hint)> {
+        let goal = self.0.first()?;
+        let minority_leads = Side::of(state.leader()) == Side::Minority;
+        let move_leader = |side: Side| Click::MoveLeader(side.first_member());
+        Some(match goal {
+            _ if state.next_stage() == Some(Stage::Elected) => (Click::Wait, Hint::Election),
+            _ if state.next_stage().is_some() => (Click::Wait, Hint::StepDown),
+            Goal::LocalCommit if minority_leads => {
+                (move_leader(Side::Majority), Hint::MajorityLeader)
+            }
+            Goal::LocalCommit => (Click::Write(Side::Majority), Hint::LocalWrite),
+            Goal::RemoteCommit | Goal::Failover if state.is_cut() => {
+                (Click::ToggleVpn, Hint::Repair)
+            }
+            Goal::RemoteCommit | Goal::Failover if !minority_leads => {
+                (move_leader(Side::Minority), Hint::MinorityLeader)
+            }
+            Goal::RemoteCommit => (Click::Write(Side::Majority), Hint::RemoteWrite),
+            Goal::MinorityWrite if state.is_cut() => {
+                (Click::Write(Side::Minority), Hint::MinorityWrite)
+            }
+            Goal::Failover | Goal::MinorityWrite => (Click::ToggleVpn, Hint::Cut),
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Follows the hints after `clicks`, and returns how many there were.
+    fn follow(mut clicks: Vec<Click>) -> usize {
+        let mut tour = Tour::default();
+        for count in 0..20 {
+            let state = Partition::replay(&clicks);
+            tour.observe(&state);
+            match tour.suggest(&state) {
+                Some((click, _)) => clicks.push(click),
+                None => return count,
+            }
+        }
+        panic!("the hints loop: {clicks:?}");
+    }
+
+    #[test]
+    fn the_tour_takes_seven_clicks() {
+        assert_eq!(follow(Vec::new()), 7);
+    }
+
+    #[test]
+    fn hints_end_from_every_stage_of_a_failover() {
+        let lead = Click::MoveLeader(Side::Minority.first_member());
+        let clicks = [lead, Click::ToggleVpn, Click::Wait, Click::Wait];
+        for count in 1..=clicks.len() {
+            assert!(follow(clicks[..count].to_vec()) > 0);
+        }
+    }
+}

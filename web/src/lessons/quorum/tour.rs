@@ -1,0 +1,134 @@
+//! The hints of the `quorum` figure.
+
+use super::diagram::ClickTarget;
+use super::frame::HistoryAction;
+use super::reducer::Action;
+use tsunagu_i18n::quorum::Hint;
+use tsunagu_lessons::quorum::Preset;
+use tsunagu_model::quorum::{Domains, World};
+
+/// A state that the reader should see.
+#[derive(Debug, PartialEq)]
+struct Goal {
+    preset: Preset,
+    /// The names of the failed domains.
+    failed: &'static [&'static str],
+    /// The hint for switching to the placement.
+    choose: Hint,
+    /// The hint for failing a domain.
+    fail: Hint,
+}
+
+const GOALS: [Goal; 4] = [
+    Goal {
+        preset: Preset::TwoSites,
+        failed: &["site-a"],
+        choose: Hint::TwoSites,
+        fail: Hint::TwoSites,
+    },
+    Goal {
+        preset: Preset::ThreeSites,
+        failed: &["site-a"],
+        choose: Hint::ThreeSites,
+        fail: Hint::ThreeSites,
+    },
+    Goal {
+        preset: Preset::FourVoters,
+        failed: &["site-a"],
+        choose: Hint::FourVoters,
+        fail: Hint::FourVoters,
+    },
+    Goal {
+        preset: Preset::ThreeSites,
+        failed: &["site-a", "line-bc"],
+        choose: Hint::BackToThreeSites,
+        fail: Hint::Disconnected,
+    },
+];
+
+impl Goal {
+    fn failed_domains(&self, world: &World) -> Domains {
+        let names = self.failed.iter();
+        names
+            .filter_map(|name| world.placement().domain_named(name))
+            .collect()
+    }
+}
+
+/// The goals that the reader has not seen yet.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Tour(Vec<&'static Goal>);
+
+impl Default for Tour {
+    fn default() -> Tour {
+        Tour(GOALS.iter().collect())
+    }
+}
+
+impl Tour {
+    /// Records that the reader has seen this state.
+    pub(super) fn observe(&mut self, preset: Option<Preset>, world: &World) {
+        self.0.retain(|goal| {
+            preset != Some(goal.preset) || world.failed() != goal.failed_domains(world)
+        });
+    }
+
+    /// Returns the next click toward the first remaining goal, with its hint.
+    pub(super) fn suggest(&self, preset: Option<Preset>, world: &World) -> Option<(Action, Hint)> {
+        let goal = self.0.first()?;
+        if preset != Some(goal.preset) {
+            return Some((Action::Choose(goal.preset), goal.choose));
+        }
+        let wanted = goal.failed_domains(world);
+        if !world.failed().is_subset(wanted) {
+            return Some((Action::History(HistoryAction::Reset), Hint::Reset));
+        }
+        let domain = wanted.difference(world.failed()).lowest()?;
+        Some((Action::Click(ClickTarget::standalone(domain)), goal.fail))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::reducer::Demo;
+    use super::*;
+    use crate::lessons::terminal;
+    use std::rc::Rc;
+    use tsunagu_diagnose::Cause;
+    use tsunagu_lessons::permalink;
+    use tsunagu_lessons::quorum::Plan;
+    use tsunagu_model::quorum::Command;
+    use yew::Reducible;
+
+    /// Follows the hints, and returns whether the cluster accepts writes after each click.
+    fn follow(body: &str) -> Vec<bool> {
+        let mut demo = Rc::new(Demo::from_permalink(body));
+        let mut writable = Vec::new();
+        while let Some((action, _)) = demo.tour.suggest(demo.preset(), demo.world()) {
+            demo = demo.reduce(action);
+            writable.push(demo.world().leader().is_some());
+            let quorum_lost = terminal::cause(&demo.permalink()) == Some(Cause::QuorumLost);
+            assert_eq!(quorum_lost, demo.world().leader().is_none());
+            assert!(writable.len() < 20, "the hints loop");
+        }
+        assert!(demo.tour.0.is_empty(), "{:?} remain", demo.tour);
+        writable
+    }
+
+    #[test]
+    fn hints_alternate_between_losing_and_keeping_quorum() {
+        assert_eq!(follow(""), [false, true, false, true, false]);
+    }
+
+    #[test]
+    fn hints_end_from_every_placement() {
+        for preset in Preset::ALL {
+            let fail_all = Command::Fail(preset.placement().domain_ids());
+            for failure in [None, Some(&fail_all)] {
+                let code = Plan::from_preset(preset).permalink(failure);
+                let (_, body) = permalink::decode(&code).expect("a valid link");
+                assert!(!follow(body).is_empty(), "{preset:?}");
+            }
+        }
+    }
+}
