@@ -4,9 +4,9 @@
 export const maxHeights = {
   volumes: { wide: 600, narrow: 920 },
 
-  'node-death': { wide: 620, narrow: 1000 },
+  'node-death': { wide: 620, narrow: 880 },
   'rule-book': { wide: 680, narrow: 920 },
-  reclaim: { wide: 480, narrow: 700 },
+  reclaim: { wide: 480, narrow: 660 },
 
   'late-binding': { wide: 640, narrow: 800 },
 

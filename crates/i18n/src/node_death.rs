@@ -4,95 +4,127 @@ use crate::template::fill;
 use crate::texts::texts;
 pub use crate::volume::Verdict;
 use crate::{Lang, Tone};
-use tsunagu_lessons::node_death::history::{OutageTrace, TimeSeries, WaitReason};
-use tsunagu_lessons::node_death::{GUESSES, LessonState};
-use tsunagu_model::cluster::examples::{Failure, Fix, Outcome, Workload};
+use tsunagu_lessons::node_death::simulation::{FixResult, Risk, Simulation};
+use tsunagu_lessons::node_death::trace::WaitReason;
+use tsunagu_lessons::node_death::{Guess, QUIZ};
+use tsunagu_model::cluster::examples::{Failure, Fix, Workload};
 use tsunagu_model::cluster::{Damage, Rule};
 use tsunagu_model::time::Millis;
 
 texts! {
-    /// The lesson's labels and message templates.
+    /// A label without placeholders.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
         Title: "ノードが落ちたとき", "When a node fails";
-        PowerQuestion:
-            "node-a が落ちた。{pod} はいつ復旧する？",
-            "node-a fails. When does {pod} run again?";
-        NetworkQuestion:
-            "node-a が応答しない。{pod} はいつ別のノードで動く？",
-            "node-a is unreachable. When does {pod} move?";
         Guess: "予想", "Your guess";
+        Correct: "（正解）", " (correct)";
+        Incorrect: "（不正解）", " (incorrect)";
         Never: "戻らない", "never";
         Picture: "node-a と node-b で起きること", "What happens on node-a and node-b";
         ActionTime: "対処する時刻", "When you act";
         Fixes: "対処方法", "What you can do";
         Workload: "Pod の所有者", "Pod owner";
-        Volume: "ボリューム", "Volume";
+        Volume: "アクセスモード", "Access mode";
         Failure: "障害の種類", "Failure";
-        Power: "停止", "Power off";
-        Network: "応答なし", "Unreachable";
+        Power: "電源断", "Power loss";
+        Network: "通信断", "Network loss";
+        Combinations: "表を見る（答えを含む）", "Show the table (includes the answer)";
 
-        // Labels in the diagram.
-        Running: "✓ {pod}", "✓ {pod}";
-        StillRunning: "✓ {pod} は動き続けている", "✓ {pod} still runs";
-        Off: "✕ 停止", "✕ off";
-        OffAttached: "✕ 停止。アタッチされたまま", "✕ off, volume still attached";
-        Unreachable: "✕ 応答なし", "✕ unreachable";
-        Free: "空きあり。{pod} はここでも動ける", "free: {pod} could run here";
+        // The timeline.
+        StillRunning: "応答はないが実行中", "unreachable, still running";
+        Off: "停止", "off";
+        OffAttached: "停止、アタッチは残る", "off, still attached";
+        Unreachable: "応答なし", "unreachable";
+        Free: "空きあり", "has room";
         BothRunning: "✕ 二重書き込み", "✕ two writers";
-        Toleration: "退避まで {span}", "{span} toleration";
+        GracePeriod: "NotReady まで", "until NotReady";
+        Toleration: "退避の猶予", "toleration";
         Unconfirmed: "確認待ち", "unconfirmed";
-        UnconfirmedForever: "node-a の確認を待ち続ける", "waits for node-a forever";
-        DetachWait: "デタッチ待ち {span}", "{span} to detach";
-        PodGc: "Pod GC", "pod GC";
-        ScheduledOnFailedNode: "node-a に配置", "sent to node-a";
+        UnconfirmedForever: "確認を待ち続ける", "waits for node-a";
+        DetachWait: "デタッチ待ち", "detach timer";
+        PodGc: "Pod の GC", "pod GC";
+        ScheduledOnFailedNode: "node-a に配置", "on node-a";
         Unmanaged: "再作成されない", "not recreated";
-        ActAfter: "{span}後に対処", "you act after {span}";
-        ActImmediately: "すぐに対処", "you act at once";
 
-        // Labels on the cards.
+        // The cards.
         Wait: "待つ", "Wait";
-        ForceDelete: "Pod を強制削除", "Force delete the pod";
-        Taint: "out-of-service を付ける", "Taint it out-of-service";
-        DeleteNode: "Node を削除", "Delete the Node";
+        ForceDelete: "Pod を強制削除", "Force delete";
+        Taint: "Taint を付ける", "Taint the node";
+        DeleteNode: "Node を削除", "Delete Node";
         PowerOn: "電源を入れる", "Power it on";
         Reconnect: "再接続する", "Reconnect it";
+        Repair: "ノードを復帰", "Bring it back";
         Uncertain: "間に合えば", "maybe";
-        NotNeeded: "不要", "unneeded";
-        Safe: "データは無事", "data is safe";
-        SafeIfOff: "本当に停止していれば無事", "safe only if it is off";
+        NotNeeded: "不要", "not needed";
+        OneWriter: "二重書き込みなし", "no second writer";
+        SafeOnlyIfOff: "本当に停止中なら安全", "safe only if it is off";
+        Unsafe: "危険: 停止は未確認", "unsafe: it is not off";
         TwoWriters: "二重書き込み", "two writers at once";
-        TwoPods: "2 Pod が書き込む", "two pods write";
+        TwoPods: "2 つの Pod が書く", "two pods write";
         WritesLost: "未保存分を失う", "unflushed data is lost";
+    }
+}
 
-        // The table below the lesson.
-        Combinations: "すべての組み合わせ", "Every combination";
-        CombinationsLead:
-            "障害の 10 分後に対処した場合の、対処から Pod の復旧までの時間。✕ はデータの破損または消失、? は 2 つの Pod による書き込みを示す。",
-            "Time from your action until the pod runs again, if you act 10 minutes after the failure. ✕: data is corrupted or lost. ?: two pods write to the volume.";
+texts! {
+    /// The question that the suggested click answers, and the takeaway.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum Hint {
+        Guess:
+            "何もしなければ、web-0 はいつ復旧する？ 時間を選ぼう。",
+            "If you do nothing, when does the pod run again? Pick a time.";
+        ForceDelete:
+            "Pod を強制削除しても、何を待つことになる？",
+            "If you force delete the pod, what is left to wait for?";
+        Taint:
+            "out-of-service の Taint は、どの待ち時間をなくす？",
+            "Which wait does the out-of-service taint remove?";
+        Network:
+            "node-a が実は動いていて、通信だけが切れていたら？",
+            "What if node-a lost only its network, and still runs?";
+        Power: "node-a が本当に停止していたら？", "What if node-a really is off?";
+        Repair:
+            "node-a を復帰させると、何が変わる？",
+            "What changes if you bring node-a back instead?";
+        Later:
+            "node-a が NotReady になってから対処すると？",
+            "What if you act later, once node-a is NotReady?";
+        StatefulSet:
+            "StatefulSet が Pod を再作成してくれるなら？",
+            "What if a StatefulSet recreates the pod?";
+        ReadWriteOnce:
+            "デタッチが必要なボリュームだったら？",
+            "What if the volume has to be detached first?";
+        Takeaway:
+            "Pod を強制的に移す前に、ノードの停止を確かめる。",
+            "Force a move only if you know that the node is off.";
+    }
+}
 
-        // Durations.
+texts! {
+    /// Short phrases with placeholders.
+    enum Phrase {
         Minutes: "{minutes} 分", "{minutes} min";
         About: "約 {minutes} 分", "about {minutes} min";
         Within: "{minutes} 分以内", "within {minutes} min";
         Between: "{from}〜{minutes} 分", "{from}–{minutes} min";
+        ActAfter: "{span}後に対処", "act after {span}";
+        ActImmediately: "すぐに対処", "act at once";
+        Guessed:
+            "予想（StatefulSet、対処なし）: {guess}",
+            "Your guess (StatefulSet, no fix): {guess}";
+    }
+}
 
-        // Shown before the reader guesses.
-        Intro:
-            "Kubernetes は失われた Pod を再作成する。node-b も空いている。",
-            "Kubernetes replaces lost pods, and node-b is free.";
-        Question: "では、{pod} が復旧するのはいつ？", "So when will {pod} be running again?";
-        StatefulSetQuestion:
-            "StatefulSet の {pod} が復旧するのはいつ？",
-            "{pod} belongs to a StatefulSet. When will it be back?";
-
-        // Outcomes and their reasons.
+texts! {
+    /// The first sentence of a verdict.
+    enum Summary {
+        Quiz: "node-a の電源が落ちた。", "node-a has lost power.";
         NeverRecovers: "{pod} は、待っていても復旧しない。", "{pod} never recovers on its own.";
         NeverMoves:
-            "{pod} は、待っていても node-b では動かない。",
+            "{pod} は、待っていても node-b に移らない。",
             "{pod} will not move to node-b on its own.";
         FixFails: "それでも {pod} は復旧しない。", "{pod} still does not recover.";
-        RecoversAutomatically:
+        RecoversUnaided:
             "{pod} は{span}で自動的に復旧する。",
             "{pod} recovers on its own in {span}.";
         RecoversAfterFix:
@@ -100,69 +132,75 @@ texts! {
             "{pod} runs on {node} {span} after you act.";
         MayRecover: "{pod} は、間に合えば復旧する。", "{pod} may recover.";
         ConcurrentWriters:
-            "2 つの Pod が同じディスクに書き込む。",
-            "Two pods write to the same disk.";
+            "2 つの Pod が同じボリュームに書き込む。",
+            "Two pods write to the same volume.";
         DetachedWhileRunning:
             "実行中の Pod からデタッチされる。",
             "A running pod loses its volume.";
-        WhyUniqueIdentity:
-            "{pod} は同時に 1 つだけ。古い Pod の停止を確認できるのは node-a だけだが、応答がない。",
-            "Only one {pod} may exist. Only node-a can confirm that the old one stopped, and it is unreachable.";
-        WhyStillAttached:
-            "新しい Pod はボリューム待ち。古い Pod の停止を確認できる node-a が応答しない。",
-            "The new pod waits for the volume. Only node-a can confirm the old pod stopped, and it is unreachable.";
-        WhyNotElevenMinutes:
-            "5 分 + 6 分ではない。6 分は、node-a が古い Pod の停止を報告してから数える。",
-            "Not 5 + 6: the six minutes start once node-a confirms the old pod stopped, but node-a is unreachable.";
-        WhyUnmanaged:
-            "Deployment にも StatefulSet にも属さない Pod は再作成されない。",
-            "A pod without a Deployment or StatefulSet is not recreated.";
-        WhyTooEarly:
-            "早すぎた。node-a はまだ Ready で、新しい Pod もそこに配置された。",
-            "Too early: node-a was still Ready, so the new pod was scheduled there.";
-        WhyShared:
-            "Kubernetes は node-a の復帰を {grace}待つ。共有ボリュームなら、その後すぐに起動できる。",
-            "Kubernetes waits {grace} for node-a. A shared volume then needs no detach.";
-        WhyBothWrite:
-            "node-a の古い Pod も動き続けている。共有ボリュームは同時書き込みを防がない。",
-            "The old pod still runs on node-a, and a shared volume lets both write.";
-        WhyForced:
-            "新しい Pod はすぐ作成される。だが node-a からのデタッチは {detach}後。",
-            "The new pod is created at once, but the detach from node-a waits {detach}.";
-        WhyForcedShared:
-            "新しい Pod がすぐ作成され、共有ボリュームは待たずに使える。",
-            "The new pod is created at once; a shared volume needs no detach.";
-        WhyTainted:
-            "node-a の停止を宣言したので、Pod の削除とデタッチがすぐに行われる。",
-            "The taint lets Kubernetes delete the pod and detach its volume now.";
-        WhyDeleted:
-            "古い Pod は GC で削除される。デタッチはその {detach}後。",
-            "The old pod is garbage collected; the volume detaches {detach} later.";
-        WhyDeletedShared:
-            "Node を削除すると、その Pod も GC される。",
-            "Without its Node, the old pod is removed.";
-        WhyRepaired:
-            "node-a 自身が、古い Pod の停止を報告する。",
-            "node-a itself confirms that the old pod stopped.";
-        WhyInTime:
-            "間に合った。Pod はまだ退避されていない。",
-            "In time: the pod had not been evicted yet.";
-        WhyRace:
-            "Pod の退避前に node-a が復帰すれば、復旧する。",
-            "It does if node-a returns before the pod is evicted.";
-        WhyStillRunning:
-            "node-a は応答しないだけで、古い Pod は実行中。データが破損しうる。",
-            "node-a was only unreachable, and its old pod still runs. Data can be corrupted.";
-        WhyDetachedWhileRunning:
-            "node-a は応答しないだけだった。未保存分は失われ、Pod も再作成されない。",
-            "node-a was only unreachable. Unflushed data is lost, and the pod is not recreated.";
     }
 }
 
-/// Renders a label with the name of a pod.
-#[must_use]
-pub fn with_pod(label: Label, pod: &str, lang: Lang) -> String {
-    fill(label.text(lang), &[("pod", pod)])
+texts! {
+    /// The reason for a verdict.
+    enum Reason {
+        Quiz:
+            "そこでは StatefulSet の Pod web-0 が、ReadWriteOnce のボリュームを使っていた。",
+            "It was running web-0, a StatefulSet pod with a ReadWriteOnce volume.";
+        UniqueIdentity:
+            "{pod} は同時に 1 つだけ。古い Pod の停止を確認できるのは node-a だけだが、応答がない。",
+            "Only one {pod} may exist, and only node-a can confirm that the old one stopped.";
+        StillAttached:
+            "新しい Pod はボリューム待ち。古い Pod の停止を確認できる node-a が応答しない。",
+            "The new pod waits for the volume, and only node-a can confirm that the old one stopped.";
+        NotElevenMinutes:
+            "5 分 + 6 分ではない。デタッチの 6 分は古い Pod が消えてから数えるが、その確認が来ない。",
+            "Not 5 + 6: the detach timer starts once the old pod is gone, which node-a never confirms.";
+        Unmanaged:
+            "Deployment にも StatefulSet にも属さない Pod は再作成されない。",
+            "A pod without a Deployment or StatefulSet is not recreated.";
+        TooEarly:
+            "早すぎた。node-a はまだ Ready で、新しい Pod もそこに配置された。",
+            "Too early: node-a was still Ready, so the new pod was scheduled there.";
+        Luck:
+            "古い Pod が止まったのは偶然で、切断の直前に削除が届いたから。1 分遅ければ二重書き込みになる。",
+            "By luck, node-a saw the deletion just before the outage. A minute later, two pods would write.";
+        Shared:
+            "Kubernetes は node-a の復帰を {grace}待つ。共有ボリュームなら、その後すぐに起動できる。",
+            "Kubernetes waits {grace} for node-a. A shared volume then needs no detach.";
+        BothWrite:
+            "node-a の古い Pod も止まっていない。共有ボリュームは同時書き込みを防がない。",
+            "The old pod has not stopped on node-a, and a shared volume lets both write.";
+        Forced:
+            "新しい Pod はすぐ作成される。だが node-a からのデタッチは {detach}後。",
+            "The new pod is created at once, but the detach from node-a waits {detach}.";
+        ForcedShared:
+            "新しい Pod がすぐ作成され、共有ボリュームは待たずに使える。",
+            "The new pod is created at once, and a shared volume needs no detach.";
+        Tainted:
+            "この Taint は「node-a は停止した」という宣言だ。Kubernetes は確かめずに信じる。",
+            "The taint declares that node-a is off, and Kubernetes believes it without checking.";
+        Deleted:
+            "古い Pod は GC で削除される。デタッチはその {detach}後。",
+            "The old pod is garbage collected, and the volume is detached {detach} later.";
+        DeletedShared:
+            "Node を削除すると、その Pod も GC される。",
+            "Without its Node, the old pod is garbage collected.";
+        Repaired:
+            "node-a 自身が、古い Pod の停止を報告する。",
+            "node-a itself confirms that the old pod stopped.";
+        InTime:
+            "間に合った。Pod はまだ退避されていない。",
+            "You were in time: the pod had not been evicted yet.";
+        Race:
+            "Pod の退避前に node-a が復帰すれば、復旧する。",
+            "It does if node-a returns before the pod is evicted.";
+        StillRunning:
+            "node-a は応答しないだけで、古い Pod は実行中。データが破損しうる。",
+            "node-a is only unreachable, and its old pod still runs. Data can be corrupted.";
+        DetachedWhileRunning:
+            "node-a は応答しないだけだった。未保存分は失われ、Pod も再作成されない。",
+            "node-a is only unreachable. Unflushed data is lost, and the pod is not recreated.";
+    }
 }
 
 /// Returns the label for a kind of failure.
@@ -174,22 +212,21 @@ pub const fn failure_label(failure: Failure) -> Label {
     }
 }
 
-/// Returns the label for the state of node-a after the failure.
+/// Returns the label of a guess.
 #[must_use]
-pub const fn failed_node_label(failure: Failure, has_volume: bool) -> Label {
-    match (failure, has_volume) {
-        (Failure::Power, true) => Label::OffAttached,
-        (Failure::Power, false) => Label::Off,
-        (Failure::Network, _) => Label::Unreachable,
-    }
-}
-
-/// Formats a guess in minutes, where `None` means never.
-#[must_use]
-pub fn guess_label(minutes: Option<u64>, lang: Lang) -> String {
-    minutes.map_or_else(
+pub fn guess_label(guess: Guess, lang: Lang) -> String {
+    guess.minutes().map_or_else(
         || Label::Never.text(lang).into(),
         |minutes| format_minutes(Millis::minutes(minutes), lang),
+    )
+}
+
+/// Repeats the reader's guess, along with the outage that it was about.
+#[must_use]
+pub fn guessed(guess: Guess, lang: Lang) -> String {
+    fill(
+        Phrase::Guessed.text(lang),
+        &[("guess", &guess_label(guess, lang))],
     )
 }
 
@@ -197,18 +234,17 @@ pub fn guess_label(minutes: Option<u64>, lang: Lang) -> String {
 #[must_use]
 pub fn format_minutes(time: Millis, lang: Lang) -> String {
     fill(
-        Label::Minutes.text(lang),
+        Phrase::Minutes.text(lang),
         &[("minutes", &nearest_minute(time).to_string())],
     )
 }
 
 /// Formats a range of durations.
-#[must_use]
-pub fn format_range(from: Millis, to: Millis, lang: Lang) -> String {
+fn format_range(from: Millis, to: Millis, lang: Lang) -> String {
     let (label, minutes) = match (nearest_minute(from), nearest_minute(to)) {
-        (0, _) => (Label::Within, to.0.div_ceil(60_000).max(1)),
-        (a, b) if a == b => (Label::About, b),
-        (_, b) => (Label::Between, b),
+        (0, _) => (Phrase::Within, to.0.div_ceil(60_000).max(1)),
+        (first, last) if first == last => (Phrase::About, last),
+        (_, last) => (Phrase::Between, last),
     };
     fill(
         label.text(lang),
@@ -225,17 +261,14 @@ fn nearest_minute(time: Millis) -> u64 {
 
 /// Formats the time from the reader's action until the pod runs again.
 #[must_use]
-pub fn recovery_time(state: &LessonState, outcome: &Outcome, lang: Lang) -> String {
-    match outcome.recovery {
+pub fn recovery_time(result: &FixResult, lang: Lang) -> String {
+    let delay = result.outage.fix_delay;
+    match result.outcome.recovery {
         None => Label::Never.text(lang).into(),
-        Some(_) if !outcome.certain => Label::Uncertain.text(lang).into(),
-        Some((from, to)) if state.outage.fix == Fix::Wait => format_range(from, to, lang),
-        Some((_, to)) if to < state.outage.fix_delay => Label::NotNeeded.text(lang).into(),
-        Some((from, to)) => format_range(
-            from - state.outage.fix_delay,
-            to - state.outage.fix_delay,
-            lang,
-        ),
+        Some(_) if !result.outcome.certain => Label::Uncertain.text(lang).into(),
+        Some((from, to)) if result.outage.fix == Fix::Wait => format_range(from, to, lang),
+        Some(_) if result.recovers_unaided() => Label::NotNeeded.text(lang).into(),
+        Some((from, to)) => format_range(from - delay, to - delay, lang),
     }
 }
 
@@ -252,16 +285,16 @@ pub const fn fix_label(fix: Fix, failure: Failure) -> Label {
     }
 }
 
-/// Returns the risk label for a fix, given its actual outcome and the outcome if the node were
-/// still running.
+/// Returns the label for a risk.
 #[must_use]
-pub const fn risk_label(outcome: &Outcome, if_partitioned: &Outcome) -> Label {
-    match (outcome.damage, if_partitioned.damage) {
-        (Some(Damage::ConcurrentWriters), _) => Label::TwoWriters,
-        (Some(Damage::DetachedWhileMounted), _) => Label::WritesLost,
-        _ if outcome.writers > 1 => Label::TwoPods,
-        (None, None) if if_partitioned.writers < 2 => Label::Safe,
-        (None, _) => Label::SafeIfOff,
+pub const fn risk_label(risk: Risk) -> Label {
+    match risk {
+        Risk::OneWriter => Label::OneWriter,
+        Risk::SafeOnlyIfOff => Label::SafeOnlyIfOff,
+        Risk::Unconfirmed => Label::Unsafe,
+        Risk::SharedWriters => Label::TwoPods,
+        Risk::Damage(Damage::ConcurrentWriters) => Label::TwoWriters,
+        Risk::Damage(Damage::DetachedWhileMounted) => Label::WritesLost,
     }
 }
 
@@ -281,11 +314,12 @@ pub fn command(fix: Fix, pod: &str) -> String {
     }
 }
 
-/// Returns a short label for what the pod is waiting on. Waits of only a few seconds have an empty
-/// label.
+/// Returns the label for a wait of the given duration, where `None` means forever. Reasons that
+/// last only seconds have no label.
 #[must_use]
-pub fn wait_label(wait: WaitReason, duration: Option<Millis>, lang: Lang) -> String {
-    let label = match wait {
+pub const fn wait_label(wait: WaitReason, duration: Option<Millis>) -> Option<Label> {
+    Some(match wait {
+        WaitReason::Blocked(Rule::NodeMonitorGracePeriod) => Label::GracePeriod,
         WaitReason::Blocked(Rule::TaintTolerated) => Label::Toleration,
         WaitReason::Blocked(Rule::TerminationUnconfirmed) if duration.is_none() => {
             Label::UnconfirmedForever
@@ -295,152 +329,112 @@ pub fn wait_label(wait: WaitReason, duration: Option<Millis>, lang: Lang) -> Str
         WaitReason::Blocked(Rule::NodeDeleted) => Label::PodGc,
         WaitReason::Blocked(Rule::NodeUnreachable) => Label::ScheduledOnFailedNode,
         WaitReason::Unmanaged => Label::Unmanaged,
-        WaitReason::Blocked(_) | WaitReason::Ready => return String::new(),
-    };
-    let span = duration
-        .map(|duration| format_minutes(duration, lang))
-        .unwrap_or_default();
-    fill(label.text(lang), &[("span", &span)])
+        WaitReason::Blocked(_) | WaitReason::Ready => return None,
+    })
 }
 
 /// Formats the time at which the reader acts.
 #[must_use]
 pub fn action_time(delay: Millis, lang: Lang) -> String {
     let label = if delay == Millis::ZERO {
-        Label::ActImmediately
+        Phrase::ActImmediately
     } else {
-        Label::ActAfter
+        Phrase::ActAfter
     };
     fill(label.text(lang), &[("span", &format_minutes(delay, lang))])
 }
 
-/// Returns the outcome of an outage and its reason. `pod` is the pod that recovers, and `node` is
-/// where it runs.
+/// Returns the verdict before the reader has guessed, which only sets the scene.
 #[must_use]
-pub fn verdict(
-    state: &LessonState,
-    outcome: &Outcome,
-    trace: &OutageTrace,
-    pod: &str,
-    node: &str,
-    lang: Lang,
-) -> Verdict {
-    if state.guess.is_none() {
-        let question = if state.outage.workload == Workload::StatefulSet {
-            Label::StatefulSetQuestion
-        } else {
-            Label::Question
-        };
-        let [summary, reason] = [Label::Intro, question].map(|label| with_pod(label, pod, lang));
-        return Verdict {
-            tone: Tone::Plain,
-            summary,
-            reason,
-        };
+pub fn quiz_verdict(lang: Lang) -> Verdict {
+    Verdict {
+        tone: Tone::Plain,
+        summary: Summary::Quiz.text(lang).into(),
+        reason: Reason::Quiz.text(lang).into(),
     }
+}
 
-    let (tone, summary, reason) = verdict_labels(state, outcome, trace);
-    let span = match outcome.recovery {
-        Some((from, to)) if recovers_before_fix(state, outcome) => format_range(from, to, lang),
-        _ => recovery_time(state, outcome, lang),
+/// Returns the outcome of the selected fix and its reason.
+#[must_use]
+pub fn verdict(simulation: &Simulation, guess: Guess, lang: Lang) -> Verdict {
+    let Simulation { trace, .. } = simulation;
+    let result = simulation.selected();
+    let tone = match (result.risk, result.outcome.recovery) {
+        (Risk::OneWriter, None) => Tone::Plain,
+        (Risk::OneWriter, Some(_)) if result.outcome.certain => Tone::Success,
+        _ => Tone::Danger,
     };
-    let [grace, detach] = [Rule::TaintTolerated, Rule::StillInUse].map(|rule| {
-        let duration = duration_of(&trace.wait_reasons, WaitReason::Blocked(rule));
-        duration
-            .map(|duration| format_minutes(duration, lang))
-            .unwrap_or_default()
-    });
+
+    let span = match result.outcome.recovery {
+        Some((from, to)) if result.recovers_unaided() => format_range(from, to, lang),
+        _ => recovery_time(result, lang),
+    };
+    let [_, running_on_node_b] = &trace.running;
+    let node = match running_on_node_b.last() {
+        Some((_, true)) => "node-b",
+        _ => "node-a",
+    };
+    let wait = |rule| format_minutes(trace.wait_duration(rule).unwrap_or_default(), lang);
     let values = [
-        ("pod", pod),
+        ("pod", simulation.display_name.as_str()),
         ("node", node),
         ("span", &span),
-        ("grace", &grace),
-        ("detach", &detach),
+        ("grace", &wait(Rule::TaintTolerated)),
+        ("detach", &wait(Rule::StillInUse)),
     ];
-    let [summary, reason] = [summary, reason].map(|label| fill(label.text(lang), &values));
     Verdict {
         tone,
-        summary,
-        reason,
+        summary: fill(summary(result).text(lang), &values),
+        reason: fill(reason(simulation, guess).text(lang), &values),
     }
 }
 
-fn recovers_before_fix(state: &LessonState, outcome: &Outcome) -> bool {
-    outcome
-        .recovery
-        .is_some_and(|(_, latest)| latest < state.outage.fix_delay)
-}
-
-/// Selects the tone, summary and reason of the verdict once the reader has guessed.
-fn verdict_labels(
-    state: &LessonState,
-    outcome: &Outcome,
-    trace: &OutageTrace,
-) -> (Tone, Label, Label) {
-    let outage = &state.outage;
-    let waited_for = |rule| {
-        trace
-            .wait_reasons
-            .iter()
-            .any(|(_, wait)| *wait == WaitReason::Blocked(rule))
-    };
-    let guessed_eleven = state.guess.is_some_and(|guess| GUESSES[guess] == Some(11));
-
-    match (outcome.damage, outcome.recovery, outage.fix) {
-        (Some(Damage::ConcurrentWriters), ..) => (
-            Tone::Danger,
-            Label::ConcurrentWriters,
-            Label::WhyStillRunning,
-        ),
-        (Some(Damage::DetachedWhileMounted), ..) => (
-            Tone::Danger,
-            Label::DetachedWhileRunning,
-            Label::WhyDetachedWhileRunning,
-        ),
-        (None, None, fix) => {
-            let summary = match (fix, outage.failure) {
-                (Fix::Wait, Failure::Power) => Label::NeverRecovers,
-                (Fix::Wait, Failure::Network) => Label::NeverMoves,
-                _ => Label::FixFails,
-            };
-            let reason = match outage.workload {
-                Workload::Pod => Label::WhyUnmanaged,
-                _ if waited_for(Rule::NodeUnreachable) => Label::WhyTooEarly,
-                _ if guessed_eleven && !outage.shared => Label::WhyNotElevenMinutes,
-                Workload::StatefulSet => Label::WhyUniqueIdentity,
-                Workload::Deployment => Label::WhyStillAttached,
-            };
-            (Tone::Plain, summary, reason)
-        }
-        (None, Some(_), _) if !outcome.certain => (Tone::Danger, Label::MayRecover, Label::WhyRace),
-        (None, Some(_), fix) if recovers_before_fix(state, outcome) || fix == Fix::Wait => {
-            let reason = if outcome.writers > 1 {
-                Label::WhyBothWrite
-            } else {
-                Label::WhyShared
-            };
-            (Tone::Success, Label::RecoversAutomatically, reason)
-        }
-        (None, Some(_), fix) => {
-            let reason = match fix {
-                _ if outcome.writers > 1 => Label::WhyBothWrite,
-                Fix::ForceDelete if outage.shared => Label::WhyForcedShared,
-                Fix::ForceDelete => Label::WhyForced,
-                Fix::DeleteNode if outage.shared => Label::WhyDeletedShared,
-                Fix::DeleteNode => Label::WhyDeleted,
-                Fix::Repair if !waited_for(Rule::TerminationUnconfirmed) => Label::WhyInTime,
-                Fix::Repair => Label::WhyRepaired,
-                Fix::Taint | Fix::Wait => Label::WhyTainted,
-            };
-            (Tone::Success, Label::RecoversAfterFix, reason)
-        }
+fn summary(result: &FixResult) -> Summary {
+    let FixResult {
+        outage, outcome, ..
+    } = result;
+    match (outcome.damage, outcome.recovery) {
+        (Some(Damage::ConcurrentWriters), _) => Summary::ConcurrentWriters,
+        (Some(Damage::DetachedWhileMounted), _) => Summary::DetachedWhileRunning,
+        (None, None) => match (outage.fix, outage.failure) {
+            (Fix::Wait, Failure::Power) => Summary::NeverRecovers,
+            (Fix::Wait, Failure::Network) => Summary::NeverMoves,
+            _ => Summary::FixFails,
+        },
+        (None, Some(_)) if !outcome.certain => Summary::MayRecover,
+        (None, Some(_)) if result.recovers_unaided() => Summary::RecoversUnaided,
+        (None, Some(_)) => Summary::RecoversAfterFix,
     }
 }
 
-/// Returns how long a state lasts, or `None` if it never ends.
-fn duration_of(series: &TimeSeries<WaitReason>, state: WaitReason) -> Option<Millis> {
-    let index = series.iter().position(|(_, other)| *other == state)?;
-    Some(series.get(index + 1)?.0 - series[index].0)
+fn reason(simulation: &Simulation, guess: Guess) -> Reason {
+    let Simulation { outage, trace, .. } = simulation;
+    let result = simulation.selected();
+    match (result.risk, result.outcome.recovery) {
+        (Risk::Damage(Damage::ConcurrentWriters), _) => Reason::StillRunning,
+        (Risk::Damage(Damage::DetachedWhileMounted), _) => Reason::DetachedWhileRunning,
+        (Risk::SharedWriters, _) => Reason::BothWrite,
+        (Risk::Unconfirmed, Some(_)) => Reason::Luck,
+        _ if trace.waits_for(Rule::NodeUnreachable) => Reason::TooEarly,
+        _ if *outage == QUIZ && guess == Guess::ElevenMinutes => Reason::NotElevenMinutes,
+        (_, None) => match outage.workload {
+            Workload::Pod => Reason::Unmanaged,
+            Workload::StatefulSet => Reason::UniqueIdentity,
+            Workload::Deployment => Reason::StillAttached,
+        },
+        _ if !result.outcome.certain => Reason::Race,
+        _ if result.recovers_unaided() => Reason::Shared,
+        _ => match outage.fix {
+            Fix::Wait => Reason::Shared,
+            Fix::ForceDelete if outage.shared => Reason::ForcedShared,
+            Fix::ForceDelete => Reason::Forced,
+            Fix::Taint => Reason::Tainted,
+            Fix::DeleteNode if outage.shared => Reason::DeletedShared,
+            Fix::DeleteNode => Reason::Deleted,
+            Fix::Repair if trace.waits_for(Rule::TerminationUnconfirmed) => Reason::Repaired,
+            Fix::Repair => Reason::InTime,
+        },
+    }
 }
 
 #[cfg(test)]

@@ -1,9 +1,11 @@
-//! The `node-death` lesson: a node fails, and the reader picks a fix and guesses the downtime.
+//! The `node-death` lesson: a node fails, and the reader guesses the downtime and compares fixes.
 
-pub mod history;
+pub mod simulation;
+pub mod trace;
 
 use crate::permalink::{self, LinkError};
 use alloc::string::String;
+use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 use tsunagu_model::cluster::examples::{Failure, Fix, Outage, Workload};
 use tsunagu_model::time::Millis;
@@ -11,37 +13,97 @@ use tsunagu_model::time::Millis;
 /// The figure's name in permalinks.
 pub const SLUG: &str = "node-death";
 
-/// The guesses for the downtime, in minutes. `None` means that the pod never recovers.
-pub const GUESSES: [Option<u64>; 4] = [Some(1), Some(6), Some(11), None];
+/// The outage whose downtime the reader guesses.
+pub const QUIZ: Outage = Outage::new(Workload::StatefulSet, Failure::Power, Fix::Wait);
 
 /// The longest selectable delay between the failure and the fix, in minutes.
 pub const MAX_FIX_DELAY_MINUTES: u8 = 12;
 
-/// The state of the lesson, as stored in a permalink.
+/// Returns every outage that the reader can select.
+#[must_use]
+pub fn outages() -> Vec<Outage> {
+    let mut outages = Vec::new();
+    for workload in Workload::ALL {
+        for shared in [false, true] {
+            for failure in Failure::ALL {
+                for fix in Fix::ALL {
+                    outages.extend((0..=MAX_FIX_DELAY_MINUTES).map(|minutes| Outage {
+                        workload,
+                        shared,
+                        failure,
+                        fix,
+                        fix_delay: Millis::minutes(minutes.into()),
+                    }));
+                }
+            }
+        }
+    }
+    outages
+}
+
+/// A guess for the downtime of [`QUIZ`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Guess {
+    /// About as long as the node takes to become NotReady.
+    OneMinute,
+    /// That, plus the default toleration.
+    SixMinutes,
+    /// The toleration plus the force detach timeout.
+    ElevenMinutes,
+    /// The pod does not recover.
+    Never,
+}
+
+impl Guess {
+    /// All guesses, from the shortest to the longest.
+    pub const ALL: [Guess; 4] = [
+        Guess::OneMinute,
+        Guess::SixMinutes,
+        Guess::ElevenMinutes,
+        Guess::Never,
+    ];
+
+    /// Returns the guessed downtime in minutes, or `None` for [`Guess::Never`].
+    #[must_use]
+    pub const fn minutes(self) -> Option<u64> {
+        match self {
+            Guess::OneMinute => Some(1),
+            Guess::SixMinutes => Some(6),
+            Guess::ElevenMinutes => Some(11),
+            Guess::Never => None,
+        }
+    }
+
+    /// Returns whether the guess is within a minute of the simulated downtime of [`QUIZ`].
+    #[must_use]
+    pub fn is_correct(self) -> bool {
+        let slack = Millis::minutes(1);
+        match (self.minutes().map(Millis::minutes), QUIZ.outcome().recovery) {
+            (Some(guess), Some((from, to))) => from <= guess + slack && guess <= to + slack,
+            (guess, recovery) => guess.is_none() && recovery.is_none(),
+        }
+    }
+}
+
+/// The state of the figure, as stored in a permalink.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LessonState {
-    /// The outage. Its fix is delayed by whole minutes, up to [`MAX_FIX_DELAY_MINUTES`].
+    /// One of [`outages`]. It is [`QUIZ`] until the reader has guessed.
     pub outage: Outage,
-    /// The index of the reader's guess in [`GUESSES`], if there is one.
-    pub guess: Option<usize>,
+    /// The reader's guess, if there is one.
+    pub guess: Option<Guess>,
 }
 
 impl Default for LessonState {
     fn default() -> LessonState {
         LessonState {
-            outage: Outage::new(Workload::StatefulSet, Failure::Power, Fix::Wait),
+            outage: QUIZ,
             guess: None,
         }
     }
 }
 
 impl LessonState {
-    /// Returns the delay between the failure and the fix, in minutes.
-    #[must_use]
-    pub const fn fix_delay_minutes(&self) -> u8 {
-        (self.outage.fix_delay.0 / Millis::minutes(1).0) as u8
-    }
-
     /// Returns a link to this state.
     #[must_use]
     pub fn permalink(&self) -> String {
@@ -51,16 +113,14 @@ impl LessonState {
     /// Decodes the body of a link.
     ///
     /// # Errors
-    /// [`LinkError::InvalidState`] if the body is malformed, or the time or guess is out of range.
+    /// [`LinkError::InvalidState`] if the body is malformed, or no clicks lead to its state.
     pub fn parse_permalink(body: &str) -> Result<LessonState, LinkError> {
         let state: LessonState = permalink::read(body)?;
-        let valid_time = state.fix_delay_minutes() <= MAX_FIX_DELAY_MINUTES
-            && state.outage.fix_delay == Millis::minutes(state.fix_delay_minutes().into());
-        let valid_guess = state.guess.is_none_or(|guess| guess < GUESSES.len());
-        if !valid_time || !valid_guess {
-            return Err(LinkError::InvalidState);
-        }
-        Ok(state)
+        let is_reachable = match state.guess {
+            Some(_) => outages().contains(&state.outage),
+            None => state.outage == QUIZ,
+        };
+        is_reachable.then_some(state).ok_or(LinkError::InvalidState)
     }
 }
 
@@ -68,45 +128,44 @@ impl LessonState {
 mod tests {
     use super::*;
 
-    #[track_caller]
-    fn assert_round_trips(outage: Outage, guess: Option<usize>) {
-        let state = LessonState { outage, guess };
-        let link = state.permalink();
-        let (lesson, body) = permalink::decode(&link).expect("a valid link");
+    fn round_trip(outage: Outage, guess: Option<Guess>) -> Result<LessonState, LinkError> {
+        let link = LessonState { outage, guess }.permalink();
+        let (lesson, body) = permalink::decode(&link)?;
         assert_eq!(lesson, SLUG);
-        assert_eq!(LessonState::parse_permalink(body), Ok(state));
+        LessonState::parse_permalink(body)
+    }
+
+    #[test]
+    fn only_never_is_correct() {
+        assert_eq!(
+            Guess::ALL.map(Guess::is_correct),
+            [false, false, false, true]
+        );
     }
 
     #[test]
     fn every_state_round_trips() {
-        for workload in Workload::ALL {
-            for failure in Failure::ALL {
-                for fix in Fix::ALL {
-                    for shared in [false, true] {
-                        for (minutes, guess) in [(0, None), (10, Some(3)), (12, Some(0))] {
-                            let outage = Outage {
-                                shared,
-                                fix_delay: Millis::minutes(minutes),
-                                ..Outage::new(workload, failure, fix)
-                            };
-                            assert_round_trips(outage, guess);
-                        }
-                    }
-                }
+        assert_eq!(round_trip(QUIZ, None), Ok(LessonState::default()));
+        for outage in outages() {
+            for guess in Guess::ALL.map(Some) {
+                assert_eq!(round_trip(outage, guess), Ok(LessonState { outage, guess }));
             }
         }
     }
 
     #[test]
-    fn values_out_of_range_are_rejected() {
-        let read =
-            |state: LessonState| LessonState::parse_permalink(permalink::body(&state.permalink()));
-        let valid = LessonState::default();
-        let unknown_guess = LessonState {
-            guess: Some(GUESSES.len()),
-            ..valid
+    fn unreachable_states_are_rejected() {
+        let unknown_guess = permalink::create(SLUG, &(QUIZ, Some(Guess::ALL.len())));
+        assert_eq!(
+            LessonState::parse_permalink(permalink::body(&unknown_guess)),
+            Err(LinkError::InvalidState)
+        );
+
+        let changed = Outage {
+            shared: true,
+            ..QUIZ
         };
-        assert_eq!(read(unknown_guess), Err(LinkError::InvalidState));
+        assert_eq!(round_trip(changed, None), Err(LinkError::InvalidState));
 
         for fix_delay in [
             Millis::minutes(13),
@@ -114,14 +173,8 @@ mod tests {
             Millis::secs(90),
             Millis(u64::MAX),
         ] {
-            let state = LessonState {
-                outage: Outage {
-                    fix_delay,
-                    ..valid.outage
-                },
-                ..valid
-            };
-            assert_eq!(read(state), Err(LinkError::InvalidState), "{fix_delay:?}");
+            let result = round_trip(Outage { fix_delay, ..QUIZ }, Some(Guess::Never));
+            assert_eq!(result, Err(LinkError::InvalidState), "{fix_delay:?}");
         }
     }
 }

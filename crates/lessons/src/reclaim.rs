@@ -96,6 +96,16 @@ pub fn world(reclaim_policy: ReclaimPolicy) -> World {
     world
 }
 
+/// Returns the cluster after `actions` under the given reclaim policy.
+#[must_use]
+pub fn replay(policy: ReclaimPolicy, actions: &[UserAction]) -> World {
+    let mut world = world(policy);
+    for action in actions {
+        action.apply(&mut world);
+    }
+    world
+}
+
 fn claim_spec() -> ClaimSpec {
     ClaimSpec {
         namespace: Name::new_unchecked("default"),
@@ -164,6 +174,18 @@ impl UserAction {
 }
 
 impl DataLocation {
+    /// Returns the figure's `data-outcome` for this location.
+    #[must_use]
+    pub const fn slug(self) -> &'static str {
+        match self {
+            DataLocation::Claimed => "ok",
+            DataLocation::Terminating => "claim-in-use",
+            DataLocation::Deleted => "deleted",
+            DataLocation::Released => "released",
+            DataLocation::Available => "available",
+        }
+    }
+
     /// Returns where the original data is in this state.
     #[must_use]
     pub fn from_world(world: &World) -> DataLocation {
@@ -200,10 +222,7 @@ mod tests {
     use super::*;
 
     fn run_actions(policy: ReclaimPolicy, actions: &[UserAction]) -> (World, DataLocation) {
-        let mut world = world(policy);
-        for action in actions {
-            action.apply(&mut world);
-        }
+        let world = replay(policy, actions);
         let data = DataLocation::from_world(&world);
         (world, data)
     }

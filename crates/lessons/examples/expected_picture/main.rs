@@ -4,7 +4,9 @@
 //! Reads one permalink per line from standard input. Each line of output has a permalink, a CSS
 //! selector and the number of elements that must match it, separated by tabs.
 
+mod node_death;
 mod quorum;
+mod reclaim;
 mod volumes;
 
 use std::error::Error;
@@ -43,6 +45,8 @@ fn main() -> Result<(), Box<dyn Error>> {
 fn expected_picture(link: &str) -> Result<Expected, LinkError> {
     let (figure, body) = permalink::decode(link)?;
     match figure {
+        "node-death" => node_death::expected(body),
+        "reclaim" => reclaim::expected(body),
         "volumes" => volumes::expected(body),
         "quorum" => quorum::quorum(body),
         "partition" => quorum::partition(body),

@@ -1,30 +1,10 @@
 //! Checks that the diagram in the `node-death` lesson agrees with the model's outcome table.
 
-use tsunagu_lessons::node_death::MAX_FIX_DELAY_MINUTES;
-use tsunagu_lessons::node_death::history::{DURATION, WAIT_RULES, WaitReason, trace_outage};
+use tsunagu_lessons::node_death::outages;
+use tsunagu_lessons::node_death::trace::{DURATION, WAIT_RULES, WaitReason, trace_outage};
 use tsunagu_model::cluster::Rule;
 use tsunagu_model::cluster::examples::{Failure, Fix, Outage, Workload};
 use tsunagu_model::time::Millis;
-
-/// Returns every configuration that a reader can select.
-fn all_outages() -> impl Iterator<Item = Outage> {
-    let mut outages = Vec::new();
-    for workload in Workload::ALL {
-        for failure in Failure::ALL {
-            for fix in Fix::ALL {
-                let base = Outage::new(workload, failure, fix);
-                for shared in [false, true] {
-                    outages.extend((0..=MAX_FIX_DELAY_MINUTES).map(|minute| Outage {
-                        shared,
-                        fix_delay: Millis::minutes(minute.into()),
-                        ..base
-                    }));
-                }
-            }
-        }
-    }
-    outages.into_iter()
-}
 
 /// Returns the time of each entry in a series.
 fn start_times<T>(series: &[(Millis, T)]) -> Vec<Millis> {
@@ -35,7 +15,7 @@ fn start_times<T>(series: &[(Millis, T)]) -> Vec<Millis> {
 fn diagram_recovery_time_matches_the_table() {
     let mut recovering = 0;
     let mut stuck = 0;
-    for outage in all_outages() {
+    for outage in outages() {
         let trace = trace_outage(&outage);
         let recovered = trace
             .wait_reasons
@@ -79,7 +59,10 @@ fn diagram_recovery_time_matches_the_table() {
 #[test]
 fn diagram_shows_two_pods_when_there_are_two_writers() {
     // A fix without a delay races with the failure, so those outages are skipped.
-    for outage in all_outages().filter(|outage| outage.fix_delay > Millis::ZERO) {
+    for outage in outages()
+        .into_iter()
+        .filter(|outage| outage.fix_delay > Millis::ZERO)
+    {
         let [first, second] = trace_outage(&outage).running;
         let is_running = |history: &[(Millis, bool)], instant| {
             history
@@ -96,7 +79,7 @@ fn diagram_shows_two_pods_when_there_are_two_writers() {
 
 #[test]
 fn states_are_ordered_and_fit_the_diagram() {
-    for outage in all_outages() {
+    for outage in outages() {
         let trace = trace_outage(&outage);
         let [first, second] = &trace.running;
         for times in [
@@ -145,7 +128,10 @@ fn immediate_force_delete_never_recovers() {
 
 #[test]
 fn each_wait_is_explained_by_a_rule_of_the_lesson() {
-    for outage in all_outages().filter(|outage| outage.fix_delay >= Millis::minutes(2)) {
+    for outage in outages()
+        .into_iter()
+        .filter(|outage| outage.fix_delay >= Millis::minutes(2))
+    {
         for (_, wait) in trace_outage(&outage).wait_reasons {
             let WaitReason::Blocked(rule) = wait else {
                 continue;

@@ -15,9 +15,15 @@ pub(super) struct MountedFigure {
 impl MountedFigure {
     /// Mounts the figure with this slug at its first screen.
     pub(super) async fn new(slug: &str) -> MountedFigure {
+        MountedFigure::with_state(slug, "").await
+    }
+
+    /// Mounts the figure with this slug in the state of a permalink code.
+    pub(super) async fn with_state(slug: &str, state: &str) -> MountedFigure {
         let node = document().create_element("div").expect("a valid tag");
         body().append_child(&node).expect("a valid child");
-        let attributes = format!(r#"{{"lesson":"{slug}","lang":"en","state":"","full":true}}"#);
+        let attributes =
+            format!(r#"{{"lesson":"{slug}","lang":"en","state":"{state}","full":true}}"#);
         let attributes = JSON::parse(&attributes).expect("valid JSON");
         let mut mount = Mount::new(node);
         mount

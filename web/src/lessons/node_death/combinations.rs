@@ -1,86 +1,66 @@
-//! The table of all outcomes below the lesson.
+//! The reference table of all outcomes.
 
+use super::settings::access_mode;
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::node_death::{self as messages, Label};
-use tsunagu_lessons::node_death::LessonState;
-use tsunagu_model::cluster::examples::{Failure, Fix, Outage, Workload};
-use tsunagu_model::volume::AccessMode;
+use tsunagu_lessons::node_death::simulation::{FixResult, Risk};
+use tsunagu_lessons::node_death::{QUIZ, outages};
+use tsunagu_model::cluster::examples::{Failure, Fix, Outage};
 use yew::prelude::*;
 
 /// Properties for [`Combinations`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct CombinationsProps {
     /// The display language.
-    pub lang: Lang,
+    pub(super) lang: Lang,
 }
 
-/// The table below the lesson: the outcome of every combination of workload, volume, failure and
-/// fix.
+/// The outcome of every combination of workload, volume, failure and fix. The table is collapsed,
+/// because it contains the answer to the quiz.
 #[component]
-pub(super) fn Combinations(CombinationsProps { lang }: &CombinationsProps) -> Html {
-    let lang = *lang;
-    let cell = |outage: Outage| {
-        let outcome = outage.outcome();
-        let mark = match (outcome.damage, outcome.writers) {
-            (Some(_), _) => " ✕",
-            (None, 2..) => " ?",
-            _ => "",
-        };
-        let head = messages::fix_label(outage.fix, Failure::Network).text(lang);
-        let state = LessonState {
-            outage,
-            guess: None,
-        };
-        let time = messages::recovery_time(&state, &outcome, lang);
-        html! { <td data-label={head}>{ time }{ mark }</td> }
+pub(super) fn Combinations(&CombinationsProps { lang }: &CombinationsProps) -> Html {
+    let heading = |fix| match fix {
+        Fix::Repair => Label::Repair.text(lang),
+        _ => messages::fix_label(fix, Failure::Power).text(lang),
     };
-    let row = |workload: Workload, shared: bool, failure: Failure| {
-        let mode = if shared {
-            AccessMode::ReadWriteMany
-        } else {
-            AccessMode::ReadWriteOnce
+    let cell = |outage: Outage| {
+        let result = FixResult::new(outage);
+        let mark = match result.risk {
+            Risk::OneWriter => "",
+            Risk::SafeOnlyIfOff => " ?",
+            Risk::SharedWriters | Risk::Unconfirmed | Risk::Damage(_) => " ✕",
         };
-        let cells = Fix::ALL.map(|fix| {
-            cell(Outage {
-                shared,
-                ..Outage::new(workload, failure, fix)
-            })
-        });
+        let time = messages::recovery_time(&result, lang);
+        html! { <td data-label={heading(outage.fix)}>{ time }{ mark }</td> }
+    };
+    let row = |outage: Outage| {
+        let settings = [
+            outage.workload.as_str(),
+            access_mode(outage).as_str(),
+            messages::failure_label(outage.failure).text(lang),
+        ];
         html! {
             <tr>
-                <td>
-                    { workload.as_str() }
-                    { ", " }
-                    { mode.as_str() }
-                    { ", " }
-                    { messages::failure_label(failure).text(lang) }
-                </td>
-                { for cells }
+                <td>{ settings.join(", ") }</td>
+                { for Fix::ALL.map(|fix| cell(Outage { fix, ..outage })) }
             </tr>
         }
     };
-    let rows = Workload::ALL.into_iter().flat_map(|workload| {
-        let volumes = [false, true].into_iter();
-        volumes
-            .flat_map(move |shared| Failure::ALL.map(move |failure| row(workload, shared, failure)))
-    });
-    let headings = Fix::ALL.map(|fix| {
-        let label = messages::fix_label(fix, Failure::Network);
-        html! { <th>{ label.text(lang) }</th> }
-    });
+    let rows = outages()
+        .into_iter()
+        .filter(|outage| outage.fix == QUIZ.fix && outage.fix_delay == QUIZ.fix_delay);
     html! {
-        <>
-            <h2>{ Label::Combinations.text(lang) }</h2>
-            <p>{ Label::CombinationsLead.text(lang) }</p>
+        <details>
+            <summary>{ Label::Combinations.text(lang) }</summary>
             <table>
                 <thead>
                     <tr>
                         <td></td>
-                        { for headings }
+                        { for Fix::ALL.map(|fix| html! { <th>{ heading(fix) }</th> }) }
                     </tr>
                 </thead>
-                <tbody>{ for rows }</tbody>
+                <tbody>{ for rows.map(row) }</tbody>
             </table>
-        </>
+        </details>
     }
 }

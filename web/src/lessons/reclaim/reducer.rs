@@ -1,5 +1,6 @@
-//! The state of the lesson: the reclaim policy, the reader's clicks, and the resulting cluster.
+//! The state of the figure: the reclaim policy, the reader's clicks, and the resulting cluster.
 
+use super::tour::Goal;
 use crate::lessons::history::ClickHistory;
 use std::rc::Rc;
 use tsunagu_lessons::reclaim::{self, DataLocation, UserAction};
@@ -10,7 +11,7 @@ use yew::Reducible;
 /// An action that the reader can take.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Action {
-    /// Deletes or recreates an object.
+    /// Deletes, recreates or edits an object.
     Click(UserAction),
     /// Replays the same clicks under another policy.
     Choose(ReclaimPolicy),
@@ -22,15 +23,6 @@ pub(super) enum Action {
     Reset,
 }
 
-/// A suggested click or selection.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Suggestion {
-    /// Click a button in the diagram.
-    Click(UserAction),
-    /// Select a policy.
-    Choose(ReclaimPolicy),
-}
-
 /// The reclaim policy, the click history, and the resulting state.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Demo {
@@ -39,25 +31,34 @@ pub(super) struct Demo {
     clicks: ClickHistory<UserAction>,
     /// The current state of the cluster.
     pub(super) world: World,
+    /// Whether the last action replayed earlier clicks under another policy.
+    pub(super) was_replayed: bool,
+    /// The results of the tour that the reader has not seen yet.
+    pub(super) remaining_goals: Vec<Goal>,
 }
 
 impl Reducible for Demo {
     type Action = Action;
 
     fn reduce(self: Rc<Demo>, action: Action) -> Rc<Demo> {
-        let Demo {
-            mut policy,
-            mut clicks,
-            ..
-        } = Rc::unwrap_or_clone(self);
+        let mut demo = Rc::unwrap_or_clone(self);
         match action {
-            Action::Click(click) => clicks.push(click),
-            Action::Choose(other) => policy = other,
-            Action::Undo => clicks.undo(),
-            Action::Redo => clicks.redo(),
-            Action::Reset => return Rc::new(Demo::from_permalink("")),
+            Action::Click(click) => demo.clicks.push(click),
+            Action::Choose(policy) => demo.policy = policy,
+            Action::Undo => demo.clicks.undo(),
+            Action::Redo => demo.clicks.redo(),
+            Action::Reset => {
+                demo.policy = ReclaimPolicy::Delete;
+                demo.clicks = Vec::new().into();
+                if demo.remaining_goals.is_empty() {
+                    demo.remaining_goals = Goal::ALL.to_vec();
+                }
+            }
         }
-        Rc::new(Demo::replay(policy, clicks))
+        demo.world = reclaim::replay(demo.policy, demo.clicks());
+        demo.was_replayed = matches!(action, Action::Choose(_)) && !demo.clicks().is_empty();
+        demo.update_goals();
+        Rc::new(demo)
     }
 }
 
@@ -67,19 +68,20 @@ impl Demo {
     pub(super) fn from_permalink(body: &str) -> Demo {
         let (policy, clicks) =
             reclaim::parse_permalink(body).unwrap_or((ReclaimPolicy::Delete, Vec::new()));
-        Demo::replay(policy, clicks.into())
+        let mut demo = Demo {
+            policy,
+            world: reclaim::replay(policy, &clicks),
+            clicks: clicks.into(),
+            was_replayed: false,
+            remaining_goals: Goal::ALL.to_vec(),
+        };
+        demo.update_goals();
+        demo
     }
 
-    fn replay(policy: ReclaimPolicy, clicks: ClickHistory<UserAction>) -> Demo {
-        let mut world = reclaim::world(policy);
-        for click in clicks.applied() {
-            click.apply(&mut world);
-        }
-        Demo {
-            policy,
-            clicks,
-            world,
-        }
+    fn update_goals(&mut self) {
+        self.remaining_goals
+            .retain(|goal| !goal.is_shown(&self.world));
     }
 
     /// Returns the applied clicks.
@@ -91,76 +93,6 @@ impl Demo {
     /// Returns `ok` while the PVC has the data, and otherwise a slug for where the data is.
     #[must_use]
     pub(super) fn outcome(&self) -> &'static str {
-        match DataLocation::from_world(&self.world) {
-            DataLocation::Claimed => "ok",
-            DataLocation::Terminating => "claim-in-use",
-            DataLocation::Deleted => "deleted",
-            DataLocation::Released => "released",
-            DataLocation::Available => "available",
-        }
-    }
-
-    /// Returns the next step of the tour: delete the PVC, lose the data, retain it instead, get an
-    /// empty disk, and finally recover the data.
-    #[must_use]
-    pub(super) fn suggestion(&self) -> Option<Suggestion> {
-        let has_claim = reclaim::current_claim(&self.world).is_some();
-        let has_pod = reclaim::current_pod(&self.world).is_some();
-        Some(match DataLocation::from_world(&self.world) {
-            DataLocation::Claimed if self.world.claims().count() > 1 => {
-                return (!has_pod).then_some(Suggestion::Click(UserAction::TogglePod));
-            }
-            DataLocation::Claimed => Suggestion::Click(UserAction::ToggleClaim),
-            DataLocation::Terminating => Suggestion::Click(UserAction::TogglePod),
-            DataLocation::Deleted => Suggestion::Choose(ReclaimPolicy::Retain),
-            DataLocation::Released if has_claim => Suggestion::Click(UserAction::ClearClaimRef),
-            DataLocation::Released => Suggestion::Click(UserAction::ToggleClaim),
-            // A PVC that is bound to another PV must be deleted first, and so must its pod.
-            DataLocation::Available if has_claim && has_pod => {
-                Suggestion::Click(UserAction::TogglePod)
-            }
-            DataLocation::Available => Suggestion::Click(UserAction::ToggleClaim),
-        })
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::lessons::terminal;
-    use tsunagu_diagnose::Cause;
-
-    #[test]
-    fn suggested_clicks_reach_every_outcome() {
-        let mut demo = Rc::new(Demo::from_permalink(""));
-        let mut outcomes = Vec::new();
-        while let Some(next) = demo.suggestion() {
-            demo = demo.reduce(match next {
-                Suggestion::Click(click) => Action::Click(click),
-                Suggestion::Choose(policy) => Action::Choose(policy),
-            });
-            outcomes.push(demo.outcome());
-            let exists = reclaim::current_claim(&demo.world).is_some()
-                || reclaim::current_pod(&demo.world).is_some();
-            let cause = if demo.outcome() == "claim-in-use" {
-                Cause::InUseProtection
-            } else {
-                Cause::Healthy
-            };
-            let code = reclaim::permalink(demo.policy, demo.clicks());
-            assert_eq!(terminal::cause(&code), exists.then_some(cause));
-            assert!(outcomes.len() < 20, "the suggestions should terminate");
-        }
-        let expected = [
-            "claim-in-use",
-            "deleted",
-            "released",
-            "released",
-            "available",
-            "available",
-            "ok",
-            "ok",
-        ];
-        assert_eq!(outcomes, expected);
+        DataLocation::from_world(&self.world).slug()
     }
 }

@@ -30,6 +30,57 @@ pub struct OutageTrace {
     pub wait_reasons: TimeSeries<WaitReason>,
 }
 
+impl OutageTrace {
+    /// Returns whether this rule is the root cause at any time.
+    #[must_use]
+    pub fn waits_for(&self, rule: Rule) -> bool {
+        spans(&self.wait_reasons).any(|span| span.state == WaitReason::Blocked(rule))
+    }
+
+    /// Returns how long this rule is the root cause, or `None` if it never is or stays so forever.
+    #[must_use]
+    pub fn wait_duration(&self, rule: Rule) -> Option<Millis> {
+        spans(&self.wait_reasons)
+            .find(|span| span.state == WaitReason::Blocked(rule))?
+            .duration()
+    }
+}
+
+/// A period in which a state does not change.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Span<T> {
+    /// The start, relative to the failure.
+    pub from: Millis,
+    /// The end, or `None` if the state lasts forever.
+    pub to: Option<Millis>,
+    /// The state.
+    pub state: T,
+}
+
+impl<T> Span<T> {
+    /// Returns the length of the period, or `None` if it never ends.
+    #[must_use]
+    pub fn duration(&self) -> Option<Millis> {
+        self.to.map(|to| to - self.from)
+    }
+}
+
+/// Iterates over the periods of a series.
+pub fn spans<T: Copy>(series: &[(Millis, T)]) -> impl Iterator<Item = Span<T>> {
+    let ends = series.iter().skip(1).map(|&(to, _)| Some(to)).chain([None]);
+    series
+        .iter()
+        .zip(ends)
+        .map(|(&(from, state), to)| Span { from, to, state })
+}
+
+/// Returns the state of a series at the given time.
+#[must_use]
+pub fn state_at<T: Copy>(series: &[(Millis, T)], time: Millis) -> Option<T> {
+    let &(_, state) = series.iter().rfind(|&&(from, _)| from <= time)?;
+    Some(state)
+}
+
 /// Whether a pod is Ready, or the reason why none is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum WaitReason {

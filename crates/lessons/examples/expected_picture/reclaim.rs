@@ -1,0 +1,43 @@
+//! The expected picture of the `reclaim` figure.
+
+use crate::Expected;
+use tsunagu_lessons::permalink::LinkError;
+use tsunagu_lessons::reclaim::{self, DataLocation};
+use tsunagu_model::cluster::{PodPhase, VolumePhase};
+
+pub(crate) fn expected(body: &str) -> Result<Expected, LinkError> {
+    let (policy, actions) = reclaim::parse_permalink(body)?;
+    let world = reclaim::replay(policy, &actions);
+    let location = DataLocation::from_world(&world);
+    let pod = reclaim::current_pod(&world).and_then(|id| world.pod(id));
+    let claim = reclaim::current_claim(&world).and_then(|id| world.claim(id));
+
+    let mut expected = Expected::default();
+    expected.one(format!("[data-lesson][data-outcome={}]", location.slug()));
+    expected.count("[data-object=Pod].absent", pod.is_none());
+    expected.count("[data-object=PVC].absent", claim.is_none());
+    expected.count(
+        "[data-status=Running]",
+        pod.is_some_and(|pod| pod.phase == PodPhase::Running),
+    );
+    expected.count(
+        "[data-status=Terminating]",
+        claim.is_some_and(|claim| claim.deletion_timestamp.is_some()),
+    );
+    expected.count(".volume.claimed", claim.is_some_and(|claim| claim.bound));
+    expected.count(".contents.full", location != DataLocation::Deleted);
+    expected.count(
+        "[data-action=clear-claim-ref]",
+        location == DataLocation::Released,
+    );
+
+    let mut volumes = world.volumes();
+    for (_, volume) in [volumes.next(), volumes.last()].into_iter().flatten() {
+        let name = &volume.spec.name;
+        expected.one(match volume.phase {
+            VolumePhase::Deleted => format!("[data-volume={name}]:not([data-phase])"),
+            phase => format!("[data-volume={name}][data-phase={phase:?}]"),
+        });
+    }
+    Ok(expected)
+}

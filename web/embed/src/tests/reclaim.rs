@@ -1,0 +1,68 @@
+//! The behavior of the `reclaim` figure.
+
+use super::harness::MountedFigure;
+use wasm_bindgen_test::wasm_bindgen_test;
+
+/// Mounts the figure and deletes the PVC and then the pod.
+async fn after_deleting_both() -> MountedFigure {
+    let figure = MountedFigure::new("reclaim").await;
+    figure.click_action("claim").await;
+    assert_eq!(figure.outcome(), "claim-in-use");
+    figure.click_action("pod").await;
+    figure
+}
+
+/// Returns the name and phase of each PV that exists.
+fn volumes(figure: &MountedFigure) -> Vec<String> {
+    let names = figure.attributes("[data-phase]", "data-volume");
+    let phases = figure.attributes("[data-phase]", "data-phase");
+    let volumes = names.iter().zip(phases);
+    volumes
+        .map(|(name, phase)| format!("{name} {phase}"))
+        .collect()
+}
+
+#[wasm_bindgen_test]
+async fn delete_removes_the_data_with_the_pvc() {
+    let figure = after_deleting_both().await;
+    assert_eq!(figure.outcome(), "deleted");
+    assert!(volumes(&figure).is_empty());
+}
+
+#[wasm_bindgen_test]
+async fn changing_the_policy_announces_the_replay() {
+    let figure = after_deleting_both().await;
+    figure.choose("reclaim", "Retain").await;
+    assert_eq!(figure.outcome(), "released");
+    assert_eq!(volumes(&figure), ["pv-1 Released"]);
+    figure.assert_verdict_contains("replayed with Retain from the start");
+    figure.assert_verdict_contains("cannot undelete");
+
+    figure.choose("reclaim", "Delete").await;
+    figure.assert_verdict_contains("replayed with Delete from the start");
+    figure.click_action("claim").await;
+    assert!(!figure.verdict().contains("replayed"));
+}
+
+#[wasm_bindgen_test]
+async fn retained_pv_binds_only_after_its_claim_ref_is_cleared() {
+    let figure = after_deleting_both().await;
+    figure.choose("reclaim", "Retain").await;
+    figure.click_action("claim").await;
+    assert_eq!(volumes(&figure), ["pv-1 Released", "pv-2 Bound"]);
+
+    for action in ["undo", "clear-claim-ref", "claim"] {
+        figure.click_action(action).await;
+    }
+    assert_eq!(figure.outcome(), "ok");
+    assert_eq!(volumes(&figure), ["pv-1 Bound"]);
+}
+
+#[wasm_bindgen_test]
+async fn recreated_pvc_is_also_protected_while_in_use() {
+    let figure = after_deleting_both().await;
+    for action in ["claim", "pod", "claim"] {
+        figure.click_action(action).await;
+    }
+    figure.assert_verdict_contains("not deleted yet");
+}

@@ -1,0 +1,74 @@
+//! The opening question: when does the pod run again?
+
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::node_death::{self as messages, Label};
+use tsunagu_lessons::node_death::Guess;
+use tsunagu_ui::components::{Icon, Shape};
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+/// Properties for [`Quiz`].
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct QuizProps {
+    /// The display language.
+    pub(super) lang: Lang,
+    /// The reader's guess, if there is one.
+    pub(super) guess: Option<Guess>,
+    /// Called when the reader guesses.
+    pub(super) onguess: Callback<Guess>,
+}
+
+/// A button for each guess, and afterward whether the guess was correct. All buttons are suggested,
+/// so that the hint does not give the answer away.
+#[component]
+pub(super) fn Quiz(props: &QuizProps) -> Html {
+    let QuizProps { lang, guess, .. } = *props;
+    let is_correct = *use_memo(guess, |guess| guess.is_some_and(Guess::is_correct));
+    let (shape, grade) = if is_correct {
+        (Shape::Check, Label::Correct)
+    } else {
+        (Shape::Cross, Label::Incorrect)
+    };
+    let group = use_node_ref();
+    let button = |guess: Guess| {
+        let group = group.clone();
+        let onclick = props.onguess.reform(move |_: MouseEvent| {
+            // The button is about to be removed, so keep the keyboard focus in its place.
+            if let Some(group) = group.cast::<HtmlElement>() {
+                let _ = group.focus();
+            }
+            guess
+        });
+        let value = guess.minutes().map(|minutes| minutes.to_string());
+        html! {
+            <button
+                type="button"
+                class="button suggested"
+                data-action="guess"
+                data-value={value.unwrap_or_else(|| "never".into())}
+                {onclick}
+            >
+                { messages::guess_label(guess, lang) }
+            </button>
+        }
+    };
+    html! {
+        <div
+            ref={&group}
+            class="quiz"
+            role="group"
+            aria-label={Label::Guess.text(lang)}
+            tabindex="-1"
+        >
+            if let Some(guess) = guess {
+                <p data-role="guess" data-correct={is_correct.to_string()}>
+                    <Icon {shape} />
+                    { messages::guessed(guess, lang) }
+                    <span class="visually-hidden">{ grade.text(lang) }</span>
+                </p>
+            } else {
+                { for Guess::ALL.map(button) }
+            }
+        </div>
+    }
+}

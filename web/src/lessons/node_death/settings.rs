@@ -1,0 +1,117 @@
+//! The controls for the time of the fix, the kind of failure, the volume and the workload.
+
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::node_death::{self as messages, Label};
+use tsunagu_lessons::node_death::MAX_FIX_DELAY_MINUTES;
+use tsunagu_model::cluster::examples::{Failure, Outage, Workload};
+use tsunagu_model::time::Millis;
+use tsunagu_model::volume::AccessMode;
+use tsunagu_ui::components::{Choice, ChoiceOption};
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// Properties for [`SettingsPanel`] and [`DelaySlider`].
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct SettingsProps {
+    /// The display language.
+    pub(super) lang: Lang,
+    /// The current outage.
+    pub(super) outage: Outage,
+    /// The suggested outage. The control that differs is highlighted.
+    pub(super) next: Option<Outage>,
+    /// Called with the new outage.
+    pub(super) onselect: Callback<Outage>,
+}
+
+/// One option of a control, and the outage that results from selecting it.
+struct SettingOption {
+    value: &'static str,
+    label: &'static str,
+    outage: Outage,
+}
+
+/// The three settings of the outage.
+#[component]
+pub(super) fn SettingsPanel(props: &SettingsProps) -> Html {
+    let SettingsProps { lang, outage, .. } = *props;
+    let failures = Failure::ALL.map(|failure| SettingOption {
+        value: failure.as_str(),
+        label: messages::failure_label(failure).text(lang),
+        outage: Outage { failure, ..outage },
+    });
+    let volumes = [false, true].map(|shared| {
+        let outage = Outage { shared, ..outage };
+        let mode = access_mode(outage).as_str();
+        SettingOption {
+            value: mode,
+            label: mode,
+            outage,
+        }
+    });
+    let workloads = Workload::ALL.map(|workload| SettingOption {
+        value: workload.as_str(),
+        label: workload.as_str(),
+        outage: Outage { workload, ..outage },
+    });
+
+    let choice = |control: &'static str, legend: Label, options: Vec<SettingOption>| {
+        let position = |outage| options.iter().position(|option| option.outage == outage);
+        let chosen = position(outage).unwrap_or(0);
+        let next = props.next.and_then(position);
+        let labels = options.iter().map(|option| ChoiceOption {
+            value: option.value.into(),
+            label: option.label.into(),
+        });
+        let labels: Vec<_> = labels.collect();
+        let onchoose = props
+            .onselect
+            .reform(move |index: usize| options[index].outage);
+        let legend = legend.text(lang);
+        html! { <Choice {control} {legend} options={labels} {chosen} {onchoose} {next} /> }
+    };
+    html! {
+        <div class="settings">
+            { choice("failure", Label::Failure, failures.into()) }
+            { choice("volume", Label::Volume, volumes.into()) }
+            { choice("workload", Label::Workload, workloads.into()) }
+        </div>
+    }
+}
+
+/// The slider for the time of the fix. It is transparent, and lies over the picture's marker.
+#[component]
+pub(super) fn DelaySlider(props: &SettingsProps) -> Html {
+    let SettingsProps { lang, outage, .. } = *props;
+    let is_suggested = props
+        .next
+        .is_some_and(|next| next.fix_delay != outage.fix_delay);
+    let oninput = props.onselect.reform(move |event: InputEvent| {
+        let slider: HtmlInputElement = event.target_unchecked_into();
+        Outage {
+            fix_delay: Millis::minutes(slider.value_as_number() as u64),
+            ..outage
+        }
+    });
+    html! {
+        <input
+            type="range"
+            class={classes!(is_suggested.then_some("suggested"))}
+            data-action="fix-time"
+            min="0"
+            max={MAX_FIX_DELAY_MINUTES.to_string()}
+            value={(outage.fix_delay.0 / Millis::minutes(1).0).to_string()}
+            aria-label={Label::ActionTime.text(lang)}
+            aria-valuetext={messages::action_time(outage.fix_delay, lang)}
+            {oninput}
+        />
+    }
+}
+
+/// Returns the access mode of the outage's volume.
+pub(super) fn access_mode(outage: Outage) -> AccessMode {
+    if outage.shared {
+        AccessMode::ReadWriteMany
+    } else {
+        AccessMode::ReadWriteOnce
+    }
+}

@@ -1,0 +1,135 @@
+//! The guided tour after the guess: the results that the reader should see, and the click that
+//! leads to the next.
+
+use super::reducer::Demo;
+use tsunagu_i18n::node_death::Hint;
+use tsunagu_lessons::node_death::MAX_FIX_DELAY_MINUTES;
+use tsunagu_lessons::node_death::simulation::{FixResult, Risk};
+use tsunagu_model::cluster::Damage;
+use tsunagu_model::cluster::examples::{Failure, Fix, Outage, Workload};
+use tsunagu_model::time::Millis;
+
+/// The delay that a click on the middle of the slider selects.
+const MIDDLE_DELAY: Millis = Millis::minutes(MAX_FIX_DELAY_MINUTES as u64 / 2);
+
+/// A result that the tour leads to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Goal {
+    /// A force delete works, but waits for the detach timer.
+    ForceDelete,
+    /// The out-of-service taint works at once.
+    Taint,
+    /// Forcing the pod off a node that still runs leaves two writers.
+    TwoWriters,
+    /// A node that comes back confirms that its pod stopped.
+    Repair,
+}
+
+impl Goal {
+    /// All goals, in the order of the tour.
+    pub(super) const ALL: [Goal; 4] = [
+        Goal::ForceDelete,
+        Goal::Taint,
+        Goal::TwoWriters,
+        Goal::Repair,
+    ];
+
+    /// Returns whether the figure shows this goal when `result` is selected.
+    pub(super) fn is_shown(self, result: &FixResult) -> bool {
+        let Outage { fix, shared, .. } = result.outage;
+        let recovers = result.outcome.recovery.is_some();
+        let moves_volume = recovers && !shared && result.risk == Risk::SafeOnlyIfOff;
+        match self {
+            Goal::ForceDelete => fix == Fix::ForceDelete && moves_volume,
+            Goal::Taint => fix == Fix::Taint && moves_volume,
+            Goal::TwoWriters => result.risk == Risk::Damage(Damage::ConcurrentWriters),
+            Goal::Repair => fix == Fix::Repair && recovers,
+        }
+    }
+}
+
+/// Returns the current outage with one suggested change, and the hint for that change. Returns
+/// `None` once the reader has seen every result.
+pub(super) fn suggest(demo: &Demo) -> Option<(Outage, Hint)> {
+    let mut outage = demo.state.outage;
+    let (failure, fix, fix_hint) = match demo.remaining_goals.first()? {
+        Goal::ForceDelete => (Failure::Power, Fix::ForceDelete, Hint::ForceDelete),
+        Goal::Taint => (Failure::Power, Fix::Taint, Hint::Taint),
+        Goal::TwoWriters => (Failure::Network, Fix::Taint, Hint::Taint),
+        Goal::Repair => (outage.failure, Fix::Repair, Hint::Repair),
+    };
+    let hint = if outage.workload == Workload::Pod {
+        outage.workload = Workload::StatefulSet;
+        Hint::StatefulSet
+    } else if outage.shared {
+        outage.shared = false;
+        Hint::ReadWriteOnce
+    } else if outage.failure != failure {
+        outage.failure = failure;
+        match failure {
+            Failure::Power => Hint::Power,
+            Failure::Network => Hint::Network,
+        }
+    } else if outage.fix != fix {
+        outage.fix = fix;
+        fix_hint
+    } else {
+        // Everything else is right, so the fix came too early.
+        outage.fix_delay = MIDDLE_DELAY;
+        Hint::Later
+    };
+    Some((outage, hint))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lessons::node_death::reducer::Action;
+    use crate::lessons::terminal;
+    use std::rc::Rc;
+    use tsunagu_diagnose::Cause;
+    use tsunagu_lessons::node_death::{Guess, QUIZ, outages};
+    use yew::Reducible;
+
+    /// Follows the suggestions to the takeaway. Returns the first state and the state after each.
+    fn follow(outage: Outage) -> Vec<Rc<Demo>> {
+        let mut demo = Rc::new(Demo::from_permalink(""))
+            .reduce(Action::Guess(Guess::Never))
+            .reduce(Action::Select(outage));
+        let mut states = vec![demo.clone()];
+        while let Some((next, _)) = suggest(&demo) {
+            demo = demo.reduce(Action::Select(next));
+            states.push(demo.clone());
+            assert!(states.len() < 15, "the tour loops from {outage:?}");
+        }
+        states
+    }
+
+    #[test]
+    fn tour_leads_through_two_writers_to_a_repair() {
+        let states = follow(QUIZ);
+        let outcomes: Vec<_> = states.iter().map(|demo| demo.outcome()).collect();
+        let expected = [
+            "termination-unconfirmed",
+            "ok",
+            "ok",
+            "concurrent-writers",
+            "ok",
+        ];
+        assert_eq!(outcomes, expected);
+        for demo in states {
+            let cause = terminal::cause(&demo.state.permalink());
+            assert_eq!(cause, Some(Cause::NodeUnreachable));
+        }
+    }
+
+    /// A fix without a delay races with the failure, so these outages need the most hints.
+    #[test]
+    fn tour_ends_from_every_outage_with_an_immediate_fix() {
+        for outage in outages() {
+            if outage.fix_delay == Millis::ZERO {
+                follow(outage);
+            }
+        }
+    }
+}

@@ -1,0 +1,158 @@
+//! The picture of the pod, the PVC and the PVs.
+
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::reclaim::{self as messages, Label};
+use tsunagu_lessons::reclaim::{self, ORIGINAL_VOLUME, UserAction};
+use tsunagu_model::cluster::{PodPhase, Volume, VolumeId, VolumePhase, World};
+use tsunagu_ui::components::{Button, Disk, Icon, Shape};
+use yew::prelude::*;
+
+/// The pod and its PVC, next to the original PV and the newest one.
+pub(super) struct Picture<'a> {
+    /// The cluster to draw.
+    pub(super) world: &'a World,
+    /// The click to highlight.
+    pub(super) next: Option<UserAction>,
+    /// Called when a button is clicked.
+    pub(super) on_click: Callback<UserAction>,
+    /// The display language.
+    pub(super) lang: Lang,
+}
+
+impl Picture<'_> {
+    /// Renders the picture.
+    pub(super) fn render(&self) -> Html {
+        let mut volumes = self.world.volumes();
+        let shown = [volumes.next(), volumes.last()].into_iter().flatten();
+        html! {
+            <div class="objects">
+                <div class="consumers">
+                    { self.object("Pod", "web", self.pod_status(), UserAction::TogglePod) }
+                    { self.object("PVC", "data", self.claim_status(), UserAction::ToggleClaim) }
+                </div>
+                <div class="volumes" role="group" aria-label={Label::Volumes.text(self.lang)}>
+                    { for shown.map(|(id, volume)| self.volume(id, volume)) }
+                </div>
+            </div>
+        }
+    }
+
+    /// Returns the status of the pod as `kubectl get` prints it, or `None` if there is no pod.
+    fn pod_status(&self) -> Option<&'static str> {
+        let pod = self.world.pod(reclaim::current_pod(self.world)?)?;
+        Some(match pod.phase {
+            PodPhase::Running => "Running",
+            _ => "Pending",
+        })
+    }
+
+    /// Returns the status of the PVC as `kubectl get` prints it, or `None` if there is no PVC.
+    fn claim_status(&self) -> Option<&'static str> {
+        let claim = self.world.claim(reclaim::current_claim(self.world)?)?;
+        Some(if claim.deletion_timestamp.is_some() {
+            "Terminating"
+        } else if claim.bound {
+            "Bound"
+        } else {
+            "Pending"
+        })
+    }
+
+    /// Renders the pod or the PVC, with the button that deletes or recreates it.
+    fn object(
+        &self,
+        kind: &'static str,
+        name: &'static str,
+        status: Option<&'static str>,
+        toggle: UserAction,
+    ) -> Html {
+        let label = status.map_or(Label::Recreate, |_| Label::Delete);
+        html! {
+            <div
+                class={classes!("object", status.is_none().then_some("absent"))}
+                role="group"
+                aria-label={format!("{kind} {name}")}
+                data-object={kind}
+                data-status={status}
+            >
+                <header>
+                    <span>{ kind }{ " " }<b>{ name }</b></span>
+                    <span class="phase">
+                        if matches!(status, Some("Running" | "Bound")) {
+                            <Icon shape={Shape::Check} />
+                        }
+                        { status.unwrap_or(Label::Deleted.text(self.lang)) }
+                    </span>
+                </header>
+                { self.button(toggle, label) }
+            </div>
+        }
+    }
+
+    /// Renders a PV with its phase and its data.
+    fn volume(&self, id: VolumeId, volume: &Volume) -> Html {
+        let Picture { world, lang, .. } = *self;
+        let name = AttrValue::from(volume.spec.name.to_string());
+        let phase = match volume.phase {
+            VolumePhase::Available => Some("Available"),
+            VolumePhase::Bound => Some("Bound"),
+            VolumePhase::Released => Some("Released"),
+            VolumePhase::Failed => Some("Failed"),
+            VolumePhase::Deleted => None,
+        };
+        let claim = reclaim::current_claim(world).and_then(|claim| world.claim(claim));
+        let is_claimed = claim.is_some_and(|claim| claim.bound && claim.volume == Some(id));
+        let contents: Vec<_> = world.contents(id).iter().map(ToString::to_string).collect();
+        let omitted = world
+            .volumes()
+            .take(id.index())
+            .skip(1)
+            .filter(|(_, older)| older.phase != VolumePhase::Deleted)
+            .count();
+        html! {
+            <div
+                key={name.as_str()}
+                class={classes!("volume", is_claimed.then_some("claimed"))}
+                role="group"
+                aria-label={&name}
+                data-volume={&name}
+                data-phase={phase}
+            >
+                <Disk volume={phase.map(|_| name.clone())} empty={&name} />
+                <div>
+                    <span class="phase">{ phase.unwrap_or(Label::Deleted.text(lang)) }</span>
+                    if phase.is_some() {
+                        if contents.is_empty() {
+                            <span class="contents">{ Label::Empty.text(lang) }</span>
+                        } else {
+                            <span class="contents full">{ contents.join(", ") }</span>
+                        }
+                    }
+                    if id == ORIGINAL_VOLUME && volume.phase == VolumePhase::Released {
+                        { self.button(UserAction::ClearClaimRef, Label::ClearClaimRef) }
+                    }
+                    if omitted > 0 {
+                        <small>{ messages::omitted_volumes(omitted, lang) }</small>
+                    }
+                </div>
+            </div>
+        }
+    }
+
+    fn button(&self, click: UserAction, label: Label) -> Html {
+        let action = match click {
+            UserAction::ToggleClaim => "claim",
+            UserAction::TogglePod => "pod",
+            UserAction::ClearClaimRef => "clear-claim-ref",
+        };
+        html! {
+            <Button
+                {action}
+                next={self.next == Some(click)}
+                onclick={self.on_click.reform(move |()| click)}
+            >
+                { label.text(self.lang) }
+            </Button>
+        }
+    }
+}

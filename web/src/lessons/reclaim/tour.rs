@@ -1,0 +1,143 @@
+//! The guided tour: the results that the reader should see, and the click that leads to the next.
+
+use super::reducer::{Action, Demo};
+use tsunagu_i18n::reclaim::Hint;
+use tsunagu_lessons::reclaim::{self, DataLocation, UserAction};
+use tsunagu_model::cluster::World;
+use tsunagu_model::volume::ReclaimPolicy;
+
+/// A result that the tour leads to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Goal {
+    /// A deleted PVC stays while a pod uses it.
+    InUse,
+    /// With `Delete`, the data is deleted with the PVC.
+    Deleted,
+    /// With `Retain`, the data stays, but a new PVC with the same name does not get it.
+    NotRebound,
+    /// A new PVC gets the data once the PV's `claimRef` is cleared.
+    Recovered,
+}
+
+impl Goal {
+    /// All goals, in the order of the tour.
+    pub(super) const ALL: [Goal; 4] = [
+        Goal::InUse,
+        Goal::Deleted,
+        Goal::NotRebound,
+        Goal::Recovered,
+    ];
+
+    /// Returns whether the figure shows this result for a state of the cluster.
+    pub(super) fn is_shown(self, world: &World) -> bool {
+        let location = DataLocation::from_world(world);
+        match self {
+            Goal::InUse => location == DataLocation::Terminating,
+            Goal::Deleted => location == DataLocation::Deleted,
+            Goal::NotRebound => {
+                location == DataLocation::Released && reclaim::current_claim(world).is_some()
+            }
+            Goal::Recovered => location == DataLocation::Claimed && world.claims().count() > 1,
+        }
+    }
+}
+
+/// Returns the suggested action and its hint, or `None` once the reader has seen every result.
+pub(super) fn suggest(demo: &Demo) -> Option<(Action, Hint)> {
+    let goal = *demo.remaining_goals.first()?;
+    let location = DataLocation::from_world(&demo.world);
+    let has_claim = reclaim::current_claim(&demo.world).is_some();
+    let has_pod = reclaim::current_pod(&demo.world).is_some();
+    let toggle_claim = Action::Click(UserAction::ToggleClaim);
+    let toggle_pod = Action::Click(UserAction::TogglePod);
+
+    Some(match (goal, location) {
+        (Goal::InUse, DataLocation::Claimed) if has_pod => (toggle_claim, Hint::DeleteUsedClaim),
+        (Goal::InUse, DataLocation::Claimed) => (toggle_pod, Hint::RecreatePod),
+        (Goal::InUse, _) => (Action::Reset, Hint::Reset),
+        (Goal::Deleted, _) if demo.policy == ReclaimPolicy::Retain => {
+            (Action::Choose(ReclaimPolicy::Delete), Hint::ChooseDelete)
+        }
+        (_, DataLocation::Deleted) => (Action::Choose(ReclaimPolicy::Retain), Hint::ChooseRetain),
+        (_, DataLocation::Claimed) => (toggle_claim, Hint::DeleteClaim),
+        (_, DataLocation::Terminating) => (toggle_pod, Hint::DeletePod),
+        (_, DataLocation::Released) if has_claim => (
+            Action::Click(UserAction::ClearClaimRef),
+            Hint::ClearClaimRef,
+        ),
+        (_, DataLocation::Released) => (toggle_claim, Hint::RecreateClaim),
+        // A PVC that is bound to another PV must be deleted first, and so must its pod.
+        (_, DataLocation::Available) if has_claim && has_pod => (toggle_pod, Hint::FreeClaim),
+        (_, DataLocation::Available) if has_claim => (toggle_claim, Hint::DeleteEmptyClaim),
+        (_, DataLocation::Available) => (toggle_claim, Hint::BindAgain),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lessons::terminal;
+    use std::rc::Rc;
+    use tsunagu_diagnose::Cause;
+    use yew::Reducible;
+
+    /// Follows the suggestions to the takeaway, and returns the state after each.
+    fn follow(mut demo: Rc<Demo>) -> Vec<Rc<Demo>> {
+        let mut states = Vec::new();
+        while let Some((action, _)) = suggest(&demo) {
+            demo = demo.reduce(action);
+            states.push(demo.clone());
+            assert!(states.len() < 20, "the tour loops at {:?}", demo.clicks());
+        }
+        states
+    }
+
+    #[test]
+    fn tour_reaches_every_outcome() {
+        let states = follow(Rc::new(Demo::from_permalink("")));
+        let outcomes: Vec<_> = states.iter().map(|demo| demo.outcome()).collect();
+        let expected = [
+            "claim-in-use",
+            "deleted",
+            "released",
+            "released",
+            "available",
+            "available",
+            "ok",
+        ];
+        assert_eq!(outcomes, expected);
+
+        for demo in states {
+            let has_objects = reclaim::current_claim(&demo.world).is_some()
+                || reclaim::current_pod(&demo.world).is_some();
+            let cause = match demo.outcome() {
+                "claim-in-use" => Cause::InUseProtection,
+                _ => Cause::Healthy,
+            };
+            let code = reclaim::permalink(demo.policy, demo.clicks());
+            assert_eq!(terminal::cause(&code), has_objects.then_some(cause));
+        }
+    }
+
+    #[test]
+    fn tour_ends_after_any_four_actions() {
+        fn explore(demo: &Rc<Demo>, depth: usize) {
+            follow(demo.clone());
+            if depth == 0 {
+                return;
+            }
+            let other_policy = match demo.policy {
+                ReclaimPolicy::Delete => ReclaimPolicy::Retain,
+                ReclaimPolicy::Retain => ReclaimPolicy::Delete,
+            };
+            for action in [
+                Action::Click(UserAction::ToggleClaim),
+                Action::Click(UserAction::TogglePod),
+                Action::Choose(other_policy),
+            ] {
+                explore(&demo.clone().reduce(action), depth - 1);
+            }
+        }
+        explore(&Rc::new(Demo::from_permalink("")), 4);
+    }
+}
