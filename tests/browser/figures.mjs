@@ -5,7 +5,7 @@ export const maxHeights = {
   volumes: { wide: 600, narrow: 920 },
 
   'node-death': { wide: 620, narrow: 880 },
-  'rule-book': { wide: 680, narrow: 920 },
+  'rule-book': { wide: 640, narrow: 920 },
   reclaim: { wide: 480, narrow: 660 },
 
   'late-binding': { wide: 640, narrow: 800 },
@@ -14,7 +14,8 @@ export const maxHeights = {
   partition: { wide: 640, narrow: 610 },
   placement: { wide: 640, narrow: 810 },
 
-  blackout: { wide: 640, narrow: 920 },
+  'request-path': { wide: 440, narrow: 580 },
+  blackout: { wide: 640, narrow: 900 },
 };
 
 /** The height in pixels that a small phone shows at once. A control and its verdict must fit. */

@@ -51,6 +51,7 @@ pub const CLUSTER: Bundle = Bundle {
         node_death::FIGURE,
         rule_book::FIGURE,
         reclaim::FIGURE,
+        blackout::request_path::FIGURE,
         blackout::FIGURE,
     ],
 };

@@ -9,6 +9,7 @@ pub fn stylesheet() -> String {
         BASE_STYLE,
         include_str!("lessons/volumes/volumes.css"),
         include_str!("lessons/blackout/blackout.css"),
+        include_str!("lessons/blackout/request_path.css"),
         include_str!("lessons/quorum/quorum.css"),
         include_str!("lessons/rule_book/rule_book.css"),
         include_str!("lessons/reclaim/reclaim.css"),

@@ -3,13 +3,14 @@
 
 mod lines;
 mod messages;
+pub mod request_path;
 mod runbook;
 mod verdict;
 
 pub use crate::volume::Verdict;
-pub use messages::{Label, Losses};
-pub use runbook::step;
-pub use verdict::{availability_label, initial_verdict, recovery_label, verdict};
+pub use messages::{Hint, Label};
+pub use runbook::{runbook, step};
+pub use verdict::{availability_label, cause_label, initial_verdict, recovery_label, verdict};
 
 use crate::Lang;
 use crate::cluster::format_duration;

@@ -15,43 +15,32 @@ texts! {
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
         Title: "バインド先はどの PV？", "Which PV does this PVC bind to?";
-        Claim: "PVC", "PVC";
         Volumes: "PV", "PVs";
         Omitted: "省略", "omitted";
         NoClass: "クラスなし", "no class";
-        AfterBinding: "バインド後の動作", "After binding";
-        NewDisk: "新しいディスク", "a new disk";
+        Unused: "使われない", "not used";
+        NewVolume: "新しい PV", "a new PV";
     }
 }
 
 texts! {
-    /// Notes on what happens to a PV after binding, for the article below the lesson.
+    /// The questions that lead through the figure, and its takeaway.
     #[allow(missing_docs, reason = "the texts document the variants")]
-    pub enum AfterBinding {
-        Expansion:
-            "StorageClass で allowVolumeExpansion が有効なら、ボリュームを後から拡張できる。ドライバーが対応していれば、Pod の実行中でも拡張できる。",
-            "A volume can be expanded if its StorageClass sets allowVolumeExpansion. Most drivers can do this while the volume is in use.";
-        ExpansionFails:
-            "要求サイズが大きすぎて拡張に失敗した場合は、値を減らして再試行できる。ただし、現在の容量（status.capacity）より大きい値にする必要がある。",
-            "If expansion fails, you can retry with a smaller request. It must still be greater than status.capacity, because volumes cannot shrink.";
-        Snapshot:
-            "スナップショットには、取得時点までの書き込みが含まれる。ドライバーによっては別のゾーンにも復元できる。",
-            "A snapshot contains what was written before it was taken. Some drivers can restore it in another zone.";
-        Clone:
-            "多くのドライバーでは、クローンは元のボリュームと同じゾーンにしか作成できない。",
-            "Many drivers can provision a clone only in the same zone as its source.";
-        ScaleDown:
-            "デフォルトでは、StatefulSet をスケールダウンしても PVC は残る。再びスケールアップすると、同じデータを使う。",
-            "By default, scaling down a StatefulSet keeps its PVCs, so scaling up again reuses the same data.";
-        NeverAttached:
-            "ReadWriteOnce と ReadOnlyMany を両方指定した PVC はバインドされるが、CSI ボリュームの場合はアタッチに失敗する。",
-            "A PVC that lists both ReadWriteOnce and ReadOnlyMany can be bound, but a CSI volume with both modes fails to attach.";
-        AccessModeNotEnforced:
-            "ファイル共有にはアタッチの操作がないため、ReadWriteOnce でも 2 つのノードから書き込めてしまう。",
-            "A file share has no attach step, so two nodes can write to it even with ReadWriteOnce.";
-        Contents:
-            "fsync していない書き込みは、ノードの電源が落ちると失われることがある。",
-            "Writes that were not flushed with fsync can be lost if the node loses power.";
+    pub enum Hint {
+        TooSmall: "pv-1 は 10G。10Gi の要求に足りる？", "Is pv-1, with 10G, large enough for 10Gi?";
+        Outranked: "pv-3 のほうが小さいのに、選ばれないのはなぜ？", "pv-3 is a closer fit. Why is it not chosen?";
+        DecimalSize: "要求を 10G にしたら、どれが選ばれる？", "Which PV does a request for 10G get?";
+        BinarySize: "要求を 10Gi に戻したら？", "Which PV does a request for 10Gi get?";
+        OtherNode: "Pod を node-b でしか動かせないとしたら？", "What if the pod has to run on node-b?";
+        Immediate: "Pod を待たずにバインドしたら？", "What if binding does not wait for the pod?";
+        WaitForFirstConsumer: "Pod のノードが決まるまでバインドを待ったら？", "What if binding waits until the pod has a node?";
+        ManualClass: "クラスを manual にしたら、どれが合う？", "Which PVs match the class manual?";
+        OmittedClass: "クラスを省略すれば、クラスなしの pv-2 になる？", "Does omitting the class select pv-2, which has none?";
+        ReadWriteOnce: "1 つのノードから使えれば十分なら？", "What if access from one node is enough?";
+        ReadWriteMany: "ReadWriteMany の PV も作ってもらえる？", "Can a ReadWriteMany PV be provisioned too?";
+        Takeaway:
+            "PV は、クラス、アクセスモード、容量がすべて合う必要がある。",
+            "A PV must fit the PVC in class, access modes and size.";
     }
 }
 
@@ -63,7 +52,7 @@ texts! {
         TooSmall: "容量不足", "too small";
         WrongClass: "クラスが違う", "wrong class";
         WrongVolumeMode: "volumeMode が違う", "wrong volumeMode";
-        ModeMissing: "accessModes 違い", "wrong access";
+        ModeMissing: "モードが違う", "wrong access mode";
         LabelMissing: "ラベルがない", "label missing";
         Reserved: "予約済み", "reserved";
         WrongNode: "別ノード用", "wrong node";
@@ -76,9 +65,7 @@ texts! {
 texts! {
     /// The outcome for the PVC, or for the PV that the reader asked about.
     enum Summary {
-        Question:
-            "{claim} の要求は {requested}、{volume} の容量は {size}。",
-            "{claim} requests {requested}; {volume} has {size}.";
+        Initial: "PVC {claim} は {requested} を要求している。", "PVC {claim} requests {requested}.";
         Chosen: "{claim} は {volume} にバインドされる。", "Yes, {claim} binds to {volume}.";
         TooSmall:
             "バインド不可。{size} は {requested} より小さい。",
@@ -105,13 +92,13 @@ texts! {
             "{volume} も条件に合うが、{chosen} が優先される。",
             "{volume} also matches, but {chosen} is preferred.";
         Bound:
-            "{claim} の要求は {requested}、バインド先は {size} の {volume}。",
+            "{requested} の要求に、{size} の {volume} がバインドされる。",
             "{claim} requests {requested} and binds to {volume} ({size}).";
         BoundExactly:
-            "{claim} は {volume} にバインド。ちょうど {size}。",
-            "{claim} binds to {volume}: exactly {size}.";
+            "{claim} はちょうど {size} の {volume} にバインドされる。",
+            "{claim} binds to {volume}, which has exactly {size}.";
         PodUnschedulable:
-            "{claim} は {volume} にバインド済みだが、web は {node} で動けない。",
+            "バインドはされたが、web は {node} で起動できない。",
             "{claim} is bound, but web cannot start on {node}.";
         Provisioned:
             "{requested} の PV が新たにプロビジョニングされる。",
@@ -129,7 +116,8 @@ texts! {
 texts! {
     /// The reason for each outcome.
     enum Reason {
-        Question: "バインドされるだろうか。", "Will they bind?";
+        Instructions: "PV を押すと、この PVC に合うかどうかがわかる。", "Click a PV to check it against the PVC.";
+        Replayed: "作り直した結果。", "Replayed. ";
         BoundWhole:
             "バインドは 1 対 1。余った容量もほかの PVC は使えない。",
             "Binding is one-to-one: the PVC gets the entire PV.";
@@ -186,9 +174,9 @@ pub fn note(volume_match: VolumeMatch, lang: Lang) -> &'static str {
     note.text(lang)
 }
 
-/// Returns the note shown next to the disk that could be provisioned.
+/// Returns the note shown next to the PV that could be provisioned.
 #[must_use]
-pub fn note_on_new_disk(outcome: Outcome, lang: Lang) -> &'static str {
+pub fn note_on_new_volume(outcome: Outcome, lang: Lang) -> &'static str {
     let note = match outcome {
         Outcome::InvalidQuantity(_) | Outcome::Invalid(_) => return "",
         Outcome::Bound(_) => Note::NotNeeded,
@@ -205,17 +193,15 @@ enum Explanation {
     Rule(Rule),
 }
 
-/// Returns the verdict after the last user action.
+/// Returns the verdict after the last of `actions`.
 #[must_use]
 pub fn verdict(
     request: &Request,
     result: &MatchResult,
-    last: Option<&UserAction>,
+    actions: &[UserAction],
     lang: Lang,
 ) -> Verdict {
-    let inspected = match last {
-        // The lesson opens with a question about the first PV.
-        None => Some(0),
+    let inspected = match actions.last() {
         Some(&UserAction::Guess(index)) => Some(index),
         _ => None,
     };
@@ -223,11 +209,11 @@ pub fn verdict(
         Outcome::Bound(index) => Some(index),
         _ => None,
     };
-    let (tone, summary, explanation) = if last.is_none() {
+    let (tone, summary, explanation) = if actions.is_empty() {
         (
             Tone::Plain,
-            Summary::Question,
-            Explanation::Text(Reason::Question),
+            Summary::Initial,
+            Explanation::Text(Reason::Instructions),
         )
     } else {
         inspected
@@ -252,10 +238,14 @@ pub fn verdict(
             &bytes(request.quantity().ok().and_then(|size| size.value())),
         ),
     ];
-    let reason = match explanation {
+    let mut reason = match explanation {
         Explanation::Text(reason) => fill(reason.text(lang), &values),
         Explanation::Rule(rule) => crate::cluster::rule(rule, lang).to_owned(),
     };
+    // A real PVC is never rebound, so say that a changed field creates the objects again.
+    if actions.len() > 1 && inspected.is_none() {
+        reason.insert_str(0, Reason::Replayed.text(lang));
+    }
     Verdict {
         tone,
         summary: fill(summary.text(lang), &values),

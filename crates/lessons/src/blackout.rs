@@ -45,6 +45,7 @@ mod example;
 mod layout;
 mod nesting;
 mod report;
+pub mod request_path;
 mod rule;
 mod service;
 mod sessions;

@@ -42,6 +42,14 @@ impl Request {
         }
     }
 
+    /// Returns whether the action would leave the request unchanged.
+    #[must_use]
+    pub fn is_unchanged_by(&self, action: &UserAction) -> bool {
+        let mut changed = self.clone();
+        changed.apply(action);
+        changed == *self
+    }
+
     /// Returns the request that results from these actions.
     #[must_use]
     pub fn from_actions(actions: &[UserAction]) -> Request {

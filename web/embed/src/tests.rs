@@ -1,10 +1,12 @@
 //! The tests that `wasm-pack test --headless --chrome web/embed` runs.
 
+mod blackout;
 mod harness;
 mod model;
 mod node_death;
 mod quorum;
 mod reclaim;
+mod rule_book;
 mod volumes;
 
 wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);

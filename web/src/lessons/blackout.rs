@@ -1,28 +1,26 @@
 //! The `blackout` lesson: when one failure domain goes down, do writes still work, which apps stay
 //! up, and when does everything recover?
 
-mod hint;
+mod diagram;
 mod impact;
-mod losses;
-mod plan;
 mod reducer;
-
-pub(crate) use reducer::simulate;
+pub mod request_path;
+mod runbook;
+mod tour;
 
 use crate::figure::{Figure, FigureEvent, FigureProps, use_change};
 use crate::lesson::{Lesson, Table, article, rules};
-use impact::Impact;
-use losses::Losses;
-use plan::Plan;
+use diagram::Diagram;
 use reducer::{Action, Demo};
-use tsunagu_i18n::blackout::{self as messages, Label};
-use tsunagu_i18n::{Listing, Tone};
-use tsunagu_lessons::blackout::state::{self, LessonState, OutageDuration, UserAction};
+use runbook::Runbook;
+use tsunagu_i18n::blackout::{self as messages, Hint, Label};
+use tsunagu_i18n::{Lang, Listing, Tone};
+use tsunagu_lessons::blackout::state::{self, LessonState, OutageDuration, Scenario, UserAction};
 use tsunagu_lessons::blackout::{Example, Rule};
-use tsunagu_ui::components::{Choice, ChoiceOption, Tools, Verdict};
+use tsunagu_ui::components::{Choice, ChoiceOption, Guide, Tools, Verdict};
 use yew::prelude::*;
 
-/// The interactive figure.
+/// The figure of the whole cluster, as nested failure domains.
 pub const FIGURE: Figure = Figure {
     slug: state::SLUG,
     title: |lang| Label::Title.text(lang),
@@ -34,13 +32,13 @@ pub const FIGURE: Figure = Figure {
 pub const LESSON: Lesson = Lesson {
     slug: FIGURE.slug,
     article: article!("blackout"),
-    figures: &[FIGURE],
+    figures: &[request_path::FIGURE, FIGURE],
     thumbnail: include_str!("blackout/thumbnail.svg"),
     question: Listing::BlackoutQuestion,
     rules: rules!(Rule::ALL, messages::rule),
     tables: &[Table {
-        name: "details",
-        view: |lang| html! { <Losses {lang} /> },
+        name: "runbook",
+        view: |lang| html! { <Runbook {lang} /> },
     }],
 };
 
@@ -73,46 +71,13 @@ pub fn Blackout(props: &FigureProps) -> Html {
         Callback::from(move |click| demo.dispatch(Action::Click(click)))
     };
 
-    let scenario = demo.scenario();
-    let next = hint::suggest(&demo);
-    let suggested_domain = match next {
-        Some(UserAction::ToggleFailure(name)) => Some(name),
-        _ => None,
+    let (next, hint) = tour::suggest(&demo).unzip();
+    let diagram = Diagram {
+        demo: &demo,
+        next,
+        on_click: &on_click,
+        lang,
     };
-    let suggested_example = match next {
-        Some(UserAction::SelectExample(example)) => Some(example as usize),
-        _ => None,
-    };
-    let suggested_duration = match next {
-        Some(UserAction::SetDuration(duration)) => Some(duration as usize),
-        _ => None,
-    };
-
-    let examples = [Label::TwoSites, Label::ThreeSites]
-        .into_iter()
-        .zip(Example::ALL);
-    let examples = examples.map(|(label, option)| ChoiceOption {
-        value: option.as_str().into(),
-        label: label.text(lang).into(),
-    });
-    let durations = [Label::OneMinute, Label::FifteenMinutes, Label::Permanent]
-        .into_iter()
-        .zip(OutageDuration::ALL);
-    let durations = durations.map(|(label, option)| ChoiceOption {
-        value: option.as_str().into(),
-        label: label.text(lang).into(),
-    });
-    let messages::Verdict {
-        tone,
-        summary,
-        reason,
-    } = match demo.report() {
-        Some(report) => messages::verdict(demo.layout(), report, lang),
-        None => messages::initial_verdict(suggested_domain.unwrap_or("site-a"), lang),
-    };
-    let on_example = on_click.reform(|index: usize| UserAction::SelectExample(Example::ALL[index]));
-    let on_duration =
-        on_click.reform(|index: usize| UserAction::SetDuration(OutageDuration::ALL[index]));
     html! {
         <section
             class="lesson blackout"
@@ -131,33 +96,77 @@ pub fn Blackout(props: &FigureProps) -> Html {
                     onreset={dispatch(Action::Reset)}
                 />
             </header>
-            <div class="settings">
-                <Choice
-                    control="example"
-                    legend={Label::Examples.text(lang)}
-                    options={examples.collect::<Vec<_>>()}
-                    chosen={scenario.example as usize}
-                    next={suggested_example}
-                    onchoose={on_example}
-                />
-                <span class="duration-label" aria-hidden="true">{ Label::Duration.text(lang) }</span>
-                <Choice
-                    control="duration"
-                    legend={Label::Duration.text(lang)}
-                    options={durations.collect::<Vec<_>>()}
-                    chosen={scenario.duration as usize}
-                    next={suggested_duration}
-                    onchoose={on_duration}
-                />
-            </div>
-            <Plan
+            { settings(demo.scenario(), next, &on_click, lang) }
+            { diagram.render() }
+            { impact::view(&demo, lang) }
+            { verdict(&demo, lang) }
+            <Guide
                 {lang}
-                demo={demo.clone()}
-                next={suggested_domain}
-                ontoggle={on_click.reform(UserAction::ToggleFailure)}
+                hint={hint.map(|hint| AttrValue::from(hint.text(lang)))}
+                takeaway={Hint::Takeaway.text(lang)}
             />
-            <Impact {lang} demo={demo.clone()} />
-            <Verdict rejected={tone == Tone::Danger} {tone} {summary} {reason} />
         </section>
     }
+}
+
+/// Renders the choice of cluster and of outage duration.
+fn settings(
+    scenario: Scenario,
+    next: Option<UserAction>,
+    on_click: &Callback<UserAction>,
+    lang: Lang,
+) -> Html {
+    let option = |value: &'static str, label: Label| ChoiceOption {
+        value: value.into(),
+        label: label.text(lang).into(),
+    };
+    let examples = Example::ALL.map(|example| match example {
+        Example::TwoSites => option(example.as_str(), Label::TwoSites),
+        Example::ThreeSites => option(example.as_str(), Label::ThreeSites),
+    });
+    let durations = OutageDuration::ALL.map(|duration| match duration {
+        OutageDuration::OneMinute => option(duration.as_str(), Label::OneMinute),
+        OutageDuration::FifteenMinutes => option(duration.as_str(), Label::FifteenMinutes),
+        OutageDuration::Permanent => option(duration.as_str(), Label::Permanent),
+    });
+    let example_clicks = Example::ALL.map(UserAction::SelectExample);
+    let duration_clicks = OutageDuration::ALL.map(UserAction::SetDuration);
+    let suggested = |clicks: &[UserAction]| clicks.iter().position(|&click| Some(click) == next);
+    html! {
+        <div class="settings">
+            <span aria-hidden="true">{ Label::Examples.text(lang) }</span>
+            <Choice
+                control="example"
+                legend={Label::Examples.text(lang)}
+                options={examples.to_vec()}
+                chosen={scenario.example as usize}
+                next={suggested(&example_clicks)}
+                onchoose={on_click.reform(move |index: usize| example_clicks[index])}
+            />
+            <span aria-hidden="true">{ Label::Duration.text(lang) }</span>
+            <Choice
+                control="duration"
+                legend={Label::Duration.text(lang)}
+                options={durations.to_vec()}
+                chosen={scenario.duration as usize}
+                next={suggested(&duration_clicks)}
+                onchoose={on_click.reform(move |index: usize| duration_clicks[index])}
+            />
+        </div>
+    }
+}
+
+fn verdict(demo: &Demo, lang: Lang) -> Html {
+    let messages::Verdict {
+        tone,
+        summary,
+        mut reason,
+    } = match demo.report() {
+        Some(report) => messages::verdict(demo.layout(), report, lang),
+        None => messages::initial_verdict(lang),
+    };
+    if demo.is_replay() {
+        reason.insert_str(0, Label::Replayed.text(lang));
+    }
+    html! { <Verdict rejected={tone == Tone::Danger} {tone} {summary} {reason} /> }
 }

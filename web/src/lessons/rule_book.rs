@@ -1,19 +1,19 @@
 //! The `rule-book` lesson: which PV does a PVC bind to, and why not the others?
 
-mod claim;
-mod hint;
+mod manifests;
 mod reducer;
+mod tour;
 mod volumes;
 
 use crate::figure::{Figure, FigureEvent, FigureProps, use_change};
 use crate::lesson::{Lesson, RuleRow, article};
-use claim::ClaimCard;
+use manifests::Manifests;
 use reducer::{Action, Demo};
-use tsunagu_i18n::rule_book::{self as messages, Label};
+use tsunagu_i18n::rule_book::{self as messages, Hint, Label};
 use tsunagu_i18n::{Lang, Listing, cluster};
 use tsunagu_lessons::rule_book::static_provisioning::{Preference, RULES};
 use tsunagu_lessons::rule_book::{self, UserAction};
-use tsunagu_ui::components::{Tools, Verdict};
+use tsunagu_ui::components::{Guide, Tools, Verdict};
 use volumes::VolumeList;
 use yew::prelude::*;
 
@@ -80,7 +80,7 @@ pub fn RuleBook(props: &FigureProps) -> Html {
     };
     let request = demo.request();
     let result = demo.result();
-    let next = demo.suggestion();
+    let (next, hint) = tour::suggest(&demo).unzip();
     let has_clicked = !demo.clicks().is_empty();
     let inspected = match demo.clicks().last() {
         Some(&UserAction::Guess(index)) => Some(index),
@@ -90,7 +90,7 @@ pub fn RuleBook(props: &FigureProps) -> Html {
         tone,
         summary,
         reason,
-    } = messages::verdict(&request, &result, demo.clicks().last(), lang);
+    } = messages::verdict(&request, &result, demo.clicks(), lang);
     html! {
         <section
             class="lesson rule-book"
@@ -110,7 +110,7 @@ pub fn RuleBook(props: &FigureProps) -> Html {
                 />
             </header>
             <div class="matching">
-                <ClaimCard
+                <Manifests
                     {lang}
                     request={request.clone()}
                     result={has_clicked.then_some(result)}
@@ -127,6 +127,11 @@ pub fn RuleBook(props: &FigureProps) -> Html {
                 />
             </div>
             <Verdict rejected={demo.outcome() != "ok"} {tone} {summary} {reason} />
+            <Guide
+                {lang}
+                hint={hint.map(|hint| AttrValue::from(hint.text(lang)))}
+                takeaway={Hint::Takeaway.text(lang)}
+            />
         </section>
     }
 }

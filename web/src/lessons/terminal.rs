@@ -172,7 +172,7 @@ fn reclaim_output(body: &str) -> Result<Option<String>, LinkError> {
 /// only etcd can be queried.
 fn blackout_output(body: &str) -> Result<Option<String>, LinkError> {
     let state = blackout::state::LessonState::parse_permalink(body)?;
-    let world = crate::lessons::blackout::simulate(state.scenario(state.actions.len()));
+    let world = state.scenario(state.actions.len()).simulate();
     let Some(report) = world.report() else {
         return Ok(kubectl_output(&world.healthy_checkpoint().cluster, &[]));
     };

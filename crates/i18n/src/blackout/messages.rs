@@ -131,41 +131,58 @@ texts! {
 }
 
 texts! {
-    /// Labels used only by the lesson.
+    /// The labels of the `blackout` figure and of its runbook table.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
-        Title: "障害が起きても動き続けるのは？", "What still works in an outage?";
+        Title: "道連れになるのはどれ？", "What goes down with it?";
         Examples: "クラスター", "Cluster";
         TwoSites: "2 拠点", "2 sites";
         ThreeSites: "3 拠点", "3 sites";
-        Duration: "停止時間", "Outage";
+        Duration: "停止時間", "Down for";
         OneMinute: "1 分", "1 min";
         FifteenMinutes: "15 分", "15 min";
-        Permanent: "無期限", "permanent";
-        Plan: "停止対象", "What can fail";
-        Impact: "影響範囲", "Impact";
-        Off: "停止", "off";
-        Balancer: "LB", "load balancer";
-        Storage: "ディスク", "disks";
+        Permanent: "無期限", "forever";
+        Diagram: "障害ドメイン", "Failure domains";
+        Off: "停止中", "down";
+        Site: "拠点", "site";
+        Rack: "ラック", "rack";
+        Power: "電源系統", "feed";
         Hypervisor: "仮想化ホスト", "hypervisor";
+        LoadBalancer: "ロードバランサー", "load balancer";
+        Storage: "ストレージ", "storage";
         Member: "etcd", "etcd";
-        ReadOnly: "書込不可", "no writes";
-        Writable: "書込可", "writable";
+        NoQuorum: "書込不可", "no quorum";
+        Writable: "書き込める", "accepts writes";
+        NotWritable: "書き込めない", "no writes";
+        QuorumLost: "過半数がない", "quorum lost";
+        RunningPod: "実行中", "running";
+        StoppedPod: "停止", "stopped";
+        NewPod: "再作成あり", "replacement";
+        Service: "対象", "Name";
+        Running: "稼働", "Up";
+        Status: "状態", "Status";
+        Recovery: "復旧", "Recovery";
+        Failure: "障害箇所", "Failure";
+        Impact: "影響", "Impact";
+        Steps: "対処", "What to do";
+        NoSteps: "Kubernetes 側の操作は不要。", "Kubernetes needs no action.";
+        Replayed: "同じ障害でやり直した結果。", "Same outage, replayed. ";
     }
 }
 
 texts! {
-    /// Labels for the table below the lesson.
+    /// The questions that lead through the `blackout` figure, and its takeaway.
     #[allow(missing_docs, reason = "the texts document the variants")]
-    pub enum Losses {
-        Title: "ほかの箇所が 15 分停止したら", "If something else is down for 15 minutes";
-        Lead:
-            "2 拠点のクラスターで、1 か所ずつ停止させる。セッションは、ウォームアップ済みのサンドボックスで実行中の作業を指す。",
-            "One failure at a time in the two-site cluster. Sessions are those running in warm sandboxes.";
-        Lost: "障害箇所", "Failure";
-        Impact: "影響", "Impact";
-        Steps: "対処", "What to do";
-        Nothing: "対処は不要。自動的に復旧する。", "Nothing. It recovers automatically.";
+    pub enum Hint {
+        Rack: "rack-a1 が落ちると、何が一緒に止まる？", "What does rack-a1 take down with it?";
+        Site: "site-a が丸ごと停電したら？", "What is left if all of site-a goes dark?";
+        Node: "ノード 1 台だけなら、すべて自動で復旧する？", "Does everything recover from losing just one node?";
+        TwoSites: "拠点が 2 つしかなかったら？", "What if there are only two sites?";
+        ThreeSites: "etcd を 3 拠点に分ければ、アプリも助かる？", "Does spreading etcd over three sites save the apps?";
+        Permanent: "そのノードが二度と戻らなかったら？", "What if that node never comes back?";
+        Takeaway:
+            "etcd を分散しても、入口とデータは守れない。",
+            "Spreading etcd protects etcd, not your traffic or your data.";
     }
 }
 
@@ -173,10 +190,20 @@ texts! {
     /// Short status labels for a workload.
     pub(super) enum Status {
         Available: "使える", "works";
-        PodsMissing: "{missing} 個不足", "{missing} missing";
-        Degraded: "一部が失敗", "some fail";
-        Hung: "ハング", "hangs";
+        PodsMissing: "使える（{missing} 個不足）", "works, {missing} missing";
+        Degraded: "一部が失敗", "some requests fail";
         Down: "使えない", "down";
+    }
+}
+
+texts! {
+    /// Short labels for the reason that requests fail.
+    pub(super) enum ShortCause {
+        LoadBalancerDown: "LB が停止", "no load balancer";
+        NoRoute: "Pod に届かない", "no route to pods";
+        NoWorkingEndpoints: "動く Pod がない", "no running pod";
+        StaleEndpoints: "応答しない宛先", "stale endpoints";
+        StorageDown: "ストレージ待ち", "hung on storage";
     }
 }
 
@@ -198,7 +225,7 @@ texts! {
 texts! {
     /// The one-sentence outcome of an outage.
     pub(super) enum Summary {
-        Healthy: "現在はすべて正常。", "All systems healthy.";
+        Healthy: "現在はすべて正常。", "Everything is up.";
         Unnoticed: "誰も気づかない。", "Nobody notices.";
         Available:
             "サービスも変更操作も、すべて使える。",
@@ -213,7 +240,7 @@ texts! {
             "変更はできるが、{apps} は使えない。",
             "Changes still work, but users cannot use {apps}.";
         AllAppsDown:
-            "コントロールプレーンは正常だが、誰も使えない。",
+            "コントロールプレーンは正常だが、アプリは全滅。",
             "The control plane is healthy, but no app is usable.";
         NoWrites:
             "ユーザーは気づかない。だが、何も変更できない。",
@@ -225,7 +252,7 @@ texts! {
             "何も変更できず、{apps} も使えない。",
             "Changes are blocked, and users cannot use {apps}.";
         NoWritesAllAppsDown:
-            "何も変更できず、誰も使えない。",
+            "何も変更できず、アプリもすべて使えない。",
             "Changes are blocked, and no app is usable.";
     }
 }
@@ -233,8 +260,9 @@ texts! {
 texts! {
     /// The one-sentence cause of the outcome.
     pub(super) enum Cause {
-        Question:
-            "{name} が今夜落ちたら、誰が困る？", "If {name} fails tonight, who is affected?";
+        Instructions:
+            "名前を押すと、その枠の中身ごと停止する。",
+            "Click a name to take it down, along with everything inside its box.";
         QuorumLost:
             "etcd は {voters} 台中 {up} 台では書き込めないが、実行中の Pod は動き続ける。",
             "With {up} of {voters} etcd members up, writes fail, but existing pods keep running.";
@@ -242,14 +270,14 @@ texts! {
             "etcd は {voters} 台中 {up} 台では書き込めず、代わりの Pod も作れない。",
             "With {up} of {voters} etcd members up, writes fail, so pods are not replaced.";
         QuorumAndLoadBalancerLost:
-            "etcd の過半数も LB も {names} にあった。",
+            "etcd の過半数も、唯一のロードバランサーも {names} にあった。",
             "{names} had the etcd majority and the only load balancer.";
         QuorumKept:
             "etcd は {voters} 台中 {up} 台が残り、過半数がある。",
             "With {up} of {voters} members up, etcd still has quorum.";
         OnlyLoadBalancer:
-            "ロードバランサーは {names} だけだった。",
-            "{names} was the only load balancer.";
+            "唯一のロードバランサー {names} が停止し、動いている Pod にもリクエストが届かない。",
+            "{names} was the only load balancer, so no request reaches even the running pods.";
         NoRoute: "Pod は動いているが、到達できない。", "The pods are running but unreachable.";
         OnlyCopyOfData:
             "データは {names} にしかない。etcd はボリュームを複製しない。",
@@ -292,7 +320,7 @@ texts! {
 
 texts! {
     /// The runbook steps.
-    pub(crate) enum Runbook {
+    pub(super) enum Runbook {
         WaitForQuorum:
             "待つ。停止したメンバーはデータを保持したまま復帰する。`--force-new-cluster` もスナップショットからの復元も行わない（復帰時にスプリットブレインになる）。",
             "Wait. The failed members will rejoin with their data. Do not use `--force-new-cluster` or restore a snapshot: that causes a split brain when they rejoin.";
@@ -303,17 +331,17 @@ texts! {
             "失われたメンバーが二度と起動しないことを確認してから、{from} かスナップショットから新しいクラスターを起動する（`etcd --force-new-cluster`、`etcdutl snapshot restore`）。{from} は遅れていた可能性があり、その分の書き込みは失われる。",
             "Make sure that the lost members can never start again, then start a new cluster from {from} or from a snapshot (`etcd --force-new-cluster`, `etcdutl snapshot restore`). {from} may have been lagging; any writes it missed are lost.";
         BypassLoadBalancers:
-            "ロードバランサーがすべて停止している。DNS か VIP を稼働中の拠点に向け、kubelet が使う API のアドレスも同様に切り替える。Pod はすべて動いているので削除しない。",
-            "All load balancers are down. Point the DNS name or VIP at a surviving site, along with the API address that the kubelets use. Do not delete pods: they are still running.";
+            "ロードバランサーがすべて停止している。DNS か仮想 IP を切り替え、ユーザーの通信は残ったノードへ、API のアドレスは残ったコントロールプレーンノードへ向ける。",
+            "All load balancers are down. Change the DNS records or virtual IPs to send users to a surviving node, and API clients to a surviving control plane node.";
         Taint:
             "{node} の電源が切れていることを確認し（BMC、クラウドのコンソール、目視）、`kubectl taint nodes {node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` を実行する。これで {names} が復旧できる。ノードが復帰したら `kubectl taint nodes {node} node.kubernetes.io/out-of-service-` で外す。",
             "Confirm that {node} is powered off (BMC, cloud console or in person), then run `kubectl taint nodes {node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`. This unblocks {names}. Once the node is back, run `kubectl taint nodes {node} node.kubernetes.io/out-of-service-`.";
         DoNotTaint:
-            "{node} にはテイントも `--force` も使わない。ネットワークが分断されただけで、Pod は動いており、書き込み中の可能性がある。",
-            "Do not taint {node} or use `--force`: it is only partitioned, so its pods are still running and may be writing.";
+            "{nodes} にはテイントも Pod の強制削除も使わない。API サーバーに届かないだけで、Pod は動いており、書き込み中の可能性がある。",
+            "Do not taint {nodes} or force delete pods there. Only the connection to the API server is lost: the pods are still running and may be writing.";
         RepairStorage:
-            "{store} を復旧する。データは無事だが、別の場所にアタッチしても読めない。待機中のプロセスは、復旧後に処理を再開する。",
-            "Repair {store}. Its data is intact but cannot be read from anywhere else. Blocked processes resume when it recovers.";
+            "{store} を復旧する。ボリュームはそこにしかないので、Pod を移しても解決しない。",
+            "Bring {store} back. Its volumes exist nowhere else, so moving the pods does not help.";
         CheckFilesystem:
             "{volume} は整合性を確認してから使う（fsck、データベースの検査）。",
             "Verify {volume} before using it (fsck, or the database's integrity check).";

@@ -1,10 +1,33 @@
 //! Runbook steps for recovering from an outage.
 
 use super::messages::Runbook;
-use super::{join_names, machine_name, node_name, workload_name};
+use super::{join_names, machine_name, node_list, node_name, workload_name};
 use crate::Lang;
 use crate::template::fill;
 use tsunagu_lessons::blackout::{OutageReport, RunbookStep, World};
+use tsunagu_model::names::NodeId;
+
+/// Describes all steps of the runbook. The warnings about unreachable nodes are merged into one.
+#[must_use]
+pub fn runbook(world: &World, report: &OutageReport, lang: Lang) -> Vec<String> {
+    let mut texts = Vec::new();
+    let mut unreachable = Vec::new();
+    for runbook_step in &report.steps {
+        match runbook_step {
+            RunbookStep::DoNotTaint(node) => unreachable.push(*node),
+            other => texts.push(step(world, report, other, lang)),
+        }
+    }
+    if !unreachable.is_empty() {
+        texts.push(do_not_taint(report, &unreachable, lang));
+    }
+    texts
+}
+
+fn do_not_taint(report: &OutageReport, nodes: &[NodeId], lang: Lang) -> String {
+    let nodes = node_list(report, nodes, lang);
+    fill(Runbook::DoNotTaint.text(lang), &[("nodes", &nodes)])
+}
 
 /// Describes one runbook step.
 #[must_use]
@@ -54,10 +77,7 @@ pub fn step(world: &World, report: &OutageReport, step: &RunbookStep, lang: Lang
             ];
             fill(Runbook::Taint.text(lang), &values)
         }
-        RunbookStep::DoNotTaint(node) => fill(
-            Runbook::DoNotTaint.text(lang),
-            &[("node", node_name(report, *node))],
-        ),
+        RunbookStep::DoNotTaint(node) => do_not_taint(report, &[*node], lang),
         RunbookStep::RepairStorage { machine: index } => fill(
             Runbook::RepairStorage.text(lang),
             &[("store", machine_name(layout, *index))],

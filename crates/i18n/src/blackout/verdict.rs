@@ -1,6 +1,6 @@
 //! The lesson's verdict on an outage: who is affected, for how long, and why.
 
-use super::messages::{Cause, RecoveryText, Status, Summary};
+use super::messages::{Cause, RecoveryText, ShortCause, Status, Summary};
 use super::{domain_list, join_names, machine_name, node_name, workload_name};
 use crate::template::fill;
 use crate::volume::Verdict;
@@ -15,15 +15,28 @@ use tsunagu_model::time::Millis;
 /// Returns a short availability label. If users are unaffected, reports the number of missing pods
 /// instead.
 #[must_use]
-pub fn availability_label(availability: Availability, missing: u32, lang: Lang) -> String {
+pub fn availability_label(availability: Availability, missing: usize, lang: Lang) -> String {
     let status = match availability {
         Availability::All if missing > 0 => Status::PodsMissing,
         Availability::All => Status::Available,
         Availability::Some(_) => Status::Degraded,
-        Availability::None(Rule::StorageDown) => Status::Hung,
         Availability::None(_) => Status::Down,
     };
     fill(status.text(lang), &[("missing", &missing.to_string())])
+}
+
+/// Returns a short label for the reason that requests fail, if any do.
+#[must_use]
+pub fn cause_label(availability: Availability, lang: Lang) -> Option<&'static str> {
+    let cause = match availability.rule()? {
+        Rule::LoadBalancerDown => ShortCause::LoadBalancerDown,
+        Rule::NoRoute => ShortCause::NoRoute,
+        Rule::NoWorkingEndpoints => ShortCause::NoWorkingEndpoints,
+        Rule::StaleEndpoints => ShortCause::StaleEndpoints,
+        Rule::StorageDown => ShortCause::StorageDown,
+        Rule::UnknownDomain | Rule::NoFailedDomains => return None,
+    };
+    Some(cause.text(lang))
 }
 
 /// Formats the rounded time until recovery or, if the impact has already ended, how long it
@@ -67,14 +80,13 @@ fn format_range(from: Millis, to: Millis, lang: Lang) -> String {
     )
 }
 
-/// Returns the verdict shown before any outage, which asks what happens if `name` fails.
+/// Returns the verdict shown before any outage.
 #[must_use]
-pub fn initial_verdict(name: &str, lang: Lang) -> Verdict {
-    let reason = fill(Cause::Question.text(lang), &[("name", name)]);
+pub fn initial_verdict(lang: Lang) -> Verdict {
     Verdict {
         tone: Tone::Success,
         summary: Summary::Healthy.text(lang).into(),
-        reason,
+        reason: Cause::Instructions.text(lang).into(),
     }
 }
 

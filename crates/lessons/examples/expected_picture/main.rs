@@ -4,9 +4,11 @@
 //! Reads one permalink per line from standard input. Each line of output has a permalink, a CSS
 //! selector and the number of elements that must match it, separated by tabs.
 
+mod blackout;
 mod node_death;
 mod quorum;
 mod reclaim;
+mod rule_book;
 mod volumes;
 
 use std::error::Error;
@@ -47,6 +49,9 @@ fn expected_picture(link: &str) -> Result<Expected, LinkError> {
     match figure {
         "node-death" => node_death::expected(body),
         "reclaim" => reclaim::expected(body),
+        "blackout" => blackout::expected(body),
+        "request-path" => blackout::expected_request_path(body),
+        "rule-book" => rule_book::expected(body),
         "volumes" => volumes::expected(body),
         "quorum" => quorum::quorum(body),
         "partition" => quorum::partition(body),

@@ -44,8 +44,7 @@ pub enum RunbookStep {
     /// The node is unreachable but still running. Do not taint it or force delete its pods.
     #[strum(serialize = "do-not-taint")]
     DoNotTaint(NodeId),
-    /// The disks are unreachable but intact. Repair the storage backend, and do not attach them
-    /// elsewhere.
+    /// A storage backend is down. Bring it back, because its volumes cannot be attached elsewhere.
     #[strum(serialize = "repair-storage")]
     RepairStorage {
         /// The index of the storage backend among the machines.
@@ -185,4 +184,80 @@ fn workloads_recovered_by_taint(
         .map(|workload_report| workload_report.workload)
         .filter(|&id| working_pods(&tainted, id) > working_pods(&untainted, id))
         .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::blackout::state::{OutageDuration, Scenario};
+    use crate::blackout::{Example, Recovery};
+
+    /// Returns whether the simulated state is what the step says that it is.
+    fn is_justified(step: &RunbookStep, layout: &Layout, report: &OutageReport) -> bool {
+        let state = &report.during_outage;
+        let down = layout.affected_by(report.outage.failed);
+        let is_up = |machine| !down.contains(layout.machine_domain(machine));
+        let any_up = |role| layout.machines_with_role(role).any(is_up);
+        let is_node_up = |node| layout.node_machine(node).is_some_and(is_up);
+        let has_running_pod = |node| {
+            let mut pods = state.cluster.pods();
+            pods.any(|(_, pod)| pod.node_id() == Some(node) && pod.process_running)
+        };
+        let has_quorum = state.quorum.leader().is_some();
+        match *step {
+            RunbookStep::WaitForQuorum => !has_quorum && report.write_recovery.is_guaranteed(),
+            RunbookStep::RestoreQuorum { from, .. } => {
+                report.write_recovery == Recovery::Never
+                    && state.quorum.reachability().up.contains(from)
+            }
+            RunbookStep::BypassLoadBalancers => {
+                !any_up(MachineRole::LoadBalancer)
+                    && any_up(MachineRole::Node)
+                    && any_up(MachineRole::ControlPlane)
+            }
+            RunbookStep::Taint { node, .. } => {
+                has_quorum && !is_node_up(node) && !has_running_pod(node)
+            }
+            RunbookStep::DoNotTaint(node) => is_node_up(node) && has_running_pod(node),
+            RunbookStep::RepairStorage { machine } => {
+                let mut volumes = report.volumes.iter();
+                !is_up(machine) && volumes.any(|volume| volume.storage_backend == Some(machine))
+            }
+            RunbookStep::CheckFilesystem(id) => {
+                let volume = report.end.cluster.volume(id);
+                volume.is_some_and(|volume| volume.damage().is_some())
+            }
+        }
+    }
+
+    #[test]
+    fn every_step_agrees_with_the_simulated_state() {
+        for example in Example::ALL {
+            for domain in example.domains() {
+                for duration in OutageDuration::ALL {
+                    let scenario = Scenario {
+                        example,
+                        failed_domain: Some(domain),
+                        duration,
+                    };
+                    let world = scenario.simulate();
+                    let report = world.report().expect("a domain has failed");
+                    for step in &report.steps {
+                        assert!(
+                            is_justified(step, world.layout(), report),
+                            "{scenario:?}: {step:?}"
+                        );
+                    }
+                    if report.steps.is_empty() && duration != OutageDuration::Permanent {
+                        let mut apps = report.workloads.iter();
+                        assert!(
+                            report.write_recovery.is_guaranteed()
+                                && apps.all(|app| app.service_recovery.is_guaranteed()),
+                            "{scenario:?} does not recover, but has no steps"
+                        );
+                    }
+                }
+            }
+        }
+    }
 }

@@ -2,7 +2,7 @@
 
 use super::layout::{Layout, Machine};
 use alloc::vec::Vec;
-use tsunagu_model::quorum::{DomainId, DomainKind, Domains};
+use tsunagu_model::quorum::{DomainId, DomainKind, Domains, LinkEnds};
 
 impl Layout {
     /// Returns the index of the machine if `domain` is a machine's own failure domain.
@@ -12,8 +12,8 @@ impl Layout {
         domain.index().checked_sub(first_machine)
     }
 
-    /// Returns the direct children of a domain, or the top-level domains for `None`. Larger domains
-    /// come first, and network links and power feeds last.
+    /// Returns the direct children of a domain, or the top-level domains for `None`. They are
+    /// ordered from the outside in, with network links last.
     #[must_use]
     pub fn children(&self, parent: Option<DomainId>) -> Vec<DomainId> {
         let mut children: Vec<DomainId> = self
@@ -21,7 +21,7 @@ impl Layout {
             .iter()
             .filter(|&id| self.parent(id) == parent)
             .collect();
-        children.sort_by_key(|&id| (self.is_power_or_link(id), self.depth(id)));
+        children.sort_by_key(|&id| (self.kind(id) == DomainKind::Link, self.depth(id)));
         children
     }
 
@@ -51,6 +51,16 @@ impl Layout {
                     .is_some_and(|index| !self.machines()[index].dependencies.is_satisfied(failed))
         };
         self.domain_ids().iter().filter(is_affected).collect()
+    }
+
+    /// Returns the two sites that a network link connects, or `None` for any other domain.
+    #[must_use]
+    pub fn link_ends(&self, domain: DomainId) -> Option<[DomainId; 2]> {
+        let mut links = self.etcd_placement().links().iter();
+        match links.find(|link| link.dependencies.requires(domain))?.ends {
+            LinkEnds::Domains(a, b) => Some([a, b]),
+            _ => None,
+        }
     }
 
     fn kind(&self, id: DomainId) -> DomainKind {
@@ -109,7 +119,7 @@ mod tests {
         );
         assert_eq!(
             children_of("site-a"),
-            ["rack-a1", "rack-a2", "power-a", "power-b"]
+            ["power-a", "power-b", "rack-a1", "rack-a2"]
         );
         assert_eq!(children_of("rack-a1"), ["hv-a", "node-a1"]);
         assert_eq!(children_of("hv-a"), ["cp-1", "cp-2"]);

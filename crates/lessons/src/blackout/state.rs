@@ -1,13 +1,15 @@
 //! The reader's choices in the `blackout` lesson, and their permalink.
 
 use super::example::Example;
+use super::world::{Command, Outage, World};
 use crate::permalink::{self, LinkError};
 use alloc::string::String;
 use alloc::vec::Vec;
 use serde::{Deserialize, Deserializer, Serialize, de};
 use strum::{IntoStaticStr, VariantArray};
+use tsunagu_model::quorum::Domains;
 use tsunagu_model::time::Millis;
-use tsunagu_model::variants;
+use tsunagu_model::{Model, variants};
 
 /// The figure's name in permalinks.
 pub const SLUG: &str = "blackout";
@@ -78,10 +80,52 @@ pub enum UserAction {
 pub struct Scenario {
     /// The cluster.
     pub example: Example,
-    /// The index of the failed domain in [`Example::domains`], or `None` if nothing has failed.
-    pub failed_domain: Option<usize>,
+    /// The failed domain, or `None` if nothing has failed.
+    pub failed_domain: Option<DomainName>,
     /// The duration of the outage.
     pub duration: OutageDuration,
+}
+
+impl Scenario {
+    /// Returns the scenario after `actions`, starting from the healthy cluster `example`.
+    #[must_use]
+    pub fn after(mut example: Example, actions: &[UserAction]) -> Scenario {
+        let mut duration = OutageDuration::FifteenMinutes;
+        // The failure carries over to any other cluster that has a domain of the same name.
+        let mut failed = None;
+        for action in actions {
+            match *action {
+                UserAction::SelectExample(selected) => example = selected,
+                UserAction::ToggleFailure(name) if failed == Some(name) => failed = None,
+                UserAction::ToggleFailure(name) => failed = Some(name),
+                UserAction::SetDuration(selected) => duration = selected,
+            }
+        }
+        Scenario {
+            example,
+            failed_domain: example.domains().find(|&name| Some(name) == failed),
+            duration,
+        }
+    }
+
+    /// Builds the example cluster and simulates the outage in it.
+    #[must_use]
+    pub fn simulate(self) -> World {
+        let mut world = self.example.world();
+        let layout = world.layout();
+        if let Some(id) = self
+            .failed_domain
+            .and_then(|name| layout.domain_named(name))
+        {
+            let outage = Outage {
+                failed: Domains::singleton(id),
+                duration: self.duration.to_millis(),
+            };
+            // The domain belongs to this cluster, so the command is never rejected.
+            let _ = world.apply(&Command::SimulateOutage(outage));
+        }
+        world
+    }
 }
 
 /// The state of the lesson, as stored in a permalink.
@@ -97,26 +141,7 @@ impl LessonState {
     /// Returns the scenario after the first `count` actions.
     #[must_use]
     pub fn scenario(&self, count: usize) -> Scenario {
-        let mut scenario = Scenario {
-            example: self.example,
-            failed_domain: None,
-            duration: OutageDuration::FifteenMinutes,
-        };
-        // Track the domain by name, so that the failure carries over to another cluster.
-        let mut failed = None;
-        for action in self.actions.iter().take(count) {
-            match *action {
-                UserAction::SelectExample(example) => scenario.example = example,
-                UserAction::ToggleFailure(name) if failed == Some(name) => failed = None,
-                UserAction::ToggleFailure(name) => failed = Some(name),
-                UserAction::SetDuration(duration) => scenario.duration = duration,
-            }
-        }
-        scenario.failed_domain = scenario
-            .example
-            .domains()
-            .position(|name| Some(name) == failed);
-        scenario
+        Scenario::after(self.example, &self.actions[..count.min(self.actions.len())])
     }
 
     /// Returns a link to the state after the first `count` actions.
@@ -150,12 +175,6 @@ mod tests {
         })
     }
 
-    fn failed_domain_name(scenario: Scenario) -> Option<&'static str> {
-        scenario
-            .failed_domain
-            .and_then(|index| scenario.example.domains().nth(index))
-    }
-
     #[test]
     fn every_action_round_trips() {
         let toggles = Example::ALL
@@ -185,11 +204,11 @@ mod tests {
             actions: actions.into(),
         };
         let scenario = state.scenario(3);
-        assert_eq!(failed_domain_name(scenario), Some("hv-a"));
+        assert_eq!(scenario.failed_domain, Some("hv-a"));
         assert_eq!(scenario.example, Example::ThreeSites);
         assert_eq!(scenario.duration, OutageDuration::Permanent);
         assert_eq!(
-            failed_domain_name(state.scenario(4)),
+            state.scenario(4).failed_domain,
             None,
             "a second toggle restores the domain"
         );
@@ -207,7 +226,7 @@ mod tests {
             actions,
         };
         assert_eq!(
-            [0, 1, 2, 3].map(|count| failed_domain_name(state.scenario(count))),
+            [0, 1, 2, 3].map(|count| state.scenario(count).failed_domain),
             [None, Some("site-c"), None, Some("site-c")]
         );
     }

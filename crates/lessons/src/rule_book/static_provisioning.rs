@@ -101,8 +101,9 @@ pub enum Field {
     /// The `volumeBindingMode` of both StorageClasses.
     #[strum(serialize = "volumeBindingMode")]
     Binding,
-    /// The node of the pod that uses the PVC.
-    #[strum(serialize = "nodeName")]
+    /// The node that the pod's `nodeSelector` requires. Setting `nodeName` instead would bypass the
+    /// scheduler, and a `WaitForFirstConsumer` PVC would stay Pending.
+    #[strum(serialize = "nodeSelector")]
     Node,
 }
 
@@ -350,8 +351,17 @@ impl Request {
     /// binding mode and never waits.
     #[must_use]
     pub fn waits_for_consumer(&self) -> bool {
-        self.value_of(Field::Binding) == "WaitForFirstConsumer"
-            && self.value_of(Field::Class) != NO_CLASS
+        self.value_of(Field::Binding) == "WaitForFirstConsumer" && self.storage_class().is_some()
+    }
+
+    /// Returns the name of the PVC's StorageClass, which is the default one if the field is omitted.
+    #[must_use]
+    pub fn storage_class(&self) -> Option<&'static str> {
+        match self.value_of(Field::Class) {
+            NO_CLASS => None,
+            "" => Some("standard"),
+            name => Some(name),
+        }
     }
 
     /// Parses the size. Surrounding whitespace is trimmed, as when an object's field is decoded.
@@ -414,11 +424,7 @@ impl Request {
     /// Returns the PVC, with the default StorageClass if the field is omitted.
     #[must_use]
     pub fn claim(&self, size: Quantity) -> ClaimSpec {
-        let class = match self.value_of(Field::Class) {
-            NO_CLASS => None,
-            "manual" => Some("manual"),
-            _ => Some("standard"),
-        };
+        let class = self.storage_class();
         let selector = if self.value_of(Field::Selector).is_empty() {
             Vec::new()
         } else {

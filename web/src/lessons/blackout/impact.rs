@@ -1,4 +1,4 @@
-//! The status cards for etcd and each app.
+//! The status table of etcd and the apps.
 
 use super::reducer::Demo;
 use tsunagu_i18n::Lang;
@@ -7,109 +7,121 @@ use tsunagu_lessons::blackout::Availability;
 use tsunagu_ui::components::{Icon, Shape};
 use yew::prelude::*;
 
-/// Properties for [`Impact`].
-#[derive(Clone, PartialEq, Properties)]
-pub(super) struct ImpactProps {
-    /// The display language.
-    pub(super) lang: Lang,
-    /// The lesson state, including the failed domain.
-    pub(super) demo: UseReducerHandle<Demo>,
+/// How well etcd or an app works.
+#[derive(Clone, Copy, PartialEq)]
+enum Health {
+    Healthy,
+    /// It works, with fewer pods than desired.
+    Reduced,
+    /// Some requests fail.
+    Degraded,
+    Down,
 }
 
 /// The status of etcd or of one app.
-struct Status<'a> {
+struct Row<'a> {
     name: &'a str,
     /// The number of running members or pods.
     running: usize,
     total: usize,
-    shape: Shape,
-    /// The tone, as named in the style sheet.
-    tone: &'static str,
-    label: AttrValue,
-    recovery: AttrValue,
+    health: Health,
+    status: String,
+    /// Why requests fail. The count does not explain it, because running pods can be unusable.
+    cause: Option<&'static str>,
+    recovery: Option<String>,
 }
 
 /// Shows whether etcd accepts writes, which apps are available, and when each recovers.
-#[component]
-pub(super) fn Impact(ImpactProps { lang, demo }: &ImpactProps) -> Html {
-    let lang = *lang;
-    let apps = (0..demo.layout().workloads().len()).map(|index| app_status(demo, index, lang));
-    let card = |status: Status<'_>| {
-        let Status {
-            name,
-            running,
-            total,
-            shape,
-            tone,
-            label,
-            recovery,
-        } = status;
-        html! {
-            <li key={name.to_owned()} data-name={name.to_owned()} data-tone={tone}>
-                <header><b>{ name }</b><span>{ format!("{running}/{total}") }</span></header>
-                <strong><Icon {shape} />{ label }</strong>
-                <span>{ recovery }</span>
-            </li>
-        }
-    };
+pub(super) fn view(demo: &Demo, lang: Lang) -> Html {
+    let apps = (0..demo.layout().workloads().len()).map(|index| app_row(demo, index, lang));
+    let headings = [
+        Label::Service,
+        Label::Running,
+        Label::Status,
+        Label::Recovery,
+    ];
     html! {
-        <ul class="impact" aria-label={Label::Impact.text(lang)} data-role="impact">
-            { for std::iter::once(etcd_status(demo, lang)).chain(apps).map(card) }
-        </ul>
+        <table class="impact" aria-label={Label::Impact.text(lang)} data-role="impact">
+            <thead>
+                <tr>{ for headings.map(|label| html! { <th scope="col">{ label.text(lang) }</th> }) }</tr>
+            </thead>
+            <tbody>{ etcd_row(demo, lang).render() }{ for apps.map(Row::render) }</tbody>
+        </table>
     }
 }
 
-fn etcd_status(demo: &Demo, lang: Lang) -> Status<'static> {
+impl Row<'_> {
+    fn render(self) -> Html {
+        let (health, shape) = match self.health {
+            Health::Healthy => ("healthy", Shape::Check),
+            Health::Reduced => ("reduced", Shape::Check),
+            Health::Degraded => ("degraded", Shape::Question),
+            Health::Down => ("down", Shape::Cross),
+        };
+        html! {
+            <tr data-name={self.name.to_owned()} data-health={health}>
+                <th scope="row"><b>{ self.name }</b></th>
+                <td>{ format!("{}/{}", self.running, self.total) }</td>
+                <td class="status">
+                    <Icon {shape} />
+                    if let Some(cause) = self.cause {
+                        <span class="symptom">{ self.status }{ ": " }</span>
+                        <span class="cause">{ cause }</span>
+                    } else {
+                        { self.status }
+                    }
+                </td>
+                <td>{ self.recovery.unwrap_or_else(|| "–".into()) }</td>
+            </tr>
+        }
+    }
+}
+
+fn etcd_row(demo: &Demo, lang: Lang) -> Row<'static> {
     let quorum = &demo.now().quorum;
     let voters = quorum.placement().voters();
-    let writable = quorum.leader().is_some();
-    let (shape, tone, label) = if writable {
-        (Shape::Check, "works", Label::Writable)
+    let is_writable = quorum.leader().is_some();
+    let (health, status, cause) = if is_writable {
+        (Health::Healthy, Label::Writable, None)
     } else {
-        (Shape::Cross, "rejected", Label::ReadOnly)
+        (Health::Down, Label::NotWritable, Some(Label::QuorumLost))
     };
-    let recovery = demo
-        .report()
-        .map(|report| messages::recovery_label(report.write_recovery, writable, lang));
-    Status {
+    Row {
         name: "etcd",
         running: quorum.reachability().up.intersection(voters).len(),
         total: voters.len(),
-        shape,
-        tone,
-        label: label.text(lang).into(),
-        recovery: recovery.unwrap_or_default().into(),
+        health,
+        status: status.text(lang).into(),
+        cause: cause.map(|cause| cause.text(lang)),
+        recovery: demo
+            .report()
+            .map(|report| messages::recovery_label(report.write_recovery, is_writable, lang)),
     }
 }
 
-fn app_status(demo: &Demo, index: usize, lang: Lang) -> Status<'_> {
+fn app_row(demo: &Demo, index: usize, lang: Lang) -> Row<'_> {
     let workload = &demo.layout().workloads()[index];
     let report = demo.report();
+    let app = report.map(|report| &report.workloads[index]);
     // A partitioned pod may still be running after it was replaced, so cap the count.
-    let working = report.map_or(workload.replicas, |report| {
-        report.working_pods(index).min(workload.replicas)
-    });
+    let total = workload.replicas as usize;
+    let running = app.map_or(total, |app| app.nodes.during_outage.len().min(total));
     let availability = report.map_or(Availability::All, |report| report.availability(index));
-    let missing = workload.replicas - working;
-    let (shape, tone) = match availability {
-        Availability::All if missing == 0 => (Shape::Check, "works"),
-        Availability::All => (Shape::Dot, "plain"),
-        Availability::Some(_) => (Shape::Question, "danger"),
-        Availability::None(_) => (Shape::Cross, "rejected"),
+    let health = match availability {
+        Availability::All if running == total => Health::Healthy,
+        Availability::All => Health::Reduced,
+        Availability::Some(_) => Health::Degraded,
+        Availability::None(_) => Health::Down,
     };
-    let full_recovery = report
-        .and_then(|report| report.workloads.get(index))
-        .map(|app| app.service_recovery);
-    Status {
+    let has_recovered = health == Health::Healthy;
+    Row {
         name: workload.name.as_str(),
-        running: working as usize,
-        total: workload.replicas as usize,
-        shape,
-        tone,
-        label: messages::availability_label(availability, missing, lang).into(),
-        recovery: full_recovery
-            .map(|recovery| messages::recovery_label(recovery, tone == "works", lang))
-            .unwrap_or_default()
-            .into(),
+        running,
+        total,
+        health,
+        status: messages::availability_label(availability, total - running, lang),
+        cause: messages::cause_label(availability, lang),
+        recovery: app
+            .map(|app| messages::recovery_label(app.service_recovery, has_recovered, lang)),
     }
 }

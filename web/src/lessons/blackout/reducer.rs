@@ -1,19 +1,17 @@
 //! The state of the lesson: the reader's clicks, and the simulated outcome that they lead to.
 
+use super::tour::{GOALS, Goal};
+use crate::lessons::history::ClickHistory;
 use std::rc::Rc;
 use tsunagu_lessons::blackout::state::{LessonState, Scenario, UserAction};
-use tsunagu_lessons::blackout::{
-    Checkpoint, Command, Example, Layout, Outage, OutageReport, World,
-};
-use tsunagu_model::Model;
-use tsunagu_model::quorum::{DomainId, Domains, Numbered};
+use tsunagu_lessons::blackout::{Checkpoint, Example, Layout, OutageReport, World};
 use yew::Reducible;
 
-/// An action that the reader can take.
+/// An action that the reader can take in either figure of the lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Action {
+pub(super) enum Action<C = UserAction> {
     /// A click in the diagram, or on a setting.
-    Click(UserAction),
+    Click(C),
     /// Undoes the last click.
     Undo,
     /// Redoes the last undone click.
@@ -22,34 +20,43 @@ pub(super) enum Action {
     Reset,
 }
 
+impl<C> Action<C> {
+    /// Updates a click history.
+    pub(super) fn apply_to(self, clicks: &mut ClickHistory<C>) {
+        match self {
+            Action::Click(click) => clicks.push(click),
+            Action::Undo => clicks.undo(),
+            Action::Redo => clicks.redo(),
+            Action::Reset => *clicks = Vec::new().into(),
+        }
+    }
+}
+
 /// The click history, and the state after the last applied click.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Demo {
-    state: LessonState,
-    /// The number of clicks that are applied. The rest have been undone.
-    applied: usize,
+    initial_example: Example,
+    clicks: ClickHistory<UserAction>,
     /// The simulated cluster, including the outcome once a domain has failed.
     world: World,
     /// The state of the models before any failure.
     pub(super) before: Checkpoint,
+    /// The outages that the reader has not seen yet. Undo and reset do not bring any back.
+    pub(super) remaining_goals: Vec<Goal>,
 }
 
 impl Reducible for Demo {
     type Action = Action;
 
     fn reduce(self: Rc<Demo>, action: Action) -> Rc<Demo> {
-        let mut state = self.state.clone();
-        let applied = match action {
-            Action::Click(click) => {
-                state.actions.truncate(self.applied);
-                state.actions.push(click);
-                self.applied + 1
-            }
-            Action::Undo => self.applied.saturating_sub(1),
-            Action::Redo => state.actions.len().min(self.applied + 1),
-            Action::Reset => 0,
-        };
-        Rc::new(Demo::new(state, applied))
+        let Demo {
+            initial_example,
+            mut clicks,
+            remaining_goals,
+            ..
+        } = Rc::unwrap_or_clone(self);
+        action.apply_to(&mut clicks);
+        Rc::new(Demo::new(initial_example, clicks, remaining_goals))
     }
 }
 
@@ -61,36 +68,53 @@ impl Demo {
             example: Example::TwoSites,
             actions: Vec::new(),
         });
-        let applied = state.actions.len();
-        Demo::new(state, applied)
+        Demo::new(state.example, state.actions.into(), GOALS.to_vec())
     }
 
-    fn new(state: LessonState, applied: usize) -> Demo {
-        let world = simulate(state.scenario(applied));
+    fn new(
+        initial_example: Example,
+        clicks: ClickHistory<UserAction>,
+        mut remaining_goals: Vec<Goal>,
+    ) -> Demo {
+        let scenario = Scenario::after(initial_example, clicks.applied());
+        remaining_goals.retain(|goal| !goal.is_shown(scenario));
+        let world = scenario.simulate();
         Demo {
+            initial_example,
+            clicks,
             before: world.healthy_checkpoint(),
-            state,
-            applied,
             world,
+            remaining_goals,
         }
     }
 
     /// Returns the selected scenario.
     #[must_use]
     pub(super) fn scenario(&self) -> Scenario {
-        self.state.scenario(self.applied)
+        Scenario::after(self.initial_example, self.clicks())
     }
 
     /// Returns the applied clicks.
     #[must_use]
     pub(super) fn clicks(&self) -> &[UserAction] {
-        &self.state.actions[..self.applied]
+        self.clicks.applied()
+    }
+
+    /// Returns whether the last click changed a setting, and so simulated the same failure again.
+    #[must_use]
+    pub(super) fn is_replay(&self) -> bool {
+        self.report().is_some()
+            && !matches!(self.clicks().last(), Some(UserAction::ToggleFailure(_)))
     }
 
     /// Returns the permalink code for the current state.
     #[must_use]
     pub(super) fn permalink(&self) -> String {
-        self.state.permalink(self.applied)
+        let state = LessonState {
+            example: self.initial_example,
+            actions: self.clicks().to_vec(),
+        };
+        state.permalink(state.actions.len())
     }
 
     /// Returns the layout of the cluster.
@@ -118,25 +142,6 @@ impl Demo {
         self.report()
             .map_or("ok", |report| report.outcome().as_str())
     }
-}
-
-/// Builds the example cluster and simulates the scenario in it.
-pub(crate) fn simulate(scenario: Scenario) -> World {
-    let Scenario {
-        example,
-        failed_domain,
-        duration,
-    } = scenario;
-    let mut world = example.world();
-    if let Some(failed_domain) = failed_domain.and_then(|index| u8::try_from(index).ok()) {
-        let outage = Outage {
-            failed: Domains::singleton(DomainId::numbered(failed_domain)),
-            duration: duration.to_millis(),
-        };
-        // The domain belongs to this cluster, so the command is never rejected.
-        let _ = world.apply(&Command::SimulateOutage(outage));
-    }
-    world
 }
 
 #[cfg(test)]
@@ -177,13 +182,7 @@ mod tests {
             UserAction::SelectExample(Example::ThreeSites),
             UserAction::SetDuration(OutageDuration::Permanent),
         ];
-        let demo = Demo::new(
-            LessonState {
-                example: Example::TwoSites,
-                actions,
-            },
-            3,
-        );
+        let demo = Demo::new(Example::TwoSites, actions.into(), GOALS.to_vec());
         let link = demo.permalink();
         let body = tsunagu_lessons::permalink::decode(&link).map(|(_, body)| body.to_owned());
         assert_eq!(body.map(|body| Demo::from_permalink(&body)), Ok(demo));

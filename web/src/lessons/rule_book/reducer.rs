@@ -1,6 +1,6 @@
 //! The state of the lesson: the reader's clicks, and the PVC that they produce.
 
-use super::hint;
+use super::tour::Goal;
 use crate::lessons::history::ClickHistory;
 use std::rc::Rc;
 use tsunagu_lessons::rule_book::static_provisioning::{MatchResult, Outcome, Request, VolumeMatch};
@@ -20,10 +20,12 @@ pub(super) enum Action {
     Reset,
 }
 
-/// The click history.
+/// The click history, and the progress of the tour.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Demo {
     clicks: ClickHistory<UserAction>,
+    /// The results that the reader has not seen yet. Undo and reset do not bring any back.
+    pub(super) remaining_goals: Vec<Goal>,
 }
 
 impl Reducible for Demo {
@@ -35,8 +37,10 @@ impl Reducible for Demo {
             Action::Click(click) => demo.clicks.push(click),
             Action::Undo => demo.clicks.undo(),
             Action::Redo => demo.clicks.redo(),
-            Action::Reset => demo = Demo::from_permalink(""),
+            Action::Reset => demo.clicks = Vec::new().into(),
         }
+        let clicks = demo.clicks.applied();
+        demo.remaining_goals.retain(|goal| !goal.is_shown(clicks));
         Rc::new(demo)
     }
 }
@@ -46,7 +50,10 @@ impl Demo {
     #[must_use]
     pub(super) fn from_permalink(body: &str) -> Demo {
         let clicks = rule_book::parse_permalink(body).unwrap_or_default();
+        let mut remaining_goals = Goal::ALL.to_vec();
+        remaining_goals.retain(|goal| !goal.is_shown(&clicks));
         Demo {
+            remaining_goals,
             clicks: clicks.into(),
         }
     }
@@ -67,12 +74,6 @@ impl Demo {
     #[must_use]
     pub(super) fn result(&self) -> MatchResult {
         self.request().evaluate()
-    }
-
-    /// Returns the suggested next click.
-    #[must_use]
-    pub(super) fn suggestion(&self) -> Option<UserAction> {
-        hint::suggest(self.clicks())
     }
 
     /// Returns `ok`, or the slug of the rule that rejects the selected PV, the PVC or its pod.

@@ -28,7 +28,7 @@ pub(super) struct VolumeListProps {
 }
 
 /// The PVs as bars scaled to their capacity, with a marker at the requested size, followed by the
-/// disk that could be provisioned.
+/// PV that could be provisioned.
 #[component]
 pub(super) fn VolumeList(props: &VolumeListProps) -> Html {
     let VolumeListProps {
@@ -167,12 +167,12 @@ pub(super) fn VolumeList(props: &VolumeListProps) -> Html {
                 data-volume="new"
                 data-outcome={if provisioned { "ok" } else { "not-checked" }}
             >
-                <span class="name">{ Label::NewDisk.text(*lang) }<span>{ "standard" }</span></span>
+                <span class="name">{ Label::NewVolume.text(*lang) }<span>{ "standard" }</span></span>
                 <span class="match-result">
                     if provisioned {
                         <Icon shape={Shape::Check} />
                     }
-                    { outcome.map(|outcome| messages::note_on_new_disk(outcome, *lang)) }
+                    { outcome.map(|outcome| messages::note_on_new_volume(outcome, *lang)) }
                 </span>
             </li>
         </ul>

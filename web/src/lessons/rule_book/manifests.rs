@@ -1,4 +1,4 @@
-//! The editable PVC and its pod.
+//! The objects that the reader edits: the PVC, its StorageClass and its pod.
 
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::rule_book::Label;
@@ -14,12 +14,12 @@ const SIZES: [&str; 4] = ["10G", "10Gi", "10GB", "50Gi"];
 /// The access modes that make a difference for these PVs.
 const MODES: [AccessMode; 2] = [AccessMode::ReadWriteOnce, AccessMode::ReadWriteMany];
 
-/// Properties for [`ClaimCard`].
+/// Properties for [`Manifests`].
 #[derive(Clone, PartialEq, Properties)]
-pub(super) struct ClaimCardProps {
+pub(super) struct ManifestsProps {
     /// The display language.
     pub(super) lang: Lang,
-    /// The current spec of the PVC and its pod.
+    /// The current values of the fields.
     pub(super) request: Request,
     /// The binding result, or `None` before the first click.
     pub(super) result: Option<MatchResult>,
@@ -29,10 +29,10 @@ pub(super) struct ClaimCardProps {
     pub(super) onclick: Callback<UserAction>,
 }
 
-/// The PVC as an editable manifest, and the pod that uses it.
+/// One card per object, each with the fields that belong to it.
 #[component]
-pub(super) fn ClaimCard(props: &ClaimCardProps) -> Html {
-    let ClaimCardProps {
+pub(super) fn Manifests(props: &ManifestsProps) -> Html {
+    let ManifestsProps {
         lang,
         request,
         result,
@@ -44,7 +44,7 @@ pub(super) fn ClaimCard(props: &ClaimCardProps) -> Html {
             let (options, clicks): (Vec<_>, Vec<_>) = options.into_iter().unzip();
             let chosen = clicks
                 .iter()
-                .position(|click| is_current(request, click))
+                .position(|click| request.is_unchanged_by(click))
                 .unwrap_or(clicks.len());
             let next = clicks
                 .iter()
@@ -72,38 +72,36 @@ pub(super) fn ClaimCard(props: &ClaimCardProps) -> Html {
         )
     });
 
-    let claim = result.as_ref().map(|result| match result.outcome {
-        Outcome::Bound(_) | Outcome::Provisioned => (true, "Bound"),
-        Outcome::Pending(_) => (false, "Pending"),
-        Outcome::Invalid(_) | Outcome::InvalidQuantity(_) => (false, "Invalid"),
+    let claim_phase = result.map(|result| match result.outcome {
+        Outcome::Bound(_) | Outcome::Provisioned => phase("Bound", Shape::Check),
+        Outcome::Pending(_) => phase("Pending", Shape::Cross),
+        Outcome::Invalid(_) | Outcome::InvalidQuantity(_) => phase("Invalid", Shape::Cross),
     });
-    let pod = result.as_ref().map(|result| {
-        if result.pod.is_ok() {
-            (true, "Running")
-        } else {
-            (false, "Pending")
-        }
+    let pod_phase = result.map(|result| match result.pod {
+        Ok(()) => phase("Running", Shape::Check),
+        Err(_) => phase("Pending", Shape::Cross),
     });
+    let storage_class = request.storage_class().unwrap_or(Label::Unused.text(*lang));
     html! {
-        <div class="claim" data-role="claim">
-            <header>
-                <span>
-                    { Label::Claim.text(*lang) }
-                    { " " }
-                    <b>{ request.value_of(Field::Name) }</b>
-                </span>
-                { status(claim) }
-            </header>
-            { line("size", "storage", size_options(request)) }
-            { line("mode", "accessModes", modes.into()) }
-            { field("class", Field::Class) }
-            { field("binding", Field::Binding) }
-            { for read_only_fields(request) }
-            <header class="pod">
-                <span>{ "Pod " }<b>{ "web" }</b></span>
-                { status(pod) }
+        <div class="manifests">
+            <div role="group" aria-label="PVC" data-kind="PersistentVolumeClaim">
+                <header>
+                    <span>{ "PVC " }<b>{ request.value_of(Field::Name) }</b></span>
+                    { claim_phase }
+                </header>
+                { line("size", "storage", size_options(request)) }
+                { line("mode", "accessModes", modes.into()) }
+                { field("class", Field::Class) }
+                { for read_only_fields(request) }
+            </div>
+            <div role="group" aria-label="StorageClass" data-kind="StorageClass">
+                <header><span>{ "StorageClass " }<b>{ storage_class }</b></span></header>
+                { field("binding", Field::Binding) }
+            </div>
+            <div role="group" aria-label="Pod" data-kind="Pod">
+                <header><span>{ "Pod " }<b>{ "web" }</b></span>{ pod_phase }</header>
                 { field("node", Field::Node) }
-            </header>
+            </div>
         </div>
     }
 }
@@ -122,7 +120,7 @@ fn field_options(request: &Request, field: Field, lang: Lang) -> Vec<(ChoiceOpti
         let click = UserAction::SelectOption(field, index);
         // Selecting `standard` is equivalent to omitting the class, so it is shown only if a link
         // sets it.
-        if value == "standard" && !is_current(request, &click) {
+        if value == "standard" && !request.is_unchanged_by(&click) {
             continue;
         }
         let option = match value {
@@ -170,23 +168,12 @@ fn read_only_fields(request: &Request) -> Vec<Html> {
     lines
 }
 
-/// Returns whether a click would leave the request unchanged.
-fn is_current(request: &Request, click: &UserAction) -> bool {
-    let mut after = request.clone();
-    after.apply(click);
-    after == *request
-}
-
-/// Renders a phase as `kubectl` names it.
-fn status(phase: Option<(bool, &'static str)>) -> Html {
-    let Some((healthy, phase)) = phase else {
-        return Html::default();
-    };
-    let shape = if healthy { Shape::Check } else { Shape::Cross };
+/// Renders the status of an object.
+fn phase(name: &'static str, shape: Shape) -> Html {
     html! {
-        <span class={classes!("phase", healthy.then_some("healthy"))} data-phase={phase}>
+        <span class={classes!("phase", (shape == Shape::Check).then_some("healthy"))} data-phase={name}>
             <Icon {shape} />
-            { phase }
+            { name }
         </span>
     }
 }

@@ -1,0 +1,116 @@
+//! The guided tour: the outages that the reader should see, and the click that leads to the next.
+
+use super::reducer::Demo;
+use tsunagu_i18n::blackout::Hint;
+use tsunagu_lessons::blackout::Example;
+use tsunagu_lessons::blackout::state::{DomainName, OutageDuration, Scenario, UserAction};
+
+/// An outage that the tour leads to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Goal {
+    example: Example,
+    domain: DomainName,
+    /// The question that taking the domain down answers.
+    hint: Hint,
+    /// Whether the outage must be permanent. Otherwise, any duration will do.
+    is_permanent: bool,
+}
+
+/// All goals, in the order of the tour.
+///
+/// A rack takes the etcd majority and some pods with it, and a site takes everything. A third site
+/// protects etcd, but not the volumes. Even a single node is enough to stop an app for good.
+pub(super) const GOALS: [Goal; 4] = [
+    Goal::new(Example::TwoSites, "rack-a1", Hint::Rack),
+    Goal::new(Example::TwoSites, "site-a", Hint::Site),
+    Goal::new(Example::ThreeSites, "site-a", Hint::Site),
+    Goal {
+        is_permanent: true,
+        ..Goal::new(Example::ThreeSites, "node-a1", Hint::Node)
+    },
+];
+
+impl Goal {
+    const fn new(example: Example, domain: DomainName, hint: Hint) -> Goal {
+        Goal {
+            example,
+            domain,
+            hint,
+            is_permanent: false,
+        }
+    }
+
+    /// Returns whether the scenario is this outage.
+    pub(super) fn is_shown(self, scenario: Scenario) -> bool {
+        self.next_click(scenario).is_none()
+    }
+
+    /// Returns the next click from the scenario toward this outage.
+    fn next_click(self, scenario: Scenario) -> Option<(UserAction, Hint)> {
+        if scenario.example != self.example {
+            let hint = match self.example {
+                Example::TwoSites => Hint::TwoSites,
+                Example::ThreeSites => Hint::ThreeSites,
+            };
+            Some((UserAction::SelectExample(self.example), hint))
+        } else if scenario.failed_domain != Some(self.domain) {
+            Some((UserAction::ToggleFailure(self.domain), self.hint))
+        } else if self.is_permanent && scenario.duration != OutageDuration::Permanent {
+            let click = UserAction::SetDuration(OutageDuration::Permanent);
+            Some((click, Hint::Permanent))
+        } else {
+            None
+        }
+    }
+}
+
+/// Returns the suggested click and its hint, or `None` once the reader has seen every outage.
+pub(super) fn suggest(demo: &Demo) -> Option<(UserAction, Hint)> {
+    demo.remaining_goals.first()?.next_click(demo.scenario())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::reducer::Action;
+    use super::*;
+    use std::rc::Rc;
+    use tsunagu_i18n::{Lang, blackout as messages};
+    use yew::Reducible;
+
+    #[test]
+    fn tour_shows_every_outage() {
+        let mut demo = Rc::new(Demo::from_permalink(""));
+        let mut summaries = Vec::new();
+        while let Some((click, _)) = suggest(&demo) {
+            demo = demo.reduce(Action::Click(click));
+            let report = demo.report().expect("every step has an outage");
+            summaries.push(messages::verdict(demo.layout(), report, Lang::En).summary);
+        }
+        assert_eq!(
+            summaries,
+            [
+                "Changes are blocked, and users cannot use wiki.",
+                "Changes are blocked, and no app is usable.",
+                "Changes still work, but users cannot use db and wiki.",
+                "Changes still work, but users cannot use wiki.",
+                "Changes still work, but users cannot use wiki.",
+            ]
+        );
+    }
+
+    #[test]
+    fn every_goal_is_at_most_three_clicks_away() {
+        for goal in GOALS {
+            for example in Example::ALL {
+                for domain in Example::ThreeSites.domains() {
+                    let mut clicks = vec![UserAction::ToggleFailure(domain)];
+                    while let Some((click, _)) = goal.next_click(Scenario::after(example, &clicks))
+                    {
+                        clicks.push(click);
+                        assert!(clicks.len() <= 4, "{goal:?}: {clicks:?}");
+                    }
+                }
+            }
+        }
+    }
+}

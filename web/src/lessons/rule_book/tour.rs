@@ -1,0 +1,178 @@
+//! The guided tour: the results that the reader should see, and the click that leads to the next.
+
+use super::reducer::Demo;
+use tsunagu_i18n::rule_book::Hint;
+use tsunagu_lessons::rule_book::UserAction;
+use tsunagu_lessons::rule_book::static_provisioning::{Field, Request};
+use tsunagu_model::volume::AccessMode;
+
+/// A result that the tour leads to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Goal {
+    /// 10G is less than 10Gi.
+    TooSmall,
+    /// A PV with fewer access modes is preferred to a smaller one.
+    Outranked,
+    /// A request for 10G gets the 10G PV.
+    ExactSize,
+    /// With `Immediate`, the PVC binds to a PV that its pod cannot use.
+    WrongNode,
+    /// With `WaitForFirstConsumer`, it does not.
+    RightNode,
+    /// The default StorageClass provisions a PV.
+    Provisioned,
+    /// It cannot provision a ReadWriteMany one.
+    Pending,
+}
+
+impl Goal {
+    /// All goals, in the order of the tour.
+    pub(super) const ALL: [Goal; 7] = [
+        Goal::TooSmall,
+        Goal::Outranked,
+        Goal::ExactSize,
+        Goal::WrongNode,
+        Goal::RightNode,
+        Goal::Provisioned,
+        Goal::Pending,
+    ];
+
+    /// Returns whether the figure shows this result after `clicks`.
+    pub(super) fn is_shown(self, clicks: &[UserAction]) -> bool {
+        self.next_click(clicks).is_none()
+    }
+
+    /// Returns the first click that is still needed after `clicks`.
+    fn next_click(self, clicks: &[UserAction]) -> Option<(UserAction, Hint)> {
+        let request = Request::from_actions(clicks);
+        let is_needed = |(click, _): &(UserAction, Hint)| match click {
+            UserAction::Guess(_) => clicks.last() != Some(click),
+            _ => !request.is_unchanged_by(click),
+        };
+        self.required_clicks().into_iter().find(is_needed)
+    }
+
+    /// Returns the clicks that lead to this result from any state.
+    fn required_clicks(self) -> Vec<(UserAction, Hint)> {
+        let mode = |mode: AccessMode| UserAction::SetAccessMode(mode as usize);
+        let binary = (UserAction::SetSize("10Gi".into()), Hint::BinarySize);
+        let decimal = (UserAction::SetSize("10G".into()), Hint::DecimalSize);
+        let once = (mode(AccessMode::ReadWriteOnce), Hint::ReadWriteOnce);
+        let many = (mode(AccessMode::ReadWriteMany), Hint::ReadWriteMany);
+        let manual = (select(Field::Class, "manual"), Hint::ManualClass);
+        let omitted = (select(Field::Class, ""), Hint::OmittedClass);
+        let immediate = (select(Field::Binding, "Immediate"), Hint::Immediate);
+        let delayed = (
+            select(Field::Binding, "WaitForFirstConsumer"),
+            Hint::WaitForFirstConsumer,
+        );
+        let node_b = (select(Field::Node, "node-b"), Hint::OtherNode);
+        let check_pv_1 = (UserAction::Guess(0), Hint::TooSmall);
+        let check_pv_3 = (UserAction::Guess(2), Hint::Outranked);
+        match self {
+            Goal::TooSmall => vec![binary, manual, once, check_pv_1],
+            Goal::Outranked => vec![binary, manual, once, immediate, check_pv_3],
+            Goal::ExactSize => vec![decimal, manual, once, immediate],
+            Goal::WrongNode => vec![decimal, manual, once, immediate, node_b],
+            Goal::RightNode => vec![decimal, manual, once, node_b, delayed],
+            Goal::Provisioned => vec![decimal, once, omitted],
+            Goal::Pending => vec![decimal, omitted, many],
+        }
+    }
+}
+
+/// Returns the suggested click and its hint, or `None` once the reader has seen every result.
+pub(super) fn suggest(demo: &Demo) -> Option<(UserAction, Hint)> {
+    demo.remaining_goals.first()?.next_click(demo.clicks())
+}
+
+/// Returns the action that sets a field to one of its options.
+fn select(field: Field, value: &str) -> UserAction {
+    let index = field.options().iter().position(|&option| option == value);
+    UserAction::SelectOption(field, index.unwrap_or_default())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::reducer::Action;
+    use super::*;
+    use crate::lessons::terminal;
+    use std::rc::Rc;
+    use tsunagu_diagnose::Cause;
+    use tsunagu_lessons::rule_book::permalink;
+    use yew::Reducible;
+
+    /// Follows the suggestions to the takeaway. Returns the outcome of each click.
+    fn follow(mut demo: Rc<Demo>) -> Vec<&'static str> {
+        let mut outcomes = Vec::new();
+        while let Some((click, _)) = suggest(&demo) {
+            demo = demo.reduce(Action::Click(click));
+            outcomes.push(demo.outcome());
+            assert!(outcomes.len() < 20, "the tour loops at {:?}", demo.clicks());
+        }
+        assert_eq!(demo.remaining_goals, []);
+        outcomes
+    }
+
+    #[test]
+    fn tour_takes_one_click_per_result() {
+        assert_eq!(
+            follow(Rc::new(Demo::from_permalink(""))),
+            [
+                "volume-too-small",
+                "ok",
+                "ok",
+                "volume-node-affinity-conflict",
+                "ok",
+                "ok",
+                "multi-node-unsupported",
+            ]
+        );
+    }
+
+    #[test]
+    fn tour_ends_after_any_two_actions() {
+        let clicks = Goal::ALL.into_iter().flat_map(Goal::required_clicks);
+        let actions: Vec<_> = clicks
+            .map(|(click, _)| click)
+            .chain([
+                UserAction::SetSize("10GB".into()),
+                select(Field::Class, "\"\""),
+            ])
+            .map(Action::Click)
+            .chain([Action::Undo, Action::Reset])
+            .collect();
+        for first in &actions {
+            for second in &actions {
+                let demo = Rc::new(Demo::from_permalink(""));
+                follow(demo.reduce(first.clone()).reduce(second.clone()));
+            }
+        }
+    }
+
+    #[test]
+    fn terminal_output_is_diagnosed_as_the_figure_explains_it() {
+        let mode = |mode: AccessMode| UserAction::SetAccessMode(mode as usize);
+        let mut clicks = Vec::new();
+        for (click, cause) in [
+            (UserAction::Guess(0), Cause::Healthy),
+            (UserAction::SetSize("10G".into()), Cause::Healthy),
+            (mode(AccessMode::ReadWriteMany), Cause::Healthy),
+            (select(Field::Class, ""), Cause::ProvisioningFailed),
+            (mode(AccessMode::ReadWriteOnce), Cause::Healthy),
+            (select(Field::Class, "manual"), Cause::Healthy),
+            (select(Field::Node, "node-b"), Cause::ZoneConflict),
+            (
+                select(Field::Binding, "WaitForFirstConsumer"),
+                Cause::Healthy,
+            ),
+        ] {
+            clicks.push(click);
+            assert_eq!(
+                terminal::cause(&permalink(&clicks)),
+                Some(cause),
+                "{clicks:?}"
+            );
+        }
+    }
+}
