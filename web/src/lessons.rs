@@ -6,6 +6,7 @@ pub mod late_binding;
 pub mod node_death;
 pub mod quorum;
 pub mod reclaim;
+pub mod rollout;
 pub mod rule_book;
 pub mod terminal;
 pub mod volumes;
@@ -16,6 +17,7 @@ use crate::lesson::Lesson;
 /// All lessons, in reading order.
 pub const LESSONS: &[Lesson] = &[
     volumes::LESSON,
+    rollout::LESSON,
     node_death::LESSON,
     rule_book::LESSON,
     reclaim::LESSON,
@@ -48,6 +50,7 @@ pub const CHAPTER: Bundle = Bundle {
 pub const CLUSTER: Bundle = Bundle {
     name: "cluster",
     figures: &[
+        rollout::FIGURE,
         node_death::FIGURE,
         rule_book::FIGURE,
         reclaim::FIGURE,

@@ -8,6 +8,7 @@ pub fn stylesheet() -> String {
     [
         BASE_STYLE,
         include_str!("lessons/volumes/volumes.css"),
+        include_str!("lessons/rollout/rollout.css"),
         include_str!("lessons/blackout/blackout.css"),
         include_str!("lessons/blackout/request_path.css"),
         include_str!("lessons/quorum/quorum.css"),

@@ -122,6 +122,11 @@ pub fn format_duration(time: Millis, lang: Lang) -> String {
     )
 }
 
+/// Returns the text between two sentences.
+pub(crate) fn sentence_separator(lang: Lang) -> &'static str {
+    Fragment::Space.text(lang)
+}
+
 fn event_text(kind: EventKind) -> EventText {
     EventText::ALL[kind as usize]
 }

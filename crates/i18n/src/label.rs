@@ -47,6 +47,9 @@ texts! {
         VolumesQuestion:
             "同じノードの Pod はボリュームを共有できる。別のノードが拒否されるのはなぜか。",
             "Pods on one node can share a volume. Why is a second node rejected?";
+        RolloutQuestion:
+            "イメージのタグを変えただけなのに、ローリングアップデートが終わらないのはなぜか。",
+            "You only changed the image tag. Why does the rolling update never finish?";
         LateBindingQuestion:
             "実行中のサンドボックスに後からマウントする。どの手順を省くと、ファイルが消えるか。",
             "Mount a volume in a running sandbox. Which skipped step loses the files?";

@@ -27,6 +27,7 @@ pub mod label;
 pub mod node_death;
 pub mod quorum;
 pub mod reclaim;
+pub mod rollout;
 pub mod rule_book;
 pub mod sandbox;
 pub mod volume;

@@ -12,6 +12,7 @@ mod get;
 #[cfg(feature = "testing")]
 mod yaml;
 
+pub use events::multi_attach_message;
 pub use format::{age, table};
 
 use events::{EventRow, to_event_rows};

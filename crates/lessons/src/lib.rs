@@ -22,5 +22,6 @@ pub mod node_death;
 pub mod permalink;
 pub mod quorum;
 pub mod reclaim;
+pub mod rollout;
 pub mod rule_book;
 pub mod volumes;

@@ -6,6 +6,7 @@ mod model;
 mod node_death;
 mod quorum;
 mod reclaim;
+mod rollout;
 mod rule_book;
 mod volumes;
 

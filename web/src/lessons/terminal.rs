@@ -9,7 +9,7 @@ use tsunagu_kubectl::print::Kubectl;
 use tsunagu_lessons::permalink::{self, LinkError};
 use tsunagu_lessons::rule_book::static_provisioning::Request;
 use tsunagu_lessons::volumes::{self, LinkState, UserAction, to_cluster};
-use tsunagu_lessons::{blackout, late_binding, node_death, quorum, reclaim, rule_book};
+use tsunagu_lessons::{blackout, late_binding, node_death, quorum, reclaim, rollout, rule_book};
 use tsunagu_model::cluster::examples::{Fix, Outage};
 use tsunagu_model::cluster::{Command, Event, World};
 use tsunagu_model::names::Name;
@@ -28,6 +28,7 @@ pub fn output(code: &str) -> Result<Option<String>, LinkError> {
     let (lesson, body) = permalink::decode(code)?;
     match lesson {
         volumes::SLUG => volumes_output(body),
+        rollout::SLUG => rollout_output(body),
         node_death::SLUG => node_death_output(body),
         rule_book::SLUG => rule_book_output(body),
         reclaim::SLUG => reclaim_output(body),
@@ -56,7 +57,7 @@ pub fn caveat(code: &str) -> Option<Label> {
 #[must_use]
 pub fn has_output(code: &str) -> bool {
     match permalink::decode(code) {
-        Ok((quorum::SLUG | blackout::state::SLUG | late_binding::SLUG, _)) => true,
+        Ok((rollout::SLUG | quorum::SLUG | blackout::state::SLUG | late_binding::SLUG, _)) => true,
         _ => output(code).is_ok_and(|text| text.is_some()),
     }
 }
@@ -125,6 +126,14 @@ fn volumes_output(body: &str) -> Result<Option<String>, LinkError> {
     };
     let (world, history) = to_cluster::convert(&timeline);
     Ok(kubectl_output(&world, &history))
+}
+
+/// Renders the moment of the update that the figure shows.
+fn rollout_output(body: &str) -> Result<Option<String>, LinkError> {
+    let state = rollout::LessonState::parse_permalink(body)?;
+    let run = state.scenario.simulate(Pace::Typical);
+    let frame = &run.frames()[state.frame];
+    Ok(kubectl_output(&frame.world, &frame.history))
 }
 
 /// Renders the state at the time of the fix, before the fix is applied.

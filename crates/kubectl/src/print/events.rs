@@ -155,14 +155,7 @@ impl Source<'_> {
                 recorder.record(WARNING, "FailedScheduling", SCHEDULER, message);
             }
             EventKind::MultiAttachByNode | EventKind::MultiAttachByPod => {
-                let volume = self.volume_name();
-                let detail = match refs.other_pod.and_then(|id| self.world.pod(id)) {
-                    Some(other) => format!("Volume is already used by pod(s) {}", other.name),
-                    None => "Volume is already exclusively attached to one node and can't be \
-                             attached to another"
-                        .into(),
-                };
-                let message = format!("Multi-Attach error for volume \"{volume}\" {detail}");
+                let message = multi_attach_message(self.world, self.event);
                 recorder.record(WARNING, "FailedAttachVolume", ATTACH_DETACH, message);
             }
             EventKind::Running => {
@@ -341,6 +334,20 @@ impl Source<'_> {
             );
         }
     }
+}
+
+/// Returns the message of the `FailedAttachVolume` warning for a Multi-Attach event.
+#[must_use]
+pub fn multi_attach_message(world: &World, event: &Event) -> String {
+    let volume = event.refs.volume.and_then(|id| world.volume(id));
+    let volume = volume.map_or("", |volume| volume.spec.name.as_str());
+    let detail = match event.refs.other_pod.and_then(|id| world.pod(id)) {
+        Some(other) => format!("Volume is already used by pod(s) {}", other.name),
+        None => "Volume is already exclusively attached to one node and can't be attached to \
+                 another"
+            .into(),
+    };
+    format!("Multi-Attach error for volume \"{volume}\" {detail}")
 }
 
 /// Formats a driver's error as grpc-go does. The wording differs between drivers, so the rule's

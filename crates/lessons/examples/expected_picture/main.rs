@@ -8,6 +8,7 @@ mod blackout;
 mod node_death;
 mod quorum;
 mod reclaim;
+mod rollout;
 mod rule_book;
 mod volumes;
 
@@ -52,6 +53,7 @@ fn expected_picture(link: &str) -> Result<Expected, LinkError> {
         "blackout" => blackout::expected(body),
         "request-path" => blackout::expected_request_path(body),
         "rule-book" => rule_book::expected(body),
+        "rollout" => rollout::expected(body),
         "volumes" => volumes::expected(body),
         "quorum" => quorum::quorum(body),
         "partition" => quorum::partition(body),

@@ -9,7 +9,7 @@ use tsunagu_lessons::permalink::{self, LinkError};
 use tsunagu_lessons::rule_book::static_provisioning::Request;
 use tsunagu_lessons::volumes::script::{Expectation, Script, Title};
 use tsunagu_lessons::volumes::{NODE_A, NODE_B, SLUG, Settings, UserAction};
-use tsunagu_lessons::{blackout, late_binding, node_death, quorum, reclaim, rule_book};
+use tsunagu_lessons::{blackout, late_binding, node_death, quorum, reclaim, rollout, rule_book};
 use tsunagu_model::names::{Name, NodeId, Zone};
 use tsunagu_model::quorum::{DomainId, Domains, Numbered};
 use tsunagu_model::volume::{
@@ -122,6 +122,7 @@ proptest! {
             let _ = node_death::LessonState::parse_permalink(body);
             let _ = quorum::Plan::parse_permalink(body);
             let _ = reclaim::parse_permalink(body);
+            let _ = rollout::LessonState::parse_permalink(body);
             if let Ok(actions) = rule_book::parse_permalink(body) {
                 let _ = Request::from_actions(&actions).evaluate();
             }

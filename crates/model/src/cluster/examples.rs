@@ -191,6 +191,17 @@ pub fn world(workload: Workload, pace: Pace) -> World {
     settle(build_world(workload, options))
 }
 
+/// Returns the same cluster as [`world`], with a ReadWriteMany file share instead of the disk.
+#[must_use]
+pub fn shared_world(workload: Workload, pace: Pace) -> World {
+    let options = WorldOptions {
+        pace,
+        shared: true,
+        ..WorldOptions::default()
+    };
+    settle(build_world(workload, options))
+}
+
 fn settle(mut world: World) -> World {
     // Advancing the clock is never rejected.
     let _ = world.apply(&Command::Settle(Millis::minutes(5)));

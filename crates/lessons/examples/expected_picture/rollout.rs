@@ -1,0 +1,51 @@
+//! The expected picture of the `rollout` figure.
+
+use crate::Expected;
+use tsunagu_lessons::permalink::LinkError;
+use tsunagu_lessons::rollout::LessonState;
+use tsunagu_model::cluster::Rule;
+use tsunagu_model::time::Pace;
+
+pub(crate) fn expected(body: &str) -> Result<Expected, LinkError> {
+    let state = LessonState::parse_permalink(body)?;
+    let run = state.scenario.simulate(Pace::Typical);
+    let frame = &run.frames()[state.frame];
+    let world = &frame.world;
+    let pods = || world.pods().filter(|(_, pod)| !pod.removed);
+    let end = &run.last().world;
+    let is_deadlocked = pods()
+        .flat_map(|(id, _)| end.pod_blockers(id))
+        .any(|blocker| blocker.rule == Rule::RolloutWaiting);
+
+    let mut expected = Expected::default();
+    expected.one(format!("[data-lesson][data-outcome={}]", frame.outcome()));
+    expected.count("[data-frame]", run.frames().len());
+    expected.one(format!(
+        "[data-frame='{}'] [aria-pressed=true]",
+        state.frame
+    ));
+    expected.count(".wait", 2 * usize::from(is_deadlocked));
+    expected.count(".attachment.blocked", frame.multi_attach.is_some());
+    expected.count("[data-role=event]", frame.multi_attach.is_some());
+    expected.count("[data-pod]", pods().count());
+    for (id, node) in world.nodes() {
+        let card = format!("[data-node={}]", node.spec.name);
+        let pods_here = || pods().filter(|(_, pod)| pod.node_id() == Some(id));
+        let mut attachments = world.attachments().iter();
+        let has_volume = attachments.any(|entry| entry.node == id && entry.attached)
+            || pods_here().any(|(_, pod)| pod.mounted_at.is_some());
+        expected.count(format!("{card}[data-attached=true]"), has_volume);
+        for (_, pod) in pods_here() {
+            let status = match pod.deletion_timestamp {
+                Some(_) => "Terminating",
+                None if pod.ready => "Running",
+                None => "ContainerCreating",
+            };
+            expected.one(format!(
+                "{card} [data-pod={}][data-status={status}]",
+                pod.name
+            ));
+        }
+    }
+    Ok(expected)
+}

@@ -1,0 +1,79 @@
+//! The behavior of the `rollout` figure.
+
+use super::harness::MountedFigure;
+use wasm_bindgen_test::wasm_bindgen_test;
+
+/// Mounts the figure and runs the update with the new pod on `node`.
+async fn update(setup: &str, node: &str) -> MountedFigure {
+    let figure = MountedFigure::new("rollout").await;
+    figure.choose("setup", setup).await;
+    figure
+        .click(&format!("[data-node={node}] [data-action=schedule]"))
+        .await;
+    figure
+}
+
+/// Returns the states of a lane of the timeline, in order.
+fn lane(figure: &MountedFigure, name: &str) -> Vec<String> {
+    figure.attributes(&format!("[data-lane={name}] [data-bar]"), "data-bar")
+}
+
+#[wasm_bindgen_test]
+async fn update_on_the_same_node_briefly_has_two_writers() {
+    let figure = update("default", "node-a").await;
+    figure.assert_verdict_contains("no downtime");
+    assert_eq!(figure.attributes("[data-pod]", "data-pod"), ["web-2"]);
+    assert_eq!(lane(&figure, "app"), ["serving", "two-writers", "serving"]);
+
+    figure.click("[data-frame='2'] button").await;
+    figure.assert_verdict_contains("both pods can write");
+    assert_eq!(
+        figure.attributes("[data-node=node-a] [data-pod]", "data-status"),
+        ["Terminating", "Running"]
+    );
+}
+
+#[wasm_bindgen_test]
+async fn update_on_the_other_node_deadlocks() {
+    let figure = update("default", "node-b").await;
+    assert_eq!(figure.outcome(), "rollout-waiting");
+    assert_eq!(figure.count(".wait"), 2);
+    assert_eq!(
+        figure.text("[data-role=event]"),
+        r#"Multi-Attach error for volume "pv-1" Volume is already used by pod(s) web-1"#
+    );
+    assert_eq!(lane(&figure, "new-pod"), ["ContainerCreating"]);
+    assert_eq!(lane(&figure, "app"), ["serving"]);
+}
+
+#[wasm_bindgen_test]
+async fn recreate_replays_the_update_with_downtime_and_can_be_undone() {
+    let figure = update("default", "node-b").await;
+    figure.choose("setup", "recreate").await;
+    figure.assert_verdict_contains("Replayed with Recreate");
+    assert_eq!(figure.outcome(), "ok");
+    assert_eq!(lane(&figure, "app"), ["serving", "down", "serving"]);
+
+    figure.click_action("undo").await;
+    assert_eq!(figure.outcome(), "rollout-waiting");
+}
+
+#[wasm_bindgen_test]
+async fn no_surge_has_a_multi_attach_error_but_no_deadlock() {
+    let figure = update("no-surge", "node-b").await;
+    assert_eq!(figure.outcome(), "ok");
+    assert_eq!(lane(&figure, "app"), ["serving", "down", "serving"]);
+
+    figure.click("[data-frame='1'] button").await;
+    assert_eq!(figure.outcome(), "attached-elsewhere");
+    assert_eq!(figure.count(".wait"), 0);
+}
+
+#[wasm_bindgen_test]
+async fn read_write_many_has_two_writers_on_two_nodes() {
+    let figure = update("read-write-many", "node-b").await;
+    assert_eq!(lane(&figure, "app"), ["serving", "two-writers", "serving"]);
+
+    figure.click("[data-frame='2'] button").await;
+    assert_eq!(figure.count("[data-attached=true]"), 2);
+}

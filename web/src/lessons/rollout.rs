@@ -1,0 +1,151 @@
+//! The `rollout` lesson: a rolling update that deadlocks on a ReadWriteOnce volume, and its fixes.
+
+mod comparison;
+mod picture;
+mod reducer;
+mod timeline;
+mod tour;
+
+use crate::figure::{Figure, FigureEvent, FigureProps, use_change};
+use crate::lesson::{Lesson, Table, article, rules};
+use reducer::{Action, Demo};
+use tsunagu_i18n::rollout::{self as messages, Hint, Label};
+use tsunagu_i18n::{Lang, Listing};
+use tsunagu_kubectl::print::multi_attach_message;
+use tsunagu_lessons::rollout::{self, Frame, LessonState, Setup};
+use tsunagu_model::cluster::Rule;
+use tsunagu_ui::components::{Choice, ChoiceOption, Guide, Tools, Verdict};
+use yew::prelude::*;
+
+/// The interactive figure.
+pub const FIGURE: Figure = Figure {
+    slug: rollout::SLUG,
+    title: |lang| Label::Title.text(lang),
+    view: |props| html! { <Rollout ..props /> },
+    validate: |body| LessonState::parse_permalink(body).map(|_| ()),
+};
+
+/// The lesson page.
+pub const LESSON: Lesson = Lesson {
+    slug: FIGURE.slug,
+    article: article!("rollout"),
+    figures: &[FIGURE],
+    thumbnail: include_str!("rollout/thumbnail.svg"),
+    question: Listing::RolloutQuestion,
+    rules: rules!(
+        &[
+            Rule::AttachedElsewhere,
+            Rule::StillDesired,
+            Rule::RolloutWaiting
+        ],
+        tsunagu_i18n::cluster::rule
+    ),
+    tables: &[Table {
+        name: "comparison",
+        view: comparison::view,
+    }],
+};
+
+/// The root component of the figure.
+#[component]
+pub fn Rollout(props: &FigureProps) -> Html {
+    let FigureProps {
+        lang,
+        state,
+        full,
+        on_event,
+    } = props.clone();
+    let demo = use_reducer(|| Demo::from_permalink(&state));
+    let outcome = demo.frame().outcome();
+    use_change((demo.step_count(), outcome), move |&(step, outcome)| {
+        on_event.emit(FigureEvent::Step {
+            lesson: FIGURE.slug,
+            step,
+            outcome,
+        })
+    });
+    let dispatch = use_callback(demo.dispatcher(), |action, demo| demo.dispatch(action));
+    let [onundo, onredo, onreset] =
+        [Action::Undo, Action::Redo, Action::Reset].map(|action| dispatch.reform(move |()| action));
+
+    let (next, hint) = tour::suggest(&demo).unzip();
+    let controls = Controls {
+        next,
+        dispatch,
+        lang,
+    };
+    html! {
+        <section
+            class="lesson rollout"
+            aria-label={Label::Title.text(lang)}
+            data-lesson={FIGURE.slug}
+            data-outcome={outcome}
+            data-health={demo.frame().health.as_str()}
+        >
+            <header class="lesson-header">
+                <h2>{ Label::Title.text(lang) }</h2>
+                <Tools {lang} {full} code={demo.state().permalink()} {onundo} {onredo} {onreset} />
+            </header>
+            { setup_choice(demo.state().scenario.setup, &controls) }
+            { picture::view(&demo, &controls) }
+            { timeline::view(&demo, &controls) }
+            <div class="status">
+                { verdict(&demo, lang) }
+                if let Some(message) = warning(demo.frame()) {
+                    <p class="event" data-role="event" lang="en">{ message }</p>
+                }
+            </div>
+            <Guide
+                {lang}
+                hint={hint.map(|hint| AttrValue::from(hint.text(lang)))}
+                takeaway={Hint::Takeaway.text(lang)}
+            />
+        </section>
+    }
+}
+
+/// What each part of the figure needs to render its controls.
+struct Controls {
+    /// The action to highlight as the suggestion.
+    next: Option<Action>,
+    dispatch: Callback<Action>,
+    lang: Lang,
+}
+
+fn setup_choice(current: Setup, controls: &Controls) -> Html {
+    let options = Setup::ALL.map(|setup| ChoiceOption {
+        value: setup.as_str().into(),
+        label: messages::setup(setup, controls.lang).into(),
+    });
+    let next = Setup::ALL
+        .into_iter()
+        .position(|setup| controls.next == Some(Action::Choose(setup)));
+    html! {
+        <Choice
+            control="setup"
+            legend={Label::Setup.text(controls.lang)}
+            options={options.to_vec()}
+            chosen={current as usize}
+            onchoose={controls.dispatch.reform(|index: usize| Action::Choose(Setup::ALL[index]))}
+            {next}
+        />
+    }
+}
+
+fn verdict(demo: &Demo, lang: Lang) -> Html {
+    let scenario = demo.state().scenario;
+    let verdict = messages::verdict(scenario, &demo.run, demo.frame(), lang);
+    let summary = if demo.was_replayed {
+        messages::replayed(scenario.setup, &verdict.summary, lang)
+    } else {
+        verdict.summary
+    };
+    let rejected = demo.frame().is_deadlocked;
+    html! { <Verdict {rejected} tone={verdict.tone} {summary} reason={verdict.reason} /> }
+}
+
+/// Returns the new pod's Multi-Attach event as `kubectl describe pod` words it, if it applies.
+fn warning(frame: &Frame) -> Option<String> {
+    let event = frame.multi_attach.as_ref()?;
+    Some(multi_attach_message(&frame.world, event))
+}

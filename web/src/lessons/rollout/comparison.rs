@@ -1,0 +1,47 @@
+//! The article's table of what each setup costs.
+
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::rollout::{self as messages, Label};
+use tsunagu_lessons::rollout::{Health, Scenario, Setup, Target};
+use tsunagu_model::time::Pace;
+use yew::prelude::*;
+
+/// Renders the downtime and the time with two writers, for every setup and node.
+pub(super) fn view(lang: Lang) -> Html {
+    let headings = [Label::Scenario, Label::Downtime, Label::TwoWriters]
+        .map(|label| html! { <th>{ label.text(lang) }</th> });
+    let rows = Setup::ALL
+        .into_iter()
+        .flat_map(|setup| Target::ALL.map(|target| row(setup, target, lang)));
+    html! {
+        <table>
+            <thead><tr>{ for headings }</tr></thead>
+            <tbody>{ for rows }</tbody>
+        </table>
+    }
+}
+
+fn row(setup: Setup, target: Target, lang: Lang) -> Html {
+    let [early, typical, late] = [Pace::Earliest, Pace::Typical, Pace::Latest]
+        .map(|pace| Scenario::new(setup, target).simulate(pace));
+    let cell = |heading: Label, health| {
+        let [early, typical, late] = [&early, &typical, &late].map(|run| run.time_in(health));
+        let min = early.min(typical).min(late);
+        let max = early.max(typical).max(late);
+        let range = messages::duration_range(typical, min, max, lang);
+        html! { <td data-label={heading.text(lang)}>{ range }</td> }
+    };
+    html! {
+        <tr>
+            <td>{ messages::setup(setup, lang) }{ " → " }{ target.name() }</td>
+            if typical.last().is_deadlocked {
+                <td colspan="2" data-label={Label::Result.text(lang)}>
+                    <strong>{ Label::Deadlock.text(lang) }</strong>
+                </td>
+            } else {
+                { cell(Label::Downtime, Health::Down) }
+                { cell(Label::TwoWriters, Health::TwoWriters) }
+            }
+        </tr>
+    }
+}

@@ -1,0 +1,120 @@
+//! The state of the figure: the reader's choices, and the simulated update that they lead to.
+
+use super::tour::Goal;
+use crate::lessons::history::ClickHistory;
+use std::rc::Rc;
+use tsunagu_lessons::rollout::{Frame, LessonState, Run, Scenario, Setup, Target};
+use tsunagu_model::time::Pace;
+use yew::Reducible;
+
+/// An action that the reader can take.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Action {
+    /// Runs the update with the new pod on this node.
+    Schedule(Target),
+    /// Changes the setup, and replays the update if there was one.
+    Choose(Setup),
+    /// Shows the frame with this index.
+    Seek(usize),
+    /// Undoes the last step.
+    Undo,
+    /// Redoes the last undone step.
+    Redo,
+    /// Returns to the first screen.
+    Reset,
+}
+
+/// The states that the reader has visited, and the run of the current one.
+#[derive(Clone, Debug)]
+pub(super) struct Demo {
+    /// The state after each step.
+    history: ClickHistory<LessonState>,
+    /// The simulation of the current scenario.
+    pub(super) run: Rc<Run>,
+    /// Whether the last action replayed the update under another setup.
+    pub(super) was_replayed: bool,
+    /// The results of the tour that the reader has not seen yet.
+    pub(super) remaining_goals: Vec<Goal>,
+}
+
+impl Reducible for Demo {
+    type Action = Action;
+
+    fn reduce(self: Rc<Demo>, action: Action) -> Rc<Demo> {
+        let mut demo = Rc::unwrap_or_clone(self);
+        let scenario = demo.state().scenario;
+        match action {
+            Action::Schedule(target) => demo.play(Scenario::new(scenario.setup, target)),
+            Action::Choose(setup) => demo.play(Scenario { setup, ..scenario }),
+            Action::Seek(frame) => demo.visit(LessonState { scenario, frame }),
+            Action::Undo => demo.navigate(ClickHistory::undo),
+            Action::Redo => demo.navigate(ClickHistory::redo),
+            Action::Reset => {
+                demo.navigate(|history| *history = Vec::new().into());
+                if demo.remaining_goals.is_empty() {
+                    demo.remaining_goals = Goal::ALL.to_vec();
+                }
+            }
+        }
+        demo.was_replayed = matches!(action, Action::Choose(_)) && scenario.target.is_some();
+        demo.update_goals();
+        Rc::new(demo)
+    }
+}
+
+impl Demo {
+    /// Restores the state from a permalink body. An invalid body gives the first screen.
+    pub(super) fn from_permalink(body: &str) -> Demo {
+        let state = LessonState::parse_permalink(body).unwrap_or_default();
+        let mut demo = Demo {
+            history: Vec::new().into(),
+            run: Rc::new(state.scenario.simulate(Pace::Typical)),
+            was_replayed: false,
+            remaining_goals: Goal::ALL.to_vec(),
+        };
+        demo.visit(state);
+        demo.update_goals();
+        demo
+    }
+
+    /// Returns the current state.
+    pub(super) fn state(&self) -> LessonState {
+        self.history.applied().last().copied().unwrap_or_default()
+    }
+
+    /// Returns the frame that the picture shows.
+    pub(super) fn frame(&self) -> &Frame {
+        &self.run.frames()[self.state().frame]
+    }
+
+    /// Returns the number of steps that can be undone.
+    pub(super) fn step_count(&self) -> usize {
+        self.history.applied().len()
+    }
+
+    /// Simulates a scenario and shows its final frame.
+    fn play(&mut self, scenario: Scenario) {
+        self.run = Rc::new(scenario.simulate(Pace::Typical));
+        let frame = self.run.frames().len() - 1;
+        self.visit(LessonState { scenario, frame });
+    }
+
+    /// Records a step, unless it changes nothing or refers to a frame that is not in the run.
+    fn visit(&mut self, state: LessonState) {
+        if state != self.state() && state.frame < self.run.frames().len() {
+            self.history.push(state);
+        }
+    }
+
+    /// Changes the history, and simulates the scenario that is then current.
+    fn navigate(&mut self, change: fn(&mut ClickHistory<LessonState>)) {
+        change(&mut self.history);
+        self.run = Rc::new(self.state().scenario.simulate(Pace::Typical));
+    }
+
+    fn update_goals(&mut self) {
+        let mut goals = std::mem::take(&mut self.remaining_goals);
+        goals.retain(|goal| goal.next_action(self).is_some());
+        self.remaining_goals = goals;
+    }
+}

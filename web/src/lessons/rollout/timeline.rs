@@ -1,0 +1,139 @@
+//! The order of events, as a table with one column for each frame and one lane for each object.
+
+use super::Controls;
+use super::picture::status_shape;
+use super::reducer::{Action, Demo};
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::cluster::format_duration;
+use tsunagu_i18n::rollout::Label;
+use tsunagu_lessons::rollout::{Frame, Health, PodStatus, PodView};
+use tsunagu_ui::components::{Button, Icon, Shape};
+use yew::prelude::*;
+
+/// The state of an object in one frame. Equal neighbors are drawn as a single bar.
+#[derive(Clone, Copy, PartialEq)]
+struct Bar {
+    /// The stable name, rendered as `data-bar`.
+    kind: &'static str,
+    /// The icon, which replaces the label if the bar is too short for it.
+    shape: Option<Shape>,
+    label: &'static str,
+}
+
+/// Renders the timeline. The heading of each column is a button that shows its frame.
+pub(super) fn view(demo: &Demo, controls: &Controls) -> Html {
+    let (frames, lang) = (demo.run.frames(), controls.lang);
+    let current = demo.state().frame;
+    let heading = |(index, frame): (usize, &Frame)| {
+        let action = Action::Seek(index);
+        let time = match frame.elapsed {
+            Some(elapsed) => format_duration(elapsed, lang),
+            None => Label::Before.text(lang).to_owned(),
+        };
+        html! {
+            <th scope="col" data-frame={index.to_string()}>
+                <Button
+                    action="seek"
+                    next={controls.next == Some(action)}
+                    pressed={index == current}
+                    onclick={controls.dispatch.reform(move |()| action)}
+                >
+                    { time }
+                </Button>
+            </th>
+        }
+    };
+    let lanes = [
+        lane("old-pod", Label::OldPod.text(lang), frames, |frame| {
+            pod_bar(frame.old_pod.as_ref(), lang)
+        }),
+        lane("new-pod", Label::NewPod.text(lang), frames, |frame| {
+            pod_bar(frame.new_pod.as_ref(), lang)
+        }),
+        lane("volume", demo.frame().volume_name(), frames, |frame| {
+            volume_bar(frame, lang)
+        }),
+        lane("app", Label::App.text(lang), frames, |frame| {
+            Some(health_bar(frame.health, lang))
+        }),
+    ];
+    html! {
+        <table class="lanes" aria-label={Label::Timeline.text(lang)}>
+            <thead>
+                <tr>
+                    <th scope="row">{ Label::Time.text(lang) }</th>
+                    { for frames.iter().enumerate().map(heading) }
+                </tr>
+            </thead>
+            <tbody>{ for lanes }</tbody>
+        </table>
+    }
+}
+
+fn lane(
+    slug: &'static str,
+    name: &str,
+    frames: &[Frame],
+    bar_at: impl Fn(&Frame) -> Option<Bar>,
+) -> Html {
+    let bars: Vec<Option<Bar>> = frames.iter().map(bar_at).collect();
+    let cell = |equal_bars: &[Option<Bar>]| {
+        html! {
+            <td colspan={equal_bars.len().to_string()}>
+                if let Some(bar) = equal_bars[0] {
+                    <div data-bar={bar.kind}>
+                        if let Some(shape) = bar.shape {
+                            <Icon {shape} />
+                        }
+                        <span>{ bar.label }</span>
+                    </div>
+                }
+            </td>
+        }
+    };
+    html! {
+        <tr data-lane={slug}>
+            <th scope="row">{ name }</th>
+            { for bars.chunk_by(PartialEq::eq).map(cell) }
+        </tr>
+    }
+}
+
+fn pod_bar(pod: Option<&PodView>, lang: Lang) -> Option<Bar> {
+    let status = pod?.status;
+    let label = match status {
+        PodStatus::ContainerCreating => Label::Starting.text(lang),
+        PodStatus::Running | PodStatus::Terminating => status.as_str(),
+    };
+    Some(Bar {
+        kind: status.as_str(),
+        shape: Some(status_shape(status)),
+        label,
+    })
+}
+
+fn volume_bar(frame: &Frame, lang: Lang) -> Option<Bar> {
+    let label = match frame.volume_nodes[..] {
+        [] => return None,
+        [node] => node.name(),
+        _ => Label::BothNodes.text(lang),
+    };
+    Some(Bar {
+        kind: "attached",
+        shape: None,
+        label,
+    })
+}
+
+fn health_bar(health: Health, lang: Lang) -> Bar {
+    let (shape, label) = match health {
+        Health::Serving => (Shape::Check, Label::Serving),
+        Health::Down => (Shape::Cross, Label::Down),
+        Health::TwoWriters => (Shape::Pencil, Label::TwoWriters),
+    };
+    Bar {
+        kind: health.as_str(),
+        shape: Some(shape),
+        label: label.text(lang),
+    }
+}

@@ -1,0 +1,144 @@
+//! The guided tour: the results that the reader should see, and the click that leads to the next.
+
+use super::reducer::{Action, Demo};
+use tsunagu_i18n::rollout::Hint;
+use tsunagu_lessons::rollout::{Health, Setup, Target};
+
+/// A frame that the tour leads to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Goal {
+    setup: Setup,
+    target: Target,
+    moment: Moment,
+}
+
+/// A moment of an update.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Moment {
+    /// The final frame.
+    End,
+    /// The first frame in which both pods can write.
+    TwoWriters,
+    /// The first frame with a Multi-Attach error.
+    MultiAttach,
+}
+
+impl Goal {
+    /// All goals, in the order of the tour.
+    pub(super) const ALL: [Goal; 7] = [
+        Goal::new(Setup::Default, Target::SameNode, Moment::End),
+        Goal::new(Setup::Default, Target::SameNode, Moment::TwoWriters),
+        Goal::new(Setup::Default, Target::OtherNode, Moment::End),
+        Goal::new(Setup::Recreate, Target::OtherNode, Moment::End),
+        Goal::new(Setup::NoSurge, Target::OtherNode, Moment::End),
+        Goal::new(Setup::NoSurge, Target::OtherNode, Moment::MultiAttach),
+        Goal::new(Setup::ReadWriteMany, Target::OtherNode, Moment::End),
+    ];
+
+    const fn new(setup: Setup, target: Target, moment: Moment) -> Goal {
+        Goal {
+            setup,
+            target,
+            moment,
+        }
+    }
+
+    /// Returns the next action toward this goal, or `None` if the figure shows it now.
+    pub(super) fn next_action(self, demo: &Demo) -> Option<(Action, Hint)> {
+        let state = demo.state();
+        if state.scenario.setup != self.setup {
+            let hint = match self.setup {
+                Setup::Default => Hint::Default,
+                Setup::Recreate => Hint::Recreate,
+                Setup::NoSurge => Hint::NoSurge,
+                Setup::ReadWriteMany => Hint::ReadWriteMany,
+            };
+            return Some((Action::Choose(self.setup), hint));
+        }
+
+        let node_hint = match self.target {
+            Target::SameNode => Hint::SameNode,
+            Target::OtherNode => Hint::OtherNode,
+        };
+        if state.scenario.target != Some(self.target) {
+            return Some((Action::Schedule(self.target), node_hint));
+        }
+
+        let mut frames = demo.run.frames().iter();
+        let (index, hint) = match self.moment {
+            Moment::End => (frames.len() - 1, node_hint),
+            Moment::TwoWriters => (
+                frames.position(|frame| frame.health == Health::TwoWriters)?,
+                Hint::Overlap,
+            ),
+            Moment::MultiAttach => (
+                frames.position(|frame| frame.multi_attach.is_some())?,
+                Hint::Transient,
+            ),
+        };
+        (state.frame != index).then_some((Action::Seek(index), hint))
+    }
+}
+
+/// Returns the suggested action and its hint, or `None` once the reader has seen every result.
+pub(super) fn suggest(demo: &Demo) -> Option<(Action, Hint)> {
+    demo.remaining_goals.first()?.next_action(demo)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lessons::terminal;
+    use std::rc::Rc;
+    use tsunagu_diagnose::Cause;
+    use yew::Reducible;
+
+    /// Follows the suggestions to the takeaway, and returns the state after each.
+    fn follow(mut demo: Rc<Demo>) -> Vec<Rc<Demo>> {
+        let mut states = Vec::new();
+        while let Some((action, _)) = suggest(&demo) {
+            demo = demo.reduce(action);
+            states.push(demo.clone());
+            assert!(states.len() < 20, "the tour loops at {:?}", demo.state());
+        }
+        states
+    }
+
+    #[test]
+    fn tour_takes_one_click_for_each_goal() {
+        let states = follow(Rc::new(Demo::from_permalink("")));
+        assert_eq!(states.len(), Goal::ALL.len());
+    }
+
+    #[test]
+    fn only_the_deadlock_is_diagnosed_as_a_held_volume() {
+        for demo in follow(Rc::new(Demo::from_permalink(""))) {
+            let state = demo.state();
+            let cause = terminal::cause(&state.permalink());
+            assert_eq!(
+                cause == Some(Cause::HeldByRunningPod),
+                demo.frame().is_deadlocked,
+                "{cause:?} for {state:?}"
+            );
+        }
+    }
+
+    #[test]
+    fn tour_ends_after_any_two_actions() {
+        let actions: Vec<Action> = (Setup::ALL.map(Action::Choose).into_iter())
+            .chain(Target::ALL.map(Action::Schedule))
+            .chain([
+                Action::Seek(0),
+                Action::Seek(2),
+                Action::Undo,
+                Action::Reset,
+            ])
+            .collect();
+        let start = Rc::new(Demo::from_permalink(""));
+        for &first in &actions {
+            for &second in &actions {
+                follow(start.clone().reduce(first).reduce(second));
+            }
+        }
+    }
+}
