@@ -63,7 +63,9 @@ pub const CLUSTER: Bundle = Bundle {
 pub const SANDBOX_QUORUM: Bundle = Bundle {
     name: "sandbox-quorum",
     figures: &[
-        late_binding::FIGURE,
+        late_binding::cold_start::FIGURE,
+        late_binding::warm_pool::FIGURE,
+        late_binding::steps::FIGURE,
         //
         quorum::FIGURE,
         quorum::partition::FIGURE,

@@ -15,6 +15,9 @@ pub fn stylesheet() -> String {
         include_str!("lessons/rule_book/rule_book.css"),
         include_str!("lessons/reclaim/reclaim.css"),
         include_str!("lessons/late_binding/late_binding.css"),
+        include_str!("lessons/late_binding/cold_start.css"),
+        include_str!("lessons/late_binding/warm_pool.css"),
+        include_str!("lessons/late_binding/steps.css"),
         include_str!("lessons/node_death/node_death.css"),
     ]
     .concat()

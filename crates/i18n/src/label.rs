@@ -51,8 +51,8 @@ texts! {
             "イメージのタグを変えただけなのに、ローリングアップデートが終わらないのはなぜか。",
             "You only changed the image tag. Why does the rolling update never finish?";
         LateBindingQuestion:
-            "実行中のサンドボックスに後からマウントする。どの手順を省くと、ファイルが消えるか。",
-            "Mount a volume in a running sandbox. Which skipped step loses the files?";
+            "起動済みの Pod に後からマウントすれば速い。その代わりに何を引き受けるのか。",
+            "Mounting a volume in a pod that is already running is fast. What is the catch?";
         QuorumQuestion:
             "etcd メンバーは 3 台。それでも書き込みを止める単一障害点はどこか。",
             "Three etcd members. Which single failure still stops all writes?";

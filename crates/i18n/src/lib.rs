@@ -24,6 +24,7 @@ pub mod blackout;
 pub mod cluster;
 pub mod explain;
 pub mod label;
+pub mod late_binding;
 pub mod node_death;
 pub mod quorum;
 pub mod reclaim;

@@ -1,11 +1,9 @@
 //! Messages for [`tsunagu_model::sandbox`].
 
-pub(crate) mod guide;
 pub(crate) mod messages;
 
 use crate::template::{fill, join_events};
 use crate::{Lang, Tone};
-pub use guide::{Discrepancy, Label, Note, outcome, step};
 use messages::{
     ActorName, BasisText, EventText, FinalizerEffectText, HarmText, PhaseName, Reason,
     RejectionText, StatusText, Teardown,
@@ -166,6 +164,7 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
         Event::WroteToVolume { .. } => EventText::Wrote,
         Event::WroteLocally { .. } => EventText::WroteLocally,
         Event::WriteBlocked { .. } => EventText::WriteBlocked,
+        Event::WriteFailed { .. } => EventText::WriteFailed,
         Event::FilesRemoved { .. } => EventText::FilesRemoved,
         Event::Tampered {
             action: TamperAction::Symlink,
@@ -477,8 +476,8 @@ pub fn phase_name(phase: Phase, lang: Lang) -> &'static str {
 pub fn basis(basis: Basis, lang: Lang) -> &'static str {
     let label = match basis {
         Basis::Measured => BasisText::Measured,
-        Basis::Reported => BasisText::Reported,
-        Basis::Illustrative => BasisText::Illustrative,
+        Basis::Published => BasisText::Published,
+        Basis::Estimate => BasisText::Estimate,
     };
     label.text(lang)
 }
@@ -526,7 +525,9 @@ pub fn verdict(world: &World, claim: ClaimId, lang: Lang) -> (Tone, String) {
         (None, Some(pod)) if pod.containers == ContainerState::Stopped => StatusText::Stopped,
         (None, Some(pod)) if pod.containers != ContainerState::Running => StatusText::Starting,
         (None, Some(pod)) => match pod.agent {
-            Agent::Working(Cwd::Volume { .. }) if pod.write_blocked => StatusText::WriteBlocked,
+            Agent::Working(Cwd::Volume { .. }) if pod.blocked_write.is_some() => {
+                StatusText::WriteBlocked
+            }
             Agent::Working(Cwd::Volume { .. }) => StatusText::Working,
             _ if mounted && pod.signaled => StatusText::Signaled,
             _ if mounted => StatusText::Mounted,

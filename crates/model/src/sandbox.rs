@@ -64,7 +64,8 @@ pub use api::command::{Actor, Command};
 pub use api::event::Event;
 pub use api::object::{
     Agent, Claim, ContainerState, Cwd, EmptyDirRemoval, FileServer, Mount, MountPoint, Node,
-    NodeHealth, Pod, Pool, Sandbox, SandboxOwner, SandboxPhase, Volume, VolumePhase, Wiped,
+    NodeHealth, Pod, Pool, Sandbox, SandboxOwner, SandboxPhase, Volume, VolumePhase, VolumeWrite,
+    Wiped, WriteKind,
 };
 pub use api::rule::{ObjectRefs, Rejection, Rule, Source};
 pub use api::spec::{

@@ -2,6 +2,7 @@
 
 mod blackout;
 mod harness;
+mod late_binding;
 mod model;
 mod node_death;
 mod quorum;

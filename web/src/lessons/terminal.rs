@@ -6,6 +6,8 @@
 use std::fmt::Write;
 use tsunagu_i18n::why::Label;
 use tsunagu_kubectl::print::Kubectl;
+use tsunagu_lessons::late_binding::Scenario;
+use tsunagu_lessons::late_binding::steps::GuideRun;
 use tsunagu_lessons::permalink::{self, LinkError};
 use tsunagu_lessons::rule_book::static_provisioning::Request;
 use tsunagu_lessons::volumes::{self, LinkState, UserAction, to_cluster};
@@ -38,7 +40,7 @@ pub fn output(code: &str) -> Result<Option<String>, LinkError> {
         }
         blackout::state::SLUG => blackout_output(body),
         late_binding::SLUG => {
-            let run = late_binding::GuideRun::new(late_binding::Variation::parse_permalink(body)?);
+            let run = GuideRun::replay(&GuideRun::parse_permalink(body)?);
             Ok(Some(sandbox_output(run.final_state())))
         }
         _ => Ok(None),
@@ -314,6 +316,7 @@ pub(crate) fn cause(code: &str) -> Option<tsunagu_diagnose::Cause> {
 mod tests {
     use super::*;
     use tsunagu_diagnose::Cause;
+    use tsunagu_lessons::late_binding::steps::{Deviation, GuideStep};
     use tsunagu_lessons::rule_book::static_provisioning::Field;
     use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings};
     use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
@@ -397,21 +400,18 @@ mod tests {
             outage(blackout::Example::ThreeSites, "site-a"),
             Some(Cause::NodeUnreachable)
         );
-        for variation in late_binding::Variation::all() {
+        for deviation in Deviation::all() {
+            let code = GuideRun::permalink(&[deviation]);
             // A table does not show why a pod is terminating.
-            let terminating = expect_output(&variation.permalink()).contains("Terminating");
+            let terminating = expect_output(&code).contains("Terminating");
             assert!(
-                cause(&variation.permalink())
-                    .is_some_and(|cause| cause != Cause::Unknown || terminating),
-                "{variation:?}"
+                cause(&code).is_some_and(|cause| cause != Cause::Unknown || terminating),
+                "{deviation:?}"
             );
         }
-        let skipped = late_binding::Variation::Skipped(late_binding::GuideStep::Unmount);
-        assert!(expect_output(&skipped.permalink()).contains("Terminating"));
-        assert_eq!(
-            cause(&late_binding::Variation::None.permalink()),
-            Some(Cause::Healthy)
-        );
+        let skipped = GuideRun::permalink(&[Deviation::Skip(GuideStep::Unmount)]);
+        assert!(expect_output(&skipped).contains("Terminating"));
+        assert_eq!(cause(&GuideRun::permalink(&[])), Some(Cause::Healthy));
     }
 
     #[test]

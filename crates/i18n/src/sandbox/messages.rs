@@ -22,7 +22,7 @@ texts! {
             "{sandbox} 専用のディスク {volume} を作成した",
             "{sandbox} got its own disk, {volume}";
         PoolMemberDeleted: "プールが {sandbox} を削除した", "the pool removed {sandbox}";
-        ClaimCreated: "クレーム {claim} を作成した", "claim {claim} was created";
+        ClaimCreated: "SandboxClaim {claim} を作成した", "SandboxClaim {claim} was created";
         WaitingForPoolMember:
             "{claim} は起動中のサンドボックスを最大 2 秒待つ",
             "{claim} waits up to two seconds for a sandbox that is starting";
@@ -34,15 +34,15 @@ texts! {
         ColdStarted:
             "空きがないため、{claim} 用に {sandbox} をコールドスタートする",
             "no sandbox is free, so {sandbox} is cold-started for {claim}";
-        ClaimTerminating: "クレーム {claim} は削除中", "claim {claim} is being deleted";
+        ClaimTerminating: "SandboxClaim {claim} は削除中", "SandboxClaim {claim} is being deleted";
         ClaimTerminatingForeground:
-            "クレーム {claim} は、サンドボックスと Pod の後に削除される",
-            "claim {claim} will be deleted after its sandbox and pod";
+            "SandboxClaim {claim} は、サンドボックスと Pod の後に削除される",
+            "SandboxClaim {claim} will be deleted after its sandbox and pod";
         ClaimFinalizerRemoved:
             "{claim} のファイナライザーを外した",
             "the finalizer of {claim} was removed";
-        ClaimDeleted: "クレーム {claim} が削除された", "claim {claim} was deleted";
-        ClaimExpired: "クレーム {claim} が期限切れになった", "claim {claim} expired";
+        ClaimDeleted: "SandboxClaim {claim} が削除された", "SandboxClaim {claim} was deleted";
+        ClaimExpired: "SandboxClaim {claim} が期限切れになった", "SandboxClaim {claim} expired";
         VolumeRequested: "ボリューム {volume} を要求した", "volume {volume} was requested";
         WaitForFirstConsumer:
             "{volume} は最初の利用者を待つが、参照する Pod は現れない",
@@ -119,6 +119,9 @@ texts! {
             "{pod} が emptyDir に書き込んだ。ボリュームには残らない",
             "{pod} wrote to its emptyDir instead of the volume";
         WriteBlocked: "{pod} の書き込みがハングしている", "a write by {pod} hangs";
+        WriteFailed:
+            "ハングしていた {pod} の {volume} への書き込みが失敗した",
+            "the blocked write by {pod} to {volume} failed";
         FilesRemoved:
             "{pod} が {volume} のファイルを削除した",
             "{pod} deleted the files on {volume}";
@@ -179,8 +182,8 @@ texts! {
 texts! {
     /// The message for each rejection.
     pub(crate) enum RejectionText {
-        UnknownClaim: "クレーム {claim} はもう存在しない。", "Claim {claim} no longer exists.";
-        NoClaim: "そのクレームは存在しない。", "The claim does not exist.";
+        UnknownClaim: "SandboxClaim {claim} はもう存在しない。", "SandboxClaim {claim} no longer exists.";
+        NoClaim: "その SandboxClaim は存在しない。", "The SandboxClaim does not exist.";
         UnknownSandbox:
             "サンドボックス {sandbox} はもう存在しない。",
             "Sandbox {sandbox} no longer exists.";
@@ -190,7 +193,7 @@ texts! {
         UnknownVolume: "{volume} はもう存在しない。", "{volume} no longer exists.";
         NoVolume: "そのボリュームは存在しない。", "The volume does not exist.";
         UnknownNode: "そのノードは存在しない。", "The node does not exist.";
-        ClaimExists: "クレーム {claim} はすでに存在する。", "Claim {claim} already exists.";
+        ClaimExists: "SandboxClaim {claim} はすでに存在する。", "SandboxClaim {claim} already exists.";
         VolumeExists: "{volume} はすでに存在する。", "{volume} already exists.";
         BidirectionalUnsupported:
             "gVisor のサンドボックスで Bidirectional は使えない。",
@@ -242,8 +245,8 @@ texts! {
             "{claim} にファイナライザーがないため、{volume} はバインドしない。",
             "{claim} has no finalizer, so {volume} is not bound.";
         MountBeforeOwnership:
-            "{pod} は、{volume} を使うクレームに属していない。",
-            "{pod} does not belong to a claim that uses {volume}.";
+            "{pod} は、{volume} を使う SandboxClaim に属していない。",
+            "{pod} does not belong to a SandboxClaim that uses {volume}.";
         PodUnprotected:
             "{pod} にファイナライザーがないか、すでに削除中。",
             "{pod} has no finalizer, or is being deleted.";
@@ -290,22 +293,22 @@ texts! {
     /// The rationale for each rule.
     pub(crate) enum Reason {
         UnknownClaim:
-            "削除したクレームは戻らない。同じ名前で作成しても別のクレームになる。",
-            "A deleted claim cannot be restored. Reusing its name creates a different claim.";
+            "削除した SandboxClaim は戻らない。同じ名前で作成しても別の SandboxClaim になる。",
+            "A deleted SandboxClaim cannot be restored. Reusing its name creates a different SandboxClaim.";
         UnknownSandbox: "対象のサンドボックスが存在する必要がある。", "The sandbox must exist.";
         UnknownPod:
             "Pod は UID で識別される。同じ名前で再作成した Pod は別の Pod。",
             "A pod is identified by its UID. A pod recreated with the same name is a different pod.";
         UnknownVolume: "対象のボリュームが存在する必要がある。", "The volume must exist.";
         UnknownNode: "対象のノードが存在する必要がある。", "The node must exist.";
-        ClaimExists: "クレームの名前は一意。", "Claim names are unique.";
+        ClaimExists: "SandboxClaim の名前は一意。", "SandboxClaim names are unique.";
         VolumeExists: "ボリュームの名前は一意。", "Volume names are unique.";
         BidirectionalUnsupported:
             "サンドボックス内のマウントは外に伝播しない。そのためデーモンはノード側で動く。",
             "Mounts do not propagate out of such a sandbox, which is why the daemon runs on the node.";
         PoolNotFound:
-            "クレームはプールを名前で指定し、存在しなければ作成されるまで待つ。",
-            "A claim names its pool and waits until that pool exists.";
+            "SandboxClaim はプールを名前で指定し、存在しなければ作成されるまで待つ。",
+            "A SandboxClaim names its pool and waits until that pool exists.";
         NotDue:
             "コントローラーは観測した状態に応じて動く。差分がなければ何もしない。",
             "A controller acts on observed state, and here there is nothing to reconcile.";
@@ -349,8 +352,8 @@ texts! {
             ".ready が見えても、ボリュームが見えるとは限らない。中身で確認する。",
             ".ready can be visible when the volume is not, so check for the volume's contents.";
         ClaimFinalizer:
-            "クレームが残っている限り、サンドボックスも Pod も GC されない。ファイナライザーがないと、削除と同時にクリーンアップが始まり、kubelet がファイルを削除する。",
-            "While the claim exists, its sandbox and pod are not garbage collected. Without the finalizer, deletion starts the cleanup, and the kubelet deletes the files.";
+            "SandboxClaim が残っている限り、サンドボックスも Pod も GC されない。ファイナライザーがないと、削除と同時にクリーンアップが始まり、kubelet がファイルを削除する。",
+            "While the SandboxClaim exists, its sandbox and pod are not garbage collected. Without the finalizer, deletion starts the cleanup, and the kubelet deletes the files.";
         MountBeforeOwnership:
             "所有者が決まる前にマウントすると、別のテナントのサンドボックスにファイルが見えてしまう。",
             "Mounting before the sandbox has an owner exposes one tenant's files to another.";
@@ -436,7 +439,7 @@ texts! {
 texts! {
     /// The status messages of a session.
     pub(crate) enum StatusText {
-        NoClaim: "クレームはない。", "There is no claim.";
+        NoClaim: "SandboxClaim はない。", "There is no SandboxClaim.";
         Claiming: "{claim} はサンドボックスを待っている。", "{claim} is waiting for a sandbox.";
         Starting: "{claim} の {pod} はまだ起動していない。", "{pod} of {claim} is not running yet.";
         Stopped: "{claim} の {pod} は停止した。", "{pod} of {claim} has stopped.";
@@ -470,8 +473,8 @@ texts! {
             "{claim} has expired and lost its sandbox.";
         Ended: "{claim} は終了した。", "{claim} has ended.";
         EndedVolumeKept:
-            "{claim} は終了し、{volume} はファイルごと残った。次のクレームが別の Pod で再開できる。",
-            "{claim} has ended, and {volume} keeps its files. The next claim can resume with it in another pod.";
+            "{claim} は終了し、{volume} はファイルごと残った。次の SandboxClaim が別の Pod で再開できる。",
+            "{claim} has ended, and {volume} keeps its files. The next SandboxClaim can resume with it in another pod.";
         /// The separator between two events.
         Separator: "。", "; ";
     }
@@ -486,7 +489,7 @@ texts! {
         Agent: "サンドボックス内のエージェント", "the agent in the sandbox";
         Environment: "障害", "a fault";
         Provisioner: "プロビジョナー", "the provisioner";
-        ClaimController: "クレームコントローラー", "the claim controller";
+        ClaimController: "SandboxClaim コントローラー", "the SandboxClaim controller";
         PoolController: "プールコントローラー", "the pool controller";
         SandboxController: "サンドボックスコントローラー", "the sandbox controller";
         Scheduler: "スケジューラー", "the scheduler";
@@ -499,14 +502,14 @@ texts! {
     /// The ways in which a pod can terminate.
     pub(crate) enum Teardown {
         DeleteClaim:
-            "クレームの削除（デフォルトの background）",
-            "the claim is deleted (background)";
-        ExpireDelete: "クレームの期限切れ（Delete）", "the claim expires (Delete)";
-        DeleteForeground: "クレームの削除（foreground）", "the claim is deleted (foreground)";
+            "SandboxClaim の削除（デフォルトの background）",
+            "the SandboxClaim is deleted (background)";
+        ExpireDelete: "SandboxClaim の期限切れ（Delete）", "the SandboxClaim expires (Delete)";
+        DeleteForeground: "SandboxClaim の削除（foreground）", "the SandboxClaim is deleted (foreground)";
         ExpireForeground:
-            "クレームの期限切れ（DeleteForeground）",
-            "the claim expires (DeleteForeground)";
-        ExpireRetain: "クレームの期限切れ（Retain）", "the claim expires (Retain)";
+            "SandboxClaim の期限切れ（DeleteForeground）",
+            "the SandboxClaim expires (DeleteForeground)";
+        ExpireRetain: "SandboxClaim の期限切れ（Retain）", "the SandboxClaim expires (Retain)";
         ExpireSandbox: "サンドボックスの期限切れ", "the sandbox expires";
         Suspend: "サンドボックスの一時停止", "the sandbox is suspended";
         DeleteSandbox: "サンドボックスの削除", "the sandbox is deleted";
@@ -534,10 +537,10 @@ texts! {
     /// The phases between creating a claim and using its volume.
     pub(crate) enum PhaseName {
         Schedule: "スケジューリング", "scheduling";
-        Provision: "ボリュームのプロビジョニング", "provisioning the volume";
+        Provision: "プロビジョニング", "provisioning the PV";
         Pull: "イメージの取得", "pulling the image";
-        Start: "サンドボックスの起動", "starting the sandbox";
-        Adopt: "ウォームアップ済みサンドボックスの割り当て", "adopting a warm sandbox";
+        Start: "Pod の起動", "starting the pod";
+        Adopt: "プールの Pod の割り当て", "adopting a warm pod";
         AddFinalizer: "ファイナライザーの追加", "adding the finalizer";
         CallDaemon: "デーモンの呼び出し", "calling the daemon";
         Mount: "マウント", "mounting";
@@ -551,7 +554,7 @@ texts! {
     /// The source of a timing figure.
     pub(crate) enum BasisText {
         Measured: "実測", "measured";
-        Reported: "公表値", "published";
-        Illustrative: "概算", "estimate";
+        Published: "公表値", "published";
+        Estimate: "推定", "estimate";
     }
 }

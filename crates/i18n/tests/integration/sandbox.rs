@@ -705,10 +705,7 @@ fn rules_and_labels_render_in_both_languages() {
         for latency in cold_start().iter().chain(&warm) {
             assert_well_formed(messages::phase_name(latency.phase, lang), lang);
         }
-        for discrepancy in messages::Discrepancy::ALL {
-            assert_well_formed(discrepancy.text(lang), lang);
-        }
-        for basis in [Basis::Measured, Basis::Reported, Basis::Illustrative] {
+        for basis in [Basis::Measured, Basis::Published, Basis::Estimate] {
             assert_well_formed(messages::basis(basis, lang), lang);
         }
         let unnamed = Rejection {

@@ -10,6 +10,7 @@ mod quorum;
 mod reclaim;
 mod rollout;
 mod rule_book;
+mod late_binding;
 mod volumes;
 
 use std::error::Error;
@@ -58,6 +59,9 @@ fn expected_picture(link: &str) -> Result<Expected, LinkError> {
         "quorum" => quorum::quorum(body),
         "partition" => quorum::partition(body),
         "placement" => quorum::placement(body),
+        "cold-start" => late_binding::cold_start(body),
+        "warm-pool" => late_binding::warm_pool(body),
+        "late-binding" => late_binding::steps(body),
         _ => Err(LinkError::NotALink),
     }
 }

@@ -108,7 +108,7 @@ fn pause_session(world: &mut World, claim: ClaimId) -> Result<(), Rule> {
 fn is_working(world: &World, claim: ClaimId, volume: VolumeId) -> bool {
     world.pod_of(claim).is_some_and(|id| {
         let pod = world.pod(id);
-        pod.works_in(volume) && world.is_running(pod) && !pod.write_blocked
+        pod.works_in(volume) && world.is_running(pod) && pod.blocked_write.is_none()
     })
 }
 

@@ -1,20 +1,37 @@
-//! How long a session waits for its volume on the cold and the warm path, as a sum of named phases.
-//! The values are estimated ranges, and each phase names its basis.
+//! How long a session waits for its volume after a cold and a warm start, as a sum of phases.
+//!
+//! Nothing here was measured on GKE. Each phase says whether its duration is published, measured on
+//! our own machine or estimated, so every total is an estimate.
 
 use alloc::vec;
 use alloc::vec::Vec;
-use tsunagu_model::sandbox::{MountMethod, ReadyLocation, Source};
+use tsunagu_model::sandbox::{MountMethod, ReadyLocation};
 use tsunagu_model::time::{Millis, Timing};
 
-/// The basis of a latency figure.
+/// Links to a path in the agent-sandbox repository, at the commit that was read.
+macro_rules! agent_sandbox {
+    ($path:literal) => {
+        agent_sandbox!("2fd412d55ecae90861a101a5424a75473de97c36", $path)
+    };
+    ($commit:literal, $path:literal) => {
+        concat!(
+            "https://github.com/kubernetes-sigs/agent-sandbox/blob/",
+            $commit,
+            "/",
+            $path
+        )
+    };
+}
+
+/// Where a duration comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Basis {
-    /// Measured by this project, on one machine.
+    /// Measured by this project, on one machine. See `tests/vectors/mounts.jsonl`.
     Measured,
-    /// Published by the developers or operators.
-    Reported,
-    /// An order-of-magnitude estimate.
-    Illustrative,
+    /// Published by the developers. The typical value is their median, or the middle of their range.
+    Published,
+    /// Our order-of-magnitude estimate.
+    Estimate,
 }
 
 /// A phase of session startup.
@@ -51,160 +68,102 @@ pub struct PhaseLatency {
     pub phase: Phase,
     /// The range of its duration.
     pub duration: Timing,
-    /// The basis of the figure.
+    /// Where the duration comes from.
     pub basis: Basis,
-    /// Where the figure was published or measured.
-    pub source: Source,
+    /// The page that publishes the duration, or that the estimate is derived from.
+    pub url: Option<&'static str>,
 }
 
-const fn millis(earliest: u64, typical: u64, latest: u64) -> Timing {
-    Timing {
-        earliest: Millis(earliest),
-        typical: Millis(typical),
-        latest: Millis(latest),
+impl PhaseLatency {
+    /// Creates a phase from its earliest, typical and latest duration in milliseconds.
+    const fn new(phase: Phase, basis: Basis, [earliest, typical, latest]: [u64; 3]) -> Self {
+        let duration = Timing {
+            earliest: Millis(earliest),
+            typical: Millis(typical),
+            latest: Millis(latest),
+        };
+        PhaseLatency {
+            phase,
+            duration,
+            basis,
+            url: None,
+        }
+    }
+
+    const fn citing(self, url: &'static str) -> Self {
+        PhaseLatency {
+            url: Some(url),
+            ..self
+        }
     }
 }
 
-const fn phase_latency(
-    phase: Phase,
-    duration: Timing,
-    basis: Basis,
-    document: &'static str,
-    location: &'static str,
-) -> PhaseLatency {
-    PhaseLatency {
-        phase,
-        duration,
-        basis,
-        source: Source { document, location },
-    }
-}
-
-/// Returns the phases without a warm pool, where everything happens after the claim is created.
+/// Returns the phases of starting a pod with a new PVC, on a node that does not have the image.
 #[must_use]
 pub fn cold_start() -> Vec<PhaseLatency> {
-    use Basis::{Illustrative, Reported};
+    use Basis::{Estimate, Published};
     vec![
-        phase_latency(
-            Phase::Schedule,
-            millis(100, 800, 2_000),
-            Illustrative,
-            "agent-sandbox",
-            "70 pods per second, plus queuing",
-        ),
-        phase_latency(
-            Phase::Provision,
-            millis(500, 1_500, 5_000),
-            Reported,
-            "Filestore",
-            "agent volumes: overview, REST, example",
-        ),
-        phase_latency(
-            Phase::Pull,
-            millis(6_000, 12_000, 26_000),
-            Illustrative,
-            "agent-sandbox",
-            "quickstart: 10 to 30 s including startup",
-        ),
-        phase_latency(
-            Phase::Start,
-            millis(2_500, 3_000, 8_000),
-            Reported,
-            "agent-sandbox",
-            "controller comment and issues: 2.5 to 8 s",
-        ),
+        PhaseLatency::new(Phase::Schedule, Estimate, [100, 800, 2_000]),
+        PhaseLatency::new(Phase::Provision, Published, [1_000, 1_500, 2_000])
+            .citing("https://docs.cloud.google.com/filestore/docs/manage-agent-volumes"),
+        // The quickstart gives 10 to 30 s for the pull and the start together.
+        PhaseLatency::new(Phase::Pull, Estimate, [6_000, 12_000, 26_000])
+            .citing(agent_sandbox!("examples/quickstart/README.md?plain=1#L145")),
+        PhaseLatency::new(Phase::Start, Published, [2_500, 3_000, 3_500]).citing(agent_sandbox!(
+            "extensions/controllers/sandboxwarmpool_controller.go#L173"
+        )),
     ]
 }
 
-/// Returns the phases with a warm pool, from creating the claim until the agent works on its
-/// volume.
+/// Returns the phases with a warm pool and an existing volume, from creating the SandboxClaim until
+/// the agent starts working.
 ///
-/// `files` is the number of files that the agent does not own yet. Their owner is changed only once
-/// per volume.
+/// `files` is the number of files that the agent does not own yet.
 #[must_use]
 pub fn warm_start(
     method: MountMethod,
     files: u32,
     ready_location: ReadyLocation,
 ) -> Vec<PhaseLatency> {
-    use Basis::{Illustrative, Measured, Reported};
-    let mut phases = vec![
-        phase_latency(
-            Phase::Adopt,
-            millis(77, 92, 376),
-            Reported,
-            "agent-sandbox",
-            "performance-tuning.md: p50 92, p99 376 ms",
-        ),
-        phase_latency(
-            Phase::AddFinalizer,
-            millis(4, 8, 20),
-            Illustrative,
-            "kubernetes",
-            "one PATCH",
-        ),
-        phase_latency(
-            Phase::CallDaemon,
-            millis(2, 5, 20),
-            Illustrative,
-            "agent-sandbox",
-            "one call to the node's local address",
-        ),
-    ];
-    phases.push(match method {
-        MountMethod::Bind => phase_latency(
-            Phase::Mount,
-            millis(2, 3, 7),
-            Measured,
-            "mount --bind",
-            "TIME-*: 1.5 to 6.9 ms",
-        ),
-        MountMethod::Nfs => phase_latency(
-            Phase::Mount,
-            millis(8, 25, 100),
-            Illustrative,
-            "mount -t nfs",
-            "NFS-TIME: about five times a bind mount",
-        ),
-    });
-    let per_file = |micros: u64| Millis(u64::from(files) * micros / 1_000);
-    let chown = Timing {
-        earliest: per_file(100),
-        typical: per_file(300),
-        latest: per_file(3_500),
-    };
-    phases.push(phase_latency(
-        Phase::Chown,
-        chown,
-        Illustrative,
-        "chown -R",
-        "NFS*-RPC: one SETATTR per file; NFS-CHOWN",
+    use Basis::{Estimate, Measured, Published};
+    let adopt = PhaseLatency::new(Phase::Adopt, Published, [77, 92, 376]).citing(agent_sandbox!(
+        "a74ba56f1c911235e8c749dff568c08b19aebeb9",
+        "docs/performance-tuning.md#benchmark-data"
     ));
-    phases.push(match method {
-        MountMethod::Nfs => phase_latency(
-            Phase::Poll,
-            millis(0, 25, 50),
-            Reported,
-            "GKE, agent-sandbox-latebind",
-            "the agent polls every 0.05 s",
+    // The agent of the guide polls every 50 ms, and that of the reference implementation every
+    // 100 ms.
+    let (mount, poll) = match method {
+        MountMethod::Nfs => (
+            PhaseLatency::new(Phase::Mount, Estimate, [8, 25, 100]),
+            PhaseLatency::new(Phase::Poll, Published, [0, 25, 50])
+                .citing("https://docs.cloud.google.com/filestore/docs/agent-sandbox-latebind"),
         ),
-        MountMethod::Bind => phase_latency(
-            Phase::Poll,
-            millis(0, 50, 100),
-            Reported,
-            "agent-sandbox",
-            "the example polls every 0.1 s",
+        MountMethod::Bind => (
+            PhaseLatency::new(Phase::Mount, Measured, [2, 3, 7]),
+            PhaseLatency::new(Phase::Poll, Published, [0, 50, 100]).citing(agent_sandbox!(
+                "examples/latebind-storage-gke-sandbox/sandbox-warmpool.yaml"
+            )),
         ),
-    });
+    };
+    let mut phases = vec![
+        adopt,
+        PhaseLatency::new(Phase::AddFinalizer, Estimate, [4, 8, 20]),
+        PhaseLatency::new(Phase::CallDaemon, Estimate, [2, 5, 20]),
+        mount,
+    ];
+    if files > 0 {
+        // `chown -R` makes one NFS call per file.
+        let micros_per_file = [100, 300, 3_500];
+        let millis = micros_per_file.map(|micros| u64::from(files) * micros / 1_000);
+        phases.push(PhaseLatency::new(Phase::Chown, Estimate, millis));
+    }
+    phases.push(poll);
     if ready_location == ReadyLocation::Server {
-        let cache_expiry = millis(0, 27_000, 30_000);
-        phases.push(phase_latency(
-            Phase::NegativeCache,
-            cache_expiry,
-            Measured,
-            "nfs(5)",
-            "NFS-CACHE: 27.0 s; acdirmin is 30 s",
-        ));
+        // The client caches the failed lookup for `acdirmin`, which defaults to 30 s.
+        phases.push(
+            PhaseLatency::new(Phase::NegativeCache, Measured, [0, 27_000, 30_000])
+                .citing("https://man7.org/linux/man-pages/man5/nfs.5.html"),
+        );
     }
     phases
 }
@@ -247,7 +206,7 @@ mod tests {
     }
 
     #[test]
-    fn every_phase_has_an_ordered_range_and_a_source() {
+    fn ranges_are_ordered_and_published_durations_have_a_link() {
         let warm = warm_start(MountMethod::Bind, 10, ReadyLocation::Server);
         for phase in warm.iter().chain(&cold_start()) {
             let duration = phase.duration;
@@ -255,7 +214,10 @@ mod tests {
                 duration.earliest <= duration.typical && duration.typical <= duration.latest,
                 "{phase:?}"
             );
-            assert!(!phase.source.document.is_empty() && !phase.source.location.is_empty());
+            assert!(
+                phase.basis != Basis::Published || phase.url.is_some(),
+                "{phase:?}"
+            );
         }
     }
 }

@@ -5,11 +5,15 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
+use tsunagu_lessons::late_binding::Scenario;
+use tsunagu_lessons::late_binding::cold_start::Race;
+use tsunagu_lessons::late_binding::steps::{Deviation, GuideRun, GuideStep};
+use tsunagu_lessons::late_binding::warm_pool::WarmPool;
 use tsunagu_lessons::permalink::{self, LinkError};
 use tsunagu_lessons::rule_book::static_provisioning::Request;
 use tsunagu_lessons::volumes::script::{Expectation, Script, Title};
 use tsunagu_lessons::volumes::{NODE_A, NODE_B, SLUG, Settings, UserAction};
-use tsunagu_lessons::{blackout, late_binding, node_death, quorum, reclaim, rollout, rule_book};
+use tsunagu_lessons::{blackout, node_death, quorum, reclaim, rollout, rule_book};
 use tsunagu_model::names::{Name, NodeId, Zone};
 use tsunagu_model::quorum::{DomainId, Domains, Numbered};
 use tsunagu_model::volume::{
@@ -118,7 +122,9 @@ proptest! {
             let _ = Settings::parse_permalink(body);
             let _ = Script::parse_permalink(body);
             let _ = blackout::state::LessonState::parse_permalink(body);
-            let _ = late_binding::Variation::parse_permalink(body);
+            let _ = Race::parse_permalink(body);
+let _ = WarmPool::parse_permalink(body);
+let _ = GuideRun::parse_permalink(body);
             let _ = node_death::LessonState::parse_permalink(body);
             let _ = quorum::Plan::parse_permalink(body);
             let _ = reclaim::parse_permalink(body);
@@ -513,7 +519,7 @@ fn the_encoding_of_each_lesson_is_stable() {
                 reclaim::UserAction::TogglePod,
             ],
         ),
-        late_binding::Variation::Skipped(late_binding::GuideStep::Unmount).permalink(),
+        GuideRun::permalink(&[Deviation::Skip(GuideStep::Unmount)]),
         quorum::Plan::from_preset(quorum::Preset::TwoSites)
             .permalink(&[tsunagu_model::quorum::Command::Fail(vpn)]),
         blackout::state::LessonState {
@@ -527,7 +533,7 @@ fn the_encoding_of_each_lesson_is_stable() {
         "v1.node-death.AQAAAMDPJAA.10fe52",
         "v1.rule-book.AgEDMjBHAgI.3745b3",
         "v1.reclaim.AQIAAQ.6495ee",
-        "v1.late-binding.AQU.7eb30a",
+        "v1.late-binding.AQAF.b6a2ee",
         "v1.quorum.AAABAQABZOgHAAEABA.7e5869",
         "v1.blackout.AQEBBGh2LWE.c37e38",
     ];

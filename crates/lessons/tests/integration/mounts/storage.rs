@@ -226,7 +226,7 @@ fn replay_server_down(harness: &mut Harness, row: &mut Row<'_>) {
     harness.bind(volume);
     harness.start_agent(pod);
     harness.apply(Command::StorageDown);
-    let hangs = harness.apply(Command::Write { pod }) == [Event::WriteBlocked { pod }];
+    let hangs = matches!(harness.apply(Command::Write { pod })[..], [Event::WriteBlocked { pod: blocked, .. }] if blocked == pod);
     row.compare("write", row.result["write"]["rc"] == "hung", hangs);
     let strict = harness.umount();
     let hung = row.result["umount_strict_with_blocked_writer"]["rc"] == "hung";

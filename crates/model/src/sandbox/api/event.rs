@@ -1,6 +1,6 @@
 //! The events of the sandbox model.
 
-use super::object::{Cwd, Mount};
+use super::object::{Cwd, Mount, VolumeWrite};
 use super::rule::{ObjectRefs, Rule};
 use super::spec::{
     Cascade, ClaimId, ClaimSpec, PodId, ReadyLocation, SandboxId, TamperAction, Template,
@@ -148,7 +148,9 @@ pub enum Event {
     /// The agent wrote a line that exists only in the emptyDir.
     WroteLocally { pod: PodId },
     /// The write blocks until the file server responds.
-    WriteBlocked { pod: PodId },
+    WriteBlocked { pod: PodId, write: VolumeWrite },
+    /// A blocked write failed when the file server responded.
+    WriteFailed { pod: PodId, volume: VolumeId },
     /// The agent removed the files of a volume.
     FilesRemoved { pod: PodId, volume: VolumeId },
     /// The agent replaced or removed the mount point.
@@ -269,7 +271,7 @@ impl Event {
             | Event::AgentExited { pod }
             | Event::NothingMounted { pod }
             | Event::WroteLocally { pod }
-            | Event::WriteBlocked { pod }
+            | Event::WriteBlocked { pod, .. }
             | Event::Tampered { pod, .. }
             | Event::UnmountedInside { pod }
             | Event::EmptyDirRemovalStuck { pod }
@@ -292,6 +294,7 @@ impl Event {
             | Event::ChownDenied { pod, volume }
             | Event::MountVerified { pod, volume }
             | Event::WroteToVolume { pod, volume }
+            | Event::WriteFailed { pod, volume }
             | Event::FilesRemoved { pod, volume }
             | Event::MountLost { pod, volume }
             | Event::VolumeWiped { pod, volume }

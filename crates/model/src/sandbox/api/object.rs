@@ -176,6 +176,26 @@ pub enum Agent {
     Exited,
 }
 
+/// A change that an agent makes to a volume.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct VolumeWrite {
+    /// What the agent does.
+    pub kind: WriteKind,
+    /// The volume.
+    pub volume: VolumeId,
+    /// Whether the agent reaches the volume through a writable mount.
+    pub writable: bool,
+}
+
+/// The kind of a [`VolumeWrite`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum WriteKind {
+    /// Appends a line to the session's file.
+    Append,
+    /// Removes all files.
+    RemoveFiles,
+}
+
 /// The kubelet's progress in removing a pod's emptyDir.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum EmptyDirRemoval {
@@ -224,8 +244,8 @@ pub struct Pod {
     pub signaled_remotely: bool,
     /// The state of the pod's agent.
     pub agent: Agent,
-    /// Whether the agent is blocked in a write.
-    pub write_blocked: bool,
+    /// The write that the agent is blocked in until the file server responds.
+    pub blocked_write: Option<VolumeWrite>,
     /// Whether the emptyDir itself holds work that the agent did after being signaled.
     pub has_local_work: bool,
     /// The progress of removing the pod's emptyDir.

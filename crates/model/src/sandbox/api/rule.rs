@@ -13,7 +13,7 @@ rules! {
     /// The first variants are hard constraints. From [`ClaimFinalizer`](Rule::ClaimFinalizer) on,
     /// they are *guards*, which only a careful orchestrator enforces.
     ///
-    /// In a source, `measured, <ID>` refers to the experiments in `tests/vectors/mounts.jsonl`.
+    /// In a source, "our experiments" are those recorded in `tests/vectors/mounts.jsonl`.
     pub enum Rule;
 
     /// The claim does not exist.
@@ -49,19 +49,19 @@ rules! {
     /// No daemon is running on the pod's node.
     NoDaemonOnNode "no-daemon-on-node" "agent-sandbox" "examples/latebind-storage-gke-sandbox: a daemon on every node";
     /// The file server is not responding.
-    StorageUnreachable "storage-unreachable" "Linux" "nfs(5), hard mounts; measured, NFS*-DOWN";
+    StorageUnreachable "storage-unreachable" "Linux" "nfs(5), hard mounts; confirmed by our experiments";
     /// The agent is not running, or is still waiting for `.ready`.
     AgentNotRunning "agent-not-running" "agent-sandbox" "examples/latebind-storage-gke-sandbox: the agent polls .ready";
     /// The volume was deleted on the server (`ESTALE`).
-    StaleHandle "stale-handle" "Linux" "ESTALE; measured, NFS*-GONE";
+    StaleHandle "stale-handle" "Linux" "ESTALE; confirmed by our experiments";
     /// The volume is mounted read-only (`EROFS`).
     ReadOnly "read-only" "Linux" "mount(2), EROFS";
     /// UID 1000 does not have permission (`EACCES`, `EPERM`).
-    PermissionDenied "permission-denied" "Linux" "path_resolution(7); measured, PERM and PRIV-rmdir-sticky";
+    PermissionDenied "permission-denied" "Linux" "path_resolution(7); confirmed by our experiments";
     /// The mount is in use (`EBUSY`).
-    Busy "busy" "Linux" "umount2(2), EBUSY; measured, BUSY-*";
+    Busy "busy" "Linux" "umount2(2), EBUSY; confirmed by our experiments";
     /// The volume is not visible inside the sandbox.
-    NotVisible "not-visible" "Linux" "mount_namespaces(7); measured, PROP-*";
+    NotVisible "not-visible" "Linux" "mount_namespaces(7); confirmed by our experiments";
     /// A claim must be created with its finalizer, rather than have it added later.
     ClaimFinalizer "claim-finalizer" "GKE, agent-sandbox-latebind" "step 2; kubernetes, Finalizers: the owner remains, so nothing is garbage-collected";
     /// Mount only after the claim owns the sandbox, and only the claim's own volume.
@@ -71,19 +71,19 @@ rules! {
     /// Mount on a subdirectory, not over the emptyDir itself.
     MountOnRoot "mount-on-root" "gvisor" "issue 14854; agent-sandbox issue 1607";
     /// The mount point must be a directory that the daemon created inside the emptyDir.
-    MountPointOutside "mount-point-outside" "agent-sandbox" "the daemon's path check; measured, SYMLINK-target";
+    MountPointOutside "mount-point-outside" "agent-sandbox" "the daemon's path check; confirmed by our experiments";
     /// Do not mount into a pod whose template keeps it from seeing the mount safely.
     IncompatibleTemplate "incompatible-template" "GKE, agent-sandbox-latebind" "template; gvisor containerd/configuration.md; kubernetes, mount propagation";
     /// Mount only one volume at a time.
-    AlreadyMounted "already-mounted" "Linux" "umount(2): removes only the topmost mount; measured, STACK-bind2";
+    AlreadyMounted "already-mounted" "Linux" "umount(2): removes only the topmost mount; confirmed by our experiments";
     /// Do not add a second writer.
     VolumeHasLiveWriter "volume-has-live-writer" "agent-sandbox" "examples/latebind-storage-gke-sandbox: private mode";
     /// Write `.ready` only after the volume is mounted.
     SignalBeforeMount "signal-before-mount" "GKE, agent-sandbox-latebind" "step 5: mkdir, mount, chown, and then .ready";
     /// Write `.ready` to the emptyDir, not to the volume.
-    ReadyOnVolume "ready-on-volume" "agent-sandbox" "the daemon's comment on caches; measured, NFS-CACHE";
+    ReadyOnVolume "ready-on-volume" "agent-sandbox" "the daemon's comment on caches; confirmed by our experiments";
     /// Stop all writers before unmounting the volume.
-    StopWritersFirst "stop-writers-first" "Linux" "umount2(2), MNT_DETACH; measured, LAZY-* and BUSY-privatecopy";
+    StopWritersFirst "stop-writers-first" "Linux" "umount2(2), MNT_DETACH; confirmed by our experiments";
     /// Remove the finalizers only when nothing is mounted.
     FinalizerBeforeUnmount "finalizer-before-unmount" "GKE, agent-sandbox-latebind" "unbinding; agent-sandbox PR 1023: the order of steps";
     /// Unmount before anything that terminates the pod.

@@ -2,11 +2,11 @@
 
 use super::decide::{CheckResult, Events, reject};
 use crate::sandbox::api::event::Event;
-use crate::sandbox::api::object::{Agent, Cwd, Mount, MountPoint, Pod, VolumePhase};
-use crate::sandbox::api::rule::{ObjectRefs, Rejection, Rule};
-use crate::sandbox::api::spec::{
-    FileOwner, MountPropagation, MountTarget, PodId, TamperAction, VolumeId,
+use crate::sandbox::api::object::{
+    Agent, Cwd, Mount, MountPoint, Pod, VolumePhase, VolumeWrite, WriteKind,
 };
+use crate::sandbox::api::rule::{ObjectRefs, Rejection, Rule};
+use crate::sandbox::api::spec::{FileOwner, MountPropagation, MountTarget, PodId, TamperAction};
 use crate::sandbox::state::visibility::MountView;
 use crate::sandbox::state::world::World;
 
@@ -17,7 +17,7 @@ impl World {
         let Some(pod) = self.pods.get(id.index()) else {
             return reject(Rule::UnknownPod, ObjectRefs::default());
         };
-        if !self.is_running(pod) || pod.agent == Agent::Exited || pod.write_blocked {
+        if !self.is_running(pod) || pod.agent == Agent::Exited || pod.blocked_write.is_some() {
             return reject(Rule::AgentNotRunning, ObjectRefs::for_pod(id));
         }
         Ok(pod)
@@ -37,40 +37,50 @@ impl World {
             events.emit(Event::WroteLocally { pod: id });
             return Ok(());
         };
-        if self.block_if_storage_down(id, volume, events)? {
-            return Ok(());
+        let write = VolumeWrite {
+            kind: WriteKind::Append,
+            volume,
+            writable,
+        };
+        self.begin_write(id, write, events)
+    }
+
+    /// Performs a write, or blocks it if the file server is down. A write to a deleted volume fails
+    /// immediately.
+    fn begin_write(&self, id: PodId, write: VolumeWrite, events: &mut Events) -> CheckResult {
+        if self.storage.up || self.volume(write.volume).phase == VolumePhase::Deleted {
+            return self.finish_write(id, write, events);
         }
-        self.check_writable(id, volume, writable)?;
-        events.emit(Event::WroteToVolume { pod: id, volume });
+        events.emit(Event::WriteBlocked { pod: id, write });
         Ok(())
     }
 
-    /// Blocks the agent's write if the file server is down, and returns whether it did. A write to
-    /// a deleted volume fails immediately.
-    fn block_if_storage_down(
+    /// Performs a write that has reached the file server.
+    pub(super) fn finish_write(
         &self,
         id: PodId,
-        volume: VolumeId,
+        write: VolumeWrite,
         events: &mut Events,
-    ) -> Result<bool, Rejection> {
+    ) -> CheckResult {
+        let VolumeWrite {
+            kind,
+            volume,
+            writable,
+        } = write;
+        let refs = ObjectRefs::for_pod(id).with_volume(volume);
         if self.volume(volume).phase == VolumePhase::Deleted {
-            let refs = ObjectRefs::for_pod(id).with_volume(volume);
             return reject(Rule::StaleHandle, refs);
         }
-        if !self.storage.up {
-            events.emit(Event::WriteBlocked { pod: id });
-        }
-        Ok(!self.storage.up)
-    }
-
-    fn check_writable(&self, id: PodId, volume: VolumeId, writable: bool) -> CheckResult {
-        let refs = ObjectRefs::for_pod(id).with_volume(volume);
         if !writable {
             return reject(Rule::ReadOnly, refs);
         }
         if self.volume(volume).files_owner == FileOwner::Root {
             return reject(Rule::PermissionDenied, refs);
         }
+        events.emit(match kind {
+            WriteKind::Append => Event::WroteToVolume { pod: id, volume },
+            WriteKind::RemoveFiles => Event::FilesRemoved { pod: id, volume },
+        });
         Ok(())
     }
 
@@ -80,12 +90,12 @@ impl World {
         let MountView::Volume(Mount { volume, mode, .. }) = self.mount_view(pod) else {
             return reject(Rule::NotVisible, ObjectRefs::for_pod(id));
         };
-        if self.block_if_storage_down(id, volume, events)? {
-            return Ok(());
-        }
-        self.check_writable(id, volume, mode.is_writable())?;
-        events.emit(Event::FilesRemoved { pod: id, volume });
-        Ok(())
+        let write = VolumeWrite {
+            kind: WriteKind::RemoveFiles,
+            volume,
+            writable: mode.is_writable(),
+        };
+        self.begin_write(id, write, events)
     }
 
     /// Replaces or removes the mount point. The kernel prevents this if the agent sees the mount.

@@ -3,7 +3,7 @@
 use super::decide::{CheckResult, Events, reject};
 use crate::names::NodeId;
 use crate::sandbox::api::event::Event;
-use crate::sandbox::api::object::{Agent, ContainerState, Cwd, NodeHealth, VolumePhase};
+use crate::sandbox::api::object::{ContainerState, NodeHealth};
 use crate::sandbox::api::rule::{ObjectRefs, Rule};
 use crate::sandbox::api::spec::{MountTarget, PodId};
 use crate::sandbox::state::world::World;
@@ -93,8 +93,8 @@ impl World {
         Ok(())
     }
 
-    /// Takes the file server down or brings it back. Blocked writes complete as soon as it
-    /// responds, even if the volume has been unmounted since.
+    /// Takes the file server down or brings it back. Blocked writes complete or fail as soon as
+    /// it responds, even if the volume has been unmounted since.
     pub(super) fn set_storage_up(&self, up: bool, events: &mut Events) -> CheckResult {
         if self.storage.up == up {
             events.emit(Event::NothingToDo);
@@ -108,15 +108,14 @@ impl World {
         }
 
         for (id, pod) in self.pod_ids().zip(&self.pods) {
-            if pod.write_blocked
-                && let Agent::Working(Cwd::Volume {
-                    volume,
-                    writable: true,
-                }) = pod.agent
+            if let Some(write) = pod.blocked_write
                 && self.is_running(pod)
-                && self.volume(volume).phase != VolumePhase::Deleted
+                && self.finish_write(id, write, events).is_err()
             {
-                events.emit(Event::WroteToVolume { pod: id, volume });
+                events.emit(Event::WriteFailed {
+                    pod: id,
+                    volume: write.volume,
+                });
             }
         }
         Ok(())

@@ -130,7 +130,7 @@ impl World {
                 let pod = self.pod_mut(*pod);
                 pod.agent = Agent::Waiting;
                 pod.unmounted_inside = false;
-                pod.write_blocked = false;
+                pod.blocked_write = None;
                 pod.private_mount = *private_mount;
             }
             Event::ContainersStopped { pod } => self.pod_mut(*pod).stop(),
@@ -165,7 +165,7 @@ impl World {
                 let pod = self.pod_mut(*pod);
                 pod.agent = Agent::Exited;
                 pod.signaled = false;
-                pod.write_blocked = false;
+                pod.blocked_write = None;
             }
             Event::Unmounted { pod, .. } => {
                 let pod = self.pod_mut(*pod);
@@ -173,7 +173,7 @@ impl World {
                 pod.mounts.pop();
             }
             Event::WroteToVolume { pod, volume } => {
-                self.pod_mut(*pod).write_blocked = false;
+                self.pod_mut(*pod).blocked_write = None;
                 let written_by = &mut self.volume_mut(*volume).written_by;
                 if let Err(index) = written_by.binary_search(pod) {
                     written_by.insert(index, *pod);
@@ -183,8 +183,10 @@ impl World {
                 let pod = self.pod_mut(*pod);
                 pod.has_local_work |= pod.signaled;
             }
-            Event::WriteBlocked { pod } => self.pod_mut(*pod).write_blocked = true,
-            Event::FilesRemoved { volume, .. } => {
+            Event::WriteBlocked { pod, write } => self.pod_mut(*pod).blocked_write = Some(*write),
+            Event::WriteFailed { pod, .. } => self.pod_mut(*pod).blocked_write = None,
+            Event::FilesRemoved { pod, volume } => {
+                self.pod_mut(*pod).blocked_write = None;
                 let volume = self.volume_mut(*volume);
                 volume.initial_files = 0;
                 volume.written_by.clear();
@@ -363,7 +365,7 @@ impl Pod {
             signaled: false,
             signaled_remotely: false,
             agent: Agent::Waiting,
-            write_blocked: false,
+            blocked_write: None,
             has_local_work: false,
             removal: EmptyDirRemoval::NotStarted,
             work_lost: false,
@@ -393,7 +395,7 @@ impl Pod {
     fn reset_container_state(&mut self) {
         self.private_mount = None;
         self.unmounted_inside = false;
-        self.write_blocked = false;
+        self.blocked_write = None;
         self.signaled = false;
     }
 

@@ -420,3 +420,49 @@ fn session_on_a_failed_node_moves_only_after_fencing() {
         SandboxOwner::Claim(_)
     ));
 }
+
+#[test]
+fn blocked_removal_resumes_as_a_removal() {
+    let Session {
+        mut world,
+        volume,
+        pod,
+        ..
+    } = running_session();
+    apply_ok(&mut world, Command::StorageDown);
+    apply_ok(&mut world, Command::RemoveFiles { pod });
+    assert_eq!(world.volume(volume).files(), 1);
+
+    assert_eq!(
+        apply_ok(&mut world, Command::StorageUp),
+        [Event::StorageRecovered, Event::FilesRemoved { pod, volume }]
+    );
+    assert_eq!(world.volume(volume).files(), 0);
+    assert_eq!(world.pod(pod).blocked_write, None);
+}
+
+#[test]
+fn blocked_write_that_fails_unblocks_the_agent() {
+    let Session {
+        mut world,
+        volume,
+        pod,
+        ..
+    } = running_session();
+    apply_ok(&mut world, Command::StorageDown);
+    apply_ok(&mut world, Command::Write { pod });
+    apply_ok(
+        &mut world,
+        Command::BypassGuard {
+            guard: Rule::VolumeInUse,
+            bypass: true,
+        },
+    );
+    apply_ok(&mut world, Command::DeleteVolume { volume });
+
+    assert_eq!(
+        apply_ok(&mut world, Command::StorageUp),
+        [Event::StorageRecovered, Event::WriteFailed { pod, volume }]
+    );
+    assert_rejected(&mut world, Command::Write { pod }, Rule::StaleHandle);
+}

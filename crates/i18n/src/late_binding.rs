@@ -1,0 +1,38 @@
+//! The text of the `late-binding` lesson, with one module for each figure.
+
+pub mod cold_start;
+pub mod steps;
+pub mod warm_pool;
+
+use crate::texts::texts;
+use crate::volume::Verdict;
+
+/// The sentences that every figure of the lesson shows.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Captions {
+    /// The title.
+    pub title: &'static str,
+    /// The verdict on the current state.
+    pub verdict: Verdict,
+    /// The question that the suggested action answers, if there is one.
+    pub hint: Option<String>,
+    /// The sentence that sums up the figure.
+    pub takeaway: &'static str,
+}
+
+texts! {
+    /// Headings and cells of the reference tables.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum TableText {
+        Cause: "終了の原因", "Cause";
+        ClaimFinalizer: "SandboxClaim のファイナライザー", "SandboxClaim finalizer";
+        PodFinalizer: "Pod のファイナライザー", "Pod finalizer";
+        Files: "ファイル", "Files";
+        Kept: "残る", "kept";
+        LostUnlessUnmounted: "先にアンマウントしないと消える", "lost unless unmounted first";
+        AlwaysLost: "先にアンマウントしても消える", "lost even if unmounted first";
+        Phase: "フェーズ", "Phase";
+        Duration: "代表値（範囲）", "Typical (range)";
+        Basis: "根拠", "Basis";
+    }
+}

@@ -1,0 +1,129 @@
+//! The text of the `cold-start` figure.
+
+use super::Captions;
+use crate::template::fill;
+use crate::texts::texts;
+use crate::volume::Verdict;
+use crate::{Lang, Tone};
+use tsunagu_lessons::late_binding::cold_start::{Conditions, Race};
+use tsunagu_lessons::late_binding::latency;
+use tsunagu_model::time::Millis;
+
+texts! {
+    /// Headings and short labels.
+    #[allow(missing_docs, reason = "the texts document the variants")]
+    pub enum Label {
+        Title: "エージェントが動き出すまで", "How long until the agent can work?";
+        Start: "スタート", "Start";
+        Conditions: "条件", "Conditions";
+        Cold: "PVC 付きの新しい Pod", "New pod with a PVC";
+        Warm: "ウォームプールと遅延バインディング", "Warm pool and late binding";
+    }
+}
+
+texts! {
+    /// The label of each of the conditions.
+    enum ConditionsText {
+        ExistingVolume: "既存の PV", "Existing PV";
+        NewVolume: "新規の PV", "New PV";
+        CachedImage: "イメージあり", "Image cached";
+        EmptyPool: "プールが空", "Pool empty";
+    }
+}
+
+texts! {
+    /// The verdicts and the takeaway.
+    enum Text {
+        NotStarted: "2 つのセッションを同時に始める。", "Two sessions start at the same moment.";
+        Legend:
+            "塗りつぶした棒は公表値、白抜きの棒は私たちの推定。どれも GKE での実測ではない。",
+            "Solid bars are published times, and hollow bars are our estimates. We did not measure GKE.";
+        Totals:
+            "新しい Pod は約 {cold}、ウォームプールは約 {warm}。",
+            "About {cold} with a new pod, and {warm} with the pool.";
+        ExistingVolume:
+            "プールの Pod は、イメージの取得も起動も済ませてある。残るのは割り当てとマウントだけ。",
+            "The pool's pod was pulled and started in advance. It only has to be adopted and get its mount.";
+        NewVolume:
+            "プールが用意するのは Pod だけ。新しいボリュームは、どちらも待つ。",
+            "The pool prepares pods, not volumes, so both sides wait for the provisioning.";
+        CachedImage:
+            "最大の推定値を除いても、スケジューリングと起動には数秒かかる。",
+            "Without the largest estimate, scheduling and starting a pod still take seconds.";
+        EmptyPool:
+            "空きがないと、SandboxClaim はコールドスタートになる。",
+            "With no warm pod left, the SandboxClaim falls back to a cold start.";
+        Takeaway:
+            "ウォームプールは Pod の起動を速くするのではない。求められる前に済ませておく。",
+            "A warm pool does not start pods faster. It starts them before anyone asks.";
+    }
+}
+
+texts! {
+    /// The question that each race answers.
+    enum Hint {
+        ExistingVolume: "起動済みの Pod を使うと、どれだけ速い？", "How much sooner is a pod that is already running?";
+        NewVolume: "ボリュームをこれから作る場合は？", "What if the volume does not exist yet?";
+        CachedImage: "ノードにイメージがあれば、差はなくなる？", "Does a cached image close the gap?";
+        EmptyPool: "プールを使い切ったら？", "What if the pool has run out?";
+    }
+}
+
+/// Returns the label of the option that selects these conditions.
+#[must_use]
+pub fn conditions(conditions: Conditions, lang: Lang) -> &'static str {
+    let label = match conditions {
+        Conditions::ExistingVolume => ConditionsText::ExistingVolume,
+        Conditions::NewVolume => ConditionsText::NewVolume,
+        Conditions::CachedImage => ConditionsText::CachedImage,
+        Conditions::EmptyPool => ConditionsText::EmptyPool,
+    };
+    label.text(lang)
+}
+
+/// Formats a duration in milliseconds or, from one second on, in tenths of a second.
+#[must_use]
+pub fn duration(Millis(millis): Millis) -> String {
+    if millis < 1_000 {
+        return format!("{millis} ms");
+    }
+    let tenths = (millis + 50) / 100;
+    format!("{}.{} s", tenths / 10, tenths % 10)
+}
+
+/// Returns the captions of a race. `next` is the suggested action.
+#[must_use]
+pub fn captions(race: &Race, next: Option<Conditions>, lang: Lang) -> Captions {
+    let reason = match race.conditions {
+        _ if !race.is_started => Text::Legend,
+        Conditions::ExistingVolume => Text::ExistingVolume,
+        Conditions::NewVolume => Text::NewVolume,
+        Conditions::CachedImage => Text::CachedImage,
+        Conditions::EmptyPool => Text::EmptyPool,
+    };
+    let (tone, summary) = if !race.is_started {
+        (Tone::Plain, Text::NotStarted)
+    } else if race.is_adopted {
+        (Tone::Success, Text::Totals)
+    } else {
+        (Tone::Plain, Text::Totals)
+    };
+    let [cold, warm] =
+        [&race.cold, &race.warm].map(|phases| duration(latency::total(phases).typical));
+    let hint = next.map(|next| match next {
+        Conditions::ExistingVolume => Hint::ExistingVolume,
+        Conditions::NewVolume => Hint::NewVolume,
+        Conditions::CachedImage => Hint::CachedImage,
+        Conditions::EmptyPool => Hint::EmptyPool,
+    });
+    Captions {
+        title: Label::Title.text(lang),
+        verdict: Verdict {
+            tone,
+            summary: fill(summary.text(lang), &[("cold", &cold), ("warm", &warm)]),
+            reason: reason.text(lang).to_owned(),
+        },
+        hint: hint.map(|hint| hint.text(lang).to_owned()),
+        takeaway: Text::Takeaway.text(lang),
+    }
+}

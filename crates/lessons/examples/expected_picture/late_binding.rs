@@ -1,0 +1,107 @@
+//! The expected pictures of the `late-binding` lesson.
+
+use crate::Expected;
+use tsunagu_lessons::late_binding::Scenario;
+use tsunagu_lessons::late_binding::cold_start::Race;
+use tsunagu_lessons::late_binding::latency::Basis;
+use tsunagu_lessons::late_binding::steps::GuideRun;
+use tsunagu_lessons::late_binding::warm_pool::{Setting, WarmPool};
+use tsunagu_lessons::permalink::LinkError;
+use tsunagu_model::sandbox::MountView;
+use tsunagu_model::sandbox::presets::{POD, VOLUME};
+
+/// Replays a link, and expects the outcome of that state.
+fn open<S: Scenario>(body: &str) -> Result<(S, Expected), LinkError> {
+    let state = S::replay(&S::parse_permalink(body)?);
+    let mut expected = Expected::default();
+    expected.one(format!(
+        "[data-lesson][data-outcome={}]",
+        state.outcome_slug()
+    ));
+    Ok((state, expected))
+}
+
+pub(crate) fn cold_start(body: &str) -> Result<Expected, LinkError> {
+    let (race, mut expected) = open::<Race>(body)?;
+    for (side, phases) in [("cold", &race.cold), ("warm", &race.warm)] {
+        let rows = format!("[data-side={side}] li");
+        let estimates = phases.iter().filter(|phase| phase.basis == Basis::Estimate);
+        let links = phases.iter().filter_map(|phase| phase.url);
+        expected.count(&rows, phases.len());
+        expected.count(format!("{rows}.estimate"), estimates.count());
+        expected.count(format!("{rows} a"), links.count());
+        for phase in phases.iter().filter(|_| race.is_started) {
+            let millis = phase.duration.typical.0;
+            expected.count(
+                format!("{rows} rect[width='{millis}']"),
+                phases
+                    .iter()
+                    .filter(|other| other.duration.typical.0 == millis)
+                    .count(),
+            );
+        }
+    }
+    Ok(expected)
+}
+
+pub(crate) fn warm_pool(body: &str) -> Result<Expected, LinkError> {
+    let (state, mut expected) = open::<WarmPool>(body)?;
+    let world = &state.world;
+    for setting in Setting::ALL {
+        let name: &str = setting.into();
+        expected.one(format!(
+            "[data-action={name}][aria-checked={}]",
+            setting.is_on(world.template())
+        ));
+    }
+    expected.count(".pool [data-pod]", world.pool().replicas as usize);
+    for id in state.pool_members() {
+        let (name, is_running) = (world.pod_name(id), world.is_running(world.pod(id)));
+        expected.one(format!(
+            ".pool [data-pod={name}][data-running={is_running}]"
+        ));
+    }
+    expected.one(format!(
+        ".storage [data-files='{}']",
+        world.volume(VOLUME).files()
+    ));
+    let Some(id) = state.pod() else {
+        expected.count(".sandbox[data-pod], .entry.present", false);
+        return Ok(expected);
+    };
+    let pod = world.pod(id);
+    expected.one(format!(".sandbox[data-pod={}]", world.pod_name(id)));
+    expected.count(".host .mount.present", pod.mounts.len());
+    expected.count(".host .ready.present", pod.has_ready_file);
+    expected.count(
+        ".sandbox .mount.present",
+        matches!(world.mount_view(pod), MountView::Volume(_)),
+    );
+    expected.count(".sandbox .ready.present", world.sees_ready_file(pod));
+    Ok(expected)
+}
+
+pub(crate) fn steps(body: &str) -> Result<Expected, LinkError> {
+    let (run, mut expected) = open::<GuideRun>(body)?;
+    for frame in &run.frames {
+        let row = format!("[data-stage={}]", frame.stage.as_str());
+        let world = &frame.world;
+        expected.count(
+            format!("{row} [aria-checked={}]", run.performs(frame.stage)),
+            frame.stage.deviation().is_some(),
+        );
+        let files = world.volume(VOLUME).files();
+        expected.count(format!("{row} .volume:not([data-files='{files}'])"), false);
+        expected.count(
+            format!("{row}.concurrent-writers"),
+            world.writers(VOLUME).count() > 1,
+        );
+        for (column, id) in [("first", POD), ("next", run.next_pod())] {
+            let pod = world.pod(id);
+            let has_volume = !pod.mounts.is_empty() || world.can_write(pod, VOLUME);
+            expected.count(format!("{row} .lane.{column}"), has_volume);
+            expected.count(format!("{row} .pod.{column}.gone"), pod.removed);
+        }
+    }
+    Ok(expected)
+}

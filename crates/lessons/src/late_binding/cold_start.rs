@@ -1,0 +1,157 @@
+//! The `cold-start` figure: a new pod with a PVC races a sandbox from a warm pool.
+
+use super::Scenario;
+use super::latency::{self, Phase, PhaseLatency};
+use alloc::vec::Vec;
+use serde::{Deserialize, Serialize};
+use strum::{IntoStaticStr, VariantArray};
+use tsunagu_model::sandbox::{MountMethod, ReadyLocation, World, presets};
+use tsunagu_model::{Model, variants};
+
+/// The conditions of a race, which apply to both sides.
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, VariantArray,
+)]
+#[strum(serialize_all = "kebab-case")]
+pub enum Conditions {
+    /// The volume exists, the image must be pulled, and the pool has a pod. The other variants each
+    /// change one of these.
+    #[default]
+    ExistingVolume,
+    /// The volume must be provisioned.
+    NewVolume,
+    /// The node already has the image.
+    CachedImage,
+    /// The pool has no pod left.
+    EmptyPool,
+}
+
+impl Conditions {
+    /// All conditions, in display order.
+    pub const ALL: [Conditions; 4] = variants();
+
+    /// Returns the name used in `data-*` attributes.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+
+    fn requires(self, phase: Phase) -> bool {
+        match phase {
+            Phase::Provision => self == Conditions::NewVolume,
+            Phase::Pull => self != Conditions::CachedImage,
+            _ => true,
+        }
+    }
+
+    /// Simulates a SandboxClaim, and returns whether it adopts a warm sandbox.
+    fn adopts_warm_sandbox(self) -> bool {
+        let mut setup = presets::setup();
+        if self == Conditions::EmptyPool {
+            setup.pool.replicas = 0;
+        }
+        let mut world = World::new(setup);
+        world.run_until_stable();
+        // The first SandboxClaim is never rejected.
+        let _ = world.apply(&presets::claim(1));
+        world.run_until_stable();
+        world
+            .sandboxes()
+            .iter()
+            .any(|sandbox| sandbox.warm == Some(true))
+    }
+}
+
+/// The phases that each side goes through before its agent can work.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Race {
+    /// The conditions.
+    pub conditions: Conditions,
+    /// Whether the reader has started a race.
+    pub is_started: bool,
+    /// Whether the SandboxClaim gets a warm sandbox. Otherwise it falls back to a cold start.
+    pub is_adopted: bool,
+    /// The phases of the new pod with a PVC.
+    pub cold: Vec<PhaseLatency>,
+    /// The phases of the SandboxClaim with late binding.
+    pub warm: Vec<PhaseLatency>,
+}
+
+impl Scenario for Race {
+    /// Starts a race under these conditions.
+    type Action = Conditions;
+    type Goal = Conditions;
+
+    const SLUG: &'static str = "cold-start";
+    const GOALS: &'static [Conditions] = &Conditions::ALL;
+
+    fn replay(actions: &[Conditions]) -> Race {
+        let conditions = actions.last().copied().unwrap_or_default();
+        let is_adopted = conditions.adopts_warm_sandbox();
+        let mut cold = latency::cold_start();
+        cold.retain(|latency| conditions.requires(latency.phase));
+
+        // The pool starts pods in advance, but it does not provision their volumes.
+        let mut warm = cold.clone();
+        warm.retain(|latency| !is_adopted || latency.phase == Phase::Provision);
+        warm.extend(latency::warm_start(
+            MountMethod::Nfs,
+            0,
+            ReadyLocation::Directory,
+        ));
+        warm.retain(|latency| is_adopted || latency.phase != Phase::Adopt);
+        Race {
+            conditions,
+            is_started: !actions.is_empty(),
+            is_adopted,
+            cold,
+            warm,
+        }
+    }
+
+    fn outcome_slug(&self) -> &'static str {
+        if !self.is_started {
+            "not-started"
+        } else if self.is_adopted {
+            "warm-start"
+        } else {
+            "cold-start"
+        }
+    }
+
+    fn shows(&self, goal: Conditions) -> bool {
+        self.is_started && self.conditions == goal
+    }
+
+    fn action_toward(&self, goal: Conditions) -> Conditions {
+        goal
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::late_binding::tests::assert_tour_always_ends;
+
+    #[test]
+    fn warm_sandbox_wins_unless_the_pool_is_empty() {
+        let totals = Conditions::ALL.map(|conditions| {
+            let Race { cold, warm, .. } = Race::replay(&[conditions]);
+            [cold, warm].map(|phases| latency::total(&phases).typical.0)
+        });
+        assert_eq!(
+            totals,
+            [
+                [15_800, 155],
+                [17_300, 1_655],
+                [3_800, 155],
+                [15_800, 15_863]
+            ]
+        );
+    }
+
+    #[test]
+    fn tour_always_ends() {
+        assert_tour_always_ends::<Race>(&Conditions::ALL, 1);
+    }
+}

@@ -1,0 +1,135 @@
+//! The behavior of the three figures of the `late-binding` lesson.
+
+use super::harness::MountedFigure;
+use wasm_bindgen_test::wasm_bindgen_test;
+
+/// Mounts a figure and clicks the controls with these `data-action` names.
+async fn figure_after(slug: &str, actions: &[&str]) -> MountedFigure {
+    let figure = MountedFigure::new(slug).await;
+    for action in actions {
+        figure.click_action(action).await;
+    }
+    figure
+}
+
+#[wasm_bindgen_test]
+async fn warm_sandbox_wins_the_race_unless_the_pool_is_empty() {
+    let figure = figure_after("cold-start", &["start"]).await;
+    assert_eq!(figure.outcome(), "warm-start");
+    figure.assert_verdict_contains("About 15.8 s with a new pod, and 155 ms with the pool");
+
+    figure.choose("conditions", "empty-pool").await;
+    assert_eq!(figure.outcome(), "cold-start");
+    figure.assert_verdict_contains("15.9 s with the pool");
+}
+
+#[wasm_bindgen_test]
+async fn every_time_is_an_estimate_or_links_to_its_source() {
+    let figure = figure_after("cold-start", &["start"]).await;
+    assert_eq!(
+        figure.count("li:not(.estimate):not(:has(a[href^='https://']))"),
+        0
+    );
+    assert_eq!(figure.count("li.estimate"), 5);
+}
+
+#[wasm_bindgen_test]
+async fn claim_takes_a_pod_and_the_pool_refills() {
+    let figure = figure_after("warm-pool", &["claim"]).await;
+    assert_eq!(figure.attribute(".sandbox", "data-pod"), "warm-1");
+    assert_eq!(
+        figure.attributes(".pool [data-pod]", "data-pod"),
+        ["warm-2", "warm-3"]
+    );
+    assert_eq!(figure.count(".pool [data-running=false]"), 1);
+
+    figure.click_action("mount").await;
+    assert_eq!(figure.count(".pool [data-running=false]"), 0);
+}
+
+#[wasm_bindgen_test]
+async fn paused_session_resumes_in_another_pod_with_its_files() {
+    let figure = figure_after("warm-pool", &["claim", "mount", "signal", "pause"]).await;
+    assert_eq!(figure.outcome(), "paused");
+    assert_eq!(figure.count(".sandbox[data-pod]"), 0);
+
+    figure.click_action("claim").await;
+    figure.click_action("mount").await;
+    assert_ne!(figure.attribute(".sandbox", "data-pod"), "warm-1");
+    assert!(figure.text(".sandbox .mount").contains("2 files"));
+    figure.click_action("signal").await;
+    assert_eq!(figure.outcome(), "resumed");
+}
+
+#[wasm_bindgen_test]
+async fn without_host_to_container_only_ready_reaches_the_pod() {
+    let figure = figure_after(
+        "warm-pool",
+        &["claim", "mount", "signal", "HostToContainer"],
+    )
+    .await;
+    assert_eq!(figure.outcome(), "working-outside-volume");
+    assert_eq!(figure.count(".sandbox .mount.present"), 0);
+    assert_eq!(figure.count(".sandbox .ready.present"), 1);
+    figure.assert_verdict_contains("Replayed");
+}
+
+#[wasm_bindgen_test]
+async fn without_force_shared_nothing_reaches_the_pod() {
+    let figure = figure_after("warm-pool", &["force-shared", "claim", "mount", "signal"]).await;
+    assert_eq!(figure.outcome(), "ready-not-visible");
+    assert_eq!(figure.count(".host .present"), 2);
+    assert_eq!(figure.count(".sandbox .present"), 0);
+}
+
+#[wasm_bindgen_test]
+async fn each_switch_has_its_outcome_and_a_second_click_restores_it() {
+    let figure = MountedFigure::new("late-binding").await;
+    for (switch, outcome) in [
+        ("claim-finalizer", "files-wiped"),
+        ("pod-finalizer", "ok"),
+        ("mount", "work-lost"),
+        ("ready", "never-started"),
+        ("stop-agent", "concurrent-writers"),
+        ("unmount", "files-wiped"),
+        ("release", "never-terminates"),
+        ("drain", "files-wiped"),
+    ] {
+        figure.click_action(switch).await;
+        assert_eq!(figure.outcome(), outcome, "{switch}");
+        figure.click_action(switch).await;
+        assert_eq!(figure.outcome(), "ok", "{switch}");
+    }
+    figure.assert_verdict_contains("warm-2 resumes with all files");
+}
+
+#[wasm_bindgen_test]
+async fn skipping_a_step_does_not_restore_another() {
+    let figure = figure_after("late-binding", &["unmount", "pod-finalizer"]).await;
+    assert_eq!(
+        figure.attributes("[aria-checked=false]", "data-action"),
+        ["pod-finalizer", "drain", "unmount"]
+    );
+    assert_eq!(figure.outcome(), "files-wiped");
+}
+
+#[wasm_bindgen_test]
+async fn each_step_says_what_happened() {
+    let figure = figure_after("late-binding", &["unmount"]).await;
+    assert!(figure.text("[data-stage=unmount]").contains("Skipped"));
+    assert!(
+        figure
+            .text("[data-stage=release]")
+            .contains("The kubelet wipes data-1")
+    );
+    assert_eq!(figure.count(".frames .visually-hidden"), 0);
+}
+
+#[wasm_bindgen_test]
+async fn undo_redo_and_reset_move_through_the_switches() {
+    let figure = figure_after("late-binding", &["unmount"]).await;
+    for (tool, outcome) in [("undo", "ok"), ("redo", "files-wiped"), ("reset", "ok")] {
+        figure.click_action(tool).await;
+        assert_eq!(figure.outcome(), outcome, "{tool}");
+    }
+}

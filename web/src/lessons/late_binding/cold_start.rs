@@ -1,0 +1,128 @@
+//! The `cold-start` figure: two waterfall charts on one time axis.
+
+use super::demo::{layout, on_action, use_demo};
+use crate::figure::{Figure, FigureProps};
+use tsunagu_i18n::late_binding::cold_start::{self as messages, Label};
+use tsunagu_i18n::{Lang, sandbox};
+use tsunagu_lessons::late_binding::Scenario;
+use tsunagu_lessons::late_binding::cold_start::{Conditions, Race};
+use tsunagu_lessons::late_binding::latency::{self, Basis, PhaseLatency};
+use tsunagu_model::time::Millis;
+use tsunagu_ui::components::{Button, Choice, ChoiceOption, Icon, Shape};
+use yew::prelude::*;
+
+/// The interactive figure.
+pub const FIGURE: Figure = Figure {
+    slug: Race::SLUG,
+    title: |lang| Label::Title.text(lang),
+    view: |props| html! { <ColdStart ..props /> },
+    validate: |body| Race::parse_permalink(body).map(|_| ()),
+};
+
+/// The length of the time axis. It is the same for every race, so that races can be compared.
+const AXIS: Millis = Millis(18_000);
+
+/// The root component of the figure.
+#[component]
+fn ColdStart(props: &FigureProps) -> Html {
+    let lang = props.lang;
+    let demo = use_demo::<Race>(props);
+    let race = &demo.scenario;
+    let conditions = race.conditions;
+    let next = demo.suggestion();
+    let start = on_action(&demo);
+
+    let options = Conditions::ALL.map(|conditions| ChoiceOption {
+        value: conditions.as_str().into(),
+        label: messages::conditions(conditions, lang).into(),
+    });
+    let picture = html! {
+        <>
+            <div class="controls">
+                <Button
+                    action="start"
+                    next={next == Some(conditions)}
+                    onclick={start.reform(move |()| conditions)}
+                >
+                    <Icon shape={Shape::Play} />
+                    { Label::Start.text(lang) }
+                </Button>
+                <Choice
+                    control="conditions"
+                    legend={Label::Conditions.text(lang)}
+                    options={options.to_vec()}
+                    chosen={conditions as usize}
+                    next={next.filter(|&next| next != conditions).map(|next| next as usize)}
+                    onchoose={start.reform(|index: usize| Conditions::ALL[index])}
+                />
+            </div>
+            <div>
+                // A new key restarts the animation.
+                <div
+                    key={demo.click_count}
+                    class={classes!("race", (demo.click_count > 0).then_some("animated"))}
+                >
+                    { side("cold", Label::Cold, &race.cold, race.is_started, lang) }
+                    { side("warm", Label::Warm, &race.warm, race.is_started, lang) }
+                </div>
+            </div>
+        </>
+    };
+    layout(props, &demo, messages::captions(race, next, lang), picture)
+}
+
+/// Renders one side of the race, with a row for each phase. Before the start, it shows no times.
+fn side(
+    name: &'static str,
+    heading: Label,
+    phases: &[PhaseLatency],
+    is_started: bool,
+    lang: Lang,
+) -> Html {
+    let time = |millis| {
+        if is_started {
+            messages::duration(millis)
+        } else {
+            "?".to_owned()
+        }
+    };
+    let row = |(index, phase): (usize, &PhaseLatency)| {
+        let Millis(start) = latency::total(&phases[..index]).typical;
+        let duration = phase.duration.typical;
+        html! {
+            <li class={classes!((phase.basis == Basis::Estimate).then_some("estimate"))}>
+                <span>{ sandbox::phase_name(phase.phase, lang) }</span>
+                <span class="track">
+                    <svg viewBox={format!("0 0 {} 1", AXIS.0)} preserveAspectRatio="none" aria-hidden="true">
+                        if is_started {
+                            <rect x={start.to_string()} width={duration.0.to_string()} height="1" />
+                        }
+                    </svg>
+                </span>
+                <span class="time">{ time(duration) }</span>
+                <span class="basis">{ basis_link(phase, lang) }</span>
+            </li>
+        }
+    };
+    html! {
+        <div class="side" data-side={name}>
+            <p>
+                <strong>{ heading.text(lang) }</strong>
+                <strong class="time">{ time(latency::total(phases).typical) }</strong>
+            </p>
+            <ol>{ for phases.iter().enumerate().map(row) }</ol>
+        </div>
+    }
+}
+
+/// Renders the basis of a duration, as a link if it has a source.
+pub(super) fn basis_link(phase: &PhaseLatency, lang: Lang) -> Html {
+    let basis = sandbox::basis(phase.basis, lang);
+    let label = format!("{basis}: {}", sandbox::phase_name(phase.phase, lang));
+    match phase.url {
+        Some(url) => html! {
+            <a href={url} target="_blank" rel="noreferrer" aria-label={label}>{ basis }</a>
+        },
+        None => html! { { basis } },
+    }
+}

@@ -1,0 +1,172 @@
+//! The `late-binding` figure: a timeline of the steps, in which the volume moves between two pods.
+
+use super::demo::{layout, on_action, use_demo};
+use super::switch::Switch;
+use super::volume::Volume;
+use crate::figure::{Figure, FigureProps};
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::late_binding::steps::{self as messages, Label};
+use tsunagu_lessons::late_binding::Scenario;
+use tsunagu_lessons::late_binding::steps::{Frame, GuideRun};
+use tsunagu_model::sandbox::presets::{POD, VOLUME};
+use tsunagu_model::sandbox::{Agent, ContainerState, PodId, World};
+use tsunagu_ui::components::{Icon, Shape};
+use yew::prelude::*;
+
+/// The interactive figure.
+pub const FIGURE: Figure = Figure {
+    slug: GuideRun::SLUG,
+    title: |lang| Label::Title.text(lang),
+    view: |props| html! { <Steps ..props /> },
+    validate: |body| GuideRun::parse_permalink(body).map(|_| ()),
+};
+
+/// The root component of the figure.
+#[component]
+fn Steps(props: &FigureProps) -> Html {
+    let lang = props.lang;
+    let demo = use_demo::<GuideRun>(props);
+    let run = &demo.scenario;
+    let next = demo.suggestion();
+    let toggle = on_action(&demo);
+
+    let row = |(index, frame): (usize, &Frame)| {
+        let stage = frame.stage;
+        let text = html! {
+            <span class="text">
+                <strong>{ messages::stage(stage, lang) }</strong>
+                { " " }
+                <span>{ messages::narration(run, frame, lang) }</span>
+            </span>
+        };
+        let deviates = stage
+            .deviation()
+            .is_some_and(|deviation| run.deviations.contains(&deviation));
+        let class = classes!(
+            deviates.then_some("deviates"),
+            (frame.world.writers(VOLUME).count() > 1).then_some("concurrent-writers")
+        );
+        let before = run.frames[..index].last().map(|frame| &frame.world);
+        html! {
+            <li {class} data-stage={stage.as_str()}>
+                if let Some(deviation) = stage.deviation() {
+                    <Switch
+                        action={stage.as_str()}
+                        on={run.performs(stage)}
+                        next={next == Some(deviation)}
+                        ontoggle={toggle.reform(move |()| deviation)}
+                    >
+                        { text }
+                    </Switch>
+                } else {
+                    { text }
+                }
+                { columns(&frame.world, before, run.next_pod(), lang) }
+            </li>
+        }
+    };
+    let world = run.final_state();
+    let picture = html! {
+        <div>
+            <p class="column-names">
+                <span>{ Label::Steps.text(lang) }</span>
+                <b>{ world.pod_name(POD).as_str() }</b>
+                <b>{ world.volume(VOLUME).spec.name.as_str() }</b>
+                <b>{ world.pod_name(run.next_pod()).as_str() }</b>
+            </p>
+            <ol class="frames">{ for run.frames.iter().enumerate().map(row) }</ol>
+        </div>
+    };
+    layout(props, &demo, messages::captions(run, next, lang), picture)
+}
+
+/// A column of the timeline, which is a place where the volume can be.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Column {
+    /// The first session's pod.
+    First,
+    /// Neither pod.
+    Unmounted,
+    /// The next session's pod.
+    Next(PodId),
+}
+
+impl Column {
+    /// Returns each pod's column that has the volume mounted or open, or else `Unmounted`.
+    fn with_volume(world: &World, next_pod: PodId) -> Vec<Column> {
+        let mut columns = vec![Column::First, Column::Next(next_pod)];
+        columns.retain(|column| {
+            let pod = column.pod().map(|id| world.pod(id));
+            pod.is_some_and(|pod| !pod.mounts.is_empty() || world.can_write(pod, VOLUME))
+        });
+        if columns.is_empty() {
+            columns.push(Column::Unmounted);
+        }
+        columns
+    }
+
+    const fn pod(self) -> Option<PodId> {
+        match self {
+            Column::First => Some(POD),
+            Column::Unmounted => None,
+            Column::Next(pod) => Some(pod),
+        }
+    }
+
+    const fn class(self) -> &'static str {
+        match self {
+            Column::First => "first",
+            Column::Unmounted => "unmounted",
+            Column::Next(_) => "next",
+        }
+    }
+}
+
+/// Renders one row of the two pods and of the line that follows the volume. The volume itself is
+/// drawn only where it has moved or its files have changed since `before`.
+fn columns(world: &World, before: Option<&World>, next_pod: PodId, lang: Lang) -> Html {
+    let files = world.volume(VOLUME).files();
+    let files_changed = before.is_none_or(|before| before.volume(VOLUME).files() != files);
+    let previous = before.map_or_else(Vec::new, |before| Column::with_volume(before, next_pod));
+
+    let pod = |column: Column| {
+        let pod = world.pod(column.pod()?);
+        let state = match pod.containers {
+            _ if pod.removed => "gone",
+            ContainerState::Stopped => "stopped",
+            _ if pod.agent == Agent::Exited => "idle",
+            _ => "running",
+        };
+        Some(html! {
+            <div class={classes!("pod", column.class(), state)}>
+                if world.is_running(pod) && matches!(pod.agent, Agent::Working(_)) {
+                    <Icon shape={Shape::Pencil} />
+                }
+            </div>
+        })
+    };
+    let lane = |column: Column| {
+        let is_unmounted_but_open = column
+            .pod()
+            .is_some_and(|pod| world.pod(pod).mounts.is_empty());
+        let has_moved = !previous.contains(&column);
+        html! {
+            <>
+                if let Some(from) = previous.first().filter(|_| has_moved) {
+                    <i class={format!("move from-{} to-{}", from.class(), column.class())} />
+                }
+                <div class={classes!("lane", column.class(), is_unmounted_but_open.then_some("still-open"))}>
+                    if files_changed || has_moved {
+                        <Volume {files} {lang} />
+                    }
+                </div>
+            </>
+        }
+    };
+    html! {
+        <>
+            { for [Column::First, Column::Next(next_pod)].into_iter().filter_map(pod) }
+            { for Column::with_volume(world, next_pod).into_iter().map(lane) }
+        </>
+    }
+}
