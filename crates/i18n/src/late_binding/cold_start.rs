@@ -43,7 +43,7 @@ texts! {
             "About {cold} with a new pod, and {warm} with the pool.";
         ExistingVolume:
             "プールの Pod は、イメージの取得も起動も済ませてある。残るのは割り当てとマウントだけ。",
-            "The pool's pod was pulled and started in advance. It only has to be adopted and get its mount.";
+            "The pool started its pod in advance. Only the adoption and the mount are left.";
         NewVolume:
             "プールが用意するのは Pod だけ。新しいボリュームは、どちらも待つ。",
             "The pool prepares pods, not volumes, so both sides wait for the provisioning.";

@@ -21,8 +21,8 @@ texts! {
 texts! {
     /// The name of each stage.
     enum StageText {
-        ClaimFinalizer: "SandboxClaim の finalizer", "SandboxClaim finalizer";
-        PodFinalizer: "Pod の finalizer", "Pod finalizer";
+        ClaimFinalizer: "SandboxClaim finalizer", "SandboxClaim finalizer";
+        PodFinalizer: "Pod finalizer", "Pod finalizer";
         Mount: "マウント", "Mount";
         Ready: ".ready を書く", "Write .ready";
         Drain: "ノードを drain", "Drain the node";
@@ -40,7 +40,7 @@ texts! {
         Skipped: "省略した。", "Skipped.";
         NotDrained: "手順ではなく、途中で起きうる事故。", "Not a step, but it can happen mid-session.";
         NoEffect: "もう何も変わらない。", "This no longer changes anything.";
-        Claimed: "finalizer 付きで作成し、{pod} を得る。", "Created with a finalizer, it adopts {pod}.";
+        Claimed: "{pod} を確保し、finalizer で保持する。", "Created with a finalizer, it adopts {pod}.";
         PodProtected: "Pod オブジェクトの削除を待たせる。", "It will delay the removal of the Pod object.";
         Mounted: "デーモンが {volume} をマウントする。", "The daemon mounts {volume} in {pod}.";
         Wrote: "エージェントがファイルを 1 つ書く。", "The agent starts and writes a file.";

@@ -79,7 +79,7 @@ texts! {
             "アンマウントしてから、SandboxClaim と Pod を手放した。",
             "The volume was unmounted before the SandboxClaim and its pod were released.";
         Replayed: "この設定で最初からやり直した。{reason}", "Replayed with this setting. {reason}";
-        PauseFirst: "このセッションには、もう Pod がある。", "This session already has a pod.";
+        HasPod: "このセッションには、もう Pod がある。", "This session already has a pod.";
         ClaimFirst: "先に SandboxClaim で Pod を確保する。", "Create a SandboxClaim first, to get a pod.";
         MountOnce: "マウントは、1 つの Pod に 1 回だけ。", "Each pod gets only one mount.";
         Takeaway:
@@ -149,7 +149,7 @@ fn verdict(state: &WarmPool, lang: Lang) -> Verdict {
     if let Some(rejection) = &state.rejection {
         let reason = match rejection.rule {
             _ if state.claim().is_none() => Text::ClaimFirst.text(lang),
-            Rule::ClaimExists => Text::PauseFirst.text(lang),
+            Rule::ClaimExists => Text::HasPod.text(lang),
             Rule::AlreadyMounted => Text::MountOnce.text(lang),
             rule => sandbox::rule(rule, lang),
         };
