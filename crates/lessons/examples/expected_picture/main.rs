@@ -5,12 +5,12 @@
 //! selector and the number of elements that must match it, separated by tabs.
 
 mod blackout;
+mod late_binding;
 mod node_death;
 mod quorum;
 mod reclaim;
 mod rollout;
 mod rule_book;
-mod late_binding;
 mod volumes;
 
 use std::error::Error;
