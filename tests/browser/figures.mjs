@@ -9,9 +9,9 @@ export const maxHeights = {
   'rule-book': { wide: 640, narrow: 920 },
   reclaim: { wide: 480, narrow: 660 },
 
-  'cold-start': { wide: 640, narrow: 800 },
-  'warm-pool': { wide: 640, narrow: 800 },
-  'late-binding': { wide: 640, narrow: 800 },
+  'cold-start': { wide: 640, narrow: 710 },
+  'warm-pool': { wide: 640, narrow: 700 },
+  'late-binding': { wide: 640, narrow: 760 },
 
   quorum: { wide: 520, narrow: 760 },
   partition: { wide: 640, narrow: 610 },
