@@ -30,10 +30,15 @@ fn main() -> Result<(), Box<dyn Error>> {
 fn unwrap_japanese(markdown: &str) -> String {
     let mut output = String::new();
     for line in markdown.lines() {
-        let is_continuation = !line.is_empty() && !line.starts_with("- ");
+        let text = line.trim_start_matches([' ', '>']);
+        let is_list_item = text.starts_with("- ")
+            || text
+                .split_once(". ")
+                .is_some_and(|(number, _)| number.parse::<u8>().is_ok());
+        let is_continuation = !text.is_empty() && !is_list_item;
         if is_continuation && (output.ends_with("。\n") || output.ends_with("、\n")) {
             output.pop();
-            output.push_str(line.trim_start());
+            output.push_str(text);
         } else {
             output.push_str(line);
         }

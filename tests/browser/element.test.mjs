@@ -58,26 +58,34 @@ test(
   },
 );
 
-test('the lesson attribute switches to every figure, in any bundle', oneElement, async ({ page }) => {
-  const requested = () =>
-    page.evaluate(() =>
-      performance
-        .getEntriesByType('resource')
-        .flatMap(({ name }) => name.match(/[\w-]+\.wasm$/) ?? []),
+test(
+  'the lesson attribute switches to every figure, in any bundle',
+  oneElement,
+  async ({ page }) => {
+    const requested = () =>
+      page.evaluate(() =>
+        performance
+          .getEntriesByType('resource')
+          .flatMap(({ name }) => name.match(/[\w-]+\.wasm$/) ?? []),
+      );
+    assert.deepEqual(await requested(), ['chapter_bg.wasm']);
+    const slugs = Object.keys(maxHeights);
+    assert.deepEqual(
+      [...bundleOf.keys()].sort(),
+      slugs.toSorted(),
+      'figures.mjs lists every figure',
     );
-  assert.deepEqual(await requested(), ['chapter_bg.wasm']);
-  const slugs = Object.keys(maxHeights);
-  assert.deepEqual([...bundleOf.keys()].sort(), slugs.toSorted(), 'figures.mjs lists every figure');
-  for (const slug of slugs.toReversed()) {
-    await setAttribute(page, 'lesson', slug);
-    await ready(page);
-    const figure = page.locator(`[data-lesson="${slug}"]`);
-    const link = await figure.locator('[data-permalink]').getAttribute('data-permalink');
-    await figure.locator('.suggested').first().click();
-    await figure.locator(`[data-permalink]:not([data-permalink="${link}"])`).waitFor();
-  }
-  assert.equal((await requested()).length, 3, 'each bundle is downloaded once');
-});
+    for (const slug of slugs.toReversed()) {
+      await setAttribute(page, 'lesson', slug);
+      await ready(page);
+      const figure = page.locator(`[data-lesson="${slug}"]`);
+      const link = await figure.locator('[data-permalink]').getAttribute('data-permalink');
+      await figure.locator('.suggested').first().click();
+      await figure.locator(`[data-permalink]:not([data-permalink="${link}"])`).waitFor();
+    }
+    assert.equal((await requested()).length, 3, 'each bundle is downloaded once');
+  },
+);
 
 test(
   'inherits lang from the nearest ancestor: English for the subtag en, otherwise Japanese',

@@ -7,7 +7,16 @@ import { createServer } from 'vitepress';
 import { bundleOf } from '../../dist/embed/prerendered.js';
 import { build } from '../hosts/build.mjs';
 import { assertFitsViewport } from './accessibility.mjs';
-import { delayRequests, repoPath, lesson, mounts, ready, site, test, recordLayoutShifts } from './harness.mjs';
+import {
+  delayRequests,
+  repoPath,
+  lesson,
+  mounts,
+  ready,
+  site,
+  test,
+  recordLayoutShifts,
+} from './harness.mjs';
 
 const strict =
   "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; connect-src 'self'; img-src 'self'";

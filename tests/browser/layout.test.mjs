@@ -53,13 +53,19 @@ for (const width of [320, 656]) {
 for (const lang of ['ja', 'en']) {
   test(
     `in the book's 624 px column, the settings of volumes fill two rows, ${lang}`,
-    { url: host(`column-${lang}.html`, demo(`lang="${lang}"`)), viewport: { width: 624, height: 900 } },
+    {
+      url: host(`column-${lang}.html`, demo(`lang="${lang}"`)),
+      viewport: { width: 624, height: 900 },
+    },
     async ({ page }) => {
       const { root, find } = lesson(page);
       const [mode, zones, binding] = await find('[data-control]').evaluateAll(controls =>
         controls.map(control => control.getBoundingClientRect()),
       );
-      assert.deepEqual([zones.top, zones.left, binding.right], [binding.top, mode.left, mode.right]);
+      assert.deepEqual(
+        [zones.top, zones.left, binding.right],
+        [binding.top, mode.left, mode.right],
+      );
       assert.deepEqual(await root.evaluate(layoutProblems), []);
       assert.ok((await find('fieldset, button:not(.toolbar *)').count()) <= 12);
     },

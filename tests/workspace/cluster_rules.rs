@@ -12,7 +12,7 @@ use tsunagu_model::cluster::{
     Actor, Command, Event, EventKind, HostPort, Operation, PodAffinityTerm, PodId, PodSelector,
     ResourceQuota, Rule, Scheduling, SpreadConstraint, World,
 };
-use tsunagu_model::time::{Millis, Pace};
+use tsunagu_model::time::{Millis, TimingCase};
 use tsunagu_story::Story;
 
 /// Returns the rule slugs that the stories in `tests/stories/cluster` expect. Their `because` lines
@@ -54,7 +54,7 @@ fn advance_and_observe(
 /// Returns the example cluster before any controller has run.
 fn unsettled_world(workload: Workload) -> World {
     let disable_force_detach = false;
-    examples::unsettled_world(workload, Pace::Typical, disable_force_detach)
+    examples::unsettled_world(workload, TimingCase::Typical, disable_force_detach)
 }
 
 /// Returns clusters whose replicas are blocked by constraints that stories cannot express.
@@ -123,7 +123,7 @@ fn visit_scenarios(mut observe: impl FnMut(&World, &[Event])) {
         advance_and_observe(&mut world, Millis::secs(20), &mut observe);
         for failure in Failure::ALL {
             for fix in Fix::ALL {
-                let mut world = examples::world(workload, Pace::Typical);
+                let mut world = examples::world(workload, TimingCase::Typical);
                 for command in Outage::new(workload, failure, fix).commands(&world) {
                     let events = world.apply(&command).unwrap();
                     observe(&world, &events);

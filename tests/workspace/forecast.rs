@@ -2,7 +2,7 @@
 //! (Kubernetes 1.34).
 
 use tsunagu_model::cluster::{Command, Eta, Forecast, World};
-use tsunagu_model::time::{Millis, Pace};
+use tsunagu_model::time::{Millis, TimingCase};
 use tsunagu_story::{Story, cluster};
 use tsunagu_tests::fix_search;
 
@@ -18,7 +18,9 @@ fn forecast_after(given: &str, steps: &str) -> Forecast {
         format!("title: forecast\nmodel: cluster\ngiven:{STORAGE_CLASS}{given}\nsteps:{steps}\n");
     let story =
         Story::read("forecast", text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));
-    let timeline = cluster::timeline(&story, Pace::Typical).unwrap().unwrap();
+    let timeline = cluster::timeline(&story, TimingCase::Typical)
+        .unwrap()
+        .unwrap();
     assert!(
         timeline
             .past()

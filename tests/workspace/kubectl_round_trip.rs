@@ -12,7 +12,7 @@ use tsunagu_model::cluster::{
     Command, Eta, Event, Forecast, Goal, Rule, TaintEffect, WorkloadKind, World,
 };
 use tsunagu_model::names::Name;
-use tsunagu_model::time::{Millis, Pace};
+use tsunagu_model::time::{Millis, TimingCase};
 use tsunagu_tests::fix_search;
 
 /// The cases whose outcome depends on something that `kubectl` does not print. Each entry is a
@@ -255,7 +255,7 @@ fn diagnosis_of_kubectl_output_matches_the_model() {
     let mut known_mismatches = BTreeSet::new();
     let mut counts = BTreeMap::new();
     let mut fixes_checked = 0;
-    for (name, timeline) in cluster_stories(Pace::Typical) {
+    for (name, timeline) in cluster_stories(TimingCase::Typical) {
         let mut world = timeline.start().clone();
         let mut history = Vec::new();
         for (index, step) in timeline.past().iter().enumerate() {

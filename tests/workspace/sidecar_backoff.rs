@@ -2,15 +2,15 @@
 
 use tsunagu_model::Model;
 use tsunagu_model::cluster::EventKind;
-use tsunagu_model::time::Pace;
+use tsunagu_model::time::TimingCase;
 use tsunagu_story::{Story, cluster};
 
 /// Returns the seconds from the last `cause` to the last `effect` in a story, with the earliest and
 /// with the latest timings.
 fn delay_secs(story: &str, cause: EventKind, effect: EventKind) -> [u64; 2] {
     let story = Story::read("story", story.as_bytes()).expect("valid story");
-    [Pace::Earliest, Pace::Latest].map(|pace| {
-        let timeline = cluster::timeline(&story, pace)
+    [TimingCase::Earliest, TimingCase::Latest].map(|timing_case| {
+        let timeline = cluster::timeline(&story, timing_case)
             .expect("the story runs")
             .expect("a cluster story");
         let mut world = timeline.start().clone();

@@ -11,12 +11,12 @@ use tsunagu_model::cluster::{
     Blocker, Command, CsiDriver, InFlightCall, PodSpec, Rule, Volume, VolumeAttachment, World,
 };
 use tsunagu_model::names::Name;
-use tsunagu_model::time::{Millis, Pace};
+use tsunagu_model::time::{Millis, TimingCase};
 
 /// Returns the state after each step of each cluster story, labeled with the story and the step.
-fn story_states(pace: Pace) -> Vec<(String, World)> {
+fn story_states(timing_case: TimingCase) -> Vec<(String, World)> {
     let mut states = Vec::new();
-    for (name, timeline) in cluster_stories(pace) {
+    for (name, timeline) in cluster_stories(timing_case) {
         let mut world = timeline.start().clone();
         for (index, step) in timeline.past().iter().enumerate() {
             let _ = world.apply(&step.command);
@@ -126,9 +126,9 @@ fn differences(
 
 #[test]
 fn resumed_state_behaves_like_the_original() {
-    for pace in Pace::ALL {
+    for timing_case in TimingCase::ALL {
         let (mut mismatches, mut checked) = (Vec::new(), 0);
-        for (label, mut world) in story_states(pace) {
+        for (label, mut world) in story_states(timing_case) {
             // First run everything that is due at this instant.
             let _ = world.apply(&Command::Settle(Millis::ZERO));
             // Skip what is not observable: a fault injected into an in-flight call, and a call
@@ -165,10 +165,10 @@ fn resumed_state_behaves_like_the_original() {
                 mismatches.push(format!("{label}: {}", diffs.join("\n   ")));
             }
         }
-        assert!(checked > 0, "{pace:?}: no state was checked");
+        assert!(checked > 0, "{timing_case:?}: no state was checked");
         assert!(
             mismatches.is_empty(),
-            "{pace:?}: {} of {checked} states\n{}",
+            "{timing_case:?}: {} of {checked} states\n{}",
             mismatches.len(),
             mismatches.join("\n")
         );

@@ -4,17 +4,17 @@ use std::fs;
 use std::path::Path;
 use tsunagu_model::Timeline;
 use tsunagu_model::cluster::World;
-use tsunagu_model::time::Pace;
+use tsunagu_model::time::TimingCase;
 use tsunagu_story::{Story, cluster};
 
 /// Runs every story of the `cluster` model and returns its file stem and timeline.
-pub(crate) fn cluster_stories(pace: Pace) -> Vec<(String, Timeline<World>)> {
+pub(crate) fn cluster_stories(timing_case: TimingCase) -> Vec<(String, Timeline<World>)> {
     let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("stories");
     let mut stories = Vec::new();
     for file in tsunagu_story::files(&dir).unwrap() {
         let name = file.file_stem().unwrap().to_str().unwrap().to_owned();
         let story = Story::read(&name, &fs::read(&file).unwrap()).unwrap();
-        if let Some(timeline) = cluster::timeline(&story, pace).unwrap() {
+        if let Some(timeline) = cluster::timeline(&story, timing_case).unwrap() {
             stories.push((name, timeline));
         }
     }

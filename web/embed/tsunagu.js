@@ -138,7 +138,9 @@ class TsunaguDemo extends HTMLElement {
   }
 
   #emit(type, detail) {
-    this.dispatchEvent(new CustomEvent(`tsunagu:${type}`, { detail, bubbles: true, composed: true }));
+    this.dispatchEvent(
+      new CustomEvent(`tsunagu:${type}`, { detail, bubbles: true, composed: true }),
+    );
   }
 
   /** Shows an error and a retry button below the current content. */

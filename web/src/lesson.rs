@@ -187,7 +187,7 @@ fn rule_table(rules: Vec<RuleRow>, lang: Lang) -> Html {
         <>
             <h2>{ Listing::Rules.text(lang) }</h2>
             <p>{ Listing::RulesLead.text(lang) }</p>
-            <table>
+            <table class="rules">
                 <thead>
                     <tr>
                         <th>{ Listing::Rule.text(lang) }</th>

@@ -165,9 +165,9 @@ async fn report_connection(session: &Session) {
 
 fn format_transition(transition: &Transition, lang: Lang) -> String {
     let (mark, style, message) = match transition.kind {
-        TransitionKind::Began => ('+', BAD, transition.summary.as_str()),
+        TransitionKind::Stuck => ('+', BAD, transition.summary.as_str()),
         TransitionKind::Changed => ('~', BOLD, transition.summary.as_str()),
-        TransitionKind::Ceased => ('-', GOOD, Label::StoppedWaiting.text(lang)),
+        TransitionKind::Resolved => ('-', GOOD, Label::StoppedWaiting.text(lang)),
     };
     let namespace = if transition.namespace.is_empty() {
         "-"

@@ -3,10 +3,10 @@
 //!
 //! ```
 //! use tsunagu_lessons::rollout::{Scenario, Setup, Target};
-//! use tsunagu_model::time::Pace;
+//! use tsunagu_model::time::TimingCase;
 //!
 //! let scenario = Scenario::new(Setup::Default, Target::OtherNode);
-//! assert!(scenario.simulate(Pace::Typical).last().is_deadlocked);
+//! assert!(scenario.simulate(TimingCase::Typical).last().is_deadlocked);
 //! ```
 
 mod run;
@@ -18,7 +18,7 @@ use alloc::string::String;
 use serde::{Deserialize, Serialize};
 use strum::{IntoStaticStr, VariantArray};
 use tsunagu_model::cluster::WorkloadKind;
-use tsunagu_model::time::Pace;
+use tsunagu_model::time::TimingCase;
 use tsunagu_model::variants;
 use tsunagu_model::volume::AccessMode;
 
@@ -123,8 +123,8 @@ impl Scenario {
 
     /// Runs the update until it finishes, or for [`DEADLOCK_WAIT`].
     #[must_use]
-    pub fn simulate(self, pace: Pace) -> Run {
-        Run::new(self, pace)
+    pub fn simulate(self, timing_case: TimingCase) -> Run {
+        Run::new(self, timing_case)
     }
 }
 
@@ -150,7 +150,7 @@ impl LessonState {
     /// [`LinkError::InvalidState`] if the body is malformed, or the run has no such frame.
     pub fn parse_permalink(body: &str) -> Result<LessonState, LinkError> {
         let state: LessonState = permalink::read(body)?;
-        if state.frame >= state.scenario.simulate(Pace::Typical).frames().len() {
+        if state.frame >= state.scenario.simulate(TimingCase::Typical).frames().len() {
             return Err(LinkError::InvalidState);
         }
         Ok(state)
@@ -164,7 +164,7 @@ mod tests {
     #[test]
     fn links_round_trip_only_for_frames_that_exist() {
         let scenario = Scenario::new(Setup::Recreate, Target::OtherNode);
-        let count = scenario.simulate(Pace::Typical).frames().len();
+        let count = scenario.simulate(TimingCase::Typical).frames().len();
         for frame in 0..=count {
             let state = LessonState { scenario, frame };
             assert_eq!(

@@ -15,10 +15,8 @@ pub struct Transition {
     /// When the transition occurred.
     pub at: Time,
     /// When the transition was reported, after the diagnosis had become stable.
-    #[serde(rename = "told")]
     pub reported_at: Time,
     /// The kind of transition.
-    #[serde(rename = "step")]
     pub kind: TransitionKind,
     /// The namespace of the object; empty for a PV.
     pub namespace: String,
@@ -26,7 +24,6 @@ pub struct Transition {
     pub object: String,
     /// What the object is waiting for and whether it will recover; empty once it is no longer
     /// stuck.
-    #[serde(rename = "sentence")]
     pub summary: String,
 }
 
@@ -34,11 +31,11 @@ pub struct Transition {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum TransitionKind {
     /// The object got stuck.
-    Began,
+    Stuck,
     /// The cause or the expected resolution changed.
     Changed,
     /// The object recovered or was deleted.
-    Ceased,
+    Resolved,
 }
 
 /// Compares the current diagnoses with the previous ones.
@@ -93,7 +90,7 @@ impl Tracker {
                 && now - tracked.diagnosis_since >= MIN_STABLE_TIME
             {
                 let (at, kind) = if tracked.reported.is_none() {
-                    (tracked.stuck_since, TransitionKind::Began)
+                    (tracked.stuck_since, TransitionKind::Stuck)
                 } else {
                     (tracked.diagnosis_since, TransitionKind::Changed)
                 };
@@ -106,7 +103,7 @@ impl Tracker {
 
         for (key, tracked) in previous {
             if tracked.reported.is_some() {
-                emit(now, TransitionKind::Ceased, key, String::new());
+                emit(now, TransitionKind::Resolved, key, String::new());
             }
         }
         transitions
@@ -141,8 +138,8 @@ mod tests {
         assert_eq!(
             transitions,
             [
-                (2000, TransitionKind::Began),
-                (9500, TransitionKind::Ceased)
+                (2000, TransitionKind::Stuck),
+                (9500, TransitionKind::Resolved)
             ]
         );
     }

@@ -4,7 +4,7 @@
 //! workloads, machines lose power, and the controllers do the rest. Each controller has its own
 //! module. Time is part of the state: [`Command::Advance`] jumps from one scheduled wakeup to the
 //! next. Where real clusters vary, such as in the age of the last lease when power is lost, the
-//! [`Pace`](crate::time::Pace) selects early, typical or late timing.
+//! [`TimingCase`](crate::time::TimingCase) selects early, typical or late timing.
 //!
 //! ```
 //! use tsunagu_model::Model;

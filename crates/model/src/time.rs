@@ -2,7 +2,7 @@
 //!
 //! No model reads a real clock. The current time is part of the state, and commands advance it. A
 //! duration that varies in real systems, such as the age of a lease when power is lost, is a
-//! [`Timing`]. The simulation's [`Pace`] selects one value from it, and simulating all three paces
+//! [`Timing`]. The simulation's [`TimingCase`] selects one value from it, and simulating all three timing cases
 //! gives a range.
 
 use crate::variants::variants;
@@ -29,7 +29,7 @@ pub struct Timing {
 
 /// Which value of each [`Timing`] a simulation uses.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, VariantArray)]
-pub enum Pace {
+pub enum TimingCase {
     /// The best case.
     Earliest,
     /// The typical case.
@@ -113,28 +113,28 @@ impl Timing {
         }
     }
 
-    /// Returns the duration for the given pace.
+    /// Returns the duration for the given timing case.
     ///
     /// ```
-    /// use tsunagu_model::time::{Millis, Pace, Timing};
+    /// use tsunagu_model::time::{Millis, TimingCase, Timing};
     ///
     /// let delay = Timing::secs(0, 5, 10);
-    /// assert_eq!(delay.at(Pace::Typical), Millis::secs(5));
-    /// assert_eq!(Pace::ALL.map(|pace| delay.at(pace).0), [0, 5_000, 10_000]);
+    /// assert_eq!(delay.at(TimingCase::Typical), Millis::secs(5));
+    /// assert_eq!(TimingCase::ALL.map(|timing case| delay.at(timing case).0), [0, 5_000, 10_000]);
     /// ```
     #[must_use]
-    pub const fn at(self, pace: Pace) -> Millis {
-        match pace {
-            Pace::Earliest => self.earliest,
-            Pace::Typical => self.typical,
-            Pace::Latest => self.latest,
+    pub const fn at(self, timing_case: TimingCase) -> Millis {
+        match timing_case {
+            TimingCase::Earliest => self.earliest,
+            TimingCase::Typical => self.typical,
+            TimingCase::Latest => self.latest,
         }
     }
 }
 
-impl Pace {
-    /// All paces, from earliest to latest.
-    pub const ALL: [Pace; 3] = variants();
+impl TimingCase {
+    /// All timing cases, from earliest to latest.
+    pub const ALL: [TimingCase; 3] = variants();
 }
 
 #[cfg(test)]

@@ -31,7 +31,7 @@ pub(crate) enum Command {
         on_cluster: bool,
         /// Skip stories that would take longer than this on the control plane
         #[arg(
-            long = "longest",
+            long,
             value_name = "MINUTES",
             default_value_t = 30,
             requires = "on_cluster"

@@ -8,20 +8,20 @@ use crate::story::Story;
 use std::collections::BTreeMap;
 use tsunagu_model::Timeline;
 use tsunagu_model::cluster::World;
-use tsunagu_model::time::Pace;
+use tsunagu_model::time::TimingCase;
 
 /// Runs a story with the given timing and returns its timeline, which starts with the setup
 /// actions. Returns `None` if the story's model is not `cluster`.
 ///
 /// # Errors
 /// See [`Story::run`].
-pub fn timeline(story: &Story, pace: Pace) -> Result<Option<Timeline<World>>, Error> {
+pub fn timeline(story: &Story, timing_case: TimingCase) -> Result<Option<Timeline<World>>, Error> {
     let Some(scenario) = story.scenario::<Adapter>() else {
         return Ok(None);
     };
     let variant = PACES
         .iter()
-        .position(|other| *other == pace)
+        .position(|other| *other == timing_case)
         .unwrap_or_default();
     let trace = scenario
         .trace(variant)

@@ -16,7 +16,7 @@ use tsunagu_model::cluster::examples::{Fix, Outage};
 use tsunagu_model::cluster::{Command, Event, World};
 use tsunagu_model::names::Name;
 use tsunagu_model::sandbox::{self, ContainerState};
-use tsunagu_model::time::{Millis, Pace};
+use tsunagu_model::time::{Millis, TimingCase};
 use tsunagu_model::{Model, Timeline};
 
 /// Returns the terminal output for the state in a permalink code.
@@ -133,7 +133,7 @@ fn volumes_output(body: &str) -> Result<Option<String>, LinkError> {
 /// Renders the moment of the update that the figure shows.
 fn rollout_output(body: &str) -> Result<Option<String>, LinkError> {
     let state = rollout::LessonState::parse_permalink(body)?;
-    let run = state.scenario.simulate(Pace::Typical);
+    let run = state.scenario.simulate(TimingCase::Typical);
     let frame = &run.frames()[state.frame];
     Ok(kubectl_output(&frame.world, &frame.history))
 }
@@ -145,7 +145,7 @@ fn node_death_output(body: &str) -> Result<Option<String>, LinkError> {
         fix: Fix::Wait,
         ..state.outage
     };
-    let mut world = outage.world(Pace::Typical);
+    let mut world = outage.world(TimingCase::Typical);
     let commands = outage.commands(&world);
     let history = apply_all(&mut world, &commands);
     Ok(state.guess.and_then(|_| kubectl_output(&world, &history)))

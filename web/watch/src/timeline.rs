@@ -38,7 +38,7 @@ pub(crate) fn Slider(ViewProps { view }: &ViewProps) -> Html {
     let started = view
         .transitions
         .iter()
-        .filter(|transition| transition.kind == TransitionKind::Began);
+        .filter(|transition| transition.kind == TransitionKind::Stuck);
     let positions: BTreeSet<Time> = started
         .map(|transition| (transition.at - from) * MARKER_POSITIONS / (to - from).max(1))
         .collect();
@@ -111,9 +111,9 @@ pub(crate) fn History(ViewProps { view }: &ViewProps) -> Html {
             })
         };
         let (shape, label, at) = match transition.kind {
-            TransitionKind::Began => (Shape::Clock, Label::StartedWaiting, transition.reported_at),
+            TransitionKind::Stuck => (Shape::Clock, Label::StartedWaiting, transition.reported_at),
             TransitionKind::Changed => (Shape::Redo, Label::Changed, transition.reported_at),
-            TransitionKind::Ceased => (Shape::Check, Label::StoppedWaiting, transition.at),
+            TransitionKind::Resolved => (Shape::Check, Label::StoppedWaiting, transition.at),
         };
         html! {
             <li>
@@ -122,7 +122,7 @@ pub(crate) fn History(ViewProps { view }: &ViewProps) -> Html {
                     <Icon {shape} />
                     <span><b>{ &transition.object }</b>{ " " }{ label.text(lang) }</span>
                 </a>
-                if transition.kind == TransitionKind::Began && transition.at > view.span.0 {
+                if transition.kind == TransitionKind::Stuck && transition.at > view.span.0 {
                     <a
                         class="pill"
                         data-action="before"

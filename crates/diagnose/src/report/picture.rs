@@ -30,7 +30,6 @@ pub struct NodePicture {
     /// The state of the node, as far as it is known.
     pub state: NodeState,
     /// The attached volume: the name of its PVC, or of the PV if the PVC is unknown.
-    #[serde(rename = "disk")]
     pub volume: Option<String>,
     /// The pods on the node.
     pub pods: Vec<PodPicture>,
@@ -40,13 +39,10 @@ pub struct NodePicture {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum NodeState {
     /// There is no evidence that the node is unhealthy.
-    #[serde(rename = "Well")]
     Healthy,
     /// The node is unreachable.
-    #[serde(rename = "Silent")]
     Unreachable,
     /// The node is no longer in the cluster.
-    #[serde(rename = "Gone")]
     Deleted,
     /// Not a node, but a placeholder for an unscheduled pod.
     Unscheduled,
@@ -68,10 +64,8 @@ pub struct PodPicture {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PodState {
     /// The pod is using the volume.
-    #[serde(rename = "Uses")]
     Using,
     /// The pod is waiting for the volume.
-    #[serde(rename = "Waits")]
     Waiting,
     /// The pod's node is unreachable, so whether it still uses the volume is unknown.
     Unconfirmed,
@@ -83,10 +77,8 @@ pub struct Pictures {
     /// The current state.
     pub now: Picture,
     /// What happens if no action is taken. Empty if action is needed or the outcome is unknown.
-    #[serde(rename = "itself")]
     pub without_action: Vec<Frame>,
     /// What happens after each of the diagnostic's fixes.
-    #[serde(rename = "ways")]
     pub fixes: Vec<Vec<Frame>>,
 }
 

@@ -7,7 +7,7 @@ use std::fmt;
 use std::time::Duration;
 use tsunagu_i18n::Lang;
 use tsunagu_model::cluster::{Command, DataSource, World};
-use tsunagu_model::time::{Millis, Pace};
+use tsunagu_model::time::{Millis, TimingCase};
 use tsunagu_model::{Model, Timeline};
 use tsunagu_story::{Story, cluster};
 
@@ -61,10 +61,14 @@ impl Script {
         let report = story
             .run(Lang::En)
             .map_err(|error| Unsupported(error.to_string()))?;
-        let timelines: Option<Vec<_>> = [Pace::Typical, Pace::Earliest, Pace::Latest]
-            .into_iter()
-            .map(|timing| cluster::timeline(story, timing).ok().flatten())
-            .collect();
+        let timelines: Option<Vec<_>> = [
+            TimingCase::Typical,
+            TimingCase::Earliest,
+            TimingCase::Latest,
+        ]
+        .into_iter()
+        .map(|timing| cluster::timeline(story, timing).ok().flatten())
+        .collect();
         let timelines = timelines.ok_or_else(|| {
             Unsupported(match story.model.name {
                 "volume" => "in the `volume` model, the user performs the steps that controllers \

@@ -12,7 +12,7 @@ use tsunagu_model::cluster::{self, Blocker, Damage, VolumeId, WorkloadId};
 use tsunagu_model::names::NodeId;
 use tsunagu_model::quorum::{self, Domains};
 use tsunagu_model::sandbox;
-use tsunagu_model::time::{Millis, Pace};
+use tsunagu_model::time::{Millis, TimingCase};
 
 /// The result of simulating one outage. Times are relative to the start of the outage. Values that
 /// are not ranges use typical timing.
@@ -256,8 +256,12 @@ fn recovery_range(
 
 /// Simulates the outage in all three models with early, typical and late timing.
 pub(super) fn build_report(layout: &Layout, outage: Outage) -> OutageReport {
-    let runs =
-        [Pace::Typical, Pace::Earliest, Pace::Latest].map(|pace| simulate(layout, &outage, pace));
+    let runs = [
+        TimingCase::Typical,
+        TimingCase::Earliest,
+        TimingCase::Latest,
+    ]
+    .map(|timing_case| simulate(layout, &outage, timing_case));
 
     let mut workloads = Vec::new();
     let simulated = runs[0].during_outage.cluster.workloads();

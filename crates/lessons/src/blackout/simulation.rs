@@ -14,7 +14,7 @@ use tsunagu_model::cluster::{
 };
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::quorum::{self, Domains, Event, Settings, WritePause};
-use tsunagu_model::time::{Millis, Pace};
+use tsunagu_model::time::{Millis, TimingCase};
 use tsunagu_model::volume::ReclaimPolicy;
 use tsunagu_model::{Model, sandbox};
 
@@ -59,7 +59,7 @@ pub(super) struct Simulation<'l> {
     connectivity: Connectivity,
     failed: Domains,
     start_time: Millis,
-    pace: Pace,
+    timing_case: TimingCase,
     quorum: quorum::World,
     cluster: cluster::World,
     sandbox: sandbox::World,
@@ -67,9 +67,13 @@ pub(super) struct Simulation<'l> {
 }
 
 /// Simulates an outage.
-pub(super) fn simulate(layout: &Layout, outage: &Outage, pace: Pace) -> SimulationResult {
-    let mut simulation = Simulation::new(layout, pace);
-    let stages = stages(layout, outage, pace);
+pub(super) fn simulate(
+    layout: &Layout,
+    outage: &Outage,
+    timing_case: TimingCase,
+) -> SimulationResult {
+    let mut simulation = Simulation::new(layout, timing_case);
+    let stages = stages(layout, outage, timing_case);
     let end_time = outage.duration.map_or(PERMANENT_OUTAGE_PERIOD, |duration| {
         duration + POST_RECOVERY_PERIOD
     });
@@ -86,7 +90,7 @@ pub(super) fn simulate(layout: &Layout, outage: &Outage, pace: Pace) -> Simulati
 
 /// Splits an outage into stages. A machine starts booting when power returns, and stays down until
 /// it has booted. The cluster model handles the boot time of worker nodes.
-fn stages(layout: &Layout, outage: &Outage, pace: Pace) -> Vec<Stage> {
+fn stages(layout: &Layout, outage: &Outage, timing_case: TimingCase) -> Vec<Stage> {
     let connectivity = layout.connectivity(outage.failed);
     let booting: Domains = (0..layout.machines().len())
         .filter(|&machine| layout.machines()[machine].role != MachineRole::Node)
@@ -103,7 +107,7 @@ fn stages(layout: &Layout, outage: &Outage, pace: Pace) -> Vec<Stage> {
             failed: booting,
         });
         if !booting.is_empty() {
-            let boot = cluster::Timings::default().boot.at(pace);
+            let boot = cluster::Timings::default().boot.at(timing_case);
             stages.push(Stage {
                 at: at + boot,
                 failed: Domains::EMPTY,
@@ -115,10 +119,10 @@ fn stages(layout: &Layout, outage: &Outage, pace: Pace) -> Vec<Stage> {
 
 impl<'l> Simulation<'l> {
     /// Creates a simulation of the healthy cluster.
-    pub(super) fn new(layout: &'l Layout, pace: Pace) -> Simulation<'l> {
+    pub(super) fn new(layout: &'l Layout, timing_case: TimingCase) -> Simulation<'l> {
         let quorum = quorum::World::new(layout.etcd_placement().clone(), Settings::default(), None)
             .expect("no leader is requested");
-        let cluster = steady_state(layout, pace);
+        let cluster = steady_state(layout, timing_case);
         let sandbox = sessions::with_active_sessions(layout);
         let checkpoint = Checkpoint {
             at: Millis::ZERO,
@@ -133,7 +137,7 @@ impl<'l> Simulation<'l> {
             connectivity: layout.connectivity(Domains::EMPTY),
             failed: Domains::EMPTY,
             start_time: cluster.now(),
-            pace,
+            timing_case,
             quorum,
             cluster,
             sandbox,
@@ -220,7 +224,9 @@ impl<'l> Simulation<'l> {
     }
 
     fn pause_duration(&self, pause: WritePause) -> Millis {
-        pause.duration(self.quorum.settings().timers).at(self.pace)
+        pause
+            .duration(self.quorum.settings().timers)
+            .at(self.timing_case)
     }
 
     fn apply_to_quorum(&mut self, command: &quorum::Command, at: Millis) {
@@ -436,7 +442,7 @@ fn record_change<T: PartialEq>(series: &mut TimeSeries<T>, now: Millis, value: T
 }
 
 /// Returns the cluster with all workloads running.
-fn steady_state(layout: &Layout, pace: Pace) -> cluster::World {
+fn steady_state(layout: &Layout, timing_case: TimingCase) -> cluster::World {
     let node = |index: usize| NodeSpec {
         zone: layout.zone(index),
         // Load is not modeled, so the capacity is effectively unlimited.
@@ -450,7 +456,7 @@ fn steady_state(layout: &Layout, pace: Pace) -> cluster::World {
             .machines_with_role(MachineRole::Node)
             .map(node)
             .collect(),
-        pace,
+        timing_case,
         ..InitialState::default()
     };
     let mut world = cluster::World::new(initial_state).expect("the machine names are unique");

@@ -8,7 +8,7 @@ use alloc::boxed::Box;
 use alloc::vec::Vec;
 use tsunagu_model::Model;
 use tsunagu_model::quorum::{DomainId, Domains};
-use tsunagu_model::time::{Millis, Pace};
+use tsunagu_model::time::{Millis, TimingCase};
 
 /// A set of failure domains that fail at the same time, and for how long.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -58,7 +58,7 @@ impl World {
     /// Returns the state of the three models while the cluster is healthy.
     #[must_use]
     pub fn healthy_checkpoint(&self) -> Checkpoint {
-        Simulation::new(&self.layout, Pace::Typical).checkpoint()
+        Simulation::new(&self.layout, TimingCase::Typical).checkpoint()
     }
 
     /// Returns the failure domain with the given name.

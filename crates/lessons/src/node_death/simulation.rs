@@ -4,7 +4,7 @@ use super::trace::{OutageTrace, WaitReason, trace_outage};
 use alloc::string::{String, ToString};
 use tsunagu_model::cluster::Damage;
 use tsunagu_model::cluster::examples::{Failure, Fix, Outage, Outcome, Workload};
-use tsunagu_model::time::Pace;
+use tsunagu_model::time::TimingCase;
 
 /// What a fix means for the data on the volume.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -113,7 +113,7 @@ impl Simulation {
     /// Simulates the outage with every fix.
     #[must_use]
     pub fn new(outage: Outage) -> Simulation {
-        let world = outage.world(Pace::Typical);
+        let world = outage.world(TimingCase::Typical);
         let old_pod = world.pods().next().map(|(_, pod)| pod.name.to_string());
         let old_pod = old_pod.unwrap_or_default();
         let display_name = match (outage.workload, world.workloads().next()) {

@@ -6,7 +6,7 @@ use tsunagu_model::Model;
 use tsunagu_model::cluster::examples::Outage;
 use tsunagu_model::cluster::{Command, PodId, Rule, VolumeId, WorkloadId, World};
 use tsunagu_model::names::NodeId;
-use tsunagu_model::time::{Millis, Pace};
+use tsunagu_model::time::{Millis, TimingCase};
 
 /// How long to simulate. Nothing changes after this time, as long as the user acts within the first
 /// twelve minutes.
@@ -110,7 +110,7 @@ pub const WAIT_RULES: [Rule; 11] = [
 /// Simulates an outage and records each change.
 #[must_use]
 pub fn trace_outage(outage: &Outage) -> OutageTrace {
-    let mut world = outage.world(Pace::Typical);
+    let mut world = outage.world(TimingCase::Typical);
     let mut trace = OutageTrace {
         running: [Vec::new(), Vec::new()],
         attached_to: Vec::new(),

@@ -7,7 +7,7 @@ use tsunagu_model::Model;
 use tsunagu_model::cluster::examples::{self, Workload};
 use tsunagu_model::cluster::{Command, Event, EventKind, Pod, PodId, PodPhase, Rule, World};
 use tsunagu_model::names::{Name, NodeId};
-use tsunagu_model::time::{Millis, Pace};
+use tsunagu_model::time::{Millis, TimingCase};
 use tsunagu_model::volume::AccessMode;
 
 /// How long a stuck update is simulated: the default `progressDeadlineSeconds`.
@@ -175,10 +175,10 @@ pub struct Run {
 }
 
 impl Run {
-    pub(super) fn new(scenario: Scenario, pace: Pace) -> Run {
+    pub(super) fn new(scenario: Scenario, timing_case: TimingCase) -> Run {
         let mut world = match scenario.setup.access_mode() {
-            AccessMode::ReadWriteMany => examples::shared_world(Workload::Deployment, pace),
-            _ => examples::world(Workload::Deployment, pace),
+            AccessMode::ReadWriteMany => examples::shared_world(Workload::Deployment, timing_case),
+            _ => examples::world(Workload::Deployment, timing_case),
         };
         let (deployment, _) = world.workloads().next().expect("there is a Deployment");
         let strategy = scenario.setup.strategy();
@@ -296,19 +296,19 @@ mod tests {
     use crate::rollout::Setup;
 
     fn typical(setup: Setup, target: Target) -> Run {
-        Scenario::new(setup, target).simulate(Pace::Typical)
+        Scenario::new(setup, target).simulate(TimingCase::Typical)
     }
 
     #[test]
     fn only_the_default_setup_on_the_other_node_deadlocks() {
         for setup in Setup::ALL {
             for target in Target::ALL {
-                for pace in Pace::ALL {
-                    let run = Scenario::new(setup, target).simulate(pace);
+                for timing_case in TimingCase::ALL {
+                    let run = Scenario::new(setup, target).simulate(timing_case);
                     let end = run.last();
                     let new_pod = end.new_pod.as_ref().expect("the new pod exists");
                     let deadlocks = (setup, target) == (Setup::Default, Target::OtherNode);
-                    let case = (setup, target, pace);
+                    let case = (setup, target, timing_case);
                     assert_eq!(new_pod.node, target, "{case:?}");
                     assert_eq!(end.is_deadlocked, deadlocks, "{case:?}");
                     assert_eq!(end.old_pod.is_some(), deadlocks, "{case:?}");
@@ -342,7 +342,7 @@ mod tests {
     #[test]
     fn no_surge_overlaps_with_a_slow_shutdown_but_recreate_does_not() {
         let overlap = |setup| {
-            let run = Scenario::new(setup, Target::SameNode).simulate(Pace::Latest);
+            let run = Scenario::new(setup, Target::SameNode).simulate(TimingCase::Latest);
             run.time_in(Health::TwoWriters)
         };
         assert!(overlap(Setup::NoSurge) > Millis::ZERO);

@@ -10,7 +10,7 @@ use tsunagu_model::cluster::{
     World,
 };
 use tsunagu_model::names::NodeId;
-use tsunagu_model::time::{Millis, Pace};
+use tsunagu_model::time::{Millis, TimingCase};
 use tsunagu_model::volume::ReclaimPolicy;
 
 const POD: PodId = PodId::from_index(0);
@@ -67,7 +67,7 @@ fn stalled_startup_blocks_the_pod() {
         (Operation::Mount(POD), 122),
         (Operation::Start(POD), 300),
     ] {
-        let world = examples::unsettled_world(Workload::Pod, Pace::Typical, false);
+        let world = examples::unsettled_world(Workload::Pod, TimingCase::Typical, false);
         assert_blocks(world, &[], operation, Goal::Pod(POD), backoff_secs);
     }
 }

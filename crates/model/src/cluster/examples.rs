@@ -13,7 +13,7 @@ use crate::cluster::controllers::kubelet::writers::Damage;
 use crate::cluster::simulation::initial_state::InitialState;
 use crate::cluster::state::world::World;
 use crate::names::Name;
-use crate::time::{Millis, Pace};
+use crate::time::{Millis, TimingCase};
 use crate::variants::variants;
 use crate::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 use alloc::vec::Vec;
@@ -183,9 +183,9 @@ pub struct Outcome {
 /// Returns a stable cluster with two nodes, a StorageClass for single-node disks, and one running
 /// pod with its PVC.
 #[must_use]
-pub fn world(workload: Workload, pace: Pace) -> World {
+pub fn world(workload: Workload, timing_case: TimingCase) -> World {
     let options = WorldOptions {
-        pace,
+        timing_case,
         ..WorldOptions::default()
     };
     settle(build_world(workload, options))
@@ -193,9 +193,9 @@ pub fn world(workload: Workload, pace: Pace) -> World {
 
 /// Returns the same cluster as [`world`], with a ReadWriteMany file share instead of the disk.
 #[must_use]
-pub fn shared_world(workload: Workload, pace: Pace) -> World {
+pub fn shared_world(workload: Workload, timing_case: TimingCase) -> World {
     let options = WorldOptions {
-        pace,
+        timing_case,
         shared: true,
         ..WorldOptions::default()
     };
@@ -243,9 +243,13 @@ pub fn claim(name: &str) -> ClaimSpec {
 /// Returns the same cluster as `world`, before any controller has run. `disable_force_detach` is
 /// `--disable-force-detach-on-timeout`.
 #[must_use]
-pub fn unsettled_world(workload: Workload, pace: Pace, disable_force_detach: bool) -> World {
+pub fn unsettled_world(
+    workload: Workload,
+    timing_case: TimingCase,
+    disable_force_detach: bool,
+) -> World {
     let options = WorldOptions {
-        pace,
+        timing_case,
         disable_force_detach,
         ..WorldOptions::default()
     };
@@ -255,7 +259,7 @@ pub fn unsettled_world(workload: Workload, pace: Pace, disable_force_detach: boo
 /// The settings of the example cluster.
 #[derive(Clone, Copy, Default)]
 struct WorldOptions {
-    pace: Pace,
+    timing_case: TimingCase,
     /// Whether the volume is a ReadWriteMany file share.
     shared: bool,
     /// `--disable-force-detach-on-timeout`
@@ -265,7 +269,7 @@ struct WorldOptions {
 /// Creates the cluster and its objects.
 fn build_world(workload: Workload, options: WorldOptions) -> World {
     let WorldOptions {
-        pace,
+        timing_case,
         shared,
         disable_force_detach,
     } = options;
@@ -282,7 +286,7 @@ fn build_world(workload: Workload, options: WorldOptions) -> World {
         drivers: [driver(Name::new_unchecked("disk"))].into(),
         classes: [storage_class()].into(),
         nodes: [node("node-a"), node("node-b")].into(),
-        pace,
+        timing_case,
         disable_force_detach,
         ..InitialState::default()
     };
@@ -348,9 +352,9 @@ impl Outage {
 
     /// Returns the cluster before the failure. The pod runs on node-a, and node-b is empty.
     #[must_use]
-    pub fn world(&self, pace: Pace) -> World {
+    pub fn world(&self, timing_case: TimingCase) -> World {
         let options = WorldOptions {
-            pace,
+            timing_case,
             shared: self.shared,
             ..WorldOptions::default()
         };
@@ -384,7 +388,7 @@ impl Outage {
     /// Returns the result, combined over all timings.
     #[must_use]
     pub fn outcome(&self) -> Outcome {
-        let outcomes = Pace::ALL.map(|pace| self.outcome_at(pace));
+        let outcomes = TimingCase::ALL.map(|timing_case| self.outcome_at(timing_case));
         let recoveries = || outcomes.iter().filter_map(|run| run.recovery);
         let earliest = recoveries().map(|(earliest, _)| earliest).min();
         let latest = recoveries().map(|(_, latest)| latest).max();
@@ -397,8 +401,8 @@ impl Outage {
         }
     }
 
-    fn outcome_at(&self, pace: Pace) -> Outcome {
-        let mut world = self.world(pace);
+    fn outcome_at(&self, timing_case: TimingCase) -> Outcome {
+        let mut world = self.world(timing_case);
         let failed_at = world.now();
         for command in self.commands(&world) {
             // A fix is rejected if its target is already gone, and then has no effect.

@@ -20,11 +20,15 @@ use tsunagu_model::cluster::{
     Rule, SnapshotId, TaintEffect, VolumeId, WorkloadId, World,
 };
 use tsunagu_model::names::NodeId;
-use tsunagu_model::time::{Millis, Pace};
+use tsunagu_model::time::{Millis, TimingCase};
 use tsunagu_model::volume::ReclaimPolicy;
 
 /// The timing of each variant in [`ModelAdapter::VARIANTS`].
-pub(crate) const PACES: [Pace; 3] = [Pace::Typical, Pace::Earliest, Pace::Latest];
+pub(crate) const PACES: [TimingCase; 3] = [
+    TimingCase::Typical,
+    TimingCase::Earliest,
+    TimingCase::Latest,
+];
 
 const MAX_STEP_HOURS: u64 = 240;
 
@@ -80,7 +84,7 @@ impl ModelAdapter for Adapter {
             nodes: nodes.collect(),
             volumes: volumes.collect(),
             snapshot_classes: snapshot_classes.collect(),
-            pace: PACES[variant],
+            timing_case: PACES[variant],
             disable_force_detach: given.disable_force_detach_on_timeout,
             ..model::InitialState::default()
         });

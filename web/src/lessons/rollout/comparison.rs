@@ -3,7 +3,7 @@
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::rollout::{self as messages, Label};
 use tsunagu_lessons::rollout::{Health, Scenario, Setup, Target};
-use tsunagu_model::time::Pace;
+use tsunagu_model::time::TimingCase;
 use yew::prelude::*;
 
 /// Renders the downtime and the time with two writers, for every setup and node.
@@ -22,8 +22,12 @@ pub(super) fn view(lang: Lang) -> Html {
 }
 
 fn row(setup: Setup, target: Target, lang: Lang) -> Html {
-    let [early, typical, late] = [Pace::Earliest, Pace::Typical, Pace::Latest]
-        .map(|pace| Scenario::new(setup, target).simulate(pace));
+    let [early, typical, late] = [
+        TimingCase::Earliest,
+        TimingCase::Typical,
+        TimingCase::Latest,
+    ]
+    .map(|timing_case| Scenario::new(setup, target).simulate(timing_case));
     let cell = |heading: Label, health| {
         let [early, typical, late] = [&early, &typical, &late].map(|run| run.time_in(health));
         let min = early.min(typical).min(late);

@@ -4,7 +4,7 @@ use super::tour::Goal;
 use crate::lessons::history::ClickHistory;
 use std::rc::Rc;
 use tsunagu_lessons::rollout::{Frame, LessonState, Run, Scenario, Setup, Target};
-use tsunagu_model::time::Pace;
+use tsunagu_model::time::TimingCase;
 use yew::Reducible;
 
 /// An action that the reader can take.
@@ -68,7 +68,7 @@ impl Demo {
         let state = LessonState::parse_permalink(body).unwrap_or_default();
         let mut demo = Demo {
             history: Vec::new().into(),
-            run: Rc::new(state.scenario.simulate(Pace::Typical)),
+            run: Rc::new(state.scenario.simulate(TimingCase::Typical)),
             was_replayed: false,
             remaining_goals: Goal::ALL.to_vec(),
         };
@@ -94,7 +94,7 @@ impl Demo {
 
     /// Simulates a scenario and shows its final frame.
     fn play(&mut self, scenario: Scenario) {
-        self.run = Rc::new(scenario.simulate(Pace::Typical));
+        self.run = Rc::new(scenario.simulate(TimingCase::Typical));
         let frame = self.run.frames().len() - 1;
         self.visit(LessonState { scenario, frame });
     }
@@ -109,7 +109,7 @@ impl Demo {
     /// Changes the history, and simulates the scenario that is then current.
     fn navigate(&mut self, change: fn(&mut ClickHistory<LessonState>)) {
         change(&mut self.history);
-        self.run = Rc::new(self.state().scenario.simulate(Pace::Typical));
+        self.run = Rc::new(self.state().scenario.simulate(TimingCase::Typical));
     }
 
     fn update_goals(&mut self) {

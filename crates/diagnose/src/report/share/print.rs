@@ -550,7 +550,7 @@ fn format_etcd(etcd: &tsunagu_kubectl::etcdctl::Etcd, anonymizer: &Anonymizer) -
     }
     for endpoint in etcd.endpoints.iter().filter(|endpoint| !endpoint.up) {
         text += &format!(
-            "Failed to get the status of endpoint {} (no answer)\n",
+            "Failed to get the status of endpoint {} (context deadline exceeded)\n",
             anonymizer.anonymize(&endpoint.address)
         );
     }

@@ -624,7 +624,9 @@ impl World {
         };
 
         let resolution = match stall.repaired_at {
-            Some(since) if since + operation.backoff().at(self.pace) <= self.now => return false,
+            Some(since) if since + operation.backoff().at(self.timing_case) <= self.now => {
+                return false;
+            }
             Some(since) => Resolution::after(since, operation.backoff()),
             None => Resolution::Never,
         };

@@ -6,7 +6,7 @@ use crate::cluster::api::command::Command;
 use crate::cluster::api::observed::{ClusterSnapshot, InvalidSnapshot};
 use crate::cluster::state::world::{EventLog, World};
 use crate::names::NodeId;
-use crate::time::{Millis, Pace};
+use crate::time::{Millis, TimingCase};
 use alloc::vec::Vec;
 
 /// How far ahead to simulate. A goal that is not reached by then counts as never reached.
@@ -16,7 +16,7 @@ pub const HORIZON: Millis = Millis::hours(24);
 /// the order is unspecified, and both power states for unreachable nodes whose state is unknown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Forecast {
-    /// The simulated variants, starting with one for each of [`Pace::ALL`] in that order.
+    /// The simulated variants, starting with one for each of [`TimingCase::ALL`] in that order.
     pub(crate) worlds: Vec<World>,
 }
 
@@ -48,13 +48,17 @@ impl Eta {
 
 impl From<&World> for Forecast {
     fn from(world: &World) -> Forecast {
-        let paces = || Pace::ALL.into_iter().map(|pace| world.with_pace(pace));
-        let reversed_order = paces().map(|world| World {
+        let timing_cases = || {
+            TimingCase::ALL
+                .into_iter()
+                .map(|timing_case| world.with_timing_case(timing_case))
+        };
+        let reversed_order = timing_cases().map(|world| World {
             reverse_tie_break: true,
             ..world
         });
         Forecast {
-            worlds: paces().chain(reversed_order).collect(),
+            worlds: timing_cases().chain(reversed_order).collect(),
         }
     }
 }
@@ -90,7 +94,7 @@ impl Forecast {
     /// to this state.
     #[must_use]
     pub fn world(&self) -> &World {
-        &self.worlds[Pace::Typical as usize]
+        &self.worlds[TimingCase::Typical as usize]
     }
 
     /// Returns every simulated variant of the cluster. Existing objects have the same IDs in all of
@@ -143,15 +147,16 @@ impl Forecast {
 
 impl World {
     /// Returns the same state with different timing. Calls in flight keep their start times.
-    fn with_pace(&self, pace: Pace) -> World {
+    fn with_timing_case(&self, timing_case: TimingCase) -> World {
         let mut world = World {
-            pace,
+            timing_case,
             ..self.clone()
         };
         for in_flight in &mut world.in_flight_calls {
-            let duration = |pace| in_flight.call.kind.duration(&self.timings).at(pace);
-            if in_flight.ends_at == in_flight.started_at + duration(self.pace) {
-                in_flight.ends_at = in_flight.started_at + duration(pace);
+            let duration =
+                |timing_case| in_flight.call.kind.duration(&self.timings).at(timing_case);
+            if in_flight.ends_at == in_flight.started_at + duration(self.timing_case) {
+                in_flight.ends_at = in_flight.started_at + duration(timing_case);
             }
         }
         world

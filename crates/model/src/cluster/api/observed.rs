@@ -59,7 +59,7 @@ use super::spec::{
 };
 use super::timings::Timings;
 use crate::names::Name;
-use crate::time::{Millis, Pace};
+use crate::time::{Millis, TimingCase};
 use crate::volume::{AccessMode, ReclaimPolicy};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -95,7 +95,7 @@ pub struct ClusterSnapshot {
     /// source volume by index in `volumes`.
     pub snapshots: Vec<Snapshot>,
     /// Whether the simulation uses early, typical or late timing.
-    pub pace: Pace,
+    pub timing_case: TimingCase,
     /// The durations of operations.
     pub timings: Timings,
     /// `--disable-force-detach-on-timeout`

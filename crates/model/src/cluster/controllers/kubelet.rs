@@ -122,7 +122,7 @@ impl World {
         let requested_at = self.termination_observed_at(pod)?;
         let mut timing = self.timings.container_stop;
         timing.latest = timing.latest.max(pod.spec.termination_grace);
-        Some(requested_at + timing.at(self.pace))
+        Some(requested_at + timing.at(self.timing_case))
     }
 
     /// Returns when the pod's volumes are unmounted. A pod that never ran, or whose node was

@@ -39,6 +39,6 @@ impl World {
             typical: Millis(latest.0 / 2),
             latest,
         };
-        self.now + remaining.at(self.pace)
+        self.now + remaining.at(self.timing_case)
     }
 }

@@ -61,7 +61,7 @@ impl World {
                 .map(|(_, snapshot)| observe_snapshot(snapshot, &volume_ids))
                 .collect(),
             quotas: self.quotas.clone(),
-            pace: self.pace,
+            timing_case: self.timing_case,
             timings: self.timings.clone(),
             disable_force_detach: self.controller.is_force_detach_disabled(),
             leader_since: self.next_leader_at.unwrap_or(self.leader_since),

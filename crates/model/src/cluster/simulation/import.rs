@@ -82,7 +82,7 @@ impl World {
             next_leader_at: (observed.leader_since > observed.now).then_some(observed.leader_since),
             api_outage_since: observed.api_outage_since,
             ..World::empty(
-                observed.pace,
+                observed.timing_case,
                 observed.timings,
                 observed.disable_force_detach,
             )

@@ -8,7 +8,7 @@ use crate::cluster::api::timings::Timings;
 use crate::cluster::sorted_set::insert_sorted;
 use crate::cluster::state::world::{EventLog, World};
 use crate::names::Name;
-use crate::time::Pace;
+use crate::time::TimingCase;
 use alloc::vec::Vec;
 
 /// The initial state of a cluster.
@@ -31,7 +31,7 @@ pub struct InitialState {
     /// names.
     pub attached: Vec<(Name, Name)>,
     /// Whether the simulation uses early, typical or late timing.
-    pub pace: Pace,
+    pub timing_case: TimingCase,
     /// The durations of operations.
     pub timings: Timings,
     /// `--disable-force-detach-on-timeout`
@@ -74,7 +74,11 @@ impl World {
             drivers: initial.drivers,
             classes: initial.classes,
             snapshot_classes: initial.snapshot_classes,
-            ..World::empty(initial.pace, initial.timings, initial.disable_force_detach)
+            ..World::empty(
+                initial.timing_case,
+                initial.timings,
+                initial.disable_force_detach,
+            )
         };
         for class in &world.classes {
             world.check_driver(&class.driver)?;

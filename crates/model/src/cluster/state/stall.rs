@@ -75,7 +75,7 @@ impl World {
     ) -> Option<Millis> {
         for stall in &self.stalls {
             if self.is_blocked_by(action, stall.operation) {
-                let retry_at = stall.repaired_at? + stall.operation.backoff().at(self.pace);
+                let retry_at = stall.repaired_at? + stall.operation.backoff().at(self.timing_case);
                 due = due.max(retry_at);
             }
         }

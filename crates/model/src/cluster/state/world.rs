@@ -16,14 +16,14 @@ use crate::cluster::api::snapshot::{Snapshot, SnapshotClass};
 use crate::cluster::api::spec::{ClaimSpec, CsiDriver, StorageClass};
 use crate::cluster::api::timings::Timings;
 use crate::names::{Name, NodeId};
-use crate::time::{Millis, Pace, Timing};
+use crate::time::{Millis, Timing, TimingCase};
 use alloc::vec::Vec;
 
 /// The state of a simulated cluster at one instant.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct World {
     pub(crate) now: Millis,
-    pub(crate) pace: Pace,
+    pub(crate) timing_case: TimingCase,
     pub(crate) timings: Timings,
     pub(crate) drivers: Vec<CsiDriver>,
     pub(crate) classes: Vec<StorageClass>,
@@ -91,10 +91,14 @@ pub(crate) type EventLog = Vec<Event>;
 
 impl World {
     /// Creates an empty cluster.
-    pub(crate) fn empty(pace: Pace, timings: Timings, disable_force_detach: bool) -> World {
+    pub(crate) fn empty(
+        timing_case: TimingCase,
+        timings: Timings,
+        disable_force_detach: bool,
+    ) -> World {
         World {
             now: Millis::ZERO,
-            pace,
+            timing_case,
             timings,
             drivers: Vec::new(),
             classes: Vec::new(),
@@ -144,7 +148,7 @@ impl World {
 
     /// Returns the duration of an operation with this cluster's timing.
     pub(crate) fn duration_of(&self, timing: impl Fn(&Timings) -> Timing) -> Millis {
-        timing(&self.timings).at(self.pace)
+        timing(&self.timings).at(self.timing_case)
     }
 
     /// Returns all nodes, including deleted ones.

@@ -7,7 +7,7 @@ use tsunagu_model::Model;
 use tsunagu_model::cluster::examples::{self, Workload};
 use tsunagu_model::cluster::{Command, Damage, EventKind, PodId, TaintEffect, World};
 use tsunagu_model::names::NodeId;
-use tsunagu_model::time::{Millis, Pace};
+use tsunagu_model::time::{Millis, TimingCase};
 
 const NODE_A: NodeId = NodeId::from_index(0);
 
@@ -80,7 +80,11 @@ enum ForceDetach {
 
 fn unsettled_world(force_detach: ForceDetach) -> World {
     let disable_force_detach = force_detach == ForceDetach::Disabled;
-    examples::unsettled_world(Workload::Deployment, Pace::Typical, disable_force_detach)
+    examples::unsettled_world(
+        Workload::Deployment,
+        TimingCase::Typical,
+        disable_force_detach,
+    )
 }
 
 fn settled_world(force_detach: ForceDetach) -> World {
@@ -152,9 +156,9 @@ fn faults_during_initial_provisioning() {
 /// still being unmounted.
 #[test]
 fn single_action_causes_damage_only_with_late_timing() {
-    for (pace, counts) in [
+    for (timing_case, counts) in [
         (
-            Pace::Earliest,
+            TimingCase::Earliest,
             Counts {
                 states: 211,
                 transitions: 231,
@@ -162,7 +166,7 @@ fn single_action_causes_damage_only_with_late_timing() {
             },
         ),
         (
-            Pace::Typical,
+            TimingCase::Typical,
             Counts {
                 states: 236,
                 transitions: 258,
@@ -170,7 +174,7 @@ fn single_action_causes_damage_only_with_late_timing() {
             },
         ),
         (
-            Pace::Latest,
+            TimingCase::Latest,
             Counts {
                 states: 204,
                 transitions: 212,
@@ -179,13 +183,17 @@ fn single_action_causes_damage_only_with_late_timing() {
         ),
     ] {
         for workload in [Workload::Deployment, Workload::StatefulSet] {
-            let result = explore(examples::world(workload, pace), &search(all_actions, 1));
+            let result = explore(
+                examples::world(workload, timing_case),
+                &search(all_actions, 1),
+            );
             let taint = vec![Command::TaintOutOfService(NODE_A, TaintEffect::NoExecute)];
-            let damage = (pace == Pace::Latest).then_some((Damage::DetachedWhileMounted, taint));
+            let damage = (timing_case == TimingCase::Latest)
+                .then_some((Damage::DetachedWhileMounted, taint));
             assert_eq!(result.damage, Vec::from_iter(damage));
             if workload == Workload::Deployment {
                 assert_counts(
-                    &format!("all actions, {pace:?}, at most 1"),
+                    &format!("all actions, {timing_case:?}, at most 1"),
                     &result,
                     &counts,
                 );

@@ -2,7 +2,7 @@
 //! point.
 //!
 //! The clock advances only when nothing is due, so only steps at the same instant are reordered.
-//! Slow controllers are covered by running a search with each `Pace`.
+//! Slow controllers are covered by running a search with each `TimingCase`.
 //!
 //! There are two bounds: a history has at most [`Search::max_actions`] user actions and faults, and
 //! lasts at most [`HORIZON`]. Histories that reach the bounds are counted.

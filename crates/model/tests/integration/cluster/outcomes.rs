@@ -9,7 +9,7 @@ use tsunagu_model::cluster::examples::{
 };
 use tsunagu_model::cluster::{ClaimSpec, Command, Eta, Forecast, PodSpec, Resolution, Rule, World};
 use tsunagu_model::names::Name;
-use tsunagu_model::time::{Millis, Pace};
+use tsunagu_model::time::{Millis, TimingCase};
 use tsunagu_model::volume::ReclaimPolicy;
 use tsunagu_tests::fix_search;
 
@@ -88,7 +88,7 @@ fn forecast_finds_the_four_fixes() {
         (Workload::StatefulSet, Failure::Power),
         (Workload::Deployment, Failure::Network),
     ] {
-        let mut world = examples::world(workload, Pace::Typical);
+        let mut world = examples::world(workload, TimingCase::Typical);
         for command in Outage::new(workload, failure, Fix::Wait).commands(&world) {
             world.apply(&command).unwrap();
         }
@@ -100,7 +100,7 @@ fn forecast_finds_the_four_fixes() {
         for fix in [Fix::ForceDelete, Fix::Taint, Fix::DeleteNode, Fix::Repair] {
             let outage = Outage::new(workload, failure, fix);
             let command = outage
-                .commands(&examples::world(workload, Pace::Typical))
+                .commands(&examples::world(workload, TimingCase::Typical))
                 .pop()
                 .unwrap();
             let candidate = fixes
@@ -136,7 +136,7 @@ fn forecast_finds_the_four_fixes() {
 #[test]
 fn retained_volume_needs_claim_ref_cleared() {
     let name = |text| Name::new(text).unwrap();
-    let mut world = examples::world(Workload::Pod, Pace::Typical);
+    let mut world = examples::world(Workload::Pod, TimingCase::Typical);
     let (volume, _) = world.volumes().last().unwrap();
     let (old_claim, claim) = world.claims().last().unwrap();
     let spec = ClaimSpec {
@@ -173,8 +173,8 @@ fn retained_volume_needs_claim_ref_cleared() {
 fn blockers_resolve_as_predicted() {
     let (mut resolved, mut never) = (0, 0);
     for (workload, failure, fix) in all_cases() {
-        for pace in Pace::ALL {
-            let mut world = examples::world(workload, pace);
+        for timing_case in TimingCase::ALL {
+            let mut world = examples::world(workload, timing_case);
             let mut commands = Outage::new(workload, failure, fix).commands(&world);
             commands.push(Command::Advance(DEFAULT_FIX_DELAY));
             for command in commands {
