@@ -4,22 +4,19 @@
 export const maxHeights = {
   volumes: { wide: 600, narrow: 920 },
   rollout: { wide: 640, narrow: 740 },
-
   'node-death': { wide: 620, narrow: 880 },
   'rule-book': { wide: 640, narrow: 920 },
   reclaim: { wide: 480, narrow: 660 },
-
   'cold-start': { wide: 640, narrow: 710 },
   'warm-pool': { wide: 640, narrow: 700 },
   'late-binding': { wide: 640, narrow: 760 },
-
   quorum: { wide: 520, narrow: 760 },
   partition: { wide: 640, narrow: 610 },
   placement: { wide: 640, narrow: 810 },
-
   'request-path': { wide: 440, narrow: 580 },
   blackout: { wide: 640, narrow: 900 },
 };
+
 
 /** The height in pixels that a small phone shows at once. A control and its verdict must fit. */
 export const PHONE_SCREEN_HEIGHT = 640;

@@ -2,8 +2,8 @@
 //!
 //! No model reads a real clock. The current time is part of the state, and commands advance it. A
 //! duration that varies in real systems, such as the age of a lease when power is lost, is a
-//! [`Timing`]. The simulation's [`TimingCase`] selects one value from it, and simulating all three timing cases
-//! gives a range.
+//! [`Timing`]. The simulation's [`TimingCase`] selects one value from it, and simulating all three
+//! cases gives a range.
 
 use crate::variants::variants;
 use core::ops::{Add, AddAssign, Sub};
@@ -120,7 +120,7 @@ impl Timing {
     ///
     /// let delay = Timing::secs(0, 5, 10);
     /// assert_eq!(delay.at(TimingCase::Typical), Millis::secs(5));
-    /// assert_eq!(TimingCase::ALL.map(|timing case| delay.at(timing case).0), [0, 5_000, 10_000]);
+    /// assert_eq!(TimingCase::ALL.map(|case| delay.at(case).0), [0, 5_000, 10_000]);
     /// ```
     #[must_use]
     pub const fn at(self, timing_case: TimingCase) -> Millis {
