@@ -1,4 +1,4 @@
-// The `volumes` figure by keyboard and screen reader. Its behavior is tested in
+// Keyboard and screen reader support in the `volumes` figure. Its behavior is tested in
 // web/embed/src/tests/volumes.rs.
 import assert from 'node:assert/strict';
 import { lesson, test } from './harness.mjs';
@@ -18,7 +18,7 @@ test('choosing, attaching, a rejection and undo work by keyboard', options, asyn
         .filter(Boolean)
         .join(' ');
     });
-  const tab = async expected => {
+  const tabTo = async expected => {
     for (let count = 0; count < 60; count++) {
       await page.keyboard.press('Tab');
       if ((await focused()) === expected) return;
@@ -26,16 +26,16 @@ test('choosing, attaching, a rejection and undo work by keyboard', options, asyn
     assert.fail(`Tab never reaches ${expected}`);
   };
   await demo.clickAction('reset');
-  await tab('mode');
+  await tabTo('mode');
   await page.keyboard.press('ArrowRight');
   assert.notEqual(await demo.chosen('mode'), 'ReadWriteOnce', 'arrow keys change the selection');
   await page.keyboard.press('ArrowLeft');
   assert.equal(await demo.chosen('mode'), 'ReadWriteOnce');
   assert.equal(await focused(), 'mode', 'the radio group keeps the focus');
-  await tab('node-a attach');
+  await tabTo('node-a attach');
   await page.keyboard.press('Enter');
   assert.deepEqual((await demo.state()).attached, ['node-a']);
-  await tab('node-b attach');
+  await tabTo('node-b attach');
   await page.keyboard.press('Space');
   assert.equal(await demo.outcome(), 'attached-elsewhere');
   assert.equal(await focused(), 'node-b attach');

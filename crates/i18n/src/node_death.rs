@@ -11,6 +11,8 @@ use tsunagu_model::cluster::examples::{Failure, Fix, Workload};
 use tsunagu_model::cluster::{Damage, Rule};
 use tsunagu_model::time::Millis;
 
+const MILLIS_PER_MINUTE: u64 = 60_000;
+
 texts! {
     /// A label without placeholders.
     #[allow(missing_docs, reason = "the texts document the variants")]
@@ -46,7 +48,7 @@ texts! {
         ScheduledOnFailedNode: "node-a に配置", "on node-a";
         Unmanaged: "再作成されない", "not recreated";
 
-        // The cards.
+        // The fix cards.
         Wait: "待つ", "Wait";
         ForceDelete: "Pod を強制削除", "Force delete";
         Taint: "Taint を付ける", "Taint the node";
@@ -66,7 +68,7 @@ texts! {
 }
 
 texts! {
-    /// The question that the suggested click answers, and the takeaway.
+    /// The hint for each step of the guided tour, and its takeaway.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Hint {
         Guess:
@@ -221,7 +223,7 @@ pub fn guess_label(guess: Guess, lang: Lang) -> String {
     )
 }
 
-/// Repeats the reader's guess, along with the outage that it was about.
+/// Formats the reader's guess, along with the scenario that the quiz asked about.
 #[must_use]
 pub fn guessed(guess: Guess, lang: Lang) -> String {
     fill(
@@ -241,13 +243,13 @@ pub fn format_minutes(time: Millis, lang: Lang) -> String {
 
 /// Formats a range of durations.
 fn format_range(from: Millis, to: Millis, lang: Lang) -> String {
-    let (label, minutes) = match (nearest_minute(from), nearest_minute(to)) {
-        (0, _) => (Phrase::Within, to.0.div_ceil(60_000).max(1)),
+    let (phrase, minutes) = match (nearest_minute(from), nearest_minute(to)) {
+        (0, _) => (Phrase::Within, to.0.div_ceil(MILLIS_PER_MINUTE).max(1)),
         (first, last) if first == last => (Phrase::About, last),
         (_, last) => (Phrase::Between, last),
     };
     fill(
-        label.text(lang),
+        phrase.text(lang),
         &[
             ("from", &nearest_minute(from).to_string()),
             ("minutes", &minutes.to_string()),
@@ -256,7 +258,7 @@ fn format_range(from: Millis, to: Millis, lang: Lang) -> String {
 }
 
 fn nearest_minute(time: Millis) -> u64 {
-    (time.0 + 30_000) / 60_000
+    (time.0 + MILLIS_PER_MINUTE / 2) / MILLIS_PER_MINUTE
 }
 
 /// Formats the time from the reader's action until the pod runs again.
@@ -336,15 +338,15 @@ pub const fn wait_label(wait: WaitReason, duration: Option<Millis>) -> Option<La
 /// Formats the time at which the reader acts.
 #[must_use]
 pub fn action_time(delay: Millis, lang: Lang) -> String {
-    let label = if delay == Millis::ZERO {
+    let phrase = if delay == Millis::ZERO {
         Phrase::ActImmediately
     } else {
         Phrase::ActAfter
     };
-    fill(label.text(lang), &[("span", &format_minutes(delay, lang))])
+    fill(phrase.text(lang), &[("span", &format_minutes(delay, lang))])
 }
 
-/// Returns the verdict before the reader has guessed, which only sets the scene.
+/// Returns the description of the outage that is shown until the reader answers the quiz.
 #[must_use]
 pub fn quiz_verdict(lang: Lang) -> Verdict {
     Verdict {
@@ -374,13 +376,13 @@ pub fn verdict(simulation: &Simulation, guess: Guess, lang: Lang) -> Verdict {
         Some((_, true)) => "node-b",
         _ => "node-a",
     };
-    let wait = |rule| format_minutes(trace.wait_duration(rule).unwrap_or_default(), lang);
+    let wait_time = |rule| format_minutes(trace.wait_duration(rule).unwrap_or_default(), lang);
     let values = [
         ("pod", simulation.display_name.as_str()),
         ("node", node),
         ("span", &span),
-        ("grace", &wait(Rule::TaintTolerated)),
-        ("detach", &wait(Rule::StillInUse)),
+        ("grace", &wait_time(Rule::TaintTolerated)),
+        ("detach", &wait_time(Rule::StillInUse)),
     ];
     Verdict {
         tone,

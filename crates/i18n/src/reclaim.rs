@@ -24,7 +24,7 @@ texts! {
 }
 
 texts! {
-    /// The question that the suggested click answers, and the takeaway.
+    /// The hint for each step of the guided tour, and its takeaway.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Hint {
         DeleteUsedClaim:
@@ -146,7 +146,7 @@ texts! {
     }
 }
 
-/// Returns the note on the PVs that the picture has no room for.
+/// Returns the note that counts the PVs omitted from the picture.
 #[must_use]
 pub fn omitted_volumes(count: usize, lang: Lang) -> String {
     fill(
@@ -170,13 +170,13 @@ pub fn verdict(world: &World, lang: Lang) -> Verdict {
 /// replay, so that `Retain` does not seem to restore deleted data.
 #[must_use]
 pub fn replay_verdict(world: &World, policy: ReclaimPolicy, lang: Lang) -> Verdict {
-    let (tone, state, _) = verdict_texts(world);
+    let (tone, summary, _) = verdict_texts(world);
     let reason = match policy {
-        ReclaimPolicy::Delete => state.text(lang).to_owned(),
+        ReclaimPolicy::Delete => summary.text(lang).to_owned(),
         ReclaimPolicy::Retain => fill(
             Template::Sentences.text(lang),
             &[
-                ("first", state.text(lang)),
+                ("first", summary.text(lang)),
                 ("second", Reason::NoUndelete.text(lang)),
             ],
         ),

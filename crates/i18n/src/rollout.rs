@@ -43,7 +43,7 @@ texts! {
 }
 
 texts! {
-    /// A question that the suggested click answers, or the takeaway.
+    /// The hint for each step of the guided tour, and its takeaway.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Hint {
         SameNode:
@@ -156,9 +156,9 @@ pub fn verdict(scenario: Scenario, run: &Run, frame: &Frame, lang: Lang) -> Verd
         (_, None) => (Tone::Plain, Summary::Before, Reason::Before),
         (None, _) => (Tone::Plain, Summary::Before, Reason::Rewound),
         (Some(_), Some(target)) if frame.elapsed == run.last().elapsed => {
-            return result(scenario.setup, target, run, lang);
+            return final_verdict(scenario.setup, target, run, lang);
         }
-        (Some(elapsed), _) => return progress(frame, elapsed, lang),
+        (Some(elapsed), _) => return progress_verdict(frame, elapsed, lang),
     };
     Verdict {
         tone,
@@ -167,7 +167,7 @@ pub fn verdict(scenario: Scenario, run: &Run, frame: &Frame, lang: Lang) -> Verd
     }
 }
 
-/// Adds to a summary that the update was run again under another setup.
+/// Prefixes `summary` with a note that the update was replayed with `new_setup`.
 #[must_use]
 pub fn replayed(new_setup: Setup, summary: &str, lang: Lang) -> String {
     let values = [("setup", setup(new_setup, lang)), ("summary", summary)];
@@ -175,7 +175,7 @@ pub fn replayed(new_setup: Setup, summary: &str, lang: Lang) -> String {
 }
 
 /// Describes the result of an update and its cost.
-fn result(setup: Setup, target: Target, run: &Run, lang: Lang) -> Verdict {
+fn final_verdict(setup: Setup, target: Target, run: &Run, lang: Lang) -> Verdict {
     let downtime = run.time_in(Health::Down);
     let is_deadlocked = run.last().is_deadlocked;
     let (tone, summary) = match downtime {
@@ -198,8 +198,8 @@ fn result(setup: Setup, target: Target, run: &Run, lang: Lang) -> Verdict {
     }
 }
 
-/// Describes a moment during an update, and the events that led to it.
-fn progress(frame: &Frame, elapsed: Millis, lang: Lang) -> Verdict {
+/// Describes an intermediate frame of an update, and the events that led to it.
+fn progress_verdict(frame: &Frame, elapsed: Millis, lang: Lang) -> Verdict {
     let (tone, summary) = match frame.health {
         _ if frame.is_deadlocked => (Tone::Danger, Summary::Waiting),
         _ if frame.multi_attach.is_some() => (Tone::Plain, Summary::Transient),
@@ -209,7 +209,7 @@ fn progress(frame: &Frame, elapsed: Millis, lang: Lang) -> Verdict {
     };
     let sentences: Vec<String> = frame
         .events()
-        .filter(|event| is_narrated(event.kind))
+        .filter(|event| is_visible(event.kind))
         .map(|event| cluster::event(&frame.world, event, lang))
         .collect();
     Verdict {
@@ -220,7 +220,7 @@ fn progress(frame: &Frame, elapsed: Millis, lang: Lang) -> Verdict {
 }
 
 /// Returns whether events of this kind change the picture.
-fn is_narrated(kind: EventKind) -> bool {
+fn is_visible(kind: EventKind) -> bool {
     matches!(
         kind,
         EventKind::Scheduled

@@ -331,8 +331,8 @@ pub fn log_line(world: &World, step: &Step<World>, lang: Lang) -> String {
     )
 }
 
-/// Describes the events of a step in one short line, without the warnings that the verdict gives.
-fn abridged_events(world: &World, all: &[Event], lang: Lang) -> String {
+/// Describes the events of a step in one short line. Omits warnings, which the verdict shows.
+fn abridged_events(world: &World, step_events: &[Event], lang: Lang) -> String {
     const MAX_EVENTS: usize = 2;
     let is_warning = |event: &Event| {
         matches!(
@@ -340,7 +340,7 @@ fn abridged_events(world: &World, all: &[Event], lang: Lang) -> String {
             Event::PodUnconfirmed { .. } | Event::ConcurrentWritersPossible { .. }
         )
     };
-    let mut texts: Vec<String> = all
+    let mut texts: Vec<String> = step_events
         .iter()
         .filter(|item| !is_warning(item))
         .map(|item| event(world, item, lang))
@@ -382,10 +382,10 @@ fn command(world: &World, command: &Command, lang: Lang) -> String {
     args.fill(template.text(lang), world)
 }
 
-/// How the reader's clicks fare under a changed setting.
+/// The result of replaying the reader's clicks after a setting has changed.
 #[derive(Clone, Copy, Debug)]
 pub enum Comparison<'a> {
-    /// The demo started over from the PVC instead of replaying them.
+    /// The clicks were discarded, and the demo restarted from the creation of the PVC.
     Restarted,
     /// Every step has the same outcome.
     Same,

@@ -46,7 +46,7 @@ pub fn outages() -> Vec<Outage> {
 pub enum Guess {
     /// About as long as the node takes to become NotReady.
     OneMinute,
-    /// That, plus the default toleration.
+    /// The time to become NotReady, plus the default toleration.
     SixMinutes,
     /// The toleration plus the force detach timeout.
     ElevenMinutes,
@@ -77,9 +77,9 @@ impl Guess {
     /// Returns whether the guess is within a minute of the simulated downtime of [`QUIZ`].
     #[must_use]
     pub fn is_correct(self) -> bool {
-        let slack = Millis::minutes(1);
+        let tolerance = Millis::minutes(1);
         match (self.minutes().map(Millis::minutes), QUIZ.outcome().recovery) {
-            (Some(guess), Some((from, to))) => from <= guess + slack && guess <= to + slack,
+            (Some(guess), Some((from, to))) => from <= guess + tolerance && guess <= to + tolerance,
             (guess, recovery) => guess.is_none() && recovery.is_none(),
         }
     }
@@ -113,7 +113,7 @@ impl LessonState {
     /// Decodes the body of a link.
     ///
     /// # Errors
-    /// [`LinkError::InvalidState`] if the body is malformed, or no clicks lead to its state.
+    /// [`LinkError::InvalidState`] if the body is malformed, or its state is unreachable.
     pub fn parse_permalink(body: &str) -> Result<LessonState, LinkError> {
         let state: LessonState = permalink::read(body)?;
         let is_reachable = match state.guess {
@@ -137,10 +137,9 @@ mod tests {
 
     #[test]
     fn only_never_is_correct() {
-        assert_eq!(
-            Guess::ALL.map(Guess::is_correct),
-            [false, false, false, true]
-        );
+        for guess in Guess::ALL {
+            assert_eq!(guess.is_correct(), guess == Guess::Never, "{guess:?}");
+        }
     }
 
     #[test]

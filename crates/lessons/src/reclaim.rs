@@ -221,15 +221,11 @@ mod tests {
     use super::UserAction::{ClearClaimRef, ToggleClaim, TogglePod};
     use super::*;
 
-    fn run_actions(policy: ReclaimPolicy, actions: &[UserAction]) -> (World, DataLocation) {
-        let world = replay(policy, actions);
-        let data = DataLocation::from_world(&world);
-        (world, data)
-    }
-
     #[test]
     fn pvc_deletion_waits_for_the_pod_and_deletes_the_data() {
-        let location = |actions: &[UserAction]| run_actions(ReclaimPolicy::Delete, actions).1;
+        let location = |actions: &[UserAction]| {
+            DataLocation::from_world(&replay(ReclaimPolicy::Delete, actions))
+        };
         assert_eq!(location(&[]), DataLocation::Claimed);
         assert_eq!(location(&[ToggleClaim]), DataLocation::Terminating);
         assert_eq!(location(&[ToggleClaim, TogglePod]), DataLocation::Deleted);
@@ -237,11 +233,11 @@ mod tests {
 
     #[test]
     fn released_pv_does_not_bind_to_a_recreated_pvc() {
-        let (world, data) = run_actions(
+        let world = replay(
             ReclaimPolicy::Retain,
             &[ToggleClaim, TogglePod, ToggleClaim, TogglePod],
         );
-        assert_eq!(data, DataLocation::Released);
+        assert_eq!(DataLocation::from_world(&world), DataLocation::Released);
         let claim = current_claim(&world)
             .and_then(|id| world.claim(id))
             .expect("the PVC exists");
@@ -253,7 +249,7 @@ mod tests {
 
     #[test]
     fn released_pv_binds_after_claim_ref_is_cleared() {
-        let (world, data) = run_actions(
+        let world = replay(
             ReclaimPolicy::Retain,
             &[
                 ToggleClaim,
@@ -263,7 +259,7 @@ mod tests {
                 TogglePod,
             ],
         );
-        assert_eq!(data, DataLocation::Claimed);
+        assert_eq!(DataLocation::from_world(&world), DataLocation::Claimed);
         let pod = current_pod(&world).expect("the pod exists");
         let records = world.visible_records(pod, &Name::new_unchecked("data"));
         assert_eq!(records.map(|records| records.len()), Some(1));

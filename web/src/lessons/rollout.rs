@@ -80,7 +80,6 @@ pub fn Rollout(props: &FigureProps) -> Html {
             aria-label={Label::Title.text(lang)}
             data-lesson={FIGURE.slug}
             data-outcome={outcome}
-            data-health={demo.frame().health.as_str()}
         >
             <header class="lesson-header">
                 <h2>{ Label::Title.text(lang) }</h2>
@@ -91,7 +90,7 @@ pub fn Rollout(props: &FigureProps) -> Html {
             { timeline::view(&demo, &controls) }
             <div class="status">
                 { verdict(&demo, lang) }
-                if let Some(message) = warning(demo.frame()) {
+                if let Some(message) = multi_attach_warning(demo.frame()) {
                     <p class="event" data-role="event" lang="en">{ message }</p>
                 }
             </div>
@@ -104,7 +103,7 @@ pub fn Rollout(props: &FigureProps) -> Html {
     }
 }
 
-/// What each part of the figure needs to render its controls.
+/// The context that each part of the figure needs to render its controls.
 struct Controls {
     /// The action to highlight as the suggestion.
     next: Option<Action>,
@@ -144,8 +143,8 @@ fn verdict(demo: &Demo, lang: Lang) -> Html {
     html! { <Verdict {rejected} tone={verdict.tone} {summary} reason={verdict.reason} /> }
 }
 
-/// Returns the new pod's Multi-Attach event as `kubectl describe pod` words it, if it applies.
-fn warning(frame: &Frame) -> Option<String> {
+/// Returns the new pod's Multi-Attach event as `kubectl describe pod` prints it, if any.
+fn multi_attach_warning(frame: &Frame) -> Option<String> {
     let event = frame.multi_attach.as_ref()?;
     Some(multi_attach_message(&frame.world, event))
 }

@@ -137,9 +137,9 @@ impl<'w> State<'w> {
                 Punctuation::And.text(lang),
             )
         };
-        // Lists up to three pods by name, and counts longer lists.
+        // Lists up to three pods by name. A longer list is replaced with its length.
         let pods = |names: &[&str]| {
-            // Pods on different nodes may share a name, so those are counted too.
+            // Pods on different nodes may share a name, so a count is used for several nodes.
             let template = match names.len() {
                 0..=3 if usage.nodes.len() <= 1 => StatusText::FewPods,
                 1 => StatusText::OnePod,
@@ -191,9 +191,9 @@ impl<'w> VolumeUsage<'w> {
 
         let mut unconfirmed = Vec::new();
         let mut unreachable_nodes = Vec::new();
-        for other in &volume.unconfirmed {
-            unconfirmed.push(other.pod.as_str());
-            let node = world.node(other.node).map_or("", |node| node.name.as_str());
+        for entry in &volume.unconfirmed {
+            unconfirmed.push(entry.pod.as_str());
+            let node = world.node(entry.node).map_or("", |node| node.name.as_str());
             if !unreachable_nodes.contains(&node) {
                 unreachable_nodes.push(node);
             }

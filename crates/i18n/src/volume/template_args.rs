@@ -8,8 +8,7 @@ use tsunagu_model::volume::{ClaimId, VolumeId, World};
 /// The name shown for an ID that is not in this simulation.
 const UNKNOWN_NAME: &str = "?";
 
-/// The values that fill the placeholders of an event or rejection message. All messages share this
-/// type, so that there is a single call that fills a template.
+/// The values that fill the placeholders of an event or rejection message.
 #[derive(Default)]
 pub(super) struct TemplateArgs<'e> {
     pub(super) claim: Option<ClaimId>,

@@ -12,7 +12,7 @@ pub(crate) fn expected(body: &str) -> Result<Expected, LinkError> {
     let mut expected = Expected::default();
     let Some(guess) = guess else {
         expected.count("[data-action=guess].suggested", 4_usize);
-        expected.count(".waiting, .endless, .fix-option", false);
+        expected.count(".waiting, .endless, .fix-option", 0_usize);
         return Ok(expected);
     };
 

@@ -12,9 +12,9 @@ pub(crate) fn expected(body: &str) -> Result<Expected, LinkError> {
     let frame = &run.frames()[state.frame];
     let world = &frame.world;
     let pods = || world.pods().filter(|(_, pod)| !pod.removed);
-    let end = &run.last().world;
+    let final_world = &run.last().world;
     let is_deadlocked = pods()
-        .flat_map(|(id, _)| end.pod_blockers(id))
+        .flat_map(|(id, _)| final_world.pod_blockers(id))
         .any(|blocker| blocker.rule == Rule::RolloutWaiting);
 
     let mut expected = Expected::default();
@@ -24,6 +24,7 @@ pub(crate) fn expected(body: &str) -> Result<Expected, LinkError> {
         "[data-frame='{}'] [aria-pressed=true]",
         state.frame
     ));
+    // In a deadlock, each of the two pods has an arrow to the other.
     expected.count(".wait", 2 * usize::from(is_deadlocked));
     expected.count(".attachment.blocked", frame.multi_attach.is_some());
     expected.count("[data-role=event]", frame.multi_attach.is_some());

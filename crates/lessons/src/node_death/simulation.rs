@@ -1,4 +1,4 @@
-//! What each fix achieves in an outage, and what it risks.
+//! Simulates the outcome and the risk of each fix for an outage.
 
 use super::trace::{OutageTrace, WaitReason, trace_outage};
 use alloc::string::{String, ToString};
@@ -6,7 +6,7 @@ use tsunagu_model::cluster::Damage;
 use tsunagu_model::cluster::examples::{Failure, Fix, Outage, Outcome, Workload};
 use tsunagu_model::time::TimingCase;
 
-/// What a fix means for the data on the volume.
+/// The risk that a fix poses to the data on the volume.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Risk {
     /// No new pod writes until node-a has confirmed that the old one stopped.
@@ -42,7 +42,7 @@ pub struct FixResult {
     pub outage: Outage,
     /// When the pod recovers, and how many pods write.
     pub outcome: Outcome,
-    /// What the fix means for the data.
+    /// The risk to the data.
     pub risk: Risk,
 }
 
@@ -75,10 +75,10 @@ impl FixResult {
     }
 }
 
-/// Returns whether Kubernetes gives up on the old pod without hearing from node-a.
+/// Returns whether Kubernetes replaces the old pod before node-a confirms that it stopped.
 ///
-/// For a forced fix, this does not depend on the outcome. A simulation can end well by luck, as
-/// when the kubelet sees the deletion in the instant before its network fails.
+/// For a forced fix, this does not depend on the outcome. A simulation can avoid damage by chance,
+/// for example if the kubelet observes the deletion just before its network fails.
 fn skips_confirmation(outage: Outage) -> bool {
     match outage.fix {
         Fix::ForceDelete | Fix::Taint | Fix::DeleteNode => true,
@@ -104,8 +104,8 @@ pub struct Simulation {
     pub fixes: [FixResult; Fix::ALL.len()],
     /// The name of the pod on node-a.
     pub old_pod: String,
-    /// The name for both that pod and its replacement. For a Deployment, whose pods get new names,
-    /// this is the name of the Deployment.
+    /// The name shown for both the old pod and its replacement. For a Deployment, whose pods get
+    /// new names, this is the name of the Deployment.
     pub display_name: String,
 }
 
@@ -155,7 +155,7 @@ mod tests {
     use tsunagu_model::time::Millis;
 
     #[test]
-    fn no_fix_is_called_safe_unless_the_node_is_confirmed_off() {
+    fn forced_fixes_are_safe_only_if_the_node_is_off() {
         for outage in outages() {
             let FixResult { outcome, risk, .. } = FixResult::new(outage);
             let is_forced = !matches!(outage.fix, Fix::Wait | Fix::Repair);

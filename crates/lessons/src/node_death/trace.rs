@@ -37,7 +37,8 @@ impl OutageTrace {
         spans(&self.wait_reasons).any(|span| span.state == WaitReason::Blocked(rule))
     }
 
-    /// Returns how long this rule is the root cause, or `None` if it never is or stays so forever.
+    /// Returns the length of the first period in which this rule is the root cause, or `None` if
+    /// there is no such period or it never ends.
     #[must_use]
     pub fn wait_duration(&self, rule: Rule) -> Option<Millis> {
         spans(&self.wait_reasons)
@@ -92,7 +93,7 @@ pub enum WaitReason {
     Unmanaged,
 }
 
-/// All rules that can be the root cause in this scenario.
+/// The rules that the lesson page lists as reasons for the pod to wait.
 pub const WAIT_RULES: [Rule; 11] = [
     Rule::NodeMonitorGracePeriod,
     Rule::TaintTolerated,
@@ -215,7 +216,8 @@ impl TracedObjects {
     }
 }
 
-/// Records a state if it differs from the previous one.
+/// Records a state if it differs from the previous one, and drops preceding states that lasted
+/// less than [`MIN_VISIBLE_DURATION`].
 fn record_change<T: Copy + PartialEq>(series: &mut TimeSeries<T>, now: Millis, state: T) {
     if series.last().is_some_and(|&(_, last)| last == state) {
         return;

@@ -57,9 +57,9 @@ impl Health {
 pub struct PodView {
     /// The name of the pod.
     pub name: Name,
-    /// The node that it is scheduled on.
+    /// The node that the pod is scheduled on.
     pub node: Target,
-    /// Its status.
+    /// The status of the pod.
     pub status: PodStatus,
 }
 
@@ -82,7 +82,7 @@ impl PodView {
     }
 }
 
-/// The cluster at one moment of the update.
+/// A snapshot of the cluster during the update.
 #[derive(Clone, Debug)]
 pub struct Frame {
     /// The time since the update started, or `None` before it.
@@ -134,7 +134,7 @@ impl Frame {
         }
     }
 
-    /// Returns the events that happened at this moment.
+    /// Returns the events that occurred at the time of this frame.
     pub fn events(&self) -> impl Iterator<Item = &Event> {
         let now = self.world.now();
         self.history.iter().filter(move |event| event.at == now)
@@ -159,7 +159,7 @@ impl Frame {
         }
     }
 
-    fn looks_like(&self, other: &Frame) -> bool {
+    fn has_same_picture(&self, other: &Frame) -> bool {
         self.old_pod == other.old_pod
             && self.new_pod == other.new_pod
             && self.volume_nodes == other.volume_nodes
@@ -197,7 +197,7 @@ impl Run {
         while let Some(time) = next_time {
             history.extend(advance(&mut world, time, target));
             let frame = Frame::new(&world, &history, Some(time - start));
-            if !frame.looks_like(run.last()) {
+            if !frame.has_same_picture(run.last()) {
                 run.frames.push(frame);
             }
             next_time = world.next_wakeup().filter(|&time| time < deadline);
@@ -270,8 +270,8 @@ fn has_volume(world: &World, node: NodeId) -> bool {
             .any(|(_, pod)| pod.node_id() == Some(node) && pod.mounted_at.is_some())
 }
 
-/// Returns whether the pod will still be waiting for the update itself once all shorter waits, such
-/// as the kubelet's next status report, are over.
+/// Returns whether the rollout still blocks the pod after [`DEADLOCK_WAIT`]. Looking ahead skips
+/// transient causes, such as a pending status report from the kubelet.
 fn is_deadlocked(world: &World, pod: PodId) -> bool {
     let mut later = world.clone();
     apply(&mut later, &Command::Advance(DEADLOCK_WAIT));
@@ -320,7 +320,7 @@ mod tests {
     }
 
     #[test]
-    fn starting_the_new_pod_first_costs_two_writers() {
+    fn starting_the_new_pod_first_causes_two_writers() {
         for run in [
             typical(Setup::Default, Target::SameNode),
             typical(Setup::ReadWriteMany, Target::OtherNode),
@@ -331,7 +331,7 @@ mod tests {
     }
 
     #[test]
-    fn stopping_the_old_pod_first_costs_downtime() {
+    fn stopping_the_old_pod_first_causes_downtime() {
         for setup in [Setup::Recreate, Setup::NoSurge] {
             let run = typical(setup, Target::OtherNode);
             assert_eq!(Some(run.time_in(Health::Down)), run.last().elapsed);

@@ -152,8 +152,8 @@ impl UserAction {
         self.command_for(claim, world)
     }
 
-    /// Returns the command for this action on a specific PVC. An unknown PVC cannot be recreated,
-    /// so the returned command is then rejected.
+    /// Returns the command for this action on a specific PVC. If the PVC is unknown,
+    /// `RecreateClaim` has no spec to copy and returns a command that the model rejects.
     #[must_use]
     pub fn command_for(self, claim: ClaimId, world: &World) -> Command {
         match self {

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 /// The figure's name in permalinks.
 pub const SLUG: &str = "volumes";
 
-/// What a link to this lesson opens.
+/// The state that a link to this lesson encodes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum LinkState {
     /// The two-node demo: its settings and the reader's actions.
@@ -60,7 +60,7 @@ impl Settings {
 impl Script {
     /// Returns a link to this story.
     ///
-    /// The limits [`Script::MAX_OBJECTS`] and [`permalink::MAX_LEN`] are checked when it is read.
+    /// The limits [`Script::MAX_OBJECTS`] and [`permalink::MAX_LEN`] are checked on decoding.
     #[must_use]
     pub fn permalink(&self) -> String {
         permalink::create(SLUG, &LinkState::Story(self.clone()))

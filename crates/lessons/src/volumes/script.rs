@@ -65,7 +65,7 @@ impl Script {
     /// each node.
     pub const MAX_OBJECTS: usize = 12;
 
-    /// Drops the expectations after `step`, for a reader who took different steps from there on.
+    /// Drops the expectations after `step`. They do not apply once the reader leaves the story.
     #[must_use]
     pub fn without_expectations_after(mut self, step: usize) -> Script {
         self.expectations

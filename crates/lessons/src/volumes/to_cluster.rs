@@ -1,8 +1,8 @@
 //! Converts a state of the `volumes` lesson into a full cluster, in which controllers perform the
 //! lesson's manual steps.
 //!
-//! The cluster has the same PVCs, PVs and pods. If the last step was rejected, it also has that
-//! step's pod.
+//! The cluster has the same PVCs, PVs and pods. If the last step was a rejected attach or mount, it
+//! also has the pod that the step was meant for.
 
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
@@ -102,6 +102,7 @@ fn empty_cluster(initial_state: &volume::InitialState) -> World {
     };
     let node = |node: &volume::Node| NodeSpec {
         zone: node.zone.clone(),
+        // Large enough that capacity never prevents scheduling.
         capacity: 1000,
         ..NodeSpec::new(node.name.clone())
     };
@@ -126,8 +127,8 @@ impl ClusterBuilder {
         self.events.extend(events);
     }
 
-    /// Creates a PVC and its PV. If the lesson has deleted the PVC and retained the PV, deletes the
-    /// PVC again.
+    /// Creates a PVC and its PV. If the lesson has deleted the PVC and retained the PV, also
+    /// deletes the PVC, which releases the PV.
     fn add_claim(&mut self, current: &volume::World, id: volume::ClaimId, claim: &volume::Claim) {
         let belongs_to_claim = |volume: &&volume::Volume| match volume.phase {
             VolumePhase::Bound { claim } => claim == id,
@@ -218,7 +219,8 @@ impl ClusterBuilder {
         };
         let claims = || [lesson_claim.spec.name.clone()].into();
 
-        // A node with an attached but unused volume must have had a pod until just now.
+        // A cluster attaches a volume only for a pod. To reproduce an attached but unused volume,
+        // create a pod on that node and delete it.
         if let Ok(volume) = current.volume_of(claim)
             && let Some(attachment) = volume.attachments.first()
             && attachment.pods.is_empty()

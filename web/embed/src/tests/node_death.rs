@@ -50,7 +50,7 @@ async fn answer_is_hidden_until_the_reader_has_guessed() {
 }
 
 #[wasm_bindgen_test]
-async fn hints_lead_through_slow_fast_and_two_writers_to_a_repair() {
+async fn hints_show_force_delete_taint_two_writers_and_repair() {
     let figure = after_guessing("never").await;
     for (outcome, verdict) in [
         ("ok", "6–7 min"),
@@ -83,7 +83,7 @@ async fn immediate_force_delete_is_too_early() {
 }
 
 #[wasm_bindgen_test]
-async fn immediate_taint_of_a_running_node_is_not_called_safe() {
+async fn immediate_taint_of_a_running_node_is_marked_unsafe() {
     let figure = after_guessing("never").await;
     slide_to(&figure, 0).await;
     figure.choose("failure", "network").await;
@@ -103,7 +103,7 @@ async fn changing_a_setting_keeps_the_guess_correct() {
 }
 
 #[wasm_bindgen_test]
-async fn powering_the_node_on_needs_no_confirmation() {
+async fn powering_the_node_on_does_not_risk_a_second_writer() {
     let figure = after_guessing("never").await;
     figure.choose("workload", "Deployment").await;
     figure.choose("volume", "ReadWriteMany").await;

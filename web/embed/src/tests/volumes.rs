@@ -4,7 +4,9 @@ use super::harness::{MountedFigure, wait_for_render};
 use wasm_bindgen_test::wasm_bindgen_test;
 
 /// The `volumes` figure.
-struct Demo(MountedFigure);
+struct Demo {
+    figure: MountedFigure,
+}
 
 /// What the picture shows.
 #[derive(Debug, PartialEq)]
@@ -21,13 +23,13 @@ struct Picture {
 
 impl Demo {
     /// Starts with only the PVC, under the given settings.
-    async fn with(settings: &[(&str, &str)]) -> Demo {
+    async fn new(settings: &[(&str, &str)]) -> Demo {
         let figure = MountedFigure::new("volumes").await;
         figure.click_action("reset").await;
         for (control, value) in settings {
             figure.choose(control, value).await;
         }
-        Demo(figure)
+        Demo { figure }
     }
 
     /// Performs comma-separated actions, such as `attach node-a, detach`.
@@ -36,9 +38,9 @@ impl Demo {
             match action.split_once(' ') {
                 Some((action, node)) => {
                     let button = format!("[data-node={node}] [data-action={action}]");
-                    self.0.click(&button).await;
+                    self.figure.click(&button).await;
                 }
-                None => self.0.click_action(action).await,
+                None => self.figure.click_action(action).await,
             }
         }
     }
@@ -46,35 +48,38 @@ impl Demo {
     async fn assert_accepts(&self, actions: &str) {
         for action in actions.split(", ") {
             self.run(action).await;
-            assert_eq!(self.0.outcome(), "ok", "{action}");
+            assert_eq!(self.figure.outcome(), "ok", "{action}");
         }
     }
 
-    /// Asserts that an action is rejected, explained, changes nothing and can be undone.
+    /// Asserts that an action is rejected with an explanation, changes nothing and can be undone.
     async fn assert_rejects(&self, action: &str, rule: &str) {
-        let (picture, verdict) = (self.picture(), self.0.verdict());
+        let (picture, verdict) = (self.picture(), self.figure.verdict());
         self.run(action).await;
-        assert_eq!(self.0.outcome(), rule);
+        assert_eq!(self.figure.outcome(), rule);
         assert_eq!(self.picture(), picture);
-        assert_ne!(self.0.verdict(), verdict);
+        assert_ne!(self.figure.verdict(), verdict);
         self.run("undo").await;
-        assert_eq!((self.0.outcome(), self.0.verdict()), ("ok".into(), verdict));
+        assert_eq!(
+            (self.figure.outcome(), self.figure.verdict()),
+            ("ok".into(), verdict)
+        );
     }
 
     fn picture(&self) -> Picture {
         let pods = |filter: &str| {
             let on_node = |node: &str| {
                 let selector = format!("[data-node={node}] [data-pod]{filter}");
-                let names = self.0.attributes(&selector, "data-pod");
+                let names = self.figure.attributes(&selector, "data-pod");
                 names.iter().map(|pod| format!("{node}/{pod}")).collect()
             };
             let per_node: [Vec<String>; 2] = ["node-a", "node-b"].map(on_node);
             per_node.concat()
         };
         Picture {
-            zone: self.0.attribute("[data-lesson]", "data-volume-zone"),
-            is_provisioned: self.0.count("[data-provisioned=true] .disk.present") == 1,
-            attached_nodes: self.0.attributes("[data-attached=true]", "data-node"),
+            zone: self.figure.attribute("[data-lesson]", "data-volume-zone"),
+            is_provisioned: self.figure.count("[data-provisioned=true] .disk.present") == 1,
+            attached_nodes: self.figure.attributes("[data-attached=true]", "data-node"),
             pods: pods(":not([data-unconfirmed])"),
             unconfirmed_pods: pods("[data-unconfirmed]"),
         }
@@ -83,9 +88,9 @@ impl Demo {
 
 #[wasm_bindgen_test]
 async fn a_volume_is_provisioned_then_attached_then_mounted() {
-    let demo = Demo::with(&[]).await;
+    let demo = Demo::new(&[]).await;
     assert_eq!(
-        demo.0.attributes("[data-stage]", "data-stage"),
+        demo.figure.attributes("[data-stage]", "data-stage"),
         ["provision", "attach", "mount"]
     );
     assert!(demo.picture().is_provisioned);
@@ -100,28 +105,29 @@ async fn a_volume_is_provisioned_then_attached_then_mounted() {
 
 #[wasm_bindgen_test]
 async fn pods_on_the_same_node_share_a_read_write_once_volume() {
-    let demo = Demo::with(&[]).await;
+    let demo = Demo::new(&[]).await;
     demo.assert_accepts("attach node-a, mount node-a, mount node-a")
         .await;
     assert_eq!(demo.picture().attached_nodes, ["node-a"]);
     assert_eq!(demo.picture().pods, ["node-a/web-1", "node-a/web-2"]);
-    demo.0.assert_verdict_contains("counts nodes, not pods");
+    demo.figure
+        .assert_verdict_contains("counts nodes, not pods");
 }
 
 #[wasm_bindgen_test]
 async fn read_write_once_blocks_an_attach_to_a_second_node() {
-    let demo = Demo::with(&[]).await;
+    let demo = Demo::new(&[]).await;
     demo.assert_accepts("attach node-a").await;
     demo.assert_rejects("attach node-b", "attached-elsewhere")
         .await;
     demo.run("redo").await;
-    demo.0.assert_verdict_contains("Multi-Attach");
-    assert_eq!(demo.0.count(".attachment.right.blocked"), 1);
+    demo.figure.assert_verdict_contains("Multi-Attach");
+    assert_eq!(demo.figure.count(".attachment.right.blocked"), 1);
 }
 
 #[wasm_bindgen_test]
 async fn a_volume_cannot_be_detached_while_it_is_mounted() {
-    let demo = Demo::with(&[]).await;
+    let demo = Demo::new(&[]).await;
     demo.assert_accepts("attach node-a, mount node-a").await;
     demo.assert_rejects("detach", "still-mounted").await;
     demo.assert_accepts("unmount-all, detach, attach node-b, mount node-b")
@@ -132,7 +138,7 @@ async fn a_volume_cannot_be_detached_while_it_is_mounted() {
 
 #[wasm_bindgen_test]
 async fn force_detach_leaves_an_unconfirmed_pod_and_risks_two_writers() {
-    let demo = Demo::with(&[]).await;
+    let demo = Demo::new(&[]).await;
     demo.assert_accepts("attach node-a, mount node-a, force-detach")
         .await;
     assert!(demo.picture().attached_nodes.is_empty());
@@ -140,20 +146,20 @@ async fn force_detach_leaves_an_unconfirmed_pod_and_risks_two_writers() {
     demo.assert_accepts("attach node-b, mount node-b").await;
     assert_eq!(demo.picture().pods, ["node-b/web-1"]);
     assert_eq!(demo.picture().unconfirmed_pods, ["node-a/web-1"]);
-    demo.0.assert_verdict_contains("two writers");
+    demo.figure.assert_verdict_contains("two writers");
 }
 
 #[wasm_bindgen_test]
 async fn read_only_many_attaches_to_both_nodes() {
-    let demo = Demo::with(&[("mode", "ReadOnlyMany")]).await;
+    let demo = Demo::new(&[("mode", "ReadOnlyMany")]).await;
     demo.assert_accepts("attach node-a, attach node-b").await;
     assert_eq!(demo.picture().attached_nodes, ["node-a", "node-b"]);
-    demo.0.assert_verdict_contains("No pod mounts it yet");
+    demo.figure.assert_verdict_contains("No pod mounts it yet");
 }
 
 #[wasm_bindgen_test]
 async fn read_write_many_is_mounted_on_both_nodes() {
-    let demo = Demo::with(&[("mode", "ReadWriteMany")]).await;
+    let demo = Demo::new(&[("mode", "ReadWriteMany")]).await;
     demo.assert_accepts("attach node-a, attach node-b, mount node-b, mount node-a, mount node-b")
         .await;
     assert_eq!(demo.picture().attached_nodes, ["node-a", "node-b"]);
@@ -165,7 +171,7 @@ async fn read_write_many_is_mounted_on_both_nodes() {
 
 #[wasm_bindgen_test]
 async fn read_write_once_pod_allows_one_node_and_one_pod() {
-    let demo = Demo::with(&[("mode", "ReadWriteOncePod")]).await;
+    let demo = Demo::new(&[("mode", "ReadWriteOncePod")]).await;
     demo.assert_accepts("attach node-b").await;
     demo.assert_rejects("attach node-a", "attached-elsewhere")
         .await;
@@ -175,15 +181,15 @@ async fn read_write_once_pod_allows_one_node_and_one_pod() {
 
 #[wasm_bindgen_test]
 async fn immediate_binding_provisions_in_a_zone_that_node_b_cannot_reach() {
-    let demo = Demo::with(&[("zones", "on")]).await;
+    let demo = Demo::new(&[("zones", "on")]).await;
     assert_eq!(demo.picture().zone, "zone-a");
-    assert_eq!(demo.0.count(".volume.left .disk.present"), 1);
+    assert_eq!(demo.figure.count(".volume.left .disk.present"), 1);
     demo.assert_rejects("attach node-b", "zone-mismatch").await;
 }
 
 #[wasm_bindgen_test]
 async fn wait_for_first_consumer_provisions_in_the_zone_of_the_first_node() {
-    let demo = Demo::with(&[("zones", "on"), ("binding", "WaitForFirstConsumer")]).await;
+    let demo = Demo::new(&[("zones", "on"), ("binding", "WaitForFirstConsumer")]).await;
     assert!(!demo.picture().is_provisioned);
     demo.assert_rejects("mount node-a", "not-provisioned").await;
     demo.assert_accepts("attach node-b").await;
@@ -195,67 +201,68 @@ async fn wait_for_first_consumer_provisions_in_the_zone_of_the_first_node() {
 
 #[wasm_bindgen_test]
 async fn the_binding_modes_differ_from_the_first_screen_without_a_reset() {
-    let demo = Demo(MountedFigure::new("volumes").await);
-    demo.0.choose("zones", "on").await;
+    let figure = MountedFigure::new("volumes").await;
+    let demo = Demo { figure };
+    demo.figure.choose("zones", "on").await;
     demo.run("attach node-b").await;
-    assert_eq!(demo.0.outcome(), "zone-mismatch");
-    demo.0.choose("binding", "WaitForFirstConsumer").await;
-    assert_eq!(demo.0.outcome(), "ok");
+    assert_eq!(demo.figure.outcome(), "zone-mismatch");
+    demo.figure.choose("binding", "WaitForFirstConsumer").await;
+    assert_eq!(demo.figure.outcome(), "ok");
     assert_eq!(demo.picture().zone, "zone-b");
 }
 
 #[wasm_bindgen_test]
 async fn read_write_many_does_not_cross_zones() {
-    let demo = Demo::with(&[("zones", "on"), ("mode", "ReadWriteMany")]).await;
+    let demo = Demo::new(&[("zones", "on"), ("mode", "ReadWriteMany")]).await;
     demo.assert_accepts("attach node-a").await;
     demo.assert_rejects("attach node-b", "zone-mismatch").await;
 }
 
 #[wasm_bindgen_test]
 async fn repeating_an_action_is_accepted_and_changes_nothing() {
-    let demo = Demo::with(&[]).await;
+    let demo = Demo::new(&[]).await;
     let unattached = demo.picture();
     demo.assert_accepts("detach, unmount-all, force-detach")
         .await;
     assert_eq!(demo.picture(), unattached);
     demo.assert_accepts("attach node-a, attach node-a").await;
     assert_eq!(demo.picture().attached_nodes, ["node-a"]);
-    demo.0.assert_verdict_contains("Nothing to do");
+    demo.figure.assert_verdict_contains("Nothing to do");
 }
 
 #[wasm_bindgen_test]
-async fn changing_a_setting_replays_the_clicks_and_says_so() {
-    let demo = Demo::with(&[]).await;
+async fn changing_a_setting_replays_the_clicks_and_reports_the_difference() {
+    let demo = Demo::new(&[]).await;
     demo.run("attach node-a, attach node-b").await;
-    demo.0.choose("mode", "ReadWriteMany").await;
+    demo.figure.choose("mode", "ReadWriteMany").await;
     assert_eq!(demo.picture().attached_nodes, ["node-a", "node-b"]);
-    demo.0
+    demo.figure
         .assert_verdict_contains("same clicks: the attach to node-b succeeds");
-    demo.0.choose("zones", "on").await;
+    demo.figure.choose("zones", "on").await;
     assert_eq!(demo.picture().attached_nodes, ["node-a"]);
-    assert_eq!(demo.0.outcome(), "zone-mismatch");
+    assert_eq!(demo.figure.outcome(), "zone-mismatch");
     assert_eq!(
-        demo.0.attributes("[data-node]", "data-zone"),
+        demo.figure.attributes("[data-node]", "data-zone"),
         ["zone-a", "zone-b"]
     );
-    demo.0.choose("zones", "off").await;
-    demo.0.choose("mode", "ReadWriteOnce").await;
-    assert_eq!(demo.0.outcome(), "attached-elsewhere");
+    demo.figure.choose("zones", "off").await;
+    demo.figure.choose("mode", "ReadWriteOnce").await;
+    assert_eq!(demo.figure.outcome(), "attached-elsewhere");
 }
 
 #[wasm_bindgen_test]
 async fn after_a_replay_the_verdict_describes_the_current_picture() {
-    let demo = Demo::with(&[]).await;
+    let demo = Demo::new(&[]).await;
     demo.run("attach node-a, attach node-b, detach").await;
-    demo.0.choose("mode", "ReadWriteMany").await;
+    demo.figure.choose("mode", "ReadWriteMany").await;
     assert!(demo.picture().attached_nodes.is_empty());
-    demo.0.assert_verdict_contains("pv-1 is not attached");
+    demo.figure.assert_verdict_contains("pv-1 is not attached");
 }
 
 #[wasm_bindgen_test]
 async fn undo_and_redo_step_through_the_history_and_stop_at_its_ends() {
-    let demo = Demo::with(&[]).await;
-    let snapshot = || (demo.picture(), demo.0.outcome(), demo.0.verdict());
+    let demo = Demo::new(&[]).await;
+    let snapshot = || (demo.picture(), demo.figure.outcome(), demo.figure.verdict());
     let actions = "attach node-a, attach node-b, mount node-a, mount node-a, detach, \
                    force-detach, attach node-b, mount node-b, unmount-all, attach node-a";
     let mut snapshots = vec![snapshot()];
@@ -277,10 +284,10 @@ async fn undo_and_redo_step_through_the_history_and_stop_at_its_ends() {
 
 #[wasm_bindgen_test]
 async fn an_action_after_undo_discards_the_redo_history() {
-    let demo = Demo::with(&[]).await;
+    let demo = Demo::new(&[]).await;
     demo.run("attach node-a, mount node-a, undo, undo, attach node-b, redo")
         .await;
-    assert_eq!(demo.0.outcome(), "ok");
+    assert_eq!(demo.figure.outcome(), "ok");
     assert_eq!(demo.picture().attached_nodes, ["node-b"]);
 }
 

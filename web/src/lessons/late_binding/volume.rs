@@ -6,6 +6,10 @@ use yew::prelude::*;
 
 /// The number of file icons that fit on the volume.
 const MAX_ICONS: u32 = 4;
+/// The horizontal distance from one file icon to the next.
+const ICON_SPACING: f64 = 11.0;
+/// The x coordinate on which the row of icons is centered.
+const ROW_CENTER: f64 = 28.5;
 
 /// Properties for [`Volume`].
 #[derive(Clone, PartialEq, Properties)]
@@ -20,10 +24,9 @@ pub(super) struct VolumeProps {
 #[component]
 pub(super) fn Volume(VolumeProps { lang, files }: &VolumeProps) -> Html {
     let icons = MAX_ICONS.min(*files);
-    // The icons are centered in a row.
-    let left = 28.5 - f64::from(icons) * 5.5;
+    let left = ROW_CENTER - f64::from(icons) * ICON_SPACING / 2.0;
     let file = |index: u32| {
-        let x = left + f64::from(index) * 11.0;
+        let x = left + f64::from(index) * ICON_SPACING;
         html! { <path class="file" d={format!("M{x} 18h6l4 4v9h-10z")} /> }
     };
     html! {

@@ -11,7 +11,7 @@ use tsunagu_model::time::Millis;
 /// The length of the timeline before the failure, in minutes.
 pub(super) const MINUTES_BEFORE: f64 = 3.0;
 
-/// A shorter bar has no room for even one character on a phone.
+/// The shortest bar that gets a label. On a phone, a shorter bar is narrower than one character.
 const MIN_LABELED_DURATION: Millis = Millis::secs(40);
 
 /// The lane of the node that fails.
@@ -19,7 +19,7 @@ const NODE_A: usize = 0;
 /// The lane of the other node, which also shows what the pod waits for.
 const NODE_B: usize = 1;
 
-/// What a bar stands for.
+/// The state that a bar represents.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum BarKind {
     /// The node has neither the pod nor the volume.
@@ -28,9 +28,9 @@ pub(super) enum BarKind {
     Running,
     /// The volume is attached, but no pod runs.
     Attached,
-    /// A wait that ends.
+    /// The pod waits for a limited time.
     Waiting,
-    /// A wait that does not end.
+    /// The pod waits indefinitely.
     Endless,
 }
 
@@ -49,7 +49,7 @@ impl BarKind {
 
 /// A period in the lane of one node.
 pub(super) struct Bar {
-    /// What the bar stands for.
+    /// The state that the bar represents.
     pub(super) kind: BarKind,
     /// The index of the node.
     pub(super) lane: usize,
@@ -77,7 +77,7 @@ impl Caption {
     }
 }
 
-/// Returns the bars before the reader has guessed, which only set the scene.
+/// Returns the bars that are shown until the reader answers the quiz. They omit the outcome.
 pub(super) fn quiz_bars(simulation: &Simulation, lang: Lang) -> Vec<Bar> {
     let empty = |lane, key, label: Label| Bar {
         kind: BarKind::Empty,
@@ -156,10 +156,10 @@ fn node_contents(trace: &OutageTrace, lane: usize) -> TimeSeries<BarKind> {
     times.sort();
 
     let contents_at = |time| {
-        let holder = state_at(&trace.attached_to, time).flatten();
+        let attached_node = state_at(&trace.attached_to, time).flatten();
         if state_at(running, time) == Some(true) {
             BarKind::Running
-        } else if holder.map(NodeId::index) == Some(lane) {
+        } else if attached_node.map(NodeId::index) == Some(lane) {
             BarKind::Attached
         } else {
             BarKind::Empty

@@ -106,7 +106,7 @@ fn bar(bar: &Bar) -> Html {
         <g
             class={classes!("bar", bar.kind.class())}
             data-lane={bar.lane.to_string()}
-            data-fits={fit(bar)}
+            data-fits={label_fit(bar)}
         >
             <rect
                 x={x.clone()}
@@ -130,14 +130,16 @@ fn bar(bar: &Bar) -> Html {
     }
 }
 
-/// Renders the labels that do not always fit in their bars.
+/// Renders each distinct label. The style sheet hides those that fit in their bars.
 fn legend(bars: &[Bar]) -> Html {
     let entry = |(index, bar): (usize, &Bar)| {
         let Caption { key, text } = bar.caption.as_ref()?;
-        let is_listed = |other: &Bar| other.caption == bar.caption && fit(other) == fit(bar);
-        (!bars[..index].iter().any(is_listed)).then(|| {
-            html! { <li class={bar.kind.class()} data-fits={fit(bar)}><b>{ key }</b>{ text }</li> }
-        })
+        let fit = label_fit(bar);
+        let is_same_entry = |other: &Bar| other.caption == bar.caption && label_fit(other) == fit;
+        if bars[..index].iter().any(is_same_entry) {
+            return None;
+        }
+        Some(html! { <li class={bar.kind.class()} data-fits={fit}><b>{ key }</b>{ text }</li> })
     };
     html! {
         <ul class="legend" aria-hidden="true">{ for bars.iter().enumerate().filter_map(entry) }</ul>
@@ -145,12 +147,24 @@ fn legend(bars: &[Bar]) -> Html {
 }
 
 /// Estimates the layouts in which a bar has room for its label: `always`, `wide` or `never`.
-fn fit(bar: &Bar) -> &'static str {
+fn label_fit(bar: &Bar) -> &'static str {
+    // Approximate widths, in pixels.
     const KEY_AND_PADDING: f64 = 24.0;
+    const ASCII_CHAR: f64 = 6.6;
+    const FULL_WIDTH_CHAR: f64 = 12.0;
     let chars = bar.caption.iter().flat_map(|caption| caption.text.chars());
-    let text_width: f64 = chars.map(|ch| if ch.is_ascii() { 6.6 } else { 12.0 }).sum();
+    let text_width: f64 = chars
+        .map(|ch| {
+            if ch.is_ascii() {
+                ASCII_CHAR
+            } else {
+                FULL_WIDTH_CHAR
+            }
+        })
+        .sum();
     let share = length(bar) / (MINUTES_BEFORE + MINUTES_AFTER);
-    match (KEY_AND_PADDING + text_width) / share {
+    let min_timeline_width = (KEY_AND_PADDING + text_width) / share;
+    match min_timeline_width {
         ..=NARROW_WIDTH => "always",
         ..=WIDE_WIDTH => "wide",
         _ => "never",
@@ -165,9 +179,9 @@ fn length(bar: &Bar) -> f64 {
 /// Highlights the period in which a pod runs on both nodes.
 fn two_writers(trace: &OutageTrace, lang: Lang) -> Option<Html> {
     let [node_a, node_b] = &trace.running;
-    let both =
+    let overlap =
         spans(node_b).find(|span| span.state && state_at(node_a, span.from) == Some(true))?;
-    let from = minutes(both.from);
+    let from = minutes(overlap.from);
     Some(html! {
         <g class="two-writers">
             <rect

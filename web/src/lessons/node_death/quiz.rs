@@ -18,8 +18,8 @@ pub(super) struct QuizProps {
     pub(super) onguess: Callback<Guess>,
 }
 
-/// A button for each guess, and afterward whether the guess was correct. All buttons are suggested,
-/// so that the hint does not give the answer away.
+/// A button for each guess, replaced by the result once the reader has guessed. All buttons are
+/// highlighted, so that the hint does not reveal the answer.
 #[component]
 pub(super) fn Quiz(props: &QuizProps) -> Html {
     let QuizProps { lang, guess, .. } = *props;
@@ -33,7 +33,7 @@ pub(super) fn Quiz(props: &QuizProps) -> Html {
     let button = |guess: Guess| {
         let group = group.clone();
         let onclick = props.onguess.reform(move |_: MouseEvent| {
-            // The button is about to be removed, so keep the keyboard focus in its place.
+            // The button is about to be removed, so move the keyboard focus to its parent.
             if let Some(group) = group.cast::<HtmlElement>() {
                 let _ = group.focus();
             }

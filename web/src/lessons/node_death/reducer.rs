@@ -29,7 +29,7 @@ pub(super) struct Demo {
     pub(super) state: LessonState,
     /// The simulation of the current outage.
     pub(super) simulation: Rc<Simulation>,
-    /// The results of the tour that the reader has not seen yet.
+    /// The goals of the tour that the reader has not reached yet.
     pub(super) remaining_goals: Vec<Goal>,
     /// The earlier states, oldest first.
     past: Vec<LessonState>,
@@ -107,7 +107,7 @@ impl Demo {
 
     fn update_goals(&mut self) {
         self.remaining_goals
-            .retain(|goal| !goal.is_shown(self.simulation.selected()));
+            .retain(|goal| !goal.is_reached(self.simulation.selected()));
     }
 
     /// Replaces the state and records the old one for undo.

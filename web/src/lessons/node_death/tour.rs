@@ -1,5 +1,4 @@
-//! The guided tour after the guess: the results that the reader should see, and the click that
-//! leads to the next.
+//! The guided tour after the guess: its goals, and the suggested click toward the next goal.
 
 use super::reducer::Demo;
 use tsunagu_i18n::node_death::Hint;
@@ -34,8 +33,8 @@ impl Goal {
         Goal::Repair,
     ];
 
-    /// Returns whether the figure shows this goal when `result` is selected.
-    pub(super) fn is_shown(self, result: &FixResult) -> bool {
+    /// Returns whether selecting `result` reaches this goal.
+    pub(super) fn is_reached(self, result: &FixResult) -> bool {
         let Outage { fix, shared, .. } = result.outage;
         let recovers = result.outcome.recovery.is_some();
         let moves_volume = recovers && !shared && result.risk == Risk::SafeOnlyIfOff;
@@ -49,7 +48,7 @@ impl Goal {
 }
 
 /// Returns the current outage with one suggested change, and the hint for that change. Returns
-/// `None` once the reader has seen every result.
+/// `None` once the reader has reached every goal.
 pub(super) fn suggest(demo: &Demo) -> Option<(Outage, Hint)> {
     let mut outage = demo.state.outage;
     let (failure, fix, fix_hint) = match demo.remaining_goals.first()? {
@@ -74,7 +73,7 @@ pub(super) fn suggest(demo: &Demo) -> Option<(Outage, Hint)> {
         outage.fix = fix;
         fix_hint
     } else {
-        // Everything else is right, so the fix came too early.
+        // All other settings match the goal, so the fix was applied too early.
         outage.fix_delay = MIDDLE_DELAY;
         Hint::Later
     };
@@ -91,7 +90,7 @@ mod tests {
     use tsunagu_lessons::node_death::{Guess, QUIZ, outages};
     use yew::Reducible;
 
-    /// Follows the suggestions to the takeaway. Returns the first state and the state after each.
+    /// Follows the suggestions to the takeaway. Returns every state on the way.
     fn follow(outage: Outage) -> Vec<Rc<Demo>> {
         let mut demo = Rc::new(Demo::from_permalink(""))
             .reduce(Action::Guess(Guess::Never))

@@ -33,7 +33,7 @@ pub(super) struct Demo {
     pub(super) world: World,
     /// Whether the last action replayed earlier clicks under another policy.
     pub(super) was_replayed: bool,
-    /// The results of the tour that the reader has not seen yet.
+    /// The goals of the tour that the reader has not reached yet.
     pub(super) remaining_goals: Vec<Goal>,
 }
 
@@ -81,7 +81,7 @@ impl Demo {
 
     fn update_goals(&mut self) {
         self.remaining_goals
-            .retain(|goal| !goal.is_shown(&self.world));
+            .retain(|goal| !goal.is_reached(&self.world));
     }
 
     /// Returns the applied clicks.

@@ -1,4 +1,4 @@
-//! The guided tour: the results that the reader should see, and the click that leads to the next.
+//! The guided tour: its goals, and the suggested click toward the next goal.
 
 use super::reducer::{Action, Demo};
 use tsunagu_i18n::reclaim::Hint;
@@ -28,8 +28,8 @@ impl Goal {
         Goal::Recovered,
     ];
 
-    /// Returns whether the figure shows this result for a state of the cluster.
-    pub(super) fn is_shown(self, world: &World) -> bool {
+    /// Returns whether the cluster has reached this goal.
+    pub(super) fn is_reached(self, world: &World) -> bool {
         let location = DataLocation::from_world(world);
         match self {
             Goal::InUse => location == DataLocation::Terminating,
@@ -42,7 +42,7 @@ impl Goal {
     }
 }
 
-/// Returns the suggested action and its hint, or `None` once the reader has seen every result.
+/// Returns the suggested action and its hint, or `None` once the reader has reached every goal.
 pub(super) fn suggest(demo: &Demo) -> Option<(Action, Hint)> {
     let goal = *demo.remaining_goals.first()?;
     let location = DataLocation::from_world(&demo.world);
@@ -81,7 +81,7 @@ mod tests {
     use tsunagu_diagnose::Cause;
     use yew::Reducible;
 
-    /// Follows the suggestions to the takeaway, and returns the state after each.
+    /// Follows the suggestions to the takeaway, and returns the state after each click.
     fn follow(mut demo: Rc<Demo>) -> Vec<Rc<Demo>> {
         let mut states = Vec::new();
         while let Some((action, _)) = suggest(&demo) {

@@ -1,4 +1,4 @@
-//! The article's table of what each setup costs.
+//! The table in the article that compares the setups.
 
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::rollout::{self as messages, Label};

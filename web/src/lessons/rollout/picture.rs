@@ -23,15 +23,15 @@ pub(super) fn view(demo: &Demo, controls: &Controls) -> Html {
             <>{ for Target::ALL.map(|target| node(demo, target, controls)) }</>
             if frame.is_deadlocked {
                 <div class="cycle">
-                    { wait("to-old", Label::NewPod, Label::WaitsForVolume, lang) }
-                    { wait("to-new", Label::OldPod, Label::WaitsForReady, lang) }
+                    { wait_arrow("to-old", Label::NewPod, Label::WaitsForVolume, lang) }
+                    { wait_arrow("to-new", Label::OldPod, Label::WaitsForReady, lang) }
                 </div>
             }
         </div>
     }
 }
 
-/// Renders the fields that a setup gives the volume and the Deployment.
+/// Renders the volume's access mode and the Deployment's strategy.
 fn labels(setup: Setup, lang: Lang) -> Html {
     let storage = match setup.access_mode() {
         AccessMode::ReadWriteMany => Label::FileShare,
@@ -125,7 +125,8 @@ fn pod(pod: &PodView, version: &'static str) -> Html {
     html! {
         <li key={pod.name.as_str()} data-pod={pod.name.to_string()} data-status={status}>
             <span>
-                <Icon shape={status_shape(pod.status)} /><b>{ pod.name.as_str() }</b>{ " " }{ version }
+                <Icon shape={status_shape(pod.status)} />
+                <b>{ pod.name.as_str() }</b>{ " " }{ version }
             </span>
             { " " }<small>{ status }</small>
         </li>
@@ -142,7 +143,7 @@ pub(super) fn status_shape(status: PodStatus) -> Shape {
 }
 
 /// Renders one arrow of the deadlock, from the pod that waits to the other pod.
-fn wait(direction: &'static str, waiter: Label, condition: Label, lang: Lang) -> Html {
+fn wait_arrow(direction: &'static str, waiter: Label, condition: Label, lang: Lang) -> Html {
     html! {
         <p class={classes!("wait", direction)}>
             <span class="visually-hidden">{ waiter.text(lang) }{ ": " }</span>

@@ -33,7 +33,7 @@ pub(super) struct Demo {
     pub(super) run: Rc<Run>,
     /// Whether the last action replayed the update under another setup.
     pub(super) was_replayed: bool,
-    /// The results of the tour that the reader has not seen yet.
+    /// The goals of the tour that the reader has not reached yet.
     pub(super) remaining_goals: Vec<Goal>,
 }
 
@@ -44,9 +44,9 @@ impl Reducible for Demo {
         let mut demo = Rc::unwrap_or_clone(self);
         let scenario = demo.state().scenario;
         match action {
-            Action::Schedule(target) => demo.play(Scenario::new(scenario.setup, target)),
-            Action::Choose(setup) => demo.play(Scenario { setup, ..scenario }),
-            Action::Seek(frame) => demo.visit(LessonState { scenario, frame }),
+            Action::Schedule(target) => demo.simulate(Scenario::new(scenario.setup, target)),
+            Action::Choose(setup) => demo.simulate(Scenario { setup, ..scenario }),
+            Action::Seek(frame) => demo.push_state(LessonState { scenario, frame }),
             Action::Undo => demo.navigate(ClickHistory::undo),
             Action::Redo => demo.navigate(ClickHistory::redo),
             Action::Reset => {
@@ -72,7 +72,7 @@ impl Demo {
             was_replayed: false,
             remaining_goals: Goal::ALL.to_vec(),
         };
-        demo.visit(state);
+        demo.push_state(state);
         demo.update_goals();
         demo
     }
@@ -93,20 +93,20 @@ impl Demo {
     }
 
     /// Simulates a scenario and shows its final frame.
-    fn play(&mut self, scenario: Scenario) {
+    fn simulate(&mut self, scenario: Scenario) {
         self.run = Rc::new(scenario.simulate(TimingCase::Typical));
         let frame = self.run.frames().len() - 1;
-        self.visit(LessonState { scenario, frame });
+        self.push_state(LessonState { scenario, frame });
     }
 
     /// Records a step, unless it changes nothing or refers to a frame that is not in the run.
-    fn visit(&mut self, state: LessonState) {
+    fn push_state(&mut self, state: LessonState) {
         if state != self.state() && state.frame < self.run.frames().len() {
             self.history.push(state);
         }
     }
 
-    /// Changes the history, and simulates the scenario that is then current.
+    /// Changes the history, and simulates the scenario of the resulting state.
     fn navigate(&mut self, change: fn(&mut ClickHistory<LessonState>)) {
         change(&mut self.history);
         self.run = Rc::new(self.state().scenario.simulate(TimingCase::Typical));

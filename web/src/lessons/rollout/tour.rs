@@ -1,4 +1,4 @@
-//! The guided tour: the results that the reader should see, and the click that leads to the next.
+//! The guided tour: its goals, and the suggested click toward the next goal.
 
 use super::reducer::{Action, Demo};
 use tsunagu_i18n::rollout::Hint;
@@ -9,12 +9,12 @@ use tsunagu_lessons::rollout::{Health, Setup, Target};
 pub(super) struct Goal {
     setup: Setup,
     target: Target,
-    moment: Moment,
+    key_frame: KeyFrame,
 }
 
-/// A moment of an update.
+/// Selects a frame of an update.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Moment {
+enum KeyFrame {
     /// The final frame.
     End,
     /// The first frame in which both pods can write.
@@ -26,24 +26,24 @@ enum Moment {
 impl Goal {
     /// All goals, in the order of the tour.
     pub(super) const ALL: [Goal; 7] = [
-        Goal::new(Setup::Default, Target::SameNode, Moment::End),
-        Goal::new(Setup::Default, Target::SameNode, Moment::TwoWriters),
-        Goal::new(Setup::Default, Target::OtherNode, Moment::End),
-        Goal::new(Setup::Recreate, Target::OtherNode, Moment::End),
-        Goal::new(Setup::NoSurge, Target::OtherNode, Moment::End),
-        Goal::new(Setup::NoSurge, Target::OtherNode, Moment::MultiAttach),
-        Goal::new(Setup::ReadWriteMany, Target::OtherNode, Moment::End),
+        Goal::new(Setup::Default, Target::SameNode, KeyFrame::End),
+        Goal::new(Setup::Default, Target::SameNode, KeyFrame::TwoWriters),
+        Goal::new(Setup::Default, Target::OtherNode, KeyFrame::End),
+        Goal::new(Setup::Recreate, Target::OtherNode, KeyFrame::End),
+        Goal::new(Setup::NoSurge, Target::OtherNode, KeyFrame::End),
+        Goal::new(Setup::NoSurge, Target::OtherNode, KeyFrame::MultiAttach),
+        Goal::new(Setup::ReadWriteMany, Target::OtherNode, KeyFrame::End),
     ];
 
-    const fn new(setup: Setup, target: Target, moment: Moment) -> Goal {
+    const fn new(setup: Setup, target: Target, key_frame: KeyFrame) -> Goal {
         Goal {
             setup,
             target,
-            moment,
+            key_frame,
         }
     }
 
-    /// Returns the next action toward this goal, or `None` if the figure shows it now.
+    /// Returns the next action toward this goal, or `None` if it has been reached.
     pub(super) fn next_action(self, demo: &Demo) -> Option<(Action, Hint)> {
         let state = demo.state();
         if state.scenario.setup != self.setup {
@@ -65,13 +65,13 @@ impl Goal {
         }
 
         let mut frames = demo.run.frames().iter();
-        let (index, hint) = match self.moment {
-            Moment::End => (frames.len() - 1, node_hint),
-            Moment::TwoWriters => (
+        let (index, hint) = match self.key_frame {
+            KeyFrame::End => (frames.len() - 1, node_hint),
+            KeyFrame::TwoWriters => (
                 frames.position(|frame| frame.health == Health::TwoWriters)?,
                 Hint::Overlap,
             ),
-            Moment::MultiAttach => (
+            KeyFrame::MultiAttach => (
                 frames.position(|frame| frame.multi_attach.is_some())?,
                 Hint::Transient,
             ),
@@ -80,7 +80,7 @@ impl Goal {
     }
 }
 
-/// Returns the suggested action and its hint, or `None` once the reader has seen every result.
+/// Returns the suggested action and its hint, or `None` once the reader has reached every goal.
 pub(super) fn suggest(demo: &Demo) -> Option<(Action, Hint)> {
     demo.remaining_goals.first()?.next_action(demo)
 }
@@ -93,7 +93,7 @@ mod tests {
     use tsunagu_diagnose::Cause;
     use yew::Reducible;
 
-    /// Follows the suggestions to the takeaway, and returns the state after each.
+    /// Follows the suggestions to the takeaway, and returns the state after each click.
     fn follow(mut demo: Rc<Demo>) -> Vec<Rc<Demo>> {
         let mut states = Vec::new();
         while let Some((action, _)) = suggest(&demo) {
@@ -125,7 +125,9 @@ mod tests {
 
     #[test]
     fn tour_ends_after_any_two_actions() {
-        let actions: Vec<Action> = (Setup::ALL.map(Action::Choose).into_iter())
+        let actions: Vec<Action> = Setup::ALL
+            .map(Action::Choose)
+            .into_iter()
             .chain(Target::ALL.map(Action::Schedule))
             .chain([
                 Action::Seek(0),

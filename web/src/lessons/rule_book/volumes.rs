@@ -19,11 +19,11 @@ pub(super) struct VolumeListProps {
     pub(super) request: Request,
     /// The binding result for each PV, or `None` before the first click.
     pub(super) result: Option<MatchResult>,
-    /// The index of the PV that the reader just asked about.
+    /// The index of the PV that the reader last clicked.
     pub(super) inspected: Option<usize>,
     /// The click to highlight as the suggestion.
     pub(super) next: Option<UserAction>,
-    /// Called when the reader asks about a PV.
+    /// Called when the reader clicks a PV.
     pub(super) onclick: Callback<UserAction>,
 }
 
@@ -131,7 +131,12 @@ pub(super) fn VolumeList(props: &VolumeListProps) -> Html {
                             rx="3"
                         />
                         if let Some(requested) = requested.filter(|_| !exceeds_scale) {
-                            <rect class="request-marker" x={percent(requested)} width="2" height="14" />
+                            <rect
+                                class="request-marker"
+                                x={percent(requested)}
+                                width="2"
+                                height="14"
+                            />
                         }
                     </svg>
                 </button>
@@ -155,7 +160,13 @@ pub(super) fn VolumeList(props: &VolumeListProps) -> Html {
                             { if exceeds_scale { " →" } else { "" } }
                         </text>
                         if !exceeds_scale {
-                            <rect class="request-marker" x={percent(requested)} y="16" width="2" height="6" />
+                            <rect
+                                class="request-marker"
+                                x={percent(requested)}
+                                y="16"
+                                width="2"
+                                height="6"
+                            />
                         }
                     </svg>
                 }

@@ -41,7 +41,7 @@ pub(super) fn use_log(timeline: &Timeline<World, InitialState>, lang: Lang) -> V
     let steps = || past[first..].iter().zip(first + 1..);
     let unchanged = steps()
         .zip(&*cache)
-        .take_while(|(now, (step, line))| *now == (step, line.step))
+        .take_while(|(current, (step, line))| *current == (step, line.step))
         .count();
     cache.truncate(unchanged);
 

@@ -35,7 +35,7 @@ pub(super) struct Demo {
     pub(super) timeline: Timeline<World, InitialState>,
     /// The effect of the last settings change, kept until the next click.
     pub(super) change: Option<Change>,
-    /// The results of the tour that the reader has not seen yet.
+    /// The goals of the tour that the reader has not reached yet.
     pub(super) remaining_goals: Vec<Goal>,
     /// Whether the timeline still starts with [`OPENING_STEPS`], which the reader did not choose.
     has_opening_steps: bool,
@@ -113,7 +113,7 @@ impl Demo {
 
     fn update_goals(&mut self) {
         let mut goals = std::mem::take(&mut self.remaining_goals);
-        goals.retain(|goal| !goal.is_shown(self));
+        goals.retain(|goal| !goal.is_reached(self));
         self.remaining_goals = goals;
     }
 
@@ -127,9 +127,14 @@ impl Demo {
         let affects_provisioning =
             before.zones != settings.zones || before.binding != settings.binding;
         let restarts = self.has_opening_steps && affects_provisioning;
-        let timeline = UserAction::replay(settings, self.clicks().filter(|_| !restarts));
+        let timeline = if restarts {
+            Timeline::from_start(settings.initial_state())
+        } else {
+            UserAction::replay(settings, self.clicks())
+        };
 
         let steps = self.timeline.past().iter().zip(timeline.past());
+        // `false` sorts first, so an attach is preferred over other steps.
         let changed_step = steps
             .filter(|(before, after)| before.slug() != after.slug())
             .min_by_key(|(_, step)| !matches!(step.command, Command::Attach { .. }));
@@ -170,7 +175,7 @@ impl Demo {
         volumes::latest_claim(self.world())
     }
 
-    /// Returns the PV of that PVC, if it has one.
+    /// Returns the PV of the lesson's PVC, if it has one.
     #[must_use]
     pub(super) fn volume(&self) -> Option<&Volume> {
         self.world().volume_of(self.claim()).ok()

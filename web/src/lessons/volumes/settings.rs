@@ -66,9 +66,8 @@ pub(super) fn SettingsPanel(props: &SettingsPanelProps) -> Html {
         let onchoose = props
             .onchoose
             .reform(move |index: usize| options[index].settings);
-        html! {
-            <Choice {control} legend={legend.text(lang)} options={labels} {chosen} {onchoose} {next} />
-        }
+        let legend = legend.text(lang);
+        html! { <Choice {control} {legend} options={labels} {chosen} {onchoose} {next} /> }
     };
     html! {
         <div class="settings">

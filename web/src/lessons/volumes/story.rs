@@ -167,14 +167,14 @@ pub(super) fn Story(props: &FigureProps) -> Html {
         claim: story.claim,
         next: None,
         on_click: {
-            let story = dispatcher.clone();
-            Callback::from(move |click| story.dispatch(Action::Click(click)))
+            let dispatcher = dispatcher.clone();
+            Callback::from(move |click| dispatcher.dispatch(Action::Click(click)))
         },
         lang,
     };
     let dispatch = |action: fn() -> Action| {
-        let story = dispatcher.clone();
-        Callback::from(move |()| story.dispatch(action()))
+        let dispatcher = dispatcher.clone();
+        Callback::from(move |()| dispatcher.dispatch(action()))
     };
     let volume = world.volume_of(story.claim).ok();
     let zone = volume
@@ -216,7 +216,7 @@ fn claim_choice(
     world: &World,
     claims: &[ClaimId],
     chosen: ClaimId,
-    story: &UseReducerDispatcher<Playback>,
+    dispatcher: &UseReducerDispatcher<Playback>,
     lang: Lang,
 ) -> Html {
     let option = |&id: &ClaimId| {
@@ -234,8 +234,8 @@ fn claim_choice(
         }
     };
     let onchoose = {
-        let (story, claims) = (story.clone(), claims.to_vec());
-        Callback::from(move |index: usize| story.dispatch(Action::Select(claims[index])))
+        let (dispatcher, claims) = (dispatcher.clone(), claims.to_vec());
+        Callback::from(move |index: usize| dispatcher.dispatch(Action::Select(claims[index])))
     };
     let options = claims.iter().map(option).collect::<Vec<_>>();
     let chosen = claims.iter().position(|&id| id == chosen).unwrap_or(0);
@@ -251,20 +251,20 @@ fn expectation_list(story: &Playback, lang: Lang) -> Html {
             .step
             .checked_sub(1)
             .and_then(|index| story.timeline.past().get(index));
-        let holds = recorded.and_then(|step| expectation.matches_outcome(step.slug()));
-        let label = holds.map(|holds| {
-            if holds {
+        let passed = recorded.and_then(|step| expectation.matches_outcome(step.slug()));
+        let label = passed.map(|passed| {
+            if passed {
                 StoryLabel::Passed
             } else {
                 StoryLabel::Failed
             }
         });
         html! {
-            <li key={index} data-passed={holds.map(|holds| holds.to_string())}>
+            <li key={index} data-passed={passed.map(|passed| passed.to_string())}>
                 { expectation.step }{ ". " }{ &expectation.text }
                 if let Some(label) = label {
                     { " " }
-                    <Icon shape={if holds == Some(true) { Shape::Check } else { Shape::Cross }} />
+                    <Icon shape={if passed == Some(true) { Shape::Check } else { Shape::Cross }} />
                     { label.text(lang) }
                 }
             </li>

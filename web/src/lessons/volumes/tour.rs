@@ -1,4 +1,4 @@
-//! The guided tour: the results that the reader should see, and the click that leads to the next.
+//! The guided tour: its goals, and the suggested click toward the next goal.
 
 use super::reducer::{Action, Demo};
 use tsunagu_i18n::volume::Hint;
@@ -21,7 +21,7 @@ pub(super) enum Goal {
     TwoWriters,
     /// With `Immediate`, the volume is not in node-b's zone.
     WrongZone,
-    /// With `WaitForFirstConsumer`, it is.
+    /// With `WaitForFirstConsumer`, the volume is in node-b's zone.
     RightZone,
 }
 
@@ -37,8 +37,8 @@ impl Goal {
         Goal::RightZone,
     ];
 
-    /// Returns whether the figure shows this result now.
-    pub(super) fn is_shown(self, demo: &Demo) -> bool {
+    /// Returns whether the current state reaches this goal.
+    pub(super) fn is_reached(self, demo: &Demo) -> bool {
         let Some(volume) = demo.volume() else {
             return false;
         };
@@ -105,15 +105,16 @@ impl Goal {
                 click(UserAction::Attach(NODE_B), Hint::AttachInZone)
             }
             (Goal::TwoWriters, None, Some(node)) => {
-                click(UserAction::Attach(other(node)), Hint::TakeOver)
+                click(UserAction::Attach(other_node(node)), Hint::TakeOver)
             }
             (Goal::TwoWriters, Some(attachment), Some(node)) if attachment.node != node => {
                 click(UserAction::Mount(attachment.node), Hint::SecondWriter)
             }
             (_, None, _) => click(UserAction::Attach(NODE_A), Hint::Attach),
-            (Goal::SecondNode | Goal::BothNodes, Some(attachment), _) => {
-                click(UserAction::Attach(other(attachment.node)), Hint::SecondNode)
-            }
+            (Goal::SecondNode | Goal::BothNodes, Some(attachment), _) => click(
+                UserAction::Attach(other_node(attachment.node)),
+                Hint::SecondNode,
+            ),
             (_, Some(attachment), _) if attachment.pods.is_empty() => {
                 click(UserAction::Mount(attachment.node), Hint::Mount)
             }
@@ -126,9 +127,10 @@ impl Goal {
     }
 }
 
-/// Returns the suggested action and its hint, or `None` once the reader has seen every result.
+/// Returns the suggested action and its hint, or `None` once the reader has reached every goal.
 pub(super) fn suggest(demo: &Demo) -> Option<(Action, Hint)> {
-    // If the reader has changed a setting, continue from there instead of changing it back.
+    // Prefer a goal that fits the current settings, so that the tour does not revert a setting that
+    // the reader has changed. `false` sorts first.
     let settings = demo.settings;
     let goal = demo.remaining_goals.iter().min_by_key(|goal| {
         let needs_zones = matches!(goal, Goal::WrongZone | Goal::RightZone);
@@ -144,7 +146,7 @@ pub(super) fn suggest(demo: &Demo) -> Option<(Action, Hint)> {
     })
 }
 
-fn other(node: NodeId) -> NodeId {
+fn other_node(node: NodeId) -> NodeId {
     if node == NODE_A { NODE_B } else { NODE_A }
 }
 
@@ -207,6 +209,7 @@ mod tests {
             let changes = (modes.into_iter().chain(bindings).chain(zones))
                 .filter(|&new| new != settings)
                 .map(Action::Choose);
+            // The figure has no buttons for `DeleteClaim` and the actions that follow it.
             let actions = UserAction::ALL
                 .into_iter()
                 .take_while(|&click| click != UserAction::DeleteClaim)

@@ -45,7 +45,7 @@ fn change_view(demo: &Demo, change: &Change, lang: Lang) -> Html {
     let setting = changed_label(before, demo.settings, lang);
     let summary = messages::comparison(world, &comparison, setting, lang);
 
-    // The step that differs may not be the last, so the reason returns to the present.
+    // The step that differs may not be the last, so the reason describes the current state.
     let status = messages::verdict(world, demo.claim(), lang);
     let reason = match demo.rejection() {
         Some(rejection) => messages::rejection(world, rejection, lang),
