@@ -336,8 +336,8 @@ pub fn change(
     lines.join(StatusText::Space.text(lang))
 }
 
-// Each setter returns the template that it was given, so that a match arm can select a template and
-// set its argument in one expression.
+// Each setter returns `template` unchanged, so that a match arm can select a template and set its
+// argument in one expression.
 impl<'e> TemplateArgs<'e> {
     fn domain<T>(&mut self, template: T, domain: DomainId) -> T {
         self.domains = Domains::singleton(domain);

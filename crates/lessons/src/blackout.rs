@@ -1,7 +1,7 @@
 //! The `blackout` lesson: when a failure domain goes down, does the API still accept writes, which
 //! pods recover, and which data is at risk?
 //!
-//! A [`Layout`] is a small cluster that spans a few sites, and an [`Outage`] says what fails and
+//! A [`Layout`] is a small cluster that spans a few sites, and an [`Outage`] defines what fails and
 //! for how long. The [`OutageReport`] combines three models on one timeline:
 //!
 //! - [`quorum`](tsunagu_model::quorum) for etcd leadership and reachability,

@@ -1,8 +1,8 @@
 //! The `quorum` lesson: which failures an etcd cluster survives, depending on where its members
 //! run.
 //!
-//! [`Plan`] is the scenario of the lesson's first figure. [`partition`] and [`placement`] are those
-//! of the other two.
+//! [`Plan`] is the scenario of the lesson's first figure. The [`partition`] and [`placement`]
+//! modules implement the other two figures.
 
 mod examples;
 pub mod partition;

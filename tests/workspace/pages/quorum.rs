@@ -8,14 +8,19 @@ use tsunagu_model::quorum::{
     Placement, ProcessState, Settings,
 };
 
+/// Returns the set that contains only the named failure domain.
+fn domain_set(preset: Preset, name: &str) -> Domains {
+    let domain = preset.placement().domain_named(name);
+    Domains::singleton(domain.expect("the domain exists"))
+}
+
+fn fail(preset: Preset, name: &str) -> Command {
+    Command::Fail(domain_set(preset, name))
+}
+
 /// Renders the lesson in English after these domains of a placement have failed.
 fn render_after_failure(preset: Preset, names: &[&str]) -> String {
-    let placement = preset.placement();
-    let commands = names.iter().map(|name| {
-        Command::Fail(Domains::singleton(
-            placement.domain_named(name).expect("the domain exists"),
-        ))
-    });
+    let commands = names.iter().map(|name| fail(preset, name));
     lesson(
         "quorum",
         &Plan::from_preset(preset).permalink(&commands.collect::<Vec<_>>()),
@@ -99,11 +104,10 @@ fn partitioned_members_do_not_form_a_quorum() {
     assert!(html.contains("2 running, but too few reach each other"));
 }
 
-/// A link can hold states that the lesson has no buttons for, such as a custom placement.
+/// A permalink can encode states that the lesson has no buttons for, such as a custom placement.
 #[test]
 fn links_open_with_any_placement_and_command() {
     let domain = DomainId::numbered;
-    let fail = |number| Command::Fail(Domains::singleton(domain(number)));
     let write = Command::Write {
         via: MemberId::numbered(2),
         replicate_to: None,
@@ -139,27 +143,33 @@ fn links_open_with_any_placement_and_command() {
     let cases = [
         (
             Plan::from_preset(Preset::TwoSites),
-            vec![fail(2)],
+            vec![fail(Preset::TwoSites, "vpn")],
             [2, 1, 0],
         ),
         (
             Plan::from_preset(Preset::TwoSites),
-            vec![fail(2), write],
+            vec![fail(Preset::TwoSites, "vpn"), write],
             [2, 1, 0],
         ),
         (
             Plan::from_preset(Preset::HubAndSpoke),
-            vec![fail(0)],
+            vec![fail(Preset::HubAndSpoke, "site-a")],
             [0, 2, 1],
         ),
         (
             Plan::from_preset(Preset::OneHypervisor),
-            vec![fail(1), Command::Repair(Domains::singleton(domain(1)))],
+            vec![
+                fail(Preset::OneHypervisor, "switch-1"),
+                Command::Repair(domain_set(Preset::OneHypervisor, "switch-1")),
+            ],
             [3, 0, 0],
         ),
         (
             Plan::from_preset(Preset::ThreeSites),
-            vec![fail(0), fail(5)],
+            vec![
+                fail(Preset::ThreeSites, "site-a"),
+                fail(Preset::ThreeSites, "line-bc"),
+            ],
             [0, 2, 1],
         ),
         (
@@ -169,7 +179,7 @@ fn links_open_with_any_placement_and_command() {
         ),
         (
             Plan::from_preset(Preset::TwoSites),
-            vec![fail(0)],
+            vec![fail(Preset::TwoSites, "site-a")],
             [0, 1, 2],
         ),
         (custom, vec![], [2, 0, 1]),

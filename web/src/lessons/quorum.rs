@@ -1,6 +1,6 @@
-//! The `quorum` lesson: which failure stops all writes, depending on where the etcd members run?
+//! The `quorum` lesson: how the placement of etcd members determines which failures stop writes.
 //!
-//! This module has the first figure. [`partition`] and [`placement`] have the other two.
+//! This module implements the first figure, and [`partition`] and [`placement`] the other two.
 
 mod diagram;
 mod failures;
@@ -65,7 +65,7 @@ fn Quorum(props: &FigureProps) -> Html {
         value: preset.as_str().into(),
         label: messages::placement_name(preset, lang).into(),
     });
-    // A placement reveals its weakest point once the reader has tried it.
+    // Show a placement's weakest point only after the reader has caused a failure in it.
     let notes = PLACEMENTS.map(|preset| {
         if demo.tried.contains(&preset) {
             AttrValue::from(messages::smallest_cut_label(&preset.world(), lang))

@@ -174,7 +174,8 @@ impl Writer<'_> {
             );
         }
 
-        // Without writes, the cluster model cannot predict a recovery. The outage result can.
+        // The cluster model does not know when the API will accept writes again, so prefer the
+        // recovery that the outage simulation observed.
         let resolution = |blocker: &cluster::Blocker| {
             if app.all_pods_recovery.is_guaranteed() {
                 cluster::Resolution::WithNext
@@ -182,14 +183,14 @@ impl Writer<'_> {
                 blocker.resolution
             }
         };
-        let blocker = |blocker: &cluster::Blocker| {
+        let describe = |blocker: &cluster::Blocker| {
             let blocker = cluster::Blocker {
                 resolution: resolution(blocker),
                 ..blocker.clone()
             };
             crate::cluster::blocker(&report.during_outage.cluster, &blocker, lang)
         };
-        let mut reasons: Vec<String> = app.blockers.during_outage.iter().map(blocker).collect();
+        let mut reasons: Vec<String> = app.blockers.during_outage.iter().map(describe).collect();
         if reasons.is_empty() {
             // No pods are missing: they are running, but blocked on disk I/O.
             reasons.push(self.rule(Rule::StorageDown));

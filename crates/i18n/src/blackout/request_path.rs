@@ -39,7 +39,7 @@ texts! {
 }
 
 texts! {
-    /// The question that taking a part down answers.
+    /// A question that prompts the reader to take a part down.
     enum Hint {
         Etcd: "etcd が 2 台止まったら、ユーザーは気づく？", "If two etcd members stop, do users notice?";
         LoadBalancer: "逆に、etcd は無事でロードバランサーが止まったら？", "What if etcd is fine, but the load balancer is not?";
@@ -88,7 +88,7 @@ pub struct PartText {
     pub name: &'static str,
     /// What the part does.
     pub role: &'static str,
-    /// The question that taking the part down answers.
+    /// A question that prompts the reader to take the part down.
     pub hint: &'static str,
 }
 

@@ -78,9 +78,9 @@ pub fn step(world: &World, report: &OutageReport, step: &RunbookStep, lang: Lang
             fill(Runbook::Taint.text(lang), &values)
         }
         RunbookStep::DoNotTaint(node) => do_not_taint(report, &[*node], lang),
-        RunbookStep::RepairStorage { machine: index } => fill(
+        RunbookStep::RepairStorage { machine } => fill(
             Runbook::RepairStorage.text(lang),
-            &[("store", machine_name(layout, *index))],
+            &[("store", machine_name(layout, *machine))],
         ),
         RunbookStep::CheckFilesystem(volume) => {
             let name = report

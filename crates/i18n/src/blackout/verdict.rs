@@ -42,8 +42,8 @@ pub fn cause_label(availability: Availability, lang: Lang) -> Option<&'static st
 /// Formats the rounded time until recovery or, if the impact has already ended, how long it
 /// lasted.
 #[must_use]
-pub fn recovery_label(result: Recovery, has_ended: bool, lang: Lang) -> String {
-    let (recovery, time) = match result {
+pub fn recovery_label(recovery: Recovery, has_ended: bool, lang: Lang) -> String {
+    let (template, time) = match recovery {
         Recovery::Unaffected => (RecoveryText::Unaffected, String::new()),
         Recovery::Between(from, to) if has_ended => {
             (RecoveryText::Lasted, format_range(from, to, lang))
@@ -55,7 +55,7 @@ pub fn recovery_label(result: Recovery, has_ended: bool, lang: Lang) -> String {
         Recovery::Uncertain(from) => (RecoveryText::Uncertain, format_range(from, from, lang)),
         Recovery::Never => (RecoveryText::Never, String::new()),
     };
-    fill(recovery.text(lang), &[("time", &time)])
+    fill(template.text(lang), &[("time", &time)])
 }
 
 /// Rounds up to a whole minute, or to a whole second below one minute.
@@ -64,18 +64,19 @@ fn round_up(Millis(time): Millis) -> Millis {
     Millis(time.div_ceil(unit) * unit)
 }
 
+/// Formats a range of durations, rounded to the nearest minute, or second below one minute.
 fn format_range(from: Millis, to: Millis, lang: Lang) -> String {
     let in_minutes = to >= Millis::minutes(1);
     let unit = if in_minutes { 60_000 } else { 1000 };
     let [from, to] = [from, to].map(|Millis(time)| ((time + unit / 2) / unit).max(1));
-    let recovery = match (in_minutes, from == to) {
+    let template = match (in_minutes, from == to) {
         (false, true) => RecoveryText::Seconds,
         (false, false) => RecoveryText::SecondsRange,
         (true, true) => RecoveryText::Minutes,
         (true, false) => RecoveryText::MinutesRange,
     };
     fill(
-        recovery.text(lang),
+        template.text(lang),
         &[("from", &from.to_string()), ("to", &to.to_string())],
     )
 }
@@ -121,8 +122,8 @@ struct VerdictBuilder<'a> {
 impl VerdictBuilder<'_> {
     fn summary(&self, outcome: Outcome) -> String {
         let mut affected = self.apps(|availability| matches!(availability, Availability::None(_)));
-        let down = !affected.is_empty();
-        if !down {
+        let is_any_down = !affected.is_empty();
+        if !is_any_down {
             affected = self.apps(|availability| availability != Availability::All);
         }
         if affected.is_empty() {
@@ -132,11 +133,11 @@ impl VerdictBuilder<'_> {
             Outcome::QuorumAndService if self.is_unnoticed() => Summary::Unnoticed,
             Outcome::QuorumAndService if !affected.is_empty() => Summary::PodsMissing,
             Outcome::QuorumAndService => Summary::Available,
-            Outcome::QuorumAndPartialService if down => Summary::SomeAppsDown,
+            Outcome::QuorumAndPartialService if is_any_down => Summary::SomeAppsDown,
             Outcome::QuorumAndPartialService => Summary::SomeRequestsFail,
             Outcome::QuorumOnly => Summary::AllAppsDown,
             Outcome::ServiceOnly => Summary::NoWrites,
-            Outcome::PartialServiceOnly if down => Summary::NoWritesSomeAppsDown,
+            Outcome::PartialServiceOnly if is_any_down => Summary::NoWritesSomeAppsDown,
             Outcome::PartialServiceOnly => Summary::NoWritesSomeRequestsFail,
             Outcome::Neither => Summary::NoWritesAllAppsDown,
         };
@@ -186,13 +187,13 @@ impl VerdictBuilder<'_> {
             .collect()
     }
 
-    /// Returns the root cause: the one reason without which the others would not matter.
+    /// Explains the root cause of the outcome.
     fn reason(&self) -> String {
         let report = self.report;
         let quorum = &report.during_outage.quorum;
         let voters = quorum.placement().voters();
         let up = quorum.reachability().up.intersection(voters);
-        let members = |cause: Cause| {
+        let with_member_counts = |cause: Cause| {
             let values = [
                 ("up", &*up.len().to_string()),
                 ("voters", &*voters.len().to_string()),
@@ -201,11 +202,11 @@ impl VerdictBuilder<'_> {
         };
         if quorum.leader().is_none() {
             return match report.outcome() {
-                Outcome::ServiceOnly => members(Cause::QuorumLost),
+                Outcome::ServiceOnly => with_member_counts(Cause::QuorumLost),
                 Outcome::Neither => {
                     self.with_names(Cause::QuorumAndLoadBalancerLost, &self.failed_domains())
                 }
-                _ => members(Cause::NoReplacement),
+                _ => with_member_counts(Cause::NoReplacement),
             };
         }
         let affected = self.apps(|availability| availability != Availability::All);
@@ -230,7 +231,7 @@ impl VerdictBuilder<'_> {
             return Cause::PodsReplaced.text(self.lang).into();
         }
         if up != voters {
-            return members(Cause::QuorumKept);
+            return with_member_counts(Cause::QuorumKept);
         }
         self.with_names(Cause::Redundant, &self.failed_domains())
     }

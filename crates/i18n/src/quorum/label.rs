@@ -29,7 +29,7 @@ texts! {
 }
 
 texts! {
-    /// A question that the suggested click answers.
+    /// A question that prompts the reader's next click.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Hint {
         TwoSites:

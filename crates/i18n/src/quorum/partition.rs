@@ -30,7 +30,7 @@ texts! {
 }
 
 texts! {
-    /// A question that the suggested click answers.
+    /// A question that prompts the reader's next click.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Hint {
         LocalWrite:
@@ -149,7 +149,7 @@ pub fn verdict(partition: &Partition, lang: Lang) -> Verdict {
         Outcome::Initial | Outcome::LeaderMoved => (Tone::Plain, Message::Leads, second_vote),
         Outcome::Committed(commit) => {
             args.count = commit.latency().0 as u32;
-            (Tone::Success, Message::Committed, crossings(*commit))
+            (Tone::Success, Message::Committed, latency_reason(*commit))
         }
         Outcome::Rejected(click, Rejection::LeaderUnreachable { member, .. }) => {
             args.member = Some(*member);
@@ -248,7 +248,7 @@ fn template_args(partition: &Partition) -> TemplateArgs<'static> {
 }
 
 /// Explains which round trips of a write cross the VPN.
-fn crossings(commit: Commit) -> Message {
+fn latency_reason(commit: Commit) -> Message {
     match (commit.forwarding, commit.replication) {
         (Millis::ZERO, Millis::ZERO) => Message::NoCrossing,
         (_, Millis::ZERO) => Message::ForwardingCrosses,

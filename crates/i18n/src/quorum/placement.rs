@@ -30,7 +30,7 @@ texts! {
 }
 
 texts! {
-    /// A question that the suggested click answers.
+    /// A question that prompts the reader's next click.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Hint {
         SeparateHosts:
@@ -51,8 +51,8 @@ texts! {
 texts! {
     /// The sentences of the verdict, and the label of a move.
     enum Message {
-        SinglePoints: "単一障害点は {domains}。", "Single point of failure: {domains}.";
-        SeveralPoints: "単一障害点は {domains}。", "Single points of failure: {domains}.";
+        OneSinglePoint: "単一障害点は {domains}。", "Single point of failure: {domains}.";
+        SinglePoints: "単一障害点は {domains}。", "Single points of failure: {domains}.";
         NoSinglePoint: "どれか 1 つを失っても書き込める。", "No single failure stops writes.";
         VotesLeft:
             "{domain} を失うと残りは {total} 票中 {count} 票で、{needed} 票に届かない。",
@@ -94,14 +94,14 @@ pub fn verdict(layout: Layout, lang: Lang) -> Verdict {
         args.fill(message.text(lang), &world, lang)
     };
 
-    let (tone, summary, count) = match points.len() {
+    let (tone, summary, votes_left) = match points.len() {
         0 => (
             Tone::Success,
             Message::NoSinglePoint,
             Message::EnoughVotesLeft,
         ),
-        1 => (Tone::Danger, Message::SinglePoints, Message::VotesLeft),
-        _ => (Tone::Danger, Message::SeveralPoints, Message::VotesLeft),
+        1 => (Tone::Danger, Message::OneSinglePoint, Message::VotesLeft),
+        _ => (Tone::Danger, Message::SinglePoints, Message::VotesLeft),
     };
     let explanation = match layout.finding() {
         Finding::SharedHost(_) => Some(Message::SharedHost),
@@ -110,7 +110,7 @@ pub fn verdict(layout: Layout, lang: Lang) -> Verdict {
         Finding::FourVoters => Some(Message::FourVoters),
         Finding::NoSinglePoint => None,
     };
-    let mut reason = vec![render(count, Domains::singleton(site))];
+    let mut reason = vec![render(votes_left, Domains::singleton(site))];
     reason.extend(explanation.map(|message| message.text(lang).to_owned()));
     Verdict {
         tone,
@@ -119,7 +119,7 @@ pub fn verdict(layout: Layout, lang: Lang) -> Verdict {
     }
 }
 
-/// Returns the name of a role of the fourth member.
+/// Returns the label for the fourth member's role.
 #[must_use]
 pub fn fourth(fourth: Fourth, lang: Lang) -> &'static str {
     let label = match fourth {

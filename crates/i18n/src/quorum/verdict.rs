@@ -28,7 +28,8 @@ pub fn verdict(world: &World, lang: Lang) -> Verdict {
     let connected = votes.connected.len();
     let alive = votes.connected.union(votes.isolated);
     let (summary, reason) = if world.leader().is_some() {
-        let spare = connected + fault_tolerance(votes.total) - votes.total;
+        let unavailable = votes.total - connected;
+        let spare = fault_tolerance(votes.total) - unavailable;
         let margin = match spare {
             0 => render(StatusText::NoMargin, Members::EMPTY, 0),
             _ => render(StatusText::Margin, Members::EMPTY, spare),
@@ -89,7 +90,7 @@ pub fn verdict(world: &World, lang: Lang) -> Verdict {
 }
 
 /// Like [`verdict`], after the failures of `before` were replayed on another placement. The reason
-/// says so, and compares the two placements if their results differ.
+/// mentions the replay, and compares the two placements if their results differ.
 #[must_use]
 pub fn verdict_after_change(before: (Preset, &World), now: &World, lang: Lang) -> Verdict {
     let (preset, before) = before;

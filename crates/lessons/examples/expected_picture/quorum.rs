@@ -49,6 +49,7 @@ pub(crate) fn partition(body: &str) -> Result<Expected, LinkError> {
         stage.is_some_and(|stage| stage < Stage::SteppedDown),
     );
     let steps_done = match state.outcome {
+        // Forwarding, replication and commit.
         Outcome::Committed(_) => 3,
         _ => stage.map_or(0, |stage| stage as usize + 1),
     };

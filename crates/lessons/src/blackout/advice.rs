@@ -192,7 +192,7 @@ mod tests {
     use crate::blackout::state::{OutageDuration, Scenario};
     use crate::blackout::{Example, Recovery};
 
-    /// Returns whether the simulated state is what the step says that it is.
+    /// Returns whether the simulated state meets the step's preconditions.
     fn is_justified(step: &RunbookStep, layout: &Layout, report: &OutageReport) -> bool {
         let state = &report.during_outage;
         let down = layout.affected_by(report.outage.failed);

@@ -110,6 +110,9 @@ const THREE_SITE_LINKS: LinkTable = &[
     ("site-b", "site-c", "vpn-bc"),
 ];
 
+/// The round-trip time of every link between sites.
+const LINK_ROUND_TRIP: Millis = Millis(20);
+
 /// The infrastructure of an example.
 struct Tables {
     machines: MachineTable,
@@ -178,7 +181,7 @@ impl Example {
         let link = |&(a, b, via): &(&str, &str, &str)| Link {
             ends: LinkEnds::Domains(id(a), id(b)),
             dependencies: Dependencies::all([id(via)]),
-            round_trip: Millis(20),
+            round_trip: LINK_ROUND_TRIP,
         };
         let deployment_with_volume = |name, replicas| AppSpec {
             name: Name::new_unchecked(name),

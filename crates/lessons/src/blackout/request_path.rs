@@ -1,5 +1,5 @@
-//! The `request-path` figure: the parts that one request to one app passes through, and etcd, which
-//! is not among them.
+//! The `request-path` figure, which shows the parts that a request to an app depends on. etcd is
+//! not one of them.
 
 use super::state::{DomainName, OutageDuration, Scenario};
 use super::{Availability, Example};
@@ -71,8 +71,8 @@ pub struct Status {
 }
 
 impl Status {
-    /// Simulates the result of the clicks. Each one takes a part down instead of the previous one,
-    /// or restores the part if it is already down.
+    /// Simulates the result of the clicks. At most one part is down at a time, and clicking that
+    /// part again restores it.
     #[must_use]
     pub fn after(clicks: &[Part]) -> Status {
         let toggle = |failed, &part| (failed != Some(part)).then_some(part);
@@ -121,7 +121,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_app_is_shop() {
+    fn shop_index_matches_the_layout() {
         let layout = Example::TwoSites.layout();
         assert_eq!(layout.workloads()[SHOP].name.as_str(), "shop");
     }

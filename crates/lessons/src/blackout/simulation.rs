@@ -1,5 +1,5 @@
-//! Simulates one outage with one timing. Failures are applied to each model, and the state is
-//! sampled after every change.
+//! Simulates one outage for one [`TimingCase`]. Failures are applied to each model, and the state
+//! is sampled after every change.
 
 use super::layout::{AppSpec, Connectivity, Layout, MachineRole};
 use super::report::{Checkpoint, ModelEvent, TimedEvent};
@@ -25,7 +25,7 @@ const PERMANENT_OUTAGE_PERIOD: Millis = Millis::hours(24);
 /// The maximum number of wakeups per stage. More would mean that time is not advancing.
 const MAX_WAKEUPS: usize = 100_000;
 
-/// The values of a quantity, each with the time at which it took effect.
+/// A value over time. Each entry holds the time of a change and the new value.
 pub(super) type TimeSeries<T> = Vec<(Millis, T)>;
 
 /// The result of one simulation.
@@ -121,7 +121,7 @@ impl<'l> Simulation<'l> {
     /// Creates a simulation of the healthy cluster.
     pub(super) fn new(layout: &'l Layout, timing_case: TimingCase) -> Simulation<'l> {
         let quorum = quorum::World::new(layout.etcd_placement().clone(), Settings::default(), None)
-            .expect("no leader is requested");
+            .expect("only an explicit leader can be invalid");
         let cluster = steady_state(layout, timing_case);
         let sandbox = sessions::with_active_sessions(layout);
         let checkpoint = Checkpoint {

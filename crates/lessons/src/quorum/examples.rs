@@ -68,6 +68,9 @@ pub(super) struct PlacementSpec {
 
 type Names = &'static [&'static str];
 
+/// The round-trip time of every link between sites.
+const LINK_ROUND_TRIP: Millis = Millis(20);
+
 impl PlacementSpec {
     /// Returns the placement. The members are named m1, m2 and so on.
     pub(super) fn build(&self) -> Placement {
@@ -89,7 +92,7 @@ impl PlacementSpec {
         let links = self.links.iter().map(|&(a, b, via)| Link {
             ends: LinkEnds::Domains(id(a), id(b)),
             dependencies: dependencies(via),
-            round_trip: Millis(20),
+            round_trip: LINK_ROUND_TRIP,
         });
         Placement::new(domains.collect(), members.collect(), links.collect())
             .expect("the example placements are valid")
@@ -236,6 +239,7 @@ impl Preset {
     /// Returns a cluster with this placement, etcd's default settings, and m1 as the leader.
     #[must_use]
     pub fn world(self) -> World {
-        World::new(self.placement(), Settings::default(), None).expect("no leader is requested")
+        World::new(self.placement(), Settings::default(), None)
+            .expect("only an explicit leader can be invalid")
     }
 }

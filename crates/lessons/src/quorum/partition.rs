@@ -1,5 +1,5 @@
-//! The `partition` figure: what the VPN between two sites adds to a write, and what happens when it
-//! is cut.
+//! The `partition` figure: the latency that a VPN between two sites adds to a write, and what
+//! happens when the VPN is cut.
 //!
 //! The simulator completes an election within one command. [`Failover`] splits it into stages that
 //! the reader can step through.
@@ -132,7 +132,7 @@ impl Stage {
     }
 }
 
-/// The replacement of a leader that was cut off from the majority.
+/// The election of a new leader after the old one is partitioned from the majority.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Failover {
     /// The leader before the cut.
@@ -172,7 +172,7 @@ impl Partition {
     pub fn replay(clicks: &[Click]) -> Partition {
         let world = World::new(PLACEMENT.build(), Settings::default(), None);
         let mut partition = Partition {
-            world: world.expect("no leader is requested"),
+            world: world.expect("only an explicit leader can be invalid"),
             failover: None,
             outcome: Outcome::Initial,
         };
@@ -226,9 +226,10 @@ impl Partition {
     fn apply(&mut self, click: Click) -> Result<Outcome, Rejection> {
         let next_stage = self.next_stage();
         if let Some(failover) = &mut self.failover {
-            failover.stage = next_stage
-                .filter(|_| click == Click::Wait)
-                .unwrap_or(Stage::SteppedDown);
+            failover.stage = match (click, next_stage) {
+                (Click::Wait, Some(stage)) => stage,
+                _ => Stage::SteppedDown,
+            };
         }
         match click {
             Click::MoveLeader(member) => {

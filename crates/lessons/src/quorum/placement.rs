@@ -16,7 +16,7 @@ pub const SLUG: &str = "placement";
 
 const SITES: [&str; 3] = ["site-a", "site-b", "site-c"];
 
-/// A hypervisor. The letter is its site.
+/// A hypervisor. The letter in each variant identifies its site.
 #[derive(
     Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, VariantArray,
 )]
@@ -73,9 +73,9 @@ impl Host {
 pub enum Fourth {
     /// There are only three members.
     Absent,
-    /// It replicates the log but does not vote. etcd has nothing closer to a witness.
+    /// m4 replicates the log but does not vote. This is etcd's closest equivalent of a witness.
     Learner,
-    /// It is a full member.
+    /// m4 is a voting member.
     Voter,
 }
 
@@ -93,9 +93,9 @@ impl Fourth {
 /// What a layout demonstrates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Finding {
-    /// This host runs a majority of three members.
+    /// This host runs at least two of the three members.
     SharedHost(DomainId),
-    /// This site has a majority of three members, on separate hosts.
+    /// This site has at least two of the three members, and no host has more than one.
     MajoritySite(DomainId),
     /// Three members survive any single failure.
     NoSinglePoint,
@@ -156,7 +156,8 @@ impl Layout {
     /// Returns a healthy cluster with this layout.
     #[must_use]
     pub fn world(self) -> World {
-        World::new(self.placement(), Settings::default(), None).expect("no leader is requested")
+        World::new(self.placement(), Settings::default(), None)
+            .expect("only an explicit leader can be invalid")
     }
 
     /// Returns the sites and hosts whose failure alone stops writes.
@@ -227,11 +228,12 @@ mod tests {
 
     /// Returns every layout of three members.
     fn layouts() -> Vec<Layout> {
-        (0..3).fold([Layout::default()].into(), |layouts: Vec<_>, number| {
-            let member = MemberId::numbered(number);
+        let mut layouts = Vec::from([Layout::default()]);
+        for (member, _) in Layout::default().members() {
             let moves = |layout: Layout| Host::ALL.map(|host| layout.with_member_on(member, host));
-            layouts.into_iter().flat_map(moves).collect()
-        })
+            layouts = layouts.into_iter().flat_map(moves).collect();
+        }
+        layouts
     }
 
     #[test]

@@ -72,7 +72,7 @@ impl Plan {
         &self.placement
     }
 
-    /// Returns a link to the state after `commands`. The length is checked when the link is read.
+    /// Returns a link to the state after `commands`. Its length is only checked when decoding.
     ///
     /// ```
     /// use tsunagu_lessons::permalink;

@@ -1,23 +1,23 @@
-//! The status with which a member is drawn.
+//! The status of an etcd member, as shown in the figures.
 
 use tsunagu_model::quorum::{MemberId, ProcessState, Role, World};
 
 /// What an etcd member is doing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MemberStatus {
-    /// It leads a quorum.
+    /// The leader, with a quorum.
     Leader,
-    /// It is a voting member that reaches the leader.
+    /// A voting member that can reach the leader.
     Follower,
-    /// It has lost its quorum, but has not stepped down yet.
+    /// A leader that has lost quorum but has not stepped down yet.
     IsolatedLeader,
-    /// It is running, but reaches no leader.
+    /// A running member that cannot reach a leader.
     Leaderless,
-    /// It is a running learner.
+    /// A running learner.
     Learner,
-    /// It has failed.
+    /// A member that has failed.
     Down,
-    /// It was added but never started.
+    /// A member that was added but never started.
     Unstarted,
 }
 

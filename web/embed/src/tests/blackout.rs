@@ -66,7 +66,7 @@ async fn changing_the_cluster_replays_the_outage() {
 }
 
 #[wasm_bindgen_test]
-async fn an_app_that_is_down_with_all_pods_running_says_why() {
+async fn an_unavailable_app_with_running_pods_shows_the_cause() {
     let figure = MountedFigure::new("blackout").await;
     for (domain, app, text) in [
         ("lb-a", "web", "3/3down: no load balancer"),

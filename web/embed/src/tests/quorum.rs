@@ -28,7 +28,7 @@ fn writes(figure: &MountedFigure) -> String {
 }
 
 /// Returns the members that are marked as leaders.
-fn crowned(figure: &MountedFigure) -> Vec<String> {
+fn marked_leaders(figure: &MountedFigure) -> Vec<String> {
     figure.attributes("[data-member]:has(.crown)", "data-member")
 }
 
@@ -77,11 +77,11 @@ async fn a_host_a_power_supply_and_a_link_each_fail_and_recover() {
 #[wasm_bindgen_test]
 async fn the_leader_is_marked() {
     let figure = MountedFigure::new("quorum").await;
-    assert_eq!(crowned(&figure), ["m1"]);
+    assert_eq!(marked_leaders(&figure), ["m1"]);
     toggle(&figure, "host-1").await;
-    assert_eq!(crowned(&figure), ["m2"]);
+    assert_eq!(marked_leaders(&figure), ["m2"]);
     toggle(&figure, "host-2").await;
-    assert!(crowned(&figure).is_empty());
+    assert!(marked_leaders(&figure).is_empty());
 }
 
 #[wasm_bindgen_test]
@@ -122,14 +122,14 @@ async fn an_isolated_leader_is_replaced_and_forms_no_second_cluster() {
     figure.click("[data-member=m3]").await;
     toggle(&figure, "vpn").await;
     assert_eq!(member_states(&figure), "stale stale stale");
-    assert_eq!(crowned(&figure), ["m3"]);
+    assert_eq!(marked_leaders(&figure), ["m3"]);
 
     figure.click_action("wait").await;
     assert_eq!(member_states(&figure), "writes writes stale");
-    assert_eq!(crowned(&figure), ["m1", "m3"]);
+    assert_eq!(marked_leaders(&figure), ["m1", "m3"]);
 
     figure.click_action("wait").await;
-    assert_eq!(crowned(&figure), ["m1"]);
+    assert_eq!(marked_leaders(&figure), ["m1"]);
     assert_eq!(figure.count("[data-step=done]"), 3);
 
     write_in(&figure, "site-b").await;
@@ -138,7 +138,7 @@ async fn an_isolated_leader_is_replaced_and_forms_no_second_cluster() {
 
     toggle(&figure, "vpn").await;
     assert_eq!(member_states(&figure), "writes writes writes");
-    assert_eq!(crowned(&figure), ["m1"]);
+    assert_eq!(marked_leaders(&figure), ["m1"]);
 }
 
 #[wasm_bindgen_test]

@@ -99,7 +99,7 @@ impl Diagram<'_> {
         }
     }
 
-    /// Says what kind of domain this is or, for a network link, what it connects.
+    /// Renders the kind of a domain or, for a network link, the sites that it connects.
     fn domain_caption(&self, id: DomainId) -> Html {
         let layout = self.demo.layout();
         let domain = |id: DomainId| &layout.domains()[id.index()];
@@ -116,7 +116,7 @@ impl Diagram<'_> {
         }
     }
 
-    /// Says what a machine does or, for a node, which pods it runs.
+    /// Renders the role of a machine or, for a node, its pods.
     fn machine_caption(&self, machine: usize, is_down: bool) -> Html {
         let layout = self.demo.layout();
         let role = layout.machines()[machine].role;

@@ -11,7 +11,7 @@ use yew::prelude::*;
 #[derive(Clone, Copy, PartialEq)]
 enum Health {
     Healthy,
-    /// It works, with fewer pods than desired.
+    /// All requests succeed, but there are fewer pods than desired.
     Reduced,
     /// Some requests fail.
     Degraded,
@@ -26,7 +26,7 @@ struct Row<'a> {
     total: usize,
     health: Health,
     status: String,
-    /// Why requests fail. The count does not explain it, because running pods can be unusable.
+    /// Why requests fail, which can happen even while all pods are running.
     cause: Option<&'static str>,
     recovery: Option<String>,
 }

@@ -41,7 +41,7 @@ pub(super) struct Demo {
     world: World,
     /// The state of the models before any failure.
     pub(super) before: Checkpoint,
-    /// The outages that the reader has not seen yet. Undo and reset do not bring any back.
+    /// The tour goals that have not been reached yet. Undo and reset do not restore any.
     pub(super) remaining_goals: Vec<Goal>,
 }
 
@@ -100,7 +100,7 @@ impl Demo {
         self.clicks.applied()
     }
 
-    /// Returns whether the last click changed a setting, and so simulated the same failure again.
+    /// Returns whether the last click changed a setting, which replays the current failure.
     #[must_use]
     pub(super) fn is_replay(&self) -> bool {
         self.report().is_some()
@@ -129,7 +129,7 @@ impl Demo {
         self.world.report()
     }
 
-    /// Returns the state of the models just before the outage ends.
+    /// Returns the state to display: the end of the outage, or the healthy cluster without one.
     #[must_use]
     pub(super) fn now(&self) -> &Checkpoint {
         self.report()

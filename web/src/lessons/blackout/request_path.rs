@@ -24,7 +24,7 @@ pub const FIGURE: Figure = Figure {
 struct Demo {
     clicks: ClickHistory<Part>,
     status: Status,
-    /// The parts that the reader has not seen fail. The first one is the suggested click.
+    /// The parts that have not been taken down yet. The first one is the suggested click.
     untried: Vec<Part>,
 }
 

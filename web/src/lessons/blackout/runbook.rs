@@ -59,8 +59,8 @@ mod tests {
     use tsunagu_lessons::blackout::state::UserAction;
 
     #[test]
-    fn advice_says_that_pods_are_running_only_of_nodes_that_are_on() {
-        let mut claims = 0;
+    fn still_running_warning_names_only_powered_on_nodes() {
+        let mut warnings = 0;
         for domain in Example::TwoSites.domains() {
             let clicks = [UserAction::ToggleFailure(domain)];
             let world = Scenario::after(Example::TwoSites, &clicks).simulate();
@@ -74,9 +74,9 @@ mod tests {
                     !named.is_empty() && named.iter().all(|(_, node)| node.powered),
                     "{domain}: {step}"
                 );
-                claims += 1;
+                warnings += 1;
             }
         }
-        assert!(claims > 0, "the wording has changed");
+        assert!(warnings > 0, "no step contains \"still running\"");
     }
 }

@@ -1,4 +1,4 @@
-//! The guided tour: the outages that the reader should see, and the click that leads to the next.
+//! The guided tour: a sequence of outages, and the suggested click toward the next one.
 
 use super::reducer::Demo;
 use tsunagu_i18n::blackout::Hint;
@@ -10,7 +10,7 @@ use tsunagu_lessons::blackout::state::{DomainName, OutageDuration, Scenario, Use
 pub(super) struct Goal {
     example: Example,
     domain: DomainName,
-    /// The question that taking the domain down answers.
+    /// A question that prompts the reader to take the domain down.
     hint: Hint,
     /// Whether the outage must be permanent. Otherwise, any duration will do.
     is_permanent: bool,
@@ -18,8 +18,8 @@ pub(super) struct Goal {
 
 /// All goals, in the order of the tour.
 ///
-/// A rack takes the etcd majority and some pods with it, and a site takes everything. A third site
-/// protects etcd, but not the volumes. Even a single node is enough to stop an app for good.
+/// Losing a rack loses quorum and some pods, and losing a site stops every app. A third site
+/// protects etcd, but not the volumes. Even the loss of one node can stop an app permanently.
 pub(super) const GOALS: [Goal; 4] = [
     Goal::new(Example::TwoSites, "rack-a1", Hint::Rack),
     Goal::new(Example::TwoSites, "site-a", Hint::Site),
@@ -64,7 +64,7 @@ impl Goal {
     }
 }
 
-/// Returns the suggested click and its hint, or `None` once the reader has seen every outage.
+/// Returns the suggested click and its hint, or `None` once every goal has been reached.
 pub(super) fn suggest(demo: &Demo) -> Option<(UserAction, Hint)> {
     demo.remaining_goals.first()?.next_click(demo.scenario())
 }
@@ -107,7 +107,8 @@ mod tests {
                     while let Some((click, _)) = goal.next_click(Scenario::after(example, &clicks))
                     {
                         clicks.push(click);
-                        assert!(clicks.len() <= 4, "{goal:?}: {clicks:?}");
+                        // The first click only sets up the starting point.
+                        assert!(clicks[1..].len() <= 3, "{goal:?}: {clicks:?}");
                     }
                 }
             }

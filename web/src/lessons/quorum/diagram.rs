@@ -96,7 +96,7 @@ impl Diagram {
 
 impl ClickTarget {
     /// Returns the command for a click: it fails the domain or, if the domain is down, repairs
-    /// whatever keeps it down.
+    /// its failed dependencies.
     pub(crate) fn toggle(&self, failed: Domains) -> Command {
         let missing = self.dependencies.missing(failed);
         if missing.is_empty() {

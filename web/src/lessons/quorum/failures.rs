@@ -1,4 +1,4 @@
-//! The picture in which every failure domain is a switch.
+//! A diagram of the cluster with an on/off switch for every failure domain.
 
 use super::diagram::{ClickTarget, Group, MemberSlot};
 use super::picture::{Badge, DomainSwitch, Picture, domain_name, member_name};
@@ -16,7 +16,7 @@ pub(crate) struct FailurePictureProps {
     pub(crate) lang: Lang,
     /// The state of the etcd cluster.
     pub(crate) world: Rc<World>,
-    /// Whether to mark the leader. Pasted input does not always name it.
+    /// Whether to mark the leader. `etcdctl` output does not always identify it.
     #[prop_or(true)]
     pub(crate) mark_leader: bool,
     /// The domain to highlight as the suggested click.
@@ -29,7 +29,7 @@ pub(crate) struct FailurePictureProps {
 /// The sites with their members, hosts and links, and the remaining votes.
 ///
 /// A site's whole card is its switch, so the switches for its hosts are below the card. A member
-/// outside any site, as in pasted `etcdctl` output, is itself the switch for its host.
+/// outside any site, as in `etcdctl` output, is itself the switch for its host.
 #[component]
 pub(crate) fn FailurePicture(props: &FailurePictureProps) -> Html {
     let picture = Picture {

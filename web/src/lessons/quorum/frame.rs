@@ -1,4 +1,4 @@
-//! What surrounds the picture in each figure of the lesson: title, toolbar, verdict and guide.
+//! The layout that the lesson's figures share: title, toolbar, verdict and guide.
 
 use crate::figure::{Figure, FigureEvent, FigureProps, use_change};
 use crate::lessons::history::ClickHistory;
@@ -43,7 +43,7 @@ pub(super) struct FrameProps {
     /// `ok`, or the slug of the rule that rejected the last step.
     #[prop_or("ok")]
     pub(super) outcome: &'static str,
-    /// The value of `data-writes`.
+    /// Whether `all`, `some` or `none` of the running voting members accept writes.
     #[prop_or_default]
     pub(super) writes: Option<AttrValue>,
     /// The name of the leader that can commit.
@@ -54,7 +54,7 @@ pub(super) struct FrameProps {
     /// Whether to show the verdict as a failure.
     #[prop_or_default]
     pub(super) rejected: bool,
-    /// The question that the suggested click answers, or `None` at the end of the tour.
+    /// A question that prompts the next click, or `None` at the end of the tour.
     pub(super) hint: Option<&'static str>,
     /// The sentence that sums up the figure.
     pub(super) takeaway: &'static str,

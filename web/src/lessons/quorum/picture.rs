@@ -15,7 +15,7 @@ pub(super) struct Picture<'a> {
     pub(super) world: &'a World,
     /// Renders a site's card and anything below it.
     pub(super) site: &'a dyn Fn(&Group) -> Html,
-    /// Renders the label of a link. Without it, only the sites are drawn.
+    /// Renders the label of a link. If `None`, only the sites are drawn.
     pub(super) link: Option<&'a dyn Fn(&ClickTarget) -> Html>,
 }
 
@@ -79,7 +79,7 @@ impl Badge {
         }
     }
 
-    /// Returns the badge for a status, without telling the leader from its followers.
+    /// Returns the badge for a status, with the leader drawn like its followers.
     pub(super) fn without_leader(status: MemberStatus) -> Badge {
         match status {
             MemberStatus::Leader | MemberStatus::Follower => Badge {

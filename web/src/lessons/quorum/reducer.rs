@@ -37,7 +37,7 @@ pub(super) struct Demo {
     pub(super) before: Option<(Preset, World)>,
     /// The placements in which the reader has already caused a failure.
     pub(super) tried: Vec<Preset>,
-    /// The results that the reader has seen.
+    /// The progress of the guided tour.
     pub(super) tour: Tour,
 }
 

@@ -14,35 +14,35 @@ struct Goal {
     /// The names of the failed domains.
     failed: &'static [&'static str],
     /// The hint for switching to the placement.
-    choose: Hint,
+    choose_hint: Hint,
     /// The hint for failing a domain.
-    fail: Hint,
+    fail_hint: Hint,
 }
 
 const GOALS: [Goal; 4] = [
     Goal {
         preset: Preset::TwoSites,
         failed: &["site-a"],
-        choose: Hint::TwoSites,
-        fail: Hint::TwoSites,
+        choose_hint: Hint::TwoSites,
+        fail_hint: Hint::TwoSites,
     },
     Goal {
         preset: Preset::ThreeSites,
         failed: &["site-a"],
-        choose: Hint::ThreeSites,
-        fail: Hint::ThreeSites,
+        choose_hint: Hint::ThreeSites,
+        fail_hint: Hint::ThreeSites,
     },
     Goal {
         preset: Preset::FourVoters,
         failed: &["site-a"],
-        choose: Hint::FourVoters,
-        fail: Hint::FourVoters,
+        choose_hint: Hint::FourVoters,
+        fail_hint: Hint::FourVoters,
     },
     Goal {
         preset: Preset::ThreeSites,
         failed: &["site-a", "line-bc"],
-        choose: Hint::BackToThreeSites,
-        fail: Hint::Disconnected,
+        choose_hint: Hint::BackToThreeSites,
+        fail_hint: Hint::Disconnected,
     },
 ];
 
@@ -55,7 +55,7 @@ impl Goal {
     }
 }
 
-/// The goals that the reader has not seen yet.
+/// The goals that have not been reached yet.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Tour(Vec<&'static Goal>);
 
@@ -66,7 +66,7 @@ impl Default for Tour {
 }
 
 impl Tour {
-    /// Records that the reader has seen this state.
+    /// Removes the goal that this state reaches, if any.
     pub(super) fn observe(&mut self, preset: Option<Preset>, world: &World) {
         self.0.retain(|goal| {
             preset != Some(goal.preset) || world.failed() != goal.failed_domains(world)
@@ -77,14 +77,17 @@ impl Tour {
     pub(super) fn suggest(&self, preset: Option<Preset>, world: &World) -> Option<(Action, Hint)> {
         let goal = self.0.first()?;
         if preset != Some(goal.preset) {
-            return Some((Action::Choose(goal.preset), goal.choose));
+            return Some((Action::Choose(goal.preset), goal.choose_hint));
         }
         let wanted = goal.failed_domains(world);
         if !world.failed().is_subset(wanted) {
             return Some((Action::History(HistoryAction::Reset), Hint::Reset));
         }
         let domain = wanted.difference(world.failed()).lowest()?;
-        Some((Action::Click(ClickTarget::standalone(domain)), goal.fail))
+        Some((
+            Action::Click(ClickTarget::standalone(domain)),
+            goal.fail_hint,
+        ))
     }
 }
 
@@ -109,7 +112,7 @@ mod tests {
             writable.push(demo.world().leader().is_some());
             let quorum_lost = terminal::cause(&demo.permalink()) == Some(Cause::QuorumLost);
             assert_eq!(quorum_lost, demo.world().leader().is_none());
-            assert!(writable.len() < 20, "the hints loop");
+            assert!(writable.len() < 20, "the tour does not finish");
         }
         assert!(demo.tour.0.is_empty(), "{:?} remain", demo.tour);
         writable
@@ -121,7 +124,7 @@ mod tests {
     }
 
     #[test]
-    fn hints_end_from_every_placement() {
+    fn the_tour_finishes_from_every_placement() {
         for preset in Preset::ALL {
             let fail_all = Command::Fail(preset.placement().domain_ids());
             for failure in [None, Some(&fail_all)] {

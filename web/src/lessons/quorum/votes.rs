@@ -36,9 +36,9 @@ pub(super) fn VoteBar(VoteBarProps { lang, votes }: &VoteBarProps) -> Html {
             </li>
         }
     };
-    let short = (connected < votes.needed).then_some("below-quorum");
+    let below_quorum = (connected < votes.needed).then_some("below-quorum");
     html! {
-        <ol class={classes!("votes", short)} aria-label={Label::Votes.text(*lang)}>
+        <ol class={classes!("votes", below_quorum)} aria-label={Label::Votes.text(*lang)}>
             { for (0..votes.total).map(cell) }
         </ol>
     }

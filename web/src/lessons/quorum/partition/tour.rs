@@ -8,7 +8,7 @@ use tsunagu_lessons::quorum::partition::{Click, Outcome, Partition, Side, Stage}
 enum Goal {
     /// A write that stays in the majority's site.
     LocalCommit,
-    /// A write under a leader in the minority's site.
+    /// A write while the leader is in the minority's site.
     RemoteCommit,
     /// The last stage of a failover.
     Failover,
@@ -16,7 +16,7 @@ enum Goal {
     MinorityWrite,
 }
 
-/// The goals that the reader has not seen yet.
+/// The goals that have not been reached yet.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Tour(Vec<Goal>);
 
@@ -32,9 +32,9 @@ impl Default for Tour {
 }
 
 impl Tour {
-    /// Records that the reader has seen this state.
+    /// Removes the goal that this state reaches, if any.
     pub(super) fn observe(&mut self, state: &Partition) {
-        let seen = match state.outcome {
+        let reached = match state.outcome {
             Outcome::Committed(_) if Side::of(state.leader()) == Side::Minority => {
                 Goal::RemoteCommit
             }
@@ -43,26 +43,26 @@ impl Tour {
             Outcome::Rejected(Click::Write(_), _) => Goal::MinorityWrite,
             _ => return,
         };
-        self.0.retain(|&goal| goal != seen);
+        self.0.retain(|&goal| goal != reached);
     }
 
     /// Returns the next click toward the first remaining goal, with its hint. A failover in
     /// progress is finished first.
     pub(super) fn suggest(&self, state: &Partition) -> Option<(Click, Hint)> {
         let goal = self.0.first()?;
-        let minority_leads = Side::of(state.leader()) == Side::Minority;
+        let is_leader_in_minority = Side::of(state.leader()) == Side::Minority;
         let move_leader = |side: Side| Click::MoveLeader(side.first_member());
         Some(match goal {
             _ if state.next_stage() == Some(Stage::Elected) => (Click::Wait, Hint::Election),
             _ if state.next_stage().is_some() => (Click::Wait, Hint::StepDown),
-            Goal::LocalCommit if minority_leads => {
+            Goal::LocalCommit if is_leader_in_minority => {
                 (move_leader(Side::Majority), Hint::MajorityLeader)
             }
             Goal::LocalCommit => (Click::Write(Side::Majority), Hint::LocalWrite),
             Goal::RemoteCommit | Goal::Failover if state.is_cut() => {
                 (Click::ToggleVpn, Hint::Repair)
             }
-            Goal::RemoteCommit | Goal::Failover if !minority_leads => {
+            Goal::RemoteCommit | Goal::Failover if !is_leader_in_minority => {
                 (move_leader(Side::Minority), Hint::MinorityLeader)
             }
             Goal::RemoteCommit => (Click::Write(Side::Majority), Hint::RemoteWrite),
@@ -89,7 +89,7 @@ mod tests {
                 None => return count,
             }
         }
-        panic!("the hints loop: {clicks:?}");
+        panic!("the tour does not finish: {clicks:?}");
     }
 
     #[test]
@@ -98,9 +98,9 @@ mod tests {
     }
 
     #[test]
-    fn hints_end_from_every_stage_of_a_failover() {
-        let lead = Click::MoveLeader(Side::Minority.first_member());
-        let clicks = [lead, Click::ToggleVpn, Click::Wait, Click::Wait];
+    fn the_tour_finishes_from_every_stage_of_a_failover() {
+        let move_leader = Click::MoveLeader(Side::Minority.first_member());
+        let clicks = [move_leader, Click::ToggleVpn, Click::Wait, Click::Wait];
         for count in 1..=clicks.len() {
             assert!(follow(clicks[..count].to_vec()) > 0);
         }

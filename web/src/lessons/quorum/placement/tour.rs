@@ -21,7 +21,7 @@ enum Route {
     SetFourth(Fourth),
 }
 
-/// The goals that the reader has not seen yet.
+/// The goals that have not been reached yet.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Tour(Vec<Goal>);
 
@@ -57,7 +57,7 @@ impl Default for Tour {
 }
 
 impl Tour {
-    /// Records that the reader has seen this layout.
+    /// Removes the goal that this layout reaches, if any.
     pub(super) fn observe(&mut self, layout: Layout) {
         let finding = layout.finding();
         self.0.retain(|goal| goal.finding != finding);
@@ -106,7 +106,7 @@ mod tests {
             };
             demo = demo.reduce(action);
         }
-        panic!("the hints loop after {actions:?}");
+        panic!("the tour does not finish after {actions:?}");
     }
 
     #[test]
@@ -115,7 +115,7 @@ mod tests {
     }
 
     #[test]
-    fn hints_end_after_any_move() {
+    fn the_tour_finishes_after_any_move() {
         for member in (0..4).map(MemberId::numbered) {
             for host in Host::ALL {
                 let add = Action::SetFourth(Fourth::Voter);
