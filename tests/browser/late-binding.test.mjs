@@ -1,4 +1,4 @@
-// The `late-binding` lesson with a real keyboard. Its behavior is tested in web/embed/src/tests.
+// Keyboard tests for the `late-binding` lesson. Its other tests are in web/embed/src/tests.
 import assert from 'node:assert/strict';
 import { test } from './harness.mjs';
 

@@ -1,4 +1,4 @@
-// The `rule-book` figure with a real keyboard. Its behavior is tested in web/embed/src/tests.
+// Keyboard tests for the `rule-book` figure. Its other tests are in web/embed/src/tests.
 import assert from 'node:assert/strict';
 import { test } from './harness.mjs';
 

@@ -24,7 +24,7 @@ texts! {
 }
 
 texts! {
-    /// The questions that lead through the figure, and its takeaway.
+    /// The questions that guide the reader through the figure, and its takeaway.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Hint {
         TooSmall: "pv-1 は 10G。10Gi の要求に足りる？", "Is pv-1, with 10G, large enough for 10Gi?";
@@ -63,7 +63,7 @@ texts! {
 }
 
 texts! {
-    /// The outcome for the PVC, or for the PV that the reader asked about.
+    /// The outcome for the PVC, or for the PV that the reader clicked.
     enum Summary {
         Initial: "PVC {claim} は {requested} を要求している。", "PVC {claim} requests {requested}.";
         Chosen: "{claim} は {volume} にバインドされる。", "Yes, {claim} binds to {volume}.";
@@ -222,7 +222,7 @@ pub fn verdict(
     };
 
     let volume = &VOLUMES[inspected.or(chosen).unwrap_or_default()];
-    let bytes = |size: Option<i64>| size.map(group_digits).unwrap_or_default();
+    let format_bytes = |size: Option<i64>| size.map(group_digits).unwrap_or_default();
     let values = [
         ("claim", request.value_of(Field::Name)),
         ("requested", request.size.trim()),
@@ -232,17 +232,17 @@ pub fn verdict(
         ("volume_node", volume.node),
         ("node", request.value_of(Field::Node)),
         ("chosen", chosen.map_or("", |index| VOLUMES[index].name)),
-        ("size_bytes", &bytes(volume.quantity().value())),
+        ("size_bytes", &format_bytes(volume.quantity().value())),
         (
             "requested_bytes",
-            &bytes(request.quantity().ok().and_then(|size| size.value())),
+            &format_bytes(request.quantity().ok().and_then(|size| size.value())),
         ),
     ];
     let mut reason = match explanation {
         Explanation::Text(reason) => fill(reason.text(lang), &values),
         Explanation::Rule(rule) => crate::cluster::rule(rule, lang).to_owned(),
     };
-    // A real PVC is never rebound, so say that a changed field creates the objects again.
+    // A real PVC is never rebound, so point out that changing a field recreates the objects.
     if actions.len() > 1 && inspected.is_none() {
         reason.insert_str(0, Reason::Replayed.text(lang));
     }
@@ -253,7 +253,7 @@ pub fn verdict(
     }
 }
 
-/// Returns the verdict on a PV that the reader asked about.
+/// Returns the verdict on the PV that the reader clicked, or `None` if it was not checked.
 fn volume_verdict(volume_match: VolumeMatch) -> Option<(Tone, Summary, Explanation)> {
     let (summary, explanation) = match volume_match {
         VolumeMatch::NotChecked => return None,
@@ -297,11 +297,14 @@ fn claim_verdict(request: &Request, result: &MatchResult) -> (Tone, Summary, Exp
             let is_exact = request
                 .quantity()
                 .is_ok_and(|size| size == VOLUMES[index].quantity());
-            let reason = match (request.waits_for_consumer(), is_exact) {
-                _ if !VOLUMES[index].claim.is_empty() => Reason::Reserved,
-                (true, _) => Reason::DelayedBinding,
-                (_, true) => Reason::Fits,
-                (_, false) => Reason::BoundWhole,
+            let reason = if !VOLUMES[index].claim.is_empty() {
+                Reason::Reserved
+            } else if request.waits_for_consumer() {
+                Reason::DelayedBinding
+            } else if is_exact {
+                Reason::Fits
+            } else {
+                Reason::BoundWhole
             };
             let summary = if is_exact {
                 Summary::BoundExactly
@@ -347,8 +350,8 @@ fn preference_reason(preference: Preference) -> Reason {
 }
 
 /// Formats a number with thousands separators.
-fn group_digits(count: i64) -> String {
-    let digits = count.to_string();
+fn group_digits(number: i64) -> String {
+    let digits = number.to_string();
     let mut text = String::new();
     for (index, digit) in digits.chars().enumerate() {
         if index > 0 && (digits.len() - index).is_multiple_of(3) {

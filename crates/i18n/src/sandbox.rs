@@ -6,7 +6,7 @@ use crate::template::{fill, join_events};
 use crate::{Lang, Tone};
 use messages::{
     ActorName, BasisText, EventText, FinalizerEffectText, HarmText, PhaseName, Reason,
-    RejectionText, StatusText, Teardown,
+    RejectionText, StatusText, TerminationPathName,
 };
 use tsunagu_lessons::late_binding::latency::{Basis, Phase};
 use tsunagu_lessons::late_binding::matrix::{FinalizerEffect, TerminationPath};
@@ -19,7 +19,7 @@ use tsunagu_model::sandbox::{
 /// The name shown for a missing ID, or one that is not in this simulation.
 const UNKNOWN_NAME: &str = "?";
 
-/// The longest list of events that keeps its routine events.
+/// Routine events are omitted from lists with more events than this.
 const MAX_UNFILTERED_EVENTS: usize = 3;
 
 /// Fills a template with the names of the referenced objects, and the slug of a guard.
@@ -29,7 +29,7 @@ fn render(template: &str, world: &World, refs: &ObjectRefs, guard: &str) -> Stri
     let sandbox = refs
         .sandbox
         .and_then(|id| world.sandboxes().get(id.index()));
-    let pod = |id: Option<PodId>| {
+    let pod_name = |id: Option<PodId>| {
         let pod = id.and_then(|id| world.pods().get(id.index()))?;
         world
             .sandboxes()
@@ -43,8 +43,8 @@ fn render(template: &str, world: &World, refs: &ObjectRefs, guard: &str) -> Stri
         &[
             ("claim", &text(claim.map(|claim| &claim.spec.name))),
             ("sandbox", &text(sandbox.map(|sandbox| &sandbox.name))),
-            ("pod", &text(pod(refs.pod))),
-            ("other", &text(pod(refs.other_pod))),
+            ("pod", &text(pod_name(refs.pod))),
+            ("other", &text(pod_name(refs.other_pod))),
             ("volume", &text(volume.map(|volume| &volume.spec.name))),
             ("node", &text(node.map(|node| &node.name))),
             ("name", &text(refs.name.as_ref())),
@@ -419,23 +419,23 @@ pub fn actor(actor: Actor, lang: Lang) -> &'static str {
     name.text(lang)
 }
 
-/// Returns the name of a way in which a pod is terminated.
+/// Describes how a pod is terminated.
 #[must_use]
 pub fn termination_path(path: TerminationPath, lang: Lang) -> &'static str {
     let name = match path {
-        TerminationPath::DeleteClaim => Teardown::DeleteClaim,
-        TerminationPath::ExpireDelete => Teardown::ExpireDelete,
-        TerminationPath::DeleteForeground => Teardown::DeleteForeground,
-        TerminationPath::ExpireForeground => Teardown::ExpireForeground,
-        TerminationPath::ExpireRetain => Teardown::ExpireRetain,
-        TerminationPath::ExpireSandbox => Teardown::ExpireSandbox,
-        TerminationPath::Suspend => Teardown::Suspend,
-        TerminationPath::DeleteSandbox => Teardown::DeleteSandbox,
-        TerminationPath::DeletePod => Teardown::DeletePod,
-        TerminationPath::Drain => Teardown::Drain,
-        TerminationPath::Evict => Teardown::Evict,
-        TerminationPath::NodeFailure => Teardown::NodeFailure,
-        TerminationPath::Restart => Teardown::Restart,
+        TerminationPath::DeleteClaim => TerminationPathName::DeleteClaim,
+        TerminationPath::ExpireDelete => TerminationPathName::ExpireDelete,
+        TerminationPath::DeleteForeground => TerminationPathName::DeleteForeground,
+        TerminationPath::ExpireForeground => TerminationPathName::ExpireForeground,
+        TerminationPath::ExpireRetain => TerminationPathName::ExpireRetain,
+        TerminationPath::ExpireSandbox => TerminationPathName::ExpireSandbox,
+        TerminationPath::Suspend => TerminationPathName::Suspend,
+        TerminationPath::DeleteSandbox => TerminationPathName::DeleteSandbox,
+        TerminationPath::DeletePod => TerminationPathName::DeletePod,
+        TerminationPath::Drain => TerminationPathName::Drain,
+        TerminationPath::Evict => TerminationPathName::Evict,
+        TerminationPath::NodeFailure => TerminationPathName::NodeFailure,
+        TerminationPath::Restart => TerminationPathName::Restart,
     };
     name.text(lang)
 }
@@ -507,19 +507,19 @@ pub fn verdict(world: &World, claim: ClaimId, lang: Lang) -> (Tone, String) {
     }
 
     let pod_state = pod.and_then(|pod| world.pods().get(pod.index()));
-    let mounted = pod_state.is_some_and(|pod| !pod.mounts.is_empty());
+    let is_mounted = pod_state.is_some_and(|pod| !pod.mounts.is_empty());
     let claim_volume = claim_state
         .volume
         .and_then(|id| world.volumes().get(id.index()));
     let has_data =
         |volume: &Volume| volume.phase == VolumePhase::Bound && !volume.written_by.is_empty();
     let status = match (claim_state.deletion, pod_state) {
-        _ if claim_state.removed && !mounted && claim_volume.is_some_and(has_data) => {
+        _ if claim_state.removed && !is_mounted && claim_volume.is_some_and(has_data) => {
             StatusText::EndedVolumeKept
         }
         _ if claim_state.removed => StatusText::Ended,
         _ if claim_state.expired => StatusText::Expired,
-        (Some(_), _) if mounted => StatusText::TerminatingMounted,
+        (Some(_), _) if is_mounted => StatusText::TerminatingMounted,
         (Some(_), _) => StatusText::TerminatingUnmounted,
         (None, None) => StatusText::Claiming,
         (None, Some(pod)) if pod.containers == ContainerState::Stopped => StatusText::Stopped,
@@ -529,8 +529,8 @@ pub fn verdict(world: &World, claim: ClaimId, lang: Lang) -> (Tone, String) {
                 StatusText::WriteBlocked
             }
             Agent::Working(Cwd::Volume { .. }) => StatusText::Working,
-            _ if mounted && pod.signaled => StatusText::Signaled,
-            _ if mounted => StatusText::Mounted,
+            _ if is_mounted && pod.signaled => StatusText::Signaled,
+            _ if is_mounted => StatusText::Mounted,
             _ if claim_volume.is_some_and(|volume| volume.phase == VolumePhase::Pending) => {
                 StatusText::Pending
             }
@@ -543,8 +543,7 @@ pub fn verdict(world: &World, claim: ClaimId, lang: Lang) -> (Tone, String) {
     } else {
         Tone::Plain
     };
-    // Name the volume that the pod actually uses or has mounted, even if it is not the intended
-    // one.
+    // Name the volume that the pod actually uses, which may differ from the claim's volume.
     let volume = pod_state.and_then(|pod| match pod.agent {
         Agent::Working(Cwd::Volume { volume, .. }) => Some(volume),
         _ => pod.mounts.last().map(|mount| mount.volume),

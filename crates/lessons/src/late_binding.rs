@@ -1,5 +1,5 @@
-//! The `late-binding` lesson. It follows [a guide to late binding in GKE Agent Sandbox][guide], which
-//! these modules call "the guide".
+//! The `late-binding` lesson. It follows [a guide to late binding in GKE Agent Sandbox][guide],
+//! which these modules call "the guide".
 //!
 //! Its three figures are [`cold_start`], [`warm_pool`] and [`steps`].
 //!
@@ -24,7 +24,7 @@ pub const SLUG: &str = "late-binding";
 
 /// The state of one of the lesson's figures, which is determined by the reader's actions.
 pub trait Scenario: Sized {
-    /// Something that the reader can do.
+    /// An action that the reader can take.
     type Action: Copy + PartialEq + Serialize + DeserializeOwned;
     /// A result that the guided tour leads to.
     type Goal: Copy + 'static;
@@ -40,10 +40,10 @@ pub trait Scenario: Sized {
     /// Returns the name of the outcome, for `data-outcome`.
     fn outcome_slug(&self) -> &'static str;
 
-    /// Returns whether the figure shows this goal now.
-    fn shows(&self, goal: Self::Goal) -> bool;
+    /// Returns whether the current state meets the goal.
+    fn is_at_goal(&self, goal: Self::Goal) -> bool;
 
-    /// Returns the next action toward a goal that the figure does not show yet.
+    /// Returns the next action toward a goal that has not been reached yet.
     fn action_toward(&self, goal: Self::Goal) -> Self::Action;
 
     /// Returns a link to the state after these actions.
@@ -83,12 +83,12 @@ mod tests {
     use super::*;
     use alloc::vec;
 
-    /// The most clicks that reaching one goal may take.
+    /// The maximum number of suggested actions needed to reach one goal.
     const MAX_HINTS: usize = 12;
 
     /// Asserts that after any `depth` or fewer actions, the link round-trips and the suggested
     /// actions reach each goal.
-    pub(super) fn assert_tour_always_ends<S: Scenario>(actions: &[S::Action], depth: usize) {
+    pub(super) fn assert_tour_terminates<S: Scenario>(actions: &[S::Action], depth: usize) {
         let mut histories = vec![Vec::new()];
         while let Some(history) = histories.pop() {
             let link = S::permalink(&history);
@@ -102,16 +102,16 @@ mod tests {
                 let is_reached = (0..MAX_HINTS).any(|_| {
                     let state = S::replay(&history);
                     history.push(state.action_toward(goal));
-                    state.shows(goal)
+                    state.is_at_goal(goal)
                 });
                 assert!(is_reached, "the tour loops after {link}");
             }
             if history.len() < depth {
-                histories.extend(
-                    actions
-                        .iter()
-                        .map(|&action| [&history[..], &[action]].concat()),
-                );
+                for &action in actions {
+                    let mut longer = history.clone();
+                    longer.push(action);
+                    histories.push(longer);
+                }
             }
         }
     }

@@ -500,7 +500,7 @@ texts! {
 
 texts! {
     /// The ways in which a pod can terminate.
-    pub(crate) enum Teardown {
+    pub(crate) enum TerminationPathName {
         DeleteClaim:
             "SandboxClaim の削除（デフォルトの background）",
             "the SandboxClaim is deleted (background)";

@@ -10,8 +10,8 @@ use tsunagu_lessons::permalink::LinkError;
 use tsunagu_model::sandbox::MountView;
 use tsunagu_model::sandbox::presets::{POD, VOLUME};
 
-/// Replays a link, and expects the outcome of that state.
-fn open<S: Scenario>(body: &str) -> Result<(S, Expected), LinkError> {
+/// Replays a permalink. Returns the resulting state and an expectation for its `data-outcome`.
+fn replay_link<S: Scenario>(body: &str) -> Result<(S, Expected), LinkError> {
     let state = S::replay(&S::parse_permalink(body)?);
     let mut expected = Expected::default();
     expected.one(format!(
@@ -22,7 +22,7 @@ fn open<S: Scenario>(body: &str) -> Result<(S, Expected), LinkError> {
 }
 
 pub(crate) fn cold_start(body: &str) -> Result<Expected, LinkError> {
-    let (race, mut expected) = open::<Race>(body)?;
+    let (race, mut expected) = replay_link::<Race>(body)?;
     for (side, phases) in [("cold", &race.cold), ("warm", &race.warm)] {
         let rows = format!("[data-side={side}] li");
         let estimates = phases.iter().filter(|phase| phase.basis == Basis::Estimate);
@@ -30,7 +30,10 @@ pub(crate) fn cold_start(body: &str) -> Result<Expected, LinkError> {
         expected.count(&rows, phases.len());
         expected.count(format!("{rows}.estimate"), estimates.count());
         expected.count(format!("{rows} a"), links.count());
-        for phase in phases.iter().filter(|_| race.is_started) {
+        if !race.is_started {
+            continue;
+        }
+        for phase in phases {
             let millis = phase.duration.typical.0;
             expected.count(
                 format!("{rows} rect[width='{millis}']"),
@@ -45,7 +48,7 @@ pub(crate) fn cold_start(body: &str) -> Result<Expected, LinkError> {
 }
 
 pub(crate) fn warm_pool(body: &str) -> Result<Expected, LinkError> {
-    let (state, mut expected) = open::<WarmPool>(body)?;
+    let (state, mut expected) = replay_link::<WarmPool>(body)?;
     let world = &state.world;
     for setting in Setting::ALL {
         let name: &str = setting.into();
@@ -56,7 +59,8 @@ pub(crate) fn warm_pool(body: &str) -> Result<Expected, LinkError> {
     }
     expected.count(".pool [data-pod]", world.pool().replicas as usize);
     for id in state.pool_members() {
-        let (name, is_running) = (world.pod_name(id), world.is_running(world.pod(id)));
+        let name = world.pod_name(id);
+        let is_running = world.is_running(world.pod(id));
         expected.one(format!(
             ".pool [data-pod={name}][data-running={is_running}]"
         ));
@@ -82,7 +86,7 @@ pub(crate) fn warm_pool(body: &str) -> Result<Expected, LinkError> {
 }
 
 pub(crate) fn steps(body: &str) -> Result<Expected, LinkError> {
-    let (run, mut expected) = open::<GuideRun>(body)?;
+    let (run, mut expected) = replay_link::<GuideRun>(body)?;
     for frame in &run.frames {
         let row = format!("[data-stage={}]", frame.stage.as_str());
         let world = &frame.world;

@@ -22,7 +22,7 @@ pub enum Conditions {
     NewVolume,
     /// The node already has the image.
     CachedImage,
-    /// The pool has no pod left.
+    /// The pool is empty.
     EmptyPool,
 }
 
@@ -65,7 +65,7 @@ impl Conditions {
 /// The phases that each side goes through before its agent can work.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Race {
-    /// The conditions.
+    /// The conditions that the reader selected.
     pub conditions: Conditions,
     /// Whether the reader has started a race.
     pub is_started: bool,
@@ -91,15 +91,15 @@ impl Scenario for Race {
         let mut cold = latency::cold_start();
         cold.retain(|latency| conditions.requires(latency.phase));
 
-        // The pool starts pods in advance, but it does not provision their volumes.
         let mut warm = cold.clone();
-        warm.retain(|latency| !is_adopted || latency.phase == Phase::Provision);
-        warm.extend(latency::warm_start(
-            MountMethod::Nfs,
-            0,
-            ReadyLocation::Directory,
-        ));
-        warm.retain(|latency| is_adopted || latency.phase != Phase::Adopt);
+        let mut late_binding = latency::warm_start(MountMethod::Nfs, 0, ReadyLocation::Directory);
+        if is_adopted {
+            // The pool starts pods in advance, but it does not provision their volumes.
+            warm.retain(|latency| latency.phase == Phase::Provision);
+        } else {
+            late_binding.retain(|latency| latency.phase != Phase::Adopt);
+        }
+        warm.extend(late_binding);
         Race {
             conditions,
             is_started: !actions.is_empty(),
@@ -119,7 +119,7 @@ impl Scenario for Race {
         }
     }
 
-    fn shows(&self, goal: Conditions) -> bool {
+    fn is_at_goal(&self, goal: Conditions) -> bool {
         self.is_started && self.conditions == goal
     }
 
@@ -131,16 +131,16 @@ impl Scenario for Race {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::late_binding::tests::assert_tour_always_ends;
+    use crate::late_binding::tests::assert_tour_terminates;
 
     #[test]
     fn warm_sandbox_wins_unless_the_pool_is_empty() {
-        let totals = Conditions::ALL.map(|conditions| {
+        let cold_and_warm_millis = Conditions::ALL.map(|conditions| {
             let Race { cold, warm, .. } = Race::replay(&[conditions]);
             [cold, warm].map(|phases| latency::total(&phases).typical.0)
         });
         assert_eq!(
-            totals,
+            cold_and_warm_millis,
             [
                 [15_800, 155],
                 [17_300, 1_655],
@@ -151,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    fn tour_always_ends() {
-        assert_tour_always_ends::<Race>(&Conditions::ALL, 1);
+    fn tour_terminates_from_any_state() {
+        assert_tour_terminates::<Race>(&Conditions::ALL, 1);
     }
 }

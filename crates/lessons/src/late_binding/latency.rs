@@ -1,14 +1,14 @@
 //! How long a session waits for its volume after a cold and a warm start, as a sum of phases.
 //!
-//! Nothing here was measured on GKE. Each phase says whether its duration is published, measured on
-//! our own machine or estimated, so every total is an estimate.
+//! Nothing here was measured on GKE. Each phase records whether its duration is published, measured
+//! on our own machine or estimated. Every total is therefore an estimate.
 
 use alloc::vec;
 use alloc::vec::Vec;
 use tsunagu_model::sandbox::{MountMethod, ReadyLocation};
 use tsunagu_model::time::{Millis, Timing};
 
-/// Links to a path in the agent-sandbox repository, at the commit that was read.
+/// Expands to the URL of a file in the agent-sandbox repository, at a pinned commit.
 macro_rules! agent_sandbox {
     ($path:literal) => {
         agent_sandbox!("2fd412d55ecae90861a101a5424a75473de97c36", $path)
@@ -28,7 +28,7 @@ macro_rules! agent_sandbox {
 pub enum Basis {
     /// Measured by this project, on one machine. See `tests/vectors/mounts.jsonl`.
     Measured,
-    /// Published by the developers. The typical value is their median, or the middle of their range.
+    /// Published upstream. The typical value is the median, or the middle of the published range.
     Published,
     /// Our order-of-magnitude estimate.
     Estimate,
@@ -57,7 +57,7 @@ pub enum Phase {
     Chown,
     /// The agent polls for `.ready`.
     Poll,
-    /// The filesystem's negative lookup cache has to expire first.
+    /// The NFS client's negative lookup cache expires, which makes `.ready` visible.
     NegativeCache,
 }
 
@@ -90,7 +90,7 @@ impl PhaseLatency {
         }
     }
 
-    const fn citing(self, url: &'static str) -> Self {
+    const fn with_url(self, url: &'static str) -> Self {
         PhaseLatency {
             url: Some(url),
             ..self
@@ -105,11 +105,11 @@ pub fn cold_start() -> Vec<PhaseLatency> {
     vec![
         PhaseLatency::new(Phase::Schedule, Estimate, [100, 800, 2_000]),
         PhaseLatency::new(Phase::Provision, Published, [1_000, 1_500, 2_000])
-            .citing("https://docs.cloud.google.com/filestore/docs/manage-agent-volumes"),
+            .with_url("https://docs.cloud.google.com/filestore/docs/manage-agent-volumes"),
         // The quickstart gives 10 to 30 s for the pull and the start together.
         PhaseLatency::new(Phase::Pull, Estimate, [6_000, 12_000, 26_000])
-            .citing(agent_sandbox!("examples/quickstart/README.md?plain=1#L145")),
-        PhaseLatency::new(Phase::Start, Published, [2_500, 3_000, 3_500]).citing(agent_sandbox!(
+            .with_url(agent_sandbox!("examples/quickstart/README.md?plain=1#L145")),
+        PhaseLatency::new(Phase::Start, Published, [2_500, 3_000, 3_500]).with_url(agent_sandbox!(
             "extensions/controllers/sandboxwarmpool_controller.go#L173"
         )),
     ]
@@ -126,21 +126,20 @@ pub fn warm_start(
     ready_location: ReadyLocation,
 ) -> Vec<PhaseLatency> {
     use Basis::{Estimate, Measured, Published};
-    let adopt = PhaseLatency::new(Phase::Adopt, Published, [77, 92, 376]).citing(agent_sandbox!(
+    let adopt = PhaseLatency::new(Phase::Adopt, Published, [77, 92, 376]).with_url(agent_sandbox!(
         "a74ba56f1c911235e8c749dff568c08b19aebeb9",
         "docs/performance-tuning.md#benchmark-data"
     ));
-    // The agent of the guide polls every 50 ms, and that of the reference implementation every
-    // 100 ms.
+    // The agent polls every 50 ms in the guide, and every 100 ms in the reference implementation.
     let (mount, poll) = match method {
         MountMethod::Nfs => (
             PhaseLatency::new(Phase::Mount, Estimate, [8, 25, 100]),
             PhaseLatency::new(Phase::Poll, Published, [0, 25, 50])
-                .citing("https://docs.cloud.google.com/filestore/docs/agent-sandbox-latebind"),
+                .with_url("https://docs.cloud.google.com/filestore/docs/agent-sandbox-latebind"),
         ),
         MountMethod::Bind => (
             PhaseLatency::new(Phase::Mount, Measured, [2, 3, 7]),
-            PhaseLatency::new(Phase::Poll, Published, [0, 50, 100]).citing(agent_sandbox!(
+            PhaseLatency::new(Phase::Poll, Published, [0, 50, 100]).with_url(agent_sandbox!(
                 "examples/latebind-storage-gke-sandbox/sandbox-warmpool.yaml"
             )),
         ),
@@ -162,7 +161,7 @@ pub fn warm_start(
         // The client caches the failed lookup for `acdirmin`, which defaults to 30 s.
         phases.push(
             PhaseLatency::new(Phase::NegativeCache, Measured, [0, 27_000, 30_000])
-                .citing("https://man7.org/linux/man-pages/man5/nfs.5.html"),
+                .with_url("https://man7.org/linux/man-pages/man5/nfs.5.html"),
         );
     }
     phases

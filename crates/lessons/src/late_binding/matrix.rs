@@ -1,14 +1,15 @@
-//! Which finalizer helps on each path that terminates a pod. The table is computed by simulating
-//! the guide's example.
+//! A table of the effect of each finalizer, for each way in which a pod can terminate. It is
+//! computed by simulating the guide's example.
 
+use super::{mount_command, ready_command};
 use alloc::vec;
 use alloc::vec::Vec;
 use strum::VariantArray;
 use tsunagu_model::Model;
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::sandbox::{
-    Cascade, ClaimId, ClaimSpec, Command, ContainerState, MountMode, MountTarget, PodId,
-    ReadyLocation, Rule, SandboxOwner, ShutdownPolicy, VolumeSpec, Wiped, World, presets,
+    Cascade, ClaimId, ClaimSpec, Command, ContainerState, PodId, Rule, SandboxOwner,
+    ShutdownPolicy, VolumeSpec, Wiped, World, presets,
 };
 use tsunagu_model::variants;
 
@@ -63,7 +64,7 @@ pub struct MatrixRow {
     pub path: TerminationPath,
     /// The effect of the claim's finalizer.
     pub claim: FinalizerEffect,
-    /// The effect of the pod's finalizer, given that the claim has one.
+    /// The effect of the pod's finalizer, assuming that the claim also has one.
     pub pod: FinalizerEffect,
     /// Whether the files are wiped with both finalizers in place and the volume mounted.
     pub wiped: bool,
@@ -94,28 +95,32 @@ impl TerminationPath {
     /// Computes the table row for this path.
     #[must_use]
     pub fn row(self) -> MatrixRow {
-        let mounted = |claim_finalizer, pod_finalizer| {
-            self.simulate(SessionSetup {
-                claim_finalizer,
-                pod_finalizer,
-                unmounted: false,
-            })
+        let with_both = SessionSetup {
+            claim_finalizer: true,
+            pod_finalizer: true,
+            unmounted: false,
         };
-        let no_finalizer = mounted(false, false);
-        let claim_only = mounted(true, false);
-        let both = mounted(true, true);
+        let with_claim_only = SessionSetup {
+            pod_finalizer: false,
+            ..with_both
+        };
+        let both = self.simulate(with_both);
+        let claim_only = self.simulate(with_claim_only);
+        let no_finalizer = self.simulate(SessionSetup {
+            claim_finalizer: false,
+            ..with_claim_only
+        });
 
-        // A remaining mount blocks the kubelet, which also keeps the Pod object, so compare
-        // unmounted runs.
-        let unmounted = |pod_finalizer| {
+        // A leftover mount blocks the kubelet's cleanup, which keeps the Pod object even without a
+        // finalizer. Unmount first to isolate the effect of the pod's finalizer.
+        let unmounted = |setup: SessionSetup| {
             self.simulate(SessionSetup {
-                claim_finalizer: true,
-                pod_finalizer,
                 unmounted: true,
+                ..setup
             })
         };
-        let unprotected = unmounted(false);
-        let protected = unmounted(true);
+        let unprotected = unmounted(with_claim_only);
+        let protected = unmounted(with_both);
 
         let claim = if no_finalizer.running {
             FinalizerEffect::NotNeeded
@@ -183,16 +188,8 @@ impl TerminationPath {
         if setup.pod_finalizer {
             apply(Command::AddFinalizer { pod });
         }
-        apply(Command::BindMount {
-            pod,
-            volume,
-            mode: MountMode::ReadWrite,
-            target: MountTarget::Subdirectory,
-        });
-        apply(Command::SignalReady {
-            pod,
-            location: ReadyLocation::Directory,
-        });
+        apply(mount_command(pod));
+        apply(ready_command(pod));
         apply(Command::Settle);
         if setup.unmounted {
             apply(Command::StopAgent { pod });

@@ -1,7 +1,7 @@
 //! The `late-binding` figure: the guide's steps from start to finish.
 //!
 //! One session works on a volume and pauses, and the next resumes with that volume in another pod.
-//! Any steps can be skipped, and the node can be drained halfway.
+//! Any step can be skipped, and the node can be drained halfway.
 //!
 //! Controllers act immediately, with one exception. A container whose agent is still working gets
 //! its grace period, and the next session starts before that period ends.
@@ -32,10 +32,10 @@ pub enum GuideStep {
     /// Mounts the volume into the running pod.
     #[strum(serialize = "mount")]
     Mount,
-    /// Writes `.ready`, which tells the agent to start.
+    /// Writes `.ready`, which signals the agent to start.
     #[strum(serialize = "ready")]
     Ready,
-    /// Tells the agent to exit at the end of the session. The guide omits this step.
+    /// Stops the agent at the end of the session. The guide omits this step.
     #[strum(serialize = "stop-agent")]
     StopAgent,
     /// Runs `umount -l`, as the guide does.
@@ -228,7 +228,7 @@ impl GuideRun {
 }
 
 impl Scenario for GuideRun {
-    /// Flips the switch of a deviation.
+    /// Toggles a deviation.
     type Action = Deviation;
     /// The run that has only this deviation.
     type Goal = Deviation;
@@ -267,11 +267,12 @@ impl Scenario for GuideRun {
         self.outcome().into()
     }
 
-    fn shows(&self, goal: Deviation) -> bool {
-        self.deviations.iter().eq([&goal])
+    fn is_at_goal(&self, goal: Deviation) -> bool {
+        self.deviations.len() == 1 && self.deviations.contains(&goal)
     }
 
     fn action_toward(&self, goal: Deviation) -> Deviation {
+        // Undo every other deviation first.
         let other = self.deviations.iter().find(|&&other| other != goal);
         other.copied().unwrap_or(goal)
     }
@@ -285,7 +286,7 @@ fn is_performed(stage: Stage, deviations: &BTreeSet<Deviation>) -> bool {
     }
 }
 
-/// Drives the orchestrator and the components that act on their own.
+/// Runs the orchestrator's steps and the controllers that react to them.
 struct Runner {
     world: World,
     events: Vec<Event>,
@@ -336,8 +337,8 @@ impl Runner {
             Stage::Drain => {
                 let node = self.world.pod(POD).node.unwrap_or(NodeId::from_index(0));
                 self.try_apply(&Command::Drain { node });
-                // The session was not meant to end, so nothing unmounts the volume within the grace
-                // period.
+                // The orchestrator does not expect the eviction, so it does not unmount the volume
+                // within the grace period.
                 self.try_apply(&Command::Settle);
             }
             Stage::Pause => self.try_apply(&Command::DeleteClaim {
@@ -366,11 +367,11 @@ impl Runner {
 
     /// Creates a session's claim and selects the volume for it. The first call also creates the
     /// volume.
-    fn create_claim(&mut self, finalizer: bool) {
+    fn create_claim(&mut self, has_finalizer: bool) {
         let name = Name::numbered("session-", self.world.claims().len() + 1);
         let claim = ClaimId::from_index(self.world.claims().len() as u32);
         let spec = ClaimSpec {
-            finalizer,
+            finalizer: has_finalizer,
             ..ClaimSpec::new(name)
         };
         self.try_apply(&Command::CreateClaim { spec });
@@ -390,7 +391,8 @@ impl Runner {
 
     /// Resumes as the guide does, with a new claim and the same volume.
     fn start_next_session(&mut self) {
-        self.create_claim(true);
+        let has_finalizer = true;
+        self.create_claim(has_finalizer);
         let next = ClaimId::from_index(self.world.claims().len() as u32 - 1);
         if let Some(pod) = self.world.pod_of(next) {
             let commands = [
@@ -409,19 +411,17 @@ impl Runner {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::late_binding::tests::assert_tour_always_ends;
+    use crate::late_binding::tests::assert_tour_terminates;
 
     /// Returns a run for each combination of deviations.
     fn all_runs() -> impl Iterator<Item = GuideRun> {
         (0..1 << Deviation::all().count()).map(|mask: u32| {
-            let deviations = Deviation::all()
+            let deviations: Vec<Deviation> = Deviation::all()
                 .enumerate()
-                .filter(|(bit, _)| mask >> bit & 1 == 1);
-            GuideRun::replay(
-                &deviations
-                    .map(|(_, deviation)| deviation)
-                    .collect::<Vec<_>>(),
-            )
+                .filter(|&(bit, _)| mask & (1u32 << bit) != 0)
+                .map(|(_, deviation)| deviation)
+                .collect();
+            GuideRun::replay(&deviations)
         })
     }
 
@@ -498,7 +498,7 @@ mod tests {
     }
 
     #[test]
-    fn tour_always_ends() {
-        assert_tour_always_ends::<GuideRun>(&Deviation::all().collect::<Vec<_>>(), 2);
+    fn tour_terminates_from_any_state() {
+        assert_tour_terminates::<GuideRun>(&Deviation::all().collect::<Vec<_>>(), 2);
     }
 }

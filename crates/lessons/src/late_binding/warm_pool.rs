@@ -69,16 +69,16 @@ impl Setting {
     }
 }
 
-/// Something that the reader can do.
+/// An action that the reader can take.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Action {
     /// Performs a step.
     Perform(Step),
-    /// Flips a setting. All steps are replayed as if the template had always been that way.
+    /// Toggles a setting, and replays all steps with the changed template.
     Toggle(Setting),
 }
 
-/// How far the current session has come.
+/// The progress of the current session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Status {
@@ -94,7 +94,7 @@ pub enum Status {
     Working,
     /// The agent works on a volume that has the files of an earlier pod.
     Resumed,
-    /// The agent saw `.ready` but not the volume.
+    /// The agent started because `.ready` is visible, but the volume is not.
     WorkingOutsideVolume,
     /// The agent cannot see `.ready`.
     ReadyNotVisible,
@@ -127,14 +127,14 @@ impl WarmPool {
         self.world.pod_of(self.claim()?)
     }
 
-    /// Returns the pods that wait in the pool, oldest first.
+    /// Returns the pods that are in the pool, oldest first.
     pub fn pool_members(&self) -> impl Iterator<Item = PodId> {
         self.world
             .pod_ids()
             .filter(|&pod| self.world.claim_of(pod).is_none())
     }
 
-    /// Returns how far the current session has come.
+    /// Returns the progress of the current session.
     #[must_use]
     pub fn status(&self) -> Status {
         let world = &self.world;
@@ -165,7 +165,7 @@ impl WarmPool {
             files: 1,
             ..VolumeSpec::new(Name::new_unchecked("data-1"))
         };
-        // The guide does not check the template, and the figure shows what happens then.
+        // The guide does not validate the template, so bypass the guard to show the consequences.
         let bypass = Command::BypassGuard {
             guard: Rule::IncompatibleTemplate,
             bypass: true,
@@ -182,8 +182,8 @@ impl WarmPool {
     }
 
     /// Returns the state after a step. Without a session, the step is tried on a pod in the pool,
-    /// so that the simulator explains why it cannot work.
-    fn after(&self, step: Step) -> Result<World, Rejection> {
+    /// so that the simulator rejects it with a specific rule.
+    fn world_after(&self, step: Step) -> Result<World, Rejection> {
         let mut world = self.world.clone();
         world.run_until_stable();
         let pod = self
@@ -192,6 +192,7 @@ impl WarmPool {
             .unwrap_or(POD);
         match step {
             Step::Claim => {
+                // During a session, reuse its name so that a second SandboxClaim is rejected.
                 let index = self.claim().map_or(world.claims().len(), ClaimId::index);
                 let claim = ClaimId::from_index(index as u32);
                 world.apply(&presets::claim(index + 1))?;
@@ -199,7 +200,8 @@ impl WarmPool {
                     claim,
                     volume: VOLUME,
                 })?;
-                // The pool's new pod keeps starting until the next step, so that the refill shows.
+                // Delay the replacement pod's start until the next step, so that the reader can see
+                // the pool refill.
                 let is_start =
                     |command: &Command| matches!(command, Command::StartContainers { .. });
                 while let Some(command) = world.due_actions().into_iter().find(|due| !is_start(due))
@@ -216,7 +218,7 @@ impl WarmPool {
             Step::Signal => {
                 world.apply(&ready_command(pod))?;
                 world.run_until_stable();
-                // The agent's failure to write is not a failure of the orchestrator's step.
+                // The step succeeds even if the agent cannot write.
                 let _ = world.apply(&Command::Write { pod });
             }
             Step::Pause => {
@@ -257,7 +259,13 @@ impl Scenario for WarmPool {
         }
         let mut state = WarmPool::new(template);
         for &step in &steps {
-            state.rejection = state.after(step).map(|world| state.world = world).err();
+            match state.world_after(step) {
+                Ok(world) => {
+                    state.world = world;
+                    state.rejection = None;
+                }
+                Err(rejection) => state.rejection = Some(rejection),
+            }
         }
         if let Some(Action::Toggle(_)) = actions.last() {
             state.rejection = None;
@@ -272,12 +280,13 @@ impl Scenario for WarmPool {
             .map_or(self.status().into(), |rejection| rejection.rule.as_str())
     }
 
-    fn shows(&self, goal: Status) -> bool {
+    fn is_at_goal(&self, goal: Status) -> bool {
         self.status() == goal
     }
 
     fn action_toward(&self, goal: Status) -> Action {
-        let missing = match goal {
+        // Each goal needs all settings on, except at most one that must be off.
+        let must_be_off = match goal {
             Status::WorkingOutsideVolume => Some(Setting::HostToContainer),
             Status::ReadyNotVisible => Some(Setting::ForceShared),
             _ => None,
@@ -285,8 +294,9 @@ impl Scenario for WarmPool {
         let is_on = |setting: &Setting| setting.is_on(self.world.template());
         let to_switch_on = Setting::ALL
             .into_iter()
-            .find(|setting| !is_on(setting) && Some(*setting) != missing);
-        if let Some(setting) = to_switch_on.or(missing.filter(is_on)) {
+            .find(|setting| !is_on(setting) && Some(*setting) != must_be_off);
+        let to_switch_off = must_be_off.filter(is_on);
+        if let Some(setting) = to_switch_on.or(to_switch_off) {
             return Action::Toggle(setting);
         }
         Action::Perform(match self.status() {
@@ -304,17 +314,12 @@ impl Scenario for WarmPool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::late_binding::tests::assert_tour_always_ends;
+    use crate::late_binding::tests::assert_tour_terminates;
     use Step::{Claim, Mount, Pause, Signal};
 
     fn after(steps: &[Step]) -> WarmPool {
-        WarmPool::replay(
-            &steps
-                .iter()
-                .copied()
-                .map(Action::Perform)
-                .collect::<Vec<_>>(),
-        )
+        let actions: Vec<Action> = steps.iter().copied().map(Action::Perform).collect();
+        WarmPool::replay(&actions)
     }
 
     #[test]
@@ -372,9 +377,9 @@ mod tests {
     }
 
     #[test]
-    fn tour_always_ends() {
+    fn tour_terminates_from_any_state() {
         let steps = Step::ALL.map(Action::Perform);
         let toggles = Setting::ALL.map(Action::Toggle);
-        assert_tour_always_ends::<WarmPool>(&[&steps[..], &toggles].concat(), 3);
+        assert_tour_terminates::<WarmPool>(&[&steps[..], &toggles].concat(), 3);
     }
 }

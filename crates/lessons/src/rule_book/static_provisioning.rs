@@ -289,11 +289,11 @@ impl Request {
             .collect();
         let all_volumes = || (0..).map(VolumeId::from_index).zip(&volumes);
         let node_labels = [Label::new(HOSTNAME, self.value_of(Field::Node))];
-        let delayed = self.waits_for_consumer();
-        let mut found = matcher.find_best_match(all_volumes(), delayed);
+        let is_delayed = self.waits_for_consumer();
+        let mut found = matcher.find_best_match(all_volumes(), is_delayed);
         // With delayed binding, the PV controller only binds a reserved PV. If there is none, the
         // scheduler looks for a PV that is accessible from the pod's node.
-        let selected_node = (delayed && found.is_none()).then_some(&node_labels[..]);
+        let selected_node = (is_delayed && found.is_none()).then_some(&node_labels[..]);
         if let Some(labels) = selected_node {
             let same_class = all_volumes().filter(|(_, volume)| volume.spec.class == spec.class);
             found = matcher.find_match_on_node(same_class, labels);

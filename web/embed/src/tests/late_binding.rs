@@ -24,7 +24,7 @@ async fn warm_sandbox_wins_the_race_unless_the_pool_is_empty() {
 }
 
 #[wasm_bindgen_test]
-async fn every_time_is_an_estimate_or_links_to_its_source() {
+async fn every_duration_is_an_estimate_or_links_to_its_source() {
     let figure = figure_after("cold-start", &["start"]).await;
     assert_eq!(
         figure.count("li:not(.estimate):not(:has(a[href^='https://']))"),
@@ -34,7 +34,7 @@ async fn every_time_is_an_estimate_or_links_to_its_source() {
 }
 
 #[wasm_bindgen_test]
-async fn claim_takes_a_pod_and_the_pool_refills() {
+async fn claim_adopts_a_pod_and_the_pool_refills() {
     let figure = figure_after("warm-pool", &["claim"]).await;
     assert_eq!(figure.attribute(".sandbox", "data-pod"), "warm-1");
     assert_eq!(
@@ -114,7 +114,7 @@ async fn skipping_a_step_does_not_restore_another() {
 }
 
 #[wasm_bindgen_test]
-async fn each_step_says_what_happened() {
+async fn each_step_describes_its_effect() {
     let figure = figure_after("late-binding", &["unmount"]).await;
     assert!(figure.text("[data-stage=unmount]").contains("Skipped"));
     assert!(
@@ -126,7 +126,7 @@ async fn each_step_says_what_happened() {
 }
 
 #[wasm_bindgen_test]
-async fn undo_redo_and_reset_move_through_the_switches() {
+async fn undo_redo_and_reset_update_the_outcome() {
     let figure = figure_after("late-binding", &["unmount"]).await;
     for (tool, outcome) in [("undo", "ok"), ("redo", "files-wiped"), ("reset", "ok")] {
         figure.click_action(tool).await;

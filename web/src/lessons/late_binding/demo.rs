@@ -1,4 +1,4 @@
-//! What the lesson's figures share: the click history, the tour, and everything around the picture.
+//! State and layout shared by the lesson's figures: the click history, the tour and the toolbar.
 
 use crate::figure::{FigureEvent, FigureProps, use_change};
 use crate::lessons::history::ClickHistory;
@@ -24,7 +24,7 @@ pub(super) struct Demo<S: Scenario> {
     /// The number of clicks since the figure was mounted, including those on the toolbar.
     pub(super) click_count: usize,
     history: ClickHistory<S::Action>,
-    /// The goals that the reader has not seen. Undo and reset do not bring any back.
+    /// The goals that the reader has not reached yet. Undo and reset do not affect this list.
     remaining_goals: Vec<S::Goal>,
 }
 
@@ -32,7 +32,7 @@ impl<S: Scenario> Demo<S> {
     fn new(history: ClickHistory<S::Action>, goals: &[S::Goal], click_count: usize) -> Self {
         let scenario = S::replay(history.applied());
         let mut remaining_goals = goals.to_vec();
-        remaining_goals.retain(|&goal| !scenario.shows(goal));
+        remaining_goals.retain(|&goal| !scenario.is_at_goal(goal));
         Demo {
             scenario,
             click_count,
@@ -41,7 +41,7 @@ impl<S: Scenario> Demo<S> {
         }
     }
 
-    /// Returns the suggested action, or `None` once the reader has seen every goal.
+    /// Returns the suggested action, or `None` once the reader has reached every goal.
     pub(super) fn suggestion(&self) -> Option<S::Action> {
         let goal = *self.remaining_goals.first()?;
         Some(self.scenario.action_toward(goal))

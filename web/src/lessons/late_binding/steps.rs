@@ -39,11 +39,11 @@ fn Steps(props: &FigureProps) -> Html {
                 <span>{ messages::narration(run, frame, lang) }</span>
             </span>
         };
-        let deviates = stage
+        let is_deviation = stage
             .deviation()
             .is_some_and(|deviation| run.deviations.contains(&deviation));
         let class = classes!(
-            deviates.then_some("deviates"),
+            is_deviation.then_some("deviates"),
             (frame.world.writers(VOLUME).count() > 1).then_some("concurrent-writers")
         );
         let before = run.frames[..index].last().map(|frame| &frame.world);
@@ -80,7 +80,7 @@ fn Steps(props: &FigureProps) -> Html {
     layout(props, &demo, messages::captions(run, next, lang), picture)
 }
 
-/// A column of the timeline, which is a place where the volume can be.
+/// A column of the timeline, which shows where the volume is mounted.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Column {
     /// The first session's pod.
@@ -92,7 +92,8 @@ enum Column {
 }
 
 impl Column {
-    /// Returns each pod's column that has the volume mounted or open, or else `Unmounted`.
+    /// Returns the columns of the pods that have the volume mounted or open, or `Unmounted` if
+    /// there are none.
     fn with_volume(world: &World, next_pod: PodId) -> Vec<Column> {
         let mut columns = vec![Column::First, Column::Next(next_pod)];
         columns.retain(|column| {
@@ -122,8 +123,8 @@ impl Column {
     }
 }
 
-/// Renders one row of the two pods and of the line that follows the volume. The volume itself is
-/// drawn only where it has moved or its files have changed since `before`.
+/// Renders the columns of one row: the two pods, and the line that tracks the volume. The volume
+/// icon is drawn only if the volume has moved or its files have changed since `before`.
 fn columns(world: &World, before: Option<&World>, next_pod: PodId, lang: Lang) -> Html {
     let files = world.volume(VOLUME).files();
     let files_changed = before.is_none_or(|before| before.volume(VOLUME).files() != files);

@@ -1,4 +1,4 @@
-//! The `warm-pool` figure: one directory, as the node sees it and as the pod sees it.
+//! The `warm-pool` figure: a pod's emptyDir, viewed from the node and from inside the pod.
 
 use super::demo::{layout, on_action, use_demo};
 use super::switch::Switch;
@@ -35,14 +35,14 @@ fn WarmPoolFigure(props: &FigureProps) -> Html {
     layout(props, &demo, captions, picture.render())
 }
 
-/// What one side sees in the emptyDir.
+/// The contents of the emptyDir that are visible from the node, or from the pod.
 #[derive(Clone, Copy, Default)]
 struct Listing {
     has_volume: bool,
     has_ready_file: bool,
 }
 
-/// Everything that the parts of the picture are drawn from.
+/// The inputs for rendering the picture.
 struct Picture<'a> {
     state: &'a WarmPool,
     next: Option<Action>,

@@ -8,10 +8,10 @@ use tsunagu_model::volume::AccessMode;
 use tsunagu_ui::components::{Choice, ChoiceOption, Icon, Shape};
 use yew::prelude::*;
 
-/// The sizes to try: two that look alike, one that looks valid but is not, and one that no PV has.
+/// The sizes to choose from. `10GB` is not a valid quantity, and `50Gi` is larger than every PV.
 const SIZES: [&str; 4] = ["10G", "10Gi", "10GB", "50Gi"];
 
-/// The access modes that make a difference for these PVs.
+/// The access modes to choose from. The lesson's PVs support no others.
 const MODES: [AccessMode; 2] = [AccessMode::ReadWriteOnce, AccessMode::ReadWriteMany];
 
 /// Properties for [`Manifests`].
@@ -118,8 +118,8 @@ fn field_options(request: &Request, field: Field, lang: Lang) -> Vec<(ChoiceOpti
     let mut options = Vec::new();
     for (index, &value) in field.options().iter().enumerate() {
         let click = UserAction::SelectOption(field, index);
-        // Selecting `standard` is equivalent to omitting the class, so it is shown only if a link
-        // sets it.
+        // Selecting `standard` is equivalent to omitting the class, so it is shown only if a
+        // permalink sets it.
         if value == "standard" && !request.is_unchanged_by(&click) {
             continue;
         }
@@ -133,18 +133,18 @@ fn field_options(request: &Request, field: Field, lang: Lang) -> Vec<(ChoiceOpti
     options
 }
 
-/// Returns the options for the size, including a custom size that a link has set.
+/// Returns the options for the size, including a custom size from a permalink.
 fn size_options(request: &Request) -> Vec<(ChoiceOption, UserAction)> {
     let size_option =
         |value, size: &str| (option(value, size), UserAction::SetSize(size.to_owned()));
     let mut options: Vec<_> = SIZES.iter().map(|&size| size_option(size, size)).collect();
-    if !SIZES.contains(&&*request.size) {
+    if !SIZES.contains(&request.size.as_str()) {
         options.push(size_option("own", &request.size));
     }
     options
 }
 
-/// Renders the values that only a link can set.
+/// Renders the values that only a permalink can set.
 fn read_only_fields(request: &Request) -> Vec<Html> {
     let line = |name: &str, value: &str| html! { <code>{ name }{ ": " }<b>{ value }</b></code> };
     let mut lines = Vec::new();
@@ -152,10 +152,7 @@ fn read_only_fields(request: &Request) -> Vec<Html> {
     let modes: Vec<_> = request.modes.iter().map(|mode| mode.as_str()).collect();
     let modes = modes.join(", ");
     if MODES.iter().all(|mode| mode.as_str() != modes) {
-        lines.push(line(
-            "accessModes",
-            if modes.is_empty() { "[]" } else { &modes },
-        ));
+        lines.push(line("accessModes", &modes));
     }
     for (name, field) in [
         ("volumeMode", Field::VolumeMode),

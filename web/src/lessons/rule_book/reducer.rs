@@ -16,7 +16,7 @@ pub(super) enum Action {
     Undo,
     /// Redoes the last undone click.
     Redo,
-    /// Returns to the opening question.
+    /// Clears the click history.
     Reset,
 }
 
@@ -24,7 +24,7 @@ pub(super) enum Action {
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Demo {
     clicks: ClickHistory<UserAction>,
-    /// The results that the reader has not seen yet. Undo and reset do not bring any back.
+    /// The goals that the reader has not reached yet. Undo and reset do not affect this list.
     pub(super) remaining_goals: Vec<Goal>,
 }
 
@@ -40,7 +40,7 @@ impl Reducible for Demo {
             Action::Reset => demo.clicks = Vec::new().into(),
         }
         let clicks = demo.clicks.applied();
-        demo.remaining_goals.retain(|goal| !goal.is_shown(clicks));
+        demo.remaining_goals.retain(|goal| !goal.is_reached(clicks));
         Rc::new(demo)
     }
 }
@@ -51,7 +51,7 @@ impl Demo {
     pub(super) fn from_permalink(body: &str) -> Demo {
         let clicks = rule_book::parse_permalink(body).unwrap_or_default();
         let mut remaining_goals = Goal::ALL.to_vec();
-        remaining_goals.retain(|goal| !goal.is_shown(&clicks));
+        remaining_goals.retain(|goal| !goal.is_reached(&clicks));
         Demo {
             remaining_goals,
             clicks: clicks.into(),

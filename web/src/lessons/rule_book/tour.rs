@@ -1,4 +1,4 @@
-//! The guided tour: the results that the reader should see, and the click that leads to the next.
+//! The guided tour: the results that the reader should see, and the clicks that lead to them.
 
 use super::reducer::Demo;
 use tsunagu_i18n::rule_book::Hint;
@@ -17,11 +17,11 @@ pub(super) enum Goal {
     ExactSize,
     /// With `Immediate`, the PVC binds to a PV that its pod cannot use.
     WrongNode,
-    /// With `WaitForFirstConsumer`, it does not.
+    /// With `WaitForFirstConsumer`, the PVC binds to a PV that its pod can use.
     RightNode,
     /// The default StorageClass provisions a PV.
     Provisioned,
-    /// It cannot provision a ReadWriteMany one.
+    /// The default StorageClass cannot provision a ReadWriteMany PV.
     Pending,
 }
 
@@ -38,7 +38,7 @@ impl Goal {
     ];
 
     /// Returns whether the figure shows this result after `clicks`.
-    pub(super) fn is_shown(self, clicks: &[UserAction]) -> bool {
+    pub(super) fn is_reached(self, clicks: &[UserAction]) -> bool {
         self.next_click(clicks).is_none()
     }
 
@@ -103,7 +103,7 @@ mod tests {
     use yew::Reducible;
 
     /// Follows the suggestions to the takeaway. Returns the outcome of each click.
-    fn follow(mut demo: Rc<Demo>) -> Vec<&'static str> {
+    fn follow_tour(mut demo: Rc<Demo>) -> Vec<&'static str> {
         let mut outcomes = Vec::new();
         while let Some((click, _)) = suggest(&demo) {
             demo = demo.reduce(Action::Click(click));
@@ -117,7 +117,7 @@ mod tests {
     #[test]
     fn tour_takes_one_click_per_result() {
         assert_eq!(
-            follow(Rc::new(Demo::from_permalink(""))),
+            follow_tour(Rc::new(Demo::from_permalink(""))),
             [
                 "volume-too-small",
                 "ok",
@@ -131,7 +131,7 @@ mod tests {
     }
 
     #[test]
-    fn tour_ends_after_any_two_actions() {
+    fn tour_terminates_after_any_two_actions() {
         let clicks = Goal::ALL.into_iter().flat_map(Goal::required_clicks);
         let actions: Vec<_> = clicks
             .map(|(click, _)| click)
@@ -145,13 +145,13 @@ mod tests {
         for first in &actions {
             for second in &actions {
                 let demo = Rc::new(Demo::from_permalink(""));
-                follow(demo.reduce(first.clone()).reduce(second.clone()));
+                follow_tour(demo.reduce(first.clone()).reduce(second.clone()));
             }
         }
     }
 
     #[test]
-    fn terminal_output_is_diagnosed_as_the_figure_explains_it() {
+    fn diagnosis_of_terminal_output_agrees_with_the_figure() {
         let mode = |mode: AccessMode| UserAction::SetAccessMode(mode as usize);
         let mut clicks = Vec::new();
         for (click, cause) in [
