@@ -202,7 +202,7 @@ pub fn verdict(
     lang: Lang,
 ) -> Verdict {
     let inspected = match actions.last() {
-        Some(&UserAction::Guess(index)) => Some(index),
+        Some(&UserAction::CheckVolume(index)) => Some(index),
         _ => None,
     };
     let chosen = match result.outcome {

@@ -18,9 +18,8 @@ const MAX_SIZE_LEN: usize = 40;
 /// An action that the reader can take.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum UserAction {
-    /// Guesses that the PV with this index in [`VOLUMES`] is the match. This does not change the
-    /// PVC.
-    Guess(usize),
+    /// Checks the PV with this index in [`VOLUMES`] against the PVC. This does not change the PVC.
+    CheckVolume(usize),
     /// Sets the requested size.
     SetSize(String),
     /// Requests only the access mode with this index in [`AccessMode::ALL`].
@@ -33,7 +32,7 @@ impl Request {
     /// Applies an action to the request.
     pub fn apply(&mut self, action: &UserAction) {
         match action {
-            UserAction::Guess(_) => {}
+            UserAction::CheckVolume(_) => {}
             UserAction::SetSize(size) => self.size.clone_from(size),
             UserAction::SetAccessMode(index) => self.modes = AccessMode::ALL[*index].into(),
             UserAction::SelectOption(field, index) => {
@@ -65,7 +64,7 @@ impl UserAction {
     /// Returns whether the action's index or text is within its limits.
     fn is_valid(&self) -> bool {
         match self {
-            UserAction::Guess(index) => *index < VOLUMES.len(),
+            UserAction::CheckVolume(index) => *index < VOLUMES.len(),
             UserAction::SetSize(size) => size.chars().count() <= MAX_SIZE_LEN,
             UserAction::SetAccessMode(index) => *index < AccessMode::ALL.len(),
             UserAction::SelectOption(field, index) => *index < field.options().len(),
@@ -102,7 +101,7 @@ mod tests {
             UserAction::SetSize("1.5 Gi+繋".into()),
             UserAction::SetSize(String::new()),
         ];
-        actions.extend((0..VOLUMES.len()).map(UserAction::Guess));
+        actions.extend((0..VOLUMES.len()).map(UserAction::CheckVolume));
         actions.extend((0..AccessMode::ALL.len()).map(UserAction::SetAccessMode));
         for field in Field::ALL {
             actions.extend(
@@ -125,11 +124,11 @@ mod tests {
         let too_long = UserAction::SetSize("1".repeat(MAX_SIZE_LEN + 1));
         for action in [
             UserAction::SetAccessMode(AccessMode::ALL.len()),
-            UserAction::Guess(VOLUMES.len()),
+            UserAction::CheckVolume(VOLUMES.len()),
             UserAction::SelectOption(Field::Class, Field::Class.options().len()),
             too_long,
         ] {
-            let link = permalink(&[UserAction::Guess(0), action.clone()]);
+            let link = permalink(&[UserAction::CheckVolume(0), action.clone()]);
             assert_eq!(
                 parse_permalink(permalink::body(&link)),
                 Err(LinkError::InvalidState),

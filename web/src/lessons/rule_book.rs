@@ -83,7 +83,7 @@ pub fn RuleBook(props: &FigureProps) -> Html {
     let (next, hint) = tour::suggest(&demo).unzip();
     let has_clicked = !demo.clicks().is_empty();
     let inspected = match demo.clicks().last() {
-        Some(&UserAction::Guess(index)) => Some(index),
+        Some(&UserAction::CheckVolume(index)) => Some(index),
         _ => None,
     };
     let messages::Verdict {

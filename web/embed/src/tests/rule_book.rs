@@ -8,7 +8,7 @@ fn volume_outcomes(figure: &MountedFigure) -> Vec<String> {
 }
 
 #[wasm_bindgen_test]
-async fn after_a_guess_every_pv_shows_whether_it_matches() {
+async fn after_the_first_click_every_pv_shows_whether_it_matches() {
     let figure = MountedFigure::new("rule-book").await;
     assert_eq!(
         volume_outcomes(&figure),

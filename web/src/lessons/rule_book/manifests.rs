@@ -139,7 +139,7 @@ fn size_options(request: &Request) -> Vec<(ChoiceOption, UserAction)> {
         |value, size: &str| (option(value, size), UserAction::SetSize(size.to_owned()));
     let mut options: Vec<_> = SIZES.iter().map(|&size| size_option(size, size)).collect();
     if !SIZES.contains(&request.size.as_str()) {
-        options.push(size_option("own", &request.size));
+        options.push(size_option("custom", &request.size));
     }
     options
 }

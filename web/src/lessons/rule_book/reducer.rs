@@ -87,7 +87,9 @@ impl Demo {
         match (self.clicks().last(), outcome) {
             (None, _) => "ok",
             (_, Outcome::InvalidQuantity(_)) => "invalid-quantity",
-            (Some(&UserAction::Guess(index)), _) if matches[index] != VolumeMatch::NotChecked => {
+            (Some(&UserAction::CheckVolume(index)), _)
+                if matches[index] != VolumeMatch::NotChecked =>
+            {
                 match matches[index] {
                     VolumeMatch::Mismatch(rule) => rule.as_str(),
                     _ => "ok",

@@ -46,7 +46,7 @@ impl Goal {
     fn next_click(self, clicks: &[UserAction]) -> Option<(UserAction, Hint)> {
         let request = Request::from_actions(clicks);
         let is_needed = |(click, _): &(UserAction, Hint)| match click {
-            UserAction::Guess(_) => clicks.last() != Some(click),
+            UserAction::CheckVolume(_) => clicks.last() != Some(click),
             _ => !request.is_unchanged_by(click),
         };
         self.required_clicks().into_iter().find(is_needed)
@@ -67,8 +67,8 @@ impl Goal {
             Hint::WaitForFirstConsumer,
         );
         let node_b = (select(Field::Node, "node-b"), Hint::OtherNode);
-        let check_pv_1 = (UserAction::Guess(0), Hint::TooSmall);
-        let check_pv_3 = (UserAction::Guess(2), Hint::Outranked);
+        let check_pv_1 = (UserAction::CheckVolume(0), Hint::TooSmall);
+        let check_pv_3 = (UserAction::CheckVolume(2), Hint::Outranked);
         match self {
             Goal::TooSmall => vec![binary, manual, once, check_pv_1],
             Goal::Outranked => vec![binary, manual, once, immediate, check_pv_3],
@@ -155,7 +155,7 @@ mod tests {
         let mode = |mode: AccessMode| UserAction::SetAccessMode(mode as usize);
         let mut clicks = Vec::new();
         for (click, cause) in [
-            (UserAction::Guess(0), Cause::Healthy),
+            (UserAction::CheckVolume(0), Cause::Healthy),
             (UserAction::SetSize("10G".into()), Cause::Healthy),
             (mode(AccessMode::ReadWriteMany), Cause::Healthy),
             (select(Field::Class, ""), Cause::ProvisioningFailed),

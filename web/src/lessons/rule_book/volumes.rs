@@ -66,7 +66,7 @@ pub(super) fn VolumeList(props: &VolumeListProps) -> Html {
             VolumeMatch::Outranked(_) => ("outranked", None, None),
             VolumeMatch::Mismatch(rule) => (rule.as_str(), Some(Shape::Cross), Some(rule)),
         };
-        let click = UserAction::Guess(index);
+        let click = UserAction::CheckVolume(index);
         let class = classes!(
             (next.as_ref() == Some(&click)).then_some("suggested"),
             (*inspected == Some(index)).then_some("inspected")
