@@ -6,6 +6,8 @@ import { demo, host, launch, mounts, ready as waitUntilReady } from './browser/s
 import { serve } from './browser/server.mjs';
 
 const CLICKS = 500;
+const WARMUP_CLICKS = 50;
+const BLOCKS = 5;
 const COLD_STARTS = 15;
 const THROTTLED_STARTS = 5;
 /** Lighthouse's "slow 4G": a round trip of 150 ms, 1.6 Mbit/s down and 750 kbit/s up. */
@@ -87,7 +89,7 @@ const measureClicks = (page, { selector }, count) =>
  * Opens a URL on a throttled connection with an empty cache, and clicks as soon as there is a
  * button. Returns the milliseconds from the start of the navigation until the result is shown.
  */
-async function firstWorkingClick(url) {
+async function measureFirstClick(url) {
   const context = await browser.newContext({ viewport: { width: 688, height: 900 } });
   const page = await context.newPage();
   const client = await context.newCDPSession(page);
@@ -95,13 +97,13 @@ async function firstWorkingClick(url) {
   await client.send('Network.emulateNetworkConditions', SLOW_4G);
   await page.goto(site.url + url, { waitUntil: 'commit' });
   await page.locator('[data-node="node-b"] [data-action="attach"]:visible').click();
-  const time = await page.waitForFunction(() => {
+  const timeHandle = await page.waitForFunction(() => {
     const root = document.querySelector('tsunagu-demo')?.shadowRoot ?? document;
     return root.querySelector('[data-outcome="attached-elsewhere"]') && performance.now();
   });
-  const result = await time.jsonValue();
+  const time = await timeHandle.jsonValue();
   await context.close();
-  return result;
+  return time;
 }
 
 const quantile = (times, fraction) =>
@@ -113,10 +115,10 @@ const times = new Map(subjects.map(subject => [subject, []]));
 const openPages = new Map();
 for (const subject of subjects) openPages.set(subject, await open(subject));
 // Warm up, then alternate so that background load affects both alike.
-for (const subject of subjects) await measureClicks(openPages.get(subject), subject, 50);
-for (let block = 0; block < 5; block++) {
+for (const subject of subjects) await measureClicks(openPages.get(subject), subject, WARMUP_CLICKS);
+for (let block = 0; block < BLOCKS; block++) {
   for (const subject of subjects) {
-    const samples = await measureClicks(openPages.get(subject), subject, CLICKS / 5);
+    const samples = await measureClicks(openPages.get(subject), subject, CLICKS / BLOCKS);
     times.get(subject).push(...samples);
   }
 }
@@ -136,7 +138,7 @@ for (let round = 0; round < COLD_STARTS; round++) {
 const throttledTimes = new Map();
 for (const [name, url] of Object.entries({ embed: tsunagu.url, page: '/page/' })) {
   const samples = [];
-  for (let round = 0; round < THROTTLED_STARTS; round++) samples.push(await firstWorkingClick(url));
+  for (let round = 0; round < THROTTLED_STARTS; round++) samples.push(await measureFirstClick(url));
   throttledTimes.set(name, samples);
 }
 await browser.close();
@@ -144,7 +146,7 @@ await site.close();
 
 const ratio = quantile(times.get(tsunagu), 0.5) / quantile(times.get(vue), 0.5);
 const verdict = isMet => (isMet ? 'met' : 'MISSED');
-const clickRow = (name, samples) => [
+const latencyRow = (name, samples) => [
   name,
   ...[0.1, 0.5, 0.99].map(fraction => ms(quantile(samples, fraction))),
   '',
@@ -161,13 +163,13 @@ const startupRow = (name, samples, budget) => {
 };
 const rows = [
   ['', 'p10', 'p50', 'p99', 'budget'],
-  clickRow('click, Tsunagu', times.get(tsunagu)),
-  clickRow('click, Vue baseline', times.get(vue)),
+  latencyRow('click, Tsunagu', times.get(tsunagu)),
+  latencyRow('click, Vue baseline', times.get(vue)),
   ['ratio of medians', '', ratio.toFixed(2), '', `1 ${verdict(ratio <= 1)}`],
   startupRow('first click', firstClickTimes, 15),
   startupRow('ready after first byte', readyTimes, 150),
   ...[...throttledTimes].map(([name, samples]) =>
-    clickRow(`first working click on 4G, ${name}`, samples),
+    latencyRow(`first working click on 4G, ${name}`, samples),
   ),
 ];
 const widths = rows[0].map((_, column) => Math.max(...rows.map(row => row[column].length)));

@@ -65,10 +65,10 @@ export const readDiagnosis = async text => {
   }
   const all = selector =>
     [...document.querySelectorAll(`.why :is(${selector})`)].map(item => item.textContent);
-  const answer = document.querySelector('.diagnosis');
+  const diagnosis = document.querySelector('.diagnosis');
   return (
-    answer && {
-      ...answer.dataset,
+    diagnosis && {
+      ...diagnosis.dataset,
       others: all('.objects button').slice(1),
       verdict: all('[data-role="verdict"]')[0],
       because: all('.causes .number + span'),
@@ -101,7 +101,10 @@ export const trySend = async url => {
   );
 };
 
-/** Returns about `lines` lines of routine events, followed by the node-not-ready example. */
+/**
+ * Returns an input of `lines` lines: routine events, followed by the node-not-ready example. The
+ * header, the blank line and the example take 17 of the lines.
+ */
 export const longInput = lines =>
   'LAST SEEN   TYPE     REASON    OBJECT   MESSAGE\n' +
   Array.from(

@@ -17,17 +17,14 @@ export const maxHeights = {
   blackout: { wide: 640, narrow: 900 },
 };
 
-
-/** The height in pixels that a small phone shows at once. A control and its verdict must fit. */
+/** A small phone's screen height in pixels. A control and the verdict must both fit within it. */
 export const PHONE_SCREEN_HEIGHT = 640;
 
 /** The elements that a reader can click. The links and the clipboard are tested elsewhere. */
 export const CONTROLS =
   'button:not([data-action="copy-link"], [data-action="copy-command"]), input';
 
-/**
- * Runs in the page. Returns the layout problems of a figure, which must be entirely in the viewport.
- */
+/** Runs in the page. Returns the layout problems of a figure that is entirely in the viewport. */
 export const layoutProblems = root => {
   const problems = new Set();
   const name = element =>
@@ -45,11 +42,12 @@ export const layoutProblems = root => {
       .elementFromPoint(box.left + box.width / 2, box.top + box.height / 2);
     if (!(control.closest('label') ?? control).contains(hit))
       problems.add(`${name(control)} is covered`);
+    // WCAG 2.2 requires 24 px. Allow half a pixel for rounding.
     if (Math.min(box.width, box.height) < 23.5) problems.add(`${name(control)} is under 24 px`);
   }
 
-  /** Returns the boxes that text in an element must stay inside, or null if it is hidden. */
   const cache = new Map([[root, [root.getBoundingClientRect()]]]);
+  /** Returns the boxes that text in an element must stay inside, or null if it is hidden. */
   const boundsOf = element => {
     if (cache.has(element)) return cache.get(element);
     const outer = boundsOf(element.parentElement);
@@ -88,7 +86,9 @@ export const layoutProblems = root => {
   const hints = root.querySelectorAll('[data-role="hint"]').length;
   const takeaways = root.querySelectorAll('[data-role="takeaway"]').length;
   if (hints + takeaways !== 1) problems.add('expected either a hint or the takeaway');
-  if (hints > 0 !== !!root.querySelector('.suggested'))
+  const hasHint = hints > 0;
+  const hasSuggestedControl = root.querySelector('.suggested') !== null;
+  if (hasHint !== hasSuggestedControl)
     problems.add('a hint and a suggested control must appear together');
   if (root.querySelector(':disabled')) problems.add('a control is disabled');
   if (document.documentElement.scrollWidth > innerWidth) problems.add('the page scrolls sideways');

@@ -1,7 +1,7 @@
-// Every figure, under real mouse clicks: first its hints, then random clicks, then the hints again.
-// After each click the layout must be sound and the picture must agree with the simulator.
+// Tests every figure with real mouse clicks: follows its hints, clicks at random, and follows the
+// hints again. After each click, the layout must be intact and the picture must match the model.
 //
-// TSUNAGU_FIGURES=a,b selects figures, and TSUNAGU_SEED other random clicks.
+// TSUNAGU_FIGURES=a,b selects the figures to test, and TSUNAGU_SEED changes the random clicks.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { CONTROLS, PHONE_SCREEN_HEIGHT, layoutProblems, maxHeights } from './figures.mjs';
@@ -15,6 +15,7 @@ const screens = { wide: 720, narrow: 360 };
 
 /** Runs in the page. Defines `window.inspect`, which checks the figure and picks the next click. */
 const defineInspect = ({ slug, controls, maxHeight, screenHeight, seed }) => {
+  // The Park-Miller generator, because Math.random() cannot be seeded.
   const random = () => (seed = (seed * 48271) % 2147483647) / 2147483647;
   window.states = new Map();
   let clicked;

@@ -123,15 +123,14 @@ export function lesson(page, scope = '') {
   const find = selector => root.locator(selector);
   const state = () =>
     root.evaluate(root => {
-      const named = (list, name) => list.map(name);
-      const pod = pod => `${pod.closest('[data-node]')?.dataset.node}/${pod.dataset.pod}`;
+      const podPath = pod => `${pod.closest('[data-node]')?.dataset.node}/${pod.dataset.pod}`;
       const all = selector => [...root.querySelectorAll(selector)];
       return {
         provisioned: root.dataset.provisioned,
         zone: root.dataset.volumeZone ?? null,
-        attached: named(all('[data-node][data-attached="true"]'), card => card.dataset.node),
-        pods: named(all('[data-pod]:not([data-unconfirmed])'), pod),
-        unconfirmed: named(all('[data-pod][data-unconfirmed]'), pod),
+        attached: all('[data-node][data-attached="true"]').map(card => card.dataset.node),
+        pods: all('[data-pod]:not([data-unconfirmed])').map(podPath),
+        unconfirmed: all('[data-pod][data-unconfirmed]').map(podPath),
       };
     });
   return {
@@ -148,8 +147,6 @@ export function lesson(page, scope = '') {
     outcome: () => root.getAttribute('data-outcome'),
     attached: async node => (await state()).attached.includes(node),
     pods: async () => (await state()).pods,
-    /** The URL that is shown for manual copying. */
-    linkToCopy: () => find('input[readonly]').inputValue(),
     verdict: () => find('[data-role="verdict"]').innerText(),
     /** The visible state: the data attributes, the badge, the verdict and the node cards. */
     snapshot: async () => {

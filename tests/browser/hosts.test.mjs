@@ -18,11 +18,11 @@ import {
   recordLayoutShifts,
 } from './harness.mjs';
 
-const strict =
+const strictCsp =
   "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; connect-src 'self'; img-src 'self'";
 const embed = repoPath('dist/embed');
 const read = path => readFileSync(repoPath(path), 'utf8');
-const plain = read('tests/hosts/plain/index.html').replace(
+const plainHtml = read('tests/hosts/plain/index.html').replace(
   '<!-- snippet -->',
   read('dist/embed/snippets/volumes.ja.html'),
 );
@@ -33,8 +33,8 @@ mounts.unshift(
   { at: '/plain/tsunagu/', from: embed },
   {
     at: '/plain/',
-    from: { 'index.html': plain, 'host.css': read('tests/hosts/plain/host.css') },
-    headers: { 'content-security-policy': strict },
+    from: { 'index.html': plainHtml, 'host.css': read('tests/hosts/plain/host.css') },
+    headers: { 'content-security-policy': strictCsp },
   },
   { at: '/frame/', from: repoPath('tests/hosts/iframe') },
   // An iframe with an opaque origin makes only cross-origin requests.
@@ -45,11 +45,13 @@ mounts.unshift(
 const assertNoLayoutShift = async page => {
   const moved = await page.evaluate(() => window.shifts);
   assert.deepEqual(
-    moved.filter(shape => !shape.includes('Font Awesome')),
+    moved.filter(markup => !markup.includes('Font Awesome')),
     [],
     'no layout shift',
   );
 };
+
+/** Returns the sum of the RGB channels of the text color, from 0 (black) to 765 (white). */
 const brightness = locator =>
   locator.evaluate(node =>
     getComputedStyle(node)

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { assertFitsViewport } from './accessibility.mjs';
 import { delayRequests, lesson, ready, site, test, recordLayoutShifts } from './harness.mjs';
 
-const plain = { url: '/page/?lang=ja&theme=light' };
+const japanesePage = { url: '/page/?lang=ja&theme=light' };
 const japanese = /[ぁ-ん]/;
 
 for (const [locale, width] of [
@@ -23,7 +23,7 @@ for (const [locale, width] of [
 
 test(
   'the front page is readable in both languages without JavaScript',
-  { ...plain, javaScriptEnabled: false, allowedErrors: /csp/ },
+  { ...japanesePage, javaScriptEnabled: false, allowedErrors: /csp/ },
   async ({ page }) => {
     const verdicts = await page.locator('[data-role="verdict"]').allInnerTexts();
     assert.deepEqual(
@@ -98,7 +98,8 @@ test(
         const { y } = await restored.boundingBox();
         assert.ok(y >= 0 && y < 100, `${href} scrolls to its figure`);
         if (permalinks++) continue;
-        // The same link restores its state again, although the URL does not change.
+        // Checked for the first permalink only: a second click restores the state again, although
+        // the URL does not change.
         await page.locator(`[data-lesson="${slug}"] .suggested`).first().click();
         await restored.waitFor({ state: 'detached' });
         await link.click();
@@ -130,7 +131,7 @@ test(
   'the theme follows the system until one is chosen, and the choice is remembered',
   { url: '/page/', colorScheme: 'dark' },
   async ({ page }) => {
-    const light = () =>
+    const isLight = () =>
       page.evaluate(
         () =>
           getComputedStyle(document.body)
@@ -138,20 +139,20 @@ test(
             .slice(0, 3)
             .reduce((sum, part) => sum + Number(part), 0) > 384,
       );
-    assert.equal(await light(), false);
+    assert.equal(await isLight(), false);
     await page.locator('[data-control="theme"]').click();
     await page.locator('[data-control="theme"][data-value="light"]').waitFor();
-    assert.equal(await light(), true);
+    assert.equal(await isLight(), true);
     await page.reload();
     await ready(page);
-    assert.equal(await light(), true);
+    assert.equal(await isLight(), true);
   },
 );
 
 test(
   'works when localStorage is blocked',
   {
-    ...plain,
+    ...japanesePage,
     setup: ({ page }) =>
       page.addInitScript(() => {
         Object.defineProperty(window, 'localStorage', {
@@ -169,7 +170,7 @@ test(
 
 test(
   'a copied link restores the lesson state',
-  { ...plain, permissions: ['clipboard-read', 'clipboard-write'] },
+  { ...japanesePage, permissions: ['clipboard-read', 'clipboard-write'] },
   async ({ page, context }) => {
     const demo = lesson(page);
     for (const action of ['reset', 'copy-link']) await demo.clickAction(action);
@@ -197,7 +198,7 @@ test(
   },
 );
 
-test('makes no third-party requests', plain, async ({ page }) => {
+test('makes no third-party requests', japanesePage, async ({ page }) => {
   const names = await page.evaluate(() =>
     performance.getEntriesByType('resource').map(({ name }) => name),
   );

@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { extname, join, normalize } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
 
-const types = {
+const contentTypes = {
   '.css': 'text/css; charset=utf-8',
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
@@ -33,12 +33,12 @@ export async function serve(mounts, { isolated = true, brotli = false } = {}) {
       headers['cross-origin-embedder-policy'] = 'require-corp';
       headers['cross-origin-resource-policy'] = 'cross-origin';
     }
-    const file = mount && (await find(mount, path.slice(mount.at.length)));
+    const file = mount && (await findFile(mount, path.slice(mount.at.length)));
     if (!file) {
       response.writeHead(404, { ...headers, 'content-type': 'text/plain' }).end(`no ${path}`);
       return;
     }
-    headers['content-type'] = types[extname(file.name)] ?? 'application/octet-stream';
+    headers['content-type'] = contentTypes[extname(file.name)] ?? 'application/octet-stream';
     if (brotli) headers['content-encoding'] = 'br';
     response.writeHead(200, headers).end(brotli ? compress(path, file.bytes) : file.bytes);
   });
@@ -47,7 +47,11 @@ export async function serve(mounts, { isolated = true, brotli = false } = {}) {
     url: `http://127.0.0.1:${server.address().port}`,
     /** The path of each request so far. */
     requests,
-    close: () => new Promise(resolve => (server.close(resolve), server.closeAllConnections())),
+    close: () =>
+      new Promise(resolve => {
+        server.close(resolve);
+        server.closeAllConnections();
+      }),
   };
 }
 
@@ -58,7 +62,7 @@ function compress(path, bytes) {
   return compressedFiles.get(path);
 }
 
-async function find({ from }, rest) {
+async function findFile({ from }, rest) {
   const name = normalize(rest === '' || rest.endsWith('/') ? `${rest}index.html` : rest);
   if (name.startsWith('..')) return;
   for (const attempt of [name, `${name}.html`]) {

@@ -21,7 +21,7 @@ export const launch = (extraArgs = []) =>
   });
 
 /** Returns a minimal host page, as an embedder would write it. */
-const plain = (body, head = '') => `<!doctype html>
+const hostPage = (body, head = '') => `<!doctype html>
 <html lang="ja"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
 <title>host</title>
 <style>:root{color-scheme:light dark} body{max-width:688px;margin:0 auto} tsunagu-demo{display:block;min-height:200px}</style>${head}
@@ -34,10 +34,15 @@ export const demo = (attributes = '') =>
 
 /** Host pages by file name. A test can add a page before opening it. */
 export const pages = {
-  'one.html': plain(demo()),
-  'two.html': plain(`${demo('id="a"')}<p>between</p>${demo('id="b" lang="en"')}`),
+  'one.html': hostPage(demo()),
+  'two.html': hostPage(`${demo('id="a"')}<p>between</p>${demo('id="b" lang="en"')}`),
 };
-export const host = (name, body, head) => ((pages[name] = plain(body, head)), `/${name}`);
+
+/** Adds a host page and returns its path. */
+export function host(name, body, head) {
+  pages[name] = hostPage(body, head);
+  return `/${name}`;
+}
 
 export const mounts = [
   { at: '/favicon.ico', from: { 'index.html': '' } }, // browsers request it automatically

@@ -33,7 +33,7 @@ const large = [
 const urlFor = (link, lang) => `/page/?lang=${lang}&theme=light#${link}`;
 const expected = story => story.find('[data-role="expected"] li').allInnerTexts();
 
-for (const [lang, title, holds] of [
+for (const [lang, title, passedLabel] of [
   ['ja', 'ReadWriteOnce の「Once」は Pod ではなくノード', '一致'],
   ['en', 'The "Once" of ReadWriteOnce is one node, not one pod', 'passed'],
 ]) {
@@ -53,7 +53,7 @@ for (const [lang, title, holds] of [
       assert.ok(lines.length > 5, lines.join());
       assert.equal(
         lines.filter(line => line.includes('outcome: ')).length,
-        lines.filter(line => line.includes(holds)).length,
+        lines.filter(line => line.includes(passedLabel)).length,
       );
       assert.equal(
         await story.find('[data-control="mode"]').count(),
@@ -136,12 +136,12 @@ for (const [name, link] of Object.entries({ once, large })) {
           )) {
             await runActions(story, actions);
             await assertFitsViewport(page, actions);
-            const wide = await story.root.evaluate(root =>
+            const overflowing = await story.root.evaluate(root =>
               [...root.querySelectorAll('*')]
                 .filter(element => element.getBoundingClientRect().right > innerWidth + 0.5)
                 .map(element => element.outerHTML.slice(0, 120)),
             );
-            assert.deepEqual(wide, [], actions);
+            assert.deepEqual(overflowing, [], actions);
             await assertAccessible(page, actions);
           }
         },

@@ -1,10 +1,10 @@
-// Keeps the clicks on prerendered markup, to repeat them once the WebAssembly has loaded. Both the
-// page and the custom element use this.
+// Records clicks on the prerendered markup and replays them once the WebAssembly has loaded. Both
+// the page and the custom element use this.
 
 const CONTROLS = 'button, input[type="radio"]';
 
 /**
- * Starts to record the clicks on controls inside `root`, an element or a shadow root. A clicked
+ * Starts recording clicks on controls inside `root`, an element or a shadow root. A clicked
  * control gets the class `queued`.
  *
  * Returns `replay(liveRoot)`, which stops recording and clicks the same controls in `liveRoot`.
@@ -22,7 +22,7 @@ export function recordClicks(root) {
     (control.closest('label') ?? control).classList.add('queued');
   };
 
-  // A click from before this script ran has left a changed radio button or a focused button.
+  // Infer the clicks made before this script ran from changed radio buttons and the focused button.
   for (const radio of root.querySelectorAll('input[type="radio"]:checked:not([checked])'))
     record(radio);
   const focused = root.querySelector('button:focus:not(:focus-visible)');

@@ -35,7 +35,8 @@ const viewportObserver = new IntersectionObserver(
 class TsunaguDemo extends HTMLElement {
   static observedAttributes = ['lesson', 'lang', 'state', 'controls'];
 
-  #root = this.shadowRoot ?? this.attachShadow({ mode: 'open' }); // may already exist as declarative shadow DOM
+  // The shadow root may already exist as declarative shadow DOM.
+  #root = this.shadowRoot ?? this.attachShadow({ mode: 'open' });
   #mount;
   #mountedBundle;
   #replayClicks; // set while the prerendered markup is shown
@@ -45,9 +46,9 @@ class TsunaguDemo extends HTMLElement {
     this.#root.adoptedStyleSheets = [sheet];
     // Book themes bind single keys to page navigation, so keep those keys inside the lesson.
     this.#root.addEventListener('keydown', event => {
-      const forHost =
+      const isHostKey =
         event.ctrlKey || event.metaKey || event.altKey || ['Escape', 'Tab'].includes(event.key);
-      if (!forHost) event.stopPropagation();
+      if (!isHostKey) event.stopPropagation();
     });
   }
 
@@ -81,6 +82,7 @@ class TsunaguDemo extends HTMLElement {
     }
   }
 
+  /** Loads the WebAssembly and replaces the prerendered markup with the interactive figure. */
   async start() {
     viewportObserver.unobserve(this);
     const bundle = this.#bundle;
@@ -95,7 +97,8 @@ class TsunaguDemo extends HTMLElement {
 
     this.#mountedBundle = bundle;
     this.#mount = bundle.spareMounts.pop() ?? new module.Mount(document.createElement('div'));
-    this.#mount.node.translate = false; // page translators replace text nodes that Yew still references
+    // Page translators replace text nodes that Yew still references.
+    this.#mount.node.translate = false;
     this.#showLesson();
     // Yew renders before the next paint, so replacing the prerendered markup is not visible.
     this.#root.replaceChildren(this.#mount.node);

@@ -22,12 +22,12 @@ export default defineComponent({
       if (!demo.value.shadowRoot) demo.value.setHTMLUnsafe?.(shadowTemplate(props));
       import('./tsunagu.js');
     });
-    const onServer = typeof document === 'undefined';
+    const isServer = typeof document === 'undefined';
     return () =>
       h('tsunagu-demo', {
         ref: demo,
         ...props,
-        innerHTML: onServer ? shadowTemplate(props) : undefined,
+        innerHTML: isServer ? shadowTemplate(props) : undefined,
       });
   },
 });

@@ -16,13 +16,13 @@ use yew::{AttrValue, BaseComponent, Callback, ServerRenderer};
 
 fn main() -> Result<(), Box<dyn Error>> {
     match env::args().nth(1) {
-        Some(dir) => embed(Path::new(&dir)),
-        None => page(Path::new(&env::var("TRUNK_STAGING_DIR")?)),
+        Some(dir) => write_embed_assets(Path::new(&dir)),
+        None => write_page(Path::new(&env::var("TRUNK_STAGING_DIR")?)),
     }
 }
 
 /// Prerenders the front page in both languages. The style sheet shows one of them.
-fn page(dir: &Path) -> Result<(), Box<dyn Error>> {
+fn write_page(dir: &Path) -> Result<(), Box<dyn Error>> {
     let index = dir.join("index.html");
     let html = fs::read_to_string(&index)?;
     let mount_point = r#"<div id="tsunagu">"#;
@@ -36,11 +36,9 @@ fn page(dir: &Path) -> Result<(), Box<dyn Error>> {
             theme: "auto",
             route: Default::default(),
         });
-        let (tag, no_script, loading) = (
-            lang.tag(),
-            Label::NoScript.text(lang),
-            Label::Loading.text(lang),
-        );
+        let tag = lang.tag();
+        let no_script = Label::NoScript.text(lang);
+        let loading = Label::Loading.text(lang);
         notices +=
             &format!(r#"<noscript><p class="notice" lang="{tag}">{no_script}</p></noscript>"#);
         pages += &format!(r#"<div lang="{tag}">{page}<p class="page loading">{loading}</p></div>"#);
@@ -57,7 +55,7 @@ fn page(dir: &Path) -> Result<(), Box<dyn Error>> {
 }
 
 /// Writes the `prerendered.js` module, and an HTML snippet for each figure in `snippets/`.
-fn embed(dir: &Path) -> Result<(), Box<dyn Error>> {
+fn write_embed_assets(dir: &Path) -> Result<(), Box<dyn Error>> {
     let snippets = dir.join("snippets");
     fs::create_dir_all(&snippets)?;
     fs::write(dir.join("tsunagu.css"), stylesheet())?;

@@ -70,7 +70,7 @@ pub enum FigureEvent {
     },
 }
 
-/// Runs an effect whenever `value` changes, but not on the first render, which is not a step.
+/// Runs an effect whenever `value` changes, but not on the first render.
 #[hook]
 pub fn use_change<T, F>(value: T, on_change: F)
 where
@@ -137,7 +137,7 @@ pub fn FigureView(props: &FigureViewProps) -> Html {
         full,
         on_event,
     });
-    // A figure reads its state only when it is mounted, so another state needs another key.
+    // A figure reads its state only when it is mounted, so the key must change with the state.
     let key = format!("{} {}", resolved.figure.slug, resolved.body);
     html! {
         <div class="lesson-container" lang={lang.tag()}>

@@ -1,7 +1,7 @@
 //! A lesson: an article with interactive figures in it.
 //!
-//! The text is Markdown in `web/articles/`, which `build.rs` converts to HTML. A comment on a line of
-//! its own inserts generated content:
+//! The text is Markdown in `web/articles/`, which `build.rs` converts to HTML. A comment on a line
+//! of its own inserts generated content:
 //!
 //! | Comment | Content |
 //! |---|---|
@@ -54,7 +54,7 @@ pub struct RuleRow {
 
 /// The figure that the URL refers to.
 pub struct Target<'a> {
-    /// The requested slug. If the lesson has no such figure, its first one shows a notice.
+    /// The requested slug. If it is unknown, the lesson's first figure shows a notice.
     pub slug: &'a str,
     /// A permalink code, or an empty string.
     pub state: &'a str,

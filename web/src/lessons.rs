@@ -40,7 +40,7 @@ pub struct Bundle {
     pub figures: &'static [Figure],
 }
 
-/// The book chapter's demo. It is embedded most often, so it loads nothing else.
+/// The book chapter's demo. It is embedded most often, so it has a bundle of its own.
 pub const CHAPTER: Bundle = Bundle {
     name: "chapter",
     figures: &[volumes::FIGURE],
@@ -66,7 +66,6 @@ pub const SANDBOX_QUORUM: Bundle = Bundle {
         late_binding::cold_start::FIGURE,
         late_binding::warm_pool::FIGURE,
         late_binding::steps::FIGURE,
-        //
         quorum::FIGURE,
         quorum::partition::FIGURE,
         quorum::placement::FIGURE,

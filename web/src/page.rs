@@ -144,7 +144,7 @@ fn use_navigation(initial: &Route) -> UseReducerHandle<Navigation> {
             let navigation = navigation.clone();
             move |_| navigation.dispatch(Route::current())
         });
-        // The browser reports no change for a link to the current fragment.
+        // The browser fires no `hashchange` event for a link to the current fragment.
         let on_click = EventListener::new(&window(), "click", {
             let navigation = navigation.clone();
             move |event| {
@@ -159,9 +159,10 @@ fn use_navigation(initial: &Route) -> UseReducerHandle<Navigation> {
         (navigation.route.clone(), navigation.visit),
         |(route, visit)| {
             let is_lesson = |slug: &str| LESSONS.iter().any(|lesson| lesson.slug == slug);
-            let is_lesson_top = matches!(route, Route::Lesson { lesson, .. } if is_lesson(lesson));
+            let is_whole_lesson =
+                matches!(route, Route::Lesson { lesson, .. } if is_lesson(lesson));
             match document().query_selector(".figure.target") {
-                Ok(Some(figure)) if !is_lesson_top => figure.scroll_into_view(),
+                Ok(Some(figure)) if !is_whole_lesson => figure.scroll_into_view(),
                 _ if *visit > 0 => window().scroll_to_with_x_and_y(0.0, 0.0),
                 _ => {}
             }
@@ -193,7 +194,7 @@ pub fn Page(props: &PageProps) -> Html {
         document().set_title(&title(route, *lang));
     });
 
-    let terminal = use_callback((), |code: AttrValue, ()| terminal::has_output(&code));
+    let has_terminal_view = use_callback((), |code: AttrValue, ()| terminal::has_output(&code));
     let other_lang = match lang {
         Lang::Ja => Lang::En,
         Lang::En => Lang::Ja,
@@ -245,7 +246,7 @@ pub fn Page(props: &PageProps) -> Html {
                 </button>
             </header>
             <main>
-                <ContextProvider<Terminal> context={terminal}>
+                <ContextProvider<Terminal> context={has_terminal_view}>
                     { route_view(&navigation, lang) }
                 </ContextProvider<Terminal>>
                 <nav class="lessons" aria-label={Listing::Lessons.text(lang)}>
@@ -267,7 +268,11 @@ fn route_view(navigation: &Navigation, lang: Lang) -> Html {
                         <h1>{ Listing::Headline.text(lang) }</h1>
                         <p>{ Listing::Lead.text(lang) }</p>
                     </hgroup>
-                    <FigureView figures={volumes::LESSON.figures} slug={volumes::FIGURE.slug} {lang} />
+                    <FigureView
+                        figures={volumes::LESSON.figures}
+                        slug={volumes::FIGURE.slug}
+                        {lang}
+                    />
                 </div>
                 <h2 class="stuck">{ why::Label::Title.text(lang) }</h2>
                 <Why key="stuck" {lang} />

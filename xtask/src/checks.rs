@@ -1,7 +1,7 @@
 //! `cargo xtask test`: every check that CI runs.
 //!
-//! The checks run in two stages: the first builds, and the second tests. The lanes of a stage run in
-//! parallel, because link-time optimization and the end-to-end tests leave cores idle.
+//! The checks run in two stages: the first builds, and the second tests. The lanes of a stage run
+//! in parallel, because link-time optimization and the end-to-end tests leave cores idle.
 
 use crate::process::{self, workspace_root};
 use crate::tools::Requirement;
@@ -125,7 +125,7 @@ const BACKGROUND: Lane = &[
 
 const STAGES: [&[Lane]; 2] = [&[NATIVE_BUILD, WASM_BUILD], &[BROWSER, CLUSTER, BACKGROUND]];
 
-/// Numbers of tests. A check without tests counts as one.
+/// The numbers of passed and failed tests. A check that runs no tests counts as one test.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Counts {
     passed: u32,

@@ -77,7 +77,7 @@ fn embed() -> Result<()> {
         ))?;
     }
     optimize_wasm(&out)?;
-    // This file would keep a copy of the directory out of the book's repository.
+    // wasm-pack's .gitignore ignores everything, so users could not commit a copy of the directory.
     fs::remove_file(out.join(".gitignore")).context("cannot remove wasm-pack's .gitignore")?;
     run("cargo run --example prerender dist/embed")?;
     for name in [
@@ -114,7 +114,7 @@ fn optimize_wasm(directory: &Path) -> Result<()> {
             .extension()
             .is_some_and(|extension| extension == "wasm")
         {
-            // Stripping removes the section that lists the features which rustc uses.
+            // wasm-opt cannot detect these features, because stripping removes their section.
             let mut wasm_opt = process::command(
                 "wasm-opt -Oz --enable-bulk-memory --enable-multivalue \
                  --enable-nontrapping-float-to-int --enable-reference-types",

@@ -21,8 +21,8 @@ texts! {
 }
 
 texts! {
-    /// Texts for the rule list (on the front page and in the CLI) and for the lesson list, where
-    /// each lesson has a question.
+    /// Texts for the front page, the site navigation and the rule tables, and the question that
+    /// introduces each lesson.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Listing {
         Headline:

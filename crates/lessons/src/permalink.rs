@@ -187,7 +187,7 @@ mod tests {
     }
 
     #[test]
-    fn a_huge_length_prefix_allocates_nothing() {
+    fn a_huge_length_prefix_is_rejected() {
         let link = create("volumes", &u32::MAX);
         assert_eq!(
             read::<Vec<String>>(body(&link)),

@@ -31,15 +31,27 @@ where
 }
 
 /// Renders a figure from a permalink, or from its initial state if `state` is empty.
-pub(crate) fn lesson(lesson: &str, state: &str, lang: Lang, full: bool) -> String {
+pub(crate) fn lesson(slug: &str, state: &str, lang: Lang) -> String {
+    html::<FigureView>(figure_props(slug, state, lang))
+}
+
+/// Renders a figure in its initial state, as with the attribute `controls="chapter"`.
+pub(crate) fn lesson_with_chapter_controls(slug: &str, lang: Lang) -> String {
     html::<FigureView>(FigureViewProps {
+        full: false,
+        ..figure_props(slug, "", lang)
+    })
+}
+
+fn figure_props(slug: &str, state: &str, lang: Lang) -> FigureViewProps {
+    FigureViewProps {
         figures: &FIGURES,
-        slug: lesson.to_owned().into(),
+        slug: slug.to_owned().into(),
         state: state.to_owned().into(),
         lang,
-        full,
+        full: true,
         on_event: Callback::noop(),
-    })
+    }
 }
 
 /// Counts the elements whose `attribute` is exactly `value`.

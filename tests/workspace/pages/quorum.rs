@@ -25,7 +25,6 @@ fn render_after_failure(preset: Preset, names: &[&str]) -> String {
         "quorum",
         &Plan::from_preset(preset).permalink(&commands.collect::<Vec<_>>()),
         Lang::En,
-        true,
     )
 }
 
@@ -36,7 +35,7 @@ fn member_counts(html: &str) -> [usize; 3] {
 
 #[test]
 fn initial_view_asks_the_question_and_highlights_one_site() {
-    let html = lesson("quorum", "", Lang::En, true);
+    let html = lesson("quorum", "", Lang::En);
     assert!(html.contains("do writes continue if site-a loses power?"));
     assert_eq!(html.matches("domain-toggle suggested").count(), 1);
     assert_eq!(member_counts(&html), [3, 0, 0]);
@@ -186,7 +185,7 @@ fn links_open_with_any_placement_and_command() {
     ];
     for (plan, commands, expected) in cases {
         for lang in Lang::ALL {
-            let html = lesson("quorum", &plan.permalink(&commands), lang, true);
+            let html = lesson("quorum", &plan.permalink(&commands), lang);
             assert_eq!(
                 (count(&html, "role", "alert"), member_counts(&html)),
                 (0, expected),

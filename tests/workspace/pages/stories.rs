@@ -27,7 +27,7 @@ fn every_story_renders_its_title_nodes_and_passing_expectations() {
     let mut passed = 0;
     for (file, script) in stories() {
         for (lang, title) in [(Lang::Ja, &script.title.ja), (Lang::En, &script.title.en)] {
-            let html = lesson("volumes", &script.permalink(), lang, true);
+            let html = lesson("volumes", &script.permalink(), lang);
             assert!(
                 !html.contains("role=\"alert\""),
                 "{file}: the link does not open"

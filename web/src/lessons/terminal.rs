@@ -21,8 +21,8 @@ use tsunagu_model::{Model, Timeline};
 
 /// Returns the terminal output for the state in a permalink code.
 ///
-/// Returns `None` while the lesson is still waiting for the reader's guess, or if no pod or PVC
-/// remains or was ever accepted.
+/// Returns `None` if the figure has no terminal view, if the reader has yet to enter a guess, or if
+/// the cluster has no pod or PVC.
 ///
 /// # Errors
 /// Returns an error if the code is invalid.
@@ -130,7 +130,7 @@ fn volumes_output(body: &str) -> Result<Option<String>, LinkError> {
     Ok(kubectl_output(&world, &history))
 }
 
-/// Renders the moment of the update that the figure shows.
+/// Renders the cluster at the selected frame of the rolling update.
 fn rollout_output(body: &str) -> Result<Option<String>, LinkError> {
     let state = rollout::LessonState::parse_permalink(body)?;
     let run = state.scenario.simulate(TimingCase::Typical);
@@ -282,8 +282,8 @@ fn etcdctl_output(world: &tsunagu_model::quorum::World) -> String {
             let is_learner = learners.contains(id);
             let member_id = id.index() + 1;
             let index = world.committed_writes_on(id);
-            // ID, VERSION, DB SIZE, IS LEADER, IS LEARNER, RAFT TERM, RAFT INDEX, RAFT APPLIED
-            // INDEX, ERRORS
+            // ENDPOINT, ID, VERSION, DB SIZE, IS LEADER, IS LEARNER, RAFT TERM, RAFT INDEX,
+            // RAFT APPLIED INDEX, ERRORS
             let _ = writeln!(
                 rows,
                 "{address}, {member_id:x}, 3.5.21, 20 kB, {is_leader}, {is_learner}, 2, {index}, {index}, {error}"
@@ -328,7 +328,7 @@ mod tests {
     }
 
     #[test]
-    fn states_off_the_tour_are_diagnosed() {
+    fn states_outside_the_guided_tour_are_diagnosed() {
         use UserAction::{Attach, DeleteClaim, Mount, UnmountAll};
         let single_pod = Settings {
             mode: AccessMode::ReadWriteOncePod,
@@ -356,7 +356,7 @@ mod tests {
             volumes(&[DeleteClaim, Attach(NODE_A)]),
             Some(Cause::ClaimMissing)
         );
-        // These resolve with time: the disk has yet to be attached, or to be detached from the
+        // These resolve with time: the volume has yet to be attached, or to be detached from the
         // other node.
         assert_eq!(volumes(&[Mount(NODE_A)]), Some(Cause::SlowButNormal));
         assert_eq!(
@@ -403,9 +403,9 @@ mod tests {
         for deviation in Deviation::all() {
             let code = GuideRun::permalink(&[deviation]);
             // A table does not show why a pod is terminating.
-            let terminating = expect_output(&code).contains("Terminating");
+            let is_terminating = expect_output(&code).contains("Terminating");
             assert!(
-                cause(&code).is_some_and(|cause| cause != Cause::Unknown || terminating),
+                cause(&code).is_some_and(|cause| cause != Cause::Unknown || is_terminating),
                 "{deviation:?}"
             );
         }

@@ -10,7 +10,7 @@ use tsunagu_i18n::Lang;
 use tsunagu_i18n::why::{Label, within};
 use yew::prelude::*;
 
-/// Returns the icon for how a wait resolves.
+/// Returns the icon for a [`Resolution`].
 #[must_use]
 pub fn resolution_icon(resolution: Resolution) -> Shape {
     match resolution {
@@ -46,7 +46,9 @@ pub fn instructions(fix: &LocalizedFix, lang: Lang) -> Html {
             }
             { for fix.commands.iter().map(|line| html! { <Command {lang} line={line.clone()} /> }) }
             if let Some([_, latest]) = fix.recovery_secs {
-                <span class="recovery-time"><Icon shape={Shape::Clock} />{ within(latest, lang) }</span>
+                <span class="recovery-time">
+                    <Icon shape={Shape::Clock} />{ within(latest, lang) }
+                </span>
             }
         </>
     }

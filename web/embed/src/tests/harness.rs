@@ -13,7 +13,7 @@ pub(super) struct MountedFigure {
 }
 
 impl MountedFigure {
-    /// Mounts the figure with this slug at its first screen.
+    /// Mounts the figure with this slug in its initial state.
     pub(super) async fn new(slug: &str) -> MountedFigure {
         MountedFigure::with_state(slug, "").await
     }
@@ -118,7 +118,7 @@ impl Drop for MountedFigure {
 }
 
 /// Waits until Yew has no work left. It renders in a microtask, and continues in a timer whenever
-/// it has run for more than 16 ms. An idle callback runs after all of them.
+/// it has run for more than 16 ms. An idle callback runs only after those timers.
 pub(super) async fn wait_for_render() {
     let idle = Promise::new(&mut |resolve, _| {
         window()

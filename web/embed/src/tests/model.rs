@@ -6,6 +6,9 @@ use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings, UserAction};
 use tsunagu_model::Model;
 use wasm_bindgen_test::wasm_bindgen_test;
 
+/// The same link is pinned for the host in `crates/lessons/tests/integration/permalinks.rs`.
+const LINK: &str = "v1.volumes.AAAAAAACAAABAA.280c0b";
+
 #[wasm_bindgen_test]
 fn a_thousand_actions_replay_to_the_same_state_and_undo_to_the_start() {
     let cycle = [
@@ -42,6 +45,3 @@ fn permalinks_are_the_same_as_on_the_host() {
         Ok("volumes")
     );
 }
-
-/// The same link is pinned for the host in `crates/lessons/tests/integration/permalinks.rs`.
-const LINK: &str = "v1.volumes.AAAAAAACAAABAA.280c0b";

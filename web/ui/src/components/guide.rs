@@ -1,4 +1,4 @@
-//! The line that leads the reader through a figure.
+//! The hints and the takeaway of a figure.
 
 use tsunagu_i18n::{Label, Lang};
 use yew::prelude::*;
@@ -14,7 +14,8 @@ pub struct GuideProps {
     pub takeaway: AttrValue,
 }
 
-/// A hint, outlined like the `.suggested` control that it refers to, or else the takeaway.
+/// Shows the current hint, or the takeaway if no hint is left. A hint has the same dashed outline
+/// as the `.suggested` control that it refers to.
 #[component]
 pub fn Guide(props: &GuideProps) -> Html {
     let (role, label, text) = match &props.hint {

@@ -83,9 +83,9 @@ pub fn Tools(props: &ToolsProps) -> Html {
         })
     };
     // The copy result applies only until the next step changes the link.
-    let is_copied = matches!(&*copied, Some(CopyResult::Done(old)) if *old == code);
+    let is_copied = matches!(&*copied, Some(CopyResult::Done(copied_code)) if *copied_code == code);
     let manual_url = match &*copied {
-        Some(CopyResult::Manual(old, url)) if *old == code => Some(url.clone()),
+        Some(CopyResult::Manual(copied_code, url)) if *copied_code == code => Some(url.clone()),
         _ => None,
     };
     let (copy_label, copy_shape) = if is_copied {

@@ -3,7 +3,7 @@
 use super::icon::{Icon, Shape};
 use yew::prelude::*;
 
-/// The path of a volume that cannot move to the other node, because it is still attached.
+/// A crossed-out line between two nodes. It shows that the volume cannot move to the second node.
 #[component]
 pub fn Wire() -> Html {
     html! { <div class="wire" aria-hidden="true"><Icon shape={Shape::Cross} /></div> }

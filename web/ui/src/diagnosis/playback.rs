@@ -67,7 +67,7 @@ pub fn TimelineView(props: &TimelineViewProps) -> Html {
     let is_waiting = |node: &NodePicture| {
         node.volume.is_none() && node.pods.iter().any(|pod| pod.state == PodState::Waiting)
     };
-    let blocked = match &picture.nodes[..] {
+    let is_blocked = match &picture.nodes[..] {
         [from, to] => is_waiting(to) && (*never_recovers || from.volume.is_some()),
         _ => false,
     };
@@ -116,7 +116,7 @@ pub fn TimelineView(props: &TimelineViewProps) -> Html {
         <div class="playback" role="group" aria-label={label.text(lang)}>
             <div class="nodes">
                 { for cards }
-                if blocked {
+                if is_blocked {
                     <Wire key="wire" />
                 }
             </div>
