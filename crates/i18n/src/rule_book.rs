@@ -38,6 +38,7 @@ texts! {
         OmittedClass: "クラスを省略すれば、クラスなしの pv-2 になる？", "Does omitting the class select pv-2, which has none?";
         ReadWriteOnce: "1 つのノードから使えれば十分なら？", "What if access from one node is enough?";
         ReadWriteMany: "ReadWriteMany の PV も作ってもらえる？", "Can a ReadWriteMany PV be provisioned too?";
+        Reset: "リセットして、最初の PVC に戻したら？", "Start over: which PV does the original PVC get?";
         Takeaway:
             "PV は、クラス、アクセスモード、容量がすべて合う必要がある。",
             "A PV must fit the PVC in class, access modes and size.";

@@ -80,7 +80,12 @@ pub fn RuleBook(props: &FigureProps) -> Html {
     };
     let request = demo.request();
     let result = demo.result();
-    let (next, hint) = tour::suggest(&demo).unzip();
+    let (suggestion, hint) = tour::suggest(&demo).unzip();
+    let suggest_reset = suggestion == Some(Action::Reset);
+    let next = match suggestion {
+        Some(Action::Click(click)) => Some(click),
+        _ => None,
+    };
     let has_clicked = !demo.clicks().is_empty();
     let inspected = match demo.clicks().last() {
         Some(&UserAction::CheckVolume(index)) => Some(index),
@@ -104,6 +109,7 @@ pub fn RuleBook(props: &FigureProps) -> Html {
                     {lang}
                     {full}
                     code={rule_book::permalink(demo.clicks())}
+                    next={suggest_reset}
                     onundo={dispatch(Action::Undo)}
                     onredo={dispatch(Action::Redo)}
                     onreset={dispatch(Action::Reset)}

@@ -201,9 +201,10 @@ impl VerdictBuilder<'_> {
             fill(cause.text(self.lang), &values)
         };
         if quorum.leader().is_none() {
+            let is_majority_down = up.len() * 2 < voters.len();
             return match report.outcome() {
                 Outcome::ServiceOnly => with_member_counts(Cause::QuorumLost),
-                Outcome::Neither => {
+                Outcome::Neither if is_majority_down && self.is_only_load_balancer_down() => {
                     self.with_names(Cause::QuorumAndLoadBalancerLost, &self.failed_domains())
                 }
                 _ => with_member_counts(Cause::NoReplacement),
@@ -234,6 +235,13 @@ impl VerdictBuilder<'_> {
             return with_member_counts(Cause::QuorumKept);
         }
         self.with_names(Cause::Redundant, &self.failed_domains())
+    }
+
+    /// Returns whether the cluster has exactly one load balancer, and it is down.
+    fn is_only_load_balancer_down(&self) -> bool {
+        let is_down =
+            |availability: Availability| availability.rule() == Some(Rule::LoadBalancerDown);
+        self.report.balancers.len() == 1 && !self.apps(is_down).is_empty()
     }
 
     fn failed_domains(&self) -> String {

@@ -35,8 +35,8 @@ use expect_test::expect_file;
 use std::fmt::Write;
 use tsunagu_i18n::{Lang, blackout as messages};
 use tsunagu_lessons::blackout::{
-    Availability, Command, Example, Layout, MachineRole, Outage, OutageReport, Recovery, Risk,
-    RunbookStep, SessionStatus,
+    Availability, Command, Example, Layout, MachineRole, Outage, OutageReport, Outcome, Recovery,
+    Risk, RunbookStep, SessionStatus,
 };
 use tsunagu_model::Model;
 use tsunagu_model::cluster::VolumeId;
@@ -327,6 +327,28 @@ fn tables_match_reviewed_snapshots() {
     for example in Example::ALL {
         expect_file![format!("blackout/{}.txt", example.as_str())]
             .assert_eq(&format_table(example));
+    }
+}
+
+#[test]
+fn verdict_blames_the_only_load_balancer_only_if_it_failed() {
+    let all_nodes = ["hv-a", "node-a1", "node-a2", "node-b1"];
+    for (example, names, is_blamed) in [
+        (Example::TwoSites, &["site-a"][..], true),
+        (Example::TwoSites, &all_nodes[..], false),
+        (Example::ThreeSites, &["site-a", "site-b"][..], false),
+    ] {
+        let mut world = example.world();
+        let domain = |name: &&str| world.layout().domain_named(name).unwrap();
+        let outage = Outage {
+            failed: names.iter().map(domain).collect(),
+            duration: None,
+        };
+        world.apply(&Command::SimulateOutage(outage)).unwrap();
+        let report = world.report().unwrap();
+        assert_eq!(report.outcome(), Outcome::Neither, "{names:?}");
+        let reason = messages::verdict(world.layout(), report, Lang::En).reason;
+        assert_eq!(reason.contains("only load balancer"), is_blamed, "{reason}");
     }
 }
 

@@ -94,7 +94,7 @@ pub enum WaitReason {
 }
 
 /// The rules that the lesson page lists as reasons for the pod to wait.
-pub const WAIT_RULES: [Rule; 11] = [
+pub const WAIT_RULES: [Rule; 13] = [
     Rule::NodeMonitorGracePeriod,
     Rule::TaintTolerated,
     Rule::OldPodRemains,
@@ -105,6 +105,8 @@ pub const WAIT_RULES: [Rule; 11] = [
     Rule::TerminationUnconfirmed,
     Rule::StillInUse,
     Rule::OperationPending,
+    Rule::NodeDeleted,
+    Rule::NodeUnreachable,
     Rule::ContainerCreating,
 ];
 

@@ -124,6 +124,8 @@ fn immediate_force_delete_never_recovers() {
         ..outage
     };
     assert_eq!(immediate.outcome().recovery, None);
+    assert!(trace_outage(&immediate).waits_for(Rule::NodeUnreachable));
+    assert!(WAIT_RULES.contains(&Rule::NodeUnreachable));
 }
 
 #[test]
@@ -136,10 +138,7 @@ fn each_wait_is_explained_by_a_rule_of_the_lesson() {
             let WaitReason::Blocked(rule) = wait else {
                 continue;
             };
-            assert!(
-                WAIT_RULES.contains(&rule) || rule == Rule::NodeDeleted,
-                "{rule:?}"
-            );
+            assert!(WAIT_RULES.contains(&rule), "{rule:?}");
         }
     }
 }

@@ -122,7 +122,8 @@ async fn each_step_describes_its_effect() {
             .text("[data-stage=release]")
             .contains("The kubelet wipes data-1")
     );
-    assert_eq!(figure.count(".frames .visually-hidden"), 0);
+    let steps = figure.count(".frames > li");
+    assert_eq!(figure.count(".frames .text > span:not(:empty)"), steps);
 }
 
 #[wasm_bindgen_test]

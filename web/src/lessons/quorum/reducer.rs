@@ -33,7 +33,7 @@ pub(super) enum Action {
 pub(super) struct Demo {
     /// The commands and their outcomes.
     pub(super) timeline: Timeline<World, Plan>,
-    /// The previous placement and its final state, kept until the next click.
+    /// The previous placement with only the failures that carried over, kept until the next click.
     pub(super) before: Option<(Preset, World)>,
     /// The placements in which the reader has already caused a failure.
     pub(super) tried: Vec<Preset>,
@@ -87,13 +87,20 @@ impl Demo {
         if self.preset() == Some(preset) {
             return;
         }
-        let before = self.preset().map(|before| (before, self.world().clone()));
-        let failed = self.failed_in(preset);
-        self.timeline = Timeline::from_start(Plan::from_preset(preset));
-        if !failed.is_empty() {
-            self.apply(Command::Fail(failed));
-            self.before = before;
+        let timeline = Timeline::from_start(Plan::from_preset(preset));
+        let mut previous = std::mem::replace(&mut self.timeline, timeline);
+        let failed = failed_in(previous.now(), self.world());
+        if failed.is_empty() {
+            return;
         }
+        self.apply(Command::Fail(failed));
+
+        // The verdict compares the two placements, so both must have the same failures.
+        let carried_over = failed_in(self.world(), previous.now());
+        previous.seek(0);
+        previous.apply(Command::Fail(carried_over));
+        let preset = previous.start().preset();
+        self.before = preset.map(|preset| (preset, previous.now().clone()));
     }
 
     fn apply(&mut self, command: Command) {
@@ -101,15 +108,6 @@ impl Demo {
         if let Some(preset) = self.preset().filter(|preset| !self.tried.contains(preset)) {
             self.tried.push(preset);
         }
-    }
-
-    /// Maps the currently failed domains to another placement by name.
-    fn failed_in(&self, preset: Preset) -> Domains {
-        let (old, new) = (self.world().placement(), preset.placement());
-        let failed = self.world().failed().iter().filter_map(|id| old.domain(id));
-        failed
-            .filter_map(|domain| new.domain_named(&domain.name))
-            .collect()
     }
 
     /// Returns the current state.
@@ -137,6 +135,15 @@ impl Demo {
     pub(super) fn outcome(&self) -> &'static str {
         self.timeline.last().map_or("ok", Step::slug)
     }
+}
+
+/// Returns the domains of `target` that have the same name as a failed domain of `source`.
+fn failed_in(source: &World, target: &World) -> Domains {
+    let failed = source.failed().iter();
+    failed
+        .filter_map(|id| source.placement().domain(id))
+        .filter_map(|domain| target.placement().domain_named(&domain.name))
+        .collect()
 }
 
 #[cfg(test)]
@@ -193,6 +200,17 @@ mod tests {
         let demo = click(Rc::new(Demo::from_permalink("")), "vpn")
             .reduce(Action::Choose(Preset::ThreeSites));
         assert!(demo.world().failed().is_empty() && demo.before.is_none());
+    }
+
+    #[test]
+    fn comparison_ignores_failures_that_do_not_carry_over() {
+        let demo = click(click(Rc::new(Demo::from_permalink("")), "ups-a"), "host-1");
+        assert_eq!(demo.world().leader(), None);
+        let demo = demo.reduce(Action::Choose(Preset::ThreeSites));
+        let (_, before) = demo.before.as_ref().expect("host-1 should carry over");
+        let host = before.domain_named("host-1").expect("host-1 should exist");
+        assert_eq!(before.failed(), Domains::singleton(host));
+        assert!(before.leader().is_some());
     }
 
     #[test]

@@ -1,10 +1,13 @@
 //! The guided tour: the results that the reader should see, and the clicks that lead to them.
 
-use super::reducer::Demo;
+use super::reducer::{Action, Demo};
 use tsunagu_i18n::rule_book::Hint;
 use tsunagu_lessons::rule_book::UserAction;
 use tsunagu_lessons::rule_book::static_provisioning::{Field, Request};
 use tsunagu_model::volume::AccessMode;
+
+/// The fields that have no control. A permalink can set them, and only a reset restores them.
+const READ_ONLY_FIELDS: [Field; 3] = [Field::Name, Field::VolumeMode, Field::Selector];
 
 /// A result that the tour leads to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,20 +42,25 @@ impl Goal {
 
     /// Returns whether the figure shows this result after `clicks`.
     pub(super) fn is_reached(self, clicks: &[UserAction]) -> bool {
-        self.next_click(clicks).is_none()
+        self.next_action(clicks).is_none()
     }
 
-    /// Returns the first click that is still needed after `clicks`.
-    fn next_click(self, clicks: &[UserAction]) -> Option<(UserAction, Hint)> {
+    /// Returns the first action that is still needed after `clicks`.
+    fn next_action(self, clicks: &[UserAction]) -> Option<(Action, Hint)> {
         let request = Request::from_actions(clicks);
+        let is_changed = |field| request.value_of(field) != Request::default().value_of(field);
+        if READ_ONLY_FIELDS.into_iter().any(is_changed) {
+            return Some((Action::Reset, Hint::Reset));
+        }
         let is_needed = |(click, _): &(UserAction, Hint)| match click {
             UserAction::CheckVolume(_) => clicks.last() != Some(click),
             _ => !request.is_unchanged_by(click),
         };
-        self.required_clicks().into_iter().find(is_needed)
+        let (click, hint) = self.required_clicks().into_iter().find(is_needed)?;
+        Some((Action::Click(click), hint))
     }
 
-    /// Returns the clicks that lead to this result from any state.
+    /// Returns the clicks that lead to this result, if no read-only field is changed.
     fn required_clicks(self) -> Vec<(UserAction, Hint)> {
         let mode = |mode: AccessMode| UserAction::SetAccessMode(mode as usize);
         let binary = (UserAction::SetSize("10Gi".into()), Hint::BinarySize);
@@ -81,9 +89,9 @@ impl Goal {
     }
 }
 
-/// Returns the suggested click and its hint, or `None` once the reader has seen every result.
-pub(super) fn suggest(demo: &Demo) -> Option<(UserAction, Hint)> {
-    demo.remaining_goals.first()?.next_click(demo.clicks())
+/// Returns the suggested action and its hint, or `None` once the reader has seen every result.
+pub(super) fn suggest(demo: &Demo) -> Option<(Action, Hint)> {
+    demo.remaining_goals.first()?.next_action(demo.clicks())
 }
 
 /// Returns the action that sets a field to one of its options.
@@ -94,7 +102,6 @@ fn select(field: Field, value: &str) -> UserAction {
 
 #[cfg(test)]
 mod tests {
-    use super::super::reducer::Action;
     use super::*;
     use crate::lessons::terminal;
     use std::rc::Rc;
@@ -105,8 +112,8 @@ mod tests {
     /// Follows the suggestions to the takeaway. Returns the outcome of each click.
     fn follow_tour(mut demo: Rc<Demo>) -> Vec<&'static str> {
         let mut outcomes = Vec::new();
-        while let Some((click, _)) = suggest(&demo) {
-            demo = demo.reduce(Action::Click(click));
+        while let Some((action, _)) = suggest(&demo) {
+            demo = demo.reduce(action);
             outcomes.push(demo.outcome());
             assert!(outcomes.len() < 20, "the tour loops at {:?}", demo.clicks());
         }
@@ -128,6 +135,18 @@ mod tests {
                 "multi-node-unsupported",
             ]
         );
+    }
+
+    #[test]
+    fn tour_starts_with_a_reset_if_a_permalink_sets_a_read_only_field() {
+        let expected = follow_tour(Rc::new(Demo::from_permalink("")));
+        for field in READ_ONLY_FIELDS {
+            let link = permalink(&[UserAction::SelectOption(field, 1)]);
+            let (_, body) = tsunagu_lessons::permalink::decode(&link).expect("the link is valid");
+            let demo = Demo::from_permalink(body);
+            assert_eq!(suggest(&demo), Some((Action::Reset, Hint::Reset)));
+            assert_eq!(follow_tour(Rc::new(demo))[1..], expected, "{field:?}");
+        }
     }
 
     #[test]
