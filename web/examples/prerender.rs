@@ -10,7 +10,7 @@ use tsunagu_i18n::why::Label;
 use tsunagu_ui::style::PAGE_STYLE;
 use tsunagu_web::figure::{FigureView, FigureViewProps};
 use tsunagu_web::lessons::{BUNDLES, figures};
-use tsunagu_web::page::{Page, PageProps};
+use tsunagu_web::page::{Page, PageProps, Theme};
 use tsunagu_web::style::stylesheet;
 use yew::{AttrValue, BaseComponent, Callback, ServerRenderer};
 
@@ -33,7 +33,7 @@ fn write_page(dir: &Path) -> Result<(), Box<dyn Error>> {
     for lang in Lang::ALL {
         let page = render::<Page>(move || PageProps {
             lang,
-            theme: "auto",
+            theme: Theme::Auto,
             route: Default::default(),
         });
         let tag = lang.tag();

@@ -3,6 +3,16 @@
 //! A figure is the unit of embedding. The custom element calls it a lesson, as in
 //! `<tsunagu-demo lesson="volumes">`.
 
+mod frame;
+mod history;
+mod replay;
+mod settings;
+
+pub(crate) use frame::{Frame, verdict_view};
+pub(crate) use history::{ClickHistory, FigureAction, HistoryAction};
+pub(crate) use replay::{Replay, ReplayDemo};
+pub(crate) use settings::{SettingChoices, SettingOption};
+
 use serde::Serialize;
 use tsunagu_i18n::{Lang, invalid_link, unknown_lesson};
 use tsunagu_lessons::permalink::{self, LinkError};

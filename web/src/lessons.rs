@@ -1,7 +1,6 @@
 //! The lessons and their figures.
 
 pub mod blackout;
-pub mod history;
 pub mod late_binding;
 pub mod node_death;
 pub mod quorum;

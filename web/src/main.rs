@@ -2,18 +2,14 @@
 
 use gloo::utils::{document, document_element};
 use tsunagu_i18n::Lang;
-use tsunagu_web::page::{Page, PageProps, Route, THEMES};
+use tsunagu_web::page::{Page, PageProps, Route, Theme};
 use yew::Renderer;
 
 fn main() {
     let root = document_element();
     // `preferences.js` sets these attributes on the root element before the first paint.
     let lang = Lang::from_tag(&root.get_attribute("lang").unwrap_or_default());
-    let requested = root.get_attribute("data-theme").unwrap_or_default();
-    let theme = THEMES
-        .into_iter()
-        .find(|theme| *theme == requested)
-        .unwrap_or(THEMES[0]);
+    let theme = Theme::from_name(&root.get_attribute("data-theme").unwrap_or_default());
     let mount_point = document()
         .get_element_by_id("tsunagu")
         .expect("index.html should contain #tsunagu");

@@ -8,7 +8,7 @@ use gloo::events::EventListener;
 use gloo::utils::{document, document_element, window};
 use std::rc::Rc;
 use tsunagu_i18n::{Lang, Listing, invalid_link, why};
-use tsunagu_ui::components::{Brand, Terminal};
+use tsunagu_ui::components::{Brand, HasTerminalView};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
@@ -18,16 +18,61 @@ use yew::prelude::*;
 pub struct PageProps {
     /// The initial language.
     pub lang: Lang,
-    /// The initial theme, one of [`THEMES`].
-    #[prop_or("auto")]
-    pub theme: &'static str,
+    /// The initial theme.
+    #[prop_or_default]
+    pub theme: Theme,
     /// The initial route.
     #[prop_or_default]
     pub route: Route,
 }
 
-/// The available themes. `auto` follows the system setting.
-pub const THEMES: [&str; 3] = ["auto", "light", "dark"];
+/// A color theme.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Theme {
+    /// Follows the system setting.
+    #[default]
+    Auto,
+    /// Dark text on a light background.
+    Light,
+    /// Light text on a dark background.
+    Dark,
+}
+
+impl Theme {
+    /// Parses the value of `data-theme`. An unknown name gives [`Theme::Auto`].
+    #[must_use]
+    pub fn from_name(name: &str) -> Theme {
+        [Theme::Light, Theme::Dark]
+            .into_iter()
+            .find(|theme| theme.as_str() == name)
+            .unwrap_or_default()
+    }
+
+    const fn as_str(self) -> &'static str {
+        match self {
+            Theme::Auto => "auto",
+            Theme::Light => "light",
+            Theme::Dark => "dark",
+        }
+    }
+
+    const fn label(self) -> Listing {
+        match self {
+            Theme::Auto => Listing::ThemeAuto,
+            Theme::Light => Listing::ThemeLight,
+            Theme::Dark => Listing::ThemeDark,
+        }
+    }
+
+    /// Returns the theme that the theme button switches to.
+    const fn next(self) -> Theme {
+        match self {
+            Theme::Auto => Theme::Light,
+            Theme::Light => Theme::Dark,
+            Theme::Dark => Theme::Auto,
+        }
+    }
+}
 
 /// A route, parsed from the URL fragment.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -49,7 +94,7 @@ pub enum Route {
     /// A lesson, by the slug or the permalink code of one of its figures.
     Lesson {
         /// The slug, or an empty string if the code names the lesson.
-        lesson: String,
+        slug: String,
         /// A permalink code, or an empty string.
         state: String,
     },
@@ -77,11 +122,11 @@ impl Route {
                 code: String::new(),
             },
             code if code.contains('.') => Route::Lesson {
-                lesson: String::new(),
+                slug: String::new(),
                 state: code.to_owned(),
             },
             name => Route::Lesson {
-                lesson: name.to_owned(),
+                slug: name.to_owned(),
                 state: String::new(),
             },
         }
@@ -90,7 +135,7 @@ impl Route {
     /// Returns the slug of the figure that the route refers to, if it leads to a lesson.
     fn figure(&self) -> Option<&str> {
         match self {
-            Route::Lesson { lesson, state } => Some(state.split('.').nth(1).unwrap_or(lesson)),
+            Route::Lesson { slug, state } => Some(state.split('.').nth(1).unwrap_or(slug)),
             _ => None,
         }
     }
@@ -159,8 +204,7 @@ fn use_navigation(initial: &Route) -> UseReducerHandle<Navigation> {
         (navigation.route.clone(), navigation.visit),
         |(route, visit)| {
             let is_lesson = |slug: &str| LESSONS.iter().any(|lesson| lesson.slug == slug);
-            let is_whole_lesson =
-                matches!(route, Route::Lesson { lesson, .. } if is_lesson(lesson));
+            let is_whole_lesson = matches!(route, Route::Lesson { slug, .. } if is_lesson(slug));
             match document().query_selector(".figure.target") {
                 Ok(Some(figure)) if !is_whole_lesson => figure.scroll_into_view(),
                 _ if *visit > 0 => window().scroll_to_with_x_and_y(0.0, 0.0),
@@ -190,7 +234,7 @@ pub fn Page(props: &PageProps) -> Html {
         let root = document_element();
         // These only set attributes on the root element, so failures are ignored.
         let _ = root.set_attribute("lang", lang.tag());
-        let _ = root.set_attribute("data-theme", theme);
+        let _ = root.set_attribute("data-theme", theme.as_str());
         document().set_title(&title(route, *lang));
     });
 
@@ -203,16 +247,11 @@ pub fn Page(props: &PageProps) -> Html {
         save_preference("lang", other_lang.tag());
         lang_state.set(other_lang);
     });
-    let theme_index = THEMES
-        .iter()
-        .position(|&candidate| candidate == *theme)
-        .unwrap_or(0);
-    let theme_label = [Listing::ThemeAuto, Listing::ThemeLight, Listing::ThemeDark][theme_index];
     let cycle_theme = {
         let theme = theme.clone();
         Callback::from(move |_: MouseEvent| {
-            let next = THEMES[(theme_index + 1) % THEMES.len()];
-            save_preference("theme", next);
+            let next = theme.next();
+            save_preference("theme", next.as_str());
             theme.set(next);
         })
     };
@@ -230,10 +269,10 @@ pub fn Page(props: &PageProps) -> Html {
                 <button
                     type="button"
                     data-control="theme"
-                    data-value={*theme}
+                    data-value={theme.as_str()}
                     onclick={cycle_theme}
                 >
-                    { theme_label.text(lang) }
+                    { theme.label().text(lang) }
                 </button>
                 <button
                     type="button"
@@ -246,9 +285,9 @@ pub fn Page(props: &PageProps) -> Html {
                 </button>
             </header>
             <main>
-                <ContextProvider<Terminal> context={has_terminal_view}>
+                <ContextProvider<HasTerminalView> context={has_terminal_view}>
                     { route_view(&navigation, lang) }
-                </ContextProvider<Terminal>>
+                </ContextProvider<HasTerminalView>>
                 <nav class="lessons" aria-label={Listing::Lessons.text(lang)}>
                     <h2>{ Listing::Lessons.text(lang) }</h2>
                     { for cards }
@@ -386,8 +425,8 @@ mod tests {
 
     #[test]
     fn fragment_parses_to_a_lesson_or_permalink() {
-        let lesson = |lesson: &str, state: &str| Route::Lesson {
-            lesson: lesson.into(),
+        let lesson = |slug: &str, state: &str| Route::Lesson {
+            slug: slug.into(),
             state: state.into(),
         };
         assert_eq!(Route::parse(""), Route::Front);

@@ -10,8 +10,6 @@ use crate::volume::Verdict;
 /// The sentences that every figure of the lesson shows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Captions {
-    /// The title.
-    pub title: &'static str,
     /// The verdict on the current state.
     pub verdict: Verdict,
     /// The question that the suggested action answers, if there is one.

@@ -158,7 +158,11 @@ pub fn omitted_volumes(count: usize, lang: Lang) -> String {
 /// Returns the verdict on the current state.
 #[must_use]
 pub fn verdict(world: &World, lang: Lang) -> Verdict {
-    let (tone, summary, reason) = verdict_texts(world);
+    let VerdictTexts {
+        tone,
+        summary,
+        reason,
+    } = verdict_texts(world);
     Verdict {
         tone,
         summary: summary.text(lang).to_owned(),
@@ -170,7 +174,7 @@ pub fn verdict(world: &World, lang: Lang) -> Verdict {
 /// replay, so that `Retain` does not seem to restore deleted data.
 #[must_use]
 pub fn replay_verdict(world: &World, policy: ReclaimPolicy, lang: Lang) -> Verdict {
-    let (tone, summary, _) = verdict_texts(world);
+    let VerdictTexts { tone, summary, .. } = verdict_texts(world);
     let reason = match policy {
         ReclaimPolicy::Delete => summary.text(lang).to_owned(),
         ReclaimPolicy::Retain => fill(
@@ -191,36 +195,72 @@ pub fn replay_verdict(world: &World, policy: ReclaimPolicy, lang: Lang) -> Verdi
     }
 }
 
-fn verdict_texts(world: &World) -> (Tone, Summary, Reason) {
+/// A verdict before it is localized.
+#[derive(Clone, Copy)]
+struct VerdictTexts {
+    tone: Tone,
+    summary: Summary,
+    reason: Reason,
+}
+
+impl VerdictTexts {
+    const fn success(summary: Summary, reason: Reason) -> VerdictTexts {
+        VerdictTexts {
+            tone: Tone::Success,
+            summary,
+            reason,
+        }
+    }
+
+    const fn plain(summary: Summary, reason: Reason) -> VerdictTexts {
+        VerdictTexts {
+            tone: Tone::Plain,
+            summary,
+            reason,
+        }
+    }
+
+    const fn danger(summary: Summary, reason: Reason) -> VerdictTexts {
+        VerdictTexts {
+            tone: Tone::Danger,
+            summary,
+            reason,
+        }
+    }
+}
+
+fn verdict_texts(world: &World) -> VerdictTexts {
     let claim = current_claim(world).and_then(|id| world.claim(id));
     let has_claim = claim.is_some();
     let has_pod = current_pod(world).is_some();
-    let terminating = (Tone::Plain, Summary::Terminating, Reason::Terminating);
+    let terminating = VerdictTexts::plain(Summary::Terminating, Reason::Terminating);
     // The reader may also have deleted a later PVC, which does not hold the original data.
     if claim.is_some_and(|claim| claim.deletion_timestamp.is_some()) {
         return terminating;
     }
 
-    let (tone, summary, reason) = match DataLocation::from_world(world) {
+    let mut texts = match DataLocation::from_world(world) {
         DataLocation::Claimed if world.claims().count() > 1 => {
-            (Tone::Success, Summary::Recovered, Reason::Recovered)
+            VerdictTexts::success(Summary::Recovered, Reason::Recovered)
         }
-        DataLocation::Claimed if has_pod => (Tone::Success, Summary::Used, Reason::Used),
-        DataLocation::Claimed => (Tone::Success, Summary::Unused, Reason::Unused),
+        DataLocation::Claimed if has_pod => VerdictTexts::success(Summary::Used, Reason::Used),
+        DataLocation::Claimed => VerdictTexts::success(Summary::Unused, Reason::Unused),
         DataLocation::Terminating => terminating,
-        DataLocation::Deleted if has_claim => (Tone::Danger, Summary::Recreated, Reason::Lost),
-        DataLocation::Deleted => (Tone::Danger, Summary::Deleted, Reason::Deleted),
+        DataLocation::Deleted if has_claim => {
+            VerdictTexts::danger(Summary::Recreated, Reason::Lost)
+        }
+        DataLocation::Deleted => VerdictTexts::danger(Summary::Deleted, Reason::Deleted),
         DataLocation::Released if has_claim => {
-            (Tone::Danger, Summary::Recreated, Reason::Recreated)
+            VerdictTexts::danger(Summary::Recreated, Reason::Recreated)
         }
-        DataLocation::Released => (Tone::Plain, Summary::Released, Reason::Released),
+        DataLocation::Released => VerdictTexts::plain(Summary::Released, Reason::Released),
         DataLocation::Available if has_claim => {
-            (Tone::Plain, Summary::Available, Reason::BoundElsewhere)
+            VerdictTexts::plain(Summary::Available, Reason::BoundElsewhere)
         }
-        DataLocation::Available => (Tone::Plain, Summary::Available, Reason::Available),
+        DataLocation::Available => VerdictTexts::plain(Summary::Available, Reason::Available),
     };
     if has_pod && !has_claim {
-        return (tone, summary, Reason::PodPending);
+        texts.reason = Reason::PodPending;
     }
-    (tone, summary, reason)
+    texts
 }

@@ -194,6 +194,13 @@ enum Explanation {
     Rule(Rule),
 }
 
+/// A verdict before it is localized.
+struct VerdictTexts {
+    tone: Tone,
+    summary: Summary,
+    explanation: Explanation,
+}
+
 /// Returns the verdict after the last of `actions`.
 #[must_use]
 pub fn verdict(
@@ -210,12 +217,16 @@ pub fn verdict(
         Outcome::Bound(index) => Some(index),
         _ => None,
     };
-    let (tone, summary, explanation) = if actions.is_empty() {
-        (
-            Tone::Plain,
-            Summary::Initial,
-            Explanation::Text(Reason::Instructions),
-        )
+    let VerdictTexts {
+        tone,
+        summary,
+        explanation,
+    } = if actions.is_empty() {
+        VerdictTexts {
+            tone: Tone::Plain,
+            summary: Summary::Initial,
+            explanation: Explanation::Text(Reason::Instructions),
+        }
     } else {
         inspected
             .and_then(|index| volume_verdict(result.matches[index]))
@@ -255,15 +266,15 @@ pub fn verdict(
 }
 
 /// Returns the verdict on the PV that the reader clicked, or `None` if it was not checked.
-fn volume_verdict(volume_match: VolumeMatch) -> Option<(Tone, Summary, Explanation)> {
+fn volume_verdict(volume_match: VolumeMatch) -> Option<VerdictTexts> {
     let (summary, explanation) = match volume_match {
         VolumeMatch::NotChecked => return None,
         VolumeMatch::Chosen => {
-            return Some((
-                Tone::Success,
-                Summary::Chosen,
-                Explanation::Text(Reason::BoundWhole),
-            ));
+            return Some(VerdictTexts {
+                tone: Tone::Success,
+                summary: Summary::Chosen,
+                explanation: Explanation::Text(Reason::BoundWhole),
+            });
         }
         VolumeMatch::Outranked(preference) => (
             Summary::Outranked,
@@ -284,11 +295,15 @@ fn volume_verdict(volume_match: VolumeMatch) -> Option<(Tone, Summary, Explanati
             ),
         },
     };
-    Some((Tone::Plain, summary, explanation))
+    Some(VerdictTexts {
+        tone: Tone::Plain,
+        summary,
+        explanation,
+    })
 }
 
 /// Returns the verdict on the PVC and the pod that uses it.
-fn claim_verdict(request: &Request, result: &MatchResult) -> (Tone, Summary, Explanation) {
+fn claim_verdict(request: &Request, result: &MatchResult) -> VerdictTexts {
     let (summary, explanation) = match result.outcome {
         Outcome::Bound(_) if result.pod.is_err() => (
             Summary::PodUnschedulable,
@@ -312,7 +327,11 @@ fn claim_verdict(request: &Request, result: &MatchResult) -> (Tone, Summary, Exp
             } else {
                 Summary::Bound
             };
-            return (Tone::Success, summary, Explanation::Text(reason));
+            return VerdictTexts {
+                tone: Tone::Success,
+                summary,
+                explanation: Explanation::Text(reason),
+            };
         }
         Outcome::Provisioned => {
             let reason = if request.value_of(Field::Class).is_empty() {
@@ -320,11 +339,11 @@ fn claim_verdict(request: &Request, result: &MatchResult) -> (Tone, Summary, Exp
             } else {
                 Reason::HasProvisioner
             };
-            return (
-                Tone::Success,
-                Summary::Provisioned,
-                Explanation::Text(reason),
-            );
+            return VerdictTexts {
+                tone: Tone::Success,
+                summary: Summary::Provisioned,
+                explanation: Explanation::Text(reason),
+            };
         }
         Outcome::Pending(rule) => (Summary::Pending, Explanation::Rule(rule)),
         Outcome::Invalid(rule) => (Summary::Invalid, Explanation::Rule(rule)),
@@ -333,7 +352,11 @@ fn claim_verdict(request: &Request, result: &MatchResult) -> (Tone, Summary, Exp
             Explanation::Text(Reason::InvalidQuantity),
         ),
     };
-    (Tone::Plain, summary, explanation)
+    VerdictTexts {
+        tone: Tone::Plain,
+        summary,
+        explanation,
+    }
 }
 
 /// Explains why one matching PV is preferred over the others.

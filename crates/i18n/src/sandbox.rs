@@ -466,7 +466,6 @@ pub fn phase_name(phase: Phase, lang: Lang) -> &'static str {
         Phase::Mount => PhaseName::Mount,
         Phase::Chown => PhaseName::Chown,
         Phase::Poll => PhaseName::Poll,
-        Phase::NegativeCache => PhaseName::NegativeCache,
     };
     name.text(lang)
 }
@@ -475,7 +474,6 @@ pub fn phase_name(phase: Phase, lang: Lang) -> &'static str {
 #[must_use]
 pub fn basis(basis: Basis, lang: Lang) -> &'static str {
     let label = match basis {
-        Basis::Measured => BasisText::Measured,
         Basis::Published => BasisText::Published,
         Basis::Estimate => BasisText::Estimate,
     };

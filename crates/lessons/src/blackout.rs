@@ -42,6 +42,7 @@
 
 mod advice;
 mod example;
+mod health;
 mod layout;
 mod nesting;
 mod report;
@@ -55,6 +56,7 @@ mod world;
 
 pub use advice::RunbookStep;
 pub use example::Example;
+pub use health::{Health, ServiceStatus};
 pub use layout::{AppSpec, InvalidLayout, Layout, Machine, MachineRole};
 pub use report::{
     AtCheckpoints, Checkpoint, LoadBalancerReport, ModelEvent, OutageReport, Recovery, Risk,

@@ -12,4 +12,4 @@ mod status;
 
 pub use examples::Preset;
 pub use plan::{Plan, SLUG};
-pub use status::MemberStatus;
+pub use status::{MemberStatus, WriteAvailability};

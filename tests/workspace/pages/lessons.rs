@@ -5,7 +5,7 @@ use tsunagu_i18n::Lang;
 use tsunagu_lessons::permalink;
 use tsunagu_ui::style::PAGE_STYLE;
 use tsunagu_web::lessons::{BUNDLES, LESSONS, figures};
-use tsunagu_web::page::{Page, PageProps, Route};
+use tsunagu_web::page::{Page, PageProps, Route, Theme};
 use tsunagu_web::style::stylesheet;
 
 #[test]
@@ -121,7 +121,7 @@ fn front_page_shows_the_first_lesson_and_links_to_all() {
     for lang in Lang::ALL {
         let html = html::<Page>(PageProps {
             lang,
-            theme: "auto",
+            theme: Theme::Auto,
             route: Route::Front,
         });
         assert_eq!(count(&html, "data-lesson", LESSONS[0].slug), 1);
@@ -139,12 +139,12 @@ fn front_page_shows_the_first_lesson_and_links_to_all() {
 /// Renders the page of a lesson.
 fn lesson_page(slug: &str, lang: Lang) -> String {
     let route = Route::Lesson {
-        lesson: slug.to_owned(),
+        slug: slug.to_owned(),
         state: String::new(),
     };
     html::<Page>(PageProps {
         lang,
-        theme: "auto",
+        theme: Theme::Auto,
         route,
     })
 }
@@ -208,11 +208,7 @@ fn in_page_links_lead_to_a_figure_or_the_diagnosis() {
         for lang in Lang::ALL {
             let html = lesson_page(entry.slug, lang);
             for link in between(&html, "href=\"#", "\"") {
-                if let Route::Lesson {
-                    lesson: slug,
-                    state,
-                } = Route::parse(link)
-                {
+                if let Route::Lesson { slug, state } = Route::parse(link) {
                     let target = lesson(&slug, &state, lang);
                     assert_eq!(count(&target, "role", "alert"), 0, "#{link}");
                 }

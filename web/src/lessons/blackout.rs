@@ -8,7 +8,7 @@ pub mod request_path;
 mod runbook;
 mod tour;
 
-use crate::figure::{Figure, FigureEvent, FigureProps, use_change};
+use crate::figure::{Figure, FigureProps, Frame, verdict_view};
 use crate::lesson::{Lesson, Table, article, rules};
 use diagram::Diagram;
 use reducer::{Action, Demo};
@@ -17,7 +17,7 @@ use tsunagu_i18n::blackout::{self as messages, Hint, Label};
 use tsunagu_i18n::{Lang, Listing, Tone};
 use tsunagu_lessons::blackout::state::{self, LessonState, OutageDuration, Scenario, UserAction};
 use tsunagu_lessons::blackout::{Example, Rule};
-use tsunagu_ui::components::{Choice, ChoiceOption, Guide, Tools, Verdict};
+use tsunagu_ui::components::{Choice, ChoiceOption, Guide};
 use yew::prelude::*;
 
 /// The figure of the whole cluster, as nested failure domains.
@@ -45,31 +45,10 @@ pub const LESSON: Lesson = Lesson {
 /// The root component of the figure.
 #[component]
 pub fn Blackout(props: &FigureProps) -> Html {
-    let FigureProps {
-        lang,
-        state,
-        full,
-        on_event,
-    } = props.clone();
-    let demo = use_reducer(|| Demo::from_permalink(&state));
-    use_change(
-        (demo.clicks().len(), demo.outcome(), demo.permalink()),
-        move |&(step, outcome, _)| {
-            on_event.emit(FigureEvent::Step {
-                lesson: FIGURE.slug,
-                step,
-                outcome,
-            })
-        },
-    );
-    let dispatch = |action: Action| {
-        let demo = demo.dispatcher();
-        Callback::from(move |()| demo.dispatch(action))
-    };
-    let on_click = {
-        let demo = demo.dispatcher();
-        Callback::from(move |click| demo.dispatch(Action::Click(click)))
-    };
+    let lang = props.lang;
+    let demo = use_reducer(|| Demo::from_permalink(&props.state));
+    let dispatch = use_callback(demo.dispatcher(), |action, demo| demo.dispatch(action));
+    let on_click = dispatch.reform(Action::Click);
 
     let (next, hint) = tour::suggest(&demo).unzip();
     let diagram = Diagram {
@@ -79,33 +58,25 @@ pub fn Blackout(props: &FigureProps) -> Html {
         lang,
     };
     html! {
-        <section
-            class="lesson blackout"
-            aria-label={Label::Title.text(lang)}
-            data-lesson={FIGURE.slug}
-            data-outcome={demo.outcome()}
+        <Frame
+            figure={FIGURE}
+            class="blackout"
+            host={props.clone()}
+            code={demo.permalink()}
+            step={demo.clicks().len()}
+            outcome={demo.outcome()}
+            onhistory={dispatch.reform(Action::History)}
         >
-            <header class="lesson-header">
-                <h2>{ Label::Title.text(lang) }</h2>
-                <Tools
-                    {lang}
-                    {full}
-                    code={demo.permalink()}
-                    onundo={dispatch(Action::Undo)}
-                    onredo={dispatch(Action::Redo)}
-                    onreset={dispatch(Action::Reset)}
-                />
-            </header>
             { settings(demo.scenario(), next, &on_click, lang) }
             { diagram.render() }
             { impact::view(&demo, lang) }
             { verdict(&demo, lang) }
             <Guide
                 {lang}
-                hint={hint.map(|hint| AttrValue::from(hint.text(lang)))}
+                hint={hint.map(|hint| hint.text(lang))}
                 takeaway={Hint::Takeaway.text(lang)}
             />
-        </section>
+        </Frame>
     }
 }
 
@@ -140,7 +111,7 @@ fn settings(
                 legend={Label::Examples.text(lang)}
                 options={examples.to_vec()}
                 chosen={scenario.example as usize}
-                next={suggested(&example_clicks)}
+                suggested={suggested(&example_clicks)}
                 onchoose={on_click.reform(move |index: usize| example_clicks[index])}
             />
             <span aria-hidden="true">{ Label::Duration.text(lang) }</span>
@@ -149,7 +120,7 @@ fn settings(
                 legend={Label::Duration.text(lang)}
                 options={durations.to_vec()}
                 chosen={scenario.duration as usize}
-                next={suggested(&duration_clicks)}
+                suggested={suggested(&duration_clicks)}
                 onchoose={on_click.reform(move |index: usize| duration_clicks[index])}
             />
         </div>
@@ -157,16 +128,13 @@ fn settings(
 }
 
 fn verdict(demo: &Demo, lang: Lang) -> Html {
-    let messages::Verdict {
-        tone,
-        summary,
-        mut reason,
-    } = match demo.report() {
+    let mut verdict = match demo.report() {
         Some(report) => messages::verdict(demo.layout(), report, lang),
         None => messages::initial_verdict(lang),
     };
     if demo.is_replay() {
-        reason.insert_str(0, Label::Replayed.text(lang));
+        verdict.reason.insert_str(0, Label::Replayed.text(lang));
     }
-    html! { <Verdict rejected={tone == Tone::Danger} {tone} {summary} {reason} /> }
+    let is_failure = verdict.tone == Tone::Danger;
+    verdict_view(verdict, is_failure)
 }

@@ -6,7 +6,6 @@ pub mod steps;
 pub mod warm_pool;
 
 mod demo;
-mod switch;
 mod tables;
 mod volume;
 

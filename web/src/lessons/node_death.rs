@@ -10,7 +10,7 @@ mod reducer;
 mod settings;
 mod tour;
 
-use crate::figure::{Figure, FigureEvent, FigureProps, use_change};
+use crate::figure::{Figure, FigureProps, Frame, verdict_view};
 use crate::lesson::{Lesson, Table, article, rules};
 use combinations::Combinations;
 use fixes::Fixes;
@@ -22,7 +22,7 @@ use tsunagu_i18n::node_death::{self as messages, Hint, Label};
 use tsunagu_i18n::{Listing, cluster};
 use tsunagu_lessons::node_death::trace::WAIT_RULES;
 use tsunagu_lessons::node_death::{self, LessonState};
-use tsunagu_ui::components::{Command, Guide, Tools, Verdict};
+use tsunagu_ui::components::{Command, Guide};
 use yew::prelude::*;
 
 /// The interactive figure.
@@ -50,23 +50,11 @@ pub const LESSON: Lesson = Lesson {
 /// The root component of the figure.
 #[component]
 pub fn NodeDeath(props: &FigureProps) -> Html {
-    let FigureProps {
-        lang,
-        state: body,
-        full,
-        on_event,
-    } = props.clone();
-    let demo = use_reducer(|| Demo::from_permalink(&body));
+    let lang = props.lang;
+    let demo = use_reducer(|| Demo::from_permalink(&props.state));
     let LessonState { outage, guess } = demo.state;
     let simulation = &demo.simulation;
     let outcome = demo.outcome();
-    use_change((demo.steps(), demo.state), move |&(step, _)| {
-        on_event.emit(FigureEvent::Step {
-            lesson: FIGURE.slug,
-            step,
-            outcome,
-        })
-    });
     let dispatch = use_callback(demo.dispatcher(), |action, demo| demo.dispatch(action));
     let onselect = dispatch.reform(Action::Select);
 
@@ -74,32 +62,20 @@ pub fn NodeDeath(props: &FigureProps) -> Html {
         Some(_) => tour::suggest(&demo).unzip(),
         None => (None, Some(Hint::Guess)),
     };
-    let messages::Verdict {
-        tone,
-        summary,
-        reason,
-    } = match guess {
+    let verdict = match guess {
         Some(guess) => messages::verdict(simulation, guess, lang),
         None => messages::quiz_verdict(lang),
     };
     html! {
-        <section
-            class="lesson node-death"
-            aria-label={Label::Title.text(lang)}
-            data-lesson={FIGURE.slug}
-            data-outcome={outcome}
+        <Frame
+            figure={FIGURE}
+            class="node-death"
+            host={props.clone()}
+            code={demo.state.permalink()}
+            step={demo.steps()}
+            {outcome}
+            onhistory={dispatch.reform(Action::History)}
         >
-            <header class="lesson-header">
-                <h2>{ Label::Title.text(lang) }</h2>
-                <Tools
-                    {lang}
-                    {full}
-                    code={demo.state.permalink()}
-                    onundo={dispatch.reform(|()| Action::Undo)}
-                    onredo={dispatch.reform(|()| Action::Redo)}
-                    onreset={dispatch.reform(|()| Action::Reset)}
-                />
-            </header>
             <div class="time">
                 <Quiz {lang} {guess} onguess={dispatch.reform(Action::Guess)} />
                 <Picture {lang} simulation={simulation.clone()} is_revealed={guess.is_some()} />
@@ -107,10 +83,10 @@ pub fn NodeDeath(props: &FigureProps) -> Html {
                     <DelaySlider {lang} {outage} {next} onselect={&onselect} />
                 }
             </div>
-            <Verdict rejected={outcome != "ok"} {tone} {summary} {reason} />
+            { verdict_view(verdict, outcome != "ok") }
             <Guide
                 {lang}
-                hint={hint.map(|hint| AttrValue::from(hint.text(lang)))}
+                hint={hint.map(|hint| hint.text(lang))}
                 takeaway={Hint::Takeaway.text(lang)}
             />
             if guess.is_some() {
@@ -118,6 +94,6 @@ pub fn NodeDeath(props: &FigureProps) -> Html {
                 <Command {lang} line={messages::command(outage.fix, &simulation.old_pod)} />
                 <SettingsPanel {lang} {outage} {next} {onselect} />
             }
-        </section>
+        </Frame>
     }
 }

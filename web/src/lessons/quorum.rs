@@ -4,7 +4,6 @@
 
 mod diagram;
 mod failures;
-mod frame;
 pub mod partition;
 mod picture;
 pub mod placement;
@@ -16,18 +15,17 @@ mod votes;
 pub(crate) use diagram::ClickTarget;
 pub(crate) use failures::FailurePicture;
 
-use crate::figure::{Figure, FigureProps};
+use crate::figure::{Figure, FigureProps, Frame, HistoryAction, verdict_view};
 use crate::lesson::{Lesson, article, rules};
-use frame::{Frame, HistoryAction};
 use reducer::{Action, Demo, PLACEMENTS};
 use std::rc::Rc;
 use tsunagu_i18n::quorum::{self as messages, Label};
 use tsunagu_i18n::volume::Verdict;
 use tsunagu_i18n::{Lang, Listing};
-use tsunagu_lessons::quorum::{Plan, SLUG};
+use tsunagu_lessons::quorum::{Plan, SLUG, WriteAvailability};
 use tsunagu_model::Step;
-use tsunagu_model::quorum::{Rule, World};
-use tsunagu_ui::components::{Choice, ChoiceOption};
+use tsunagu_model::quorum::Rule;
+use tsunagu_ui::components::{Choice, ChoiceOption, Guide};
 use yew::prelude::*;
 
 /// The figure in which the reader fails sites, hosts and links.
@@ -79,19 +77,17 @@ fn Quorum(props: &FigureProps) -> Html {
     let suggested_placement = PLACEMENTS
         .iter()
         .position(|&preset| next == Some(Action::Choose(preset)));
+    let is_failure = world.leader().is_none() || demo.outcome() != "ok";
     html! {
         <Frame
             figure={FIGURE}
+            class="quorum"
             host={props.clone()}
             code={demo.permalink()}
             step={demo.timeline.past().len()}
             outcome={demo.outcome()}
-            writes={write_availability(&world)}
+            writes={WriteAvailability::of(&world).as_str()}
             leader={world.leader().map(|id| picture::member_name(&world, id))}
-            verdict={verdict(&demo, lang)}
-            rejected={world.leader().is_none() || demo.outcome() != "ok"}
-            hint={hint.map(|hint| hint.text(lang))}
-            takeaway={Label::Takeaway.text(lang)}
             suggest_reset={next == Some(Action::History(HistoryAction::Reset))}
             onhistory={dispatch.reform(Action::History)}
         >
@@ -101,7 +97,7 @@ fn Quorum(props: &FigureProps) -> Html {
                 options={options.to_vec()}
                 notes={notes.to_vec()}
                 chosen={chosen.unwrap_or(PLACEMENTS.len())}
-                next={suggested_placement}
+                suggested={suggested_placement}
                 onchoose={dispatch.reform(|index: usize| Action::Choose(PLACEMENTS[index]))}
             />
             <FailurePicture
@@ -110,16 +106,13 @@ fn Quorum(props: &FigureProps) -> Html {
                 next={suggested_domain}
                 onclick={dispatch.reform(Action::Click)}
             />
+            { verdict_view(verdict(&demo, lang), is_failure) }
+            <Guide
+                {lang}
+                hint={hint.map(|hint| hint.text(lang))}
+                takeaway={Label::Takeaway.text(lang)}
+            />
         </Frame>
-    }
-}
-
-/// Returns whether all, some or none of the running voting members accept writes.
-fn write_availability(world: &World) -> &'static str {
-    match world.leader() {
-        None => "none",
-        Some(_) if world.votes().isolated.is_empty() => "all",
-        Some(_) => "some",
     }
 }
 

@@ -5,7 +5,7 @@ mod picture;
 mod reducer;
 mod tour;
 
-use crate::figure::{Figure, FigureEvent, FigureProps, use_change};
+use crate::figure::{Figure, FigureProps, Frame, HistoryAction, verdict_view};
 use crate::lesson::{Lesson, article, rules};
 use picture::Picture;
 use reducer::{Action, Demo};
@@ -14,7 +14,7 @@ use tsunagu_i18n::{Listing, Tone};
 use tsunagu_lessons::reclaim;
 use tsunagu_model::cluster::Rule;
 use tsunagu_model::volume::ReclaimPolicy;
-use tsunagu_ui::components::{Choice, ChoiceOption, Guide, Tools, Verdict};
+use tsunagu_ui::components::{Choice, ChoiceOption, Guide};
 use yew::prelude::*;
 
 /// The interactive figure.
@@ -46,23 +46,8 @@ pub const LESSON: Lesson = Lesson {
 /// The root component of the figure.
 #[component]
 pub fn Reclaim(props: &FigureProps) -> Html {
-    let FigureProps {
-        lang,
-        state,
-        full,
-        on_event,
-    } = props.clone();
-    let demo = use_reducer(|| Demo::from_permalink(&state));
-    use_change(
-        (demo.clicks().len(), demo.outcome(), demo.policy),
-        move |&(step, outcome, _)| {
-            on_event.emit(FigureEvent::Step {
-                lesson: FIGURE.slug,
-                step,
-                outcome,
-            })
-        },
-    );
+    let lang = props.lang;
+    let demo = use_reducer(|| Demo::from_permalink(&props.state));
     let dispatch = use_callback(demo.dispatcher(), |action, demo| demo.dispatch(action));
 
     let (next, hint) = tour::suggest(&demo).unzip();
@@ -84,34 +69,23 @@ pub fn Reclaim(props: &FigureProps) -> Html {
         value: policy.as_str().into(),
         label: policy.as_str().into(),
     });
-    let messages::Verdict {
-        tone,
-        summary,
-        reason,
-    } = if demo.was_replayed {
+    let verdict = if demo.was_replayed {
         messages::replay_verdict(&demo.world, demo.policy, lang)
     } else {
         messages::verdict(&demo.world, lang)
     };
+    let is_failure = verdict.tone == Tone::Danger;
     html! {
-        <section
-            class="lesson reclaim"
-            aria-label={Label::Title.text(lang)}
-            data-lesson={FIGURE.slug}
-            data-outcome={demo.outcome()}
+        <Frame
+            figure={FIGURE}
+            class="reclaim"
+            host={props.clone()}
+            code={reclaim::permalink(demo.policy, demo.clicks())}
+            step={demo.clicks().len()}
+            outcome={demo.outcome()}
+            suggest_reset={next == Some(Action::History(HistoryAction::Reset))}
+            onhistory={dispatch.reform(Action::History)}
         >
-            <header class="lesson-header">
-                <h2>{ Label::Title.text(lang) }</h2>
-                <Tools
-                    {lang}
-                    {full}
-                    code={reclaim::permalink(demo.policy, demo.clicks())}
-                    next={next == Some(Action::Reset)}
-                    onundo={dispatch.reform(|()| Action::Undo)}
-                    onredo={dispatch.reform(|()| Action::Redo)}
-                    onreset={dispatch.reform(|()| Action::Reset)}
-                />
-            </header>
             <div class="policy">
                 <span aria-hidden="true">{ Label::Policy.text(lang) }</span>
                 <Choice
@@ -119,17 +93,17 @@ pub fn Reclaim(props: &FigureProps) -> Html {
                     legend={Label::Policy.text(lang)}
                     options={options.to_vec()}
                     chosen={demo.policy as usize}
-                    next={suggested_policy}
+                    suggested={suggested_policy}
                     {onchoose}
                 />
             </div>
             { picture.render() }
-            <Verdict rejected={tone == Tone::Danger} {tone} {summary} {reason} />
+            { verdict_view(verdict, is_failure) }
             <Guide
                 {lang}
-                hint={hint.map(|hint| AttrValue::from(hint.text(lang)))}
+                hint={hint.map(|hint| hint.text(lang))}
                 takeaway={Hint::Takeaway.text(lang)}
             />
-        </section>
+        </Frame>
     }
 }

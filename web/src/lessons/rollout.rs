@@ -6,15 +6,15 @@ mod reducer;
 mod timeline;
 mod tour;
 
-use crate::figure::{Figure, FigureEvent, FigureProps, use_change};
+use crate::figure::{Figure, FigureProps, Frame, verdict_view};
 use crate::lesson::{Lesson, Table, article, rules};
 use reducer::{Action, Demo};
 use tsunagu_i18n::rollout::{self as messages, Hint, Label};
 use tsunagu_i18n::{Lang, Listing};
 use tsunagu_kubectl::print::multi_attach_message;
-use tsunagu_lessons::rollout::{self, Frame, LessonState, Setup};
+use tsunagu_lessons::rollout::{self, LessonState, Setup};
 use tsunagu_model::cluster::Rule;
-use tsunagu_ui::components::{Choice, ChoiceOption, Guide, Tools, Verdict};
+use tsunagu_ui::components::{Choice, ChoiceOption, Guide};
 use yew::prelude::*;
 
 /// The interactive figure.
@@ -49,42 +49,26 @@ pub const LESSON: Lesson = Lesson {
 /// The root component of the figure.
 #[component]
 pub fn Rollout(props: &FigureProps) -> Html {
-    let FigureProps {
-        lang,
-        state,
-        full,
-        on_event,
-    } = props.clone();
-    let demo = use_reducer(|| Demo::from_permalink(&state));
-    let outcome = demo.frame().outcome();
-    use_change((demo.step_count(), outcome), move |&(step, outcome)| {
-        on_event.emit(FigureEvent::Step {
-            lesson: FIGURE.slug,
-            step,
-            outcome,
-        })
-    });
+    let lang = props.lang;
+    let demo = use_reducer(|| Demo::from_permalink(&props.state));
     let dispatch = use_callback(demo.dispatcher(), |action, demo| demo.dispatch(action));
-    let [onundo, onredo, onreset] =
-        [Action::Undo, Action::Redo, Action::Reset].map(|action| dispatch.reform(move |()| action));
 
     let (next, hint) = tour::suggest(&demo).unzip();
     let controls = Controls {
         next,
-        dispatch,
+        dispatch: dispatch.clone(),
         lang,
     };
     html! {
-        <section
-            class="lesson rollout"
-            aria-label={Label::Title.text(lang)}
-            data-lesson={FIGURE.slug}
-            data-outcome={outcome}
+        <Frame
+            figure={FIGURE}
+            class="rollout"
+            host={props.clone()}
+            code={demo.state().permalink()}
+            step={demo.step_count()}
+            outcome={demo.frame().outcome()}
+            onhistory={dispatch.reform(Action::History)}
         >
-            <header class="lesson-header">
-                <h2>{ Label::Title.text(lang) }</h2>
-                <Tools {lang} {full} code={demo.state().permalink()} {onundo} {onredo} {onreset} />
-            </header>
             { setup_choice(demo.state().scenario.setup, &controls) }
             { picture::view(&demo, &controls) }
             { timeline::view(&demo, &controls) }
@@ -96,10 +80,10 @@ pub fn Rollout(props: &FigureProps) -> Html {
             </div>
             <Guide
                 {lang}
-                hint={hint.map(|hint| AttrValue::from(hint.text(lang)))}
+                hint={hint.map(|hint| hint.text(lang))}
                 takeaway={Hint::Takeaway.text(lang)}
             />
-        </section>
+        </Frame>
     }
 }
 
@@ -126,25 +110,22 @@ fn setup_choice(current: Setup, controls: &Controls) -> Html {
             options={options.to_vec()}
             chosen={current as usize}
             onchoose={controls.dispatch.reform(|index: usize| Action::Choose(Setup::ALL[index]))}
-            {next}
+            suggested={next}
         />
     }
 }
 
 fn verdict(demo: &Demo, lang: Lang) -> Html {
     let scenario = demo.state().scenario;
-    let verdict = messages::verdict(scenario, &demo.run, demo.frame(), lang);
-    let summary = if demo.was_replayed {
-        messages::replayed(scenario.setup, &verdict.summary, lang)
-    } else {
-        verdict.summary
-    };
-    let rejected = demo.frame().is_deadlocked;
-    html! { <Verdict {rejected} tone={verdict.tone} {summary} reason={verdict.reason} /> }
+    let mut verdict = messages::verdict(scenario, &demo.run, demo.frame(), lang);
+    if demo.was_replayed {
+        verdict.summary = messages::replayed(scenario.setup, &verdict.summary, lang);
+    }
+    verdict_view(verdict, demo.frame().is_deadlocked)
 }
 
 /// Returns the new pod's Multi-Attach event as `kubectl describe pod` prints it, if any.
-fn multi_attach_warning(frame: &Frame) -> Option<String> {
+fn multi_attach_warning(frame: &rollout::Frame) -> Option<String> {
     let event = frame.multi_attach.as_ref()?;
     Some(multi_attach_message(&frame.world, event))
 }

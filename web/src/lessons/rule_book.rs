@@ -5,15 +5,15 @@ mod reducer;
 mod tour;
 mod volumes;
 
-use crate::figure::{Figure, FigureEvent, FigureProps, use_change};
+use crate::figure::{Figure, FigureProps, Frame, HistoryAction, verdict_view};
 use crate::lesson::{Lesson, RuleRow, article};
 use manifests::Manifests;
-use reducer::{Action, Demo};
+use reducer::{Action, Demo, State};
 use tsunagu_i18n::rule_book::{self as messages, Hint, Label};
 use tsunagu_i18n::{Lang, Listing, cluster};
+use tsunagu_lessons::rule_book;
 use tsunagu_lessons::rule_book::static_provisioning::{Preference, RULES};
-use tsunagu_lessons::rule_book::{self, UserAction};
-use tsunagu_ui::components::{Guide, Tools, Verdict};
+use tsunagu_ui::components::Guide;
 use volumes::VolumeList;
 use yew::prelude::*;
 
@@ -53,91 +53,57 @@ fn rules(lang: Lang) -> Vec<RuleRow> {
 /// The root component of the figure.
 #[component]
 pub fn RuleBook(props: &FigureProps) -> Html {
-    let FigureProps {
-        lang,
-        state,
-        full,
-        on_event,
-    } = props.clone();
-    let demo = use_reducer(|| Demo::from_permalink(&state));
-    use_change(
-        (demo.clicks().len(), demo.outcome()),
-        move |&(step, outcome)| {
-            on_event.emit(FigureEvent::Step {
-                lesson: FIGURE.slug,
-                step,
-                outcome,
-            })
-        },
-    );
-    let dispatch = |action: Action| {
-        let demo = demo.dispatcher();
-        Callback::from(move |()| demo.dispatch(action.clone()))
-    };
-    let onclick = {
-        let demo = demo.dispatcher();
-        Callback::from(move |click: UserAction| demo.dispatch(Action::Click(click)))
-    };
-    let request = demo.request();
-    let result = demo.result();
+    let lang = props.lang;
+    let demo = use_reducer(|| Demo::from_permalink(&props.state));
+    let dispatch = use_callback(demo.dispatcher(), |action, demo| demo.dispatch(action));
+    let onclick = dispatch.reform(Action::Click);
+
+    let State {
+        request, result, ..
+    } = &demo.state;
     let (suggestion, hint) = tour::suggest(&demo).unzip();
-    let suggest_reset = suggestion == Some(Action::Reset);
+    let suggest_reset = suggestion == Some(Action::History(HistoryAction::Reset));
     let next = match suggestion {
         Some(Action::Click(click)) => Some(click),
         _ => None,
     };
-    let has_clicked = !demo.clicks().is_empty();
-    let inspected = match demo.clicks().last() {
-        Some(&UserAction::CheckVolume(index)) => Some(index),
-        _ => None,
-    };
-    let messages::Verdict {
-        tone,
-        summary,
-        reason,
-    } = messages::verdict(&request, &result, demo.clicks(), lang);
+    let outcome = demo.state.outcome();
+    let revealed = demo.state.last_click.is_some().then_some(*result);
+    let verdict = messages::verdict(request, result, demo.clicks(), lang);
     html! {
-        <section
-            class="lesson rule-book"
-            aria-label={Label::Title.text(lang)}
-            data-lesson={FIGURE.slug}
-            data-outcome={demo.outcome()}
+        <Frame
+            figure={FIGURE}
+            class="rule-book"
+            host={props.clone()}
+            code={rule_book::permalink(demo.clicks())}
+            step={demo.clicks().len()}
+            {outcome}
+            {suggest_reset}
+            onhistory={dispatch.reform(Action::History)}
         >
-            <header class="lesson-header">
-                <h2>{ Label::Title.text(lang) }</h2>
-                <Tools
-                    {lang}
-                    {full}
-                    code={rule_book::permalink(demo.clicks())}
-                    next={suggest_reset}
-                    onundo={dispatch(Action::Undo)}
-                    onredo={dispatch(Action::Redo)}
-                    onreset={dispatch(Action::Reset)}
-                />
-            </header>
             <div class="matching">
                 <Manifests
                     {lang}
                     request={request.clone()}
-                    result={has_clicked.then_some(result)}
+                    result={revealed}
                     next={next.clone()}
                     onclick={onclick.clone()}
                 />
                 <VolumeList
                     {lang}
-                    {request}
-                    result={has_clicked.then_some(result)}
-                    {inspected}
+                    request={request.clone()}
+                    result={revealed}
+                    inspected={demo.state.inspected()}
                     {next}
                     {onclick}
                 />
             </div>
-            <Verdict rejected={demo.outcome() != "ok"} {tone} {summary} {reason} />
+            { verdict_view(verdict, outcome != "ok") }
             <Guide
                 {lang}
-                hint={hint.map(|hint| AttrValue::from(hint.text(lang)))}
+                hint={hint.map(|hint| hint.text(lang))}
                 takeaway={Hint::Takeaway.text(lang)}
             />
-        </section>
+        </Frame>
     }
 }

@@ -20,7 +20,7 @@ use tsunagu_i18n::volume::{self as messages, Hint, Label};
 use tsunagu_lessons::volumes;
 use tsunagu_lessons::volumes::script::Script;
 use tsunagu_model::volume::Rule;
-use tsunagu_ui::components::{Guide, Log, Tools};
+use tsunagu_ui::components::{Guide, Log, Toolbar};
 use yew::prelude::*;
 
 /// The interactive figure.
@@ -112,11 +112,11 @@ pub fn Volumes(props: &FigureProps) -> Html {
         >
             <header class="lesson-header">
                 <h2>{ Label::Title.text(lang) }</h2>
-                <Tools
+                <Toolbar
                     {lang}
                     {full}
                     code={demo.permalink()}
-                    next={next == Some(Action::Reset)}
+                    suggested={next == Some(Action::Reset)}
                     {onundo}
                     {onredo}
                     {onreset}

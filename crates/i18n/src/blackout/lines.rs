@@ -91,10 +91,7 @@ impl Writer<'_> {
             _ if has_leader => Phrase::WritesPause,
             _ => Phrase::WritesFail,
         };
-        let alive = quorum
-            .reachability()
-            .up
-            .intersection(quorum.placement().voters());
+        let alive = quorum.voters_up();
         let rejection_via = |via| {
             let rejection = quorum
                 .decide(&quorum::Command::Write {

@@ -192,7 +192,7 @@ impl VerdictBuilder<'_> {
         let report = self.report;
         let quorum = &report.during_outage.quorum;
         let voters = quorum.placement().voters();
-        let up = quorum.reachability().up.intersection(voters);
+        let up = quorum.voters_up();
         let with_member_counts = |cause: Cause| {
             let values = [
                 ("up", &*up.len().to_string()),

@@ -117,7 +117,6 @@ pub fn captions(race: &Race, next: Option<Conditions>, lang: Lang) -> Captions {
         Conditions::EmptyPool => Hint::EmptyPool,
     });
     Captions {
-        title: Label::Title.text(lang),
         verdict: Verdict {
             tone,
             summary: fill(summary.text(lang), &[("cold", &cold), ("warm", &warm)]),

@@ -175,7 +175,6 @@ pub fn narration(run: &GuideRun, frame: &Frame, lang: Lang) -> String {
 #[must_use]
 pub fn captions(run: &GuideRun, next: Option<Deviation>, lang: Lang) -> Captions {
     Captions {
-        title: Label::Title.text(lang),
         verdict: verdict(run, lang),
         hint: next.map(|deviation| hint(run, deviation, lang)),
         takeaway: Reason::Takeaway.text(lang),

@@ -137,7 +137,6 @@ pub fn files(count: u32, lang: Lang) -> String {
 #[must_use]
 pub fn captions(state: &WarmPool, next: Option<Action>, lang: Lang) -> Captions {
     Captions {
-        title: Label::Title.text(lang),
         verdict: verdict(state, lang),
         hint: next.map(|action| hint(state, action, lang)),
         takeaway: Text::Takeaway.text(lang),

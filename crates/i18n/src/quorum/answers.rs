@@ -46,10 +46,7 @@ pub fn runbook(world: &World, lang: Lang) -> String {
     for site in healthy_domains(world, DomainKind::Site).iter() {
         let remaining = after_failure(world, site);
         if remaining.leader().is_none() {
-            let up = remaining
-                .reachability()
-                .up
-                .intersection(remaining.placement().voters());
+            let up = remaining.voters_up();
             let template = if world.have_all_writes(up) {
                 AnswerText::HasAllWrites
             } else {

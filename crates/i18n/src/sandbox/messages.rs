@@ -546,14 +546,12 @@ texts! {
         Mount: "マウント", "mounting";
         Chown: "ファイルの所有者の変更", "changing file ownership";
         Poll: ".ready の検知", "detecting .ready";
-        NegativeCache: "キャッシュの期限切れ待ち", "waiting for the cache to expire";
     }
 }
 
 texts! {
     /// The source of a timing figure.
     pub(crate) enum BasisText {
-        Measured: "実測", "measured";
         Published: "公表値", "published";
         Estimate: "推定", "estimate";
     }

@@ -701,11 +701,11 @@ fn rules_and_labels_render_in_both_languages() {
         ] {
             assert_well_formed(messages::finalizer_effect(effect, lang), lang);
         }
-        let warm = warm_start(MountMethod::Nfs, 1, ReadyLocation::Server);
+        let warm = warm_start(1);
         for latency in cold_start().iter().chain(&warm) {
             assert_well_formed(messages::phase_name(latency.phase, lang), lang);
         }
-        for basis in [Basis::Measured, Basis::Published, Basis::Estimate] {
+        for basis in [Basis::Published, Basis::Estimate] {
             assert_well_formed(messages::basis(basis, lang), lang);
         }
         let unnamed = Rejection {

@@ -142,10 +142,7 @@ fn sessions_resumable_after_fencing(report: &OutageReport, node: NodeId) -> Vec<
 /// Returns the step that restores quorum from the first surviving member. Without a survivor only
 /// an etcd snapshot can help, and snapshots are not modeled.
 fn restore_quorum_step(world: &quorum::World) -> Option<RunbookStep> {
-    let survivors = world
-        .reachability()
-        .up
-        .intersection(world.placement().voters());
+    let survivors = world.voters_up();
     survivors.lowest().map(|from| RunbookStep::RestoreQuorum {
         from,
         has_all_writes: world.have_all_writes(survivors),

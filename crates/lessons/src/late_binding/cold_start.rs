@@ -5,7 +5,7 @@ use super::latency::{self, Phase, PhaseLatency};
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 use strum::{IntoStaticStr, VariantArray};
-use tsunagu_model::sandbox::{MountMethod, ReadyLocation, World, presets};
+use tsunagu_model::sandbox::{World, presets};
 use tsunagu_model::{Model, variants};
 
 /// The conditions of a race, which apply to both sides.
@@ -92,7 +92,7 @@ impl Scenario for Race {
         cold.retain(|latency| conditions.requires(latency.phase));
 
         let mut warm = cold.clone();
-        let mut late_binding = latency::warm_start(MountMethod::Nfs, 0, ReadyLocation::Directory);
+        let mut late_binding = latency::warm_start(0);
         if is_adopted {
             // The pool starts pods in advance, but it does not provision their volumes.
             warm.retain(|latency| latency.phase == Phase::Provision);

@@ -1,11 +1,10 @@
 //! How long a session waits for its volume after a cold and a warm start, as a sum of phases.
 //!
-//! Nothing here was measured on GKE. Each phase records whether its duration is published, measured
-//! on our own machine or estimated. Every total is therefore an estimate.
+//! Nothing here was measured on GKE. Each phase records whether its duration is published or
+//! estimated. Every total is therefore an estimate.
 
 use alloc::vec;
 use alloc::vec::Vec;
-use tsunagu_model::sandbox::{MountMethod, ReadyLocation};
 use tsunagu_model::time::{Millis, Timing};
 
 /// Expands to the URL of a file in the agent-sandbox repository, at a pinned commit.
@@ -26,8 +25,6 @@ macro_rules! agent_sandbox {
 /// Where a duration comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Basis {
-    /// Measured by this project, on one machine. See `tests/vectors/mounts.jsonl`.
-    Measured,
     /// Published upstream. The typical value is the median, or the middle of the published range.
     Published,
     /// Our order-of-magnitude estimate.
@@ -57,8 +54,6 @@ pub enum Phase {
     Chown,
     /// The agent polls for `.ready`.
     Poll,
-    /// The NFS client's negative lookup cache expires, which makes `.ready` visible.
-    NegativeCache,
 }
 
 /// The latency of one phase.
@@ -120,35 +115,20 @@ pub fn cold_start() -> Vec<PhaseLatency> {
 ///
 /// `files` is the number of files that the agent does not own yet.
 #[must_use]
-pub fn warm_start(
-    method: MountMethod,
-    files: u32,
-    ready_location: ReadyLocation,
-) -> Vec<PhaseLatency> {
-    use Basis::{Estimate, Measured, Published};
+pub fn warm_start(files: u32) -> Vec<PhaseLatency> {
+    use Basis::{Estimate, Published};
     let adopt = PhaseLatency::new(Phase::Adopt, Published, [77, 92, 376]).with_url(agent_sandbox!(
         "a74ba56f1c911235e8c749dff568c08b19aebeb9",
         "docs/performance-tuning.md#benchmark-data"
     ));
-    // The agent polls every 50 ms in the guide, and every 100 ms in the reference implementation.
-    let (mount, poll) = match method {
-        MountMethod::Nfs => (
-            PhaseLatency::new(Phase::Mount, Estimate, [8, 25, 100]),
-            PhaseLatency::new(Phase::Poll, Published, [0, 25, 50])
-                .with_url("https://docs.cloud.google.com/filestore/docs/agent-sandbox-latebind"),
-        ),
-        MountMethod::Bind => (
-            PhaseLatency::new(Phase::Mount, Measured, [2, 3, 7]),
-            PhaseLatency::new(Phase::Poll, Published, [0, 50, 100]).with_url(agent_sandbox!(
-                "examples/latebind-storage-gke-sandbox/sandbox-warmpool.yaml"
-            )),
-        ),
-    };
+    // In the guide, the agent polls every 50 ms.
+    let poll = PhaseLatency::new(Phase::Poll, Published, [0, 25, 50])
+        .with_url("https://docs.cloud.google.com/filestore/docs/agent-sandbox-latebind");
     let mut phases = vec![
         adopt,
         PhaseLatency::new(Phase::AddFinalizer, Estimate, [4, 8, 20]),
         PhaseLatency::new(Phase::CallDaemon, Estimate, [2, 5, 20]),
-        mount,
+        PhaseLatency::new(Phase::Mount, Estimate, [8, 25, 100]),
     ];
     if files > 0 {
         // `chown -R` makes one NFS call per file.
@@ -157,13 +137,6 @@ pub fn warm_start(
         phases.push(PhaseLatency::new(Phase::Chown, Estimate, millis));
     }
     phases.push(poll);
-    if ready_location == ReadyLocation::Server {
-        // The client caches the failed lookup for `acdirmin`, which defaults to 30 s.
-        phases.push(
-            PhaseLatency::new(Phase::NegativeCache, Measured, [0, 27_000, 30_000])
-                .with_url("https://man7.org/linux/man-pages/man5/nfs.5.html"),
-        );
-    }
     phases
 }
 
@@ -185,28 +158,19 @@ mod tests {
 
     #[test]
     fn warm_start_is_a_hundred_times_faster_than_cold_start() {
-        let typical_warm_start = |files, location| {
-            total(&warm_start(MountMethod::Nfs, files, location))
-                .typical
-                .0
-        };
-        let warm = typical_warm_start(0, ReadyLocation::Directory);
+        let typical_warm_start = |files| total(&warm_start(files)).typical.0;
+        let warm = typical_warm_start(0);
         let cold = total(&cold_start()).typical.0;
         assert_eq!((warm, cold), (155, 17_300));
         assert!(cold > 100 * warm);
 
-        // A large directory tree slows the warm path once. Writing `.ready` from another client
-        // adds about 30 s every time.
-        assert_eq!(
-            typical_warm_start(100_000, ReadyLocation::Directory),
-            warm + 30_000
-        );
-        assert_eq!(typical_warm_start(0, ReadyLocation::Server), warm + 27_000);
+        // The article cites this estimate for `chown -R`.
+        assert_eq!(typical_warm_start(100_000), warm + 30_000);
     }
 
     #[test]
     fn ranges_are_ordered_and_published_durations_have_a_link() {
-        let warm = warm_start(MountMethod::Bind, 10, ReadyLocation::Server);
+        let warm = warm_start(10);
         for phase in warm.iter().chain(&cold_start()) {
             let duration = phase.duration;
             assert!(

@@ -1,5 +1,6 @@
-//! The status of an etcd member, as shown in the figures.
+//! The status of an etcd cluster and its members, as shown in the figures.
 
+use strum::IntoStaticStr;
 use tsunagu_model::quorum::{MemberId, ProcessState, Role, World};
 
 /// What an etcd member is doing.
@@ -34,5 +35,35 @@ impl MemberStatus {
             _ if endpoint.writes => MemberStatus::Follower,
             _ => MemberStatus::Leaderless,
         }
+    }
+}
+
+/// Which of the running voting members accept writes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+pub enum WriteAvailability {
+    /// All of them reach the leader.
+    All,
+    /// Some are partitioned from the leader.
+    Some,
+    /// There is no leader.
+    None,
+}
+
+impl WriteAvailability {
+    /// Returns the availability after any pending election.
+    #[must_use]
+    pub fn of(world: &World) -> WriteAvailability {
+        match world.leader() {
+            None => WriteAvailability::None,
+            Some(_) if world.votes().isolated.is_empty() => WriteAvailability::All,
+            Some(_) => WriteAvailability::Some,
+        }
+    }
+
+    /// Returns the stable slug.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }

@@ -38,8 +38,7 @@ impl Explorable for World {
             commands.push(Command::SaveSnapshot(id));
         }
         if self.leader.is_none() {
-            let voters: Members = self.placement.voters().intersection(self.reachability().up);
-            commands.extend(voters.iter().map(Command::ForceNewCluster));
+            commands.extend(self.voters_up().iter().map(Command::ForceNewCluster));
             commands.push(Command::RestoreSnapshot);
         }
         commands

@@ -97,7 +97,7 @@ impl World {
     /// Returns the leader, for operations that need a quorum.
     fn require_leader(&self) -> Result<MemberId, Rejection> {
         let voters = self.placement.voters();
-        let up = self.reachability().up.intersection(voters).len() as u8;
+        let up = self.voters_up().len() as u8;
         self.leader.ok_or(Rejection::NoLeader {
             up,
             voters: voters.len() as u8,

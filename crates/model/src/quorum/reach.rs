@@ -85,6 +85,14 @@ pub struct VoteCount {
 }
 
 impl World {
+    /// Returns the voting members that are up, whether or not they can reach each other.
+    #[must_use]
+    pub fn voters_up(&self) -> Members {
+        self.reachability()
+            .up
+            .intersection(self.placement().voters())
+    }
+
     /// Returns the current vote count.
     #[must_use]
     pub fn votes(&self) -> VoteCount {

@@ -1,36 +1,14 @@
 //! The state of the lesson: the reader's clicks, and the simulated outcome that they lead to.
 
 use super::tour::{GOALS, Goal};
-use crate::lessons::history::ClickHistory;
+use crate::figure::{ClickHistory, FigureAction};
 use std::rc::Rc;
 use tsunagu_lessons::blackout::state::{LessonState, Scenario, UserAction};
 use tsunagu_lessons::blackout::{Checkpoint, Example, Layout, OutageReport, World};
 use yew::Reducible;
 
-/// An action that the reader can take in either figure of the lesson.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Action<C = UserAction> {
-    /// A click in the diagram, or on a setting.
-    Click(C),
-    /// Undoes the last click.
-    Undo,
-    /// Redoes the last undone click.
-    Redo,
-    /// Returns to the healthy cluster.
-    Reset,
-}
-
-impl<C> Action<C> {
-    /// Updates a click history.
-    pub(super) fn apply_to(self, clicks: &mut ClickHistory<C>) {
-        match self {
-            Action::Click(click) => clicks.push(click),
-            Action::Undo => clicks.undo(),
-            Action::Redo => clicks.redo(),
-            Action::Reset => *clicks = Vec::new().into(),
-        }
-    }
-}
+/// An action that the reader can take.
+pub(super) type Action = FigureAction<UserAction>;
 
 /// The click history, and the state after the last applied click.
 #[derive(Clone, Debug, PartialEq)]
@@ -55,7 +33,7 @@ impl Reducible for Demo {
             remaining_goals,
             ..
         } = Rc::unwrap_or_clone(self);
-        action.apply_to(&mut clicks);
+        clicks.apply(action);
         Rc::new(Demo::new(initial_example, clicks, remaining_goals))
     }
 }
@@ -77,7 +55,7 @@ impl Demo {
         mut remaining_goals: Vec<Goal>,
     ) -> Demo {
         let scenario = Scenario::after(initial_example, clicks.applied());
-        remaining_goals.retain(|goal| !goal.is_shown(scenario));
+        remaining_goals.retain(|goal| !goal.is_reached(scenario));
         let world = scenario.simulate();
         Demo {
             initial_example,
@@ -147,6 +125,7 @@ impl Demo {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::figure::HistoryAction;
     use tsunagu_lessons::blackout::state::OutageDuration;
 
     fn apply_all(demo: Rc<Demo>, actions: &[Action]) -> Rc<Demo> {
@@ -163,16 +142,28 @@ mod tests {
             &[fail("hv-a"), fail("lb-a")],
         );
         assert_eq!((demo.outcome(), demo.clicks().len()), ("no-service", 2));
-        let demo = apply_all(demo, &[Action::Undo]);
+        let demo = apply_all(demo, &[Action::History(HistoryAction::Undo)]);
         assert_eq!(demo.outcome(), "no-quorum");
-        let redone = apply_all(demo.clone(), &[Action::Redo, Action::Redo]);
+        let redone = apply_all(
+            demo.clone(),
+            &[
+                Action::History(HistoryAction::Redo),
+                Action::History(HistoryAction::Redo),
+            ],
+        );
         assert_eq!(redone.outcome(), "no-service");
-        let other = apply_all(demo, &[fail("site-a"), Action::Redo]);
+        let other = apply_all(
+            demo,
+            &[fail("site-a"), Action::History(HistoryAction::Redo)],
+        );
         assert_eq!(
             (other.outcome(), other.clicks().len()),
             ("no-quorum-no-service", 2)
         );
-        assert_eq!(apply_all(other, &[Action::Reset]).outcome(), "ok");
+        assert_eq!(
+            apply_all(other, &[Action::History(HistoryAction::Reset)]).outcome(),
+            "ok"
+        );
     }
 
     #[test]

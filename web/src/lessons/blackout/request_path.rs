@@ -1,14 +1,12 @@
 //! The `request-path` figure: requests and API writes depend on different parts.
 
-use super::reducer::Action;
-use crate::figure::{Figure, FigureEvent, FigureProps, use_change};
-use crate::lessons::history::ClickHistory;
-use std::rc::Rc;
+use crate::figure::{Figure, FigureAction, FigureProps, Frame, Replay, ReplayDemo, verdict_view};
+use tsunagu_i18n::Tone;
 use tsunagu_i18n::blackout::request_path::{self as messages, Label};
-use tsunagu_i18n::{Tone, blackout};
 use tsunagu_lessons::blackout::Availability;
 use tsunagu_lessons::blackout::request_path::{self, Part, Status};
-use tsunagu_ui::components::{Guide, Icon, Shape, Tools, Verdict};
+use tsunagu_lessons::permalink::LinkError;
+use tsunagu_ui::components::{Guide, Icon, Shape};
 use yew::prelude::*;
 
 /// The interactive figure.
@@ -19,66 +17,36 @@ pub const FIGURE: Figure = Figure {
     validate: |body| request_path::parse_permalink(body).map(|_| ()),
 };
 
-/// The click history, its result, and the progress of the tour.
-#[derive(Clone, Debug, PartialEq)]
-struct Demo {
-    clicks: ClickHistory<Part>,
-    status: Status,
-    /// The parts that have not been taken down yet. The first one is the suggested click.
-    untried: Vec<Part>,
-}
+/// The status after the reader's clicks. The tour takes each part down once.
+struct State(Status);
 
-impl Demo {
-    fn new(clicks: ClickHistory<Part>, mut untried: Vec<Part>) -> Demo {
-        let status = Status::after(clicks.applied());
-        untried.retain(|&part| Some(part) != status.failed);
-        Demo {
-            clicks,
-            status,
-            untried,
-        }
+impl Replay for State {
+    type Click = Part;
+    type Goal = Part;
+
+    const GOALS: &'static [Part] = &Part::ALL;
+
+    fn parse_permalink(body: &str) -> Result<Vec<Part>, LinkError> {
+        request_path::parse_permalink(body)
     }
-}
 
-impl Reducible for Demo {
-    type Action = Action<Part>;
+    fn replay(clicks: &[Part]) -> State {
+        State(Status::after(clicks))
+    }
 
-    fn reduce(self: Rc<Demo>, action: Action<Part>) -> Rc<Demo> {
-        let mut demo = Rc::unwrap_or_clone(self);
-        action.apply_to(&mut demo.clicks);
-        Rc::new(Demo::new(demo.clicks, demo.untried))
+    fn is_reached(&self, part: Part) -> bool {
+        self.0.failed == Some(part)
     }
 }
 
 /// The root component of the figure.
 #[component]
 pub fn RequestPath(props: &FigureProps) -> Html {
-    let FigureProps {
-        lang,
-        state,
-        full,
-        on_event,
-    } = props.clone();
-    let demo = use_reducer(|| {
-        let clicks = request_path::parse_permalink(&state).unwrap_or_default();
-        Demo::new(clicks.into(), Part::ALL.to_vec())
-    });
-    let status = demo.status;
-    use_change(
-        (demo.clicks.applied().len(), status.outcome()),
-        move |&(step, outcome)| {
-            on_event.emit(FigureEvent::Step {
-                lesson: FIGURE.slug,
-                step,
-                outcome,
-            })
-        },
-    );
-    let dispatch = |action| {
-        let demo = demo.dispatcher();
-        Callback::from(move |()| demo.dispatch(action))
-    };
-    let next = demo.untried.first().copied();
+    let lang = props.lang;
+    let demo = use_reducer(|| ReplayDemo::<State>::from_permalink(&props.state));
+    let dispatch = use_callback(demo.dispatcher(), |action, demo| demo.dispatch(action));
+    let State(status) = demo.state;
+    let next = demo.next_goal();
 
     let part = |part: Part| {
         let text = messages::part(part, lang);
@@ -90,7 +58,7 @@ pub fn RequestPath(props: &FigureProps) -> Html {
                     class={classes!((next == Some(part)).then_some("suggested"))}
                     data-part={part.as_str()}
                     aria-pressed={is_down.to_string()}
-                    onclick={dispatch(Action::Click(part)).reform(|_: MouseEvent| ())}
+                    onclick={dispatch.reform(move |_: MouseEvent| FigureAction::Click(part))}
                 >
                     <strong>{ text.name }</strong>
                     <small>{ if is_down { Label::Down.text(lang) } else { text.role } }</small>
@@ -115,39 +83,28 @@ pub fn RequestPath(props: &FigureProps) -> Html {
         }
     };
     let is_served = status.availability == Availability::All;
-    let blackout::Verdict {
-        tone,
-        summary,
-        reason,
-    } = messages::verdict(status, lang);
+    let verdict = messages::verdict(status, lang);
+    let is_failure = verdict.tone == Tone::Danger;
     html! {
-        <section
-            class="lesson request-path"
-            aria-label={Label::Title.text(lang)}
-            data-lesson={FIGURE.slug}
-            data-outcome={status.outcome()}
+        <Frame
+            figure={FIGURE}
+            class="request-path"
+            host={props.clone()}
+            code={request_path::permalink(demo.clicks())}
+            step={demo.clicks().len()}
+            outcome={status.outcome()}
+            onhistory={dispatch.reform(FigureAction::History)}
         >
-            <header class="lesson-header">
-                <h2>{ Label::Title.text(lang) }</h2>
-                <Tools
-                    {lang}
-                    {full}
-                    code={request_path::permalink(demo.clicks.applied())}
-                    onundo={dispatch(Action::Undo)}
-                    onredo={dispatch(Action::Redo)}
-                    onreset={dispatch(Action::Reset)}
-                />
-            </header>
             <div class="paths">
                 { path("request", Label::Request, &Part::PATH, is_served) }
                 { path("write", Label::Write, &[Part::Etcd], status.has_quorum) }
             </div>
-            <Verdict rejected={tone == Tone::Danger} {tone} {summary} {reason} />
+            { verdict_view(verdict, is_failure) }
             <Guide
                 {lang}
-                hint={next.map(|part| AttrValue::from(messages::part(part, lang).hint))}
+                hint={next.map(|part| messages::part(part, lang).hint)}
                 takeaway={Label::Takeaway.text(lang)}
             />
-        </section>
+        </Frame>
     }
 }

@@ -41,7 +41,7 @@ impl Goal {
     }
 
     /// Returns whether the scenario is this outage.
-    pub(super) fn is_shown(self, scenario: Scenario) -> bool {
+    pub(super) fn is_reached(self, scenario: Scenario) -> bool {
         self.next_click(scenario).is_none()
     }
 

@@ -1,7 +1,7 @@
 //! The `cold-start` figure: two waterfall charts on one time axis.
 
-use super::demo::{layout, on_action, use_demo};
-use crate::figure::{Figure, FigureProps};
+use super::demo::{layout, on_action, suggest};
+use crate::figure::{Figure, FigureProps, ReplayDemo};
 use tsunagu_i18n::late_binding::cold_start::{self as messages, Label};
 use tsunagu_i18n::{Lang, sandbox};
 use tsunagu_lessons::late_binding::Scenario;
@@ -26,10 +26,10 @@ const AXIS: Millis = Millis(18_000);
 #[component]
 fn ColdStart(props: &FigureProps) -> Html {
     let lang = props.lang;
-    let demo = use_demo::<Race>(props);
-    let race = &demo.scenario;
+    let demo = use_reducer(|| ReplayDemo::<Race>::from_permalink(&props.state));
+    let race = &demo.state;
     let conditions = race.conditions;
-    let next = demo.suggestion();
+    let next = suggest(&demo);
     let start = on_action(&demo);
 
     let options = Conditions::ALL.map(|conditions| ChoiceOption {
@@ -41,7 +41,7 @@ fn ColdStart(props: &FigureProps) -> Html {
             <div class="controls">
                 <Button
                     action="start"
-                    next={next == Some(conditions)}
+                    suggested={next == Some(conditions)}
                     onclick={start.reform(move |()| conditions)}
                 >
                     <Icon shape={Shape::Play} />
@@ -52,15 +52,15 @@ fn ColdStart(props: &FigureProps) -> Html {
                     legend={Label::Conditions.text(lang)}
                     options={options.to_vec()}
                     chosen={conditions as usize}
-                    next={next.filter(|&next| next != conditions).map(|next| next as usize)}
+                    suggested={next.filter(|&next| next != conditions).map(|next| next as usize)}
                     onchoose={start.reform(|index: usize| Conditions::ALL[index])}
                 />
             </div>
             <div>
                 // A new key restarts the animation.
                 <div
-                    key={demo.click_count}
-                    class={classes!("race", (demo.click_count > 0).then_some("animated"))}
+                    key={demo.action_count}
+                    class={classes!("race", (demo.action_count > 0).then_some("animated"))}
                 >
                     { side("cold", Label::Cold, &race.cold, race.is_started, lang) }
                     { side("warm", Label::Warm, &race.warm, race.is_started, lang) }
@@ -68,7 +68,13 @@ fn ColdStart(props: &FigureProps) -> Html {
             </div>
         </>
     };
-    layout(props, &demo, messages::captions(race, next, lang), picture)
+    layout(
+        FIGURE,
+        props,
+        &demo,
+        messages::captions(race, next, lang),
+        picture,
+    )
 }
 
 /// Renders one side of the race, with a row for each phase. Before the start, it shows no times.

@@ -1,148 +1,73 @@
-//! State and layout shared by the lesson's figures: the click history, the tour and the toolbar.
+//! Connects the lesson's scenarios to the shared reducer and frame.
 
-use crate::figure::{FigureEvent, FigureProps, use_change};
-use crate::lessons::history::ClickHistory;
-use std::rc::Rc;
+use crate::figure::{Figure, FigureAction, FigureProps, Frame, Replay, ReplayDemo, verdict_view};
 use tsunagu_i18n::Tone;
 use tsunagu_i18n::late_binding::Captions;
 use tsunagu_lessons::late_binding::Scenario;
-use tsunagu_ui::components::{Guide, Tools, Verdict};
+use tsunagu_lessons::permalink::LinkError;
+use tsunagu_ui::components::Guide;
 use yew::prelude::*;
 
-/// A click on the picture or the toolbar.
-pub(super) enum Click<A> {
-    Picture(A),
-    Undo,
-    Redo,
-    Reset,
-}
+impl<S: Scenario> Replay for S {
+    type Click = S::Action;
+    type Goal = <S as Scenario>::Goal;
 
-/// The state of a figure.
-pub(super) struct Demo<S: Scenario> {
-    /// The scenario after the applied clicks.
-    pub(super) scenario: S,
-    /// The number of clicks since the figure was mounted, including those on the toolbar.
-    pub(super) click_count: usize,
-    history: ClickHistory<S::Action>,
-    /// The goals that the reader has not reached yet. Undo and reset do not affect this list.
-    remaining_goals: Vec<S::Goal>,
-}
+    const GOALS: &'static [Self::Goal] = <S as Scenario>::GOALS;
 
-impl<S: Scenario> Demo<S> {
-    fn new(history: ClickHistory<S::Action>, goals: &[S::Goal], click_count: usize) -> Self {
-        let scenario = S::replay(history.applied());
-        let mut remaining_goals = goals.to_vec();
-        remaining_goals.retain(|&goal| !scenario.is_at_goal(goal));
-        Demo {
-            scenario,
-            click_count,
-            history,
-            remaining_goals,
-        }
+    fn parse_permalink(body: &str) -> Result<Vec<S::Action>, LinkError> {
+        <S as Scenario>::parse_permalink(body)
     }
 
-    /// Returns the suggested action, or `None` once the reader has reached every goal.
-    pub(super) fn suggestion(&self) -> Option<S::Action> {
-        let goal = *self.remaining_goals.first()?;
-        Some(self.scenario.action_toward(goal))
+    fn replay(clicks: &[S::Action]) -> S {
+        Scenario::replay(clicks)
+    }
+
+    fn is_reached(&self, goal: Self::Goal) -> bool {
+        self.is_at_goal(goal)
     }
 }
 
-impl<S: Scenario> Reducible for Demo<S> {
-    type Action = Click<S::Action>;
-
-    fn reduce(self: Rc<Self>, click: Self::Action) -> Rc<Self> {
-        let mut history = self.history.clone();
-        match click {
-            Click::Picture(action) => history.push(action),
-            Click::Undo => history.undo(),
-            Click::Redo => history.redo(),
-            Click::Reset => history = Vec::new().into(),
-        }
-        Rc::new(Demo::new(
-            history,
-            &self.remaining_goals,
-            self.click_count + 1,
-        ))
-    }
-}
-
-/// Holds the state of a figure, starting from its permalink, and reports each step to the host.
-#[hook]
-pub(super) fn use_demo<S>(props: &FigureProps) -> UseReducerHandle<Demo<S>>
-where
-    S: Scenario + 'static,
-{
-    let demo = use_reducer(|| {
-        let actions = S::parse_permalink(&props.state).unwrap_or_default();
-        Demo::<S>::new(actions.into(), S::GOALS, 0)
-    });
-    let on_event = props.on_event.clone();
-    use_change(
-        (demo.history.applied().len(), demo.scenario.outcome_slug()),
-        move |&(step, outcome)| {
-            on_event.emit(FigureEvent::Step {
-                lesson: S::SLUG,
-                step,
-                outcome,
-            })
-        },
-    );
-    demo
+/// Returns the suggested action, or `None` once the reader has reached every goal.
+pub(super) fn suggest<S: Scenario>(demo: &ReplayDemo<S>) -> Option<S::Action> {
+    Some(demo.state.action_toward(demo.next_goal()?))
 }
 
 /// Returns a callback that performs an action.
 pub(super) fn on_action<S: Scenario + 'static>(
-    demo: &UseReducerHandle<Demo<S>>,
+    demo: &UseReducerHandle<ReplayDemo<S>>,
 ) -> Callback<S::Action> {
     let demo = demo.dispatcher();
-    Callback::from(move |action| demo.dispatch(Click::Picture(action)))
+    Callback::from(move |action| demo.dispatch(FigureAction::Click(action)))
 }
 
-/// Renders a figure: its title and toolbar, the picture, the verdict and the guide.
+/// Renders a figure: its frame, the picture, the verdict and the guide.
 pub(super) fn layout<S: Scenario + 'static>(
+    figure: Figure,
     props: &FigureProps,
-    demo: &UseReducerHandle<Demo<S>>,
+    demo: &UseReducerHandle<ReplayDemo<S>>,
     captions: Captions,
     picture: Html,
 ) -> Html {
-    let FigureProps { lang, full, .. } = *props;
     let Captions {
-        title,
         verdict,
         hint,
         takeaway,
     } = captions;
-    let tool = |click: fn() -> Click<S::Action>| {
-        let demo = demo.dispatcher();
-        Callback::from(move |()| demo.dispatch(click()))
-    };
+    let is_failure = verdict.tone == Tone::Danger;
+    let dispatcher = demo.dispatcher();
     html! {
-        <section
-            class={classes!("lesson", "sandbox-figure", S::SLUG)}
-            aria-label={title}
-            data-lesson={S::SLUG}
-            data-outcome={demo.scenario.outcome_slug()}
+        <Frame
+            {figure}
+            class={classes!("sandbox-figure", figure.slug)}
+            host={props.clone()}
+            code={S::permalink(demo.clicks())}
+            step={demo.clicks().len()}
+            outcome={demo.state.outcome_slug()}
+            onhistory={move |action| dispatcher.dispatch(FigureAction::History(action))}
         >
-            <header class="lesson-header">
-                <h2>{ title }</h2>
-                <Tools
-                    {lang}
-                    {full}
-                    code={S::permalink(demo.history.applied())}
-                    onundo={tool(|| Click::Undo)}
-                    onredo={tool(|| Click::Redo)}
-                    onreset={tool(|| Click::Reset)}
-                />
-            </header>
             { picture }
-            <Verdict
-                rejected={verdict.tone == Tone::Danger}
-                tone={verdict.tone}
-                summary={verdict.summary}
-                reason={verdict.reason}
-            />
-            <Guide {lang} hint={hint.map(AttrValue::from)} {takeaway} />
-        </section>
+            { verdict_view(verdict, is_failure) }
+            <Guide lang={props.lang} {hint} {takeaway} />
+        </Frame>
     }
 }

@@ -1,16 +1,15 @@
 //! The `late-binding` figure: a timeline of the steps, in which the volume moves between two pods.
 
-use super::demo::{layout, on_action, use_demo};
-use super::switch::Switch;
+use super::demo::{layout, on_action, suggest};
 use super::volume::Volume;
-use crate::figure::{Figure, FigureProps};
+use crate::figure::{Figure, FigureProps, ReplayDemo};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::late_binding::steps::{self as messages, Label};
 use tsunagu_lessons::late_binding::Scenario;
 use tsunagu_lessons::late_binding::steps::{Frame, GuideRun};
 use tsunagu_model::sandbox::presets::{POD, VOLUME};
 use tsunagu_model::sandbox::{Agent, ContainerState, PodId, World};
-use tsunagu_ui::components::{Icon, Shape};
+use tsunagu_ui::components::{Icon, Shape, Switch};
 use yew::prelude::*;
 
 /// The interactive figure.
@@ -25,9 +24,9 @@ pub const FIGURE: Figure = Figure {
 #[component]
 fn Steps(props: &FigureProps) -> Html {
     let lang = props.lang;
-    let demo = use_demo::<GuideRun>(props);
-    let run = &demo.scenario;
-    let next = demo.suggestion();
+    let demo = use_reducer(|| ReplayDemo::<GuideRun>::from_permalink(&props.state));
+    let run = &demo.state;
+    let next = suggest(&demo);
     let toggle = on_action(&demo);
 
     let row = |(index, frame): (usize, &Frame)| {
@@ -53,7 +52,7 @@ fn Steps(props: &FigureProps) -> Html {
                     <Switch
                         action={stage.as_str()}
                         on={run.performs(stage)}
-                        next={next == Some(deviation)}
+                        suggested={next == Some(deviation)}
                         ontoggle={toggle.reform(move |()| deviation)}
                     >
                         { text }
@@ -77,7 +76,13 @@ fn Steps(props: &FigureProps) -> Html {
             <ol class="frames">{ for run.frames.iter().enumerate().map(row) }</ol>
         </div>
     };
-    layout(props, &demo, messages::captions(run, next, lang), picture)
+    layout(
+        FIGURE,
+        props,
+        &demo,
+        messages::captions(run, next, lang),
+        picture,
+    )
 }
 
 /// A column of the timeline, which shows where the volume is mounted.

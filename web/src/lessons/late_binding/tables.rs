@@ -6,7 +6,6 @@ use tsunagu_i18n::late_binding::cold_start::duration;
 use tsunagu_i18n::{Lang, sandbox};
 use tsunagu_lessons::late_binding::latency::{PhaseLatency, cold_start, warm_start};
 use tsunagu_lessons::late_binding::matrix::TerminationPath;
-use tsunagu_model::sandbox::{MountMethod, ReadyLocation};
 use yew::prelude::*;
 
 /// Renders the range and the basis of each phase of a session's startup.
@@ -23,7 +22,7 @@ pub(super) fn latency(lang: Lang) -> Html {
             </tr>
         }
     };
-    let warm = warm_start(MountMethod::Nfs, 0, ReadyLocation::Directory);
+    let warm = warm_start(0);
     let columns = [TableText::Phase, TableText::Duration, TableText::Basis];
     table(
         &columns,

@@ -1,16 +1,15 @@
 //! The `warm-pool` figure: a pod's emptyDir, viewed from the node and from inside the pod.
 
-use super::demo::{layout, on_action, use_demo};
-use super::switch::Switch;
+use super::demo::{layout, on_action, suggest};
 use super::volume::Volume;
-use crate::figure::{Figure, FigureProps};
+use crate::figure::{Figure, FigureProps, ReplayDemo};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::late_binding::warm_pool::{self as messages, Label};
 use tsunagu_lessons::late_binding::Scenario;
 use tsunagu_lessons::late_binding::warm_pool::{Action, Setting, Step, WarmPool};
 use tsunagu_model::sandbox::presets::VOLUME;
 use tsunagu_model::sandbox::{Agent, Cwd, MountView, PodId};
-use tsunagu_ui::components::{Button, Icon, Shape};
+use tsunagu_ui::components::{Button, Icon, Shape, Switch};
 use yew::prelude::*;
 
 /// The interactive figure.
@@ -24,15 +23,15 @@ pub const FIGURE: Figure = Figure {
 /// The root component of the figure.
 #[component]
 fn WarmPoolFigure(props: &FigureProps) -> Html {
-    let demo = use_demo::<WarmPool>(props);
+    let demo = use_reducer(|| ReplayDemo::<WarmPool>::from_permalink(&props.state));
     let picture = Picture {
-        state: &demo.scenario,
-        next: demo.suggestion(),
+        state: &demo.state,
+        next: suggest(&demo),
         on_action: on_action(&demo),
         lang: props.lang,
     };
     let captions = messages::captions(picture.state, picture.next, props.lang);
-    layout(props, &demo, captions, picture.render())
+    layout(FIGURE, props, &demo, captions, picture.render())
 }
 
 /// The contents of the emptyDir that are visible from the node, or from the pod.
@@ -81,7 +80,7 @@ impl Picture<'_> {
             <Switch
                 action={name}
                 on={setting.is_on(self.state.world.template())}
-                next={self.next == Some(action)}
+                suggested={self.next == Some(action)}
                 ontoggle={self.on_action.reform(move |()| action)}
             >
                 { name }
@@ -94,7 +93,7 @@ impl Picture<'_> {
         html! {
             <Button
                 action={<&str>::from(step)}
-                next={self.next == Some(action)}
+                suggested={self.next == Some(action)}
                 onclick={self.on_action.reform(move |()| action)}
             >
                 { messages::step(step, self.lang) }

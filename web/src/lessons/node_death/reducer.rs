@@ -1,6 +1,7 @@
 //! The state of the figure: the reader's guess, the selected outage and its simulation.
 
 use super::tour::Goal;
+use crate::figure::HistoryAction;
 use std::rc::Rc;
 use tsunagu_lessons::node_death::simulation::Simulation;
 use tsunagu_lessons::node_death::{Guess, LessonState};
@@ -14,12 +15,8 @@ pub(super) enum Action {
     Guess(Guess),
     /// Changes the fix, its time or a setting.
     Select(Outage),
-    /// Undoes the last change.
-    Undo,
-    /// Redoes the last undone change.
-    Redo,
-    /// Returns to the opening question.
-    Reset,
+    /// Moves through the history. A reset returns to the opening question.
+    History(HistoryAction),
 }
 
 /// The current state and its undo history.
@@ -49,17 +46,17 @@ impl Reducible for Demo {
                 ..state
             }),
             Action::Select(outage) => demo.set(LessonState { outage, ..state }),
-            Action::Reset => {
+            Action::History(HistoryAction::Reset) => {
                 demo.set(LessonState::default());
                 demo.remaining_goals = Goal::ALL.to_vec();
             }
-            Action::Undo => {
+            Action::History(HistoryAction::Undo) => {
                 if let Some(previous) = demo.past.pop() {
                     demo.future.push(state);
                     demo.state = previous;
                 }
             }
-            Action::Redo => {
+            Action::History(HistoryAction::Redo) => {
                 if let Some(next) = demo.future.pop() {
                     demo.past.push(state);
                     demo.state = next;
@@ -150,8 +147,13 @@ mod tests {
             demo = demo.reduce(Action::Select(outage));
         }
         assert_eq!((demo.steps(), demo.state.outage), (3, fix_at(2)));
-        let demo = demo.reduce(Action::Undo);
+        let demo = demo.reduce(Action::History(HistoryAction::Undo));
         assert_eq!(demo.state.outage, fix_at(10));
-        assert_eq!(demo.reduce(Action::Redo).state.outage, fix_at(2));
+        assert_eq!(
+            demo.reduce(Action::History(HistoryAction::Redo))
+                .state
+                .outage,
+            fix_at(2)
+        );
     }
 }

@@ -1,12 +1,12 @@
 //! The controls for the time of the fix, the kind of failure, the volume and the workload.
 
+use crate::figure::{SettingChoices, SettingOption};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::node_death::{self as messages, Label};
 use tsunagu_lessons::node_death::MAX_FIX_DELAY_MINUTES;
 use tsunagu_model::cluster::examples::{Failure, Outage, Workload};
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::AccessMode;
-use tsunagu_ui::components::{Choice, ChoiceOption};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -23,13 +23,6 @@ pub(super) struct SettingsProps {
     pub(super) onselect: Callback<Outage>,
 }
 
-/// One option of a control, and the outage that results from selecting it.
-struct SettingOption {
-    value: &'static str,
-    label: &'static str,
-    outage: Outage,
-}
-
 /// The three settings of the outage.
 #[component]
 pub(super) fn SettingsPanel(props: &SettingsProps) -> Html {
@@ -37,7 +30,7 @@ pub(super) fn SettingsPanel(props: &SettingsProps) -> Html {
     let failures = Failure::ALL.map(|failure| SettingOption {
         value: failure.as_str(),
         label: messages::failure_label(failure).text(lang),
-        outage: Outage { failure, ..outage },
+        settings: Outage { failure, ..outage },
     });
     let volumes = [false, true].map(|shared| {
         let outage = Outage { shared, ..outage };
@@ -45,35 +38,25 @@ pub(super) fn SettingsPanel(props: &SettingsProps) -> Html {
         SettingOption {
             value: mode,
             label: mode,
-            outage,
+            settings: outage,
         }
     });
     let workloads = Workload::ALL.map(|workload| SettingOption {
         value: workload.as_str(),
         label: workload.as_str(),
-        outage: Outage { workload, ..outage },
+        settings: Outage { workload, ..outage },
     });
 
-    let choice = |control: &'static str, legend: Label, options: Vec<SettingOption>| {
-        let position = |outage| options.iter().position(|option| option.outage == outage);
-        let chosen = position(outage).unwrap_or(0);
-        let next = props.next.and_then(position);
-        let labels = options.iter().map(|option| ChoiceOption {
-            value: option.value.into(),
-            label: option.label.into(),
-        });
-        let labels: Vec<_> = labels.collect();
-        let onchoose = props
-            .onselect
-            .reform(move |index: usize| options[index].outage);
-        let legend = legend.text(lang);
-        html! { <Choice {control} {legend} options={labels} {chosen} {onchoose} {next} /> }
+    let choices = SettingChoices {
+        current: outage,
+        suggested: props.next,
+        onchoose: &props.onselect,
     };
     html! {
         <div class="settings">
-            { choice("failure", Label::Failure, failures.into()) }
-            { choice("volume", Label::Volume, volumes.into()) }
-            { choice("workload", Label::Workload, workloads.into()) }
+            { choices.render("failure", Label::Failure.text(lang), failures.into()) }
+            { choices.render("volume", Label::Volume.text(lang), volumes.into()) }
+            { choices.render("workload", Label::Workload.text(lang), workloads.into()) }
         </div>
     }
 }

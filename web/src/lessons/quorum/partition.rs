@@ -3,17 +3,17 @@
 mod tour;
 
 use super::diagram::{ClickTarget, Group, MemberSlot};
-use super::frame::{Frame, HistoryAction};
 use super::picture::{Badge, DomainSwitch, Picture, domain_name, member_name};
-use crate::figure::{Figure, FigureProps};
-use crate::lessons::history::ClickHistory;
+use crate::figure::{
+    ClickHistory, Figure, FigureAction, FigureProps, Frame, HistoryAction, verdict_view,
+};
 use std::rc::Rc;
 use tour::Tour;
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::quorum::partition::{self as messages, Label, Step};
 use tsunagu_lessons::quorum::MemberStatus;
 use tsunagu_lessons::quorum::partition::{self, Click, Outcome, Partition, Side, Stage};
-use tsunagu_ui::components::Button;
+use tsunagu_ui::components::{Button, Guide};
 use yew::prelude::*;
 
 /// The interactive figure.
@@ -24,10 +24,7 @@ pub const FIGURE: Figure = Figure {
     validate: |body| partition::parse_permalink(body).map(|_| ()),
 };
 
-enum Action {
-    Click(Click),
-    History(HistoryAction),
-}
+type Action = FigureAction<Click>;
 
 #[derive(Clone, PartialEq)]
 struct Demo {
@@ -54,8 +51,8 @@ impl Reducible for Demo {
     fn reduce(self: Rc<Demo>, action: Action) -> Rc<Demo> {
         let mut demo = Rc::unwrap_or_clone(self);
         match action {
-            Action::Click(click) => demo.history.push(click),
-            Action::History(action) => action.apply(&mut demo.history),
+            Action::History(HistoryAction::Reset) => demo.history.rewind(),
+            action => demo.history.apply(action),
         }
         Rc::new(Demo::new(demo.history, demo.tour))
     }
@@ -87,15 +84,12 @@ fn PartitionFigure(props: &FigureProps) -> Html {
     html! {
         <Frame
             figure={FIGURE}
+            class="quorum"
             host={props.clone()}
             code={partition::permalink(demo.history.applied())}
             step={demo.history.applied().len()}
             outcome={state.outcome_slug()}
             leader={leader.map(|id| member_name(&state.world, id))}
-            verdict={messages::verdict(state, lang)}
-            rejected={state.outcome_slug() != "ok"}
-            hint={hint.map(|hint| hint.text(lang))}
-            takeaway={Label::Takeaway.text(lang)}
             onhistory={dispatch.reform(Action::History)}
         >
             { picture.render() }
@@ -103,6 +97,12 @@ fn PartitionFigure(props: &FigureProps) -> Html {
                 { view.steps() }
                 { view.button("wait", Click::Wait, Label::Wait) }
             </div>
+            { verdict_view(messages::verdict(state, lang), state.outcome_slug() != "ok") }
+            <Guide
+                {lang}
+                hint={hint.map(|hint| hint.text(lang))}
+                takeaway={Label::Takeaway.text(lang)}
+            />
         </Frame>
     }
 }
@@ -172,7 +172,7 @@ impl View<'_> {
         html! {
             <Button
                 {action}
-                next={self.next == Some(click)}
+                suggested={self.next == Some(click)}
                 onclick={self.onclick.reform(move |()| click)}
             >
                 { label.text(self.lang) }

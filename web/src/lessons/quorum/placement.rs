@@ -3,11 +3,9 @@
 mod tour;
 
 use super::diagram::Group;
-use super::frame::{Frame, HistoryAction};
 use super::picture::{Badge, Picture, domain_name, member_name};
 use super::votes::VoteBar;
-use crate::figure::{Figure, FigureProps};
-use crate::lessons::history::ClickHistory;
+use crate::figure::{ClickHistory, Figure, FigureProps, Frame, HistoryAction, verdict_view};
 use std::rc::Rc;
 use tour::Tour;
 use tsunagu_i18n::Lang;
@@ -15,7 +13,7 @@ use tsunagu_i18n::quorum::placement::{self as messages, Label};
 use tsunagu_lessons::quorum::MemberStatus;
 use tsunagu_lessons::quorum::placement::{Fourth, Host, Layout, SLUG};
 use tsunagu_model::quorum::{DomainId, Domains, MemberId, Numbered, World};
-use tsunagu_ui::components::{Choice, ChoiceOption};
+use tsunagu_ui::components::{Choice, ChoiceOption, Guide};
 use yew::prelude::*;
 
 /// The interactive figure.
@@ -79,7 +77,8 @@ impl Reducible for Demo {
                 .history
                 .push(layout.with_member_on(demo.selected, host)),
             Action::SetFourth(fourth) => demo.history.push(layout.with_fourth(fourth)),
-            Action::History(action) => action.apply(&mut demo.history),
+            Action::History(HistoryAction::Reset) => demo.history.rewind(),
+            Action::History(action) => demo.history.navigate(action),
         }
         if demo.layout().members().all(|(id, _)| id != demo.selected) {
             demo.selected = Demo::default_selection();
@@ -115,13 +114,10 @@ fn PlacementFigure(props: &FigureProps) -> Html {
     html! {
         <Frame
             figure={FIGURE}
+            class="quorum"
             host={props.clone()}
             code={layout.permalink()}
             step={demo.history.applied().len()}
-            verdict={messages::verdict(layout, lang)}
-            rejected={!view.single_points.is_empty()}
-            hint={hint.map(|hint| hint.text(lang))}
-            takeaway={Label::Takeaway.text(lang)}
             onhistory={dispatch.reform(Action::History)}
         >
             { view.fourth_member_choice() }
@@ -131,6 +127,12 @@ fn PlacementFigure(props: &FigureProps) -> Html {
                 <span>{ view.single_point_tag() }{ Label::SinglePointLegend.text(lang) }</span>
             </p>
             <VoteBar {lang} votes={world.votes()} />
+            { verdict_view(messages::verdict(layout, lang), !view.single_points.is_empty()) }
+            <Guide
+                {lang}
+                hint={hint.map(|hint| hint.text(lang))}
+                takeaway={Label::Takeaway.text(lang)}
+            />
         </Frame>
     }
 }
@@ -166,7 +168,7 @@ impl View<'_> {
                     {legend}
                     options={options.to_vec()}
                     chosen={self.layout.fourth() as usize}
-                    {next}
+                    suggested={next}
                     onchoose={self.dispatch.reform(choose)}
                 />
             </div>

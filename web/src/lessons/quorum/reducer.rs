@@ -1,8 +1,8 @@
 //! The state of the `quorum` figure: a placement and its failed domains.
 
 use super::diagram::ClickTarget;
-use super::frame::HistoryAction;
 use super::tour::Tour;
+use crate::figure::HistoryAction;
 use std::rc::Rc;
 use tsunagu_lessons::quorum::{Plan, Preset};
 use tsunagu_model::quorum::{Command, Domains, World};

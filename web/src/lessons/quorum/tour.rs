@@ -1,8 +1,8 @@
 //! The hints of the `quorum` figure.
 
 use super::diagram::ClickTarget;
-use super::frame::HistoryAction;
 use super::reducer::Action;
+use crate::figure::HistoryAction;
 use tsunagu_i18n::quorum::Hint;
 use tsunagu_lessons::quorum::Preset;
 use tsunagu_model::quorum::{Domains, World};

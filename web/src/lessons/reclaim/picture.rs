@@ -148,7 +148,7 @@ impl Picture<'_> {
         html! {
             <Button
                 {action}
-                next={self.next == Some(click)}
+                suggested={self.next == Some(click)}
                 onclick={self.on_click.reform(move |()| click)}
             >
                 { label.text(self.lang) }

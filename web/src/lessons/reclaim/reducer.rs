@@ -1,7 +1,7 @@
 //! The state of the figure: the reclaim policy, the reader's clicks, and the resulting cluster.
 
 use super::tour::Goal;
-use crate::lessons::history::ClickHistory;
+use crate::figure::{ClickHistory, HistoryAction};
 use std::rc::Rc;
 use tsunagu_lessons::reclaim::{self, DataLocation, UserAction};
 use tsunagu_model::cluster::World;
@@ -15,12 +15,8 @@ pub(super) enum Action {
     Click(UserAction),
     /// Replays the same clicks under another policy.
     Choose(ReclaimPolicy),
-    /// Undoes the last click.
-    Undo,
-    /// Redoes the last undone click.
-    Redo,
-    /// Returns to the initial state, in which the pod has its data.
-    Reset,
+    /// Moves through the history. A reset also restores the `Delete` policy.
+    History(HistoryAction),
 }
 
 /// The reclaim policy, the click history, and the resulting state.
@@ -45,14 +41,12 @@ impl Reducible for Demo {
         match action {
             Action::Click(click) => demo.clicks.push(click),
             Action::Choose(policy) => demo.policy = policy,
-            Action::Undo => demo.clicks.undo(),
-            Action::Redo => demo.clicks.redo(),
-            Action::Reset => {
-                demo.policy = ReclaimPolicy::Delete;
-                demo.clicks = Vec::new().into();
-                if demo.remaining_goals.is_empty() {
-                    demo.remaining_goals = Goal::ALL.to_vec();
-                }
+            Action::History(action) => demo.clicks.navigate(action),
+        }
+        if action == Action::History(HistoryAction::Reset) {
+            demo.policy = ReclaimPolicy::Delete;
+            if demo.remaining_goals.is_empty() {
+                demo.remaining_goals = Goal::ALL.to_vec();
             }
         }
         demo.world = reclaim::replay(demo.policy, demo.clicks());

@@ -1,6 +1,7 @@
 //! The guided tour: its goals, and the suggested click toward the next goal.
 
 use super::reducer::{Action, Demo};
+use crate::figure::HistoryAction;
 use tsunagu_i18n::reclaim::Hint;
 use tsunagu_lessons::reclaim::{self, DataLocation, UserAction};
 use tsunagu_model::cluster::World;
@@ -54,7 +55,7 @@ pub(super) fn suggest(demo: &Demo) -> Option<(Action, Hint)> {
     Some(match (goal, location) {
         (Goal::InUse, DataLocation::Claimed) if has_pod => (toggle_claim, Hint::DeleteUsedClaim),
         (Goal::InUse, DataLocation::Claimed) => (toggle_pod, Hint::RecreatePod),
-        (Goal::InUse, _) => (Action::Reset, Hint::Reset),
+        (Goal::InUse, _) => (Action::History(HistoryAction::Reset), Hint::Reset),
         (Goal::Deleted, _) if demo.policy == ReclaimPolicy::Retain => {
             (Action::Choose(ReclaimPolicy::Delete), Hint::ChooseDelete)
         }

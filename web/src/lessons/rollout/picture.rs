@@ -109,7 +109,7 @@ fn node(demo: &Demo, target: Target, controls: &Controls) -> Html {
             <b>{ target.name() }</b>
             <Button
                 action="schedule"
-                next={controls.next == Some(action)}
+                suggested={controls.next == Some(action)}
                 pressed={demo.state().scenario.target == Some(target)}
                 onclick={controls.dispatch.reform(move |()| action)}
             >

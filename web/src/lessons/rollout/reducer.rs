@@ -1,7 +1,7 @@
 //! The state of the figure: the reader's choices, and the simulated update that they lead to.
 
 use super::tour::Goal;
-use crate::lessons::history::ClickHistory;
+use crate::figure::{ClickHistory, HistoryAction};
 use std::rc::Rc;
 use tsunagu_lessons::rollout::{Frame, LessonState, Run, Scenario, Setup, Target};
 use tsunagu_model::time::TimingCase;
@@ -16,12 +16,8 @@ pub(super) enum Action {
     Choose(Setup),
     /// Shows the frame with this index.
     Seek(usize),
-    /// Undoes the last step.
-    Undo,
-    /// Redoes the last undone step.
-    Redo,
-    /// Returns to the first screen.
-    Reset,
+    /// Moves through the history. A reset returns to the first screen.
+    History(HistoryAction),
 }
 
 /// The states that the reader has visited, and the run of the current one.
@@ -47,14 +43,7 @@ impl Reducible for Demo {
             Action::Schedule(target) => demo.simulate(Scenario::new(scenario.setup, target)),
             Action::Choose(setup) => demo.simulate(Scenario { setup, ..scenario }),
             Action::Seek(frame) => demo.push_state(LessonState { scenario, frame }),
-            Action::Undo => demo.navigate(ClickHistory::undo),
-            Action::Redo => demo.navigate(ClickHistory::redo),
-            Action::Reset => {
-                demo.navigate(|history| *history = Vec::new().into());
-                if demo.remaining_goals.is_empty() {
-                    demo.remaining_goals = Goal::ALL.to_vec();
-                }
-            }
+            Action::History(action) => demo.navigate(action),
         }
         demo.was_replayed = matches!(action, Action::Choose(_)) && scenario.target.is_some();
         demo.update_goals();
@@ -106,9 +95,13 @@ impl Demo {
         }
     }
 
-    /// Changes the history, and simulates the scenario of the resulting state.
-    fn navigate(&mut self, change: fn(&mut ClickHistory<LessonState>)) {
-        change(&mut self.history);
+    /// Moves through the history, and simulates the resulting scenario. A reset restarts a finished
+    /// tour.
+    fn navigate(&mut self, action: HistoryAction) {
+        self.history.navigate(action);
+        if action == HistoryAction::Reset && self.remaining_goals.is_empty() {
+            self.remaining_goals = Goal::ALL.to_vec();
+        }
         self.run = Rc::new(self.state().scenario.simulate(TimingCase::Typical));
     }
 

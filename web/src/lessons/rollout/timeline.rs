@@ -34,7 +34,7 @@ pub(super) fn view(demo: &Demo, controls: &Controls) -> Html {
             <th scope="col" data-frame={index.to_string()}>
                 <Button
                     action="seek"
-                    next={controls.next == Some(action)}
+                    suggested={controls.next == Some(action)}
                     pressed={index == current}
                     onclick={controls.dispatch.reform(move |()| action)}
                 >

@@ -88,6 +88,7 @@ pub(super) fn suggest(demo: &Demo) -> Option<(Action, Hint)> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::figure::HistoryAction;
     use crate::lessons::terminal;
     use std::rc::Rc;
     use tsunagu_diagnose::Cause;
@@ -132,8 +133,8 @@ mod tests {
             .chain([
                 Action::Seek(0),
                 Action::Seek(2),
-                Action::Undo,
-                Action::Reset,
+                Action::History(HistoryAction::Undo),
+                Action::History(HistoryAction::Reset),
             ])
             .collect();
         let start = Rc::new(Demo::from_permalink(""));

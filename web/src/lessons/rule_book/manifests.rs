@@ -39,25 +39,26 @@ pub(super) fn Manifests(props: &ManifestsProps) -> Html {
         next,
         onclick,
     } = props;
-    let line =
-        |control: &'static str, name: &'static str, options: Vec<(ChoiceOption, UserAction)>| {
-            let (options, clicks): (Vec<_>, Vec<_>) = options.into_iter().unzip();
-            let chosen = clicks
-                .iter()
-                .position(|click| request.is_unchanged_by(click))
-                .unwrap_or(clicks.len());
-            let next = clicks
-                .iter()
-                .position(|click| next.as_ref() == Some(click))
-                .filter(|&next| next != chosen);
-            let onchoose = onclick.reform(move |option: usize| clicks[option].clone());
-            html! {
-                <div class="line">
-                    <code aria-hidden="true">{ name }</code>
-                    <Choice {control} legend={name} {options} {chosen} {onchoose} {next} />
-                </div>
-            }
-        };
+    let line = |control: &'static str,
+                name: &'static str,
+                options: Vec<(ChoiceOption, UserAction)>| {
+        let (options, clicks): (Vec<_>, Vec<_>) = options.into_iter().unzip();
+        let chosen = clicks
+            .iter()
+            .position(|click| request.is_unchanged_by(click))
+            .unwrap_or(clicks.len());
+        let next = clicks
+            .iter()
+            .position(|click| next.as_ref() == Some(click))
+            .filter(|&next| next != chosen);
+        let onchoose = onclick.reform(move |option: usize| clicks[option].clone());
+        html! {
+            <div class="line">
+                <code aria-hidden="true">{ name }</code>
+                <Choice {control} legend={name} {options} {chosen} {onchoose} suggested={next} />
+            </div>
+        }
+    };
     let field = |control, field: Field| {
         line(
             control,

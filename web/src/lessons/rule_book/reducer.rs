@@ -1,79 +1,59 @@
 //! The state of the lesson: the reader's clicks, and the PVC that they produce.
 
 use super::tour::Goal;
-use crate::lessons::history::ClickHistory;
-use std::rc::Rc;
+use crate::figure::{FigureAction, Replay, ReplayDemo};
+use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::rule_book::static_provisioning::{MatchResult, Outcome, Request, VolumeMatch};
 use tsunagu_lessons::rule_book::{self, UserAction};
-use yew::Reducible;
 
 /// An action that the reader can take.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Action {
-    /// Selects a PV to check against the PVC, or changes a field.
-    Click(UserAction),
-    /// Undoes the last click.
-    Undo,
-    /// Redoes the last undone click.
-    Redo,
-    /// Clears the click history.
-    Reset,
-}
+pub(super) type Action = FigureAction<UserAction>;
 
 /// The click history, and the progress of the tour.
-#[derive(Clone, Debug, PartialEq)]
-pub(super) struct Demo {
-    clicks: ClickHistory<UserAction>,
-    /// The goals that the reader has not reached yet. Undo and reset do not affect this list.
-    pub(super) remaining_goals: Vec<Goal>,
+pub(super) type Demo = ReplayDemo<State>;
+
+/// The state after the reader's clicks.
+pub(super) struct State {
+    /// The spec of the PVC and its pod.
+    pub(super) request: Request,
+    /// The binding result.
+    pub(super) result: MatchResult,
+    /// The last applied click, or `None` in the initial state.
+    pub(super) last_click: Option<UserAction>,
 }
 
-impl Reducible for Demo {
-    type Action = Action;
+impl Replay for State {
+    type Click = UserAction;
+    type Goal = Goal;
 
-    fn reduce(self: Rc<Demo>, action: Action) -> Rc<Demo> {
-        let mut demo = Rc::unwrap_or_clone(self);
-        match action {
-            Action::Click(click) => demo.clicks.push(click),
-            Action::Undo => demo.clicks.undo(),
-            Action::Redo => demo.clicks.redo(),
-            Action::Reset => demo.clicks = Vec::new().into(),
-        }
-        let clicks = demo.clicks.applied();
-        demo.remaining_goals.retain(|goal| !goal.is_reached(clicks));
-        Rc::new(demo)
+    const GOALS: &'static [Goal] = &Goal::ALL;
+
+    fn parse_permalink(body: &str) -> Result<Vec<UserAction>, LinkError> {
+        rule_book::parse_permalink(body)
     }
-}
 
-impl Demo {
-    /// Restores the state from a permalink body. An invalid body gives the initial state.
-    #[must_use]
-    pub(super) fn from_permalink(body: &str) -> Demo {
-        let clicks = rule_book::parse_permalink(body).unwrap_or_default();
-        let mut remaining_goals = Goal::ALL.to_vec();
-        remaining_goals.retain(|goal| !goal.is_reached(&clicks));
-        Demo {
-            remaining_goals,
-            clicks: clicks.into(),
+    fn replay(clicks: &[UserAction]) -> State {
+        let request = Request::from_actions(clicks);
+        State {
+            result: request.evaluate(),
+            request,
+            last_click: clicks.last().cloned(),
         }
     }
 
-    /// Returns the applied clicks.
-    #[must_use]
-    pub(super) fn clicks(&self) -> &[UserAction] {
-        self.clicks.applied()
+    fn is_reached(&self, goal: Goal) -> bool {
+        goal.next_action(self).is_none()
     }
+}
 
-    /// Returns the current spec of the PVC and its pod.
+impl State {
+    /// Returns the index of the PV that the reader has just clicked, if any.
     #[must_use]
-    pub(super) fn request(&self) -> Request {
-        Request::from_actions(self.clicks())
-    }
-
-    /// Returns the binding result.
-    #[must_use]
-    pub(super) fn result(&self) -> MatchResult {
-        self.request().evaluate()
+    pub(super) fn inspected(&self) -> Option<usize> {
+        match self.last_click {
+            Some(UserAction::CheckVolume(index)) => Some(index),
+            _ => None,
+        }
     }
 
     /// Returns `ok`, or the slug of the rule that rejects the selected PV, the PVC or its pod.
@@ -83,8 +63,8 @@ impl Demo {
             outcome,
             matches,
             pod,
-        } = self.result();
-        match (self.clicks().last(), outcome) {
+        } = self.result;
+        match (self.last_click.as_ref(), outcome) {
             (None, _) => "ok",
             (_, Outcome::InvalidQuantity(_)) => "invalid-quantity",
             (Some(&UserAction::CheckVolume(index)), _)

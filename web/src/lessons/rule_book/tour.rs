@@ -1,6 +1,7 @@
 //! The guided tour: the results that the reader should see, and the clicks that lead to them.
 
-use super::reducer::{Action, Demo};
+use super::reducer::{Action, Demo, State};
+use crate::figure::HistoryAction;
 use tsunagu_i18n::rule_book::Hint;
 use tsunagu_lessons::rule_book::UserAction;
 use tsunagu_lessons::rule_book::static_provisioning::{Field, Request};
@@ -40,20 +41,15 @@ impl Goal {
         Goal::Pending,
     ];
 
-    /// Returns whether the figure shows this result after `clicks`.
-    pub(super) fn is_reached(self, clicks: &[UserAction]) -> bool {
-        self.next_action(clicks).is_none()
-    }
-
-    /// Returns the first action that is still needed after `clicks`.
-    fn next_action(self, clicks: &[UserAction]) -> Option<(Action, Hint)> {
-        let request = Request::from_actions(clicks);
+    /// Returns the first action that is still needed, or `None` if the goal is reached.
+    pub(super) fn next_action(self, state: &State) -> Option<(Action, Hint)> {
+        let request = &state.request;
         let is_changed = |field| request.value_of(field) != Request::default().value_of(field);
         if READ_ONLY_FIELDS.into_iter().any(is_changed) {
-            return Some((Action::Reset, Hint::Reset));
+            return Some((Action::History(HistoryAction::Reset), Hint::Reset));
         }
         let is_needed = |(click, _): &(UserAction, Hint)| match click {
-            UserAction::CheckVolume(_) => clicks.last() != Some(click),
+            UserAction::CheckVolume(_) => state.last_click.as_ref() != Some(click),
             _ => !request.is_unchanged_by(click),
         };
         let (click, hint) = self.required_clicks().into_iter().find(is_needed)?;
@@ -91,7 +87,7 @@ impl Goal {
 
 /// Returns the suggested action and its hint, or `None` once the reader has seen every result.
 pub(super) fn suggest(demo: &Demo) -> Option<(Action, Hint)> {
-    demo.remaining_goals.first()?.next_action(demo.clicks())
+    demo.next_goal()?.next_action(&demo.state)
 }
 
 /// Returns the action that sets a field to one of its options.
@@ -114,10 +110,10 @@ mod tests {
         let mut outcomes = Vec::new();
         while let Some((action, _)) = suggest(&demo) {
             demo = demo.reduce(action);
-            outcomes.push(demo.outcome());
+            outcomes.push(demo.state.outcome());
             assert!(outcomes.len() < 20, "the tour loops at {:?}", demo.clicks());
         }
-        assert_eq!(demo.remaining_goals, []);
+        assert_eq!(demo.next_goal(), None);
         outcomes
     }
 
@@ -144,7 +140,10 @@ mod tests {
             let link = permalink(&[UserAction::SelectOption(field, 1)]);
             let (_, body) = tsunagu_lessons::permalink::decode(&link).expect("the link is valid");
             let demo = Demo::from_permalink(body);
-            assert_eq!(suggest(&demo), Some((Action::Reset, Hint::Reset)));
+            assert_eq!(
+                suggest(&demo),
+                Some((Action::History(HistoryAction::Reset), Hint::Reset))
+            );
             assert_eq!(follow_tour(Rc::new(demo))[1..], expected, "{field:?}");
         }
     }
@@ -159,7 +158,10 @@ mod tests {
                 select(Field::Class, "\"\""),
             ])
             .map(Action::Click)
-            .chain([Action::Undo, Action::Reset])
+            .chain([
+                Action::History(HistoryAction::Undo),
+                Action::History(HistoryAction::Reset),
+            ])
             .collect();
         for first in &actions {
             for second in &actions {

@@ -31,161 +31,201 @@ pub(super) struct VolumeListProps {
 /// PV that could be provisioned.
 #[component]
 pub(super) fn VolumeList(props: &VolumeListProps) -> Html {
+    let scale = Scale::new(&props.request);
+    let rows = (0..VOLUMES.len()).map(|index| volume_row(props, index, &scale));
+    html! {
+        <ul class="volumes" aria-label={Label::Volumes.text(props.lang)}>
+            <li key="scale" class="scale" aria-hidden="true">
+                { scale.label(&props.request.size) }
+            </li>
+            { for rows }
+            { new_volume_row(props.result.map(|result| result.outcome), props.lang) }
+        </ul>
+    }
+}
+
+/// Renders the PV with this index in [`VOLUMES`].
+fn volume_row(props: &VolumeListProps, index: usize, scale: &Scale) -> Html {
     let VolumeListProps {
         lang,
-        request,
         result,
         inspected,
-        next,
-        onclick,
-    } = props;
-    let largest = VOLUMES
-        .iter()
-        .filter_map(|volume| volume.quantity().value())
-        .max()
-        .unwrap_or(1);
-    let percent = |bytes: i64| format!("{}%", bytes.min(largest) as f64 * 100.0 / largest as f64);
-    let requested = request
-        .quantity()
-        .ok()
-        .and_then(|size| size.value())
-        .filter(|&bytes| bytes > 0);
-    let exceeds_scale = requested.is_some_and(|bytes| bytes > largest);
-    let has_selector = request.selected_options[Field::Selector as usize] > 0;
-
-    let row = |(index, volume): (usize, &StaticVolume)| {
-        let volume_match = result.map_or(VolumeMatch::NotChecked, |result| result.matches[index]);
-        let (slug, shape, violated_rule) = match volume_match {
-            VolumeMatch::NotChecked => ("not-checked", None, None),
-            // The PVC may be bound to a PV that its pod cannot use.
-            VolumeMatch::Chosen => (
-                "ok",
-                Some(Shape::Check),
-                result.and_then(|result| result.pod.err()),
-            ),
-            VolumeMatch::Outranked(_) => ("outranked", None, None),
-            VolumeMatch::Mismatch(rule) => (rule.as_str(), Some(Shape::Cross), Some(rule)),
-        };
-        let click = UserAction::CheckVolume(index);
-        let class = classes!(
-            (next.as_ref() == Some(&click)).then_some("suggested"),
-            (*inspected == Some(index)).then_some("inspected")
-        );
-        let attribute = |rule: Rule, text: AttrValue| {
-            html! {
-                <span class={classes!((violated_rule == Some(rule)).then_some("mismatch"))}>
-                    { text }
-                </span>
-            }
-        };
-        let modes = volume
-            .modes
-            .iter()
-            .map(|mode| mode.as_str())
-            .collect::<Vec<_>>()
-            .join(", ");
-        let storage_class = if volume.class.is_empty() {
-            Label::NoClass.text(*lang)
-        } else {
-            volume.class
-        };
-        let claim_ref = format!("claimRef: {}", volume.claim);
-        html! {
-            <li key={volume.name} data-volume={volume.name} data-outcome={slug}>
-                <button
-                    type="button"
-                    {class}
-                    data-action="inspect"
-                    onclick={onclick.reform(move |_: MouseEvent| click.clone())}
-                >
-                    <span class="name">
-                        <b>{ volume.name }</b>
-                        { attribute(Rule::VolumeTooSmall, volume.size.into()) }
-                    </span>
-                    <span class="match-result">
-                        if let Some(shape) = shape {
-                            <Icon {shape} />
-                        }
-                        { messages::note(volume_match, *lang) }
-                    </span>
-                    <span class="attributes">
-                        { attribute(Rule::AccessModesMismatch, modes.into()) }
-                        { attribute(Rule::StorageClassMismatch, storage_class.into()) }
-                        if !volume.node.is_empty() {
-                            { attribute(Rule::VolumeNodeAffinityConflict, volume.node.into()) }
-                        }
-                        if !volume.claim.is_empty() {
-                            { attribute(Rule::VolumeAlreadyBound, claim_ref.into()) }
-                        }
-                        if has_selector && !volume.disk.is_empty() {
-                            <span>{ "disk: " }{ volume.disk }</span>
-                        }
-                    </span>
-                    <svg class="size" aria-hidden="true">
-                        <rect class="track" y="4" width="100%" height="6" rx="3" />
-                        <rect
-                            class="capacity"
-                            y="4"
-                            width={percent(volume.quantity().value().unwrap_or_default())}
-                            height="6"
-                            rx="3"
-                        />
-                        if let Some(requested) = requested.filter(|_| !exceeds_scale) {
-                            <rect
-                                class="request-marker"
-                                x={percent(requested)}
-                                width="2"
-                                height="14"
-                            />
-                        }
-                    </svg>
-                </button>
-            </li>
-        }
+        ..
+    } = *props;
+    let volume = &VOLUMES[index];
+    let volume_match = result.map_or(VolumeMatch::NotChecked, |result| result.matches[index]);
+    let (slug, shape, violated_rule) = match volume_match {
+        VolumeMatch::NotChecked => ("not-checked", None, None),
+        // The PVC may be bound to a PV that its pod cannot use.
+        VolumeMatch::Chosen => (
+            "ok",
+            Some(Shape::Check),
+            result.and_then(|result| result.pod.err()),
+        ),
+        VolumeMatch::Outranked(_) => ("outranked", None, None),
+        VolumeMatch::Mismatch(rule) => (rule.as_str(), Some(Shape::Cross), Some(rule)),
     };
+    let click = UserAction::CheckVolume(index);
+    let class = classes!(
+        (props.next.as_ref() == Some(&click)).then_some("suggested"),
+        (inspected == Some(index)).then_some("inspected")
+    );
+    let has_selector = props.request.selected_options[Field::Selector as usize] > 0;
+    html! {
+        <li key={volume.name} data-volume={volume.name} data-outcome={slug}>
+            <button
+                type="button"
+                {class}
+                data-action="inspect"
+                onclick={props.onclick.reform(move |_: MouseEvent| click.clone())}
+            >
+                <span class="name">
+                    <b>{ volume.name }</b>
+                    { attribute(Rule::VolumeTooSmall, violated_rule, volume.size) }
+                </span>
+                <span class="match-result">
+                    if let Some(shape) = shape {
+                        <Icon {shape} />
+                    }
+                    { messages::note(volume_match, lang) }
+                </span>
+                { attributes(volume, violated_rule, has_selector, lang) }
+                { scale.bar(volume.quantity().value().unwrap_or_default()) }
+            </button>
+        </li>
+    }
+}
 
-    let outcome = result.map(|result| result.outcome);
+/// Renders the fields of a PV, other than its size, that are matched against the PVC.
+fn attributes(
+    volume: &StaticVolume,
+    violated_rule: Option<Rule>,
+    has_selector: bool,
+    lang: Lang,
+) -> Html {
+    let modes = volume
+        .modes
+        .iter()
+        .map(|mode| mode.as_str())
+        .collect::<Vec<_>>()
+        .join(", ");
+    let storage_class = if volume.class.is_empty() {
+        Label::NoClass.text(lang)
+    } else {
+        volume.class
+    };
+    let claim_ref = format!("claimRef: {}", volume.claim);
+    html! {
+        <span class="attributes">
+            { attribute(Rule::AccessModesMismatch, violated_rule, &modes) }
+            { attribute(Rule::StorageClassMismatch, violated_rule, storage_class) }
+            if !volume.node.is_empty() {
+                { attribute(Rule::VolumeNodeAffinityConflict, violated_rule, volume.node) }
+            }
+            if !volume.claim.is_empty() {
+                { attribute(Rule::VolumeAlreadyBound, violated_rule, &claim_ref) }
+            }
+            if has_selector && !volume.disk.is_empty() {
+                <span>{ "disk: " }{ volume.disk }</span>
+            }
+        </span>
+    }
+}
+
+/// Renders the value of a field, marked if the rule that checks it is the violated one.
+fn attribute(rule: Rule, violated_rule: Option<Rule>, text: &str) -> Html {
+    let class = classes!((violated_rule == Some(rule)).then_some("mismatch"));
+    html! { <span {class}>{ text }</span> }
+}
+
+/// Renders the PV that the default StorageClass could provision.
+fn new_volume_row(outcome: Option<Outcome>, lang: Lang) -> Html {
     let provisioned = outcome == Some(Outcome::Provisioned);
     html! {
-        <ul class="volumes" aria-label={Label::Volumes.text(*lang)}>
-            <li key="scale" class="scale" aria-hidden="true">
-                if let Some(requested) = requested {
-                    <svg>
-                        <text
-                            class={classes!(exceeds_scale.then_some("off-scale"))}
-                            x={percent(requested)}
-                            y="12"
-                        >
-                            { request.size.trim() }
-                            { if exceeds_scale { " →" } else { "" } }
-                        </text>
-                        if !exceeds_scale {
-                            <rect
-                                class="request-marker"
-                                x={percent(requested)}
-                                y="16"
-                                width="2"
-                                height="6"
-                            />
-                        }
-                    </svg>
+        <li
+            key="new"
+            class="new"
+            data-volume="new"
+            data-outcome={if provisioned { "ok" } else { "not-checked" }}
+        >
+            <span class="name">{ Label::NewVolume.text(lang) }<span>{ "standard" }</span></span>
+            <span class="match-result">
+                if provisioned {
+                    <Icon shape={Shape::Check} />
                 }
-            </li>
-            { for VOLUMES.iter().enumerate().map(row) }
-            <li
-                key="new"
-                class="new"
-                data-volume="new"
-                data-outcome={if provisioned { "ok" } else { "not-checked" }}
-            >
-                <span class="name">{ Label::NewVolume.text(*lang) }<span>{ "standard" }</span></span>
-                <span class="match-result">
-                    if provisioned {
-                        <Icon shape={Shape::Check} />
-                    }
-                    { outcome.map(|outcome| messages::note_on_new_volume(outcome, *lang)) }
-                </span>
-            </li>
-        </ul>
+                { outcome.map(|outcome| messages::note_on_new_volume(outcome, lang)) }
+            </span>
+        </li>
+    }
+}
+
+/// The size axis that all PVs share. Sizes are in bytes.
+struct Scale {
+    /// The capacity of the largest PV, which is the end of the axis.
+    largest: i64,
+    /// The requested size, if it is valid.
+    requested: Option<i64>,
+}
+
+impl Scale {
+    fn new(request: &Request) -> Scale {
+        let capacities = VOLUMES
+            .iter()
+            .filter_map(|volume| volume.quantity().value());
+        let requested = request.quantity().ok().and_then(|size| size.value());
+        Scale {
+            largest: capacities.max().unwrap_or(1),
+            requested: requested.filter(|&bytes| bytes > 0),
+        }
+    }
+
+    /// Returns the position of a size on the axis, as an SVG length.
+    fn percent(&self, bytes: i64) -> String {
+        format!(
+            "{}%",
+            bytes.min(self.largest) as f64 * 100.0 / self.largest as f64
+        )
+    }
+
+    /// Returns the position of the requested size, unless it is invalid or off the scale.
+    fn marker(&self) -> Option<String> {
+        let requested = self.requested.filter(|&bytes| bytes <= self.largest)?;
+        Some(self.percent(requested))
+    }
+
+    /// Renders the requested size, as the reader typed it, above its marker.
+    fn label(&self, size: &str) -> Html {
+        let Some(requested) = self.requested else {
+            return Html::default();
+        };
+        let exceeds_scale = requested > self.largest;
+        html! {
+            <svg>
+                <text
+                    class={classes!(exceeds_scale.then_some("off-scale"))}
+                    x={self.percent(requested)}
+                    y="12"
+                >
+                    { size.trim() }
+                    { if exceeds_scale { " →" } else { "" } }
+                </text>
+                if let Some(x) = self.marker() {
+                    <rect class="request-marker" {x} y="16" width="2" height="6" />
+                }
+            </svg>
+        }
+    }
+
+    /// Renders a capacity as a bar, with a marker at the requested size.
+    fn bar(&self, capacity: i64) -> Html {
+        html! {
+            <svg class="size" aria-hidden="true">
+                <rect class="track" y="4" width="100%" height="6" rx="3" />
+                <rect class="capacity" y="4" width={self.percent(capacity)} height="6" rx="3" />
+                if let Some(x) = self.marker() {
+                    <rect class="request-marker" {x} width="2" height="14" />
+                }
+            </svg>
+        }
     }
 }

@@ -217,7 +217,9 @@ fn ActionButton(props: &ActionButtonProps) -> Html {
         ..
     } = *props;
     html! {
-        <Button {action} {next} onclick={props.onclick.reform(move |()| click)}>{ label }</Button>
+        <Button {action} suggested={next} onclick={props.onclick.reform(move |()| click)}>
+            { label }
+        </Button>
     }
 }
 

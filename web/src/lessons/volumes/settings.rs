@@ -1,10 +1,10 @@
 //! The controls for the access mode, binding mode and zones.
 
+use crate::figure::{SettingChoices, SettingOption};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::volume::Label;
 use tsunagu_lessons::volumes::Settings;
 use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
-use tsunagu_ui::components::{Choice, ChoiceOption};
 use yew::prelude::*;
 
 /// Properties for [`SettingsPanel`].
@@ -18,13 +18,6 @@ pub(super) struct SettingsPanelProps {
     pub(super) next: Option<Settings>,
     /// Called with the new settings.
     pub(super) onchoose: Callback<Settings>,
-}
-
-/// One option of a control, and the settings that result from selecting it.
-struct SettingOption {
-    value: &'static str,
-    label: &'static str,
-    settings: Settings,
 }
 
 /// The three settings of the demo.
@@ -50,30 +43,16 @@ pub(super) fn SettingsPanel(props: &SettingsPanelProps) -> Html {
         settings: Settings { zones, ..settings },
     });
 
-    let choice = |control: &'static str, legend: Label, options: Vec<SettingOption>| {
-        let position = |settings| {
-            options
-                .iter()
-                .position(|option| option.settings == settings)
-        };
-        let chosen = position(settings).unwrap_or(0);
-        let next = props.next.and_then(position);
-        let labels = options.iter().map(|option| ChoiceOption {
-            value: option.value.into(),
-            label: option.label.into(),
-        });
-        let labels: Vec<_> = labels.collect();
-        let onchoose = props
-            .onchoose
-            .reform(move |index: usize| options[index].settings);
-        let legend = legend.text(lang);
-        html! { <Choice {control} {legend} options={labels} {chosen} {onchoose} {next} /> }
+    let choices = SettingChoices {
+        current: settings,
+        suggested: props.next,
+        onchoose: &props.onchoose,
     };
     html! {
         <div class="settings">
-            { choice("mode", Label::Mode, modes.into()) }
-            { choice("zones", Label::Zones, zones.into()) }
-            { choice("binding", Label::Binding, bindings.into()) }
+            { choices.render("mode", Label::Mode.text(lang), modes.into()) }
+            { choices.render("zones", Label::Zones.text(lang), zones.into()) }
+            { choices.render("binding", Label::Binding.text(lang), bindings.into()) }
         </div>
     }
 }

@@ -13,7 +13,7 @@ use tsunagu_lessons::volumes::script::{Expectation, Script, Title};
 use tsunagu_lessons::volumes::{UserAction, latest_claim};
 use tsunagu_model::volume::{ClaimId, Event, InitialState, World};
 use tsunagu_model::{Step, Timeline};
-use tsunagu_ui::components::{Choice, ChoiceOption, Icon, Log, Shape, Tools};
+use tsunagu_ui::components::{Choice, ChoiceOption, Icon, Log, Shape, Toolbar};
 use yew::prelude::*;
 
 /// An action that the reader can take.
@@ -191,7 +191,7 @@ pub(super) fn Story(props: &FigureProps) -> Html {
         >
             <header class="lesson-header">
                 <h2 data-role="story">{ title }</h2>
-                <Tools
+                <Toolbar
                     {lang}
                     {full}
                     code={story.permalink()}

@@ -11,7 +11,7 @@ pub struct ButtonProps {
     pub onclick: Callback<()>,
     /// Whether to highlight the button as the suggested next click.
     #[prop_or_default]
-    pub next: bool,
+    pub suggested: bool,
     /// The state of a toggle button, or `None` for a plain one.
     #[prop_or_default]
     pub pressed: Option<bool>,
@@ -26,14 +26,14 @@ pub fn Button(props: &ButtonProps) -> Html {
     let ButtonProps {
         action,
         onclick,
-        next,
+        suggested,
         pressed,
         children,
     } = props;
     html! {
         <button
             type="button"
-            class={classes!("button", next.then_some("suggested"))}
+            class={classes!("button", suggested.then_some("suggested"))}
             data-action={*action}
             aria-pressed={pressed.map(|on| on.to_string())}
             onclick={onclick.reform(|_: MouseEvent| ())}

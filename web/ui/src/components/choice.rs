@@ -29,7 +29,7 @@ pub struct ChoiceProps {
     pub onchoose: Callback<usize>,
     /// The index of the option to highlight as the suggested click.
     #[prop_or_default]
-    pub next: Option<usize>,
+    pub suggested: Option<usize>,
 }
 
 /// A row of radio buttons, navigable with the arrow keys.
@@ -42,7 +42,7 @@ pub fn Choice(props: &ChoiceProps) -> Html {
         notes,
         chosen,
         onchoose,
-        next,
+        suggested,
     } = props;
     // Radio buttons are grouped by name, so two lessons on one page must not share a name.
     let group = use_memo((), |()| format!("{control}-{}", unique_id()));
@@ -51,7 +51,7 @@ pub fn Choice(props: &ChoiceProps) -> Html {
         html! {
             <label
                 key={option.value.to_string()}
-                class={classes!((*next == Some(index)).then_some("suggested"))}
+                class={classes!((*suggested == Some(index)).then_some("suggested"))}
             >
                 <input
                     type="radio"

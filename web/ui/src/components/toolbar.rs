@@ -7,9 +7,9 @@ use tsunagu_i18n::{Label, Lang};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// Properties for [`Tools`].
+/// Properties for [`Toolbar`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct ToolsProps {
+pub struct ToolbarProps {
     /// The display language.
     pub lang: Lang,
     /// Whether to show undo, redo and the permalink in addition to reset.
@@ -18,7 +18,7 @@ pub struct ToolsProps {
     pub code: AttrValue,
     /// Whether to highlight reset as the suggested click.
     #[prop_or_default]
-    pub next: bool,
+    pub suggested: bool,
     /// Called to undo a step.
     pub onundo: Callback<()>,
     /// Called to redo a step.
@@ -29,7 +29,7 @@ pub struct ToolsProps {
 
 /// A context provided by pages that have the `#why` input. It returns whether a permalink code has
 /// a terminal view.
-pub type Terminal = Callback<AttrValue, bool>;
+pub type HasTerminalView = Callback<AttrValue, bool>;
 
 /// The result of copying the link.
 #[derive(Clone, PartialEq)]
@@ -42,18 +42,18 @@ enum CopyResult {
 
 /// A compact toolbar: undo, redo, reset, a permalink, and a link to the terminal view.
 #[component]
-pub fn Tools(props: &ToolsProps) -> Html {
-    let ToolsProps {
+pub fn Toolbar(props: &ToolbarProps) -> Html {
+    let ToolbarProps {
         lang,
         full,
         code,
-        next,
+        suggested,
         onundo,
         onredo,
         onreset,
     } = props.clone();
     let copied = use_state(|| None);
-    let terminal = use_context::<Terminal>();
+    let terminal = use_context::<HasTerminalView>();
     let has_terminal_view = use_memo((terminal, code.clone()), |(terminal, code)| {
         terminal
             .as_ref()
@@ -96,7 +96,7 @@ pub fn Tools(props: &ToolsProps) -> Html {
 
     let tool = |action: &'static str, label: Label, shape: Shape, callback: Callback<()>| {
         let label = label.text(lang);
-        let class = (next && action == "reset").then_some("suggested");
+        let class = (suggested && action == "reset").then_some("suggested");
         html! {
             <button
                 type="button"

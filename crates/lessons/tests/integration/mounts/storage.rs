@@ -8,9 +8,17 @@ use tsunagu_model::sandbox::{
     Command, Event, FileOwner, MountMethod, MountMode, MountTarget, ReadyLocation, TamperAction,
     Template, VolumeId,
 };
-use tsunagu_model::time::Timing;
+use tsunagu_model::time::{Millis, Timing};
 
 const EBUSY: i32 = 16;
+/// How long an NFS client caches a failed lookup: the default of `acdirmin`.
+const NEGATIVE_CACHE_TTL: Millis = Millis(30_000);
+/// The measured duration of a bind mount, from which the lesson's NFS mount time is estimated.
+const BIND_MOUNT: Timing = Timing {
+    earliest: Millis(2),
+    typical: Millis(3),
+    latest: Millis(7),
+};
 
 pub(crate) fn replay_nfs(id: &str, row: &mut Row<'_>) {
     let (version, kind) = id.split_once('-').unwrap();
@@ -347,16 +355,10 @@ fn replay_negative_cache(harness: &mut Harness, volume: VolumeId, row: &mut Row<
             ..
         }]
     );
-    let phases = latency::warm_start(MountMethod::Nfs, 0, ReadyLocation::Server);
-    let cache = phases
-        .iter()
-        .find(|entry| entry.phase == Phase::NegativeCache)
-        .unwrap()
-        .duration;
     for version in ["v3 default", "v4.1 default"] {
         for seconds in row.result[version].as_array().unwrap() {
             let millis = (seconds.as_f64().unwrap() * 1000.0) as u64;
-            let in_range = (cache.earliest.0..=cache.latest.0).contains(&millis);
+            let in_range = millis <= NEGATIVE_CACHE_TTL.0;
             row.compare(
                 "seconds until visible",
                 millis > 20_000,
@@ -370,11 +372,7 @@ fn compare_bind_mount_time(key: &str, row: &mut Row<'_>) {
     row.compare(
         "bind mount command, ms",
         true,
-        is_in_range(
-            MountMethod::Bind,
-            Phase::Mount,
-            &row.result[key]["median_ms"],
-        ),
+        is_in_range(BIND_MOUNT, &row.result[key]["median_ms"]),
     );
 }
 
@@ -384,12 +382,11 @@ fn compare_nfs_mount_time(row: &mut Row<'_>) {
     let mount = &row.result["mount_v3_cmd"][0];
     let bind = &row.result["bind_cmd"][0];
     let ratio = mount.as_f64().unwrap() / bind.as_f64().unwrap();
-    let bind = timing_of(MountMethod::Bind, Phase::Mount);
-    let scaled = json!(ratio * bind.typical.0 as f64);
+    let scaled = json!(ratio * BIND_MOUNT.typical.0 as f64);
     row.compare(
         "NFS mount time relative to a bind mount",
         true,
-        is_in_range(MountMethod::Nfs, Phase::Mount, &scaled),
+        is_in_range(timing_of(Phase::Mount), &scaled),
     );
 }
 
@@ -400,21 +397,20 @@ fn compare_nfs_chown_time(row: &mut Row<'_>) {
         row.compare(
             "ms for a thousand files",
             true,
-            is_in_range(MountMethod::Nfs, Phase::Chown, &per_thousand_files),
+            is_in_range(timing_of(Phase::Chown), &per_thousand_files),
         );
     }
 }
 
-fn timing_of(mount_method: MountMethod, phase: Phase) -> Timing {
-    latency::warm_start(mount_method, 1_000, ReadyLocation::Directory)
+fn timing_of(phase: Phase) -> Timing {
+    latency::warm_start(1_000)
         .iter()
         .find(|entry| entry.phase == phase)
         .unwrap()
         .duration
 }
 
-fn is_in_range(mount_method: MountMethod, phase: Phase, millis: &Value) -> bool {
-    let timing = timing_of(mount_method, phase);
+fn is_in_range(timing: Timing, millis: &Value) -> bool {
     let millis = millis.as_f64().unwrap();
     timing.earliest.0 as f64 <= millis && millis <= timing.latest.0 as f64
 }

@@ -4,27 +4,27 @@ use yew::prelude::*;
 
 /// Properties for [`Switch`].
 #[derive(Clone, PartialEq, Properties)]
-pub(super) struct SwitchProps {
+pub struct SwitchProps {
     /// The stable name, rendered as `data-action`.
-    pub(super) action: &'static str,
+    pub action: &'static str,
     /// Whether the switch is on.
-    pub(super) on: bool,
+    pub on: bool,
     /// Whether to highlight the switch as the suggested next click.
-    pub(super) next: bool,
+    pub suggested: bool,
     /// Called when the switch is clicked.
-    pub(super) ontoggle: Callback<()>,
+    pub ontoggle: Callback<()>,
     /// The label.
-    pub(super) children: Html,
+    pub children: Html,
 }
 
 /// A switch whose whole label is clickable.
 #[component]
-pub(super) fn Switch(props: &SwitchProps) -> Html {
+pub fn Switch(props: &SwitchProps) -> Html {
     html! {
         <button
             type="button"
             role="switch"
-            class={classes!("switch", props.next.then_some("suggested"))}
+            class={classes!("switch", props.suggested.then_some("suggested"))}
             data-action={props.action}
             aria-checked={props.on.to_string()}
             onclick={props.ontoggle.reform(|_: MouseEvent| ())}
