@@ -204,16 +204,16 @@ test(
   },
 );
 
-for (const [kind, state] of [
-  ['damaged', 'v1.volumes.zzzz.000000'],
-  ['newer', 'v9.volumes.zzzz.000000'],
-  ['malformed', 'hello'],
+for (const [kind, state, message] of [
+  ['damaged', 'v1.volumes.zzzz.000000', /truncated or corrupted/],
+  ['newer', 'v9.volumes.zzzz.000000', /version 9/],
+  ['malformed', 'hello', /not a Tsunagu link/],
 ]) {
   test(
     `a state attribute that is ${kind} shows an error and the initial state`,
     { url: host(`state-${kind}.html`, demo(`lang="en" state="${state}"`)) },
     async ({ page }) => {
-      assert.match(await page.locator('tsunagu-demo .notice').innerText(), /\w{3}/);
+      assert.match(await page.locator('tsunagu-demo .notice').innerText(), message);
       assert.equal(await lesson(page).root.getAttribute('data-provisioned'), 'true');
     },
   );

@@ -7,7 +7,8 @@ import { execFileSync } from 'node:child_process';
 import { CONTROLS, PHONE_SCREEN_HEIGHT, layoutProblems, maxHeights } from './figures.mjs';
 import { binaryPath, test } from './harness.mjs';
 
-const RANDOM_CLICKS = 200;
+/** Per figure, language and width. The short form makes 200 clicks per figure in total. */
+const RANDOM_CLICKS = process.env.TSUNAGU_FULL === '1' ? 200 : 50;
 const MAX_HINTS = 40;
 
 /** The page's margins leave a 688 px column on a 720 px screen. */
@@ -71,6 +72,25 @@ async function assertPicturesMatchModel(page) {
   assert.deepEqual(mismatches.slice(0, 5), []);
 }
 
+// These two use the DevTools protocol directly, which is faster than Playwright's wrappers.
+
+async function inspect(devTools, mode) {
+  const { result, exceptionDetails } = await devTools.send('Runtime.evaluate', {
+    expression: `inspect('${mode}')`,
+    awaitPromise: true,
+    returnByValue: true,
+  });
+  assert.ifError(exceptionDetails?.exception.description);
+  return result.value;
+}
+
+/** Presses and releases the left mouse button, as real input that the browser hit-tests. */
+function click(devTools, [x, y]) {
+  const send = type =>
+    devTools.send('Input.dispatchMouseEvent', { type, x, y, button: 'left', clickCount: 1 });
+  return Promise.all([send('mousePressed'), send('mouseReleased')]);
+}
+
 let seed = Number(process.env.TSUNAGU_SEED ?? 1) * 1000;
 for (const slug of process.env.TSUNAGU_FIGURES?.split(',') ?? Object.keys(maxHeights))
   for (const lang of ['ja', 'en'])
@@ -90,14 +110,17 @@ for (const slug of process.env.TSUNAGU_FIGURES?.split(',') ?? Object.keys(maxHei
           reducedMotion: 'reduce',
           timeout: 240_000,
         },
-        async ({ page }) => {
+        async ({ page, context }) => {
+          // Painting has no effect on layout or hit testing, so skip it.
+          await page.addStyleTag({ content: 'body { opacity: 0 }' });
           await page.evaluate(`window.layoutProblems = ${layoutProblems}`);
           await page.evaluate(defineInspect, settings);
+          const devTools = await context.newCDPSession(page);
           /** Checks the figure, then clicks. Returns false if there is nothing to click. */
           const step = async mode => {
-            const { problems, permalink, point } = await page.evaluate(`inspect('${mode}')`);
+            const { problems, permalink, point } = await inspect(devTools, mode);
             assert.deepEqual(problems, [], `#${permalink}: ${problems.join('; ')}`);
-            if (point) await page.mouse.click(...point);
+            if (point) await click(devTools, point);
             return Boolean(point);
           };
           const followHints = async () => {
@@ -116,9 +139,9 @@ for (const slug of process.env.TSUNAGU_FIGURES?.split(',') ?? Object.keys(maxHei
               await window.rendered();
             }
           });
-          for (let click = 1; click <= RANDOM_CLICKS; click++) {
+          for (let count = 1; count <= RANDOM_CLICKS; count++) {
             await step('random');
-            if (click === 5) await followHints();
+            if (count === 5) await followHints();
           }
           await followHints();
           await assertPicturesMatchModel(page);

@@ -146,6 +146,12 @@ export function lesson(page, scope = '') {
       ),
     outcome: () => root.getAttribute('data-outcome'),
     attached: async node => (await state()).attached.includes(node),
+    /** Copies the link and returns it, once the button confirms the copy. */
+    copyLink: async () => {
+      await find('[data-action="copy-link"]').click();
+      await root.getByRole('button', { name: /^(Copied|コピー済み)$/ }).waitFor();
+      return page.evaluate(() => navigator.clipboard.readText());
+    },
     pods: async () => (await state()).pods,
     verdict: () => find('[data-role="verdict"]').innerText(),
     /** The visible state: the data attributes, the badge, the verdict and the node cards. */

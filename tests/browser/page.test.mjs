@@ -54,7 +54,7 @@ test(
 
 test(
   'clicks before the wasm has loaded are marked and then replayed in order',
-  { url: '/one.html', wait: false },
+  { url: '/favicon.ico', wait: false },
   async ({ page }) => {
     const release = await delayRequests(page, /tsunagu-web.*\.wasm$/);
     await page.goto(`${site().url}/page/?lang=en`, { waitUntil: 'commit' });
@@ -176,14 +176,21 @@ test(
     for (const action of ['reset', 'copy-link']) await demo.clickAction(action);
     await demo.clickOnNode('node-a', 'attach');
     await demo.clickOnNode('node-a', 'mount');
-    await demo.clickAction('copy-link');
+    const link = await demo.copyLink();
     const other = await context.newPage();
-    await page.waitForFunction(async () =>
-      (await navigator.clipboard.readText()).includes('#v1.volumes.'),
-    );
-    await other.goto(await page.evaluate(() => navigator.clipboard.readText()));
+    await other.goto(link);
     await ready(other);
     assert.equal(await lesson(other).snapshot(), await demo.snapshot());
+  },
+);
+
+test(
+  'without a clipboard, the link is shown for manual copying',
+  { ...plain, setup: ({ page }) => page.addInitScript(() => delete Navigator.prototype.clipboard) },
+  async ({ page }) => {
+    const demo = lesson(page);
+    await demo.clickAction('copy-link');
+    assert.match(await demo.find('input[readonly]').inputValue(), /#v1\.volumes\./);
   },
 );
 

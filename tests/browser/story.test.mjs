@@ -79,13 +79,11 @@ test(
   { url: urlFor(once, 'en'), permissions: ['clipboard-read', 'clipboard-write'] },
   async ({ page, context }) => {
     const story = lesson(page);
-    await runActions(story, 'force-detach, attach node-b, copy-link');
-    await page.waitForFunction(async () =>
-      (await navigator.clipboard.readText()).includes('#v1.volumes.'),
-    );
+    await runActions(story, 'force-detach, attach node-b');
+    const link = await story.copyLink();
     const snapshot = await story.snapshot();
     const other = await context.newPage();
-    await other.goto(await page.evaluate(() => navigator.clipboard.readText()));
+    await other.goto(link);
     const copy = lesson(other);
     await copy.root.waitFor();
     assert.equal(await copy.snapshot(), snapshot);

@@ -7,6 +7,10 @@ const options = { url: '/page/?lang=ja&theme=light' };
 
 test('choosing, attaching, a rejection and undo work by keyboard', options, async ({ page }) => {
   const demo = lesson(page);
+  const press = async key => {
+    await page.keyboard.press(key);
+    await page.evaluate(() => window.rendered());
+  };
   const focused = () =>
     page.evaluate(() => {
       const element = document.activeElement;
@@ -20,23 +24,23 @@ test('choosing, attaching, a rejection and undo work by keyboard', options, asyn
     });
   const tabTo = async expected => {
     for (let count = 0; count < 60; count++) {
-      await page.keyboard.press('Tab');
+      await press('Tab');
       if ((await focused()) === expected) return;
     }
     assert.fail(`Tab never reaches ${expected}`);
   };
   await demo.clickAction('reset');
   await tabTo('mode');
-  await page.keyboard.press('ArrowRight');
+  await press('ArrowRight');
   assert.notEqual(await demo.chosen('mode'), 'ReadWriteOnce', 'arrow keys change the selection');
-  await page.keyboard.press('ArrowLeft');
+  await press('ArrowLeft');
   assert.equal(await demo.chosen('mode'), 'ReadWriteOnce');
   assert.equal(await focused(), 'mode', 'the radio group keeps the focus');
   await tabTo('node-a attach');
-  await page.keyboard.press('Enter');
+  await press('Enter');
   assert.deepEqual((await demo.state()).attached, ['node-a']);
   await tabTo('node-b attach');
-  await page.keyboard.press('Space');
+  await press('Space');
   assert.equal(await demo.outcome(), 'attached-elsewhere');
   assert.equal(await focused(), 'node-b attach');
   const ring = await demo
@@ -47,7 +51,7 @@ test('choosing, attaching, a rejection and undo work by keyboard', options, asyn
   assert.match(ring, /^(?!none|.*0px).*$/, 'the focus ring is visible');
   for (let step = 0; step < 2; step++) {
     await demo.find('[data-action="undo"]').focus();
-    await page.keyboard.press('Enter');
+    await press('Enter');
   }
   assert.deepEqual((await demo.state()).attached, []);
 });

@@ -7,7 +7,7 @@ const CONTROLS = 'button, input[type="radio"]';
  * Starts recording clicks on controls inside `root`, an element or a shadow root. A clicked
  * control gets the class `queued`.
  *
- * Returns `replay(liveRoot)`, which stops recording and clicks the same controls in `liveRoot`.
+ * Returns a function that stops the recording and returns the clicks, for `replayClicks`.
  */
 export function recordClicks(root) {
   const clicks = [];
@@ -33,12 +33,17 @@ export function recordClicks(root) {
     if (control?.offsetParent) record(control);
   };
   root.addEventListener('click', listener);
-  return async liveRoot => {
+  return () => {
     root.removeEventListener('click', listener);
-    for (const { selector, index } of clicks) {
-      // Let Yew render the result of the previous click.
-      await new Promise(resolve => setTimeout(resolve));
-      liveRoot.querySelectorAll(selector)[index]?.click();
-    }
+    return clicks;
   };
+}
+
+/** Repeats recorded clicks on the same controls of the live figure inside `root`. */
+export async function replayClicks(root, clicks) {
+  for (const { selector, index } of clicks) {
+    // Let Yew render the result of the previous click.
+    await new Promise(resolve => setTimeout(resolve));
+    root.querySelectorAll(selector)[index]?.click();
+  }
 }

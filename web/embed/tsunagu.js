@@ -1,5 +1,5 @@
 // The <tsunagu-demo> custom element, which embeds a lesson in any page. See docs/embedding.md.
-import { recordClicks } from './early-clicks.js';
+import { recordClicks, replayClicks } from './early-clicks.js';
 import { bundleOf, markup, style } from './prerendered.js';
 
 const sheet = new CSSStyleSheet();
@@ -39,7 +39,7 @@ class TsunaguDemo extends HTMLElement {
   #root = this.shadowRoot ?? this.attachShadow({ mode: 'open' });
   #mount;
   #mountedBundle;
-  #replayClicks; // set while the prerendered markup is shown
+  #stopRecording; // set while the prerendered markup is shown
 
   constructor() {
     super();
@@ -55,7 +55,7 @@ class TsunaguDemo extends HTMLElement {
   connectedCallback() {
     if (this.#mount) return; // the element was only moved
     if (!this.#root.childElementCount) this.#showPrerendered();
-    this.#replayClicks ??= recordClicks(this.#root);
+    this.#stopRecording ??= recordClicks(this.#root);
     viewportObserver.observe(this);
   }
 
@@ -102,8 +102,8 @@ class TsunaguDemo extends HTMLElement {
     this.#showLesson();
     // Yew renders before the next paint, so replacing the prerendered markup is not visible.
     this.#root.replaceChildren(this.#mount.node);
-    this.#replayClicks(this.#root);
-    this.#replayClicks = undefined;
+    replayClicks(this.#root, this.#stopRecording());
+    this.#stopRecording = undefined;
   }
 
   #unmount() {
@@ -134,6 +134,9 @@ class TsunaguDemo extends HTMLElement {
   #showPrerendered() {
     const { lesson, lang } = this.#attributes;
     this.#root.innerHTML = markup[`${lesson}.${lang}`] ?? '<slot></slot>';
+    // Discard any clicks on the previous markup.
+    this.#stopRecording?.();
+    this.#stopRecording = recordClicks(this.#root);
   }
 
   #showLesson() {

@@ -25,10 +25,10 @@ fn every_figure_shows_its_title_in_both_languages() {
 
 /// The embedding site's Content Security Policy may forbid all of these.
 #[test]
-fn no_figure_has_inline_styles_handlers_or_urls() {
+fn no_figure_has_inline_styles_handlers_or_resources() {
     for entry in figures() {
         let html = lesson(entry.slug, "", Lang::Ja);
-        for forbidden in [" style=", " onclick=", "http:", "https:", "url("] {
+        for forbidden in [" style=", " onclick=", " src=", "<link", "url("] {
             assert!(!html.contains(forbidden), "{forbidden} in {}", entry.slug);
         }
     }
