@@ -623,6 +623,15 @@ impl Context<'_> {
                 "Run these commands before you restart the node. They wait for it to become Ready."
             ));
         }
+        if script.saves_manifest {
+            plan.warn_about(
+                Topic::FollowUp,
+                [localized!(
+                    "コマンドは先にマニフェストをファイルに保存し、サーバー側の dry run で想定外のエラーが出たら中止します。",
+                    "The commands first save the manifest to a file, and stop if a server-side dry run of it reports an unexpected error."
+                )],
+            );
+        }
         if !script.deferred.is_empty() {
             plan.warn_about(
                 Topic::FollowUp,

@@ -26,6 +26,8 @@ pub(super) struct Script {
     pub(super) manual_steps: Vec<ManualStep>,
     /// Whether a command lacks `-n` because the input shows no namespace.
     pub(super) namespace_unknown: bool,
+    /// Whether the commands save a manifest and validate it with a dry run.
+    pub(super) saves_manifest: bool,
     /// Whether the commands pause until the user has restarted a node.
     pub(super) waits_for_node: bool,
     /// The steps whose commands are omitted because they depend on manual steps.
@@ -38,6 +40,7 @@ impl Script {
             input,
             options: cluster_options(input),
             namespace_unknown: Cell::new(false),
+            saves_manifest: Cell::new(false),
         };
         let printable = actions
             .iter()
@@ -86,6 +89,7 @@ impl Script {
         manual_steps.dedup();
 
         kubectl.namespace_unknown.set(false);
+        kubectl.saves_manifest.set(false);
         let lines: Vec<String> = printed
             .iter()
             .filter_map(|action| kubectl.commands(action))
@@ -96,6 +100,7 @@ impl Script {
             text: (!lines.is_empty()).then(|| lines.join(" &&\n")),
             manual_steps,
             namespace_unknown: kubectl.namespace_unknown.get(),
+            saves_manifest: kubectl.saves_manifest.get(),
             waits_for_node: printed.into_iter().any(is_restart),
         }
     }
@@ -145,6 +150,8 @@ struct Kubectl<'a> {
     /// The cluster options, such as ` --context prod`.
     options: String,
     namespace_unknown: Cell<bool>,
+    /// Set when a command saves a manifest.
+    saves_manifest: Cell<bool>,
 }
 
 impl Kubectl<'_> {
@@ -369,6 +376,7 @@ impl Kubectl<'_> {
     /// original is deleted. It ignores the errors that occur only because the original still
     /// exists.
     fn save(&self, object: &ObjectRef, patch_type: &str, patch: &str) -> Option<Vec<String>> {
+        self.saves_manifest.set(true);
         let copy = format!(
             "patch {} --dry-run=client -o yaml --type={patch_type} -p '{patch}'",
             self.object(object)?
