@@ -14,8 +14,8 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use tsunagu_kubectl::message::{Message, MessageKind};
 use tsunagu_kubectl::observed::{
-    Attachment, Claim, Event, Kind, Meta, Object, Observation, ObservedState, Pod,
-    REPEAT_INTERVAL_SECS, Volume, VolumeStatus, When, Workload, is_multi_node, text,
+    Attachment, Claim, Event, Kind, Meta, Object, Observation, ObservedState, ObservedTime, Pod,
+    REPEAT_INTERVAL_SECS, Volume, VolumeStatus, Workload, is_multi_node, text,
 };
 use tsunagu_kubectl::placeholder;
 
@@ -150,7 +150,7 @@ impl<'s> Evidence<'s> {
     }
 
     /// Returns when the object became Pending or Terminating.
-    pub(crate) fn blocked_since(&self, subject: Subject<'_>) -> Option<When> {
+    pub(crate) fn blocked_since(&self, subject: Subject<'_>) -> Option<ObservedTime> {
         match subject {
             Subject::Pod(pod)
                 if matches!(
@@ -170,7 +170,7 @@ impl<'s> Evidence<'s> {
         }
     }
 
-    fn first_observed(&self, object: &impl Object) -> Option<When> {
+    fn first_observed(&self, object: &impl Object) -> Option<ObservedTime> {
         self.events_of(object)
             .map(|event| event.first_seen)
             .chain([object.meta().creation_timestamp])

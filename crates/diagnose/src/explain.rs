@@ -18,7 +18,7 @@ use question::next_step;
 use std::fmt::Display;
 use tsunagu_i18n::{Lang, cluster as messages};
 use tsunagu_kubectl::message::MessageKind;
-use tsunagu_kubectl::observed::{Fact, Kind, TextFact, When, lines};
+use tsunagu_kubectl::observed::{Fact, Kind, ObservedTime, TextFact, lines};
 use tsunagu_kubectl::print::age;
 use tsunagu_kubectl::{Lines, placeholder};
 use tsunagu_model::cluster::{Blocker, Rule};
@@ -216,7 +216,11 @@ fn is_fully_observed(outcome: &Outcome) -> bool {
 }
 
 /// Describes the outlook for each answer to a question.
-fn conditional_outlook(diagnosis: &Diagnosis, question: &Question, waited: Option<When>) -> Text {
+fn conditional_outlook(
+    diagnosis: &Diagnosis,
+    question: &Question,
+    waited: Option<ObservedTime>,
+) -> Text {
     if let (Question::Blocked(..), (_, Some([_, latest]))) =
         (question, consensus(&diagnosis.outcomes))
     {
@@ -229,7 +233,7 @@ fn conditional_outlook(diagnosis: &Diagnosis, question: &Question, waited: Optio
                     "It has already been waiting for {age}. The input does not show why."
                 )
             }
-            Some(_) if waited.and_then(When::max_age).is_some() => localized!(
+            Some(_) if waited.and_then(ObservedTime::max_age_secs).is_some() => localized!(
                 "通常は{ja}自動的に解消します。問題があるかどうかは、入力からは分かりません。",
                 "This usually resolves on its own {en}. The input does not show whether anything is wrong."
             ),

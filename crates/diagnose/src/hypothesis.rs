@@ -318,7 +318,7 @@ impl HypothesisBuilder<'_> {
         let Meta { name, deleted, .. } = object.meta();
         let recent = deleted
             .as_ref()
-            .and_then(|since| since.value.max_age())
+            .and_then(|since| since.value.max_age_secs())
             .is_some_and(|age| age < BUILTIN_FINALIZER_SECS);
         let builtin = object
             .meta()

@@ -66,9 +66,11 @@ fn find_credential(text: &str, word_range: Range<usize>) -> Option<Range<usize>>
 
 /// Returns the length of the JWT or Ceph key at the start of `text`, whose first word is `word`.
 fn bare_token_length(text: &str, word: &str) -> Option<usize> {
+    // A JWT starts with `{"` in base64.
     if word.starts_with("eyJ") && word.contains('.') {
         return Some(word.len());
     }
+    // A Ceph key starts with its type, which is `AQ` in base64.
     text.get(..CEPH_KEY_LEN)
         .filter(|key| key.starts_with("AQ") && key.ends_with("==") && !key.contains(' '))
         .map(str::len)
@@ -172,6 +174,7 @@ fn named_credential(before: &str, name: &str, rest: &str) -> Option<Range<usize>
     };
     let range = value_range(rest, separator.len(), syntax);
     let value = &rest[range.clone()];
+    // A taint such as `key=value:NoSchedule` is not a credential.
     if value.ends_with("NoSchedule") || value.ends_with("NoExecute") || before.ends_with("taint {")
     {
         return None;
@@ -299,6 +302,7 @@ fn user_info_length(url: &str) -> Option<usize> {
             .split_once(':')
             .is_none_or(|(_, port)| port.parse::<u16>().is_ok())
     });
+    // `name:tag@sha256:…` is an image reference.
     (!in_path && !host.starts_with("sha256:")).then_some(info.len())
 }
 

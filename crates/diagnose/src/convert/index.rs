@@ -6,8 +6,8 @@ use std::collections::{HashMap, HashSet};
 use std::ptr;
 use tsunagu_kubectl::message::MessageKind;
 use tsunagu_kubectl::observed::{
-    Attachment, Claim, Kind, Node, Observation, ObservedState, Pod, Volume, VolumeStatus, When,
-    Workload, WorkloadKey, text,
+    Attachment, Claim, Kind, Node, Observation, ObservedState, ObservedTime, Pod, Volume,
+    VolumeStatus, Workload, WorkloadKey, text,
 };
 
 /// The observed state, with reverse lookups for its references.
@@ -29,7 +29,7 @@ pub(crate) struct Index<'s> {
     /// How many volumes are attached, by node and driver.
     attachment_counts: HashMap<(&'s str, &'s str), u32>,
     /// When an event last reported each node as NotReady.
-    pub(super) not_ready_since: HashMap<&'s str, When>,
+    pub(super) not_ready_since: HashMap<&'s str, ObservedTime>,
 }
 
 /// The part of a cluster that is simulated.
@@ -219,7 +219,7 @@ impl<'s> Index<'s> {
     }
 
     /// Returns when the last pod that used a VolumeAttachment was observed to be deleted.
-    pub(crate) fn released_at(&self, attachment: &Attachment) -> Option<When> {
+    pub(crate) fn released_at(&self, attachment: &Attachment) -> Option<ObservedTime> {
         let volume = text(&attachment.volume)?;
         let node = text(&attachment.node)?;
         self.observed

@@ -21,7 +21,7 @@ pub(super) const NOW: Millis = Millis::hours(24 * 3650);
 const MAX_AGE_SECS: u64 = 30 * 24 * 3600;
 
 /// Converts an age to a time in the model.
-pub(super) fn model_time(when: observed::When) -> Millis {
+pub(super) fn model_time(when: observed::ObservedTime) -> Millis {
     NOW - Millis::secs(
         when.min_age_secs
             .map_or(MAX_AGE_SECS, |age| age.min(MAX_AGE_SECS)),
@@ -219,7 +219,7 @@ pub(super) fn class(class: &observed::StorageClass) -> Option<StorageClass> {
 }
 
 /// Converts a node. `not_ready_since` is when an event reported it as NotReady.
-pub(super) fn node(node: &observed::Node, not_ready_since: observed::When) -> Option<Node> {
+pub(super) fn node(node: &observed::Node, not_ready_since: observed::ObservedTime) -> Option<Node> {
     let name = name(&node.meta.name)?;
     let status = node.status.value()?;
     let mut converted = if !node.is_not_ready() {

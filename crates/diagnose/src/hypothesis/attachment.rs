@@ -8,7 +8,7 @@ use super::{HypothesisBuilder, MAX_NEIGHBORS, PERSISTENT_ERROR_SECS, SLOW_CALL_S
 use crate::evidence::{NodeHealth, PodLifecycle, infer_owner, may_finish};
 use tsunagu_kubectl::message::{Fault, MessageKind};
 use tsunagu_kubectl::observed::{
-    AccessModeList, Event, Kind, Pod, Volume, VolumeStatus, When, non_empty,
+    AccessModeList, Event, Kind, ObservedTime, Pod, Volume, VolumeStatus, non_empty,
 };
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::attach::MAX_WAIT_FOR_UNMOUNT;
@@ -122,8 +122,8 @@ impl HypothesisBuilder<'_> {
                 let replacement_age = pod
                     .meta
                     .creation_timestamp
-                    .max_age()
-                    .or(event.and_then(|event| event.first_seen.max_age()));
+                    .max_age_secs()
+                    .or(event.and_then(|event| event.first_seen.max_age_secs()));
                 self.add_possible_out_of_service_taint(&holder, &held.node, replacement_age);
             }
             PodLifecycle::Terminating | PodLifecycle::Finished | PodLifecycle::Stopped
@@ -274,15 +274,15 @@ impl HypothesisBuilder<'_> {
     /// Handles a volume on an unreachable node, which the controller force detaches after a
     /// timeout. `released_at` is when the last pod that used the volume left that node, which is
     /// known only if the cluster was being watched.
-    fn add_force_detach(&mut self, held: &HeldVolume<'_>, released_at: Option<When>) {
+    fn add_force_detach(&mut self, held: &HeldVolume<'_>, released_at: Option<ObservedTime>) {
         let timeout_secs = MAX_WAIT_FOR_UNMOUNT.as_secs_ceil();
         let waited_secs = match released_at {
             Some(released_at) => released_at.min_age_secs,
             None => {
                 let max_age = held
                     .event
-                    .and_then(|event| event.last_seen.max_age())
-                    .or(held.pod.meta.creation_timestamp.max_age());
+                    .and_then(|event| event.last_seen.max_age_secs())
+                    .or(held.pod.meta.creation_timestamp.max_age_secs());
                 self.hypothesis.head_start_secs +=
                     max_age.unwrap_or(timeout_secs).min(timeout_secs);
                 max_age.filter(|_| !held.was_in_use())
@@ -294,12 +294,12 @@ impl HypothesisBuilder<'_> {
     }
 
     /// Handles a detach that was requested recently. The driver may just be slow.
-    fn add_requested_detach(&mut self, volume: VolumeId, requested_at: When) {
+    fn add_requested_detach(&mut self, volume: VolumeId, requested_at: ObservedTime) {
         let detach = &mut self.hypothesis.timings.detach;
         detach.typical = Millis::secs(SLOW_CALL_SECS);
         detach.latest = Millis::secs(SLOW_CALL_SECS);
         if requested_at
-            .max_age()
+            .max_age_secs()
             .is_none_or(|age| age > SLOW_CALL_SECS)
         {
             self.add_possible_failure(Operation::Detach(volume), Question::DetachFails);
@@ -312,7 +312,7 @@ impl HypothesisBuilder<'_> {
         &mut self,
         held: &HeldVolume<'_>,
         holder: Option<(&Pod, PodId)>,
-        released_at: Option<When>,
+        released_at: Option<ObservedTime>,
         attach_attempted: bool,
     ) {
         let evidence = self.evidence;
@@ -389,7 +389,7 @@ impl HypothesisBuilder<'_> {
             if overdue_secs > timeout_secs || attach_attempted || self.assume_likely(question) {
                 self.add_persistent_failure(operation, Symptom::State);
             }
-        } else if !confirmed || since.max_age().is_none_or(|max_age| max_age > limit) {
+        } else if !confirmed || since.max_age_secs().is_none_or(|max_age| max_age > limit) {
             self.add_possible_failure(operation, Question::DetachFails);
         }
 
@@ -419,7 +419,7 @@ impl HypothesisBuilder<'_> {
             if released.claim.is_none() {
                 released.claim = assumed(format!("/{}", placeholder::CLAIM));
             }
-            released.meta.deleted = assumed(When::default());
+            released.meta.deleted = assumed(ObservedTime::default());
             match event.message.get("node") {
                 Some(node) => {
                     self.attach(id, node).meta.line = event.lines.0;

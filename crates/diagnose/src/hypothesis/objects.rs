@@ -6,8 +6,8 @@ use crate::convert::affinity;
 use crate::evidence::{NodeHealth, PodLifecycle, infer_owner};
 use tsunagu_kubectl::message::Message;
 use tsunagu_kubectl::observed::{
-    Attachment, Claim, ClaimStatus, Fact, Kind, Node, NodeStatus, Object, Observation, Owner, Pod,
-    Table, Volume, VolumeStatus, When, fact, non_empty, text,
+    Attachment, Claim, ClaimStatus, Fact, Kind, Node, NodeStatus, Object, Observation,
+    ObservedTime, Owner, Pod, Table, Volume, VolumeStatus, fact, non_empty, text,
 };
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{
@@ -125,7 +125,7 @@ impl HypothesisBuilder<'_> {
                 pod.running.get_or_insert(true);
                 pod.terminal = None;
                 let deleted = pod.meta.deleted.get_or_insert(Fact {
-                    value: When::default(),
+                    value: ObservedTime::default(),
                     line: 0,
                 });
                 deleted.value.min_age_secs.get_or_insert(0);
@@ -174,7 +174,7 @@ impl HypothesisBuilder<'_> {
             .as_ref()
             .map_or(claim.meta.line, |status| status.line);
         if claim.status.is(ClaimStatus::Terminating) {
-            claim.meta.deleted = claim.meta.deleted.or(assumed(When::default()));
+            claim.meta.deleted = claim.meta.deleted.or(assumed(ObservedTime::default()));
         }
         assume(&mut claim.status, status);
         ClaimId::from_index(self.hypothesis.cluster.claims.insert(claim))
@@ -217,7 +217,7 @@ impl HypothesisBuilder<'_> {
         }
         let mut volume = observed_or_default(&self.observed.volumes, "", name);
         if volume.status.is(VolumeStatus::Terminating) {
-            volume.meta.deleted = volume.meta.deleted.or(assumed(When::default()));
+            volume.meta.deleted = volume.meta.deleted.or(assumed(ObservedTime::default()));
         }
         // Assume that the claimRef is to this namespace, unless both namespaces are known and
         // differ.
@@ -253,7 +253,7 @@ impl HypothesisBuilder<'_> {
                     .meta
                     .deleted
                     .as_ref()
-                    .and_then(|since| since.value.max_age());
+                    .and_then(|since| since.value.max_age_secs());
                 let persistent = age.is_none_or(|age| age > FIRST_ATTEMPT_SECS)
                     || self.assume_likely(Question::DetachFails);
                 self.add_failure(

@@ -9,7 +9,8 @@ use std::cmp;
 use tsunagu_kubectl::message::{Fault, Message, MessageKind};
 use tsunagu_kubectl::observed::{
     AccessModeList, ClaimStatus, Event, Fact, Kind, NodeStatus, NodeTaint, OUT_OF_SERVICE,
-    Observation, ObservedEffect, Pod, PodStatus, When, is_multi_node, lines, non_empty, text,
+    Observation, ObservedEffect, ObservedTime, Pod, PodStatus, is_multi_node, lines, non_empty,
+    text,
 };
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{Operation, PodId};
@@ -151,7 +152,7 @@ impl HypothesisBuilder<'_> {
             .meta
             .deleted
             .as_ref()
-            .and_then(|deleted| deleted.value.max_age());
+            .and_then(|deleted| deleted.value.max_age_secs());
         let max_termination_secs = self.allow_grace_period(pod) + self.release_secs();
         if let Some(event) = self
             .evidence
@@ -169,7 +170,7 @@ impl HypothesisBuilder<'_> {
         } else if deletion_age.is_none_or(|age| age > max_termination_secs)
             // Ages in a manifest are measured from the latest timestamp in the input. That may be
             // this pod's own, so the unmount may have started much earlier than it appears.
-            || unmounting_since(pod).is_some_and(|since| since.max_age() != since.min_age_secs)
+            || unmounting_since(pod).is_some_and(|since| since.max_age_secs() != since.min_age_secs)
         {
             self.add_possible_failure(
                 Operation::Unmount(id),
@@ -348,7 +349,7 @@ impl HypothesisBuilder<'_> {
             }
             (_, Fault::AttachmentDeleted) => {
                 let (_, volume) = self.add_referenced_volume(id, volume);
-                self.attach(volume, &node_name).meta.deleted = assumed(When::default());
+                self.attach(volume, &node_name).meta.deleted = assumed(ObservedTime::default());
                 self.add_error(Operation::Detach(volume), event);
             }
             (MessageKind::AttachFailed, _) => {
@@ -430,8 +431,8 @@ impl HypothesisBuilder<'_> {
         timing.latest = Millis::secs(slow_after_secs);
 
         let age = scheduled
-            .and_then(|event| event.last_seen.max_age())
-            .or(pod.meta.creation_timestamp.max_age());
+            .and_then(|event| event.last_seen.max_age_secs())
+            .or(pod.meta.creation_timestamp.max_age_secs());
         let warning = evidence.latest_event_matching(pod, |event| {
             event.is_unrecognized_failure() && event.reason != "FailedScheduling"
         });
@@ -492,7 +493,7 @@ impl HypothesisBuilder<'_> {
 /// Returns the time since which a deleted pod with a PVC has had no running container. From then
 /// on, the kubelet waits only for its volumes to unmount (`SyncTerminatedPod` in
 /// pkg/kubelet/kubelet.go).
-pub(super) fn unmounting_since(pod: &Pod) -> Option<When> {
+pub(super) fn unmounting_since(pod: &Pod) -> Option<ObservedTime> {
     let has_claim = pod.claim_names().next().is_some();
     if !has_claim {
         return None;

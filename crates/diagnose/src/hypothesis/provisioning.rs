@@ -7,8 +7,9 @@ use super::{HypothesisBuilder, MAX_NEIGHBORS, SLOW_CALL_SECS};
 use crate::convert::affinity;
 use tsunagu_kubectl::message::{Fault, MessageKind};
 use tsunagu_kubectl::observed::{
-    AccessModeList, Claim, ClaimStatus, Event, Fact, Kind, NO_PROVISIONER, Observation, Parsed,
-    Size, StorageClass, Volume, VolumeMode, VolumeStatus, When, fact, lines, non_empty, text,
+    AccessModeList, Claim, ClaimStatus, Event, Fact, Kind, NO_PROVISIONER, Observation,
+    ObservedTime, Parsed, Size, StorageClass, Volume, VolumeMode, VolumeStatus, fact, lines,
+    non_empty, text,
 };
 use tsunagu_kubectl::parse::KubectlArgs;
 use tsunagu_kubectl::placeholder::{self, NOWHERE};
@@ -282,7 +283,9 @@ impl HypothesisBuilder<'_> {
             Fault::OtherClass if text(&self.volume(volume_id).class) == class.as_deref() => {
                 self.volume(volume_id).class = fact(placeholder::CLASS, 0)
             }
-            Fault::VolumeDeleted => self.volume(volume_id).meta.deleted = assumed(When::default()),
+            Fault::VolumeDeleted => {
+                self.volume(volume_id).meta.deleted = assumed(ObservedTime::default())
+            }
             _ => {}
         }
     }
@@ -416,7 +419,7 @@ impl HypothesisBuilder<'_> {
             Some(secs) if secs < PROMPT_RESPONSE_SECS => claim
                 .meta
                 .creation_timestamp
-                .max_age()
+                .max_age_secs()
                 .is_some_and(|age| age < PROMPT_RESPONSE_SECS)
                 .then_some(true),
             _ => Some(false),

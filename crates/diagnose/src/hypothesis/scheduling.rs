@@ -8,8 +8,8 @@ use crate::convert::{affinity, is_accessible};
 use crate::evidence::{NodeHealth, PodLifecycle, Subject, may_finish};
 use tsunagu_kubectl::message::{FilterReason, Message, MessageKind, reasons};
 use tsunagu_kubectl::observed::{
-    AccessModeList, ClaimStatus, Kind, Node, NodeStatus, Observation, Pod, PodStatus, VolumeStatus,
-    When, non_empty, text,
+    AccessModeList, ClaimStatus, Kind, Node, NodeStatus, Observation, ObservedTime, Pod, PodStatus,
+    VolumeStatus, non_empty, text,
 };
 use tsunagu_kubectl::{Lines, placeholder};
 use tsunagu_model::cluster::{ClaimId, HOSTNAME, Operation, PodId, VolumeId};
@@ -54,7 +54,7 @@ impl HypothesisBuilder<'_> {
         if pod.nominated.is_some() {
             let preemption_delay = Millis::secs(self.allow_grace_period(pod) + self.release_secs());
             self.hypothesis.timings.container_start.latest += preemption_delay;
-            let age = pod.meta.creation_timestamp.max_age();
+            let age = pod.meta.creation_timestamp.max_age_secs();
             if age.is_none_or(|age| age > PERSISTENT_ERROR_SECS) {
                 // The preempted pods may be stuck terminating.
                 self.add_possible_failure(
@@ -143,7 +143,7 @@ impl HypothesisBuilder<'_> {
             && self
                 .evidence
                 .blocked_since(Subject::Pod(pod))
-                .and_then(When::max_age)
+                .and_then(ObservedTime::max_age_secs)
                 .is_some_and(|age| age < AUTOSCALER_SCAN_SECS);
         if pod.status.is_none() && event.is_outdated() {
             self.hypothesis.unexplored = Some(Question::Blocked(Kind::Pod, pod.name().into()));
@@ -297,7 +297,7 @@ impl HypothesisBuilder<'_> {
     /// Adds a PVC that is being deleted. It still exists, so something blocks its deletion.
     fn add_terminating_claim(&mut self, name: &str) {
         let (claim, _) = self.add_bound_claim(name, None);
-        self.claim(claim).meta.deleted = assumed(When::default());
+        self.claim(claim).meta.deleted = assumed(ObservedTime::default());
         self.add_persistent_failure(Operation::FinalizeClaim(claim), Symptom::Unobserved);
     }
 

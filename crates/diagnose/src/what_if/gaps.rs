@@ -317,7 +317,7 @@ fn is_overdue(observed: &ObservedState, pod: &Pod) -> bool {
         .meta
         .deleted
         .as_ref()
-        .and_then(|deleted| deleted.value.max_age());
+        .and_then(|deleted| deleted.value.max_age_secs());
     pod.node_name()
         .and_then(|node| observed.nodes.get("", node))
         .is_some_and(|node| node.is_ready())

@@ -53,6 +53,7 @@ pub fn reasons(message: &str) -> Vec<ReportedReason> {
     let mut reasons: Vec<ReportedReason> = Vec::new();
     for part in split_reasons(list) {
         let part = part.trim().trim_end_matches('.');
+        // Some scheduler versions append a stray `not found`, which is not a reason.
         if part.is_empty() || part == "not found" {
             continue;
         }

@@ -23,7 +23,7 @@ impl ObservedState {
         pods.chain(claims)
             .filter_map(|created| {
                 let age = u32::try_from(created.min_age_secs?).ok()?;
-                created.at?.checked_add(age.into())
+                created.timestamp?.checked_add(age.into())
             })
             .min()
     }
@@ -253,7 +253,7 @@ fn remove_stale_events(observed: &mut ObservedState) {
         let superseded_limit =
             lifetime.and_then(|lifetime| max_relevant_age(event, lifetime.last_pending?));
         [
-            meta.creation_timestamp.max_age(),
+            meta.creation_timestamp.max_age_secs(),
             described_limit,
             superseded_limit,
         ]

@@ -4,7 +4,7 @@ use super::objects::{
     Attachment, Claim, DisruptionBudget, Driver, Event, JobPolicy, LimitRange, Meta, Node, Pod,
     ResourceQuota, StorageClass, Table, Volume, Workload,
 };
-use super::values::{ClaimStatus, Fact, Kind, Observation, VolumeStatus, When};
+use super::values::{ClaimStatus, Fact, Kind, Observation, ObservedTime, VolumeStatus};
 use crate::etcdctl::Etcd;
 use crate::syntax::lines::Lines;
 use std::collections::{HashMap, HashSet};
@@ -59,7 +59,7 @@ pub struct ObservedState {
     pub has_incomplete_document: bool,
     /// When the last pod that used a PV left a node, keyed by PV and node name. No object records
     /// this, so it is known only from a watch.
-    pub released: HashMap<(String, String), When>,
+    pub released: HashMap<(String, String), ObservedTime>,
     /// The events, in input order.
     pub events: Vec<Event>,
     /// The kinds for which the input has a complete list. An object that is not in such a list does

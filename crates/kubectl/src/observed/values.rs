@@ -11,7 +11,7 @@ mod status;
 mod storage;
 mod taint;
 
-pub use fact::{Fact, Observation, TextFact, Topology, When, fact, lines, non_empty, text};
+pub use fact::{Fact, Observation, ObservedTime, TextFact, Topology, fact, lines, non_empty, text};
 pub(crate) use fact::{TIMESTAMP_UNCERTAINTY_SECS, parsed};
 pub use kind::Kind;
 pub use owner::Owner;

@@ -4,8 +4,8 @@
 
 use super::field::{strip_none, update};
 use crate::observed::{
-    Attachment, Claim, Fact, Kind, Node, NodeStatus, Object, ObservedState, Owner, Pod, PodStatus,
-    StorageClass, Table, TextFact, Topology, Volume, When, fact, parsed,
+    Attachment, Claim, Fact, Kind, Node, NodeStatus, Object, ObservedState, ObservedTime, Owner,
+    Pod, PodStatus, StorageClass, Table, TextFact, Topology, Volume, fact, parsed,
 };
 use crate::syntax::time::{parse_age, parse_rfc2822, parse_timestamp};
 
@@ -256,7 +256,7 @@ impl<'e, 't> Description<'e, 't> {
     }
 
     /// When the deletion of a Terminating object was requested.
-    fn deletion(&self) -> Option<Fact<When>> {
+    fn deletion(&self) -> Option<Fact<ObservedTime>> {
         let status = self
             .get("Status")
             .filter(|entry| entry.value.starts_with("Terminating"))?;
@@ -266,7 +266,7 @@ impl<'e, 't> Description<'e, 't> {
             .and_then(|(_, age)| parse_age(age.trim_end_matches(')')))
             // kubectl counts from the end of the grace period, and prints `<invalid>` before that.
             .or(status.value.contains("<invalid>").then_some(0));
-        Some(Fact::new(When::from_age(age), status.line))
+        Some(Fact::new(ObservedTime::from_age(age), status.line))
     }
 
     /// Finds or inserts the described object in `table`, and updates its metadata.
@@ -292,6 +292,7 @@ impl<'e, 't> Description<'e, 't> {
     }
 
     fn read_claim(&self, claim: &mut Claim) {
+        // A value with a space is not the name of a PV.
         let volume = self
             .fact("Volume")
             .filter(|volume| !volume.value.contains(' '));
@@ -308,6 +309,7 @@ impl<'e, 't> Description<'e, 't> {
             &mut claim.provisioner,
             self.annotation("storage-provisioner"),
         );
+        // These are the rows of the Conditions table whose status is True.
         for row in self.rows().filter(|row| row.value.contains(" True ")) {
             claim.conditions.push(Fact::new(row.value.into(), row.line));
         }
@@ -366,6 +368,7 @@ impl<'e, 't> Description<'e, 't> {
             node.status = Some(Fact::new(NodeStatus::new(ready, cordoned), row.line));
         }
         if self.has("Taints") {
+            // A node without taints shows `<none>`.
             let taints = self
                 .multiline_value("Taints")
                 .into_iter()
@@ -396,6 +399,7 @@ impl<'e, 't> Description<'e, 't> {
     fn read_node_pods(&self, node: &str, pods: &mut Table<Pod>) {
         for row in self.multiline_value("Non-terminated Pods") {
             let mut cells = row.value.split_ascii_whitespace();
+            // Unlike the header, the row of a pod has resource amounts such as `100m (5%)`.
             if row.value.contains("%)")
                 && let (Some(namespace), Some(name)) = (cells.next(), cells.next())
             {
@@ -434,8 +438,8 @@ impl<'e, 't> Description<'e, 't> {
             attachment.attached = Some(Fact::new(entry.value == "true", entry.line));
         }
         if let Some(entry) = self.get("Deletion Timestamp") {
-            let when = When::at(parse_timestamp(entry.value));
-            attachment.meta.deleted = Some(Fact::new(when, entry.line));
+            let deleted_at = ObservedTime::from_timestamp(parse_timestamp(entry.value));
+            attachment.meta.deleted = Some(Fact::new(deleted_at, entry.line));
         }
     }
 

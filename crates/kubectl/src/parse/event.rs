@@ -1,7 +1,7 @@
 //! Parses single-line events from `kubectl get events`, `kubectl describe` and component logs.
 
 use crate::message::{Message, MessageKind};
-use crate::observed::{Event, Kind, When};
+use crate::observed::{Event, Kind, ObservedTime};
 use crate::syntax::lines::Lines;
 use crate::syntax::time::parse_age;
 
@@ -70,8 +70,8 @@ pub(crate) fn parse_row(line: &str, number: u32) -> Option<(Event, &str)> {
         rest = rest.trim_start();
         rest = rest.split_once("  ").map_or(rest, |(_, message)| message);
     }
-    event.last_seen = When::from_age(ages.iter().min().copied());
-    event.first_seen = When::from_age(ages.iter().max().copied());
+    event.last_seen = ObservedTime::from_age(ages.iter().min().copied());
+    event.first_seen = ObservedTime::from_age(ages.iter().max().copied());
     Some((event, rest.trim()))
 }
 
@@ -80,6 +80,7 @@ pub(crate) fn parse_row(line: &str, number: u32) -> Option<(Event, &str)> {
 fn parse_leading_columns(words: &[&str], event: &mut Event) -> Vec<u64> {
     let mut ages = Vec::new();
     for (index, word) in words[..words.len() - 1].iter().enumerate() {
+        // A row may have been pasted as part of a Markdown table or list.
         let word = word.trim_matches(['|', '-', '*', ')']);
         if let Some(age) = parse_age(word) {
             ages.push(age);
@@ -106,6 +107,7 @@ fn after<'t>(line: &'t str, word: &str) -> Option<&'t str> {
 
 /// Parses an event or error in a component's log, and the object that the line names.
 pub(crate) fn parse_log_line(line: &str, number: u32) -> Option<Event> {
+    // Only a line with a `key="value"` pair, an object reference or a pod UID names an object.
     if !["=\"", "Name:\"", "(UID:"]
         .iter()
         .any(|marker| line.contains(marker))
@@ -163,7 +165,7 @@ pub(crate) fn parse_log_line(line: &str, number: u32) -> Option<Event> {
         Some(delay) if delay.ends_with("ms") => Some(0),
         delay => delay.and_then(parse_age),
     };
-    event.first_seen = When::from_age(backoff_secs);
+    event.first_seen = ObservedTime::from_age(backoff_secs);
 
     let message = line
         .split_once("message=\"")

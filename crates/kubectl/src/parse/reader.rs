@@ -274,12 +274,14 @@ impl<'t> Reader<'t> {
         let starts_next_object = has_entries
             && text.starts_with("Name:")
             && next.is_some_and(|next| is_description_header(&next.text));
+        // A row of the Conditions table can contain a known message too.
+        let is_condition_row = text.contains(" True ");
         // A message from another source may follow the `describe` output.
         let is_standalone_message = has_entries
             && (!text.starts_with(' ') || self.lines[self.position - 1].text.is_empty())
             && !describe::is_start(text, line.number)
             && event::parse_row(text, line.number).is_none()
-            && !text.contains(" True ")
+            && !is_condition_row
             && Message::parse(text).kind != MessageKind::Other;
         starts_next_object
             || is_standalone_message

@@ -4,8 +4,8 @@ use super::manifest;
 use crate::message::MessageKind;
 use crate::observed::{
     Attachment, Claim, DisruptionBudget, Driver, Event, Kind, LimitRange, Node, Object,
-    Observation, ObservedState, Pod, ResourceQuota, StorageClass, Table, Volume, VolumeStatus,
-    When, Workload, text,
+    Observation, ObservedState, ObservedTime, Pod, ResourceQuota, StorageClass, Table, Volume,
+    VolumeStatus, Workload, text,
 };
 use crate::syntax::yaml::{parse_json, replace_unsupported};
 
@@ -139,7 +139,7 @@ impl ObservedState {
                 if let Some((volume, node)) = volume.zip(text(&pod.node)) {
                     observed.released.insert(
                         (volume.into(), node.into()),
-                        When::from_age(Some(now.abs_diff(removed_at))),
+                        ObservedTime::from_age(Some(now.abs_diff(removed_at))),
                     );
                 }
             }
@@ -164,6 +164,7 @@ fn insert_copy<T: Object>(table: &mut Table<T>, object: &T) {
 fn is_relevant(event: &Event) -> bool {
     event.message.kind != MessageKind::Other
         || event.is_unrecognized_failure()
+        // Volume health monitoring reports free-form text from the driver.
         || event.reason.starts_with("VolumeCondition")
 }
 

@@ -4,7 +4,7 @@ use super::event;
 use super::field::{strip_none, update};
 use crate::message::Message;
 use crate::observed::{
-    Event, Fact, Kind, Object, ObservedState, Table, TextFact, When, Workload, fact, parsed,
+    Event, Fact, Kind, Object, ObservedState, ObservedTime, Table, TextFact, Workload, fact, parsed,
 };
 use crate::syntax::time::parse_age;
 
@@ -80,7 +80,8 @@ impl Header {
                 .collect();
         }
         if self.collapsed {
-            // Empty cells have disappeared, so drop the columns that are most often empty.
+            // Empty cells have disappeared, so drop the columns that are most often empty. A PV
+            // always has a capacity.
             let mut names: Vec<&str> = self.columns.iter().map(|(_, name)| name.as_str()).collect();
             for optional in [
                 "REASON",
@@ -291,7 +292,7 @@ impl Cells<'_> {
         name: &str,
     ) -> &'s mut T {
         let object = table.entry(namespace, name, self.line);
-        let age = When::from_age(self.get("AGE").and_then(parse_age));
+        let age = ObservedTime::from_age(self.get("AGE").and_then(parse_age));
         object.meta_mut().creation_timestamp.update(age);
         object
     }

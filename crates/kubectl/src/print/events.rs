@@ -405,6 +405,7 @@ pub(super) fn unschedulable_message(world: &World, pod: &Pod, reasons: &[(Rule, 
     if let Some(&(rule, _)) = reasons.first()
         && let Some(message) = prefilter_message(world, pod, rule)
     {
+        // The real scheduler prints the trailing `not found` too.
         return format!("0/{total} nodes are available: {message}. not found");
     }
 
@@ -479,6 +480,7 @@ const fn filter_message(rule: Rule) -> &'static str {
         Rule::VolumeNodeAffinityConflict => "node(s) didn't match PersistentVolume's node affinity",
         Rule::NoVolumeToBind => "node(s) didn't find available persistent volumes to bind",
         Rule::VolumeZoneConflict => "node(s) had no available volume zone",
+        // Every other reason is shown as a lack of resources.
         _ => "Insufficient cpu",
     }
 }

@@ -11,7 +11,7 @@ mod tests;
 pub(crate) use boundary::{is_document_fragment, starts_document};
 
 use crate::syntax::lines::Line;
-use crate::syntax::tree::{Node, Value};
+use crate::syntax::tree::{Value, YamlNode};
 use crate::syntax::yaml::{Loader, replace_unsupported};
 use boundary::{Extent, Style};
 
@@ -20,7 +20,7 @@ const MAX_TYPE_LENGTH: usize = 320;
 
 /// One parsed document.
 pub(crate) struct Document<'t> {
-    root: Node<'t>,
+    root: YamlNode<'t>,
     /// Whether the text ends before the document does.
     truncated: bool,
     /// The lines that were skipped because they are malformed or exceed a limit.
@@ -28,7 +28,7 @@ pub(crate) struct Document<'t> {
 }
 
 impl<'t> Document<'t> {
-    fn new(mut root: Node<'t>, truncated: bool, skipped_lines: Vec<u32>) -> Self {
+    fn new(mut root: YamlNode<'t>, truncated: bool, skipped_lines: Vec<u32>) -> Self {
         set_item_types(&mut root);
         Document {
             root,
@@ -38,7 +38,7 @@ impl<'t> Document<'t> {
     }
 
     /// The items of a List or of a bare sequence, or else the document itself.
-    pub(crate) fn objects(&self) -> &[Node<'t>] {
+    pub(crate) fn objects(&self) -> &[YamlNode<'t>] {
         let list = self.root.at(&["items"]).unwrap_or(&self.root);
         match &list.value {
             Value::List(items) => items,
@@ -95,7 +95,7 @@ impl<'t> Document<'t> {
 
 /// Whether a node is exactly one object: it has a kind and a name, and its `spec` was not replaced
 /// with text such as `<omitted>`.
-fn is_object(node: &Node<'_>) -> bool {
+fn is_object(node: &YamlNode<'_>) -> bool {
     let has_text = |path: &[&str]| node.text_at(path).is_some();
     has_text(&["kind"])
         && has_text(&["metadata", "name"])
@@ -105,7 +105,7 @@ fn is_object(node: &Node<'_>) -> bool {
 
 /// Whether unrelated, indented output was mistakenly parsed as part of the `metadata`, `spec` or
 /// `status` of an object.
-fn has_absorbed_fields(object: &Node<'_>) -> bool {
+fn has_absorbed_fields(object: &YamlNode<'_>) -> bool {
     ["metadata", "spec", "status"]
         .into_iter()
         .filter_map(|key| object.at(&[key]))
@@ -113,7 +113,7 @@ fn has_absorbed_fields(object: &Node<'_>) -> bool {
 }
 
 /// Whether a node contains a table row as a key, or an object that was merged into another mapping.
-fn has_absorbed_output(node: &Node<'_>) -> bool {
+fn has_absorbed_output(node: &YamlNode<'_>) -> bool {
     let pairs = node.pairs();
     // An object that is embedded on purpose, such as a PVC template, starts with its own fields.
     let starts_as_object = pairs
@@ -133,7 +133,7 @@ fn has_absorbed_output(node: &Node<'_>) -> bool {
 }
 
 /// Copies the type of a list such as `PodList` to its items, from which the API server omits it.
-fn set_item_types(list: &mut Node<'_>) {
+fn set_item_types(list: &mut YamlNode<'_>) {
     let type_field = |key| {
         list.text_at(&[key])
             .filter(|text| text.len() <= MAX_TYPE_LENGTH)

@@ -7,32 +7,32 @@ use std::borrow::Cow;
 
 /// A value and its position.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Node<'t> {
+pub(crate) struct YamlNode<'t> {
     /// The 1-based input line. For a value in a mapping, the line of its key.
     pub(crate) line: u32,
     pub(crate) value: Value<'t>,
 }
 
-/// A YAML or JSON value. Numbers and booleans are kept as text; see [`Node::parsed_at`].
+/// A YAML or JSON value. Numbers and booleans are kept as text; see [`YamlNode::parsed_at`].
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) enum Value<'t> {
     #[default]
     Null,
     Text(Cow<'t, str>),
-    List(Vec<Node<'t>>),
+    List(Vec<YamlNode<'t>>),
     Map(Vec<Entry<'t>>),
 }
 
 /// A key of a mapping and its value.
-pub(crate) type Entry<'t> = (Cow<'t, str>, Node<'t>);
+pub(crate) type Entry<'t> = (Cow<'t, str>, YamlNode<'t>);
 
-impl<'t> Node<'t> {
-    pub(crate) fn new(line: u32, value: Value<'t>) -> Node<'t> {
-        Node { line, value }
+impl<'t> YamlNode<'t> {
+    pub(crate) fn new(line: u32, value: Value<'t>) -> YamlNode<'t> {
+        YamlNode { line, value }
     }
 
     /// The node at a path, such as `["metadata", "name"]`.
-    pub(crate) fn at(&self, path: &[&str]) -> Option<&Node<'t>> {
+    pub(crate) fn at(&self, path: &[&str]) -> Option<&YamlNode<'t>> {
         path.iter().try_fold(self, |node, wanted| {
             node.pairs()
                 .iter()
@@ -42,7 +42,7 @@ impl<'t> Node<'t> {
     }
 
     /// The value of a key of this mapping, for modification.
-    pub(crate) fn get_mut(&mut self, key: &str) -> Option<&mut Node<'t>> {
+    pub(crate) fn get_mut(&mut self, key: &str) -> Option<&mut YamlNode<'t>> {
         let Value::Map(entries) = &mut self.value else {
             return None;
         };
@@ -56,7 +56,7 @@ impl<'t> Node<'t> {
             && let Value::Map(entries) = &mut self.value
         {
             let value = Value::Text(text.to_owned().into());
-            entries.push((key.into(), Node::new(self.line, value)));
+            entries.push((key.into(), YamlNode::new(self.line, value)));
         }
     }
 
@@ -93,7 +93,7 @@ impl<'t> Node<'t> {
     }
 
     /// The items of a sequence. Empty for any other value.
-    pub(crate) fn list(&self) -> &[Node<'t>] {
+    pub(crate) fn list(&self) -> &[YamlNode<'t>] {
         match &self.value {
             Value::List(items) => items,
             _ => &[],
@@ -101,8 +101,8 @@ impl<'t> Node<'t> {
     }
 
     /// The items of the sequence at a path.
-    pub(crate) fn list_at(&self, path: &[&str]) -> &[Node<'t>] {
-        self.at(path).map_or(&[], Node::list)
+    pub(crate) fn list_at(&self, path: &[&str]) -> &[YamlNode<'t>] {
+        self.at(path).map_or(&[], YamlNode::list)
     }
 
     /// The entries of a mapping. Empty for any other value.

@@ -1,10 +1,10 @@
-//! Builds a [`Node`] tree from one YAML document, using `granit-parser`. JSON is parsed as YAML, of
-//! which it is a subset, apart from long keys and the characters that [`replace_unsupported`]
-//! replaces.
+//! Builds a [`YamlNode`] tree from one YAML document, using `granit-parser`. JSON is parsed as
+//! YAML, of which it is a subset, apart from long keys and the characters that
+//! [`replace_unsupported`] replaces.
 //!
 //! Aliases and merge keys are resolved, and tags are ignored.
 
-use crate::syntax::tree::{Entry, Node, Value};
+use crate::syntax::tree::{Entry, Value, YamlNode};
 use granit_parser::{Event, Marker, Parser, ScalarStyle, StrInput};
 use std::borrow::Cow;
 use std::collections::{HashMap, HashSet};
@@ -25,7 +25,7 @@ const MAX_JSON_KEY_LENGTH: usize = 256 << 10;
 /// The result of parsing a document.
 pub(crate) struct Parsed<'t> {
     /// The root node. After a syntax error, the part that was parsed before it.
-    pub(crate) root: Node<'t>,
+    pub(crate) root: YamlNode<'t>,
     /// The line at which parsing stopped, because of a syntax error or [`MAX_DEPTH`].
     pub(crate) error_line: Option<u32>,
     /// The lines of values that are missing from `root`: unknown or oversized aliases, duplicate
@@ -102,7 +102,7 @@ impl Loader {
 }
 
 /// Parses a self-contained JSON value. The error is the line of the first problem.
-pub(crate) fn parse_json(text: &str, first_line: u32) -> Result<Node<'_>, u32> {
+pub(crate) fn parse_json(text: &str, first_line: u32) -> Result<YamlNode<'_>, u32> {
     let parsed = Loader::default().parse(text, first_line);
     parsed
         .error_line
@@ -160,7 +160,7 @@ pub(crate) fn replace_unsupported(text: &str) -> Cow<'_, str> {
 struct TreeBuilder<'l, 't> {
     parser: Parser<'t, StrInput<'t>>,
     first_line: u32,
-    anchors: HashMap<usize, (Node<'t>, Size)>,
+    anchors: HashMap<usize, (YamlNode<'t>, Size)>,
     alias_bytes: &'l mut usize,
     error_line: Option<u32>,
     skipped_lines: Vec<u32>,
@@ -205,7 +205,7 @@ impl<'t> TreeBuilder<'_, 't> {
 
     /// Builds the node that starts with `event`. Returns `None` for an alias that cannot be
     /// expanded.
-    fn build_node(&mut self, event: Event<'t>, line: u32, depth: usize) -> Option<Node<'t>> {
+    fn build_node(&mut self, event: Event<'t>, line: u32, depth: usize) -> Option<YamlNode<'t>> {
         let anchor = event.anchor_id();
         let value = match event {
             Event::Scalar(text, style, _, tag) => {
@@ -221,7 +221,7 @@ impl<'t> TreeBuilder<'_, 't> {
                 value
             }
         };
-        let node = Node::new(line, value);
+        let node = YamlNode::new(line, value);
         if let Some(id) = anchor {
             let size = Size::of(&node);
             if self.reserve(size) {
@@ -293,7 +293,7 @@ impl<'t> TreeBuilder<'_, 't> {
 
     /// Collects the entries under a merge key (<https://yaml.org/type/merge.html>), in order of
     /// precedence.
-    fn merge(&mut self, source: Node<'t>, merged: &mut Vec<Entry<'t>>) {
+    fn merge(&mut self, source: YamlNode<'t>, merged: &mut Vec<Entry<'t>>) {
         match source.value {
             Value::Map(entries) => merged.extend(entries),
             Value::List(sources) => {
@@ -348,7 +348,7 @@ struct Size {
 }
 
 impl Size {
-    fn of(node: &Node<'_>) -> Size {
+    fn of(node: &YamlNode<'_>) -> Size {
         let mut size = Size {
             bytes: size_of::<Entry<'_>>() + node.text().map_or(0, str::len),
             depth: 0,

@@ -30,6 +30,7 @@ pub(super) fn read(cluster: &Cluster<'_>) -> Result<Vec<Value>> {
         .chain([Event])
         .map(|kind| (kind, cluster.namespace.as_str()));
     let mut items = Vec::new();
+    // The events of cluster-scoped objects are stored in the default namespace.
     for (kind, namespace) in namespaced.chain(cluster_scoped).chain([(Event, "default")]) {
         items.extend(cluster.list(kind, namespace)?);
     }

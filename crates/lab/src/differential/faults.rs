@@ -89,6 +89,8 @@ impl Fault {
             return Ok(());
         };
 
+        // The other node is usually in the same zone, where the volume can be attached too. A
+        // template change picks from all nodes equally.
         let others = || state.all(Kind::Node).filter(|other| other.uid != node.uid);
         let same_zone = others().find(|other| other.label(ZONE) == node.label(ZONE));
         let same_zone = same_zone.filter(|_| !matches!(self, Rollout | TemplateDrift));

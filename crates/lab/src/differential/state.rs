@@ -234,6 +234,7 @@ impl State {
         let has_new_pod = self
             .all(Kind::Pod)
             .any(|pod| pod.condition("PodScheduled").is_null());
+        // A pod also has no PodScheduled condition while its volume is being provisioned.
         workloads.any(|workload| workload.status["observedGeneration"].is_null())
             || (has_new_pod && !self.waits_for(Call::Provision))
     }

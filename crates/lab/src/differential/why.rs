@@ -23,6 +23,7 @@ struct WhyOutput {
 #[derive(Deserialize)]
 struct Diagnosis {
     object: String,
+    /// For example `healthy`, `itself` (recovers without action) or `never` (needs a fix).
     #[serde(rename = "ends")]
     resolution: String,
     cause: String,

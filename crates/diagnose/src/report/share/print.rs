@@ -5,7 +5,7 @@ use super::anonymize::Anonymizer;
 use crate::diagnostic::LocalizedDiagnostic;
 use tsunagu_kubectl::message::Message;
 use tsunagu_kubectl::observed::{
-    self, Kind, Meta, Object, Observation, ObservedState, Table, When, text,
+    self, Kind, Meta, Object, Observation, ObservedState, ObservedTime, Table, text,
 };
 use tsunagu_kubectl::print::{age, table};
 use tsunagu_model::time::Millis;
@@ -582,7 +582,7 @@ fn cell_text(value: Option<&str>) -> Option<String> {
     }
 }
 
-fn format_age(when: When) -> String {
+fn format_age(when: ObservedTime) -> String {
     when.min_age_secs
         .map_or("<unknown>".to_owned(), |secs| age(Millis::secs(secs)))
 }

@@ -3,7 +3,7 @@
 
 use super::{HealthRow, MemberRow, Output, ParseError, StatusRow};
 use crate::syntax::lines::Line;
-use crate::syntax::tree::{Node, Value};
+use crate::syntax::tree::{Value, YamlNode};
 use crate::syntax::yaml::parse_json;
 
 const MEMBER_COLUMNS: [&str; 6] = [
@@ -167,21 +167,21 @@ fn parse_json_format(lines: &[&Line<'_>]) -> Result<Output, ParseError> {
     let is_hex = ["\"member_id\":\"", "\"member_id\": \""]
         .iter()
         .any(|key| text.contains(key));
-    let id_at = |node: &Node<'_>, path: &[&str]| {
+    let id_at = |node: &YamlNode<'_>, path: &[&str]| {
         if is_hex {
             parse_hex(node.text_at(path)?)
         } else {
             node.parsed_at(path)
         }
     };
-    let strings = |node: &Node<'_>, key: &str| -> Vec<String> {
+    let strings = |node: &YamlNode<'_>, key: &str| -> Vec<String> {
         node.list_at(&[key])
             .iter()
-            .filter_map(Node::text)
+            .filter_map(YamlNode::text)
             .map(String::from)
             .collect()
     };
-    let parse_status = |row: &Node<'_>| {
+    let parse_status = |row: &YamlNode<'_>| {
         let status = row.at(&["Status"])?;
         let id = id_at(status, &["header", "member_id"])?;
         Some(StatusRow {
@@ -195,7 +195,7 @@ fn parse_json_format(lines: &[&Line<'_>]) -> Result<Output, ParseError> {
             line: input_line(row.line),
         })
     };
-    let parse_member = |member: &Node<'_>| {
+    let parse_member = |member: &YamlNode<'_>| {
         Some(MemberRow {
             id: id_at(member, &["ID"])?,
             name: member.text_at(&["name"]).unwrap_or_default().into(),

@@ -1,7 +1,7 @@
 //! Kubernetes events.
 
 use crate::message::{Message, MessageKind};
-use crate::observed::values::{Kind, When};
+use crate::observed::values::{Kind, ObservedTime};
 use crate::syntax::lines::Lines;
 
 /// An ongoing error is reported again within this many seconds. It allows five minutes each for
@@ -22,9 +22,9 @@ pub struct Event {
     /// The parsed message.
     pub message: Message,
     /// When it was last seen.
-    pub last_seen: When,
+    pub last_seen: ObservedTime,
     /// When it was first seen.
-    pub first_seen: When,
+    pub first_seen: ObservedTime,
     /// How often it occurred. `None` if the output omits repeats, as `kubectl get events` does;
     /// then `first_seen` is only a lower bound.
     pub count: Option<u32>,

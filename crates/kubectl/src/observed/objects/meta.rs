@@ -1,6 +1,6 @@
 //! Object metadata, and the trait and macro that all observed objects share.
 
-use crate::observed::values::{Fact, Kind, When};
+use crate::observed::values::{Fact, Kind, ObservedTime};
 
 /// The metadata that all objects have.
 #[derive(Clone, Debug, Default)]
@@ -12,9 +12,9 @@ pub struct Meta {
     /// The line on which the object first appears.
     pub line: u32,
     /// When the object was created.
-    pub creation_timestamp: When,
+    pub creation_timestamp: ObservedTime,
     /// When its deletion was requested.
-    pub deleted: Option<Fact<When>>,
+    pub deleted: Option<Fact<ObservedTime>>,
     /// The finalizers.
     pub finalizers: Option<Fact<Vec<String>>>,
     /// Whether the input has its `kubectl describe` output, including the `Events` section.

@@ -2,7 +2,9 @@
 
 use super::constraints::{NOT_READY, OUT_OF_SERVICE, UNREACHABLE};
 use super::meta::{Meta, Object, objects};
-use crate::observed::values::{Fact, Kind, NodeStatus, NodeTaint, Observation, Readiness, When};
+use crate::observed::values::{
+    Fact, Kind, NodeStatus, NodeTaint, Observation, ObservedTime, Readiness,
+};
 use tsunagu_model::cluster::{Background, HOSTNAME, Label, ResourceList, Taint, ZONE};
 
 objects! {
@@ -13,7 +15,7 @@ objects! {
         /// `spec.taints`
         taints: Option<Vec<Fact<NodeTaint>>>,
         /// The last transition time of its Ready condition.
-        last_transition: When,
+        last_transition: ObservedTime,
         /// Whether a scheduler filter that is unrelated to storage rejects this node for the
         /// blocked pod. Only set in a hypothesis.
         filtered_out: bool,

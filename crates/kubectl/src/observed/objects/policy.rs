@@ -58,7 +58,8 @@ pub struct LimitRangeItem {
 }
 
 impl ResourceQuota {
-    /// Whether the quota controller has yet to compute the usage of some resource.
+    /// Whether the quota controller has yet to compute the usage of some resource. Object counts
+    /// are ignored, because they may name a resource that does not exist and so never has a usage.
     pub fn is_status_outdated(&self) -> bool {
         self.hard
             .iter()

@@ -6,7 +6,8 @@ use super::node::Node;
 use super::policy::JobPolicy;
 use super::storage::Claim;
 use crate::observed::values::{
-    Fact, Kind, Observation, Owner, Parsed, PodStatus, TextFact, When, lines, non_empty, text,
+    Fact, Kind, Observation, ObservedTime, Owner, Parsed, PodStatus, TextFact, lines, non_empty,
+    text,
 };
 use crate::placeholder;
 use crate::syntax::lines::Lines;
@@ -46,7 +47,7 @@ objects! {
         /// The node on which lower-priority pods are being preempted for it (`nominatedNodeName`).
         nominated: TextFact,
         /// When its last container terminated.
-        finished_at: Option<When>,
+        finished_at: Option<ObservedTime>,
         /// Whether its containers are ready but the pod is not, as on an unreachable node.
         node_unreachable: Option<Fact<bool>>,
         /// Its `nodeSelector`.

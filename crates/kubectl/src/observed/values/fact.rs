@@ -84,45 +84,45 @@ pub fn fact(value: impl Into<String>, line: u32) -> TextFact {
 /// is at most about this old.
 pub(crate) const TIMESTAMP_UNCERTAINTY_SECS: u64 = 40;
 
-/// The time of an occurrence, in seconds before the input was captured.
+/// A point in time, which the input shows as an age, a timestamp or both.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct When {
+pub struct ObservedTime {
     /// The minimum age in seconds.
     pub min_age_secs: Option<u64>,
     /// How many seconds older it may be, or `None` if the input gives no upper bound.
     uncertainty: Option<u64>,
     /// The time in Unix seconds, if the input has a timestamp instead of an age.
-    pub at: Option<i64>,
+    pub timestamp: Option<i64>,
 }
 
-impl When {
+impl ObservedTime {
     /// Creates a time from an age in seconds.
-    pub(crate) fn from_age(seconds: Option<u64>) -> When {
-        When {
+    pub(crate) fn from_age(seconds: Option<u64>) -> ObservedTime {
+        ObservedTime {
             min_age_secs: seconds,
             uncertainty: Some(0),
-            at: None,
+            timestamp: None,
         }
     }
 
     /// Creates a time from a Unix timestamp in seconds. The age is computed once the whole input
     /// has been read.
-    pub fn at(seconds: Option<i64>) -> When {
-        When {
-            at: seconds,
-            ..When::default()
+    pub fn from_timestamp(seconds: Option<i64>) -> ObservedTime {
+        ObservedTime {
+            timestamp: seconds,
+            ..ObservedTime::default()
         }
     }
 
     /// Returns the maximum age in seconds.
-    pub fn max_age(self) -> Option<u64> {
+    pub fn max_age_secs(self) -> Option<u64> {
         Some(self.min_age_secs?.saturating_add(self.uncertainty?))
     }
 
     /// Merges a later observation. An age from a table and a timestamp from a manifest complement
     /// each other.
-    pub fn update(&mut self, later: When) {
-        self.at = later.at.or(self.at);
+    pub fn update(&mut self, later: ObservedTime) {
+        self.timestamp = later.timestamp.or(self.timestamp);
         if later.min_age_secs.is_some() {
             self.min_age_secs = later.min_age_secs;
             self.uncertainty = later.uncertainty;
@@ -131,8 +131,8 @@ impl When {
 
     /// Computes the age from the timestamp, unless it is already known.
     pub(crate) fn resolve_age(&mut self, now: Option<i64>, uncertainty: Option<u64>) {
-        if let (None, Some(at), Some(now)) = (self.min_age_secs, self.at, now) {
-            self.min_age_secs = Some(u64::try_from(now - at).unwrap_or(0));
+        if let (None, Some(timestamp), Some(now)) = (self.min_age_secs, self.timestamp, now) {
+            self.min_age_secs = Some(u64::try_from(now - timestamp).unwrap_or(0));
             self.uncertainty = uncertainty;
         }
     }

@@ -4,7 +4,7 @@
 //! object is "inconclusive". That includes fields added by future Kubernetes versions.
 
 use crate::observed::Kind;
-use crate::syntax::tree::{Node, Value};
+use crate::syntax::tree::{Value, YamlNode};
 
 /// A dotted path, and the keys allowed there. Lists along the path are checked item by item.
 /// `key=a|b` allows only those values.
@@ -127,7 +127,7 @@ const LIMIT_RANGE: &[Rule] = &[(
 
 /// Returns the paths of the fields of `object` that are not on the allowlist, such as
 /// `spec.resourceClaims`.
-pub(crate) fn unmodeled_fields(kind: Kind, object: &Node<'_>) -> Vec<String> {
+pub(crate) fn unmodeled_fields(kind: Kind, object: &YamlNode<'_>) -> Vec<String> {
     let rules = match kind {
         Kind::Pod => POD,
         Kind::Deployment | Kind::StatefulSet | Kind::ReplicaSet | Kind::DaemonSet => WORKLOAD,
@@ -142,7 +142,7 @@ pub(crate) fn unmodeled_fields(kind: Kind, object: &Node<'_>) -> Vec<String> {
     };
     let mut fields = Vec::new();
     for (path, allowed) in rules {
-        let pairs = descend(object, path).into_iter().flat_map(Node::pairs);
+        let pairs = descend(object, path).into_iter().flat_map(YamlNode::pairs);
         let rejected = pairs.filter(|(key, value)| !is_allowed(allowed, key, value));
         fields.extend(rejected.map(|(key, _)| format!("{path}.{key}")));
     }
@@ -151,7 +151,7 @@ pub(crate) fn unmodeled_fields(kind: Kind, object: &Node<'_>) -> Vec<String> {
 }
 
 /// Returns the nodes at a dotted path, following every item of the lists along it.
-fn descend<'n, 't>(object: &'n Node<'t>, path: &str) -> Vec<&'n Node<'t>> {
+fn descend<'n, 't>(object: &'n YamlNode<'t>, path: &str) -> Vec<&'n YamlNode<'t>> {
     path.split('.').fold(vec![object], |nodes, key| {
         nodes
             .into_iter()
@@ -162,7 +162,7 @@ fn descend<'n, 't>(object: &'n Node<'t>, path: &str) -> Vec<&'n Node<'t>> {
 }
 
 /// Returns the items of a list, nothing for `null`, or else the value itself.
-fn items<'n, 't>(node: &'n Node<'t>) -> &'n [Node<'t>] {
+fn items<'n, 't>(node: &'n YamlNode<'t>) -> &'n [YamlNode<'t>] {
     match &node.value {
         Value::List(items) => items,
         Value::Null => &[],
@@ -171,8 +171,8 @@ fn items<'n, 't>(node: &'n Node<'t>) -> &'n [Node<'t>] {
 }
 
 /// Whether the keys of a [`Rule`] allow `key` to have `value`.
-fn is_allowed(allowed: &str, key: &str, value: &Node<'_>) -> bool {
-    let accepts = |entry: &str, item: &Node<'_>| match entry.strip_prefix(key) {
+fn is_allowed(allowed: &str, key: &str, value: &YamlNode<'_>) -> bool {
+    let accepts = |entry: &str, item: &YamlNode<'_>| match entry.strip_prefix(key) {
         Some("") => true,
         rest => rest
             .and_then(|rest| rest.strip_prefix('='))

@@ -4,7 +4,7 @@ use super::allowlist;
 use super::scheduling::SchedulingReader;
 use super::selector::labels;
 use crate::observed::{Constraints, Kind, PodResources};
-use crate::syntax::tree::Node;
+use crate::syntax::tree::YamlNode;
 use tsunagu_model::cluster::{Label, Scheduling};
 use tsunagu_model::names::Name;
 
@@ -14,7 +14,11 @@ const DEFAULT_GRACE_PERIOD_SECONDS: u32 = 30;
 impl Constraints {
     /// Reads a pod or pod template. `extra_label` is a label that the controller adds to the pods
     /// that it creates.
-    pub(super) fn read(pod: &Node<'_>, namespace: &str, extra_label: Option<Label>) -> Constraints {
+    pub(super) fn read(
+        pod: &YamlNode<'_>,
+        namespace: &str,
+        extra_label: Option<Label>,
+    ) -> Constraints {
         let Some(spec) = pod.at(&["spec"]) else {
             return Constraints::default();
         };
@@ -67,7 +71,7 @@ impl Constraints {
 }
 
 /// Whether `volume` is a `hostPath` that must already exist, or that a container can write to.
-fn depends_on_host_path(spec: &Node<'_>, volume: &Node<'_>) -> bool {
+fn depends_on_host_path(spec: &YamlNode<'_>, volume: &YamlNode<'_>) -> bool {
     let Some(host_path) = volume.at(&["hostPath"]) else {
         return false;
     };

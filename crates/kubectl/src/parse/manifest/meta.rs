@@ -1,13 +1,14 @@
 //! Reads object metadata and owner references.
 
 use super::{strings, text_fact, timestamp};
-use crate::observed::{Fact, Kind, Meta, Owner, TextFact, When};
+use crate::observed::{Fact, Kind, Meta, ObservedTime, Owner, TextFact};
 use crate::syntax::time::parse_timestamp;
-use crate::syntax::tree::Node;
+use crate::syntax::tree::YamlNode;
 
-pub(super) fn read_meta(object: &Node<'_>, meta: &mut Meta) {
+pub(super) fn read_meta(object: &YamlNode<'_>, meta: &mut Meta) {
     if let Some(created_at) = timestamp(object, &["metadata", "creationTimestamp"]) {
-        meta.creation_timestamp.update(When::at(Some(created_at)));
+        meta.creation_timestamp
+            .update(ObservedTime::from_timestamp(Some(created_at)));
         meta.has_manifest = true;
     }
     meta.deleted = deletion_request(object);
@@ -17,26 +18,29 @@ pub(super) fn read_meta(object: &Node<'_>, meta: &mut Meta) {
 }
 
 /// When the deletion was requested. `deletionTimestamp` is the end of the grace period.
-fn deletion_request(object: &Node<'_>) -> Option<Fact<When>> {
+fn deletion_request(object: &YamlNode<'_>) -> Option<Fact<ObservedTime>> {
     let field = object.at(&["metadata", "deletionTimestamp"])?;
     let grace_period = object
         .parsed_at(&["metadata", "deletionGracePeriodSeconds"])
         .unwrap_or(0_u32);
     let requested_at = parse_timestamp(field.text()?)? - i64::from(grace_period);
-    Some(Fact::new(When::at(Some(requested_at)), field.line))
+    Some(Fact::new(
+        ObservedTime::from_timestamp(Some(requested_at)),
+        field.line,
+    ))
 }
 
-pub(super) fn annotation(object: &Node<'_>, key: &str) -> TextFact {
+pub(super) fn annotation(object: &YamlNode<'_>, key: &str) -> TextFact {
     text_fact(object, &["metadata", "annotations", key])
 }
 
-pub(super) fn owner_references<'n, 't>(object: &'n Node<'t>) -> &'n [Node<'t>] {
+pub(super) fn owner_references<'n, 't>(object: &'n YamlNode<'t>) -> &'n [YamlNode<'t>] {
     object.list_at(&["metadata", "ownerReferences"])
 }
 
 /// Returns the owner with `controller: true`. A reference without a `uid` has been abridged and may
 /// have lost its `controller` field too, so it is assumed to be the controller.
-pub(super) fn controller(object: &Node<'_>) -> Option<Fact<Owner>> {
+pub(super) fn controller(object: &YamlNode<'_>) -> Option<Fact<Owner>> {
     owner_references(object)
         .iter()
         .find(|owner| {
@@ -47,19 +51,19 @@ pub(super) fn controller(object: &Node<'_>) -> Option<Fact<Owner>> {
 }
 
 /// Parses an entry of `metadata.ownerReferences`.
-pub(super) fn parse_owner(reference: &Node<'_>) -> Option<Fact<Owner>> {
+pub(super) fn parse_owner(reference: &YamlNode<'_>) -> Option<Fact<Owner>> {
     let owner = Owner::new(built_in_kind(reference), reference.text_at(&["name"])?);
     Some(Fact::new(owner, reference.line))
 }
 
 /// Returns the kind of an object or reference, or `Other` for a custom resource, which may reuse a
 /// name such as `Node` or `StatefulSet`.
-pub(super) fn built_in_kind(node: &Node<'_>) -> Kind {
-    let is_custom = node
+pub(super) fn built_in_kind(object: &YamlNode<'_>) -> Kind {
+    let is_custom = object
         .text_at(&["apiVersion"])
         .and_then(|version| version.split_once('/'))
         .is_some_and(|(group, _)| group.contains('.') && !group.ends_with(".k8s.io"));
-    match node.text_at(&["kind"]) {
+    match object.text_at(&["kind"]) {
         Some(kind) if !is_custom => Kind::from_name(kind),
         _ => Kind::Other,
     }

@@ -3,14 +3,14 @@
 use super::meta::read_meta;
 use super::resources::resource_list;
 use super::{condition, string_pairs, text_fact, timestamp};
-use crate::observed::{self, Fact, NodeStatus, NodeTaint, When};
-use crate::syntax::tree::Node;
+use crate::observed::{Fact, Node, NodeStatus, NodeTaint, ObservedTime};
+use crate::syntax::tree::YamlNode;
 use tsunagu_model::cluster::ResourceList;
 
 /// The kubelet's default `maxPods`, which is assumed if `status.allocatable` was trimmed.
 const DEFAULT_MAX_PODS: u64 = 110;
 
-pub(super) fn read_node(manifest: &Node<'_>, node: &mut observed::Node) {
+pub(super) fn read_node(manifest: &YamlNode<'_>, node: &mut Node) {
     read_meta(manifest, &mut node.meta);
     node.labels = string_pairs(manifest, &["metadata", "labels"])
         .map(|label| label.value)
@@ -24,8 +24,9 @@ pub(super) fn read_node(manifest: &Node<'_>, node: &mut observed::Node) {
         let is_ready = ready.text_at(&["status"]) == Some("True");
         Fact::new(NodeStatus::new(is_ready, cordoned), ready.line)
     });
-    node.last_transition =
-        When::at(ready.and_then(|ready| timestamp(ready, &["lastTransitionTime"])));
+    node.last_transition = ObservedTime::from_timestamp(
+        ready.and_then(|ready| timestamp(ready, &["lastTransitionTime"])),
+    );
 
     node.allocatable = manifest.at(&["status", "allocatable"]).map(|list| {
         let defaults = ResourceList::from_iter([("pods", DEFAULT_MAX_PODS * ResourceList::UNIT)]);
@@ -41,17 +42,17 @@ pub(super) fn read_node(manifest: &Node<'_>, node: &mut observed::Node) {
     });
 }
 
-fn parse_taint(node: &Node<'_>) -> Option<Fact<NodeTaint>> {
+fn parse_taint(entry: &YamlNode<'_>) -> Option<Fact<NodeTaint>> {
     let taint = NodeTaint {
-        key: node.text_at(&["key"])?.into(),
-        value: node.text_at(&["value"]).unwrap_or_default().into(),
-        effect: node.text_at(&["effect"]).unwrap_or_default().into(),
+        key: entry.text_at(&["key"])?.into(),
+        value: entry.text_at(&["value"]).unwrap_or_default().into(),
+        effect: entry.text_at(&["effect"]).unwrap_or_default().into(),
     };
-    Some(Fact::new(taint, node.line))
+    Some(Fact::new(taint, entry.line))
 }
 
 /// Reads a CSINode into the node of the same name.
-pub(super) fn read_csi_node(manifest: &Node<'_>, node: &mut observed::Node) {
+pub(super) fn read_csi_node(manifest: &YamlNode<'_>, node: &mut Node) {
     let drivers = manifest
         .list_at(&["spec", "drivers"])
         .iter()

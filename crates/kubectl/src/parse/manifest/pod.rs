@@ -4,39 +4,39 @@ use super::meta::{controller, read_meta};
 use super::storage::read_claim;
 use super::{condition, string_pairs, text_fact, timestamp};
 use crate::observed::{
-    Claim, Constraints, Fact, Observation, Pod, PodStatus, TextFact, When, fact, parsed,
+    Claim, Constraints, Fact, Observation, ObservedTime, Pod, PodStatus, TextFact, fact, parsed,
 };
-use crate::syntax::tree::Node;
+use crate::syntax::tree::YamlNode;
 use tsunagu_model::cluster::Label;
 
 /// Reads the metadata and spec. `extra_label` is a label that the controller adds to the pods that
 /// it creates.
-pub(super) fn read_spec(node: &Node<'_>, pod: &mut Pod, extra_label: Option<Label>) {
-    read_meta(node, &mut pod.meta);
-    let spec = node.at(&["spec"]);
-    pod.owner = match controller(node) {
+pub(super) fn read_spec(manifest: &YamlNode<'_>, pod: &mut Pod, extra_label: Option<Label>) {
+    read_meta(manifest, &mut pod.meta);
+    let spec = manifest.at(&["spec"]);
+    pod.owner = match controller(manifest) {
         Some(owner) => Some(Fact::new(Some(owner.value), owner.line)),
         // The spec follows the metadata, so if it is present, no owner reference was cut off.
-        None => spec.map(|_| Fact::new(None, node.line)),
+        None => spec.map(|_| Fact::new(None, manifest.line)),
     };
 
-    pod.constraints = Constraints::read(node, pod.meta.namespace_or_default(), extra_label);
-    pod.node =
-        text_fact(node, &["spec", "nodeName"]).or_else(|| fact("", spec.unwrap_or(node).line));
-    pod.selector = string_pairs(node, &["spec", "nodeSelector"]).collect();
-    pod.scheduler = text_fact(node, &["spec", "schedulerName"]);
-    pod.gates = node.at(&["spec", "schedulingGates"]).map(|gates| {
+    pod.constraints = Constraints::read(manifest, pod.meta.namespace_or_default(), extra_label);
+    pod.node = text_fact(manifest, &["spec", "nodeName"])
+        .or_else(|| fact("", spec.unwrap_or(manifest).line));
+    pod.selector = string_pairs(manifest, &["spec", "nodeSelector"]).collect();
+    pod.scheduler = text_fact(manifest, &["spec", "schedulerName"]);
+    pod.gates = manifest.at(&["spec", "schedulingGates"]).map(|gates| {
         let names = gates
             .list()
             .iter()
             .filter_map(|gate| gate.text_at(&["name"]));
         Fact::new(names.map(Into::into).collect(), gates.line)
     });
-    read_volumes(node.list_at(&["spec", "volumes"]), pod);
+    read_volumes(manifest.list_at(&["spec", "volumes"]), pod);
 }
 
 /// Reads the PVCs that `spec.volumes` refers to or creates.
-fn read_volumes(volumes: &[Node<'_>], pod: &mut Pod) {
+fn read_volumes(volumes: &[YamlNode<'_>], pod: &mut Pod) {
     let claims = pod.claims.insert(Vec::new());
     pod.ephemeral.clear();
     pod.ephemeral_templates.clear();
@@ -58,35 +58,37 @@ fn read_volumes(volumes: &[Node<'_>], pod: &mut Pod) {
 }
 
 /// The statuses of the init containers, followed by those of the regular containers.
-pub(super) fn container_statuses<'n, 't>(pod: &'n Node<'t>) -> impl Iterator<Item = &'n Node<'t>> {
+pub(super) fn container_statuses<'n, 't>(
+    pod: &'n YamlNode<'t>,
+) -> impl Iterator<Item = &'n YamlNode<'t>> {
     ["initContainerStatuses", "containerStatuses"]
         .into_iter()
         .flat_map(|key| pod.list_at(&["status", key]))
 }
 
 /// Reads `status`. The metadata must have been read already.
-pub(super) fn read_status(node: &Node<'_>, pod: &mut Pod) {
-    let has_status = node.at(&["status"]).is_some();
+pub(super) fn read_status(manifest: &YamlNode<'_>, pod: &mut Pod) {
+    let has_status = manifest.at(&["status"]).is_some();
     if has_status {
-        read_conditions(node, pod);
+        read_conditions(manifest, pod);
     }
-    pod.nominated = text_fact(node, &["status", "nominatedNodeName"]);
+    pod.nominated = text_fact(manifest, &["status", "nominatedNodeName"]);
 
-    let containers = node.list_at(&["status", "containerStatuses"]);
-    let is_ready = |container: &Node<'_>| container.bool_at(&["ready"]) == Some(true);
+    let containers = manifest.list_at(&["status", "containerStatuses"]);
+    let is_ready = |container: &YamlNode<'_>| container.bool_at(&["ready"]) == Some(true);
     pod.ready = containers
         .first()
         .map(|first| Fact::new(containers.iter().all(is_ready), first.line));
     let is_running =
-        container_statuses(node).any(|container| container.at(&["state", "running"]).is_some());
+        container_statuses(manifest).any(|container| container.at(&["state", "running"]).is_some());
     pod.running = has_status.then_some(is_running);
-    pod.finished_at = container_statuses(node)
+    pod.finished_at = container_statuses(manifest)
         .filter_map(|container| timestamp(container, &["state", "terminated", "finishedAt"]))
         .max()
         .filter(|_| !is_running)
-        .map(|finished_at| When::at(Some(finished_at)));
+        .map(|finished_at| ObservedTime::from_timestamp(Some(finished_at)));
 
-    let phase = parsed(text_fact(node, &["status", "phase"]));
+    let phase = parsed(text_fact(manifest, &["status", "phase"]));
     pod.phase_running = phase.is(PodStatus::Running);
     pod.terminal = phase
         .value()
@@ -95,22 +97,22 @@ pub(super) fn read_status(node: &Node<'_>, pod: &mut Pod) {
     // that has terminated.
     pod.status = if let Some(deleted) = &pod.meta.deleted {
         Some(Fact::new(PodStatus::Terminating, deleted.line))
-    } else if let Some((reason, message)) = container_statuses(node).find_map(stop_reason) {
+    } else if let Some((reason, message)) = container_statuses(manifest).find_map(stop_reason) {
         pod.message = message.or(pod.message.take());
         Some(reason)
     } else if phase.is(PodStatus::Succeeded) {
-        Some(Fact::new(PodStatus::Completed, node.line))
+        Some(Fact::new(PodStatus::Completed, manifest.line))
     } else {
-        parsed(text_fact(node, &["status", "reason"])).or(phase)
+        parsed(text_fact(manifest, &["status", "reason"])).or(phase)
     };
 }
 
-fn read_conditions(node: &Node<'_>, pod: &mut Pod) {
+fn read_conditions(manifest: &YamlNode<'_>, pod: &mut Pod) {
     let condition_with_status = |condition_type, status| {
-        condition(node, condition_type)
+        condition(manifest, condition_type)
             .filter(|condition| condition.text_at(&["status"]) == Some(status))
     };
-    pod.seen_by_scheduler = Some(condition(node, "PodScheduled").is_some());
+    pod.seen_by_scheduler = Some(condition(manifest, "PodScheduled").is_some());
     pod.message = condition_with_status("PodScheduled", "False")
         .and_then(|condition| text_fact(condition, &["message"]));
     let containers_ready = condition_with_status("ContainersReady", "True").is_some();
@@ -121,7 +123,7 @@ fn read_conditions(node: &Node<'_>, pod: &mut Pod) {
 
 /// The reason and message of a container that is waiting or has failed. A completed container, such
 /// as an init container, does not affect the pod's status.
-fn stop_reason(container: &Node<'_>) -> Option<(Fact<PodStatus>, TextFact)> {
+fn stop_reason(container: &YamlNode<'_>) -> Option<(Fact<PodStatus>, TextFact)> {
     let failed = container
         .at(&["state", "terminated"])
         .filter(|state| state.text_at(&["reason"]) != Some("Completed"));

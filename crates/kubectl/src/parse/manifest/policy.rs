@@ -6,14 +6,14 @@ use super::selector::{optional_selector, requirement};
 use crate::observed::{
     DisruptionBudget, JobPolicy, LimitRange, LimitRangeItem, Requirements, ResourceQuota,
 };
-use crate::syntax::tree::Node;
+use crate::syntax::tree::YamlNode;
 use tsunagu_model::cluster::{Operator, Requirement, ResourceList};
 
 /// The default of a Job's `spec.backoffLimit`.
 const DEFAULT_BACKOFF_LIMIT: u32 = 6;
 
 impl JobPolicy {
-    pub(super) fn read(job: &Node<'_>) -> JobPolicy {
+    pub(super) fn read(job: &YamlNode<'_>) -> JobPolicy {
         let count = |key| job.parsed_at(&["status", key]).unwrap_or(0_u32);
         // A work queue Job creates no more pods once one has succeeded.
         let is_finishing = job.at(&["spec", "completions"]).is_none() && count("succeeded") > 0;
@@ -39,50 +39,51 @@ impl JobPolicy {
 }
 
 impl DisruptionBudget {
-    pub(super) fn read(&mut self, node: &Node<'_>) {
-        let mut conditions = node.list_at(&["status", "conditions"]).iter();
+    pub(super) fn read(&mut self, manifest: &YamlNode<'_>) {
+        let mut conditions = manifest.list_at(&["status", "conditions"]).iter();
         let sync_failed = conditions.any(|item| item.text_at(&["reason"]) == Some("SyncFailed"));
-        let desired = node.parsed_at(&["status", "desiredHealthy"]);
+        let desired = manifest.parsed_at(&["status", "desiredHealthy"]);
         let is_current = desired.is_some()
-            && node.text_at(&["status", "observedGeneration"])
-                == node.text_at(&["metadata", "generation"]);
-        self.selector = optional_selector(node.at(&["spec", "selector"]));
+            && manifest.text_at(&["status", "observedGeneration"])
+                == manifest.text_at(&["metadata", "generation"]);
+        self.selector = optional_selector(manifest.at(&["spec", "selector"]));
         self.always_evicts_unhealthy =
-            node.text_at(&["spec", "unhealthyPodEvictionPolicy"]) == Some("AlwaysAllow");
+            manifest.text_at(&["spec", "unhealthyPodEvictionPolicy"]) == Some("AlwaysAllow");
         self.is_status_outdated = !is_current && !sync_failed;
+        // The disruption controller allows no disruption if it failed to sync or expects no pods.
         self.desired_healthy = desired
-            .filter(|_| !sync_failed && node.text_at(&["status", "expectedPods"]) != Some("0"));
+            .filter(|_| !sync_failed && manifest.text_at(&["status", "expectedPods"]) != Some("0"));
     }
 }
 
 impl ResourceQuota {
-    pub(super) fn read(&mut self, node: &Node<'_>) {
+    pub(super) fn read(&mut self, manifest: &YamlNode<'_>) {
         let exists = |scope: &str| Requirement {
             key: scope.into(),
             operator: Operator::Exists,
             values: Vec::new(),
         };
-        let scopes = node
+        let scopes = manifest
             .list_at(&["spec", "scopes"])
             .iter()
-            .filter_map(Node::text)
+            .filter_map(YamlNode::text)
             .map(exists);
-        let expressions = node
+        let expressions = manifest
             .list_at(&["spec", "scopeSelector", "matchExpressions"])
             .iter();
         self.scopes = scopes
             .chain(expressions.filter_map(|item| requirement(item, "scopeName")))
             .collect();
-        self.hard = quota_amounts(node.at(&["spec", "hard"]));
-        self.used = quota_amounts(node.at(&["status", "used"]));
+        self.hard = quota_amounts(manifest.at(&["spec", "hard"]));
+        self.used = quota_amounts(manifest.at(&["status", "used"]));
     }
 }
 
 /// Expands short names such as `cpu` to `requests.cpu`. If both are present, the lower amount
 /// applies.
-fn quota_amounts(node: Option<&Node<'_>>) -> ResourceList {
+fn quota_amounts(list: Option<&YamlNode<'_>>) -> ResourceList {
     let mut amounts = ResourceList::default();
-    for (name, amount) in resource_list(node).iter() {
+    for (name, amount) in resource_list(list).iter() {
         let is_short = matches!(name, "cpu" | "memory" | "ephemeral-storage")
             || name.starts_with("hugepages-");
         let name = if is_short {
@@ -97,8 +98,8 @@ fn quota_amounts(node: Option<&Node<'_>>) -> ResourceList {
 }
 
 impl LimitRange {
-    pub(super) fn read(&mut self, node: &Node<'_>) {
-        let read_item = |item: &Node<'_>| {
+    pub(super) fn read(&mut self, manifest: &YamlNode<'_>) {
+        let read_item = |item: &YamlNode<'_>| {
             let [requests, limits, min, max] = ["defaultRequest", "default", "min", "max"]
                 .map(|key| resource_list(item.at(&[key])));
             LimitRangeItem {
@@ -108,7 +109,7 @@ impl LimitRange {
                 max,
             }
         };
-        self.limits = node
+        self.limits = manifest
             .list_at(&["spec", "limits"])
             .iter()
             .map(read_item)

@@ -2,7 +2,7 @@
 
 use super::selector::{optional_selector, requirement};
 use crate::observed::{ObservedEffect, PER_POD_LABELS};
-use crate::syntax::tree::Node;
+use crate::syntax::tree::YamlNode;
 use tsunagu_model::cluster::{
     HostPort, Label, NAMESPACE_NAME_LABEL, NodeSelectorTerm, Operator, PodAffinityTerm,
     PodSelector, Requirement, Scheduling, SpreadConstraint, Toleration,
@@ -22,9 +22,9 @@ pub(super) struct SchedulingReader<'a> {
 
 impl SchedulingReader<'_> {
     /// Reads everything but the requests.
-    pub(super) fn read(mut self, spec: &Node<'_>) -> Scheduling {
+    pub(super) fn read(mut self, spec: &YamlNode<'_>) -> Scheduling {
         let required = spec.at(&["affinity", "nodeAffinity", REQUIRED, "nodeSelectorTerms"]);
-        let preferred = |item: &Node<'_>| {
+        let preferred = |item: &YamlNode<'_>| {
             Some((
                 item.parsed_at(&["weight"])?,
                 node_term(item.at(&["preference"])?),
@@ -57,8 +57,8 @@ impl SchedulingReader<'_> {
     }
 
     /// Reads the required terms of `podAffinity` or `podAntiAffinity`.
-    fn affinity_terms(&mut self, spec: &Node<'_>, field: &str) -> Vec<PodAffinityTerm> {
-        let read = |term: &Node<'_>| {
+    fn affinity_terms(&mut self, spec: &YamlNode<'_>, field: &str) -> Vec<PodAffinityTerm> {
+        let read = |term: &YamlNode<'_>| {
             let path = format!("spec.affinity.{field}");
             let mut pods = self.pod_selector(term, &path);
             let needs_namespace_labels = pods
@@ -85,24 +85,24 @@ impl SchedulingReader<'_> {
     }
 
     /// Reads a topology spread constraint. Returns `None` for one that only affects scoring.
-    fn spread(&mut self, node: &Node<'_>) -> Option<SpreadConstraint> {
-        if node.text_at(&["whenUnsatisfiable"]) == Some("ScheduleAnyway") {
+    fn spread(&mut self, entry: &YamlNode<'_>) -> Option<SpreadConstraint> {
+        if entry.text_at(&["whenUnsatisfiable"]) == Some("ScheduleAnyway") {
             return None;
         }
         Some(SpreadConstraint {
-            pods: self.pod_selector(node, "spec.topologySpreadConstraints"),
-            topology_key: node.text_at(&["topologyKey"])?.into(),
-            max_skew: node.parsed_at(&["maxSkew"]).unwrap_or(1),
-            min_domains: node.parsed_at(&["minDomains"]).unwrap_or(1),
-            honor_node_affinity: node.text_at(&["nodeAffinityPolicy"]) != Some("Ignore"),
-            honor_taints: node.text_at(&["nodeTaintsPolicy"]) == Some("Honor"),
+            pods: self.pod_selector(entry, "spec.topologySpreadConstraints"),
+            topology_key: entry.text_at(&["topologyKey"])?.into(),
+            max_skew: entry.parsed_at(&["maxSkew"]).unwrap_or(1),
+            min_domains: entry.parsed_at(&["minDomains"]).unwrap_or(1),
+            honor_node_affinity: entry.text_at(&["nodeAffinityPolicy"]) != Some("Ignore"),
+            honor_taints: entry.text_at(&["nodeTaintsPolicy"]) == Some("Honor"),
         })
     }
 
     /// Reads the pod selector of a term. If the selector cannot be modeled, it is reported under
     /// `path`.
-    fn pod_selector(&mut self, term: &Node<'_>, path: &str) -> PodSelector {
-        let texts = |key| term.list_at(&[key]).iter().filter_map(Node::text);
+    fn pod_selector(&mut self, term: &YamlNode<'_>, path: &str) -> PodSelector {
+        let texts = |key| term.list_at(&[key]).iter().filter_map(YamlNode::text);
         let mut labels = optional_selector(term.at(&["labelSelector"]));
         if let Some(requirements) = &mut labels {
             for (field, operator) in [
@@ -141,7 +141,7 @@ impl SchedulingReader<'_> {
 }
 
 /// Parses a node selector term, treating `matchFields` as labels.
-fn node_term(term: &Node<'_>) -> NodeSelectorTerm {
+fn node_term(term: &YamlNode<'_>) -> NodeSelectorTerm {
     let expressions = ["matchExpressions", "matchFields"]
         .into_iter()
         .flat_map(|key| term.list_at(&[key]));
@@ -153,21 +153,22 @@ fn node_term(term: &Node<'_>) -> NodeSelectorTerm {
     }
 }
 
-fn toleration(node: &Node<'_>) -> Option<Toleration> {
-    let matches_value = matches!(node.text_at(&["operator"]), None | Some("Equal"));
+fn toleration(entry: &YamlNode<'_>) -> Option<Toleration> {
+    let matches_value = matches!(entry.text_at(&["operator"]), None | Some("Equal"));
     Some(Toleration {
-        key: node.text_at(&["key"]).map(Into::into),
-        value: matches_value.then(|| node.text_at(&["value"]).unwrap_or_default().into()),
-        effect: match node.text_at(&["effect"]) {
+        key: entry.text_at(&["key"]).map(Into::into),
+        value: matches_value.then(|| entry.text_at(&["value"]).unwrap_or_default().into()),
+        effect: match entry.text_at(&["effect"]) {
             Some(text) => Some(ObservedEffect::from(text).to_model()?),
             None => None,
         },
-        seconds: node.parsed_at(&["tolerationSeconds"]),
+        seconds: entry.parsed_at(&["tolerationSeconds"]),
     })
 }
 
 /// The ports that the pod occupies on its node for as long as it runs.
-fn host_ports(spec: &Node<'_>) -> Vec<HostPort> {
+fn host_ports(spec: &YamlNode<'_>) -> Vec<HostPort> {
+    // With `hostNetwork`, `hostPort` defaults to `containerPort`.
     let field = if spec.bool_at(&["hostNetwork"]) == Some(true) {
         "containerPort"
     } else {
@@ -182,11 +183,12 @@ fn host_ports(spec: &Node<'_>) -> Vec<HostPort> {
         .iter()
         .chain(sidecars)
         .flat_map(|container| container.list_at(&["ports"]));
-    let read = |node: &Node<'_>| {
+    let read = |entry: &YamlNode<'_>| {
         Some(HostPort {
-            port: node.parsed_at(&[field]).filter(|port| *port > 0)?,
-            protocol: node.text_at(&["protocol"]).unwrap_or("TCP").into(),
-            ip: node
+            port: entry.parsed_at(&[field]).filter(|port| *port > 0)?,
+            protocol: entry.text_at(&["protocol"]).unwrap_or("TCP").into(),
+            // `0.0.0.0` means all addresses, as an unset `hostIP` does.
+            ip: entry
                 .text_at(&["hostIP"])
                 .filter(|ip| *ip != "0.0.0.0")
                 .map(Into::into),

@@ -1,24 +1,24 @@
 //! Reads labels, label selectors and node selector terms.
 
-use crate::syntax::tree::{Node, Value};
+use crate::syntax::tree::{Value, YamlNode};
 use tsunagu_model::cluster::{Label, NodeSelectorTerm, Operator, Requirement};
 
 /// Parses the `nodeSelectorTerms` of a PV.
-pub(super) fn terms(node: &Node<'_>) -> Vec<NodeSelectorTerm> {
+pub(super) fn terms(field: &YamlNode<'_>) -> Vec<NodeSelectorTerm> {
     let term = |item| NodeSelectorTerm {
         expressions: selector(item),
         has_match_fields: !item.list_at(&["matchFields"]).is_empty(),
     };
-    node.list().iter().map(term).collect()
+    field.list().iter().map(term).collect()
 }
 
 /// Parses the `matchLabels` and `matchExpressions` of a selector.
-pub(super) fn selector(node: &Node<'_>) -> Vec<Requirement> {
-    let expressions = node
+pub(super) fn selector(field: &YamlNode<'_>) -> Vec<Requirement> {
+    let expressions = field
         .list_at(&["matchExpressions"])
         .iter()
         .filter_map(|expression| requirement(expression, "key"));
-    labels(node.at(&["matchLabels"]))
+    labels(field.at(&["matchLabels"]))
         .into_iter()
         .map(Requirement::from_label)
         .chain(expressions)
@@ -26,8 +26,8 @@ pub(super) fn selector(node: &Node<'_>) -> Vec<Requirement> {
 }
 
 /// Parses a mapping of label keys to values.
-pub(super) fn labels(node: Option<&Node<'_>>) -> Vec<Label> {
-    let pairs = node.map(Node::pairs).unwrap_or_default();
+pub(super) fn labels(field: Option<&YamlNode<'_>>) -> Vec<Label> {
+    let pairs = field.map(YamlNode::pairs).unwrap_or_default();
     pairs
         .iter()
         .map(|(key, value)| Label::new(key, value.text().unwrap_or_default()))
@@ -35,7 +35,7 @@ pub(super) fn labels(node: Option<&Node<'_>>) -> Vec<Label> {
 }
 
 /// Reads a match expression whose key is in `key_field`.
-pub(super) fn requirement(expression: &Node<'_>, key_field: &str) -> Option<Requirement> {
+pub(super) fn requirement(expression: &YamlNode<'_>, key_field: &str) -> Option<Requirement> {
     let operator = expression.text_at(&["operator"])?;
     Some(Requirement {
         key: expression.text_at(&[key_field])?.into(),
@@ -45,7 +45,7 @@ pub(super) fn requirement(expression: &Node<'_>, key_field: &str) -> Option<Requ
         values: expression
             .list_at(&["values"])
             .iter()
-            .filter_map(Node::text)
+            .filter_map(YamlNode::text)
             .map(Into::into)
             .collect(),
     })
@@ -53,6 +53,8 @@ pub(super) fn requirement(expression: &Node<'_>, key_field: &str) -> Option<Requ
 
 /// Reads a label selector, keeping the difference between `null` (matches nothing) and `{}`
 /// (everything).
-pub(super) fn optional_selector(node: Option<&Node<'_>>) -> Option<Vec<Requirement>> {
-    node.filter(|node| node.value != Value::Null).map(selector)
+pub(super) fn optional_selector(field: Option<&YamlNode<'_>>) -> Option<Vec<Requirement>> {
+    field
+        .filter(|field| field.value != Value::Null)
+        .map(selector)
 }

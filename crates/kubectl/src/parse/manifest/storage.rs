@@ -8,46 +8,46 @@ use crate::observed::{
     AccessModeList, Attachment, Claim, ClaimStatus, Fact, Kind, Parsed, StorageClass, TextFact,
     Volume, VolumeStatus, fact, non_empty, parsed,
 };
-use crate::syntax::tree::Node;
+use crate::syntax::tree::YamlNode;
 use tsunagu_model::volume::VolumeBindingMode;
 
 /// Reads a PVC or a PVC template.
-pub(super) fn read_claim(node: &Node<'_>, claim: &mut Claim) {
-    read_meta(node, &mut claim.meta);
-    claim.meta.unmodeled = unmodeled_fields(Kind::Pvc, node);
+pub(super) fn read_claim(manifest: &YamlNode<'_>, claim: &mut Claim) {
+    read_meta(manifest, &mut claim.meta);
+    claim.meta.unmodeled = unmodeled_fields(Kind::Pvc, manifest);
     // A PVC is garbage-collected only once all its owners are gone, so record the longest-lived
     // owner. Pods and Jobs are the only owners that an eviction can delete.
-    let owners = owner_references(node);
+    let owners = owner_references(manifest);
     let long_lived = owners
         .iter()
         .find(|owner| !matches!(built_in_kind(owner), Kind::Pod | Kind::Job));
     claim.owner = long_lived.or(owners.first()).and_then(parse_owner);
-    claim.selected_node = annotation(node, "volume.kubernetes.io/selected-node");
-    claim.provisioner = annotation(node, "volume.kubernetes.io/storage-provisioner")
-        .or_else(|| annotation(node, "volume.beta.kubernetes.io/storage-provisioner"));
+    claim.selected_node = annotation(manifest, "volume.kubernetes.io/selected-node");
+    claim.provisioner = annotation(manifest, "volume.kubernetes.io/storage-provisioner")
+        .or_else(|| annotation(manifest, "volume.beta.kubernetes.io/storage-provisioner"));
 
-    let spec_line = node.at(&["spec"]).unwrap_or(node).line;
-    claim.volume = text_fact(node, &["spec", "volumeName"]).or_else(|| fact("", spec_line));
+    let spec_line = manifest.at(&["spec"]).unwrap_or(manifest).line;
+    claim.volume = text_fact(manifest, &["spec", "volumeName"]).or_else(|| fact("", spec_line));
     claim.request = parsed(text_fact(
-        node,
+        manifest,
         &["spec", "resources", "requests", "storage"],
     ));
-    claim.modes = access_modes(node);
-    claim.class = text_fact(node, &["spec", "storageClassName"])
-        .or_else(|| annotation(node, "volume.beta.kubernetes.io/storage-class"))
+    claim.modes = access_modes(manifest);
+    claim.class = text_fact(manifest, &["spec", "storageClassName"])
+        .or_else(|| annotation(manifest, "volume.beta.kubernetes.io/storage-class"))
         .or_else(|| fact("", spec_line));
     claim.classless =
-        node.at(&["spec", "storageClassName"]).is_some() && non_empty(&claim.class).is_none();
-    claim.volume_mode = parsed(text_fact(node, &["spec", "volumeMode"]));
-    let requirements = node.at(&["spec", "selector"]).map(selector);
+        manifest.at(&["spec", "storageClassName"]).is_some() && non_empty(&claim.class).is_none();
+    claim.volume_mode = parsed(text_fact(manifest, &["spec", "volumeMode"]));
+    let requirements = manifest.at(&["spec", "selector"]).map(selector);
     claim.selector = Some(Fact::new(requirements.unwrap_or_default(), spec_line));
 
     claim.status = match &claim.meta.deleted {
         Some(deleted) => Some(Fact::new(ClaimStatus::Terminating, deleted.line)),
-        None => parsed(text_fact(node, &["status", "phase"])),
+        None => parsed(text_fact(manifest, &["status", "phase"])),
     };
-    claim.capacity = parsed(text_fact(node, &["status", "capacity", "storage"]));
-    claim.conditions = node
+    claim.capacity = parsed(text_fact(manifest, &["status", "capacity", "storage"]));
+    claim.conditions = manifest
         .list_at(&["status", "conditions"])
         .iter()
         .filter(|condition| condition.text_at(&["status"]) != Some("False"))
@@ -56,57 +56,61 @@ pub(super) fn read_claim(node: &Node<'_>, claim: &mut Claim) {
 }
 
 /// Formats a condition as `type: message`.
-fn format_condition(condition: &Node<'_>) -> TextFact {
+fn format_condition(condition: &YamlNode<'_>) -> TextFact {
     let condition_type = condition.text_at(&["type"])?;
     let message = condition.text_at(&["message"]).unwrap_or_default();
     fact(format!("{condition_type}: {message}"), condition.line)
 }
 
-pub(super) fn read_volume(node: &Node<'_>, volume: &mut Volume) {
-    read_meta(node, &mut volume.meta);
-    volume.labels = labels(node.at(&["metadata", "labels"]));
-    volume.provisioned = Some(annotation(node, "pv.kubernetes.io/provisioned-by").is_some());
+pub(super) fn read_volume(manifest: &YamlNode<'_>, volume: &mut Volume) {
+    read_meta(manifest, &mut volume.meta);
+    volume.labels = labels(manifest.at(&["metadata", "labels"]));
+    volume.provisioned = Some(annotation(manifest, "pv.kubernetes.io/provisioned-by").is_some());
 
-    volume.claim = node.at(&["spec", "claimRef"]).and_then(|reference| {
+    volume.claim = manifest.at(&["spec", "claimRef"]).and_then(|reference| {
         let namespace = reference.text_at(&["namespace"]).unwrap_or_default();
         let name = reference.text_at(&["name"])?;
         fact(format!("{namespace}/{name}"), reference.line)
     });
-    volume.class = text_fact(node, &["spec", "storageClassName"]).or_else(|| fact("", node.line));
-    volume.capacity = parsed(text_fact(node, &["spec", "capacity", "storage"]));
-    volume.modes = access_modes(node);
-    volume.reclaim = parsed(text_fact(node, &["spec", "persistentVolumeReclaimPolicy"]));
-    volume.volume_mode = parsed(text_fact(node, &["spec", "volumeMode"]));
-    volume.driver = text_fact(node, &["spec", "csi", "driver"]);
-    volume.handle = text_fact(node, &["spec", "csi", "volumeHandle"]);
-    let affinity = node.at(&["spec", "nodeAffinity", "required", "nodeSelectorTerms"]);
+    volume.class =
+        text_fact(manifest, &["spec", "storageClassName"]).or_else(|| fact("", manifest.line));
+    volume.capacity = parsed(text_fact(manifest, &["spec", "capacity", "storage"]));
+    volume.modes = access_modes(manifest);
+    volume.reclaim = parsed(text_fact(
+        manifest,
+        &["spec", "persistentVolumeReclaimPolicy"],
+    ));
+    volume.volume_mode = parsed(text_fact(manifest, &["spec", "volumeMode"]));
+    volume.driver = text_fact(manifest, &["spec", "csi", "driver"]);
+    volume.handle = text_fact(manifest, &["spec", "csi", "volumeHandle"]);
+    let affinity = manifest.at(&["spec", "nodeAffinity", "required", "nodeSelectorTerms"]);
     volume.affinity = affinity.map(terms);
     volume.topology =
         affinity.map(|terms| Fact::new(topology(terms.list(), "matchExpressions"), terms.line));
 
     volume.status = match &volume.meta.deleted {
         Some(deleted) => Some(Fact::new(VolumeStatus::Terminating, deleted.line)),
-        None => parsed(text_fact(node, &["status", "phase"])),
+        None => parsed(text_fact(manifest, &["status", "phase"])),
     };
 }
 
-pub(super) fn read_class(node: &Node<'_>, class: &mut StorageClass) {
-    read_meta(node, &mut class.meta);
-    let is_set = |key| node.text_at(&["metadata", "annotations", key]) == Some("true");
+pub(super) fn read_class(manifest: &YamlNode<'_>, class: &mut StorageClass) {
+    read_meta(manifest, &mut class.meta);
+    let is_set = |key| manifest.text_at(&["metadata", "annotations", key]) == Some("true");
     class.default = Some(
         is_set("storageclass.kubernetes.io/is-default-class")
             || is_set("storageclass.beta.kubernetes.io/is-default-class"),
     );
 
-    class.provisioner = text_fact(node, &["provisioner"]);
-    let default_binding = Fact::new(Parsed::Known(VolumeBindingMode::Immediate), node.line);
-    class.binding = parsed(text_fact(node, &["volumeBindingMode"])).or(Some(default_binding));
-    class.reclaim = parsed(text_fact(node, &["reclaimPolicy"]));
-    class.allow_expansion = Some(node.bool_at(&["allowVolumeExpansion"]) == Some(true));
+    class.provisioner = text_fact(manifest, &["provisioner"]);
+    let default_binding = Fact::new(Parsed::Known(VolumeBindingMode::Immediate), manifest.line);
+    class.binding = parsed(text_fact(manifest, &["volumeBindingMode"])).or(Some(default_binding));
+    class.reclaim = parsed(text_fact(manifest, &["reclaimPolicy"]));
+    class.allow_expansion = Some(manifest.bool_at(&["allowVolumeExpansion"]) == Some(true));
 
-    let terms = node.list_at(&["allowedTopologies"]);
+    let terms = manifest.list_at(&["allowedTopologies"]);
     let allowed = topology(terms, "matchLabelExpressions");
-    class.topology = (!allowed.is_empty()).then_some(Fact::new(allowed, node.line));
+    class.topology = (!allowed.is_empty()).then_some(Fact::new(allowed, manifest.line));
     // The topology entries are alternatives, so they cannot express a term that needs several
     // labels at once.
     if terms
@@ -117,27 +121,27 @@ pub(super) fn read_class(node: &Node<'_>, class: &mut StorageClass) {
     }
 }
 
-pub(super) fn read_attachment(node: &Node<'_>, attachment: &mut Attachment) {
-    read_meta(node, &mut attachment.meta);
-    attachment.driver = text_fact(node, &["spec", "attacher"]);
-    attachment.node = text_fact(node, &["spec", "nodeName"]);
-    attachment.volume = text_fact(node, &["spec", "source", "persistentVolumeName"]);
-    attachment.attached = node
+pub(super) fn read_attachment(manifest: &YamlNode<'_>, attachment: &mut Attachment) {
+    read_meta(manifest, &mut attachment.meta);
+    attachment.driver = text_fact(manifest, &["spec", "attacher"]);
+    attachment.node = text_fact(manifest, &["spec", "nodeName"]);
+    attachment.volume = text_fact(manifest, &["spec", "source", "persistentVolumeName"]);
+    attachment.attached = manifest
         .at(&["status", "attached"])
         .map(|field| Fact::new(field.bool() == Some(true), field.line));
-    attachment.attach_error = text_fact(node, &["status", "attachError", "message"]);
-    attachment.detach_error = text_fact(node, &["status", "detachError", "message"]);
+    attachment.attach_error = text_fact(manifest, &["status", "attachError", "message"]);
+    attachment.detach_error = text_fact(manifest, &["status", "detachError", "message"]);
 }
 
-fn access_modes(node: &Node<'_>) -> Option<Fact<AccessModeList>> {
-    let field = node.at(&["spec", "accessModes"])?;
-    let modes = AccessModeList::parse(field.list().iter().filter_map(Node::text));
+fn access_modes(manifest: &YamlNode<'_>) -> Option<Fact<AccessModeList>> {
+    let field = manifest.at(&["spec", "accessModes"])?;
+    let modes = AccessModeList::parse(field.list().iter().filter_map(YamlNode::text));
     Some(Fact::new(modes, field.line))
 }
 
 /// Collects the expressions in the `field` of each term that have the form `{key, values}` or
 /// `{key, operator: In, values}`.
-fn topology(terms: &[Node<'_>], field: &str) -> Vec<(String, Vec<String>)> {
+fn topology(terms: &[YamlNode<'_>], field: &str) -> Vec<(String, Vec<String>)> {
     terms
         .iter()
         .flat_map(|term| term.list_at(&[field]))

@@ -5,40 +5,47 @@ use super::meta::{annotation, owner_references, parse_owner, read_meta};
 use super::storage::read_claim;
 use super::{pod, text_fact};
 use crate::observed::{Claim, Fact, JobPolicy, Kind, REVISION_LABEL, Workload, parsed};
-use crate::syntax::tree::Node;
+use crate::syntax::tree::YamlNode;
 use tsunagu_model::cluster::{Label, StatefulSetPolicy, WorkloadKind};
 
-pub(super) fn read_workload(node: &Node<'_>, kind: Kind, workload: &mut Workload) {
-    read_meta(node, &mut workload.meta);
-    workload.owner = owner_references(node).first().and_then(parse_owner);
-    workload.revision = annotation(node, "deployment.kubernetes.io/revision")
+pub(super) fn read_workload(manifest: &YamlNode<'_>, kind: Kind, workload: &mut Workload) {
+    read_meta(manifest, &mut workload.meta);
+    workload.owner = owner_references(manifest).first().and_then(parse_owner);
+    workload.revision = annotation(manifest, "deployment.kubernetes.io/revision")
         .and_then(|revision| revision.value.parse().ok());
-    let retention = |key| text_fact(node, &["spec", "persistentVolumeClaimRetentionPolicy", key]);
+    let retention = |key| {
+        text_fact(
+            manifest,
+            &["spec", "persistentVolumeClaimRetentionPolicy", key],
+        )
+    };
     workload.when_scaled = parsed(retention("whenScaled"));
     workload.when_deleted = parsed(retention("whenDeleted"));
     // Without a template, the manifest is truncated and unreliable.
-    let Some(template) = node.at(&["spec", "template"]) else {
+    let Some(template) = manifest.at(&["spec", "template"]) else {
         return;
     };
 
-    let replicas = node.parsed_at(&["spec", "replicas"]).unwrap_or(1);
+    let replicas = manifest.parsed_at(&["spec", "replicas"]).unwrap_or(1);
     workload.replicas = replicas;
-    workload.strategy = Some(strategy(node, kind, replicas));
-    workload.lacks_pods = lacks_pods(node, kind, replicas);
+    workload.strategy = Some(strategy(manifest, kind, replicas));
+    workload.lacks_pods = lacks_pods(manifest, kind, replicas);
     // The API server omits `readyReplicas` when it is zero.
-    let ready_replicas = node.parsed_at(&["status", "readyReplicas"]).unwrap_or(0);
-    workload.ready_replicas = node
+    let ready_replicas = manifest
+        .parsed_at(&["status", "readyReplicas"])
+        .unwrap_or(0);
+    workload.ready_replicas = manifest
         .at(&["status", "replicas"])
         .map(|field| Fact::new(ready_replicas, field.line));
 
     workload.template.meta = workload.meta.clone();
-    read_replacement_policy(node, kind, workload);
+    read_replacement_policy(manifest, kind, workload);
     let revision_label = workload
         .update_revision
         .as_ref()
         .map(|hash| Label::new(REVISION_LABEL, hash));
     pod::read_spec(template, &mut workload.template, revision_label);
-    workload.claim_templates = node
+    workload.claim_templates = manifest
         .list_at(&["spec", "volumeClaimTemplates"])
         .iter()
         .filter_map(|template| claim_template(template, &workload.meta.namespace))
@@ -46,16 +53,16 @@ pub(super) fn read_workload(node: &Node<'_>, kind: Kind, workload: &mut Workload
 }
 
 /// Returns the update strategy, with percentages resolved against `replicas`.
-fn strategy(node: &Node<'_>, kind: Kind, replicas: u32) -> WorkloadKind {
+fn strategy(manifest: &YamlNode<'_>, kind: Kind, replicas: u32) -> WorkloadKind {
     if kind == Kind::StatefulSet {
         return WorkloadKind::StatefulSet;
     }
-    if node.text_at(&["spec", "strategy", "type"]) == Some("Recreate") {
+    if manifest.text_at(&["spec", "strategy", "type"]) == Some("Recreate") {
         return WorkloadKind::Recreate;
     }
     // Returns a number of pods, multiplied by 100 so that the caller can choose how to round it.
     let scaled_pod_count = |key| {
-        let text = node
+        let text = manifest
             .text_at(&["spec", "strategy", "rollingUpdate", key])
             .unwrap_or("25%");
         let (number, scale) = match text.strip_suffix('%') {
@@ -78,8 +85,8 @@ fn strategy(node: &Node<'_>, kind: Kind, replicas: u32) -> WorkloadKind {
 }
 
 /// Whether the status shows fewer pods than desired.
-fn lacks_pods(node: &Node<'_>, kind: Kind, replicas: u32) -> bool {
-    let Some(status) = node.at(&["status"]) else {
+fn lacks_pods(manifest: &YamlNode<'_>, kind: Kind, replicas: u32) -> bool {
+    let Some(status) = manifest.at(&["status"]) else {
         return false;
     };
     let count = |key| status.parsed_at(&[key]).unwrap_or(0_u32);
@@ -91,27 +98,30 @@ fn lacks_pods(node: &Node<'_>, kind: Kind, replicas: u32) -> bool {
                 .list_at(&["conditions"])
                 .iter()
                 .any(|condition| condition.text_at(&["status"]) == Some("True"));
-            !is_stopped && count("active") < node.parsed_at(&["spec", "parallelism"]).unwrap_or(1)
+            !is_stopped
+                && count("active") < manifest.parsed_at(&["spec", "parallelism"]).unwrap_or(1)
         }
         _ => count("replicas") < replicas,
     }
 }
 
 /// Reads the fields that decide whether, when and from which template a pod is replaced.
-fn read_replacement_policy(node: &Node<'_>, kind: Kind, workload: &mut Workload) {
-    let partition = node.parsed_at(&["spec", "updateStrategy", "rollingUpdate", "partition"]);
+fn read_replacement_policy(manifest: &YamlNode<'_>, kind: Kind, workload: &mut Workload) {
+    let partition = manifest.parsed_at(&["spec", "updateStrategy", "rollingUpdate", "partition"]);
     workload.stateful = StatefulSetPolicy {
-        parallel: node.text_at(&["spec", "podManagementPolicy"]) == Some("Parallel"),
-        on_delete: node.text_at(&["spec", "updateStrategy", "type"]) == Some("OnDelete"),
+        parallel: manifest.text_at(&["spec", "podManagementPolicy"]) == Some("Parallel"),
+        on_delete: manifest.text_at(&["spec", "updateStrategy", "type"]) == Some("OnDelete"),
         partition: partition.unwrap_or(0),
     };
-    workload.current_revision = node.parsed_at(&["status", "currentRevision"]);
-    workload.update_revision = node.parsed_at(&["status", "updateRevision"]);
-    workload.paused = node.bool_at(&["spec", "paused"]) == Some(true);
-    workload.min_ready_seconds = node.parsed_at(&["spec", "minReadySeconds"]).unwrap_or(0);
-    workload.job = (kind == Kind::Job).then(|| JobPolicy::read(node));
+    workload.current_revision = manifest.parsed_at(&["status", "currentRevision"]);
+    workload.update_revision = manifest.parsed_at(&["status", "updateRevision"]);
+    workload.paused = manifest.bool_at(&["spec", "paused"]) == Some(true);
+    workload.min_ready_seconds = manifest
+        .parsed_at(&["spec", "minReadySeconds"])
+        .unwrap_or(0);
+    workload.job = (kind == Kind::Job).then(|| JobPolicy::read(manifest));
 
-    let mut unmodeled = unmodeled_fields(kind, node);
+    let mut unmodeled = unmodeled_fields(kind, manifest);
     // Without a partition, the revision of a recreated pod depends on `status.currentReplicas` at
     // the time when it is recreated.
     if workload.current_revision != workload.update_revision
@@ -127,7 +137,7 @@ fn read_replacement_policy(node: &Node<'_>, kind: Kind, workload: &mut Workload)
 }
 
 /// Parses an entry of `volumeClaimTemplates`.
-fn claim_template(template: &Node<'_>, namespace: &str) -> Option<Claim> {
+fn claim_template(template: &YamlNode<'_>, namespace: &str) -> Option<Claim> {
     let mut claim = Claim::default();
     claim.meta.namespace = namespace.into();
     claim.meta.name = template.text_at(&["metadata", "name"])?.into();

@@ -115,6 +115,7 @@ pub(crate) fn is_document_fragment(line: &Line<'_>) -> bool {
         || is_json_member
         || text.contains("\"metadata\":")
         || text.contains("apiVersion")
+        // The input may end in the middle of the first key.
         || "apiVersion".starts_with(text)
 }
 

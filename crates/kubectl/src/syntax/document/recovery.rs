@@ -2,7 +2,7 @@
 
 use super::boundary::{Brackets, Style, is_blank, is_item, is_wrapped_remainder, key_value};
 use crate::syntax::lines::Line;
-use crate::syntax::tree::{Entry, Node, Value};
+use crate::syntax::tree::{Entry, Value, YamlNode};
 use crate::syntax::yaml::{Loader, is_omission};
 
 /// How deep a malformed entry is subdivided.
@@ -53,7 +53,7 @@ pub(super) fn salvage<'t>(
     text: &'t str,
     first_line: u32,
     loader: &mut Loader,
-) -> (Node<'t>, Vec<u32>) {
+) -> (YamlNode<'t>, Vec<u32>) {
     let mut rows = Vec::new();
     let mut offset = 0;
     for (number, line) in (first_line..).zip(text.split('\n')) {
@@ -81,7 +81,7 @@ pub(super) fn salvage<'t>(
         }
         _ => salvager.salvage_block_collection(&rows, 0),
     };
-    (Node::new(first_line, root), salvager.skipped_lines)
+    (YamlNode::new(first_line, root), salvager.skipped_lines)
 }
 
 /// A line with content.
@@ -150,7 +150,7 @@ impl<'t> Salvager<'_, 't> {
         }
         let item = |rows: &[Row<'t>]| {
             self.parse(rows).unwrap_or_else(|| {
-                Node::new(
+                YamlNode::new(
                     rows[0].number,
                     self.salvage_flow_collection(rows, depth + 1),
                 )
@@ -160,13 +160,13 @@ impl<'t> Salvager<'_, 't> {
     }
 
     /// Salvages one `- item` and the rows below it.
-    fn salvage_block_item(&mut self, rows: &[Row<'t>], depth: usize) -> Option<Node<'t>> {
+    fn salvage_block_item(&mut self, rows: &[Row<'t>], depth: usize) -> Option<YamlNode<'t>> {
         let first = rows[0];
         if !is_item(first.text) {
             self.skip(rows);
             return None;
         }
-        if let Some(Node {
+        if let Some(YamlNode {
             value: Value::List(mut items),
             ..
         }) = self.parse(rows)
@@ -185,7 +185,7 @@ impl<'t> Salvager<'_, 't> {
             });
         }
         content.extend(&rows[1..]);
-        Some(Node::new(
+        Some(YamlNode::new(
             first.number,
             self.salvage_block_collection(&content, depth + 1),
         ))
@@ -193,7 +193,7 @@ impl<'t> Salvager<'_, 't> {
 
     /// Salvages one `key: value` and the rows below it.
     fn salvage_entry(&mut self, rows: &[Row<'t>], depth: usize) -> Vec<Entry<'t>> {
-        if let Some(Node {
+        if let Some(YamlNode {
             value: Value::Map(entries),
             ..
         }) = self.parse(rows)
@@ -219,11 +219,11 @@ impl<'t> Salvager<'_, 't> {
                 None
             }
         };
-        Vec::from_iter(value.map(|(key, value)| (key.into(), Node::new(first.number, value))))
+        Vec::from_iter(value.map(|(key, value)| (key.into(), YamlNode::new(first.number, value))))
     }
 
     /// Returns the node in `rows` if they are well-formed.
-    fn parse(&mut self, rows: &[Row<'t>]) -> Option<Node<'t>> {
+    fn parse(&mut self, rows: &[Row<'t>]) -> Option<YamlNode<'t>> {
         let (first, last) = (rows[0], rows[rows.len() - 1]);
         // A collection around a known error is subdivided directly. Otherwise every level would
         // parse the same text again.
