@@ -65,7 +65,7 @@ pub use api::event::Event;
 pub use api::object::{
     Agent, Claim, ContainerState, Cwd, EmptyDirRemoval, FileServer, Mount, MountPoint, Node,
     NodeHealth, Pod, Pool, Sandbox, SandboxOwner, SandboxPhase, Volume, VolumePhase, VolumeWrite,
-    Wiped, WriteKind,
+    WipeExtent, WriteKind,
 };
 pub use api::rule::{ObjectRefs, Rejection, Rule, Source};
 pub use api::spec::{

@@ -9,7 +9,7 @@ use tsunagu_model::Model;
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::sandbox::{
     Cascade, ClaimId, ClaimSpec, Command, ContainerState, PodId, Rule, SandboxOwner,
-    ShutdownPolicy, VolumeSpec, Wiped, World, presets,
+    ShutdownPolicy, VolumeSpec, WipeExtent, World, presets,
 };
 use tsunagu_model::variants;
 
@@ -205,7 +205,7 @@ impl TerminationPath {
         SessionState {
             running: pod_object.containers == ContainerState::Running,
             object_exists: !pod_object.removed,
-            wiped: world.volume(volume).wiped != Wiped::No,
+            wiped: world.volume(volume).wiped != WipeExtent::None,
         }
     }
 

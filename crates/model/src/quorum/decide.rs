@@ -1,8 +1,7 @@
 //! Validates commands and derives their events.
 //!
 //! Commands run on a draft copy of the state, because leadership depends on what has just failed.
-//! Each event is applied to the draft as it is emitted, so events remain the only way in which the
-//! state changes.
+//! Each event is applied to the draft as it is emitted.
 
 use super::command::Command;
 use super::election::WritePause;

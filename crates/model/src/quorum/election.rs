@@ -127,6 +127,9 @@ impl WritePause {
 
     /// Returns how long writes are unavailable after the triggering event. The latest value allows
     /// for one split vote and another election timeout.
+    ///
+    /// `tests/conformance/raft.rs` checks these ranges against recorded runs of etcd's Raft
+    /// library.
     #[must_use]
     pub const fn duration(self, timers: Timers) -> Timing {
         let (heartbeat, timeout) = (timers.heartbeat.0, timers.election.0);

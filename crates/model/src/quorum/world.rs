@@ -79,7 +79,7 @@ pub struct World {
     /// The cluster that was left behind by `--force-new-cluster` or a restore, as it was at that
     /// time.
     pub(super) old_cluster: Option<Placement>,
-    /// The write pause caused by the last election.
+    /// The write pause caused by the last command.
     pub(super) write_pause: WritePause,
 }
 

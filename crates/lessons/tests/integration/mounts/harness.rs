@@ -5,8 +5,8 @@ use tsunagu_model::Model;
 use tsunagu_model::names::Name;
 use tsunagu_model::sandbox::{
     Command, Event, FileOwner, MountMethod, MountMode, MountPropagation, MountTarget, MountView,
-    Pod, PodId, ReadyLocation, Rule, Runtime, TamperAction, Template, VolumeId, VolumeSpec, Wiped,
-    World, presets,
+    Pod, PodId, ReadyLocation, Rule, Runtime, TamperAction, Template, VolumeId, VolumeSpec,
+    WipeExtent, World, presets,
 };
 
 pub(crate) struct Harness {
@@ -254,7 +254,7 @@ impl Harness {
         self.world.volume(volume).initial_files
     }
 
-    pub(crate) fn wiped(&self, volume: VolumeId) -> Wiped {
+    pub(crate) fn wiped(&self, volume: VolumeId) -> WipeExtent {
         self.world.volume(volume).wiped
     }
 

@@ -5,7 +5,7 @@ use super::storage::{replay_nfs, replay_other};
 use serde_json::{Value, json};
 use tsunagu_model::sandbox::{
     Command, Event, MountMethod, MountMode, MountPropagation, MountTarget, ReadyLocation, Runtime,
-    TamperAction, Template, VolumeId, Wiped,
+    TamperAction, Template, VolumeId, WipeExtent,
 };
 
 /// The exit code of umount(8) if the target is not mounted.
@@ -212,8 +212,8 @@ fn replay_race(id: &str, row: &mut Row<'_>) {
     row.compare("umount", measured.replace("ebusy", "busy"), umount);
     row.compare_removal("removeall", harness.finish_removal());
     let wiped = match row.result["files_left_at_end"].as_u64().unwrap() {
-        0 => Wiped::All,
-        _ => Wiped::Partly,
+        0 => WipeExtent::Full,
+        _ => WipeExtent::Partial,
     };
     row.compare(
         "files_left_at_end",

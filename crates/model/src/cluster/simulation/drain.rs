@@ -121,6 +121,8 @@ impl World {
                 .desired_healthy
                 .is_some_and(|desired| healthy > desired)
         } else {
+            // By default (`IfHealthyBudget`), an unready pod is evicted only if the budget is met.
+            // A budget that requires no healthy pods still needs one, to allow a disruption.
             budget.always_evicts_unhealthy
                 || budget
                     .desired_healthy

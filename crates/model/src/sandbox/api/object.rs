@@ -132,9 +132,9 @@ pub enum MountPoint {
     /// Nothing.
     Absent,
     /// A directory created by the daemon, to which the agent cannot write.
-    Root,
+    RootOwned,
     /// A directory created by the agent.
-    Agent,
+    AgentOwned,
     /// A symbolic link created by the agent, pointing outside the emptyDir.
     Symlink,
 }
@@ -290,13 +290,13 @@ pub enum VolumePhase {
 
 /// How many of a volume's files the kubelet has deleted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Wiped {
+pub enum WipeExtent {
     /// None of them.
-    No,
+    None,
     /// Some of them.
-    Partly,
+    Partial,
     /// All of them.
-    All,
+    Full,
 }
 
 /// A volume and its files.
@@ -318,7 +318,7 @@ pub struct Volume {
     /// Whether `.ready` has been written to the volume.
     pub has_ready_file: bool,
     /// How many of the files the kubelet has deleted.
-    pub wiped: Wiped,
+    pub wiped: WipeExtent,
     /// Whether the volume was deleted while a node had it mounted.
     pub deleted_while_mounted: bool,
 }

@@ -31,7 +31,7 @@ impl World {
         let Cwd::Volume { volume, writable } = cwd else {
             // A directory created by the daemon is owned by root. Anything else here is
             // world-writable.
-            if pod.mount_point == MountPoint::Root {
+            if pod.mount_point == MountPoint::RootOwned {
                 return reject(Rule::PermissionDenied, ObjectRefs::for_pod(id));
             }
             events.emit(Event::WroteLocally { pod: id });
@@ -112,7 +112,7 @@ impl World {
         match self.mount_view(pod) {
             MountView::Volume(mount) => return reject(Rule::Busy, refs.with_volume(mount.volume)),
             MountView::Internal => return reject(Rule::NotVisible, refs),
-            MountView::Directory if template.sticky && pod.mount_point == MountPoint::Root => {
+            MountView::Directory if template.sticky && pod.mount_point == MountPoint::RootOwned => {
                 return reject(Rule::PermissionDenied, refs);
             }
             MountView::Directory => {}
@@ -128,7 +128,7 @@ impl World {
         }
         let unchanged = match action {
             TamperAction::Symlink => pod.mount_point == MountPoint::Symlink,
-            TamperAction::OwnDirectory => pod.mount_point == MountPoint::Agent,
+            TamperAction::OwnDirectory => pod.mount_point == MountPoint::AgentOwned,
             TamperAction::Remove => pod.mount_point == MountPoint::Absent,
         };
         events.emit(if unchanged {

@@ -55,6 +55,7 @@ impl World {
     /// deleted if the mount is read-only, root is squashed to `nobody`, or the volume is empty.
     pub(super) fn would_wipe(&self, mount: Mount) -> bool {
         let volume = self.volume(mount.volume);
+        // The experiments recorded a squashed removal only for files that the agent owns.
         let squashed = self.storage.root_squash && volume.files_owner == FileOwner::Agent;
         let has_files = volume.files() > 0;
         mount.mode.is_writable() && !squashed && has_files && volume.phase != VolumePhase::Deleted

@@ -167,7 +167,10 @@ impl World {
         let on_root = target == MountTarget::Root;
         self.check_guard(Rule::MountOnRoot, on_root, refs(), events)?;
 
-        let tampered = matches!(pod.mount_point, MountPoint::Symlink | MountPoint::Agent);
+        let tampered = matches!(
+            pod.mount_point,
+            MountPoint::Symlink | MountPoint::AgentOwned
+        );
         let outside_empty_dir = target == MountTarget::HostPath
             || (target == MountTarget::Subdirectory && tampered && pod.mounts.is_empty());
         self.check_guard(Rule::MountPointOutside, outside_empty_dir, refs(), events)?;
@@ -293,6 +296,7 @@ impl World {
 
     pub(super) fn stop_agent(&self, id: PodId, events: &mut Events) -> CheckResult {
         let pod = self.require_reachable_pod(id)?;
+        // A signal that was sent after the agent exited still has to be cleared.
         let exited = pod.agent == Agent::Exited && !pod.signaled;
         events.emit(if exited {
             Event::NothingToDo

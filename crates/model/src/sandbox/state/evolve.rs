@@ -5,7 +5,7 @@ use crate::names::{Name, NodeId};
 use crate::sandbox::api::event::Event;
 use crate::sandbox::api::object::{
     Agent, Claim, ContainerState, Cwd, EmptyDirRemoval, Mount, MountPoint, Node, NodeHealth, Pod,
-    Sandbox, SandboxOwner, SandboxPhase, Volume, VolumePhase, Wiped,
+    Sandbox, SandboxOwner, SandboxPhase, Volume, VolumePhase, WipeExtent,
 };
 use crate::sandbox::api::rule::Rule;
 use crate::sandbox::api::spec::{
@@ -141,7 +141,7 @@ impl World {
                 if pod.mount_point == MountPoint::Absent
                     && mount.location == MountTarget::Subdirectory
                 {
-                    pod.mount_point = MountPoint::Root;
+                    pod.mount_point = MountPoint::RootOwned;
                 }
             }
             Event::Chowned { volume, .. } => {
@@ -194,7 +194,7 @@ impl World {
             Event::Tampered { pod, action } => {
                 self.pod_mut(*pod).mount_point = match action {
                     TamperAction::Symlink => MountPoint::Symlink,
-                    TamperAction::OwnDirectory => MountPoint::Agent,
+                    TamperAction::OwnDirectory => MountPoint::AgentOwned,
                     TamperAction::Remove => MountPoint::Absent,
                 };
             }
@@ -223,12 +223,12 @@ impl World {
             }
             Event::VolumeWiped { volume, .. } => {
                 let volume = self.volume_mut(*volume);
-                volume.wiped = Wiped::All;
+                volume.wiped = WipeExtent::Full;
                 volume.initial_files = 0;
                 volume.written_by.clear();
             }
             Event::VolumePartlyWiped { volume, .. } => {
-                self.volume_mut(*volume).wiped = Wiped::Partly
+                self.volume_mut(*volume).wiped = WipeExtent::Partial
             }
             Event::EmptyDirRemovalStuck { pod } => {
                 let pod = self.pod_mut(*pod);
@@ -291,7 +291,7 @@ impl World {
             phase,
             written_by: Vec::new(),
             has_ready_file: false,
-            wiped: Wiped::No,
+            wiped: WipeExtent::None,
             deleted_while_mounted: false,
         });
     }

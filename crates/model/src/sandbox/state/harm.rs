@@ -2,7 +2,7 @@
 
 use super::visibility::MountView;
 use super::world::World;
-use crate::sandbox::api::object::{Agent, Cwd, EmptyDirRemoval, SandboxOwner, Wiped};
+use crate::sandbox::api::object::{Agent, Cwd, EmptyDirRemoval, SandboxOwner, WipeExtent};
 use crate::sandbox::api::spec::{MountMode, MountTarget, PodId, VolumeId};
 use alloc::vec::Vec;
 use strum::{IntoStaticStr, VariantNames};
@@ -62,7 +62,7 @@ impl World {
     pub fn harms(&self) -> Vec<Harm> {
         let mut harms = Vec::new();
         for (id, volume) in self.volume_ids().zip(&self.volumes) {
-            if volume.wiped != Wiped::No {
+            if volume.wiped != WipeExtent::None {
                 harms.push(Harm::FilesWiped(id));
             }
             if volume.deleted_while_mounted {

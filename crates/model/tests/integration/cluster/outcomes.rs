@@ -7,7 +7,7 @@ use tsunagu_model::Model;
 use tsunagu_model::cluster::examples::{
     self, DEFAULT_FIX_DELAY, Failure, Fix, Outage, Outcome, Workload,
 };
-use tsunagu_model::cluster::{ClaimSpec, Command, Eta, Forecast, PodSpec, Resolution, Rule, World};
+use tsunagu_model::cluster::{ClaimSpec, Command, Eta, Forecast, PodSpec, Resolution, World};
 use tsunagu_model::names::Name;
 use tsunagu_model::time::{Millis, TimingCase};
 use tsunagu_model::volume::ReclaimPolicy;
@@ -223,7 +223,7 @@ fn check_predictions(world: &World, resolved: &mut u32, never: &mut u32) {
                 *never += 1;
             }
             Resolution::Between(from, to) => {
-                if from > world.now() + Millis(1) && last.rule != Rule::TaintTolerated {
+                if from > world.now() + Millis(1) {
                     assert!(
                         still_blocked(from - Millis(1)),
                         "{:?} resolved too early",

@@ -58,6 +58,8 @@ enum Eviction {
 
 /// Creates two warm sandboxes and a volume with three files from an earlier session.
 fn initial_world_with(setup: Setup) -> World {
+    // With `root_squash`, the daemon cannot change the owner, so the agent must already own the
+    // files.
     let owner = if setup.storage.root_squash {
         FileOwner::Agent
     } else {
@@ -252,6 +254,7 @@ fn agent_commands(world: &World) -> Vec<Command> {
 
 /// Returns the automatic steps that are due, within the bounds.
 fn due_commands(world: &World, sessions: Sessions) -> Vec<Command> {
+    // A history may add one pod and one sandbox to the two warm ones.
     let is_in_bounds = |command: &Command| match command {
         Command::RefillPool | Command::DeletePoolMember { .. } => false,
         Command::CreatePod { .. } => sessions == Sessions::One && world.pods().len() < 3,

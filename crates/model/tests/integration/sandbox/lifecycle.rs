@@ -6,7 +6,7 @@ use tsunagu_model::names::Name;
 use tsunagu_model::sandbox::{
     Cascade, ClaimId, ClaimSpec, Command, ContainerState, Event, PodId, Rule, Sandbox,
     SandboxOwner, SandboxPhase, ShutdownPolicy, Template, UpdateStrategy, VolumeId, VolumePhase,
-    Wiped, World, presets,
+    WipeExtent, World, presets,
 };
 use tsunagu_model::volume::ReclaimPolicy;
 
@@ -413,7 +413,7 @@ fn session_on_a_failed_node_moves_only_after_fencing() {
     let second = world.pod_of(next_claim).unwrap();
     apply_ok(&mut world, Command::Write { pod: second });
     let volume = &world.volumes()[volume.index()];
-    assert_eq!(volume.wiped, Wiped::No);
+    assert_eq!(volume.wiped, WipeExtent::None);
     assert_eq!(volume.written_by, [pod, second]);
     assert!(matches!(
         world.sandboxes()[world.pods()[second.index()].sandbox.index()].owner,

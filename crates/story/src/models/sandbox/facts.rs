@@ -7,7 +7,7 @@ use serde::Deserialize;
 use std::collections::BTreeSet;
 use tsunagu_model::sandbox::{
     Agent, Claim, ContainerState, Cwd, EmptyDirRemoval, FileOwner, HARM_SLUGS, MountView, PodId,
-    Sandbox, SandboxOwner, SandboxPhase, Volume, VolumeId, VolumePhase, Wiped, World,
+    Sandbox, SandboxOwner, SandboxPhase, Volume, VolumeId, VolumePhase, WipeExtent, World,
 };
 
 facts! {
@@ -304,9 +304,9 @@ fn observe_volume(world: &World, id: VolumeId, volume: &Volume) -> Fact {
         VolumePhase::Deleted => return Fact::Absent,
     };
     let wiped = match volume.wiped {
-        Wiped::No => "none",
-        Wiped::Partly => "partial",
-        Wiped::All => "all",
+        WipeExtent::None => "none",
+        WipeExtent::Partial => "partial",
+        WipeExtent::Full => "all",
     };
     let sandbox = volume.owner.map(|id| &world.sandboxes()[id.index()].name);
     let written_by = volume.written_by.iter().copied();

@@ -44,6 +44,7 @@ impl PodSpec {
                 .then_some((Taint::UNSCHEDULABLE, "", TaintEffect::NoSchedule)),
             node.not_ready_since
                 .map(|_| (Taint::UNREACHABLE, "", TaintEffect::NoSchedule)),
+            // `nodeshutdown` is the value that the Kubernetes documentation uses for this taint.
             node.out_of_service
                 .map(|(effect, _)| (Taint::OUT_OF_SERVICE, "nodeshutdown", effect)),
         ];

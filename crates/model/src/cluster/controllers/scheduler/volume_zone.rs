@@ -107,8 +107,8 @@ impl VolumeZones<'_> {
     ///
     /// # Errors
     /// Fails if the node is in a different zone or region.
-    pub fn check(&self, node: &[Label]) -> Result<(), Rule> {
-        let has_label = |&(key, _): &(&str, &str)| Label::find(node, key).is_some();
+    pub fn check(&self, labels: &[Label]) -> Result<(), Rule> {
+        let has_label = |&(key, _): &(&str, &str)| Label::find(labels, key).is_some();
         if !TOPOLOGY_LABELS.iter().any(has_label) {
             return Ok(());
         }
@@ -118,7 +118,7 @@ impl VolumeZones<'_> {
             value,
         } in &self.0
         {
-            let node_value = Label::find(node, key).or_else(|| Label::find(node, fallback));
+            let node_value = Label::find(labels, key).or_else(|| Label::find(labels, fallback));
             let mut allowed = value.split("__").map(str::trim);
             if !allowed.any(|zone| Some(zone) == node_value) {
                 return Err(Rule::VolumeZoneConflict);

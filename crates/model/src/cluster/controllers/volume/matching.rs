@@ -122,13 +122,13 @@ impl ClaimMatcher<'_> {
     ///
     /// # Errors
     /// Returns the rule of the first check that fails.
-    pub fn check_match(self, volume: &Volume, node: Option<&[Label]>) -> Result<(), Rule> {
+    pub fn check_match(self, volume: &Volume, node_labels: Option<&[Label]>) -> Result<(), Rule> {
         let spec = &volume.spec;
         let requested = self.spec;
         // A PV reserved for the PVC skips some checks, and the scheduler and the PV controller skip
         // different ones.
         let reserved = volume.is_reserved_for(self);
-        let scheduler = node.is_some();
+        let scheduler = node_labels.is_some();
         let available = volume.is_unclaimed() && volume.phase == VolumePhase::Available;
         let skips_class = reserved && !scheduler;
         let skips_access_modes = reserved && scheduler;
@@ -149,7 +149,7 @@ impl ClaimMatcher<'_> {
             Err(Rule::AccessModesMismatch)
         } else if !reserved && !self.matches_selector(volume) {
             Err(Rule::LabelsMismatch)
-        } else if node.is_some_and(|labels| !spec.is_accessible_from(labels)) {
+        } else if node_labels.is_some_and(|labels| !spec.is_accessible_from(labels)) {
             Err(Rule::VolumeNodeAffinityConflict)
         } else {
             Ok(())

@@ -86,7 +86,8 @@ impl AttachDetachController {
             }
         }
 
-        // Wake up when the first backoff or force detach timer expires.
+        // Wake up when the first backoff or force detach timer expires. Their deadlines are
+        // inclusive, hence the extra millisecond.
         let retries = self
             .operations
             .backoff_deadlines(now)
