@@ -38,6 +38,7 @@ async function api(method, path, body) {
     'response',
   );
   const responseBody = await text(response);
+  // 409 Conflict means that the object already exists.
   assert.ok(response.statusCode < 300 || response.statusCode === 409, `${path}: ${responseBody}`);
 }
 

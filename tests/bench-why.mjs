@@ -12,6 +12,7 @@ const page = await browser.newPage({
 });
 await page.goto(`${site.url}/page/?lang=en#why`);
 await page.locator('#why-field:focus').waitFor();
+// Diagnose arbitrary text first, so that the worker's startup is not measured.
 await page.evaluate(readDiagnosis, 'nothing');
 await page.evaluate(() => {
   window.gaps = [];

@@ -66,7 +66,7 @@ const measureClicks = (page, { selector }, count) =>
             const startedAt = performance.now();
             const observer = new MutationObserver(() => {
               observer.disconnect();
-              host.getBoundingClientRect();
+              host.getBoundingClientRect(); // Forces layout.
               resolve(performance.now() - startedAt);
             });
             observer.observe(root, {

@@ -203,6 +203,7 @@ fn rules_have_unique_slugs_and_sources() {
 fn assert_well_formed(text: &str, lang: Lang) {
     let is_japanese = |c: char| matches!(c, '\u{3040}'..='\u{30ff}' | '\u{4e00}'..='\u{9fff}');
     assert!(!text.trim().is_empty(), "empty message in {}", lang.tag());
+    // Braces are an unfilled placeholder, and `?` stands for an object without a name.
     assert!(!text.contains(['{', '}', '?']), "a name is missing: {text}");
     assert_eq!(
         text.chars().any(is_japanese),

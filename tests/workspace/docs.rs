@@ -18,6 +18,7 @@ fn collect_documents(dir: &Path, found: &mut Vec<PathBuf>) {
         "node_modules",
         "public",
         "target",
+        // The copy of `dist/embed` in each test book.
         "tsunagu",
     ];
     for entry in fs::read_dir(dir).unwrap() {

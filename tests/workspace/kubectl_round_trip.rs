@@ -166,6 +166,7 @@ fn find_mismatch(
     let root_cause = world.goal_blockers(goal).pop();
     let is_correct = match (eta, diagnosis.resolution) {
         (Eta::Within(_, Millis::ZERO), resolution) => resolution == Resolution::Healthy,
+        // A WaitForFirstConsumer PVC that no pod uses never binds, but is healthy.
         (Eta::Never, Resolution::Healthy) => diagnosis.cause == Cause::WaitsForFirstConsumer,
         (Eta::Never, Resolution::Never) => root_cause.as_ref().is_none_or(|blocker| {
             !blocker.resolution.is_never()

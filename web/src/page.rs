@@ -3,7 +3,7 @@
 use crate::figure::FigureView;
 use crate::lesson::{Lesson, Target};
 use crate::lessons::{LESSONS, terminal, volumes};
-use crate::why::{Why, preload, text_from_fragment};
+use crate::why::{DiagnosisPanel, preload, text_from_fragment};
 use gloo::events::EventListener;
 use gloo::utils::{document, document_element, window};
 use std::rc::Rc;
@@ -314,7 +314,7 @@ fn route_view(navigation: &Navigation, lang: Lang) -> Html {
                     />
                 </div>
                 <h2 class="stuck">{ why::Label::Title.text(lang) }</h2>
-                <Why key="stuck" {lang} />
+                <DiagnosisPanel key="stuck" {lang} />
             </>
         },
         Route::Why { code } if code.is_empty() => diagnosis_view(Ok(None), lang),
@@ -373,7 +373,12 @@ fn diagnosis_view(input: Result<Option<String>, String>, lang: Lang) -> Html {
                 <p class="notice" role="alert">{ notice }</p>
             }
             <h1 class="visually-hidden">{ why::Label::Title.text(lang) }</h1>
-            <Why key={text.as_str()} {lang} focus={text.is_empty()} text={text.clone()} />
+            <DiagnosisPanel
+                key={text.as_str()}
+                {lang}
+                focus={text.is_empty()}
+                text={text.clone()}
+            />
         </>
     }
 }

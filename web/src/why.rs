@@ -36,9 +36,9 @@ use web_sys::HtmlElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// Properties for [`Why`].
+/// Properties for [`DiagnosisPanel`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct WhyProps {
+pub struct DiagnosisPanelProps {
     /// The display language.
     pub lang: Lang,
     /// Whether to focus the input on mount.
@@ -54,7 +54,7 @@ pub struct WhyProps {
 /// Mounting this component installs a Content Security Policy that blocks all network requests
 /// from the document, so that the input cannot leave the browser.
 #[component]
-pub fn Why(WhyProps { lang, focus, text }: &WhyProps) -> Html {
+pub fn DiagnosisPanel(DiagnosisPanelProps { lang, focus, text }: &DiagnosisPanelProps) -> Html {
     let lang = *lang;
     let input = use_state(|| None::<Rc<Input>>);
     let example = use_state(AttrValue::default);

@@ -2,7 +2,7 @@
 
 use crate::error::Error;
 use crate::expect::Fact;
-use crate::models::cluster::{Adapter, PACES};
+use crate::models::cluster::{Adapter, TIMING_CASES};
 use crate::runner::{Aliases, ModelAdapter};
 use crate::story::Story;
 use std::collections::BTreeMap;
@@ -19,7 +19,7 @@ pub fn timeline(story: &Story, timing_case: TimingCase) -> Result<Option<Timelin
     let Some(scenario) = story.scenario::<Adapter>() else {
         return Ok(None);
     };
-    let variant = PACES
+    let variant = TIMING_CASES
         .iter()
         .position(|other| *other == timing_case)
         .unwrap_or_default();

@@ -4,8 +4,8 @@ mod document;
 mod names;
 mod values;
 
-pub use document::{Because, Title};
 pub(crate) use document::{Document, STEP_FIELDS, ShortText, Step, TitleField};
+pub use document::{Rationale, Title};
 pub(crate) use names::Names;
 pub(crate) use values::{
     Duration, Gibibytes, Keyword, Name, NameOrEmpty, NameRef, Quantity, Set, Text, Vocabulary,

@@ -59,7 +59,7 @@ mod yaml;
 pub use error::{Error, Location};
 pub use expect::Check;
 pub use files::files;
-pub use format::{Because, Title};
+pub use format::{Rationale, Title};
 pub use models::{MODELS, ModelInfo, schema};
 pub use runner::{Line, LineKind, Rejection, Report, RuleInfo, StepReport};
 pub use story::Story;

@@ -9,7 +9,7 @@ pub(crate) mod volume;
 
 use crate::error::Result;
 use crate::runner::{ModelAdapter, RuleInfo, Runnable, Scenario, model_schema};
-use crate::yaml::Node;
+use crate::yaml::YamlNode;
 use serde_json::{Map, Value, json};
 use std::sync::Arc;
 use tsunagu_i18n::Lang;
@@ -28,7 +28,7 @@ pub static MODELS: &[ModelInfo] = &[
 pub struct ModelInfo {
     /// The value of a story's `model` field.
     pub name: &'static str,
-    pub(crate) parse: fn(&Node) -> Result<Arc<dyn Runnable>>,
+    pub(crate) parse: fn(&YamlNode) -> Result<Arc<dyn Runnable>>,
     rules: fn(Lang) -> Vec<RuleInfo>,
     schema: fn() -> Value,
 }

@@ -19,6 +19,7 @@ const LOOP_PERIOD: Millis = Millis(100);
 /// set of results equals `allowed`.
 pub(crate) fn check_trace(row: &Value, allowed: &[Value]) -> Result<(), String> {
     let nodes: Vec<&str> = array(&row["nodes"]).iter().map(text).collect();
+    // A trace with a single allowed result does not depend on the order.
     let orders = if allowed.len() == 1 {
         vec![(0..nodes.len()).collect()]
     } else {
@@ -186,6 +187,7 @@ impl<'t> Harness<'t> {
                     .iter()
                     .map(|name| self.volume(name))
                     .collect();
+                // `in_use_unseen` updates the API server, but not yet the controller's cache.
                 if op == "in_use" {
                     self.controller.set_volumes_in_use(node, &volumes);
                 }
@@ -346,6 +348,7 @@ impl<'t> Harness<'t> {
                 self.backend_attachments.insert((volume, node));
                 true
             }
+            // The backend attaches the volume, but the call returns an error.
             (OperationKind::Attach, Some("attach_fail_landed"))
                 if multi_attach || !attached_elsewhere =>
             {

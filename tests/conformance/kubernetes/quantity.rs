@@ -43,6 +43,7 @@ pub(crate) fn check_parse(row: &Value) -> Result<(), String> {
         format!("{:?}", quantity.format()),
     )?;
     check_canonical("canonical", text(&row["canonical"]), &quantity)?;
+    // Skip the inputs that upstream's `String` returns verbatim.
     if text(&row["string"]) != input {
         check_canonical("string", text(&row["string"]), &quantity)?;
     }
@@ -53,6 +54,7 @@ pub(crate) fn check_parse(row: &Value) -> Result<(), String> {
         value.is_some(),
     )?;
     match (&row["value_exact"], value) {
+        // The vectors record `long` in place of a value that has too many digits.
         (Value::String(exact), None) if exact == "long" => Ok(()),
         (Value::String(exact), None) => check_eq("exact", exact, &exact_digits(&quantity)),
         (Value::String(exact), Some(value)) => check_eq("exact", exact, &value.to_string()),

@@ -195,6 +195,7 @@ fn articles_insert_exactly_what_their_lesson_provides() {
                 "{}",
                 entry.title(lang)
             );
+            // The only block quote is the takeaway.
             assert_eq!(article.matches("<blockquote>").count(), 1, "{}", entry.slug);
             // CommonMark does not recognize emphasis next to some Japanese punctuation.
             assert!(!article.contains("**"), "{} in {lang:?}", entry.slug);

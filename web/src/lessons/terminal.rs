@@ -1,4 +1,5 @@
-//! Renders a lesson's state as terminal output, which [`Why`](crate::why::Why) then diagnoses.
+//! Renders a lesson's state as terminal output, which
+//! [`DiagnosisPanel`](crate::why::DiagnosisPanel) then diagnoses.
 //!
 //! Only the full page uses this. It is kept out of [`Figure`](crate::figure::Figure) so that the
 //! custom element does not include it.

@@ -86,7 +86,7 @@ impl Marks {
 /// its lines into view.
 #[hook]
 pub(super) fn use_scroll(
-    node: NodeRef,
+    viewport: NodeRef,
     marks: Marks,
     highlighted: Option<usize>,
 ) -> (i32, Callback<Event>) {
@@ -98,7 +98,8 @@ pub(super) fn use_scroll(
                 .iter()
                 .filter(|mark| Some(mark.cause) == *highlighted)
         };
-        let Some((element, first_mark)) = node.cast::<Element>().zip(cause_marks().next()) else {
+        let Some((element, first_mark)) = viewport.cast::<Element>().zip(cause_marks().next())
+        else {
             return;
         };
         let (top, height) = (element.scroll_top(), element.client_height());

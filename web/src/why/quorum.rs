@@ -18,6 +18,8 @@ pub(super) fn quorum_permalink(
 ) -> Option<String> {
     let etcd = &observed.etcd;
     let count = etcd.members.len().max(etcd.endpoints.len());
+    // The lesson cannot show a mismatched or stale member list. It needs a failure domain for each
+    // member, and one more for the network.
     if diagnostic.object != "etcd"
         || diagnostic.cause == Cause::MemberMismatch
         || count >= Domains::CAPACITY
@@ -92,6 +94,7 @@ fn members(observed: &ObservedState, count: usize) -> Option<(Vec<Member>, Domai
     let mut members = Vec::new();
     let mut failed = Domains::EMPTY;
     for (index, endpoint) in etcd.endpoints.iter().enumerate() {
+        // Name the member after its address, without the scheme and etcd's default client port.
         let name = endpoint
             .address
             .rsplit("//")

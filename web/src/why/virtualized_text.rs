@@ -47,8 +47,8 @@ pub(super) fn LongText(props: &LongTextProps) -> Html {
         on_line,
         onedit,
     } = props;
-    let node = use_node_ref();
-    let (scroll_top, onscroll) = use_scroll(node.clone(), marks.clone(), *highlighted);
+    let viewport = use_node_ref();
+    let (scroll_top, onscroll) = use_scroll(viewport.clone(), marks.clone(), *highlighted);
     let mut lines_above = 0;
     let mut visible = Vec::new();
     for (index, chunk) in input.chunks.iter().enumerate() {
@@ -72,7 +72,7 @@ pub(super) fn LongText(props: &LongTextProps) -> Html {
     html! {
         <div class="editor long">
             { marks.render(*highlighted, scroll_top) }
-            <div class="viewport" ref={node} {onscroll}>
+            <div class="viewport" ref={viewport} {onscroll}>
                 <div style={format!("height: {}px", lines_above * LINE_HEIGHT + 2 * PADDING)}>
                     { for visible }
                 </div>

@@ -23,6 +23,7 @@ pub fn resolution_icon(resolution: Resolution) -> Shape {
 
 /// Renders the headline: what is waiting for what, and whether it will recover.
 pub fn headline(diagnostic: &LocalizedDiagnostic) -> Html {
+    // A PV that is about to be deleted is shown as a failure, whatever the resolution.
     let shape = if diagnostic.deletes.is_empty() {
         resolution_icon(diagnostic.resolution)
     } else {

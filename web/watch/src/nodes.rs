@@ -134,6 +134,7 @@ fn card(view: &View, node: &NodeOverview, open: bool) -> Html {
     if node.zone.is_some() {
         actions.push((WhatIfAction::LoseZone, Label::IfZoneLost));
     }
+    // A simulation needs the whole cluster, so the user must be allowed to list every resource.
     let can_simulate = node.state == NodeState::Healthy
         && !node.volumes.is_empty()
         && view.source.forbidden.is_empty();
@@ -210,6 +211,7 @@ fn what_if(view: &View, node: &NodeOverview, kind: WhatIfAction) -> Html {
         Err(error) => return html! { <p class="notice">{ error }</p> },
     };
     let row = |pod: &PodOutcome| {
+        // `data-resolution` takes the serialized names of `Resolution`.
         let resolution = match pod.runs {
             Runs::Yes => "itself",
             Runs::Unknown => "unknown",

@@ -112,20 +112,22 @@ impl<T: Pattern> Pattern for Expect<T> {
 }
 
 /// Matches exactly this string, which must be a valid `T`.
-pub(crate) struct Is<T>(String, PhantomData<T>);
+pub(crate) struct Literal<T>(String, PhantomData<T>);
 
-impl<'de, T: Deserialize<'de>> Deserialize<'de> for Is<T> {
+impl<'de, T: Deserialize<'de>> Deserialize<'de> for Literal<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let text = String::deserialize(deserializer)?;
         let validator: StrDeserializer<'_, D::Error> = StrDeserializer::new(&text);
         T::deserialize(validator)?;
-        Ok(Is(text, PhantomData))
+        Ok(Literal(text, PhantomData))
     }
 }
 
-inline_schema!([T: JsonSchema] Is<T>, |generator| { "allOf": [generator.subschema_for::<T>()] });
+inline_schema!([T: JsonSchema] Literal<T>, |generator| {
+    "allOf": [generator.subschema_for::<T>()],
+});
 
-impl<T> Pattern for Is<T> {
+impl<T> Pattern for Literal<T> {
     fn compile(&self, _: Location, _: &Scope<'_>) -> Result<Matcher> {
         Ok(Matcher::Text(self.0.clone()))
     }

@@ -94,7 +94,7 @@ impl From<TitleField> for Title {
 
 /// What a story or a step demonstrates.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Because {
+pub enum Rationale {
     /// The slug of one of the model's rules.
     Rule(String),
     /// Free text, such as a reference to a bug report.

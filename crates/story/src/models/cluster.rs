@@ -24,7 +24,7 @@ use tsunagu_model::time::{Millis, TimingCase};
 use tsunagu_model::volume::ReclaimPolicy;
 
 /// The timing of each variant in [`ModelAdapter::VARIANTS`].
-pub(crate) const PACES: [TimingCase; 3] = [
+pub(crate) const TIMING_CASES: [TimingCase; 3] = [
     TimingCase::Typical,
     TimingCase::Earliest,
     TimingCase::Latest,
@@ -84,7 +84,7 @@ impl ModelAdapter for Adapter {
             nodes: nodes.collect(),
             volumes: volumes.collect(),
             snapshot_classes: snapshot_classes.collect(),
-            timing_case: PACES[variant],
+            timing_case: TIMING_CASES[variant],
             disable_force_detach: given.disable_force_detach_on_timeout,
             ..model::InitialState::default()
         });

@@ -2,7 +2,7 @@
 
 use super::report::{Rejection, Report, StepReport};
 use crate::expect::Check;
-use crate::format::Because;
+use crate::format::Rationale;
 use crate::unit::Unit;
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::explain::{self, LinePrefix, Phrase};
@@ -69,7 +69,7 @@ impl Writer {
         self.push_unlabeled(LineKind::Title, report.title.text(self.lang));
         let subtitle = format!("{} ({})", report.file, report.model);
         self.push_unlabeled(LineKind::Note, subtitle);
-        self.push_because(report.because.as_ref());
+        self.push_rationale(report.because.as_ref());
         if !report.given.is_empty() || !report.setup.is_empty() {
             self.push_unlabeled(LineKind::Heading, Phrase::Given.text(self.lang));
         }
@@ -102,8 +102,8 @@ impl Writer {
         self.push_checks(&step.checks);
         match (&step.because, &step.rejection) {
             // The rule was already shown above.
-            (Some(Because::Rule(slug)), Some(rejection)) if slug == rejection.rule.slug => {}
-            (because, _) => self.push_because(because.as_ref()),
+            (Some(Rationale::Rule(slug)), Some(rejection)) if slug == rejection.rule.slug => {}
+            (because, _) => self.push_rationale(because.as_ref()),
         }
     }
 
@@ -143,12 +143,12 @@ impl Writer {
         }
     }
 
-    fn push_because(&mut self, because: Option<&Because>) {
+    fn push_rationale(&mut self, because: Option<&Rationale>) {
         match because {
-            Some(Because::Rule(slug)) => {
+            Some(Rationale::Rule(slug)) => {
                 self.push_labeled(LineKind::Rule, LinePrefix::Because, slug)
             }
-            Some(Because::Text(text)) => {
+            Some(Rationale::Text(text)) => {
                 self.push_labeled(LineKind::Plain, LinePrefix::Because, text)
             }
             None => {}

@@ -2,7 +2,7 @@
 
 use crate::error::Location;
 use crate::expect::Check;
-use crate::format::{Because, Title};
+use crate::format::{Rationale, Title};
 use tsunagu_i18n::Lang;
 use tsunagu_model::Source;
 use tsunagu_model::time::Millis;
@@ -17,7 +17,7 @@ pub struct Report {
     /// The name of the model.
     pub model: &'static str,
     /// What the story demonstrates.
-    pub because: Option<Because>,
+    pub because: Option<Rationale>,
     /// The objects that exist from the start, such as `nodes {name: node-a, zone: zone-a}`.
     pub given: Vec<String>,
     /// The actions that created the other objects of `given`, such as PVCs and pods.
@@ -53,7 +53,7 @@ pub struct StepReport {
     /// The results of the step's `expect` block.
     pub checks: Vec<Check>,
     /// What the step demonstrates.
-    pub because: Option<Because>,
+    pub because: Option<Rationale>,
 }
 
 /// Why the simulator rejected an action.

@@ -3,9 +3,9 @@
 use super::adapter::ModelAdapter;
 use crate::error::{Location, Result, unknown};
 use crate::expect::{Matcher, Pattern, Scope};
-use crate::format::{self, Because, Document, Names, STEP_FIELDS, ShortText, Title};
+use crate::format::{self, Document, Names, Rationale, STEP_FIELDS, ShortText, Title};
 use crate::limits::MAX_STEPS;
-use crate::yaml::{self, Node, Spanned};
+use crate::yaml::{self, Spanned, YamlNode};
 use tsunagu_i18n::Lang;
 
 /// A step as it is deserialized, before validation.
@@ -15,7 +15,7 @@ type RawStep<M> = format::Step<<M as ModelAdapter>::Action, <M as ModelAdapter>:
 pub(crate) struct Scenario<M: ModelAdapter> {
     pub(crate) given: Spanned<M::Given>,
     pub(super) title: Title,
-    pub(super) because: Option<Because>,
+    pub(super) because: Option<Rationale>,
     /// The entries of `given` that are not setup actions, as written.
     pub(super) given_lines: Vec<String>,
     pub(super) names: Names,
@@ -35,7 +35,7 @@ pub(super) struct Step<Action> {
     pub(super) outcome: Option<Spanned<String>>,
     pub(super) actor: Option<Spanned<String>>,
     pub(super) facts: Option<Matcher>,
-    pub(super) because: Option<Because>,
+    pub(super) because: Option<Rationale>,
 }
 
 /// Returns `ok`, followed by the slugs of the model's rules.
@@ -47,7 +47,7 @@ pub(super) fn outcomes<M: ModelAdapter>() -> Vec<&'static str> {
 }
 
 impl<M: ModelAdapter> Scenario<M> {
-    pub(crate) fn parse(root: &Node) -> Result<Self> {
+    pub(crate) fn parse(root: &YamlNode) -> Result<Self> {
         let document: Document<M::Given, RawStep<M>, M::Facts> = yaml::from_node(root)?;
         if document.steps.len() > MAX_STEPS {
             let message = format!(
@@ -83,7 +83,7 @@ impl<M: ModelAdapter> Scenario<M> {
         let outcomes = outcomes::<M>();
         let step_nodes = root
             .get("steps")
-            .and_then(Node::as_list)
+            .and_then(YamlNode::as_list)
             .unwrap_or_default();
         let mut steps = Vec::new();
         for (step, node) in document.steps.value.into_iter().zip(step_nodes) {
@@ -106,7 +106,7 @@ impl<M: ModelAdapter> Scenario<M> {
                 .transpose()?,
             because: document
                 .because
-                .map(|text| validate_because(text, &outcomes))
+                .map(|text| validate_rationale(text, &outcomes))
                 .transpose()?,
             names,
         })
@@ -114,7 +114,7 @@ impl<M: ModelAdapter> Scenario<M> {
 
     fn validate_step(
         step: RawStep<M>,
-        node: &Node,
+        node: &YamlNode,
         names: &Names,
         outcomes: &[&str],
     ) -> Result<Step<M::Action>> {
@@ -140,7 +140,7 @@ impl<M: ModelAdapter> Scenario<M> {
             facts: None,
             because: step
                 .because
-                .map(|text| validate_because(text, outcomes))
+                .map(|text| validate_rationale(text, outcomes))
                 .transpose()?,
         };
         if let Some(expect) = step.expect {
@@ -162,7 +162,7 @@ impl<M: ModelAdapter> Scenario<M> {
     }
 
     /// Formats `given` with one line per value or list item, such as `nodes {name: node-a}`.
-    fn given_lines(given: &Node) -> Vec<String> {
+    fn given_lines(given: &YamlNode) -> Vec<String> {
         let mut lines = Vec::new();
         for (key, value) in given.entries() {
             if M::SETUP_KEYS.contains(&key) {
@@ -186,7 +186,7 @@ fn require_one_of(kind: &str, value: Spanned<String>, allowed: &[&str]) -> Resul
 
 /// Classifies a `because` value. Text that looks like a slug must name a rule, so that typos are
 /// caught.
-fn validate_because(text: Spanned<ShortText>, outcomes: &[&str]) -> Result<Because> {
+fn validate_rationale(text: Spanned<ShortText>, outcomes: &[&str]) -> Result<Rationale> {
     let text = Spanned {
         location: text.location,
         value: text.value.0,
@@ -195,10 +195,10 @@ fn validate_because(text: Spanned<ShortText>, outcomes: &[&str]) -> Result<Becau
         .bytes()
         .all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'));
     if !is_slug {
-        return Ok(Because::Text(text.value));
+        return Ok(Rationale::Text(text.value));
     }
     // The first outcome is `ok`, which is not a rule.
-    Ok(Because::Rule(
+    Ok(Rationale::Rule(
         require_one_of("rule", text, &outcomes[1..])?.value,
     ))
 }

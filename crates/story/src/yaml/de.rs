@@ -1,4 +1,4 @@
-//! A strict serde deserializer for [`Node`]s that attaches a location to every error.
+//! A strict serde deserializer for [`YamlNode`]s that attaches a location to every error.
 //!
 //! It does not coerce between scalar types, and it rejects nulls and unknown fields.
 //!
@@ -11,7 +11,7 @@
 //!   anything that matches no other variant.
 //! - A newtype struct named `$Set` is a list that must not contain duplicates.
 
-use super::node::{Node, ScalarType, Value};
+use super::node::{ScalarType, Value, YamlNode};
 use crate::error::{self, Location, SourceError, quote, suggestion, unknown};
 use crate::unit::Unit;
 use schemars::{JsonSchema, Schema, SchemaGenerator};
@@ -23,7 +23,7 @@ use std::marker::PhantomData;
 use std::{fmt, ops, slice, vec};
 
 /// Deserializes a value from a node.
-pub(crate) fn from_node<T: DeserializeOwned>(node: &Node) -> error::Result<T> {
+pub(crate) fn from_node<T: DeserializeOwned>(node: &YamlNode) -> error::Result<T> {
     Deserializer::new(node)
         .apply(PhantomData)
         .map_err(|error| SourceError {
@@ -87,14 +87,14 @@ struct Error {
 }
 
 impl Error {
-    fn at(node: &Node, message: String) -> Error {
+    fn at(node: &YamlNode, message: String) -> Error {
         Error {
             location: Some(node.location),
             message,
         }
     }
 
-    fn or_at(self, node: &Node) -> Error {
+    fn or_at(self, node: &YamlNode) -> Error {
         Error {
             location: self.location.or(Some(node.location)),
             ..self
@@ -134,13 +134,13 @@ impl de::Error for Error {
 
 #[derive(Clone, Copy)]
 struct Deserializer<'a> {
-    node: &'a Node,
+    node: &'a YamlNode,
     /// For a `$flatten` field, all fields of the enclosing struct. Otherwise empty.
     siblings: &'static [&'static str],
 }
 
 impl<'a> Deserializer<'a> {
-    fn new(node: &'a Node) -> Self {
+    fn new(node: &'a YamlNode) -> Self {
         Deserializer {
             node,
             siblings: &[],
@@ -157,11 +157,11 @@ impl<'a> Deserializer<'a> {
         Error::at(self.node, self.node.mismatch(expected))
     }
 
-    fn list(self) -> Result<&'a [Node], Error> {
+    fn list(self) -> Result<&'a [YamlNode], Error> {
         self.node.as_list().ok_or_else(|| self.mismatch("a list"))
     }
 
-    fn mapping(self) -> Result<&'a [(Node, Node)], Error> {
+    fn mapping(self) -> Result<&'a [(YamlNode, YamlNode)], Error> {
         match &self.node.value {
             Value::Mapping(entries) => Ok(entries),
             _ => Err(self.mismatch("a mapping")),
@@ -216,7 +216,7 @@ impl<'a> Deserializer<'a> {
 }
 
 /// Returns whether `node` is one of `names`. The special names cannot be written in a file.
-fn is_one_of(node: &Node, names: &[&str]) -> bool {
+fn is_one_of(node: &YamlNode, names: &[&str]) -> bool {
     node.as_str()
         .is_some_and(|name| !name.starts_with('$') && names.contains(&name))
 }
@@ -347,11 +347,11 @@ impl<'de> de::Deserializer<'de> for Deserializer<'_> {
             .iter()
             .partition(|(key, _)| is_one_of(key, fields));
         let location = self.node.location;
-        let key = Node {
+        let key = YamlNode {
             location,
             value: Value::Scalar(ScalarType::String, "$flatten".to_owned()),
         };
-        let rest = Node {
+        let rest = YamlNode {
             location,
             value: Value::Mapping(rest.into_iter().cloned().collect()),
         };
@@ -379,7 +379,7 @@ impl<'de> de::Deserializer<'de> for Deserializer<'_> {
     }
 }
 
-struct Items<'a>(slice::Iter<'a, Node>);
+struct Items<'a>(slice::Iter<'a, YamlNode>);
 
 impl<'de> de::SeqAccess<'de> for Items<'_> {
     type Error = Error;
@@ -416,12 +416,12 @@ impl<'de> de::SeqAccess<'de> for SpannedParts<'_> {
 }
 
 struct Entries<'a> {
-    remaining: vec::IntoIter<(&'a Node, Deserializer<'a>)>,
+    remaining: vec::IntoIter<(&'a YamlNode, Deserializer<'a>)>,
     next_value: Option<Deserializer<'a>>,
 }
 
 impl<'a> Entries<'a> {
-    fn new(entries: impl Iterator<Item = (&'a Node, Deserializer<'a>)>) -> Self {
+    fn new(entries: impl Iterator<Item = (&'a YamlNode, Deserializer<'a>)>) -> Self {
         Entries {
             remaining: entries.collect::<Vec<_>>().into_iter(),
             next_value: None,
@@ -453,7 +453,7 @@ impl<'de> de::MapAccess<'de> for Entries<'_> {
 
 struct Variant<'a> {
     name: &'a str,
-    content: &'a Node,
+    content: &'a YamlNode,
 }
 
 impl<'de> de::EnumAccess<'de> for Variant<'_> {

@@ -5,7 +5,7 @@ use std::fmt;
 
 /// A YAML node. An alias has the location of the node that it refers to.
 #[derive(Clone, Debug)]
-pub(crate) struct Node {
+pub(crate) struct YamlNode {
     pub(crate) location: Location,
     pub(super) value: Value,
 }
@@ -15,9 +15,9 @@ pub(super) enum Value {
     Null,
     /// The text is kept as written, because `1e9` and `1000000000` are different quantity formats.
     Scalar(ScalarType, String),
-    List(Vec<Node>),
+    List(Vec<YamlNode>),
     /// The keys are unique strings.
-    Mapping(Vec<(Node, Node)>),
+    Mapping(Vec<(YamlNode, YamlNode)>),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,7 +28,7 @@ pub(super) enum ScalarType {
     Bool,
 }
 
-impl Node {
+impl YamlNode {
     /// Returns the text of a string, or `None` for any other node.
     pub(super) fn as_str(&self) -> Option<&str> {
         match &self.value {
@@ -38,7 +38,7 @@ impl Node {
     }
 
     /// Returns the items of a list, or `None` for any other node.
-    pub(crate) fn as_list(&self) -> Option<&[Node]> {
+    pub(crate) fn as_list(&self) -> Option<&[YamlNode]> {
         match &self.value {
             Value::List(items) => Some(items),
             _ => None,
@@ -46,7 +46,7 @@ impl Node {
     }
 
     /// Returns the entries of a mapping in source order. Other nodes have no entries.
-    pub(crate) fn entries(&self) -> impl Iterator<Item = (&str, &Node)> {
+    pub(crate) fn entries(&self) -> impl Iterator<Item = (&str, &YamlNode)> {
         let entries = match &self.value {
             Value::Mapping(entries) => &entries[..],
             _ => &[],
@@ -56,7 +56,7 @@ impl Node {
             .filter_map(|(key, value)| Some((key.as_str()?, value)))
     }
 
-    pub(crate) fn get(&self, key: &str) -> Option<&Node> {
+    pub(crate) fn get(&self, key: &str) -> Option<&YamlNode> {
         self.entries()
             .find(|(name, _)| *name == key)
             .map(|(_, value)| value)
@@ -87,13 +87,13 @@ impl Node {
 }
 
 /// Formats the node on one line in flow style, without quotes.
-impl fmt::Display for Node {
+impl fmt::Display for YamlNode {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.value {
             Value::Null => f.write_str("null"),
             Value::Scalar(_, text) => f.write_str(text.trim()),
             Value::List(items) => {
-                let items: Vec<String> = items.iter().map(Node::to_string).collect();
+                let items: Vec<String> = items.iter().map(YamlNode::to_string).collect();
                 write!(f, "[{}]", items.join(", "))
             }
             Value::Mapping(entries) => {

@@ -1,6 +1,6 @@
-//! Parsing a file into [`Node`]s with `serde-saphyr`.
+//! Parsing a file into [`YamlNode`]s with `serde-saphyr`.
 
-use super::node::{Node, ScalarType, Value};
+use super::node::{ScalarType, Value, YamlNode};
 use crate::error::{Location, Result, SourceError, quote};
 use crate::limits::{MAX_BYTES, MAX_DEPTH, MAX_NODES};
 use serde::Deserialize;
@@ -13,7 +13,7 @@ use std::fmt;
 ///
 /// Constructs on which YAML parsers disagree are rejected: duplicate keys, keys that are not
 /// strings, merge keys and custom tags.
-pub(crate) fn parse(bytes: &[u8]) -> Result<Node> {
+pub(crate) fn parse(bytes: &[u8]) -> Result<YamlNode> {
     let source = decode(bytes)?;
     let options = serde_saphyr::options! {
         budget: serde_saphyr::budget! {
@@ -93,6 +93,8 @@ fn convert_error(mut error: &YamlError, source: &str) -> SourceError {
         });
         return location.error("a story must be a single YAML document");
     }
+    // The parser has no error variant for tab indentation, so match on its message, and point to
+    // the first tab.
     if let YamlError::ExternalMessage { msg, .. } = error
         && msg.contains("tabs")
         && let Some(offset) = lines.last().and_then(|line| line.find('\t'))
@@ -138,7 +140,7 @@ fn describe_error(error: &YamlError) -> String {
     }
 }
 
-fn convert(raw: Spanned<RawValue>, source: &str) -> Result<Node> {
+fn convert(raw: Spanned<RawValue>, source: &str) -> Result<YamlNode> {
     let value = match raw.value {
         RawValue::Null => Value::Null,
         RawValue::String(text) => Value::Scalar(ScalarType::String, text),
@@ -175,7 +177,7 @@ fn convert(raw: Spanned<RawValue>, source: &str) -> Result<Node> {
             Value::Mapping(entries)
         }
     };
-    Ok(Node {
+    Ok(YamlNode {
         location: convert_location(raw.defined),
         value,
     })

@@ -67,6 +67,7 @@ impl ModelReference<'_> {
                         0,
                     );
                 }
+                // `Translations` is the form of `title`, which the handwritten part describes.
                 None if definition["type"] == "object" && type_name != "Translations" => {
                     self.write_item(&format!("**{type_name}**"), 0);
                     self.write_fields(definition, 1);

@@ -229,6 +229,7 @@ fn deleted_objects_do_not_affect_outcomes() {
         .into_iter()
         .filter(|mode| is_full_run() || *mode == ReadWriteOnce);
     for config in modes.flat_map(Config::all) {
+        // Force detach multiplies the number of states, so only a few small configurations use it.
         let allow_force = is_full_run()
             && config.mode == ReadWriteOncePod
             && config.reclaim == ReclaimPolicy::Delete;

@@ -1,6 +1,6 @@
 //! The facts of the `blackout` model. They describe the outage that was simulated last.
 
-use crate::expect::{Count, Fact, Is, List, Map, Time, facts};
+use crate::expect::{Count, Fact, List, Literal, Map, Time, facts};
 use crate::format::{Name, Set};
 use schemars::JsonSchema;
 use serde::Deserialize;
@@ -24,7 +24,7 @@ facts! {
         /// The agent sessions, named `session-1`, `session-2` and so on.
         sessions: Map<Name, SessionFacts>,
         /// The recommended recovery steps, in order.
-        steps: List<Is<RecoveryStep>>,
+        steps: List<Literal<RecoveryStep>>,
         /// The nodes that should get the `out-of-service` taint.
         taints: Set<Name>,
     }
@@ -48,11 +48,11 @@ facts! {
 
     struct TrafficFacts {
         /// Immediately after the failure.
-        first: Is<ServedRequests>,
+        first: Literal<ServedRequests>,
         /// During the outage.
-        during_outage: Is<ServedRequests>,
+        during_outage: Literal<ServedRequests>,
         /// After the outage.
-        end: Is<ServedRequests>,
+        end: Literal<ServedRequests>,
         /// The rule that explains `duringOutage`.
         why: Name,
     }
@@ -80,14 +80,14 @@ facts! {
         /// The nodes that Kubernetes considers the volume attached to.
         attached: Phases<Set<Name>>,
         /// The risk to its data.
-        risk: Phases<Is<VolumeRisk>>,
+        risk: Phases<Literal<VolumeRisk>>,
     }
 
     struct SessionFacts {
         /// The node on which the session ran before the outage.
         node: Name,
         /// The status of the session.
-        status: Phases<Is<SessionStatus>>,
+        status: Phases<Literal<SessionStatus>>,
         /// The rule of the `sandbox` model that blocks it.
         why: Phases<Name>,
     }

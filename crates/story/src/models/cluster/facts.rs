@@ -1,7 +1,7 @@
 //! The facts of the `cluster` model.
 
 use super::objects::LabelText;
-use crate::expect::{Count, Fact, Is, List, Map, Time, facts};
+use crate::expect::{Count, Fact, List, Literal, Map, Time, facts};
 use crate::format::{Keyword, Name, Quantity, Set, vocabulary};
 use crate::runner::Aliases;
 use crate::unit::Unit;
@@ -18,7 +18,7 @@ vocabulary! {
     "Rule" => Rule,
 }
 
-type RuleSlug = Is<Keyword<Rule>>;
+type RuleSlug = Literal<Keyword<Rule>>;
 
 facts! {
     pub(crate) struct Facts {
@@ -53,7 +53,7 @@ facts! {
     }
 
     struct PodFacts {
-        status: Is<PodStatus>,
+        status: Literal<PodStatus>,
         node: Name,
         /// Whether the Ready condition is True.
         ready: bool,
@@ -71,12 +71,12 @@ facts! {
         visible_multi_attach_events: Count,
         blocked_by: RuleSlug,
         why: List<RuleSlug>,
-        code: Is<GrpcCode>,
+        code: Literal<GrpcCode>,
         recovers_in: Time,
     }
 
     struct ClaimFacts {
-        phase: Is<PvcPhase>,
+        phase: Literal<PvcPhase>,
         /// The PV that the PVC is bound to.
         volume: Name,
         /// For a Pending PVC without `volumeName`, the rule that excludes each PV.
@@ -88,17 +88,17 @@ facts! {
         /// The StorageClass, including one that was assigned by default.
         storage_class_name: Name,
         /// The progress of volume expansion.
-        condition: Is<ResizeCondition>,
+        condition: Literal<ResizeCondition>,
         /// The `volume.kubernetes.io/selected-node` annotation.
         selected_node: Name,
         blocked_by: RuleSlug,
         why: List<RuleSlug>,
-        code: Is<GrpcCode>,
+        code: Literal<GrpcCode>,
         recovers_in: Time,
     }
 
     struct VolumeFacts {
-        phase: Is<PvPhase>,
+        phase: Literal<PvPhase>,
         /// `spec.capacity`.
         capacity: Quantity,
         /// The PVC in `claimRef`.
@@ -111,11 +111,11 @@ facts! {
         /// The nodes that have a VolumeAttachment for the volume.
         attachments: Set<Name>,
         /// The label values in the node affinity.
-        topology: Set<Is<LabelText>>,
+        topology: Set<Literal<LabelText>>,
         /// The CSI lifecycle state on each node where it is not `CREATED`.
-        csi: Map<Name, Is<CsiState>>,
+        csi: Map<Name, Literal<CsiState>>,
         /// The CSI access mode, or `absent` if the PV's access modes have no equivalent.
-        csi_mode: Is<CsiAccessMode>,
+        csi_mode: Literal<CsiAccessMode>,
         /// The rule that prevents the volume from being deleted.
         deletion_blocked_by: RuleSlug,
         /// The records on the disk.
@@ -125,7 +125,7 @@ facts! {
         /// The highest number of simultaneous writers so far.
         max_concurrent_writers: Count,
         /// The worst damage that the data may have suffered.
-        damage: Is<Damage>,
+        damage: Literal<Damage>,
     }
 
     struct SnapshotFacts {
@@ -139,7 +139,7 @@ facts! {
         restore_size: Quantity,
         blocked_by: RuleSlug,
         why: List<RuleSlug>,
-        code: Is<GrpcCode>,
+        code: Literal<GrpcCode>,
         recovers_in: Time,
     }
 
@@ -150,7 +150,7 @@ facts! {
         ready: Count,
         blocked_by: RuleSlug,
         why: List<RuleSlug>,
-        code: Is<GrpcCode>,
+        code: Literal<GrpcCode>,
         recovers_in: Time,
     }
 }
@@ -409,6 +409,7 @@ fn observe_volume(world: &World, id: VolumeId, volume: &Volume) -> Fact {
         let state = match world.csi_state(id, node_id) {
             Some(VolumeState::Created) => return None,
             Some(state) => state.as_str(),
+            // Detached while still mounted, a state that the CSI specification does not define.
             None => "none",
         };
         Some((node.spec.name.as_str(), Fact::text(state)))

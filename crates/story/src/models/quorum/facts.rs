@@ -1,6 +1,6 @@
 //! The facts of the `quorum` model.
 
-use crate::expect::{Count, DomainName, Fact, Is, List, Map, MemberName, Time, facts};
+use crate::expect::{Count, DomainName, Fact, List, Literal, Map, MemberName, Time, facts};
 use crate::format::{Keyword, Name, Set, vocabulary};
 use crate::runner::Aliases;
 use schemars::JsonSchema;
@@ -15,7 +15,7 @@ facts! {
         /// The leader, or `absent` if no leader has a quorum.
         leader: MemberName,
         /// How the last step affected the leadership, or `absent` without a leader.
-        write_pause: Is<WritePause>,
+        write_pause: Literal<WritePause>,
         /// How long writes were unavailable. The durations are `never` without a leader.
         outage: OutageFacts,
         /// The voting members that can reach a quorum.
@@ -35,7 +35,7 @@ facts! {
         /// The network latency of a write at the leader, or `never` without a leader.
         commit_latency: Time,
         /// The Kubernetes functions that keep working.
-        available_functions: Set<Is<Keyword<ClusterFunction>>>,
+        available_functions: Set<Literal<Keyword<ClusterFunction>>>,
         /// The smallest change that lets the cluster survive the loss of any one site, or `absent`
         /// if it already does.
         site_change: SiteChangeFacts,
@@ -68,7 +68,7 @@ facts! {
     }
 
     struct MemberFacts {
-        role: Is<MemberRole>,
+        role: Literal<MemberRole>,
         /// Whether the member is running.
         up: bool,
         /// Whether a write through this member succeeds.
@@ -97,6 +97,7 @@ facts! {
     }
 }
 
+// The slugs of `tsunagu_model::quorum::WritePause`, which documents each case.
 #[derive(Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 enum WritePause {

@@ -1,6 +1,6 @@
 //! The facts of the `sandbox` model.
 
-use crate::expect::{ClaimName, Count, Fact, Is, List, Map, NodeName, facts};
+use crate::expect::{ClaimName, Count, Fact, List, Literal, Map, NodeName, facts};
 use crate::format::{Keyword, Name, Set, Vocabulary};
 use schemars::JsonSchema;
 use serde::Deserialize;
@@ -21,11 +21,11 @@ facts! {
         /// The number of unclaimed sandboxes in the pool.
         members: Count,
         /// The kinds of damage that have occurred.
-        harms: Set<Is<Keyword<Harm>>>,
+        harms: Set<Literal<Keyword<Harm>>>,
     }
 
     struct ClaimFacts {
-        phase: Is<ClaimPhase>,
+        phase: Literal<ClaimPhase>,
         /// The sandbox that the claim adopted.
         sandbox: Name,
         /// The volume that is assigned to the claim.
@@ -38,15 +38,15 @@ facts! {
         /// The claim that owns the sandbox, or `absent` if the pool does.
         claim: ClaimName,
         /// Whether the claim took the sandbox from the pool or started a new one.
-        launch_type: Is<LaunchType>,
-        operating_mode: Is<OperatingMode>,
+        launch_type: Literal<LaunchType>,
+        operating_mode: Literal<OperatingMode>,
         /// Whether the template has changed since the sandbox was created.
         stale: bool,
     }
 
     struct PodFacts {
         node: NodeName,
-        containers: Is<ContainerStateFact>,
+        containers: Literal<ContainerStateFact>,
         /// Whether the pod has failed and has not been deleted.
         failed: bool,
         terminating: bool,
@@ -60,23 +60,23 @@ facts! {
         visible_volume: Name,
         /// Whether `.ready` exists in the emptyDir.
         ready: bool,
-        agent: Is<AgentState>,
+        agent: Literal<AgentState>,
         /// The volume that contains the agent's working directory.
         working_volume: Name,
         /// The progress of removing the emptyDir.
-        empty_dir: Is<EmptyDirState>,
+        empty_dir: Literal<EmptyDirState>,
         /// Whether some of the session's data exists only in the emptyDir.
         has_local_data: bool,
     }
 
     struct VolumeFacts {
-        phase: Is<Phase>,
+        phase: Literal<Phase>,
         /// The sandbox that owns the volume.
         sandbox: Name,
         /// The number of pre-existing files that remain.
         files: Count,
         /// The owner of the files.
-        files_owner: Is<Keyword<FileOwner>>,
+        files_owner: Literal<Keyword<FileOwner>>,
         /// The pods whose data is on the volume.
         written_by: Set<Name>,
         /// The pods that can currently write to the volume.
@@ -84,7 +84,7 @@ facts! {
         /// Whether `.ready` exists on the volume.
         ready: bool,
         /// How much of the data the kubelet deleted.
-        wiped: Is<WipedData>,
+        wiped: Literal<WipedData>,
     }
 }
 

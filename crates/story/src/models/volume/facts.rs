@@ -1,7 +1,7 @@
 //! The facts of the `volume` model.
 
 use super::input::VolumeName;
-use crate::expect::{ClaimName, ClassName, Fact, Is, Map, NodeName, Number, facts};
+use crate::expect::{ClaimName, ClassName, Fact, Literal, Map, NodeName, Number, facts};
 use crate::format::{Gibibytes, Keyword, Name, Set, Zone};
 use crate::runner::Aliases;
 use crate::unit::Unit;
@@ -19,26 +19,26 @@ facts! {
         /// PVCs by name or alias.
         claims: Map<ClaimName, ClaimFacts>,
         /// PVs, named `pv-1`, `pv-2` and so on in the order of provisioning.
-        volumes: Map<Is<VolumeName>, VolumeFacts>,
+        volumes: Map<Literal<VolumeName>, VolumeFacts>,
     }
 
     struct ClaimFacts {
-        phase: Is<PvcPhase>,
+        phase: Literal<PvcPhase>,
         /// The PV that the PVC is bound to.
-        volume: Is<VolumeName>,
+        volume: Literal<VolumeName>,
     }
 
     struct VolumeFacts {
-        phase: Is<PvPhase>,
+        phase: Literal<PvPhase>,
         /// The PVC in `claimRef`. For a Released PV, this is the deleted PVC.
         claim: ClaimName,
         storage_class_name: ClassName,
         /// The capacity.
         storage: Number<Gibibytes>,
-        access_modes: [Spanned<Is<Keyword<AccessMode>>>; 1],
-        reclaim_policy: Is<Keyword<ReclaimPolicy>>,
+        access_modes: [Spanned<Literal<Keyword<AccessMode>>>; 1],
+        reclaim_policy: Literal<Keyword<ReclaimPolicy>>,
         /// The zone in which the volume was provisioned.
-        zone: Is<Zone>,
+        zone: Literal<Zone>,
         /// The nodes that the volume is attached to.
         attached: Set<NodeName>,
         /// The pods that have the volume mounted, by node.
