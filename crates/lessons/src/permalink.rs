@@ -89,6 +89,7 @@ pub fn decode(link: &str) -> Result<(&str, &str), LinkError> {
         .strip_prefix('v')
         .and_then(|number| number.parse().ok());
     match version {
+        // `parse` also accepts other spellings, such as `v01`.
         Some(VERSION) if prefix == format!("v{VERSION}") => {}
         Some(version) if version > VERSION => {
             return Err(LinkError::UnsupportedVersion { version });

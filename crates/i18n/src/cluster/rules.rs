@@ -28,7 +28,9 @@ texts! {
             "{name} のアクセスモードは組み合わせられない。",
             "The access modes of {name} cannot be combined.";
         InvalidSize: "{name} のサイズが 0 以下。", "The size of {name} is zero or negative.";
-        ClaimNotBound: "PVC {claim} はまだバインドされていない。", "PVC {claim} is not bound.";
+        UnboundClaimImmutable:
+            "PVC {claim} はまだバインドされていない。",
+            "PVC {claim} is not bound.";
         ShrinkForbidden:
             "PVC {claim} の要求サイズは、現在の容量以下には減らせない。",
             "The request of {claim} cannot be reduced to its current capacity or below.";
@@ -321,7 +323,7 @@ texts! {
         InvalidSize:
             "PVC の要求サイズは 0 より大きくする。",
             "A PVC must request more than 0 bytes.";
-        ClaimNotBound:
+        UnboundClaimImmutable:
             "バインド前の PVC の spec は変更できない。",
             "The spec of a PVC cannot change before it is bound.";
         ShrinkForbidden:

@@ -6,7 +6,7 @@ use crate::template::fill;
 use crate::texts::texts;
 use crate::volume::Verdict;
 use crate::{Lang, Tone};
-use tsunagu_lessons::quorum::placement::{Finding, Fourth, Layout};
+use tsunagu_lessons::quorum::placement::{Finding, FourthMember, Layout};
 use tsunagu_model::quorum::{DomainKind, Domains};
 
 texts! {
@@ -121,11 +121,11 @@ pub fn verdict(layout: Layout, lang: Lang) -> Verdict {
 
 /// Returns the label for the fourth member's role.
 #[must_use]
-pub fn fourth(fourth: Fourth, lang: Lang) -> &'static str {
+pub fn fourth(fourth: FourthMember, lang: Lang) -> &'static str {
     let label = match fourth {
-        Fourth::Absent => Label::Absent,
-        Fourth::Learner => Label::Learner,
-        Fourth::Voter => Label::Voter,
+        FourthMember::Absent => Label::Absent,
+        FourthMember::Learner => Label::Learner,
+        FourthMember::Voter => Label::Voter,
     };
     label.text(lang)
 }

@@ -26,8 +26,14 @@ const REJECTIONS: [(&str, Rule); 8] = [
     ("already exists", Rule::AlreadyExists),
     ("updates to statefulset spec", Rule::ClaimTemplateImmutable),
     ("must support resize", Rule::ExpansionNotAllowed),
-    ("spec is immutable after creation", Rule::ClaimNotBound),
-    ("only bound persistent volume claims", Rule::ClaimNotBound),
+    (
+        "spec is immutable after creation",
+        Rule::UnboundClaimImmutable,
+    ),
+    (
+        "only bound persistent volume claims",
+        Rule::UnboundClaimImmutable,
+    ),
     ("can not be less than", Rule::ShrinkForbidden),
     ("must be greater than zero", Rule::InvalidSize),
     ("spec.accessModes", Rule::InvalidAccessModes),

@@ -243,7 +243,8 @@ mod tests {
             let layout = example.layout();
             let names = layout.domains().iter().map(|domain| &*domain.name);
             assert!(example.domains().eq(names));
-            assert_eq!(layout.site(3), Some("site-a"));
+            let node_a1 = 3;
+            assert_eq!(layout.site(node_a1), Some("site-a"));
         }
     }
 }

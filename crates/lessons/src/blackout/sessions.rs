@@ -73,6 +73,7 @@ pub(super) fn with_active_sessions(layout: &Layout) -> World {
         }
         world.run_until_stable();
         if let (Some(claim), Some(volume)) = (world.claim_ids().last(), world.volume_ids().last()) {
+            // Nothing has failed yet, so no step is rejected.
             let _ = start_session(&mut world, claim, volume);
         }
     }

@@ -80,6 +80,7 @@ pub(super) fn simulate(
     for (index, stage) in stages.iter().enumerate() {
         simulation.begin_stage(stage);
         simulation.advance_to(stages.get(index + 1).map_or(end_time, |next| next.at));
+        // The first stage is the outage itself. Any later ones are the recovery.
         if index == 0 {
             simulation.result.during_outage = simulation.checkpoint();
         }
@@ -300,6 +301,7 @@ impl<'l> Simulation<'l> {
         // Power, network and clock commands are never rejected.
         for event in self.cluster.apply(command).unwrap_or_default() {
             let at = event.at - self.start_time;
+            // Omit bookkeeping events, which would only clutter the report.
             if !matches!(
                 event.kind,
                 EventKind::TimePassed | EventKind::NothingToDo | EventKind::ReportedInUse

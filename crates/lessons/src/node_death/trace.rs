@@ -8,8 +8,8 @@ use tsunagu_model::cluster::{Command, PodId, Rule, VolumeId, WorkloadId, World};
 use tsunagu_model::names::NodeId;
 use tsunagu_model::time::{Millis, TimingCase};
 
-/// How long to simulate. Nothing changes after this time, as long as the user acts within the first
-/// twelve minutes.
+/// How long to simulate. Nothing changes after this time, as long as the user acts within
+/// [`MAX_FIX_DELAY_MINUTES`](super::MAX_FIX_DELAY_MINUTES).
 pub const DURATION: Millis = Millis::minutes(30);
 /// States that last less than this are too brief to draw and are omitted.
 const MIN_VISIBLE_DURATION: Millis = Millis::secs(1);

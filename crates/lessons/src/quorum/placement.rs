@@ -70,7 +70,7 @@ impl Host {
     Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, VariantArray,
 )]
 #[strum(serialize_all = "lowercase")]
-pub enum Fourth {
+pub enum FourthMember {
     /// There are only three members.
     Absent,
     /// m4 replicates the log but does not vote. This is etcd's closest equivalent of a witness.
@@ -79,9 +79,9 @@ pub enum Fourth {
     Voter,
 }
 
-impl Fourth {
+impl FourthMember {
     /// All roles.
-    pub const ALL: [Fourth; 3] = variants();
+    pub const ALL: [FourthMember; 3] = variants();
 
     /// Returns the stable slug.
     #[must_use]
@@ -109,7 +109,7 @@ pub enum Finding {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Layout {
     hosts: [Host; 4],
-    fourth: Fourth,
+    fourth: FourthMember,
 }
 
 impl Default for Layout {
@@ -117,7 +117,7 @@ impl Default for Layout {
     fn default() -> Layout {
         Layout {
             hosts: [Host::A1, Host::A1, Host::B1, Host::C1],
-            fourth: Fourth::Absent,
+            fourth: FourthMember::Absent,
         }
     }
 }
@@ -125,13 +125,17 @@ impl Default for Layout {
 impl Layout {
     /// Returns each member of the cluster with its host.
     pub fn members(self) -> impl Iterator<Item = (MemberId, Host)> {
-        let count = if self.fourth == Fourth::Absent { 3 } else { 4 };
+        let count = if self.fourth == FourthMember::Absent {
+            3
+        } else {
+            4
+        };
         (0..count).map(MemberId::numbered).zip(self.hosts)
     }
 
     /// Returns the role of the fourth member.
     #[must_use]
-    pub fn fourth(self) -> Fourth {
+    pub fn fourth(self) -> FourthMember {
         self.fourth
     }
 
@@ -146,8 +150,8 @@ impl Layout {
 
     /// Changes the role of the fourth member. A new member starts in site C.
     #[must_use]
-    pub fn with_fourth(mut self, fourth: Fourth) -> Layout {
-        if self.fourth == Fourth::Absent {
+    pub fn with_fourth(mut self, fourth: FourthMember) -> Layout {
+        if self.fourth == FourthMember::Absent {
             self.hosts[3] = Host::C1;
         }
         Layout { fourth, ..self }
@@ -177,9 +181,9 @@ impl Layout {
                 .lowest()
         };
         match self.fourth {
-            Fourth::Learner => Finding::Learner,
-            Fourth::Voter => Finding::FourVoters,
-            Fourth::Absent => point_of(DomainKind::Host)
+            FourthMember::Learner => Finding::Learner,
+            FourthMember::Voter => Finding::FourVoters,
+            FourthMember::Absent => point_of(DomainKind::Host)
                 .map(Finding::SharedHost)
                 .or(point_of(DomainKind::Site).map(Finding::MajoritySite))
                 .unwrap_or(Finding::NoSinglePoint),
@@ -210,7 +214,7 @@ impl Layout {
         let members = self.members().map(|(id, host)| {
             let name = ["m1", "m2", "m3", "m4"][id.index()];
             let dependencies = Dependencies::all([host.site(), host.domain()]);
-            if name == "m4" && self.fourth == Fourth::Learner {
+            if name == "m4" && self.fourth == FourthMember::Learner {
                 Member::learner(name, dependencies)
             } else {
                 Member::voter(name, dependencies)
@@ -259,7 +263,7 @@ mod tests {
     #[test]
     fn a_learner_changes_nothing() {
         for layout in layouts() {
-            let with_learner = layout.with_fourth(Fourth::Learner);
+            let with_learner = layout.with_fourth(FourthMember::Learner);
             assert_eq!(with_learner.single_points(), layout.single_points());
             assert_eq!(with_learner.world().votes(), layout.world().votes());
         }
@@ -268,7 +272,7 @@ mod tests {
     #[test]
     fn four_voters_in_three_sites_always_have_a_single_point() {
         for layout in layouts() {
-            let layout = layout.with_fourth(Fourth::Voter);
+            let layout = layout.with_fourth(FourthMember::Voter);
             let votes = layout.world().votes();
             assert_eq!((votes.total, votes.needed), (4, 3));
             assert!(!layout.single_points().is_empty(), "{layout:?}");
@@ -277,7 +281,7 @@ mod tests {
 
     #[test]
     fn a_layout_round_trips_through_a_link() {
-        let layout = Layout::default().with_fourth(Fourth::Learner);
+        let layout = Layout::default().with_fourth(FourthMember::Learner);
         let link = layout.permalink();
         assert_eq!(Layout::parse_permalink(permalink::body(&link)), Ok(layout));
     }

@@ -310,6 +310,7 @@ impl Request {
                 Some(chosen) if chosen.is_reserved_for(matcher) => {
                     VolumeMatch::Outranked(Preference::Reserved)
                 }
+                // A larger PV that is not reserved can only win by having fewer access modes.
                 Some(chosen) if chosen.spec.size > volume.spec.size => {
                     VolumeMatch::Outranked(Preference::FewerModes)
                 }

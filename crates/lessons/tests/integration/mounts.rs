@@ -58,7 +58,8 @@ const SKIPPED: [(&str, &str); 14] = [
     ),
 ];
 
-/// The one row that is replayed although its prefix is skipped.
+/// The one row that is replayed although its prefix is skipped. It times a bind mount that is not
+/// propagated to any container.
 const NOT_SKIPPED: &str = "TIME-bind-0ctr";
 
 #[test]

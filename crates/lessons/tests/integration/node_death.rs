@@ -130,6 +130,7 @@ fn immediate_force_delete_never_recovers() {
 
 #[test]
 fn each_wait_is_explained_by_a_rule_of_the_lesson() {
+    // An earlier fix races with the node becoming NotReady, so those outages are skipped.
     for outage in outages()
         .into_iter()
         .filter(|outage| outage.fix_delay >= Millis::minutes(2))

@@ -123,8 +123,8 @@ proptest! {
             let _ = Script::parse_permalink(body);
             let _ = blackout::state::LessonState::parse_permalink(body);
             let _ = Race::parse_permalink(body);
-let _ = WarmPool::parse_permalink(body);
-let _ = GuideRun::parse_permalink(body);
+            let _ = WarmPool::parse_permalink(body);
+            let _ = GuideRun::parse_permalink(body);
             let _ = node_death::LessonState::parse_permalink(body);
             let _ = quorum::Plan::parse_permalink(body);
             let _ = reclaim::parse_permalink(body);

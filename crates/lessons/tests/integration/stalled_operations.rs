@@ -23,7 +23,7 @@ const WAIT_AN_HOUR: Command = Command::Advance(Millis::hours(1));
 const MAX_REMAINING_SECS: u64 = 100;
 
 /// Stalls `operation` and applies `commands`. Asserts that `goal` is blocked until the operation is
-/// repaired, and is then reached soon after a backoff of `backoff_secs`.
+/// repaired, and is then reached soon after `backoff_secs`, the operation's maximum backoff.
 #[track_caller]
 fn assert_blocks(
     mut world: World,

@@ -11,7 +11,7 @@ use tour::Tour;
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::quorum::placement::{self as messages, Label};
 use tsunagu_lessons::quorum::MemberStatus;
-use tsunagu_lessons::quorum::placement::{Fourth, Host, Layout, SLUG};
+use tsunagu_lessons::quorum::placement::{FourthMember, Host, Layout, SLUG};
 use tsunagu_model::quorum::{DomainId, Domains, MemberId, Numbered, World};
 use tsunagu_ui::components::{Choice, ChoiceOption, Guide};
 use yew::prelude::*;
@@ -31,7 +31,7 @@ enum Action {
     /// Moves the selected member.
     MoveTo(Host),
     /// Adds, removes or changes the fourth member.
-    SetFourth(Fourth),
+    SetFourth(FourthMember),
     History(HistoryAction),
 }
 
@@ -152,14 +152,14 @@ struct View<'a> {
 impl View<'_> {
     fn fourth_member_choice(&self) -> Html {
         let legend = Label::Fourth.text(self.lang);
-        let options = Fourth::ALL.map(|fourth| ChoiceOption {
+        let options = FourthMember::ALL.map(|fourth| ChoiceOption {
             value: fourth.as_str().into(),
             label: messages::fourth(fourth, self.lang).into(),
         });
-        let next = Fourth::ALL
+        let next = FourthMember::ALL
             .iter()
             .position(|&fourth| self.next == Some(Action::SetFourth(fourth)));
-        let choose = |index: usize| Action::SetFourth(Fourth::ALL[index]);
+        let choose = |index: usize| Action::SetFourth(FourthMember::ALL[index]);
         html! {
             <div class="fourth">
                 <span aria-hidden="true">{ legend }</span>

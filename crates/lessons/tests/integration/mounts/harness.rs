@@ -33,6 +33,7 @@ impl Default for HostOptions {
 
 /// Returns a plain Linux (runc) template with the mount propagation named in a row's ID.
 pub(crate) fn linux_template(id: &str) -> Template {
+    // `hostshared` describes the node's mounts, not the container's propagation.
     let is_shared = id.contains("shared") && !id.ends_with("rslave") && !id.ends_with("hostshared");
     let propagation = if id.contains("rprivate") {
         MountPropagation::None

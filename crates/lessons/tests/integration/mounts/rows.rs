@@ -106,6 +106,7 @@ pub(crate) fn count_files(listing: &Value, dir: &str) -> usize {
 fn replay_removal(id: &str, row: &mut Row<'_>) {
     // Rows with the suffix `-b` measure a second attempt, after everything was unmounted.
     let retry = id.ends_with("-b");
+    // The suffixes `-go119` and `-go124` name the Go version that ran `os.RemoveAll`.
     let kind = id
         .trim_end_matches("-b")
         .trim_start_matches("RM-")
@@ -300,6 +301,7 @@ fn replay_propagation(id: &str, row: &mut Row<'_>) {
     } else {
         harness.bind(volume);
         row.compare_field("path_lookup_sees_volume", harness.sees_volume());
+        // Inside the container, the emptyDir itself counts as one more mount.
         let mounts = 1 + u64::from(harness.sees_volume());
         row.compare_field("mounts_in_container", mounts);
         harness.start_agent(pod);
@@ -343,6 +345,8 @@ fn replay_lazy_unmount(id: &str, row: &mut Row<'_>) {
     lazy_unmount_with_writer(&mut harness, volume, row);
     if id.ends_with("-teardown") {
         row.compare_removal("error", harness.remove_empty_dir());
+        // The experiment ends with four files, including those that it wrote after the unmount.
+        // `files_left` counts only the two that the modeled volume starts with.
         row.compare(
             "volume_after",
             4,
@@ -355,6 +359,7 @@ fn replay_lazy_unmount(id: &str, row: &mut Row<'_>) {
     row.compare_field("create_via_cwd", harness.write(harness.pod));
     let second = harness.second_pod();
     let both = harness.has_written(harness.pod, volume) && harness.has_written(second, volume);
+    // In the experiment, the first pod appends `late1` and `late5`, and the second `SECOND`.
     row.compare(
         "log_final",
         row.result["log_final"] == "late1 SECOND late5 ",
@@ -455,6 +460,7 @@ fn replay_ready(id: &str, row: &mut Row<'_>) {
                 row.compare_field(root_key, harness.sees_ready_file());
             }
         }
+        // `READY-inside-volume-2`: a ready file left in the volume is visible to the next pod.
         _ => {
             harness.bind(volume);
             harness.signal_ready(ReadyLocation::Volume);

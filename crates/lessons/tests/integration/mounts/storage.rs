@@ -13,6 +13,8 @@ use tsunagu_model::time::{Millis, Timing};
 const EBUSY: i32 = 16;
 /// How long an NFS client caches a failed lookup: the default of `acdirmin`.
 const NEGATIVE_CACHE_TTL: Millis = Millis(30_000);
+/// A longer delay than this is attributed to that cache. The measured delays are about 27 s.
+const MIN_CACHE_DELAY: Millis = Millis(20_000);
 /// The measured duration of a bind mount, from which the lesson's NFS mount time is estimated.
 const BIND_MOUNT: Timing = Timing {
     earliest: Millis(2),
@@ -234,7 +236,8 @@ fn replay_server_down(harness: &mut Harness, row: &mut Row<'_>) {
     harness.bind(volume);
     harness.start_agent(pod);
     harness.apply(Command::StorageDown);
-    let hangs = matches!(harness.apply(Command::Write { pod })[..], [Event::WriteBlocked { pod: blocked, .. }] if blocked == pod);
+    let events = harness.apply(Command::Write { pod });
+    let hangs = matches!(events[..], [Event::WriteBlocked { pod: blocked, .. }] if blocked == pod);
     row.compare("write", row.result["write"]["rc"] == "hung", hangs);
     let strict = harness.umount();
     let hung = row.result["umount_strict_with_blocked_writer"]["rc"] == "hung";
@@ -361,7 +364,7 @@ fn replay_negative_cache(harness: &mut Harness, volume: VolumeId, row: &mut Row<
             let in_range = millis <= NEGATIVE_CACHE_TTL.0;
             row.compare(
                 "seconds until visible",
-                millis > 20_000,
+                millis > MIN_CACHE_DELAY.0,
                 delayed && in_range,
             );
         }
@@ -377,8 +380,8 @@ fn compare_bind_mount_time(key: &str, row: &mut Row<'_>) {
 }
 
 fn compare_nfs_mount_time(row: &mut Row<'_>) {
-    // The machine is emulated, so only the ratio of an NFS mount to a bind mount is
-    // meaningful.
+    // The machine is emulated, so only the ratio of an NFS mount to a bind mount is meaningful.
+    // Each result is an array of the median, minimum and maximum.
     let mount = &row.result["mount_v3_cmd"][0];
     let bind = &row.result["bind_cmd"][0];
     let ratio = mount.as_f64().unwrap() / bind.as_f64().unwrap();

@@ -23,7 +23,7 @@ pub enum LossKind {
     /// Its PVC is gone and its reclaim policy is `Delete`: it has been deleted, or will be once
     /// detached.
     Deleted,
-    /// It will be deleted as soon as no pod holds its PVC. See [`World::is_pending_deletion`].
+    /// It will be deleted as soon as no pod uses its PVC. See [`World::is_pending_deletion`].
     PendingDeletion,
     /// Its PVC was recreated and bound to another volume, so pods start without their data.
     Replaced,

@@ -155,6 +155,7 @@ impl World {
         for in_flight in &mut world.in_flight_calls {
             let duration =
                 |timing_case| in_flight.call.kind.duration(&self.timings).at(timing_case);
+            // A call with a nonstandard duration keeps its end time too.
             if in_flight.ends_at == in_flight.started_at + duration(self.timing_case) {
                 in_flight.ends_at = in_flight.started_at + duration(timing_case);
             }

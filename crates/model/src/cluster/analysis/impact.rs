@@ -129,6 +129,7 @@ impl Forecast {
                     end: Arc::clone(&end),
                     pod,
                     successor,
+                    // Replaced below, once the times of all runs are known.
                     ready: Eta::Never,
                     blockers,
                 };
@@ -186,6 +187,7 @@ impl Impact {
                 .iter()
                 .filter(|pod| end.pods[pod.index()].is_active())
                 .count() as u32;
+            // A StatefulSet can also get stuck scaling down, because it removes pods in order.
             if active < replicas
                 || (active > replicas && workload.spec.kind == WorkloadKind::StatefulSet)
             {
@@ -200,7 +202,8 @@ impl Impact {
             let Some(id) = event.refs.pod else { continue };
             let spec = &end.pods[id.index()].spec;
             let is_new = before.pod(id).is_none();
-            // Preemption does not help a pod that is rejected in PreFilter.
+            // Preemption does not help a pod that is rejected in PreFilter. Rules are ordered by
+            // precedence, and `NodeUnavailable` is the first rule of the Filter stage.
             let reached_filter = event.refs.rule >= Some(Rule::NodeUnavailable);
             match event.kind {
                 EventKind::Unschedulable
@@ -330,6 +333,8 @@ impl World {
             (None, Some(owner)) if self.pods[pod.index()].removed => {
                 self.workload_blockers(owner.workload)
             }
+            // The old pod still exists, so report what blocks it, unless a quota prevents its
+            // replacement.
             (None, Some(owner)) => {
                 let blockers = self.workload_blockers(owner.workload);
                 let is_quota = |blocker: &Blocker| blocker.rule == Rule::QuotaExceeded;

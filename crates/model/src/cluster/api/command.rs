@@ -300,6 +300,7 @@ impl ControllerAction {
             }
             ControllerAction::Evict(_) => Actor::TaintEviction,
             ControllerAction::GarbageCollectPod(_) => Actor::PodGc,
+            // No controller is active until a leader has been elected.
             ControllerAction::AcquireLeadership => Actor::Environment,
         }
     }

@@ -27,7 +27,7 @@ pub struct Event {
 pub struct ObjectRefs {
     /// The pod.
     pub pod: Option<PodId>,
-    /// A second pod, such as the one that holds the volume.
+    /// A second pod, such as the one that uses the volume.
     pub other_pod: Option<PodId>,
     /// The node.
     pub node: Option<NodeId>,
@@ -302,7 +302,8 @@ pub enum EventKind {
     Disconnected,
     /// A machine reconnected to the API server.
     Connected,
-    /// A node became Ready.
+    /// A node resumed its heartbeats and is Ready. The count is 1 if it had been marked NotReady,
+    /// and 0 otherwise.
     NodeReady,
     /// A node's Ready condition became Unknown.
     NodeUnreachable,

@@ -74,6 +74,8 @@ impl Quantity {
             Some(rest) => split_prefix(rest, |byte| byte.is_ascii_digit()),
             None => ("", rest),
         };
+        // A well-formed suffix consists of these letters and an optional signed exponent. Whether
+        // it is a known suffix is checked below, and has its own error.
         let (_, rest) = split_prefix(suffix, |byte| b"eEinumkKMGTP".contains(&byte));
         let rest = rest.strip_prefix(['-', '+']).unwrap_or(rest);
         let (_, rest) = split_prefix(rest, |byte| byte.is_ascii_digit());

@@ -58,6 +58,7 @@ impl ResourceQuota {
             }
         }
         for claim in claims {
+            // Only pod scopes are modeled, so a quota with scopes never applies to a PVC.
             if claim.namespace == self.namespace && self.scopes.is_empty() {
                 total.add(&claim_usage(claim));
             }

@@ -47,7 +47,7 @@ rules! {
     InvalidSize "invalid-size" "kubernetes" "pkg/apis/core/validation/validation.go, storage request";
 
     /// The spec of an unbound PVC is immutable.
-    ClaimNotBound "claim-not-bound" "kubernetes" "pkg/apis/core/validation/validation.go, ValidatePersistentVolumeClaimUpdate";
+    UnboundClaimImmutable "claim-not-bound" "kubernetes" "pkg/apis/core/validation/validation.go, ValidatePersistentVolumeClaimUpdate";
     /// A PVC cannot request less than its current capacity.
     ShrinkForbidden "shrink-forbidden" "kubernetes" "pkg/apis/core/validation/validation.go, ValidatePersistentVolumeClaimUpdate";
     /// The StorageClass does not currently allow volume expansion.

@@ -244,6 +244,7 @@ impl World {
         let connected = self.connected_kubelet(&self.pods[id.index()]).is_some();
         let pod = &mut self.pods[id.index()];
         pod.process_running = false;
+        // The volumes stay mounted, and the unmount is timed from now.
         pod.mounted_at = Some(now);
         if connected {
             pod.ready = false;
@@ -268,6 +269,7 @@ impl World {
         let now = self.now;
         let pod = &mut self.pods[id.index()];
         pod.process_running = false;
+        // The volumes stay mounted, and the unmount is timed from now.
         pod.mounted_at = Some(now);
         pod.ready = false;
         pod.running_since = None;

@@ -93,6 +93,7 @@ impl World {
         let now = self.now;
         self.leader_since = now;
         self.controller.restart();
+        // The eviction and garbage collection timers count from these times, and start again.
         for node in &mut self.nodes {
             node.no_execute_since = node.no_execute_since.map(|_| now);
             node.removed_at = node.removed_at.map(|_| now);

@@ -127,9 +127,9 @@ impl World {
     }
 
     /// Updates the status of the node's pods after its kubelet reconnects.
-    pub(crate) fn resync_pod_statuses(&mut self, id: NodeId) {
+    pub(crate) fn resync_pod_statuses(&mut self, node: NodeId) {
         let now = self.now;
-        for id in self.nodes[id.index()].pods.clone() {
+        for id in self.nodes[node.index()].pods.clone() {
             let pod = &mut self.pods[id.index()];
             pod.ready = pod.process_running && pod.is_active();
             if pod.process_running {

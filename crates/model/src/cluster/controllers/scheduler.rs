@@ -148,6 +148,7 @@ impl World {
                 let pod = &mut self.pods[id.index()];
                 if pod.unschedulable != reasons {
                     pod.unschedulable = reasons;
+                    // The list of reasons is empty only if the cluster has no nodes.
                     let (rule, count) = pod
                         .unschedulable
                         .first()
@@ -467,8 +468,8 @@ impl World {
 
 /// Returns `true` if the node has one of the allowed labels, which all share one key. An empty list
 /// allows every node.
-fn topology_allows(allowed: &[Label], node: &[Label]) -> bool {
-    let matches_label = |label: &Label| Label::find(node, &label.key) == Some(&*label.value);
+fn topology_allows(allowed: &[Label], node_labels: &[Label]) -> bool {
+    let matches_label = |label: &Label| Label::find(node_labels, &label.key) == Some(&*label.value);
     allowed.is_empty() || allowed.iter().any(matches_label)
 }
 
@@ -476,8 +477,8 @@ impl VolumeSpec {
     /// Returns `true` if a node with these labels can use the volume. Only labels are checked,
     /// never the node's name.
     #[must_use]
-    pub fn is_accessible_from(&self, node: &[Label]) -> bool {
-        matches_any_term(self.node_affinity.as_deref(), node)
+    pub fn is_accessible_from(&self, node_labels: &[Label]) -> bool {
+        matches_any_term(self.node_affinity.as_deref(), node_labels)
     }
 
     /// Returns all requirements in the volume's node affinity.

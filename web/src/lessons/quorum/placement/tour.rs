@@ -2,7 +2,7 @@
 
 use super::Action;
 use tsunagu_i18n::quorum::placement::Hint;
-use tsunagu_lessons::quorum::placement::{Finding, Fourth, Host, Layout};
+use tsunagu_lessons::quorum::placement::{Finding, FourthMember, Host, Layout};
 use tsunagu_model::quorum::MemberId;
 
 /// A finding that the reader should see, and how to reach it.
@@ -18,7 +18,7 @@ enum Route {
     /// Put exactly three members on these hosts.
     Arrange([Host; 3]),
     /// Give the fourth member this role.
-    SetFourth(Fourth),
+    SetFourth(FourthMember),
 }
 
 /// The goals that have not been reached yet.
@@ -43,12 +43,12 @@ impl Default for Tour {
             goal(majority_with(Host::B2), m2_on(Host::B2), Hint::OtherSite),
             goal(
                 Finding::Learner,
-                Route::SetFourth(Fourth::Learner),
+                Route::SetFourth(FourthMember::Learner),
                 Hint::Learner,
             ),
             goal(
                 Finding::FourVoters,
-                Route::SetFourth(Fourth::Voter),
+                Route::SetFourth(FourthMember::Voter),
                 Hint::Voter,
             ),
             goal(Finding::NoSinglePoint, m2_on(Host::C1), Hint::ThreeSites),
@@ -68,8 +68,8 @@ impl Tour {
         let goal = self.0.first()?;
         let hosts = match goal.route {
             Route::SetFourth(fourth) => return Some((Action::SetFourth(fourth), goal.hint)),
-            Route::Arrange(_) if layout.fourth() != Fourth::Absent => {
-                return Some((Action::SetFourth(Fourth::Absent), Hint::RemoveFourth));
+            Route::Arrange(_) if layout.fourth() != FourthMember::Absent => {
+                return Some((Action::SetFourth(FourthMember::Absent), Hint::RemoveFourth));
             }
             Route::Arrange(hosts) => hosts,
         };
@@ -118,7 +118,7 @@ mod tests {
     fn the_tour_finishes_after_any_move() {
         for member in (0..4).map(MemberId::numbered) {
             for host in Host::ALL {
-                let add = Action::SetFourth(Fourth::Voter);
+                let add = Action::SetFourth(FourthMember::Voter);
                 assert!(follow(&[add, Action::Select(member), Action::MoveTo(host)]) > 0);
             }
         }

@@ -62,7 +62,7 @@ impl World {
             return Ok(());
         }
         if !claim.bound {
-            return reject(Rule::ClaimNotBound, refs);
+            return reject(Rule::UnboundClaimImmutable, refs);
         }
 
         let capacity = claim.capacity.as_ref();
