@@ -6,7 +6,7 @@ use crate::output::{FAILED, INCONCLUSIVE, Output};
 use crate::source;
 use crate::style::{BAD, BOLD, DIM, GOOD};
 use std::fmt::Write;
-use tsunagu_diagnose::{Action, DrainOptions, PodOutcome, Runs, Verdict};
+use tsunagu_diagnose::{Action, DrainOptions, PodOutcome, RunOutcome, Verdict};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::watch::{Label, namespaces_in_input};
 use tsunagu_kubectl::observed::Kind;
@@ -169,19 +169,19 @@ fn render_pods(out: &mut String, pods: &[PodOutcome], lang: Lang) {
         .unwrap_or(0);
     for pod in pods {
         let style = match pod.runs {
-            Runs::Yes => GOOD,
-            Runs::Unknown => BOLD,
-            Runs::Perhaps | Runs::Never => BAD,
+            RunOutcome::Yes => GOOD,
+            RunOutcome::Unknown => BOLD,
+            RunOutcome::Maybe | RunOutcome::Never => BAD,
         };
         let prefix = match (lang, pod.runs, pod.within) {
-            (Lang::En, Runs::Yes, Some(_)) => "would run ",
+            (Lang::En, RunOutcome::Yes, Some(_)) => "would run ",
             _ => "",
         };
         let _ = writeln!(
             out,
             "  {:width$}  {style}{prefix}{}{style:#}",
             name(pod),
-            pod.when(lang)
+            pod.timing_label(lang)
         );
         for reason in &pod.reasons {
             let _ = writeln!(out, "      {reason}");

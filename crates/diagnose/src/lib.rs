@@ -36,4 +36,4 @@ pub use report::{
     storage_diagnostics,
 };
 pub use simulation::Resolution;
-pub use what_if::{Action, DrainOptions, PodOutcome, Runs, Verdict, WhatIf, what_if};
+pub use what_if::{Action, DrainOptions, PodOutcome, RunOutcome, Verdict, WhatIf, what_if};

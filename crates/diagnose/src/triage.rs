@@ -166,6 +166,7 @@ fn diagnose_blocked<'s>(
         let mut namespaces = mentioned.get(object).into_iter().flatten();
         namespaces.any(|other| other.is_empty() || namespace.is_empty() || *other == namespace)
     };
+    // Omit a pod on an unreachable node if the diagnostic of another pod already mentions it.
     diagnostics.retain(|diagnostic| {
         let is_about_node = matches!(
             diagnostic.cause,
@@ -225,7 +226,8 @@ fn related_objects(evidence: &Evidence<'_>, pod: &Pod, diagnostic: &Diagnostic) 
     objects
 }
 
-/// Returns whether the diagnostic of a PVC adds nothing to that of one of `blocked_pods`.
+/// Returns whether the diagnostic of a PVC adds nothing to that of one of `blocked_pods`. A pod
+/// whose name is not in the input is assumed to use the PVC.
 fn is_covered_by_pod(diagnostic: &Diagnostic, blocked_pods: &[&Pod]) -> bool {
     let mentions = |pod: &Pod| {
         let object = Kind::Pod.format_object(&pod.meta.name);

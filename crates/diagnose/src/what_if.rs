@@ -116,7 +116,7 @@ pub struct PodOutcome {
     /// The PVCs that it mounts.
     pub claims: Vec<String>,
     /// Whether it, or its replacement, runs afterwards.
-    pub runs: Runs,
+    pub runs: RunOutcome,
     /// The earliest and latest time at which it or its replacement runs, in seconds after the
     /// action, if that is known.
     pub within: Option<[u64; 2]>,
@@ -128,12 +128,13 @@ pub struct PodOutcome {
 /// Whether a pod runs without manual action, from worst to best.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "lowercase")]
-pub enum Runs {
+pub enum RunOutcome {
     /// The pod does not run in any simulation run.
     Never,
     /// Whether the pod runs depends on the scheduler's choices, and at least one likely choice
     /// leaves it stuck.
-    Perhaps,
+    #[serde(rename = "perhaps")]
+    Maybe,
     /// Whether the pod runs depends on something that is not simulated.
     Unknown,
     /// The pod runs in every simulation run.
@@ -165,13 +166,13 @@ impl Action {
 impl PodOutcome {
     /// Returns a short label for when the pod runs, such as `within 2 minutes`.
     #[must_use]
-    pub fn when(&self, lang: Lang) -> String {
+    pub fn timing_label(&self, lang: Lang) -> String {
         let label = match (self.runs, self.within) {
-            (Runs::Yes, Some([_, latest])) => return tsunagu_i18n::why::within(latest, lang),
-            (Runs::Yes, None) => Label::RunsEventually,
-            (Runs::Unknown, _) => Label::RunsUnknown,
-            (Runs::Perhaps, _) => Label::RunsMaybe,
-            (Runs::Never, _) => Label::RunsNever,
+            (RunOutcome::Yes, Some([_, latest])) => return tsunagu_i18n::why::within(latest, lang),
+            (RunOutcome::Yes, None) => Label::RunsEventually,
+            (RunOutcome::Unknown, _) => Label::RunsUnknown,
+            (RunOutcome::Maybe, _) => Label::RunsMaybe,
+            (RunOutcome::Never, _) => Label::RunsNever,
         };
         label.text(lang).into()
     }

@@ -69,7 +69,7 @@ pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
 pub fn blocker(world: &World, blocker: &Blocker, lang: Lang) -> String {
     let template = match blocker.rule {
         // Unlike a rejection, a blocker refers to a PVC, so the name of its StorageClass is known.
-        Rule::StorageClassNotFound => Fragment::NoClass.text(lang),
+        Rule::StorageClassNotFound => Fragment::ClassNotFound.text(lang),
         rule => blocker_text(rule).text(lang),
     };
     let mut output = fill_names(world, &blocker.refs, template);
@@ -80,9 +80,9 @@ pub fn blocker(world: &World, blocker: &Blocker, lang: Lang) -> String {
             let now = world.now();
             let [from, to] = [from - now, to - now].map(|time| format_duration(time, lang));
             let fragment = if from == to {
-                Fragment::In
+                Fragment::TimeLeft
             } else {
-                Fragment::Within
+                Fragment::TimeLeftRange
             };
             fill(fragment.text(lang), &[("from", &from), ("to", &to)])
         }
@@ -208,11 +208,11 @@ texts! {
 texts! {
     /// Fragments and separators for composing messages.
     enum Fragment {
-        NoClass: "StorageClass {class} は存在しない。", "StorageClass {class} does not exist.";
+        ClassNotFound: "StorageClass {class} は存在しない。", "StorageClass {class} does not exist.";
         Space: "", " ";
         Never: "対処しない限り復旧しない。", "This will not recover without action.";
-        In: "あと {from}。", "{from} left.";
-        Within: "あと {from}から {to}。", "{from} to {to} left.";
+        TimeLeft: "あと {from}。", "{from} left.";
+        TimeLeftRange: "あと {from}から {to}。", "{from} to {to} left.";
         Seconds: "{seconds} 秒", "{seconds} s";
         Minutes: "{minutes} 分", "{minutes} min";
         MinutesSeconds: "{minutes} 分 {seconds} 秒", "{minutes} min {seconds} s";

@@ -15,7 +15,7 @@ texts! {
         Rejected: "拒否", "rejected";
         Rule: "ルール", "rule";
         Source: "出典", "source";
-        Now: "状態", "state";
+        State: "状態", "state";
         Expected: "期待", "expected";
     }
 }

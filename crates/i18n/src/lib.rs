@@ -45,7 +45,7 @@ pub use link::{invalid_link, unknown_lesson};
 /// A display language.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
 pub enum Lang {
-    /// Japanese, the language of the book.
+    /// Japanese.
     #[strum(serialize = "ja")]
     Ja,
     /// English.

@@ -163,37 +163,37 @@ texts! {
         TooEarly:
             "早すぎた。node-a はまだ Ready で、新しい Pod もそこに配置された。",
             "Too early: node-a was still Ready, so the new pod was scheduled there.";
-        Luck:
+        DeletedBeforeOutage:
             "古い Pod が止まったのは偶然で、切断の直前に削除が届いたから。1 分遅ければ二重書き込みになる。",
             "By luck, node-a saw the deletion just before the outage. A minute later, two pods would write.";
-        Shared:
+        SharedVolume:
             "Kubernetes は node-a の復帰を {grace}待つ。共有ボリュームなら、その後すぐに起動できる。",
             "Kubernetes waits {grace} for node-a. A shared volume then needs no detach.";
         BothWrite:
             "node-a の古い Pod も止まっていない。共有ボリュームは同時書き込みを防がない。",
             "The old pod has not stopped on node-a, and a shared volume lets both write.";
-        Forced:
+        ForceDeleted:
             "新しい Pod はすぐ作成される。だが node-a からのデタッチは {detach}後。",
             "The new pod is created at once, but the detach from node-a waits {detach}.";
-        ForcedShared:
+        ForceDeletedShared:
             "新しい Pod がすぐ作成され、共有ボリュームは待たずに使える。",
             "The new pod is created at once, and a shared volume needs no detach.";
         Tainted:
             "この Taint は「node-a は停止した」という宣言だ。Kubernetes は確かめずに信じる。",
             "The taint declares that node-a is off, and Kubernetes believes it without checking.";
-        Deleted:
+        NodeDeleted:
             "古い Pod は GC で削除される。デタッチはその {detach}後。",
             "The old pod is garbage collected, and the volume is detached {detach} later.";
-        DeletedShared:
+        NodeDeletedShared:
             "Node を削除すると、その Pod も GC される。",
             "Without its Node, the old pod is garbage collected.";
         Repaired:
             "node-a 自身が、古い Pod の停止を報告する。",
             "node-a itself confirms that the old pod stopped.";
-        InTime:
+        RepairedBeforeEviction:
             "間に合った。Pod はまだ退避されていない。",
             "You were in time: the pod had not been evicted yet.";
-        Race:
+        RepairRacesEviction:
             "Pod の退避前に node-a が復帰すれば、復旧する。",
             "It does if node-a returns before the pod is evicted.";
         StillRunning:
@@ -416,7 +416,7 @@ fn reason(simulation: &Simulation, guess: Guess) -> Reason {
         (Risk::Damage(Damage::ConcurrentWriters), _) => Reason::StillRunning,
         (Risk::Damage(Damage::DetachedWhileMounted), _) => Reason::DetachedWhileRunning,
         (Risk::SharedWriters, _) => Reason::BothWrite,
-        (Risk::Unconfirmed, Some(_)) => Reason::Luck,
+        (Risk::Unconfirmed, Some(_)) => Reason::DeletedBeforeOutage,
         _ if trace.waits_for(Rule::NodeUnreachable) => Reason::TooEarly,
         _ if *outage == QUIZ && guess == Guess::ElevenMinutes => Reason::NotElevenMinutes,
         (_, None) => match outage.workload {
@@ -424,17 +424,17 @@ fn reason(simulation: &Simulation, guess: Guess) -> Reason {
             Workload::StatefulSet => Reason::UniqueIdentity,
             Workload::Deployment => Reason::StillAttached,
         },
-        _ if !result.outcome.certain => Reason::Race,
-        _ if result.recovers_unaided() => Reason::Shared,
+        _ if !result.outcome.certain => Reason::RepairRacesEviction,
+        _ if result.recovers_unaided() => Reason::SharedVolume,
         _ => match outage.fix {
-            Fix::Wait => Reason::Shared,
-            Fix::ForceDelete if outage.shared => Reason::ForcedShared,
-            Fix::ForceDelete => Reason::Forced,
+            Fix::Wait => Reason::SharedVolume,
+            Fix::ForceDelete if outage.shared => Reason::ForceDeletedShared,
+            Fix::ForceDelete => Reason::ForceDeleted,
             Fix::Taint => Reason::Tainted,
-            Fix::DeleteNode if outage.shared => Reason::DeletedShared,
-            Fix::DeleteNode => Reason::Deleted,
+            Fix::DeleteNode if outage.shared => Reason::NodeDeletedShared,
+            Fix::DeleteNode => Reason::NodeDeleted,
             Fix::Repair if trace.waits_for(Rule::TerminationUnconfirmed) => Reason::Repaired,
-            Fix::Repair => Reason::InTime,
+            Fix::Repair => Reason::RepairedBeforeEviction,
         },
     }
 }

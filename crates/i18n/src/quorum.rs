@@ -137,13 +137,13 @@ pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
 
     let template = match rejection {
         Rejection::UnknownDomain { name: Some(name) } => {
-            args.other(RejectionText::UnknownDomain, name)
+            args.other(RejectionText::UnknownDomainName, name)
         }
-        Rejection::UnknownDomain { name: None } => RejectionText::NoSuchDomain,
+        Rejection::UnknownDomain { name: None } => RejectionText::UnknownDomainId,
         Rejection::UnknownMember { name: Some(name) } => {
-            args.other(RejectionText::UnknownMember, name)
+            args.other(RejectionText::UnknownMemberName, name)
         }
-        Rejection::UnknownMember { name: None } => RejectionText::NoSuchMember,
+        Rejection::UnknownMember { name: None } => RejectionText::UnknownMemberId,
         Rejection::MemberExists { member } => args.member(RejectionText::MemberExists, *member),
         Rejection::TooManyMembers => RejectionText::TooManyMembers,
         Rejection::MemberDown { member } => args.member(RejectionText::MemberDown, *member),

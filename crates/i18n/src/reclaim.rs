@@ -240,6 +240,7 @@ fn verdict_texts(world: &World) -> VerdictTexts {
     }
 
     let mut texts = match DataLocation::from_world(world) {
+        // Deleted PVCs stay in the world, so a second one means that the PVC was recreated.
         DataLocation::Claimed if world.claims().count() > 1 => {
             VerdictTexts::success(Summary::Recovered, Reason::Recovered)
         }

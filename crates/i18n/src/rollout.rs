@@ -37,7 +37,7 @@ texts! {
         Scenario: "設定 → 新 Pod のノード", "Configuration → node of the new pod";
         Result: "結果", "Result";
         Downtime: "停止時間", "Downtime";
-        Never: "なし", "none";
+        NoDowntime: "なし", "none";
         Deadlock: "デッドロック", "deadlock";
     }
 }
@@ -142,7 +142,7 @@ pub fn setup(setup: Setup, lang: Lang) -> &'static str {
 #[must_use]
 pub fn duration_range(typical: Millis, min: Millis, max: Millis, lang: Lang) -> String {
     if max == Millis::ZERO {
-        return Label::Never.text(lang).to_owned();
+        return Label::NoDowntime.text(lang).to_owned();
     }
     let [typical, min, max] = [typical, min, max].map(|time| format_duration(time, lang));
     let values = [("typical", &*typical), ("min", &min), ("max", &max)];

@@ -134,7 +134,7 @@ texts! {
         ReservedForOther:
             "claimRef が指す PVC にしかバインドされない。",
             "It binds only to the PVC named in its claimRef.";
-        Reserved:
+        ReservedForClaim:
             "claimRef でこの PVC を指す PV が優先される。",
             "A PV whose claimRef names the PVC is preferred.";
         FewerModes:
@@ -314,7 +314,7 @@ fn claim_verdict(request: &Request, result: &MatchResult) -> VerdictTexts {
                 .quantity()
                 .is_ok_and(|size| size == VOLUMES[index].quantity());
             let reason = if !VOLUMES[index].claim.is_empty() {
-                Reason::Reserved
+                Reason::ReservedForClaim
             } else if request.waits_for_consumer() {
                 Reason::DelayedBinding
             } else if is_exact {
@@ -367,7 +367,7 @@ pub fn preference(preference: Preference, lang: Lang) -> &'static str {
 
 fn preference_reason(preference: Preference) -> Reason {
     match preference {
-        Preference::Reserved => Reason::Reserved,
+        Preference::Reserved => Reason::ReservedForClaim,
         Preference::FewerModes => Reason::FewerModes,
         Preference::Smaller => Reason::Smaller,
     }

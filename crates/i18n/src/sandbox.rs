@@ -69,10 +69,10 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
         Event::NothingToDo => EventText::NothingToDo,
         Event::TemplateEdited {
             makes_stale: true, ..
-        } => EventText::TemplateOutdatedPool,
+        } => EventText::TemplateSpecEdited,
         Event::TemplateEdited {
             makes_stale: false, ..
-        } => EventText::TemplateEdited,
+        } => EventText::TemplateAnnotationEdited,
         Event::PoolEdited { .. } => EventText::PoolEdited,
         Event::PoolDeleted => EventText::PoolDeleted,
         Event::PoolMemberCreated { .. } => EventText::PoolMemberCreated,
@@ -257,25 +257,25 @@ pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
     let template = match rejection.rule {
         Rule::UnknownClaim => choose(
             refs.claim.is_some(),
-            RejectionText::UnknownClaim,
-            RejectionText::NoClaim,
+            RejectionText::ClaimDeleted,
+            RejectionText::ClaimNotFound,
         ),
         Rule::UnknownSandbox => choose(
             refs.sandbox.is_some(),
-            RejectionText::UnknownSandbox,
-            RejectionText::NoSandbox,
+            RejectionText::SandboxDeleted,
+            RejectionText::SandboxNotFound,
         ),
         Rule::UnknownPod => choose(
             refs.pod.is_some(),
-            RejectionText::UnknownPod,
-            RejectionText::NoPod,
+            RejectionText::PodDeleted,
+            RejectionText::PodNotFound,
         ),
         Rule::UnknownVolume => choose(
             refs.volume.is_some(),
-            RejectionText::UnknownVolume,
-            RejectionText::NoVolume,
+            RejectionText::VolumeDeleted,
+            RejectionText::VolumeNotFound,
         ),
-        Rule::UnknownNode => RejectionText::UnknownNode,
+        Rule::UnknownNode => RejectionText::NodeNotFound,
         Rule::ClaimExists => RejectionText::ClaimExists,
         Rule::VolumeExists => RejectionText::VolumeExists,
         Rule::BidirectionalUnsupported => RejectionText::BidirectionalUnsupported,
@@ -303,13 +303,13 @@ pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
         Rule::Busy => RejectionText::Busy,
         Rule::NotVisible => choose(
             refs.volume.is_some(),
-            RejectionText::NotVisible,
-            RejectionText::NothingVisible,
+            RejectionText::VolumeNotVisible,
+            RejectionText::NoVolumeVisible,
         ),
         Rule::ClaimFinalizer => choose(
             refs.claim.is_some(),
-            RejectionText::NoFinalizerLeft,
-            RejectionText::ClaimFinalizer,
+            RejectionText::MountWithoutFinalizer,
+            RejectionText::CreateWithoutFinalizer,
         ),
         Rule::MountBeforeOwnership => RejectionText::MountBeforeOwnership,
         Rule::PodUnprotected => RejectionText::PodUnprotected,

@@ -4,7 +4,7 @@
 use crate::page::{View, ViewProps};
 use crate::route::WhatIfAction;
 use std::collections::BTreeMap;
-use tsunagu_diagnose::{Action, NodeOverview, NodeState, PodOutcome, Runs, VolumeOverview};
+use tsunagu_diagnose::{Action, NodeOverview, NodeState, PodOutcome, RunOutcome, VolumeOverview};
 use tsunagu_i18n::watch::{self as messages, Label};
 use tsunagu_i18n::{Lang, why};
 use tsunagu_ui::components::{Disk, Icon, Pods, Shape};
@@ -213,13 +213,13 @@ fn what_if(view: &View, node: &NodeOverview, kind: WhatIfAction) -> Html {
     let row = |pod: &PodOutcome| {
         // `data-resolution` takes the serialized names of `Resolution`.
         let resolution = match pod.runs {
-            Runs::Yes => "itself",
-            Runs::Unknown => "unknown",
-            Runs::Perhaps | Runs::Never => "never",
+            RunOutcome::Yes => "itself",
+            RunOutcome::Unknown => "unknown",
+            RunOutcome::Maybe | RunOutcome::Never => "never",
         };
         html! {
             <li data-resolution={resolution}>
-                <strong>{ pod.when(lang) }</strong>
+                <strong>{ pod.timing_label(lang) }</strong>
                 <span>
                     <b>{ &pod.namespace }{ "/" }{ &pod.pod }</b>
                     { " " }

@@ -177,6 +177,7 @@ fn has_unknown_retention(input: &ObservedState, claim: &Claim) -> bool {
         .pods
         .iter()
         .filter(|pod| pod.meta.namespace == *namespace && pod.mounts(claim.name()));
+    // A StatefulSet names each PVC `<template>-<pod>`.
     let mut owners = consumers
         .filter(|pod| claim.name().ends_with(pod.name()))
         .filter_map(|pod| pod.controller());

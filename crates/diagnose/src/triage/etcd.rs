@@ -187,6 +187,7 @@ fn diagnose_member_mismatch(etcd: &Etcd) -> Option<Diagnostic> {
 fn diagnose_quorum(etcd: &Etcd, voters: &Voters<'_>) -> Option<Diagnostic> {
     let Voters { total, up, .. } = *voters;
     let endpoints = &voters.endpoints;
+    // A single unreachable endpoint says nothing about the other members.
     if endpoints.len() <= 1 && up == 0 {
         return None;
     }

@@ -28,6 +28,7 @@ pub(super) fn diagnose_unexplained(
         let objects = diagnostic.reasons.iter().flat_map(|reason| &reason.objects);
         for object in objects.chain([&diagnostic.object]) {
             mentioned.insert((diagnostic.namespace.as_str(), object.as_str()));
+            // Also match an object whose namespace is not in the input.
             mentioned.insert(("", object.as_str()));
         }
     }

@@ -121,6 +121,7 @@ fn is_resolved(evidence: &Evidence<'_>, event: &Event) -> bool {
 fn report_failed_creation(latest: &Event, repeated: bool) -> Diagnostic {
     let kind = latest.kind;
     let name = latest.name.as_str();
+    // Object names cannot contain spaces, so such a match is some other part of the message.
     let name_in_message = |key: &str| latest.message.get(key).filter(|name| !name.contains(' '));
     let error = latest.message.error();
     let (object, object_name) = match (name_in_message("claim"), name_in_message("pod")) {
@@ -141,6 +142,7 @@ fn report_failed_creation(latest: &Event, repeated: bool) -> Diagnostic {
         )
     };
 
+    // The StatefulSet controller reports "pvc NAME is being deleted" for a Terminating PVC.
     let cause = if error.starts_with("pvc ") && error.contains("is being deleted") {
         Cause::InUseProtection
     } else if name_in_message("claim").is_some()

@@ -2,7 +2,7 @@
 
 use super::simulation::Simulation;
 use super::target::{Target, belongs_to_node};
-use super::{Action, PodOutcome, Runs, Verdict, WhatIf, gaps};
+use super::{Action, PodOutcome, RunOutcome, Verdict, WhatIf, gaps};
 use crate::convert::Index;
 use crate::fix;
 use crate::simulation::coverage::Gap;
@@ -40,7 +40,7 @@ impl Report<'_, '_> {
         pods.sort_by(|a, b| (a.runs, &a.namespace, &a.pod).cmp(&(b.runs, &b.namespace, &b.pod)));
 
         if let Action::Cordon(_) = self.action {
-            pods.retain(|pod| pod.runs != Runs::Yes);
+            pods.retain(|pod| pod.runs != RunOutcome::Yes);
             let headline = localized!(
                 "安全: cordon で停止する Pod はありません。",
                 "Safe: cordoning a node does not stop any pods."
@@ -201,14 +201,14 @@ impl Report<'_, '_> {
         }
         let (runs, within, impact_to_explain) = match (likely.ready, arbitrary.ready) {
             (Eta::Within(from, to), Eta::Within(other_from, other_to)) if gaps.is_empty() => (
-                Runs::Yes,
+                RunOutcome::Yes,
                 Some([from.min(other_from), to.max(other_to)]),
                 likely,
             ),
-            (Eta::Within(..), _) => (Runs::Unknown, None, arbitrary),
-            _ if awaits_resync => (Runs::Unknown, None, likely),
-            (Eta::Never, Eta::Never) => (Runs::Never, None, likely),
-            _ => (Runs::Perhaps, None, likely),
+            (Eta::Within(..), _) => (RunOutcome::Unknown, None, arbitrary),
+            _ if awaits_resync => (RunOutcome::Unknown, None, likely),
+            (Eta::Never, Eta::Never) => (RunOutcome::Never, None, likely),
+            _ => (RunOutcome::Maybe, None, likely),
         };
         all_gaps.extend(gaps);
 
@@ -306,6 +306,7 @@ impl Report<'_, '_> {
         let count = blocker.refs.count;
         let find_claim = |name| world.claim(world.claim_named(&pod.spec.namespace, name)?);
         Some(match blocker.rule {
+            // The simulation stalls unhealthy pods itself, so these rules are not the real cause.
             Rule::Stalled | Rule::TaintTolerated if self.simulation.unhealthy.contains(&id) => {
                 localized!(
                     "{name} は現在 Ready ではありません。",
@@ -427,7 +428,7 @@ impl Report<'_, '_> {
         let Some((world, blockers)) = &self.simulation.likely.incomplete_scale else {
             return Vec::new();
         };
-        if pods.iter().any(|pod| pod.runs <= Runs::Perhaps) {
+        if pods.iter().any(|pod| pod.runs <= RunOutcome::Maybe) {
             return Vec::new();
         }
         let object = self.action.object();
@@ -476,23 +477,23 @@ impl Report<'_, '_> {
             pod: name, runs, ..
         } = pods.first()?;
         match (runs, pods.iter().filter(|pod| pod.runs == *runs).count()) {
-            (Runs::Never, 1) => Some(localized!(
+            (RunOutcome::Never, 1) => Some(localized!(
                 "{name} は、対処しない限り起動しません。",
                 "{name} would not run without manual action."
             )),
-            (Runs::Never, count) => Some(localized!(
+            (RunOutcome::Never, count) => Some(localized!(
                 "{count} 個の Pod が、対処しない限り起動しません。",
                 "{count} pods would not run without manual action."
             )),
-            (Runs::Perhaps, 1) => Some(localized!(
+            (RunOutcome::Maybe, 1) => Some(localized!(
                 "{name} は、スケジューリング次第で起動しません。",
                 "{name} might not run, depending on scheduling."
             )),
-            (Runs::Perhaps, count) => Some(localized!(
+            (RunOutcome::Maybe, count) => Some(localized!(
                 "{count} 個の Pod が、スケジューリング次第で起動しません。",
                 "{count} pods might not run, depending on scheduling."
             )),
-            (Runs::Unknown | Runs::Yes, _) => None,
+            (RunOutcome::Unknown | RunOutcome::Yes, _) => None,
         }
     }
 

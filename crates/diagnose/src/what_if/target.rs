@@ -24,6 +24,7 @@ impl<'s> Target<'s> {
     /// or is ambiguous.
     pub(super) fn resolve(index: &Index<'s>, action: &Action) -> Result<Target<'s>, Text> {
         let observed = index.observed;
+        // A node without a status is only referred to by another object.
         let nodes = observed.nodes.iter().filter(|node| node.status.is_some());
         let mut target = Target::default();
         match action {
@@ -52,6 +53,7 @@ impl<'s> Target<'s> {
                 name,
                 ..
             } => {
+                // Scaling needs the manifest. A table row does not include the strategy.
                 let manifests = observed
                     .workloads(*kind)
                     .iter()

@@ -244,6 +244,7 @@ fn inconsistent_states_can_be_diagnosed() {
         let observed = read(&text);
         for diagnostic in diagnose_all(&observed, Lang::En).items {
             let output = format!("{diagnostic:?} {:?}", pictures(&observed, &diagnostic));
+            // Placeholders start with a control character, which `Debug` escapes.
             assert!(
                 !output.contains("\\u{"),
                 "a placeholder name leaked: {output}"

@@ -6,7 +6,7 @@ use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
 
 /// One input of a case, and its diagnostics.
-struct Diagnosed {
+struct DiagnosedInput {
     /// The case and the format, as `case/format`.
     name: String,
     text: String,
@@ -14,14 +14,14 @@ struct Diagnosed {
 }
 
 /// Diagnoses every Kubernetes case in every format.
-fn diagnose_cases(lang: Lang) -> Vec<Diagnosed> {
+fn diagnose_cases(lang: Lang) -> Vec<DiagnosedInput> {
     let mut diagnosed = Vec::new();
     for case in all_cases() {
         if case.expected["object"] == "etcd" {
             continue;
         }
         for input in case.inputs() {
-            diagnosed.push(Diagnosed {
+            diagnosed.push(DiagnosedInput {
                 name: format!("{}/{}", case.name, input.format),
                 diagnostics: diagnose_all(&read(&input.text), lang),
                 text: input.text,
@@ -33,12 +33,13 @@ fn diagnose_cases(lang: Lang) -> Vec<Diagnosed> {
 
 #[test]
 fn placeholder_names_never_appear_in_output() {
-    for Diagnosed {
+    for DiagnosedInput {
         name,
         text,
         diagnostics,
     } in Lang::ALL.into_iter().flat_map(diagnose_cases)
     {
+        // Placeholders start with a control character, which JSON escapes.
         assert!(
             !serde_json::to_string(&diagnostics)
                 .expect("JSON")
@@ -61,7 +62,7 @@ fn placeholder_names_never_appear_in_output() {
 #[test]
 fn stuck_object_cites_lines_and_has_a_complete_or_manual_fix() {
     let mut violations = Vec::new();
-    for Diagnosed {
+    for DiagnosedInput {
         name, diagnostics, ..
     } in diagnose_cases(Lang::En)
     {
@@ -74,6 +75,7 @@ fn stuck_object_cites_lines_and_has_a_complete_or_manual_fix() {
                 .fixes
                 .iter()
                 .any(|fix| !fix.manual || !fix.manual_steps.is_empty());
+            // The caveat about what the input does not show has no line to cite.
             let cites_lines = diagnostic.reasons.iter().all(|reason| {
                 !reason.lines.is_empty() || reason.message.ends_with("before you apply a fix.")
             });

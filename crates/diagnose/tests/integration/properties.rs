@@ -344,6 +344,7 @@ fn output_that_is_in_the_input_is_not_requested() {
             };
             for step in diagnose_all(&read_sections(&case, &subset), Lang::En).next_steps {
                 let redundant = match step.command.split(' ').collect::<Vec<_>>()[1..] {
+                    // Watching, or listing all namespaces, can show more than the input does.
                     [.., "-w" | "-A"] => false,
                     ["get", .., "yaml"] => subset.contains(&"yaml"),
                     ["describe", kind, name, ..] => {

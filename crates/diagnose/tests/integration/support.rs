@@ -187,6 +187,7 @@ pub(crate) fn grade(
         Grade::Vague
     };
 
+    // An expected object such as `pod/?` has no name in the input, so any diagnostic matches.
     let is_subject = |diagnostic: &&Value| {
         object.ends_with('?')
             || object_name(object) == object_name(diagnostic["object"].as_str().unwrap())

@@ -4,7 +4,7 @@
 use crate::support::recorded_dump;
 use serde_json::{Value, json};
 use tsunagu_diagnose::{
-    Action, DrainOptions, Resolution, Runs, Verdict, WhatIf, storage_diagnostics, what_if,
+    Action, DrainOptions, Resolution, RunOutcome, Verdict, WhatIf, storage_diagnostics, what_if,
 };
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::observed::Kind;
@@ -155,7 +155,7 @@ fn drain(change: impl FnOnce(&mut Vec<Value>)) -> WhatIf {
     predict(&drain_action("a"), change)
 }
 
-fn runs_after_drain(change: impl FnOnce(&mut Vec<Value>)) -> Vec<Runs> {
+fn runs_after_drain(change: impl FnOnce(&mut Vec<Value>)) -> Vec<RunOutcome> {
     drain(change).pods.iter().map(|pod| pod.runs).collect()
 }
 
@@ -225,14 +225,14 @@ fn taints_and_affinities_determine_whether_a_pod_is_rescheduled() {
     let taint = |items: &mut Vec<Value>| {
         items[NODE_B]["spec"]["taints"] = json!([{"key": "gpu", "effect": "NoSchedule"}])
     };
-    assert_eq!(runs_after_drain(|_| ()), [Runs::Yes]);
-    assert_eq!(runs_after_drain(taint), [Runs::Never]);
+    assert_eq!(runs_after_drain(|_| ()), [RunOutcome::Yes]);
+    assert_eq!(runs_after_drain(taint), [RunOutcome::Never]);
     let tolerated = runs_after_drain(|items| {
         taint(items);
         items[POD]["spec"]["tolerations"] = json!([{"key": "gpu", "operator": "Exists"}]);
     });
-    assert_eq!(tolerated, [Runs::Yes]);
-    for (terms, runs) in [(&["a"][..], Runs::Never), (&["a", "b"], Runs::Yes)] {
+    assert_eq!(tolerated, [RunOutcome::Yes]);
+    for (terms, runs) in [(&["a"][..], RunOutcome::Never), (&["a", "b"], RunOutcome::Yes)] {
         assert_eq!(
             runs_after_drain(
                 |items| items[VOLUME]["spec"]["nodeAffinity"]["required"] = racks(terms)
@@ -252,9 +252,9 @@ fn taints_and_affinities_determine_whether_a_pod_is_rescheduled() {
 #[test]
 fn unsimulated_pods_use_resources_and_attachment_slots() {
     for (resource, amount, runs) in [
-        ("cpu", "1.5", Runs::Yes),
-        ("cpu", "1501m", Runs::Never),
-        ("memory", "3100Mi", Runs::Never),
+        ("cpu", "1.5", RunOutcome::Yes),
+        ("cpu", "1501m", RunOutcome::Never),
+        ("memory", "3100Mi", RunOutcome::Never),
     ] {
         let prediction = runs_after_drain(|items| {
             items[OTHER_POD]["spec"]["containers"][0]["resources"]["requests"][resource] =
@@ -262,7 +262,7 @@ fn unsimulated_pods_use_resources_and_attachment_slots() {
         });
         assert_eq!(prediction, [runs], "{resource} {amount}");
     }
-    for (count, runs) in [(1, Runs::Never), (2, Runs::Yes)] {
+    for (count, runs) in [(1, RunOutcome::Never), (2, RunOutcome::Yes)] {
         let spec = json!({"drivers": [{"name": "disk", "allocatable": {"count": count}}]});
         let csi_node = json!({"kind": "CSINode", "metadata": {"name": "b"}, "spec": spec});
         assert_eq!(runs_after_drain(|items| items.push(csi_node)), [runs]);
@@ -274,20 +274,20 @@ fn the_owner_decides_whether_a_pod_is_recreated() {
     let with_owners = |owners: Value| {
         runs_after_drain(|items| items[POD]["metadata"]["ownerReferences"] = owners)
     };
-    assert_eq!(with_owners(json!([])), [Runs::Never]);
+    assert_eq!(with_owners(json!([])), [RunOutcome::Never]);
     assert_eq!(
         with_owners(json!([{"kind": "Cluster", "name": "db"}])),
-        [Runs::Unknown]
+        [RunOutcome::Unknown]
     );
     assert_eq!(
         with_owners(
             json!([{"apiVersion": "apps.kruise.io/v1", "kind": "StatefulSet", "name": "db"}])
         ),
-        [Runs::Unknown]
+        [RunOutcome::Unknown]
     );
     assert_eq!(
         with_owners(json!([{"kind": "StatefulSet", "name": "db", "uid": "1"}])),
-        [Runs::Never]
+        [RunOutcome::Never]
     );
     assert_eq!(
         with_owners(json!([{"kind": "DaemonSet", "name": "db"}])),
@@ -341,7 +341,7 @@ fn pods_compete_for_both_cpu_and_memory() {
             items.extend(db("third", "a"));
             items[POD]["spec"]["containers"][0]["resources"]["requests"][resource] = amount.into();
         });
-        assert_eq!(prediction, [Runs::Perhaps, Runs::Unknown], "{resource}");
+        assert_eq!(prediction, [RunOutcome::Maybe, RunOutcome::Unknown], "{resource}");
     }
 }
 
@@ -364,7 +364,7 @@ fn anti_affinity_of_operator_pods_and_node_name_affinity_are_honored() {
     let pinned = runs_after_drain(|items| {
         items[POD]["spec"]["affinity"]["nodeAffinity"][REQUIRED]["nodeSelectorTerms"] = terms
     });
-    assert_eq!([anti_affinity, pinned], [[Runs::Never]; 2]);
+    assert_eq!([anti_affinity, pinned], [[RunOutcome::Never]; 2]);
 }
 
 #[test]
@@ -384,7 +384,7 @@ fn an_ephemeral_volume_does_not_pin_its_pod_and_a_crashing_pod_may_crash_again()
         items[POD]["status"]["containerStatuses"] =
             json!([{"state": {"terminated": {"reason": "Error"}}}])
     });
-    assert_eq!([ephemeral, crashed], [[Runs::Yes], [Runs::Unknown]]);
+    assert_eq!([ephemeral, crashed], [[RunOutcome::Yes], [RunOutcome::Unknown]]);
 }
 
 #[test]
@@ -408,7 +408,7 @@ fn every_obstacle_to_rescheduling_is_detected() {
             }
         },
     ];
-    assert_eq!(changes.map(runs_after_drain), [[Runs::Never]; 5]);
+    assert_eq!(changes.map(runs_after_drain), [[RunOutcome::Never]; 5]);
 }
 
 #[test]
@@ -1078,7 +1078,7 @@ fn a_forbidden_or_truncated_list_is_not_treated_as_empty() {
 }
 
 #[test]
-fn a_replacement_inherits_resources_from_a_webhook_but_not_from_an_old_limit_range_or_a_resize() {
+fn a_replacement_inherits_only_resources_that_a_webhook_set() {
     // The running pod requests 2 CPUs, and only 1500m is free on `b`.
     let predict = |template: Value, metadata: Value| {
         drain(|items| {

@@ -73,27 +73,27 @@ texts! {
 texts! {
     /// The reason for an outcome, and the takeaway.
     enum Reason {
-        Correct: "Pod が止まる前に、アンマウントしたため。", "The volume was unmounted before the pod stopped.";
-        ClaimFinalizer:
+        NoDeviation: "Pod が止まる前に、アンマウントしたため。", "The volume was unmounted before the pod stopped.";
+        SkippedClaimFinalizer:
             "SandboxClaim と一緒に Pod も削除され、アンマウントが間に合わなかった。",
             "Deleting the SandboxClaim deleted the pod immediately, before the unmount.";
-        PodFinalizer:
+        SkippedPodFinalizer:
             "Pod の finalizer が残すのは Pod オブジェクトだけで、ファイルは守っていない。",
             "The pod finalizer keeps only the Pod object. It was not protecting the files.";
-        Mount:
+        SkippedMount:
             "ボリュームがなく、Pod と一緒に消える emptyDir に書いていた。",
             "With no volume mounted, it wrote to the emptyDir, which goes with the pod.";
-        Ready: "開始の合図の .ready を待ち続けた。", "Its agent kept waiting for the .ready signal.";
-        StopAgent:
+        SkippedReady: "開始の合図の .ready を待ち続けた。", "Its agent kept waiting for the .ready signal.";
+        SkippedStopAgent:
             "umount -l は、すでに使っているプロセスの書き込みを止めない。",
             "umount -l does not stop a process that already uses the volume.";
-        Unmount:
+        SkippedUnmount:
             "kubelet は emptyDir を再帰的に削除し、マウントの中まで消した。",
             "The kubelet deleted the emptyDir recursively, including the volume mounted in it.";
         StillMounted:
             "{pod} はマウントしたまま、まだ動いている。",
             "{pod} is still running with the volume mounted.";
-        Release:
+        SkippedRelease:
             "finalizer がある限り SandboxClaim の削除は完了せず、Pod も残る。",
             "The finalizer blocks deletion of the SandboxClaim, so its pod stays too.";
         Drain:
@@ -192,17 +192,17 @@ fn verdict(run: &GuideRun, lang: Lang) -> Verdict {
         Outcome::NeverTerminates => Summary::NeverTerminates,
     };
     let reason = match run.cause() {
-        None => Reason::Correct,
+        None => Reason::NoDeviation,
         Some(Deviation::Drain) => Reason::Drain,
         Some(Deviation::Skip(step)) => match step {
-            GuideStep::ClaimFinalizer => Reason::ClaimFinalizer,
-            GuideStep::PodFinalizer => Reason::PodFinalizer,
-            GuideStep::Mount => Reason::Mount,
-            GuideStep::Ready => Reason::Ready,
-            GuideStep::StopAgent => Reason::StopAgent,
-            GuideStep::Unmount if outcome == Outcome::FilesWiped => Reason::Unmount,
+            GuideStep::ClaimFinalizer => Reason::SkippedClaimFinalizer,
+            GuideStep::PodFinalizer => Reason::SkippedPodFinalizer,
+            GuideStep::Mount => Reason::SkippedMount,
+            GuideStep::Ready => Reason::SkippedReady,
+            GuideStep::StopAgent => Reason::SkippedStopAgent,
+            GuideStep::Unmount if outcome == Outcome::FilesWiped => Reason::SkippedUnmount,
             GuideStep::Unmount => Reason::StillMounted,
-            GuideStep::Release => Reason::Release,
+            GuideStep::Release => Reason::SkippedRelease,
         },
     };
     Verdict {

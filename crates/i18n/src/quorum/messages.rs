@@ -81,12 +81,12 @@ texts! {
 texts! {
     /// The message for each rejection.
     pub(crate) enum RejectionText {
-        UnknownDomain:
+        UnknownDomainName:
             "障害ドメイン {other} は存在しない。",
             "Failure domain {other} does not exist.";
-        NoSuchDomain: "その障害ドメインは存在しない。", "The failure domain does not exist.";
-        UnknownMember: "メンバー {other} は存在しない。", "Member {other} does not exist.";
-        NoSuchMember: "そのメンバーは存在しない。", "The member does not exist.";
+        UnknownDomainId: "その障害ドメインは存在しない。", "The failure domain does not exist.";
+        UnknownMemberName: "メンバー {other} は存在しない。", "Member {other} does not exist.";
+        UnknownMemberId: "そのメンバーは存在しない。", "The member does not exist.";
         MemberExists: "メンバー {member} はすでに存在する。", "Member {member} already exists.";
         TooManyMembers:
             "このモデルで扱えるメンバーは 64 台まで。",
@@ -217,7 +217,7 @@ texts! {
 
 texts! {
     /// Messages that compare two placements under the same failures.
-    pub(crate) enum Changed {
+    pub(crate) enum ComparisonText {
         Replayed: "{domains} の障害をこの配置で再現した。", "Replayed the failure of {domains}.";
         WritesContinue:
             "{other}では止まっていた。",

@@ -1,6 +1,6 @@
 //! The verdict on the cluster: which members accept writes, and what quorum requires.
 
-use super::messages::{Changed, StatusText};
+use super::messages::{ComparisonText, StatusText};
 use super::{TemplateArgs, placement_name};
 use crate::template::fill;
 use crate::volume::Verdict;
@@ -102,15 +102,15 @@ pub fn verdict_after_change(before: (Preset, &World), now: &World, lang: Lang) -
         needed: now.votes().needed,
         ..TemplateArgs::default()
     };
-    let render = |text: Changed| args.fill(text.text(lang), now, lang);
+    let render = |text: ComparisonText| args.fill(text.text(lang), now, lang);
     let comparison = match (before.leader(), now.leader()) {
-        (None, Some(_)) => render(Changed::WritesContinue),
-        (Some(_), None) if args.needed > args.needed_before => render(Changed::MoreNeeded),
-        (Some(_), None) => render(Changed::WritesStop),
+        (None, Some(_)) => render(ComparisonText::WritesContinue),
+        (Some(_), None) if args.needed > args.needed_before => render(ComparisonText::MoreNeeded),
+        (Some(_), None) => render(ComparisonText::WritesStop),
         _ => verdict.reason,
     };
     Verdict {
-        reason: [render(Changed::Replayed), comparison].join(StatusText::Space.text(lang)),
+        reason: [render(ComparisonText::Replayed), comparison].join(StatusText::Space.text(lang)),
         ..verdict
     }
 }

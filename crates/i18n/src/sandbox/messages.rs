@@ -9,10 +9,10 @@ texts! {
         GuardEnabled: "ガード {guard} を有効に戻した", "guard {guard} was enabled again";
         GuardBypassed: "ガード {guard} を無視した", "guard {guard} was bypassed";
         NothingToDo: "変更はない", "there was nothing to do";
-        TemplateOutdatedPool:
+        TemplateSpecEdited:
             "テンプレートを変更した。プール内のサンドボックスは旧バージョンになった",
             "the template changed, so the pool's members are now outdated";
-        TemplateEdited:
+        TemplateAnnotationEdited:
             "テンプレートのアノテーションを変更した。プール内のサンドボックスはそのまま",
             "a template annotation changed, which leaves the pool's members as they are";
         PoolEdited: "プールのサイズを {count} にした", "the pool was scaled to {count}";
@@ -182,17 +182,17 @@ texts! {
 texts! {
     /// The message for each rejection.
     pub(crate) enum RejectionText {
-        UnknownClaim: "SandboxClaim {claim} はもう存在しない。", "SandboxClaim {claim} no longer exists.";
-        NoClaim: "その SandboxClaim は存在しない。", "The SandboxClaim does not exist.";
-        UnknownSandbox:
+        ClaimDeleted: "SandboxClaim {claim} はもう存在しない。", "SandboxClaim {claim} no longer exists.";
+        ClaimNotFound: "その SandboxClaim は存在しない。", "The SandboxClaim does not exist.";
+        SandboxDeleted:
             "サンドボックス {sandbox} はもう存在しない。",
             "Sandbox {sandbox} no longer exists.";
-        NoSandbox: "そのサンドボックスは存在しない。", "The sandbox does not exist.";
-        UnknownPod: "{pod} はもう存在しない。", "Pod {pod} no longer exists.";
-        NoPod: "その Pod は存在しない。", "The pod does not exist.";
-        UnknownVolume: "{volume} はもう存在しない。", "{volume} no longer exists.";
-        NoVolume: "そのボリュームは存在しない。", "The volume does not exist.";
-        UnknownNode: "そのノードは存在しない。", "The node does not exist.";
+        SandboxNotFound: "そのサンドボックスは存在しない。", "The sandbox does not exist.";
+        PodDeleted: "{pod} はもう存在しない。", "Pod {pod} no longer exists.";
+        PodNotFound: "その Pod は存在しない。", "The pod does not exist.";
+        VolumeDeleted: "{volume} はもう存在しない。", "{volume} no longer exists.";
+        VolumeNotFound: "そのボリュームは存在しない。", "The volume does not exist.";
+        NodeNotFound: "そのノードは存在しない。", "The node does not exist.";
         ClaimExists: "SandboxClaim {claim} はすでに存在する。", "SandboxClaim {claim} already exists.";
         VolumeExists: "{volume} はすでに存在する。", "{volume} already exists.";
         BidirectionalUnsupported:
@@ -234,16 +234,16 @@ texts! {
         Busy:
             "{volume} は使用中のため、アンマウントできない。",
             "{volume} cannot be unmounted: it is busy.";
-        NotVisible: "{pod} の中から {volume} は見えない。", "{volume} is not visible inside {pod}.";
-        NothingVisible:
+        VolumeNotVisible: "{pod} の中から {volume} は見えない。", "{volume} is not visible inside {pod}.";
+        NoVolumeVisible:
             "{pod} の中からボリュームは見えない。",
             "No volume is visible inside {pod}.";
-        ClaimFinalizer:
+        CreateWithoutFinalizer:
             "{name} にファイナライザーが指定されていない。",
             "{name} does not specify the finalizer.";
-        NoFinalizerLeft:
-            "{claim} にファイナライザーがないため、{volume} はバインドしない。",
-            "{claim} has no finalizer, so {volume} is not bound.";
+        MountWithoutFinalizer:
+            "{claim} にファイナライザーがないため、{volume} をマウントできない。",
+            "{claim} has no finalizer, so {volume} cannot be mounted.";
         MountBeforeOwnership:
             "{pod} は、{volume} を使う SandboxClaim に属していない。",
             "{pod} does not belong to a SandboxClaim that uses {volume}.";
@@ -358,8 +358,8 @@ texts! {
             "所有者が決まる前にマウントすると、別のテナントのサンドボックスにファイルが見えてしまう。",
             "Mounting before the sandbox has an owner exposes one tenant's files to another.";
         PodUnprotected:
-            "削除中の Pod にマウントすると、kubelet のクリーンアップに巻き込まれる。ファイナライザーが守るのはオブジェクトだけで、ファイルではない。",
-            "Anything mounted in a terminating pod is deleted with it. The finalizer keeps the object so that the mount can be found; it does not protect the files.";
+            "削除中の Pod の emptyDir にマウントすると、kubelet のクリーンアップに巻き込まれる。ファイナライザーが守るのはオブジェクトだけで、ファイルではない。",
+            "A volume mounted inside the emptyDir of a terminating pod is wiped by the kubelet's cleanup. The finalizer keeps the object so that the mount can be found; it does not protect the files.";
         MountOnRoot:
             "gVisor は起動時のディレクトリを保持し続けるため、上に重ねたマウントは見えない。.ready もボリューム側に書き込まれる。",
             "gVisor keeps the directory that it opened at startup, so a mount on top is invisible, and .ready ends up in the volume.";

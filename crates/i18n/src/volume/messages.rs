@@ -1,6 +1,7 @@
 //! The Japanese and English message tables for [`tsunagu_model::volume`].
 //!
-//! The Japanese texts keep the terms of the book's chapter (要求, 実体, 区画, 繋ぐ, 見せる).
+//! The Japanese texts keep the terms of the book chapter that the `volumes` lesson is based on
+//! (要求, 実体, 区画, 繋ぐ, 見せる).
 
 use crate::texts::texts;
 
@@ -78,14 +79,14 @@ texts! {
             "{other} が 0 GiB を要求している。",
             "PVC {other} requests 0 GiB.";
         ClaimExists: "要求 {claim} はすでにある。", "PVC {claim} already exists.";
-        UnknownClaim:
+        ClaimDeleted:
             "要求 {other} はもうない。",
             "PVC {other} no longer exists.";
-        NoSuchClaim: "そのような要求はない。", "The PVC does not exist.";
-        UnknownNode: "ノード {other} はない。", "Node {other} does not exist.";
-        NoSuchNode: "そのようなノードはない。", "The node does not exist.";
-        UnknownVolume: "{other} はもうない。", "{other} no longer exists.";
-        NoSuchVolume: "空けられる実体はない。", "There is no PV to make Available.";
+        ClaimNotFound: "そのような要求はない。", "The PVC does not exist.";
+        UnknownNodeName: "ノード {other} はない。", "Node {other} does not exist.";
+        UnknownNodeId: "そのようなノードはない。", "The node does not exist.";
+        VolumeDeleted: "{other} はもうない。", "{other} no longer exists.";
+        VolumeNotFound: "空けられる実体はない。", "There is no PV to make Available.";
         ClaimTerminating:
             "要求 {claim} は削除中なので、新しくは使えない。",
             "PVC {claim} is being deleted, so new pods cannot use it.";

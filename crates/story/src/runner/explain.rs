@@ -97,7 +97,7 @@ impl Writer {
             self.push_labeled(LineKind::Note, LinePrefix::Source, source);
         }
         for state in &step.state {
-            self.push_labeled(LineKind::Plain, LinePrefix::Now, state);
+            self.push_labeled(LineKind::Plain, LinePrefix::State, state);
         }
         self.push_checks(&step.checks);
         match (&step.because, &step.rejection) {
