@@ -243,6 +243,7 @@ impl Etcd {
         }
         for (separator, healthy) in [(" is healthy: ", true), (" is unhealthy: ", false)] {
             if let Some((address, _)) = text.split_once(separator) {
+                // The v2 `cluster-health` command prints `member ID` instead of an address.
                 self.add_health(address.trim_start_matches("member "), healthy, line);
                 return true;
             }

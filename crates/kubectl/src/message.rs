@@ -108,10 +108,12 @@ impl Message {
     /// Returns the pods that a Multi-Attach error names, without the namespace prefix that logs
     /// add.
     pub fn pods(&self) -> Vec<&str> {
+        // `|` and `` ` `` come from messages that were pasted in Markdown.
         let tokens = self
             .get("pods")
             .unwrap_or_default()
             .split([',', ' ', '|', '`']);
+        // The list may end in "and N pod(s) in different namespaces".
         tokens
             .take_while(|word| *word != "and")
             .filter_map(|name| name.rsplit('/').next())
@@ -190,7 +192,8 @@ impl Message {
             .find_map(|pattern| render(pattern, &fault))
     }
 
-    /// Returns whether the error is too short to be complete.
+    /// Returns whether the error appears to be cut off: it is very short, or it is a gRPC error
+    /// that ends before its description.
     pub fn is_truncated(&self) -> bool {
         let error = self.error();
         self.fault == Fault::Other

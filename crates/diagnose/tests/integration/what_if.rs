@@ -232,7 +232,10 @@ fn taints_and_affinities_determine_whether_a_pod_is_rescheduled() {
         items[POD]["spec"]["tolerations"] = json!([{"key": "gpu", "operator": "Exists"}]);
     });
     assert_eq!(tolerated, [RunOutcome::Yes]);
-    for (terms, runs) in [(&["a"][..], RunOutcome::Never), (&["a", "b"], RunOutcome::Yes)] {
+    for (terms, runs) in [
+        (&["a"][..], RunOutcome::Never),
+        (&["a", "b"], RunOutcome::Yes),
+    ] {
         assert_eq!(
             runs_after_drain(
                 |items| items[VOLUME]["spec"]["nodeAffinity"]["required"] = racks(terms)
@@ -341,7 +344,11 @@ fn pods_compete_for_both_cpu_and_memory() {
             items.extend(db("third", "a"));
             items[POD]["spec"]["containers"][0]["resources"]["requests"][resource] = amount.into();
         });
-        assert_eq!(prediction, [RunOutcome::Maybe, RunOutcome::Unknown], "{resource}");
+        assert_eq!(
+            prediction,
+            [RunOutcome::Maybe, RunOutcome::Unknown],
+            "{resource}"
+        );
     }
 }
 
@@ -384,7 +391,10 @@ fn an_ephemeral_volume_does_not_pin_its_pod_and_a_crashing_pod_may_crash_again()
         items[POD]["status"]["containerStatuses"] =
             json!([{"state": {"terminated": {"reason": "Error"}}}])
     });
-    assert_eq!([ephemeral, crashed], [[RunOutcome::Yes], [RunOutcome::Unknown]]);
+    assert_eq!(
+        [ephemeral, crashed],
+        [[RunOutcome::Yes], [RunOutcome::Unknown]]
+    );
 }
 
 #[test]

@@ -205,6 +205,7 @@ impl<'a> Changes<'a> {
 
     fn add_apps(&mut self) {
         for (workload, app) in self.layout.workloads().iter().zip(&self.report.workloads) {
+            // A history with a single entry means that the number of working pods never changed.
             if app.all_pods_recovery == Recovery::Unaffected && app.working.len() == 1 {
                 continue;
             }
@@ -219,6 +220,7 @@ impl<'a> Changes<'a> {
             let nodes = self.format_nodes(&app.nodes.end);
             write!(summary, ", all pods recover {recovery}, finally on {nodes}").unwrap();
 
+            // Blockers are omitted if the pods recover even though the outage is permanent.
             if !app.all_pods_recovery.is_guaranteed() || self.report.outage.duration.is_some() {
                 let blockers = app.blockers.during_outage.iter();
                 let rules: Vec<_> = blockers.map(|blocker| blocker.rule.as_str()).collect();

@@ -154,6 +154,7 @@ pub(super) fn parse_lines(lines: &[Line<'_>]) -> Result<Output, ParseError> {
         Output::Members(members) if members.is_empty() => Err(ParseError::NoRows),
         Output::Members(mut members) => {
             // The input may contain the list several times, for example once from each member.
+            // An ID of 0 does not identify a member, so such rows are all kept.
             let mut ids = HashSet::new();
             members.retain(|member| member.id == 0 || ids.insert(member.id));
             Ok(Output::Members(members))
@@ -177,6 +178,7 @@ pub(crate) fn starts_output(line: &str) -> bool {
     let text = line.trim_start();
     let is_simple = match Vec::from_iter(text.split(", "))[..] {
         [_, "started" | "unstarted", _, _, ..] => true,
+        // A status row has at least nine cells, not counting `ERRORS`.
         [endpoint, _, version, ref rest @ ..] => {
             rest.len() >= 6
                 && endpoint.contains(':')

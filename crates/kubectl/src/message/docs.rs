@@ -36,6 +36,7 @@ fn table<T: Debug>(title: &str, enum_name: &str, patterns: &[Pattern<T>]) -> Str
     for ((_, meaning), row) in rows {
         let pattern = row.pattern;
         let [component, versions, source] = row.origin;
+        // For a pattern that has no upstream source, the versions column says why.
         let has_no_source = matches!(versions, "not found" | "common words" | "gRPC status");
         assert_eq!(
             source.is_empty(),

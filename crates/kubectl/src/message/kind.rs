@@ -213,7 +213,7 @@ impl FilterReason {
     }
 
     /// Returns whether this reason, with this `wording`, can clear when another pod leaves the
-    /// node.
+    /// node. A node selector or affinity mismatch cannot, because it depends only on the node.
     pub fn is_caused_by_other_pods(self, wording: &str) -> bool {
         self == FilterReason::VolumeLimit
             || (self == FilterReason::Other && !wording.contains("selector"))

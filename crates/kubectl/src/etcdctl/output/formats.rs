@@ -50,6 +50,7 @@ fn parse_simple(lines: &[&Line<'_>]) -> Result<Output, ParseError> {
             member_row(&split_cells(text, ", "), line)
         })
         .map(Output::Members),
+        // A status row has at least nine cells, not counting `ERRORS`.
         [_, id, ref rest @ ..] if rest.len() >= 7 && parse_hex(id).is_some() => {
             parse_rows(lines, |text, line| {
                 status_row(&split_cells(text, ","), line)
@@ -167,15 +168,16 @@ fn parse_json_format(lines: &[&Line<'_>]) -> Result<Output, ParseError> {
     let is_hex = ["\"member_id\":\"", "\"member_id\": \""]
         .iter()
         .any(|key| text.contains(key));
-    let id_at = |node: &YamlNode<'_>, path: &[&str]| {
+    let id_at = |entry: &YamlNode<'_>, path: &[&str]| {
         if is_hex {
-            parse_hex(node.text_at(path)?)
+            parse_hex(entry.text_at(path)?)
         } else {
-            node.parsed_at(path)
+            entry.parsed_at(path)
         }
     };
-    let strings = |node: &YamlNode<'_>, key: &str| -> Vec<String> {
-        node.list_at(&[key])
+    let strings = |entry: &YamlNode<'_>, key: &str| -> Vec<String> {
+        entry
+            .list_at(&[key])
             .iter()
             .filter_map(YamlNode::text)
             .map(String::from)
