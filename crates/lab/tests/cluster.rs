@@ -83,6 +83,7 @@ fn slow_powered_off_node_becomes_not_ready_and_recovers() -> Result<()> {
     LAB.kubectl("annotate node node-d lab/power=off")?;
     LAB.wait_for("get node node-d", "NotReady")?;
     LAB.set_power("node-d", Power::On)?;
+    // The leading space rules out `NotReady`.
     LAB.wait_for("get node node-d", " Ready")?;
     LAB.kubectl("wait pod/web --for=condition=Ready --timeout=4m")?;
     Ok(())

@@ -40,6 +40,7 @@ pub(super) fn class(names: &Names, class: &StorageClass, drivers: &[CsiDriver]) 
 
 pub(super) fn volume(names: &Names, volume: &VolumeSpec) -> Value {
     let term = |term: &NodeSelectorTerm| {
+        // The model records only that a term has `matchFields`, so any node name will do.
         let fields = term
             .has_match_fields
             .then(|| node_name_term("elsewhere")["matchFields"].take());
@@ -165,7 +166,7 @@ fn affinity(names: &Names, pod: &PodSpec) -> Value {
         .zip(&names.nodes)
         .map(|(weight, node)| json!({"weight": weight, "preference": node_name_term(node)}));
     // Selecting nodes by name excludes those of other stories before filtering, so they do not
-    // appear in the scheduler's counts.
+    // appear in the scheduler's counts. `none` keeps the list valid in a story without nodes.
     let own_nodes: Value = names
         .nodes
         .iter()

@@ -178,6 +178,7 @@ impl View<'_> {
             }
             phase => phase,
         };
+        // The wording of the Multi-Attach event depends on the Kubernetes version.
         let is_multi_attach = |event: &&Value| {
             let message = event["message"].text();
             event["involvedObject"]["uid"] == pod.uid

@@ -11,6 +11,7 @@ pub(crate) fn expected(body: &str) -> Result<Expected, LinkError> {
     let LessonState { outage, guess } = LessonState::parse_permalink(body)?;
     let mut expected = Expected::default();
     let Some(guess) = guess else {
+        // Until the reader has guessed, the figure shows only the four choices.
         expected.count("[data-action=guess].suggested", 4_usize);
         expected.count(".waiting, .endless, .fix-option", 0_usize);
         return Ok(expected);

@@ -31,6 +31,7 @@ pub(crate) fn expected(body: &str) -> Result<Expected, LinkError> {
         location == DataLocation::Released,
     );
 
+    // The figure shows only the original PV and the newest one.
     let mut volumes = world.volumes();
     for (_, volume) in [volumes.next(), volumes.last()].into_iter().flatten() {
         let name = &volume.spec.name;
