@@ -20,7 +20,8 @@ pub(crate) struct Output {
 
 /// The exit code when `why` has nothing to diagnose, or `what-if` finds the action unsafe.
 pub(crate) const FAILED: u8 = 1;
-/// The exit code when the input cannot be read. clap uses the same code for usage errors.
+/// The exit code when the input cannot be read or the output cannot be written. clap uses the same
+/// code for usage errors.
 pub(crate) const INPUT_ERROR: u8 = 2;
 /// The exit code when `what-if` cannot tell whether an action is safe.
 pub(crate) const INCONCLUSIVE: u8 = 3;

@@ -149,6 +149,7 @@ fn is_object(arg: &Path) -> bool {
         .to_str()
         .and_then(|arg| arg.split_once('/'))
         .map(|(kind, _)| kind);
+    // `Kind::from_name` ignores everything after a dot, but `pods.old/web.txt` is a path.
     kind.is_some_and(|kind| !kind.contains('.') && Kind::from_name(kind) != Kind::Other)
         && !arg.exists()
 }

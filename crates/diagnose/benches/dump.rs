@@ -28,6 +28,7 @@ fn main() {
 }
 
 fn measure(name: &str, format: &str, text: &str) {
+    // Make the object names and namespaces of the recorded cases unique in each copy.
     let copy = |index| {
         text.replace("roll", &format!("roll{index}"))
             .replace("web", &format!("web{index}"))

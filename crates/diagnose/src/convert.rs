@@ -120,6 +120,7 @@ impl<'s> Index<'s> {
             let converted = snapshot.claims.push_mut(objects::claim(claim, volume)?);
             let owned_by_job = claim.is_owned_by_job();
             let owners = self.owning_pods(claim);
+            // A Job's PVC is deleted with a pod only if the Job will not replace that pod.
             let is_owner = |pod: &&observed::Pod| {
                 owners.iter().any(|owner| std::ptr::eq(*owner, *pod))
                     && (!owned_by_job || self.observed.job_without_retries(pod).is_some())

@@ -158,6 +158,7 @@ pub(crate) fn note_released_volume(
 /// Returns the command that keeps a PV from being deleted, or `None` if the loss is of another
 /// kind.
 pub(crate) fn retain_command(input: &ObservedState, loss: &Loss) -> Option<String> {
+    // The PVC is needed only to look up an unnamed PV, so an empty one is enough.
     let claim = ObjectRef::from_object(&Claim::default());
     let retain = Action::RetainVolume(VolumeRef {
         name: loss.volume.clone(),

@@ -10,8 +10,8 @@
 //! 5. `triage` selects the objects to diagnose and ranks the diagnostics.
 //! 6. `report` renders them.
 //!
-//! [`what_if()`] uses the same conversion and model to check a drain, deletion or rollout
-//! beforehand.
+//! [`what_if()`] uses the same conversion and model to predict the effect of a drain, deletion,
+//! scaling or node failure.
 
 mod convert;
 mod diagnostic;
@@ -31,8 +31,8 @@ pub use diagnostic::{
     ManualStep,
 };
 pub use report::{
-    Frame, Names, NodeOverview, NodePicture, NodeState, Picture, Pictures, PodPicture, PodState,
-    VolumeOverview, diagnose_all, diagnose_objects, minimize, overview, pictures,
+    Frame, NameStyle, NodeOverview, NodePicture, NodeState, Picture, Pictures, PodPicture,
+    PodState, VolumeOverview, diagnose_all, diagnose_objects, minimize, overview, pictures,
     storage_diagnostics,
 };
 pub use simulation::Resolution;

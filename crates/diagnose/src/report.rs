@@ -12,4 +12,4 @@ pub use overview::{NodeOverview, VolumeOverview, overview};
 pub use picture::{
     Frame, NodePicture, NodeState, Picture, Pictures, PodPicture, PodState, pictures,
 };
-pub use share::{Names, minimize};
+pub use share::{NameStyle, minimize};

@@ -224,6 +224,7 @@ impl Outcome {
             .refs
             .claim
             .or_else(|| self.claims(blocker).find(is_unbound))?;
+        // A `Stalled` blocker is a failing operation, not a mismatch.
         let claim = self
             .world
             .claim(id)
@@ -299,7 +300,8 @@ impl Outcome {
         node
     }
 
-    /// Returns the blocker's node if it is NotReady, out of service or deleted.
+    /// Returns the blocker's node if it is NotReady, out of service or deleted. A `Stalled` blocker
+    /// is excluded, because its cause is the failing operation rather than the node.
     pub(crate) fn unavailable_node(&self, blocker: &Blocker) -> Option<NodeId> {
         blocker.refs.node.filter(|id| {
             blocker.rule != Rule::Stalled

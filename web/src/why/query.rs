@@ -2,7 +2,7 @@
 
 use super::quorum::quorum_permalink;
 use serde::{Deserialize, Serialize};
-use tsunagu_diagnose::{Diagnostics, LocalizedDiagnostic, Names, Pictures};
+use tsunagu_diagnose::{Diagnostics, LocalizedDiagnostic, NameStyle, Pictures};
 use tsunagu_i18n::Lang;
 
 /// The maximum number of lines quoted per cause.
@@ -70,9 +70,9 @@ pub fn respond(request: &str, text: &str) -> Option<String> {
         } => {
             let diagnostics = tsunagu_diagnose::diagnose_all(&state, Lang::En).items;
             let names = if replace_names {
-                Names::Replaced
+                NameStyle::Anonymized
             } else {
-                Names::Kept
+                NameStyle::Original
             };
             let minimized = tsunagu_diagnose::minimize(&state, diagnostics.get(selected)?, names)?;
             serde_json::to_string(&minimized).ok()

@@ -74,6 +74,8 @@ impl<'s> Index<'s> {
                 .and_then(|owner| owner.job)
                 .is_none_or(|job| job.waits_for_termination),
         };
+        // In the model, a StatefulSet replaces a pod only once it is gone, whereas a Deployment
+        // replaces it immediately.
         let kind = if waits_for_termination {
             WorkloadKind::StatefulSet
         } else {
@@ -360,7 +362,8 @@ fn new_workload(
     }
 }
 
-/// Returns the ordinal at the end of a pod's name.
+/// Returns the ordinal at the end of a pod's name. Numbers above `u16::MAX` do not count as
+/// ordinals.
 pub(crate) fn ordinal(pod: &Pod) -> Option<u32> {
     let suffix = pod.meta.name.rsplit('-').next()?;
     suffix.parse::<u16>().ok().map(u32::from)

@@ -287,7 +287,8 @@ impl Action {
         }
     }
 
-    /// Returns whether this step deletes, stops or unbinds something that may be in use.
+    /// Returns whether this step deletes, stops or unbinds something that may be in use. Steps for
+    /// a node that is powered off are covered by [`Action::needs_fencing`] instead.
     pub(crate) fn is_destructive(&self) -> bool {
         matches!(
             self,

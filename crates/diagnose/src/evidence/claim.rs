@@ -114,6 +114,7 @@ impl Evidence<'_> {
                 .is_some_and(|(capacity, size)| size > capacity)
         };
 
+        // The size of a statically provisioned PV is set manually, so it implies no expansion.
         let volume_capacity = self
             .index
             .volume_of(claim)
@@ -126,6 +127,7 @@ impl Evidence<'_> {
                 .filter(exceeds_capacity)
                 .map(|size| size.line));
 
+        // Matches both `ControllerResizeError` and `NodeResizeError`.
         let error_condition = condition("ResizeError");
         let resize_condition = error_condition.or(condition(ResizeCondition::Resizing.as_str()));
         let requested_line = claim

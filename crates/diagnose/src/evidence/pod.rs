@@ -358,6 +358,7 @@ fn is_generated(part: &str) -> bool {
 /// Infers the owning StatefulSet or ReplicaSet from the name of a pod.
 pub(crate) fn infer_owner(pod: &str) -> Option<Owner> {
     let (rest, suffix) = pod.rsplit_once('-')?;
+    // A short number is taken to be an ordinal. A longer one could be a random suffix.
     if suffix.len() < 4 && suffix.parse::<u16>().is_ok() {
         return Some(Owner::new(Kind::StatefulSet, rest));
     }

@@ -22,11 +22,13 @@ impl DiagnosticBuilder<'_> {
             Cause::ForceDetachWait | Cause::HeldByRunningPod
         );
         match blocker.rule {
+            // The next blocker in the chain explains why the volume is not attached.
             Rule::NotAttached => {}
             Rule::AttachedElsewhere => self.explain_attached_elsewhere(blocker, objects),
             Rule::StillDesired if objects.pod.meta.deleted.is_some() => {
                 self.add_terminating_reason(objects)
             }
+            // Without a volume, the blocker is a pod that holds a ReadWriteOncePod PVC.
             Rule::StillDesired if blocker.refs.volume.is_none() => {
                 self.explain_read_write_once_pod(objects)
             }

@@ -604,7 +604,8 @@ impl DiagnosticBuilder<'_> {
     }
 }
 
-/// Returns the name of the PVC in the `claimRef` of a PV.
+/// Returns the PVC in the `claimRef` of a PV as `namespace/name`, or as `name` if its namespace is
+/// unknown.
 fn claim_ref_name(volume: &Volume) -> &str {
     non_empty(&volume.claim).map_or(placeholder::OTHER_CLAIM, |claim| {
         claim.trim_start_matches('/')

@@ -65,6 +65,7 @@ impl DiagnosticBuilder<'_> {
     fn explain_container_failure(&mut self, pod: &Pod) {
         let name = pod.name();
         let namespace_flag = &self.namespace_flag;
+        // A pod that appears only in events has no status. Use the reason of the kubelet's event.
         let status = pod
             .status
             .value()

@@ -87,7 +87,7 @@ impl Question {
                     "whether the detach operation is failing"
                 )
             }
-            Self::VolumeAtNode(node) => {
+            Self::VolumeAccessibleFrom(node) => {
                 localized!(
                     "PV のノードアフィニティが {node} に一致するか",
                     "whether the PV's node affinity matches {node}"
@@ -154,7 +154,7 @@ impl Question {
             Self::OutOfService(node) => Query::describe(Kind::Node, node),
             Self::PodFinishes(pod) | Self::UnmountFails(pod) => Query::describe(Kind::Pod, pod),
             Self::DetachFails => Query::describe(Kind::VolumeAttachment, ""),
-            Self::VolumeAtNode(_) => Query::describe(Kind::Pv, ""),
+            Self::VolumeAccessibleFrom(_) => Query::describe(Kind::Pv, ""),
             Self::ClaimUsed(claim) => Query::describe(Kind::Pvc, claim),
             Self::ClassProvisions(class) => Query::describe(Kind::StorageClass, class),
             Self::KeepsFailing(kind, name) | Self::Blocked(kind, name) => {
@@ -168,6 +168,7 @@ impl Question {
 pub(crate) fn next_step(questions: &[&Question], namespace: &str) -> Option<NextStep> {
     let Query { verb, name, .. } = questions.first()?.kubectl_query();
 
+    // `Blocked` is too general to be worth adding to a more specific question.
     let mut answered = questions.to_vec();
     answered.retain(|question| {
         question.kubectl_query().verb == verb

@@ -21,6 +21,7 @@ impl<'a> DiagnosticBuilder<'a> {
         let namespace_flag = self.namespace_flag.clone();
         let source_lines = self.message_lines(Kind::Pod, name);
         match blocker.rule {
+            // `explain_claim` handles blockers that refer to a PVC.
             _ if blocker.refs.claim.is_some() => return false,
             Rule::NodeUnavailable
             | Rule::NodeAffinityMismatch

@@ -657,6 +657,8 @@ fn set_default_class(class: &str) -> Plan {
     plan
 }
 
+/// Starts a pod that uses the PVC. The simulation also adds a node, so that the pod can be
+/// scheduled.
 fn start_consumer(claim: &Claim, spec: &ClaimSpec) -> Option<Plan> {
     let pod = PodSpec {
         namespace: spec.namespace.clone(),

@@ -276,6 +276,7 @@ impl Context<'_> {
             .iter()
             .filter(|quota| quota.meta.namespace == first.namespace);
         let names: Vec<&str> = quotas.map(|quota| quota.meta.name.as_str()).collect();
+        // The new limits are up to the user, so the simulation removes the quotas instead.
         let remove_quota = |quota: &&str| {
             Some(Action::manual(Command::DeleteQuota(
                 name(first.namespace_or_default())?,
@@ -299,11 +300,13 @@ impl Context<'_> {
     ) -> Option<()> {
         let observed_node = self.outcome.node(id);
         let node = &observed_node.meta.name;
+        // A node without a status has been deleted.
         if observed_node.status.is_none() {
             plans.extend(self.recreate_after_deletion());
             return Some(());
         }
         plans.extend(self.recover_node(node));
+        // Suggest a force deletion only if the problem does not resolve on its own.
         if self.outcome.within.is_some() {
             return None;
         }

@@ -148,6 +148,7 @@ impl Context<'_> {
                 .claims
                 .get(&pod.meta.namespace, name)
                 .filter(|claim| !self.is_unbound(claim))?;
+            // The command needs the name of either the PV or its PVC.
             let volume = non_empty(&claim.volume).filter(|volume| {
                 !placeholder::is_placeholder(volume) || !placeholder::is_placeholder(name)
             })?;

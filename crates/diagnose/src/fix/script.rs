@@ -88,6 +88,7 @@ impl Script {
             .collect();
         manual_steps.dedup();
 
+        // Only the commands that are printed should set this flag.
         kubectl.namespace_unknown.set(false);
         kubectl.saves_manifest.set(false);
         let lines: Vec<String> = printed
@@ -305,6 +306,7 @@ impl Kubectl<'_> {
             .claims
             .get(&volume.claim.namespace, &volume.claim.name);
         let field = match claim {
+            // This PVC will be garbage-collected with its pod. The recreated one has no owner.
             Some(claim) if claim.meta.deleted.is_none() && claim.owner.is_some() => {
                 r#".metadata.ownerReferences[?(@.kind=="Pod")].name"#
             }

@@ -235,6 +235,7 @@ impl<'a> Simulation<'a> {
         let node = |node: &str| self.before.node_named(&name(node)?);
         let volume = |volume: &str| self.before.volume_named(&name(volume)?);
         let command = match action {
+            // A fix may also retain PVs that are not part of the simulation.
             Action::RetainVolume(pv) if volume(&pv.name).is_none() => return Some(()),
             Action::RetainVolume(pv) => {
                 Command::SetReclaimPolicy(volume(&pv.name)?, ReclaimPolicy::Retain)

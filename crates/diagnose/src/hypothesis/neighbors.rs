@@ -44,6 +44,7 @@ impl HypothesisBuilder<'_> {
             .pods
             .iter()
             .filter_map(|pod| Some((pod.controller()?.0, observed.controller_of(pod)?)));
+        // StatefulSets are left to `add_stateful_set`, which adjusts them.
         for (kind, owner) in Vec::from_iter(owners.filter(|(kind, _)| *kind != Kind::StatefulSet)) {
             cluster.workloads_mut(kind).insert(owner.clone());
         }

@@ -270,6 +270,7 @@ impl HypothesisBuilder<'_> {
     pub(super) fn attach(&mut self, volume: VolumeId, node: &str) -> &mut Attachment {
         self.add_node(node);
         let volume = self.volume(volume).meta.name.clone();
+        // The name only has to be unique for each pair of PV and node.
         let attachment =
             self.hypothesis
                 .cluster

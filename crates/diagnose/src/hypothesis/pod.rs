@@ -84,6 +84,7 @@ impl HypothesisBuilder<'_> {
         may_be_unreachable: bool,
     ) -> bool {
         let Some(id) = self.add_node(name) else {
+            // The node was deleted, so the garbage collection of its pods may already be due.
             let gc_delay = self.hypothesis.timings.orphaned_pod_gc.earliest;
             self.hypothesis.head_start_secs += gc_delay.as_secs_ceil();
             return false;
@@ -106,6 +107,7 @@ impl HypothesisBuilder<'_> {
         };
         if !reachable {
             let node = self.node(id);
+            // Replace the Ready status only if it was assumed, in which case its line number is 0.
             if node.status.as_ref().is_some_and(|status| status.line == 0) && node.is_ready() {
                 node.status = Some(Fact::new(
                     NodeStatus::NOT_READY,
@@ -433,6 +435,7 @@ impl HypothesisBuilder<'_> {
         let age = scheduled
             .and_then(|event| event.last_seen.max_age_secs())
             .or(pod.meta.creation_timestamp.max_age_secs());
+        // The pod has a node by now, so its scheduling failures no longer matter.
         let warning = evidence.latest_event_matching(pod, |event| {
             event.is_unrecognized_failure() && event.reason != "FailedScheduling"
         });

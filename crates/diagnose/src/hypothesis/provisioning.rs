@@ -274,6 +274,7 @@ impl HypothesisBuilder<'_> {
                     Parsed::Known(other),
                 )
             }
+            // Request a combination of access modes that no PV offers.
             Fault::AccessMode => {
                 self.claim(id).modes = assumed(AccessModeList::of([
                     AccessMode::ReadWriteMany,
@@ -293,6 +294,7 @@ impl HypothesisBuilder<'_> {
     /// Adds the statically provisioned PVs that a PVC might bind to.
     fn add_candidates(&mut self, id: ClaimId) -> Vec<VolumeId> {
         let claim = self.claim(id).clone();
+        // Dynamically provisioned PVs are named `pvc-<UID>`.
         let is_static = |volume: &&Volume| {
             matches!(
                 volume.status.value(),
@@ -321,6 +323,7 @@ impl HypothesisBuilder<'_> {
             .collect();
         volumes.sort_by_key(|volume| non_empty(&volume.claim).is_some());
 
+        // A new PVC may be about to bind to one of the PVs that are not simulated.
         if volumes.len() > MAX_NEIGHBORS
             && claim.meta.creation_timestamp.min_age_secs < Some(PROMPT_RESPONSE_SECS)
             && !self.has_delayed_binding(id)

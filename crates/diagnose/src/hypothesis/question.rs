@@ -24,14 +24,14 @@ pub(crate) enum Question {
     /// Whether the detach from the old node is failing.
     DetachFails,
     /// Whether the volume is accessible from the node.
-    VolumeAtNode(String),
+    VolumeAccessibleFrom(String),
     /// Whether the PVC is still Pending.
     ClaimPending(String),
     /// Whether a pod uses the PVC.
     ClaimUsed(String),
     /// Whether the PVC still exists.
     ClaimExists(String),
-    /// Whether the PVC uses a default StorageClass.
+    /// Whether the cluster has a default StorageClass for the PVC to use.
     DefaultClass,
     /// Whether the kubelet is failing to unmount the volumes of the pod.
     UnmountFails(String),

@@ -114,6 +114,7 @@ impl HypothesisBuilder<'_> {
         }
 
         // Newer schedulers do not name the taint, so it may be that of an unreachable node.
+        // Older ones name it in braces: `had untolerated taint {key: value}`.
         let has_unnamed_taint = reported
             .iter()
             .any(|reason| reason.kind == FilterReason::Taint && !reason.wording.contains('{'));
@@ -151,6 +152,7 @@ impl HypothesisBuilder<'_> {
             && event.message.text.contains("Insufficient")
             && !self.observed.lists(Kind::Node)
         {
+            // An autoscaler may still add a node for a pod that lacks CPU or memory.
             self.hypothesis.unexplored = Some(Question::NodeJoins);
         }
     }
@@ -283,6 +285,7 @@ impl HypothesisBuilder<'_> {
             let name = text(&self.hypothesis.cluster.claims[id.index()].class).unwrap_or_default();
             match self.observed.classes.get("", name) {
                 Some(class) => class.topology.is_some() || class.is_static(),
+                // A name such as `local-storage` suggests static provisioning.
                 None => name.contains("local"),
             }
         };
@@ -595,7 +598,7 @@ impl HypothesisBuilder<'_> {
             None => unavailable
                 .into_iter()
                 .take(MAX_VOLUME_NODE_CANDIDATES)
-                .find(|node| self.assume_likely(Question::VolumeAtNode(node.clone()))),
+                .find(|node| self.assume_likely(Question::VolumeAccessibleFrom(node.clone()))),
         };
         self.pin_to_node(
             volume_id,

@@ -53,6 +53,7 @@ impl Diagnostics {
         }
         let options = cluster_options(observed);
         for step in &mut steps {
+            // Other commands, such as those for etcdctl, do not accept these options.
             if step.command.starts_with("kubectl") {
                 step.command += &options;
             }

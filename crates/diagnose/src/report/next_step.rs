@@ -47,7 +47,8 @@ pub(crate) fn next_steps(diagnostic: &Diagnostic, observed: &ObservedState) -> V
 fn has_output(observed: &ObservedState, command: &str) -> bool {
     let wanted = KubectlArgs::parse(command);
     // An input that lists both events and nodes is taken to be a dump of several kinds. If a kind
-    // does not appear in a dump, the cluster has no objects of that kind.
+    // does not appear in a dump, the cluster has no objects of that kind. StorageClasses are the
+    // exception, because dumps often omit them.
     let is_dump =
         observed.lists(Kind::Event) && observed.lists(Kind::Node) && wanted.kinds.len() > 1;
     let has_kind = |&kind: &Kind| {
@@ -65,6 +66,7 @@ fn was_run(observed: &ObservedState, wanted: &KubectlArgs<'_>, kind: Kind) -> bo
     observed
         .commands
         .iter()
+        // A pipe, such as `| grep`, may have removed part of the output.
         .filter(|command| !command.contains('|'))
         .map(|command| KubectlArgs::parse(command))
         .any(|run| {

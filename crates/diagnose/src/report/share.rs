@@ -6,7 +6,7 @@ mod print;
 
 use super::localized;
 use crate::diagnostic::LocalizedDiagnostic;
-pub use anonymize::Names;
+pub use anonymize::NameStyle;
 use print::{Item, items, print};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::observed::ObservedState;
@@ -21,7 +21,7 @@ use tsunagu_kubectl::read;
 pub fn minimize(
     observed: &ObservedState,
     diagnostic: &LocalizedDiagnostic,
-    names: Names,
+    names: NameStyle,
 ) -> Option<String> {
     let anonymizer = anonymize::Anonymizer::new(names);
     let object = match diagnostic.object.split_once('/') {

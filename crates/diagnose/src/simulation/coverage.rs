@@ -248,6 +248,8 @@ impl<'a, 's> Coverage<'a, 's> {
 
     /// Checks for finalizers that could delay the deletion of a pod.
     pub(crate) fn check_finalizers(&mut self, pod: &Pod) {
+        // Every pod of a Job has the job-tracking finalizer, which the Job controller removes
+        // promptly.
         if pod
             .meta
             .foreign_finalizers()

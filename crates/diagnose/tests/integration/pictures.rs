@@ -2,7 +2,7 @@
 
 use crate::support::{Input, case, cases};
 use tsunagu_diagnose::{
-    Cause, Names, NodePicture, NodeState, Picture, Pictures, PodState, diagnose_all, minimize,
+    Cause, NameStyle, NodePicture, NodeState, Picture, Pictures, PodState, diagnose_all, minimize,
     pictures,
 };
 use tsunagu_i18n::Lang;
@@ -207,7 +207,7 @@ fn share_link_has_the_evidence_but_no_input_text() {
     ] {
         let observed = read(&input);
         let diagnostics = diagnose_all(&observed, Lang::En);
-        let text = minimize(&observed, &diagnostics.items[0], Names::Kept).unwrap();
+        let text = minimize(&observed, &diagnostics.items[0], NameStyle::Original).unwrap();
         assert!(!text.contains("hunter2"), "{text}");
         assert_eq!(
             diagnose_all(&read(&text), Lang::En).items[0].fixes,
@@ -242,7 +242,7 @@ fn nearly_every_diagnostic_fits_in_an_anonymized_link() {
                 continue;
             };
             total += 1;
-            match minimize(&observed, first, Names::Replaced) {
+            match minimize(&observed, first, NameStyle::Anonymized) {
                 Some(link) => assert!(
                     !link.contains(MARKER) && link.len() < MAX_LINK_BYTES,
                     "{}: {link}",
@@ -267,7 +267,8 @@ fn a_share_link_keeps_the_event_reason_of_a_bare_driver_error() {
     ));
     let first = &diagnose_all(&observed, Lang::En).items[0];
     assert_eq!(first.cause, Cause::ProvisioningFailed);
-    let link = minimize(&observed, first, Names::Kept).expect("the input should be reducible");
+    let link =
+        minimize(&observed, first, NameStyle::Original).expect("the input should be reducible");
     assert_eq!(
         diagnose_all(&read(&link), Lang::En).items[0].cause,
         first.cause

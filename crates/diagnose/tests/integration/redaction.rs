@@ -1,6 +1,6 @@
 //! Tests that credentials in the input reach neither a diagnostic nor a share link.
 
-use tsunagu_diagnose::{Names, diagnose_all, minimize};
+use tsunagu_diagnose::{NameStyle, diagnose_all, minimize};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
 
@@ -17,7 +17,8 @@ fn diagnostics_and_share_links_contain_no_credentials() {
         let observed = read(input);
         for lang in Lang::ALL {
             let diagnostics = diagnose_all(&observed, lang);
-            let link = minimize(&observed, &diagnostics.items[0], Names::Kept).expect(input);
+            let link =
+                minimize(&observed, &diagnostics.items[0], NameStyle::Original).expect(input);
             let output = format!("{diagnostics:?} {link}");
             assert!(
                 !output.contains("hunter2") && output.contains("REDACTED"),

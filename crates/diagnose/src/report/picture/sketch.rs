@@ -52,6 +52,7 @@ struct Sketch<'a> {
 impl<'a> Sketch<'a> {
     fn new(observed: &'a ObservedState, diagnostic: &'a LocalizedDiagnostic) -> Self {
         let namespace = &diagnostic.namespace;
+        // An object that the input does not name appears as `pod/?` or `pvc/?`.
         let pod = object_name(diagnostic, "pod/")
             .and_then(|name| observed.pods.get(namespace, name.trim_end_matches('?')));
         let first_claim = || Some(pod?.claims.as_ref()?.first()?.value.as_str());

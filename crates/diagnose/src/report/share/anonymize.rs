@@ -5,11 +5,11 @@ use tsunagu_kubectl::message::reason_phrases;
 
 /// How objects are named in a minimized input.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Names {
+pub enum NameStyle {
     /// The names from the input.
-    Kept,
+    Original,
     /// Pseudonyms, from which the real names cannot be recovered.
-    Replaced,
+    Anonymized,
 }
 
 /// Kubernetes words that occur in names and keys. Diagnostics depend on them, and they are the same
@@ -38,12 +38,12 @@ const GENERATED_ALPHABET: &[u8] = b"bcdfghjklmnpqrstvwxz2456789";
 /// Replaces names word by word, so that `data-web-0` still matches `web-0`. The replacement for a
 /// word depends only on how many distinct words came before it.
 pub(super) struct Anonymizer {
-    names: Names,
+    names: NameStyle,
     words: RefCell<Vec<String>>,
 }
 
 impl Anonymizer {
-    pub(super) fn new(names: Names) -> Anonymizer {
+    pub(super) fn new(names: NameStyle) -> Anonymizer {
         Anonymizer {
             names,
             words: RefCell::default(),
@@ -52,7 +52,7 @@ impl Anonymizer {
 
     /// Anonymizes a name, an address, a label or a list of them.
     pub(super) fn anonymize(&self, name: &str) -> String {
-        if self.names == Names::Kept {
+        if self.names == NameStyle::Original {
             return name.to_owned();
         }
         let is_separator = |c: char| !c.is_alphanumeric();
@@ -125,6 +125,7 @@ impl Anonymizer {
                 .next()
                 .unwrap_or_default()
                 .to_owned(),
+            // The Multi-Attach message may say "one node" in place of a node name.
             "node" if text == "one node" => text.to_owned(),
             // A placeholder at the end of a pattern also captures all the text after the name.
             _ => {
@@ -144,6 +145,7 @@ impl Anonymizer {
 
     /// Keeps only the scheduler's own words, numbers and anonymized taints.
     fn anonymize_reasons(&self, text: &str) -> String {
+        // Drop the text that the PostFilter plugins append after the filter reasons.
         let end = ["preemption:", "no new claims"]
             .iter()
             .filter_map(|words| text.find(words))

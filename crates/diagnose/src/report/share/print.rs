@@ -297,6 +297,7 @@ impl Printer<'_> {
                     format!("{}/{}", kind.short_name(), self.anonymizer.anonymize(name))
                 }),
             ),
+            // The parser takes this combination of conditions to mean an unreachable node.
             (
                 "Conditions",
                 pod.node_unreachable
@@ -395,6 +396,7 @@ impl Printer<'_> {
     }
 
     fn add_node(&mut self, node: &observed::Node) {
+        // The roles are not recorded, but the parser recognizes a node by this column.
         let roles = cell_text(Some("<unknown>"));
         self.add_row(
             Kind::Node,
