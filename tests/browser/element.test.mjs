@@ -88,6 +88,23 @@ test(
 );
 
 test(
+  'a permalink in the URL opens without a reload, and stays open',
+  oneElement,
+  async ({ page }) => {
+    const volumes = lesson(page);
+    await volumes.clickOnNode('node-b', 'attach');
+    const link = await volumes.find('[data-permalink]').getAttribute('data-permalink');
+    await volumes.clickAction('reset');
+    await page.evaluate(link => (location.hash = link), link);
+    await volumes.find(`[data-permalink="${link}"]`).waitFor();
+    await page.evaluate(() => (location.hash = 'heading'));
+    await setAttribute(page, 'lang', 'en');
+    await page.evaluate(() => window.rendered());
+    assert.equal(await volumes.outcome(), 'attached-elsewhere');
+  },
+);
+
+test(
   'inherits lang from the nearest ancestor: English for the subtag en, otherwise Japanese',
   {
     url: host(

@@ -83,6 +83,19 @@ export const layoutProblems = root => {
     }
   }
 
+  // The line of an attachment runs from the center of the volume to its node.
+  for (const line of root.querySelectorAll('.attachment:is(.attached, .blocked) path')) {
+    const [start, end] = [0, line.getTotalLength()].map(
+      length =>
+        DOMPoint.fromPoint(line.getPointAtLength(length)).matrixTransform(line.getScreenCTM()).x,
+    );
+    const disk = root.querySelector('.disk').getBoundingClientRect();
+    const node = root.querySelectorAll('[data-node]')[line.closest('.right') ? 1 : 0];
+    const { left, right } = node.getBoundingClientRect();
+    if (start < disk.left || start > disk.right || end < left || end > right)
+      problems.add('an attachment does not connect the volume to its node');
+  }
+
   const hints = root.querySelectorAll('[data-role="hint"]').length;
   const takeaways = root.querySelectorAll('[data-role="takeaway"]').length;
   if (hints + takeaways !== 1) problems.add('expected either a hint or the takeaway');

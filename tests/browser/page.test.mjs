@@ -234,5 +234,32 @@ test(
     );
     await page.goBack();
     await page.locator('[data-lesson="volumes"][data-outcome="attached-elsewhere"]').waitFor();
+    assert.match(await demo.find('[data-role="hint"]').innerText(), /second pod/);
   },
+);
+
+test(
+  'a link moves the focus to its target, and the back button restores the scroll position',
+  { url: '/page/?lang=en#quorum' },
+  async ({ page }) => {
+    const next = page.locator('.next-lesson');
+    await next.focus();
+    const position = await page.evaluate(() => scrollY);
+    await next.press('Enter');
+    await page.locator('.article:focus [data-lesson="blackout"]').waitFor();
+    assert.equal(await page.evaluate(() => scrollY), 0);
+    await page.goBack();
+    await page.waitForFunction(position => scrollY === position, position);
+  },
+);
+
+test(
+  'a notice appears if the wasm cannot be downloaded',
+  {
+    url: '/page/?lang=en',
+    wait: false,
+    allowedErrors: /wasm|fetch|ERR_FAILED/i,
+    setup: ({ page }) => page.route(/\.wasm$/, route => route.abort()),
+  },
+  ({ page }) => page.getByRole('alert').getByText('could not be loaded').waitFor(),
 );

@@ -44,6 +44,8 @@ export async function replayClicks(root, clicks) {
   for (const { selector, index } of clicks) {
     // Let Yew render the result of the previous click.
     await new Promise(resolve => setTimeout(resolve));
-    root.querySelectorAll(selector)[index]?.click();
+    const control = root.querySelectorAll(selector)[index];
+    control?.focus({ preventScroll: true });
+    control?.click();
   }
 }

@@ -39,6 +39,7 @@ class TsunaguDemo extends HTMLElement {
   #root = this.shadowRoot ?? this.attachShadow({ mode: 'open' });
   #mount;
   #mountedBundle;
+  #link = ''; // the last permalink in the host's URL
   #stopRecording; // set while the prerendered markup is shown
 
   constructor() {
@@ -54,6 +55,8 @@ class TsunaguDemo extends HTMLElement {
 
   connectedCallback() {
     if (this.#mount) return; // the element was only moved
+    this.#link = location.hash.slice(1);
+    addEventListener('hashchange', this.#onHashChange);
     if (!this.#root.childElementCount) this.#showPrerendered();
     this.#stopRecording ??= recordClicks(this.#root);
     viewportObserver.observe(this);
@@ -64,6 +67,7 @@ class TsunaguDemo extends HTMLElement {
     queueMicrotask(() => {
       if (this.isConnected) return;
       viewportObserver.unobserve(this);
+      removeEventListener('hashchange', this.#onHashChange);
       this.#root.replaceChildren();
       this.#unmount();
     });
@@ -72,7 +76,9 @@ class TsunaguDemo extends HTMLElement {
   attributeChangedCallback(name, oldValue, newValue) {
     if (oldValue === newValue) return;
     if (!this.#mount) {
-      if (oldValue !== null && this.isConnected) this.#showPrerendered();
+      if (oldValue === null || !this.isConnected) return;
+      this.#showPrerendered();
+      viewportObserver.observe(this); // the previous download may have failed
     } else if (this.#bundle === this.#mountedBundle) {
       this.#showLesson();
     } else {
@@ -102,9 +108,19 @@ class TsunaguDemo extends HTMLElement {
     this.#showLesson();
     // Yew renders before the next paint, so replacing the prerendered markup is not visible.
     this.#root.replaceChildren(this.#mount.node);
-    replayClicks(this.#root, this.#stopRecording());
+    const clicks = this.#stopRecording();
+    // The prerendered markup shows the initial state, so its clicks do not apply to another one.
+    if (!this.#attributes.state) replayClicks(this.#root, clicks);
     this.#stopRecording = undefined;
   }
+
+  /** Opens a permalink to this figure, as written by its copy-link button. */
+  #onHashChange = () => {
+    const link = location.hash.slice(1);
+    if (link.split('.')[1] !== this.#attributes.lesson) return;
+    this.#link = link;
+    if (this.#mount) this.#showLesson();
+  };
 
   #unmount() {
     if (!this.#mount) return;
@@ -121,11 +137,10 @@ class TsunaguDemo extends HTMLElement {
 
   get #attributes() {
     const lesson = this.getAttribute('lesson') ?? 'volumes';
-    const link = location.hash.slice(1); // as written by the lesson's copy-link button
     return {
       lesson,
       lang: /^en\b/i.test(this.closest('[lang]')?.lang) ? 'en' : 'ja',
-      state: this.getAttribute('state') ?? (link.split('.')[1] === lesson ? link : ''),
+      state: this.getAttribute('state') ?? (this.#link.split('.')[1] === lesson ? this.#link : ''),
       full: this.getAttribute('controls') !== 'chapter',
     };
   }

@@ -41,7 +41,11 @@ fn write_page(dir: &Path) -> Result<(), Box<dyn Error>> {
         let loading = Label::Loading.text(lang);
         notices +=
             &format!(r#"<noscript><p class="notice" lang="{tag}">{no_script}</p></noscript>"#);
-        pages += &format!(r#"<div lang="{tag}">{page}<p class="page loading">{loading}</p></div>"#);
+        let load_failed = Label::LoadFailed.text(lang);
+        pages += &format!(
+            r#"<div lang="{tag}"><p class="notice load-failed" role="alert" hidden>{load_failed}</p>"#
+        );
+        pages += &format!(r#"{page}<p class="page loading">{loading}</p></div>"#);
     }
     let html = [before, mount_point, &notices, &pages, after].concat();
     fs::write(

@@ -118,7 +118,7 @@ impl Lesson {
         let html = (self.article)(lang);
         let (body, reference) = html.split_once("<!-- next -->").unwrap_or((html, ""));
         html! {
-            <article class="article" key={self.slug}>
+            <article class="article" key={self.slug} tabindex="-1">
                 { self.expand(body, target, lang) }
                 { next }
                 <div class="reference">{ self.expand(reference, target, lang) }</div>
@@ -153,23 +153,50 @@ impl Lesson {
 
     fn figure_view(&self, figure: &'static Figure, target: &Target, lang: Lang) -> Html {
         let is_target = self.figure(target.slug).or(self.figures.first()) == Some(figure);
-        let (slug, state) = if is_target {
-            (target.slug, target.state)
-        } else {
-            (figure.slug, "")
-        };
-        let key = if state.is_empty() { 0 } else { target.visit };
-        html! {
-            <div class={classes!("figure", is_target.then_some("target"))}>
-                <FigureView
-                    {key}
-                    figures={std::slice::from_ref(figure)}
-                    slug={slug.to_owned()}
-                    state={state.to_owned()}
-                    {lang}
-                />
-            </div>
-        }
+        let request = is_target.then(|| FigureRequest {
+            slug: target.slug.to_owned().into(),
+            state: target.state.to_owned().into(),
+            visit: target.visit,
+        });
+        html! { <ArticleFigure {figure} {request} {lang} /> }
+    }
+}
+
+/// An owned [`Target`].
+#[derive(Clone, PartialEq)]
+struct FigureRequest {
+    slug: AttrValue,
+    state: AttrValue,
+    visit: u32,
+}
+
+#[derive(PartialEq, Properties)]
+struct ArticleFigureProps {
+    figure: &'static Figure,
+    /// Set while the URL refers to this figure.
+    request: Option<FigureRequest>,
+    lang: Lang,
+}
+
+/// A figure in an article. It keeps its state until a link gives it another one.
+#[component]
+fn ArticleFigure(props: &ArticleFigureProps) -> Html {
+    let ArticleFigureProps { figure, lang, .. } = *props;
+    let last_link = use_mut_ref(|| (AttrValue::default(), 0));
+    if let Some(request) = &props.request
+        && !request.state.is_empty()
+    {
+        last_link.replace((request.state.clone(), request.visit));
+    }
+    let (state, key) = last_link.borrow().clone();
+    let slug = match &props.request {
+        Some(request) => request.slug.clone(),
+        None => figure.slug.into(),
+    };
+    html! {
+        <div class={classes!("figure", props.request.is_some().then_some("target"))} tabindex="-1">
+            <FigureView {key} figures={std::slice::from_ref(figure)} {slug} {state} {lang} />
+        </div>
     }
 }
 

@@ -1,16 +1,15 @@
 //! The page around the lessons: routing, language and theme.
 
+mod navigation;
+
 use crate::figure::FigureView;
 use crate::lesson::{Lesson, Target};
 use crate::lessons::{LESSONS, terminal, volumes};
 use crate::why::{DiagnosisPanel, preload, text_from_fragment};
-use gloo::events::EventListener;
 use gloo::utils::{document, document_element, window};
-use std::rc::Rc;
+use navigation::{Navigation, use_navigation};
 use tsunagu_i18n::{Lang, Listing, invalid_link, why};
 use tsunagu_ui::components::{Brand, HasTerminalView};
-use wasm_bindgen::JsCast;
-use web_sys::Element;
 use yew::prelude::*;
 
 /// Properties for [`Page`].
@@ -158,69 +157,6 @@ impl Route {
     }
 }
 
-/// The current route.
-#[derive(PartialEq)]
-struct Navigation {
-    route: Route,
-    /// The number of links followed since the page was loaded.
-    visit: u32,
-}
-
-impl Reducible for Navigation {
-    type Action = Route;
-
-    fn reduce(self: Rc<Navigation>, route: Route) -> Rc<Navigation> {
-        Rc::new(Navigation {
-            route,
-            visit: self.visit + 1,
-        })
-    }
-}
-
-/// Follows the URL fragment, and scrolls to what it refers to.
-#[hook]
-fn use_navigation(initial: &Route) -> UseReducerHandle<Navigation> {
-    let navigation = use_reducer(|| Navigation {
-        route: initial.clone(),
-        visit: 0,
-    });
-    use_effect_with(navigation.dispatcher(), |navigation| {
-        let on_hash_change = EventListener::new(&window(), "hashchange", {
-            let navigation = navigation.clone();
-            move |_| navigation.dispatch(Route::current())
-        });
-        // The browser fires no `hashchange` event for a link to the current fragment.
-        let on_click = EventListener::new(&window(), "click", {
-            let navigation = navigation.clone();
-            move |event| {
-                if link_target(event).is_some_and(|href| Ok(href) == window().location().hash()) {
-                    navigation.dispatch(Route::current());
-                }
-            }
-        });
-        move || drop((on_hash_change, on_click))
-    });
-    use_effect_with(
-        (navigation.route.clone(), navigation.visit),
-        |(route, visit)| {
-            let is_lesson = |slug: &str| LESSONS.iter().any(|lesson| lesson.slug == slug);
-            let is_whole_lesson = matches!(route, Route::Lesson { slug, .. } if is_lesson(slug));
-            match document().query_selector(".figure.target") {
-                Ok(Some(figure)) if !is_whole_lesson => figure.scroll_into_view(),
-                _ if *visit > 0 => window().scroll_to_with_x_and_y(0.0, 0.0),
-                _ => {}
-            }
-        },
-    );
-    navigation
-}
-
-/// Returns the `href` of the link that was clicked, if any.
-fn link_target(click: &Event) -> Option<String> {
-    let element = click.target()?.dyn_into::<Element>().ok()?;
-    element.closest("a").ok()??.get_attribute("href")
-}
-
 /// The root component of the page.
 #[component]
 pub fn Page(props: &PageProps) -> Html {
@@ -286,7 +222,10 @@ pub fn Page(props: &PageProps) -> Html {
             </header>
             <main>
                 <ContextProvider<HasTerminalView> context={has_terminal_view}>
-                    { route_view(&navigation, lang) }
+                    <div hidden={navigation.background.is_some()}>
+                        { figures_view(&navigation, lang) }
+                    </div>
+                    { diagnosis_section(route, lang) }
                 </ContextProvider<HasTerminalView>>
                 <nav class="lessons" aria-label={Listing::Lessons.text(lang)}>
                     <h2>{ Listing::Lessons.text(lang) }</h2>
@@ -297,22 +236,36 @@ pub fn Page(props: &PageProps) -> Html {
     }
 }
 
-/// Renders the main content for a route.
-fn route_view(navigation: &Navigation, lang: Lang) -> Html {
-    match &navigation.route {
+/// Renders the part of the page that has figures: the top of the front page, or a lesson.
+fn figures_view(navigation: &Navigation, lang: Lang) -> Html {
+    match navigation.background.as_ref().unwrap_or(&navigation.route) {
+        Route::Front => html! {
+            <div class="hero">
+                <hgroup>
+                    <h1>{ Listing::Headline.text(lang) }</h1>
+                    <p>{ Listing::Lead.text(lang) }</p>
+                </hgroup>
+                <FigureView figures={volumes::LESSON.figures} slug={volumes::FIGURE.slug} {lang} />
+            </div>
+        },
+        route @ Route::Lesson { state, .. } => {
+            let target = Target {
+                slug: route.figure().unwrap_or_default(),
+                state,
+                visit: navigation.visit,
+            };
+            let index = lesson_index(target.slug);
+            LESSONS[index].view(&target, next_link(LESSONS.get(index + 1), lang), lang)
+        }
+        Route::Why { .. } | Route::Shared { .. } => Html::default(),
+    }
+}
+
+/// Renders the part of the page that diagnoses input, if the route has one.
+fn diagnosis_section(route: &Route, lang: Lang) -> Html {
+    match route {
         Route::Front => html! {
             <>
-                <div class="hero">
-                    <hgroup>
-                        <h1>{ Listing::Headline.text(lang) }</h1>
-                        <p>{ Listing::Lead.text(lang) }</p>
-                    </hgroup>
-                    <FigureView
-                        figures={volumes::LESSON.figures}
-                        slug={volumes::FIGURE.slug}
-                        {lang}
-                    />
-                </div>
                 <h2 class="stuck">{ why::Label::Title.text(lang) }</h2>
                 <DiagnosisPanel key="stuck" {lang} />
             </>
@@ -333,15 +286,7 @@ fn route_view(navigation: &Navigation, lang: Lang) -> Html {
             Some(text) => diagnosis_view(Ok(Some(text)), lang),
             None => diagnosis_view(Err(why::Label::InvalidLink.text(lang).to_owned()), lang),
         },
-        route @ Route::Lesson { state, .. } => {
-            let target = Target {
-                slug: route.figure().unwrap_or_default(),
-                state,
-                visit: navigation.visit,
-            };
-            let index = lesson_index(target.slug);
-            LESSONS[index].view(&target, next_link(LESSONS.get(index + 1), lang), lang)
-        }
+        Route::Lesson { .. } => Html::default(),
     }
 }
 

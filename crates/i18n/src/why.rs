@@ -19,6 +19,9 @@ texts! {
         Clear: "クリア", "Clear";
         Examples: "例で試す：", "Examples:";
         Loading: "読み込んでいます…", "Loading…";
+        LoadFailed:
+            "デモを読み込めませんでした。ページを再読み込みしてください。",
+            "The demo could not be loaded. Reload the page to try again.";
         NoScript:
             "レッスンの実行と、貼り付けた出力の解析には JavaScript が必要です。",
             "This page needs JavaScript to run the lessons and analyze what you paste.";

@@ -46,6 +46,9 @@ texts! {
         SecondPod:
             "では、同じノードの 2 つ目の Pod には見せられる？",
             "Can a second pod on the same node mount it?";
+        ReadWriteOncePod:
+            "Pod を 1 つだけに限るには？",
+            "Which mode really means one pod?";
         ReadWriteMany:
             "ReadWriteMany なら、両方のノードに繋がる？",
             "Would ReadWriteMany allow both nodes?";
@@ -70,8 +73,8 @@ texts! {
             "Immediate は、Pod より先に実体を作る。どの区画に？",
             "Immediate provisions before there is a pod. In which zone?";
         AttachInZone:
-            "Pod は node-b に置かれた。繋がるだろうか。",
-            "The pod is scheduled on node-b. Can the volume follow?";
+            "Pod を node-b に置きたい。繋がるだろうか。",
+            "Suppose that a pod must run on node-b. Can it get the volume?";
         WaitForFirstConsumer:
             "Pod の置き場所が決まるまで、作るのを待てば？",
             "What if provisioning waited until the pod has a node?";
@@ -79,7 +82,7 @@ texts! {
             "区画は最初に繋いだノードで決まる。リセットして node-b から試そう。",
             "The first node decided the zone. Reset, and start with node-b.";
         Takeaway:
-            "作るのは区画、繋ぐのはノード、見せるのは Pod。「Once」はノード 1 台のこと。",
+            "実体は区画に作り、ノードに繋ぎ、Pod に見せる。「Once」はノード 1 台のこと。",
             "Provision in a zone, attach per node, mount per pod. “Once” is one node.";
     }
 }

@@ -194,6 +194,9 @@ texts! {
         Attached:
             "{volume} は {nodes} に繋がっている。",
             "{volume} is attached to {nodes}.";
+        AttachedInZone:
+            "{volume} は {zone} に作られ、{nodes} に繋がっている。",
+            "{volume} was provisioned in {zone} and is attached to {nodes}.";
         Used:
             "{nodes} の {pods}が {volume} を使っている。",
             "{pods} on {nodes} uses {volume}.";
@@ -204,8 +207,8 @@ texts! {
             "{volume} は {nodes} に繋がり、{pods}から見えている。",
             "{volume} is attached to {nodes} and used by {pods}.";
         SharedMultiNode:
-            "{nodes} の {count} 個の Pod が {volume} を共有している。",
-            "{count} pods on {nodes} share {volume}.";
+            "{nodes_with_pods} の {count} 個の Pod が {volume} を共有している。",
+            "{count} pods on {nodes_with_pods} share {volume}.";
         Deleted:
             "要求 {claim} は消え、{volume} も中身ごと消えた。",
             "PVC {claim} was deleted, along with {volume} and its data.";

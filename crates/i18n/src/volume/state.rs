@@ -22,6 +22,8 @@ struct VolumeUsage<'w> {
     volume: &'w Volume,
     /// The nodes that the volume is attached to.
     nodes: Vec<&'w str>,
+    /// The nodes on which a pod mounts the volume.
+    nodes_with_pods: Vec<&'w str>,
     /// The pods that mount the volume.
     pods: Vec<&'w str>,
     /// The pods whose termination is unconfirmed.
@@ -110,7 +112,7 @@ impl<'w> State<'w> {
             _ if !usage.unconfirmed.is_empty() => StatusReason::ConcurrentWriters,
             StatusText::Zoned => StatusReason::Zoned,
             StatusText::Unattached => StatusReason::Unattached,
-            StatusText::Attached => StatusReason::Attached,
+            StatusText::Attached | StatusText::AttachedInZone => StatusReason::Attached,
             StatusText::Used if usage.volume.mode == AccessMode::ReadWriteOncePod => {
                 StatusReason::OnePod
             }
@@ -138,10 +140,10 @@ impl<'w> State<'w> {
             )
         };
         // Lists up to three pods by name. A longer list is replaced with its length.
-        let pods = |names: &[&str]| {
+        let pods = |names: &[&str], nodes: &[&str]| {
             // Pods on different nodes may share a name, so a count is used for several nodes.
             let template = match names.len() {
-                0..=3 if usage.nodes.len() <= 1 => StatusText::FewPods,
+                0..=3 if nodes.len() <= 1 => StatusText::FewPods,
                 1 => StatusText::OnePod,
                 _ => StatusText::ManyPods,
             };
@@ -158,6 +160,7 @@ impl<'w> State<'w> {
                 "zone",
                 "mode",
                 "nodes",
+                "nodes_with_pods",
                 "pods",
                 "unconfirmed",
                 "unreachable",
@@ -169,8 +172,9 @@ impl<'w> State<'w> {
                 usage.volume.zone.as_ref().map_or("", Zone::as_str),
                 usage.volume.mode.as_str(),
                 &join(&usage.nodes),
-                &pods(&usage.pods),
-                &pods(&usage.unconfirmed),
+                &join(&usage.nodes_with_pods),
+                &pods(&usage.pods, &usage.nodes),
+                &pods(&usage.unconfirmed, &usage.unreachable_nodes),
                 &join(&usage.unreachable_nodes),
                 &usage.pods.len().to_string(),
             ],
@@ -181,9 +185,12 @@ impl<'w> State<'w> {
 impl<'w> VolumeUsage<'w> {
     fn new(world: &'w World, volume: &'w Volume) -> VolumeUsage<'w> {
         let mut nodes = Vec::new();
+        let mut nodes_with_pods = Vec::new();
         let mut pods = Vec::new();
         for attachment in &volume.attachments {
-            nodes.extend(world.node(attachment.node).map(|node| node.name.as_str()));
+            let name = world.node(attachment.node).map(|node| node.name.as_str());
+            nodes.extend(name);
+            nodes_with_pods.extend(name.filter(|_| !attachment.pods.is_empty()));
             for pod in &attachment.pods {
                 pods.push(pod.as_str());
             }
@@ -201,6 +208,7 @@ impl<'w> VolumeUsage<'w> {
         VolumeUsage {
             volume,
             nodes,
+            nodes_with_pods,
             pods,
             unconfirmed,
             unreachable_nodes,
@@ -217,6 +225,7 @@ impl<'w> VolumeUsage<'w> {
             },
             (0, _) if self.volume.zone.is_some() => StatusText::Zoned,
             (0, _) => StatusText::Unattached,
+            (_, 0) if self.volume.zone.is_some() => StatusText::AttachedInZone,
             (_, 0) => StatusText::Attached,
             (1, 1) if !self.volume.mode.is_multi_attach_allowed() => StatusText::Used,
             (1, _) if !self.volume.mode.is_multi_attach_allowed() => StatusText::Shared,

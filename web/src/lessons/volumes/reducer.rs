@@ -39,6 +39,8 @@ pub(super) struct Demo {
     pub(super) remaining_goals: Vec<Goal>,
     /// Whether the timeline still starts with [`OPENING_STEPS`], which the reader did not choose.
     has_opening_steps: bool,
+    /// The settings and the timeline from before the last restart, so that it can be undone.
+    before_restart: Option<(Settings, Timeline<World, InitialState>)>,
 }
 
 /// A settings change.
@@ -74,14 +76,13 @@ impl Reducible for Demo {
                 demo.timeline.apply(click.command(demo.timeline.now()));
             }
             Action::Choose(settings) => demo.change_settings(settings),
-            Action::Undo => {
-                demo.timeline.undo();
-            }
+            Action::Undo => demo.undo(),
             Action::Redo => {
                 demo.timeline.redo();
             }
             Action::Reset => {
                 demo.timeline = Timeline::from_start(demo.settings.initial_state());
+                demo.before_restart = None;
                 if demo.remaining_goals.is_empty() {
                     demo.remaining_goals = Goal::ALL.to_vec();
                 }
@@ -106,9 +107,21 @@ impl Demo {
             change: None,
             remaining_goals: Goal::ALL.to_vec(),
             has_opening_steps,
+            before_restart: None,
         };
         demo.update_goals();
         demo
+    }
+
+    /// Undoes the last step or, if there is none, the restart that discarded the earlier ones.
+    fn undo(&mut self) {
+        if !self.timeline.undo()
+            && let Some((settings, timeline)) = self.before_restart.take()
+        {
+            self.settings = settings;
+            self.timeline = timeline;
+            self.has_opening_steps = true;
+        }
     }
 
     fn update_goals(&mut self) {
@@ -145,7 +158,10 @@ impl Demo {
             None => Effect::Same,
         };
         self.settings = settings;
-        self.timeline = timeline;
+        let previous = std::mem::replace(&mut self.timeline, timeline);
+        if restarts {
+            self.before_restart = Some((before, previous));
+        }
         self.change = Some(Change { before, effect });
     }
 

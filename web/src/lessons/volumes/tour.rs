@@ -13,7 +13,9 @@ pub(super) enum Goal {
     SecondNode,
     /// Two pods on one node share a ReadWriteOnce volume.
     SecondPod,
-    /// A ReadWriteMany volume is attached to both nodes.
+    /// A second pod cannot mount a ReadWriteOncePod volume.
+    OnlyPod,
+    /// A ReadWriteMany or ReadOnlyMany volume is attached to both nodes.
     BothNodes,
     /// A mounted volume cannot be detached.
     StillMounted,
@@ -27,9 +29,10 @@ pub(super) enum Goal {
 
 impl Goal {
     /// All goals, in the order of the tour.
-    pub(super) const ALL: [Goal; 7] = [
+    pub(super) const ALL: [Goal; 8] = [
         Goal::SecondNode,
         Goal::SecondPod,
+        Goal::OnlyPod,
         Goal::BothNodes,
         Goal::StillMounted,
         Goal::TwoWriters,
@@ -47,6 +50,7 @@ impl Goal {
         match self {
             Goal::SecondNode => rule == Some(Rule::AttachedElsewhere),
             Goal::SecondPod => volume.mode == AccessMode::ReadWriteOnce && volume.mount_count() > 1,
+            Goal::OnlyPod => rule == Some(Rule::ReadWriteOncePodConflict),
             Goal::BothNodes => volume.attachments.len() > 1,
             Goal::StillMounted => rule == Some(Rule::StillMounted),
             Goal::TwoWriters => volume.may_have_concurrent_writers(),
@@ -68,6 +72,16 @@ impl Goal {
         let one_zone = (with_zones(false), Hint::OneZone);
         let two_zones = (with_zones(true), Hint::TwoZones);
         let changes = match self {
+            Goal::OnlyPod => [
+                one_zone,
+                (
+                    with_mode(AccessMode::ReadWriteOncePod),
+                    Hint::ReadWriteOncePod,
+                ),
+            ],
+            Goal::BothNodes if settings.mode == AccessMode::ReadOnlyMany => {
+                return settings.zones.then_some(one_zone);
+            }
             Goal::BothNodes => [
                 one_zone,
                 (with_mode(AccessMode::ReadWriteMany), Hint::ReadWriteMany),
@@ -118,7 +132,7 @@ impl Goal {
             (_, Some(attachment), _) if attachment.pods.is_empty() => {
                 click(UserAction::Mount(attachment.node), Hint::Mount)
             }
-            (Goal::SecondPod, Some(attachment), _) => {
+            (Goal::SecondPod | Goal::OnlyPod, Some(attachment), _) => {
                 click(UserAction::Mount(attachment.node), Hint::SecondPod)
             }
             (Goal::StillMounted, ..) => click(UserAction::Detach, Hint::Detach),
@@ -129,14 +143,18 @@ impl Goal {
 
 /// Returns the suggested action and its hint, or `None` once the reader has reached every goal.
 pub(super) fn suggest(demo: &Demo) -> Option<(Action, Hint)> {
-    // Prefer a goal that fits the current settings, so that the tour does not revert a setting that
-    // the reader has changed. `false` sorts first.
+    // Prefer a goal that fits the current state, so that the tour continues the reader's own
+    // experiment. `false` sorts first.
     let settings = demo.settings;
+    let was_force_detached = demo
+        .volume()
+        .is_some_and(|volume| !volume.unconfirmed.is_empty());
     let goal = demo.remaining_goals.iter().min_by_key(|goal| {
         let needs_zones = matches!(goal, Goal::WrongZone | Goal::RightZone);
         let needs_change = goal.required_change(settings).is_some();
         (
             needs_zones != settings.zones,
+            was_force_detached && **goal != Goal::TwoWriters,
             needs_change && settings != Settings::default(),
         )
     })?;
@@ -179,12 +197,18 @@ mod tests {
             .collect();
         assert_eq!(
             rejections,
-            ["attached-elsewhere", "still-mounted", "zone-mismatch"]
+            [
+                "attached-elsewhere",
+                "single-pod-only",
+                "still-mounted",
+                "zone-mismatch"
+            ]
         );
         for (action, demo) in steps {
             assert_ne!(action, Action::Reset);
             let cause = match demo.outcome() {
                 "attached-elsewhere" => Cause::HeldByRunningPod,
+                "single-pod-only" => Cause::ReadWriteOncePodInUse,
                 "zone-mismatch" => Cause::ZoneConflict,
                 _ => Cause::Healthy,
             };

@@ -2,7 +2,6 @@
 
 use super::icon::{Icon, Shape};
 use crate::clipboard;
-use gloo::utils::window;
 use tsunagu_i18n::{Label, Lang};
 use yew::platform::spawn_local;
 use yew::prelude::*;
@@ -75,13 +74,6 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
             });
         })
     };
-    // Save the state in the URL, so that the back button restores the lesson.
-    let onleave = {
-        let code = code.clone();
-        Callback::from(move |_: MouseEvent| {
-            let _ = window().location().replace(&format!("#{code}"));
-        })
-    };
     // The copy result applies only until the next step changes the link.
     let is_copied = matches!(&*copied, Some(CopyResult::Done(copied_code)) if *copied_code == code);
     let manual_url = match &*copied {
@@ -124,7 +116,6 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
                 <a
                     href={format!("#why.{code}")}
                     data-action="terminal"
-                    onclick={onleave}
                     title={Label::Terminal.text(lang)}
                     aria-label={Label::Terminal.text(lang)}
                 >
