@@ -17,3 +17,13 @@ test('works by keyboard', { url: '/page/#reclaim', locale: 'ja' }, async ({ page
     'the focus is kept',
   );
 });
+
+test('clearing the claimRef moves the focus', { url: '/page/#reclaim' }, async ({ page }) => {
+  await root(page).locator('input[data-value="Retain"]').press('Space');
+  for (const action of ['claim', 'pod', 'clear-claim-ref']) {
+    await root(page).locator(`[data-action="${action}"]`).press('Enter');
+    await page.evaluate(() => window.rendered());
+  }
+  assert.equal(await root(page).locator('[data-action="clear-claim-ref"]').count(), 0);
+  assert.equal(await page.evaluate(() => document.activeElement.dataset.action), 'claim');
+});

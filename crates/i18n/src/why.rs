@@ -36,6 +36,9 @@ texts! {
         OutsideKubernetes:
             "このボリュームは Kubernetes を経由せずにマウントされています。ファイルが消えても、kubectl で分かるのは Pod が Terminating のまま残ることくらいです。",
             "This volume was mounted outside Kubernetes. If its files are lost, kubectl shows at most a pod stuck in Terminating.";
+        ForceDetached:
+            "このボリュームは強制的にデタッチされました。古い Pod がまだ書き込んでいるかもしれませんが、kubectl では分かりません。",
+            "This volume was force-detached. The old pod may still be writing to it, which kubectl cannot show.";
         Objects: "待機中の対象", "Waiting";
         Evidence: "根拠となる行", "Evidence";
         Fixes: "対処（安全な順）", "Fixes, safest first";

@@ -50,6 +50,8 @@ pub fn Reclaim(props: &FigureProps) -> Html {
     let demo = use_reducer(|| Demo::from_permalink(&props.state));
     let dispatch = use_callback(demo.dispatcher(), |action, demo| demo.dispatch(action));
 
+    let picture_root = use_node_ref();
+
     let (next, hint) = tour::suggest(&demo).unzip();
     let picture = Picture {
         world: &demo.world,
@@ -58,6 +60,7 @@ pub fn Reclaim(props: &FigureProps) -> Html {
             _ => None,
         },
         on_click: dispatch.reform(Action::Click),
+        root: picture_root,
         lang,
     };
     let suggested_policy = match next {

@@ -18,7 +18,7 @@ use tsunagu_model::cluster::{Command, Event, World};
 use tsunagu_model::names::Name;
 use tsunagu_model::sandbox::{self, ContainerState};
 use tsunagu_model::time::{Millis, TimingCase};
-use tsunagu_model::{Model, Timeline};
+use tsunagu_model::{Model, Timeline, volume};
 
 /// Returns the terminal output for the state in a permalink code.
 ///
@@ -51,8 +51,18 @@ pub fn output(code: &str) -> Result<Option<String>, LinkError> {
 /// Returns the caveat to show with the output for a permalink code, if any.
 #[must_use]
 pub fn caveat(code: &str) -> Option<Label> {
-    matches!(permalink::decode(code), Ok((late_binding::SLUG, _)))
-        .then_some(Label::OutsideKubernetes)
+    match permalink::decode(code).ok()? {
+        (late_binding::SLUG, _) => Some(Label::OutsideKubernetes),
+        (volumes::SLUG, body) => {
+            let timeline = volumes_timeline(body).ok()?;
+            let has_unconfirmed_pods = timeline
+                .now()
+                .volumes()
+                .any(|volume| !volume.unconfirmed.is_empty());
+            has_unconfirmed_pods.then_some(Label::ForceDetached)
+        }
+        _ => None,
+    }
 }
 
 /// Returns whether [`output`] has any text. This runs after every click, so lessons that always
@@ -116,8 +126,10 @@ fn apply_all(world: &mut World, commands: &[Command]) -> Vec<Event> {
         .collect()
 }
 
-fn volumes_output(body: &str) -> Result<Option<String>, LinkError> {
-    let timeline = match LinkState::parse_permalink(body)? {
+fn volumes_timeline(
+    body: &str,
+) -> Result<Timeline<volume::World, volume::InitialState>, LinkError> {
+    Ok(match LinkState::parse_permalink(body)? {
         LinkState::Story(story) => {
             let mut timeline = Timeline::from_start(story.initial_state);
             for command in story.steps {
@@ -126,8 +138,11 @@ fn volumes_output(body: &str) -> Result<Option<String>, LinkError> {
             timeline
         }
         LinkState::Demo(settings, actions) => UserAction::replay(settings, actions),
-    };
-    let (world, history) = to_cluster::convert(&timeline);
+    })
+}
+
+fn volumes_output(body: &str) -> Result<Option<String>, LinkError> {
+    let (world, history) = to_cluster::convert(&volumes_timeline(body)?);
     Ok(kubectl_output(&world, &history))
 }
 
@@ -413,6 +428,22 @@ mod tests {
         let skipped = GuideRun::permalink(&[Deviation::Skip(GuideStep::Unmount)]);
         assert!(expect_output(&skipped).contains("Terminating"));
         assert_eq!(cause(&GuideRun::permalink(&[])), Some(Cause::Healthy));
+    }
+
+    #[test]
+    fn force_detach_has_a_caveat_while_a_pod_is_unconfirmed() {
+        use UserAction::{Attach, ForceDetach, Mount};
+        let actions = [
+            Attach(NODE_A),
+            Mount(NODE_A),
+            ForceDetach,
+            Attach(NODE_B),
+            Mount(NODE_B),
+        ];
+        let after = |count| caveat(&Settings::default().permalink(actions.into_iter().take(count)));
+        assert_eq!(after(2), None);
+        assert_eq!(after(3), Some(Label::ForceDetached));
+        assert_eq!(after(5), Some(Label::ForceDetached));
     }
 
     #[test]

@@ -38,6 +38,8 @@ struct Voters<'a> {
     total: usize,
     /// The number of endpoints that responded.
     up: usize,
+    /// The number of endpoints that responded and did not report that they have no leader.
+    healthy: usize,
 }
 
 impl<'a> Voters<'a> {
@@ -52,6 +54,10 @@ impl<'a> Voters<'a> {
             listed,
             total: listed.max(endpoints.len()).max(etcd.requested_endpoints),
             up: endpoints.iter().filter(|endpoint| endpoint.up).count(),
+            healthy: endpoints
+                .iter()
+                .filter(|endpoint| endpoint.up && !endpoint.leaderless)
+                .count(),
             endpoints,
         }
     }
@@ -59,10 +65,16 @@ impl<'a> Voters<'a> {
     /// Returns the comma-separated addresses of the endpoints that are down, and their input lines.
     /// Returns `None` if all are up.
     fn unreachable(&self) -> Option<(String, Vec<Lines>)> {
+        self.select(|endpoint| !endpoint.up)
+    }
+
+    /// Returns the comma-separated addresses of the matching endpoints, and their input lines.
+    /// Returns `None` if none matches.
+    fn select(&self, matches: impl Fn(&Endpoint) -> bool) -> Option<(String, Vec<Lines>)> {
         let (addresses, lines): (Vec<&str>, Vec<Lines>) = self
             .endpoints
             .iter()
-            .filter(|endpoint| !endpoint.up)
+            .filter(|endpoint| matches(endpoint))
             .map(|endpoint| (endpoint.address.as_str(), (endpoint.line, endpoint.line)))
             .unzip();
         (!addresses.is_empty()).then(|| (addresses.join(", "), lines))
@@ -78,6 +90,25 @@ impl<'a> Voters<'a> {
             "Unreachable members: {unreachable}."
         );
         diagnostic.with_reason(reason, &[], &source_lines)
+    }
+
+    /// Adds the endpoints that have no leader, if any, as a reason of `diagnostic`, and the fix for
+    /// them.
+    fn explain_leaderless(&self, diagnostic: Diagnostic) -> Diagnostic {
+        let Some((leaderless, source_lines)) = self.select(|endpoint| endpoint.leaderless) else {
+            return diagnostic;
+        };
+        let reason = localized!(
+            "応答しているが、リーダーがいないメンバー: {leaderless}",
+            "Members that respond but have no leader: {leaderless}."
+        );
+        let fix = localized!(
+            "メンバー同士がピアポート(デフォルトは 2380)で通信できるかを確認する。ネットワーク、ファイアウォール、ピア証明書を調べる。",
+            "Check that the members can reach each other on the peer port (2380 by default). Look at the network, firewall rules and peer certificates."
+        );
+        diagnostic
+            .with_reason(reason, &[], &source_lines)
+            .with_manual_fix(fix, &[], None)
     }
 }
 
@@ -185,7 +216,9 @@ fn diagnose_member_mismatch(etcd: &Etcd) -> Option<Diagnostic> {
 /// Diagnoses whether etcd has quorum. Returns `None` if the endpoints in the input are not enough
 /// to determine that.
 fn diagnose_quorum(etcd: &Etcd, voters: &Voters<'_>) -> Option<Diagnostic> {
-    let Voters { total, up, .. } = *voters;
+    let Voters {
+        total, up, healthy, ..
+    } = *voters;
     let endpoints = &voters.endpoints;
     // A single unreachable endpoint says nothing about the other members.
     if endpoints.len() <= 1 && up == 0 {
@@ -208,18 +241,28 @@ fn diagnose_quorum(etcd: &Etcd, voters: &Voters<'_>) -> Option<Diagnostic> {
     if !has_leader && (leaderless.is_some() || too_many_down) {
         Some(match leaderless {
             Some(endpoint) if !list_complete => report_no_leader(endpoint),
+            _ if up >= needed => report_no_election(voters),
             _ => report_quorum_lost(voters, leaderless),
         })
-    } else if up <= needed && has_leader && total > 1 {
+    } else if leaderless.is_some() && healthy < needed {
+        Some(report_unconfirmed_leader(voters))
+    } else if healthy <= needed && has_leader && total > 1 {
         Some(report_quorum_at_risk(voters))
     } else if up >= needed && (has_leader || list_complete) {
-        let summary = localized!(
-            "etcd は稼働しています。{total} メンバーのうち {up} が応答しています。",
-            "etcd has quorum: {up} of {total} members are reachable."
-        );
+        let summary = if healthy < up {
+            localized!(
+                "etcd は稼働しています。{total} メンバーのうち {healthy} が正常です。",
+                "etcd has quorum: {healthy} of {total} members are healthy."
+            )
+        } else {
+            localized!(
+                "etcd は稼働しています。{total} メンバーのうち {up} が応答しています。",
+                "etcd has quorum: {up} of {total} members are reachable."
+            )
+        };
         let diagnostic =
             Diagnostic::new(OBJECT.into(), Resolution::Healthy, Cause::Healthy, summary);
-        Some(voters.cite_unreachable(diagnostic))
+        Some(voters.cite_unreachable(voters.explain_leaderless(diagnostic)))
     } else {
         None
     }
@@ -258,6 +301,44 @@ fn report_no_leader(endpoint: &Endpoint) -> Diagnostic {
         )
 }
 
+/// Reports that enough members for a quorum respond, but have not elected a leader. They still
+/// have their data, so restoring a snapshot is not offered.
+fn report_no_election(voters: &Voters<'_>) -> Diagnostic {
+    let Voters { total, up, .. } = *voters;
+    let summary = localized!(
+        "etcd は書き込みを受け付けられません。{total} メンバーのうち {up} が応答していますが、リーダーがいません。",
+        "etcd cannot accept writes: {up} of {total} members respond, but they have no leader."
+    );
+    let diagnostic = Diagnostic::new(OBJECT.into(), Resolution::Never, Cause::QuorumLost, summary);
+    let diagnostic = voters.explain_leaderless(diagnostic);
+    if voters.unreachable().is_none() {
+        return diagnostic;
+    }
+    let restart = localized!(
+        "停止しているメンバーを起動する。",
+        "Start the members that are down."
+    );
+    voters
+        .cite_unreachable(diagnostic)
+        .with_manual_fix(restart, &[], None)
+}
+
+/// Reports that only a minority is known to have a leader. The members are queried one at a time,
+/// so the leader may have just been elected, or be about to step down.
+fn report_unconfirmed_leader(voters: &Voters<'_>) -> Diagnostic {
+    let summary = localized!(
+        "リーダーがいるかどうかが etcd のメンバー間で一致せず、クォーラムを失っている可能性があります。",
+        "The etcd members disagree on whether there is a leader, so quorum may be lost."
+    );
+    let diagnostic = Diagnostic::new(
+        OBJECT.into(),
+        Resolution::Unknown,
+        Cause::QuorumAtRisk,
+        summary,
+    );
+    with_health_check(voters.cite_unreachable(voters.explain_leaderless(diagnostic)))
+}
+
 fn report_quorum_lost(voters: &Voters<'_>, leaderless: Option<&Endpoint>) -> Diagnostic {
     let Voters { total, up, .. } = *voters;
     let needed = quorum(total);
@@ -292,12 +373,21 @@ fn report_quorum_lost(voters: &Voters<'_>, leaderless: Option<&Endpoint>) -> Dia
 }
 
 fn report_quorum_at_risk(voters: &Voters<'_>) -> Diagnostic {
-    let Voters { total, up, .. } = *voters;
+    let Voters {
+        total, up, healthy, ..
+    } = *voters;
     let needed = quorum(total);
-    let summary = localized!(
-        "etcd は稼働していますが、これ以上の障害には耐えられません。{total} メンバーのうち {up} が応答しており、クォーラムは {needed} です。",
-        "etcd is available but cannot tolerate another failure: {up} of {total} members are reachable, and quorum is {needed}."
-    );
+    let summary = if healthy < up {
+        localized!(
+            "etcd は稼働していますが、これ以上の障害には耐えられません。{total} メンバーのうち {healthy} が正常で、クォーラムは {needed} です。",
+            "etcd is available but cannot tolerate another failure: {healthy} of {total} members are healthy, and quorum is {needed}."
+        )
+    } else {
+        localized!(
+            "etcd は稼働していますが、これ以上の障害には耐えられません。{total} メンバーのうち {up} が応答しており、クォーラムは {needed} です。",
+            "etcd is available but cannot tolerate another failure: {up} of {total} members are reachable, and quorum is {needed}."
+        )
+    };
     let outlook = localized!(
         "あと 1 メンバーが停止すると、書き込みができなくなります。",
         "If one more member fails, etcd stops accepting writes."
@@ -313,6 +403,11 @@ fn report_quorum_at_risk(voters: &Voters<'_>) -> Diagnostic {
         summary,
     )
     .with_outlook(outlook);
+    let diagnostic = voters.explain_leaderless(diagnostic);
+    if healthy < up && up == total {
+        // No member is down, so there is none to start.
+        return diagnostic;
+    }
     voters
         .cite_unreachable(diagnostic)
         .with_manual_fix(fix, &["etcdctl member list".into()], None)

@@ -6,6 +6,7 @@
 mod commands;
 mod damaged_input;
 mod diagnostics;
+mod etcd;
 mod evidence;
 mod fixes;
 mod fixtures;

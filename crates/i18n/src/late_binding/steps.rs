@@ -6,8 +6,8 @@ use crate::texts::texts;
 use crate::volume::Verdict;
 use crate::{Lang, Tone};
 use tsunagu_lessons::late_binding::steps::{Deviation, Frame, GuideRun, GuideStep, Outcome, Stage};
-use tsunagu_model::sandbox::Event;
 use tsunagu_model::sandbox::presets::{POD, VOLUME};
+use tsunagu_model::sandbox::{Agent, Event};
 
 texts! {
     /// Headings and short labels.
@@ -64,6 +64,7 @@ texts! {
         Kept: "{volume} のファイルは、{next} に引き継がれた。", "{next} resumes with all files on {volume}.";
         Wiped: "{volume} のファイルは、すべて削除された。", "All files on {volume} were deleted.";
         TwoWriters: "{pod} と {next} が、同時に書き込む。", "{pod} and {next} write at the same time.";
+        TwoMounts: "両方の Pod がマウント中で、書き込める。", "Both pods mount {volume} and can write.";
         WorkLost: "{pod} の作業は、{volume} に残らない。", "The work of {pod} never reached {volume}.";
         NeverStarted: "{pod} は、作業を始めなかった。", "{pod} never began its work.";
         NeverTerminates: "{pod} は、いつまでも削除されない。", "{pod} is never deleted.";
@@ -183,10 +184,14 @@ pub fn captions(run: &GuideRun, next: Option<Deviation>, lang: Lang) -> Captions
 
 fn verdict(run: &GuideRun, lang: Lang) -> Verdict {
     let outcome = run.outcome();
+    let is_working = |pod| matches!(run.final_state().pod(pod).agent, Agent::Working(_));
     let summary = match outcome {
         Outcome::FilesKept => Summary::Kept,
         Outcome::FilesWiped => Summary::Wiped,
-        Outcome::ConcurrentWriters => Summary::TwoWriters,
+        Outcome::ConcurrentWriters if is_working(POD) && is_working(run.next_pod()) => {
+            Summary::TwoWriters
+        }
+        Outcome::ConcurrentWriters => Summary::TwoMounts,
         Outcome::WorkLost => Summary::WorkLost,
         Outcome::NeverStarted => Summary::NeverStarted,
         Outcome::NeverTerminates => Summary::NeverTerminates,
@@ -242,4 +247,22 @@ fn render(template: &str, run: &GuideRun) -> String {
         ("files", &volume.files().to_string()),
     ];
     fill(template, &values)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use GuideStep::{Ready, Release, StopAgent, Unmount};
+    use tsunagu_lessons::late_binding::Scenario;
+
+    #[test]
+    fn pods_write_at_the_same_time_only_if_both_agents_work() {
+        let summary = |skipped: &[GuideStep]| {
+            let deviations: Vec<_> = skipped.iter().copied().map(Deviation::Skip).collect();
+            verdict(&GuideRun::replay(&deviations), Lang::En).summary
+        };
+        assert!(summary(&[StopAgent]).contains("write at the same time"));
+        assert!(summary(&[Unmount, Release]).contains("can write"));
+        assert!(summary(&[Ready, Unmount, Release]).contains("can write"));
+    }
 }

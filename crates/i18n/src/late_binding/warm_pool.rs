@@ -78,6 +78,9 @@ texts! {
         PausedReason:
             "アンマウントしてから、SandboxClaim と Pod を手放した。",
             "The volume was unmounted before the SandboxClaim and its pod were released.";
+        NeverMountedReason:
+            "この Pod には、ボリュームをマウントしていなかった。",
+            "The volume was never mounted in that pod.";
         Replayed: "この設定で最初からやり直した。{reason}", "Replayed with this setting. {reason}";
         HasPod: "このセッションには、もう Pod がある。", "This session already has a pod.";
         ClaimFirst: "先に SandboxClaim で Pod を確保する。", "Create a SandboxClaim first, to get a pod.";
@@ -172,6 +175,9 @@ fn verdict(state: &WarmPool, lang: Lang) -> Verdict {
         Status::Resumed => (Tone::Success, Text::Resumed, Text::ResumedReason),
         Status::WorkingOutsideVolume => (Tone::Danger, Text::WorkingOutsideVolume, why_not_visible),
         Status::ReadyNotVisible => (Tone::Danger, Text::ReadyNotVisible, why_not_visible),
+        Status::Paused if !state.pause_unmounted => {
+            (Tone::Plain, Text::Paused, Text::NeverMountedReason)
+        }
         Status::Paused => (Tone::Plain, Text::Paused, Text::PausedReason),
     };
     let name = |pod: Option<PodId>| pod.map_or("", |pod| world.pod_name(pod).as_str());
@@ -208,4 +214,26 @@ fn hint(state: &WarmPool, action: Action, lang: Lang) -> String {
         Action::Perform(Step::Pause) => Hint::Pause,
     };
     hint.text(lang).to_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use Step::{Claim, Mount, Pause};
+    use tsunagu_lessons::late_binding::Scenario;
+
+    #[test]
+    fn pause_mentions_an_unmount_only_after_a_mount() {
+        let reason = |steps: &[Step]| {
+            let actions: Vec<_> = steps.iter().copied().map(Action::Perform).collect();
+            verdict(&WarmPool::replay(&actions), Lang::En).reason
+        };
+        let never_mounted = Text::NeverMountedReason.text(Lang::En);
+        assert_eq!(
+            reason(&[Claim, Mount, Pause]),
+            Text::PausedReason.text(Lang::En)
+        );
+        assert_eq!(reason(&[Claim, Pause]), never_mounted);
+        assert_eq!(reason(&[Claim, Mount, Pause, Claim, Pause]), never_mounted);
+    }
 }

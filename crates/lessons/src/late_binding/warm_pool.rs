@@ -111,6 +111,8 @@ pub struct WarmPool {
     pub rejection: Option<Rejection>,
     /// Whether the last action changed a setting, and so replayed earlier steps.
     pub is_replayed: bool,
+    /// Whether the most recent pause had a volume to unmount.
+    pub pause_unmounted: bool,
 }
 
 impl WarmPool {
@@ -178,6 +180,7 @@ impl WarmPool {
             world,
             rejection: None,
             is_replayed: false,
+            pause_unmounted: false,
         }
     }
 
@@ -261,6 +264,11 @@ impl Scenario for WarmPool {
         for &step in &steps {
             match state.world_after(step) {
                 Ok(world) => {
+                    if step == Step::Pause {
+                        state.pause_unmounted = state
+                            .pod()
+                            .is_some_and(|pod| !state.world.pod(pod).mounts.is_empty());
+                    }
                     state.world = world;
                     state.rejection = None;
                 }

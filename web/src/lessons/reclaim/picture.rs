@@ -5,6 +5,8 @@ use tsunagu_i18n::reclaim::{self as messages, Label};
 use tsunagu_lessons::reclaim::{self, ORIGINAL_VOLUME, UserAction};
 use tsunagu_model::cluster::{PodPhase, Volume, VolumeId, VolumePhase, World};
 use tsunagu_ui::components::{Button, Disk, Icon, Shape};
+use web_sys::wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 /// The pod and its PVC, next to the original PV and the newest one.
@@ -15,6 +17,8 @@ pub(super) struct Picture<'a> {
     pub(super) next: Option<UserAction>,
     /// Called when a button is clicked.
     pub(super) on_click: Callback<UserAction>,
+    /// The picture's outermost element.
+    pub(super) root: NodeRef,
     /// The display language.
     pub(super) lang: Lang,
 }
@@ -25,7 +29,7 @@ impl Picture<'_> {
         let mut volumes = self.world.volumes();
         let shown = [volumes.next(), volumes.last()].into_iter().flatten();
         html! {
-            <div class="objects">
+            <div class="objects" ref={&self.root}>
                 <div class="consumers">
                     { self.object("Pod", "web", self.pod_status(), UserAction::TogglePod) }
                     { self.object("PVC", "data", self.claim_status(), UserAction::ToggleClaim) }
@@ -145,14 +149,28 @@ impl Picture<'_> {
             UserAction::TogglePod => "pod",
             UserAction::ClearClaimRef => "clear-claim-ref",
         };
+        let root = self.root.clone();
+        let onclick = self.on_click.reform(move |()| {
+            // This button is about to be removed, so move the keyboard focus to the PVC's.
+            if click == UserAction::ClearClaimRef
+                && let Some(button) = claim_button(&root)
+            {
+                let _ = button.focus();
+            }
+            click
+        });
         html! {
-            <Button
-                {action}
-                suggested={self.next == Some(click)}
-                onclick={self.on_click.reform(move |()| click)}
-            >
+            <Button {action} suggested={self.next == Some(click)} {onclick}>
                 { label.text(self.lang) }
             </Button>
         }
     }
+}
+
+/// Returns the button that deletes or recreates the PVC.
+fn claim_button(root: &NodeRef) -> Option<HtmlElement> {
+    let button = root
+        .cast::<Element>()?
+        .query_selector("[data-action=claim]");
+    button.ok()??.dyn_into().ok()
 }

@@ -5,7 +5,7 @@ use crate::sandbox::api::event::Event;
 use crate::sandbox::api::object::{
     ContainerState, EmptyDirRemoval, Mount, NodeHealth, Pod, VolumePhase,
 };
-use crate::sandbox::api::spec::{FileOwner, PodId};
+use crate::sandbox::api::spec::PodId;
 use crate::sandbox::state::world::World;
 
 impl World {
@@ -53,10 +53,14 @@ impl World {
 
     /// Returns `true` if a removal that descends into this mount deletes files. Nothing is
     /// deleted if the mount is read-only, root is squashed to `nobody`, or the volume is empty.
+    ///
+    /// `root_squash` protects the files whoever owns them, because directories have mode 0755. The
+    /// `NFS*-ROOT_SQUASH` rows of `mounts.jsonl` record the failed removal for the agent's files.
+    /// For a root-owned directory it is inferred: creating a file there fails with `EACCES`, and
+    /// deleting one needs the same write permission on the directory.
     pub(super) fn would_wipe(&self, mount: Mount) -> bool {
         let volume = self.volume(mount.volume);
-        // The experiments recorded a squashed removal only for files that the agent owns.
-        let squashed = self.storage.root_squash && volume.files_owner == FileOwner::Agent;
+        let squashed = self.storage.root_squash;
         let has_files = volume.files() > 0;
         mount.mode.is_writable() && !squashed && has_files && volume.phase != VolumePhase::Deleted
     }

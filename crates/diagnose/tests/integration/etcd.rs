@@ -1,0 +1,74 @@
+//! etcd members that respond but have no leader.
+
+use Member::{Down, Follower, Leader, Leaderless};
+use tsunagu_diagnose::{Cause, Resolution, diagnose_all};
+use tsunagu_i18n::Lang;
+use tsunagu_kubectl::read;
+
+#[derive(Clone, Copy, PartialEq)]
+enum Member {
+    Leader,
+    Follower,
+    Leaderless,
+    Down,
+}
+
+/// Diagnoses the status of the members `m1`, `m2` and so on. Also returns the diagnostic as JSON.
+fn diagnose(members: &[Member]) -> (Cause, Resolution, String) {
+    let mut errors = String::new();
+    let mut rows = String::new();
+    for (&member, id) in members.iter().zip(1..) {
+        let address = format!("https://m{id}:2379");
+        if member == Down {
+            errors += &format!(
+                "Failed to get the status of endpoint {address} (context deadline exceeded)\n"
+            );
+            continue;
+        }
+        let is_leader = member == Leader;
+        let error = if member == Leaderless {
+            "etcdserver: no leader"
+        } else {
+            ""
+        };
+        rows += &format!("{address}, {id}, 3.5.21, 20 kB, {is_leader}, false, 2, 4, 4, {error}\n");
+    }
+    let diagnostics = diagnose_all(&read(&(errors + &rows)), Lang::En);
+    let diagnostic = &diagnostics.items[0];
+    let json = serde_json::to_string(diagnostic).unwrap();
+    (diagnostic.cause, diagnostic.resolution, json)
+}
+
+#[test]
+fn majority_without_a_leader_is_not_told_to_restore_a_snapshot() {
+    let (cause, resolution, text) = diagnose(&[Leaderless, Leaderless, Down]);
+    assert_eq!((cause, resolution), (Cause::QuorumLost, Resolution::Never));
+    assert!(
+        text.contains("2 of 3 members respond, but they have no leader"),
+        "{text}"
+    );
+    assert!(text.find("2380").unwrap() < text.find("Start the members").unwrap());
+    assert!(!text.contains("snapshot"), "{text}");
+
+    let (.., text) = diagnose(&[Leaderless, Down, Down]);
+    assert!(text.contains("snapshot"), "{text}");
+}
+
+#[test]
+fn member_without_a_leader_is_named_and_is_not_healthy() {
+    let (cause, _, text) = diagnose(&[Leader, Follower, Leaderless]);
+    assert_eq!(cause, Cause::QuorumAtRisk);
+    assert!(text.contains("2 of 3 members are healthy"), "{text}");
+    assert!(text.contains("no leader: https://m3:2379"), "{text}");
+    assert!(!text.contains("Start the members"), "{text}");
+
+    let (.., text) = diagnose(&[Leader, Follower, Follower, Follower, Leaderless]);
+    assert!(text.contains("4 of 5 members are healthy"), "{text}");
+    assert!(text.contains("no leader: https://m5:2379"), "{text}");
+}
+
+#[test]
+fn leader_of_a_minority_is_not_healthy() {
+    let (_, resolution, _) = diagnose(&[Leader, Leaderless, Leaderless]);
+    assert_eq!(resolution, Resolution::Unknown);
+}
