@@ -14,7 +14,7 @@ pub use verdict::{availability_label, cause_label, initial_verdict, recovery_lab
 
 use crate::Lang;
 use crate::cluster::format_duration;
-use crate::template::{fill, list};
+use crate::template::{fill, list_in};
 use messages::{ActorName, Fragment, Phrase, Reason, RejectionText};
 use tsunagu_lessons::blackout::{
     Layout, ModelEvent, OutageReport, Recovery, Rejection, Rule, TimedEvent, WorkloadReport, World,
@@ -125,7 +125,12 @@ fn join_names(names: &[impl AsRef<str>], lang: Lang) -> String {
         return Fragment::NoNode.text(lang).to_string();
     }
     let names: Vec<&str> = names.iter().map(AsRef::as_ref).collect();
-    list(&names, Fragment::Comma.text(lang), Fragment::And.text(lang))
+    list_in(
+        lang,
+        &names,
+        Fragment::Comma.text(lang),
+        Fragment::And.text(lang),
+    )
 }
 
 /// Lists each node once, with a count if it occurs more than once.

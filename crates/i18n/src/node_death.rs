@@ -6,7 +6,7 @@ pub use crate::volume::Verdict;
 use crate::{Lang, Tone};
 use tsunagu_lessons::node_death::simulation::{FixResult, Risk, Simulation};
 use tsunagu_lessons::node_death::trace::WaitReason;
-use tsunagu_lessons::node_death::{Guess, QUIZ};
+use tsunagu_lessons::node_death::{Guess, MIN_FIX_DELAY, QUIZ};
 use tsunagu_model::cluster::examples::{Failure, Fix, Workload};
 use tsunagu_model::cluster::{Damage, Rule};
 use tsunagu_model::time::Millis;
@@ -60,6 +60,8 @@ texts! {
         NotNeeded: "不要", "not needed";
         OneWriter: "二重書き込みなし", "no second writer";
         SafeOnlyIfOff: "本当に停止中なら安全", "safe only if it is off";
+        AssumesOff: "停止したと見なされる", "assumes that it is off";
+        SameAsWaiting: "待つ場合と同じ", "same as waiting";
         Unsafe: "危険: 停止は未確認", "unsafe: it is not off";
         TwoWriters: "二重書き込み", "two writers at once";
         TwoPods: "2 つの Pod が書く", "two pods write";
@@ -163,9 +165,6 @@ texts! {
         TooEarly:
             "早すぎた。node-a はまだ Ready で、新しい Pod もそこに配置された。",
             "Too early: node-a was still Ready, so the new pod was scheduled there.";
-        DeletedBeforeOutage:
-            "古い Pod が止まったのは偶然で、切断の直前に削除が届いたから。1 分遅ければ二重書き込みになる。",
-            "By luck, node-a saw the deletion just before the outage. A minute later, two pods would write.";
         SharedVolume:
             "Kubernetes は node-a の復帰を {grace}待つ。共有ボリュームなら、その後すぐに起動できる。",
             "Kubernetes waits {grace} for node-a. A shared volume then needs no detach.";
@@ -287,10 +286,13 @@ pub const fn fix_label(fix: Fix, failure: Failure) -> Label {
     }
 }
 
-/// Returns the label for a risk.
+/// Returns the label for the risk of a fix.
 #[must_use]
-pub const fn risk_label(risk: Risk) -> Label {
-    match risk {
+pub fn risk_label(result: &FixResult) -> Label {
+    match result.risk {
+        // Here Kubernetes takes the risk on its own, whatever the reader does.
+        Risk::SafeOnlyIfOff if result.outage.fix == Fix::Wait => Label::AssumesOff,
+        Risk::SafeOnlyIfOff if result.recovers_unaided() => Label::SameAsWaiting,
         Risk::OneWriter => Label::OneWriter,
         Risk::SafeOnlyIfOff => Label::SafeOnlyIfOff,
         Risk::Unconfirmed => Label::Unsafe,
@@ -338,7 +340,7 @@ pub const fn wait_label(wait: WaitReason, duration: Option<Millis>) -> Option<La
 /// Formats the time at which the reader acts.
 #[must_use]
 pub fn action_time(delay: Millis, lang: Lang) -> String {
-    let phrase = if delay == Millis::ZERO {
+    let phrase = if delay <= MIN_FIX_DELAY {
         Phrase::ActImmediately
     } else {
         Phrase::ActAfter
@@ -416,7 +418,6 @@ fn reason(simulation: &Simulation, guess: Guess) -> Reason {
         (Risk::Damage(Damage::ConcurrentWriters), _) => Reason::StillRunning,
         (Risk::Damage(Damage::DetachedWhileMounted), _) => Reason::DetachedWhileRunning,
         (Risk::SharedWriters, _) => Reason::BothWrite,
-        (Risk::Unconfirmed, Some(_)) => Reason::DeletedBeforeOutage,
         _ if trace.waits_for(Rule::NodeUnreachable) => Reason::TooEarly,
         _ if *outage == QUIZ && guess == Guess::ElevenMinutes => Reason::NotElevenMinutes,
         (_, None) => match outage.workload {

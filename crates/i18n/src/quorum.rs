@@ -8,7 +8,7 @@ pub mod placement;
 mod verdict;
 
 use crate::Lang;
-use crate::template::{fill, list};
+use crate::template::{fill, list_in};
 pub use answers::{answers, runbook};
 pub use label::{Hint, Label};
 use messages::{Advice, EventText, Name, Reason, RejectionText, StatusText};
@@ -369,7 +369,8 @@ impl<'e> TemplateArgs<'e> {
             if names.is_empty() {
                 return StatusText::EmptyList.text(lang).to_owned();
             }
-            list(
+            list_in(
+                lang,
                 &names,
                 StatusText::Comma.text(lang),
                 StatusText::And.text(lang),

@@ -98,7 +98,7 @@ texts! {
 texts! {
     /// The reason for each state.
     enum Reason {
-        Used: "PVC data が pv-1 にバインドされている。", "PVC data is bound to that PV.";
+        Used: "PVC uploads が pv-1 にバインドされている。", "PVC uploads is bound to that PV.";
         Unused:
             "PV は Pod ではなく PVC にバインドされる。",
             "A PV is bound to a PVC, not to a pod.";

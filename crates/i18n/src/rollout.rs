@@ -16,13 +16,13 @@ texts! {
         Title: "新しい Pod はどのノードへ？", "Where does the new pod land?";
         Setup: "設定", "Configuration";
         Default: "デフォルト", "Default";
-        Disk: "ディスク", "Disk";
+        BlockStorage: "ブロック型", "Block storage";
         FileShare: "共有ストレージ", "File share";
         Schedule: "新 Pod をここへ", "New pod here";
         Old: "旧", "old";
         New: "新", "new";
-        WaitsForVolume: "ディスクを待つ", "waits for the disk";
-        WaitsForReady: "Ready を待つ", "waits for Ready";
+        WaitsForVolume: "ボリューム待ち", "waits for volume";
+        WaitsForReady: "Ready 待ち", "waits for Ready";
         Timeline: "更新の経過", "Timeline of the update";
         Time: "時刻", "Time";
         Before: "更新前", "Before";
@@ -84,8 +84,8 @@ texts! {
         TwoWriters: "{time}後: 両方の Pod が書き込める。", "At {time}, both pods can write.";
         Waiting: "{time}後: 2 つの Pod が互いを待つ。", "At {time}, the pods wait for each other.";
         Transient:
-            "{time}後: エラーは出るが、ディスクが移れば進む。",
-            "At {time}, the new pod is blocked, but only until the disk moves.";
+            "{time}後: エラーだが、ボリュームが移れば進む。",
+            "At {time}, the new pod is blocked until the volume moves.";
         Replayed: "{setup} で再実行: {summary}", "Replayed with {setup}. {summary}";
     }
 }
@@ -100,11 +100,11 @@ texts! {
             "更新が始まる直前の状態。",
             "This is the moment before the update starts.";
         Deadlock:
-            "新しい Pod が Ready になるまで、古い Pod は止まらず、ディスクも手放さない。",
-            "The old pod keeps serving, and keeps the disk, until the new pod is Ready.";
+            "新しい Pod が Ready になるまで、古い Pod は動き続け、ボリュームも使う。",
+            "The old pod keeps serving, and holds the volume, until the new pod is Ready.";
         SameNode:
-            "同じノードならディスクを共有できる。ただし {time}間、両方の Pod が書き込めた。",
-            "Pods on one node share the disk. For {time}, both of them could write to it.";
+            "同じノードならボリュームを共有でき、{time}間、両方の Pod が書き込めた。",
+            "Pods on one node share the volume. For {time}, both could write to it.";
         Shared:
             "{time}間、両方の Pod が書き込めた。それに耐えるアプリと共有ストレージが要る。",
             "Both pods could write for {time}. The app must tolerate that, and the storage must be shared.";
@@ -112,8 +112,8 @@ texts! {
             "古い Pod が消えてから新しい Pod を作るので、2 つは重ならない。",
             "The new pod is created only after the old one is gone, so they never overlap.";
         NoSurgeOtherNode:
-            "maxUnavailable: 1 なので古い Pod が先に止まり、ディスクが移る。",
-            "maxUnavailable: 1 lets the old pod stop first, and then the disk moves.";
+            "maxUnavailable: 1 なので古い Pod が先に止まり、ボリュームが移る。",
+            "maxUnavailable: 1 lets the old pod stop first, and the volume moves.";
         NoSurgeSameNode:
             "新しい Pod は古い Pod の終了を待たない。終了が遅ければ、同時書き込みになる。",
             "The new pod does not wait for the old one to exit. A slow shutdown would mean two writers.";

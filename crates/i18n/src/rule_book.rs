@@ -138,12 +138,15 @@ texts! {
             "claimRef でこの PVC を指す PV が優先される。",
             "A PV whose claimRef names the PVC is preferred.";
         FewerModes:
-            "アクセスモードの少ない PV が優先で、サイズはその次。",
-            "PVs are ranked by fewest access modes, then by smallest size.";
+            "Immediate はアクセスモードの少なさが優先で、サイズはその次。",
+            "Immediate ranks PVs by fewest access modes, then by smallest size.";
         Smaller: "合う PV のうち、最小のものが優先。", "The smallest matching PV is preferred.";
+        SizeOnly:
+            "WaitForFirstConsumer では、サイズだけで順位が決まる。",
+            "With WaitForFirstConsumer, the scheduler ranks PVs by size only.";
         DelayedBinding:
-            "WaitForFirstConsumer は、Pod のノードが決まってから選ぶ。",
-            "WaitForFirstConsumer binds once the pod has a node.";
+            "スケジューラーがノードと一緒に選ぶ。順位はサイズだけで決まる。",
+            "The scheduler picks the PV along with the node, and ranks by size only.";
         BoundTooEarly:
             "{volume} は {volume_node} 専用。Pod のノードが決まる前にバインドされた。",
             "{volume} works only on {volume_node}, and was bound before the pod had a node.";
@@ -229,7 +232,7 @@ pub fn verdict(
         }
     } else {
         inspected
-            .and_then(|index| volume_verdict(result.matches[index]))
+            .and_then(|index| volume_verdict(request, result.matches[index]))
             .unwrap_or_else(|| claim_verdict(request, result))
     };
 
@@ -266,7 +269,7 @@ pub fn verdict(
 }
 
 /// Returns the verdict on the PV that the reader clicked, or `None` if it was not checked.
-fn volume_verdict(volume_match: VolumeMatch) -> Option<VerdictTexts> {
+fn volume_verdict(request: &Request, volume_match: VolumeMatch) -> Option<VerdictTexts> {
     let (summary, explanation) = match volume_match {
         VolumeMatch::NotChecked => return None,
         VolumeMatch::Chosen => {
@@ -275,6 +278,9 @@ fn volume_verdict(volume_match: VolumeMatch) -> Option<VerdictTexts> {
                 summary: Summary::Chosen,
                 explanation: Explanation::Text(Reason::BoundWhole),
             });
+        }
+        VolumeMatch::Outranked(Preference::Smaller) if request.waits_for_consumer() => {
+            (Summary::Outranked, Explanation::Text(Reason::SizeOnly))
         }
         VolumeMatch::Outranked(preference) => (
             Summary::Outranked,

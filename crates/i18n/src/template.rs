@@ -3,6 +3,8 @@
 //! Messages are runtime templates rather than `format!` calls, so that a language adds only string
 //! data and no code. This saves 3 kB in the browser for the first lesson.
 
+use crate::Lang;
+
 /// Replaces each `{name}` in the template with its value. A placeholder without a value is replaced
 /// by its name.
 pub(crate) fn fill(template: &str, values: &[(&str, &str)]) -> String {
@@ -78,6 +80,12 @@ pub(crate) fn list(names: &[&str], comma: &str, and: &str) -> String {
         text.push_str(name);
     }
     text
+}
+
+/// Like [`list`], but in Japanese the conjunction joins only a pair of names.
+pub(crate) fn list_in(lang: Lang, names: &[&str], comma: &str, and: &str) -> String {
+    let omits_and = lang == Lang::Ja && names.len() > 2;
+    list(names, comma, if omits_and { comma } else { and })
 }
 
 #[cfg(test)]

@@ -19,6 +19,16 @@ pub const QUIZ: Outage = Outage::new(Workload::StatefulSet, Failure::Power, Fix:
 /// The longest selectable delay between the failure and the fix, in minutes.
 pub const MAX_FIX_DELAY_MINUTES: u8 = 12;
 
+/// The shortest delay between the failure and the fix. Without a delay, the two would race, and
+/// node-a could still observe the fix.
+pub const MIN_FIX_DELAY: Millis = Millis::secs(5);
+
+/// Returns the delay for a position of the slider, which counts minutes.
+#[must_use]
+pub fn fix_delay(minutes: u8) -> Millis {
+    Millis::minutes(minutes.into()).max(MIN_FIX_DELAY)
+}
+
 /// Returns every outage that the reader can select.
 #[must_use]
 pub fn outages() -> Vec<Outage> {
@@ -32,7 +42,7 @@ pub fn outages() -> Vec<Outage> {
                         shared,
                         failure,
                         fix,
-                        fix_delay: Millis::minutes(minutes.into()),
+                        fix_delay: fix_delay(minutes),
                     }));
                 }
             }
@@ -167,6 +177,7 @@ mod tests {
         assert_eq!(round_trip(changed, None), Err(LinkError::InvalidState));
 
         for fix_delay in [
+            Millis::ZERO,
             Millis::minutes(13),
             Millis::minutes(256),
             Millis::secs(90),

@@ -17,6 +17,9 @@ use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 /// The figure's name in permalinks.
 pub const SLUG: &str = "reclaim";
 
+/// The name of the PVC.
+pub const CLAIM_NAME: &str = "uploads";
+
 /// An action that the reader can take.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum UserAction {
@@ -80,7 +83,7 @@ pub fn world(reclaim_policy: ReclaimPolicy) -> World {
 
     let write = Command::Write {
         pod: PodId::from_index(0),
-        claim: Name::new_unchecked("data"),
+        claim: Name::new_unchecked(CLAIM_NAME),
         record: Name::new_unchecked("photos"),
         sync: true,
     };
@@ -109,7 +112,7 @@ pub fn replay(policy: ReclaimPolicy, actions: &[UserAction]) -> World {
 fn claim_spec() -> ClaimSpec {
     ClaimSpec {
         namespace: Name::new_unchecked("default"),
-        name: Name::new_unchecked("data"),
+        name: Name::new_unchecked(CLAIM_NAME),
         class: Some(Name::new_unchecked("standard")),
         size: Quantity::from_gib(10),
         access_modes: AccessMode::ReadWriteOnce.into(),
@@ -125,7 +128,7 @@ fn claim_spec() -> ClaimSpec {
 fn pod_spec() -> PodSpec {
     PodSpec::new(
         Name::new_unchecked("web"),
-        [Name::new_unchecked("data")].into(),
+        [Name::new_unchecked(CLAIM_NAME)].into(),
     )
 }
 
@@ -261,7 +264,7 @@ mod tests {
         );
         assert_eq!(DataLocation::from_world(&world), DataLocation::Claimed);
         let pod = current_pod(&world).expect("the pod exists");
-        let records = world.visible_records(pod, &Name::new_unchecked("data"));
+        let records = world.visible_records(pod, &Name::new_unchecked(CLAIM_NAME));
         assert_eq!(records.map(|records| records.len()), Some(1));
     }
 

@@ -159,9 +159,9 @@ texts! {
         StoppedPod: "停止", "stopped";
         NewPod: "再作成あり", "replacement";
         Service: "対象", "Name";
-        Running: "稼働", "Up";
+        Running: "稼働", "Running";
         Status: "状態", "Status";
-        Recovery: "復旧", "Recovery";
+        Disruption: "影響時間", "Disruption";
         Failure: "障害箇所", "Failure";
         Impact: "影響", "Impact";
         Steps: "対処", "What to do";
@@ -176,10 +176,9 @@ texts! {
     pub enum Hint {
         Rack: "rack-a1 が落ちると、何が一緒に止まる？", "What does rack-a1 take down with it?";
         Site: "site-a が丸ごと停電したら？", "What is left if all of site-a goes dark?";
-        Node: "ノード 1 台だけなら、すべて自動で復旧する？", "Does everything recover from losing just one node?";
+        Node: "ノード 1 台の障害でも、アプリは止まる？", "Can losing just one node stop an app?";
         TwoSites: "拠点が 2 つしかなかったら？", "What if there are only two sites?";
         ThreeSites: "etcd を 3 拠点に分ければ、アプリも助かる？", "Does spreading etcd over three sites save the apps?";
-        Permanent: "そのノードが二度と戻らなかったら？", "What if that node never comes back?";
         Takeaway:
             "etcd を分散しても、入口とデータは守れない。",
             "Spreading etcd protects etcd, not your traffic or your data.";
@@ -208,13 +207,13 @@ texts! {
 }
 
 texts! {
-    /// Short labels for the recovery time.
+    /// Short labels for the length of a disruption.
     pub(super) enum RecoveryText {
-        Unaffected: "影響なし", "no impact";
-        Within: "{time}以内に復旧", "back in ≤{time}";
-        Lasted: "影響は {time}", "lasted {time}";
-        Uncertain: "最短 {time}", "{time} or never";
-        Never: "自動復旧しない", "needs action";
+        Unaffected: "なし", "none";
+        Within: "最長 {time}", "up to {time}";
+        Lasted: "{time}", "{time}";
+        Uncertain: "最短 {time}", "{time} or more";
+        Never: "対処するまで", "until you act";
         Seconds: "{from} 秒", "{from} s";
         SecondsRange: "{from}〜{to} 秒", "{from}–{to} s";
         Minutes: "{from} 分", "{from} min";
@@ -240,8 +239,8 @@ texts! {
             "変更はできるが、{apps} は使えない。",
             "Changes still work, but users cannot use {apps}.";
         AllAppsDown:
-            "コントロールプレーンは正常だが、アプリは全滅。",
-            "The control plane is healthy, but no app is usable.";
+            "etcd にクォーラムはあるが、アプリは全滅。",
+            "etcd has quorum, but no app is usable.";
         NoWrites:
             "ユーザーは気づかない。だが、何も変更できない。",
             "Users notice nothing, but changes are blocked.";

@@ -12,13 +12,13 @@ texts! {
     pub enum Label {
         Title: "リクエストはどこを通る？", "What does a request need?";
         Request: "shop へのリクエスト", "A request to shop";
-        Write: "API サーバーの書き込み", "A write by the API server";
+        Write: "API サーバーの etcd 書き込み", "API server's write to etcd";
         Succeeds: "成功", "succeeds";
         Fails: "失敗", "fails";
         Down: "停止中", "down";
         Takeaway:
             "クォーラムが守るのは書き込みだけ。リクエストは etcd を通らない。",
-            "Quorum keeps the API writable, but requests never pass through etcd.";
+            "Quorum keeps etcd writable, but requests to an app never touch it.";
         Etcd: "etcd", "etcd";
         LoadBalancer: "ロードバランサー", "Load balancer";
         Vpn: "VPN", "VPN";
@@ -67,8 +67,8 @@ texts! {
             "実行中の Pod は動き続ける。ただし、デプロイも Pod の再作成もできない。",
             "Running pods keep serving, but nothing can be deployed or replaced.";
         LoadBalancerDown:
-            "Pod は動いているが、ユーザーの接続先がない。",
-            "The pod is running, but users have nothing to connect to.";
+            "Pod は動いているが、ユーザーも kubectl も接続先がない。",
+            "The pod is running, but users and kubectl have nothing to connect to.";
         NoRoute:
             "Pod は拠点 B で動いているが、拠点 A からは届かない。",
             "The pod is running in site B, which the load balancer cannot reach.";

@@ -403,8 +403,8 @@ texts! {
             "StorageClass のない PVC には空きの PV が必要。15 秒ごとに再試行される。",
             "A PVC without a StorageClass needs an available PV, and is retried every 15 s.";
         NoProvisioner:
-            "no-provisioner の StorageClass では、管理者が作成した PV だけを使う。",
-            "With no-provisioner, only PVs created by an administrator can be used.";
+            "プロビジョナーのないクラスは、管理者が作成した PV だけを使う。",
+            "A class without a provisioner uses only PVs that an administrator created.";
         VolumeAlreadyBound:
             "claimRef は uid で照合される。同名で再作成した PVC は別の PVC。",
             "claimRef matches by uid, so a PVC recreated with the same name is a different PVC.";
@@ -466,8 +466,8 @@ texts! {
             "内容は取得時点で確定するが、使えるのはコピーの完了後。",
             "A snapshot's contents are fixed when it is taken, but it is usable only once they are copied.";
         MultiNodeUnsupported:
-            "ディスク上のファイルシステムは、複数ノードからの書き込みを想定していない。",
-            "A disk file system is not designed for writers on multiple nodes.";
+            "このクラスが作るのはブロックディスクで、ReadWriteMany にはできない。",
+            "The class provisions block disks, which cannot be ReadWriteMany.";
         ReadOnlyWithoutSource:
             "読み取り専用のボリュームは、スナップショットやほかの PVC から作成しないと意味がない。",
             "A read-only volume is useful only if it is created from a snapshot or another PVC.";

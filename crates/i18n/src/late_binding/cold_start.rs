@@ -26,7 +26,7 @@ texts! {
     enum ConditionsText {
         ExistingVolume: "既存の PV", "Existing PV";
         NewVolume: "新規の PV", "New PV";
-        CachedImage: "イメージあり", "Image cached";
+        CachedImage: "イメージ取得済み", "Image cached";
         EmptyPool: "プールが空", "Pool empty";
     }
 }
@@ -39,7 +39,7 @@ texts! {
             "塗りつぶした棒は公表値、白抜きの棒は私たちの推定。どれも GKE での実測ではない。",
             "Solid bars are published times, and hollow bars are our estimates. We did not measure GKE.";
         Totals:
-            "新しい Pod は約 {cold}、ウォームプールは約 {warm}。",
+            "新しい Pod は約 {cold}、プールなら約 {warm}。",
             "About {cold} with a new pod, and {warm} with the pool.";
         ExistingVolume:
             "プールの Pod は、イメージの取得も起動も済ませてある。残るのは割り当てとマウントだけ。",
@@ -69,6 +69,14 @@ texts! {
     }
 }
 
+texts! {
+    /// The units of a duration in a sentence.
+    enum Unit {
+        Milliseconds: "ミリ秒", "ms";
+        Seconds: "秒", "s";
+    }
+}
+
 /// Returns the label of the option that selects these conditions.
 #[must_use]
 pub fn conditions(conditions: Conditions, lang: Lang) -> &'static str {
@@ -83,12 +91,25 @@ pub fn conditions(conditions: Conditions, lang: Lang) -> &'static str {
 
 /// Formats a duration in milliseconds or, from one second on, in tenths of a second.
 #[must_use]
-pub fn duration(Millis(millis): Millis) -> String {
+pub fn duration(time: Millis) -> String {
+    duration_with_units(time, "ms", "s")
+}
+
+/// Like [`duration`], with the units that a sentence in this language uses.
+fn duration_in_sentence(time: Millis, lang: Lang) -> String {
+    duration_with_units(
+        time,
+        Unit::Milliseconds.text(lang),
+        Unit::Seconds.text(lang),
+    )
+}
+
+fn duration_with_units(Millis(millis): Millis, milliseconds: &str, seconds: &str) -> String {
     if millis < 1_000 {
-        return format!("{millis} ms");
+        return format!("{millis} {milliseconds}");
     }
     let tenths = (millis + 50) / 100;
-    format!("{}.{} s", tenths / 10, tenths % 10)
+    format!("{}.{} {seconds}", tenths / 10, tenths % 10)
 }
 
 /// Returns the captions of a race. `next` is the suggested action.
@@ -108,8 +129,8 @@ pub fn captions(race: &Race, next: Option<Conditions>, lang: Lang) -> Captions {
     } else {
         (Tone::Plain, Text::Totals)
     };
-    let [cold, warm] =
-        [&race.cold, &race.warm].map(|phases| duration(latency::total(phases).typical));
+    let [cold, warm] = [&race.cold, &race.warm]
+        .map(|phases| duration_in_sentence(latency::total(phases).typical, lang));
     let hint = next.map(|next| match next {
         Conditions::ExistingVolume => Hint::ExistingVolume,
         Conditions::NewVolume => Hint::NewVolume,

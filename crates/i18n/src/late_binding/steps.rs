@@ -25,7 +25,7 @@ texts! {
         PodFinalizer: "Pod finalizer", "Pod finalizer";
         Mount: "マウント", "Mount";
         Ready: ".ready を書く", "Write .ready";
-        Drain: "ノードを drain", "Drain the node";
+        Drain: "事故: ノードの drain", "Accident: node drain";
         Pause: "一時停止", "Pause";
         StopAgent: "エージェントを停止", "Stop the agent";
         Unmount: "アンマウント", "Unmount";
@@ -38,7 +38,7 @@ texts! {
     /// What happened in a stage.
     enum Narration {
         Skipped: "省略した。", "Skipped.";
-        NotDrained: "手順ではなく、途中で起きうる事故。", "Not a step, but it can happen mid-session.";
+        NotDrained: "手順ではない。オンにすると起きる。", "Not a step. Switch it on to cause it.";
         NoEffect: "もう何も変わらない。", "This no longer changes anything.";
         Claimed: "{pod} を確保し、finalizer で保持する。", "Created with a finalizer, it adopts {pod}.";
         PodProtected: "Pod オブジェクトの削除を待たせる。", "It will delay the removal of the Pod object.";
@@ -50,6 +50,7 @@ texts! {
         ClaimDeleted: "SandboxClaim が消え、Pod も終了へ。", "The SandboxClaim goes, and takes its pod.";
         AgentExited: "ファイルを閉じて終了する。", "It closes its files and exits.";
         Unmounted: "umount -l で {volume} を外す。", "umount -l takes {volume} out of the pod.";
+        UnmountedTooLate: "手遅れ。{volume} はもう空だ。", "Too late: {volume} is already empty.";
         StillInUse: "外れても、書き込みは続く。", "Unmounted, but the agent keeps writing.";
         Terminating: "{pod} は Terminating のまま。", "{pod} is still Terminating.";
         PodDeleted: "{pod} が emptyDir ごと消える。", "{pod} is deleted with its emptyDir.";
@@ -148,6 +149,9 @@ pub fn narration(run: &GuideRun, frame: &Frame, lang: Lang) -> String {
         Event::ClaimTerminating { .. } => Some(Narration::ClaimHeld),
         Event::ClaimDeleted { .. } if frame.stage == Stage::Pause => Some(Narration::ClaimDeleted),
         Event::AgentExited { .. } => Some(Narration::AgentExited),
+        Event::Unmounted { .. } if frame.world.volume(VOLUME).files() == 0 => {
+            Some(Narration::UnmountedTooLate)
+        }
         Event::Unmounted {
             still_in_use: true, ..
         } => Some(Narration::StillInUse),

@@ -34,6 +34,7 @@ texts! {
     /// The button label of each step.
     enum StepText {
         Claim: "SandboxClaim を作成", "Create a SandboxClaim";
+        Resume: "SandboxClaim で再開", "Resume (SandboxClaim)";
         Mount: "NFS をマウント", "Mount NFS";
         Signal: ".ready を書く", "Write .ready";
         Pause: "一時停止", "Pause";
@@ -57,8 +58,8 @@ texts! {
             "The node daemon mounted it inside the emptyDir, and the mount propagated to the container.";
         MountNotVisible: "マウントは {pod} に届かない。", "The mount does not reach {pod}.";
         NoPropagation:
-            "HostToContainer がないと、ファイルは届いても、後からのマウントは届かない。",
-            "Without HostToContainer, files reach the container but later mounts do not.";
+            "HostToContainer がないと、.ready は届いても、NFS のマウントは届かない。",
+            "Without HostToContainer, .ready reaches the container, but the NFS mount does not.";
         NotShared:
             "force-shared がないと、gVisor はノードの emptyDir ではなく内部の tmpfs を使う。",
             "Without force-shared, gVisor uses its own tmpfs instead of the node's emptyDir.";
@@ -115,8 +116,9 @@ texts! {
 
 /// Returns the label of a step's button.
 #[must_use]
-pub fn step(step: Step, lang: Lang) -> &'static str {
+pub fn step(state: &WarmPool, step: Step, lang: Lang) -> &'static str {
     let label = match step {
+        Step::Claim if state.status() == Status::Paused => StepText::Resume,
         Step::Claim => StepText::Claim,
         Step::Mount => StepText::Mount,
         Step::Signal => StepText::Signal,

@@ -48,7 +48,7 @@ texts! {
             "2 台が動いてさえいれば、回線が切れても書けるだろうか。",
             "Are two running members enough if they cannot reach each other?";
         Reset:
-            "すべて復旧させると、どうなるだろうか。",
-            "What does the cluster look like with everything repaired?";
+            "リセットして、続きに進もう。",
+            "Reset to continue the tour.";
     }
 }

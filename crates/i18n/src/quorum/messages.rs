@@ -185,7 +185,7 @@ texts! {
         AllDown: "書き込めない。全メンバーが停止。", "Writes stop: all voters are down.";
         SomeWritable: "書き込めるのは {members} だけ。", "Only {members} can write.";
         Partitioned:
-            "書き込めない。{count} 台が稼働中だが、相互に通信できる数が不足。",
+            "書き込めない。{count} 台が動いているが、互いに通信できない。",
             "Writes stop: {count} running, but too few reach each other.";
         StaleLogs:
             "書き込めない。過半数と通信できるメンバーのログが古い。",
@@ -193,6 +193,9 @@ texts! {
         SplitBrain:
             "スプリットブレイン。両側が別々に書き込む。",
             "Split brain: two clusters are accepting writes.";
+        ToleratesNone: "1 台でも失うと止まる。", "Lose any member, and writes stop.";
+        ToleratesOne: "どの 1 台が止まってもよい。", "Any one member can fail.";
+        ToleratesMany: "どの {count} 台が止まってもよい。", "Any {count} members can fail.";
         Margin: "あと {count} 台まで失える。", "You can lose {count} more.";
         NoMargin: "あと 1 台でも失うと止まる。", "Lose one more, and writes stop.";
         StaleReads:

@@ -7,7 +7,7 @@ use crate::texts::texts;
 use crate::volume::Verdict;
 use crate::{Lang, Tone};
 use tsunagu_lessons::quorum::placement::{Finding, FourthMember, Layout};
-use tsunagu_model::quorum::{DomainKind, Domains};
+use tsunagu_model::quorum::Domains;
 
 texts! {
     /// A label of the figure.
@@ -49,7 +49,7 @@ texts! {
 }
 
 texts! {
-    /// The sentences of the verdict, and the label of a move.
+    /// The sentences of the verdict, and the labels with placeholders.
     enum Message {
         OneSinglePoint: "単一障害点は {domains}。", "Single point of failure: {domains}.";
         SinglePoints: "単一障害点は {domains}。", "Single points of failure: {domains}.";
@@ -70,6 +70,7 @@ texts! {
         FourVoters:
             "m4 で 1 票増えたが、必要な票も増えた。",
             "m4 adds a vote, but it also raises the quorum.";
+        VotesWithout: "{site} 停止時", "Without {site}";
         Move: "{member} を {host} に移す", "Move {member} to {host}";
     }
 }
@@ -78,15 +79,12 @@ texts! {
 #[must_use]
 pub fn verdict(layout: Layout, lang: Lang) -> Verdict {
     let world = layout.world();
-    let (points, votes) = (layout.single_points(), world.votes());
-    let (site, lost) = world
-        .placement()
-        .most_critical_domain(Domains::EMPTY, DomainKind::Site)
-        .expect("a layout has sites");
+    let points = layout.single_points();
+    let (site, votes) = layout.worst_site_failure();
     let render = |message: Message, domains| {
         let args = TemplateArgs {
             domains,
-            count: (votes.total - lost) as u32,
+            count: votes.connected.len() as u32,
             total: votes.total,
             needed: votes.needed,
             ..TemplateArgs::default()
@@ -128,6 +126,12 @@ pub fn fourth(fourth: FourthMember, lang: Lang) -> &'static str {
         FourthMember::Voter => Label::Voter,
     };
     label.text(lang)
+}
+
+/// Returns the label of the bar that shows the votes left after a site fails.
+#[must_use]
+pub fn votes_label(site: &str, lang: Lang) -> String {
+    fill(Message::VotesWithout.text(lang), &[("site", site)])
 }
 
 /// Returns the accessible name of the button that moves a member to a host.

@@ -30,10 +30,14 @@ pub fn verdict(world: &World, lang: Lang) -> Verdict {
     let (summary, reason) = if world.leader().is_some() {
         let unavailable = votes.total - connected;
         let spare = fault_tolerance(votes.total) - unavailable;
-        let margin = match spare {
-            0 => render(StatusText::NoMargin, Members::EMPTY, 0),
-            _ => render(StatusText::Margin, Members::EMPTY, spare),
+        let margin = match (unavailable, spare) {
+            (0, 0) => StatusText::ToleratesNone,
+            (0, 1) => StatusText::ToleratesOne,
+            (0, _) => StatusText::ToleratesMany,
+            (_, 0) => StatusText::NoMargin,
+            _ => StatusText::Margin,
         };
+        let margin = render(margin, Members::EMPTY, spare);
         if !votes.isolated.is_empty() {
             (
                 render(StatusText::SomeWritable, votes.connected, 0),

@@ -39,7 +39,7 @@ texts! {
             "SandboxClaim {claim} は、サンドボックスと Pod の後に削除される",
             "SandboxClaim {claim} will be deleted after its sandbox and pod";
         ClaimFinalizerRemoved:
-            "{claim} のファイナライザーを外した",
+            "{claim} の finalizer を外した",
             "the finalizer of {claim} was removed";
         ClaimDeleted: "SandboxClaim {claim} が削除された", "SandboxClaim {claim} was deleted";
         ClaimExpired: "SandboxClaim {claim} が期限切れになった", "SandboxClaim {claim} expired";
@@ -57,9 +57,9 @@ texts! {
         PodCreated: "{sandbox} の Pod が作成された", "a pod was created for {sandbox}";
         PodScheduled: "{pod} が {node} にスケジュールされた", "{pod} was scheduled on {node}";
         PodRunning: "{pod} が起動した", "{pod} is running";
-        PodFinalizerAdded: "{pod} にファイナライザーを付けた", "the finalizer was added to {pod}";
+        PodFinalizerAdded: "{pod} に finalizer を付けた", "the finalizer was added to {pod}";
         PodFinalizerRemoved:
-            "{pod} のファイナライザーを外した",
+            "{pod} の finalizer を外した",
             "the finalizer of {pod} was removed";
         PodTerminating: "Pod {pod} は削除中", "pod {pod} is being deleted";
         PodFailed:
@@ -140,7 +140,7 @@ texts! {
         UnmountedInside:
             "{pod} の中からは、もうボリュームが見えない",
             "the volume is no longer visible inside {pod}";
-        Suspended: "{sandbox} を一時停止した", "{sandbox} was suspended";
+        Suspended: "{sandbox} をサスペンドした", "{sandbox} was suspended";
         Resumed: "{sandbox} を再開した", "{sandbox} was resumed";
         SandboxExpired: "{sandbox} が期限切れになった", "{sandbox} expired";
         SandboxDeleted: "サンドボックス {sandbox} が削除された", "sandbox {sandbox} was deleted";
@@ -206,7 +206,7 @@ texts! {
             "{sandbox} はスケジュールできるノードを待っている。再作成しても変わらない。",
             "{sandbox} is unschedulable, and a replacement would be too.";
         PodTerminating:
-            "{pod} は削除中のため、ファイナライザーを追加できない。",
+            "{pod} は削除中のため、finalizer を追加できない。",
             "{pod} is being deleted, so no finalizer can be added.";
         PvcNotBound:
             "{volume} は未バインドで、マウント元のアドレスが分からない。",
@@ -239,16 +239,16 @@ texts! {
             "{pod} の中からボリュームは見えない。",
             "No volume is visible inside {pod}.";
         CreateWithoutFinalizer:
-            "{name} にファイナライザーが指定されていない。",
+            "{name} に finalizer が指定されていない。",
             "{name} does not specify the finalizer.";
         MountWithoutFinalizer:
-            "{claim} にファイナライザーがないため、{volume} をマウントできない。",
+            "{claim} に finalizer がないため、{volume} をマウントできない。",
             "{claim} has no finalizer, so {volume} cannot be mounted.";
         MountBeforeOwnership:
             "{pod} は、{volume} を使う SandboxClaim に属していない。",
             "{pod} does not belong to a SandboxClaim that uses {volume}.";
         PodUnprotected:
-            "{pod} にファイナライザーがないか、すでに削除中。",
+            "{pod} に finalizer がないか、すでに削除中。",
             "{pod} has no finalizer, or is being deleted.";
         MountOnRoot:
             "{volume} を {pod} の emptyDir 自体に重ねてマウントしようとしている。",
@@ -316,7 +316,7 @@ texts! {
             "スケジュールできない Pod を再作成しても同じ結果になるため、プールは待つ。",
             "Replacing an unschedulable pod would only create more of them, so the pool waits.";
         PodTerminating:
-            "削除が始まったオブジェクトには、ファイナライザーを追加できない。",
+            "削除が始まったオブジェクトには、finalizer を追加できない。",
             "Finalizers cannot be added to an object that is being deleted.";
         PvcNotBound:
             "WaitForFirstConsumer は、PVC を参照する Pod がスケジュールされるまでプロビジョニングしない。遅延バインディングにはその Pod がないため、Immediate にする。",
@@ -328,7 +328,7 @@ texts! {
             "フェンシングするのは応答しないノードだけ。応答するノードには停止を指示できる。",
             "Only an unreachable node is fenced. On a reachable node, pods can be stopped normally.";
         NoDaemonOnNode:
-            "デーモンはノードごとに必要。停止中は復帰を待ち、ファイナライザーを強制的に外してはいけない。",
+            "デーモンはノードごとに必要。停止中は復帰を待ち、finalizer を強制的に外してはいけない。",
             "Every node needs its daemon. While it is down, wait, and never remove the finalizers by force.";
         StorageUnreachable:
             "NFS のハードマウントは、サーバーが応答するまで待ち続ける。",
@@ -352,13 +352,13 @@ texts! {
             ".ready が見えても、ボリュームが見えるとは限らない。中身で確認する。",
             ".ready can be visible when the volume is not, so check for the volume's contents.";
         ClaimFinalizer:
-            "SandboxClaim が残っている限り、サンドボックスも Pod も GC されない。ファイナライザーがないと、削除と同時にクリーンアップが始まり、kubelet がファイルを削除する。",
+            "SandboxClaim が残っている限り、サンドボックスも Pod も GC されない。finalizer がないと、削除と同時にクリーンアップが始まり、kubelet がファイルを削除する。",
             "While the SandboxClaim exists, its sandbox and pod are not garbage collected. Without the finalizer, deletion starts the cleanup, and the kubelet deletes the files.";
         MountBeforeOwnership:
             "所有者が決まる前にマウントすると、別のテナントのサンドボックスにファイルが見えてしまう。",
             "Mounting before the sandbox has an owner exposes one tenant's files to another.";
         PodUnprotected:
-            "削除中の Pod の emptyDir にマウントすると、kubelet のクリーンアップに巻き込まれる。ファイナライザーが守るのはオブジェクトだけで、ファイルではない。",
+            "削除中の Pod の emptyDir にマウントすると、kubelet のクリーンアップに巻き込まれる。finalizer が守るのはオブジェクトだけで、ファイルではない。",
             "A volume mounted inside the emptyDir of a terminating pod is wiped by the kubelet's cleanup. The finalizer keeps the object so that the mount can be found; it does not protect the files.";
         MountOnRoot:
             "gVisor は起動時のディレクトリを保持し続けるため、上に重ねたマウントは見えない。.ready もボリューム側に書き込まれる。",
@@ -385,10 +385,10 @@ texts! {
             "umount -l を使った場合や、コンテナがマウントのコピーを持つ場合、書き込みは止まらない。アンマウント済みに見えたまま、2 つの Pod が書き込む。",
             "A process keeps writing after umount -l, or through a container's own copy of the mount. The volume looks unmounted while two pods write to it.";
         FinalizerBeforeUnmount:
-            "アンマウント前にファイナライザーを外すと、Pod がクリーンアップされ、kubelet がマウントの中身まで削除する。",
+            "アンマウント前に finalizer を外すと、Pod がクリーンアップされ、kubelet がマウントの中身まで削除する。",
             "If the finalizer is removed before the unmount, the pod is cleaned up, and the kubelet deletes the contents of the mount.";
         UnmountFirst:
-            "Pod が終了すると、kubelet は emptyDir をマウントの中身ごと削除する。Pod のファイナライザーでは防げない。",
+            "Pod が終了すると、kubelet は emptyDir をマウントの中身ごと削除する。Pod の finalizer では防げない。",
             "When a pod terminates, the kubelet deletes its emptyDir recursively, including mounts. The pod finalizer does not prevent this.";
         NodeNotFenced:
             "到達できないだけのノードでは、エージェントもマウントも残っている。復帰すると kubelet がクリーンアップする。",
@@ -450,7 +450,7 @@ texts! {
             "{claim} に {pod} が割り当てられた。ボリュームは未マウント。",
             "{claim} has {pod}, but no volume yet.";
         Protected:
-            "{pod} にファイナライザーが付いた。次はマウント。",
+            "{pod} に finalizer が付いた。次はマウント。",
             "{pod} has the finalizer; mounting is next.";
         Mounted:
             "{volume} は {pod} にマウントされた。エージェントには未通知。",
@@ -511,7 +511,7 @@ texts! {
             "the SandboxClaim expires (DeleteForeground)";
         ExpireRetain: "SandboxClaim の期限切れ（Retain）", "the SandboxClaim expires (Retain)";
         ExpireSandbox: "サンドボックスの期限切れ", "the sandbox expires";
-        Suspend: "サンドボックスの一時停止", "the sandbox is suspended";
+        Suspend: "サンドボックスのサスペンド", "the sandbox is suspended";
         DeleteSandbox: "サンドボックスの削除", "the sandbox is deleted";
         DeletePod: "Pod の削除", "the pod is deleted";
         Drain: "ノードの drain", "the node is drained";
@@ -541,7 +541,7 @@ texts! {
         Pull: "イメージの取得", "pulling the image";
         Start: "Pod の起動", "starting the pod";
         Adopt: "プールの Pod の割り当て", "adopting a warm pod";
-        AddFinalizer: "ファイナライザーの追加", "adding the finalizer";
+        AddFinalizer: "finalizer の追加", "adding the finalizer";
         CallDaemon: "デーモンの呼び出し", "calling the daemon";
         Mount: "マウント", "mounting";
         Chown: "ファイルの所有者の変更", "changing file ownership";

@@ -216,11 +216,11 @@ fn two_site_verdicts_render_as_expected() {
     let verdict_text = |world: &World, lang| messages::verdict(world, lang).full_text(lang);
     assert_eq!(
         verdict_text(&world, Lang::Ja),
-        "etcd は 3 台中 2 台がそろえば書き込める。あと 1 台まで失える。"
+        "etcd は 3 台中 2 台がそろえば書き込める。どの 1 台が止まってもよい。"
     );
     assert_eq!(
         messages::single_points(&world, Lang::Ja).unwrap(),
-        "単一障害点：site-a、switch-a と ups-a。"
+        "単一障害点：site-a、switch-a、ups-a。"
     );
     let vpn = Domains::singleton(world.domain_named("vpn").unwrap());
     world.apply(&Command::Fail(vpn)).unwrap();

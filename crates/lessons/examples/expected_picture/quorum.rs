@@ -5,7 +5,7 @@ use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::quorum::Plan;
 use tsunagu_lessons::quorum::partition::{self, Outcome, Partition, Stage};
 use tsunagu_lessons::quorum::placement::Layout;
-use tsunagu_model::quorum::{DomainKind, Domains, World};
+use tsunagu_model::quorum::{DomainKind, Domains, VoteCount, World};
 
 pub(crate) fn quorum(body: &str) -> Result<Expected, LinkError> {
     let (plan, commands) = Plan::parse_permalink(body)?;
@@ -15,7 +15,7 @@ pub(crate) fn quorum(body: &str) -> Result<Expected, LinkError> {
 
     let mut expected = Expected::default();
     expect_members(&mut expected, world);
-    expect_votes(&mut expected, world);
+    expect_votes(&mut expected, world.votes());
     expected.count(".crown", world.leader().is_some());
     for (id, domain) in placement.domain_ids().iter().zip(placement.domains()) {
         let switch = format!("[data-domain={}]", domain.name);
@@ -58,11 +58,13 @@ pub(crate) fn partition(body: &str) -> Result<Expected, LinkError> {
 }
 
 pub(crate) fn placement(body: &str) -> Result<Expected, LinkError> {
-    let world = Layout::parse_permalink(body)?.world();
+    let layout = Layout::parse_permalink(body)?;
+    let world = layout.world();
     let placement = world.placement();
 
     let mut expected = Expected::default();
-    expect_votes(&mut expected, &world);
+    let (_, votes_left) = layout.worst_site_failure();
+    expect_votes(&mut expected, votes_left);
     expected.count("[data-state=learner]", placement.learners().len());
     for (id, domain) in placement.domain_ids().iter().zip(placement.domains()) {
         let card = format!("[data-domain={}]", domain.name);
@@ -97,8 +99,7 @@ fn expect_members(expected: &mut Expected, world: &World) {
     }
 }
 
-fn expect_votes(expected: &mut Expected, world: &World) {
-    let votes = world.votes();
+fn expect_votes(expected: &mut Expected, votes: VoteCount) {
     expected.count(".votes li", votes.total);
     expected.count(".votes .connected", votes.connected.len());
     expected.one(format!(".votes li:nth-child({}) .needed", votes.needed));

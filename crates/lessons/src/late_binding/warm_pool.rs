@@ -246,9 +246,10 @@ impl Scenario for WarmPool {
 
     const SLUG: &'static str = "warm-pool";
     const GOALS: &'static [Status] = &[
-        Status::Resumed,
+        Status::Working,
         Status::WorkingOutsideVolume,
         Status::ReadyNotVisible,
+        Status::Resumed,
     ];
 
     fn replay(actions: &[Action]) -> WarmPool {
@@ -289,7 +290,8 @@ impl Scenario for WarmPool {
     }
 
     fn is_at_goal(&self, goal: Status) -> bool {
-        self.status() == goal
+        // After a resume, no agent can be the first to work on the volume again.
+        self.status() == goal || (goal == Status::Working && self.status() == Status::Resumed)
     }
 
     fn action_toward(&self, goal: Status) -> Action {

@@ -78,7 +78,7 @@ impl FixResult {
 /// Returns whether Kubernetes replaces the old pod before node-a confirms that it stopped.
 ///
 /// For a forced fix, this does not depend on the outcome. A simulation can avoid damage by chance,
-/// for example if the kubelet observes the deletion just before its network fails.
+/// for example if the new pod is scheduled onto the failed node and never starts.
 fn skips_confirmation(outage: Outage) -> bool {
     match outage.fix {
         Fix::ForceDelete | Fix::Taint | Fix::DeleteNode => true,
@@ -151,8 +151,7 @@ impl Simulation {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::node_death::outages;
-    use tsunagu_model::time::Millis;
+    use crate::node_death::{MIN_FIX_DELAY, outages};
 
     #[test]
     fn forced_fixes_are_safe_only_if_the_node_is_off() {
@@ -177,13 +176,12 @@ mod tests {
     }
 
     #[test]
-    fn taint_that_wins_the_race_with_a_network_failure_is_still_unsafe() {
+    fn taint_on_a_running_node_causes_two_writers_however_early() {
         let result = FixResult::new(Outage {
-            fix_delay: Millis::ZERO,
+            fix_delay: MIN_FIX_DELAY,
             ..Outage::new(Workload::StatefulSet, Failure::Network, Fix::Taint)
         });
-        assert_eq!(result.outcome.damage, None);
-        assert_eq!(result.risk, Risk::Unconfirmed);
+        assert_eq!(result.risk, Risk::Damage(Damage::ConcurrentWriters));
     }
 
     #[test]

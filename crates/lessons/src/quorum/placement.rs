@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use strum::{IntoStaticStr, VariantArray};
 use tsunagu_model::quorum::{
     Dependencies, Domain, DomainId, DomainKind, Domains, Member, MemberId, Numbered, Placement,
-    Settings, World,
+    Settings, VoteCount, World,
 };
 use tsunagu_model::variants;
 
@@ -169,6 +169,22 @@ impl Layout {
     pub fn single_points(self) -> Domains {
         let cuts = self.placement().minimal_cuts(Domains::EMPTY, 1);
         cuts.into_iter().fold(Domains::EMPTY, Domains::union)
+    }
+
+    /// Returns the site with the most votes, and the votes that are left if it fails.
+    #[must_use]
+    pub fn worst_site_failure(self) -> (DomainId, VoteCount) {
+        let world = self.world();
+        let (site, _) = world
+            .placement()
+            .most_critical_domain(Domains::EMPTY, DomainKind::Site)
+            .expect("a layout has sites");
+        let mut votes = world.votes();
+        let survivors = self.members().filter(|(_, host)| host.site() != site);
+        votes.connected = votes
+            .connected
+            .intersection(survivors.map(|(id, _)| id).collect());
+        (site, votes)
     }
 
     /// Returns what the layout demonstrates.

@@ -1,7 +1,7 @@
 //! Checks that the diagram in the `node-death` lesson agrees with the model's outcome table.
 
-use tsunagu_lessons::node_death::outages;
 use tsunagu_lessons::node_death::trace::{DURATION, WAIT_RULES, WaitReason, trace_outage};
+use tsunagu_lessons::node_death::{MIN_FIX_DELAY, outages};
 use tsunagu_model::cluster::Rule;
 use tsunagu_model::cluster::examples::{Failure, Fix, Outage, Workload};
 use tsunagu_model::time::Millis;
@@ -58,11 +58,7 @@ fn diagram_recovery_time_matches_the_table() {
 
 #[test]
 fn diagram_shows_two_pods_when_there_are_two_writers() {
-    // A fix without a delay races with the failure, so those outages are skipped.
-    for outage in outages()
-        .into_iter()
-        .filter(|outage| outage.fix_delay > Millis::ZERO)
-    {
+    for outage in outages() {
         let [first, second] = trace_outage(&outage).running;
         let is_running = |history: &[(Millis, bool)], instant| {
             history
@@ -120,7 +116,7 @@ fn immediate_force_delete_never_recovers() {
     let outage = Outage::new(Workload::StatefulSet, Failure::Power, Fix::ForceDelete);
     assert!(outage.outcome().recovery.is_some());
     let immediate = Outage {
-        fix_delay: Millis::ZERO,
+        fix_delay: MIN_FIX_DELAY,
         ..outage
     };
     assert_eq!(immediate.outcome().recovery, None);

@@ -83,14 +83,14 @@ async fn immediate_force_delete_is_too_early() {
 }
 
 #[wasm_bindgen_test]
-async fn immediate_taint_of_a_running_node_is_marked_unsafe() {
+async fn immediate_taint_of_a_running_node_causes_two_writers() {
     let figure = after_guessing("never").await;
     slide_to(&figure, 0).await;
     figure.choose("failure", "network").await;
     figure.click(&card("out-of-service")).await;
-    assert!(figure.text(&card("out-of-service")).contains("unsafe"));
+    assert!(figure.text(&card("out-of-service")).contains("two writers"));
     assert_eq!(figure.attribute(".verdict", "data-tone"), "danger");
-    figure.assert_verdict_contains("By luck");
+    figure.assert_verdict_contains("Two pods write");
 }
 
 #[wasm_bindgen_test]

@@ -17,14 +17,14 @@ struct Row<'a> {
     recovery: Option<String>,
 }
 
-/// Shows whether etcd accepts writes, which apps are available, and when each recovers.
+/// Shows whether etcd accepts writes, which apps are available, and how long each is disrupted.
 pub(super) fn view(demo: &Demo, lang: Lang) -> Html {
     let apps = (0..demo.layout().workloads().len()).map(|index| app_row(demo, index, lang));
     let headings = [
         Label::Service,
         Label::Running,
         Label::Status,
-        Label::Recovery,
+        Label::Disruption,
     ];
     html! {
         <table class="impact" aria-label={Label::Impact.text(lang)} data-role="impact">

@@ -3,7 +3,7 @@
 use super::reducer::Demo;
 use tsunagu_i18n::blackout::Hint;
 use tsunagu_lessons::blackout::Example;
-use tsunagu_lessons::blackout::state::{DomainName, OutageDuration, Scenario, UserAction};
+use tsunagu_lessons::blackout::state::{DomainName, Scenario, UserAction};
 
 /// An outage that the tour leads to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -12,22 +12,17 @@ pub(super) struct Goal {
     domain: DomainName,
     /// A question that prompts the reader to take the domain down.
     hint: Hint,
-    /// Whether the outage must be permanent. Otherwise, any duration will do.
-    is_permanent: bool,
 }
 
 /// All goals, in the order of the tour.
 ///
 /// Losing a rack loses quorum and some pods, and losing a site stops every app. A third site
-/// protects etcd, but not the volumes. Even the loss of one node can stop an app permanently.
+/// protects etcd, but not the volumes. Even the loss of one node can stop an app.
 pub(super) const GOALS: [Goal; 4] = [
     Goal::new(Example::TwoSites, "rack-a1", Hint::Rack),
     Goal::new(Example::TwoSites, "site-a", Hint::Site),
     Goal::new(Example::ThreeSites, "site-a", Hint::Site),
-    Goal {
-        is_permanent: true,
-        ..Goal::new(Example::ThreeSites, "node-a1", Hint::Node)
-    },
+    Goal::new(Example::ThreeSites, "node-a1", Hint::Node),
 ];
 
 impl Goal {
@@ -36,7 +31,6 @@ impl Goal {
             example,
             domain,
             hint,
-            is_permanent: false,
         }
     }
 
@@ -55,9 +49,6 @@ impl Goal {
             Some((UserAction::SelectExample(self.example), hint))
         } else if scenario.failed_domain != Some(self.domain) {
             Some((UserAction::ToggleFailure(self.domain), self.hint))
-        } else if self.is_permanent && scenario.duration != OutageDuration::Permanent {
-            let click = UserAction::SetDuration(OutageDuration::Permanent);
-            Some((click, Hint::Permanent))
         } else {
             None
         }
@@ -92,7 +83,6 @@ mod tests {
                 "Changes are blocked, and users cannot use wiki.",
                 "Changes are blocked, and no app is usable.",
                 "Changes still work, but users cannot use db and wiki.",
-                "Changes still work, but users cannot use wiki.",
                 "Changes still work, but users cannot use wiki.",
             ]
         );

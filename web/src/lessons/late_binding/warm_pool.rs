@@ -96,7 +96,7 @@ impl Picture<'_> {
                 suggested={self.next == Some(action)}
                 onclick={self.on_action.reform(move |()| action)}
             >
-                { messages::step(step, self.lang) }
+                { messages::step(self.state, step, self.lang) }
             </Button>
         }
     }

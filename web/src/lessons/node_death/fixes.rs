@@ -46,7 +46,7 @@ pub(super) fn Fixes(props: &FixesProps) -> Html {
             >
                 <span>{ messages::fix_label(outage.fix, outage.failure).text(lang) }</span>
                 <strong>{ messages::recovery_time(result, lang) }</strong>
-                <small {class}><Icon {shape} />{ messages::risk_label(risk).text(lang) }</small>
+                <small {class}><Icon {shape} />{ messages::risk_label(result).text(lang) }</small>
             </button>
         }
     };

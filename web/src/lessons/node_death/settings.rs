@@ -3,7 +3,7 @@
 use crate::figure::{SettingChoices, SettingOption};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::node_death::{self as messages, Label};
-use tsunagu_lessons::node_death::MAX_FIX_DELAY_MINUTES;
+use tsunagu_lessons::node_death::{MAX_FIX_DELAY_MINUTES, fix_delay};
 use tsunagu_model::cluster::examples::{Failure, Outage, Workload};
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::AccessMode;
@@ -71,7 +71,7 @@ pub(super) fn DelaySlider(props: &SettingsProps) -> Html {
     let oninput = props.onselect.reform(move |event: InputEvent| {
         let slider: HtmlInputElement = event.target_unchecked_into();
         Outage {
-            fix_delay: Millis::minutes(slider.value_as_number() as u64),
+            fix_delay: fix_delay(slider.value_as_number() as u8),
             ..outage
         }
     });

@@ -87,7 +87,7 @@ mod tests {
     use crate::lessons::terminal;
     use std::rc::Rc;
     use tsunagu_diagnose::Cause;
-    use tsunagu_lessons::node_death::{Guess, QUIZ, outages};
+    use tsunagu_lessons::node_death::{Guess, MIN_FIX_DELAY, QUIZ, outages};
     use yew::Reducible;
 
     /// Follows the suggestions to the takeaway. Returns every state on the way.
@@ -122,11 +122,11 @@ mod tests {
         }
     }
 
-    /// A fix without a delay races with the failure, so these outages need the most hints.
+    /// The earliest fix comes while node-a is still Ready, so these outages need the most hints.
     #[test]
     fn tour_ends_from_every_outage_with_an_immediate_fix() {
         for outage in outages() {
-            if outage.fix_delay == Millis::ZERO {
+            if outage.fix_delay == MIN_FIX_DELAY {
                 follow(outage);
             }
         }

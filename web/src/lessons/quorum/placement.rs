@@ -96,6 +96,8 @@ fn PlacementFigure(props: &FigureProps) -> Html {
 
     let layout = demo.layout();
     let world = layout.world();
+    let (site, votes) = layout.worst_site_failure();
+    let votes_label = messages::votes_label(&domain_name(&world, site), lang);
     let (next, hint) = demo.tour.suggest(layout, demo.selected).unzip();
     let view = View {
         layout,
@@ -126,7 +128,7 @@ fn PlacementFigure(props: &FigureProps) -> Html {
                 <span>{ Label::Instructions.text(lang) }</span>
                 <span>{ view.single_point_tag() }{ Label::SinglePointLegend.text(lang) }</span>
             </p>
-            <VoteBar {lang} votes={world.votes()} />
+            <VoteBar {lang} {votes} label={Some(votes_label)} />
             { verdict_view(messages::verdict(layout, lang), !view.single_points.is_empty()) }
             <Guide
                 {lang}

@@ -11,14 +11,17 @@ use yew::prelude::*;
 pub(super) struct VoteBarProps {
     /// The display language.
     pub(super) lang: Lang,
-    /// The current vote counts.
+    /// The vote counts.
     pub(super) votes: VoteCount,
+    /// Replaces the default label, if the counts are not the current ones.
+    #[prop_or_default]
+    pub(super) label: Option<String>,
 }
 
 /// A bar with one cell per voting member (connected, partitioned or down) and a marker at the
 /// quorum size.
 #[component]
-pub(super) fn VoteBar(VoteBarProps { lang, votes }: &VoteBarProps) -> Html {
+pub(super) fn VoteBar(VoteBarProps { lang, votes, label }: &VoteBarProps) -> Html {
     let (connected, partitioned) = (votes.connected.len(), votes.isolated.len());
     let cell = |index: usize| {
         let (state, shape) = if index < connected {
@@ -37,8 +40,11 @@ pub(super) fn VoteBar(VoteBarProps { lang, votes }: &VoteBarProps) -> Html {
         }
     };
     let below_quorum = (connected < votes.needed).then_some("below-quorum");
+    let label = label
+        .clone()
+        .unwrap_or_else(|| Label::Votes.text(*lang).into());
     html! {
-        <ol class={classes!("votes", below_quorum)} aria-label={Label::Votes.text(*lang)}>
+        <ol class={classes!("votes", below_quorum)} aria-label={label}>
             { for (0..votes.total).map(cell) }
         </ol>
     }

@@ -2,7 +2,7 @@
 
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::reclaim::{self as messages, Label};
-use tsunagu_lessons::reclaim::{self, ORIGINAL_VOLUME, UserAction};
+use tsunagu_lessons::reclaim::{self, CLAIM_NAME, ORIGINAL_VOLUME, UserAction};
 use tsunagu_model::cluster::{PodPhase, Volume, VolumeId, VolumePhase, World};
 use tsunagu_ui::components::{Button, Disk, Icon, Shape};
 use web_sys::wasm_bindgen::JsCast;
@@ -32,7 +32,7 @@ impl Picture<'_> {
             <div class="objects" ref={&self.root}>
                 <div class="consumers">
                     { self.object("Pod", "web", self.pod_status(), UserAction::TogglePod) }
-                    { self.object("PVC", "data", self.claim_status(), UserAction::ToggleClaim) }
+                    { self.object("PVC", CLAIM_NAME, self.claim_status(), UserAction::ToggleClaim) }
                 </div>
                 <div class="volumes" role="group" aria-label={Label::Volumes.text(self.lang)}>
                     { for shown.map(|(id, volume)| self.volume(id, volume)) }

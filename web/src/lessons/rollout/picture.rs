@@ -35,7 +35,7 @@ pub(super) fn view(demo: &Demo, controls: &Controls) -> Html {
 fn labels(setup: Setup, lang: Lang) -> Html {
     let storage = match setup.access_mode() {
         AccessMode::ReadWriteMany => Label::FileShare,
-        _ => Label::Disk,
+        _ => Label::BlockStorage,
     };
     let strategy = match setup.strategy() {
         WorkloadKind::RollingUpdate {
