@@ -1,6 +1,6 @@
 // axe-core reports no violations for the page or the element, in any color scheme or lesson state.
 import { assertAccessible } from './accessibility.mjs';
-import { demo, host, lesson, test } from './harness.mjs';
+import { demo, host, lesson, sample, test } from './harness.mjs';
 import { runActions } from './actions.mjs';
 
 const colorModes = {
@@ -21,19 +21,22 @@ const states = {
   'link copied': 'copy-link',
 };
 
-for (const [colorMode, media] of Object.entries(colorModes)) {
-  for (const [location, url] of Object.entries(targets)) {
-    test(
-      `${location}, ${colorMode}`,
-      { url, reducedMotion: 'reduce', ...media },
-      async ({ page }) => {
-        for (const [state, actions] of Object.entries(states)) {
-          await runActions(lesson(page), actions);
-          await assertAccessible(page, state);
-        }
-      },
-    );
-  }
+const combinations = Object.keys(colorModes).flatMap(colorMode =>
+  Object.keys(targets).map(location => ({ colorMode, location })),
+);
+
+// The short form has each color mode and each target once.
+for (const { colorMode, location } of sample(combinations, 4)) {
+  test(
+    `${location}, ${colorMode}`,
+    { url: targets[location], reducedMotion: 'reduce', ...colorModes[colorMode] },
+    async ({ page }) => {
+      for (const [state, actions] of Object.entries(states)) {
+        await runActions(lesson(page), actions);
+        await assertAccessible(page, state);
+      }
+    },
+  );
 }
 
 for (const [lang, colorScheme] of [

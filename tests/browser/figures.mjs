@@ -17,6 +17,20 @@ export const maxHeights = {
   blackout: { wide: 640, narrow: 900 },
 };
 
+/** The figures to test. `TSUNAGU_FIGURES=a,b` selects some. */
+export const selectedFigures = process.env.TSUNAGU_FIGURES?.split(',') ?? Object.keys(maxHeights);
+
+/** Opens a figure of the page at its first screen, discarding any earlier state. */
+export const openFigure = (page, slug) =>
+  page.evaluate(async slug => {
+    for (const fragment of ['why', slug]) {
+      if (location.hash === `#${fragment}`) continue;
+      location.hash = fragment;
+      await new Promise(resolve => addEventListener('hashchange', resolve, { once: true }));
+      await window.rendered();
+    }
+  }, slug);
+
 /** A small phone's screen height in pixels. A control and the verdict must both fit within it. */
 export const PHONE_SCREEN_HEIGHT = 640;
 

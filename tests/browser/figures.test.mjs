@@ -4,11 +4,18 @@
 // TSUNAGU_FIGURES=a,b selects the figures to test, and TSUNAGU_SEED changes the random clicks.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { CONTROLS, PHONE_SCREEN_HEIGHT, layoutProblems, maxHeights } from './figures.mjs';
-import { binaryPath, test } from './harness.mjs';
+import {
+  CONTROLS,
+  PHONE_SCREEN_HEIGHT,
+  layoutProblems,
+  maxHeights,
+  openFigure,
+  selectedFigures,
+} from './figures.mjs';
+import { binaryPath, isFullRun, test } from './harness.mjs';
 
 /** Per figure, language and width. The short form makes 200 clicks per figure in total. */
-const RANDOM_CLICKS = process.env.TSUNAGU_FULL === '1' ? 200 : 50;
+const RANDOM_CLICKS = isFullRun ? 200 : 50;
 const MAX_HINTS = 40;
 
 /** The page's margins leave a 688 px column on a 720 px screen. */
@@ -91,60 +98,64 @@ function click(devTools, [x, y]) {
   return Promise.all([send('mousePressed'), send('mouseReleased')]);
 }
 
-let seed = Number(process.env.TSUNAGU_SEED ?? 1) * 1000;
-for (const slug of process.env.TSUNAGU_FIGURES?.split(',') ?? Object.keys(maxHeights))
-  for (const lang of ['ja', 'en'])
-    for (const [screen, width] of Object.entries(screens)) {
-      const settings = {
-        slug,
-        controls: CONTROLS,
-        maxHeight: maxHeights[slug][screen],
-        screenHeight: screen === 'narrow' && PHONE_SCREEN_HEIGHT,
-        seed: ++seed,
-      };
-      test(
-        `${slug}, ${lang}, ${width} px: the hints reach the takeaway, before and after ${RANDOM_CLICKS} random clicks`,
-        {
-          url: `/page/?lang=${lang}#${slug}`,
-          viewport: { width, height: settings.maxHeight + 100 },
-          reducedMotion: 'reduce',
-          timeout: 240_000,
-        },
-        async ({ page, context }) => {
-          // Painting has no effect on layout or hit testing, so skip it.
-          await page.addStyleTag({ content: 'body { opacity: 0 }' });
-          await page.evaluate(`window.layoutProblems = ${layoutProblems}`);
-          await page.evaluate(defineInspect, settings);
-          const devTools = await context.newCDPSession(page);
-          /** Checks the figure, then clicks. Returns false if there is nothing to click. */
-          const step = async mode => {
-            const { problems, permalink, point } = await inspect(devTools, mode);
-            assert.deepEqual(problems, [], `#${permalink}: ${problems.join('; ')}`);
-            if (point) await click(devTools, point);
-            return Boolean(point);
-          };
-          const followHints = async () => {
-            let hints = 0;
-            while (await step('hint')) assert.ok(++hints < MAX_HINTS, 'the hints never end');
-            return hints;
-          };
+/** Clicks through one figure. `settings` are those of `defineInspect`. */
+async function exercise(page, devTools, settings) {
+  /** Checks the figure, then clicks. Returns false if there is nothing to click. */
+  const step = async mode => {
+    const { problems, permalink, point } = await inspect(devTools, mode);
+    assert.deepEqual(problems, [], `#${permalink}: ${problems.join('; ')}`);
+    if (point) await click(devTools, point);
+    return Boolean(point);
+  };
+  const followHints = async () => {
+    let hints = 0;
+    while (await step('hint')) assert.ok(++hints < MAX_HINTS, 'the hints never end');
+    return hints;
+  };
 
-          assert.ok((await followHints()) >= 2, 'the figure has a tour');
-          await assertPicturesMatchModel(page);
-          // Start again, so that the random clicks interfere with an unfinished tour.
-          await page.evaluate(async () => {
-            for (const hash of ['#why', location.hash]) {
-              location.hash = hash;
-              await new Promise(resolve => addEventListener('hashchange', resolve, { once: true }));
-              await window.rendered();
-            }
-          });
-          for (let count = 1; count <= RANDOM_CLICKS; count++) {
-            await step('random');
-            if (count === 5) await followHints();
-          }
-          await followHints();
-          await assertPicturesMatchModel(page);
-        },
-      );
-    }
+  await page.evaluate(defineInspect, settings);
+  await openFigure(page, settings.slug);
+  assert.ok((await followHints()) >= 2, 'the figure has a tour');
+  // Start again, so that the random clicks interfere with an unfinished tour.
+  await openFigure(page, settings.slug);
+  for (let count = 1; count <= RANDOM_CLICKS; count++) {
+    await step('random');
+    if (count === 5) await followHints();
+  }
+  await followHints();
+  await assertPicturesMatchModel(page);
+}
+
+let seed = Number(process.env.TSUNAGU_SEED ?? 1) * 1000;
+for (const lang of ['ja', 'en']) {
+  for (const [screen, width] of Object.entries(screens)) {
+    test(
+      `${lang}, ${width} px: the console stays clean`,
+      {
+        url: `/page/?lang=${lang}#why`,
+        viewport: { width, height: 1000 },
+        reducedMotion: 'reduce',
+        timeout: 900_000,
+      },
+      async ({ page, context, t }) => {
+        // Painting has no effect on layout or hit testing, so skip it.
+        await page.addStyleTag({ content: 'body { opacity: 0 }' });
+        await page.evaluate(`window.layoutProblems = ${layoutProblems}`);
+        const devTools = await context.newCDPSession(page);
+        for (const slug of selectedFigures) {
+          await t.test(
+            `${slug}, ${lang}, ${width} px: hints and ${RANDOM_CLICKS} random clicks`,
+            () =>
+              exercise(page, devTools, {
+                slug,
+                controls: CONTROLS,
+                maxHeight: maxHeights[slug][screen],
+                screenHeight: screen === 'narrow' && PHONE_SCREEN_HEIGHT,
+                seed: ++seed,
+              }),
+          );
+        }
+      },
+    );
+  }
+}

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, test as nodeTest } from 'node:test';
 import puppeteer from 'puppeteer-core';
-import { mounts } from './setup.mjs';
+import { mounts, sample } from './setup.mjs';
 import { cases, diagnoseWithCli, example, trySend, readDiagnosis } from './diagnosis.mjs';
 import { maxHeights } from './figures.mjs';
 import { serve } from './server.mjs';
@@ -42,9 +42,7 @@ test(
   'the fixtures get the same diagnoses as in the CLI, in Japanese',
   '/page/?lang=ja#why',
   async page => {
-    // The Chromium suite always checks every fixture.
-    const stride = process.env.TSUNAGU_FULL === '1' ? 1 : 7;
-    for (const { name, text } of cases().filter((_, index) => index % stride === 0))
+    for (const { name, text } of sample(cases(), 7))
       assert.deepEqual(await page.evaluate(readDiagnosis, text), diagnoseWithCli(text, 'ja'), name);
   },
 );

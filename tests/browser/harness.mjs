@@ -89,7 +89,7 @@ export function test(
     try {
       await page.goto(server.url + url);
       if (wait && contextOptions.javaScriptEnabled !== false) await ready(page);
-      await body({ page, context });
+      await body({ page, context, t });
     } catch (error) {
       // A panic in the page would otherwise show up only as a timeout.
       if (errors.length)

@@ -186,7 +186,10 @@ test(
 
 test(
   'without a clipboard, the link is shown for manual copying',
-  { ...plain, setup: ({ page }) => page.addInitScript(() => delete Navigator.prototype.clipboard) },
+  {
+    ...japanesePage,
+    setup: ({ page }) => page.addInitScript(() => delete Navigator.prototype.clipboard),
+  },
   async ({ page }) => {
     const demo = lesson(page);
     await demo.clickAction('copy-link');

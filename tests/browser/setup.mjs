@@ -9,6 +9,13 @@ export const repoPath = path => fileURLToPath(new URL(`../../${path}`, import.me
 export const binaryPath = name =>
   join(process.env.TSUNAGU_BINARIES ?? repoPath('target/debug'), name);
 
+/** Whether `cargo xtask test --full` has asked for the long form of each test. */
+export const isFullRun = process.env.TSUNAGU_FULL === '1';
+
+/** Returns every `stride`-th case or, in a full run, all cases. */
+export const sample = (cases, stride) =>
+  cases.filter((_, index) => isFullRun || index % stride === 0);
+
 export const cliPath = binaryPath('tsunagu');
 
 const flags =

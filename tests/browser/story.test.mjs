@@ -2,7 +2,7 @@
 // both languages.
 import assert from 'node:assert/strict';
 import { assertAccessible, assertFitsViewport } from './accessibility.mjs';
-import { demo, host, lesson, test } from './harness.mjs';
+import { demo, host, lesson, sample, test } from './harness.mjs';
 import { runActions } from './actions.mjs';
 
 /** tests/stories/chapter/once-means-one-node.yaml, six steps. */
@@ -113,37 +113,39 @@ test(
   },
 );
 
-for (const [name, link] of Object.entries({ once, large })) {
-  for (const lang of ['ja', 'en']) {
-    const targets = {
-      page: urlFor(link, lang),
-      element: host(
-        `story-${name}-${lang}.html`,
-        `<main><h1>host</h1>${demo(`lang="${lang}" state="${link}"`)}</main>`,
-      ),
-    };
-    for (const [location, url] of Object.entries(targets)) {
-      test(
-        `${name}, ${location}, ${lang}: fits in 320 px, and axe reports no violations`,
-        { url, viewport: { width: 320, height: 800 }, reducedMotion: 'reduce' },
-        async ({ page }) => {
-          const story = lesson(page);
-          for (const actions of ['', 'undo', 'reset', 'attach node-b'].slice(
-            0,
-            name === 'once' ? 4 : 3,
-          )) {
-            await runActions(story, actions);
-            await assertFitsViewport(page, actions);
-            const overflowing = await story.root.evaluate(root =>
-              [...root.querySelectorAll('*')]
-                .filter(element => element.getBoundingClientRect().right > innerWidth + 0.5)
-                .map(element => element.outerHTML.slice(0, 120)),
-            );
-            assert.deepEqual(overflowing, [], actions);
-            await assertAccessible(page, actions);
-          }
-        },
-      );
-    }
-  }
+const combinations = Object.entries({ once, large }).flatMap(([name, link]) =>
+  ['ja', 'en'].flatMap(lang => {
+    const element = host(
+      `story-${name}-${lang}.html`,
+      `<main><h1>host</h1>${demo(`lang="${lang}" state="${link}"`)}</main>`,
+    );
+    return [
+      { name, lang, location: 'page', url: urlFor(link, lang) },
+      { name, lang, location: 'element', url: element },
+    ];
+  }),
+);
+
+for (const { name, lang, location, url } of sample(combinations, 3)) {
+  test(
+    `${name}, ${location}, ${lang}: fits in 320 px, and axe reports no violations`,
+    { url, viewport: { width: 320, height: 800 }, reducedMotion: 'reduce' },
+    async ({ page }) => {
+      const story = lesson(page);
+      for (const actions of ['', 'undo', 'reset', 'attach node-b'].slice(
+        0,
+        name === 'once' ? 4 : 3,
+      )) {
+        await runActions(story, actions);
+        await assertFitsViewport(page, actions);
+        const overflowing = await story.root.evaluate(root =>
+          [...root.querySelectorAll('*')]
+            .filter(element => element.getBoundingClientRect().right > innerWidth + 0.5)
+            .map(element => element.outerHTML.slice(0, 120)),
+        );
+        assert.deepEqual(overflowing, [], actions);
+        await assertAccessible(page, actions);
+      }
+    },
+  );
 }

@@ -1,7 +1,7 @@
 // Follows the clicks in docs/teaching.md, and checks that each figure shows what the table says.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { maxHeights } from './figures.mjs';
+import { openFigure, selectedFigures } from './figures.mjs';
 import { repoPath, test } from './harness.mjs';
 
 const codeSpans = cell => [...cell.matchAll(/`([^`]+)`/g)].map(([, text]) => text);
@@ -26,25 +26,25 @@ function control(figure, path) {
     .reduce((all, locator) => all.or(locator));
 }
 
-for (const slug of process.env.TSUNAGU_FIGURES?.split(',') ?? Object.keys(maxHeights)) {
-  test(
-    `${slug} shows the ideas that docs/teaching.md lists`,
-    { url: '/page/?lang=en#why', reducedMotion: 'reduce' },
-    async ({ page }) => {
-      const ideas = rows.filter(row => row.slug === slug);
-      assert.ok(ideas.length > 0, 'the table has a row for the figure');
-      const figure = page.locator(`[data-lesson="${slug}"]`);
-      for (const { idea, clicks, texts } of ideas) {
-        await page.evaluate(slug => (location.hash = slug), slug);
-        await figure.waitFor();
-        for (const path of clicks) await control(figure, path).click();
-        await page.evaluate(() => window.rendered());
-        const shown = (await figure.innerText()).replace(/\s+/g, ' ');
-        assert.ok(texts.length > 0, `${idea}: the row has no result`);
-        for (const text of texts) assert.ok(shown.includes(text), `${idea}: "${text}" in ${shown}`);
-        await page.evaluate(() => (location.hash = 'why'));
-        await figure.waitFor({ state: 'detached' });
-      }
-    },
-  );
-}
+test(
+  'docs/teaching.md',
+  { url: '/page/?lang=en#why', reducedMotion: 'reduce', timeout: 600_000 },
+  async ({ page, t }) => {
+    for (const slug of selectedFigures) {
+      await t.test(`${slug} shows the ideas that docs/teaching.md lists`, async () => {
+        const ideas = rows.filter(row => row.slug === slug);
+        assert.ok(ideas.length > 0, 'the table has a row for the figure');
+        const figure = page.locator(`[data-lesson="${slug}"]`);
+        for (const { idea, clicks, texts } of ideas) {
+          await openFigure(page, slug);
+          for (const path of clicks) await control(figure, path).click();
+          await page.evaluate(() => window.rendered());
+          const shown = (await figure.innerText()).replace(/\s+/g, ' ');
+          assert.ok(texts.length > 0, `${idea}: the row has no result`);
+          for (const text of texts)
+            assert.ok(shown.includes(text), `${idea}: "${text}" in ${shown}`);
+        }
+      });
+    }
+  },
+);

@@ -106,12 +106,16 @@ class TsunaguDemo extends HTMLElement {
     // Page translators replace text nodes that Yew still references.
     this.#mount.node.translate = false;
     this.#showLesson();
-    // Yew renders before the next paint, so replacing the prerendered markup is not visible.
+  }
+
+  /** Replaces the prerendered markup. Doing so before Yew has finished would shift the layout. */
+  #reveal() {
+    if (!this.#mount || this.#mount.node.parentNode) return;
     this.#root.replaceChildren(this.#mount.node);
     const clicks = this.#stopRecording();
+    this.#stopRecording = undefined;
     // The prerendered markup shows the initial state, so its clicks do not apply to another one.
     if (!this.#attributes.state) replayClicks(this.#root, clicks);
-    this.#stopRecording = undefined;
   }
 
   /** Opens a permalink to this figure, as written by its copy-link button. */
@@ -155,7 +159,10 @@ class TsunaguDemo extends HTMLElement {
   }
 
   #showLesson() {
-    this.#mount.show(this.#attributes, ({ type, ...detail }) => this.#emit(type, detail));
+    this.#mount.show(this.#attributes, ({ type, ...detail }) => {
+      if (type === 'ready') this.#reveal();
+      this.#emit(type, detail);
+    });
   }
 
   #emit(type, detail) {

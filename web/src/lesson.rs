@@ -113,7 +113,6 @@ impl Lesson {
     }
 
     /// Renders the article. `next` is the link to the next lesson.
-    #[must_use]
     pub fn view(&self, target: &Target, next: Html, lang: Lang) -> Html {
         let html = (self.article)(lang);
         let (body, reference) = html.split_once("<!-- next -->").unwrap_or((html, ""));

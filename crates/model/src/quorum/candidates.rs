@@ -1,7 +1,7 @@
 //! The commands that tests explore from the current state. Some of them may be rejected.
 
 use super::command::Command;
-use super::placement::{Domains, Members, ProcessState};
+use super::placement::{Domains, ProcessState};
 use super::world::World;
 use crate::testing::Explorable;
 use alloc::vec::Vec;

@@ -213,10 +213,11 @@ async fn the_binding_modes_differ_from_the_first_screen_without_a_reset() {
 
 #[wasm_bindgen_test]
 async fn the_restart_for_a_zone_change_can_be_undone() {
-    let demo = Demo(MountedFigure::new("volumes").await);
+    let figure = MountedFigure::new("volumes").await;
+    let demo = Demo { figure };
     demo.run("mount node-a").await;
     let before = demo.picture();
-    demo.0.choose("zones", "on").await;
+    demo.figure.choose("zones", "on").await;
     assert!(demo.picture().pods.is_empty());
     demo.run("undo").await;
     assert_eq!(demo.picture(), before);
@@ -224,12 +225,13 @@ async fn the_restart_for_a_zone_change_can_be_undone() {
 
 #[wasm_bindgen_test]
 async fn the_verdict_names_only_the_nodes_that_have_pods() {
-    let demo = Demo::with(&[("mode", "ReadWriteMany")]).await;
+    let demo = Demo::new(&[("mode", "ReadWriteMany")]).await;
     demo.run("attach node-a, attach node-b, mount node-a, mount node-a")
         .await;
-    demo.0.assert_verdict_contains("2 pods on node-a share");
+    demo.figure
+        .assert_verdict_contains("2 pods on node-a share");
     demo.run("mount node-b, force-detach").await;
-    demo.0
+    demo.figure
         .assert_verdict_contains("3 pods on node-a and node-b may still be writing");
 }
 
