@@ -98,7 +98,9 @@ export const layoutProblems = root => {
   }
 
   // The line of an attachment runs from the center of the volume to its node.
-  for (const line of root.querySelectorAll('.attachment:is(.attached, .blocked) path')) {
+  for (const line of root.querySelectorAll(
+    '.attachment:is(.attached, .blocked) :not(.icon) > path',
+  )) {
     const [start, end] = [0, line.getTotalLength()].map(
       length =>
         DOMPoint.fromPoint(line.getPointAtLength(length)).matrixTransform(line.getScreenCTM()).x,

@@ -227,6 +227,7 @@ test(
     await demo.clickOnNode('node-b', 'attach');
     assert.equal(await demo.outcome(), 'attached-elsewhere');
     await demo.clickAction('terminal');
+    await demo.root.waitFor({ state: 'hidden' });
     assert.match(
       await page.locator('#why-field').inputValue(),
       /Multi-Attach error for volume "pv-1"/,

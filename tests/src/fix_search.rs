@@ -249,11 +249,11 @@ fn pod_fixes(world: &World, id: PodId, target: PodId) -> Vec<Command> {
         .node_id()
         .is_some_and(|node| !world.node(node).unwrap().is_reachable());
     let mut fixes = Vec::new();
-    if pod.deletion_timestamp.is_none() {
+    if pod.deletion_requested_at.is_none() {
         fixes.push(Command::DeletePod(id));
     }
     // Only force delete pods for which a graceful deletion is pending or cannot work.
-    if pod.deletion_timestamp.is_some() || is_unreachable {
+    if pod.deletion_requested_at.is_some() || is_unreachable {
         fixes.push(Command::ForceDeletePod(id));
     }
 

@@ -181,7 +181,7 @@ impl<'s> Index<'s> {
     ) -> Option<Attachment> {
         let volume = name(text(&observed.volume)?)?;
         let node = name(text(&observed.node)?)?;
-        let mut converted = match &observed.meta.deleted {
+        let mut converted = match &observed.meta.deletion_requested_at {
             Some(deleted) => Attachment::detaching(volume, node, model_time(deleted.value)),
             None if observed.is_attached() => Attachment::attached(volume, node),
             None => {

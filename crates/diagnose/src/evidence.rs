@@ -166,7 +166,7 @@ impl<'s> Evidence<'s> {
             Subject::Claim(claim) if matches!(self.claim_state(claim), ClaimState::Pending) => {
                 self.first_observed(claim)
             }
-            _ => Some(subject.meta().deleted.as_ref()?.value),
+            _ => Some(subject.meta().deletion_requested_at.as_ref()?.value),
         }
     }
 

@@ -75,7 +75,7 @@ pub(crate) fn announce_data_loss(
         .cluster()
         .claims
         .iter()
-        .any(|claim| claim.meta.deleted.is_some() || claim.owner.is_some());
+        .any(|claim| claim.meta.deletion_requested_at.is_some() || claim.owner.is_some());
     if !may_be_deleted {
         return;
     }

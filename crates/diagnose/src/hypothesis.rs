@@ -315,8 +315,12 @@ impl HypothesisBuilder<'_> {
     /// Records that a finalizer blocks the deletion of an object. Built-in finalizers, such as
     /// those for snapshots, are usually removed within a minute.
     fn add_finalizer_failure<T: Object>(&mut self, operation: Operation, object: &T) {
-        let Meta { name, deleted, .. } = object.meta();
-        let recent = deleted
+        let Meta {
+            name,
+            deletion_requested_at,
+            ..
+        } = object.meta();
+        let recent = deletion_requested_at
             .as_ref()
             .and_then(|since| since.value.max_age_secs())
             .is_some_and(|age| age < BUILTIN_FINALIZER_SECS);

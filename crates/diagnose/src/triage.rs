@@ -195,7 +195,7 @@ fn diagnose_blocked<'s>(
         .volumes
         .iter()
         .map(Subject::Volume)
-        .filter(|volume| is_unmentioned(volume) || volume.meta().deleted.is_some())
+        .filter(|volume| is_unmentioned(volume) || volume.meta().deletion_requested_at.is_some())
         .filter_map(|volume| diagnose(evidence, volume));
     diagnostics.extend(volume_diagnostics.take(limit));
     diagnostics

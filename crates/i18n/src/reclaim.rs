@@ -235,7 +235,7 @@ fn verdict_texts(world: &World) -> VerdictTexts {
     let has_pod = current_pod(world).is_some();
     let terminating = VerdictTexts::plain(Summary::Terminating, Reason::Terminating);
     // The reader may also have deleted a later PVC, which does not hold the original data.
-    if claim.is_some_and(|claim| claim.deletion_timestamp.is_some()) {
+    if claim.is_some_and(|claim| claim.deletion_requested_at.is_some()) {
         return terminating;
     }
 

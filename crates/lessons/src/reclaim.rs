@@ -194,7 +194,7 @@ impl DataLocation {
     pub fn from_world(world: &World) -> DataLocation {
         let phase = world.volume(ORIGINAL_VOLUME).map(|volume| volume.phase);
         let claim = current_claim(world).and_then(|id| world.claim(id));
-        let terminating = claim.is_some_and(|claim| claim.deletion_timestamp.is_some());
+        let terminating = claim.is_some_and(|claim| claim.deletion_requested_at.is_some());
         match phase {
             None | Some(VolumePhase::Deleted) => DataLocation::Deleted,
             Some(VolumePhase::Available) => DataLocation::Available,

@@ -99,11 +99,11 @@ fn volume(row: &Value, claim: &Value) -> Volume {
         "Failed" => VolumePhase::Failed,
         other => panic!("unknown phase {other}"),
     };
-    let deletion_timestamp = (row["deleting"] == true).then_some(Millis::ZERO);
+    let deletion_requested_at = (row["deleting"] == true).then_some(Millis::ZERO);
     Volume {
         claim: claim_id,
         phase,
-        deletion_timestamp,
+        deletion_requested_at,
         ..Volume::new(spec)
     }
 }

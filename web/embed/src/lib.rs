@@ -3,7 +3,7 @@
 use gloo::utils::window;
 use js_sys::Function;
 use serde::Deserialize;
-use std::sync::LazyLock;
+use std::sync::{LazyLock, Once};
 use tsunagu_i18n::Lang;
 use tsunagu_web::figure::{Figure, FigureEvent, FigureView, FigureViewProps};
 use tsunagu_web::lessons;
@@ -49,13 +49,8 @@ impl Mount {
     #[wasm_bindgen(constructor)]
     #[must_use]
     pub fn new(node: Element) -> Mount {
-        yew::set_custom_panic_hook(Box::new(|panic| {
-            let init = CustomEventInit::new();
-            init.set_detail(&panic.to_string().into());
-            if let Ok(event) = CustomEvent::new_with_event_init_dict("tsunagu:panic", &init) {
-                let _ = window().dispatch_event(&event);
-            }
-        }));
+        static PANIC_HOOK: Once = Once::new();
+        PANIC_HOOK.call_once(install_panic_hook);
         Mount {
             app: Renderer::<Root>::with_root(node.clone()).render(),
             node,
@@ -106,6 +101,20 @@ impl Mount {
     pub fn clear(&mut self) {
         self.app.update(RootProps::default());
     }
+}
+
+/// Reports panics to `tsunagu.js` as an event, and then to the previous hook, such as that of the
+/// test runner.
+fn install_panic_hook() {
+    let previous = std::panic::take_hook();
+    yew::set_custom_panic_hook(Box::new(move |panic| {
+        let init = CustomEventInit::new();
+        init.set_detail(&panic.to_string().into());
+        if let Ok(event) = CustomEvent::new_with_event_init_dict("tsunagu:panic", &init) {
+            let _ = window().dispatch_event(&event);
+        }
+        previous(panic);
+    }));
 }
 
 #[derive(Clone, Default, PartialEq, Properties)]

@@ -93,7 +93,7 @@ fn kubectl_output(world: &World, history: &[Event]) -> Option<String> {
 
     // A waiting pod may be blocked by a running one, so describe all pods if any is unhealthy.
     let pods = || world.pods().map(|(_, pod)| pod).filter(|pod| !pod.removed);
-    if pods().any(|pod| !pod.ready || pod.deletion_timestamp.is_some()) {
+    if pods().any(|pod| !pod.ready || pod.deletion_requested_at.is_some()) {
         for pod in pods() {
             describe(
                 "pod",
@@ -103,7 +103,7 @@ fn kubectl_output(world: &World, history: &[Event]) -> Option<String> {
         }
     }
     for (_, claim) in world.claims() {
-        if !claim.removed && (!claim.bound || claim.deletion_timestamp.is_some()) {
+        if !claim.removed && (!claim.bound || claim.deletion_requested_at.is_some()) {
             let spec = &claim.spec;
             describe(
                 "pvc",

@@ -281,9 +281,9 @@ impl<'s> Index<'s> {
                     slice.claims.push(claim);
                     // A terminated pod still blocks the deletion of a PVC.
                     let consumers = self.consumers(&claim.meta.namespace, &claim.meta.name);
-                    pod_queue.extend(
-                        consumers.filter(|pod| !pod.is_finished() || claim.meta.deleted.is_some()),
-                    );
+                    pod_queue.extend(consumers.filter(|pod| {
+                        !pod.is_finished() || claim.meta.deletion_requested_at.is_some()
+                    }));
                 }
             }
         }

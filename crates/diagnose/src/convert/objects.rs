@@ -30,7 +30,7 @@ pub(super) fn model_time(when: observed::ObservedTime) -> Millis {
 
 /// Returns the model time at which the deletion of an object was requested.
 fn deletion_time(object: &impl Object) -> Option<Millis> {
-    let deleted = object.meta().deleted.as_ref()?;
+    let deleted = object.meta().deletion_requested_at.as_ref()?;
     Some(model_time(deleted.value))
 }
 
@@ -94,7 +94,7 @@ pub(super) fn volume(volume: &observed::Volume, driver: Name) -> Option<Volume> 
         phase,
         ..Volume::bound(name.clone(), driver, name.clone(), name)
     };
-    converted.deletion_timestamp = deletion_time(volume);
+    converted.deletion_requested_at = deletion_time(volume);
 
     let spec = &mut converted.spec;
     spec.claim_ref = claim_ref;
@@ -158,7 +158,7 @@ pub(super) fn claim(claim: &observed::Claim, volume: Option<Name>) -> Option<Cla
             ClaimPhase::Pending
         };
     }
-    converted.deletion_timestamp = deletion_time(claim);
+    converted.deletion_requested_at = deletion_time(claim);
     converted.spec.access_modes = modes(claim.modes.value());
     converted.spec.class = text(&claim.class).and_then(name);
     converted.owner = match claim.owner.value() {
@@ -290,7 +290,7 @@ pub(super) fn pod(pod: &observed::Pod, spec: PodSpec, node_ready: bool) -> Optio
     };
     if converted.phase == PodPhase::Running {
         converted.started_at = Some(created);
-        converted.ready = ready && node_ready && pod.meta.deleted.is_none();
+        converted.ready = ready && node_ready && pod.meta.deletion_requested_at.is_none();
     }
     Some(converted)
 }

@@ -73,7 +73,7 @@ impl<'s> Index<'s> {
             {
                 background.pods.push(BackgroundPod {
                     namespace,
-                    terminating: pod.meta.deleted.is_some(),
+                    terminating: pod.meta.deletion_requested_at.is_some(),
                     scheduling,
                 });
             }

@@ -123,7 +123,7 @@ impl<'s> Index<'s> {
         revisions.dedup();
         revisions.sort_by_cached_key(|&revision| {
             let pods = || pods.iter().filter(|pod| self.revision(pod) == revision);
-            let has_active_pod = pods().any(|pod| pod.meta.deleted.is_none());
+            let has_active_pod = pods().any(|pod| pod.meta.deletion_requested_at.is_none());
             let age = pods()
                 .map(|pod| pod.meta.creation_timestamp.min_age_secs)
                 .max();
@@ -215,7 +215,9 @@ impl<'s> Index<'s> {
         }
         let count = |revision: &&str| {
             pods.iter()
-                .filter(|pod| self.revision(pod) == *revision && pod.meta.deleted.is_none())
+                .filter(|pod| {
+                    self.revision(pod) == *revision && pod.meta.deletion_requested_at.is_none()
+                })
                 .count()
         };
         let replicas = revisions.iter().map(count).max().unwrap_or(1).max(1) as u32;

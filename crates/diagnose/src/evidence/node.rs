@@ -112,7 +112,7 @@ impl Evidence<'_> {
     /// its `tolerationSeconds` expired. That suggests that an administrator is intervening.
     /// `replacement_age` is the age in seconds of the pod's replacement, if there is one.
     pub(crate) fn was_deleted_early(&self, pod: &Pod, replacement_age: Option<u64>) -> bool {
-        let deletion = pod.meta.deleted.as_ref();
+        let deletion = pod.meta.deletion_requested_at.as_ref();
         let deletion_age = self
             .latest_event(pod, &[MessageKind::Evicting])
             .and_then(|event| event.last_seen.min_age_secs)

@@ -210,7 +210,7 @@ impl<'s> Evidence<'s> {
                 .and_then(|(volume, node)| self.attachment(volume, node));
             let is_resolved = event.message.kind.is_multi_attach()
                 && attachment.is_some_and(|attachment| {
-                    attachment.is_attached() && attachment.meta.deleted.is_none()
+                    attachment.is_attached() && attachment.meta.deletion_requested_at.is_none()
                 });
             event.message.kind != MessageKind::Attached && !is_resolved
         });

@@ -25,7 +25,7 @@ impl DiagnosticBuilder<'_> {
             // The next blocker in the chain explains why the volume is not attached.
             Rule::NotAttached => {}
             Rule::AttachedElsewhere => self.explain_attached_elsewhere(blocker, objects),
-            Rule::StillDesired if objects.pod.meta.deleted.is_some() => {
+            Rule::StillDesired if objects.pod.meta.deletion_requested_at.is_some() => {
                 self.add_terminating_reason(objects)
             }
             // Without a volume, the blocker is a pod that holds a ReadWriteOncePod PVC.
@@ -233,7 +233,7 @@ impl DiagnosticBuilder<'_> {
             ),
             &[(Kind::Pv, volume)],
             &[
-                lines(&objects.volume.meta.deleted),
+                lines(&objects.volume.meta.deletion_requested_at),
                 (objects.volume.meta.line, objects.volume.meta.line),
             ],
         );
@@ -397,7 +397,7 @@ impl DiagnosticBuilder<'_> {
         let other = objects.pod.name();
         let node = objects.node.meta.name.as_str();
         let is_subject = other == name;
-        let terminating = objects.pod.meta.deleted.is_some();
+        let terminating = objects.pod.meta.deletion_requested_at.is_some();
         let has_no_claims = is_subject && objects.pod.claim_names().next().is_none();
         let are_volumes_shareable = self
             .outcome
@@ -527,7 +527,7 @@ impl DiagnosticBuilder<'_> {
                 &involved,
                 &[status],
             ),
-            _ if objects.pod.meta.deleted.is_none() => self.add_reason(
+            _ if objects.pod.meta.deletion_requested_at.is_none() => self.add_reason(
                 localized!(
                     "{node} に到達できないため、{other} が退避されても、kubelet はその終了を確認できません。",
                     "{node} is unreachable, so even if Pod {other} is evicted, the kubelet cannot confirm that it has terminated."

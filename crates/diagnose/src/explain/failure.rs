@@ -801,7 +801,8 @@ impl DiagnosticBuilder<'_> {
         ));
         let mut pods = self.outcome.hypothesis.cluster.pods.iter();
         if let Some(old_pod) = pods.find(|pod| {
-            pod.node_name() == Some(node) && (pod.is_finished() || pod.meta.deleted.is_some())
+            pod.node_name() == Some(node)
+                && (pod.is_finished() || pod.meta.deletion_requested_at.is_some())
         }) {
             let other = old_pod.name();
             self.add_reason(

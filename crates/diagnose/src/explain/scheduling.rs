@@ -52,7 +52,8 @@ impl<'a> DiagnosticBuilder<'a> {
             }
             Rule::ClaimMissing => self.explain_missing_claim(pod),
             Rule::ClaimTerminating => {
-                let terminating = self.find_claim(pod, |claim| claim.meta.deleted.is_some());
+                let terminating =
+                    self.find_claim(pod, |claim| claim.meta.deletion_requested_at.is_some());
                 let claim = terminating.name();
                 self.set_cause(
                     Cause::InUseProtection,
@@ -511,7 +512,7 @@ impl<'a> DiagnosticBuilder<'a> {
                 "{subject} is waiting for PVC {claim}, which is ReadWriteOncePod and in use by Pod {other}."
             ),
         );
-        let reason = if holder.pod.meta.deleted.is_some() {
+        let reason = if holder.pod.meta.deletion_requested_at.is_some() {
             localized!(
                 "{other} は Terminating ですが、ボリュームがアンマウントされるまで PVC を使用し続けます。",
                 "Pod {other} is Terminating, but keeps using the PVC until its volume is unmounted."

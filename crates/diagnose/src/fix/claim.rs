@@ -31,7 +31,7 @@ impl<'a> Context<'a> {
             return Some(());
         }
         let is_blocked =
-            |claim: &cluster::Claim| !claim.bound || claim.deletion_timestamp.is_some();
+            |claim: &cluster::Claim| !claim.bound || claim.deletion_requested_at.is_some();
         let mut claims = self.outcome.claims(blocker);
         let id = blocker.refs.claim.or_else(|| {
             claims.find(|id| world.is_claim_lost(*id) || world.claim(*id).is_some_and(is_blocked))

@@ -62,7 +62,7 @@ impl<'a> Context<'a> {
         .map(|((id, _), pod)| (id, pod))
     }
 
-    /// Returns the simulated pods that mount a PVC.
+    /// Returns the pods in [`Self::cluster`] that mount `claim`.
     pub(super) fn consumers(&self, claim: &'a Claim) -> impl Iterator<Item = &'a Pod> + use<'a> {
         self.cluster()
             .pods
@@ -107,8 +107,8 @@ impl<'a> Context<'a> {
             .is_some_and(|claim| text(&claim.volume) == Some(""))
     }
 
-    /// Describes a loss, unless it concerns a volume that a hypothesis has assumed for an unbound
-    /// PVC.
+    /// Converts a simulated data loss for reporting. Returns `None` if the input shows that the
+    /// PVC is unbound, because its volume then exists only in the simulation.
     pub(super) fn loss(&self, loss: DataLoss) -> Option<Loss> {
         let before = self.outcome.forecast.world();
         let claim = before

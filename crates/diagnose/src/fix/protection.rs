@@ -188,7 +188,7 @@ impl Context<'_> {
                     && pod.spec.namespace == claim.spec.namespace
                     && pod.spec.claims.contains(&claim.spec.name)
             };
-            claim.deletion_timestamp.is_some()
+            claim.deletion_requested_at.is_some()
                 && !claim.removed
                 && after.pods().any(|(_, pod)| holds(pod))
         });
@@ -438,7 +438,7 @@ impl Context<'_> {
             // A pod that has exited but is still Terminating is replaced, unless it belongs to a
             // Job.
             let replaced = |pod: &Pod| {
-                pod.meta.deleted.is_some()
+                pod.meta.deletion_requested_at.is_some()
                     && self
                         .input_owner(pod)
                         .is_some_and(|owner| owner.is_some_and(|owner| owner.kind != Kind::Job))
@@ -447,7 +447,8 @@ impl Context<'_> {
                 (!pod.is_finished() || replaced(pod)) && !pod.ephemeral.contains(&object.name)
             });
             // A PVC that a Job owns is not deleted until some time after the Job has failed.
-            let owned_by_job = claim.meta.deleted.is_none() && claim.is_owned_by_job();
+            let owned_by_job =
+                claim.meta.deletion_requested_at.is_none() && claim.is_owned_by_job();
             if !disappears
                 || !needed
                 || owned_by_job
@@ -490,12 +491,12 @@ impl Context<'_> {
             } else {
                 plan.recreate(Manifest::Claim(object, ClaimEdit::Rebind));
                 plan.prepend_instruction(localized!(
-                    "PVC {name} をファイルに保存し、その PV の spec.claimRef.uid を削除する。",
-                    "Save PVC {name} to a file and remove spec.claimRef.uid from its PV."
+                    "PVC {name} のマニフェストをファイルに保存し、その PV の spec.claimRef.uid を削除する。",
+                    "Save the manifest of PVC {name} to a file and remove spec.claimRef.uid from its PV."
                 ));
                 plan.append_instruction(localized!(
-                    "その後、ファイルから PVC {name} を再作成して、同じ PV にバインドする。",
-                    "After that, recreate PVC {name} from the file so that it binds to the same PV."
+                    "その後、そのマニフェストから PVC {name} を再作成して、同じ PV にバインドする。",
+                    "After that, recreate PVC {name} from that manifest so that it binds to the same PV."
                 ));
             }
         }

@@ -307,7 +307,7 @@ impl Kubectl<'_> {
             .get(&volume.claim.namespace, &volume.claim.name);
         let field = match claim {
             // This PVC will be garbage-collected with its pod. The recreated one has no owner.
-            Some(claim) if claim.meta.deleted.is_none() && claim.owner.is_some() => {
+            Some(claim) if claim.meta.deletion_requested_at.is_none() && claim.owner.is_some() => {
                 r#".metadata.ownerReferences[?(@.kind=="Pod")].name"#
             }
             _ => ".metadata.deletionTimestamp",

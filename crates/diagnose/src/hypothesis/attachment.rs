@@ -256,7 +256,7 @@ impl HypothesisBuilder<'_> {
 
         let detach_requested_at = evidence
             .attachment(&volume_name, &held.node)
-            .and_then(|attachment| attachment.meta.deleted.as_ref())
+            .and_then(|attachment| attachment.meta.deletion_requested_at.as_ref())
             .map(|deleted| deleted.value);
         let may_be_unreachable = true;
         let holder_pod = holder.map(|(pod, _)| pod);
@@ -327,7 +327,8 @@ impl HypothesisBuilder<'_> {
 
         // Estimate when the wait for the volume began, from the first of the following times that
         // the input shows.
-        let deleted_at = terminating_pod.and_then(|pod| Some(pod.meta.deleted.as_ref()?.value));
+        let deleted_at =
+            terminating_pod.and_then(|pod| Some(pod.meta.deletion_requested_at.as_ref()?.value));
         let first_error_at = evidence
             .events_of(held.pod)
             .filter(|event| {
@@ -419,7 +420,7 @@ impl HypothesisBuilder<'_> {
             if released.claim.is_none() {
                 released.claim = assumed(format!("/{}", placeholder::CLAIM));
             }
-            released.meta.deleted = assumed(ObservedTime::default());
+            released.meta.deletion_requested_at = assumed(ObservedTime::default());
             match event.message.get("node") {
                 Some(node) => {
                     self.attach(id, node).meta.line = event.lines.0;
@@ -439,7 +440,7 @@ impl HypothesisBuilder<'_> {
             }
             let overdue = volume
                 .meta
-                .deleted
+                .deletion_requested_at
                 .as_ref()
                 .is_some_and(|since| since.value.min_age_secs > Some(PERSISTENT_ERROR_SECS));
             if claim_deleted || claim_ref.is_none() {

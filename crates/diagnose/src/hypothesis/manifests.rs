@@ -141,7 +141,7 @@ impl Hypothesis {
         let terminating = input
             .claims
             .iter()
-            .filter(|claim| claim.meta.deleted.is_some());
+            .filter(|claim| claim.meta.deletion_requested_at.is_some());
         let owned = index.owned_claims.iter().map(|(claim, _)| *claim);
         let at_risk = terminating
             .chain(owned)

@@ -123,13 +123,14 @@ impl HypothesisBuilder<'_> {
         // another pod only if the input has its workload's manifest or a replica that is not being
         // deleted.
         let is_first = id.index() == 0;
-        let is_replaceable = if pod.meta.deleted.is_none() {
+        let is_replaceable = if pod.meta.deletion_requested_at.is_none() {
             true
         } else if is_first {
             self.is_node_down(&pod)
         } else {
-            let is_replacement =
-                |other: &Pod| other.meta.deleted.is_none() && workload_key(other) == key;
+            let is_replacement = |other: &Pod| {
+                other.meta.deletion_requested_at.is_none() && workload_key(other) == key
+            };
             manifest.is_some()
                 || (key.is_some() && self.hypothesis.cluster.pods.iter().any(is_replacement))
         };

@@ -124,7 +124,7 @@ impl HypothesisBuilder<'_> {
             PodLifecycle::Terminating => {
                 pod.running.get_or_insert(true);
                 pod.terminal = None;
-                let deleted = pod.meta.deleted.get_or_insert(Fact {
+                let deleted = pod.meta.deletion_requested_at.get_or_insert(Fact {
                     value: ObservedTime::default(),
                     line: 0,
                 });
@@ -174,7 +174,10 @@ impl HypothesisBuilder<'_> {
             .as_ref()
             .map_or(claim.meta.line, |status| status.line);
         if claim.status.is(ClaimStatus::Terminating) {
-            claim.meta.deleted = claim.meta.deleted.or(assumed(ObservedTime::default()));
+            claim.meta.deletion_requested_at = claim
+                .meta
+                .deletion_requested_at
+                .or(assumed(ObservedTime::default()));
         }
         assume(&mut claim.status, status);
         ClaimId::from_index(self.hypothesis.cluster.claims.insert(claim))
@@ -217,7 +220,10 @@ impl HypothesisBuilder<'_> {
         }
         let mut volume = observed_or_default(&self.observed.volumes, "", name);
         if volume.status.is(VolumeStatus::Terminating) {
-            volume.meta.deleted = volume.meta.deleted.or(assumed(ObservedTime::default()));
+            volume.meta.deletion_requested_at = volume
+                .meta
+                .deletion_requested_at
+                .or(assumed(ObservedTime::default()));
         }
         // Assume that the claimRef is to this namespace, unless both namespaces are known and
         // differ.
@@ -251,7 +257,7 @@ impl HypothesisBuilder<'_> {
             if let Some(error) = &attachment.detach_error {
                 let age = attachment
                     .meta
-                    .deleted
+                    .deletion_requested_at
                     .as_ref()
                     .and_then(|since| since.value.max_age_secs());
                 let persistent = age.is_none_or(|age| age > FIRST_ATTEMPT_SECS)

@@ -152,7 +152,7 @@ impl HypothesisBuilder<'_> {
     fn handle_terminating_pod(&mut self, pod: &Pod, id: PodId) {
         let deletion_age = pod
             .meta
-            .deleted
+            .deletion_requested_at
             .as_ref()
             .and_then(|deleted| deleted.value.max_age_secs());
         let max_termination_secs = self.allow_grace_period(pod) + self.release_secs();
@@ -351,7 +351,8 @@ impl HypothesisBuilder<'_> {
             }
             (_, Fault::AttachmentDeleted) => {
                 let (_, volume) = self.add_referenced_volume(id, volume);
-                self.attach(volume, &node_name).meta.deleted = assumed(ObservedTime::default());
+                self.attach(volume, &node_name).meta.deletion_requested_at =
+                    assumed(ObservedTime::default());
                 self.add_error(Operation::Detach(volume), event);
             }
             (MessageKind::AttachFailed, _) => {
@@ -502,7 +503,7 @@ pub(super) fn unmounting_since(pod: &Pod) -> Option<ObservedTime> {
         return None;
     }
     let finished_at = pod.finished_at?;
-    let deleted_at = pod.meta.deleted.as_ref()?.value;
+    let deleted_at = pod.meta.deletion_requested_at.as_ref()?.value;
     Some(cmp::min_by_key(finished_at, deleted_at, |when| {
         when.min_age_secs
     }))

@@ -285,7 +285,7 @@ impl HypothesisBuilder<'_> {
                 self.volume(volume_id).class = fact(placeholder::CLASS, 0)
             }
             Fault::VolumeDeleted => {
-                self.volume(volume_id).meta.deleted = assumed(ObservedTime::default())
+                self.volume(volume_id).meta.deletion_requested_at = assumed(ObservedTime::default())
             }
             _ => {}
         }

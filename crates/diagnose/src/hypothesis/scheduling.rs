@@ -300,7 +300,7 @@ impl HypothesisBuilder<'_> {
     /// Adds a PVC that is being deleted. It still exists, so something blocks its deletion.
     fn add_terminating_claim(&mut self, name: &str) {
         let (claim, _) = self.add_bound_claim(name, None);
-        self.claim(claim).meta.deleted = assumed(ObservedTime::default());
+        self.claim(claim).meta.deletion_requested_at = assumed(ObservedTime::default());
         self.add_persistent_failure(Operation::FinalizeClaim(claim), Symptom::Unobserved);
     }
 

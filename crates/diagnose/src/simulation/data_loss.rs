@@ -187,6 +187,6 @@ fn has_unknown_retention(input: &ObservedState, claim: &Claim) -> bool {
             .get(namespace, name)
             .is_none_or(|set| set.when_scaled.is_none())
     };
-    claim.meta.deleted.is_none()
+    claim.meta.deletion_requested_at.is_none()
         && owners.any(|(kind, name)| kind == Kind::StatefulSet && is_policy_unknown(name))
 }

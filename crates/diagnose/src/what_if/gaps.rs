@@ -107,7 +107,7 @@ pub(super) fn action_gaps<'s>(
         }
     }
     for pod in &simulation.slice.pods {
-        if pod.meta.deleted.is_some() {
+        if pod.meta.deletion_requested_at.is_some() {
             coverage.check_finalizers(pod);
             if is_overdue(observed, pod) {
                 gaps.push(Gap::Unhealthy(Kind::Pod.format_object(pod.name())));
@@ -315,7 +315,7 @@ fn is_being_scheduled(pod: &Pod) -> bool {
 fn is_overdue(observed: &ObservedState, pod: &Pod) -> bool {
     let age = pod
         .meta
-        .deleted
+        .deletion_requested_at
         .as_ref()
         .and_then(|deleted| deleted.value.max_age_secs());
     pod.node_name()

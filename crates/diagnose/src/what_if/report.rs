@@ -315,7 +315,7 @@ impl Report<'_, '_> {
             }
             Rule::ClaimMissing | Rule::ClaimTerminating => {
                 let claim = pod.spec.claims.iter().find(|&name| {
-                    find_claim(name).is_none_or(|claim| claim.deletion_timestamp.is_some())
+                    find_claim(name).is_none_or(|claim| claim.deletion_requested_at.is_some())
                 })?;
                 localized!(
                     "PVC {claim} が存在しないか、削除中です。",

@@ -25,7 +25,7 @@ texts! {
         PodFinalizer: "Pod finalizer", "Pod finalizer";
         Mount: "マウント", "Mount";
         Ready: ".ready を書く", "Write .ready";
-        Drain: "事故: ノードの drain", "Accident: node drain";
+        Drain: "事故: ノードの drain", "Disruption: node drain";
         Pause: "一時停止", "Pause";
         StopAgent: "エージェントを停止", "Stop the agent";
         Unmount: "アンマウント", "Unmount";
@@ -38,18 +38,18 @@ texts! {
     /// What happened in a stage.
     enum Narration {
         Skipped: "省略した。", "Skipped.";
-        NotDrained: "手順ではない。オンにすると起きる。", "Not a step. Switch it on to cause it.";
+        NotDrained: "手順ではない。オンにすると起きる。", "Switch this on to drain the node.";
         NoEffect: "もう何も変わらない。", "This no longer changes anything.";
-        Claimed: "{pod} を確保し、finalizer で保持する。", "Created with a finalizer, it adopts {pod}.";
-        PodProtected: "Pod オブジェクトの削除を待たせる。", "It will delay the removal of the Pod object.";
+        Claimed: "{pod} を確保し、finalizer で保持する。", "The SandboxClaim adopts {pod}.";
+        PodProtected: "Pod オブジェクトの削除を待たせる。", "The finalizer delays deletion of the Pod.";
         Mounted: "デーモンが {volume} をマウントする。", "The daemon mounts {volume} in {pod}.";
         Wrote: "エージェントがファイルを 1 つ書く。", "The agent starts and writes a file.";
         WroteLocally: "エージェントは emptyDir に書く。", "The agent writes to the emptyDir instead.";
         Evicted: "{pod} が退避される。", "{pod} is evicted.";
         ClaimHeld: "SandboxClaim が削除待ちになる。", "The SandboxClaim is marked for deletion.";
-        ClaimDeleted: "SandboxClaim が消え、Pod も終了へ。", "The SandboxClaim goes, and takes its pod.";
+        ClaimDeleted: "SandboxClaim が消え、Pod も終了へ。", "The SandboxClaim and its pod are deleted.";
         AgentExited: "ファイルを閉じて終了する。", "It closes its files and exits.";
-        Unmounted: "umount -l で {volume} を外す。", "umount -l takes {volume} out of the pod.";
+        Unmounted: "umount -l で {volume} を外す。", "umount -l lazily unmounts {volume}.";
         UnmountedTooLate: "手遅れ。{volume} はもう空だ。", "Too late: {volume} is already empty.";
         StillInUse: "外れても、書き込みは続く。", "Unmounted, but the agent keeps writing.";
         Terminating: "{pod} は Terminating のまま。", "{pod} is still Terminating.";
@@ -84,7 +84,7 @@ texts! {
             "The pod finalizer keeps only the Pod object. It was not protecting the files.";
         SkippedMount:
             "ボリュームがなく、Pod と一緒に消える emptyDir に書いていた。",
-            "With no volume mounted, it wrote to the emptyDir, which goes with the pod.";
+            "With no volume mounted, the agent wrote to the emptyDir, which was deleted.";
         SkippedReady: "開始の合図の .ready を待ち続けた。", "Its agent kept waiting for the .ready signal.";
         SkippedStopAgent:
             "umount -l は、すでに使っているプロセスの書き込みを止めない。",

@@ -280,7 +280,7 @@ impl<'e, 't> Description<'e, 't> {
         let object = table.entry(namespace, name, first.map_or(0, |entry| entry.line));
         let meta = object.meta_mut();
         meta.described |= self.has("Events") && self.has("Name");
-        update(&mut meta.deleted, self.deletion());
+        update(&mut meta.deletion_requested_at, self.deletion());
         if let Some(entry) = self.get("Finalizers") {
             let names = entry
                 .value
@@ -439,14 +439,14 @@ impl<'e, 't> Description<'e, 't> {
         }
         if let Some(entry) = self.get("Deletion Timestamp") {
             let deleted_at = ObservedTime::from_timestamp(parse_timestamp(entry.value));
-            attachment.meta.deleted = Some(Fact::new(deleted_at, entry.line));
+            attachment.meta.deletion_requested_at = Some(Fact::new(deleted_at, entry.line));
         }
     }
 
     /// Reads the metadata and spec of a pod.
     fn read_pod_spec(&self, pod: &mut Pod) {
         pod.meta.described |= self.has("Events") && self.has("Status");
-        update(&mut pod.meta.deleted, self.deletion());
+        update(&mut pod.meta.deletion_requested_at, self.deletion());
         if let Some(entry) = self.get("Controlled By")
             && let Some(owner) = Owner::parse(entry.value)
         {

@@ -79,7 +79,7 @@ impl Kubectl {
             .iter()
             .find(|claim| claim.spec.name == *name && claim.spec.namespace == *namespace)?;
         let spec = &claim.spec;
-        let status = match claim.deletion_timestamp {
+        let status = match claim.deletion_requested_at {
             Some(since) => format!("Terminating (lasts {})", self.age_of(since)),
             None => claim_phase(claim).into(),
         };

@@ -450,8 +450,9 @@ fn prefilter_message(world: &World, pod: &Pod, rule: Rule) -> Option<String> {
             format!("persistentvolumeclaim \"{name}\" not found")
         }
         Rule::ClaimTerminating => {
-            let name =
-                find_claim(|claim| claim.is_some_and(|claim| claim.deletion_timestamp.is_some()));
+            let name = find_claim(|claim| {
+                claim.is_some_and(|claim| claim.deletion_requested_at.is_some())
+            });
             format!("persistentvolumeclaim \"{name}\" is being deleted")
         }
         Rule::VolumeLost => {

@@ -68,7 +68,7 @@ pub(super) const fn claim_phase(claim: &Claim) -> &'static str {
 }
 
 pub(super) const fn claim_status(claim: &Claim) -> &'static str {
-    if claim.deletion_timestamp.is_some() {
+    if claim.deletion_requested_at.is_some() {
         "Terminating"
     } else {
         claim_phase(claim)
@@ -100,7 +100,7 @@ pub(super) const fn volume_phase(volume: &Volume) -> &'static str {
 }
 
 pub(super) const fn volume_status(volume: &Volume) -> &'static str {
-    if volume.deletion_timestamp.is_some() {
+    if volume.deletion_requested_at.is_some() {
         "Terminating"
     } else {
         volume_phase(volume)

@@ -143,7 +143,7 @@ impl Kubectl {
         let mut metadata = metadata(&spec.name, created_at);
         metadata["namespace"] = spec.namespace.as_str().into();
         metadata["finalizers"] = json!(["kubernetes.io/pvc-protection"]);
-        set_deletion(&mut metadata, claim.deletion_timestamp, Millis::ZERO);
+        set_deletion(&mut metadata, claim.deletion_requested_at, Millis::ZERO);
         let is_bound = claim.phase == ClaimPhase::Bound;
         if is_bound || claim.selected_node.is_some() {
             let mut classes = self.snapshot.classes.iter();
@@ -309,7 +309,7 @@ fn volume_manifest(volume: &Volume) -> Value {
     let spec = &volume.spec;
     let mut metadata = metadata(&spec.name, Millis::ZERO);
     metadata["labels"] = labels(&spec.labels);
-    set_deletion(&mut metadata, volume.deletion_timestamp, Millis::ZERO);
+    set_deletion(&mut metadata, volume.deletion_requested_at, Millis::ZERO);
     let claim_ref = spec.claim_ref.as_ref().map(|claim| {
         json!({
             "kind": CLAIM_KIND,

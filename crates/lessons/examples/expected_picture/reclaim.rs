@@ -22,7 +22,7 @@ pub(crate) fn expected(body: &str) -> Result<Expected, LinkError> {
     );
     expected.count(
         "[data-status=Terminating]",
-        claim.is_some_and(|claim| claim.deletion_timestamp.is_some()),
+        claim.is_some_and(|claim| claim.deletion_requested_at.is_some()),
     );
     expected.count(".volume.claimed", claim.is_some_and(|claim| claim.bound));
     expected.count(".contents.full", location != DataLocation::Deleted);

@@ -37,7 +37,7 @@ pub(crate) fn expected(body: &str) -> Result<Expected, LinkError> {
             || pods_here().any(|(_, pod)| pod.mounted_at.is_some());
         expected.count(format!("{card}[data-attached=true]"), has_volume);
         for (_, pod) in pods_here() {
-            let status = match pod.deletion_timestamp {
+            let status = match pod.deletion_requested_at {
                 Some(_) => "Terminating",
                 None if pod.ready => "Running",
                 None => "ContainerCreating",

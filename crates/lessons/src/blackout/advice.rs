@@ -97,7 +97,7 @@ pub(super) fn runbook_steps(layout: &Layout, report: &OutageReport) -> Vec<Runbo
         // Do not recommend the taint if the outage is temporary and none of the node's pods has
         // been evicted yet.
         let is_evicted = |(_, pod): (_, &cluster::Pod)| {
-            pod.node_id() == Some(id) && pod.deletion_timestamp.is_some()
+            pod.node_id() == Some(id) && pod.deletion_requested_at.is_some()
         };
         if report.outage.duration.is_some() && !during_outage.cluster.pods().any(is_evicted) {
             continue;

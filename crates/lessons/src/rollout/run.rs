@@ -70,7 +70,7 @@ impl PodView {
             .find(|&node| pod.node_id() == Some(node_id(world, node)))?;
         let status = match pod.phase {
             _ if pod.removed => return None,
-            _ if pod.deletion_timestamp.is_some() => PodStatus::Terminating,
+            _ if pod.deletion_requested_at.is_some() => PodStatus::Terminating,
             PodPhase::Running => PodStatus::Running,
             _ => PodStatus::ContainerCreating,
         };

@@ -89,7 +89,7 @@ async fn immediate_taint_of_a_running_node_causes_two_writers() {
     figure.choose("failure", "network").await;
     figure.click(&card("out-of-service")).await;
     assert!(figure.text(&card("out-of-service")).contains("two writers"));
-    assert_eq!(figure.attribute(".verdict", "data-tone"), "danger");
+    assert_eq!(figure.attribute(".verdict", "data-tone"), "rejected");
     figure.assert_verdict_contains("Two pods write");
 }
 

@@ -53,7 +53,7 @@ impl Picture<'_> {
     /// Returns the status of the PVC as `kubectl get` prints it, or `None` if there is no PVC.
     fn claim_status(&self) -> Option<&'static str> {
         let claim = self.world.claim(reclaim::current_claim(self.world)?)?;
-        Some(if claim.deletion_timestamp.is_some() {
+        Some(if claim.deletion_requested_at.is_some() {
             "Terminating"
         } else if claim.bound {
             "Bound"

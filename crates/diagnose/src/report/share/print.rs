@@ -248,7 +248,7 @@ impl Printer<'_> {
             ("Namespace", self.namespace_cell(&meta.namespace)),
             (
                 "Status",
-                meta.deleted
+                meta.deletion_requested_at
                     .as_ref()
                     .map(|since| format!("Terminating (lasts {})", format_age(since.value))),
             ),

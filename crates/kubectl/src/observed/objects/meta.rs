@@ -14,7 +14,7 @@ pub struct Meta {
     /// When the object was created.
     pub creation_timestamp: ObservedTime,
     /// When its deletion was requested.
-    pub deleted: Option<Fact<ObservedTime>>,
+    pub deletion_requested_at: Option<Fact<ObservedTime>>,
     /// The finalizers.
     pub finalizers: Option<Fact<Vec<String>>>,
     /// Whether the input has its `kubectl describe` output, including the `Events` section.

@@ -138,7 +138,7 @@ impl<T: Object> Table<T> {
         for object in &mut self.objects {
             let meta = object.meta_mut();
             meta.creation_timestamp.resolve_age(now, uncertainty);
-            if let Some(deleted) = &mut meta.deleted {
+            if let Some(deleted) = &mut meta.deletion_requested_at {
                 deleted.value.resolve_age(now, uncertainty);
             }
         }

@@ -153,7 +153,7 @@ impl Pod {
     pub fn is_ready(&self) -> bool {
         self.ready.as_ref().is_some_and(|ready| ready.value)
             && self.node_unreachable.is_none()
-            && self.meta.deleted.is_none()
+            && self.meta.deletion_requested_at.is_none()
     }
 
     /// Returns the kind and name of its controller.

@@ -11,7 +11,7 @@ pub(super) fn read_meta(object: &YamlNode<'_>, meta: &mut Meta) {
             .update(ObservedTime::from_timestamp(Some(created_at)));
         meta.has_manifest = true;
     }
-    meta.deleted = deletion_request(object);
+    meta.deletion_requested_at = deletion_request(object);
     meta.finalizers = object
         .at(&["metadata", "finalizers"])
         .map(|field| Fact::new(strings(field, &[]), field.line));

@@ -95,7 +95,7 @@ pub(super) fn read_status(manifest: &YamlNode<'_>, pod: &mut Pod) {
         .map(|phase| matches!(phase, PodStatus::Succeeded | PodStatus::Failed));
     // Computes the STATUS column as kubectl does, except that kubectl hides the deletion of a pod
     // that has terminated.
-    pod.status = if let Some(deleted) = &pod.meta.deleted {
+    pod.status = if let Some(deleted) = &pod.meta.deletion_requested_at {
         Some(Fact::new(PodStatus::Terminating, deleted.line))
     } else if let Some((reason, message)) = container_statuses(manifest).find_map(stop_reason) {
         pod.message = message.or(pod.message.take());

@@ -42,7 +42,7 @@ pub(super) fn read_claim(manifest: &YamlNode<'_>, claim: &mut Claim) {
     let requirements = manifest.at(&["spec", "selector"]).map(selector);
     claim.selector = Some(Fact::new(requirements.unwrap_or_default(), spec_line));
 
-    claim.status = match &claim.meta.deleted {
+    claim.status = match &claim.meta.deletion_requested_at {
         Some(deleted) => Some(Fact::new(ClaimStatus::Terminating, deleted.line)),
         None => parsed(text_fact(manifest, &["status", "phase"])),
     };
@@ -88,7 +88,7 @@ pub(super) fn read_volume(manifest: &YamlNode<'_>, volume: &mut Volume) {
     volume.topology =
         affinity.map(|terms| Fact::new(topology(terms.list(), "matchExpressions"), terms.line));
 
-    volume.status = match &volume.meta.deleted {
+    volume.status = match &volume.meta.deletion_requested_at {
         Some(deleted) => Some(Fact::new(VolumeStatus::Terminating, deleted.line)),
         None => parsed(text_fact(manifest, &["status", "phase"])),
     };

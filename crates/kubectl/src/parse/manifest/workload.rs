@@ -130,7 +130,7 @@ fn read_replacement_policy(manifest: &YamlNode<'_>, kind: Kind, workload: &mut W
     {
         unmodeled.push("spec.updateStrategy".into());
     }
-    if workload.meta.deleted.is_some() {
+    if workload.meta.deletion_requested_at.is_some() {
         unmodeled.push("metadata.deletionTimestamp".into());
     }
     workload.meta.unmodeled = unmodeled;

@@ -43,7 +43,7 @@ impl World {
                 .map(|&pod| (pod, &self.pods[pod.index()]))
         };
         let waiting = pods().find(|(_, pod)| pod.is_active() && !pod.ready);
-        let terminating = pods().find(|(_, pod)| pod.deletion_timestamp.is_some());
+        let terminating = pods().find(|(_, pod)| pod.deletion_requested_at.is_some());
         let waits_for_old_pods = !matches!(workload.spec.kind, WorkloadKind::RollingUpdate { .. });
         match (waiting, terminating) {
             _ if let Some(quota) = self.replica_set_quota(workload) => {
@@ -114,7 +114,7 @@ impl World {
             return;
         }
         match self.claim(id).filter(|claim| !claim.removed) {
-            Some(claim) if claim.deletion_timestamp.is_some() => {
+            Some(claim) if claim.deletion_requested_at.is_some() => {
                 let mut users = self.pods_protecting_claim(&claim.spec.namespace, &claim.spec.name);
                 if let Some(user) = users.next() {
                     let refs = ObjectRefs {
@@ -122,7 +122,7 @@ impl World {
                         ..ObjectRefs::claim(id)
                     };
                     chain.push(Rule::ClaimInUse, refs);
-                    if self.pods[user.index()].deletion_timestamp.is_some() {
+                    if self.pods[user.index()].deletion_requested_at.is_some() {
                         self.explain_pod(user, chain);
                     }
                 } else if self.is_data_source(id) {
@@ -153,7 +153,7 @@ impl World {
     /// Appends the reason why a pod is not running, or is stuck Terminating.
     fn explain_pod(&self, id: PodId, chain: &mut BlockerChain) {
         let pod = &self.pods[id.index()];
-        let finished = pod.is_finished() && pod.deletion_timestamp.is_none();
+        let finished = pod.is_finished() && pod.deletion_requested_at.is_none();
         if pod.removed || finished || chain.is_full() {
             return;
         }
@@ -164,7 +164,7 @@ impl World {
         };
 
         let node = &self.nodes[node_id.index()];
-        if pod.deletion_timestamp.is_some() {
+        if pod.deletion_requested_at.is_some() {
             self.explain_terminating_pod(id, pod, node, chain);
         } else if pod.phase == PodPhase::Running
             && node.is_ready()
@@ -210,7 +210,7 @@ impl World {
             return;
         }
 
-        let since = pod.deletion_timestamp.unwrap_or_default();
+        let since = pod.deletion_requested_at.unwrap_or_default();
         let min_shutdown = self.timings.container_stop.earliest + self.timings.unmount.earliest;
         let max_shutdown = self.timings.container_stop.latest + self.timings.unmount.latest;
         let resolution = if let Some(removed_at) = node.removed_at {
@@ -543,7 +543,7 @@ impl World {
         let refs = ObjectRefs::pod(user)
             .with_node(pod.node_id())
             .with_volume(volume);
-        if pod.deletion_timestamp.is_some() {
+        if pod.deletion_requested_at.is_some() {
             chain.push(Rule::StillDesired, refs);
             self.explain_pod(user, chain);
             return;

@@ -78,7 +78,7 @@ impl World {
             .filter(|volume| volume.spec.reclaim_policy == ReclaimPolicy::Delete);
         let claim = volume.and_then(|volume| self.claim(volume.claim?));
         claim.is_some_and(|claim| {
-            !claim.removed && (claim.deletion_timestamp.is_some() || has_deleted_owner(claim))
+            !claim.removed && (claim.deletion_requested_at.is_some() || has_deleted_owner(claim))
         })
     }
 

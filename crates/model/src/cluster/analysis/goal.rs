@@ -37,8 +37,8 @@ impl World {
             Goal::Pod(id) => self.is_pod_goal_reached(id, before),
             Goal::Claim(id) => self.is_claim_goal_reached(id, before),
             Goal::Volume(id) => self.volume(id).is_some_and(|volume| {
-                let is_kept =
-                    volume.deletion_timestamp.is_none() && !volume.should_delete_backing_volume();
+                let is_kept = volume.deletion_requested_at.is_none()
+                    && !volume.should_delete_backing_volume();
                 !volume.exists() || (is_kept && self.stale_attachment(id).is_none())
             }),
         }
@@ -48,7 +48,7 @@ impl World {
         let Some(old) = before.claim(id) else {
             return false;
         };
-        if old.deletion_timestamp.is_some() {
+        if old.deletion_requested_at.is_some() {
             return self.claims[id.index()].removed;
         }
 
@@ -58,7 +58,7 @@ impl World {
         let claim = &self.claims[id.index()];
         claim.bound
             && !claim.claim_ref_mismatch
-            && claim.deletion_timestamp.is_none()
+            && claim.deletion_requested_at.is_none()
             && !claim.needs_expansion()
     }
 
@@ -72,7 +72,7 @@ impl World {
 
         let was_terminating = before
             .pod(id)
-            .is_some_and(|pod| pod.deletion_timestamp.is_some());
+            .is_some_and(|pod| pod.deletion_requested_at.is_some());
         let is_recreated = || {
             self.pod_named(&pod.spec.namespace, &pod.name)
                 .is_some_and(|id| self.pods[id.index()].ready)
@@ -158,7 +158,7 @@ impl World {
             return Vec::new();
         };
         let node = self.stale_attachment(id).map(|attachment| attachment.node);
-        if volume.deletion_timestamp.is_some() || volume.should_delete_backing_volume() {
+        if volume.deletion_requested_at.is_some() || volume.should_delete_backing_volume() {
             if let Some(rule) = self.volume_delete_blocker(id) {
                 let refs = ObjectRefs {
                     claim: volume.claim,

@@ -88,7 +88,7 @@ impl World {
         let refs = ObjectRefs::snapshot(id);
         if let Some(DriverCall::InFlight(time)) = snapshot.driver_call {
             chain.push_with_resolution(Rule::SnapshotInProgress, refs, Resolution::at(time));
-        } else if snapshot.deletion_timestamp.is_some() {
+        } else if snapshot.deletion_requested_at.is_some() {
             if let Some(claim) = self.claim_restoring_from(id) {
                 let refs = ObjectRefs {
                     snapshot: Some(id),

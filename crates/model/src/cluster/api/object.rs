@@ -101,8 +101,8 @@ pub struct Pod {
     pub phase: PodPhase,
     /// The Ready condition.
     pub ready: bool,
-    /// `deletionTimestamp`
-    pub deletion_timestamp: Option<Millis>,
+    /// When deletion was requested: `deletionTimestamp` minus `deletionGracePeriodSeconds`.
+    pub deletion_requested_at: Option<Millis>,
     /// Whether the Pod object has been removed from the API.
     pub removed: bool,
     /// The PVs of the pod's PVCs, once all are bound.
@@ -163,7 +163,7 @@ impl Pod {
     #[must_use]
     pub fn needs_volumes(&self) -> bool {
         let terminated = self.is_finished_or_removed()
-            || (self.deletion_timestamp.is_some() && self.phase != PodPhase::Running);
+            || (self.deletion_requested_at.is_some() && self.phase != PodPhase::Running);
         !terminated && self.node.is_some()
     }
 
@@ -182,7 +182,7 @@ impl Pod {
     /// workload's replicas.
     #[must_use]
     pub const fn is_active(&self) -> bool {
-        !self.removed && self.deletion_timestamp.is_none()
+        !self.removed && self.deletion_requested_at.is_none()
     }
 
     /// Returns the node to which the pod is bound.
@@ -224,7 +224,7 @@ pub struct Claim {
     /// When the PV controller next syncs the PVC after a change.
     pub(crate) next_sync_at: Option<Millis>,
     /// `deletionTimestamp`
-    pub deletion_timestamp: Option<Millis>,
+    pub deletion_requested_at: Option<Millis>,
     /// The pod in its `ownerReferences`, with which it is garbage-collected.
     pub(crate) owning_pod: Option<PodId>,
     /// The workload in its `ownerReferences`, with which it is garbage-collected.
@@ -250,7 +250,7 @@ pub struct Volume {
     /// The UID in its `claimRef`.
     pub claim: Option<ClaimId>,
     /// `deletionTimestamp`
-    pub deletion_timestamp: Option<Millis>,
+    pub deletion_requested_at: Option<Millis>,
     /// The PV's phase.
     pub phase: VolumePhase,
     /// Why the PV has not been deleted although it should be.
@@ -504,7 +504,7 @@ impl Volume {
         Volume {
             spec,
             claim: None,
-            deletion_timestamp: None,
+            deletion_requested_at: None,
             phase: VolumePhase::Available,
             delete_blocker: None,
             writes: Vec::new(),

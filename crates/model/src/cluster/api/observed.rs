@@ -203,7 +203,7 @@ pub struct Volume {
     /// `status.phase`
     pub phase: VolumePhase,
     /// `deletionTimestamp`
-    pub deletion_timestamp: Option<Millis>,
+    pub deletion_requested_at: Option<Millis>,
 }
 
 impl Volume {
@@ -232,7 +232,7 @@ impl Volume {
         Volume {
             spec,
             phase: VolumePhase::Bound,
-            deletion_timestamp: None,
+            deletion_requested_at: None,
         }
     }
 }
@@ -258,7 +258,7 @@ pub struct Claim {
     /// `status.capacity`. `None` means the requested size.
     pub capacity: Option<Quantity>,
     /// `deletionTimestamp`
-    pub deletion_timestamp: Option<Millis>,
+    pub deletion_requested_at: Option<Millis>,
     /// The `volume.kubernetes.io/selected-node` annotation.
     pub selected_node: Option<Name>,
     /// The provisioning or expansion call that is in flight or waiting to be retried.
@@ -301,7 +301,7 @@ impl Claim {
             spec,
             phase: ClaimPhase::Pending,
             capacity: None,
-            deletion_timestamp: None,
+            deletion_requested_at: None,
             selected_node: None,
             driver_call: None,
             last_error: None,

@@ -50,7 +50,7 @@ pub struct Snapshot {
     /// Why the snapshot cannot be taken.
     pub last_error: Option<Rule>,
     /// `deletionTimestamp`
-    pub deletion_timestamp: Option<Millis>,
+    pub deletion_requested_at: Option<Millis>,
     /// Whether the VolumeSnapshot has been removed from the API.
     pub removed: bool,
     /// Whether the driver has deleted the content.

@@ -368,7 +368,7 @@ impl World {
 
         if self.attachments[index].deleting {
             Some(Rule::AttachmentDeleting)
-        } else if volume.deletion_timestamp.is_some() {
+        } else if volume.deletion_requested_at.is_some() {
             Some(Rule::VolumeMarkedForDeletion)
         } else if node.removed_at.is_some() {
             Some(Rule::NodeDeleted)

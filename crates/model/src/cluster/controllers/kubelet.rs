@@ -96,7 +96,7 @@ impl World {
     /// connection continues a termination that it already knows about, and reports it later.
     fn termination_observed_at(&self, pod: &Pod) -> Option<Millis> {
         let node = &self.nodes[pod.node_id()?.index()];
-        let deleted_at = pod.deletion_timestamp?;
+        let deleted_at = pod.deletion_requested_at?;
         let observed = node.is_reachable()
             || (node.powered
                 && node
@@ -130,7 +130,7 @@ impl World {
     pub(crate) fn unmount_at(&self, id: PodId) -> Option<Millis> {
         let pod = &self.pods[id.index()];
         let duration = self.duration_of(|timings| timings.unmount);
-        if pod.is_finished() && pod.deletion_timestamp.is_none() {
+        if pod.is_finished() && pod.deletion_requested_at.is_none() {
             return pod.mounted_at.map(|since| since + duration);
         }
         if pod.process_running {
@@ -290,7 +290,7 @@ impl World {
         let mounted = pod.mounted_at.take().is_some();
         let node = pod.node_id();
         let removed = pod.removed;
-        let terminating = pod.deletion_timestamp.is_some();
+        let terminating = pod.deletion_requested_at.is_some();
         if mounted {
             let refs = ObjectRefs::pod(id).with_node(node);
             self.record_event(log, Actor::Kubelet, EventKind::Unmounted, refs);

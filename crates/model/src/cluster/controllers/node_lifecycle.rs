@@ -136,7 +136,7 @@ impl World {
                 pod.phase = PodPhase::Running;
                 pod.running_since.get_or_insert(now);
             } else if pod.phase == PodPhase::Running {
-                let terminating = pod.deletion_timestamp.is_some();
+                let terminating = pod.deletion_requested_at.is_some();
                 pod.phase = if terminating {
                     PodPhase::Stopped
                 } else {

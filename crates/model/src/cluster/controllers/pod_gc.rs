@@ -34,13 +34,13 @@ impl World {
         let (_, tainted_at) = node.out_of_service?;
         let since = tainted_at
             .max(node.not_ready_since?)
-            .max(pod.deletion_timestamp?);
+            .max(pod.deletion_requested_at?);
         Some(since + self.duration_of(|timings| timings.pod_gc))
     }
 
     pub(crate) fn garbage_collect_pod(&mut self, id: PodId, log: &mut EventLog) {
         let pod = &mut self.pods[id.index()];
-        pod.deletion_timestamp.get_or_insert(self.now);
+        pod.deletion_requested_at.get_or_insert(self.now);
         self.remove_pod(id, Actor::PodGc, log);
     }
 }

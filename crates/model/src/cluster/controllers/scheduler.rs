@@ -229,7 +229,7 @@ impl World {
         for claim in self.claims_of(pod) {
             let id = claim.ok_or(Rule::ClaimMissing)?;
             let claim = &self.claims[id.index()];
-            if claim.deletion_timestamp.is_some() {
+            if claim.deletion_requested_at.is_some() {
                 return Err(Rule::ClaimTerminating);
             }
             if self.is_claim_lost(id) {

@@ -503,7 +503,7 @@ impl World {
             selected_node: None,
             phase: PodPhase::Pending,
             ready: false,
-            deletion_timestamp: None,
+            deletion_requested_at: None,
             removed: false,
             volumes: None,
             in_desired_state: false,
@@ -534,7 +534,7 @@ impl World {
     pub(crate) fn terminate_pod(&mut self, id: PodId, actor: Actor, log: &mut EventLog) {
         let now = self.now;
         let pod = &mut self.pods[id.index()];
-        pod.deletion_timestamp.get_or_insert(now);
+        pod.deletion_requested_at.get_or_insert(now);
         pod.ready = false;
         let node = pod.node_id();
         let refs = ObjectRefs::pod(id).with_node(node);

@@ -175,7 +175,7 @@ impl World {
             .count();
         let now = self.now;
         self.claims[id.index()]
-            .deletion_timestamp
+            .deletion_requested_at
             .get_or_insert(now);
         let refs = ObjectRefs::claim(id).with_count(user_count);
         self.record_event(log, Actor::User, EventKind::ClaimTerminating, refs);
@@ -200,7 +200,7 @@ impl World {
 
     fn delete_pod(&mut self, id: PodId, log: &mut EventLog) -> ApiResult {
         self.require_pod(id)?;
-        if self.pods[id.index()].deletion_timestamp.is_some() {
+        if self.pods[id.index()].deletion_requested_at.is_some() {
             return self.record_no_op(log, ObjectRefs::pod(id));
         }
         self.terminate_pod(id, Actor::User, log);
@@ -210,7 +210,9 @@ impl World {
     fn force_delete_pod(&mut self, id: PodId, log: &mut EventLog) -> ApiResult {
         self.require_pod(id)?;
         let now = self.now;
-        self.pods[id.index()].deletion_timestamp.get_or_insert(now);
+        self.pods[id.index()]
+            .deletion_requested_at
+            .get_or_insert(now);
         self.remove_pod(id, Actor::User, log);
         Ok(())
     }

@@ -125,7 +125,7 @@ impl World {
                 ..volume.spec.clone()
             },
             phase: volume.phase,
-            deletion_timestamp: volume.deletion_timestamp,
+            deletion_requested_at: volume.deletion_requested_at,
         }
     }
 
@@ -156,7 +156,7 @@ impl World {
             },
             phase,
             capacity: claim.capacity.clone(),
-            deletion_timestamp: claim.deletion_timestamp,
+            deletion_requested_at: claim.deletion_requested_at,
             selected_node: claim.selected_node.map(|node| self.node_name(node)),
             driver_call: claim.driver_call,
             last_error: claim.last_error,
@@ -183,7 +183,7 @@ impl World {
             phase: pod.phase,
             ready: pod.ready,
             started_at: pod.running_since,
-            deletion_requested_at: pod.deletion_timestamp,
+            deletion_requested_at: pod.deletion_requested_at,
             multi_attach_events: pod.multi_attach_events,
             last_multi_attach_at: pod.last_multi_attach_at,
             missed_event_at: pod.missed_event_at,

@@ -207,7 +207,7 @@ impl World {
             fs_resize_pending_since: observed.fs_resize_pending_since,
             driver_call: observed.driver_call,
             last_error: observed.last_error,
-            deletion_timestamp: observed.deletion_timestamp,
+            deletion_requested_at: observed.deletion_requested_at,
             ..self.new_claim(spec.clone())
         };
         self.claims.push(claim);
@@ -266,7 +266,7 @@ impl World {
         };
         let volume = &mut self.volumes[index];
         volume.phase = observed.phase;
-        volume.deletion_timestamp = observed.deletion_timestamp;
+        volume.deletion_requested_at = observed.deletion_requested_at;
         volume.claim = claim;
         if let Some(claim) = claim {
             volume.spec.claim_ref = None;
@@ -338,7 +338,7 @@ impl World {
             selected_node: None,
             phase: observed.phase,
             ready: observed.ready,
-            deletion_timestamp: observed.deletion_requested_at,
+            deletion_requested_at: observed.deletion_requested_at,
             removed: observed.removed,
             volumes: None,
             in_desired_state: false,
@@ -584,7 +584,7 @@ impl World {
         for index in 0..self.volumes.len() {
             let volume = &self.volumes[index];
             if volume.exists()
-                && (volume.deletion_timestamp.is_some() || volume.should_delete_backing_volume())
+                && (volume.deletion_requested_at.is_some() || volume.should_delete_backing_volume())
             {
                 let blocker = self.volume_delete_blocker(VolumeId(index as u32));
                 // No object records when the failures began, so assume the start of the epoch.

@@ -91,7 +91,7 @@ impl World {
         self.require_volume(id)?;
         let now = self.now;
         self.volumes[id.index()]
-            .deletion_timestamp
+            .deletion_requested_at
             .get_or_insert(now);
         let refs = ObjectRefs::volume(id);
         self.record_event(log, Actor::User, EventKind::VolumeTerminating, refs);

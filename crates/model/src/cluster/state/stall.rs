@@ -85,7 +85,7 @@ impl World {
     /// Returns `true` if `action` cannot complete while `operation` is stalled.
     fn is_blocked_by(&self, action: ControllerAction, operation: Operation) -> bool {
         let is_terminating =
-            |claim: ClaimId| self.claims[claim.index()].deletion_timestamp.is_some();
+            |claim: ClaimId| self.claims[claim.index()].deletion_requested_at.is_some();
         match (operation, action) {
             (Operation::Schedule(stalled), ControllerAction::Schedule(target))
             | (Operation::Mount(stalled), ControllerAction::Mount(target))

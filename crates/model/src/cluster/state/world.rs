@@ -345,7 +345,7 @@ impl World {
             driver_call: None,
             last_error: None,
             next_sync_at: None,
-            deletion_timestamp: None,
+            deletion_requested_at: None,
             owning_pod: None,
             owning_workload: None,
             removed: false,

@@ -46,7 +46,7 @@ fn non_forcing_actions(world: &World) -> Vec<Command> {
     ];
     let pods = world
         .pods()
-        .filter(|(_, pod)| !pod.removed && pod.deletion_timestamp.is_none());
+        .filter(|(_, pod)| !pod.removed && pod.deletion_requested_at.is_none());
     actions.extend(pods.map(|(id, _)| Command::DeletePod(id)));
     for in_flight in world
         .in_flight_calls()

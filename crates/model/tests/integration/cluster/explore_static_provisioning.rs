@@ -136,7 +136,7 @@ fn check_invariants(before: &World, after: &World) {
                 let reclaimed = old.phase == VolumePhase::Released
                     && old.spec.reclaim_policy == ReclaimPolicy::Delete;
                 assert!(
-                    old.deletion_timestamp.is_some() || reclaimed,
+                    old.deletion_requested_at.is_some() || reclaimed,
                     "a PV was deleted without a request or a Delete reclaim policy"
                 );
             }

@@ -188,7 +188,7 @@ fn check_invariants(before: &World, after: &World) {
         );
         if new.removed && !snapshot.removed {
             assert!(
-                snapshot.deletion_timestamp.is_some()
+                snapshot.deletion_requested_at.is_some()
                     && new.content_deleted == snapshot.content.is_some()
             );
             let data_source = Some(DataSource::Snapshot(snapshot.spec.name.clone()));

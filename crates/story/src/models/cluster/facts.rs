@@ -314,7 +314,7 @@ fn observe_pod(world: &World, id: PodId, pod: &Pod) -> Fact {
         return Fact::Absent;
     }
     let status = match pod.phase {
-        _ if pod.deletion_timestamp.is_some() => "Terminating",
+        _ if pod.deletion_requested_at.is_some() => "Terminating",
         PodPhase::Succeeded => "Succeeded",
         PodPhase::Failed => "Failed",
         PodPhase::Running => "Running",
@@ -355,7 +355,7 @@ fn observe_claim(world: &World, id: ClaimId, claim: &Claim) -> Fact {
     if claim.removed {
         return Fact::Absent;
     }
-    let phase = if claim.deletion_timestamp.is_some() {
+    let phase = if claim.deletion_requested_at.is_some() {
         "Terminating"
     } else if world.is_claim_lost(id) {
         "Lost"
@@ -423,7 +423,7 @@ fn observe_volume(world: &World, id: VolumeId, volume: &Volume) -> Fact {
         .and_then(|id| world.claim(id))
         .map(|claim| &claim.spec.name);
     let claim = bound_claim.or(volume.spec.claim_ref.as_ref().map(|claim| &claim.name));
-    let terminating = volume.deletion_timestamp.is_some();
+    let terminating = volume.deletion_requested_at.is_some();
     let topology_values = volume
         .spec
         .requirements()
@@ -464,7 +464,7 @@ fn observe_snapshot(world: &World, id: SnapshotId, snapshot: &Snapshot) -> Fact 
         .map(|volume| &volume.spec.name);
     let records = content.map_or(&[][..], |content| &content.records);
     let restore_size = content.map(|content| &content.size);
-    let terminating = snapshot.deletion_timestamp.is_some();
+    let terminating = snapshot.deletion_requested_at.is_some();
 
     let fields = [
         ("readyToUse", Fact::Bool(snapshot.ready)),

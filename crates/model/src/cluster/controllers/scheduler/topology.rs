@@ -47,7 +47,7 @@ impl World {
     ) -> impl Iterator<Item = Resident<'w>> {
         let simulated = self.pods_on(node, excluded).map(|pod| Resident {
             namespace: pod.spec.namespace.as_str(),
-            terminating: pod.deletion_timestamp.is_some(),
+            terminating: pod.deletion_requested_at.is_some(),
             scheduling: &pod.spec.scheduling,
         });
         simulated.chain(node.spec.background.pods.iter().map(|pod| Resident {

@@ -56,7 +56,7 @@ impl World {
         &'w self,
         snapshot: &'w Snapshot,
     ) -> Result<ResolvedSource<'w>, Rule> {
-        let usable = snapshot.ready && snapshot.deletion_timestamp.is_none();
+        let usable = snapshot.ready && snapshot.deletion_requested_at.is_none();
         let content = snapshot
             .content
             .as_ref()
@@ -77,7 +77,7 @@ impl World {
     /// Resolves a PVC to clone. The clone's minimum size is that PVC's request, not the capacity of
     /// its PV.
     fn resolve_clone_source<'w>(&'w self, claim: &'w Claim) -> Result<ResolvedSource<'w>, Rule> {
-        let usable = claim.bound && claim.deletion_timestamp.is_none();
+        let usable = claim.bound && claim.deletion_requested_at.is_none();
         let volume = claim
             .volume
             .filter(|_| usable)

@@ -100,7 +100,7 @@ impl ClaimMatcher<'_> {
             && spec.size >= requested.size
             && spec.block == requested.block
             && spec.attributes_class == requested.attributes_class
-            && volume.deletion_timestamp.is_none()
+            && volume.deletion_requested_at.is_none()
     }
 
     /// Returns `true` if the PV is unclaimed and passes the additional checks for such PVs.
@@ -135,7 +135,7 @@ impl ClaimMatcher<'_> {
 
         if !reserved && !available {
             Err(Rule::VolumeAlreadyBound)
-        } else if volume.deletion_timestamp.is_some() {
+        } else if volume.deletion_requested_at.is_some() {
             Err(Rule::VolumeDeleting)
         } else if spec.size < requested.size {
             Err(Rule::VolumeTooSmall)
@@ -167,7 +167,7 @@ impl ClaimMatcher<'_> {
         // Here Kubernetes compares whole bytes.
         let too_small = spec.size.round_to_bytes() < requested.size.round_to_bytes();
 
-        if volume.deletion_timestamp.is_some() {
+        if volume.deletion_requested_at.is_some() {
             Err(Rule::VolumeDeleting)
         } else if too_small {
             Err(Rule::VolumeTooSmall)

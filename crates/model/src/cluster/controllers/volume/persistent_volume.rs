@@ -39,7 +39,9 @@ impl World {
     pub(crate) fn enqueue_volumes(&self, queue: &mut WorkQueue) {
         for (id, claim) in self.claims() {
             if !claim.removed
-                && (!claim.bound || claim.deletion_timestamp.is_some() || claim.claim_ref_mismatch)
+                && (!claim.bound
+                    || claim.deletion_requested_at.is_some()
+                    || claim.claim_ref_mismatch)
             {
                 queue.add(self.claim_sync_at(id), ControllerAction::SyncClaim(id));
                 queue.add(self.provision_at(id), ControllerAction::Provision(id));
@@ -47,7 +49,7 @@ impl World {
             self.enqueue_expansion(id, claim, queue);
         }
         for (id, volume) in self.volumes() {
-            if volume.phase == VolumePhase::Released || volume.deletion_timestamp.is_some() {
+            if volume.phase == VolumePhase::Released || volume.deletion_requested_at.is_some() {
                 queue.add(self.reclaim_at(id), ControllerAction::Reclaim(id));
             }
         }
@@ -58,7 +60,7 @@ impl World {
     pub(crate) fn claim_sync_at(&self, id: ClaimId) -> Option<Millis> {
         let claim = &self.claims[id.index()];
         let is_unreported = || claim.last_error != self.claim_pending_reason(id);
-        let due = if claim.deletion_timestamp.is_some() {
+        let due = if claim.deletion_requested_at.is_some() {
             let in_use = self
                 .pods_protecting_claim(&claim.spec.namespace, &claim.spec.name)
                 .next()
@@ -79,7 +81,7 @@ impl World {
     /// StorageClass, or reported as still Pending.
     pub(crate) fn sync_claim(&mut self, id: ClaimId, log: &mut EventLog) {
         let claim = &self.claims[id.index()];
-        if claim.deletion_timestamp.is_some() {
+        if claim.deletion_requested_at.is_some() {
             self.remove_claim(id, log);
             return;
         }
@@ -219,7 +221,7 @@ impl World {
         let claim = &self.claims[id.index()];
         let needs_provisioning = !claim.bound
             && !claim.removed
-            && claim.deletion_timestamp.is_none()
+            && claim.deletion_requested_at.is_none()
             && matches!(self.resolve_volume_name(claim), VolumeLookup::Unset)
             && self
                 .class_of(claim)

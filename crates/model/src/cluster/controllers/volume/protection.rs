@@ -73,7 +73,7 @@ impl World {
     pub(crate) fn reclaim_at(&self, id: VolumeId) -> Option<Millis> {
         let volume = &self.volumes[id.index()];
         let should_delete =
-            volume.deletion_timestamp.is_some() || volume.should_delete_backing_volume();
+            volume.deletion_requested_at.is_some() || volume.should_delete_backing_volume();
         if !volume.exists() || !should_delete {
             return None;
         }
@@ -89,7 +89,7 @@ impl World {
             return Some(Rule::VolumeBound);
         }
         if volume.should_delete_backing_volume()
-            && volume.deletion_timestamp.is_none()
+            && volume.deletion_requested_at.is_none()
             && !self.has_provisioner(id)
         {
             return Some(Rule::NoDeleter);

@@ -37,7 +37,7 @@ impl World {
             ready: false,
             driver_call: None,
             last_error: None,
-            deletion_timestamp: None,
+            deletion_requested_at: None,
             removed: false,
             content_deleted: false,
         });
@@ -59,7 +59,7 @@ impl World {
         else {
             return reject(Rule::SnapshotNotFound, ObjectRefs::snapshot(id));
         };
-        snapshot.deletion_timestamp.get_or_insert(now);
+        snapshot.deletion_requested_at.get_or_insert(now);
         let refs = ObjectRefs::snapshot(id);
         self.record_event(log, Actor::User, EventKind::SnapshotTerminating, refs);
         Ok(())
@@ -67,7 +67,7 @@ impl World {
 
     pub(crate) fn enqueue_snapshots(&self, queue: &mut WorkQueue) {
         for (id, snapshot) in self.snapshots().filter(|(_, snapshot)| !snapshot.removed) {
-            let is_steady = snapshot.ready && snapshot.deletion_timestamp.is_none();
+            let is_steady = snapshot.ready && snapshot.deletion_requested_at.is_none();
             if !is_steady {
                 let action = ControllerAction::SyncSnapshot(id);
                 queue.add(self.snapshot_sync_at(id), action);
@@ -84,7 +84,7 @@ impl World {
             .filter(|snapshot| !snapshot.removed)?;
         match snapshot.driver_call {
             Some(DriverCall::InFlight(time) | DriverCall::Backoff(time, _)) => Some(time),
-            None if snapshot.deletion_timestamp.is_some() => {
+            None if snapshot.deletion_requested_at.is_some() => {
                 self.claim_restoring_from(id).is_none().then_some(self.now)
             }
             None if snapshot.content.is_some() => None,
@@ -107,7 +107,7 @@ impl World {
                 self.record_event(log, Actor::Snapshotter, EventKind::SnapshotReady, refs);
             }
             Some(_) => self.take_snapshot(id, log),
-            None if snapshot.deletion_timestamp.is_some() => self.remove_snapshot(id, log),
+            None if snapshot.deletion_requested_at.is_some() => self.remove_snapshot(id, log),
             None => {
                 let blocker = self.snapshot_blocker(id);
                 let end = self.now + self.duration_of(|timings| timings.snapshot);

@@ -55,7 +55,9 @@ impl World {
     /// Records that a StatefulSet misses the deletion of a PVC that outlived its pod.
     pub(crate) fn record_missed_deletion(&mut self, id: ClaimId) {
         let claim = &self.claims[id.index()];
-        let outlived_pod = claim.deletion_timestamp.is_some_and(|time| time < self.now);
+        let outlived_pod = claim
+            .deletion_requested_at
+            .is_some_and(|time| time < self.now);
         if !outlived_pod {
             return;
         }
@@ -192,8 +194,8 @@ impl World {
     fn delete_owned_claim(&mut self, id: ClaimId, log: &mut EventLog) {
         let now = self.now;
         let claim = &mut self.claims[id.index()];
-        if claim.deletion_timestamp.is_none() {
-            claim.deletion_timestamp = Some(now);
+        if claim.deletion_requested_at.is_none() {
+            claim.deletion_requested_at = Some(now);
             let spec = &self.claims[id.index()].spec;
             let user_count = self
                 .pods_protecting_claim(&spec.namespace, &spec.name)
