@@ -3,7 +3,7 @@
 /** The maximum height of each figure in pixels, in a 688 px column and on a 360 px screen. */
 export const maxHeights = {
   volumes: { wide: 600, narrow: 920 },
-  rollout: { wide: 640, narrow: 740 },
+  rollout: { wide: 640, narrow: 760 },
   'node-death': { wide: 620, narrow: 880 },
   'rule-book': { wide: 640, narrow: 920 },
   reclaim: { wide: 480, narrow: 660 },
