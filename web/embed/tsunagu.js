@@ -7,17 +7,32 @@ sheet.replaceSync(style);
 
 /** The WebAssembly modules. The paths are literals so that bundlers can find them. */
 const bundles = {
-  chapter: { import: () => import('./chapter.js'), spareMounts: [] },
-  cluster: { import: () => import('./cluster.js'), spareMounts: [] },
-  'sandbox-quorum': { import: () => import('./sandbox-quorum.js'), spareMounts: [] },
+  chapter: {
+    import: () => import('./chapter.js'),
+    wasm: new URL('./chapter_bg.wasm', import.meta.url),
+    spareMounts: [],
+  },
+  cluster: {
+    import: () => import('./cluster.js'),
+    wasm: new URL('./cluster_bg.wasm', import.meta.url),
+    spareMounts: [],
+  },
+  'sandbox-quorum': {
+    import: () => import('./sandbox-quorum.js'),
+    wasm: new URL('./sandbox-quorum_bg.wasm', import.meta.url),
+    spareMounts: [],
+  },
 };
 
 /** Downloads and instantiates a bundle once, and returns its exports. A failure can be retried. */
 async function load(bundle) {
-  bundle.loading ??= bundle.import().then(async module => {
-    await module.default();
-    return module;
-  });
+  // Both downloads start at once, which saves a round trip.
+  bundle.loading ??= Promise.all([bundle.import(), fetch(bundle.wasm)]).then(
+    async ([module, response]) => {
+      await module.default({ module_or_path: response });
+      return module;
+    },
+  );
   try {
     return await bundle.loading;
   } catch (error) {
