@@ -2,6 +2,7 @@
 
 use super::reducer::{Change, Demo, Effect};
 use super::settings::changed_label;
+use crate::figure::verdict_view;
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::volume::{self as messages, Comparison};
 use tsunagu_model::Step;
@@ -25,12 +26,7 @@ pub(super) fn step_view(
     lang: Lang,
 ) -> Html {
     let rejected = step.is_some_and(|step| step.outcome.is_err());
-    let messages::Verdict {
-        tone,
-        summary,
-        reason,
-    } = messages::step_verdict(world, claim, step, lang);
-    html! { <Verdict {rejected} {tone} {summary} {reason} /> }
+    verdict_view(messages::step_verdict(world, claim, step, lang), rejected)
 }
 
 fn change_view(demo: &Demo, change: &Change, lang: Lang) -> Html {
