@@ -1,18 +1,24 @@
 //! All communication with the API server.
 
 use crate::Time;
-use crate::object::{Object, WATCHED, WatchedKind};
+use crate::object::{NAMESPACES, Object, WATCHED, WatchedKind};
 use crate::recording::{Recording, Source};
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 use futures::{StreamExt, future, stream};
-use kube::api::{Api, DynamicObject, ListParams};
-use kube::config::{KubeConfigOptions, Kubeconfig};
+use http::StatusCode;
+use kube::api::{Api, ApiResource, DynamicObject, ListParams, PartialObjectMeta};
+use kube::config::{KubeConfigOptions, Kubeconfig, KubeconfigError};
+use kube::core::DynamicResourceScope;
 use kube::runtime::watcher::{self, Event};
-use kube::{Client, Config};
+use kube::{Client, Config, Resource};
+use serde::de::DeserializeOwned;
 use std::convert::Infallible;
+use std::fmt::Debug;
+use std::io::ErrorKind;
 use std::path::Path;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use tokio::time::{sleep, timeout};
+use tsunagu_kubectl::observed::Kind;
 
 /// The number of objects per list page, the same as kubectl's default.
 const PAGE_SIZE: u32 = 500;
@@ -103,7 +109,10 @@ impl Cluster {
             .map(unix_millis))
     }
 
-    fn api(&self, kind: &WatchedKind, namespace: Option<&str>) -> Api<DynamicObject> {
+    fn api<K>(&self, kind: &WatchedKind, namespace: Option<&str>) -> Api<K>
+    where
+        K: Resource<DynamicType = ApiResource, Scope = DynamicResourceScope>,
+    {
         match namespace.filter(|_| kind.namespaced) {
             Some(namespace) => {
                 Api::namespaced_with(self.client.clone(), namespace, &kind.resource())
@@ -118,13 +127,16 @@ impl Cluster {
     /// # Errors
     /// If a request fails, or if the user may not list pods.
     pub async fn read(&self, namespace: Option<&str>) -> Result<Recording> {
-        let lists = future::join_all(WATCHED.iter().map(|kind| self.list(kind, namespace))).await;
+        let lists = WATCHED.iter().map(|kind| {
+            let api = self.api::<DynamicObject>(kind, namespace);
+            list(api, ListParams::default(), |item| kind.convert(item))
+        });
         let mut objects = Vec::new();
         let mut forbidden = Vec::new();
-        for (kind, list) in WATCHED.iter().zip(lists) {
-            match list? {
+        for (kind, list) in WATCHED.iter().zip(future::join_all(lists).await) {
+            match list {
                 Ok(list) => objects.extend(list),
-                Err(kube::Error::Api(status)) if status.code == 403 && kind.plural != "pods" => {
+                Err(error) if has_code(&error, StatusCode::FORBIDDEN) && kind.plural != "pods" => {
                     forbidden.push(kind.plural.into())
                 }
                 Err(error) => {
@@ -140,29 +152,34 @@ impl Cluster {
         Ok(Recording::new(source, self.now(), objects))
     }
 
-    /// Lists all objects of a kind. The outer error is a timeout; the inner error is a failed
-    /// request.
-    async fn list(
+    /// Lists the names of the objects of one kind, in one namespace or in all. Only their metadata
+    /// is transferred. Returns `None` if the user may not list them.
+    ///
+    /// # Errors
+    /// If a request fails for another reason, or if `kind` is [`Kind::Other`].
+    pub async fn names(&self, kind: Kind, namespace: Option<&str>) -> Result<Option<Vec<String>>> {
+        let kind = WatchedKind::of(kind).context("cannot list objects of an unknown kind")?;
+        self.list_names(kind, namespace).await
+    }
+
+    /// Lists the names of the namespaces. Returns `None` if the user may not list them.
+    ///
+    /// # Errors
+    /// If a request fails for another reason.
+    pub async fn namespaces(&self) -> Result<Option<Vec<String>>> {
+        self.list_names(&NAMESPACES, None).await
+    }
+
+    async fn list_names(
         &self,
         kind: &WatchedKind,
         namespace: Option<&str>,
-    ) -> Result<kube::Result<Vec<Object>>> {
-        let api = self.api(kind, namespace);
-        let mut params = ListParams::default().limit(PAGE_SIZE);
-        let mut objects = Vec::new();
-        loop {
-            let response = timeout(LIST_TIMEOUT, api.list(&params))
-                .await
-                .with_context(|| format!("cannot list {}", kind.plural))?;
-            let page = match response {
-                Ok(page) => page,
-                Err(error) => return Ok(Err(error)),
-            };
-            objects.extend(page.items.into_iter().filter_map(|item| kind.convert(item)));
-            params.continue_token = page.metadata.continue_.filter(|token| !token.is_empty());
-            if params.continue_token.is_none() {
-                return Ok(Ok(objects));
-            }
+    ) -> Result<Option<Vec<String>>> {
+        let api = self.api::<PartialObjectMeta<DynamicObject>>(kind, namespace);
+        match list(api, ListParams::default(), |item| item.metadata.name).await {
+            Ok(names) => Ok(Some(names)),
+            Err(error) if has_code(&error, StatusCode::FORBIDDEN) => Ok(None),
+            Err(error) => Err(root_cause(error).context(format!("cannot list {}", kind.plural))),
         }
     }
 
@@ -198,7 +215,7 @@ impl Cluster {
         let mut events = stream::SelectAll::new();
         for kind in source.allowed_kinds() {
             let watch = watcher::watcher(
-                self.api(kind, source.namespace.as_deref()),
+                self.api::<DynamicObject>(kind, source.namespace.as_deref()),
                 watcher::Config::default().page_size(PAGE_SIZE),
             );
             events.push(watch.map(move |event| (kind, event)).boxed());
@@ -232,9 +249,34 @@ impl Cluster {
     }
 }
 
+/// Lists objects page by page, and keeps only what `convert` returns for each.
+async fn list<K: Clone + Debug + DeserializeOwned + Resource, T>(
+    api: Api<K>,
+    params: ListParams,
+    convert: impl Fn(K) -> Option<T>,
+) -> Result<Vec<T>> {
+    let mut params = params.limit(PAGE_SIZE);
+    let mut items = Vec::new();
+    loop {
+        let page = timeout(LIST_TIMEOUT, api.list(&params)).await??;
+        items.extend(page.items.into_iter().filter_map(&convert));
+        params.continue_token = page.metadata.continue_.filter(|token| !token.is_empty());
+        if params.continue_token.is_none() {
+            return Ok(items);
+        }
+    }
+}
+
+/// Returns whether the API server answered with this status code.
+fn has_code(error: &anyhow::Error, code: StatusCode) -> bool {
+    matches!(error.downcast_ref(), Some(kube::Error::Api(status)) if status.code == code)
+}
+
 /// Loads the client configuration, and returns it with the name of its context. Falls back to the
 /// in-cluster configuration if there is no kubeconfig and none was requested.
 async fn load_config(kubeconfig: Option<&Path>, context: Option<&str>) -> Result<(Config, String)> {
+    const HINT: &str = "To use a cluster, set KUBECONFIG or pass --kubeconfig, as for kubectl.\n\
+        To use saved kubectl output instead, run: tsunagu why FILE";
     let file = match kubeconfig.map_or_else(Kubeconfig::read, Kubeconfig::read_from) {
         Ok(file) => file,
         Err(error) => {
@@ -244,16 +286,32 @@ async fn load_config(kubeconfig: Option<&Path>, context: Option<&str>) -> Result
             {
                 return Ok((config, "in-cluster".into()));
             }
-            bail!("{error}");
+            match error {
+                KubeconfigError::ReadConfig(error, path) if error.kind() == ErrorKind::NotFound => {
+                    bail!("no kubeconfig found at {}\n{HINT}", path.display())
+                }
+                KubeconfigError::ReadConfig(error, path) => {
+                    bail!("cannot read the kubeconfig {}: {error}", path.display())
+                }
+                KubeconfigError::FindPath => bail!("no kubeconfig found\n{HINT}"),
+                error => bail!("{error}"),
+            }
         }
     };
-    let context = context.map(String::from).or(file.current_context.clone());
+    let names: Vec<&str> = file.contexts.iter().map(|named| &*named.name).collect();
+    ensure!(!names.is_empty(), "the kubeconfig has no contexts\n{HINT}");
+    let choices = format!("Pass --context with one of: {}", names.join(", "));
+    let context = match context.or(file.current_context.as_deref()) {
+        None | Some("") => bail!("the kubeconfig has no current context\n{choices}"),
+        Some(name) if names.contains(&name) => name.to_owned(),
+        Some(name) => bail!("the kubeconfig has no context named {name}\n{choices}"),
+    };
     let options = KubeConfigOptions {
-        context: context.clone(),
+        context: Some(context.clone()),
         ..KubeConfigOptions::default()
     };
     let config = Config::from_custom_kubeconfig(file, &options).await?;
-    Ok((config, context.unwrap_or_default()))
+    Ok((config, context))
 }
 
 /// Keeps only the root cause, because each layer of the client repeats the message of the layer

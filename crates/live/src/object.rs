@@ -34,6 +34,9 @@ pub(crate) static WATCHED: [WatchedKind; 17] = [
     cluster_scoped("storage.k8s.io", "CSIDriver", "csidrivers"),
 ];
 
+/// Namespaces are only listed by name, to detect a mistyped one.
+pub(crate) static NAMESPACES: WatchedKind = cluster_scoped("", "Namespace", "namespaces");
+
 const fn namespaced(group: &'static str, name: &'static str, plural: &'static str) -> WatchedKind {
     WatchedKind {
         group,
@@ -57,6 +60,14 @@ const fn cluster_scoped(
 }
 
 impl WatchedKind {
+    pub(crate) fn of(kind: Kind) -> Option<&'static WatchedKind> {
+        WATCHED.iter().find(|watched| watched.kind() == kind)
+    }
+
+    pub(crate) fn kind(&self) -> Kind {
+        Kind::from_name(self.plural)
+    }
+
     pub(crate) fn resource(&self) -> ApiResource {
         ApiResource::from_gvk_with_plural(
             &GroupVersionKind::gvk(self.group, "v1", self.name),
