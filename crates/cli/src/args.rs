@@ -1,9 +1,10 @@
 //! Command-line arguments. The doc comments are the `--help` text.
 
 use clap::builder::{PossibleValuesParser, TypedValueParser};
-use clap::{Args, Parser, Subcommand, ValueEnum};
+use clap::{Args, CommandFactory, Parser, Subcommand, ValueEnum};
 use clap_complete::Shell;
 use std::path::PathBuf;
+use tsunagu_diagnose::LabelSelector;
 use tsunagu_i18n::Lang;
 use tsunagu_model::names::Name;
 
@@ -22,11 +23,12 @@ pub(crate) struct Cli {
 pub(crate) enum Command {
     /// Explain why a pod is stuck, whether it will recover, and how to fix it
     ///
-    /// Reads kubectl or etcdctl output (get, describe, events, YAML, JSON, logs) from files or
-    /// standard input. The output may be mixed with other text. Given an object name, it queries the
-    /// cluster instead, read-only.
+    /// Queries the cluster, read-only, about a pod, workload, PVC, PV or node. Alternatively, it reads
+    /// kubectl or etcdctl output (get, describe, events, YAML, JSON, logs, cluster-info dump), which may be
+    /// mixed with other text, from standard input, files, directories or .tar.gz support bundles.
     ///
-    /// Exit codes: 0 diagnosed, 1 nothing in the input could be diagnosed, 2 usage or input error.
+    /// Exit codes: 0 diagnosed, 1 nothing in the input could be diagnosed, 2 unknown name, or usage
+    /// or input error.
     #[command(after_help = WHY_EXAMPLES)]
     Why(Why),
     /// Find the storage failures in manifests before they are applied
@@ -71,19 +73,21 @@ pub(crate) enum Command {
 
 #[derive(Args, Debug)]
 pub(crate) struct Why {
-    /// Files of kubectl output (- for standard input), or objects to diagnose (pod/NAME, pvc/NAME,
-    /// pv/NAME). Multiple files are combined. Defaults to standard input or, if nothing is piped,
-    /// to everything that is stuck in the namespace
-    #[arg(value_name = "TARGET", conflicts_with = "all_namespaces")]
+    /// What to diagnose, as in kubectl (TYPE/NAME, TYPE NAME, TYPE, or a pod's name), and any paths
+    /// to read instead of the cluster (- for standard input). Defaults to standard input or, if
+    /// nothing is piped, to everything that is stuck in the namespace
+    #[arg(value_name = "TARGET")]
     pub(crate) targets: Vec<PathBuf>,
     #[command(flatten)]
     pub(crate) cluster: ClusterArgs,
-    /// Diagnose everything that is stuck in any namespace
+    /// Look in all namespaces
     #[arg(short = 'A', long, conflicts_with = "namespace")]
     pub(crate) all_namespaces: bool,
-    /// Print the diagnosis as JSON
-    #[arg(long)]
-    pub(crate) json: bool,
+    /// Diagnose the pods that match this label selector, such as app=web
+    #[arg(short = 'l', long)]
+    pub(crate) selector: Option<LabelSelector>,
+    #[command(flatten)]
+    pub(crate) output: OutputArgs,
     #[command(flatten)]
     pub(crate) language: LangArgs,
 }
@@ -110,9 +114,9 @@ pub(crate) struct Check {
     #[command(flatten)]
     pub(crate) cluster: ClusterArgs,
     /// The output format
-    #[arg(long, value_enum, default_value_t = CheckFormat::Text)]
+    #[arg(short = 'o', long = "output", visible_alias = "format", value_enum, default_value_t = CheckFormat::Text)]
     pub(crate) format: CheckFormat,
-    /// The same as --format json
+    /// The same as -o json
     #[arg(long, conflicts_with = "format")]
     pub(crate) json: bool,
     #[command(flatten)]
@@ -130,9 +134,8 @@ pub(crate) enum CheckFormat {
 pub(crate) struct Explain {
     /// The ID of a rule, or of a driver whose rules to list. Without it, all rules are listed
     pub(crate) rule: Option<String>,
-    /// Print the entry, or all entries, as JSON
-    #[arg(long)]
-    pub(crate) json: bool,
+    #[command(flatten)]
+    pub(crate) output: OutputArgs,
     #[command(flatten)]
     pub(crate) language: LangArgs,
 }
@@ -170,13 +173,12 @@ pub(crate) struct WhatIf {
     pub(crate) verb: Verb,
     #[command(flatten)]
     pub(crate) cluster: ClusterArgs,
-    /// Read a `watch` recording or the output of kubectl get -o yaml instead of the cluster; - for
-    /// standard input
+    /// Read the output of kubectl get -o yaml, a directory or .tar.gz of it, or a `watch` recording
+    /// instead of the cluster; - for standard input
     #[arg(long, global = true, value_name = "FILE")]
     pub(crate) from: Option<PathBuf>,
-    /// Print the result as JSON
-    #[arg(long, global = true)]
-    pub(crate) json: bool,
+    #[command(flatten)]
+    pub(crate) output: OutputArgs,
     #[command(flatten)]
     pub(crate) language: LangArgs,
 }
@@ -250,6 +252,29 @@ fn parse_namespace(value: &str) -> Result<String, &'static str> {
         .map_err(|_| "a namespace must consist of lowercase letters, digits and '-'")
 }
 
+/// The options that select the output format.
+#[derive(Args, Clone, Copy, Debug)]
+pub(crate) struct OutputArgs {
+    /// The output format
+    #[arg(short, long, global = true, value_name = "FORMAT", value_enum, default_value_t = Format::Text)]
+    output: Format,
+    /// The same as -o json
+    #[arg(long, global = true, conflicts_with = "output")]
+    json: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+enum Format {
+    Text,
+    Json,
+}
+
+impl OutputArgs {
+    pub(crate) fn is_json(self) -> bool {
+        self.json || self.output == Format::Json
+    }
+}
+
 /// The option that selects the output language.
 #[derive(Args, Clone, Copy, Debug)]
 pub(crate) struct LangArgs {
@@ -280,8 +305,19 @@ impl LangArgs {
     }
 }
 
+/// Returns the command line of the `kubectl why` plugin, which is that of `tsunagu why`.
+pub(crate) fn plugin_command() -> clap::Command {
+    let why = Cli::command().find_subcommand("why").cloned();
+    why.unwrap_or_default()
+        .name("kubectl-why")
+        .bin_name("kubectl why")
+        .version(env!("CARGO_PKG_VERSION"))
+        .after_help(WHY_EXAMPLES.replace("tsunagu why", "kubectl why"))
+}
+
 const EXAMPLES: &str = "\
 Examples:
+  tsunagu why deploy/web -n shop
   tsunagu why pasted.txt
   tsunagu check k8s/
   tsunagu explain nfs-client-missing
@@ -291,23 +327,26 @@ Examples:
 
 const WHY_EXAMPLES: &str = "\
 Examples:
+  tsunagu why web-0 -n shop
+  tsunagu why deploy/web -n shop -o json
+  tsunagu why -l app=web -A
+  tsunagu why node/node-a
   tsunagu why < pasted.txt
   tsunagu why pod.txt events.txt --lang ja
-  tsunagu why cluster.yaml --json
-  tsunagu why pod/web-0 --namespace shop";
+  tsunagu why support-bundle.tar.gz sts/db -n shop";
 
 const CHECK_EXAMPLES: &str = "\
 Examples:
   helm template shop ./chart | tsunagu check -
   tsunagu check k8s/ --previous old.yaml
   tsunagu check k8s/ --context staging -n shop
-  tsunagu check k8s/ --format sarif > tsunagu.sarif";
+  tsunagu check k8s/ -o sarif > tsunagu.sarif";
 
 const EXPLAIN_EXAMPLES: &str = "\
 Examples:
   tsunagu explain
   tsunagu explain nfs-client-missing
-  tsunagu explain nfs-client-missing --lang ja --json";
+  tsunagu explain nfs-client-missing --lang ja -o json";
 
 const WATCH_EXAMPLES: &str = "\
 Examples:
@@ -320,7 +359,7 @@ Examples:
   tsunagu what-if drain node-a
   tsunagu what-if delete pod/web-0 -n shop
   tsunagu what-if scale deployment/web --replicas 2 -n shop
-  tsunagu what-if lose zone zone-1 --json
+  tsunagu what-if lose zone zone-1 -o json
 
 From a dump:
   kubectl get po,pvc,pv,no,volumeattachments,sc,csinodes,csidrivers,deploy,rs,sts,ds,jobs,pdb,quota,limits -A -o yaml > dump.yaml

@@ -7,7 +7,8 @@ mod text;
 use crate::args::{Check, CheckFormat};
 use crate::files::InputError;
 use crate::output::{FAILED, Output, to_json};
-use crate::source;
+use crate::progress;
+use crate::source::{self, Loaded};
 use input::Sources;
 use std::io::{self, IsTerminal};
 use std::path::PathBuf;
@@ -41,7 +42,7 @@ pub(crate) fn check(args: &Check) -> Result<Output, InputError> {
         cluster: cluster.as_ref(),
         namespace: args.cluster.namespace.as_deref(),
     };
-    let report = tsunagu_diagnose::check(&input, lang);
+    let report = progress::during("Simulating", || tsunagu_diagnose::check(&input, lang));
     let stdout = match args.format {
         _ if args.json => to_json(&report)?,
         CheckFormat::Json => to_json(&report)?,
@@ -64,14 +65,14 @@ pub(crate) fn check(args: &Check) -> Result<Output, InputError> {
 /// that could not be read.
 fn read_cluster(args: &Check) -> Result<(Option<ObservedState>, String), InputError> {
     let (name, state, notice) = if let Some(dump) = &args.dump {
-        let (state, _) = source::from_files(std::slice::from_ref(dump))?;
+        let Loaded { state, notice, .. } = source::from_files(std::slice::from_ref(dump))?;
         if state.has_incomplete_document {
             return Err(InputError::new(
                 dump.display().to_string(),
                 "the dump is truncated or malformed",
             ));
         }
-        (dump.display().to_string(), state, String::new())
+        (dump.display().to_string(), state, notice)
     } else if args.cluster.context.is_some() || args.cluster.kubeconfig.is_some() {
         // The manifests may name any namespace.
         let all_namespaces = true;

@@ -3,18 +3,15 @@
 use crate::args::Explain;
 use crate::files::InputError;
 use crate::output::{Output, to_json};
-use crate::style::{BAD, BOLD, DIM};
+use crate::style::{BAD, BOLD, DIM, VERBATIM};
+use crate::suggest::similar_name;
+use crate::wrap;
 use serde::Serialize;
 use std::fmt::Write;
 use tsunagu_catalog::{Confidence, Operation, Persistence, Rule, catalog};
 use tsunagu_diagnose::{CheckRule, LocalizedConfirmation};
 use tsunagu_i18n::reference::{self, Label};
 use tsunagu_i18n::{Lang, why};
-
-/// The most IDs that are suggested for an unknown one.
-const MAX_SUGGESTIONS: usize = 3;
-/// How similar a suggested ID must be to the unknown one, from 0 to 1.
-const MIN_SIMILARITY: f64 = 0.6;
 
 /// A rule in one language. This is also the format of `--json`.
 #[derive(Serialize)]
@@ -69,16 +66,16 @@ pub(crate) fn explain(args: &Explain) -> Result<Output, InputError> {
     {
         let rule = catalog().rule(id).ok_or_else(|| unknown_rule(id))?;
         let entry = Entry::new(rule, lang);
-        if args.json {
+        if args.output.is_json() {
             to_json(&entry)?
         } else {
-            render_entry(&entry, lang)
+            wrap::for_stdout(&render_entry(&entry, lang))
         }
     } else {
         let rules = catalog().rules().iter();
         let rules = rules.filter(|rule| driver.is_none_or(|driver| driver.id == rule.driver));
         let entries: Vec<Entry> = rules.map(|rule| Entry::new(rule, lang)).collect();
-        if args.json {
+        if args.output.is_json() {
             to_json(&entries)?
         } else {
             render_list(&entries)
@@ -98,25 +95,10 @@ fn unknown_rule(id: &str) -> InputError {
             ),
         );
     }
-    let wanted = id.to_ascii_lowercase();
-    let mut candidates: Vec<(f64, &str)> = catalog()
-        .rules()
-        .iter()
-        .map(|rule| rule.id.as_str())
-        .map(|id| (strsim::normalized_damerau_levenshtein(&wanted, id), id))
-        .filter(|(similarity, id)| *similarity >= MIN_SIMILARITY || id.contains(&wanted))
-        .collect();
-    candidates.sort_by(|(a, _), (b, _)| b.total_cmp(a));
-    let suggestions: Vec<&str> = candidates
-        .into_iter()
-        .take(MAX_SUGGESTIONS)
-        .map(|(_, id)| id)
-        .collect();
-    let hint = if suggestions.is_empty() {
-        "run `tsunagu explain` to list all rules, or pipe the message to `tsunagu why`".to_owned()
-    } else {
-        format!("did you mean {}?", suggestions.join(" or "))
-    };
+    let ids = catalog().rules().iter().map(|rule| rule.id.as_str());
+    let hint = similar_name(id, ids).unwrap_or_else(|| {
+        "run `tsunagu explain` to list all rules, or pipe the message to `tsunagu why`".into()
+    });
     InputError::new(id, format!("no such rule; {hint}"))
 }
 
@@ -140,7 +122,11 @@ fn render_entry(entry: &Entry, lang: Lang) -> String {
         }
     };
     section(Label::Explanation.text(lang), entry.explanation);
-    let confirm = format!("{}\n  {}", entry.confirm.instruction, entry.confirm.command);
+    let LocalizedConfirmation {
+        instruction,
+        command,
+    } = &entry.confirm;
+    let confirm = format!("{instruction}\n  {VERBATIM}{command}{VERBATIM:#}");
     section(why::Label::Confirm.text(lang), &confirm);
     let fix = match entry.risk {
         Some(risk) => {

@@ -1,9 +1,23 @@
-//! Reading input files.
+//! Reads the input: files, standard input, directories and archives.
 
+mod bundle;
+
+use crate::progress;
+use bundle::Bundle;
+use flate2::read::MultiGzDecoder;
 use std::fmt;
 use std::fs::File;
-use std::io::{self, Read};
-use std::path::Path;
+use std::io::{self, Cursor, IsTerminal, Read};
+use std::path::{Path, PathBuf};
+use tsunagu_kubectl::Lines;
+
+/// The path that stands for standard input.
+pub(crate) const STDIN: &str = "-";
+/// The most text that is kept from one directory, archive or compressed file, in bytes. A plain
+/// file has no limit, because its size is no surprise.
+const MAX_EXPANDED_BYTES: u64 = 512 << 20;
+/// The most that is decompressed from one archive or log, including what is skipped, in bytes.
+const MAX_STREAM_BYTES: u64 = 2 << 30;
 
 /// An input that could not be read.
 #[derive(Debug)]
@@ -20,26 +34,8 @@ impl InputError {
             message: message.to_string(),
         }
     }
-}
 
-impl fmt::Display for InputError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}: {}", self.source, self.message)
-    }
-}
-
-/// The path that stands for standard input.
-pub(crate) const STDIN: &str = "-";
-
-/// Reads a file, or standard input for `-`, as text. Invalid UTF-8 is replaced.
-pub(crate) fn read_text(path: &Path) -> Result<String, InputError> {
-    let mut bytes = Vec::new();
-    let result = if path.as_os_str() == STDIN {
-        io::stdin().lock().read_to_end(&mut bytes)
-    } else {
-        File::open(path).and_then(|mut file| file.read_to_end(&mut bytes))
-    };
-    result.map_err(|error| {
+    fn from_io(path: &Path, error: &io::Error) -> InputError {
         let name = path.display().to_string();
         // An argument with spaces is more likely the message itself than the name of a file.
         let hint = if name.contains(' ') && !path.exists() {
@@ -48,19 +44,223 @@ pub(crate) fn read_text(path: &Path) -> Result<String, InputError> {
             ""
         };
         InputError::new(name, format!("{error}{hint}"))
-    })?;
-
-    // Windows PowerShell writes redirected output as UTF-16.
-    if let Some(utf16) = bytes.strip_prefix(b"\xff\xfe") {
-        let units: Vec<u16> = utf16
-            .as_chunks()
-            .0
-            .iter()
-            .copied()
-            .map(u16::from_le_bytes)
-            .collect();
-        return Ok(String::from_utf16_lossy(&units));
     }
-    Ok(String::from_utf8(bytes)
-        .unwrap_or_else(|error| String::from_utf8_lossy(error.as_bytes()).into_owned()))
+}
+
+impl fmt::Display for InputError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}: {}", self.source, self.message)
+    }
+}
+
+/// The text of one or more files, joined by blank lines.
+#[derive(Default)]
+pub(crate) struct Input {
+    pub(crate) text: String,
+    pub(crate) locations: Locations,
+    /// What was read from each directory or archive, and what was left out.
+    pub(crate) notices: Vec<String>,
+    /// The line breaks in `text` up to the start of the last file.
+    line_breaks: u32,
+    /// The length of `text` up to the start of the last file.
+    last_offset: usize,
+}
+
+/// Maps the lines of an [`Input`] back to its files.
+#[derive(Default)]
+pub(crate) struct Locations {
+    /// Each file, with the line of the input at which it starts.
+    parts: Vec<(u32, Part)>,
+}
+
+struct Part {
+    name: String,
+    /// The number, in the file, of the first line that was kept.
+    first_line: u32,
+}
+
+impl Input {
+    /// Reads files, directories, tar archives and, for `-`, standard input. All but directories may
+    /// be compressed with gzip.
+    ///
+    /// # Errors
+    /// If one cannot be read, is damaged or expands beyond the size limits.
+    pub(crate) fn read(paths: &[PathBuf]) -> Result<Input, InputError> {
+        let mut input = Input::default();
+        for path in paths {
+            let source = path.display().to_string();
+            let _stage = reading_stage(path);
+            if path.is_dir() {
+                Bundle::from_directory(path)?.append_to(&mut input, &source)?;
+                continue;
+            }
+            match read_file(path).map_err(|error| InputError::from_io(path, &error))? {
+                Contents::Bundle(bundle) => bundle.append_to(&mut input, &source)?,
+                Contents::Text(text) => {
+                    let name = path.file_name().unwrap_or_default().display().to_string();
+                    input.push(
+                        Part {
+                            name,
+                            first_line: 1,
+                        },
+                        text,
+                    );
+                }
+            }
+        }
+        Ok(input)
+    }
+
+    fn push(&mut self, part: Part, text: String) {
+        if self.locations.parts.is_empty() {
+            // Avoids copying a large dump.
+            self.text = text;
+        } else {
+            self.text += "\n\n";
+            self.line_breaks += self.text[self.last_offset..].matches('\n').count() as u32;
+            self.last_offset = self.text.len();
+            self.text += &text;
+        }
+        self.locations.parts.push((self.line_breaks + 1, part));
+    }
+}
+
+impl Locations {
+    /// Returns whether a location needs the name of its file.
+    pub(crate) fn has_several_files(&self) -> bool {
+        self.parts.len() > 1
+    }
+
+    /// Formats a line range as `3-4`, or as `get.txt:3-4` if there are several files.
+    pub(crate) fn format(&self, (mut first, mut last): Lines) -> String {
+        let mut file = String::new();
+        if let Some((start, part)) = self.parts.iter().rfind(|(start, _)| *start <= first) {
+            [first, last] = [first, last].map(|line| line.saturating_sub(*start) + part.first_line);
+            if self.has_several_files() {
+                file = format!("{}:", part.name);
+            }
+        }
+        if first == last {
+            format!("{file}{first}")
+        } else {
+            format!("{file}{first}-{last}")
+        }
+    }
+}
+
+/// Reads a file, or standard input for `-`, as text. It may be compressed with gzip.
+pub(crate) fn read_text(path: &Path) -> Result<String, InputError> {
+    let _stage = reading_stage(path);
+    match read_file(path).map_err(|error| InputError::from_io(path, &error))? {
+        Contents::Text(text) => Ok(text),
+        Contents::Bundle(_) => Err(InputError::new(
+            path.display().to_string(),
+            "expected a text file, but found a tar archive",
+        )),
+    }
+}
+
+/// Shows progress, unless the user is typing the input.
+fn reading_stage(path: &Path) -> Option<progress::Stage> {
+    if path.as_os_str() != STDIN {
+        return Some(progress::stage(format!("Reading {}", path.display())));
+    }
+    (!io::stdin().is_terminal()).then(|| progress::stage("Reading standard input"))
+}
+
+enum Contents {
+    Text(String),
+    Bundle(Bundle),
+}
+
+/// Reads a file whose format is detected from its first bytes.
+fn read_file(path: &Path) -> io::Result<Contents> {
+    const TAR_MAGIC_OFFSET: usize = 257;
+    const OTHER_ARCHIVES: [&[u8]; 4] = [b"PK\x03\x04", b"\xfd7zXZ", b"\x28\xb5\x2f\xfd", b"BZh9"];
+
+    let file: Box<dyn Read> = if path.as_os_str() == STDIN {
+        Box::new(io::stdin().lock())
+    } else {
+        Box::new(File::open(path)?)
+    };
+    let (mut reader, is_compressed) = gunzip_if_needed(file)?;
+    let mut bytes = read_prefix(&mut reader, 512)?;
+    if OTHER_ARCHIVES.iter().any(|magic| bytes.starts_with(magic)) {
+        return Err(io::Error::other(
+            "only tar and gzip are supported; extract this archive and pass the directory",
+        ));
+    }
+    let magic = bytes.get(TAR_MAGIC_OFFSET..).unwrap_or_default();
+    if magic.starts_with(b"ustar\0") || magic.starts_with(b"ustar  \0") {
+        return Bundle::from_tar(Cursor::new(bytes).chain(reader)).map(Contents::Bundle);
+    }
+    if !is_compressed {
+        reader.read_to_end(&mut bytes)?;
+        return Ok(Contents::Text(decode(bytes)));
+    }
+    let reader = Cursor::new(bytes).chain(reader);
+    let text = decode(bundle::read_limited(reader, MAX_EXPANDED_BYTES)?);
+    bundle::check_size(text.len() as u64, bundle::count_line_breaks(&text))?;
+    Ok(Contents::Text(text))
+}
+
+/// Decompresses a stream if it is in gzip format, and returns whether it is.
+fn gunzip_if_needed<'r>(mut reader: impl Read + 'r) -> io::Result<(Box<dyn Read + 'r>, bool)> {
+    let magic = read_prefix(&mut reader, 2)?;
+    let is_compressed = magic == b"\x1f\x8b";
+    let reader = Cursor::new(magic).chain(reader);
+    Ok(if is_compressed {
+        (Box::new(MultiGzDecoder::new(reader)), true)
+    } else {
+        (Box::new(reader), false)
+    })
+}
+
+fn read_prefix(reader: &mut impl Read, length: u64) -> io::Result<Vec<u8>> {
+    let mut bytes = Vec::new();
+    reader.take(length).read_to_end(&mut bytes)?;
+    Ok(bytes)
+}
+
+fn too_large(limit: impl fmt::Display) -> io::Error {
+    io::Error::other(format!(
+        "the contents exceed the limit of {limit}; pass the files that you need, uncompressed"
+    ))
+}
+
+/// Decodes UTF-8, replacing what is invalid, or the UTF-16 that Windows PowerShell writes.
+fn decode(bytes: Vec<u8>) -> String {
+    if let Some(utf16) = bytes.strip_prefix(b"\xff\xfe") {
+        let units = utf16.as_chunks().0.iter().copied().map(u16::from_le_bytes);
+        return String::from_utf16_lossy(&units.collect::<Vec<_>>());
+    }
+    String::from_utf8(bytes)
+        .unwrap_or_else(|error| String::from_utf8_lossy(error.as_bytes()).into_owned())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn line_numbers_are_relative_to_their_file() {
+        let mut input = Input::default();
+        let part = |name: &str, first_line| Part {
+            name: name.into(),
+            first_line,
+        };
+        input.push(part("pod.txt", 1), "a\nb\n".into());
+        assert_eq!(input.locations.format((2, 2)), "2");
+        input.push(part("get.txt", 1), "c\nd".into());
+        input.push(part("tail.log", 900), "e\n".into());
+
+        let locate = |text| {
+            let line = (1..)
+                .zip(input.text.lines())
+                .find(|(_, line)| *line == text);
+            line.map(|(number, _)| input.locations.format((number, number)))
+        };
+        let locations = ["b", "d", "e"].map(|text| locate(text).unwrap_or_default());
+        assert_eq!(locations, ["pod.txt:2", "get.txt:2", "tail.log:900"]);
+    }
 }

@@ -8,21 +8,32 @@ mod check;
 mod explain;
 mod files;
 mod output;
+mod progress;
 mod source;
 mod style;
+mod suggest;
 mod watch;
 mod what_if;
 mod why;
+mod wrap;
 
-use args::{Cli, Command};
-use clap::{CommandFactory, Parser};
+use args::{Cli, Command, Why};
+use clap::error::ErrorKind;
+use clap::{CommandFactory, FromArgMatches, Parser};
 use output::Output;
-use std::ffi::OsString;
 use std::path::Path;
 use std::process::ExitCode;
 
 fn main() -> ExitCode {
-    let result = match Cli::parse_from(command_line()).command {
+    let command = match parse_command_line() {
+        Ok(command) => command,
+        Err(help) if help.kind() == ErrorKind::DisplayHelp => {
+            return Output::from_stdout(wrap::for_stdout(&help.render().ansi().to_string()))
+                .print();
+        }
+        Err(error) => error.exit(),
+    };
+    let result = match command {
         Command::Why(args) => why::why(&args),
         Command::Check(args) => check::check(&args),
         Command::Explain(args) => explain::explain(&args),
@@ -35,19 +46,16 @@ fn main() -> ExitCode {
         .print()
 }
 
-/// Returns the command-line arguments. When installed as `kubectl-why`, the binary acts as the
-/// `kubectl why` plugin.
-fn command_line() -> Vec<OsString> {
-    let mut args: Vec<OsString> = std::env::args_os().collect();
-    let is_plugin = |name: &OsString| {
-        Path::new(name)
-            .file_stem()
-            .is_some_and(|name| name == "kubectl-why" || name == "kubectl_why")
-    };
-    if args.first().is_some_and(is_plugin) {
-        args.insert(1, "why".into());
+/// Parses the command line. When installed as `kubectl-why`, the binary acts as the `kubectl why`
+/// plugin.
+fn parse_command_line() -> Result<Command, clap::Error> {
+    let program = std::env::args_os().next().unwrap_or_default();
+    let name = Path::new(&program).file_stem().unwrap_or_default();
+    if name == "kubectl-why" || name == "kubectl_why" {
+        let matches = args::plugin_command().try_get_matches()?;
+        return Why::from_arg_matches(&matches).map(Command::Why);
     }
-    args
+    Ok(Cli::try_parse()?.command)
 }
 
 fn completions(shell: clap_complete::Shell) -> Output {

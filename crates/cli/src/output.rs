@@ -2,6 +2,8 @@
 
 use crate::files::InputError;
 use crate::style::BAD;
+use crate::wrap;
+use console::Term;
 use serde::Serialize;
 use std::fmt::Write as _;
 use std::io::{ErrorKind, Write};
@@ -57,7 +59,8 @@ impl Output {
     /// does not change the exit code.
     pub(crate) fn print(self) -> ExitCode {
         // A failure to write to standard error cannot be reported anywhere.
-        let _ = anstream::stderr().write_all(self.stderr.as_bytes());
+        let stderr = wrap::wrap(&self.stderr, wrap::width_of(&Term::stderr()));
+        let _ = anstream::stderr().write_all(stderr.as_bytes());
         let mut out = anstream::stdout().lock();
         match out
             .write_all(self.stdout.as_bytes())

@@ -1,7 +1,10 @@
 //! Loads the observed state from a cluster, a recording or kubectl output.
 
 use crate::args::ClusterArgs;
-use crate::files::{self, InputError};
+use crate::files::{Input, InputError, Locations};
+use crate::progress;
+use crate::suggest::{similar_name, with_hint};
+use std::fmt::Display;
 use std::path::{Path, PathBuf};
 use tsunagu_i18n::{Lang, watch as messages};
 use tsunagu_kubectl::ObservedState;
@@ -24,20 +27,42 @@ pub(crate) fn block_on<T>(
 
 /// Connects to the cluster and reads its current state in all namespaces, the requested namespace,
 /// or the namespace of the context.
+///
+/// # Errors
+/// If the cluster cannot be read, or the namespace does not exist.
 pub(crate) async fn read(
     args: &ClusterArgs,
     all_namespaces: bool,
 ) -> Result<(Cluster, Recording), InputError> {
-    let to_input_error = |error| InputError::new("cluster", format!("{error:#}"));
+    let _stage = progress::stage("Reading the cluster");
     let cluster = Cluster::connect(args.kubeconfig.as_deref(), args.context.as_deref())
         .await
         .map_err(to_input_error)?;
     let namespace = args.namespace.as_deref().unwrap_or(cluster.namespace());
+    if !all_namespaces {
+        check_namespace(&cluster, namespace).await?;
+    }
     let recording = cluster
         .read((!all_namespaces).then_some(namespace))
         .await
         .map_err(to_input_error)?;
     Ok((cluster, recording))
+}
+
+/// Fails if a namespace is known not to exist. Listing its objects would succeed and find nothing.
+pub(crate) async fn check_namespace(cluster: &Cluster, namespace: &str) -> Result<(), InputError> {
+    match cluster.namespaces().await.map_err(to_input_error)? {
+        Some(names) if !names.iter().any(|name| name == namespace) => {
+            let hint = similar_name(namespace, names.iter().map(String::as_str));
+            let message = with_hint("not found", hint);
+            Err(InputError::new(format!("namespace {namespace}"), message))
+        }
+        _ => Ok(()),
+    }
+}
+
+fn to_input_error(error: impl Display) -> InputError {
+    InputError::new("cluster", format!("{error:#}"))
 }
 
 /// Returns a line that lists the resources the user may not read, or an empty string if there are
@@ -55,22 +80,32 @@ pub(crate) fn parse_recording(file: &Path, text: &str) -> Result<Recording, Inpu
         .map_err(|error| InputError::new(file.display().to_string(), format!("{error:#}")))
 }
 
-/// Combines several files into one observed state. A recording yields its latest state. Also
-/// returns the number of lines that each file occupies in the combined input.
-pub(crate) fn from_files(paths: &[PathBuf]) -> Result<(ObservedState, Vec<u32>), InputError> {
-    let texts = paths
-        .iter()
-        .map(|path| files::read_text(path))
-        .collect::<Result<Vec<_>, _>>()?;
-    let state = match &texts[..] {
-        [text] if Recording::is_recording(text) => parse_recording(&paths[0], text)?.latest(),
-        [text] => tsunagu_kubectl::read(text),
-        _ => tsunagu_kubectl::read(&texts.join("\n\n")),
+/// The observed state in some files.
+pub(crate) struct Loaded {
+    pub(crate) state: ObservedState,
+    pub(crate) locations: Locations,
+    /// A line for each directory or archive that says how much of it was read.
+    pub(crate) notice: String,
+}
+
+/// Combines files, directories and archives into one observed state. A recording yields its latest
+/// state.
+pub(crate) fn from_files(paths: &[PathBuf]) -> Result<Loaded, InputError> {
+    let input = Input::read(paths)?;
+    let _stage = progress::stage("Parsing the input");
+    let state = match paths {
+        [path] if Recording::is_recording(&input.text) => {
+            parse_recording(path, &input.text)?.latest()
+        }
+        _ => tsunagu_kubectl::read(&input.text),
     };
-    // The separator adds two lines to each file.
-    let line_counts = texts
-        .iter()
-        .map(|text| text.matches('\n').count() as u32 + 2)
-        .collect();
-    Ok((state, line_counts))
+    Ok(Loaded {
+        state,
+        locations: input.locations,
+        notice: input
+            .notices
+            .iter()
+            .map(|notice| format!("{notice}\n"))
+            .collect(),
+    })
 }

@@ -8,6 +8,8 @@ pub(crate) const DIM: Style = Style::new().effects(Effects::DIMMED);
 pub(crate) const GOOD: Style = colored(AnsiColor::Green);
 /// An error, a risk or a stuck object.
 pub(crate) const BAD: Style = colored(AnsiColor::Red);
+/// A command or YAML that is meant to be copied. A line in this style is never wrapped.
+pub(crate) const VERBATIM: Style = colored(AnsiColor::Cyan);
 
 const fn colored(color: AnsiColor) -> Style {
     Style::new().fg_color(Some(Color::Ansi(color)))

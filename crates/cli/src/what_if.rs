@@ -3,12 +3,14 @@
 use crate::args::{Verb, WhatIf};
 use crate::files::InputError;
 use crate::output::{FAILED, INCONCLUSIVE, Output};
-use crate::source;
 use crate::style::{BAD, BOLD, DIM, GOOD};
+use crate::suggest::{did_you_mean, reference, similar_name, with_hint};
+use crate::{progress, source, wrap};
 use std::fmt::Write;
 use tsunagu_diagnose::{Action, DrainOptions, PodOutcome, RunOutcome, Verdict};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::watch::{Label, namespaces_in_input};
+use tsunagu_kubectl::ObservedState;
 use tsunagu_kubectl::observed::Kind;
 
 /// Runs the command. The exit code reflects the verdict.
@@ -16,11 +18,12 @@ pub(crate) fn what_if(args: &WhatIf) -> Result<Output, InputError> {
     let lang = args.language.lang();
     // Report usage errors before contacting the cluster.
     parse_action(&args.verb, "")?;
-    let mut stderr = String::new();
+    let stderr;
     let (state, default_namespace) = match &args.from {
         Some(file) => {
-            let (state, _) = source::from_files(std::slice::from_ref(file))?;
-            (state, String::new())
+            let loaded = source::from_files(std::slice::from_ref(file))?;
+            stderr = loaded.notice;
+            (loaded.state, String::new())
         }
         None => {
             // Pods in any namespace consume node resources.
@@ -38,13 +41,18 @@ pub(crate) fn what_if(args: &WhatIf) -> Result<Output, InputError> {
         .as_ref()
         .unwrap_or(&default_namespace);
     let action = parse_action(&args.verb, namespace)?;
-    let prediction = tsunagu_diagnose::what_if(&state, &action, lang)
-        .map_err(|error| InputError::new("what-if", format!("{error}\n{stderr}").trim_end()))?;
+    let prediction = progress::during("Simulating", || {
+        tsunagu_diagnose::what_if(&state, &action, lang)
+    });
+    let prediction = prediction.map_err(|error| {
+        let message = with_hint(error, suggest_target(&state, &action));
+        InputError::new("what-if", format!("{message}\n{stderr}").trim_end())
+    })?;
 
-    let stdout = if args.json {
+    let stdout = if args.output.is_json() {
         format!("{:#}\n", serde_json::json!(prediction))
     } else {
-        render(&prediction, args.from.is_some(), lang)
+        wrap::for_stdout(&render(&prediction, args.from.is_some(), lang))
     };
     let code = match prediction.verdict {
         Verdict::Safe => 0,
@@ -56,6 +64,38 @@ pub(crate) fn what_if(args: &WhatIf) -> Result<Output, InputError> {
         stderr,
         code,
     })
+}
+
+/// Suggests what was meant if the target of an action does not exist.
+fn suggest_target(state: &ObservedState, action: &Action) -> Option<String> {
+    let (wanted, namespace, typed) = match action {
+        Action::LoseZone(zone) => {
+            return similar_name(zone, state.nodes.iter().filter_map(|node| node.zone()));
+        }
+        Action::Drain(name, _) | Action::Cordon(name) | Action::LoseNode(name) => {
+            (Kind::Node, "", name)
+        }
+        Action::Delete { namespace, pod } => (Kind::Pod, namespace.as_str(), pod),
+        Action::Scale {
+            namespace,
+            kind,
+            name,
+            ..
+        } => (*kind, namespace.as_str(), name),
+    };
+    let objects = || {
+        state
+            .objects()
+            .filter(|(kind, _)| *kind == wanted)
+            .map(|(_, meta)| meta)
+    };
+    if objects().any(|meta| meta.name == *typed && meta.may_be_in(namespace)) {
+        return None;
+    }
+    did_you_mean(
+        typed,
+        objects().map(|meta| (&*meta.name, reference(wanted, meta, namespace))),
+    )
 }
 
 /// Parses the action. As in kubectl, an object is given as `kind/name` or `kind name`.

@@ -1,65 +1,71 @@
 //! `tsunagu why`: reports what is stuck, whether it will recover, and how to fix it.
 
+mod operands;
+mod text;
+
 use crate::args::Why;
-use crate::files::InputError;
+use crate::files::{InputError, Locations, STDIN};
 use crate::output::{FAILED, Output, to_json};
-use crate::source;
-use crate::style::{BAD, BOLD, DIM, GOOD};
+use crate::suggest::{similar_name, with_hint};
+use crate::{progress, source, wrap};
+use operands::{Operands, not_found};
+use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::io::{self, IsTerminal};
-use std::path::{Path, PathBuf};
 use tsunagu_diagnose::{
-    Diagnostics, LocalizedDiagnostic, Resolution, diagnose_all, diagnose_objects,
+    Diagnostics, Resolution, Selection, Target, diagnose_all, diagnose_selection,
 };
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::reference::explain_hint;
-use tsunagu_i18n::why::{Label, within};
+use tsunagu_kubectl::ObservedState;
 use tsunagu_kubectl::observed::Kind;
-use tsunagu_kubectl::{Lines, ObservedState};
 
 /// Runs the command on the given files or, if there are none, on the cluster.
 pub(crate) fn why(args: &Why) -> Result<Output, InputError> {
     let lang = args.language.lang();
-    let (objects, mut files): (Vec<_>, Vec<_>) = match &args.targets[..] {
-        // Like kubectl, also accept `pod web-0`.
-        [kind, name]
-            if !kind.exists() && kind.components().count() == 1 && is_object(&kind.join(name)) =>
-        {
-            (vec![kind.join(name)], Vec::new())
-        }
-        targets => targets
-            .iter()
-            .cloned()
-            .partition(|target| is_object(target)),
-    };
-    let objects: Vec<&str> = objects
-        .iter()
-        .filter_map(|object| object.to_str())
-        .collect();
+    let mut operands = Operands::parse(args)?;
     let cluster = &args.cluster;
     let cluster_selected = args.all_namespaces
+        || args.selector.is_some()
         || cluster.namespace.is_some()
         || cluster.context.is_some()
         || cluster.kubeconfig.is_some();
     if args.targets.is_empty() && !cluster_selected && !io::stdin().is_terminal() {
-        files.push("-".into());
+        operands.files.push(STDIN.into());
     }
 
-    if files.is_empty() {
-        diagnose_cluster(args, &objects, lang)
+    if operands.files.is_empty() {
+        diagnose_cluster(args, operands.targets, lang)
     } else {
-        diagnose_files(args, &files, &objects, lang)
+        diagnose_files(args, operands, lang)
     }
 }
 
 /// Diagnoses the current state of the cluster.
-fn diagnose_cluster(args: &Why, objects: &[&str], lang: Lang) -> Result<Output, InputError> {
-    let (_, recording) = source::block_on(source::read(&args.cluster, args.all_namespaces))?;
-    let namespace = recording.source().namespace.as_deref();
+fn diagnose_cluster(args: &Why, targets: Vec<Target>, lang: Lang) -> Result<Output, InputError> {
+    // The pods of a node, and the PVC of a PV, can be in any namespace.
+    let is_cluster_scoped = |target: &Target| {
+        matches!(target, Target::Object(resource, _) | Target::Type(resource)
+            if matches!(resource.kind(), Kind::Node | Kind::Pv))
+    };
+    let all_namespaces = args.all_namespaces
+        || (args.cluster.namespace.is_none()
+            && !targets.is_empty()
+            && targets.iter().all(is_cluster_scoped));
+    let (_, recording) = source::block_on(source::read(&args.cluster, all_namespaces))
+        .map_err(|error| mention_file(error, &targets))?;
     let mut stderr = source::forbidden_notice(&recording, lang);
-    // An object may be missing for lack of permissions, so that error includes the notice.
-    let scope = format!("namespace {}\n{stderr}", namespace.unwrap_or_default());
-    let mut diagnoses = diagnose(&recording.latest(), objects, scope.trim_end(), lang)?;
+    let selection = Selection {
+        namespace: recording.source().namespace.clone(),
+        targets,
+    };
+    let namespace = selection.namespace.as_deref();
+    let place = namespace.map_or("the cluster".into(), |name| format!("namespace {name}"));
+    let state = recording.latest();
+    let mut diagnoses = diagnose(&state, &selection, &place, lang).map_err(|mut error| {
+        // The object may be missing for lack of permissions.
+        error.message = format!("{}\n{stderr}", error.message).trim_end().into();
+        error
+    })?;
 
     // If every diagnosis is conclusive, the only useful next steps are those that read logs.
     if stderr.is_empty() && is_conclusive(&diagnoses) {
@@ -68,11 +74,13 @@ fn diagnose_cluster(args: &Why, objects: &[&str], lang: Lang) -> Result<Output, 
             .retain(|step| step.command.starts_with("kubectl logs"));
     }
 
-    let stdout = if diagnoses.items.is_empty() && !args.json {
+    if diagnoses.items.is_empty() {
         let _ = writeln!(stderr, "{}", tsunagu_i18n::watch::empty(namespace, lang));
+    }
+    let stdout = if diagnoses.items.is_empty() && !args.output.is_json() {
         String::new()
     } else {
-        format_output(args, &diagnoses, &[], lang)?
+        format_output(args, &diagnoses, None, lang)?
     };
     Ok(Output {
         stdout,
@@ -81,29 +89,74 @@ fn diagnose_cluster(args: &Why, objects: &[&str], lang: Lang) -> Result<Output, 
     })
 }
 
-/// Diagnoses the combined contents of `files`.
-fn diagnose_files(
-    args: &Why,
-    files: &[PathBuf],
-    objects: &[&str],
-    lang: Lang,
-) -> Result<Output, InputError> {
-    let (state, line_counts) = source::from_files(files)?;
-    let inputs: Vec<_> = files
+/// Explains why the cluster was contacted, in case a bare name was meant to be a file.
+fn mention_file(error: InputError, targets: &[Target]) -> InputError {
+    match targets
         .iter()
-        .map(PathBuf::as_path)
-        .zip(line_counts)
-        .collect();
-    let diagnoses = diagnose(&state, objects, "the input", lang)?;
+        .find(|target| matches!(target, Target::Name(_)))
+    {
+        Some(name) => InputError::new(
+            name.to_string(),
+            format!(
+                "no such file, and it cannot be looked up as a pod: {}",
+                error.message
+            ),
+        ),
+        None => error,
+    }
+}
+
+/// Diagnoses the combined contents of files.
+fn diagnose_files(args: &Why, operands: Operands, lang: Lang) -> Result<Output, InputError> {
+    let loaded = source::from_files(&operands.files)?;
+    let state = &loaded.state;
+    let mut selection = Selection {
+        namespace: args.cluster.namespace.clone(),
+        targets: operands.targets,
+    };
+    let mut place = String::from("the input");
+    if let Some(namespace) = &selection.namespace {
+        let namespaces: BTreeSet<&str> = (state.objects())
+            .map(|(_, meta)| meta.namespace.as_str())
+            .filter(|name| !name.is_empty())
+            .collect();
+        if !namespaces.is_empty() && !namespaces.contains(namespace.as_str()) {
+            let hint = similar_name(namespace, namespaces);
+            let message = with_hint("not found in the input", hint);
+            return Err(InputError::new(format!("namespace {namespace}"), message));
+        }
+        if selection.targets.is_empty() && namespaces.len() > 1 {
+            selection.targets.push(Target::All);
+        }
+        place = format!("namespace {namespace} of the input");
+    }
+
+    let diagnoses = diagnose(state, &selection, &place, lang)?;
     Ok(Output {
-        stdout: format_output(args, &diagnoses, &inputs, lang)?,
-        stderr: String::new(),
+        stdout: format_output(args, &diagnoses, Some(&loaded.locations), lang)?,
+        stderr: loaded.notice,
         code: if diagnoses.items.is_empty() {
             FAILED
         } else {
             0
         },
     })
+}
+
+/// Diagnoses the targets, or everything that is stuck if there are none. `place` describes where
+/// `state` came from, for the error message if a target is not found.
+fn diagnose(
+    state: &ObservedState,
+    selection: &Selection,
+    place: &str,
+    lang: Lang,
+) -> Result<Diagnostics, InputError> {
+    let _stage = progress::stage("Diagnosing");
+    if selection.targets.is_empty() {
+        return Ok(diagnose_all(state, lang));
+    }
+    diagnose_selection(state, selection, lang)
+        .map_err(|target| not_found(target, state, selection.namespace.as_deref(), place))
 }
 
 fn is_conclusive(diagnoses: &Diagnostics) -> bool {
@@ -113,199 +166,15 @@ fn is_conclusive(diagnoses: &Diagnostics) -> bool {
         .all(|diagnosis| diagnosis.resolution != Resolution::Unknown)
 }
 
-/// Formats the result as JSON or as text, depending on `--json`.
 fn format_output(
     args: &Why,
     diagnoses: &Diagnostics,
-    inputs: &[(&Path, u32)],
+    locations: Option<&Locations>,
     lang: Lang,
 ) -> Result<String, InputError> {
-    if args.json {
+    if args.output.is_json() {
         to_json(diagnoses)
     } else {
-        Ok(render(diagnoses, inputs, lang))
-    }
-}
-
-/// Diagnoses `objects`, or everything that is stuck if `objects` is empty. `scope` describes where
-/// `state` came from, for the error message if an object is not found.
-fn diagnose(
-    state: &ObservedState,
-    objects: &[&str],
-    scope: &str,
-    lang: Lang,
-) -> Result<Diagnostics, InputError> {
-    if objects.is_empty() {
-        return Ok(diagnose_all(state, lang));
-    }
-    diagnose_objects(state, objects, lang).map_err(|object| {
-        InputError::new(object, format!("no such pod, PVC or PV found in {scope}"))
-    })
-}
-
-/// Returns whether an argument names an object, such as `pod/web-0`, rather than a file.
-fn is_object(arg: &Path) -> bool {
-    let kind = arg
-        .to_str()
-        .and_then(|arg| arg.split_once('/'))
-        .map(|(kind, _)| kind);
-    // `Kind::from_name` ignores everything after a dot, but `pods.old/web.txt` is a path.
-    kind.is_some_and(|kind| !kind.contains('.') && Kind::from_name(kind) != Kind::Other)
-        && !arg.exists()
-}
-
-/// Formats a line range as `3-4`, or as `get.txt:3-4` if there are several inputs. `inputs` holds
-/// the path and line count of each.
-fn format_location((mut first, mut last): Lines, inputs: &[(&Path, u32)]) -> String {
-    let mut file = String::new();
-    if inputs.len() > 1 {
-        for (path, line_count) in inputs {
-            if first <= *line_count {
-                file = format!("{}:", path.file_name().unwrap_or_default().display());
-                break;
-            }
-            (first, last) = (first - line_count, last - line_count);
-        }
-    }
-    if first == last {
-        format!("{file}{first}")
-    } else {
-        format!("{file}{first}-{last}")
-    }
-}
-
-fn localize(lang: Lang, ja: &'static str, en: &'static str) -> &'static str {
-    if lang == Lang::Ja { ja } else { en }
-}
-
-fn render(diagnoses: &Diagnostics, inputs: &[(&Path, u32)], lang: Lang) -> String {
-    let mut text = String::new();
-    if diagnoses.items.is_empty() {
-        let message = localize(
-            lang,
-            "この入力には診断できる情報がありません。",
-            "The input contains nothing that can be diagnosed.",
-        );
-        let _ = writeln!(text, "{message}");
-        let _ = writeln!(text, "  kubectl describe pod | tsunagu why");
-    }
-    for diagnosis in &diagnoses.items {
-        let spans_namespaces = diagnoses
-            .items
-            .iter()
-            .any(|other| other.namespace != diagnosis.namespace);
-        if spans_namespaces && !diagnosis.namespace.is_empty() {
-            let _ = writeln!(text, "{DIM}namespace {}{DIM:#}", diagnosis.namespace);
-        }
-        render_diagnosis(&mut text, diagnosis, inputs, lang);
-    }
-    if !diagnoses.next_steps.is_empty() {
-        let _ = writeln!(text, "{BOLD}{}{BOLD:#}", Label::NextStep.text(lang));
-        for next_step in &diagnoses.next_steps {
-            let _ = writeln!(text, "  {}", next_step.instruction(lang));
-            let _ = writeln!(text, "    {}", next_step.command);
-        }
-        if !inputs.is_empty() && !is_conclusive(diagnoses) {
-            let hint = localize(
-                lang,
-                "その出力を入力に追加して再実行してください。クラスターに直接問い合わせる場合: tsunagu why -n NAMESPACE",
-                "Add the output to your input and run the diagnosis again, or query the cluster directly: tsunagu why -n NAMESPACE",
-            );
-            let _ = writeln!(text, "{DIM}{hint}{DIM:#}");
-        }
-    }
-    if let Some(rule) = diagnoses.items.iter().find_map(|item| item.rule.as_ref()) {
-        let _ = writeln!(text, "{DIM}{}{DIM:#}", explain_hint(rule, lang));
-    }
-    text
-}
-
-fn render_diagnosis(
-    text: &mut String,
-    diagnosis: &LocalizedDiagnostic,
-    inputs: &[(&Path, u32)],
-    lang: Lang,
-) {
-    let (mark, style) = match diagnosis.resolution {
-        _ if !diagnosis.deletes.is_empty() => ("✗", BAD),
-        Resolution::Never => ("✗", BAD),
-        Resolution::Automatic | Resolution::Healthy => ("✓", GOOD),
-        Resolution::Unknown => ("?", BOLD),
-    };
-    let headline = &diagnosis.headline;
-    let _ = write!(text, "{style}{mark}{style:#} {BOLD}{headline}{BOLD:#}");
-    if let Some(rule) = &diagnosis.rule {
-        let _ = write!(text, "  {DIM}[{rule}]{DIM:#}");
-    }
-    text.push('\n');
-    if !diagnosis.outlook.is_empty() {
-        let _ = writeln!(text, "  {style}{}{style:#}", diagnosis.outlook);
-    }
-
-    for (number, reason) in (1..).zip(&diagnosis.reasons) {
-        let lines: Vec<String> = reason
-            .lines
-            .iter()
-            .map(|lines| format_location(*lines, inputs))
-            .collect();
-        let _ = write!(text, "  {number}. {}", reason.message);
-        if !lines.is_empty() {
-            let prefix = if inputs.len() > 1 {
-                ""
-            } else if matches!(reason.lines[..], [(first, last)] if first == last) {
-                localize(lang, "行 ", "line ")
-            } else {
-                localize(lang, "行 ", "lines ")
-            };
-            let _ = write!(text, " {DIM}({prefix}{}){DIM:#}", lines.join(", "));
-        }
-        text.push('\n');
-    }
-
-    if let Some(confirm) = &diagnosis.confirm {
-        let _ = writeln!(text, "{BOLD}{}{BOLD:#}", Label::Confirm.text(lang));
-        let _ = writeln!(text, "  {}\n    {}", confirm.instruction, confirm.command);
-    }
-    if !diagnosis.fixes.is_empty() {
-        let _ = writeln!(text, "{BOLD}{}{BOLD:#}", Label::Fixes.text(lang));
-    }
-    for fix in &diagnosis.fixes {
-        let mut description = fix.description.clone();
-        if let Some([_, latest]) = fix.recovery_secs {
-            let prefix = localize(lang, "", "resolves ");
-            let _ = write!(
-                description,
-                " {DIM}({prefix}{}){DIM:#}",
-                within(latest, lang)
-            );
-        }
-        let label = Label::Risk.text(lang);
-        let _ = match &fix.risk {
-            Some(risk) if fix.leads_with_risk() => {
-                writeln!(text, "  - {BAD}{label}:{BAD:#} {risk}\n    {description}")
-            }
-            Some(risk) => writeln!(text, "  - {description}\n    {BAD}{label}:{BAD:#} {risk}"),
-            None => writeln!(text, "  - {description}"),
-        };
-        let blocks = fix.commands.iter().chain(&fix.yaml);
-        for line in blocks.flat_map(|block| block.lines()) {
-            let _ = writeln!(text, "      {line}");
-        }
-    }
-    text.push('\n');
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn line_numbers_are_relative_to_their_file() {
-        let inputs = [(Path::new("a/pod.txt"), 60), (Path::new("get.txt"), 18)];
-        assert_eq!(
-            [(58, 58), (63, 64)].map(|lines| format_location(lines, &inputs)),
-            ["pod.txt:58", "get.txt:3-4"]
-        );
-        assert_eq!(format_location((58, 58), &inputs[..1]), "58");
+        Ok(wrap::for_stdout(&text::render(diagnoses, locations, lang)))
     }
 }

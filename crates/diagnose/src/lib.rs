@@ -23,6 +23,7 @@ mod explain;
 mod fix;
 mod hypothesis;
 mod report;
+mod selection;
 mod shell;
 mod simulation;
 mod text;
@@ -39,8 +40,9 @@ pub use diagnostic::{
 };
 pub use report::{
     Frame, NameStyle, NodeOverview, NodePicture, NodeState, Picture, Pictures, PodPicture,
-    PodState, VolumeOverview, diagnose_all, diagnose_objects, minimize, overview, pictures,
-    storage_diagnostics,
+    PodState, VolumeOverview, diagnose_all, diagnose_objects, diagnose_selection, minimize,
+    overview, pictures, storage_diagnostics,
 };
+pub use selection::{LabelSelector, ResourceType, Selection, Target};
 pub use simulation::Resolution;
 pub use what_if::{Action, DrainOptions, PodOutcome, RunOutcome, Verdict, WhatIf, what_if};

@@ -8,7 +8,7 @@ mod picture;
 mod share;
 mod unapplied;
 
-pub use localized::{diagnose_all, diagnose_objects, storage_diagnostics};
+pub use localized::{diagnose_all, diagnose_objects, diagnose_selection, storage_diagnostics};
 pub use overview::{NodeOverview, VolumeOverview, overview};
 pub use picture::{
     Frame, NodePicture, NodeState, Picture, Pictures, PodPicture, PodState, pictures,

@@ -6,6 +6,8 @@ mod healthy;
 mod inconclusive;
 pub(crate) mod known_errors;
 mod rejected;
+mod scope;
+pub(crate) mod selected;
 mod unknown_error;
 
 use crate::diagnostic::{Cause, Diagnostic};
@@ -40,22 +42,10 @@ pub(crate) fn diagnostics(observed: &ObservedState) -> Vec<Diagnostic> {
         .iter()
         .filter(|pod| evidence.is_blocked(Subject::Pod(pod)))
         .count();
-    if count > MAX_DIAGNOSTICS {
-        let summary = localized!(
-            "ブロックされている Pod が {count} 個あります。最初の {MAX_DIAGNOSTICS} 個だけを診断しました。",
-            "{count} pods are blocked. Only the first {MAX_DIAGNOSTICS} were diagnosed."
-        );
-        let outlook = localized!(
-            "ほかの Pod を診断するには、名前を指定してください。",
-            "To diagnose another pod, specify its name."
-        );
-        diagnostics.push(
-            Diagnostic::new("pods".into(), Resolution::Unknown, Cause::Unknown, summary)
-                .with_outlook(outlook),
-        );
-    }
+    diagnostics.extend(report_limit(count));
 
-    diagnostics.extend(rejected::diagnose_failed_creations(&evidence).take(MAX_DIAGNOSTICS));
+    diagnostics
+        .extend(rejected::diagnose_failed_creations(&evidence, |_| true).take(MAX_DIAGNOSTICS));
     diagnostics.extend(inconclusive::diagnose_unexplained(&evidence, &diagnostics));
     let separate = known_errors::explain(&evidence, &finding::find(&evidence), &mut diagnostics);
     diagnostics.extend(separate);
@@ -86,43 +76,20 @@ pub(crate) fn storage_diagnostics(observed: &ObservedState) -> Vec<Diagnostic> {
     diagnostics
 }
 
-/// Diagnoses one object, such as `pod/web-0`. Returns `None` if it is not in the input.
-pub(crate) fn diagnose_object(observed: &ObservedState, object: &str) -> Option<Diagnostic> {
-    let subject = Subject::find(observed, "", object)?;
-    let evidence = Evidence::new(observed);
-    let diagnostic =
-        diagnose(&evidence, subject).unwrap_or_else(|| diagnose_unblocked(&evidence, subject));
-    Some(with_known_error(
-        &evidence,
-        with_namespace(subject.meta(), diagnostic),
-    ))
-}
-
-/// Adds the known error to the diagnostic of one object that it would get among all diagnostics.
-fn with_known_error(evidence: &Evidence<'_>, diagnostic: Diagnostic) -> Diagnostic {
-    let findings = finding::find(evidence);
-    if findings.is_empty() {
-        return diagnostic;
-    }
-    let key = (diagnostic.object.clone(), diagnostic.namespace.clone());
-    let is_same_object = |other: &Diagnostic| {
-        other.object == key.0 && (other.namespace.is_empty() || other.namespace == key.1)
-    };
-    // An error in a log is attributed to this object only if it cannot be about another one.
-    let mut diagnostics =
-        diagnose_blocked(evidence, evidence.observed.pods.iter(), MAX_DIAGNOSTICS);
-    diagnostics.retain(|other| !is_same_object(other));
-    let is_healthy = diagnostic.resolution == Resolution::Healthy;
-    if is_healthy {
-        let separate = known_errors::explain(evidence, &findings, &mut diagnostics);
-        return separate
-            .into_iter()
-            .find(is_same_object)
-            .unwrap_or(diagnostic);
-    }
-    diagnostics.insert(0, diagnostic);
-    known_errors::explain(evidence, &findings, &mut diagnostics);
-    diagnostics.swap_remove(0)
+/// Returns a notice if `count` blocked pods are more than can be diagnosed.
+fn report_limit(count: usize) -> Option<Diagnostic> {
+    (count > MAX_DIAGNOSTICS).then(|| {
+        let summary = localized!(
+            "ブロックされている Pod が {count} 個あります。最初の {MAX_DIAGNOSTICS} 個だけを診断しました。",
+            "{count} pods are blocked. Only the first {MAX_DIAGNOSTICS} were diagnosed."
+        );
+        let outlook = localized!(
+            "ほかの Pod を診断するには、名前を指定してください。",
+            "To diagnose another pod, specify its name."
+        );
+        Diagnostic::new("pods".into(), Resolution::Unknown, Cause::Unknown, summary)
+            .with_outlook(outlook)
+    })
 }
 
 /// Reports on an object that is not blocked: a problem with its storage, an inconclusive state, or

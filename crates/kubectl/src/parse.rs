@@ -7,11 +7,13 @@ mod event;
 mod field;
 mod free_text;
 mod manifest;
+mod pod_logs;
 mod reader;
 mod resource;
 mod table;
 pub(crate) mod unapplied;
 
 pub use command::KubectlArgs;
+pub use pod_logs::log_markers;
 pub use reader::read;
 pub use resource::Resource;

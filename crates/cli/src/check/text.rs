@@ -2,7 +2,9 @@
 
 use super::input::Sources;
 use crate::style::{BAD, BOLD, DIM};
+use crate::wrap;
 use annotate_snippets::{Annotation, AnnotationKind, Group, Level, Renderer, Snippet};
+use console::Term;
 use std::fmt::Write;
 use std::ops::Range;
 use tsunagu_diagnose::{Certainty, CheckReport, Finding, Location, NotChecked};
@@ -11,6 +13,8 @@ use tsunagu_i18n::check::{self as messages, Label};
 
 /// The maximum number of objects that are listed for one reason why they were not checked.
 const MAX_LISTED_OBJECTS: usize = 5;
+/// The columns that the gutter and the label of a note take, with line numbers of up to four digits.
+const NOTE_INDENT: usize = 15;
 
 /// Renders the findings, what was not checked, the assumptions and a summary.
 pub(super) fn render(
@@ -19,18 +23,19 @@ pub(super) fn render(
     is_assumed_cluster: bool,
     lang: Lang,
 ) -> String {
-    let mut text = String::new();
+    let mut findings = String::new();
     for (index, finding) in report.findings.iter().enumerate() {
         // Workloads that compete for a volume share their fix.
         let is_repeated = index > 0
             && !finding.fixes.is_empty()
             && report.findings[index - 1].fixes == finding.fixes;
         let _ = writeln!(
-            text,
+            findings,
             "{}\n",
             render_finding(finding, is_repeated, sources, lang)
         );
     }
+    let mut text = String::new();
     if !report.not_checked.is_empty() {
         let _ = writeln!(text, "{BOLD}{}{BOLD:#}", Label::NotChecked.text(lang));
         render_not_checked(&mut text, &report.not_checked);
@@ -53,7 +58,13 @@ pub(super) fn render(
         BAD.bold()
     };
     let _ = writeln!(text, "{style}{summary}{style:#}");
-    text
+    findings + &wrap::for_stdout(&text)
+}
+
+/// Wraps a message that is printed after a label such as `= note:`.
+fn wrap_note(note: &str) -> String {
+    let width = wrap::width_of(&Term::stdout());
+    wrap::wrap(note, width.map(|width| width - NOTE_INDENT))
 }
 
 fn render_finding(
@@ -91,7 +102,11 @@ fn render_finding(
     notes.extend(finding.note.clone());
     let diagnostic = Group::with_title(title)
         .elements(primary.into_iter().chain(related))
-        .elements(notes.into_iter().map(|note| Level::NOTE.message(note)));
+        .elements(
+            notes
+                .into_iter()
+                .map(|note| Level::NOTE.message(wrap_note(&note))),
+        );
     if has_same_fixes {
         return Renderer::styled()
             .render(&[diagnostic.element(Level::HELP.message(Label::SameFix.text(lang)))]);
@@ -100,10 +115,10 @@ fn render_finding(
     let fixes = finding.fixes.iter().map(|fix| {
         let cost = Level::NOTE
             .with_name(Label::Cost.text(lang))
-            .message(fix.caveats(lang));
+            .message(wrap_note(&fix.caveats(lang)));
         let yaml = Level::NOTE.no_name().message(fix.yaml(lang));
         Level::HELP
-            .secondary_title(&fix.description)
+            .secondary_title(wrap_note(&fix.description))
             .elements([cost, yaml])
     });
     Renderer::styled().render(&Vec::from_iter(std::iter::once(diagnostic).chain(fixes)))

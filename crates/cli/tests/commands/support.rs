@@ -11,6 +11,7 @@ pub(crate) fn cli(args: &[&str]) -> Command {
         .args(args)
         .current_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../.."));
     for name in [
+        "COLUMNS",
         "NO_COLOR",
         "CLICOLOR",
         "CLICOLOR_FORCE",

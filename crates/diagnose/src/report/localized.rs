@@ -3,6 +3,7 @@
 use super::next_step::next_steps;
 use super::unapplied;
 use crate::diagnostic::{Diagnostic, Diagnostics, LocalizedDiagnostic, LocalizedNextStep};
+use crate::selection::{ResourceType, Selection, Target};
 use crate::shell::with_cluster_options;
 use crate::triage;
 use tsunagu_i18n::Lang;
@@ -17,21 +18,45 @@ pub fn diagnose_all(observed: &ObservedState, lang: Lang) -> Diagnostics {
     diagnostics
 }
 
-/// Diagnoses the given objects, such as `pod/web-0`, `pvc/data` or `pv/old`, whether or not they
-/// are blocked.
+/// Diagnoses the selected objects, whether or not they are blocked. A workload, a node, a type or a
+/// label selector yields the problems of its pods, or one diagnostic that says that there are none.
+///
+/// # Errors
+/// Returns the first target that matches nothing in the input.
+pub fn diagnose_selection<'t>(
+    observed: &ObservedState,
+    selection: &'t Selection,
+    lang: Lang,
+) -> Result<Diagnostics, &'t Target> {
+    let diagnostics = triage::selected::diagnostics(observed, selection)?;
+    Ok(Diagnostics::new(&diagnostics, observed, lang))
+}
+
+/// Calls [`diagnose_selection`] for objects in any namespace that are written as in diagnostics:
+/// `pod/web-0`, `deployment/web`, or `pod/?` for a pod that the input does not name.
 ///
 /// # Errors
 /// Returns the first object that is not in the input.
-pub fn diagnose_objects<'o>(
+pub fn diagnose_objects(
     observed: &ObservedState,
-    objects: &[&'o str],
+    objects: &[&str],
     lang: Lang,
-) -> Result<Diagnostics, &'o str> {
-    let diagnostics: Result<Vec<_>, _> = objects
+) -> Result<Diagnostics, Target> {
+    let parse = |object: &str| {
+        let (resource, name) = object.trim_end_matches('?').split_once('/')?;
+        Some(Target::Object(
+            ResourceType::from_name(resource)?,
+            name.into(),
+        ))
+    };
+    let targets = objects
         .iter()
-        .map(|object| triage::diagnose_object(observed, object).ok_or(*object))
-        .collect();
-    Ok(Diagnostics::new(&diagnostics?, observed, lang))
+        .map(|&object| parse(object).unwrap_or_else(|| Target::Name(object.into())));
+    let selection = Selection {
+        namespace: None,
+        targets: targets.collect(),
+    };
+    diagnose_selection(observed, &selection, lang).map_err(Target::clone)
 }
 
 /// Diagnoses every blocked PVC, PV and pod with a PVC. Problems that will not recover without

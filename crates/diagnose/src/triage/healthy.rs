@@ -46,9 +46,15 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
     diagnostics.extend(unrecognized_pods.take(MAX_DIAGNOSTICS).map(report_pod));
     diagnostics.extend(report_claims_without_status(evidence));
 
+    qualify(evidence, &mut diagnostics);
+    diagnostics
+}
+
+/// Adds to reports of health what the input leaves open.
+pub(super) fn qualify(evidence: &Evidence<'_>, diagnostics: &mut [Diagnostic]) {
     // Suggest checking the nodes and PVs if the input omits them. A pod stays Running for a while
     // after its node fails, and a PVC stays Bound after the deletion of its PV is requested.
-    if let [diagnostic] = &mut diagnostics[..]
+    if let [diagnostic] = diagnostics
         && diagnostic.resolution == Resolution::Healthy
         && !is_input_complete(evidence)
     {
@@ -61,7 +67,7 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
         ));
     }
 
-    if observed.has_incomplete_document {
+    if evidence.observed.has_incomplete_document {
         let healthy = diagnostics
             .iter_mut()
             .filter(|diagnostic| diagnostic.resolution == Resolution::Healthy);
@@ -74,7 +80,6 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
             );
         }
     }
-    diagnostics
 }
 
 /// Returns whether a PVC is known to be Bound only from its PV. That is not reliable, because a PV

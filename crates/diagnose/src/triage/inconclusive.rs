@@ -12,7 +12,7 @@ use std::collections::HashSet;
 use tsunagu_kubectl::Lines;
 use tsunagu_kubectl::message::MessageKind;
 use tsunagu_kubectl::observed::{
-    Attachment, Claim, Event, Kind, Meta, Object, Observation, Pod, PodStatus, Volume,
+    Attachment, Claim, Event, Kind, Meta, Object, Observation, Owner, Pod, PodStatus, Volume,
     VolumeStatus, Workload, lines, text,
 };
 use tsunagu_model::volume::ReclaimPolicy;
@@ -62,14 +62,18 @@ pub(super) fn diagnose_unexplained(
             .filter_map(|attachment| diagnose_attachment(evidence, attachment));
         unexplained.extend(attachments.take(MAX_DIAGNOSTICS));
     }
-    let workloads = diagnose_workloads(evidence, diagnostics.iter().chain(&unexplained));
-    unexplained.extend(workloads);
+    let workloads = evidence
+        .workloads
+        .iter()
+        .map(|((kind, ..), workload)| (*kind, *workload));
+    let short = diagnose_workloads(evidence, workloads, diagnostics.iter().chain(&unexplained));
+    unexplained.extend(short);
     unexplained
 }
 
 /// Returns whether a pod has terminated and can be ignored. A terminated StatefulSet pod is never
 /// ignored, because its replacement cannot be created until it is deleted.
-fn is_ignorable(evidence: &Evidence<'_>, pod: &Pod) -> bool {
+pub(super) fn is_ignorable(evidence: &Evidence<'_>, pod: &Pod) -> bool {
     // `kubectl get pods` also shows Completed or Error for a pod whose container is about to
     // restart, so those statuses alone do not prove that the pod has terminated.
     let ambiguous = pod.terminal.is_none()
@@ -85,11 +89,12 @@ fn is_ignorable(evidence: &Evidence<'_>, pod: &Pod) -> bool {
     !matches!(workload, Some((Kind::StatefulSet, _)))
 }
 
-/// Diagnoses the workloads that lack ready replicas, except those with a pod that is blocked or
-/// already has a diagnostic.
-fn diagnose_workloads<'a>(
+/// Diagnoses those of `workloads` that lack pods or ready replicas, except those with a pod that is
+/// blocked or already has a diagnostic.
+pub(super) fn diagnose_workloads<'a>(
     evidence: &Evidence<'a>,
-    diagnostics: impl Iterator<Item = &'a Diagnostic>,
+    workloads: impl Iterator<Item = (Kind, &'a Workload)>,
+    diagnostics: impl IntoIterator<Item = &'a Diagnostic>,
 ) -> Vec<Diagnostic> {
     let observed = evidence.observed;
     let blocked_pods = observed
@@ -97,29 +102,41 @@ fn diagnose_workloads<'a>(
         .iter()
         .filter(|pod| evidence.is_blocked(Subject::Pod(pod)))
         .map(|pod| (&pod.meta.namespace, Kind::Pod.format_object(&pod.meta.name)));
-    let diagnosed =
-        diagnostics.map(|diagnostic| (&diagnostic.namespace, diagnostic.object.clone()));
+    let diagnosed = diagnostics
+        .into_iter()
+        .map(|diagnostic| (&diagnostic.namespace, diagnostic.object.clone()));
     let mut explained = HashSet::new();
     for (namespace, object) in blocked_pods.chain(diagnosed) {
         if let Some((kind, name)) = workload_of(observed, namespace, &object) {
             explained.insert((kind, namespace.clone(), name.clone()));
             explained.insert((kind, String::new(), name));
         }
+        // A diagnostic may also be about a controller itself, or about a pod of another kind of
+        // controller.
+        let pod = object
+            .strip_prefix("pod/")
+            .and_then(|name| observed.pods.get(namespace, name));
+        let owner = match pod {
+            Some(pod) => pod.owner.value().cloned().flatten(),
+            None => Owner::parse(&object),
+        };
+        explained.extend(owner.map(|owner| (owner.kind, namespace.clone(), owner.name)));
     }
 
-    evidence
-        .workloads
-        .iter()
-        .filter(|((kind, namespace, name), _)| {
-            !explained.contains(&(*kind, namespace.to_string(), name.to_string()))
+    workloads
+        .filter(|(kind, Workload { meta, .. })| {
+            !explained.contains(&(*kind, meta.namespace.clone(), meta.name.clone()))
         })
-        .filter_map(|((kind, ..), workload)| diagnose_workload(*kind, workload))
+        .filter_map(|(kind, workload)| diagnose_workload(kind, workload))
         .take(MAX_DIAGNOSTICS)
         .collect()
 }
 
 /// Diagnoses an attach that has failed or is overdue, although no blocked pod is in the input.
-fn diagnose_attachment(evidence: &Evidence<'_>, attachment: &Attachment) -> Option<Diagnostic> {
+pub(super) fn diagnose_attachment(
+    evidence: &Evidence<'_>,
+    attachment: &Attachment,
+) -> Option<Diagnostic> {
     let volume = text(&attachment.volume)?;
     let node = text(&attachment.node)?;
     let in_scope =
@@ -265,6 +282,24 @@ pub(super) fn diagnose_volume(volume: &Volume) -> Option<Diagnostic> {
 /// Diagnoses a workload that has fewer ready replicas than desired.
 fn diagnose_workload(kind: Kind, workload: &Workload) -> Option<Diagnostic> {
     let object = kind.format_object(&workload.meta.name);
+    // These two have no replica count.
+    if matches!(kind, Kind::DaemonSet | Kind::Job) {
+        return workload.lacks_pods.then(|| {
+            inconclusive(
+                kind,
+                &workload.meta,
+                localized!(
+                    "{object} の Pod が足りません。",
+                    "{object} has fewer pods than desired."
+                ),
+                localized!(
+                    "まだ作成されていない Pod があります。",
+                    "Its status shows that some pods have not been created."
+                ),
+                (workload.meta.line, workload.meta.line),
+            )
+        });
+    }
     let desired = workload.replicas;
     let ready = workload.ready_replicas.as_ref()?.value;
     (ready < desired).then(|| {
@@ -329,7 +364,7 @@ fn diagnose_volume_warning<T: Object>(evidence: &Evidence<'_>, object: &T) -> Op
     Some(diagnostic)
 }
 
-fn report_missing_status(kind: Kind, meta: &Meta) -> Diagnostic {
+pub(super) fn report_missing_status(kind: Kind, meta: &Meta) -> Diagnostic {
     let object = kind.format_object(&meta.name);
     inconclusive(
         kind,
@@ -347,7 +382,7 @@ fn report_missing_status(kind: Kind, meta: &Meta) -> Diagnostic {
 }
 
 /// Creates a diagnostic with an unknown resolution, whose next step is `kubectl describe`.
-fn inconclusive(
+pub(super) fn inconclusive(
     kind: Kind,
     meta: &Meta,
     summary: Text,

@@ -31,7 +31,7 @@ pub(super) fn explain(
             Placement::Explains(index) => set_root_cause(&mut diagnostics[index], finding),
             Placement::Confirms(index) => cite(&mut diagnostics[index], finding),
             Placement::Separate if separate.len() < MAX_DIAGNOSTICS => {
-                separate.push(report(finding))
+                separate.push(report(evidence, finding))
             }
             Placement::Separate | Placement::Covered => {}
         }
@@ -40,7 +40,11 @@ pub(super) fn explain(
 }
 
 /// Returns a diagnostic for a finding alone.
-fn report(finding: &Finding<'_>) -> Diagnostic {
+fn report(evidence: &Evidence<'_>, finding: &Finding<'_>) -> Diagnostic {
+    // A dump has logs that may be days old. If an error still applied, it would block some object.
+    let mut finding = finding.clone();
+    finding.may_be_history |=
+        evidence.observed.all_events_complete && finding.is_from_ready_pod(evidence);
     let mut diagnostic = Diagnostic::new(
         finding.object(),
         Resolution::Unknown,
@@ -48,7 +52,7 @@ fn report(finding: &Finding<'_>) -> Diagnostic {
         Text::default(),
     );
     diagnostic.namespace = finding.namespace.into();
-    set_root_cause(&mut diagnostic, finding);
+    set_root_cause(&mut diagnostic, &finding);
     diagnostic
 }
 

@@ -64,9 +64,11 @@ pub(super) fn diagnose_resize(evidence: &Evidence<'_>, claim: &Claim) -> Option<
     Some(diagnostic)
 }
 
-/// Diagnoses the objects that controllers failed to create.
-pub(super) fn diagnose_failed_creations(
-    evidence: &Evidence<'_>,
+/// Diagnoses the objects that controllers failed to create. `is_selected` takes the kind, name and
+/// namespace of a controller.
+pub(super) fn diagnose_failed_creations<'s>(
+    evidence: &Evidence<'s>,
+    is_selected: impl Fn((Kind, &'s str, &'s str)) -> bool,
 ) -> impl Iterator<Item = Diagnostic> {
     let controllers = [
         Kind::StatefulSet,
@@ -84,7 +86,7 @@ pub(super) fn diagnose_failed_creations(
     let objects = evidence
         .events
         .iter()
-        .filter(move |((kind, ..), _)| controllers.contains(kind));
+        .filter(move |(object, _)| controllers.contains(&object.0) && is_selected(**object));
     objects.filter_map(move |(_, events)| {
         let is_failure = |event: &&Event| event.message.kind == MessageKind::CreateFailed;
         let latest = newest(events.iter().copied().filter(is_creation)).filter(is_failure)?;

@@ -168,6 +168,31 @@ impl ObservedState {
         }
     }
 
+    /// Returns the workloads of all kinds, including those that are known only from a table row.
+    pub fn all_workloads(&self) -> impl Iterator<Item = (Kind, &Workload)> {
+        let rows = self.workload_rows.iter().map(|(kind, row)| (*kind, row));
+        Kind::WORKLOADS
+            .into_iter()
+            .flat_map(|kind| {
+                self.workloads(kind)
+                    .iter()
+                    .map(move |workload| (kind, workload))
+            })
+            .chain(rows)
+    }
+
+    /// Returns the kind and metadata of every pod, PVC, PV, node and workload.
+    pub fn objects(&self) -> impl Iterator<Item = (Kind, &Meta)> {
+        let pods = self.pods.iter().map(|pod| (Kind::Pod, &pod.meta));
+        pods.chain(
+            self.all_workloads()
+                .map(|(kind, workload)| (kind, &workload.meta)),
+        )
+        .chain(self.claims.iter().map(|claim| (Kind::Pvc, &claim.meta)))
+        .chain(self.volumes.iter().map(|volume| (Kind::Pv, &volume.meta)))
+        .chain(self.nodes.iter().map(|node| (Kind::Node, &node.meta)))
+    }
+
     /// The mutable form of [`Self::workloads`].
     pub fn workloads_mut(&mut self, kind: Kind) -> &mut Table<Workload> {
         match kind {

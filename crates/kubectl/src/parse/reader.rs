@@ -5,7 +5,7 @@ use super::command::KubectlArgs;
 use super::describe::{self, Entry};
 use super::event::{self, implied_kind};
 use super::table::{self, Header, Row};
-use super::{free_text, manifest, unapplied};
+use super::{free_text, manifest, pod_logs, unapplied};
 use crate::etcdctl::output::starts_output;
 use crate::message::{Fault, Message, MessageKind};
 use crate::observed::{Event, Fact, FreeText, Kind, ObservedState, TIMESTAMP_UNCERTAINTY_SECS};
@@ -120,6 +120,8 @@ impl<'t> Reader<'t> {
             let text: &'t str = &line.text;
             if text.is_empty() {
                 self.position += 1;
+            } else if let Some(pod) = pod_logs::parse_start(text) {
+                self.read_pod_logs(pod);
             } else if let Some(command) = command(text) {
                 self.read_command(command);
                 self.position += 1;
@@ -187,10 +189,36 @@ impl<'t> Reader<'t> {
         } else if document.is_list() && !self.filtered {
             // Only a complete, unfiltered List proves that no other objects of its kinds exist.
             kinds.extend(&self.requested_kinds);
-            self.observed.request_known |= !self.requested_kinds.is_empty();
+            // A typed list, as in a cluster-info dump, shows what was requested even if it is empty.
+            let item_kind = document.item_kind().map(Kind::from_name);
+            kinds.extend(item_kind.filter(|kind| !kinds.contains(kind)));
+            self.observed.request_known |= !self.requested_kinds.is_empty() || item_kind.is_some();
             self.observed.all_events_complete |= kinds.contains(&Kind::Event);
             self.observed.listed.retain(|kind| !kinds.contains(kind));
             self.observed.listed.extend(kinds);
+        }
+    }
+
+    /// Reads the logs of one container in a dump. Whatever they contain, they are only free text.
+    fn read_pod_logs(&mut self, (namespace, name): (&str, &str)) {
+        let source = FreeText {
+            kind: Kind::Pod,
+            namespace: namespace.into(),
+            name: name.into(),
+            ..FreeText::default()
+        };
+        self.position += 1;
+        while let Some(line) = self.lines.get(self.position)
+            && pod_logs::parse_start(&line.text).is_none()
+        {
+            self.position += 1;
+            if !line.text.is_empty() && !line.text.starts_with(pod_logs::END) {
+                free_text::add_line(&mut self.observed.free_text, line, &source);
+            }
+            // The marker follows on the same line if the log does not end with a line break.
+            if line.text.contains(pod_logs::END) {
+                break;
+            }
         }
     }
 
@@ -479,6 +507,7 @@ impl<'t> Reader<'t> {
                     || self.is_at_document()
                     || Header::parse(text).is_some()
                     || starts_description(line)
+                    || pod_logs::parse_start(text).is_some()
                     || is_shell_command(text))
             {
                 break;

@@ -53,6 +53,12 @@ impl<'t> Document<'t> {
             .is_some_and(|kind| kind.ends_with("List"))
     }
 
+    /// The kind of the items of a typed list: `Pod` for a `PodList`.
+    pub(crate) fn item_kind(&self) -> Option<&str> {
+        let kind = self.root.text_at(&["kind"])?.strip_suffix("List")?;
+        (!kind.is_empty()).then_some(kind)
+    }
+
     /// Whether the document is cut off, or had to be salvaged after a syntax error.
     pub(crate) fn is_truncated(&self) -> bool {
         self.truncated

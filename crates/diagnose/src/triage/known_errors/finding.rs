@@ -10,6 +10,7 @@ use tsunagu_kubectl::observed::{Event, FreeText, Kind, Observation, Pod, PodStat
 const MAX_LOOKAHEAD_ENTRIES: usize = 1000;
 
 /// A known error, and the object whose events, status or logs report it.
+#[derive(Clone)]
 pub(crate) struct Finding<'s> {
     pub(crate) error: KnownError,
     pub(crate) scope: Scope,
@@ -175,8 +176,7 @@ impl<'s> Finding<'s> {
         };
         // A driver stays Ready while its calls fail, but an application usually does not.
         let is_own_error = scope != Scope::Operation || operation == Operation::StartDriver;
-        finding.may_be_history = is_own_error
-            && matches!(finding.subject(evidence), Some(Subject::Pod(pod)) if pod.is_ready());
+        finding.may_be_history = is_own_error && finding.is_from_ready_pod(evidence);
         finding
     }
 
@@ -195,6 +195,10 @@ impl<'s> Finding<'s> {
             }
         };
         kind.format_object("")
+    }
+
+    pub(super) fn is_from_ready_pod(&self, evidence: &Evidence<'_>) -> bool {
+        matches!(self.subject(evidence), Some(Subject::Pod(pod)) if pod.is_ready())
     }
 
     fn subject<'e>(&self, evidence: &Evidence<'e>) -> Option<Subject<'e>> {

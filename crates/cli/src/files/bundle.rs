@@ -1,0 +1,313 @@
+//! Reads the files of a directory or a tar archive, such as a support bundle, into memory. Nothing
+//! is written to disk, and links are not followed.
+
+use super::{
+    Input, InputError, MAX_EXPANDED_BYTES, MAX_STREAM_BYTES, Part, decode, gunzip_if_needed,
+    too_large,
+};
+use std::fs::File;
+use std::io::{self, BufReader, Read};
+use std::path::{Component, Path};
+use tsunagu_kubectl::parse::log_markers;
+use walkdir::{DirEntry, WalkDir};
+
+/// The most files and directories that a bundle may have.
+const MAX_ENTRIES: usize = 200_000;
+/// How much of the end of each log file is read, in bytes.
+const LOG_TAIL_BYTES: usize = 256 << 10;
+/// The most lines that the files of a bundle may have together. Each takes memory, even if empty.
+const MAX_LINES: usize = 20_000_000;
+
+/// The files that have been read from one directory or archive.
+#[derive(Default)]
+pub(super) struct Bundle {
+    files: Vec<Member>,
+    entries: usize,
+    bytes: u64,
+    lines: usize,
+    /// How many files were skipped because they are not text, or not of a type that is read.
+    skipped: usize,
+}
+
+struct Member {
+    /// The path inside the bundle, with `/` as the separator.
+    name: String,
+    text: String,
+    /// How many lines were dropped from the start.
+    dropped_lines: u32,
+}
+
+/// What the name of a file says about its contents.
+#[derive(PartialEq, Eq)]
+enum Content {
+    Objects,
+    Log,
+    Text,
+}
+
+impl Bundle {
+    /// Reads a directory recursively, except for hidden files.
+    pub(super) fn from_directory(root: &Path) -> Result<Bundle, InputError> {
+        let error_in =
+            |path: &Path, error: io::Error| InputError::new(path.display().to_string(), error);
+        let is_visible = |entry: &DirEntry| {
+            entry.depth() == 0 || !entry.file_name().as_encoded_bytes().starts_with(b".")
+        };
+        let mut bundle = Bundle::default();
+        for entry in WalkDir::new(root).into_iter().filter_entry(is_visible) {
+            let entry = entry.map_err(|error| error_in(root, error.into()))?;
+            bundle
+                .count_entry()
+                .map_err(|error| error_in(root, error))?;
+            let path = entry.path();
+            if entry.file_type().is_file() {
+                File::open(path)
+                    .and_then(|file| bundle.add(path.strip_prefix(root).unwrap_or(path), file))
+                    .map_err(|error| error_in(path, error))?;
+            } else if !entry.file_type().is_dir() {
+                bundle.skipped += 1;
+            }
+        }
+        Ok(bundle)
+    }
+
+    /// Reads an uncompressed tar archive.
+    pub(super) fn from_tar(reader: impl Read) -> io::Result<Bundle> {
+        let mut bundle = Bundle::default();
+        let mut archive = tar::Archive::new(reader.take(MAX_STREAM_BYTES));
+        let result = archive.entries()?.try_for_each(|entry| {
+            let entry = entry?;
+            bundle.count_entry()?;
+            let path = entry.path()?.into_owned();
+            let (entry_type, size) = (entry.header().entry_type(), entry.size());
+            if entry_type.is_file() {
+                let mut entry = entry.take(size);
+                bundle.add(&path, &mut entry)?;
+                // The tar crate does not report an archive that ends in the middle of a file.
+                io::copy(&mut entry, &mut io::sink())?;
+                if entry.limit() > 0 {
+                    return Err(io::Error::other("the archive is truncated"));
+                }
+            } else if !entry_type.is_dir() {
+                bundle.skipped += 1;
+            }
+            Ok(())
+        });
+        // Reading to the end also verifies the checksum of gzip.
+        let mut rest = archive.into_inner();
+        let result = result.and_then(|()| io::copy(&mut rest, &mut io::sink()));
+        if rest.limit() == 0 {
+            return Err(too_large(format!("{} MiB", MAX_STREAM_BYTES >> 20)));
+        }
+        result.map(|_| bundle)
+    }
+
+    fn count_entry(&mut self) -> io::Result<()> {
+        self.entries += 1;
+        if self.entries > MAX_ENTRIES {
+            return Err(too_large(format!("{MAX_ENTRIES} files")));
+        }
+        Ok(())
+    }
+
+    /// Reads a file, unless it is of no use for a diagnosis.
+    fn add(&mut self, path: &Path, reader: impl Read) -> io::Result<()> {
+        let names = path.components().filter_map(|component| match component {
+            Component::Normal(name) => Some(name.to_string_lossy().replace(char::is_control, "?")),
+            _ => None,
+        });
+        let name = names.collect::<Vec<_>>().join("/");
+        let Some(content) = content_of(&name) else {
+            self.skipped += 1;
+            return Ok(());
+        };
+        let (reader, _) = gunzip_if_needed(BufReader::new(reader))?;
+        let (bytes, dropped_lines) = if content == Content::Log {
+            read_tail(reader)?
+        } else {
+            (read_limited(reader, MAX_EXPANDED_BYTES - self.bytes)?, 0)
+        };
+
+        let text = decode(bytes);
+        let has_objects = || text.contains("kind:") || text.contains("\"kind\"");
+        if text.contains('\0') || (content == Content::Objects && !has_objects()) {
+            self.skipped += 1;
+            return Ok(());
+        }
+        self.bytes += text.len() as u64;
+        self.lines += count_line_breaks(&text);
+        check_size(self.bytes, self.lines)?;
+        self.files.push(Member {
+            name,
+            text,
+            dropped_lines,
+        });
+        Ok(())
+    }
+
+    /// Appends the files to `input`, ordered by name. `source` names the bundle in messages.
+    pub(super) fn append_to(mut self, input: &mut Input, source: &str) -> Result<(), InputError> {
+        if self.files.is_empty() {
+            return Err(InputError::new(
+                source,
+                "found no Kubernetes objects, logs or text files",
+            ));
+        }
+        let mut notice = format!("{source}: files read: {}", self.files.len());
+        if self.skipped > 0 {
+            notice += &format!(", skipped: {}", self.skipped);
+        }
+        let tails = self
+            .files
+            .iter()
+            .filter(|file| file.dropped_lines > 0)
+            .count();
+        if tails > 0 {
+            notice += &format!(
+                ", logs cut to their last {} KiB: {tails}",
+                LOG_TAIL_BYTES >> 10
+            );
+        }
+        input.notices.push(notice);
+
+        self.files.sort_by(|a, b| a.name.cmp(&b.name));
+        for Member {
+            name,
+            text,
+            dropped_lines,
+        } in self.files
+        {
+            let first_line = dropped_lines + 1;
+            match pod_of_log(&name).map(|(namespace, pod)| log_markers(namespace, pod)) {
+                Some([start, end]) => {
+                    // The marker counts as the line before the first.
+                    let part = Part {
+                        name,
+                        first_line: dropped_lines,
+                    };
+                    input.push(part, format!("{start}\n{text}\n{end}\n"));
+                }
+                None => input.push(Part { name, first_line }, text),
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Reads to the end, or fails once there are more than `limit` bytes.
+pub(super) fn read_limited(reader: impl Read, limit: u64) -> io::Result<Vec<u8>> {
+    let mut bytes = Vec::new();
+    reader.take(limit + 1).read_to_end(&mut bytes)?;
+    if bytes.len() as u64 > limit {
+        return Err(too_large(format!("{} MiB", MAX_EXPANDED_BYTES >> 20)));
+    }
+    Ok(bytes)
+}
+
+pub(super) fn count_line_breaks(text: &str) -> usize {
+    text.matches('\n').count().max(text.matches('\r').count())
+}
+
+pub(super) fn check_size(bytes: u64, lines: usize) -> io::Result<()> {
+    if bytes > MAX_EXPANDED_BYTES {
+        Err(too_large(format!("{} MiB", MAX_EXPANDED_BYTES >> 20)))
+    } else if lines > MAX_LINES {
+        Err(too_large(format!("{MAX_LINES} lines")))
+    } else {
+        Ok(())
+    }
+}
+
+/// Returns the whole lines in the last [`LOG_TAIL_BYTES`] of a log, and how many lines precede them.
+fn read_tail(reader: impl Read) -> io::Result<(Vec<u8>, u32)> {
+    let mut reader = reader.take(MAX_STREAM_BYTES);
+    let (mut tail, mut dropped_lines) = (Vec::new(), 0);
+    while reader
+        .by_ref()
+        .take(4 * LOG_TAIL_BYTES as u64)
+        .read_to_end(&mut tail)?
+        > 0
+    {
+        let Some(excess) = tail.len().checked_sub(LOG_TAIL_BYTES) else {
+            continue;
+        };
+        let line_end = tail[excess..].iter().position(|&byte| byte == b'\n');
+        let dropped = tail.drain(..excess + line_end.map_or(0, |position| position + 1));
+        dropped_lines += dropped.filter(|&byte| byte == b'\n').count() as u32;
+    }
+    if reader.limit() == 0 {
+        return Err(too_large(format!("{} MiB", MAX_STREAM_BYTES >> 20)));
+    }
+    Ok((tail, dropped_lines))
+}
+
+/// Returns `None` for a file that is not read.
+fn content_of(path: &str) -> Option<Content> {
+    let name = path.rsplit('/').next()?.trim_end_matches(".gz");
+    match name.rsplit_once('.') {
+        _ if name.starts_with('.') => None,
+        Some((_, "json" | "yaml" | "yml")) => Some(Content::Objects),
+        Some((_, "log") | ("logs", "txt")) => Some(Content::Log),
+        // A rotated log, such as `0.log.1`.
+        Some((stem, _)) if stem.ends_with(".log") => Some(Content::Log),
+        Some((_, "txt" | "out")) | None => Some(Content::Text),
+        Some(_) => None,
+    }
+}
+
+/// Returns the namespace and name of the pod whose log is at `path`, in the layouts of common tools.
+fn pod_of_log(path: &str) -> Option<(&str, &str)> {
+    if content_of(path) != Some(Content::Log) {
+        return None;
+    }
+    match path.split('/').collect::<Vec<_>>()[..] {
+        // oc adm must-gather
+        [.., "namespaces", namespace, "pods", pod, _, _, "logs", _]
+        // kubectl cluster-info dump
+        | [.., namespace, pod, "logs.txt"]
+        // troubleshoot.sh, and the support bundles of Longhorn and Harvester
+        | [.., "logs", namespace, pod, _] => Some((namespace, pod)),
+        // The kubelet's /var/log/pods/NAMESPACE_POD_UID, as in `kind export logs`
+        [.., "pods", directory, _, _] => {
+            let (namespace, rest) = directory.split_once('_')?;
+            Some((namespace, rest.split_once('_')?.0))
+        }
+        _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn logs_are_attributed_to_their_pod() {
+        for path in [
+            "dump/shop/web-0/logs.txt",
+            "bundle/cluster-resources/pods/logs/shop/web-0/app-previous.log",
+            "logs/shop/web-0/app.log.1",
+            "image/namespaces/shop/pods/web-0/app/app/logs/current.log",
+            "node-a/pods/shop_web-0_1f6a/app/0.log",
+        ] {
+            assert_eq!(pod_of_log(path), Some(("shop", "web-0")), "{path}");
+        }
+        for path in ["logs/shop/web-0/pod.yaml", "node-a/kubelet.log"] {
+            assert_eq!(pod_of_log(path), None, "{path}");
+        }
+    }
+
+    #[test]
+    fn tail_starts_at_a_whole_line() -> io::Result<()> {
+        let log: String = (1..=500_000).map(|number| format!("{number}\n")).collect();
+        let (tail, dropped_lines) = read_tail(log.as_bytes())?;
+        assert!(tail.len() <= LOG_TAIL_BYTES && tail.ends_with(b"\n500000\n"));
+        assert!(tail.starts_with(format!("{}\n", dropped_lines + 1).as_bytes()));
+        Ok(())
+    }
+
+    #[test]
+    fn endless_input_stops_at_the_limit() {
+        assert!(read_limited(io::repeat(b'a'), 1000).is_err());
+        assert!(read_limited(io::repeat(b'a').take(1000), 1000).is_ok());
+    }
+}

@@ -1,0 +1,59 @@
+//! Suggests names that resemble a mistyped one.
+
+use std::fmt::Display;
+use tsunagu_kubectl::observed::{Kind, Meta};
+
+const MAX_SUGGESTIONS: usize = 3;
+/// How similar a suggestion must be to what was typed, from 0 to 1.
+const MIN_SIMILARITY: f64 = 0.6;
+
+/// Returns `did you mean A or B?` for the candidates whose name resembles or contains `typed`. Each
+/// candidate is a name, and the text that suggests it.
+pub(crate) fn did_you_mean<'n>(
+    typed: &str,
+    candidates: impl IntoIterator<Item = (&'n str, impl Display)>,
+) -> Option<String> {
+    let typed = typed.to_ascii_lowercase();
+    let mut matches = Vec::new();
+    for (name, text) in candidates {
+        let similarity = strsim::normalized_damerau_levenshtein(&typed, name);
+        if similarity >= MIN_SIMILARITY || name.contains(&typed) {
+            matches.push((similarity, name == typed, text.to_string()));
+        }
+    }
+    // The same name elsewhere is more likely than any typo.
+    if matches.iter().any(|(_, is_same, _)| *is_same) {
+        matches.retain(|(_, is_same, _)| *is_same);
+    }
+    matches.sort_by(|a, b| b.0.total_cmp(&a.0).then_with(|| a.2.cmp(&b.2)));
+    let mut texts: Vec<String> = matches.into_iter().map(|(.., text)| text).collect();
+    texts.dedup();
+    texts.truncate(MAX_SUGGESTIONS);
+    (!texts.is_empty()).then(|| format!("did you mean {}?", texts.join(" or ")))
+}
+
+/// Like [`did_you_mean`], for candidates that are suggested by their name alone.
+pub(crate) fn similar_name<'n>(
+    typed: &str,
+    names: impl IntoIterator<Item = &'n str>,
+) -> Option<String> {
+    did_you_mean(typed, names.into_iter().map(|name| (name, name)))
+}
+
+/// Returns the arguments that name an object: `pod/web-0`, with `-n` if it is not in `namespace`.
+pub(crate) fn reference(kind: Kind, meta: &Meta, namespace: &str) -> String {
+    let object = kind.format_object(&meta.name);
+    if meta.may_be_in(namespace) {
+        object
+    } else {
+        format!("{object} -n {}", meta.namespace)
+    }
+}
+
+/// Appends a hint to an error message, if there is one.
+pub(crate) fn with_hint(message: impl Display, hint: Option<String>) -> String {
+    match hint {
+        Some(hint) => format!("{message}; {hint}"),
+        None => message.to_string(),
+    }
+}

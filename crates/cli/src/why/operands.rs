@@ -1,0 +1,164 @@
+//! Tells the objects among the arguments of `why` from the files, and explains one that is not
+//! found.
+
+use crate::args::Why;
+use crate::files::{InputError, STDIN};
+use crate::suggest::{did_you_mean, reference, similar_name, with_hint};
+use std::path::{Path, PathBuf};
+use tsunagu_diagnose::{ResourceType, Target};
+use tsunagu_kubectl::ObservedState;
+use tsunagu_kubectl::observed::Kind;
+
+/// An argument that ends in one of these is a file, although it would be a valid object name.
+const EXTENSIONS: [&str; 11] = [
+    "gz", "json", "jsonl", "log", "out", "tar", "tgz", "txt", "yaml", "yml", "zip",
+];
+
+/// The positional arguments and the label selector.
+#[derive(Debug, Default)]
+pub(super) struct Operands {
+    pub(super) files: Vec<PathBuf>,
+    pub(super) targets: Vec<Target>,
+}
+
+impl Operands {
+    /// Accepts kubectl's forms `TYPE`, `TYPE/NAME` and `TYPE NAME…`, a bare name, and paths.
+    ///
+    /// An existing file is always read. `TYPE` and `TYPE/NAME` take precedence over a directory,
+    /// because a repository often has one such as `deploy/web`.
+    pub(super) fn parse(args: &Why) -> Result<Operands, InputError> {
+        let mut operands = Operands::default();
+        // The types of a leading `TYPE` or `TYPE,TYPE` argument, and whether a name has followed.
+        let (mut types, mut has_name) = (Vec::new(), false);
+        for path in &args.targets {
+            let is_file = path.as_os_str() == STDIN || (path.exists() && !path.is_dir());
+            let word = path.to_str().unwrap_or_default();
+            if !types.is_empty() && is_name(word) && !(is_file && has_name) {
+                has_name = true;
+                let objects = types
+                    .iter()
+                    .map(|resource| Target::Object(*resource, word.into()));
+                operands.targets.extend(objects);
+            } else if is_file {
+                operands.files.push(path.clone());
+            } else if let Some((resource, name)) = word.split_once('/')
+                && let Some(resource) = ResourceType::from_name(resource)
+                && is_name(name)
+            {
+                operands.targets.push(Target::Object(resource, name.into()));
+            } else if types.is_empty()
+                && let Some(listed) = word.split(',').map(ResourceType::from_name).collect()
+            {
+                types = listed;
+            } else if path.is_dir() {
+                operands.files.push(path.clone());
+            } else if is_name(word) {
+                operands.targets.push(Target::Name(word.into()));
+            } else {
+                reject_unknown_type(word)?;
+                operands.files.push(path.clone());
+            }
+        }
+        if !has_name {
+            operands.targets.extend(types.into_iter().map(Target::Type));
+        }
+
+        if let Some(selector) = &args.selector {
+            let pods = Target::Type(ResourceType::Kind(Kind::Pod));
+            if let Some(other) = operands.targets.iter().find(|target| **target != pods) {
+                let message =
+                    "--selector selects pods, so it cannot be combined with a name or another type";
+                return Err(InputError::new(other.to_string(), message));
+            }
+            operands.targets = vec![Target::Labels(selector.clone())];
+        }
+        Ok(operands)
+    }
+}
+
+/// Returns whether a word can be the name of an object, and does not look like that of a file.
+fn is_name(word: &str) -> bool {
+    let is_allowed = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-' || c == '.';
+    let extension = word.rsplit_once('.').map(|(_, extension)| extension);
+    word.starts_with(|c: char| c.is_ascii_alphanumeric())
+        && word.chars().all(is_allowed)
+        && !extension.is_some_and(|extension| EXTENSIONS.contains(&extension))
+}
+
+/// Fails for an argument such as `svc/web`, which has the form of an object and is not a path.
+fn reject_unknown_type(word: &str) -> Result<(), InputError> {
+    match word.split_once('/') {
+        Some((resource, name))
+            if is_name(resource) && is_name(name) && !Path::new(resource).exists() =>
+        {
+            let known = ResourceType::ALL.map(|resource| resource.to_string());
+            let aliases = known.iter().map(String::as_str).chain(["deploy", "sts"]);
+            let hint = similar_name(resource, aliases)
+                .unwrap_or_else(|| format!("the types are {}", known.join(", ")));
+            let message = format!(
+                "no such file, and \"{resource}\" is not a type that can be diagnosed; {hint}"
+            );
+            Err(InputError::new(word, message))
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Returns the error for a target that matches nothing in `state`, with suggestions. `place` is
+/// where it was looked for, and `namespace` is the selected namespace.
+pub(super) fn not_found(
+    target: &Target,
+    state: &ObservedState,
+    namespace: Option<&str>,
+    place: &str,
+) -> InputError {
+    let similar = |typed: &str, wanted: Option<Kind>| {
+        let candidates = |same_kind: bool| {
+            let objects = state.objects();
+            objects
+                .filter(move |(kind, meta)| {
+                    let is_wanted = wanted.is_none_or(|wanted| wanted == *kind);
+                    !meta.name.is_empty() && (is_wanted || !same_kind || meta.name == typed)
+                })
+                .map(|(kind, meta)| {
+                    (
+                        &*meta.name,
+                        reference(kind, meta, namespace.unwrap_or_default()),
+                    )
+                })
+        };
+        did_you_mean(typed, candidates(true)).or_else(|| did_you_mean(typed, candidates(false)))
+    };
+    let elsewhere = || namespace.map(|_| "to search all namespaces, pass -A".to_owned());
+
+    let (message, hint) = match target {
+        Target::Name(name) => (
+            format!("no such file, and no object of this name in {place}"),
+            similar(name, None).or_else(elsewhere),
+        ),
+        Target::Object(resource, name) => match resource.kind() {
+            Kind::Other => (
+                format!("no pods or Jobs of this {resource} in {place}"),
+                elsewhere(),
+            ),
+            kind => {
+                let is_namespaced = !matches!(kind, Kind::Node | Kind::Pv);
+                let hint = similar(name, Some(kind));
+                (
+                    format!("not found in {place}"),
+                    hint.or(elsewhere().filter(|_| is_namespaced)),
+                )
+            }
+        },
+        Target::Labels(_) => {
+            let lacks_labels = state.pods.iter().any(|pod| !pod.constraints.from_manifest);
+            let hint = lacks_labels.then(|| "labels are read only from YAML and JSON".to_owned());
+            (
+                format!("no pods match this selector in {place}"),
+                hint.or_else(elsewhere),
+            )
+        }
+        Target::Type(_) | Target::All => (format!("none found in {place}"), elsewhere()),
+    };
+    InputError::new(target.to_string(), with_hint(message, hint))
+}

@@ -1,0 +1,136 @@
+//! Prints diagnoses as text.
+
+use super::is_conclusive;
+use crate::files::Locations;
+use crate::style::{BAD, BOLD, DIM, GOOD, VERBATIM};
+use std::fmt::Write;
+use tsunagu_diagnose::{Diagnostics, LocalizedDiagnostic, Resolution};
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::reference::explain_hint;
+use tsunagu_i18n::why::{Label, within};
+
+fn localize(lang: Lang, ja: &'static str, en: &'static str) -> &'static str {
+    if lang == Lang::Ja { ja } else { en }
+}
+
+/// Renders diagnoses. `locations` is `None` if they come from a cluster.
+pub(super) fn render(diagnoses: &Diagnostics, locations: Option<&Locations>, lang: Lang) -> String {
+    let mut text = String::new();
+    if diagnoses.items.is_empty() {
+        let message = localize(
+            lang,
+            "この入力には診断できる情報がありません。",
+            "The input contains nothing that can be diagnosed.",
+        );
+        let _ = writeln!(text, "{message}");
+        let _ = writeln!(
+            text,
+            "  {VERBATIM}kubectl describe pod | tsunagu why{VERBATIM:#}"
+        );
+    }
+    let mut neighbors = diagnoses.items.windows(2);
+    let spans_namespaces = neighbors.any(|pair| pair[0].namespace != pair[1].namespace);
+    for diagnosis in &diagnoses.items {
+        if spans_namespaces && !diagnosis.namespace.is_empty() {
+            let _ = writeln!(text, "{DIM}namespace {}{DIM:#}", diagnosis.namespace);
+        }
+        render_diagnosis(&mut text, diagnosis, locations, lang);
+    }
+    if !diagnoses.next_steps.is_empty() {
+        let _ = writeln!(text, "{BOLD}{}{BOLD:#}", Label::NextStep.text(lang));
+        for next_step in &diagnoses.next_steps {
+            let _ = writeln!(text, "  {}", next_step.instruction(lang));
+            let _ = writeln!(text, "    {VERBATIM}{}{VERBATIM:#}", next_step.command);
+        }
+        if locations.is_some() && !is_conclusive(diagnoses) {
+            let hint = localize(
+                lang,
+                "その出力を入力に追加して再実行してください。クラスターに直接問い合わせる場合: tsunagu why -n NAMESPACE",
+                "Add the output to your input and run the diagnosis again, or query the cluster directly: tsunagu why -n NAMESPACE",
+            );
+            let _ = writeln!(text, "{DIM}{hint}{DIM:#}");
+        }
+    }
+    if let Some(rule) = diagnoses.items.iter().find_map(|item| item.rule.as_ref()) {
+        let _ = writeln!(text, "{DIM}{}{DIM:#}", explain_hint(rule, lang));
+    }
+    text
+}
+
+fn render_diagnosis(
+    text: &mut String,
+    diagnosis: &LocalizedDiagnostic,
+    locations: Option<&Locations>,
+    lang: Lang,
+) {
+    let (mark, style) = match diagnosis.resolution {
+        _ if !diagnosis.deletes.is_empty() => ("✗", BAD),
+        Resolution::Never => ("✗", BAD),
+        Resolution::Automatic | Resolution::Healthy => ("✓", GOOD),
+        Resolution::Unknown => ("?", BOLD),
+    };
+    let headline = &diagnosis.headline;
+    let _ = write!(text, "{style}{mark}{style:#} {BOLD}{headline}{BOLD:#}");
+    if let Some(rule) = &diagnosis.rule {
+        let _ = write!(text, "  {DIM}[{rule}]{DIM:#}");
+    }
+    text.push('\n');
+    if !diagnosis.outlook.is_empty() {
+        let _ = writeln!(text, "  {style}{}{style:#}", diagnosis.outlook);
+    }
+
+    for (number, reason) in (1..).zip(&diagnosis.reasons) {
+        let lines: Vec<String> = reason
+            .lines
+            .iter()
+            .filter_map(|lines| Some(locations?.format(*lines)))
+            .collect();
+        let _ = write!(text, "  {number}. {}", reason.message);
+        if !lines.is_empty() {
+            let prefix = if locations.is_some_and(Locations::has_several_files) {
+                ""
+            } else if matches!(reason.lines[..], [(first, last)] if first == last) {
+                localize(lang, "行 ", "line ")
+            } else {
+                localize(lang, "行 ", "lines ")
+            };
+            let _ = write!(text, " {DIM}({prefix}{}){DIM:#}", lines.join(", "));
+        }
+        text.push('\n');
+    }
+
+    if let Some(confirm) = &diagnosis.confirm {
+        let _ = writeln!(text, "{BOLD}{}{BOLD:#}", Label::Confirm.text(lang));
+        let _ = writeln!(text, "  {}", confirm.instruction);
+        for line in confirm.command.lines() {
+            let _ = writeln!(text, "    {VERBATIM}{line}{VERBATIM:#}");
+        }
+    }
+    if !diagnosis.fixes.is_empty() {
+        let _ = writeln!(text, "{BOLD}{}{BOLD:#}", Label::Fixes.text(lang));
+    }
+    for fix in &diagnosis.fixes {
+        let mut description = fix.description.clone();
+        if let Some([_, latest]) = fix.recovery_secs {
+            let prefix = localize(lang, "", "resolves ");
+            let _ = write!(
+                description,
+                " {DIM}({prefix}{}){DIM:#}",
+                within(latest, lang)
+            );
+        }
+        let label = Label::Risk.text(lang);
+        let _ = match &fix.risk {
+            Some(risk) if fix.leads_with_risk() => {
+                writeln!(text, "  - {BAD}{label}:{BAD:#} {risk}\n    {description}")
+            }
+            Some(risk) => writeln!(text, "  - {description}\n    {BAD}{label}:{BAD:#} {risk}"),
+            None => writeln!(text, "  - {description}"),
+        };
+        let blocks = fix.commands.iter().chain(&fix.yaml);
+        for line in blocks.flat_map(|block| block.lines()) {
+            let _ = writeln!(text, "      {VERBATIM}{line}{VERBATIM:#}");
+        }
+    }
+    text.push('\n');
+}

@@ -1,0 +1,185 @@
+//! Wraps text to the width of the terminal without breaking a command.
+
+use crate::style::VERBATIM;
+use console::{Term, measure_text_width, strip_ansi_codes};
+use textwrap::core::Word;
+use textwrap::{Options, WordSeparator, WordSplitter};
+
+/// A narrower terminal is treated as this wide, so that indented text has some room.
+const MIN_WIDTH: usize = 40;
+/// The programs that start a command inside a sentence, besides those that end in `ctl` or `adm`.
+const PROGRAMS: [&str; 16] = [
+    "aws",
+    "az",
+    "ceph",
+    "etcdutl",
+    "gcloud",
+    "helm",
+    "linstor",
+    "microk8s",
+    "minikube",
+    "modprobe",
+    "openstack",
+    "rbd",
+    "tsunagu",
+    "velero",
+    "zfs",
+    "zpool",
+];
+/// The words that end an unquoted command inside a sentence.
+const CONNECTIVES: [&str; 16] = [
+    "after", "and", "as", "before", "first", "for", "if", "in", "is", "on", "or", "that", "the",
+    "this", "to", "with",
+];
+
+/// Returns the width of a stream in columns: `$COLUMNS`, or else the width of the terminal. Output
+/// that is piped has no width and is not wrapped.
+pub(crate) fn width_of(stream: &Term) -> Option<usize> {
+    let columns = std::env::var("COLUMNS")
+        .ok()
+        .and_then(|text| text.parse().ok());
+    let width = columns.or_else(|| Some(stream.size_checked()?.1.into()));
+    width
+        .filter(|&width| width > 0)
+        .map(|width: usize| width.max(MIN_WIDTH))
+}
+
+/// Wraps text for standard output.
+pub(crate) fn for_stdout(text: &str) -> String {
+    wrap(text, width_of(&Term::stdout()))
+}
+
+/// Wraps each line to `width` columns, with a hanging indent. A line in the [`VERBATIM`] style is
+/// left alone, and so is a command inside a sentence, even if it does not fit.
+pub(crate) fn wrap(text: &str, width: Option<usize>) -> String {
+    let Some(width) = width else {
+        return text.into();
+    };
+    let verbatim = VERBATIM.to_string();
+    let wrap_line = |line: &str| {
+        if line.contains(&verbatim) || measure_text_width(line) <= width {
+            return line.to_owned();
+        }
+        let indent = " ".repeat(hanging_indent(&strip_ansi_codes(line), width));
+        let content = line.trim_start();
+        let options = Options::new(width)
+            .initial_indent(&line[..line.len() - content.len()])
+            .subsequent_indent(&indent)
+            .break_words(false)
+            .word_splitter(WordSplitter::NoHyphenation)
+            .word_separator(WordSeparator::Custom(find_words));
+        textwrap::fill(content, options)
+    };
+    text.split('\n')
+        .map(wrap_line)
+        .collect::<Vec<_>>()
+        .join("\n")
+}
+
+/// Returns the column at which a line continues: under the last column of a table row, after a
+/// list marker, or else at its own indentation.
+fn hanging_indent(line: &str, width: usize) -> usize {
+    let content = line.trim_start();
+    let column_of = |rest: &str| measure_text_width(&line[..line.len() - rest.len()]);
+    let last_column = content.rsplit_once("  ").map(|(_, rest)| column_of(rest));
+    let after_marker = content.split_once(' ').filter(|(marker, _)| {
+        let is_number = marker
+            .strip_suffix('.')
+            .is_some_and(|digits| digits.parse::<u8>().is_ok());
+        is_number || ["-", "!", "?", "✓", "✗"].contains(marker)
+    });
+    last_column
+        .filter(|&column| column <= width / 2)
+        .unwrap_or_else(|| column_of(after_marker.map_or(content, |(_, rest)| rest)))
+}
+
+/// Splits a line where it may be broken: at spaces and between Japanese characters, but not inside
+/// a name, a quotation or a command.
+fn find_words(line: &str) -> Box<dyn Iterator<Item = Word<'_>> + '_> {
+    let mut words = Vec::new();
+    let (mut start, mut previous) = (0, 0);
+    let (mut in_command, mut follows_run) = (false, false);
+    for (end, _) in unicode_linebreak::linebreaks(line) {
+        let (before, after) = line.split_at(end);
+        let is_wide = |character: char| !character.is_ascii();
+        if !(after.is_empty()
+            || before.ends_with(|c| c == ' ' || is_wide(c))
+            || after.starts_with(is_wide))
+        {
+            continue;
+        }
+        let word = strip_ansi_codes(line[previous..end].trim_end());
+        let next = after.split(' ').next().unwrap_or_default();
+        previous = end;
+
+        let name = word.trim_start_matches(['(', '"', '`']);
+        let is_program = PROGRAMS.contains(&name) || name.ends_with("ctl") || name.ends_with("adm");
+        in_command |= is_program || (follows_run && !CONNECTIVES.contains(&name));
+        in_command &= word.is_ascii()
+            && !word.ends_with([',', '.', ';', ':', ')', '"', '`'])
+            && !next.starts_with(is_wide)
+            && !CONNECTIVES.contains(&next);
+        follows_run = word.trim_end_matches(':').eq_ignore_ascii_case("run");
+        let is_quoted = ['"', '`']
+            .into_iter()
+            .any(|quote| line[start..end].matches(quote).count() % 2 == 1 && after.contains(quote));
+        let is_option = next.starts_with('-') && next.len() > 1 && word.is_ascii();
+        if after.is_empty() || !(in_command || is_quoted || is_option) {
+            words.push(Word::from(&line[start..end]));
+            start = end;
+        }
+    }
+    Box::new(words.into_iter())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::style::BOLD;
+
+    #[test]
+    fn list_items_have_a_hanging_indent_and_names_stay_whole() {
+        let text =
+            format!("  1. {BOLD}Pod{BOLD:#} web-6d4ff5896c-wsr49 uses pvc/data-web-0 on node-a.");
+        assert_eq!(
+            strip_ansi_codes(&wrap(&text, Some(40))),
+            "  1. Pod web-6d4ff5896c-wsr49 uses\n     pvc/data-web-0 on node-a."
+        );
+    }
+
+    #[test]
+    fn commands_are_never_broken() {
+        let command = "kubectl get pvc,pv -n shop --context production";
+        let sentences = [
+            format!("Risk: Run \"{command}\" first to check for Terminating PVCs."),
+            format!("Compare it with {command}, and then repeat that."),
+            format!("先に {command} を実行して、削除中の PVC がないか確認してください。"),
+            format!("先に「{command}」を実行して、削除中の PVC がないか確認してください。"),
+            format!("    {VERBATIM}{command} | grep a or b{VERBATIM:#}"),
+        ];
+        for width in 20..80 {
+            for sentence in &sentences {
+                let wrapped = wrap(sentence, Some(width));
+                assert!(wrapped.contains(command), "{wrapped}");
+            }
+            let wrapped = wrap(
+                "On the node, run mount --make-rshared / and retry.",
+                Some(width),
+            );
+            assert!(wrapped.contains("mount --make-rshared /"), "{wrapped}");
+        }
+    }
+
+    #[test]
+    fn japanese_is_wrapped_by_display_width() {
+        let text = "ボリュームは少し前まで、別のノードにアタッチされていました。".repeat(3);
+        let wrapped = wrap(&text, Some(40));
+        assert_eq!(wrapped.replace('\n', ""), text);
+        for line in wrapped.lines() {
+            assert!(
+                measure_text_width(line) <= 40 && !line.starts_with(['。', '、']),
+                "{line}"
+            );
+        }
+    }
+}

@@ -1,0 +1,230 @@
+//! Selects objects the way kubectl's arguments do: by type and name, by namespace or by label.
+
+use std::fmt;
+use std::str::FromStr;
+use tsunagu_kubectl::observed::Kind;
+use tsunagu_model::cluster::{Operator, Requirement};
+
+/// The objects to diagnose.
+#[derive(Clone, Debug, Default)]
+pub struct Selection {
+    /// The namespace in which to look, or `None` for all namespaces.
+    pub namespace: Option<String>,
+    /// What to look for.
+    pub targets: Vec<Target>,
+}
+
+/// One argument of a [`Selection`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Target {
+    /// An object of this type and name, as in `deploy/web`.
+    Object(ResourceType, String),
+    /// The pod with this name or, if there is none, the object of another type.
+    Name(String),
+    /// All objects of a type, as in `pods`.
+    Type(ResourceType),
+    /// The pods that match a label selector.
+    Labels(LabelSelector),
+    /// All pods, PVCs and workloads.
+    All,
+}
+
+impl fmt::Display for Target {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Target::Object(resource, name) => write!(f, "{resource}/{name}"),
+            Target::Name(name) => f.write_str(name),
+            Target::Type(resource) => write!(f, "{resource}s"),
+            Target::Labels(selector) => f.write_str(&selector.text),
+            Target::All => f.write_str("pods"),
+        }
+    }
+}
+
+/// A type of object that can be diagnosed. Displayed as in `deployment/web`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ResourceType {
+    /// A pod, PVC, PV, node or one of [`Kind::WORKLOADS`].
+    Kind(Kind),
+    /// A CronJob. It is known only from the owner references of its Jobs.
+    CronJob,
+    /// A ReplicationController. It is known only from the owner references of its pods.
+    ReplicationController,
+}
+
+impl ResourceType {
+    /// All types, in the order in which they are searched for a [`Target::Name`].
+    pub const ALL: [ResourceType; 11] = [
+        ResourceType::Kind(Kind::Pod),
+        ResourceType::Kind(Kind::Deployment),
+        ResourceType::Kind(Kind::StatefulSet),
+        ResourceType::Kind(Kind::DaemonSet),
+        ResourceType::Kind(Kind::Job),
+        ResourceType::Kind(Kind::ReplicaSet),
+        ResourceType::Kind(Kind::Pvc),
+        ResourceType::Kind(Kind::Pv),
+        ResourceType::Kind(Kind::Node),
+        ResourceType::CronJob,
+        ResourceType::ReplicationController,
+    ];
+
+    /// Parses any name that kubectl accepts, such as `deploy`, `Deployments` or
+    /// `deployment.v1.apps`. Returns `None` for other types, including a custom resource such as
+    /// `nodes.longhorn.io`.
+    #[must_use]
+    pub fn from_name(name: &str) -> Option<ResourceType> {
+        let name = name.to_ascii_lowercase();
+        let (name, group) = name.split_once('.').unwrap_or((&name, ""));
+        let resource = match name {
+            "cronjob" | "cronjobs" | "cj" => ResourceType::CronJob,
+            "replicationcontroller" | "replicationcontrollers" | "rc" => {
+                ResourceType::ReplicationController
+            }
+            _ => ResourceType::Kind(Kind::from_name(name)),
+        };
+        let is_built_in = matches!(group.trim_start_matches("v1."), "" | "apps" | "batch");
+        (is_built_in && ResourceType::ALL.contains(&resource)).then_some(resource)
+    }
+
+    /// Returns the kind, which is [`Kind::Other`] for a type that the parser does not read.
+    #[must_use]
+    pub fn kind(self) -> Kind {
+        match self {
+            ResourceType::Kind(kind) => kind,
+            ResourceType::CronJob | ResourceType::ReplicationController => Kind::Other,
+        }
+    }
+}
+
+impl fmt::Display for ResourceType {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            ResourceType::Kind(kind) => kind.short_name(),
+            ResourceType::CronJob => "cronjob",
+            ResourceType::ReplicationController => "replicationcontroller",
+        })
+    }
+}
+
+/// A label selector in the syntax of `kubectl get -l`, such as `app=web,tier in (a,b),!canary`.
+///
+/// Source: Kubernetes v1.36 apimachinery `pkg/labels/selector.go`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LabelSelector {
+    text: String,
+    pub(crate) requirements: Vec<Requirement>,
+}
+
+impl FromStr for LabelSelector {
+    type Err = String;
+
+    fn from_str(text: &str) -> Result<LabelSelector, String> {
+        let mut in_parentheses = false;
+        let is_separator = |character| {
+            in_parentheses = character == '(' || (in_parentheses && character != ')');
+            character == ',' && !in_parentheses
+        };
+        let requirements = text.split(is_separator).map(|part| {
+            parse_requirement(part.trim()).ok_or_else(|| {
+                format!(
+                    "expected KEY=VALUE, KEY!=VALUE, KEY in (A,B), KEY notin (A,B), KEY or !KEY, \
+                     but found \"{part}\""
+                )
+            })
+        });
+        Ok(LabelSelector {
+            requirements: requirements.collect::<Result<_, _>>()?,
+            text: text.into(),
+        })
+    }
+}
+
+fn parse_requirement(text: &str) -> Option<Requirement> {
+    const BINARY_OPERATORS: [(&str, Operator); 5] = [
+        ("!=", Operator::NotIn),
+        ("==", Operator::In),
+        ("=", Operator::In),
+        (">", Operator::Gt),
+        ("<", Operator::Lt),
+    ];
+    let binary = BINARY_OPERATORS.into_iter().find_map(|(sign, operator)| {
+        let (key, value) = text.split_once(sign)?;
+        Some((key, operator, vec![value]))
+    });
+    let (key, operator, values) = if let Some(binary) = binary {
+        binary
+    } else if let Some((head, list)) = text.split_once('(') {
+        let (key, operator) = match head.trim_end().rsplit_once(' ')? {
+            (key, "in") => (key, Operator::In),
+            (key, "notin") => (key, Operator::NotIn),
+            _ => return None,
+        };
+        (key, operator, list.strip_suffix(')')?.split(',').collect())
+    } else if let Some(key) = text.strip_prefix('!') {
+        (key, Operator::DoesNotExist, Vec::new())
+    } else {
+        (text, Operator::Exists, Vec::new())
+    };
+
+    let is_word = |word: &str| {
+        let mut bytes = word.trim().bytes();
+        bytes.all(|byte| byte.is_ascii_alphanumeric() || b"-_./".contains(&byte))
+    };
+    let is_valid = !key.trim().is_empty() && is_word(key) && values.iter().copied().all(is_word);
+    is_valid.then(|| Requirement {
+        key: key.trim().into(),
+        operator,
+        values: values.iter().map(|value| value.trim().into()).collect(),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use tsunagu_model::cluster::Label;
+
+    #[test]
+    fn selectors_match_as_in_kubectl() -> Result<(), String> {
+        let labels = [Label::new("app", "web"), Label::new("a.io/tier", "2")];
+        for (text, expected) in [
+            ("app=web", true),
+            ("app == web , a.io/tier>1", true),
+            ("app=web,a.io/tier<2", false),
+            ("app!=web", false),
+            ("zone!=a", true),
+            ("app=", false),
+            ("app in (db, web),!zone", true),
+            ("app notin (db,web)", false),
+            ("app,zone", false),
+        ] {
+            let selector: LabelSelector = text.parse()?;
+            let mut requirements = selector.requirements.iter();
+            assert_eq!(requirements.all(|r| r.matches(&labels)), expected, "{text}");
+        }
+        Ok(())
+    }
+
+    #[test]
+    fn malformed_selectors_are_rejected() {
+        for text in [
+            "",
+            "=web",
+            "app=web,",
+            "a=b=c",
+            "app in (a",
+            "app web",
+            "app: web",
+        ] {
+            assert!(text.parse::<LabelSelector>().is_err(), "{text}");
+        }
+    }
+
+    #[test]
+    fn custom_resources_are_not_built_in_types() {
+        let deployment = Some(ResourceType::Kind(Kind::Deployment));
+        assert_eq!(ResourceType::from_name("Deployments.v1.apps"), deployment);
+        for name in ["nodes.longhorn.io", "pods.txt", "svc", "events"] {
+            assert_eq!(ResourceType::from_name(name), None, "{name}");
+        }
+    }
+}

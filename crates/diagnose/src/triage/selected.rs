@@ -1,0 +1,269 @@
+//! Diagnoses the objects that the user asked about.
+
+use super::known_errors::{self, finding};
+use super::scope::{Group, Scope};
+use super::{
+    MAX_DIAGNOSTICS, diagnose, diagnose_blocked, diagnose_unblocked, grouping, healthy,
+    inconclusive, rejected, report_limit, sort_by_severity, with_namespace,
+};
+use crate::diagnostic::{Cause, Diagnostic};
+use crate::evidence::{Evidence, Subject};
+use crate::selection::{Selection, Target};
+use crate::shell::namespace_option;
+use crate::simulation::Resolution;
+use crate::text::{Text, localized};
+use std::collections::HashSet;
+use tsunagu_kubectl::observed::{Kind, Node, ObservedState, Pod, lines, text};
+
+/// Diagnoses each target in turn, whether or not it is blocked.
+///
+/// # Errors
+/// Returns the first target that matches nothing.
+pub(crate) fn diagnostics<'t>(
+    observed: &ObservedState,
+    selection: &'t Selection,
+) -> Result<Vec<Diagnostic>, &'t Target> {
+    let evidence = Evidence::new(observed);
+    let namespace = selection.namespace.as_deref().unwrap_or_default();
+    let mut diagnostics = Vec::new();
+    for target in &selection.targets {
+        match Scope::resolve(&evidence, namespace, target).ok_or(target)? {
+            Scope::Named(subjects) => {
+                let own = subjects
+                    .iter()
+                    .map(|subject| diagnose_subject(&evidence, *subject));
+                diagnostics.extend(with_known_errors(&evidence, own.collect()));
+            }
+            Scope::Group(group) => diagnostics.extend(diagnose_group(&evidence, namespace, &group)),
+        }
+    }
+    Ok(diagnostics)
+}
+
+fn diagnose_subject(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagnostic {
+    let diagnostic =
+        diagnose(evidence, subject).unwrap_or_else(|| diagnose_unblocked(evidence, subject));
+    with_namespace(subject.meta(), diagnostic)
+}
+
+fn is_about_same_object(a: &Diagnostic, b: &Diagnostic) -> bool {
+    a.object == b.object
+        && (a.namespace.is_empty() || b.namespace.is_empty() || a.namespace == b.namespace)
+}
+
+/// Gives each diagnostic the known error that it would get among all diagnostics.
+fn with_known_errors(evidence: &Evidence<'_>, mut own: Vec<Diagnostic>) -> Vec<Diagnostic> {
+    let findings = finding::find(evidence);
+    if findings.is_empty() {
+        return own;
+    }
+    // An error in a log is attributed to an object only if it cannot be about another one.
+    let mut others = diagnose_blocked(evidence, evidence.observed.pods.iter(), MAX_DIAGNOSTICS);
+    let is_healthy = |diagnostic: &Diagnostic| diagnostic.resolution == Resolution::Healthy;
+    let mut problems: Vec<Diagnostic> = own.iter().filter(|d| !is_healthy(d)).cloned().collect();
+    others.retain(|other| !problems.iter().any(|own| is_about_same_object(own, other)));
+    problems.extend(others);
+    let separate = known_errors::explain(evidence, &findings, &mut problems);
+
+    let mut problems = problems.into_iter();
+    for diagnostic in &mut own {
+        let explained = if is_healthy(diagnostic) {
+            let mut errors = separate.iter();
+            errors
+                .find(|error| is_about_same_object(error, diagnostic))
+                .cloned()
+        } else {
+            problems.next()
+        };
+        if let Some(explained) = explained {
+            *diagnostic = explained;
+        }
+    }
+    own
+}
+
+/// Reports the problems of a group or, if it has none, says so in one diagnostic.
+fn diagnose_group(evidence: &Evidence<'_>, namespace: &str, group: &Group<'_>) -> Vec<Diagnostic> {
+    let (blocked, unblocked): (Vec<_>, Vec<_>) = subjects_to_diagnose(evidence, group)
+        .into_iter()
+        .partition(|subject| evidence.is_blocked(*subject));
+    let subjects = blocked.iter().take(MAX_DIAGNOSTICS).chain(&unblocked);
+    let mut diagnostics: Vec<_> = subjects
+        .map(|subject| diagnose_subject(evidence, *subject))
+        .collect();
+
+    let controllers: HashSet<_> = (group.workloads.iter())
+        .map(|(kind, workload)| (*kind, &*workload.meta.name, &*workload.meta.namespace))
+        .collect();
+    let failed_creations =
+        rejected::diagnose_failed_creations(evidence, |object| controllers.contains(&object));
+    diagnostics.extend(failed_creations.take(MAX_DIAGNOSTICS));
+    diagnostics.extend(diagnose_held_by_nodes(evidence, namespace, &group.nodes));
+
+    let mut diagnostics = with_known_errors(evidence, diagnostics);
+    let mut seen = HashSet::new();
+    diagnostics.retain(|diagnostic| {
+        diagnostic.resolution != Resolution::Healthy
+            && seen.insert((diagnostic.namespace.clone(), diagnostic.object.clone()))
+    });
+    let workloads = group.workloads.iter().copied();
+    let short = inconclusive::diagnose_workloads(evidence, workloads, &diagnostics);
+    diagnostics.extend(short);
+    if diagnostics.is_empty() {
+        diagnostics.extend(group.nodes.iter().filter_map(|node| diagnose_node(node)));
+    }
+    if diagnostics.is_empty() {
+        return vec![summarize(evidence, namespace, group)];
+    }
+
+    sort_by_severity(&mut diagnostics);
+    let count = diagnostics.len() + blocked.len().saturating_sub(MAX_DIAGNOSTICS);
+    diagnostics.truncate(MAX_DIAGNOSTICS);
+    diagnostics.extend(report_limit(count));
+    grouping::group_by_root_cause(diagnostics)
+}
+
+/// Returns the subjects of a group and the PVCs of its pods, without those that would only repeat
+/// another diagnostic.
+fn subjects_to_diagnose<'s>(evidence: &Evidence<'s>, group: &Group<'s>) -> Vec<Subject<'s>> {
+    let mut pods: Vec<&Pod> = group.pods().collect();
+    // Evicted and completed pods stay in the list long after they have been replaced.
+    let is_current = |pod: &&Pod| {
+        !inconclusive::is_ignorable(evidence, pod) || evidence.is_blocked(Subject::Pod(pod))
+    };
+    if !group.nodes.is_empty() || pods.iter().any(is_current) {
+        pods.retain(is_current);
+    }
+
+    let blocked_pods = pods
+        .iter()
+        .filter(|pod| evidence.is_blocked(Subject::Pod(pod)));
+    let key = |subject: Subject<'s>| std::ptr::from_ref(subject.meta());
+    let mut covered: HashSet<_> = blocked_pods
+        .flat_map(|pod| evidence.claims_of(pod))
+        .filter(|claim| !super::is_terminating_or_lost(claim))
+        .map(|claim| key(Subject::Claim(claim)))
+        .collect();
+    // The diagnostic of a running pod already says if the input lacks its PVCs.
+    let claims = pods.iter().flat_map(|pod| evidence.claims_of(pod));
+    let claims = claims
+        .filter(|claim| claim.status.is_some())
+        .map(Subject::Claim);
+    let others = group.subjects.iter().copied();
+    let storage = others
+        .filter(|subject| subject.kind() != Kind::Pod)
+        .chain(claims)
+        .filter(|subject| covered.insert(key(*subject)));
+    pods.iter()
+        .copied()
+        .map(Subject::Pod)
+        .chain(storage)
+        .collect()
+}
+
+/// Diagnoses what is blocked elsewhere because of these nodes, such as a pod whose volume is still
+/// attached to one of them, and their overdue attachments.
+fn diagnose_held_by_nodes(
+    evidence: &Evidence<'_>,
+    namespace: &str,
+    nodes: &[&Node],
+) -> Vec<Diagnostic> {
+    if nodes.is_empty() {
+        return Vec::new();
+    }
+    let observed = evidence.observed;
+    let names: HashSet<&str> = nodes.iter().map(|node| &*node.meta.name).collect();
+    let is_selected = |object: &String| {
+        let name = object.strip_prefix("node/");
+        name.is_some_and(|name| names.contains(name))
+    };
+    let pods = observed
+        .pods
+        .iter()
+        .filter(|pod| pod.meta.may_be_in(namespace));
+    let mut diagnostics = diagnose_blocked(evidence, pods, usize::MAX);
+    diagnostics.retain(|diagnostic| {
+        let mut objects = diagnostic.reasons.iter().flat_map(|reason| &reason.objects);
+        objects.any(is_selected)
+    });
+    if diagnostics.is_empty() {
+        let attachments = (observed.attachments.iter())
+            .filter(|attachment| text(&attachment.node).is_some_and(|node| names.contains(node)))
+            .filter_map(|attachment| inconclusive::diagnose_attachment(evidence, attachment));
+        diagnostics.extend(attachments);
+    }
+    diagnostics
+}
+
+/// Reports a node that is not known to be Ready.
+fn diagnose_node(node: &Node) -> Option<Diagnostic> {
+    let name = &node.meta.name;
+    if node.status.is_none() {
+        return Some(inconclusive::report_missing_status(Kind::Node, &node.meta));
+    }
+    (!node.is_ready()).then(|| {
+        inconclusive::inconclusive(
+            Kind::Node,
+            &node.meta,
+            localized!(
+                "ノード {name} は NotReady です。",
+                "Node {name} is NotReady."
+            ),
+            localized!(
+                "このノードが原因でボリュームを待っている Pod は、見つかりませんでした。",
+                "No pod was found that is waiting for a volume because of this node."
+            ),
+            lines(&node.status),
+        )
+    })
+}
+
+/// Reports a group in which no problem was found.
+fn summarize(evidence: &Evidence<'_>, namespace: &str, group: &Group<'_>) -> Diagnostic {
+    let observed = evidence.observed;
+    let name = &group.name;
+    let count = group.subjects.len();
+    let summary = localized!(
+        "{name}: ブロックされているものはありません。",
+        "{name}: nothing is blocked."
+    );
+    let reason = match namespace {
+        "" => localized!("確認したオブジェクト: {count}", "Objects checked: {count}"),
+        _ if group
+            .subjects
+            .iter()
+            .any(|subject| subject.kind() == Kind::Pv) =>
+        {
+            localized!("確認した PV: {count}", "PVs checked: {count}")
+        }
+        _ => localized!(
+            "Namespace {namespace} で確認したオブジェクト: {count}",
+            "Objects checked in namespace {namespace}: {count}"
+        ),
+    };
+    let mut diagnostic = if count == 0 && !observed.lists(Kind::Pod) {
+        let summary = localized!(
+            "{name} の Pod は入力に含まれていません。",
+            "The input does not show the pods of {name}."
+        );
+        let options = match namespace {
+            "" => " -A".into(),
+            _ => namespace_option(namespace),
+        };
+        Diagnostic::new(name.clone(), Resolution::Unknown, Cause::Unknown, summary)
+            .with_outlook(Text::default())
+            .with_next_step(
+                format!("kubectl get pod{options} -o wide"),
+                localized!("Pod のステータス", "the status of the pods"),
+            )
+    } else {
+        Diagnostic::new(name.clone(), Resolution::Healthy, Cause::Healthy, summary).with_reason(
+            reason,
+            &[],
+            &[],
+        )
+    };
+    diagnostic.namespace = namespace.into();
+    healthy::qualify(evidence, std::slice::from_mut(&mut diagnostic));
+    diagnostic
+}
