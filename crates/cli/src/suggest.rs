@@ -6,6 +6,8 @@ use tsunagu_kubectl::observed::{Kind, Meta};
 const MAX_SUGGESTIONS: usize = 3;
 /// How similar a suggestion must be to what was typed, from 0 to 1.
 const MIN_SIMILARITY: f64 = 0.6;
+/// The shortest input that is taken for the mistyped start of a name.
+const MIN_PREFIX_LENGTH: usize = 4;
 
 /// Returns `did you mean A or B?` for the candidates whose name resembles or contains `typed`. Each
 /// candidate is a name, and the text that suggests it.
@@ -17,7 +19,13 @@ pub(crate) fn did_you_mean<'n>(
     let mut matches = Vec::new();
     for (name, text) in candidates {
         let similarity = strsim::normalized_damerau_levenshtein(&typed, name);
-        if similarity >= MIN_SIMILARITY || name.contains(&typed) {
+        // Generated names are long, so people type only their start.
+        let start = name
+            .get(..=typed.len())
+            .filter(|_| typed.len() >= MIN_PREFIX_LENGTH);
+        let starts_alike =
+            start.is_some_and(|start| strsim::damerau_levenshtein(&typed, start) <= 1);
+        if similarity >= MIN_SIMILARITY || starts_alike || name.contains(&typed) {
             matches.push((similarity, name == typed, text.to_string()));
         }
     }

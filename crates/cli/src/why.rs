@@ -134,7 +134,7 @@ fn diagnose_files(args: &Why, operands: Operands, lang: Lang) -> Result<Output, 
     let diagnoses = diagnose(state, &selection, &place, lang)?;
     Ok(Output {
         stdout: format_output(args, &diagnoses, Some(&loaded.locations), lang)?,
-        stderr: loaded.notice,
+        stderr: loaded.notice + &operands::directory_hint(&operands.files),
         code: if diagnoses.items.is_empty() {
             FAILED
         } else {

@@ -112,10 +112,10 @@ fn find_words(line: &str) -> Box<dyn Iterator<Item = Word<'_>> + '_> {
         let next = after.split(' ').next().unwrap_or_default();
         previous = end;
 
-        let name = word.trim_start_matches(['(', '"', '`']);
+        let name = word.trim_start_matches(|c: char| !c.is_alphanumeric());
         let is_program = PROGRAMS.contains(&name) || name.ends_with("ctl") || name.ends_with("adm");
         in_command |= is_program || (follows_run && !CONNECTIVES.contains(&name));
-        in_command &= word.is_ascii()
+        in_command &= name.is_ascii()
             && !word.ends_with([',', '.', ';', ':', ')', '"', '`'])
             && !next.starts_with(is_wide)
             && !CONNECTIVES.contains(&next);

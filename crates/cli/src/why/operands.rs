@@ -85,6 +85,17 @@ fn is_name(word: &str) -> bool {
         && !extension.is_some_and(|extension| EXTENSIONS.contains(&extension))
 }
 
+/// Returns a line for each directory whose name may have been meant as that of an object.
+pub(super) fn directory_hint(files: &[PathBuf]) -> String {
+    let directories = files.iter().filter(|path| path.is_dir());
+    directories
+        .filter_map(|path| path.to_str().filter(|word| is_name(word)))
+        .map(|name| {
+            format!("{name} is a directory. For an object with this name, write TYPE/{name}.\n")
+        })
+        .collect()
+}
+
 /// Fails for an argument such as `svc/web`, which has the form of an object and is not a path.
 fn reject_unknown_type(word: &str) -> Result<(), InputError> {
     match word.split_once('/') {
@@ -92,8 +103,10 @@ fn reject_unknown_type(word: &str) -> Result<(), InputError> {
             if is_name(resource) && is_name(name) && !Path::new(resource).exists() =>
         {
             let known = ResourceType::ALL.map(|resource| resource.to_string());
-            let aliases = known.iter().map(String::as_str).chain(["deploy", "sts"]);
+            let aliases = known.iter().map(String::as_str).chain(["deploy"]);
+            // Short names such as `svc` and `pvc` resemble each other by chance.
             let hint = similar_name(resource, aliases)
+                .filter(|_| resource.len() > 3)
                 .unwrap_or_else(|| format!("the types are {}", known.join(", ")));
             let message = format!(
                 "no such file, and \"{resource}\" is not a type that can be diagnosed; {hint}"

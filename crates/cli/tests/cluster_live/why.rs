@@ -44,6 +44,26 @@ impl TestEnv {
         );
     }
 
+    fn assert_first_cause(&self, command: &str, cause: &str) {
+        let (json, _) = self.tsunagu(LAB.kubeconfig(), command);
+        assert_eq!(json["answers"][0]["cause"], cause, "{command}: {json:#}");
+    }
+
+    /// Asserts the cause that is found in each form of `kubectl cluster-info dump`.
+    fn assert_cluster_info_dumps(&self, cause: &str) {
+        let directory = tempfile::tempdir().unwrap();
+        for format in ["json", "yaml"] {
+            let dump = format!("cluster-info dump -o {format}");
+            let file = directory.path().join(format!("dump.{format}"));
+            std::fs::write(&file, self.kubectl(&dump) + "\n").unwrap();
+            let tree = directory.path().join(format);
+            self.kubectl(&format!("{dump} --output-directory {}", tree.display()));
+            for path in [file, tree] {
+                self.assert_first_cause(&format!("why {}", path.display()), cause);
+            }
+        }
+    }
+
     /// Creates a pod and a PVC with the same name.
     fn create_pod_with_claim(&self, name: &str, claim: Value, pod: Value) {
         self.apply_claim(name, claim);
@@ -69,6 +89,15 @@ fn volume_held_by_another_pod() {
     env.kubectl("set image deployment/web app=app:2");
     env.wait_for_event("Multi-Attach");
     env.assert_diagnosis("", "never held-by-running-pod");
+    for target in [
+        "deploy/web",
+        "pods",
+        "-l app=web",
+        &format!("node/{}", env.node_a),
+    ] {
+        env.assert_first_cause(&format!("why {target}"), "held-by-running-pod");
+    }
+    env.assert_cluster_info_dumps("held-by-running-pod");
     // Simulate the expiry of events after an hour.
     env.kubectl("delete events --all");
     env.assert_diagnosis("", "never held-by-running-pod");
@@ -305,4 +334,22 @@ fn limits_zones_expansion_and_deletion() {
     env.kubectl(r#"patch pvc four -p {"metadata":{"finalizers":["example.com/backup"]}}"#);
     env.kubectl("delete pvc four --wait=false");
     env.assert_diagnosis("pvc/four", "never finalizer");
+}
+
+#[test]
+#[ignore = "needs a control plane"]
+fn mistyped_namespace_is_an_error() {
+    TestEnv::new("spelling");
+    let mut command = support::cli(&["why", "-n", "speling"]);
+    let output = command
+        .env("KUBECONFIG", LAB.kubeconfig())
+        .output()
+        .unwrap();
+    assert_eq!(
+        (support::code(&output), support::err(&output)),
+        (
+            2,
+            "error: namespace speling: not found; did you mean spelling?\n"
+        )
+    );
 }

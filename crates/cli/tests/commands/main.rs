@@ -2,10 +2,12 @@
 // A failure to start the binary should fail the test, so helpers may unwrap.
 #![allow(clippy::unwrap_used)]
 
+mod bundles;
 mod check;
 mod explain;
 mod readme;
 mod support;
+mod targets;
 
 use serde_json::{Value, json};
 use std::io::Write;

@@ -155,8 +155,15 @@ fn set_item_types(list: &mut YamlNode<'_>) {
     };
     let api_version = type_field("apiVersion").unwrap_or_default().to_owned();
 
-    let Some(Value::List(items)) = list.get_mut("items").map(|items| &mut items.value) else {
-        return;
+    let is_from_server = list.at(&["metadata", "resourceVersion"]).is_some();
+    let items = match list.get_mut("items").map(|items| &mut items.value) {
+        Some(Value::List(items)) => items,
+        // `kubectl cluster-info dump` prints an empty list as null.
+        Some(items @ Value::Null) if is_from_server => {
+            *items = Value::List(Vec::new());
+            return;
+        }
+        _ => return,
     };
     for item in items {
         item.insert_if_missing("kind", &kind);
