@@ -1,6 +1,7 @@
 //! Reads the input: files, standard input, directories and archives.
 
 mod bundle;
+mod layout;
 
 use crate::progress;
 use bundle::Bundle;
@@ -60,6 +61,8 @@ pub(crate) struct Input {
     pub(crate) locations: Locations,
     /// What was read from each directory or archive, and what was left out.
     pub(crate) notices: Vec<String>,
+    /// Whether a bundle has a YAML or JSON file that could not be read.
+    pub(crate) lacks_objects: bool,
     /// The line breaks in `text` up to the start of the last file.
     line_breaks: u32,
     /// The length of `text` up to the start of the last file.
@@ -223,9 +226,12 @@ fn read_prefix(reader: &mut impl Read, length: u64) -> io::Result<Vec<u8>> {
 }
 
 fn too_large(limit: impl fmt::Display) -> io::Error {
-    io::Error::other(format!(
-        "the contents exceed the limit of {limit}; pass the files that you need, uncompressed"
-    ))
+    io::Error::new(
+        io::ErrorKind::FileTooLarge,
+        format!(
+            "the contents exceed the limit of {limit}; pass the files that you need, uncompressed"
+        ),
+    )
 }
 
 /// Decodes UTF-8, replacing what is invalid, or the UTF-16 that Windows PowerShell writes.

@@ -93,12 +93,13 @@ pub(crate) struct Loaded {
 pub(crate) fn from_files(paths: &[PathBuf]) -> Result<Loaded, InputError> {
     let input = Input::read(paths)?;
     let _stage = progress::stage("Parsing the input");
-    let state = match paths {
+    let mut state = match paths {
         [path] if Recording::is_recording(&input.text) => {
             parse_recording(path, &input.text)?.latest()
         }
         _ => tsunagu_kubectl::read(&input.text),
     };
+    state.has_incomplete_document |= input.lacks_objects;
     Ok(Loaded {
         state,
         locations: input.locations,

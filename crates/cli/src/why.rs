@@ -34,6 +34,11 @@ pub(crate) fn why(args: &Why) -> Result<Output, InputError> {
     }
 
     if operands.files.is_empty() {
+        if stdin_is_redirected() {
+            anstream::eprintln!(
+                "Querying the cluster. To read standard input instead, add the argument -"
+            );
+        }
         diagnose_cluster(args, operands.targets, lang)
     } else {
         diagnose_files(args, operands, lang)
@@ -87,6 +92,17 @@ fn diagnose_cluster(args: &Why, targets: Vec<Target>, lang: Lang) -> Result<Outp
         stderr,
         code: 0,
     })
+}
+
+/// Returns whether standard input is a pipe or a file. It is not read unasked, because a script may
+/// hold it open or need it for the next command.
+fn stdin_is_redirected() -> bool {
+    #[cfg(unix)]
+    if let Ok(metadata) = std::fs::metadata("/dev/stdin") {
+        use std::os::unix::fs::FileTypeExt;
+        return metadata.is_file() || metadata.file_type().is_fifo();
+    }
+    false
 }
 
 /// Explains why the cluster was contacted, in case a bare name was meant to be a file.

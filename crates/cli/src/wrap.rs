@@ -8,10 +8,12 @@ use textwrap::{Options, WordSeparator, WordSplitter};
 /// A narrower terminal is treated as this wide, so that indented text has some room.
 const MIN_WIDTH: usize = 40;
 /// The programs that start a command inside a sentence, besides those that end in `ctl` or `adm`.
-const PROGRAMS: [&str; 16] = [
+const PROGRAMS: [&str; 18] = [
     "aws",
     "az",
     "ceph",
+    "chmod",
+    "chown",
     "etcdutl",
     "gcloud",
     "helm",

@@ -19,13 +19,13 @@ pub struct Selection {
 pub enum Target {
     /// An object of this type and name, as in `deploy/web`.
     Object(ResourceType, String),
-    /// The pod with this name or, if there is none, the object of another type.
+    /// The objects of any type that have this name.
     Name(String),
     /// All objects of a type, as in `pods`.
     Type(ResourceType),
     /// The pods that match a label selector.
     Labels(LabelSelector),
-    /// All pods, PVCs and workloads.
+    /// All pods, PVCs, PVs and workloads.
     All,
 }
 
@@ -36,7 +36,7 @@ impl fmt::Display for Target {
             Target::Name(name) => f.write_str(name),
             Target::Type(resource) => write!(f, "{resource}s"),
             Target::Labels(selector) => f.write_str(&selector.text),
-            Target::All => f.write_str("pods"),
+            Target::All => f.write_str("all"),
         }
     }
 }
@@ -53,7 +53,7 @@ pub enum ResourceType {
 }
 
 impl ResourceType {
-    /// All types, in the order in which they are searched for a [`Target::Name`].
+    /// All types, in the order in which they are reported for a [`Target::Name`].
     pub const ALL: [ResourceType; 11] = [
         ResourceType::Kind(Kind::Pod),
         ResourceType::Kind(Kind::Deployment),

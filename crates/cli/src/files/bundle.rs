@@ -1,12 +1,13 @@
 //! Reads the files of a directory or a tar archive, such as a support bundle, into memory. Nothing
 //! is written to disk, and links are not followed.
 
+use super::layout::{Content, content_of, pod_of_log, relevant_objects};
 use super::{
     Input, InputError, MAX_EXPANDED_BYTES, MAX_STREAM_BYTES, Part, decode, gunzip_if_needed,
     too_large,
 };
 use std::fs::File;
-use std::io::{self, BufReader, Read};
+use std::io::{self, BufReader, ErrorKind, Read};
 use std::path::{Component, Path};
 use tsunagu_kubectl::parse::log_markers;
 use walkdir::{DirEntry, WalkDir};
@@ -25,8 +26,14 @@ pub(super) struct Bundle {
     entries: usize,
     bytes: u64,
     lines: usize,
-    /// How many files were skipped because they are not text, or not of a type that is read.
+    /// How many bytes were read or decompressed, including those that were not kept.
+    streamed_bytes: u64,
+    /// How many links and irrelevant files were skipped.
     skipped: usize,
+    /// The files that may be relevant but could not be read, each with the reason.
+    unread: Vec<String>,
+    /// Whether one of them is a YAML or JSON file.
+    lacks_objects: bool,
 }
 
 struct Member {
@@ -35,14 +42,6 @@ struct Member {
     text: String,
     /// How many lines were dropped from the start.
     dropped_lines: u32,
-}
-
-/// What the name of a file says about its contents.
-#[derive(PartialEq, Eq)]
-enum Content {
-    Objects,
-    Log,
-    Text,
 }
 
 impl Bundle {
@@ -121,19 +120,23 @@ impl Bundle {
             self.skipped += 1;
             return Ok(());
         };
-        let (reader, _) = gunzip_if_needed(BufReader::new(reader))?;
-        let (bytes, dropped_lines) = if content == Content::Log {
-            read_tail(reader)?
-        } else {
-            (read_limited(reader, MAX_EXPANDED_BYTES - self.bytes)?, 0)
+        let (text, dropped_lines) = match self.read_member(content, reader) {
+            Ok(member) => member,
+            Err(error) if error.kind() == ErrorKind::FileTooLarge => return Err(error),
+            Err(error) => {
+                self.lacks_objects |= content == Content::Objects;
+                self.unread.push(format!("{name} ({error})"));
+                return Ok(());
+            }
         };
-
-        let text = decode(bytes);
-        let has_objects = || text.contains("kind:") || text.contains("\"kind\"");
-        if text.contains('\0') || (content == Content::Objects && !has_objects()) {
+        let text = match content {
+            Content::Objects => relevant_objects(&name, text),
+            _ => Some(text),
+        };
+        let Some(text) = text else {
             self.skipped += 1;
             return Ok(());
-        }
+        };
         self.bytes += text.len() as u64;
         self.lines += count_line_breaks(&text);
         check_size(self.bytes, self.lines)?;
@@ -143,6 +146,31 @@ impl Bundle {
             dropped_lines,
         });
         Ok(())
+    }
+
+    /// Returns the text of a file, and how many lines were dropped from its start.
+    fn read_member(&mut self, content: Content, reader: impl Read) -> io::Result<(String, u32)> {
+        if content == Content::Archive {
+            return Err(io::Error::other("an archive"));
+        }
+        let (reader, _) = gunzip_if_needed(BufReader::new(reader))?;
+        let mut reader = reader.take(MAX_STREAM_BYTES - self.streamed_bytes);
+        let result = if content == Content::Log {
+            read_tail(&mut reader)
+        } else {
+            read_limited(&mut reader, MAX_EXPANDED_BYTES - self.bytes).map(|bytes| (bytes, 0))
+        };
+        self.streamed_bytes = MAX_STREAM_BYTES - reader.limit();
+        if reader.limit() == 0 {
+            return Err(too_large(format!("{} MiB", MAX_STREAM_BYTES >> 20)));
+        }
+        let (bytes, dropped_lines) = result?;
+        let text = decode(bytes);
+        // A crash can leave NUL bytes in a log.
+        if content != Content::Log && text.contains('\0') {
+            return Err(io::Error::other("not text"));
+        }
+        Ok((text, dropped_lines))
     }
 
     /// Appends the files to `input`, ordered by name. `source` names the bundle in messages.
@@ -168,7 +196,11 @@ impl Bundle {
                 LOG_TAIL_BYTES >> 10
             );
         }
+        if let Some(first) = self.unread.first() {
+            notice += &format!(", unreadable: {}, such as {first}", self.unread.len());
+        }
         input.notices.push(notice);
+        input.lacks_objects |= self.lacks_objects;
 
         self.files.sort_by(|a, b| a.name.cmp(&b.name));
         for Member {
@@ -219,8 +251,7 @@ pub(super) fn check_size(bytes: u64, lines: usize) -> io::Result<()> {
 }
 
 /// Returns the whole lines in the last [`LOG_TAIL_BYTES`] of a log, and how many lines precede them.
-fn read_tail(reader: impl Read) -> io::Result<(Vec<u8>, u32)> {
-    let mut reader = reader.take(MAX_STREAM_BYTES);
+fn read_tail(mut reader: impl Read) -> io::Result<(Vec<u8>, u32)> {
     let (mut tail, mut dropped_lines) = (Vec::new(), 0);
     while reader
         .by_ref()
@@ -233,68 +264,18 @@ fn read_tail(reader: impl Read) -> io::Result<(Vec<u8>, u32)> {
         };
         let line_end = tail[excess..].iter().position(|&byte| byte == b'\n');
         let dropped = tail.drain(..excess + line_end.map_or(0, |position| position + 1));
-        dropped_lines += dropped.filter(|&byte| byte == b'\n').count() as u32;
-    }
-    if reader.limit() == 0 {
-        return Err(too_large(format!("{} MiB", MAX_STREAM_BYTES >> 20)));
+        dropped_lines += dropped
+            .as_slice()
+            .iter()
+            .filter(|&&byte| byte == b'\n')
+            .count() as u32;
     }
     Ok((tail, dropped_lines))
-}
-
-/// Returns `None` for a file that is not read.
-fn content_of(path: &str) -> Option<Content> {
-    let name = path.rsplit('/').next()?.trim_end_matches(".gz");
-    match name.rsplit_once('.') {
-        _ if name.starts_with('.') => None,
-        Some((_, "json" | "yaml" | "yml")) => Some(Content::Objects),
-        Some((_, "log") | ("logs", "txt")) => Some(Content::Log),
-        // A rotated log, such as `0.log.1`.
-        Some((stem, _)) if stem.ends_with(".log") => Some(Content::Log),
-        Some((_, "txt" | "out")) | None => Some(Content::Text),
-        Some(_) => None,
-    }
-}
-
-/// Returns the namespace and name of the pod whose log is at `path`, in the layouts of common tools.
-fn pod_of_log(path: &str) -> Option<(&str, &str)> {
-    if content_of(path) != Some(Content::Log) {
-        return None;
-    }
-    match path.split('/').collect::<Vec<_>>()[..] {
-        // oc adm must-gather
-        [.., "namespaces", namespace, "pods", pod, _, _, "logs", _]
-        // kubectl cluster-info dump
-        | [.., namespace, pod, "logs.txt"]
-        // troubleshoot.sh, and the support bundles of Longhorn and Harvester
-        | [.., "logs", namespace, pod, _] => Some((namespace, pod)),
-        // The kubelet's /var/log/pods/NAMESPACE_POD_UID, as in `kind export logs`
-        [.., "pods", directory, _, _] => {
-            let (namespace, rest) = directory.split_once('_')?;
-            Some((namespace, rest.split_once('_')?.0))
-        }
-        _ => None,
-    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn logs_are_attributed_to_their_pod() {
-        for path in [
-            "dump/shop/web-0/logs.txt",
-            "bundle/cluster-resources/pods/logs/shop/web-0/app-previous.log",
-            "logs/shop/web-0/app.log.1",
-            "image/namespaces/shop/pods/web-0/app/app/logs/current.log",
-            "node-a/pods/shop_web-0_1f6a/app/0.log",
-        ] {
-            assert_eq!(pod_of_log(path), Some(("shop", "web-0")), "{path}");
-        }
-        for path in ["logs/shop/web-0/pod.yaml", "node-a/kubelet.log"] {
-            assert_eq!(pod_of_log(path), None, "{path}");
-        }
-    }
 
     #[test]
     fn tail_starts_at_a_whole_line() -> io::Result<()> {

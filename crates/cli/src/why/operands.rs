@@ -50,6 +50,8 @@ impl Operands {
                 && let Some(listed) = word.split(',').map(ResourceType::from_name).collect()
             {
                 types = listed;
+            } else if word == "all" {
+                operands.targets.push(Target::All);
             } else if path.is_dir() {
                 operands.files.push(path.clone());
             } else if is_name(word) {

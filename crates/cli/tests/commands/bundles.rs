@@ -85,7 +85,9 @@ fn every_packaging_gives_the_same_answer() {
         out(&output)
     );
     assert!(
-        err(&output).ends_with("files read: 15, skipped: 2\n"),
+        err(&output).ends_with(
+            "files read: 11, skipped: 5, unreadable: 1, such as dump/core.txt (not text)\n"
+        ),
         "{}",
         err(&output)
     );
@@ -162,6 +164,22 @@ fn damaged_and_oversized_archives_are_errors() {
         assert_eq!((code(&output), out(&output)), (2, ""), "{message}");
         assert!(err(&output).contains(message), "{}", err(&output));
     }
+}
+
+#[test]
+fn a_damaged_member_is_named_and_rules_out_a_healthy_answer() {
+    let mut files = lists();
+    files.push((
+        "dump/more.json.gz".into(),
+        gzip(DUMP_TEXT.as_bytes())[..100].into(),
+    ));
+    let output = why(&tar(&files), &["node/node-c", "--json"]);
+    assert_eq!(answers(out(&output)), ["node/node-c unknown"]);
+    assert!(
+        err(&output).contains("such as dump/more.json.gz"),
+        "{}",
+        err(&output)
+    );
 }
 
 #[cfg(unix)]

@@ -223,3 +223,54 @@ fn output_is_wrapped_only_if_it_has_a_width() {
         .unwrap();
     assert_eq!(answers(out(&json)), [STUCK_POD]);
 }
+
+#[test]
+fn a_bare_name_covers_every_object_that_has_it() {
+    let input = list(&[
+        failing_pod("dev", "db", None),
+        failing_pod("shop", "db-0", Some(("StatefulSet", "db"))),
+    ]);
+    assert_eq!(why("db db", &input), ["pod/db never", "pod/db-0 never"]);
+    assert_eq!(why("deploy,sts", &input), ["pod/db-0 never"]);
+}
+
+#[test]
+fn problems_of_a_node_itself_are_reported() {
+    let node = |name, ready, taints: Value| {
+        let mut node = object("Node", "", name, None);
+        node["spec"] = json!({"taints": taints});
+        node["status"] = json!({"conditions": [{"type": "Ready", "status": ready}]});
+        node
+    };
+    let pressure = json!([{"key": "node.kubernetes.io/disk-pressure", "effect": "NoSchedule"}]);
+    let input = list(&[
+        node("node-a", "True", json!([])),
+        node("node-b", "False", json!([])),
+        node("node-c", "True", pressure),
+        failing_pod("shop", "web", None),
+    ]);
+    assert_eq!(
+        why("nodes", &input),
+        [
+            "pod/web never",
+            "node/node-b unknown",
+            "node/node-c unknown"
+        ]
+    );
+}
+
+#[test]
+fn what_may_belong_to_a_selection_rules_out_a_healthy_answer() {
+    let dump = include_str!("../fixtures/cluster-info-dump.txt");
+    let selector = "-l pod-template-hash=6bdc88d568";
+    let pod_without_labels =
+        "NAME   READY   STATUS    RESTARTS   AGE\nx      0/1     Pending   0          5m\n";
+    let error = include_str!("../../../../docs/nfs-error.txt");
+    assert!(why(selector, dump)[0].ends_with(" healthy"));
+    for addition in [pod_without_labels, error] {
+        assert!(
+            why(selector, &format!("{dump}\n{addition}"))[0].ends_with(" unknown"),
+            "{addition}"
+        );
+    }
+}

@@ -2,7 +2,7 @@
 
 use crate::evidence::{Evidence, Subject, workload_of};
 use crate::selection::{ResourceType, Target};
-use tsunagu_kubectl::observed::{Kind, Meta, Node, ObservedState, Pod, Workload};
+use tsunagu_kubectl::observed::{Kind, Meta, Node, ObservedState, Pod, Volume, Workload};
 
 /// What a target refers to.
 pub(super) enum Scope<'s> {
@@ -21,6 +21,8 @@ pub(super) struct Group<'s> {
     /// The controllers, which may fail to create their pods.
     pub(super) workloads: Vec<(Kind, &'s Workload)>,
     pub(super) nodes: Vec<&'s Node>,
+    /// Whether the input has pods that may belong to the group, but does not show their labels.
+    pub(super) may_lack_pods: bool,
 }
 
 impl<'s> Group<'s> {
@@ -33,26 +35,31 @@ impl<'s> Group<'s> {
 }
 
 impl<'s> Scope<'s> {
-    /// Returns `None` if the input has no such object. An empty `namespace` stands for all.
+    /// Returns nothing if the input has no such object. An empty `namespace` stands for all.
     pub(super) fn resolve(
         evidence: &Evidence<'s>,
         namespace: &str,
         target: &Target,
-    ) -> Option<Scope<'s>> {
+    ) -> Vec<Scope<'s>> {
         let finder = Finder {
             observed: evidence.observed,
             namespace,
         };
         let mut group = match target {
             Target::Name(name) => {
-                return ResourceType::ALL.into_iter().find_map(|resource| {
+                let of_type = |resource| {
                     Scope::resolve(evidence, namespace, &Target::Object(resource, name.clone()))
-                });
+                };
+                // The other types match the name of any custom controller.
+                let types = ResourceType::ALL.into_iter();
+                let types = types.filter(|resource| resource.kind() != Kind::Other);
+                return types.flat_map(of_type).collect();
             }
             Target::Object(resource, name) => {
                 let group = finder.of_type(*resource, |other| other == name);
                 if matches!(resource.kind(), Kind::Pod | Kind::Pvc | Kind::Pv) {
-                    return (!group.subjects.is_empty()).then_some(Scope::Named(group.subjects));
+                    let exists = !group.subjects.is_empty();
+                    return Vec::from_iter(exists.then_some(Scope::Named(group.subjects)));
                 }
                 group
             }
@@ -67,11 +74,19 @@ impl<'s> Scope<'s> {
                 Group {
                     subjects: finder.pods(matches),
                     workloads: finder.workloads(|_, workload| matches(&workload.template)),
+                    may_lack_pods: !finder
+                        .pods(|pod| pod.status.is_some() && !pod.constraints.from_manifest)
+                        .is_empty(),
                     ..Group::default()
                 }
             }
             Target::All => Group {
-                subjects: [finder.pods(|_| true), finder.claims(|_| true)].concat(),
+                subjects: [
+                    finder.pods(|_| true),
+                    finder.claims(|_| true),
+                    finder.claimed_volumes(),
+                ]
+                .concat(),
                 workloads: finder.workloads(|_, _| true),
                 ..Group::default()
             },
@@ -79,7 +94,7 @@ impl<'s> Scope<'s> {
         group.name = target.to_string();
         let is_empty =
             group.subjects.is_empty() && group.workloads.is_empty() && group.nodes.is_empty();
-        (!is_empty).then_some(Scope::Group(group))
+        Vec::from_iter((!is_empty).then_some(Scope::Group(group)))
     }
 }
 
@@ -151,6 +166,21 @@ impl<'s> Finder<'s, '_> {
         let pods = self.observed.pods.iter();
         pods.filter(|pod| pod.meta.may_be_in(self.namespace) && is_selected(pod))
             .map(Subject::Pod)
+            .collect()
+    }
+
+    fn claimed_volumes(&self) -> Vec<Subject<'s>> {
+        let is_selected = |volume: &&Volume| {
+            self.namespace.is_empty()
+                || volume
+                    .claim_ref()
+                    .is_some_and(|(namespace, _)| namespace == self.namespace)
+        };
+        self.observed
+            .volumes
+            .iter()
+            .filter(is_selected)
+            .map(Subject::Volume)
             .collect()
     }
 

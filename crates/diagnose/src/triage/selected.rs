@@ -1,6 +1,7 @@
 //! Diagnoses the objects that the user asked about.
 
-use super::known_errors::{self, finding};
+use super::known_errors;
+use super::known_errors::finding::{self, Finding};
 use super::scope::{Group, Scope};
 use super::{
     MAX_DIAGNOSTICS, diagnose, diagnose_blocked, diagnose_unblocked, grouping, healthy,
@@ -9,11 +10,12 @@ use super::{
 use crate::diagnostic::{Cause, Diagnostic};
 use crate::evidence::{Evidence, Subject};
 use crate::selection::{Selection, Target};
-use crate::shell::namespace_option;
 use crate::simulation::Resolution;
-use crate::text::{Text, localized};
+use crate::text::localized;
 use std::collections::HashSet;
 use tsunagu_kubectl::observed::{Kind, Node, ObservedState, Pod, lines, text};
+
+const DISK_PRESSURE_TAINT: &str = "node.kubernetes.io/disk-pressure";
 
 /// Diagnoses each target in turn, whether or not it is blocked.
 ///
@@ -26,18 +28,40 @@ pub(crate) fn diagnostics<'t>(
     let evidence = Evidence::new(observed);
     let namespace = selection.namespace.as_deref().unwrap_or_default();
     let mut diagnostics = Vec::new();
+    let mut empty_type = None;
     for target in &selection.targets {
-        match Scope::resolve(&evidence, namespace, target).ok_or(target)? {
-            Scope::Named(subjects) => {
-                let own = subjects
-                    .iter()
-                    .map(|subject| diagnose_subject(&evidence, *subject));
-                diagnostics.extend(with_known_errors(&evidence, own.collect()));
-            }
-            Scope::Group(group) => diagnostics.extend(diagnose_group(&evidence, namespace, &group)),
+        let scopes = Scope::resolve(&evidence, namespace, target);
+        match target {
+            _ if !scopes.is_empty() => {}
+            // As in `kubectl get deploy,sts`, one of several types may have no objects.
+            Target::Type(_) => empty_type = empty_type.or(Some(target)),
+            _ => return Err(target),
+        }
+        for scope in scopes {
+            diagnostics.extend(match scope {
+                Scope::Named(subjects) => {
+                    let own = subjects
+                        .iter()
+                        .map(|subject| diagnose_subject(&evidence, *subject));
+                    with_known_errors(&evidence, own.collect())
+                }
+                Scope::Group(group) => diagnose_group(&evidence, namespace, &group),
+            });
         }
     }
-    Ok(diagnostics)
+    remove_repeats(&mut diagnostics);
+    match empty_type {
+        Some(target) if diagnostics.is_empty() => Err(target),
+        _ => Ok(diagnostics),
+    }
+}
+
+/// Keeps only the first diagnostic about each object.
+fn remove_repeats(diagnostics: &mut Vec<Diagnostic>) {
+    let mut seen = HashSet::new();
+    diagnostics.retain(|diagnostic| {
+        seen.insert((diagnostic.namespace.clone(), diagnostic.object.clone()))
+    });
 }
 
 fn diagnose_subject(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagnostic {
@@ -100,18 +124,18 @@ fn diagnose_group(evidence: &Evidence<'_>, namespace: &str, group: &Group<'_>) -
     diagnostics.extend(failed_creations.take(MAX_DIAGNOSTICS));
     diagnostics.extend(diagnose_held_by_nodes(evidence, namespace, &group.nodes));
 
+    let mentioned: HashSet<&String> = diagnostics.iter().flat_map(mentioned_objects).collect();
+    let mut nodes: Vec<_> = group.nodes.iter().map(|node| diagnose_node(node)).collect();
+    nodes
+        .retain(|node| node.resolution == Resolution::Healthy || !mentioned.contains(&node.object));
+    diagnostics.extend(nodes);
+
     let mut diagnostics = with_known_errors(evidence, diagnostics);
-    let mut seen = HashSet::new();
-    diagnostics.retain(|diagnostic| {
-        diagnostic.resolution != Resolution::Healthy
-            && seen.insert((diagnostic.namespace.clone(), diagnostic.object.clone()))
-    });
+    diagnostics.retain(|diagnostic| diagnostic.resolution != Resolution::Healthy);
+    remove_repeats(&mut diagnostics);
     let workloads = group.workloads.iter().copied();
     let short = inconclusive::diagnose_workloads(evidence, workloads, &diagnostics);
     diagnostics.extend(short);
-    if diagnostics.is_empty() {
-        diagnostics.extend(group.nodes.iter().filter_map(|node| diagnose_node(node)));
-    }
     if diagnostics.is_empty() {
         return vec![summarize(evidence, namespace, group)];
     }
@@ -127,6 +151,8 @@ fn diagnose_group(evidence: &Evidence<'_>, namespace: &str, group: &Group<'_>) -
 /// another diagnostic.
 fn subjects_to_diagnose<'s>(evidence: &Evidence<'s>, group: &Group<'s>) -> Vec<Subject<'s>> {
     let mut pods: Vec<&Pod> = group.pods().collect();
+    // A pod that is known only from old events may no longer exist.
+    pods.retain(|pod| pod.status.is_some() || evidence.is_blocked(Subject::Pod(pod)));
     // Evicted and completed pods stay in the list long after they have been replaced.
     let is_current = |pod: &&Pod| {
         !inconclusive::is_ignorable(evidence, pod) || evidence.is_blocked(Subject::Pod(pod))
@@ -182,10 +208,7 @@ fn diagnose_held_by_nodes(
         .iter()
         .filter(|pod| pod.meta.may_be_in(namespace));
     let mut diagnostics = diagnose_blocked(evidence, pods, usize::MAX);
-    diagnostics.retain(|diagnostic| {
-        let mut objects = diagnostic.reasons.iter().flat_map(|reason| &reason.objects);
-        objects.any(is_selected)
-    });
+    diagnostics.retain(|diagnostic| mentioned_objects(diagnostic).any(is_selected));
     if diagnostics.is_empty() {
         let attachments = (observed.attachments.iter())
             .filter(|attachment| text(&attachment.node).is_some_and(|node| names.contains(node)))
@@ -195,75 +218,102 @@ fn diagnose_held_by_nodes(
     diagnostics
 }
 
-/// Reports a node that is not known to be Ready.
-fn diagnose_node(node: &Node) -> Option<Diagnostic> {
-    let name = &node.meta.name;
-    if node.status.is_none() {
-        return Some(inconclusive::report_missing_status(Kind::Node, &node.meta));
-    }
-    (!node.is_ready()).then(|| {
-        inconclusive::inconclusive(
-            Kind::Node,
-            &node.meta,
-            localized!(
-                "ノード {name} は NotReady です。",
-                "Node {name} is NotReady."
-            ),
-            localized!(
-                "このノードが原因でボリュームを待っている Pod は、見つかりませんでした。",
-                "No pod was found that is waiting for a volume because of this node."
-            ),
-            lines(&node.status),
-        )
-    })
+/// Returns the objects in the chain of causes of a problem.
+fn mentioned_objects(diagnostic: &Diagnostic) -> impl Iterator<Item = &String> {
+    diagnostic.reasons.iter().flat_map(|reason| &reason.objects)
 }
 
-/// Reports a group in which no problem was found.
+/// Reports the state of a node itself.
+fn diagnose_node(node: &Node) -> Diagnostic {
+    let name = &node.meta.name;
+    let mut taints = node.taints.iter().flatten();
+    let (summary, source_lines) = if node.status.is_none() {
+        return inconclusive::report_missing_status(Kind::Node, &node.meta);
+    } else if !node.is_ready() {
+        let summary = localized!(
+            "ノード {name} は NotReady です。",
+            "Node {name} is NotReady."
+        );
+        (summary, lines(&node.status))
+    } else if let Some(taint) = taints.find(|taint| taint.value.key == DISK_PRESSURE_TAINT) {
+        let summary = localized!(
+            "ノード {name} は DiskPressure の状態です。",
+            "Node {name} is under disk pressure."
+        );
+        (summary, (taint.line, taint.line))
+    } else {
+        return healthy::report_not_blocked(Kind::Node, name, Some("Ready".into()));
+    };
+    let reason = localized!(
+        "このノードが原因でボリュームを待っている Pod は、見つかりませんでした。",
+        "No pod was found that is waiting for a volume because of this node."
+    );
+    inconclusive::inconclusive(Kind::Node, &node.meta, summary, reason, source_lines)
+}
+
+/// Reports a group in which no problem was found. It is healthy only if nothing can be missing.
 fn summarize(evidence: &Evidence<'_>, namespace: &str, group: &Group<'_>) -> Diagnostic {
-    let observed = evidence.observed;
     let name = &group.name;
-    let count = group.subjects.len();
+    let is_counted =
+        |subject: &&Subject<'_>| !matches!(subject, Subject::Pod(pod) if pod.status.is_none());
+    let count = group.subjects.iter().filter(is_counted).count();
+    let expects_pods = group
+        .workloads
+        .iter()
+        .any(|(_, workload)| workload.replicas > 0);
+    let lacks_pods = count == 0 && (expects_pods || !evidence.observed.lists(Kind::Pod));
+    let has_unattributed_error = || {
+        let unnamed_pod = evidence.observed.pods.get("", "");
+        let is_unattributed = |finding: &Finding<'_>| {
+            finding.scope != finding::Scope::Etcd && finding.name.is_empty()
+        };
+        unnamed_pod.is_some_and(|pod| evidence.is_blocked(Subject::Pod(pod)))
+            || finding::find(evidence).iter().any(is_unattributed)
+    };
+
     let summary = localized!(
         "{name}: ブロックされているものはありません。",
         "{name}: nothing is blocked."
     );
     let reason = match namespace {
         "" => localized!("確認したオブジェクト: {count}", "Objects checked: {count}"),
-        _ if group
-            .subjects
-            .iter()
-            .any(|subject| subject.kind() == Kind::Pv) =>
-        {
-            localized!("確認した PV: {count}", "PVs checked: {count}")
-        }
         _ => localized!(
             "Namespace {namespace} で確認したオブジェクト: {count}",
             "Objects checked in namespace {namespace}: {count}"
         ),
     };
-    let mut diagnostic = if count == 0 && !observed.lists(Kind::Pod) {
-        let summary = localized!(
-            "{name} の Pod は入力に含まれていません。",
-            "The input does not show the pods of {name}."
-        );
-        let options = match namespace {
-            "" => " -A".into(),
-            _ => namespace_option(namespace),
-        };
-        Diagnostic::new(name.clone(), Resolution::Unknown, Cause::Unknown, summary)
-            .with_outlook(Text::default())
-            .with_next_step(
-                format!("kubectl get pod{options} -o wide"),
-                localized!("Pod のステータス", "the status of the pods"),
-            )
-    } else {
+    let mut diagnostic =
         Diagnostic::new(name.clone(), Resolution::Healthy, Cause::Healthy, summary).with_reason(
             reason,
             &[],
             &[],
-        )
-    };
+        );
     diagnostic.namespace = namespace.into();
-    healthy::qualify(evidence, std::slice::from_mut(&mut diagnostic));
-    diagnostic
+
+    let doubt = if lacks_pods {
+        localized!(
+            "その Pod は 1 つも見つかりませんでした。",
+            "None of its pods was found."
+        )
+    } else if group.may_lack_pods {
+        localized!(
+            "ラベルが分からない Pod は確認していません。ラベルは YAML と JSON からだけ読み取ります。",
+            "Some pods were not checked, because labels are read only from YAML and JSON."
+        )
+    } else if has_unattributed_error() {
+        localized!(
+            "入力には、どのオブジェクトのものか分からないエラーがあります。対象を指定せずに実行すると表示されます。",
+            "The input has an error that names no object. To see it, run the diagnosis without a target."
+        )
+    } else {
+        healthy::qualify(evidence, std::slice::from_mut(&mut diagnostic));
+        return diagnostic;
+    };
+    diagnostic.resolution = Resolution::Unknown;
+    diagnostic.cause = Cause::Unknown;
+    diagnostic.headline = localized!(
+        "{name}: 問題がないかどうかは判断できません。",
+        "{name}: no problem was found, but one cannot be ruled out."
+    );
+    diagnostic.with_outlook(doubt)
 }

@@ -1,0 +1,158 @@
+//! What the files in a support bundle contain, judging by the conventions of common tools.
+
+use tsunagu_kubectl::observed::Kind;
+
+/// What the name of a file says about its contents.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Content {
+    Objects,
+    Log,
+    Text,
+    /// An archive inside the bundle, which is not opened.
+    Archive,
+}
+
+/// Returns `None` for a file that is not read.
+pub(super) fn content_of(path: &str) -> Option<Content> {
+    let name = path.rsplit('/').next()?.trim_end_matches(".gz");
+    match name.rsplit_once('.') {
+        _ if path.split('/').any(|part| part.starts_with('.')) => None,
+        Some((_, "tar" | "tgz" | "zip")) => Some(Content::Archive),
+        Some((_, "json" | "yaml" | "yml")) => Some(Content::Objects),
+        Some((_, "log") | ("logs", "txt")) => Some(Content::Log),
+        // A rotated log, such as `0.log.1`.
+        Some((stem, _)) if stem.ends_with(".log") => Some(Content::Log),
+        Some((_, "txt" | "out")) | None => Some(Content::Text),
+        Some(_) => None,
+    }
+}
+
+/// Returns the namespace and name of the pod whose log is at `path`, in the layouts of common tools.
+pub(super) fn pod_of_log(path: &str) -> Option<(&str, &str)> {
+    if content_of(path) != Some(Content::Log) {
+        return None;
+    }
+    match path.split('/').collect::<Vec<_>>()[..] {
+        // oc adm must-gather
+        [.., "namespaces", namespace, "pods", pod, _, _, "logs", _]
+        // kubectl cluster-info dump
+        | [.., namespace, pod, "logs.txt"]
+        // troubleshoot.sh, and the support bundles of Longhorn and Harvester
+        | [.., "logs", namespace, pod, _] => Some((namespace, pod)),
+        // The kubelet's /var/log/pods/NAMESPACE_POD_UID, as in `kind export logs`
+        [.., "pods", directory, _, _] => {
+            let (namespace, rest) = directory.split_once('_')?;
+            Some((namespace, rest.split_once('_')?.0))
+        }
+        _ => None,
+    }
+}
+
+/// Returns the text of a YAML or JSON file in a form that the parser reads, or `None` if it has no
+/// objects that matter for a diagnosis. Most files of a bundle are about other things.
+pub(super) fn relevant_objects(path: &str, text: String) -> Option<String> {
+    // Before 2022, troubleshoot.sh saved a list as a bare array, whose items have no kind.
+    if text.starts_with('[')
+        && let Some(kind) = troubleshoot_kind(path)
+    {
+        return Some(format!(
+            "{{\"kind\": \"{kind}List\", \"items\": {}}}\n",
+            text.trim_end()
+        ));
+    }
+
+    // The least indented `kind` is that of the objects, or of a typed list of them.
+    let kinds: Vec<(usize, &str)> = text.lines().filter_map(parse_kind).collect();
+    let Some(&(depth, _)) = kinds.iter().min() else {
+        // The file may be JSON on one line.
+        return text.contains("\"kind\"").then_some(text);
+    };
+    let is_relevant = |&(indent, kind): &(usize, &str)| {
+        indent == depth
+            && (Kind::from_name(kind) != Kind::Other || kind.starts_with("VolumeSnapshot"))
+    };
+    kinds.iter().any(is_relevant).then_some(text)
+}
+
+/// Returns the column and value of a `kind` field, without the suffix `List`.
+fn parse_kind(line: &str) -> Option<(usize, &str)> {
+    let field = line.trim_start_matches([' ', '-']);
+    let value = field
+        .strip_prefix("kind:")
+        .or_else(|| field.strip_prefix("\"kind\":"))?;
+    let kind = value
+        .trim_matches([' ', '"', '\'', ','])
+        .trim_end_matches("List");
+    (!kind.is_empty()).then_some((line.len() - field.len(), kind))
+}
+
+fn troubleshoot_kind(path: &str) -> Option<&'static str> {
+    let (_, rest) = path.split_once("cluster-resources/")?;
+    Some(match rest.strip_suffix(".json")?.split('/').next()? {
+        "pods" => "Pod",
+        "events" => "Event",
+        "nodes" => "Node",
+        "pvcs" => "PersistentVolumeClaim",
+        "pvs" => "PersistentVolume",
+        "storage-classes" => "StorageClass",
+        "deployments" => "Deployment",
+        "replicasets" => "ReplicaSet",
+        "statefulsets" => "StatefulSet",
+        "jobs" => "Job",
+        _ => return None,
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn logs_are_attributed_to_their_pod() {
+        for path in [
+            "dump/shop/web-0/logs.txt",
+            "bundle/cluster-resources/pods/logs/shop/web-0/app-previous.log",
+            "logs/shop/web-0/app.log.1",
+            "image/namespaces/shop/pods/web-0/app/app/logs/current.log",
+            "node-a/pods/shop_web-0_1f6a/app/0.log",
+        ] {
+            assert_eq!(pod_of_log(path), Some(("shop", "web-0")), "{path}");
+        }
+        for path in ["logs/shop/web-0/pod.yaml", "node-a/kubelet.log"] {
+            assert_eq!(pod_of_log(path), None, "{path}");
+        }
+    }
+
+    #[test]
+    fn only_files_with_relevant_objects_are_kept() {
+        for (text, expected) in [
+            ("items:\n- kind: Service\n- kind: Pod\nkind: List\n", true),
+            ("{\n  \"kind\": \"PodList\",\n  \"items\": null\n}", true),
+            ("{\"kind\": \"Pod\"}", true),
+            (
+                "kind: Secret\nmetadata:\n  ownerReferences:\n  - kind: Pod\n",
+                false,
+            ),
+            ("[\n  {\n    \"kind\": \"APIResourceList\"\n  }\n]", false),
+            ("[{\"severity\": \"debug\"}]", false),
+        ] {
+            assert_eq!(
+                relevant_objects("a", text.into()).is_some(),
+                expected,
+                "{text}"
+            );
+        }
+    }
+
+    #[test]
+    fn a_bare_array_gets_its_kind_from_its_path() {
+        let array = "[\n  {\n    \"metadata\": {\"name\": \"web-0\"}\n  }\n]";
+        let list = relevant_objects("b/cluster-resources/pods/shop.json", array.into());
+        let state = tsunagu_kubectl::read(&list.unwrap_or_default());
+        assert_eq!(
+            state.pods.get("", "web-0").map(|pod| pod.meta.line),
+            Some(2)
+        );
+        assert!(!state.has_incomplete_document);
+    }
+}
