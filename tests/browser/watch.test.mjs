@@ -62,6 +62,13 @@ for (const javaScriptEnabled of [true, false]) {
       await page.locator('[data-role="what-if"]').innerText(),
       /would not run\s+shop\/db-\d Its PV is restricted to zone-2/,
     );
+    const label = page.locator('[data-role="what-if"] strong').first();
+    const lineCount = element => {
+      const range = document.createRange();
+      range.selectNodeContents(element);
+      return range.getClientRects().length;
+    };
+    assert.equal(await label.evaluate(lineCount), 1, 'the label does not wrap');
     await page.locator('[data-action="live"]').click();
     await page.getByRole('heading', { name: 'are waiting' }).waitFor();
   });
@@ -85,6 +92,18 @@ test('the slider rewinds, the recording downloads unchanged, and a stopped serve
   await page.getByRole('heading', { name: 'are waiting' }).waitFor();
   server.kill();
   await page.locator('#stopped').waitFor();
+});
+
+test('a suspended server is reported until it resumes', async t => {
+  const { page, server } = await open(t);
+  t.after(() => server.kill('SIGKILL'));
+  const status = page.locator('[data-action="live"]');
+  server.kill('SIGSTOP');
+  await page.locator('#stopped').waitFor();
+  assert.equal(await status.innerText(), 'Offline');
+  server.kill('SIGCONT');
+  await page.locator('#stopped').waitFor({ state: 'hidden' });
+  assert.equal(await status.innerText(), 'Recording');
 });
 
 test('a known error shows its rule as plain text, and the command that confirms it', async t => {

@@ -9,7 +9,11 @@ use std::fs;
 use std::future::pending;
 use std::io::{self, Write};
 use std::path::Path;
+use std::sync::mpsc;
+use std::thread;
 use std::time::Duration;
+use tokio::sync::oneshot;
+use tokio::time::{Instant, sleep, timeout};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::watch::{self as messages, Label};
 use tsunagu_live::{Connection, Recording, Session, Transition, TransitionKind};
@@ -17,6 +21,16 @@ use tsunagu_watch::{Server, format_time};
 
 /// How often `--save` writes the recording.
 const SAVE_INTERVAL: Duration = Duration::from_secs(60);
+/// How long to wait for the remaining output after the recording has been saved.
+const FLUSH_TIMEOUT: Duration = Duration::from_secs(2);
+/// How long catching up may take before it is reported. A short relist is routine.
+const MAX_UNREPORTED_DELAY: Duration = Duration::from_secs(10);
+
+/// Text to print, with the stream that it goes to.
+enum Line {
+    Stdout(String),
+    Stderr(String),
+}
 
 /// Serves the page, or prints each change, until the process is interrupted.
 pub(crate) async fn watch(args: &Watch) -> Result<Output, InputError> {
@@ -46,31 +60,30 @@ pub(crate) async fn watch(args: &Watch) -> Result<Output, InputError> {
         return Ok(Output::from_stdout(text));
     }
 
-    anstream::eprint!("{}", source::forbidden_notice(&recording, lang));
+    let interrupted = interrupted().map_err(|error| InputError::new("signal handler", error))?;
+    let (printer, mut printer_stopped) = spawn_printer();
+    let print = |line| drop(printer.send(line));
+    print(Line::Stderr(source::forbidden_notice(&recording, lang)));
     let session = Session::new(recording, lang);
-    let stdout_closed = tokio::sync::Notify::new();
-    let print = |transition: &Transition| {
-        if !args.plain {
-            return;
-        }
-        let line = format_transition(transition, lang);
-        if anstream::stdout().write_all(line.as_bytes()).is_err() {
-            stdout_closed.notify_one();
+    let on_transition = |transition: &Transition| {
+        if args.plain {
+            print(Line::Stdout(format_transition(transition, lang)));
         }
     };
     let follow = async {
         match &cluster {
-            Some(cluster) => session.follow(cluster, print).await,
+            Some(cluster) => session.follow(cluster, on_transition).await,
             None => pending().await,
         }
     };
     let serve = async {
         if args.plain {
-            anstream::eprintln!("{}", session.status().borrow().snapshot.headline(lang));
+            let headline = session.status().borrow().snapshot.headline(lang);
+            print(Line::Stderr(headline + "\n"));
             return pending().await;
         }
         let server = Server::bind(args.port).await?;
-        writeln!(anstream::stdout(), "{}", server.url())?;
+        print(Line::Stdout(server.url() + "\n"));
         if !args.no_open {
             // Ignore failures: the URL has already been printed.
             let _ = open::that_detached(server.url());
@@ -82,22 +95,45 @@ pub(crate) async fn watch(args: &Watch) -> Result<Output, InputError> {
             if let Err(error) = save(args, &session.recording()) {
                 return error;
             }
-            tokio::time::sleep(SAVE_INTERVAL).await;
+            sleep(SAVE_INTERVAL).await;
         }
     };
     let port_error = |error| InputError::new(format!("port {}", args.port), error);
 
     tokio::select! {
         biased;
-        () = interrupted() => {}
-        () = stdout_closed.notified() => {}
+        () = interrupted => {}
+        _ = &mut printer_stopped => {}
         () = follow => {}
-        () = report_connection(&session) => {}
+        () = report_connection(&session, print) => {}
         result = serve => result.map_err(port_error)?,
         error = save_periodically => return Err(error),
     }
     save(args, &session.recording())?;
+
+    drop(printer);
+    if !printer_stopped.is_terminated() && timeout(FLUSH_TIMEOUT, printer_stopped).await.is_err() {
+        // The printer holds the lock on an output stream, so `main` could not finish.
+        std::process::exit(0);
+    }
     Ok(Output::default())
+}
+
+/// Starts a thread that prints lines, so that a full pipe or a paused terminal blocks neither the
+/// watches nor the signals. The receiver completes when standard output fails, or when the sender
+/// has been dropped and everything is printed.
+fn spawn_printer() -> (mpsc::Sender<Line>, oneshot::Receiver<()>) {
+    let (sender, lines) = mpsc::channel();
+    let (on_stop, stopped) = oneshot::channel();
+    thread::spawn(move || {
+        let _ = lines.iter().try_for_each(|line| match line {
+            Line::Stdout(text) => anstream::stdout().write_all(text.as_bytes()),
+            // A failure to write to standard error cannot be reported anywhere.
+            Line::Stderr(text) => anstream::stderr().write_all(text.as_bytes()).or(Ok(())),
+        });
+        let _ = on_stop.send(());
+    });
+    (sender, stopped)
 }
 
 /// Saves the recording if `--save` was given.
@@ -118,48 +154,77 @@ fn write_private(file: &Path, text: &str) -> io::Result<()> {
     let mut options = fs::File::options();
     #[cfg(unix)]
     std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
-    options
-        .write(true)
-        .create_new(true)
-        .open(&partial)?
-        .write_all(text.as_bytes())?;
+    let mut output = options.write(true).create_new(true).open(&partial)?;
+    output.write_all(text.as_bytes())?;
+    output.sync_all()?;
     fs::rename(partial, file)
 }
 
-/// Waits for Ctrl-C or SIGTERM, which `kill` and `timeout` send.
-async fn interrupted() {
-    #[cfg(unix)]
-    if let Ok(mut terminated) =
-        tokio::signal::unix::signal(tokio::signal::unix::SignalKind::terminate())
-    {
-        tokio::select! {
-            _ = terminated.recv() => {}
-            _ = tokio::signal::ctrl_c() => {}
-        }
-        return;
+/// Installs handlers for Ctrl-C, SIGTERM and SIGHUP, and returns a future that waits for one of
+/// them. SIGHUP stays ignored under `nohup`.
+#[cfg(unix)]
+fn interrupted() -> io::Result<impl Future<Output = ()>> {
+    use std::task::Poll;
+    use tokio::signal::unix::{SignalKind, signal};
+
+    let mut signals = vec![
+        signal(SignalKind::interrupt())?,
+        signal(SignalKind::terminate())?,
+    ];
+    if !is_hangup_ignored() {
+        signals.push(signal(SignalKind::hangup())?);
     }
-    let _ = tokio::signal::ctrl_c().await;
+    Ok(std::future::poll_fn(move |context| {
+        let mut polls = signals.iter_mut().map(|signal| signal.poll_recv(context));
+        polls.find(Poll::is_ready).unwrap_or(Poll::Pending).map(drop)
+    }))
 }
 
-/// Prints a line whenever the connection to the cluster is lost or restored.
-async fn report_connection(session: &Session) {
+#[cfg(not(unix))]
+fn interrupted() -> io::Result<impl Future<Output = ()>> {
+    Ok(async { drop(tokio::signal::ctrl_c().await) })
+}
+
+#[cfg(unix)]
+#[expect(unsafe_code, reason = "neither std nor tokio can query a signal's disposition")]
+fn is_hangup_ignored() -> bool {
+    // SAFETY: All zeros are a valid `sigaction`. Without a new action, the call only writes to it.
+    unsafe {
+        let mut action: libc::sigaction = std::mem::zeroed();
+        libc::sigaction(libc::SIGHUP, std::ptr::null(), &mut action) == 0
+            && action.sa_sigaction == libc::SIG_IGN
+    }
+}
+
+/// Prints a line whenever the view stops being live, and when it is live again.
+async fn report_connection(session: &Session, print: impl Fn(Line)) {
+    let lang = session.lang;
     let mut status = session.status();
-    let mut is_disconnected = false;
-    while status.changed().await.is_ok() {
+    let mut reported = Connection::Live;
+    let mut last_live = Instant::now();
+    loop {
+        let _ = timeout(Duration::from_secs(1), status.changed()).await;
         let current = status.borrow_and_update();
-        match (&current.connection, is_disconnected) {
-            (Connection::Lost(reason), false) => {
-                anstream::eprintln!(
-                    "{}",
-                    messages::disconnected(&format_time(current.snapshot.at), reason, session.lang)
-                )
+        let since = format_time(current.snapshot.at);
+        if current.connection == Connection::Live {
+            last_live = Instant::now();
+        }
+        let message = match (&current.connection, &reported) {
+            (Connection::Lost(reason), Connection::Live | Connection::Behind) => {
+                messages::disconnected(&since, reason, lang)
             }
-            (Connection::Live, true) => {
-                anstream::eprintln!("{}", Label::Connected.text(session.lang))
+            (Connection::Behind, Connection::Live)
+                if last_live.elapsed() > MAX_UNREPORTED_DELAY =>
+            {
+                messages::behind(&since, lang)
+            }
+            (Connection::Live, Connection::Lost(_) | Connection::Behind) => {
+                Label::Connected.text(lang).into()
             }
             _ => continue,
-        }
-        is_disconnected = !is_disconnected;
+        };
+        print(Line::Stderr(message + "\n"));
+        reported = current.connection.clone();
     }
 }
 

@@ -11,6 +11,7 @@ texts! {
         Save: "記録を保存", "Save recording";
         Time: "表示する時刻", "Time shown";
         Live: "ライブ", "Live";
+        Syncing: "同期中", "Syncing";
         Offline: "切断中", "Offline";
         Recorded: "記録", "Recording";
         ToLive: "現在に戻る", "Back to live";
@@ -118,6 +119,34 @@ pub fn disconnected(since: &str, reason: &str, lang: Lang) -> String {
             format!("{since} からクラスターに接続できません（{reason}）。再接続しています。")
         }
         Lang::En => format!("No connection to the cluster since {since} ({reason}). Retrying."),
+    }
+}
+
+/// Reports that what is shown dates from the given time of day, although the cluster responds.
+#[must_use]
+pub fn behind(since: &str, lang: Lang) -> String {
+    match lang {
+        Lang::Ja => format!("クラスターと同期しています。最新の診断は {since} のものです。"),
+        Lang::En => format!("Catching up with the cluster. The latest diagnosis is from {since}."),
+    }
+}
+
+/// Reports that the user is not allowed to read the logs of pods in these namespaces.
+#[must_use]
+pub fn logs_forbidden(namespaces: &[String], lang: Lang) -> String {
+    let names = namespaces.join(", ");
+    match lang {
+        Lang::Ja => format!("Pod のログの参照権限がない Namespace: {names}"),
+        Lang::En => format!("You do not have permission to read pod logs in: {names}"),
+    }
+}
+
+/// Reports that a log could not be read for a reason other than permissions.
+#[must_use]
+pub fn logs_unavailable(reason: &str, lang: Lang) -> String {
+    match lang {
+        Lang::Ja => format!("読み取れなかったログがあります（{reason}）。"),
+        Lang::En => format!("Some logs could not be read ({reason})."),
     }
 }
 

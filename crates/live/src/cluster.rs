@@ -4,48 +4,48 @@ use crate::Time;
 use crate::object::{NAMESPACES, Object, WATCHED, WatchedKind};
 use crate::recording::{Recording, Source};
 use anyhow::{Context, Result, bail, ensure};
-use futures::{StreamExt, future, stream};
+use futures::future;
 use http::StatusCode;
 use kube::api::{Api, ApiResource, DynamicObject, ListParams, PartialObjectMeta};
 use kube::config::{KubeConfigOptions, Kubeconfig, KubeconfigError};
 use kube::core::DynamicResourceScope;
-use kube::runtime::watcher::{self, Event};
 use kube::{Client, Config, Resource};
 use serde::de::DeserializeOwned;
-use std::convert::Infallible;
+use std::collections::BTreeMap;
 use std::fmt::Debug;
 use std::io::ErrorKind;
 use std::path::Path;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
-use tokio::time::{sleep, timeout};
+use tokio::time::timeout;
 use tsunagu_kubectl::observed::Kind;
 
 /// The number of objects per list page, the same as kubectl's default.
 const PAGE_SIZE: u32 = 500;
-/// The timeout for a version request.
-const PING_TIMEOUT: Duration = Duration::from_secs(10);
+/// The timeout for the first version request.
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
 /// The timeout for one list page.
 const LIST_TIMEOUT: Duration = Duration::from_secs(60);
-/// The interval between version requests during a watch.
-const PING_INTERVAL: Duration = Duration::from_secs(2);
+/// How often a list starts over because its continue token has expired.
+const MAX_LIST_RESTARTS: u32 = 2;
 /// The largest clock skew that is ignored, in milliseconds.
 const MAX_IGNORED_SKEW: Time = 3000;
+
+const TIMED_OUT: &str = "the request timed out";
 
 /// A connection to a cluster whose API server has responded.
 #[derive(Clone)]
 pub struct Cluster {
-    client: Client,
-    source: Source,
+    pub(crate) client: Client,
+    pub(crate) source: Source,
     /// How far the server's clock is ahead of the local clock, in milliseconds.
     skew: Time,
 }
 
-/// An update from the watches.
-pub(crate) enum Update {
-    /// A full list of objects, sent at the start and after a reconnect.
-    Listed(Vec<Object>),
-    Applied(Object),
-    Deleted(Object),
+/// The result of a list request.
+pub(crate) struct List<T> {
+    pub(crate) items: Vec<T>,
+    /// The `resourceVersion` from which a watch continues the list.
+    pub(crate) version: Option<String>,
 }
 
 impl Cluster {
@@ -71,7 +71,7 @@ impl Cluster {
         };
 
         let date = cluster
-            .ping()
+            .ping(CONNECT_TIMEOUT)
             .await
             .with_context(|| format!("cannot connect to {address}"))?;
         // Ignore a small skew: the `Date` header has a resolution of one second, and the response
@@ -95,10 +95,12 @@ impl Cluster {
     }
 
     /// Pings the API server and returns its time from the `Date` header, if present.
-    async fn ping(&self) -> Result<Option<Time>> {
+    pub(crate) async fn ping(&self, limit: Duration) -> Result<Option<Time>> {
         let request = http::Request::get("/version").body(Vec::new().into())?;
-        let response = timeout(PING_TIMEOUT, self.client.send(request))
-            .await?
+        let response = timeout(limit, self.client.send(request))
+            .await
+            .ok()
+            .context(TIMED_OUT)?
             .map_err(root_cause)?;
         let date = response
             .headers()
@@ -109,7 +111,7 @@ impl Cluster {
             .map(unix_millis))
     }
 
-    fn api<K>(&self, kind: &WatchedKind, namespace: Option<&str>) -> Api<K>
+    pub(crate) fn api<K>(&self, kind: &WatchedKind, namespace: Option<&str>) -> Api<K>
     where
         K: Resource<DynamicType = ApiResource, Scope = DynamicResourceScope>,
     {
@@ -127,29 +129,55 @@ impl Cluster {
     /// # Errors
     /// If a request fails, or if the user may not list pods.
     pub async fn read(&self, namespace: Option<&str>) -> Result<Recording> {
-        let lists = WATCHED.iter().map(|kind| {
-            let api = self.api::<DynamicObject>(kind, namespace);
-            list(api, ListParams::default(), |item| kind.convert(item))
-        });
-        let mut objects = Vec::new();
-        let mut forbidden = Vec::new();
-        for (kind, list) in WATCHED.iter().zip(future::join_all(lists).await) {
-            match list {
-                Ok(list) => objects.extend(list),
-                Err(error) if has_code(&error, StatusCode::FORBIDDEN) && kind.plural != "pods" => {
-                    forbidden.push(kind.plural.into())
-                }
-                Err(error) => {
-                    return Err(root_cause(error).context(format!("cannot list {}", kind.plural)));
-                }
-            }
-        }
-        let source = Source {
+        let lists = WATCHED
+            .iter()
+            .map(|kind| self.list_if_allowed(kind, namespace, ListParams::default()));
+        let mut source = Source {
             namespace: namespace.map(Into::into),
-            forbidden,
             ..self.source.clone()
         };
-        Ok(Recording::new(source, self.now(), objects))
+        let mut objects = Vec::new();
+        let mut versions = BTreeMap::new();
+        for (kind, list) in WATCHED.iter().zip(future::join_all(lists).await) {
+            match list? {
+                Some(list) => {
+                    objects.extend(list.items);
+                    versions.extend(list.version.map(|version| (kind.kind(), version)));
+                }
+                None => source.forbidden.push(kind.plural.into()),
+            }
+        }
+        let mut recording = Recording::new(source, self.now(), objects);
+        recording.versions = versions;
+        Ok(recording)
+    }
+
+    /// Lists the objects of a kind that match `params`.
+    pub(crate) async fn list(
+        &self,
+        kind: &WatchedKind,
+        namespace: Option<&str>,
+        params: ListParams,
+    ) -> Result<List<Object>> {
+        let api = self.api::<DynamicObject>(kind, namespace);
+        list_pages(api, params, |item| kind.convert(item)).await
+    }
+
+    /// Like [`Self::list`], but returns `None` if the user may not list the kind. That is an error
+    /// only for pods, without which there is nothing to diagnose.
+    pub(crate) async fn list_if_allowed(
+        &self,
+        kind: &WatchedKind,
+        namespace: Option<&str>,
+        params: ListParams,
+    ) -> Result<Option<List<Object>>> {
+        match self.list(kind, namespace, params).await {
+            Ok(list) => Ok(Some(list)),
+            Err(error) if has_code(&error, StatusCode::FORBIDDEN) && kind.kind() != Kind::Pod => {
+                Ok(None)
+            }
+            Err(error) => Err(root_cause(error).context(format!("cannot list {}", kind.plural))),
+        }
     }
 
     /// Lists the names of the objects of one kind, in one namespace or in all. Only their metadata
@@ -176,99 +204,49 @@ impl Cluster {
         namespace: Option<&str>,
     ) -> Result<Option<Vec<String>>> {
         let api = self.api::<PartialObjectMeta<DynamicObject>>(kind, namespace);
-        match list(api, ListParams::default(), |item| item.metadata.name).await {
-            Ok(names) => Ok(Some(names)),
+        match list_pages(api, ListParams::default(), |item| item.metadata.name).await {
+            Ok(names) => Ok(Some(names.items)),
             Err(error) if has_code(&error, StatusCode::FORBIDDEN) => Ok(None),
             Err(error) => Err(root_cause(error).context(format!("cannot list {}", kind.plural))),
         }
     }
-
-    /// Calls `on_update` with a full list and then with each change until the connection is lost.
-    /// Returns the error that ended the watch.
-    pub(crate) async fn watch(
-        &self,
-        source: &Source,
-        on_update: impl FnMut(Update),
-    ) -> anyhow::Error {
-        // Ping regularly, because a watch cannot distinguish a dead connection from an idle
-        // cluster.
-        let pings = async {
-            loop {
-                sleep(PING_INTERVAL).await;
-                if let Err(error) = self.ping().await {
-                    return error;
-                }
-            }
-        };
-        tokio::select! {
-            Err(error) = self.stream_updates(source, on_update) => error,
-            error = pings => error,
-        }
-    }
-
-    /// Watches every allowed kind until one of the watches fails or restarts.
-    async fn stream_updates(
-        &self,
-        source: &Source,
-        mut on_update: impl FnMut(Update),
-    ) -> Result<Infallible> {
-        let mut events = stream::SelectAll::new();
-        for kind in source.allowed_kinds() {
-            let watch = watcher::watcher(
-                self.api::<DynamicObject>(kind, source.namespace.as_deref()),
-                watcher::Config::default().page_size(PAGE_SIZE),
-            );
-            events.push(watch.map(move |event| (kind, event)).boxed());
-        }
-
-        // A partial state would give wrong diagnoses, so report nothing until every kind has been
-        // listed.
-        let mut pending_lists = events.len();
-        let mut listed = Vec::new();
-        let mut changes = Vec::new();
-        while let Some((kind, event)) = events.next().await {
-            match event.map_err(root_cause)? {
-                Event::Init => {}
-                Event::InitApply(object) => listed.extend(kind.convert(object)),
-                // A watch has restarted and listed its objects again.
-                Event::InitDone if pending_lists == 0 => break,
-                Event::InitDone => {
-                    pending_lists -= 1;
-                    if pending_lists == 0 {
-                        on_update(Update::Listed(std::mem::take(&mut listed)));
-                    }
-                }
-                Event::Apply(object) => changes.extend(kind.convert(object).map(Update::Applied)),
-                Event::Delete(object) => changes.extend(kind.convert(object).map(Update::Deleted)),
-            }
-            if pending_lists == 0 {
-                changes.drain(..).for_each(&mut on_update);
-            }
-        }
-        bail!("the watch ended")
-    }
 }
 
 /// Lists objects page by page, and keeps only what `convert` returns for each.
-async fn list<K: Clone + Debug + DeserializeOwned + Resource, T>(
+pub(crate) async fn list_pages<K: Clone + Debug + DeserializeOwned + Resource, T>(
     api: Api<K>,
     params: ListParams,
     convert: impl Fn(K) -> Option<T>,
-) -> Result<Vec<T>> {
+) -> Result<List<T>> {
     let mut params = params.limit(PAGE_SIZE);
     let mut items = Vec::new();
+    let mut restarts = 0;
     loop {
-        let page = timeout(LIST_TIMEOUT, api.list(&params)).await??;
+        let response = timeout(LIST_TIMEOUT, api.list(&params)).await;
+        let page = match response.ok().context(TIMED_OUT)? {
+            // etcd has compacted the revision of the earlier pages. Continuing from a later one
+            // would miss the changes to their objects.
+            Err(kube::Error::Api(status))
+                if status.code == StatusCode::GONE && restarts < MAX_LIST_RESTARTS =>
+            {
+                restarts += 1;
+                items.clear();
+                params.continue_token = None;
+                continue;
+            }
+            page => page?,
+        };
         items.extend(page.items.into_iter().filter_map(&convert));
         params.continue_token = page.metadata.continue_.filter(|token| !token.is_empty());
         if params.continue_token.is_none() {
-            return Ok(items);
+            let version = page.metadata.resource_version;
+            return Ok(List { items, version });
         }
     }
 }
 
 /// Returns whether the API server answered with this status code.
-fn has_code(error: &anyhow::Error, code: StatusCode) -> bool {
+pub(crate) fn has_code(error: &anyhow::Error, code: StatusCode) -> bool {
     matches!(error.downcast_ref(), Some(kube::Error::Api(status)) if status.code == code)
 }
 
@@ -316,7 +294,7 @@ async fn load_config(kubeconfig: Option<&Path>, context: Option<&str>) -> Result
 
 /// Keeps only the root cause, because each layer of the client repeats the message of the layer
 /// below.
-fn root_cause(error: impl Into<anyhow::Error>) -> anyhow::Error {
+pub(crate) fn root_cause(error: impl Into<anyhow::Error>) -> anyhow::Error {
     anyhow::Error::msg(error.into().root_cause().to_string())
 }
 

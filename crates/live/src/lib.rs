@@ -9,6 +9,7 @@ mod object;
 mod recording;
 mod session;
 mod transitions;
+mod watch;
 
 pub use cluster::Cluster;
 pub use recording::{Recording, Source};

@@ -1,7 +1,7 @@
 //! The history of a cluster: its initial state and every change since.
 
 use crate::Time;
-use crate::cluster::Update;
+use crate::watch::Update;
 use crate::object::{Key, Object, WATCHED, WatchedKind};
 use crate::transitions::Transition;
 use anyhow::{Context, Result, ensure};
@@ -11,7 +11,7 @@ use std::borrow::Cow;
 use std::collections::{BTreeMap, HashSet, VecDeque};
 use std::fmt::Write;
 use std::sync::Arc;
-use tsunagu_kubectl::ObservedState;
+use tsunagu_kubectl::{ObservedState, Resource};
 use tsunagu_kubectl::observed::Kind;
 
 /// The maximum number of changes, each about 2 kB. Older changes are folded into the initial state.
@@ -47,6 +47,25 @@ impl Source {
             .iter()
             .filter(|kind| !self.forbidden.iter().any(|name| name == kind.plural))
     }
+
+    /// Builds the state that these objects show. See [`ObservedState::from_resources`].
+    pub(crate) fn observe<'a>(
+        &self,
+        objects: impl Iterator<Item = &'a Object>,
+        removed: impl Iterator<Item = (i64, &'a Resource)>,
+        listed: &[Kind],
+        at: Time,
+    ) -> ObservedState {
+        let in_scope = objects.map(|object| &object.resource).filter(|resource| {
+            let namespace = self.namespace.as_ref();
+            namespace.is_none_or(|namespace| resource.is_relevant_to(namespace))
+        });
+        let mut state = ObservedState::from_resources(in_scope, removed, listed, at / 1000);
+        state.context = self.explicit_context.then(|| self.context.clone());
+        state.kubeconfig.clone_from(&self.kubeconfig);
+        state.scope.clone_from(&self.namespace);
+        state
+    }
 }
 
 /// The state of a cluster over a period of time.
@@ -56,6 +75,8 @@ pub struct Recording {
     initial: Objects,
     changes: VecDeque<Change<Arc<Object>>>,
     current: Objects,
+    /// The `resourceVersion` of the initial list of each kind. Empty for a file.
+    pub(crate) versions: BTreeMap<Kind, String>,
 }
 
 type Objects = BTreeMap<Key, Arc<Object>>;
@@ -116,6 +137,7 @@ impl Recording {
             current: initial.clone(),
             initial,
             changes: VecDeque::new(),
+            versions: BTreeMap::new(),
         }
     }
 
@@ -142,12 +164,13 @@ impl Recording {
         match update {
             Update::Applied(object) => self.push(at, ChangeKind::Applied, object.into()),
             Update::Deleted(object) => self.push(at, ChangeKind::Deleted, object.into()),
-            Update::Listed(objects) => {
+            Update::Missing(object) => self.push(at, ChangeKind::Missing, object.into()),
+            Update::Listed(kind, objects) => {
                 let keys: HashSet<&Key> = objects.iter().map(|object| &object.key).collect();
                 let missing: Vec<_> = self
                     .current
                     .values()
-                    .filter(|object| !keys.contains(&object.key))
+                    .filter(|object| object.key.0 == kind && !keys.contains(&object.key))
                     .cloned()
                     .collect();
                 for object in missing {
@@ -200,29 +223,14 @@ impl Recording {
             objects = Cow::Owned(replayed);
         }
 
-        let in_scope = objects
-            .values()
-            .map(|object| &object.resource)
-            .filter(|resource| {
-                let namespace = source.namespace.as_ref();
-                namespace.is_none_or(|namespace| resource.is_relevant_to(namespace))
-            });
         let recently_deleted = past()
             .filter(|change| {
                 change.kind == ChangeKind::Deleted && at - change.at < DELETION_RETENTION
             })
             .map(|change| (change.at / 1000, &change.object.resource));
-        let listed: Vec<Kind> = source
-            .allowed_kinds()
-            .map(|kind| Kind::from_name(kind.plural))
-            .collect();
-
-        let mut state =
-            ObservedState::from_resources(in_scope, recently_deleted, &listed, at / 1000);
-        state.context = source.explicit_context.then(|| source.context.clone());
-        state.kubeconfig.clone_from(&source.kubeconfig);
-        state.scope.clone_from(&source.namespace);
-        state
+        let listed: Vec<Kind> = source.allowed_kinds().map(WatchedKind::kind).collect();
+        let objects = objects.values().map(Arc::as_ref);
+        source.observe(objects, recently_deleted, &listed, at)
     }
 
     /// Returns the state of the cluster at the end of the recording.
@@ -346,7 +354,7 @@ mod tests {
         assert!(!recording.update(15, Update::Applied(pod("a", 0))));
         recording.update(20, Update::Applied(pod("b", 0)));
         recording.update(30, Update::Deleted(pod("a", 0)));
-        recording.update(40, Update::Listed(vec![pod("c", 0)]));
+        recording.update(40, Update::Listed(Kind::Pod, vec![pod("c", 0)]));
         let text = recording.to_jsonl();
         assert!(!text.contains("hunter2"), "{text}");
         for candidate in [

@@ -1,14 +1,17 @@
 //! Diagnoses a recording, and keeps it up to date while a cluster is being watched.
 
 use crate::Time;
-use crate::cluster::{Cluster, Update};
+use crate::cluster::Cluster;
+use crate::watch::{Update, Watch};
+use futures::future::join_all;
+use std::collections::BTreeMap;
 use crate::recording::Recording;
 use crate::transitions::{Tracker, Transition};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 use tokio::sync::{Notify, watch};
 use tokio::task::spawn_blocking;
-use tokio::time::{Instant, sleep, timeout};
+use tokio::time::{sleep, timeout};
 use tsunagu_diagnose::{LocalizedDiagnostic, NodeOverview};
 use tsunagu_i18n::{Lang, watch as messages};
 use tsunagu_kubectl::ObservedState;
@@ -17,12 +20,13 @@ use tsunagu_kubectl::ObservedState;
 const REFRESH_INTERVAL: Duration = Duration::from_secs(2);
 /// Changes that arrive within this interval are diagnosed together.
 const DEBOUNCE: Duration = Duration::from_millis(100);
-/// The initial delay between connection attempts.
-const MIN_RECONNECT_DELAY: Duration = Duration::from_millis(500);
-/// The maximum delay between connection attempts.
-const MAX_RECONNECT_DELAY: Duration = Duration::from_secs(8);
-/// The reconnect delay is reset after a connection has lasted this long.
-const STABLE_CONNECTION_TIME: Duration = Duration::from_secs(32);
+/// The interval between version requests, which detect an outage sooner than the watches do.
+const PING_INTERVAL: Duration = Duration::from_secs(2);
+const PING_TIMEOUT: Duration = Duration::from_secs(4);
+/// The age in milliseconds from which a snapshot is no longer live.
+const MAX_SNAPSHOT_AGE: Time = 10_000;
+/// How often the age of the snapshot is checked.
+const AGE_CHECK_INTERVAL: Duration = Duration::from_millis(500);
 
 /// The state of a cluster at one point in time, with its diagnoses.
 #[derive(Debug)]
@@ -62,12 +66,24 @@ impl Snapshot {
 /// The state of the connection to the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Connection {
-    /// Updates are being received.
+    /// Every watch works, and the snapshot is recent.
     Live,
+    /// The cluster responds, but a watch or the diagnosis has yet to catch up with it.
+    Behind,
     /// The connection was lost for the given reason and is being retried.
     Lost(String),
     /// There is no cluster, because the recording was loaded from a file.
     None,
+}
+
+impl Connection {
+    /// Returns the state to show with a snapshot that is `age` milliseconds old.
+    fn at_age(self, age: Time) -> Connection {
+        match self {
+            Connection::Live if age > MAX_SNAPSHOT_AGE => Connection::Behind,
+            connection => connection,
+        }
+    }
 }
 
 /// The current status of a [`Session`].
@@ -79,6 +95,20 @@ pub struct Status {
     pub connection: Connection,
     /// The most recent snapshot.
     pub snapshot: Arc<Snapshot>,
+}
+
+/// The state of each watch, by resource, and of the version requests.
+#[derive(Default)]
+struct Health(BTreeMap<&'static str, Connection>);
+
+impl Health {
+    /// Returns the worst state.
+    fn overall(&self) -> Connection {
+        let problems = || self.0.values().filter(|state| **state != Connection::Live);
+        let lost = problems().find(|state| matches!(state, Connection::Lost(_)));
+        let worst = lost.or(problems().next());
+        worst.cloned().unwrap_or(Connection::Live)
+    }
 }
 
 /// A recording together with its diagnoses in one language.
@@ -135,10 +165,11 @@ impl Session {
         on_transition: impl FnMut(&Transition),
     ) {
         let changed = Notify::new();
-        self.publish(|status| status.connection = Connection::Live);
+        let health = watch::Sender::new(Health::default());
         tokio::join!(
-            self.record(cluster, &changed),
-            self.diagnose(cluster, &changed, on_transition)
+            self.record(cluster, &health, &changed),
+            self.diagnose(cluster, &health, &changed, on_transition),
+            self.publish_connection(cluster, &health),
         );
     }
 
@@ -149,29 +180,54 @@ impl Session {
         });
     }
 
-    /// Appends updates to the recording and notifies `changed`. Reconnects with backoff.
-    async fn record(&self, cluster: &Cluster, changed: &Notify) {
+    /// Appends updates to the recording, keeps `health` up to date, and notifies `changed`.
+    async fn record(&self, cluster: &Cluster, health: &watch::Sender<Health>, changed: &Notify) {
         let source = self.recording().source().clone();
-        let mut delay = MIN_RECONNECT_DELAY;
+        let report = |name, state: Connection| {
+            if health.borrow().0.get(name) != Some(&state) {
+                health.send_modify(|health| drop(health.0.insert(name, state)));
+                changed.notify_one();
+            }
+        };
+        let on_update = |update: Update| {
+            if self.recording().update(cluster.now(), update) {
+                changed.notify_one();
+            }
+        };
+        let watches = join_all(source.allowed_kinds().map(|kind| {
+            report(kind.plural, Connection::Behind);
+            let watch = Watch {
+                cluster,
+                kind,
+                namespace: source.namespace.as_deref(),
+                version: self.recording().versions.remove(&kind.kind()),
+                on_update: &on_update,
+            };
+            watch.run(|state| report(kind.plural, state))
+        }));
+        let pings = async {
+            loop {
+                sleep(PING_INTERVAL).await;
+                let state = match cluster.ping(PING_TIMEOUT).await {
+                    Ok(_) => Connection::Live,
+                    Err(error) => Connection::Lost(format!("{error:#}")),
+                };
+                report("/version", state);
+            }
+        };
+        tokio::join!(watches, pings);
+    }
+
+    /// Publishes each change in the state of the connection.
+    async fn publish_connection(&self, cluster: &Cluster, health: &watch::Sender<Health>) {
+        let mut health = health.subscribe();
         loop {
-            let started = Instant::now();
-            let on_update = |update| {
-                let connected = matches!(update, Update::Listed(_));
-                if self.recording().update(cluster.now(), update) {
-                    changed.notify_one();
-                }
-                if connected {
-                    self.publish(|status| status.connection = Connection::Live);
-                }
-            };
-            let error = cluster.watch(&source, on_update).await;
-            self.publish(|status| status.connection = Connection::Lost(format!("{error:#}")));
-            delay = if started.elapsed() > STABLE_CONNECTION_TIME {
-                MIN_RECONNECT_DELAY
-            } else {
-                (delay * 2).min(MAX_RECONNECT_DELAY)
-            };
-            sleep(delay).await;
+            let age = cluster.now() - self.status.borrow().snapshot.at;
+            let connection = health.borrow_and_update().overall().at_age(age);
+            if self.status.borrow().connection != connection {
+                self.publish(|status| status.connection = connection);
+            }
+            let _ = timeout(AGE_CHECK_INTERVAL, health.changed()).await;
         }
     }
 
@@ -179,6 +235,7 @@ impl Session {
     async fn diagnose(
         self: &Arc<Self>,
         cluster: &Cluster,
+        health: &watch::Sender<Health>,
         changed: &Notify,
         mut on_transition: impl FnMut(&Transition),
     ) {
@@ -190,9 +247,9 @@ impl Session {
         loop {
             let _ = timeout(REFRESH_INTERVAL, changed.notified()).await;
             sleep(DEBOUNCE).await;
-            // Do not advance time while disconnected: a lack of updates does not mean that nothing
-            // happened.
-            if self.status.borrow().connection != Connection::Live {
+            // Do not advance time while a watch is interrupted: a lack of updates does not mean
+            // that nothing happened, and a partial state would give wrong diagnoses.
+            if health.borrow().overall() != Connection::Live {
                 continue;
             }
             let now = self.recording().header.to.max(cluster.now());
@@ -213,5 +270,24 @@ impl Session {
             header.transitions.sort_by_key(|transition| transition.at);
             self.publish(|status| status.snapshot = snapshot);
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Connection::{Behind, Live, Lost};
+    use super::*;
+
+    #[test]
+    fn only_working_watches_and_a_recent_snapshot_are_live() {
+        let shown = |nodes, pods, age| {
+            let health = Health([("nodes", nodes), ("pods", pods)].into());
+            health.overall().at_age(age)
+        };
+        let lost = || Lost("refused".into());
+        assert_eq!(shown(Live, Live, 0), Live);
+        assert_eq!(shown(Live, Live, MAX_SNAPSHOT_AGE + 1), Behind);
+        assert_eq!(shown(Live, Behind, 0), Behind);
+        assert_eq!(shown(Behind, lost(), MAX_SNAPSHOT_AGE + 1), lost());
     }
 }

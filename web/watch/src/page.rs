@@ -105,6 +105,7 @@ fn Page(ViewProps { view }: &ViewProps) -> Html {
                     data-version={status.version.to_string()}
                     data-follows={view.route.follows_cluster().to_string()}
                     data-live={view.is_live().to_string()}
+                    data-offline={Label::Offline.text(lang)}
                     data-copied={tsunagu_i18n::Label::Copied.text(lang)}
                 >
                     <header class="banner">

@@ -20,8 +20,9 @@ use tokio::task::{LocalSet, spawn_blocking};
 use tsunagu_live::Session;
 use tsunagu_ui::style::{BASE_STYLE, PAGE_STYLE};
 
-/// How long a long-poll request waits for the next change.
-const LONG_POLL: Duration = Duration::from_secs(25);
+/// How long a long-poll request waits for the next change. It must be well below
+/// `MAX_SILENCE_MS` in `watch.js`.
+const LONG_POLL: Duration = Duration::from_secs(4);
 
 const HEADERS: [(&str, &str); 4] = [
     (

@@ -44,6 +44,7 @@ pub(crate) fn Slider(ViewProps { view }: &ViewProps) -> Html {
         .collect();
     let (status_label, return_label) = match view.status.connection {
         Connection::Live => (Label::Live, Label::ToLive),
+        Connection::Behind => (Label::Syncing, Label::ToLive),
         Connection::Lost(_) => (Label::Offline, Label::ToEnd),
         Connection::None => (Label::Recorded, Label::ToEnd),
     };

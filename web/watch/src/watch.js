@@ -2,6 +2,9 @@
 // unchanged nodes alone, which preserves the focus, the selection and running animations.
 
 const RECONNECT_DELAY_MS = 3000;
+// The server answers a poll within four seconds, even if nothing has changed.
+const MAX_SILENCE_MS = 8000;
+const POLL_TIMEOUT_MS = 30_000;
 const SLIDER_THROTTLE_MS = 120;
 const COUNTDOWN_INTERVAL_MS = 250;
 
@@ -44,6 +47,14 @@ function patch(old, fresh) {
   }
 }
 
+/** Shows that the page is no longer being updated. The next rendering undoes this. */
+function showStopped() {
+  page.querySelector('#stopped').hidden = false;
+  page.dataset.live = 'false';
+  const status = page.querySelector('[data-action="live"][aria-current]');
+  if (status) status.textContent = page.dataset.offline;
+}
+
 /** Renders the view that the URL selects. If that is the live view, keeps it up to date. */
 async function follow(onRendered = () => {}) {
   abortController.abort();
@@ -53,7 +64,9 @@ async function follow(onRendered = () => {}) {
   page.ariaBusy = 'true';
   try {
     do {
-      const response = await fetch(`?${query}`, { signal });
+      // The first request has no timeout, because it may run a long simulation.
+      const timeout = query.has('after') ? [AbortSignal.timeout(POLL_TIMEOUT_MS)] : [];
+      const response = await fetch(`?${query}`, { signal: AbortSignal.any([signal, ...timeout]) });
       const fresh = new DOMParser().parseFromString(await response.text(), 'text/html');
       patch(page, fresh.querySelector('.watch'));
       document.title = fresh.title;
@@ -63,8 +76,8 @@ async function follow(onRendered = () => {}) {
     } while (page.dataset.follows === 'true');
   } catch {
     if (signal.aborted) return;
-    page.querySelector('#stopped').hidden = false;
-    page.dataset.live = page.ariaBusy = 'false';
+    showStopped();
+    page.ariaBusy = 'false';
     setTimeout(() => {
       if (!signal.aborted) follow();
     }, RECONNECT_DELAY_MS);
@@ -106,6 +119,14 @@ slider.addEventListener('input', () => {
 slider.addEventListener('pointerdown', () => (dragging = true));
 for (const end of ['pointerup', 'pointercancel']) addEventListener(end, () => (dragging = false));
 addEventListener('popstate', () => follow());
+
+// A suspended process or a stalled tunnel does not fail the request.
+setInterval(() => {
+  const isSilent = performance.now() - receivedAt > MAX_SILENCE_MS;
+  if (isSilent && page.dataset.follows === 'true' && page.querySelector('#stopped').hidden) {
+    showStopped();
+  }
+}, COUNTDOWN_INTERVAL_MS);
 
 // Counts down the recovery time of each object between updates.
 setInterval(() => {

@@ -1,0 +1,124 @@
+//! Watches one kind, and reports whether it is up to date.
+//!
+//! This does not use `kube::runtime::watcher`, which cannot start from an earlier list, and which
+//! reconnects a stalled watch without telling its consumer.
+
+use crate::cluster::{Cluster, has_code, root_cause};
+use crate::object::{Object, WatchedKind};
+use crate::session::Connection;
+use anyhow::{Context, Result, bail, ensure};
+use futures::TryStreamExt;
+use http::StatusCode;
+use kube::api::{DynamicObject, ListParams, WatchEvent, WatchParams};
+use std::pin::pin;
+use std::time::Duration;
+use tokio::time::{Instant, sleep, timeout};
+use tsunagu_kubectl::observed::Kind;
+
+/// How long the API server is asked to keep a watch open. A dead connection looks like an idle
+/// cluster, so the only proof that a watch works is that the server ends it on time.
+const WATCH_DURATION: Duration = Duration::from_secs(10);
+/// The duration of the first watch after a list or a failure, which delivers the missed changes.
+const CATCH_UP_DURATION: Duration = Duration::from_secs(1);
+/// How long a watch may be overdue before it counts as stalled.
+const STALL_MARGIN: Duration = Duration::from_secs(5);
+const MIN_RETRY_DELAY: Duration = Duration::from_millis(250);
+const MAX_RETRY_DELAY: Duration = Duration::from_secs(8);
+
+/// An update from a watch.
+pub(crate) enum Update {
+    /// All objects of a kind, after the watch could not be resumed.
+    Listed(Kind, Vec<Object>),
+    Applied(Object),
+    Deleted(Object),
+    /// The object was deleted at an unknown time, while the watch was interrupted.
+    Missing(Object),
+}
+
+/// The watch of one kind.
+pub(crate) struct Watch<'a, F> {
+    pub(crate) cluster: &'a Cluster,
+    pub(crate) kind: &'static WatchedKind,
+    pub(crate) namespace: Option<&'a str>,
+    /// The `resourceVersion` to resume from, or `None` if the kind has to be listed first.
+    pub(crate) version: Option<String>,
+    pub(crate) on_update: F,
+}
+
+impl<F: Fn(Update)> Watch<'_, F> {
+    /// Watches indefinitely, and calls `report` with the state of the watch after each request.
+    pub(crate) async fn run(mut self, report: impl Fn(Connection)) {
+        let mut is_current = false;
+        let mut delay = MIN_RETRY_DELAY;
+        loop {
+            let Err(error) = self.watch_once(is_current).await else {
+                report(Connection::Live);
+                (is_current, delay) = (true, MIN_RETRY_DELAY);
+                continue;
+            };
+            if has_code(&error, StatusCode::GONE) {
+                // This is routine for a kind that rarely changes.
+                self.version = None;
+                report(Connection::Behind);
+            } else {
+                let (plural, error) = (self.kind.plural, root_cause(error));
+                report(Connection::Lost(format!("cannot watch {plural}: {error}")));
+            }
+            sleep(delay).await;
+            (is_current, delay) = (false, (delay * 2).min(MAX_RETRY_DELAY));
+        }
+    }
+
+    /// Lists the kind if necessary, and runs one watch request to its end.
+    async fn watch_once(&mut self, is_current: bool) -> Result<()> {
+        if self.version.is_none() {
+            let params = ListParams::default();
+            let list = self.cluster.list(self.kind, self.namespace, params).await?;
+            (self.on_update)(Update::Listed(self.kind.kind(), list.items));
+            self.version = list.version;
+        }
+        let duration = if is_current {
+            WATCH_DURATION
+        } else {
+            CATCH_UP_DURATION
+        };
+        let started = Instant::now();
+        timeout(duration + STALL_MARGIN, self.stream(duration, is_current))
+            .await
+            .ok()
+            .context("the watch has stalled")??;
+        ensure!(started.elapsed() > duration / 2, "the watch ended early");
+        Ok(())
+    }
+
+    async fn stream(&mut self, duration: Duration, is_current: bool) -> Result<()> {
+        let version = self.version.clone();
+        let version = version.context("the API server sent no resourceVersion")?;
+        let api = self.cluster.api::<DynamicObject>(self.kind, self.namespace);
+        let params = WatchParams::default().timeout(duration.as_secs() as u32);
+        let mut events = pin!(api.watch(&params, &version).await?);
+        while let Some(event) = events.try_next().await? {
+            let (object, update): (_, fn(Object) -> Update) = match event {
+                WatchEvent::Added(object) | WatchEvent::Modified(object) => {
+                    (object, Update::Applied)
+                }
+                WatchEvent::Deleted(object) if is_current => (object, Update::Deleted),
+                WatchEvent::Deleted(object) => (object, Update::Missing),
+                WatchEvent::Bookmark(bookmark) => {
+                    self.version = Some(bookmark.metadata.resource_version);
+                    continue;
+                }
+                // Like client-go's reflector, do not resume a watch that the server has aborted.
+                WatchEvent::Error(status) => {
+                    self.version = None;
+                    bail!(kube::Error::Api(status));
+                }
+            };
+            self.version.clone_from(&object.metadata.resource_version);
+            if let Some(object) = self.kind.convert(object) {
+                (self.on_update)(update(object));
+            }
+        }
+        Ok(())
+    }
+}
