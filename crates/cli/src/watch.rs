@@ -176,7 +176,10 @@ fn interrupted() -> io::Result<impl Future<Output = ()>> {
     }
     Ok(std::future::poll_fn(move |context| {
         let mut polls = signals.iter_mut().map(|signal| signal.poll_recv(context));
-        polls.find(Poll::is_ready).unwrap_or(Poll::Pending).map(drop)
+        polls
+            .find(Poll::is_ready)
+            .unwrap_or(Poll::Pending)
+            .map(drop)
     }))
 }
 
@@ -186,7 +189,10 @@ fn interrupted() -> io::Result<impl Future<Output = ()>> {
 }
 
 #[cfg(unix)]
-#[expect(unsafe_code, reason = "neither std nor tokio can query a signal's disposition")]
+#[expect(
+    unsafe_code,
+    reason = "neither std nor tokio can query a signal's disposition"
+)]
 fn is_hangup_ignored() -> bool {
     // SAFETY: All zeros are a valid `sigaction`. Without a new action, the call only writes to it.
     unsafe {

@@ -30,7 +30,7 @@ const MAX_LIST_RESTARTS: u32 = 2;
 /// The largest clock skew that is ignored, in milliseconds.
 const MAX_IGNORED_SKEW: Time = 3000;
 
-const TIMED_OUT: &str = "the request timed out";
+pub(crate) const TIMED_OUT: &str = "the request timed out";
 
 /// A connection to a cluster whose API server has responded.
 #[derive(Clone)]

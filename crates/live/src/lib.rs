@@ -3,8 +3,13 @@
 //! [`Cluster::read`] lists the current objects into a [`Recording`]. A [`Session`] can then watch
 //! the cluster, append each change to the recording and keep a [`Snapshot`] up to date. The state
 //! at any time in a recording can be passed to `tsunagu_diagnose`, just like parsed kubectl output.
+//!
+//! For a single diagnosis, [`Cluster::read_pod`] reads only what one pod depends on, and
+//! [`Cluster::read_logs`] adds the logs that may name a root cause. Neither is recorded.
 
 mod cluster;
+mod dependencies;
+mod logs;
 mod object;
 mod recording;
 mod session;
@@ -12,6 +17,7 @@ mod transitions;
 mod watch;
 
 pub use cluster::Cluster;
+pub use logs::LogReport;
 pub use recording::{Recording, Source};
 pub use session::{Connection, Session, Snapshot, Status};
 pub use transitions::{Transition, TransitionKind};

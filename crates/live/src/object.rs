@@ -9,7 +9,7 @@ use tsunagu_kubectl::observed::Kind;
 /// A kind of object that is listed and watched.
 pub(crate) struct WatchedKind {
     group: &'static str,
-    name: &'static str,
+    pub(crate) name: &'static str,
     pub(crate) plural: &'static str,
     pub(crate) namespaced: bool,
 }

@@ -1,9 +1,9 @@
 //! The history of a cluster: its initial state and every change since.
 
 use crate::Time;
-use crate::watch::Update;
 use crate::object::{Key, Object, WATCHED, WatchedKind};
 use crate::transitions::Transition;
+use crate::watch::Update;
 use anyhow::{Context, Result, ensure};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -11,8 +11,8 @@ use std::borrow::Cow;
 use std::collections::{BTreeMap, HashSet, VecDeque};
 use std::fmt::Write;
 use std::sync::Arc;
-use tsunagu_kubectl::{ObservedState, Resource};
 use tsunagu_kubectl::observed::Kind;
+use tsunagu_kubectl::{ObservedState, Resource};
 
 /// The maximum number of changes, each about 2 kB. Older changes are folded into the initial state.
 const MAX_CHANGES: usize = 30_000;

@@ -2,11 +2,11 @@
 
 use crate::Time;
 use crate::cluster::Cluster;
+use crate::recording::Recording;
+use crate::transitions::{Tracker, Transition};
 use crate::watch::{Update, Watch};
 use futures::future::join_all;
 use std::collections::BTreeMap;
-use crate::recording::Recording;
-use crate::transitions::{Tracker, Transition};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 use tokio::sync::{Notify, watch};

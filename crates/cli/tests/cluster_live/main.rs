@@ -6,6 +6,7 @@
 #![allow(clippy::unwrap_used)]
 
 mod check;
+mod reads;
 #[allow(dead_code)]
 #[path = "../commands/support.rs"]
 mod support;

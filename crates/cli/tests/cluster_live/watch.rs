@@ -57,7 +57,7 @@ fn forward(from: &TcpStream, to: &TcpStream) {
 }
 
 /// Kills the child process on drop, so that it does not outlive a failed test.
-struct KillOnDrop(Child);
+pub(crate) struct KillOnDrop(pub(crate) Child);
 
 impl Drop for KillOnDrop {
     fn drop(&mut self) {

@@ -25,6 +25,11 @@ impl TestEnv {
                 Err(format!("{command}: expected {expected}, got {json:#}"))
             }
         });
+        if let Some(pod) = admin["answers"][0]["object"].as_str()
+            && let Some(pod) = pod.strip_prefix("pod/")
+        {
+            self.assert_same_as_full_read(pod);
+        }
         // With fewer permissions the result may be unknown, with a suggested next step, but it must
         // never be different.
         let (json, output) = self.tsunagu(&namespaced_kubeconfig, &command);

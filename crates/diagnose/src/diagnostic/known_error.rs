@@ -91,6 +91,9 @@ impl Diagnostic {
             .as_ref()
             .filter(|name| !quote.contains(&format!("\"{name}\"")));
         let message = match (volume, node) {
+            _ if let Some(pod) = &error.logged_by => {
+                localized!("Pod {pod} のログ: {quote}", "Log of Pod {pod}: {quote}")
+            }
             (Some(volume), Some(node)) => localized!(
                 "{node} のボリューム {volume}: {quote}",
                 "Volume {volume} on {node}: {quote}"

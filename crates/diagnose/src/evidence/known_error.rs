@@ -39,6 +39,8 @@ pub(crate) struct KnownError {
     pub(crate) lines: Lines,
     /// The volume that the message names: a PV, or an inline volume of a pod.
     pub(crate) volume: Option<String>,
+    /// The pod that logged the message, if its log was read from a cluster.
+    pub(crate) logged_by: Option<String>,
 }
 
 impl KnownError {
@@ -49,6 +51,7 @@ impl KnownError {
             found,
             lines,
             volume: None,
+            logged_by: None,
         }
     }
 
@@ -62,11 +65,15 @@ impl KnownError {
             .lines()
             .map(normalize)
             .zip(entry.lines.0..=entry.lines.1);
-        match lines.find(|(line, _)| found.pattern.locate(line).is_some()) {
+        let error = match lines.find(|(line, _)| found.pattern.locate(line).is_some()) {
             Some((line, number)) if redacted.contains(&line) => {
                 KnownError::new(found, &line, (number, number))
             }
             _ => KnownError::new(found, &redacted, entry.lines),
+        };
+        KnownError {
+            logged_by: entry.log_source.as_ref().map(|log| log.pod.clone()),
+            ..error
         }
     }
 
@@ -157,8 +164,11 @@ impl<'s> Evidence<'s> {
     /// Returns the rules that a log entry or a status message matches, at most one per line.
     /// Without timestamps, one entry can hold several errors.
     pub(crate) fn match_free_text(&self, entry: &FreeText) -> Vec<Match<'static>> {
+        let log = entry.log_source.as_deref();
+        let log_context = log.map(|log| catalog().surroundings(&log.context));
         let context = Context {
-            surroundings: Some(&self.surroundings),
+            provisioner: log.and_then(|log| log.provisioner.as_deref()),
+            surroundings: log_context.as_ref().or(Some(&self.surroundings)),
             ..Context::default()
         };
         let mut matches = catalog().ranked_matches(&entry.unredacted, &context);

@@ -13,7 +13,7 @@ mod workload;
 
 pub use constraints::{Constraints, NOT_READY, OUT_OF_SERVICE, PER_POD_LABELS, UNREACHABLE};
 pub use event::{Event, REPEAT_INTERVAL_SECS};
-pub use free_text::FreeText;
+pub use free_text::{FreeText, LogSource};
 pub use meta::{Meta, Object};
 pub use node::Node;
 pub use policy::{DisruptionBudget, JobPolicy, LimitRange, LimitRangeItem, ResourceQuota};

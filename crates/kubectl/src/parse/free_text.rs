@@ -101,6 +101,7 @@ pub(super) fn add_manifest(entries: &mut Vec<FreeText>, manifest: &YamlNode<'_>)
                         kind: Kind::from_name(kind.unwrap_or_default()),
                         namespace: metadata("namespace").into(),
                         name: metadata("name").into(),
+                        log_source: None,
                     })
                 }
                 Value::List(_) | Value::Map(_) => pending.push(value),

@@ -157,6 +157,7 @@ impl<'s> Finding<'s> {
         let scope = match operation {
             Operation::Etcd => Scope::Etcd,
             _ if entry.is_status && !entry.name.is_empty() => Scope::Object,
+            _ if entry.log_source.is_some() => Scope::Object,
             Operation::UseVolume => Scope::Application,
             _ if entry.name.is_empty() || is_driver_name(&entry.name) => Scope::Operation,
             // Only a provisioner logs these, whatever its name.

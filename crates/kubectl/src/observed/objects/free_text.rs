@@ -2,6 +2,7 @@
 
 use crate::observed::values::Kind;
 use crate::syntax::lines::Lines;
+use std::sync::Arc;
 
 /// A log entry, the error of a command, or a message in the status of an object.
 #[derive(Clone, Debug, Default)]
@@ -19,4 +20,17 @@ pub struct FreeText {
     pub namespace: String,
     /// The name of that object, or empty if it is unknown.
     pub name: String,
+    /// The log that it is from, if that was read from a cluster to explain this object.
+    pub log_source: Option<Arc<LogSource>>,
+}
+
+/// A container log that was read from a cluster.
+#[derive(Debug)]
+pub struct LogSource {
+    /// The pod that wrote it, as `namespace/name`.
+    pub pod: String,
+    /// The name of the CSI driver or provisioner that the pod runs, if it is one.
+    pub provisioner: Option<String>,
+    /// The container's name and image and the relevant lines, which show what software is failing.
+    pub context: String,
 }

@@ -1,0 +1,149 @@
+//! Tests that reading only the dependencies of a pod gives the same diagnosis as a full read.
+
+use crate::server::{Fault, Server};
+use crate::support::{err, out};
+use crate::{application, node};
+use serde_json::Value;
+use std::fs;
+use std::path::Path;
+use std::time::{Duration, UNIX_EPOCH};
+use tsunagu_diagnose::{Diagnostics, diagnose_objects};
+use tsunagu_i18n::Lang;
+use tsunagu_live::Cluster;
+
+/// Returns the objects in a dump, or in the YAML section of a recorded case.
+fn objects_in(path: &Path) -> Option<Vec<Value>> {
+    let text = fs::read_to_string(path).ok()?;
+    let yaml = text.split("%% yaml\n").last()?.split("\n%% ").next()?;
+    let list: Value = serde_saphyr::from_str(yaml).ok()?;
+    list["items"].as_array().cloned()
+}
+
+fn latest_timestamp(value: &Value) -> Option<jiff::Timestamp> {
+    match value {
+        Value::String(text) => text.parse().ok(),
+        Value::Array(items) => items.iter().filter_map(latest_timestamp).max(),
+        Value::Object(fields) => fields.values().filter_map(latest_timestamp).max(),
+        _ => None,
+    }
+}
+
+/// Returns the diagnosis of a pod and the time for which it was made.
+async fn diagnose(server: &Server, pod: &Value, is_full: bool) -> (Diagnostics, Option<i64>) {
+    let [namespace, name] = ["namespace", "name"].map(|key| pod["metadata"][key].as_str().unwrap());
+    let cluster = Cluster::connect(Some(&server.kubeconfig()), None)
+        .await
+        .unwrap();
+    let state = match is_full {
+        true => cluster.read(Some(namespace)).await.unwrap().latest(),
+        false => cluster.read_pod(namespace, name).await.unwrap().0,
+    };
+    let diagnoses = diagnose_objects(&state, &[&format!("pod/{name}")], Lang::En).unwrap();
+    (diagnoses, state.now)
+}
+
+#[tokio::test]
+async fn every_recorded_pod_gets_the_same_answer_as_from_a_full_read() {
+    let fixtures = Path::new(env!("CARGO_MANIFEST_DIR")).join("../diagnose/tests/fixtures");
+    let directories = ["dumps", "recorded"].map(|name| fs::read_dir(fixtures.join(name)).unwrap());
+    let server = Server::start(Vec::new());
+    let (mut compared, mut with_risks) = (0, 0);
+    let mut differences = Vec::new();
+    for path in directories
+        .into_iter()
+        .flatten()
+        .map(|entry| entry.unwrap().path())
+    {
+        let objects = objects_in(&path).unwrap_or_default();
+        server.state().date = objects
+            .iter()
+            .filter_map(latest_timestamp)
+            .max()
+            .map(|time| UNIX_EPOCH + Duration::from_secs(time.as_second() as u64));
+        server.state().objects.clone_from(&objects);
+        for pod in objects.iter().filter(|object| object["kind"] == "Pod") {
+            // The diagnoses mention ages, so both have to be for the same second.
+            let (full, partial) = loop {
+                let (full, at) = diagnose(&server, pod, true).await;
+                let (partial, partial_at) = diagnose(&server, pod, false).await;
+                if at == partial_at || full == partial {
+                    break (full, partial);
+                }
+            };
+            compared += 1;
+            with_risks += usize::from(full.items[0].fixes.iter().any(|fix| fix.risk.is_some()));
+            if full != partial {
+                differences.push(format!("{}\n{full:?}\n{partial:?}", path.display()));
+            }
+        }
+    }
+    println!("{compared} pods, {with_risks} with risks");
+    assert!(differences.is_empty(), "{}", differences.join("\n\n"));
+    assert!(
+        compared > 100 && with_risks > 20,
+        "the fixtures were not found"
+    );
+}
+
+fn server_with_applications() -> Server {
+    let applications = (0..50).flat_map(|index| application(&format!("app-{index}")));
+    Server::start(
+        applications
+            .chain([node("node-a"), node("node-b")])
+            .collect(),
+    )
+}
+
+/// Returns the resources that were listed without a selector.
+fn listed(server: &Server) -> Vec<String> {
+    let lists = server.requests(|request| {
+        let selectors = ["fieldSelector", "labelSelector"];
+        request.verb == "list" && selectors.iter().all(|name| request.param(name).is_empty())
+    });
+    let mut resources: Vec<_> = lists.into_iter().map(|list| list.resource).collect();
+    resources.sort();
+    resources
+}
+
+#[test]
+fn a_running_pod_needs_no_list() {
+    let server = server_with_applications();
+    let output = server.cli(&["why", "pod/app-7"]).output().unwrap();
+    assert!(out(&output).starts_with("✓"), "{}", err(&output));
+    assert_eq!(listed(&server), [""; 0]);
+    assert_eq!(server.state().objects_sent, 4, "the pod, PVC, PV and node");
+}
+
+#[test]
+fn a_pod_whose_volume_is_held_needs_no_list_of_volumes_events_or_workloads() {
+    let server = server_with_applications();
+    let mut second = crate::pod("app-7");
+    second["metadata"]["name"] = "second".into();
+    second["spec"]["nodeName"] = "node-b".into();
+    server.create(second);
+    let output = server.cli(&["why", "pod/second"]).output().unwrap();
+    assert!(
+        out(&output).contains("Pod app-7"),
+        "{}{}",
+        out(&output),
+        err(&output)
+    );
+    assert_eq!(
+        listed(&server).join(" "),
+        "csidrivers csinodes limitranges nodes persistentvolumeclaims pods resourcequotas \
+         storageclasses volumeattachments"
+    );
+}
+
+#[test]
+fn a_forbidden_kind_is_reported_and_not_taken_for_absent() {
+    let server = server_with_applications();
+    server.inject(|request| request.is("list", "nodes").then_some(Fault::Status(403)));
+    let output = server.cli(&["why", "pod/app-7"]).output().unwrap();
+    assert!(
+        err(&output).contains("permission to list: nodes\n"),
+        "{}",
+        err(&output)
+    );
+    assert!(!out(&output).contains('✗'), "{}", out(&output));
+}

@@ -1,0 +1,232 @@
+//! Tests which logs `why` reads, and what it concludes from them.
+
+use crate::server::{Fault, Request, Server};
+use crate::support::{code, err, out};
+use crate::{application, container, node, object, pod};
+use serde_json::{Value, json};
+
+const CHOWN_ERROR: &str =
+    "chown: changing ownership of '/var/lib/mysql/ibdata1': Operation not permitted";
+const NO_CREDENTIALS: &str = "NoCredentialProviders: no valid providers in chain";
+
+fn crash_loop() -> Value {
+    json!({"waiting": {"reason": "CrashLoopBackOff"}})
+}
+
+fn crashing(name: &str) -> [Value; 4] {
+    let mut objects = application(name);
+    let sidecar = container("sidecar", json!({"running": {}}));
+    objects[0]["status"] =
+        json!({"phase": "Running", "containerStatuses": [sidecar, container("app", crash_loop())]});
+    objects
+}
+
+pub(crate) fn crashing_database() -> Vec<Value> {
+    [&crashing("db")[..], &[node("node-a")]].concat()
+}
+
+fn event(kind: &str, name: &str, reason: &str, message: &str) -> Value {
+    let now = jiff::Timestamp::now();
+    let fields = json!({
+        "involvedObject": {"kind": kind, "namespace": "shop", "name": name},
+        "reason": reason,
+        "message": message,
+        "count": 20,
+        "firstTimestamp": (now - jiff::SignedDuration::from_mins(30)).to_string(),
+        "lastTimestamp": now.to_string(),
+    });
+    object("Event", name, fields)
+}
+
+/// Returns an application whose volume fails to attach or mount with an unknown error.
+fn failing(name: &str, is_attached: bool) -> Vec<Value> {
+    let mut objects = application(name);
+    let creating = container("app", json!({"waiting": {"reason": "ContainerCreating"}}));
+    objects[0]["status"] = json!({"phase": "Pending", "containerStatuses": [creating]});
+    objects[3]["status"]["attached"] = is_attached.into();
+    let (reason, operation) = match is_attached {
+        true => ("FailedMount", "MountVolume.MountDevice"),
+        false => ("FailedAttachVolume", "AttachVolume.Attach"),
+    };
+    let message = format!(
+        "{operation} failed for volume \"pv-of-{name}\" : rpc error: code = Internal desc = oops"
+    );
+    [&objects[..], &[event("Pod", name, reason, &message)]].concat()
+}
+
+fn driver_pod(app: &str, node: &str, state: Value) -> Value {
+    let fields = json!({
+        "metadata": {"namespace": "kube-system", "labels": {"app": app}},
+        "spec": {"nodeName": node, "containers": []},
+        "status": {"containerStatuses": [container("ebs-plugin", state), container("probe", json!({"running": {}}))]},
+    });
+    object("Pod", &format!("{app}-{node}"), fields)
+}
+
+fn server_with_driver(mut objects: Vec<Value>, state: Value, logs: &[(&str, &str)]) -> Server {
+    objects.extend([
+        node("node-a"),
+        driver_pod("ebs-csi-controller", "node-a", state.clone()),
+        driver_pod("ebs-csi-node", "node-a", state.clone()),
+        driver_pod("ebs-csi-node", "node-b", state),
+    ]);
+    with_logs(Server::start(objects), logs)
+}
+
+fn with_logs(server: Server, logs: &[(&str, &str)]) -> Server {
+    let logs = logs.iter().map(|&(key, log)| (key.into(), log.into()));
+    server.state().logs.extend(logs);
+    server
+}
+
+fn log_requests(server: &Server) -> Vec<Request> {
+    server.requests(|request| request.resource == "pods/log")
+}
+
+/// Runs `why` and returns each object with the rule that explains it, or `-`.
+fn rules(server: &Server, target: &[&str]) -> Vec<String> {
+    let output = server
+        .cli(&["why", "--json", "-n", "shop"])
+        .args(target)
+        .output()
+        .unwrap();
+    let json: Value = serde_json::from_slice(&output.stdout).expect(err(&output));
+    let describe = |answer: &Value| {
+        let fields = ["object", "rule"].map(|key| answer[key].as_str().unwrap_or("-"));
+        fields.join(" ")
+    };
+    let mut rules: Vec<_> = json["answers"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(describe)
+        .collect();
+    rules.sort();
+    rules
+}
+
+#[test]
+fn the_previous_log_of_a_crashing_container_names_the_cause() {
+    let log = format!("starting\n{CHOWN_ERROR} password=hunter2\n");
+    let objects = [crashing_database(), crashing("other").into()].concat();
+    let server = with_logs(Server::start(objects), &[("db/app/previous", &log)]);
+    let output = server.cli(&["why", "pod/db"]).output().unwrap();
+    let text = out(&output);
+    assert!(text.contains("[container-chown-not-permitted]"), "{text}");
+    assert!(text.contains("Log of Pod shop/db: chown"), "{text}");
+    assert!(
+        text.contains("[REDACTED]") && !text.contains("hunter2"),
+        "{text}"
+    );
+
+    let [request] = &log_requests(&server)[..] else {
+        panic!("{:?}", log_requests(&server));
+    };
+    assert_eq!(
+        ["tailLines", "limitBytes"].map(|name| request.param(name)),
+        ["100", "524288"]
+    );
+    assert_eq!(
+        rules(&server, &[]),
+        ["pod/db container-chown-not-permitted", "pod/other -"]
+    );
+}
+
+#[test]
+fn a_line_in_the_controller_log_explains_only_the_volume_that_it_names() {
+    let log = format!(
+        "E0101 00:00:00.0 1 driver.go:108] \"GRPC error\" err=\"Could not attach volume \\\"vol-0one000\\\": {NO_CREDENTIALS}\"\n\
+         E0101 00:00:01.0 1 driver.go:108] \"GRPC error\" err=\"{NO_CREDENTIALS}\"\n"
+    );
+    let server = server_with_driver(
+        [failing("one", false), failing("two", false)].concat(),
+        json!({"running": {}}),
+        &[("ebs-csi-controller-node-a/ebs-plugin", &log)],
+    );
+    assert_eq!(
+        rules(&server, &[]),
+        ["pod/one ebs-no-credentials", "pod/two -"]
+    );
+    assert_eq!(log_requests(&server).len(), 1);
+    assert_eq!(rules(&server, &["pod/one"]), ["pod/one ebs-no-credentials"]);
+    assert_eq!(rules(&server, &["pod/two"]), ["pod/two -"]);
+}
+
+#[test]
+fn a_pending_claim_is_recognized_in_the_log_by_its_uid() {
+    let claim = json!({
+        "metadata": {
+            "uid": "1f0c",
+            "annotations": {"volume.kubernetes.io/storage-provisioner": "ebs.csi.aws.com"},
+        },
+        "spec": {"storageClassName": "gp3", "accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}},
+        "status": {"phase": "Pending"},
+    });
+    let class = json!({"provisioner": "ebs.csi.aws.com", "volumeBindingMode": "Immediate"});
+    let message = "failed to provision volume with StorageClass \"gp3\": rpc error: code = DeadlineExceeded desc = context deadline exceeded";
+    let objects = vec![
+        pod("new"),
+        object("PersistentVolumeClaim", "new", claim),
+        object("StorageClass", "gp3", class),
+        event(
+            "PersistentVolumeClaim",
+            "new",
+            "ProvisioningFailed",
+            message,
+        ),
+    ];
+    let log = format!("Could not create volume \"pvc-1f0c\": {NO_CREDENTIALS}");
+    let logs = [("ebs-csi-controller-node-a/ebs-plugin", &*log)];
+    let server = server_with_driver(objects, json!({"running": {}}), &logs);
+    for object in ["pod/new", "pvc/new"] {
+        assert_eq!(
+            rules(&server, &[object]),
+            [format!("{object} ebs-no-credentials")]
+        );
+    }
+}
+
+#[test]
+fn a_node_plugin_that_cannot_start_explains_a_failed_mount_on_its_node() {
+    let log = "panic: error getting instance data from ec2 metadata or kubernetes api";
+    let logs = [("ebs-csi-node-node-a/ebs-plugin/previous", log)];
+    let server = server_with_driver(failing("one", true), crash_loop(), &logs);
+    assert_eq!(
+        rules(&server, &["pod/one"]),
+        ["pod/one ebs-metadata-unavailable"]
+    );
+    assert_eq!(log_requests(&server).len(), 1);
+}
+
+#[test]
+fn a_log_that_cannot_be_read_costs_one_line() {
+    let faults: [(fn() -> Fault, _); 2] = [
+        (
+            || Fault::Status(403),
+            "You do not have permission to read pod logs in: shop\n",
+        ),
+        (
+            || Fault::Stall,
+            "Some logs could not be read (the request timed out).\n",
+        ),
+    ];
+    for (fault, notice) in faults {
+        let server = Server::start([crashing_database(), crashing("other").into()].concat());
+        server.inject(move |request| (request.resource == "pods/log").then(fault));
+        let output = server.cli(&["why", "-n", "shop"]).output().unwrap();
+        assert_eq!((code(&output), err(&output)), (0, notice));
+        assert!(
+            out(&output).contains("CrashLoopBackOff"),
+            "{}",
+            out(&output)
+        );
+    }
+}
+
+#[test]
+fn the_number_of_logs_is_limited() {
+    let pods = (0..30).flat_map(|index| crashing(&format!("db-{index}")));
+    let server = Server::start(pods.chain([node("node-a")]).collect());
+    rules(&server, &[]);
+    assert_eq!(log_requests(&server).len(), 12);
+}

@@ -1,0 +1,264 @@
+//! Tests `watch`: its requests, its "Live" label, and `--save`.
+
+use crate::server::{Fault, Request, Server};
+use crate::{application, logs, node, pod, wait_until};
+use serde_json::Value;
+use std::collections::BTreeSet;
+use std::fs;
+use std::io::{BufRead, BufReader, Read, Write};
+use std::net::TcpStream;
+use std::os::fd::OwnedFd;
+use std::os::unix::net::UnixStream;
+use std::process::{Child, Command, Stdio};
+
+/// A running `tsunagu watch`, which is killed on drop.
+struct Watch {
+    process: Child,
+    url: String,
+}
+
+impl Watch {
+    /// Starts the command and waits until its page is live.
+    fn start(mut command: Command) -> Watch {
+        let mut process = (command.arg("--no-open").stdin(Stdio::null()))
+            .stdout(Stdio::piped())
+            .stderr(Stdio::piped())
+            .spawn()
+            .unwrap();
+        let mut url = String::new();
+        let stdout = process.stdout.take().unwrap();
+        BufReader::new(stdout).read_line(&mut url).unwrap();
+        // From here on, writes to either stream fail, as they do once the terminal is gone.
+        drop(process.stderr.take());
+        let watch = Watch { process, url };
+        watch.wait_for(">Live<");
+        watch
+    }
+
+    fn page(&self) -> String {
+        let address = self.url.trim().trim_start_matches("http://");
+        let (host, path) = address.split_once('/').unwrap();
+        let mut stream = TcpStream::connect(host).unwrap();
+        write!(stream, "GET /{path} HTTP/1.0\r\nHost: {host}\r\n\r\n").unwrap();
+        let mut page = String::new();
+        stream.read_to_string(&mut page).unwrap();
+        page
+    }
+
+    #[track_caller]
+    fn wait_for(&self, text: &str) {
+        wait_until(|| self.page().contains(text));
+    }
+
+    fn signal(&self, name: &str) {
+        let command = format!("kill -{name} {}", self.process.id());
+        let status = Command::new("sh").args(["-c", &command]).status();
+        assert!(status.unwrap().success());
+    }
+
+    #[track_caller]
+    fn wait_for_success(&mut self) {
+        wait_until(|| self.process.try_wait().unwrap().is_some());
+        assert!(self.process.wait().unwrap().success());
+    }
+}
+
+impl Drop for Watch {
+    fn drop(&mut self) {
+        let _ = self.process.kill();
+        let _ = self.process.wait();
+    }
+}
+
+fn server() -> Server {
+    Server::start([&application("web")[..], &[node("node-a")]].concat())
+}
+
+/// Returns the resources of the list requests, sorted.
+fn lists(server: &Server) -> Vec<String> {
+    let lists = server.requests(|request| request.verb == "list");
+    let mut resources: Vec<_> = lists.into_iter().map(|list| list.resource).collect();
+    // Namespaces are not watched.
+    resources.retain(|resource| resource != "namespaces");
+    resources.sort();
+    resources
+}
+
+#[test]
+fn each_kind_is_listed_once_and_only_an_expired_one_again() {
+    let server = server();
+    let watch = Watch::start(server.cli(&["watch"]));
+    let mut expected = lists(&server);
+    assert_eq!(expected.len(), 17, "{expected:?}");
+    assert_eq!(BTreeSet::from_iter(&expected).len(), 17, "{expected:?}");
+
+    // Only a new list can reveal this pod, and the page is not live until that has finished.
+    server.state().objects.push(pod("unannounced"));
+    let mut expired = Some(Fault::Expired);
+    server.inject(move |request| match request {
+        _ if request.is("list", "pods") => Some(Fault::Status(410)),
+        _ => expired.take_if(|_| request.is("watch", "pods")),
+    });
+    watch.wait_for(">Syncing<");
+    server.inject(|_| None);
+    watch.wait_for("unannounced");
+    watch.wait_for(">Live<");
+    assert!(
+        watch.page().contains("1 disk on 1 node"),
+        "other kinds are kept"
+    );
+    let without_pods = |resources: &mut Vec<String>| resources.retain(|name| name != "pods");
+    let mut actual = lists(&server);
+    without_pods(&mut expected);
+    without_pods(&mut actual);
+    assert_eq!(actual, expected);
+}
+
+/// Asserts that the page is offline for `reason` during a fault, and then catches up without a
+/// list.
+fn assert_offline_during(fault: fn(&Request) -> Option<Fault>, reason: &str) {
+    let server = server();
+    let watch = Watch::start(server.cli(&["watch"]));
+    server.inject(fault);
+    watch.wait_for(reason);
+    server.create(pod("newcomer"));
+    // Retrying is not recovering.
+    let attempts = || server.requests(|request| fault(request).is_some()).len();
+    let before = attempts();
+    wait_until(|| {
+        assert!(watch.page().contains(">Offline<"));
+        attempts() >= before + 2
+    });
+    server.inject(|_| None);
+    watch.wait_for(">Live<");
+    watch.wait_for("newcomer");
+    assert_eq!(lists(&server).len(), 17);
+}
+
+#[test]
+fn a_silent_watch_is_not_live_although_the_server_responds() {
+    assert_offline_during(
+        |request| request.is("watch", "pods").then_some(Fault::Stall),
+        "cannot watch pods: the watch has stalled",
+    );
+}
+
+#[test]
+fn a_failing_watch_is_not_live() {
+    assert_offline_during(
+        |request| request.is("watch", "pods").then_some(Fault::Status(500)),
+        "cannot watch pods",
+    );
+}
+
+#[test]
+fn a_hanging_ping_is_not_live() {
+    assert_offline_during(
+        |request| request.is("get", "version").then_some(Fault::Hang),
+        "the request timed out",
+    );
+}
+
+#[test]
+fn signals_save_the_latest_changes_without_a_terminal() {
+    for signal in ["HUP", "TERM", "INT"] {
+        let server = server();
+        let file = server.directory.join("saved.jsonl");
+        let mut watch = Watch::start(server.cli(&["watch", "--save", file.to_str().unwrap()]));
+        server.create(pod("newcomer"));
+        watch.wait_for("newcomer");
+        // This is reported on standard error, which is closed.
+        server.inject(|request| request.is("get", "version").then_some(Fault::Hang));
+        watch.wait_for(">Offline<");
+        watch.signal(signal);
+        watch.wait_for_success();
+        assert!(fs::read_to_string(file).unwrap().contains("newcomer"));
+    }
+}
+
+#[test]
+fn nohup_keeps_it_running() {
+    let server = server();
+    let mut command = Command::new("nohup");
+    command.args([env!("CARGO_BIN_EXE_tsunagu"), "watch", "--lang", "en"]);
+    server.configure(&mut command);
+    let watch = Watch::start(command);
+    watch.signal("HUP");
+    server.create(pod("newcomer"));
+    watch.wait_for("newcomer");
+}
+
+#[test]
+fn blocked_output_does_not_prevent_saving() {
+    let server = server();
+    let (_reader, mut full) = UnixStream::pair().unwrap();
+    full.set_nonblocking(true).unwrap();
+    while full.write(&[0; 1024]).is_ok() {}
+    full.set_nonblocking(false).unwrap();
+    let file = server.directory.join("saved.jsonl");
+    let mut command = server.cli(&["watch", "--plain", "--save", file.to_str().unwrap()]);
+    let mut watch = Watch {
+        process: command.stderr(OwnedFd::from(full)).spawn().unwrap(),
+        url: String::new(),
+    };
+    let watches = |version: &str| {
+        server.requests(|request| {
+            request.is("watch", "pods") && request.param("resourceVersion") == version
+        })
+    };
+    wait_until(|| !watches("0").is_empty());
+    server.create(pod("newcomer"));
+    wait_until(|| !watches("1").is_empty());
+    watch.signal("TERM");
+    watch.wait_for_success();
+    assert!(fs::read_to_string(file).unwrap().contains("newcomer"));
+}
+
+#[test]
+fn the_cluster_roles_allow_exactly_what_is_requested() {
+    let server = Server::start(logs::crashing_database());
+    drop(Watch::start(server.cli(&["watch", "-A"])));
+    assert!(
+        server
+            .requests(|request| request.resource == "pods/log")
+            .is_empty()
+    );
+    for args in [
+        &["why", "pod/db"][..],
+        &["why", "pod/bd"],
+        &["why", "-n", "shpo"],
+        &["what-if", "drain", "node-a"],
+    ] {
+        server.cli(args).output().unwrap();
+    }
+    // Kubernetes lets every user read `/version`.
+    let requested: BTreeSet<String> = (server.requests(|request| request.resource != "version"))
+        .iter()
+        .map(|request| {
+            let role = match request.resource.as_str() {
+                "pods/log" => "tsunagu-logs",
+                _ => "tsunagu",
+            };
+            format!(
+                "{role}: {} {}/{}",
+                request.verb, request.group, request.resource
+            )
+        })
+        .collect();
+
+    let mut allowed = BTreeSet::new();
+    let items = |list: &Value| serde_json::from_value::<Vec<String>>(list.clone()).unwrap();
+    for document in include_str!("../../../../deploy/rbac.yaml").split("\n---\n") {
+        let role: Value = serde_saphyr::from_str(document).unwrap();
+        let name = role["metadata"]["name"].as_str().unwrap();
+        for rule in role["rules"].as_array().unwrap() {
+            for group in items(&rule["apiGroups"]) {
+                for resource in items(&rule["resources"]) {
+                    let verbs = items(&rule["verbs"]).into_iter();
+                    allowed.extend(verbs.map(|verb| format!("{name}: {verb} {group}/{resource}")));
+                }
+            }
+        }
+    }
+    assert_eq!(allowed, requested);
+}

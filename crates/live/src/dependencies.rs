@@ -1,0 +1,435 @@
+//! Reads only what the diagnosis of one pod depends on.
+//!
+//! The read widens in up to three steps, and stops at the first that settles the diagnosis. A kind
+//! counts as listed only if all of it was read, so the diagnosis treats the rest as unknown.
+
+use crate::cluster::Cluster;
+use crate::object::{Key, Object, WATCHED, WatchedKind};
+use crate::recording::Source;
+use anyhow::Result;
+use futures::future::try_join_all;
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::LabelSelector;
+use kube::api::ListParams;
+use kube::core::Selector;
+use serde::Deserialize;
+use std::collections::{BTreeMap, BTreeSet, HashSet};
+use tsunagu_diagnose::{Cause, Diagnostics, Resolution, diagnose_objects};
+use tsunagu_i18n::Lang;
+use tsunagu_kubectl::ObservedState;
+use tsunagu_kubectl::observed::{
+    Claim, ClaimStatus, Kind, Node, Observation, Pod, Volume, is_multi_node, non_empty, text,
+};
+
+/// The most requests for one kind. Beyond that, listing it once is cheaper.
+const MAX_QUERIES_PER_KIND: usize = 16;
+
+/// Which objects of a kind to request.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Query {
+    All,
+    Name(String),
+    Labels(String),
+    /// The events of an object.
+    About(Kind, String),
+    /// The events with this reason.
+    Reason(&'static str),
+}
+
+impl Query {
+    fn params(&self) -> ListParams {
+        let all = ListParams::default();
+        match self {
+            Query::All => all,
+            // The API server reads a single key for this, as for a `get`, which would need another
+            // permission.
+            Query::Name(name) => by_name(name),
+            Query::Labels(selector) => all.labels(selector),
+            Query::About(kind, name) => {
+                let kind = WatchedKind::of(*kind).map_or("", |kind| kind.name);
+                all.fields(&format!(
+                    "involvedObject.kind={kind},involvedObject.name={}",
+                    escape(name)
+                ))
+            }
+            Query::Reason(reason) => all.fields(&format!("reason={reason}")),
+        }
+    }
+}
+
+/// Returns the parameters that select one object.
+pub(crate) fn by_name(name: &str) -> ListParams {
+    ListParams::default().fields(&format!("metadata.name={}", escape(name)))
+}
+
+/// Escapes a value of a field selector. Source: `EscapeValue` in apimachinery's `pkg/fields`.
+fn escape(value: &str) -> String {
+    let value = value.replace('\\', r"\\");
+    value.replace(',', r"\,").replace('=', r"\=")
+}
+
+#[derive(Default)]
+struct Queries(BTreeMap<Kind, BTreeSet<Query>>);
+
+impl Queries {
+    fn add(&mut self, kind: Kind, query: Query) {
+        self.0.entry(kind).or_default().insert(query);
+    }
+
+    fn contains(&self, kind: Kind, query: &Query) -> bool {
+        self.0.get(&kind).is_some_and(|set| set.contains(query))
+    }
+
+    fn list(&mut self, kinds: impl IntoIterator<Item = Kind>) {
+        for kind in kinds {
+            self.add(kind, Query::All);
+        }
+    }
+
+    fn get(&mut self, kind: Kind, name: &str) {
+        self.add(kind, Query::Name(name.into()));
+    }
+
+    fn get_with_events(&mut self, kind: Kind, name: &str) {
+        self.get(kind, name);
+        self.add(Kind::Event, Query::About(kind, name.into()));
+    }
+
+    /// Adds a pod and its owners.
+    fn add_pod(&mut self, state: &ObservedState, pod: &Pod) {
+        self.get_with_events(Kind::Pod, &pod.meta.name);
+        if let Some((kind, name)) = pod.controller()
+            && Kind::WORKLOADS.contains(&kind)
+        {
+            self.get(kind, name);
+        }
+        if let Some(name) = state.controller_of(pod).and_then(|set| set.deployment()) {
+            self.get(Kind::Deployment, name);
+        }
+    }
+
+    /// Adds a PVC and its PV.
+    fn add_claim(&mut self, state: &ObservedState, namespace: &str, name: &str) {
+        self.get_with_events(Kind::Pvc, name);
+        let claim = state.claims.get(namespace, name);
+        match claim.and_then(|claim| non_empty(&claim.volume)) {
+            // The events of cluster-scoped objects are in this namespace.
+            Some(volume) if namespace == "default" => self.get_with_events(Kind::Pv, volume),
+            Some(volume) => self.get(Kind::Pv, volume),
+            None => {}
+        }
+    }
+}
+
+impl Cluster {
+    /// Reads what the diagnosis of a pod depends on; `docs/watch.md` lists the requests. The state
+    /// is suitable for diagnosing that pod only, and has no pods if it does not exist.
+    ///
+    /// # Errors
+    /// As for [`Cluster::read`].
+    pub async fn read_pod(&self, namespace: &str, name: &str) -> Result<(ObservedState, Source)> {
+        let mut reader = Reader {
+            cluster: self,
+            namespace,
+            name,
+            source: Source {
+                namespace: Some(namespace.into()),
+                ..self.source.clone()
+            },
+            objects: BTreeMap::new(),
+            done: Queries::default(),
+        };
+        let mut pod = Queries::default();
+        pod.get(Kind::Pod, name);
+        reader.fetch(pod).await?;
+
+        let mut state = reader.fetch_all(Reader::own_objects).await?;
+        if reader.depends_on_neighbors(&state) {
+            state = reader.fetch_all(Reader::neighbors).await?;
+        }
+        if reader
+            .diagnose(&state)
+            .as_ref()
+            .is_some_and(asks_for_objects)
+        {
+            state = reader.fetch_all(Reader::everything).await?;
+        }
+        // Report the kinds in the same order as a full read.
+        let position = |plural: &String| WATCHED.iter().position(|kind| kind.plural == plural);
+        reader.source.forbidden.sort_by_key(position);
+        Ok((state, reader.source))
+    }
+}
+
+struct Reader<'a> {
+    cluster: &'a Cluster,
+    namespace: &'a str,
+    /// The name of the pod.
+    name: &'a str,
+    source: Source,
+    objects: BTreeMap<Key, Object>,
+    /// The queries that have succeeded.
+    done: Queries,
+}
+
+impl Reader<'_> {
+    /// Fetches what `dependencies` asks for, until the new objects lead to no others.
+    async fn fetch_all(
+        &mut self,
+        dependencies: fn(&Self, &ObservedState, &Pod) -> Queries,
+    ) -> Result<ObservedState> {
+        loop {
+            let state = self.state();
+            let Some(pod) = state.pods.get(self.namespace, self.name) else {
+                return Ok(state);
+            };
+            if !self.fetch(dependencies(self, &state, pod)).await? {
+                return Ok(state);
+            }
+        }
+    }
+
+    /// Runs the queries that are new. Returns whether there were any.
+    async fn fetch(&mut self, mut queries: Queries) -> Result<bool> {
+        let mut requests = Vec::new();
+        for kind in self.source.allowed_kinds() {
+            let mut wanted = queries.0.remove(&kind.kind()).unwrap_or_default();
+            if wanted.contains(&Query::All) || wanted.len() > MAX_QUERIES_PER_KIND {
+                wanted = [Query::All].into();
+            }
+            let is_done = |query: &Query| self.done.contains(kind.kind(), query);
+            wanted.retain(|query| !is_done(&Query::All) && !is_done(query));
+            requests.extend(wanted.into_iter().map(|query| (kind, query)));
+        }
+        let lists = try_join_all(requests.iter().map(|(kind, query)| {
+            let namespace = Some(self.namespace);
+            self.cluster
+                .list_if_allowed(kind, namespace, query.params())
+        }))
+        .await?;
+
+        let has_requests = !requests.is_empty();
+        for ((kind, query), list) in requests.into_iter().zip(lists) {
+            let Some(list) = list else {
+                if !self.source.forbidden.iter().any(|name| name == kind.plural) {
+                    self.source.forbidden.push(kind.plural.into());
+                }
+                continue;
+            };
+            let kind = kind.kind();
+            if query == Query::All {
+                self.objects.retain(|key, _| key.0 != kind);
+            }
+            let items = list.items.into_iter();
+            self.objects
+                .extend(items.map(|object| (object.key.clone(), object)));
+            self.done.add(kind, query);
+        }
+        Ok(has_requests)
+    }
+
+    fn state(&self) -> ObservedState {
+        let kinds = WATCHED.iter().map(WatchedKind::kind);
+        let listed: Vec<Kind> = kinds
+            .filter(|kind| self.done.contains(*kind, &Query::All))
+            .collect();
+        let (objects, now) = (self.objects.values(), self.cluster.now());
+        let mut state = self.source.observe(objects, [].into_iter(), &listed, now);
+        for query in self.done.0.get(&Kind::Event).into_iter().flatten() {
+            if let Query::About(kind, name) = query {
+                state.complete_events.insert((*kind, name.clone()));
+            }
+        }
+        state
+    }
+
+    fn diagnose(&self, state: &ObservedState) -> Option<Diagnostics> {
+        diagnose_objects(state, &[&Kind::Pod.format_object(self.name)], Lang::En).ok()
+    }
+
+    /// The first step: the objects that the pod refers to.
+    fn own_objects(&self, state: &ObservedState, pod: &Pod) -> Queries {
+        let mut queries = Queries::default();
+        queries.add_pod(state, pod);
+        if let Some(node) = pod.node_name() {
+            queries.get(Kind::Node, node);
+            queries.get(Kind::CsiNode, node);
+        }
+        for name in pod.claim_names() {
+            queries.add_claim(state, self.namespace, name);
+            let claim = state.claims.get(self.namespace, name);
+            if let Some(class) = claim.and_then(|claim| non_empty(&claim.class)) {
+                queries.get(Kind::StorageClass, class);
+            }
+            let volume = claim.and_then(|claim| bound_volume(state, claim));
+            if let Some(driver) = volume.and_then(|volume| non_empty(&volume.driver)) {
+                queries.get(Kind::CsiDriver, driver);
+            }
+            // VolumeAttachments cannot be selected by PV or node.
+            if volume.is_some() && !pod.phase_running {
+                queries.list([Kind::VolumeAttachment]);
+            }
+        }
+        queries
+    }
+
+    /// Returns `false` only if the pod runs, or fails on a healthy node for a reason of its own,
+    /// and no fix has a command whose effect on other pods would have to be simulated.
+    fn depends_on_neighbors(&self, state: &ObservedState) -> bool {
+        let Some(pod) = state.pods.get(self.namespace, self.name) else {
+            return false;
+        };
+        let node = pod.node_name().and_then(|name| state.nodes.get("", name));
+        let is_uncontended = |name| {
+            let claim = state.claims.get(self.namespace, name);
+            let claim = claim.filter(|claim| claim.status.is(ClaimStatus::Bound));
+            claim
+                .and_then(|claim| bound_volume(state, claim))
+                .is_some_and(|volume| {
+                    let attachments = state.attachments.iter();
+                    let mut own =
+                        attachments.filter(|a| text(&a.volume) == Some(&volume.meta.name));
+                    volume.meta.deletion_requested_at.is_none()
+                        && (is_multi_node(&volume.modes)
+                            || own.all(|attachment| text(&attachment.node) == pod.node_name()))
+                })
+        };
+        let is_self_contained = |diagnoses: Diagnostics| {
+            use Cause::*;
+            let is_inconclusive = asks_for_objects(&diagnoses);
+            diagnoses.items.iter().all(|item| {
+                matches!(
+                    item.cause,
+                    Healthy | Unknown | NotStorage | AttachFailed | MountFailed | FailsInContainer
+                ) && !is_inconclusive
+                    && item.fixes.iter().all(|fix| fix.commands.is_empty())
+            })
+        };
+        !(node.is_some_and(Node::is_ready)
+            && pod.meta.deletion_requested_at.is_none()
+            && pod.claim_names().all(is_uncontended)
+            && self.diagnose(state).is_some_and(is_self_contained))
+    }
+
+    /// The second step: whatever holds the pod's volumes, and whatever a fix may stop or need.
+    fn neighbors(&self, state: &ObservedState, pod: &Pod) -> Queries {
+        use Kind::*;
+        let mut queries = Queries::default();
+        // Pods cannot be selected by PVC, nor PVCs by being Terminating. A replacement pod can go
+        // to any node that has room for it and its volumes.
+        queries.list([Pod, Pvc, Node, CsiNode, VolumeAttachment]);
+        queries.list([StorageClass, CsiDriver, ResourceQuota, LimitRange]);
+        // These tell when a node failed.
+        queries.add(Event, Query::Reason("NodeNotReady"));
+
+        let (pods, claims) = related(state, pod);
+        for pod in pods {
+            queries.add_pod(state, pod);
+        }
+        for deployment in state.deployments.iter() {
+            let selector = self.selector(&deployment.meta.name);
+            queries.add(ReplicaSet, selector.map_or(Query::All, Query::Labels));
+        }
+        let mut needs_new_volume = pod.node_name().is_none();
+        for name in claims {
+            queries.add_claim(state, self.namespace, name);
+            needs_new_volume |= match state.claims.get(self.namespace, name) {
+                Some(claim) => non_empty(&claim.volume).is_none_or(|volume| {
+                    let is_read = self.done.contains(Pv, &Query::Name(volume.into()));
+                    claim.status.is(ClaimStatus::Pending)
+                        || (is_read && bound_volume(state, claim).is_none())
+                }),
+                None => state.lists(Pvc),
+            };
+        }
+        if needs_new_volume && pod.claim_names().next().is_some() {
+            queries.list([Pv]);
+        }
+        // One shared PV per StorageClass shows that a fix can suggest that class.
+        let mut classes = HashSet::new();
+        for claim in state.claims.iter() {
+            if let Some(volume) = non_empty(&claim.volume)
+                && is_multi_node(&claim.modes)
+                && classes.insert(text(&claim.class))
+            {
+                queries.get(Pv, volume);
+            }
+        }
+        queries
+    }
+
+    /// The last step, which equals a full read.
+    fn everything(&self, _: &ObservedState, _: &Pod) -> Queries {
+        let mut queries = Queries::default();
+        queries.list(WATCHED.iter().map(WatchedKind::kind));
+        queries
+    }
+
+    /// Returns the label selector of a Deployment.
+    fn selector(&self, name: &str) -> Option<String> {
+        let key = (Kind::Deployment, self.namespace.into(), name.into());
+        let object: serde_json::Value = serde_json::from_str(&self.objects.get(&key)?.json).ok()?;
+        let selector = LabelSelector::deserialize(&object["spec"]["selector"]).ok()?;
+        Some(Selector::try_from(selector).ok()?.to_string())
+    }
+}
+
+/// Returns whether a diagnosis is inconclusive, and more objects might change that.
+fn asks_for_objects(diagnoses: &Diagnostics) -> bool {
+    let mut items = diagnoses.items.iter();
+    let mut steps = diagnoses.next_steps.iter();
+    items.any(|item| item.resolution == Resolution::Unknown)
+        && steps.any(|step| !step.command.starts_with("kubectl logs"))
+}
+
+pub(crate) fn bound_volume<'s>(state: &'s ObservedState, claim: &Claim) -> Option<&'s Volume> {
+    state.volumes.get("", non_empty(&claim.volume)?)
+}
+
+/// Returns the pods and the names of the PVCs that a fix for `pod` can affect: those that share a
+/// PVC or a workload with it, directly or not, and those whose data is lost if a pod stops.
+fn related<'s>(state: &'s ObservedState, pod: &'s Pod) -> (Vec<&'s Pod>, HashSet<&'s str>) {
+    // The ReplicaSets of a Deployment differ only in the hash at the end of their names.
+    let workload = |pod: &'s Pod| match pod.controller()? {
+        (Kind::ReplicaSet, set) => Some((Kind::ReplicaSet, set.rsplit_once('-').unzip().0?)),
+        controller @ (Kind::StatefulSet | Kind::Job, _) => Some(controller),
+        _ => None,
+    };
+    let mut claims = HashSet::new();
+    // The pods and workloads whose pods are related.
+    let mut owners = HashSet::from([(Kind::Pod, pod.name())]);
+    for claim in state.claims.iter() {
+        let owner = claim.owner.value();
+        let owner = owner.filter(|owner| matches!(owner.kind, Kind::Pod | Kind::Job));
+        let mut sets = state.stateful_sets.iter();
+        if owner.is_some()
+            || claim.meta.deletion_requested_at.is_some()
+            || sets.any(|set| set.creates_claim(claim.name()))
+        {
+            claims.insert(claim.name());
+            owners.extend(owner.map(|owner| (owner.kind, owner.name.as_str())));
+        }
+    }
+    for kind in [Kind::Deployment, Kind::StatefulSet, Kind::Job] {
+        let workloads = state.workloads(kind).iter();
+        claims.extend(workloads.flat_map(|workload| workload.template.claim_names()));
+    }
+
+    let mut pods = Vec::new();
+    let mut others: Vec<&Pod> = state.pods.iter().collect();
+    loop {
+        let is_related = |pod: &mut &'s Pod| {
+            owners.contains(&(Kind::Pod, pod.name()))
+                || workload(pod).is_some_and(|key| owners.contains(&key))
+                || pod.claim_names().any(|name| claims.contains(name))
+        };
+        let found: Vec<&Pod> = others.extract_if(.., is_related).collect();
+        if found.is_empty() {
+            return (pods, claims);
+        }
+        for pod in found {
+            owners.extend(workload(pod));
+            claims.extend(pod.claim_names());
+            pods.push(pod);
+        }
+    }
+}

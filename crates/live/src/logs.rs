@@ -1,0 +1,375 @@
+//! Reads the logs that may name the root cause of a diagnosis: those of a crashing container, or
+//! of the CSI driver whose operation fails.
+
+use crate::cluster::{Cluster, TIMED_OUT, has_code, root_cause};
+use crate::dependencies::{bound_volume, by_name};
+use anyhow::{Context, Result};
+use futures::AsyncReadExt;
+use futures::future::join_all;
+use http::StatusCode;
+use k8s_openapi::api::core::v1::{ContainerStatus, PersistentVolumeClaim, Pod};
+use kube::api::{Api, ListParams, LogParams, ResourceExt};
+use std::collections::{BTreeSet, HashMap};
+use std::pin::pin;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::time::timeout;
+use tsunagu_catalog::{Confidence, Fault, Operation, catalog};
+use tsunagu_diagnose::{Cause, Diagnostics, LocalizedDiagnostic, Resolution};
+use tsunagu_kubectl::observed::{
+    Claim, Fact, FreeText, Kind, LogSource, Observation, PodStatus, non_empty,
+};
+use tsunagu_kubectl::{ObservedState, redact};
+
+/// The most objects for which logs are looked up.
+const MAX_OBJECTS: usize = 20;
+/// The most pods of a driver that are considered for one object.
+const MAX_DRIVER_PODS: u32 = 3;
+/// The most logs that are read in total.
+const MAX_LOGS: usize = 12;
+const MAX_LOG_BYTES: u32 = 512 * 1024;
+const APPLICATION_LINES: i64 = 100;
+/// A driver logs about all of its volumes, so more lines are needed.
+const DRIVER_LINES: i64 = 500;
+/// The age of the oldest line of a running driver, in seconds. A failing operation is retried at
+/// least every five minutes.
+const DRIVER_LOG_SECS: i64 = 15 * 60;
+/// The timeout for each request.
+const TIMEOUT: Duration = Duration::from_secs(5);
+/// The shortest name that identifies a volume in a log. A PV may well be named `data`.
+const MIN_IDENTIFIER_LEN: usize = 8;
+
+/// What [`Cluster::read_logs`] did.
+#[derive(Debug, Default)]
+pub struct LogReport {
+    /// Whether anything was added to the state, which should then be diagnosed again.
+    pub has_entries: bool,
+    /// The namespaces in which the user may not find pods or read their logs.
+    pub forbidden: BTreeSet<String>,
+    /// Why a request failed for any other reason, in English. Only the first failure is kept.
+    pub error: Option<String>,
+}
+
+impl LogReport {
+    fn check<T>(&mut self, namespace: &str, result: Result<T>) -> Option<T> {
+        let note = |error| {
+            if has_code(&error, StatusCode::FORBIDDEN) {
+                self.forbidden.insert(namespace.into());
+            } else {
+                self.error
+                    .get_or_insert_with(|| redact(&root_cause(error).to_string()));
+            }
+        };
+        result.map_err(note).ok()
+    }
+}
+
+/// An object whose diagnosis lacks a root cause, and where to look for it.
+struct Lookup {
+    /// An empty entry that names the object.
+    object: FreeText,
+    /// The namespace of the pods whose logs to read.
+    namespace: String,
+    pods: ListParams,
+    /// `None` if the object is a crashing pod.
+    driver: Option<Driver>,
+}
+
+struct Driver {
+    provisioner: String,
+    /// The container to read, or `None` for all.
+    container: Option<String>,
+    /// The names by which the driver refers to the volumes of the object.
+    volumes: Vec<String>,
+    /// The PVCs without a PV. The provisioner names their volumes after their UIDs.
+    unbound_claims: Vec<String>,
+}
+
+/// The log of one container.
+#[derive(Clone, PartialEq, Eq, Hash)]
+struct Log {
+    namespace: String,
+    pod: String,
+    container: String,
+    image: String,
+    has_crashed: bool,
+    /// Whether the crash is in the log of the previous container.
+    previous: bool,
+}
+
+impl Cluster {
+    /// Reads the ends of the logs that may explain `diagnoses`, redacts them, and adds them to
+    /// `state` as text about the diagnosed objects. `docs/watch.md` gives the limits.
+    pub async fn read_logs(&self, state: &mut ObservedState, diagnoses: &Diagnostics) -> LogReport {
+        let mut lookups: Vec<Lookup> = (diagnoses.items.iter())
+            .filter(|item| lacks_root_cause(item))
+            .flat_map(|item| {
+                let objects = [&item.object].into_iter().chain(&item.also_affected);
+                objects.flat_map(|object| lookups(state, item, object))
+            })
+            .take(MAX_OBJECTS)
+            .collect();
+        let found = join_all(lookups.iter_mut().map(|lookup| self.find_logs(lookup))).await;
+
+        let mut report = LogReport::default();
+        let mut wanted = Vec::new();
+        let mut logs = Vec::new();
+        for (lookup, found) in lookups.iter().zip(found) {
+            for log in report.check(&lookup.namespace, found).unwrap_or_default() {
+                if logs.len() < MAX_LOGS && !logs.contains(&log) {
+                    logs.push(log.clone());
+                }
+                wanted.push((lookup, log));
+            }
+        }
+        let results = join_all(logs.iter().map(|log| self.read_log(log))).await;
+        let texts: HashMap<&Log, String> = (logs.iter().zip(results))
+            .filter_map(|(log, text)| Some((log, report.check(&log.namespace, text)?)))
+            .collect();
+
+        for (lookup, log) in wanted {
+            if let Some(text) = texts.get(&log) {
+                report.has_entries |= add_log(state, lookup, &log, text);
+            }
+        }
+        report
+    }
+
+    /// Finds the containers to read, and completes the names of the volumes.
+    async fn find_logs(&self, lookup: &mut Lookup) -> Result<Vec<Log>> {
+        let find = async {
+            let api = Api::<Pod>::namespaced(self.client.clone(), &lookup.namespace);
+            let pods = api.list(&lookup.pods).await?;
+            if let Some(driver) = &mut lookup.driver {
+                let api: Api<PersistentVolumeClaim> =
+                    Api::namespaced(self.client.clone(), &lookup.object.namespace);
+                for name in &driver.unbound_claims {
+                    let claims = api.list_metadata(&by_name(name)).await?;
+                    let uids = claims.iter().filter_map(ResourceExt::uid);
+                    driver.volumes.extend(uids.map(|uid| format!("pvc-{uid}")));
+                }
+            }
+            let is_wanted = |log: &Log| match &lookup.driver {
+                Some(driver) => {
+                    (driver.container.as_ref()).is_none_or(|name| *name == log.container)
+                }
+                None => log.has_crashed,
+            };
+            Ok(pods.iter().flat_map(logs_of).filter(is_wanted).collect())
+        };
+        timeout(TIMEOUT, find).await.ok().context(TIMED_OUT)?
+    }
+
+    async fn read_log(&self, log: &Log) -> Result<String> {
+        let params = LogParams {
+            container: Some(log.container.clone()),
+            previous: log.previous,
+            limit_bytes: Some(MAX_LOG_BYTES.into()),
+            tail_lines: Some(if log.has_crashed {
+                APPLICATION_LINES
+            } else {
+                DRIVER_LINES
+            }),
+            since_seconds: (!log.has_crashed).then_some(DRIVER_LOG_SECS),
+            ..LogParams::default()
+        };
+        let read = async {
+            let api = Api::<Pod>::namespaced(self.client.clone(), &log.namespace);
+            let stream = api.log_stream(&log.pod, &params).await?;
+            let mut bytes = Vec::new();
+            // `limitBytes` is only approximate.
+            pin!(stream.take(MAX_LOG_BYTES.into()))
+                .read_to_end(&mut bytes)
+                .await?;
+            Ok(redact(&String::from_utf8_lossy(&bytes)))
+        };
+        timeout(TIMEOUT, read).await.ok().context(TIMED_OUT)?
+    }
+}
+
+/// Returns whether an object is stuck and no more than a symptom is known.
+fn lacks_root_cause(item: &LocalizedDiagnostic) -> bool {
+    let rule = item.rule.as_ref().and_then(|id| catalog().rule(id));
+    matches!(item.resolution, Resolution::Never | Resolution::Unknown)
+        && rule.is_none_or(|rule| {
+            rule.confidence == Confidence::Generic || rule.fault == Some(Fault::Busy)
+        })
+}
+
+/// Returns where to look for the root cause of `object`, which is one of the objects of `item`.
+fn lookups(state: &ObservedState, item: &LocalizedDiagnostic, object: &str) -> Vec<Lookup> {
+    let namespace = &item.namespace;
+    let (kind, name) = object.split_once('/').unwrap_or_default();
+    let kind = Kind::from_name(kind);
+    let object = FreeText {
+        kind,
+        namespace: namespace.clone(),
+        name: name.into(),
+        ..FreeText::default()
+    };
+    let pod = state.pods.get(namespace, name);
+    let pod = pod.filter(|_| kind == Kind::Pod);
+    if let Some(status) = pod.and_then(|pod| pod.status.value())
+        && (status.is_crash_loop() || matches!(status, PodStatus::Error | PodStatus::InitError))
+    {
+        return vec![Lookup {
+            object,
+            namespace: namespace.clone(),
+            pods: by_name(name),
+            driver: None,
+        }];
+    }
+
+    let is_provisioning = matches!(
+        item.cause,
+        Cause::ProvisioningFailed | Cause::ProvisionerUnresponsive
+    );
+    // The node whose plugin fails, or `None` for the controller.
+    let node = match (item.cause, pod.and_then(|pod| pod.node_name())) {
+        (Cause::MountFailed | Cause::DriverMissing, Some(node)) => Some(node),
+        (Cause::AttachFailed | Cause::DetachFailed | Cause::Resize, _) => None,
+        _ if is_provisioning => None,
+        _ => return Vec::new(),
+    };
+    let claims = pod.into_iter().flat_map(|pod| pod.claim_names());
+    claims
+        .chain((kind == Kind::Pvc).then_some(name))
+        .filter_map(|name| state.claims.get(namespace, name))
+        .filter(|claim| is_provisioning == non_empty(&claim.volume).is_none())
+        .filter_map(|claim| driver_lookup(state, object.clone(), claim, node))
+        .collect()
+}
+
+/// Looks up the pods of a PVC's driver in the catalog, which has them as a `kubectl logs` command.
+fn driver_lookup(
+    state: &ObservedState,
+    object: FreeText,
+    claim: &Claim,
+    node: Option<&str>,
+) -> Option<Lookup> {
+    let volume = bound_volume(state, claim);
+    let provisioner = volume
+        .and_then(|volume| non_empty(&volume.driver))
+        .or(non_empty(&claim.provisioner))?;
+    let driver = catalog().driver_named_in(provisioner)?;
+    let command = match node {
+        Some(_) => &driver.node_logs,
+        None => &driver.controller_logs,
+    };
+    let words = shlex::split(command.as_ref()?)?;
+    let option = |flag| words.iter().skip_while(|word| *word != flag).nth(1);
+    let mut pods = ListParams::default().labels(option("-l")?);
+    pods.field_selector = node.map(|node| format!("spec.nodeName={node}"));
+
+    let volume_name = non_empty(&claim.volume);
+    let handle = volume.and_then(|volume| non_empty(&volume.handle));
+    let is_distinctive =
+        |name: &&str| name.len() >= MIN_IDENTIFIER_LEN && !name.chars().all(char::is_alphabetic);
+    let names = volume_name.into_iter().chain(handle).filter(is_distinctive);
+    let claim_key = format!("{}/{}", claim.meta.namespace, claim.meta.name);
+    Some(Lookup {
+        object,
+        namespace: option("-n")?.clone(),
+        pods: pods.limit(MAX_DRIVER_PODS),
+        driver: Some(Driver {
+            provisioner: provisioner.into(),
+            container: option("-c").cloned(),
+            volumes: names.map(String::from).chain([claim_key]).collect(),
+            unbound_claims: Vec::from_iter(volume_name.is_none().then(|| claim.meta.name.clone())),
+        }),
+    })
+}
+
+/// Returns the logs of the containers of a pod that run or have crashed.
+fn logs_of(pod: &Pod) -> impl Iterator<Item = Log> {
+    let statuses = pod.status.iter().flat_map(|status| {
+        let lists = [&status.init_container_statuses, &status.container_statuses];
+        lists.into_iter().flatten().flatten()
+    });
+    statuses.filter_map(|status: &ContainerStatus| {
+        let (state, last_state) = (status.state.as_ref()?, status.last_state.as_ref());
+        let has_just_failed = (state.terminated.as_ref()).is_some_and(|exit| exit.exit_code != 0);
+        let previous = state.terminated.is_none()
+            && !status.ready
+            && last_state.is_some_and(|last| last.terminated.is_some());
+        let has_crashed = has_just_failed || previous;
+        (has_crashed || state.running.is_some()).then(|| Log {
+            namespace: pod.namespace().unwrap_or_default(),
+            pod: pod.name_any(),
+            container: status.name.clone(),
+            image: status.image.clone(),
+            has_crashed,
+            previous,
+        })
+    })
+}
+
+/// Adds the part of a log that is about the object of `lookup`. Returns whether there is any.
+fn add_log(state: &mut ObservedState, lookup: &Lookup, log: &Log, text: &str) -> bool {
+    let provisioner = lookup.driver.as_ref().map(|driver| &*driver.provisioner);
+    let entries: Vec<String> = match &lookup.driver {
+        Some(driver) => {
+            // A driver that cannot start blocks all of its volumes.
+            let is_fatal = |line: &str| {
+                let context = tsunagu_catalog::Context {
+                    provisioner,
+                    ..Default::default()
+                };
+                let found = catalog().best_match(line, &context);
+                found.is_some_and(|found| found.rule.operation == Operation::StartDriver)
+            };
+            let is_relevant = |line: &&str| {
+                driver.volumes.iter().any(|name| mentions(line, name))
+                    || (log.has_crashed && is_fatal(line))
+            };
+            text.lines().filter(is_relevant).map(String::from).collect()
+        }
+        None => {
+            // I/O errors are recorded by pod name, which another namespace may use too.
+            let namesakes = state.pods.iter().filter(|pod| pod.meta.name == log.pod);
+            if namesakes.count() == 1
+                && let Some(error) = tsunagu_kubectl::read(text).io_errors.into_values().next()
+            {
+                let error = Fact::new(error.value, 0);
+                state.io_errors.insert(log.pod.clone(), error);
+            }
+            text.lines().map(String::from).collect()
+        }
+    };
+    let source = Arc::new(LogSource {
+        pod: format!("{}/{}", log.namespace, log.pod),
+        provisioner: provisioner.map(String::from),
+        context: format!("{} {}\n{}", log.container, log.image, entries.join("\n")),
+    });
+    let has_entries = !entries.is_empty();
+    state
+        .free_text
+        .extend(entries.into_iter().map(|text| FreeText {
+            unredacted: text,
+            log_source: Some(Arc::clone(&source)),
+            ..lookup.object.clone()
+        }));
+    has_entries
+}
+
+/// Returns whether `line` contains `name`, other than as part of a longer name.
+fn mentions(line: &str, name: &str) -> bool {
+    let is_name_part = |character: char| character.is_alphanumeric() || character == '-';
+    line.match_indices(name).any(|(start, _)| {
+        !line[..start].ends_with(is_name_part)
+            && !line[start + name.len()..].starts_with(is_name_part)
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::mentions;
+
+    #[test]
+    fn a_longer_name_is_another_volume() {
+        assert!(mentions(r#"volume "vol-0a12": failed"#, "vol-0a12"));
+        for line in ["vol-0a123", "vol-0a12-copy", "old-vol-0a12"] {
+            assert!(!mentions(line, "vol-0a12"), "{line}");
+        }
+    }
+}
