@@ -11,12 +11,13 @@ use kube::config::{KubeConfigOptions, Kubeconfig, KubeconfigError};
 use kube::core::DynamicResourceScope;
 use kube::{Client, Config, Resource};
 use serde::de::DeserializeOwned;
-use std::collections::BTreeMap;
+use std::convert::identity;
 use std::fmt::Debug;
 use std::io::ErrorKind;
 use std::path::Path;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use tokio::time::timeout;
+use tsunagu_kubectl::ObservedState;
 use tsunagu_kubectl::observed::Kind;
 
 /// The number of objects per list page, the same as kubectl's default.
@@ -36,9 +37,18 @@ pub(crate) const TIMED_OUT: &str = "the request timed out";
 #[derive(Clone)]
 pub struct Cluster {
     pub(crate) client: Client,
-    pub(crate) source: Source,
+    source: Source,
     /// How far the server's clock is ahead of the local clock, in milliseconds.
     skew: Time,
+}
+
+/// The state of a cluster at one point in time.
+#[derive(Debug)]
+pub struct Reading {
+    /// The observed state.
+    pub state: ObservedState,
+    /// What was read, and what could not be.
+    pub source: Source,
 }
 
 /// The result of a list request.
@@ -128,50 +138,80 @@ impl Cluster {
     ///
     /// # Errors
     /// If a request fails, or if the user may not list pods.
-    pub async fn read(&self, namespace: Option<&str>) -> Result<Recording> {
-        let lists = WATCHED
-            .iter()
-            .map(|kind| self.list_if_allowed(kind, namespace, ListParams::default()));
-        let mut source = Source {
-            namespace: namespace.map(Into::into),
-            ..self.source.clone()
-        };
-        let mut objects = Vec::new();
-        let mut versions = BTreeMap::new();
-        for (kind, list) in WATCHED.iter().zip(future::join_all(lists).await) {
-            match list? {
-                Some(list) => {
-                    objects.extend(list.items);
-                    versions.extend(list.version.map(|version| (kind.kind(), version)));
-                }
-                None => source.forbidden.push(kind.plural.into()),
-            }
-        }
+    pub async fn read(&self, namespace: Option<&str>) -> Result<Reading> {
+        let (source, lists) = self.list_all(namespace, |object| object.resource).await?;
+        let listed: Vec<Kind> = source.allowed_kinds().map(WatchedKind::kind).collect();
+        // Each resource is freed as soon as the state has a copy of it.
+        let resources = lists.into_iter().flat_map(|list| list.items);
+        let state = source.observe(resources, [].into_iter(), &listed, self.now());
+        Ok(Reading { state, source })
+    }
+
+    /// Like [`Self::read`], but starts a recording that [`Session::follow`](crate::Session::follow)
+    /// can continue.
+    ///
+    /// # Errors
+    /// As for [`Self::read`].
+    pub async fn record(&self, namespace: Option<&str>) -> Result<Recording> {
+        let (source, lists) = self.list_all(namespace, identity).await?;
+        let versions = (source.allowed_kinds().zip(&lists))
+            .filter_map(|(kind, list)| Some((kind.kind(), list.version.clone()?)))
+            .collect();
+        let objects = lists.into_iter().flat_map(|list| list.items).collect();
         let mut recording = Recording::new(source, self.now(), objects);
         recording.versions = versions;
         Ok(recording)
     }
 
-    /// Lists the objects of a kind that match `params`.
-    pub(crate) async fn list(
+    /// Returns one list for each of the [`Source::allowed_kinds`].
+    async fn list_all<T>(
+        &self,
+        namespace: Option<&str>,
+        keep: fn(Object) -> T,
+    ) -> Result<(Source, Vec<List<T>>)> {
+        let requests = WATCHED
+            .iter()
+            .map(|kind| self.list_if_allowed(kind, namespace, ListParams::default(), keep));
+        let mut source = self.source_for(namespace);
+        let mut lists = Vec::new();
+        for (kind, list) in WATCHED.iter().zip(future::join_all(requests).await) {
+            match list? {
+                Some(list) => lists.push(list),
+                None => source.forbidden.push(kind.plural.into()),
+            }
+        }
+        Ok((source, lists))
+    }
+
+    pub(crate) fn source_for(&self, namespace: Option<&str>) -> Source {
+        Source {
+            namespace: namespace.map(Into::into),
+            ..self.source.clone()
+        }
+    }
+
+    /// Lists the objects of a kind that match `params`, and keeps a part of each.
+    pub(crate) async fn list<T>(
         &self,
         kind: &WatchedKind,
         namespace: Option<&str>,
         params: ListParams,
-    ) -> Result<List<Object>> {
+        keep: fn(Object) -> T,
+    ) -> Result<List<T>> {
         let api = self.api::<DynamicObject>(kind, namespace);
-        list_pages(api, params, |item| kind.convert(item)).await
+        list_pages(api, params, |item| kind.convert(item).map(keep)).await
     }
 
     /// Like [`Self::list`], but returns `None` if the user may not list the kind. That is an error
     /// only for pods, without which there is nothing to diagnose.
-    pub(crate) async fn list_if_allowed(
+    pub(crate) async fn list_if_allowed<T>(
         &self,
         kind: &WatchedKind,
         namespace: Option<&str>,
         params: ListParams,
-    ) -> Result<Option<List<Object>>> {
-        match self.list(kind, namespace, params).await {
+        keep: fn(Object) -> T,
+    ) -> Result<Option<List<T>>> {
+        match self.list(kind, namespace, params, keep).await {
             Ok(list) => Ok(Some(list)),
             Err(error) if has_code(&error, StatusCode::FORBIDDEN) && kind.kind() != Kind::Pod => {
                 Ok(None)
@@ -213,7 +253,7 @@ impl Cluster {
 }
 
 /// Lists objects page by page, and keeps only what `convert` returns for each.
-pub(crate) async fn list_pages<K: Clone + Debug + DeserializeOwned + Resource, T>(
+async fn list_pages<K: Clone + Debug + DeserializeOwned + Resource, T>(
     api: Api<K>,
     params: ListParams,
     convert: impl Fn(K) -> Option<T>,

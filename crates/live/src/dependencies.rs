@@ -3,7 +3,7 @@
 //! The read widens in up to three steps, and stops at the first that settles the diagnosis. A kind
 //! counts as listed only if all of it was read, so the diagnosis treats the rest as unknown.
 
-use crate::cluster::Cluster;
+use crate::cluster::{Cluster, Reading};
 use crate::object::{Key, Object, WATCHED, WatchedKind};
 use crate::recording::Source;
 use anyhow::Result;
@@ -13,6 +13,7 @@ use kube::api::ListParams;
 use kube::core::Selector;
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
+use std::convert::identity;
 use tsunagu_diagnose::{Cause, Diagnostics, Resolution, diagnose_objects};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::ObservedState;
@@ -126,15 +127,12 @@ impl Cluster {
     ///
     /// # Errors
     /// As for [`Cluster::read`].
-    pub async fn read_pod(&self, namespace: &str, name: &str) -> Result<(ObservedState, Source)> {
+    pub async fn read_pod(&self, namespace: &str, name: &str) -> Result<Reading> {
         let mut reader = Reader {
             cluster: self,
             namespace,
             name,
-            source: Source {
-                namespace: Some(namespace.into()),
-                ..self.source.clone()
-            },
+            source: self.source_for(Some(namespace)),
             objects: BTreeMap::new(),
             done: Queries::default(),
         };
@@ -156,7 +154,10 @@ impl Cluster {
         // Report the kinds in the same order as a full read.
         let position = |plural: &String| WATCHED.iter().position(|kind| kind.plural == plural);
         reader.source.forbidden.sort_by_key(position);
-        Ok((state, reader.source))
+        Ok(Reading {
+            state,
+            source: reader.source,
+        })
     }
 }
 
@@ -203,7 +204,7 @@ impl Reader<'_> {
         let lists = try_join_all(requests.iter().map(|(kind, query)| {
             let namespace = Some(self.namespace);
             self.cluster
-                .list_if_allowed(kind, namespace, query.params())
+                .list_if_allowed(kind, namespace, query.params(), identity)
         }))
         .await?;
 
@@ -232,8 +233,9 @@ impl Reader<'_> {
         let listed: Vec<Kind> = kinds
             .filter(|kind| self.done.contains(*kind, &Query::All))
             .collect();
-        let (objects, now) = (self.objects.values(), self.cluster.now());
-        let mut state = self.source.observe(objects, [].into_iter(), &listed, now);
+        let resources = self.objects.values().map(|object| &object.resource);
+        let now = self.cluster.now();
+        let mut state = self.source.observe(resources, [].into_iter(), &listed, now);
         for query in self.done.0.get(&Kind::Event).into_iter().flatten() {
             if let Query::About(kind, name) = query {
                 state.complete_events.insert((*kind, name.clone()));
@@ -333,14 +335,15 @@ impl Reader<'_> {
         for name in claims {
             queries.add_claim(state, self.namespace, name);
             needs_new_volume |= match state.claims.get(self.namespace, name) {
-                Some(claim) => non_empty(&claim.volume).is_none_or(|volume| {
-                    let is_read = self.done.contains(Pv, &Query::Name(volume.into()));
-                    claim.status.is(ClaimStatus::Pending)
-                        || (is_read && bound_volume(state, claim).is_none())
-                }),
+                Some(claim) => {
+                    claim.status.is(ClaimStatus::Pending) || non_empty(&claim.volume).is_none()
+                }
                 None => state.lists(Pvc),
             };
         }
+        // Only a list tells the diagnosis that an object does not exist.
+        let named_kinds = Kind::WORKLOADS.into_iter().chain([Pv]);
+        queries.list(named_kinds.filter(|kind| self.has_missing(*kind)));
         if needs_new_volume && pod.claim_names().next().is_some() {
             queries.list([Pv]);
         }
@@ -362,6 +365,17 @@ impl Reader<'_> {
         let mut queries = Queries::default();
         queries.list(WATCHED.iter().map(WatchedKind::kind));
         queries
+    }
+
+    /// Returns whether an object of this kind was requested by name and not found.
+    fn has_missing(&self, kind: Kind) -> bool {
+        let mut queries = self.done.0.get(&kind).into_iter().flatten();
+        let is_read = |name: &String| {
+            self.objects
+                .keys()
+                .any(|key| (key.0, &key.2) == (kind, name))
+        };
+        queries.any(|query| matches!(query, Query::Name(name) if !is_read(name)))
     }
 
     /// Returns the label selector of a Deployment.

@@ -1,11 +1,11 @@
 //! Read-only access to a live cluster through the user's kubeconfig.
 //!
-//! [`Cluster::read`] lists the current objects into a [`Recording`]. A [`Session`] can then watch
-//! the cluster, append each change to the recording and keep a [`Snapshot`] up to date. The state
-//! at any time in a recording can be passed to `tsunagu_diagnose`, just like parsed kubectl output.
+//! [`Cluster::read`] returns the current state, which can be passed to `tsunagu_diagnose` just like
+//! parsed kubectl output. [`Cluster::read_pod`] reads only what one pod depends on, and
+//! [`Cluster::read_logs`] adds the logs that may name a root cause.
 //!
-//! For a single diagnosis, [`Cluster::read_pod`] reads only what one pod depends on, and
-//! [`Cluster::read_logs`] adds the logs that may name a root cause. Neither is recorded.
+//! [`Cluster::record`] starts a [`Recording`]. A [`Session`] can then watch the cluster, append each
+//! change to the recording and keep a [`Snapshot`] up to date.
 
 mod cluster;
 mod dependencies;
@@ -16,7 +16,7 @@ mod session;
 mod transitions;
 mod watch;
 
-pub use cluster::Cluster;
+pub use cluster::{Cluster, Reading};
 pub use logs::LogReport;
 pub use recording::{Recording, Source};
 pub use session::{Connection, Session, Snapshot, Status};

@@ -7,7 +7,7 @@ use crate::watch::Update;
 use anyhow::{Context, Result, ensure};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use std::borrow::Cow;
+use std::borrow::{Borrow, Cow};
 use std::collections::{BTreeMap, HashSet, VecDeque};
 use std::fmt::Write;
 use std::sync::Arc;
@@ -51,14 +51,14 @@ impl Source {
     /// Builds the state that these objects show. See [`ObservedState::from_resources`].
     pub(crate) fn observe<'a>(
         &self,
-        objects: impl Iterator<Item = &'a Object>,
+        resources: impl Iterator<Item = impl Borrow<Resource>>,
         removed: impl Iterator<Item = (i64, &'a Resource)>,
         listed: &[Kind],
         at: Time,
     ) -> ObservedState {
-        let in_scope = objects.map(|object| &object.resource).filter(|resource| {
+        let in_scope = resources.filter(|resource| {
             let namespace = self.namespace.as_ref();
-            namespace.is_none_or(|namespace| resource.is_relevant_to(namespace))
+            namespace.is_none_or(|namespace| resource.borrow().is_relevant_to(namespace))
         });
         let mut state = ObservedState::from_resources(in_scope, removed, listed, at / 1000);
         state.context = self.explicit_context.then(|| self.context.clone());
@@ -229,8 +229,8 @@ impl Recording {
             })
             .map(|change| (change.at / 1000, &change.object.resource));
         let listed: Vec<Kind> = source.allowed_kinds().map(WatchedKind::kind).collect();
-        let objects = objects.values().map(Arc::as_ref);
-        source.observe(objects, recently_deleted, &listed, at)
+        let resources = objects.values().map(|object| &object.resource);
+        source.observe(resources, recently_deleted, &listed, at)
     }
 
     /// Returns the state of the cluster at the end of the recording.

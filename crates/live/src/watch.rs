@@ -10,6 +10,7 @@ use anyhow::{Context, Result, bail, ensure};
 use futures::TryStreamExt;
 use http::StatusCode;
 use kube::api::{DynamicObject, ListParams, WatchEvent, WatchParams};
+use std::convert::identity;
 use std::pin::pin;
 use std::time::Duration;
 use tokio::time::{Instant, sleep, timeout};
@@ -73,7 +74,10 @@ impl<F: Fn(Update)> Watch<'_, F> {
     async fn watch_once(&mut self, is_current: bool) -> Result<()> {
         if self.version.is_none() {
             let params = ListParams::default();
-            let list = self.cluster.list(self.kind, self.namespace, params).await?;
+            let list = self
+                .cluster
+                .list(self.kind, self.namespace, params, identity)
+                .await?;
             (self.on_update)(Update::Listed(self.kind.kind(), list.items));
             self.version = list.version;
         }

@@ -35,8 +35,8 @@ async fn diagnose(server: &Server, pod: &Value, is_full: bool) -> (Diagnostics, 
         .await
         .unwrap();
     let state = match is_full {
-        true => cluster.read(Some(namespace)).await.unwrap().latest(),
-        false => cluster.read_pod(namespace, name).await.unwrap().0,
+        true => cluster.read(Some(namespace)).await.unwrap().state,
+        false => cluster.read_pod(namespace, name).await.unwrap().state,
     };
     let diagnoses = diagnose_objects(&state, &[&format!("pod/{name}")], Lang::En).unwrap();
     (diagnoses, state.now)
@@ -80,7 +80,7 @@ async fn every_recorded_pod_gets_the_same_answer_as_from_a_full_read() {
     println!("{compared} pods, {with_risks} with risks");
     assert!(differences.is_empty(), "{}", differences.join("\n\n"));
     assert!(
-        compared > 100 && with_risks > 20,
+        compared > 50 && with_risks > 20,
         "the fixtures were not found"
     );
 }

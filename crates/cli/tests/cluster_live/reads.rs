@@ -25,11 +25,9 @@ impl TestEnv {
                 let cluster = Cluster::connect(Some(LAB.kubeconfig()), None)
                     .await
                     .unwrap();
-                let (partial, _) = cluster.read_pod(&self.name, pod).await.unwrap();
-                (
-                    partial,
-                    cluster.read(Some(&self.name)).await.unwrap().latest(),
-                )
+                let partial = cluster.read_pod(&self.name, pod).await.unwrap();
+                let full = cluster.read(Some(&self.name)).await.unwrap();
+                (partial.state, full.state)
             });
             let counts = (count(&partial), count(&full));
             match (diagnose(partial), diagnose(full)) {

@@ -148,9 +148,14 @@ fn has_table_objects<T: Object>(
     table: &Table<T>,
     has_row: impl Fn(&T) -> bool,
 ) -> Option<bool> {
-    let has_events = observed.all_events_complete || !matches!(T::KIND, Kind::Pod | Kind::Pvc);
+    let has_events = |object: &T| {
+        !matches!(T::KIND, Kind::Pod | Kind::Pvc)
+            || observed.has_all_events(T::KIND, &object.meta().name)
+    };
     let is_shown = |object: &T| match (wanted.verb, wanted.output) {
-        ("describe", _) => object.meta().described || object.meta().has_manifest && has_events,
+        ("describe", _) => {
+            object.meta().described || object.meta().has_manifest && has_events(object)
+        }
         (_, "yaml") => object.meta().has_manifest && has_row(object),
         _ => has_row(object),
     };

@@ -8,6 +8,7 @@ use crate::observed::{
     VolumeStatus, Workload, text,
 };
 use crate::syntax::yaml::{parse_json, replace_unsupported};
+use std::borrow::Borrow;
 
 /// One parsed object. A watcher keeps these so that it only has to parse what has changed.
 #[derive(Clone, Debug)]
@@ -85,7 +86,7 @@ impl ObservedState {
     /// its Unix time.
     #[must_use]
     pub fn from_resources<'r>(
-        resources: impl Iterator<Item = &'r Resource>,
+        resources: impl Iterator<Item = impl Borrow<Resource>>,
         removed: impl Iterator<Item = (i64, &'r Resource)>,
         listed: &[Kind],
         now: i64,
@@ -100,13 +101,13 @@ impl ObservedState {
             ..ObservedState::default()
         };
         let mut csi_nodes = Vec::new();
-        for Resource(data) in resources {
-            match data {
+        for resource in resources {
+            match &resource.borrow().0 {
                 ResourceData::Pod(pod) => insert_copy(&mut observed.pods, pod),
                 ResourceData::Claim(claim) => insert_copy(&mut observed.claims, claim),
                 ResourceData::Volume(volume) => insert_copy(&mut observed.volumes, volume),
                 ResourceData::Node(node) => insert_copy(&mut observed.nodes, node),
-                ResourceData::CsiNode(csi_node) => csi_nodes.push(csi_node),
+                ResourceData::CsiNode(csi_node) => csi_nodes.push(csi_node.clone()),
                 ResourceData::Class(class) => insert_copy(&mut observed.classes, class),
                 ResourceData::Attachment(attachment) => {
                     insert_copy(&mut observed.attachments, attachment)
@@ -123,7 +124,7 @@ impl ObservedState {
         }
         for csi_node in csi_nodes {
             if let Some(node) = observed.nodes.get_mut("", &csi_node.meta.name) {
-                node.drivers.clone_from(&csi_node.drivers);
+                node.drivers = csi_node.drivers;
             }
         }
 
