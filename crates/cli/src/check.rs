@@ -75,10 +75,9 @@ fn read_cluster(args: &Check) -> Result<(Option<ObservedState>, String), InputEr
         (dump.display().to_string(), state, notice)
     } else if args.cluster.context.is_some() || args.cluster.kubeconfig.is_some() {
         // The manifests may name any namespace.
-        let all_namespaces = true;
-        let (_, recording) = source::block_on(source::read(&args.cluster, all_namespaces))?;
-        let notice = source::forbidden_notice(&recording, args.language.lang());
-        ("cluster".into(), recording.latest(), notice)
+        let (_, reading) = source::block_on(source::read_all(&args.cluster))?;
+        let notice = source::forbidden_notice(&reading.source, args.language.lang());
+        ("cluster".into(), reading.state, notice)
     } else {
         return Ok((None, String::new()));
     };

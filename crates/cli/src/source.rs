@@ -8,7 +8,10 @@ use std::fmt::Display;
 use std::path::{Path, PathBuf};
 use tsunagu_i18n::{Lang, watch as messages};
 use tsunagu_kubectl::ObservedState;
-use tsunagu_live::{Cluster, Recording};
+use tsunagu_live::{Cluster, Reading, Recording, Source};
+
+/// The progress message while objects are requested.
+pub(crate) const READING: &str = "Reading the cluster";
 
 /// Runs a future that talks to a cluster to completion.
 pub(crate) fn block_on<T>(
@@ -25,32 +28,36 @@ pub(crate) fn block_on<T>(
     result
 }
 
-/// Connects to the cluster and reads its current state in all namespaces, the requested namespace,
-/// or the namespace of the context.
+/// Connects to the cluster. Also returns the namespace to read: the requested one, that of the
+/// context, or `None` for all.
 ///
 /// # Errors
-/// If the cluster cannot be read, or the namespace does not exist.
-pub(crate) async fn read(
+/// If the cluster does not respond, or the namespace does not exist.
+pub(crate) async fn connect(
     args: &ClusterArgs,
     all_namespaces: bool,
-) -> Result<(Cluster, Recording), InputError> {
-    let _stage = progress::stage("Reading the cluster");
+) -> Result<(Cluster, Option<String>), InputError> {
     let cluster = Cluster::connect(args.kubeconfig.as_deref(), args.context.as_deref())
         .await
         .map_err(to_input_error)?;
-    let namespace = args.namespace.as_deref().unwrap_or(cluster.namespace());
-    if !all_namespaces {
-        check_namespace(&cluster, namespace).await?;
+    if all_namespaces {
+        return Ok((cluster, None));
     }
-    let recording = cluster
-        .read((!all_namespaces).then_some(namespace))
-        .await
-        .map_err(to_input_error)?;
-    Ok((cluster, recording))
+    let namespace = String::from(args.namespace.as_deref().unwrap_or(cluster.namespace()));
+    check_namespace(&cluster, &namespace).await?;
+    Ok((cluster, Some(namespace)))
+}
+
+/// Connects to the cluster and reads its current state in all namespaces.
+pub(crate) async fn read_all(args: &ClusterArgs) -> Result<(Cluster, Reading), InputError> {
+    let _stage = progress::stage(READING);
+    let (cluster, _) = connect(args, true).await?;
+    let reading = cluster.read(None).await.map_err(to_input_error)?;
+    Ok((cluster, reading))
 }
 
 /// Fails if a namespace is known not to exist. Listing its objects would succeed and find nothing.
-pub(crate) async fn check_namespace(cluster: &Cluster, namespace: &str) -> Result<(), InputError> {
+async fn check_namespace(cluster: &Cluster, namespace: &str) -> Result<(), InputError> {
     match cluster.namespaces().await.map_err(to_input_error)? {
         Some(names) if !names.iter().any(|name| name == namespace) => {
             let hint = similar_name(namespace, names.iter().map(String::as_str));
@@ -61,14 +68,14 @@ pub(crate) async fn check_namespace(cluster: &Cluster, namespace: &str) -> Resul
     }
 }
 
-fn to_input_error(error: impl Display) -> InputError {
+pub(crate) fn to_input_error(error: impl Display) -> InputError {
     InputError::new("cluster", format!("{error:#}"))
 }
 
 /// Returns a line that lists the resources the user may not read, or an empty string if there are
 /// none.
-pub(crate) fn forbidden_notice(recording: &Recording, lang: Lang) -> String {
-    match &recording.source().forbidden[..] {
+pub(crate) fn forbidden_notice(source: &Source, lang: Lang) -> String {
+    match &source.forbidden[..] {
         [] => String::new(),
         resources => messages::forbidden(resources, lang) + "\n",
     }

@@ -3,8 +3,8 @@
 use crate::args::Watch;
 use crate::files::{self, InputError};
 use crate::output::Output;
-use crate::source;
 use crate::style::{BAD, BOLD, DIM, GOOD};
+use crate::{progress, source};
 use std::fs;
 use std::future::pending;
 use std::io::{self, Write};
@@ -47,8 +47,10 @@ pub(crate) async fn watch(args: &Watch) -> Result<Output, InputError> {
             source::parse_recording(file, &files::read_text(file)?)?,
         ),
         None => {
-            let (cluster, recording) = source::read(&args.cluster, args.all_namespaces).await?;
-            (Some(cluster), recording)
+            let _stage = progress::stage(source::READING);
+            let (cluster, namespace) = source::connect(&args.cluster, args.all_namespaces).await?;
+            let recording = cluster.record(namespace.as_deref()).await;
+            (Some(cluster), recording.map_err(source::to_input_error)?)
         }
     };
     if args.plain && cluster.is_none() {
@@ -63,7 +65,10 @@ pub(crate) async fn watch(args: &Watch) -> Result<Output, InputError> {
     let interrupted = interrupted().map_err(|error| InputError::new("signal handler", error))?;
     let (printer, mut printer_stopped) = spawn_printer();
     let print = |line| drop(printer.send(line));
-    print(Line::Stderr(source::forbidden_notice(&recording, lang)));
+    print(Line::Stderr(source::forbidden_notice(
+        recording.source(),
+        lang,
+    )));
     let session = Session::new(recording, lang);
     let on_transition = |transition: &Transition| {
         if args.plain {

@@ -27,11 +27,9 @@ pub(crate) fn what_if(args: &WhatIf) -> Result<Output, InputError> {
         }
         None => {
             // Pods in any namespace consume node resources.
-            let all_namespaces = true;
-            let (cluster, recording) =
-                source::block_on(source::read(&args.cluster, all_namespaces))?;
-            stderr = source::forbidden_notice(&recording, lang);
-            (recording.latest(), cluster.namespace().into())
+            let (cluster, reading) = source::block_on(source::read_all(&args.cluster))?;
+            stderr = source::forbidden_notice(&reading.source, lang);
+            (reading.state, cluster.namespace().into())
         }
     };
 

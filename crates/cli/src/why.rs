@@ -1,5 +1,6 @@
 //! `tsunagu why`: reports what is stuck, whether it will recover, and how to fix it.
 
+mod cluster;
 mod operands;
 mod text;
 
@@ -18,6 +19,7 @@ use tsunagu_diagnose::{
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::ObservedState;
 use tsunagu_kubectl::observed::Kind;
+use tsunagu_live::Reading;
 
 /// Runs the command on the given files or, if there are none, on the cluster.
 pub(crate) fn why(args: &Why) -> Result<Output, InputError> {
@@ -39,14 +41,18 @@ pub(crate) fn why(args: &Why) -> Result<Output, InputError> {
                 "Querying the cluster. To read standard input instead, add the argument -"
             );
         }
-        diagnose_cluster(args, operands.targets, lang)
+        source::block_on(diagnose_cluster(args, operands.targets, lang))
     } else {
         diagnose_files(args, operands, lang)
     }
 }
 
 /// Diagnoses the current state of the cluster.
-fn diagnose_cluster(args: &Why, targets: Vec<Target>, lang: Lang) -> Result<Output, InputError> {
+async fn diagnose_cluster(
+    args: &Why,
+    targets: Vec<Target>,
+    lang: Lang,
+) -> Result<Output, InputError> {
     // The pods of a node, and the PVC of a PV, can be in any namespace.
     let is_cluster_scoped = |target: &Target| {
         matches!(target, Target::Object(resource, _) | Target::Type(resource)
@@ -56,24 +62,34 @@ fn diagnose_cluster(args: &Why, targets: Vec<Target>, lang: Lang) -> Result<Outp
         || (args.cluster.namespace.is_none()
             && !targets.is_empty()
             && targets.iter().all(is_cluster_scoped));
-    let (_, recording) = source::block_on(source::read(&args.cluster, all_namespaces))
-        .map_err(|error| mention_file(error, &targets))?;
-    let mut stderr = source::forbidden_notice(&recording, lang);
+    let (cluster, Reading { mut state, source }) =
+        cluster::read(&args.cluster, all_namespaces, &targets)
+            .await
+            .map_err(|error| mention_file(error, &targets))?;
+    let mut stderr = source::forbidden_notice(&source, lang);
     let selection = Selection {
-        namespace: recording.source().namespace.clone(),
+        namespace: source.namespace,
         targets,
     };
     let namespace = selection.namespace.as_deref();
     let place = namespace.map_or("the cluster".into(), |name| format!("namespace {name}"));
-    let state = recording.latest();
     let mut diagnoses = diagnose(&state, &selection, &place, lang).map_err(|mut error| {
         // The object may be missing for lack of permissions.
         error.message = format!("{}\n{stderr}", error.message).trim_end().into();
         error
     })?;
 
+    let logs = {
+        let _stage = progress::stage("Reading logs");
+        cluster.read_logs(&mut state, &diagnoses).await
+    };
+    if logs.has_entries {
+        diagnoses = diagnose(&state, &selection, &place, lang)?;
+    }
+    stderr += &cluster::log_notice(logs, lang);
+
     // If every diagnosis is conclusive, the only useful next steps are those that read logs.
-    if stderr.is_empty() && is_conclusive(&diagnoses) {
+    if source.forbidden.is_empty() && is_conclusive(&diagnoses) {
         diagnoses
             .next_steps
             .retain(|step| step.command.starts_with("kubectl logs"));

@@ -19,6 +19,7 @@ use tsunagu_diagnose::{Cause, Diagnostics, LocalizedDiagnostic, Resolution};
 use tsunagu_kubectl::observed::{
     Claim, Fact, FreeText, Kind, LogSource, Observation, PodStatus, non_empty,
 };
+use tsunagu_kubectl::parse::log_markers;
 use tsunagu_kubectl::{ObservedState, redact};
 
 /// The most objects for which logs are looked up.
@@ -333,7 +334,11 @@ fn add_log(state: &mut ObservedState, lookup: &Lookup, log: &Log, text: &str) ->
                 let error = Fact::new(error.value, 0);
                 state.io_errors.insert(log.pod.clone(), error);
             }
-            text.lines().map(String::from).collect()
+            // The parser groups the lines of a message such as a stack trace.
+            let [start, end] = log_markers(&log.namespace, &log.pod);
+            let parsed = tsunagu_kubectl::read(&format!("{start}\n{text}\n{end}\n"));
+            let entries = parsed.free_text.into_iter();
+            entries.map(|entry| entry.unredacted).collect()
         }
     };
     let source = Arc::new(LogSource {

@@ -101,6 +101,7 @@ fn listed(server: &Server) -> Vec<String> {
         request.verb == "list" && selectors.iter().all(|name| request.param(name).is_empty())
     });
     let mut resources: Vec<_> = lists.into_iter().map(|list| list.resource).collect();
+    resources.retain(|resource| resource != "namespaces");
     resources.sort();
     resources
 }
@@ -111,7 +112,11 @@ fn a_running_pod_needs_no_list() {
     let output = server.cli(&["why", "pod/app-7"]).output().unwrap();
     assert!(out(&output).starts_with("✓"), "{}", err(&output));
     assert_eq!(listed(&server), [""; 0]);
-    assert_eq!(server.state().objects_sent, 4, "the pod, PVC, PV and node");
+    assert_eq!(
+        server.state().objects_sent,
+        5,
+        "the namespace, pod, PVC, PV and node"
+    );
 }
 
 #[test]
@@ -146,4 +151,15 @@ fn a_forbidden_kind_is_reported_and_not_taken_for_absent() {
         err(&output)
     );
     assert!(!out(&output).contains('✗'), "{}", out(&output));
+}
+
+#[test]
+fn a_mistyped_pod_gets_a_suggestion_without_a_full_read() {
+    let server = server_with_applications();
+    let output = server.cli(&["why", "pod/pap-17"]).output().unwrap();
+    assert!(err(&output).contains("pod/app-17"), "{}", err(&output));
+    assert_eq!(
+        listed(&server).join(" "),
+        "daemonsets deployments pods statefulsets"
+    );
 }

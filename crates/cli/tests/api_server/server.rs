@@ -10,6 +10,7 @@ use std::process::Command;
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::{Duration, Instant, SystemTime};
 use std::{fs, thread};
+use tempfile::TempDir;
 
 /// A request, in the terms of RBAC.
 #[derive(Clone, Debug, Default)]
@@ -112,7 +113,7 @@ pub(crate) struct State {
 pub(crate) struct Server {
     state: Arc<Mutex<State>>,
     /// A directory for the files of a test, which is deleted with the server.
-    pub(crate) directory: PathBuf,
+    pub(crate) directory: TempDir,
 }
 
 impl Server {
@@ -120,10 +121,9 @@ impl Server {
         objects.push(json!({"kind": "Namespace", "metadata": {"name": "shop"}}));
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let address = listener.local_addr().unwrap();
-        let name = format!("api-server-{}-{}", std::process::id(), address.port());
         let server = Server {
             state: Arc::default(),
-            directory: PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name),
+            directory: TempDir::new().unwrap(),
         };
         server.state().objects = objects;
         let kubeconfig = json!({
@@ -131,7 +131,6 @@ impl Server {
             "contexts": [{"name": "fake", "context": {"cluster": "fake", "namespace": "shop"}}],
             "clusters": [{"name": "fake", "cluster": {"server": format!("http://{address}")}}],
         });
-        fs::create_dir_all(&server.directory).unwrap();
         fs::write(server.kubeconfig(), kubeconfig.to_string()).unwrap();
 
         let state = Arc::clone(&server.state);
@@ -145,7 +144,7 @@ impl Server {
     }
 
     pub(crate) fn kubeconfig(&self) -> PathBuf {
-        self.directory.join("kubeconfig")
+        self.directory.path().join("kubeconfig")
     }
 
     pub(crate) fn state(&self) -> MutexGuard<'_, State> {
@@ -185,12 +184,6 @@ impl Server {
         for name in ["HTTPS_PROXY", "https_proxy"] {
             command.env_remove(name);
         }
-    }
-}
-
-impl Drop for Server {
-    fn drop(&mut self) {
-        let _ = fs::remove_dir_all(&self.directory);
     }
 }
 

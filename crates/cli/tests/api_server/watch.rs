@@ -163,7 +163,7 @@ fn a_hanging_ping_is_not_live() {
 fn signals_save_the_latest_changes_without_a_terminal() {
     for signal in ["HUP", "TERM", "INT"] {
         let server = server();
-        let file = server.directory.join("saved.jsonl");
+        let file = server.directory.path().join("saved.jsonl");
         let mut watch = Watch::start(server.cli(&["watch", "--save", file.to_str().unwrap()]));
         server.create(pod("newcomer"));
         watch.wait_for("newcomer");
@@ -195,7 +195,7 @@ fn blocked_output_does_not_prevent_saving() {
     full.set_nonblocking(true).unwrap();
     while full.write(&[0; 1024]).is_ok() {}
     full.set_nonblocking(false).unwrap();
-    let file = server.directory.join("saved.jsonl");
+    let file = server.directory.path().join("saved.jsonl");
     let mut command = server.cli(&["watch", "--plain", "--save", file.to_str().unwrap()]);
     let mut watch = Watch {
         process: command.stderr(OwnedFd::from(full)).spawn().unwrap(),

@@ -1,0 +1,70 @@
+//! Reads as much of a cluster as the targets of `why` need.
+
+use crate::args::ClusterArgs;
+use crate::files::InputError;
+use crate::progress;
+use crate::source::{self, to_input_error};
+use tsunagu_diagnose::{ResourceType, Target};
+use tsunagu_i18n::{Lang, watch as messages};
+use tsunagu_kubectl::ObservedState;
+use tsunagu_kubectl::observed::Kind;
+use tsunagu_live::{Cluster, LogReport, Reading};
+
+/// Reads only the dependencies of a single pod, or everything for any other targets.
+pub(super) async fn read(
+    args: &ClusterArgs,
+    all_namespaces: bool,
+    targets: &[Target],
+) -> Result<(Cluster, Reading), InputError> {
+    let _stage = progress::stage(source::READING);
+    let (cluster, namespace) = source::connect(args, all_namespaces).await?;
+    if let Some(namespace) = &namespace
+        && let [target @ (Target::Object(ResourceType::Kind(Kind::Pod), name) | Target::Name(name))] =
+            targets
+    {
+        let mut reading = (cluster.read_pod(namespace, name).await).map_err(to_input_error)?;
+        if reading.state.pods.get(namespace, name).is_some() {
+            return Ok((cluster, reading));
+        }
+        // A bare name may refer to another kind.
+        if matches!(target, Target::Object(..)) {
+            add_names(&cluster, namespace, &mut reading.state).await?;
+            return Ok((cluster, reading));
+        }
+    }
+    let reading = cluster.read(namespace.as_deref()).await;
+    Ok((cluster, reading.map_err(to_input_error)?))
+}
+
+/// Adds the names to suggest instead of a pod that does not exist.
+async fn add_names(
+    cluster: &Cluster,
+    namespace: &str,
+    state: &mut ObservedState,
+) -> Result<(), InputError> {
+    for kind in [
+        Kind::Pod,
+        Kind::Deployment,
+        Kind::StatefulSet,
+        Kind::DaemonSet,
+    ] {
+        let names = cluster.names(kind, Some(namespace)).await;
+        for name in names.map_err(to_input_error)?.unwrap_or_default() {
+            if kind == Kind::Pod {
+                state.pods.entry(namespace, &name, 0);
+            } else {
+                state.workloads_mut(kind).entry(namespace, &name, 0);
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Returns a line that says why logs could not be read, or an empty string if they could.
+pub(super) fn log_notice(logs: LogReport, lang: Lang) -> String {
+    if !logs.forbidden.is_empty() {
+        return messages::logs_forbidden(&Vec::from_iter(logs.forbidden), lang) + "\n";
+    }
+    let notice = |reason: String| messages::logs_unavailable(&reason, lang) + "\n";
+    logs.error.map(notice).unwrap_or_default()
+}
