@@ -143,13 +143,13 @@ impl Cluster {
         let mut state = reader.fetch_all(Reader::own_objects).await?;
         if reader.depends_on_neighbors(&state) {
             state = reader.fetch_all(Reader::neighbors).await?;
-        }
-        if reader
-            .diagnose(&state)
-            .as_ref()
-            .is_some_and(asks_for_objects)
-        {
-            state = reader.fetch_all(Reader::everything).await?;
+            if reader
+                .diagnose(&state)
+                .as_ref()
+                .is_some_and(asks_for_objects)
+            {
+                state = reader.fetch_all(Reader::everything).await?;
+            }
         }
         // Report the kinds in the same order as a full read.
         let position = |plural: &String| WATCHED.iter().position(|kind| kind.plural == plural);
@@ -283,7 +283,14 @@ impl Reader<'_> {
         let node = pod.node_name().and_then(|name| state.nodes.get("", name));
         let is_uncontended = |name| {
             let claim = state.claims.get(self.namespace, name);
-            let claim = claim.filter(|claim| claim.status.is(ClaimStatus::Bound));
+            // Such a PVC is deleted with another pod.
+            let has_other_owner = |claim: &Claim| {
+                let owner = claim.owner.value();
+                claim.is_owned_by_job()
+                    || owner.is_some_and(|owner| owner.kind == Kind::Pod && owner.name != self.name)
+            };
+            let claim = claim
+                .filter(|claim| claim.status.is(ClaimStatus::Bound) && !has_other_owner(claim));
             claim
                 .and_then(|claim| bound_volume(state, claim))
                 .is_some_and(|volume| {

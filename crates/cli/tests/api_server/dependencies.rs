@@ -28,18 +28,13 @@ fn latest_timestamp(value: &Value) -> Option<jiff::Timestamp> {
     }
 }
 
-/// Returns the diagnosis of a pod and the time for which it was made.
-async fn diagnose(server: &Server, pod: &Value, is_full: bool) -> (Diagnostics, Option<i64>) {
+/// Returns the diagnoses of a pod from a full read and from a read of its dependencies.
+async fn diagnose(cluster: &Cluster, pod: &Value) -> [Diagnostics; 2] {
     let [namespace, name] = ["namespace", "name"].map(|key| pod["metadata"][key].as_str().unwrap());
-    let cluster = Cluster::connect(Some(&server.kubeconfig()), None)
-        .await
-        .unwrap();
-    let state = match is_full {
-        true => cluster.read(Some(namespace)).await.unwrap().state,
-        false => cluster.read_pod(namespace, name).await.unwrap().state,
-    };
-    let diagnoses = diagnose_objects(&state, &[&format!("pod/{name}")], Lang::En).unwrap();
-    (diagnoses, state.now)
+    let partial = cluster.read_pod(namespace, name).await.unwrap();
+    let full = cluster.read(Some(namespace)).await.unwrap();
+    let object = format!("pod/{name}");
+    [full, partial].map(|reading| diagnose_objects(&reading.state, &[&object], Lang::En).unwrap())
 }
 
 #[tokio::test]
@@ -61,15 +56,17 @@ async fn every_recorded_pod_gets_the_same_answer_as_from_a_full_read() {
             .max()
             .map(|time| UNIX_EPOCH + Duration::from_secs(time.as_second() as u64));
         server.state().objects.clone_from(&objects);
+        let kubeconfig = server.kubeconfig();
+        let cluster = Cluster::connect(Some(&kubeconfig), None).await.unwrap();
         for pod in objects.iter().filter(|object| object["kind"] == "Pod") {
-            // The diagnoses mention ages, so both have to be for the same second.
-            let (full, partial) = loop {
-                let (full, at) = diagnose(&server, pod, true).await;
-                let (partial, partial_at) = diagnose(&server, pod, false).await;
-                if at == partial_at || full == partial {
-                    break (full, partial);
+            let [mut full, mut partial] = diagnose(&cluster, pod).await;
+            // Ages can differ between the reads. Connecting again resets the clock.
+            for _ in 0..10 {
+                if full != partial {
+                    let cluster = Cluster::connect(Some(&kubeconfig), None).await.unwrap();
+                    [full, partial] = diagnose(&cluster, pod).await;
                 }
-            };
+            }
             compared += 1;
             with_risks += usize::from(full.items[0].fixes.iter().any(|fix| fix.risk.is_some()));
             if full != partial {

@@ -60,11 +60,10 @@ impl KnownError {
     pub(crate) fn in_free_text(found: Match<'static>, entry: &FreeText) -> KnownError {
         // A credential can be on the line after its name.
         let redacted = redact_near(&entry.unredacted, found.pattern);
-        let mut lines = entry
-            .unredacted
-            .lines()
-            .map(normalize)
-            .zip(entry.lines.0..=entry.lines.1);
+        // A log that was read from a cluster has no line numbers.
+        let unnumbered = std::iter::repeat(0).take_while(|_| entry.log_source.is_some());
+        let numbers = (entry.lines.0..=entry.lines.1).chain(unnumbered);
+        let mut lines = entry.unredacted.lines().map(normalize).zip(numbers);
         let error = match lines.find(|(line, _)| found.pattern.locate(line).is_some()) {
             Some((line, number)) if redacted.contains(&line) => {
                 KnownError::new(found, &line, (number, number))
