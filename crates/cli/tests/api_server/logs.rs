@@ -90,7 +90,8 @@ fn rules(server: &Server, target: &[&str]) -> Vec<String> {
         .args(target)
         .output()
         .unwrap();
-    let json: Value = serde_json::from_slice(&output.stdout).expect(err(&output));
+    let json: Value =
+        serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{}", err(&output)));
     let describe = |answer: &Value| {
         let fields = ["object", "rule"].map(|key| answer[key].as_str().unwrap_or("-"));
         fields.join(" ")
