@@ -69,6 +69,9 @@ pub(crate) enum Command {
         /// The shell to generate completions for
         shell: Shell,
     },
+    /// Write the man pages into an existing directory
+    #[command(hide = true)]
+    Man { directory: PathBuf },
 }
 
 #[derive(Args, Debug)]
@@ -387,7 +390,7 @@ mod tests {
         for command in root
             .get_subcommands()
             .chain([&root])
-            .filter(|command| command.get_name() != "help")
+            .filter(|command| command.get_name() != "help" && !command.is_hide_set())
         {
             let help = command
                 .get_after_help()

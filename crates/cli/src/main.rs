@@ -40,6 +40,9 @@ fn main() -> ExitCode {
         Command::Watch(args) => source::block_on(watch::watch(&args)),
         Command::WhatIf(args) => what_if::what_if(&args),
         Command::Completions { shell } => Ok(completions(shell)),
+        Command::Man { directory } => clap_mangen::generate_to(Cli::command(), &directory)
+            .map(|()| Output::default())
+            .map_err(|error| files::InputError::new(directory.to_string_lossy(), error)),
     };
     result
         .unwrap_or_else(|error| Output::from_errors(&[error]))
