@@ -1,15 +1,22 @@
 // Runs the browser test suites in parallel. The last line of output is `N passed, M failed`.
 // `node run.mjs element` runs only the files whose name contains "element".
+// `--dist` and `--preview` select the suites in those directories instead of `browser`.
 import { readdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { basename } from 'node:path';
 import { run } from 'node:test';
 import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
 
 const SUITE_TIMEOUT_MS = 20 * 60_000;
 
-const directory = fileURLToPath(new URL('browser/', import.meta.url));
-const filter = process.argv[2] ?? '';
+const { values, positionals } = parseArgs({
+  options: { dist: { type: 'boolean' }, preview: { type: 'boolean' } },
+  allowPositionals: true,
+});
+const [group = 'browser'] = Object.keys(values);
+const directory = fileURLToPath(new URL(`${group}/`, import.meta.url));
+const [filter = ''] = positionals;
 const files = readdirSync(directory)
   .filter(name => name.endsWith('.test.mjs') && name.includes(filter))
   .sort();

@@ -1,7 +1,8 @@
 //! `cargo xtask test`: every check that CI runs.
 //!
-//! The checks run in two stages: the first builds, and the second tests. The lanes of a stage run
-//! in parallel, because link-time optimization and the end-to-end tests leave cores idle.
+//! The checks run in stages: the first builds, and the second tests. With `--full`, two more do the
+//! same for the release files. The lanes of a stage run in parallel, because link-time optimization
+//! and the end-to-end tests leave cores idle.
 
 use crate::process::{self, workspace_root};
 use crate::tools::Requirement;
@@ -27,6 +28,8 @@ struct Check {
     depends_on: &'static [&'static str],
     /// Whether the command reports test counts. Such a check fails if it ran no test.
     runs_tests: bool,
+    /// Whether the check runs only by name or with `--full`.
+    full_only: bool,
 }
 
 impl Check {
@@ -38,6 +41,7 @@ impl Check {
             requires: &[],
             depends_on: &[],
             runs_tests: false,
+            full_only: false,
         }
     }
 
@@ -54,6 +58,13 @@ impl Check {
 
     const fn depends_on(self, depends_on: &'static [&'static str]) -> Check {
         Check { depends_on, ..self }
+    }
+
+    const fn full_only(self) -> Check {
+        Check {
+            full_only: true,
+            ..self
+        }
     }
 }
 
@@ -118,12 +129,44 @@ const BACKGROUND: Lane = &[
     .requires(&[Requirement::BareMetalTarget]),
     Check::new(
         "prettier",
-        "nice node tests/node_modules/.bin/prettier --check {tests,web}/**/*.{js,mjs} web/**/*.css",
+        "nice node tests/node_modules/.bin/prettier --check {tests,web}/**/*.{js,mjs,ts} web/**/*.css",
     )
     .requires(&[Requirement::NodePackages]),
 ];
 
-const STAGES: [&[Lane]; 2] = [&[NATIVE_BUILD, WASM_BUILD], &[BROWSER, CLUSTER, BACKGROUND]];
+/// Builds the release files. This replaces `dist/embed`, so it cannot run alongside [`BROWSER`].
+const RELEASE: Lane = &[Check::new("release", "cargo xtask dist")
+    .requires(&[
+        Requirement::Trunk,
+        Requirement::WasmPack,
+        Requirement::BundleLicenses,
+    ])
+    .full_only()];
+
+const PACKAGES: Lane = &[
+    Check::new("deny", "cargo-deny --all-features --locked check licenses")
+        .requires(&[Requirement::CargoDeny])
+        .full_only(),
+    Check::new("package", "cargo xtask package").full_only(),
+];
+
+/// Installs and uses each release file.
+const DIST: Lane = &[Check::tests("dist", "node tests/run.mjs --dist")
+    .depends_on(&["compile", "release"])
+    .requires(&[Requirement::NodePackages, Requirement::Chrome])
+    .full_only()];
+
+/// Runs `cargo xtask serve` as it runs in a fresh clone.
+const PREVIEW: Lane = &[Check::tests("preview", "node tests/run.mjs --preview")
+    .requires(&[Requirement::NodePackages, Requirement::Chrome])
+    .full_only()];
+
+const STAGES: [&[Lane]; 4] = [
+    &[NATIVE_BUILD, WASM_BUILD],
+    &[BROWSER, CLUSTER, BACKGROUND],
+    &[RELEASE, PACKAGES, PREVIEW],
+    &[DIST],
+];
 
 /// The numbers of passed and failed tests. A check that runs no tests counts as one test.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -142,15 +185,23 @@ struct Outcome {
 
 /// Runs the checks named in `args`, or all of them. A failure does not stop the other checks.
 ///
-/// With `--full`, the exploration, fuzz and cluster tests run in their long form. The last line of
-/// output is `N passed, M failed`.
+/// With `--full`, the exploration, fuzz and cluster tests run in their long form, and the release
+/// files are built and tested too. The last line of output is `N passed, M failed`.
 ///
 /// # Errors
 /// If a name is unknown, a required tool cannot be installed, or a command cannot be started.
 pub(crate) fn run(args: &[&str]) -> Result<ExitCode> {
     if args.iter().any(|arg| matches!(*arg, "--help" | "-h")) {
-        let names = select(&[])?.join(", ");
-        println!("Usage: cargo xtask test [--full] [CHECK…]\n\nChecks: {names}");
+        let names = |full_only| {
+            let checks = all_checks().filter(|check| check.full_only == full_only);
+            checks
+                .map(|check| check.name)
+                .collect::<Vec<_>>()
+                .join(", ")
+        };
+        println!("Usage: cargo xtask test [--full] [CHECK…]\n");
+        println!("Checks: {}", names(false));
+        println!("Only by name or with --full: {}", names(true));
         return Ok(ExitCode::SUCCESS);
     }
     let full = args.contains(&"--full");
@@ -159,7 +210,7 @@ pub(crate) fn run(args: &[&str]) -> Result<ExitCode> {
         .copied()
         .filter(|arg| *arg != "--full")
         .collect();
-    let selected = select(&names)?;
+    let selected = select(&names, full)?;
     for check in all_checks().filter(|check| selected.contains(&check.name)) {
         Requirement::install_all(check.requires)?;
     }
@@ -206,11 +257,12 @@ fn all_checks() -> impl Iterator<Item = &'static Check> {
     STAGES.into_iter().flatten().copied().flatten()
 }
 
-/// Returns the given check names plus their dependencies, or all names if none is given.
-fn select(names: &[&str]) -> Result<Vec<&'static str>> {
+/// Returns the given check names plus their dependencies, or the default ones if none is given.
+fn select(names: &[&str], full: bool) -> Result<Vec<&'static str>> {
     let known: Vec<&str> = all_checks().map(|check| check.name).collect();
     if names.is_empty() {
-        return Ok(known);
+        let checks = all_checks().filter(|check| full || !check.full_only);
+        return Ok(checks.map(|check| check.name).collect());
     }
     let mut selected = Vec::new();
     for name in names {
@@ -387,12 +439,20 @@ mod tests {
 
     #[test]
     fn selecting_a_check_adds_only_its_dependencies() -> Result<()> {
-        assert_eq!(select(&["fmt"])?, ["fmt"]);
+        assert_eq!(select(&["fmt"], false)?, ["fmt"]);
         assert_eq!(
-            select(&["browser"])?,
+            select(&["browser"], false)?,
             ["compile", "page", "embed", "browser"]
         );
-        assert!(select(&["fnt"]).is_err());
+        assert!(select(&["fnt"], false).is_err());
+        Ok(())
+    }
+
+    #[test]
+    fn release_checks_run_only_by_name_or_with_full() -> Result<()> {
+        assert!(!select(&[], false)?.contains(&"dist"));
+        assert!(select(&[], true)?.contains(&"dist"));
+        assert!(select(&["dist"], false)?.contains(&"dist"));
         Ok(())
     }
 }

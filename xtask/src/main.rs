@@ -1,10 +1,14 @@
 //! `cargo xtask`: builds, serves and tests the project, and installs the tools that this needs.
 
 mod checks;
+mod dist;
+mod files;
+mod preview;
 mod process;
 mod tools;
 
 use anyhow::{Context, Result, bail};
+use files::{copy_into, empty_dir};
 use process::{run, run_command, workspace_root};
 use std::net::TcpListener;
 use std::path::Path;
@@ -16,9 +20,13 @@ const HELP: &str = "\
 Usage: cargo xtask COMMAND
 
 Commands:
-  serve                   Serve the browser demo and rebuild it after each change
+  serve                   Serve the browser demo, with Trunk if that is installed already
+  serve --trunk           Serve an optimized build with Trunk, and rebuild it after each change
+  serve --no-trunk        Serve an unoptimized build, which is quicker to compile the first time
   build                   Build the site into dist/page/
   embed                   Build the embeddable component into dist/embed/
+  dist [PART…]            Build the release files into dist/release/ (see --help)
+  package                 Check that the library crates can be packaged; publishes nothing
   test [--full] [CHECK…]  Run all checks or the named ones; --full adds the long-running tests
   story COMMAND           Run or explain story files, list rules, create links (see --help)
   cluster                 Start a real Kubernetes control plane with fake nodes and CSI drivers
@@ -34,9 +42,13 @@ const MIN_WASM_OPT_VERSION: u32 = 121;
 fn main() -> Result<ExitCode> {
     let args: Vec<String> = env::args().skip(1).collect();
     match args.iter().map(String::as_str).collect::<Vec<_>>()[..] {
-        ["serve"] => serve()?,
+        ["serve"] => serve(tools::has_trunk())?,
+        ["serve", "--trunk"] => serve(true)?,
+        ["serve", "--no-trunk"] => serve(false)?,
         ["build"] => build()?,
         ["embed"] => embed()?,
+        ["dist", ref args @ ..] => dist::run(args)?,
+        ["package"] => dist::package_libraries()?,
         ["test", ref args @ ..] => return checks::run(args),
         ["story", ref args @ ..] => return story(args),
         ["cluster", ref args @ ..] => cluster(args)?,
@@ -47,14 +59,22 @@ fn main() -> Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// Serves the site on the first free port from 8080. Trunk prints the address once it is built.
-fn serve() -> Result<()> {
+/// Serves the site, and prints its address once it is built.
+fn serve(with_trunk: bool) -> Result<()> {
+    if !with_trunk {
+        let site = preview::build()?;
+        return preview::serve(&site, listen()?);
+    }
     Requirement::install_all(&[Requirement::Trunk])?;
-    let is_free = |port: &u16| TcpListener::bind(("127.0.0.1", *port)).is_ok();
-    let port = (8080..8100)
-        .find(is_free)
-        .context("ports 8080 to 8099 are all in use")?;
+    let port = listen()?.local_addr()?.port();
     run(&format!("trunk serve --skip-version-check --port {port}"))
+}
+
+/// Listens on the first free port from 8080.
+fn listen() -> Result<TcpListener> {
+    (8080..8100)
+        .find_map(|port| TcpListener::bind(("127.0.0.1", port)).ok())
+        .context("ports 8080 to 8099 are all in use")
 }
 
 fn build() -> Result<()> {
@@ -65,10 +85,7 @@ fn build() -> Result<()> {
 
 fn embed() -> Result<()> {
     Requirement::install_all(&[Requirement::WasmPack])?;
-    let out = workspace_root().join("dist/embed");
-    if out.exists() {
-        fs::remove_dir_all(&out).with_context(|| format!("cannot remove {}", out.display()))?;
-    }
+    let out = empty_dir("dist/embed")?;
     for bundle in ["chapter", "cluster", "sandbox-quorum"] {
         run(&format!(
             "wasm-pack build web/embed --profile web --target web --no-typescript --no-pack \
@@ -80,20 +97,19 @@ fn embed() -> Result<()> {
     // wasm-pack's .gitignore ignores everything, so users could not commit a copy of the directory.
     fs::remove_file(out.join(".gitignore")).context("cannot remove wasm-pack's .gitignore")?;
     run("cargo run --example prerender dist/embed")?;
-    for name in [
+    let sources = [
         "tsunagu.js",
+        "tsunagu.d.ts",
         "early-clicks.js",
         "vue.js",
+        "vue.d.ts",
+        "Tsunagu.vue",
         "index.html",
         "frame.js",
         "package.json",
-    ] {
-        fs::copy(
-            workspace_root().join("web/embed").join(name),
-            out.join(name),
-        )
-        .with_context(|| format!("cannot copy web/embed/{name}"))?;
-    }
+    ];
+    copy_into(&out, &sources.map(|name| format!("web/embed/{name}")))?;
+    copy_into(&out, &dist::LICENSES)?;
     println!("\nBuilt dist/embed/. See docs/embedding.md for how to use it.");
     Ok(())
 }

@@ -16,7 +16,10 @@ pub(crate) enum Requirement {
     Trunk,
     /// wasm-pack, with wasm-bindgen and the wasm target.
     WasmPack,
+    WasmBindgen,
     MdBook,
+    CargoDeny,
+    BundleLicenses,
     /// Node and the packages in `tests/package.json`.
     NodePackages,
     Chrome,
@@ -41,7 +44,10 @@ impl Requirement {
             Requirement::BareMetalTarget => install_target("thumbv7em-none-eabi"),
             Requirement::Trunk => install_wasm_tool(&TRUNK),
             Requirement::WasmPack => install_wasm_tool(&WASM_PACK),
+            Requirement::WasmBindgen => WASM_BINDGEN.install(),
             Requirement::MdBook => MDBOOK.install(),
+            Requirement::CargoDeny => CARGO_DENY.install(),
+            Requirement::BundleLicenses => BUNDLE_LICENSES.install(),
             Requirement::NodePackages => install_node_packages(),
             Requirement::Chrome => CHROME.install(),
             Requirement::ChromeDriver => CHROMEDRIVER.install(),
@@ -56,30 +62,46 @@ struct CargoTool {
     package: &'static str,
     /// `None` for the version of the `wasm-bindgen` library in `Cargo.lock`.
     version: Option<&'static str>,
+    /// Options for `cargo install`. Without their default features, most tools need no TLS.
+    options: &'static str,
+    /// Whether to prefer conda-forge's binary, for tools that take minutes to compile.
+    prebuilt: bool,
 }
 
 const TRUNK: CargoTool = CargoTool {
-    binary: "trunk",
-    package: "trunk",
-    version: Some("0.21.14"),
+    prebuilt: true,
+    ..CargoTool::new("trunk", "0.21.14")
 };
 const WASM_BINDGEN: CargoTool = CargoTool {
     binary: "wasm-bindgen",
     package: "wasm-bindgen-cli",
     version: None,
+    // Its lock file refers to a version that is no longer available.
+    options: "--no-default-features --bin wasm-bindgen --bin wasm-bindgen-test-runner",
+    prebuilt: false,
 };
-const WASM_PACK: CargoTool = CargoTool {
-    binary: "wasm-pack",
-    package: "wasm-pack",
-    version: Some("0.15.1"),
+const WASM_PACK: CargoTool = CargoTool::new("wasm-pack", "0.15.1");
+const MDBOOK: CargoTool = CargoTool::new("mdbook", "0.5.4");
+const CARGO_DENY: CargoTool = CargoTool {
+    prebuilt: true,
+    ..CargoTool::new("cargo-deny", "0.19.0")
 };
-const MDBOOK: CargoTool = CargoTool {
-    binary: "mdbook",
-    package: "mdbook",
-    version: Some("0.5.4"),
+const BUNDLE_LICENSES: CargoTool = CargoTool {
+    options: "--locked",
+    ..CargoTool::new("cargo-bundle-licenses", "5.0.0")
 };
 
 impl CargoTool {
+    const fn new(name: &'static str, version: &'static str) -> CargoTool {
+        CargoTool {
+            binary: name,
+            package: name,
+            version: Some(version),
+            options: "--no-default-features --locked",
+            prebuilt: false,
+        }
+    }
+
     fn version(&self) -> Result<String> {
         match self.version {
             Some(version) => Ok(version.to_owned()),
@@ -91,16 +113,20 @@ impl CargoTool {
         Ok(cache_dir()?.join(format!("{}-{}", self.package, self.version()?)))
     }
 
+    fn is_installed(&self) -> bool {
+        self.prefix()
+            .is_ok_and(|prefix| prefix.join("bin").join(self.binary).exists())
+    }
+
     fn install(&self) -> Result<()> {
-        let prefix = self.prefix()?;
-        if prefix.join("bin").join(self.binary).exists() {
+        if self.is_installed() {
             return Ok(());
         }
+        let prefix = self.prefix()?;
         let package = self.package;
         let version = self.version()?;
 
-        // Trunk takes as long to compile as the whole page, so prefer a prebuilt binary.
-        if package == TRUNK.package && output("micromamba --version").is_some() {
+        if self.prebuilt && output("micromamba --version").is_some() {
             println!("Installing {package} {version} from conda-forge");
             let mut create = command(
                 "micromamba create --yes --quiet --override-channels --channel conda-forge",
@@ -115,13 +141,8 @@ impl CargoTool {
         }
 
         println!("Compiling {package} {version}. This takes a few minutes, once.");
-        // A debug build without TLS compiles in a quarter of the time and is fast enough.
-        let mut install = command("cargo install --debug --no-default-features");
-        // Trunk does not compile with newer dependencies, but the lock file of wasm-bindgen-cli
-        // refers to a version that is no longer available.
-        if self.version.is_some() {
-            install.arg("--locked");
-        }
+        // A debug build compiles in a quarter of the time and is fast enough.
+        let mut install = command(&format!("cargo install --debug {}", self.options));
         install
             .arg(format!("{package}@{version}"))
             .arg("--root")
@@ -214,9 +235,16 @@ impl SystemTool {
 
 /// Returns the environment variables through which child processes find the tools.
 pub(crate) fn environment() -> Vec<(&'static str, OsString)> {
-    let pinned = [TRUNK, WASM_BINDGEN, WASM_PACK, MDBOOK]
-        .into_iter()
-        .filter_map(|tool| Some(tool.prefix().ok()?.join("bin")));
+    let pinned = [
+        TRUNK,
+        WASM_BINDGEN,
+        WASM_PACK,
+        MDBOOK,
+        CARGO_DENY,
+        BUNDLE_LICENSES,
+    ]
+    .into_iter()
+    .filter_map(|tool| Some(tool.prefix().ok()?.join("bin")));
     let inherited = env::var_os("PATH").unwrap_or_default();
     let path = env::join_paths(pinned.chain(env::split_paths(&inherited))).unwrap_or(inherited);
 
@@ -224,6 +252,11 @@ pub(crate) fn environment() -> Vec<(&'static str, OsString)> {
         .into_iter()
         .filter_map(|tool| Some((tool.variable, tool.find()?)));
     browsers.chain([("PATH", path)]).collect()
+}
+
+/// Returns whether the pinned version of Trunk is in the cache.
+pub(crate) fn has_trunk() -> bool {
+    TRUNK.is_installed()
 }
 
 fn install_wasm_tool(tool: &CargoTool) -> Result<()> {
@@ -237,7 +270,10 @@ fn install_target(target: &str) -> Result<()> {
     if libraries.is_some_and(|directory| Path::new(&directory).exists()) {
         return Ok(());
     }
-    run(&format!("rustup target add {target}"))
+    let line = format!("rustup target add {target}");
+    run(&line).with_context(|| {
+        format!("cannot install {target}; run `{line}` as the user who owns the Rust toolchain")
+    })
 }
 
 fn install_node_packages() -> Result<()> {

@@ -1,0 +1,34 @@
+// A short visit to every part of the site, for testing its other builds.
+import assert from 'node:assert/strict';
+import { example, knownError, readDiagnosis } from './diagnosis.mjs';
+import { lesson, ready } from './harness.mjs';
+
+/** Clicks through the `volumes` figure until the second attach is rejected. */
+export async function attachTwice(page) {
+  await ready(page);
+  const demo = lesson(page);
+  await demo.clickAction('reset');
+  await demo.clickOnNode('node-a', 'attach');
+  assert.equal(await demo.outcome(), 'ok');
+  await demo.clickOnNode('node-b', 'attach');
+  assert.equal(await demo.outcome(), 'attached-elsewhere');
+}
+
+/** Uses a lesson, the diagnosis and the error reference. `page` shows the English front page. */
+export async function walkThroughSite(page) {
+  await attachTwice(page);
+  await page.locator('.lessons a[href="#quorum"]').click();
+  await page.locator('[data-lesson="quorum"]').waitFor();
+
+  await page.getByRole('link', { name: 'Diagnose', exact: true }).click();
+  await page.locator('#why-field').fill(example('node-not-ready'));
+  assert.equal((await page.evaluate(readDiagnosis)).cause, 'node-dead');
+  const { rule } = await page.evaluate(readDiagnosis, knownError);
+  assert.equal(rule, 'nfs-client-missing');
+
+  const [reference] = await Promise.all([
+    page.context().waitForEvent('page'),
+    page.getByRole('link', { name: rule }).click(),
+  ]);
+  assert.match(await reference.locator('h1').innerText(), /NFS/);
+}

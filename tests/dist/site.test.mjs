@@ -1,0 +1,18 @@
+// The site archive, served under a subpath as GitHub Pages serves a project.
+import assert from 'node:assert/strict';
+import nodeTest from 'node:test';
+import { mounts, site, test } from '../browser/harness.mjs';
+import { walkThroughSite } from '../browser/walkthrough.mjs';
+import { assertLicensed, unpack, version } from './support.mjs';
+
+const directory = unpack(`tsunagu-site-${version}`);
+const subpath = '/some/project/';
+mounts.unshift({ at: subpath, from: directory });
+
+test('the site works under a subpath', { url: subpath, locale: 'en' }, async ({ page }) => {
+  await walkThroughSite(page);
+  const isOutside = path => !path.startsWith(subpath) && path !== '/favicon.ico';
+  assert.deepEqual(site().requests.filter(isOutside), []);
+});
+
+nodeTest('the site has its licenses', () => assertLicensed(directory, 'yew'));

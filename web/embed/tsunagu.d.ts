@@ -1,0 +1,47 @@
+// Types of the <tsunagu-demo> custom element. See docs/embedding.md.
+
+/** The name of a figure. */
+export type Lesson =
+  | 'volumes'
+  | 'rollout'
+  | 'node-death'
+  | 'rule-book'
+  | 'reclaim'
+  | 'cold-start'
+  | 'warm-pool'
+  | 'late-binding'
+  | 'quorum'
+  | 'partition'
+  | 'placement'
+  | 'request-path'
+  | 'blackout';
+
+/** The attributes of the element, which are also the props of the Vue component. */
+export interface TsunaguAttributes {
+  /** The figure to show. Defaults to `volumes`. */
+  lesson?: Lesson;
+  lang?: 'ja' | 'en';
+  /** Defaults to `auto`, which uses the host page's colors. */
+  theme?: 'auto' | 'light' | 'dark';
+  /** A permalink code to start from, such as `v1.volumes.…`. */
+  state?: string;
+  /** `chapter` hides undo, redo and the link button. Defaults to `full`. */
+  controls?: 'full' | 'chapter';
+}
+
+/** The events of the element. All of them bubble and cross shadow DOM boundaries. */
+export interface TsunaguEventMap {
+  /** The figure has become interactive. */
+  'tsunagu:ready': CustomEvent<{ lesson: string }>;
+  /** A step was taken, undone or redone. `outcome` is `ok` or the slug of the rejecting rule. */
+  'tsunagu:step': CustomEvent<{ lesson: string; step: number; outcome: string }>;
+  /** The figure or its permalink could not be loaded, or the figure has stopped. */
+  'tsunagu:error': CustomEvent<{ lesson: string; reason: string }>;
+}
+
+declare global {
+  interface HTMLElementTagNameMap {
+    'tsunagu-demo': HTMLElement;
+  }
+  interface GlobalEventHandlersEventMap extends TsunaguEventMap {}
+}
