@@ -1,5 +1,6 @@
 //! What the files in a support bundle contain, judging by the conventions of common tools.
 
+use std::collections::HashSet;
 use tsunagu_kubectl::observed::Kind;
 
 /// What the name of a file says about its contents.
@@ -61,29 +62,30 @@ pub(super) fn relevant_objects(path: &str, text: String) -> Option<String> {
         ));
     }
 
-    // The least indented `kind` is that of the objects, or of a typed list of them.
-    let kinds: Vec<(usize, &str)> = text.lines().filter_map(parse_kind).collect();
-    let Some(&(depth, _)) = kinds.iter().min() else {
+    let fields = |key| text.lines().filter_map(move |line| parse_field(line, key));
+    if fields("kind").next().is_none() {
         // The file may be JSON on one line.
         return text.contains("\"kind\"").then_some(text);
-    };
-    let is_relevant = |&(indent, kind): &(usize, &str)| {
-        indent == depth
+    }
+    // The `kind` of an object or a typed list is next to its `metadata`, unlike that of a reference.
+    let object_columns: HashSet<usize> = fields("metadata").map(|(column, _)| column).collect();
+    let is_relevant = fields("kind").any(|(column, kind)| {
+        let kind = kind.trim_end_matches("List");
+        object_columns.contains(&column)
             && (Kind::from_name(kind) != Kind::Other || kind.starts_with("VolumeSnapshot"))
-    };
-    kinds.iter().any(is_relevant).then_some(text)
+    });
+    is_relevant.then_some(text)
 }
 
-/// Returns the column and value of a `kind` field, without the suffix `List`.
-fn parse_kind(line: &str) -> Option<(usize, &str)> {
+/// Returns the column and the value of a line of YAML or JSON, if it has this key.
+fn parse_field<'l>(line: &'l str, key: &str) -> Option<(usize, &'l str)> {
     let field = line.trim_start_matches([' ', '-']);
-    let value = field
-        .strip_prefix("kind:")
-        .or_else(|| field.strip_prefix("\"kind\":"))?;
-    let kind = value
-        .trim_matches([' ', '"', '\'', ','])
-        .trim_end_matches("List");
-    (!kind.is_empty()).then_some((line.len() - field.len(), kind))
+    let rest = field.trim_start_matches('"').strip_prefix(key)?;
+    let value = rest.trim_start_matches('"').strip_prefix(':')?;
+    Some((
+        line.len() - field.len(),
+        value.trim_matches([' ', '"', '\'', ',']),
+    ))
 }
 
 fn troubleshoot_kind(path: &str) -> Option<&'static str> {
@@ -126,14 +128,21 @@ mod tests {
     #[test]
     fn only_files_with_relevant_objects_are_kept() {
         for (text, expected) in [
-            ("items:\n- kind: Service\n- kind: Pod\nkind: List\n", true),
-            ("{\n  \"kind\": \"PodList\",\n  \"items\": null\n}", true),
+            (
+                "items:\n- kind: Service\n- kind: Pod\n  metadata: {}\nkind: List\n",
+                true,
+            ),
+            ("{\n  \"kind\": \"PodList\",\n  \"metadata\": {}\n}", true),
             ("{\"kind\": \"Pod\"}", true),
             (
                 "kind: Secret\nmetadata:\n  ownerReferences:\n  - kind: Pod\n",
                 false,
             ),
             ("[\n  {\n    \"kind\": \"APIResourceList\"\n  }\n]", false),
+            (
+                "items:\n- metadata: {}\n  involvedObject:\n    kind: Pod\n",
+                false,
+            ),
             ("[{\"severity\": \"debug\"}]", false),
         ] {
             assert_eq!(
