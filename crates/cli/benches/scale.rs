@@ -1,0 +1,277 @@
+//! Measures the `tsunagu` binary on generated dumps of clusters up to the size that Kubernetes
+//! supports, and checks its answers. Fails if an answer is wrong or a budget is missed.
+//!
+//! Arguments select the numbers of pods and the formats, as in `-- 5000 30000 json`. With `keep`,
+//! the dumps stay in `target/tmp`. `TSUNAGU_BINARY` names another binary to measure.
+
+#[path = "scale/cluster.rs"]
+mod cluster;
+#[path = "scale/dump.rs"]
+mod dump;
+
+use anyhow::{Context, Result, bail, ensure};
+use cluster::{Cluster, node_name, zone_name};
+use serde_json::Value;
+use std::collections::{HashMap, HashSet};
+use std::fs::{self, File};
+use std::io::{self, BufWriter, Write};
+use std::path::Path;
+use std::process::{Command, ExitCode, Stdio};
+use std::time::{Duration, Instant};
+use std::{env, slice};
+use wait4::Wait4;
+
+const SIZES: [usize; 3] = [5_000, 30_000, 150_000];
+const FORMATS: [&str; 2] = ["json", "yaml"];
+const MAX_BYTES: u64 = 2_000_000_000;
+/// How much the CPU time per pod may grow from one size to the next.
+const MAX_GROWTH: f64 = 2.0;
+/// The number of pods that `why` diagnoses. It only counts the rest.
+const MAX_DIAGNOSED: usize = 200;
+
+struct Case {
+    name: &'static str,
+    /// The arguments, to which the path of the dump is added.
+    args: &'static str,
+    max_pods: usize,
+    budget: Duration,
+    verify: fn(&Cluster, &Value) -> Result<()>,
+}
+
+const CASES: [Case; 3] = [
+    Case {
+        name: "why",
+        args: "why --json",
+        max_pods: usize::MAX,
+        budget: Duration::from_secs(30),
+        verify: verify_why,
+    },
+    Case {
+        name: "what-if drain",
+        args: "what-if drain node-0000 --json --from",
+        max_pods: usize::MAX,
+        budget: Duration::from_secs(30),
+        verify: verify_drain,
+    },
+    Case {
+        name: "what-if lose zone",
+        args: "what-if lose zone zone-1 --json --from",
+        max_pods: 5_000,
+        budget: Duration::from_secs(2),
+        verify: verify_zone_loss,
+    },
+];
+
+struct Measurement {
+    wall: Duration,
+    cpu: Duration,
+    peak_bytes: u64,
+    stdout: String,
+}
+
+fn main() -> Result<ExitCode> {
+    let (mut sizes, mut formats, mut keep) = (Vec::new(), Vec::new(), false);
+    // Cargo adds `--bench`.
+    for arg in env::args().skip(1).filter(|arg| arg != "--bench") {
+        match arg.parse::<usize>() {
+            Ok(pods) => sizes.push(pods),
+            Err(_) if FORMATS.contains(&arg.as_str()) => formats.push(arg),
+            Err(_) if arg == "keep" => keep = true,
+            Err(_) => bail!("expected a number of pods, `json`, `yaml` or `keep`, not `{arg}`"),
+        }
+    }
+    if sizes.is_empty() {
+        sizes = SIZES.into();
+    }
+    if formats.is_empty() {
+        formats = FORMATS.map(String::from).into();
+    }
+    sizes.sort_unstable();
+
+    let mut failures = 0;
+    for format in &formats {
+        // The previous size and CPU time of each case.
+        let mut previous: HashMap<&str, (usize, Duration)> = HashMap::new();
+        for &pods in &sizes {
+            let cluster = Cluster::new(pods);
+            let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("{pods}.{format}"));
+            write_dump(&cluster, format, &path)
+                .with_context(|| format!("cannot write {}", path.display()))?;
+            println!(
+                "{pods} pods ({} stuck) on {} nodes: {} MB of {format}",
+                cluster.stuck_pods().len(),
+                cluster.nodes,
+                fs::metadata(&path)?.len() / 1_000_000
+            );
+            for case in CASES.iter().filter(|case| pods <= case.max_pods) {
+                let measurement = measure(case, &path)?;
+                let growth = previous.insert(case.name, (pods, measurement.cpu));
+                let growth = growth.map(|(fewer, cpu)| {
+                    (
+                        measurement.cpu.div_duration_f64(cpu),
+                        pods as f64 / fewer as f64,
+                    )
+                });
+                failures += report(case, &cluster, &measurement, growth);
+            }
+            if !keep {
+                fs::remove_file(&path)?;
+            }
+        }
+    }
+    if failures > 0 {
+        println!("{failures} checks failed");
+        return Ok(ExitCode::FAILURE);
+    }
+    Ok(ExitCode::SUCCESS)
+}
+
+fn write_dump(cluster: &Cluster, format: &str, path: &Path) -> io::Result<()> {
+    let mut file = BufWriter::new(File::create(path)?);
+    match format {
+        "json" => dump::write_json(&mut file, cluster.objects())?,
+        _ => dump::write_yaml(&mut file, cluster.objects())?,
+    }
+    file.flush()
+}
+
+fn measure(case: &Case, dump: &Path) -> Result<Measurement> {
+    let binary = env::var_os("TSUNAGU_BINARY").unwrap_or(env!("CARGO_BIN_EXE_tsunagu").into());
+    let start = Instant::now();
+    let mut child = Command::new(binary)
+        .args(case.args.split(' '))
+        .arg(dump)
+        .args(["--lang", "en"])
+        .stdout(Stdio::piped())
+        .spawn()
+        .context("cannot start tsunagu")?;
+    let stdout = io::read_to_string(child.stdout.take().context("no standard output")?)?;
+    let usage = child.wait4()?.rusage;
+    Ok(Measurement {
+        wall: start.elapsed(),
+        cpu: usage.utime + usage.stime,
+        peak_bytes: usage.maxrss,
+        stdout,
+    })
+}
+
+/// Prints a measurement and what is wrong with it, and returns the number of problems. `growth`
+/// holds the factors by which the CPU time and the number of pods grew since the previous size.
+fn report(case: &Case, cluster: &Cluster, run: &Measurement, growth: Option<(f64, f64)>) -> usize {
+    print!(
+        "  {:18}{:6.1} s (budget {:2} s){:6.1} s of CPU{:6} MB",
+        case.name,
+        run.wall.as_secs_f64(),
+        case.budget.as_secs(),
+        run.cpu.as_secs_f64(),
+        run.peak_bytes / 1_000_000
+    );
+    if let Some((time, size)) = growth {
+        print!("  {time:.1}x the CPU time for {size:.1}x the pods");
+    }
+    println!();
+
+    let mut problems = Vec::new();
+    if run.wall > case.budget {
+        problems.push("over the time budget".into());
+    }
+    if run.peak_bytes > MAX_BYTES {
+        problems.push(format!("over the budget of {} MB", MAX_BYTES / 1_000_000));
+    }
+    if growth.is_some_and(|(time, size)| time > MAX_GROWTH * size) {
+        problems.push("the growth is not near-linear".into());
+    }
+    let answer = serde_json::from_str(&run.stdout).context("the output is not JSON");
+    if let Err(error) = answer.and_then(|answer| (case.verify)(cluster, &answer)) {
+        problems.push(format!("wrong answer: {error:#}"));
+    }
+    for problem in &problems {
+        println!("    FAILED: {problem}");
+    }
+    problems.len()
+}
+
+/// Checks that the stuck pods, and no others, are diagnosed with a cause or at least counted.
+fn verify_why(cluster: &Cluster, answer: &Value) -> Result<()> {
+    let stuck = HashSet::<_>::from_iter(cluster.stuck_pods());
+    let items = list(&answer["answers"]);
+    let mut found = HashSet::new();
+    for item in items {
+        let objects = [slice::from_ref(&item["object"]), list(&item["objects"])].concat();
+        for pod in objects
+            .iter()
+            .filter_map(|it| text(it).strip_prefix("pod/"))
+        {
+            let key = (text(&item["namespace"]).to_owned(), pod.to_owned());
+            ensure!(stuck.contains(&key), "{key:?} is not stuck");
+            ensure!(item["cause"] != "unknown", "{key:?} has no cause");
+            found.insert(key);
+        }
+    }
+    let expected = stuck.len().min(MAX_DIAGNOSED);
+    ensure!(
+        found.len() == expected,
+        "{} of {expected} stuck pods were diagnosed",
+        found.len()
+    );
+    let count = format!("{} pods are blocked", stuck.len());
+    ensure!(
+        stuck.len() == expected
+            || items
+                .iter()
+                .any(|it| text(&it["sentence"]).contains(&count)),
+        "it does not say that {count}"
+    );
+    Ok(())
+}
+
+/// Checks that every pod on the node would run elsewhere.
+fn verify_drain(cluster: &Cluster, answer: &Value) -> Result<()> {
+    ensure!(
+        answer["verdict"] == "safe",
+        "{} {}",
+        answer["sentence"],
+        answer["unknown"]
+    );
+    let outcomes = outcomes(answer);
+    for (pod, _) in cluster.replicas_on(|node| node_name(node) == "node-0000") {
+        ensure!(
+            outcomes.get(&pod) == Some(&"yes"),
+            "{pod:?}: {:?}",
+            outcomes.get(&pod)
+        );
+    }
+    Ok(())
+}
+
+/// Checks that every pod in the zone has an outcome, and that none could take its volume along.
+fn verify_zone_loss(cluster: &Cluster, answer: &Value) -> Result<()> {
+    ensure!(answer["verdict"] == "unsafe", "{}", answer["sentence"]);
+    let outcomes = outcomes(answer);
+    for (pod, has_volume) in cluster.replicas_on(|node| zone_name(node) == "zone-1") {
+        let runs = outcomes
+            .get(&pod)
+            .with_context(|| format!("{pod:?} is missing"))?;
+        ensure!(!has_volume || *runs == "never", "{pod:?}: {runs}");
+    }
+    ensure!(
+        outcomes.values().any(|runs| *runs == "yes"),
+        "no pod would run again"
+    );
+    Ok(())
+}
+
+/// Returns whether each pod in a prediction would run, by namespace and name.
+fn outcomes(answer: &Value) -> HashMap<(String, String), &str> {
+    let key = |pod: &Value| (text(&pod["namespace"]).into(), text(&pod["pod"]).into());
+    let pods = list(&answer["pods"]).iter();
+    pods.map(|pod| (key(pod), text(&pod["runs"]))).collect()
+}
+
+fn list(value: &Value) -> &[Value] {
+    value.as_array().map_or(&[], Vec::as_slice)
+}
+
+fn text(value: &Value) -> &str {
+    value.as_str().unwrap_or_default()
+}
