@@ -25,6 +25,6 @@ mod syntax;
 pub mod unapplied;
 
 pub use observed::ObservedState;
-pub use parse::{Resource, read};
+pub use parse::{Resource, read, read_from};
 pub use redact::redact;
 pub use syntax::lines::Lines;

@@ -15,5 +15,5 @@ pub(crate) mod unapplied;
 
 pub use command::KubectlArgs;
 pub use pod_logs::log_markers;
-pub use reader::read;
+pub use reader::{read, read_from};
 pub use resource::Resource;

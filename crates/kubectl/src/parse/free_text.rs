@@ -48,7 +48,7 @@ fn starts_entry(line: &Line<'_>) -> bool {
 }
 
 /// Collects the messages in `kubectl describe` output, and any unindented text that was pasted
-/// below it. `lines` is the whole input, and `object` names the described object.
+/// below it. `lines` is the surrounding input, and `object` names the described object.
 pub(super) fn add_description(
     entries: &mut Vec<FreeText>,
     description: &[Entry<'_>],
@@ -60,7 +60,7 @@ pub(super) fn add_description(
     let mut message_indent = None;
     // `====` starts the data of a ConfigMap, which can contain any text.
     for entry in description.iter().take_while(|entry| entry.value != "====") {
-        let line = &lines[entry.line as usize - 1];
+        let line = &lines[(entry.line - lines[0].number) as usize];
         message_indent =
             message_indent.filter(|&indent| entry.key.is_empty() || entry.indent > indent);
         let is_message = ["Message", "Error", "Errors"]

@@ -1,6 +1,9 @@
 //! The top-level parser. It detects the format of each part of the input and dispatches to the
 //! parser for that format.
 
+#[cfg(test)]
+mod tests;
+
 use super::command::KubectlArgs;
 use super::describe::{self, Entry};
 use super::event::{self, implied_kind};
@@ -11,10 +14,13 @@ use crate::message::{Fault, Message, MessageKind};
 use crate::observed::{Event, Fact, FreeText, Kind, ObservedState, TIMESTAMP_UNCERTAINTY_SECS};
 use crate::phrases::Phrases;
 use crate::syntax::document::{self, Document, starts_document};
-use crate::syntax::lines::{Line, clean, ranges};
+use crate::syntax::large_list;
+use crate::syntax::lines::{Line, clean, normalize_lines, ranges};
 use crate::syntax::prompt::{PROMPTS, command, is_shell_command};
+use crate::syntax::tree::YamlNode;
 use crate::syntax::yaml::Loader;
 use std::collections::{BTreeMap, HashSet};
+use std::io::{self, BufRead};
 use std::sync::LazyLock;
 
 /// The `strerror` text of the errors with which a mounted volume fails: EROFS, ENOSPC, EDQUOT, EIO,
@@ -33,35 +39,48 @@ static IO_ERROR_PHRASES: LazyLock<Phrases> = LazyLock::new(|| Phrases::new(IO_ER
 /// The length in bytes beyond which no more lines are appended to a message.
 const MAX_MESSAGE_LENGTH: usize = 4000;
 
-/// The size in bytes up to which [`ObservedState::unredacted_input`] is kept.
+/// The size in bytes up to which [`ObservedState::unredacted_input`] is kept. A list that is
+/// larger is read in batches of this size.
 const MAX_KEPT_INPUT: usize = 1 << 20;
 
 /// Parses any input. This cannot fail: lines that are not recognized are recorded in
 /// [`ObservedState::unparsed_lines`].
 #[must_use]
 pub fn read(text: &str) -> ObservedState {
-    let lines = clean(text);
-    let unterminated = !text.ends_with(['\n', '\r']);
-    let mut reader = Reader {
-        lines: &lines,
-        unterminated,
-        position: 0,
-        namespace: String::new(),
-        requested_kinds: Vec::new(),
-        filtered: false,
-        log_source: FreeText::default(),
-        described: None,
-        tables: BTreeMap::new(),
-        observed: ObservedState::default(),
-        unparsed: Vec::new(),
-        loader: Loader::default(),
+    // Reading from memory does not fail.
+    read_from(text.as_bytes()).unwrap_or_default()
+}
+
+/// Like [`read`], for input that may be too large to hold in memory. Invalid UTF-8 is replaced.
+///
+/// The items of a large List are parsed as they arrive, if it is laid out as `kubectl get -o json`
+/// or `-o yaml` prints it. Any other text is kept until the next such List or the end.
+///
+/// # Errors
+/// If reading `input` fails, or it has more lines than a `u32` can count.
+pub fn read_from(mut input: impl BufRead) -> io::Result<ObservedState> {
+    read_in_batches(&mut input, MAX_KEPT_INPUT)
+}
+
+fn read_in_batches(input: &mut dyn BufRead, batch_bytes: usize) -> io::Result<ObservedState> {
+    let mut reader = Reader::default();
+    let rest = large_list::read(input, batch_bytes, &mut reader)?;
+    let text = rest.text();
+    let lines = if rest.first_line > 1 {
+        normalize_lines(&text, rest.first_line)
+    } else {
+        if text.len() <= MAX_KEPT_INPUT {
+            reader.observed.unredacted_input = text.to_string();
+        }
+        clean(&text)
     };
-    reader.read_all();
+    let unterminated = !text.ends_with(['\n', '\r']);
+    reader.unterminated = unterminated;
     let Reader {
         mut observed,
         unparsed,
         ..
-    } = reader;
+    } = reader.read_lines(&lines);
 
     let last_line = lines.last().map_or(0, |line| line.number);
     let ends_in_partial_event = observed.events.last().is_some_and(|event| {
@@ -69,16 +88,9 @@ pub fn read(text: &str) -> ObservedState {
     });
     observed.truncated =
         unterminated && (ends_in_partial_event || unparsed.last() == Some(&last_line));
-    observed.has_incomplete_document |= unparsed
-        .iter()
-        .filter_map(|&number| lines.get((number as usize).checked_sub(1)?))
-        .any(document::is_document_fragment);
-    if text.len() <= MAX_KEPT_INPUT {
-        observed.unredacted_input = text.into();
-    }
     observed.unparsed_lines = ranges(unparsed);
     observed.finalize(TIMESTAMP_UNCERTAINTY_SECS);
-    observed
+    Ok(observed)
 }
 
 /// The rows of one kind in a table.
@@ -89,10 +101,15 @@ struct RowSummary {
     has_kind_prefix: bool,
 }
 
+#[derive(Default)]
 struct Reader<'t> {
     lines: &'t [Line<'t>],
     /// Whether the last line has no newline, in which case its last word may be truncated.
     unterminated: bool,
+    /// Whether the input continues with a large list after `lines`.
+    list_follows: bool,
+    /// The kinds of the objects that have been read from the current document.
+    document_kinds: Vec<Kind>,
     /// The index of the next line to read.
     position: usize,
     /// The namespace of the last command.
@@ -113,7 +130,41 @@ struct Reader<'t> {
     loader: Loader,
 }
 
+impl large_list::Visitor for Reader<'_> {
+    fn visit_text(&mut self, text: &str, first_line: u32) {
+        self.list_follows = true;
+        *self = std::mem::take(self).read_lines(&normalize_lines(text, first_line));
+    }
+
+    fn visit_item(&mut self, item: &YamlNode<'_>) {
+        self.add_object(item);
+    }
+}
+
 impl<'t> Reader<'t> {
+    /// Reads the next part of the input, and returns a reader for the part after it.
+    fn read_lines(mut self, lines: &'t [Line<'t>]) -> Reader<'static> {
+        let first_unparsed = self.unparsed.len();
+        self.lines = lines;
+        self.read_all();
+        self.observed.has_incomplete_document |= self.unparsed[first_unparsed..]
+            .iter()
+            .filter_map(|number| lines.get(number.checked_sub(lines.first()?.number)? as usize))
+            .any(document::is_document_fragment);
+        Reader {
+            namespace: self.namespace,
+            requested_kinds: self.requested_kinds,
+            filtered: self.filtered,
+            log_source: self.log_source,
+            described: self.described,
+            tables: self.tables,
+            observed: self.observed,
+            unparsed: self.unparsed,
+            loader: self.loader,
+            ..Reader::default()
+        }
+    }
+
     fn read_all(&mut self) {
         while let Some(line) = self.lines.get(self.position) {
             let before = self.position;
@@ -166,15 +217,19 @@ impl<'t> Reader<'t> {
         self.loader = loader;
     }
 
-    fn add_document(&mut self, document: &Document<'_>) {
-        let mut kinds = Vec::new();
-        for object in document.objects() {
-            let kind = Kind::from_name(manifest::parse(object, &mut self.observed));
-            free_text::add_manifest(&mut self.observed.free_text, object);
-            if !kinds.contains(&kind) {
-                kinds.push(kind);
-            }
+    fn add_object(&mut self, object: &YamlNode<'_>) {
+        let kind = Kind::from_name(manifest::parse(object, &mut self.observed));
+        free_text::add_manifest(&mut self.observed.free_text, object);
+        if !self.document_kinds.contains(&kind) {
+            self.document_kinds.push(kind);
         }
+    }
+
+    fn add_document(&mut self, document: &Document<'_>) {
+        for object in document.objects() {
+            self.add_object(object);
+        }
+        let mut kinds = std::mem::take(&mut self.document_kinds);
         if !document.is_truncated() {
             for result in document.objects().iter().filter_map(unapplied::from_paste) {
                 match result {
@@ -298,7 +353,7 @@ impl<'t> Reader<'t> {
             }
             self.position += 1;
         }
-        if self.position + 1 >= self.lines.len() {
+        if self.position + 1 >= self.lines.len() && !self.list_follows {
             self.observed.last_row = last_row;
         }
 
@@ -430,7 +485,9 @@ impl<'t> Reader<'t> {
         let next = self.lines[self.position..]
             .iter()
             .find(|line| !line.text.is_empty());
-        next.is_some_and(|line| event::parse_row(&line.text, line.number).is_none())
+        next.map_or(self.list_follows, |line| {
+            event::parse_row(&line.text, line.number).is_none()
+        })
     }
 
     /// Returns the text of an event joined with its continuation lines, and the number of the last

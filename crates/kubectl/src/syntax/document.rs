@@ -106,7 +106,7 @@ impl<'t> Document<'t> {
 
 /// Whether a node is exactly one object: it has a kind and a name, and its `spec` was not replaced
 /// with text such as `<omitted>`.
-fn is_object(node: &YamlNode<'_>) -> bool {
+pub(super) fn is_object(node: &YamlNode<'_>) -> bool {
     let has_text = |path: &[&str]| node.text_at(path).is_some();
     has_text(&["kind"])
         && has_text(&["metadata", "name"])
@@ -143,31 +143,41 @@ fn has_absorbed_output(node: &YamlNode<'_>) -> bool {
         || node.list().iter().any(has_absorbed_output)
 }
 
-/// Copies the type of a list such as `PodList` to its items, from which the API server omits it.
-fn set_item_types(list: &mut YamlNode<'_>) {
-    let type_field = |key| {
-        list.text_at(&[key])
-            .filter(|text| text.len() <= MAX_TYPE_LENGTH)
-    };
-    let kind = match type_field("kind").and_then(|kind| kind.strip_suffix("List")) {
-        None | Some("") => return,
-        Some(kind) => kind.to_owned(),
-    };
-    let api_version = type_field("apiVersion").unwrap_or_default().to_owned();
+/// The type of the items of a list such as `PodList`, which the API server omits from them.
+pub(super) struct ItemType {
+    kind: String,
+    api_version: String,
+}
 
-    let is_from_server = list.at(&["metadata", "resourceVersion"]).is_some();
-    let items = match list.get_mut("items").map(|items| &mut items.value) {
-        Some(Value::List(items)) => items,
-        // `kubectl cluster-info dump` prints an empty list as null.
-        Some(items @ Value::Null) if is_from_server => {
-            *items = Value::List(Vec::new());
-            return;
-        }
-        _ => return,
+impl ItemType {
+    pub(super) fn of(list: &YamlNode<'_>) -> Option<ItemType> {
+        let type_field = |key| {
+            list.text_at(&[key])
+                .filter(|text| text.len() <= MAX_TYPE_LENGTH)
+        };
+        let kind = type_field("kind")?.strip_suffix("List")?;
+        (!kind.is_empty()).then(|| ItemType {
+            kind: kind.into(),
+            api_version: type_field("apiVersion").unwrap_or_default().into(),
+        })
+    }
+
+    pub(super) fn add_to(&self, item: &mut YamlNode<'_>) {
+        item.insert_if_missing("kind", &self.kind);
+        item.insert_if_missing("apiVersion", &self.api_version);
+    }
+}
+
+fn set_item_types(list: &mut YamlNode<'_>) {
+    let Some(item_type) = ItemType::of(list) else {
+        return;
     };
-    for item in items {
-        item.insert_if_missing("kind", &kind);
-        item.insert_if_missing("apiVersion", &api_version);
+    let is_from_server = list.at(&["metadata", "resourceVersion"]).is_some();
+    match list.get_mut("items").map(|items| &mut items.value) {
+        Some(Value::List(items)) => items.iter_mut().for_each(|item| item_type.add_to(item)),
+        // `kubectl cluster-info dump` prints an empty list as null.
+        Some(items @ Value::Null) if is_from_server => *items = Value::List(Vec::new()),
+        _ => {}
     }
 }
 

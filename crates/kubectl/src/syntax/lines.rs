@@ -33,14 +33,7 @@ impl Line<'_> {
 /// because the text on either side was copied separately.
 pub(crate) fn clean(text: &str) -> Vec<Line<'_>> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
-    let mut lines: Vec<Line<'_>> = (1..)
-        .zip(text.split(line_terminators(text)))
-        .map(|(number, line)| Line {
-            number,
-            text: normalize(line),
-            raw: line.trim_end(),
-        })
-        .collect();
+    let mut lines = split_lines(text, line_terminators(text), 1);
     let timestamped = lines
         .iter()
         .filter(|line| timestamp_len(&line.text) > 0)
@@ -55,6 +48,33 @@ pub(crate) fn clean(text: &str) -> Vec<Line<'_>> {
         }
     }
     lines
+}
+
+/// Like [`clean`], for a part of the input that starts on line `first_line`. It leaves out the
+/// decisions that depend on the whole input.
+pub(crate) fn normalize_lines(text: &str, first_line: u32) -> Vec<Line<'_>> {
+    split_lines(text.trim_start_matches('\u{feff}'), &['\n'], first_line)
+}
+
+fn split_lines<'t>(text: &'t str, terminators: &[char], first_line: u32) -> Vec<Line<'t>> {
+    text.split(terminators)
+        .zip(first_line..=u32::MAX)
+        .map(|(line, number)| Line {
+            number,
+            text: normalize(line),
+            raw: line.trim_end(),
+        })
+        .collect()
+}
+
+/// Whether [`normalize_lines`] would certainly change nothing. This is much faster than trying.
+pub(crate) fn is_clean(text: &str) -> bool {
+    let is_special = |byte| matches!(byte, 0..=0x09 | 0x0b..=0x1f | b'&' | b'>' | b'`' | 0x7f..);
+    // Without an early exit, the compiler vectorizes the loop.
+    let has_special = text
+        .bytes()
+        .fold(false, |found, byte| found | is_special(byte));
+    !has_special && !text.contains(" \n") && !text.contains("~~~")
 }
 
 /// Returns the characters that end a line. Terminals also use a carriage return to redraw a line,

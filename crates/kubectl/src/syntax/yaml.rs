@@ -76,6 +76,11 @@ impl Loader {
         parsed
     }
 
+    /// Whether any of the parsed text has defined an anchor.
+    pub(crate) fn has_anchors(&self) -> bool {
+        self.alias_bytes > 0
+    }
+
     fn parse_with_key_limit<'t>(
         &mut self,
         text: &'t str,
@@ -386,7 +391,7 @@ impl<'t> TreeBuilder<'_, 't> {
 /// Line breaks and other control characters become spaces, because values are printed on one line
 /// of a terminal.
 fn scalar(text: Cow<'_, str>, untyped: bool) -> Value<'_> {
-    if untyped && matches!(&*text, "" | "~" | "null" | "Null" | "NULL") {
+    if untyped && is_null(&text) {
         Value::Null
     } else if text.contains(char::is_control) {
         let parts = text
@@ -397,6 +402,11 @@ fn scalar(text: Cow<'_, str>, untyped: bool) -> Value<'_> {
     } else {
         Value::Text(text)
     }
+}
+
+/// Whether a plain scalar stands for null.
+pub(crate) fn is_null(text: &str) -> bool {
+    matches!(text, "" | "~" | "null" | "Null" | "NULL")
 }
 
 /// The cost of copying a node.

@@ -1,13 +1,22 @@
 //! A collection of observed objects of one kind.
 
 use super::meta::{Meta, Object};
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap};
 
 /// The objects of one kind, indexed by name.
 #[derive(Clone, Debug)]
 pub struct Table<T> {
     objects: Vec<T>,
-    by_name: HashMap<String, Vec<usize>>,
+    by_name: HashMap<String, Namesakes>,
+}
+
+/// The indices of the objects with one name. Only the first can have an unknown namespace, because
+/// that matches any other.
+#[derive(Clone, Debug)]
+struct Namesakes {
+    first: usize,
+    /// The others, by namespace.
+    others: BTreeMap<String, usize>,
 }
 
 impl<T> Default for Table<T> {
@@ -34,7 +43,7 @@ impl<T> std::ops::IndexMut<usize> for Table<T> {
 }
 
 impl<T: Object> Table<T> {
-    /// Iterates mutably, in input order. Names must not be changed.
+    /// Iterates mutably, in input order. Names and known namespaces must not be changed.
     pub fn iter_mut(&mut self) -> std::slice::IterMut<'_, T> {
         self.objects.iter_mut()
     }
@@ -75,12 +84,9 @@ impl<T: Object> Table<T> {
 
     /// Returns the index of an object, preferring an exact match of the namespace.
     fn find(&self, namespace: &str, name: &str) -> Option<usize> {
-        let indices = self.by_name.get(name)?;
-        let candidates = || indices.iter().copied();
-        let meta = |index: usize| self.objects[index].meta();
-        candidates()
-            .find(|&index| meta(index).namespace == namespace)
-            .or_else(|| candidates().find(|&index| meta(index).may_be_in(namespace)))
+        let Namesakes { first, others } = self.by_name.get(name)?;
+        let exact = others.get(namespace).copied();
+        exact.or_else(|| Some(*first).filter(|first| self[*first].meta().may_be_in(namespace)))
     }
 
     /// Adds an object, or replaces the one with the same name. Returns its index.
@@ -119,7 +125,15 @@ impl<T: Object> Table<T> {
         };
         let index = self.objects.len();
         self.objects.push(object);
-        self.by_name.entry(name.into()).or_default().push(index);
+        if let Some(namesakes) = self.by_name.get_mut(name) {
+            namesakes.others.insert(namespace.into(), index);
+        } else {
+            let namesakes = Namesakes {
+                first: index,
+                others: BTreeMap::new(),
+            };
+            self.by_name.insert(name.into(), namesakes);
+        }
         index
     }
 

@@ -1,0 +1,140 @@
+//! Checks that reading a list item by item gives the same result as reading it as a whole.
+
+use super::read_in_batches;
+use crate::syntax::large_list::{self, Visitor};
+use crate::syntax::tree::YamlNode;
+use crate::syntax::yaml::{Loader, replace_unsupported};
+
+const YAML: &str = include_str!("list.yaml");
+const JSON: &str = include_str!("list.json");
+
+#[derive(Default)]
+struct Items(Vec<YamlNode<'static>>);
+
+impl Visitor for Items {
+    fn visit_text(&mut self, _: &str, _: u32) {}
+
+    fn visit_item(&mut self, item: &YamlNode<'_>) {
+        self.0.push(item.to_static());
+    }
+}
+
+fn streamed_items(text: &str) -> Vec<YamlNode<'static>> {
+    let mut items = Items::default();
+    large_list::read(&mut text.as_bytes(), 0, &mut items).expect("reading from memory");
+    items.0
+}
+
+fn summary(text: &str, batch_bytes: usize) -> String {
+    let state = read_in_batches(&mut text.as_bytes(), batch_bytes).expect("reading from memory");
+    let objects = (state.pods.iter(), state.claims.iter(), state.nodes.iter());
+    let messages = (&state.events, &state.free_text, &state.complete_events);
+    let coverage = (&state.listed, state.request_known, &state.last_row);
+    let damage = (
+        state.has_incomplete_document,
+        state.truncated,
+        &state.unparsed_lines,
+    );
+    let unapplied = (state.unapplied.len(), &state.unapplied_errors);
+    format!("{damage:?}\n{coverage:?}\n{unapplied:?}\n{objects:?}\n{messages:?}")
+}
+
+#[track_caller]
+fn assert_same(text: &str) {
+    assert_eq!(summary(text, 0), summary(text, usize::MAX), "{text}");
+}
+
+#[test]
+fn all_items_but_the_last_are_streamed_as_the_complete_parser_reads_them() {
+    // Cleaning would replace these.
+    for list in [YAML, JSON].map(|list| list.replace(['“', '”'], "")) {
+        let text = replace_unsupported(&list);
+        let root = Loader::default().parse(&text, 1).root;
+        let (_, expected) = root.list_at(&["items"]).split_last().expect("items");
+        assert_eq!(streamed_items(&list), expected);
+        assert_eq!(streamed_items(&list.replace('\n', "\r\n")), expected);
+    }
+}
+
+#[test]
+fn lists_are_streamed_among_other_output() {
+    let table =
+        "NAME    READY   STATUS    RESTARTS   AGE\nweb-9   0/1     Pending   0          5m\n";
+    for list in [YAML, JSON] {
+        let count = streamed_items(list).len();
+        assert!(count >= 2);
+        for before in [
+            "\u{feff}".into(),
+            "$ kubectl get pods,pv -n shop -o yaml\n".into(),
+            "$ kubectl get pods -l app=web -o yaml\n".into(),
+            format!("{table}\n"),
+            "Name: web-9\nNamespace: shop\nStatus: Pending\nEvents: <none>\n\n".into(),
+            YAML.into(),
+            JSON.into(),
+        ] {
+            let text = format!("{before}{list}\n{table}\nName: a\nMessage: b\n\n\"stray\": 1\n");
+            assert_eq!(
+                streamed_items(&text).len(),
+                streamed_items(&before).len() + count
+            );
+            assert_same(&text);
+        }
+    }
+    assert_same(&format!("---\n{YAML}---\n{YAML}"));
+    assert_same(&format!("kind: List\n{YAML}"));
+}
+
+#[test]
+fn items_of_a_typed_list_get_its_kind() {
+    let list = JSON
+        .replace("    \"kind\": \"List\",\n", "")
+        .replace(
+            "            \"kind\": \"Pod\",\n            \"meta",
+            "            \"meta",
+        )
+        .replacen('{', "{\n    \"kind\": \"PodList\",", 1);
+    assert_eq!(streamed_items(&list)[0].text_at(&["kind"]), Some("Pod"));
+    assert_same(&list);
+}
+
+#[test]
+fn an_alias_can_refer_to_an_earlier_item() {
+    let list = YAML
+        .replacen("namespace: shop", "namespace: &shop shop", 1)
+        .replace("namespace: shop", "namespace: *shop");
+    assert_same(&list);
+}
+
+#[test]
+fn truncation_has_the_same_effect() {
+    for list in [YAML, JSON].map(|list| list.replace(['“', '”'], "")) {
+        for (end, _) in list.char_indices() {
+            assert_same(&list[..end]);
+        }
+    }
+}
+
+#[test]
+fn damaged_lines_have_the_same_effect() {
+    for list in [YAML, JSON].map(|list| list.replace(['“', '”'], "")) {
+        let lines: Vec<&str> = list.split_inclusive('\n').collect();
+        for (index, line) in lines.iter().enumerate() {
+            let indent = &line[..line.len() - line.trim_start_matches(' ').len()];
+            for replacement in [
+                String::new(),
+                line.repeat(2),
+                line.trim_start().into(),
+                format!(" {line}"),
+                format!("\n{line}"),
+                format!("{indent}...\n{line}"),
+                format!("{indent}# note\n{line}"),
+                format!("{indent}// note\n{line}"),
+                line.replacen('"', "", 1),
+                line.replacen(':', "", 1),
+            ] {
+                let (before, after) = (lines[..index].concat(), lines[index + 1..].concat());
+                assert_same(&format!("{before}{replacement}{after}"));
+            }
+        }
+    }
+}
