@@ -1,5 +1,5 @@
-// Measures how quickly the page diagnoses pasted input, and how long it blocks rendering. It only
-// prints the results and never fails the build.
+// Measures how quickly the page diagnoses pasted input, and how long it blocks rendering. The exit
+// code is 1 if a budget is missed.
 import { launch, mounts } from './browser/setup.mjs';
 import { cases, knownError, longInput, readDiagnosis } from './browser/diagnosis.mjs';
 import { serve } from './browser/server.mjs';
@@ -62,6 +62,7 @@ const printRow = (name, times, budget) => {
   const sorted = times.toSorted((a, b) => a - b);
   const median = sorted[Math.floor(sorted.length / 2)];
   const verdict = budget ? `   budget ${budget} ms ${median <= budget ? 'met' : 'MISSED'}` : '';
+  if (budget && median > budget) process.exitCode = 1;
   const ms = time => `${time.toFixed(0).padStart(5)} ms`;
   console.log(`${name.padEnd(36)} median ${ms(median)}   worst ${ms(sorted.at(-1))}${verdict}`);
 };

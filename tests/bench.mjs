@@ -1,6 +1,6 @@
 // Measures click latency against a minimal Vue version of the lesson
 // (tests/hosts/vitepress/docs/components/Twin.vue), and the element's startup time. DESIGN.md lists
-// the budgets. It only prints the results and never fails the build.
+// the budgets. The exit code is 1 if one is missed.
 import { build } from './hosts/build.mjs';
 import { demo, host, launch, mounts, ready as waitUntilReady } from './browser/setup.mjs';
 import { serve } from './browser/server.mjs';
@@ -145,7 +145,10 @@ await browser.close();
 await site.close();
 
 const ratio = quantile(times.get(tsunagu), 0.5) / quantile(times.get(vue), 0.5);
-const verdict = isMet => (isMet ? 'met' : 'MISSED');
+const verdict = isMet => {
+  if (!isMet) process.exitCode = 1;
+  return isMet ? 'met' : 'MISSED';
+};
 const latencyRow = (name, samples) => [
   name,
   ...[0.1, 0.5, 0.99].map(fraction => ms(quantile(samples, fraction))),

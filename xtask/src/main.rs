@@ -1,5 +1,6 @@
 //! `cargo xtask`: builds, serves and tests the project, and installs the tools that this needs.
 
+mod bench;
 mod checks;
 mod dist;
 mod files;
@@ -32,7 +33,7 @@ Commands:
   cluster                 Start a real Kubernetes control plane with fake nodes and CSI drivers
   cluster record [FILE…]  Record stories on it and regenerate docs/on-cluster.md
   cluster diff            Test `why` and `what-if` against it on generated clusters (see --help)
-  bench                   Run the benchmarks
+  bench [BENCHMARK…]      Run all benchmarks or the named ones (see --help)
 
 Each command first installs the tools that it needs.";
 
@@ -52,7 +53,7 @@ fn main() -> Result<ExitCode> {
         ["test", ref args @ ..] => return checks::run(args),
         ["story", ref args @ ..] => return story(args),
         ["cluster", ref args @ ..] => cluster(args)?,
-        ["bench"] => bench()?,
+        ["bench", ref names @ ..] => bench::run_all(names)?,
         [] | ["help" | "--help" | "-h"] | [_, "--help" | "-h"] => println!("{HELP}"),
         _ => bail!("unknown command `{}`\n\n{HELP}", args.join(" ")),
     }
@@ -169,16 +170,4 @@ fn cluster(args: &[&str]) -> Result<()> {
         run_command(regenerate.env("UPDATE_EXPECT", "1"))?;
     }
     Ok(())
-}
-
-fn bench() -> Result<()> {
-    Requirement::install_all(&[Requirement::NodePackages, Requirement::Chrome])?;
-    run("cargo bench --package tsunagu-model --bench volume")?;
-    embed()?;
-    build()?;
-    run("node tests/bench.mjs")?;
-    run("node tests/bench-why.mjs")?;
-    run(
-        "cargo bench --package tsunagu-diagnose --package tsunagu --bench check --bench dump --bench watch",
-    )
 }

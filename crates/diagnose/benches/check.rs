@@ -5,13 +5,20 @@
 
 use std::fs;
 use std::path::Path;
+use std::process::ExitCode;
 use std::time::{Duration, Instant};
 use tsunagu_diagnose::{CheckInput, check};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::unapplied;
 
-/// The numbers of workloads. The first is that of a typical chart.
-const SIZES: [usize; 5] = [5, 250, 500, 1000, 2000];
+/// The numbers of workloads, with their budgets in milliseconds. The first is a typical chart.
+const SIZES: [(usize, Option<u128>); 5] = [
+    (5, Some(100)),
+    (250, None),
+    (500, None),
+    (1000, Some(2000)),
+    (2000, None),
+];
 const REPETITIONS: usize = 3;
 
 /// The names in the test cases that have to differ between copies.
@@ -19,7 +26,7 @@ const NAMES: [&str; 10] = [
     "web", "worker", "backup", "db", "data", "logs", "dumps", "library", "web-data", "small",
 ];
 
-fn main() {
+fn main() -> ExitCode {
     let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fixtures/manifests/basic");
     let entries = fs::read_dir(directory).expect("the cases should exist");
     let mut paths: Vec<_> = entries
@@ -30,7 +37,8 @@ fn main() {
     let cases: Vec<String> = paths.iter().flat_map(fs::read_to_string).collect();
     let cases = cases.iter();
 
-    for size in SIZES {
+    let mut code = ExitCode::SUCCESS;
+    for (size, budget) in SIZES {
         let mut input = String::new();
         let mut workloads = 0;
         for (index, case) in cases.clone().cycle().enumerate() {
@@ -52,7 +60,12 @@ fn main() {
         println!(
             "{workloads:5} workloads: {findings:4} findings in {elapsed:.1?} ({each:.2?} each)"
         );
+        if let Some(budget) = budget.filter(|budget| elapsed.as_millis() > *budget) {
+            println!("      budget of {budget} ms MISSED");
+            code = ExitCode::FAILURE;
+        }
     }
+    code
 }
 
 /// Returns the elapsed time and the number of findings.

@@ -7,14 +7,16 @@
 #[allow(dead_code, clippy::unwrap_used, reason = "shared with the tests")]
 mod support;
 
-use std::time::Instant;
+use std::process::ExitCode;
+use std::time::{Duration, Instant};
 use tsunagu_diagnose::diagnose_all;
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
 
 const INPUT_BYTES: usize = 10_000_000;
+const BUDGET: Duration = Duration::from_secs(2);
 
-fn main() {
+fn main() -> ExitCode {
     // A failed node has the most fixes to simulate.
     let cases = [
         "recorded/rolling-update",
@@ -22,24 +24,27 @@ fn main() {
     ]
     .into_iter()
     .map(support::case);
+    let mut slowest = Duration::ZERO;
     for case in cases {
         for input in case.inputs() {
-            measure(&case.name, input.format, &input.text);
+            slowest = slowest.max(measure(&case.name, input.format, &input.text));
         }
     }
     // Every line of a log is matched against the catalog of known errors.
-    measure(
-        "unrelated",
-        "log",
-        include_str!("../tests/fixtures/unrelated.log"),
-    );
+    let log = include_str!("../tests/fixtures/unrelated.log");
+    slowest = slowest.max(measure("unrelated", "log", log));
+
+    let verdict = if slowest <= BUDGET { "met" } else { "MISSED" };
+    println!("budget of {BUDGET:?}: {verdict}");
+    ExitCode::from(u8::from(slowest > BUDGET))
 }
 
-fn measure(name: &str, format: &str, text: &str) {
+/// Returns the elapsed time, which is zero if the arguments do not select the input.
+fn measure(name: &str, format: &str, text: &str) -> Duration {
     // Cargo adds `--bench`.
     let mut filters = std::env::args().skip(1).filter(|arg| !arg.starts_with('-'));
     if !filters.all(|filter| name.contains(&filter) || format == filter) {
-        return;
+        return Duration::ZERO;
     }
 
     // Make the object names and namespaces of the recorded cases unique in each copy.
@@ -57,9 +62,10 @@ fn measure(name: &str, format: &str, text: &str) {
 
     let start = Instant::now();
     let count = diagnose_all(&read(&dump), Lang::En).items.len();
+    let elapsed = start.elapsed();
     println!(
-        "{name:32}{format:8} {:.1} MB: {count} diagnostics in {:.2?}",
-        dump.len() as f64 / 1e6,
-        start.elapsed()
+        "{name:32}{format:8} {:.1} MB: {count} diagnostics in {elapsed:.2?}",
+        dump.len() as f64 / 1e6
     );
+    elapsed
 }

@@ -6,6 +6,7 @@
 //! hour a Deployment is rolled out, and every two hours a failed node is tainted.
 #![allow(clippy::unwrap_used, reason = "a benchmark panics if its setup fails")]
 
+use std::process::ExitCode;
 use std::time::Instant;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
@@ -24,7 +25,7 @@ const STEPS_PER_HOUR: u32 = 4;
 /// The time budget, in seconds.
 const BUDGET_SECS: f64 = 1.0;
 
-fn main() {
+fn main() -> ExitCode {
     let mut times = Vec::new();
     for _ in 0..5 {
         let started = Instant::now();
@@ -46,6 +47,7 @@ fn main() {
     };
     println!("one day with 1,000 pods on {NODES} nodes: median {median:.3} s");
     println!("budget of {BUDGET_SECS} s: {verdict}");
+    ExitCode::from(u8::from(median > BUDGET_SECS))
 }
 
 /// Returns the state after one day, and the number of events emitted.

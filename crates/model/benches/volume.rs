@@ -18,6 +18,7 @@
 #![allow(clippy::unwrap_used, reason = "a benchmark panics if its setup fails")]
 
 use std::hint::black_box;
+use std::process::ExitCode;
 use std::time::{Duration, Instant};
 use tsunagu_model::Model;
 use tsunagu_model::names::Name;
@@ -68,7 +69,7 @@ const COMMAND_KINDS: [CommandKind; 10] = [
 /// Nanoseconds for each kind of command.
 type Costs = [f64; COMMAND_KINDS.len()];
 
-fn main() {
+fn main() -> ExitCode {
     // For each pattern, the results of every round with the small and the large cluster.
     let [mut spread, mut in_turn, mut same]: [[Vec<Costs>; 2]; 3] = Default::default();
     for round in 1..=ROUNDS {
@@ -105,6 +106,7 @@ fn main() {
     let within_budget = large <= MAX_RATIO * small && large <= MAX_NANOS;
     let verdict = if within_budget { "met" } else { "MISSED" };
     println!("\nbudget, in turn: at most {MAX_RATIO} times and {MAX_NANOS} ns: {verdict}");
+    ExitCode::from(u8::from(!within_budget))
 }
 
 struct Fixture {

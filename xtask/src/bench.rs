@@ -1,0 +1,129 @@
+//! `cargo xtask bench`: runs the benchmarks one after another, so that none disturbs another.
+
+use crate::process::run;
+use crate::tools::Requirement;
+use anyhow::{Result, bail, ensure};
+
+struct Benchmark {
+    name: &'static str,
+    description: &'static str,
+    run: fn() -> Result<()>,
+}
+
+/// Those that need only Rust come first.
+const BENCHMARKS: [Benchmark; 9] = [
+    Benchmark {
+        name: "volume",
+        description: "Commands of the volume simulator with a million volumes",
+        run: || run("cargo bench --package tsunagu-model --bench volume"),
+    },
+    Benchmark {
+        name: "cluster",
+        description: "One simulated day of a cluster with 1,000 pods",
+        run: || run("cargo bench --package tsunagu-model --bench cluster"),
+    },
+    Benchmark {
+        name: "quorum",
+        description: "The search for minimal cuts in a large placement",
+        run: || run("cargo bench --package tsunagu-model --bench quorum"),
+    },
+    Benchmark {
+        name: "check",
+        description: "`check` on up to 2,000 workloads",
+        run: || cli_bench("check"),
+    },
+    Benchmark {
+        name: "dump",
+        description: "`why` on 10 MB of each input format",
+        run: || cli_bench("dump"),
+    },
+    Benchmark {
+        name: "scale",
+        description: "`why` and `what-if` on dumps of up to 150,000 pods (needs 2.5 GB of disk)",
+        run: || cli_bench("scale"),
+    },
+    Benchmark {
+        name: "embed",
+        description: "Clicks and startup of the embedded demo in Chrome",
+        run: || {
+            Requirement::install_all(&BROWSER)?;
+            crate::embed()?;
+            crate::build()?;
+            run("node tests/bench.mjs")
+        },
+    },
+    Benchmark {
+        name: "paste",
+        description: "The diagnosis page in Chrome",
+        run: || {
+            Requirement::install_all(&BROWSER)?;
+            crate::build()?;
+            run("node tests/bench-why.mjs")
+        },
+    },
+    Benchmark {
+        name: "watch",
+        description: "`watch` on 5,000 pods in a real API server (see docs/lab.md)",
+        run: || {
+            Requirement::install_all(&BROWSER)?;
+            cli_bench("watch")
+        },
+    },
+];
+
+const BROWSER: [Requirement; 2] = [Requirement::NodePackages, Requirement::Chrome];
+
+/// Runs the named benchmarks, or all of them.
+///
+/// # Errors
+/// If a name is unknown or, after all have run, if any failed or missed its budget.
+pub(crate) fn run_all(names: &[&str]) -> Result<()> {
+    if matches!(names, ["--help" | "-h"]) {
+        println!("{}", help());
+        return Ok(());
+    }
+    let is_known = |name: &&&str| BENCHMARKS.iter().any(|known| known.name == **name);
+    if let Some(name) = names.iter().find(|name| !is_known(name)) {
+        bail!("unknown benchmark `{name}`\n\n{}", help());
+    }
+
+    let mut failed = Vec::new();
+    for Benchmark {
+        name,
+        description,
+        run,
+    } in BENCHMARKS
+    {
+        if names.is_empty() || names.contains(&name) {
+            println!("\n== {name}: {description}");
+            if let Err(error) = run() {
+                eprintln!("{name}: {error:#}");
+                failed.push(name);
+            }
+        }
+    }
+    ensure!(
+        failed.is_empty(),
+        "failed or missed a budget: {}",
+        failed.join(", ")
+    );
+    Ok(())
+}
+
+/// Selects both packages every time, so that their benchmarks share one build of the dependencies.
+fn cli_bench(name: &str) -> Result<()> {
+    run(&format!(
+        "cargo bench --package tsunagu-diagnose --package tsunagu --bench {name}"
+    ))
+}
+
+fn help() -> String {
+    let mut help = String::from("Usage: cargo xtask bench [BENCHMARK…]\n\nBenchmarks:");
+    for Benchmark {
+        name, description, ..
+    } in BENCHMARKS
+    {
+        help += &format!("\n  {name:9}{description}");
+    }
+    help
+}
