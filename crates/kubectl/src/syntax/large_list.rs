@@ -136,8 +136,8 @@ impl OpenList {
             .ends_with(header.as_bytes())
             .then_some(())?;
         let item_type = if self.is_json {
-            let list = format!("{}]}}", header.trim_start_matches('\u{feff}'));
-            ItemType::of(&yaml::parse_json(&list, 1).ok()?)
+            let list = format!("{}]}},", header.replace(['\u{feff}', '\r'], ""));
+            ItemType::of(&list_item::parse_json(&list, 1)?)
         } else {
             None
         };
