@@ -31,15 +31,17 @@ enum Problem {
     AttachFails,
     MissingConfigMap,
     MissingImage,
+    InsufficientCpu,
 }
 
-const PROBLEMS: [Problem; 6] = [
+const PROBLEMS: [Problem; 7] = [
     Problem::RolloutDeadlock,
     Problem::MissingClaim,
     Problem::MissingClass,
     Problem::AttachFails,
     Problem::MissingConfigMap,
     Problem::MissingImage,
+    Problem::InsufficientCpu,
 ];
 
 struct Workload {
@@ -120,7 +122,7 @@ impl Cluster {
         let with_budget = self.workloads.iter().filter(|it| it.has_budget);
         let namespaces = || self.namespaces.iter().map(String::as_str);
         let attached = self.attached().into_iter().enumerate();
-        (self.pods().map(|pod| pod.object()))
+        (self.pods().map(|pod| pod.object(self.nodes)))
             .chain(with_claim().map(|pod| pod.claim()))
             .chain(with_volume().map(|pod| pod.volume()))
             .chain(attached.map(|(index, volumes)| node(index, &volumes)))
@@ -136,7 +138,7 @@ impl Cluster {
             .chain(with_budget.map(Workload::budget))
             .chain(namespaces().map(quota))
             .chain(namespaces().map(limit_range))
-            .chain(self.pods().flat_map(|pod| pod.events()))
+            .chain(self.pods().flat_map(|pod| pod.events(self.nodes)))
     }
 
     /// Returns the unique names of the volumes that are attached to each node.
@@ -166,7 +168,7 @@ impl Cluster {
                     pod(0, 1, Some(away), None),
                     pod(0, 2, Some(away + ZONES), workload.problem),
                 ],
-                Some(Problem::MissingClaim | Problem::MissingClass) => {
+                Some(Problem::MissingClaim | Problem::MissingClass | Problem::InsufficientCpu) => {
                     vec![pod(0, 2, None, workload.problem)]
                 }
                 Some(_) => vec![pod(0, 2, Some(away), workload.problem)],
@@ -204,7 +206,12 @@ fn team(namespace: &str, index: usize) -> Vec<Workload> {
     if index.is_multiple_of(5) {
         let problem = PROBLEMS[index / 5 % PROBLEMS.len()];
         workloads.push(Workload {
-            has_volume: !matches!(problem, Problem::MissingConfigMap | Problem::MissingImage),
+            has_volume: !matches!(
+                problem,
+                Problem::MissingConfigMap | Problem::MissingImage | Problem::InsufficientCpu
+            ),
+            has_spread: index % 20 == 5,
+            has_anti_affinity: index % 40 == 10,
             problem: Some(problem),
             ..new(Kind::Deployment, "report", 1)
         });
@@ -295,6 +302,9 @@ impl Workload {
                 json!([{"configMap": {"defaultMode": 420, "name": "settings"}, "name": "data"}]);
         } else if self.has_volume && self.kind == Kind::Deployment {
             spec["volumes"] = json!([claim_volume(&format!("data-{}", self.name))]);
+        }
+        if self.problem == Some(Problem::InsufficientCpu) {
+            spec["containers"][0]["resources"]["requests"]["cpu"] = "15".into();
         }
         if self.has_anti_affinity {
             spec["affinity"]["podAntiAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"] =
@@ -519,7 +529,7 @@ impl<'a> Pod<'a> {
         format!("vol-0{}", hex(self.claim_uid(), 16))
     }
 
-    fn object(&self) -> Value {
+    fn object(&self, nodes: usize) -> Value {
         let workload = self.workload;
         let mut pod = workload.template(self.revision);
         let (owner_kind, owner) = match workload.kind {
@@ -545,7 +555,7 @@ impl<'a> Pod<'a> {
             metadata["creationTimestamp"] = STUCK_SINCE.into();
         }
         self.admit(&mut pod["spec"]);
-        pod["status"] = self.status();
+        pod["status"] = self.status(nodes);
         object(("v1", "Pod"), &workload.namespace, &self.name, pod)
     }
 
@@ -596,11 +606,11 @@ impl<'a> Pod<'a> {
         push(&mut spec["volumes"], volume);
     }
 
-    fn status(&self) -> Value {
+    fn status(&self, nodes: usize) -> Value {
         let Some(node) = self.node else {
             let mut scheduled = condition("PodScheduled", false, STUCK_SINCE);
             scheduled["reason"] = "Unschedulable".into();
-            scheduled["message"] = self.warning().map(|(.., message)| message).into();
+            scheduled["message"] = self.warning(nodes).map(|(.., message)| message).into();
             return json!({"conditions": [scheduled], "phase": "Pending", "qosClass": "Burstable"});
         };
         let is_job = self.workload.kind == Kind::Job;
@@ -655,12 +665,12 @@ impl<'a> Pod<'a> {
     }
 
     /// Returns the source, reason and message of the event that reports the pod's problem.
-    fn warning(&self) -> Option<(&'static str, &'static str, String)> {
+    fn warning(&self, nodes: usize) -> Option<(&'static str, &'static str, String)> {
         let (claim, volume) = (self.claim_name(), self.volume_name());
         let unschedulable = |reason: &str| {
             let message = format!(
-                "0/12 nodes are available: {reason}. preemption: 0/12 nodes are available: 12 \
-                 Preemption is not helpful for scheduling."
+                "0/{nodes} nodes are available: {reason}. preemption: 0/{nodes} nodes are \
+                 available: {nodes} Preemption is not helpful for scheduling."
             );
             ("default-scheduler", "FailedScheduling", message)
         };
@@ -676,6 +686,7 @@ impl<'a> Pod<'a> {
             Problem::MissingClass => {
                 unschedulable("pod has unbound immediate PersistentVolumeClaims")
             }
+            Problem::InsufficientCpu => unschedulable(&format!("{nodes} Insufficient cpu")),
             Problem::AttachFails => attach(format!(
                 "AttachVolume.Attach failed for volume \"{volume}\" : {}",
                 self.attach_error()
@@ -706,7 +717,7 @@ impl<'a> Pod<'a> {
     }
 
     /// Returns the warning of a stuck pod, and the normal events of one pod in 30.
-    fn events(&self) -> Vec<Value> {
+    fn events(&self, nodes: usize) -> Vec<Value> {
         let namespace = &self.workload.namespace;
         let event = |kind, (source, reason, message): (&str, &str, String)| {
             let fields = json!({
@@ -723,7 +734,7 @@ impl<'a> Pod<'a> {
             let name = format!("{}.{}", self.name, hex((self.key(), reason), 16));
             object(("v1", "Event"), namespace, &name, fields)
         };
-        if let Some(warning) = self.warning() {
+        if let Some(warning) = self.warning(nodes) {
             return vec![event("Warning", warning)];
         }
         if self.workload.name != "web0" || self.ordinal >= 3 {
