@@ -6,6 +6,7 @@ mod known_error;
 mod node;
 mod pod;
 mod storage_terms;
+mod topology;
 
 pub(crate) use claim::{ClaimState, Expansion};
 pub(crate) use known_error::{KnownError, failed_operation, is_driver_name, shorten};
@@ -16,6 +17,7 @@ pub(crate) use storage_terms::mentions_storage;
 use crate::convert::Index;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
+use topology::TopologyIndex;
 use tsunagu_catalog::{Surroundings, catalog};
 use tsunagu_kubectl::message::{Message, MessageKind};
 use tsunagu_kubectl::observed::{
@@ -75,6 +77,7 @@ impl<'s> Subject<'s> {
 pub(crate) struct Evidence<'s> {
     pub(crate) observed: &'s ObservedState,
     pub(crate) index: Index<'s>,
+    pub(crate) topology: TopologyIndex<'s>,
     /// The events, keyed by the kind, name and namespace of their object.
     pub(crate) events: BTreeMap<(Kind, &'s str, &'s str), Vec<&'s Event>>,
     /// The workloads whose replica counts are in the input, keyed by kind, namespace and name.
@@ -110,6 +113,7 @@ impl<'s> Evidence<'s> {
             observed,
             workloads,
             index: Index::new(observed),
+            topology: TopologyIndex::new(observed),
             events: BTreeMap::new(),
             surroundings: catalog().surroundings(&observed.unredacted_input),
         };

@@ -9,6 +9,7 @@ use tsunagu_kubectl::observed::{
     Attachment, Claim, Kind, Node, Observation, ObservedState, ObservedTime, Pod, Volume,
     VolumeStatus, Workload, WorkloadKey, text,
 };
+use tsunagu_model::cluster::ResourceList;
 
 /// The observed state, with reverse lookups for its references.
 pub(crate) struct Index<'s> {
@@ -24,6 +25,8 @@ pub(crate) struct Index<'s> {
     attachments: HashMap<&'s str, Vec<&'s Attachment>>,
     /// The pods that have not terminated, by node.
     pods_on: HashMap<&'s str, Vec<&'s Pod>>,
+    /// The sum of their requests, by node.
+    requested: HashMap<&'s str, ResourceList>,
     /// The ReplicaSet with the highest revision, by the namespace and name of its Deployment.
     newest_sets: HashMap<(&'s str, &'s str), &'s Workload>,
     /// How many volumes are attached, by node and driver.
@@ -62,6 +65,7 @@ impl<'s> Index<'s> {
             newest_sets: HashMap::new(),
             attachment_counts: HashMap::new(),
             pods_on: HashMap::new(),
+            requested: HashMap::new(),
             not_ready_since: HashMap::new(),
         };
         for pod in observed.pods.iter() {
@@ -76,6 +80,8 @@ impl<'s> Index<'s> {
             }
             if let Some(node) = pod.node_name() {
                 index.pods_on.entry(node).or_default().push(pod);
+                let requested = index.requested.entry(node).or_default();
+                requested.add(&pod.constraints.scheduling.requests);
             }
         }
 
@@ -152,8 +158,8 @@ impl<'s> Index<'s> {
         let Some(mut free) = node.allocatable.clone() else {
             return true;
         };
-        for other in self.pods_on(&node.meta.name) {
-            free.subtract(&other.constraints.scheduling.requests);
+        if let Some(requested) = self.requested.get(node.meta.name.as_str()) {
+            free.subtract(requested);
         }
         pod.constraints
             .scheduling

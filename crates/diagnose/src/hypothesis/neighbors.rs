@@ -5,6 +5,8 @@ use super::objects::assumed;
 use super::{HypothesisBuilder, MAX_NEIGHBORS};
 use crate::convert::{AffinityScope, affinity, is_accessible, ordinal, workload_key};
 use crate::evidence::{NodeHealth, PodLifecycle};
+use std::collections::{HashMap, HashSet};
+use std::hash::Hash;
 use tsunagu_kubectl::observed::{Kind, Node, Owner, Pod, Volume, Workload, is_multi_node, text};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{HOSTNAME, Operator, PodId, WorkloadKind};
@@ -12,6 +14,9 @@ use tsunagu_model::cluster::{HOSTNAME, Operator, PodId, WorkloadKind};
 /// The maximum number of nodes to add in each of two groups: nodes that the pod fits on, and nodes
 /// that are not schedulable.
 const MAX_NODES: usize = 3;
+/// The maximum number of equivalent nodes to add for pod affinity and topology spread. It is enough
+/// for every simulated pod to have one to itself.
+const MAX_EQUIVALENT_NODES: usize = 64;
 
 impl HypothesisBuilder<'_> {
     /// Completes the hypothesis with the workloads, attachments and nodes around its pods.
@@ -275,17 +280,24 @@ impl HypothesisBuilder<'_> {
         };
         let fits = |node: &&Node| next_pod.allows(node) && index.has_room(node, &next_pod);
 
-        // Pod affinity and topology spread depend on the pods on every node, so a sample of nodes
-        // could give the wrong result. Add all nodes in that case.
-        let scope = AffinityScope::new(vec![(
-            next_pod.meta.namespace_or_default(),
-            &next_pod.constraints.scheduling,
-        )]);
+        // Pod affinity and topology spread depend on the pods on every node, so a small sample of
+        // nodes could give the wrong result. In that case, add every node that has such a pod, and
+        // leave out only those of which there are already plenty of equivalent ones.
+        let affecting = self.evidence.topology.pods_affecting(&next_pod);
         let depends_on_topology = next_pod.constraints.scheduling.depends_on_other_pods()
-            || (next_pod.constraints.from_manifest
-                && observed.pods.iter().any(|other| scope.includes(other)));
+            || (next_pod.constraints.from_manifest && !affecting.is_empty());
         if depends_on_topology {
+            let occupied: HashSet<_> = affecting.iter().filter_map(|pod| pod.node_name()).collect();
+            let mut counts: HashMap<_, usize> = HashMap::new();
             for node in observed.nodes.iter().filter(|node| node.status.is_some()) {
+                if !occupied.contains(node.meta.name.as_str()) {
+                    let suitability = (accessible(&node), next_pod.allows(node), fits(&node));
+                    let count = counts.entry((suitability, node_class(node))).or_default();
+                    *count += 1;
+                    if *count > MAX_EQUIVALENT_NODES {
+                        continue;
+                    }
+                }
                 self.add_node(&node.meta.name);
             }
         }
@@ -297,7 +309,8 @@ impl HypothesisBuilder<'_> {
             .filter(|node| node.status.is_some() && !node.is_schedulable());
         let inaccessible = schedulable()
             .filter(|node| !accessible(node))
-            .min_by_key(|node| !fits(node));
+            .find(fits)
+            .or_else(|| schedulable().find(|node| !accessible(node)));
         let nodes = schedulable()
             .filter(accessible)
             .filter(fits)
@@ -401,4 +414,18 @@ impl HypothesisBuilder<'_> {
             }
         }
     }
+}
+
+/// Returns what the scheduler can tell about a node, apart from its name and its load.
+fn node_class(node: &Node) -> impl Hash + Eq {
+    let labels = node.labels.iter().map(|(key, value)| {
+        let is_name = key == HOSTNAME || *value == node.meta.name;
+        (key, (!is_name).then_some(value))
+    });
+    let health = (node.is_schedulable(), node.is_ready(), node.is_cordoned());
+    (
+        Vec::from_iter(labels),
+        Vec::from_iter(node.custom_taints()),
+        health,
+    )
 }

@@ -69,12 +69,14 @@ fn split_lines<'t>(text: &'t str, terminators: &[char], first_line: u32) -> Vec<
 
 /// Whether [`normalize_lines`] would certainly change nothing. This is much faster than trying.
 pub(crate) fn is_clean(text: &str) -> bool {
-    let is_special = |byte| matches!(byte, 0..=0x09 | 0x0b..=0x1f | b'&' | b'>' | b'`' | 0x7f..);
+    let is_special = |byte| matches!(byte, 0..=0x09 | 0x0b..=0x1f | b'&' | b'>' | b'`' | b'~'..);
+    let bytes = text.as_bytes();
+    let pairs = bytes.iter().zip(bytes.get(1..).unwrap_or_default());
     // Without an early exit, the compiler vectorizes the loop.
-    let has_special = text
-        .bytes()
-        .fold(false, |found, byte| found | is_special(byte));
-    !has_special && !text.contains(" \n") && !text.contains("~~~")
+    text.ends_with('\n')
+        && !pairs.fold(false, |found, (&byte, &next)| {
+            found | is_special(byte) | ((byte == b' ') & (next == b'\n'))
+        })
 }
 
 /// Returns the characters that end a line. Terminals also use a carriage return to redraw a line,

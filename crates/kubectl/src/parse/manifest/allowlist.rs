@@ -178,7 +178,9 @@ fn is_allowed(allowed: &str, key: &str, value: &YamlNode<'_>) -> bool {
             .and_then(|rest| rest.strip_prefix('='))
             .is_some_and(|values| values.split('|').any(|value| item.text() == Some(value))),
     };
-    items(value)
-        .iter()
-        .all(|item| allowed.split(' ').any(|entry| accepts(entry, item)))
+    items(value).iter().all(|item| {
+        allowed
+            .split_ascii_whitespace()
+            .any(|entry| accepts(entry, item))
+    })
 }
