@@ -8,7 +8,7 @@ use bundle::Bundle;
 use flate2::read::MultiGzDecoder;
 use std::fmt;
 use std::fs::File;
-use std::io::{self, Cursor, IsTerminal, Read};
+use std::io::{self, BufRead, BufReader, Cursor, IsTerminal, Read};
 use std::path::{Path, PathBuf};
 use tsunagu_kubectl::Lines;
 
@@ -19,6 +19,9 @@ pub(crate) const STDIN: &str = "-";
 const MAX_EXPANDED_BYTES: u64 = 512 << 20;
 /// The most that is decompressed from one archive or log, including what is skipped, in bytes.
 const MAX_STREAM_BYTES: u64 = 2 << 30;
+/// The size in bytes from which a plain file is parsed while it is read.
+const STREAM_AFTER_BYTES: u64 = 1 << 20;
+const UTF16_BOM: &[u8] = b"\xff\xfe";
 
 /// An input that could not be read.
 #[derive(Debug)]
@@ -58,6 +61,8 @@ impl fmt::Display for InputError {
 #[derive(Default)]
 pub(crate) struct Input {
     pub(crate) text: String,
+    /// The lines after `text`, if the last file is large. A dump may not fit into memory.
+    pub(crate) unread: Option<Box<dyn BufRead>>,
     pub(crate) locations: Locations,
     /// What was read from each directory or archive, and what was left out.
     pub(crate) notices: Vec<String>,
@@ -90,16 +95,18 @@ impl Input {
     /// If one cannot be read, is damaged or expands beyond the size limits.
     pub(crate) fn read(paths: &[PathBuf]) -> Result<Input, InputError> {
         let mut input = Input::default();
-        for path in paths {
+        for (index, path) in paths.iter().enumerate() {
             let source = path.display().to_string();
             let _stage = reading_stage(path);
             if path.is_dir() {
                 Bundle::from_directory(path)?.append_to(&mut input, &source)?;
                 continue;
             }
-            match read_file(path).map_err(|error| InputError::from_io(path, &error))? {
+            let is_last = index + 1 == paths.len();
+            match read_file(path, is_last).map_err(|error| InputError::from_io(path, &error))? {
                 Contents::Bundle(bundle) => bundle.append_to(&mut input, &source)?,
-                Contents::Text(text) => {
+                Contents::Text(text, unread) => {
+                    input.unread = unread;
                     let name = path.file_name().unwrap_or_default().display().to_string();
                     input.push(
                         Part {
@@ -154,8 +161,8 @@ impl Locations {
 /// Reads a file, or standard input for `-`, as text. It may be compressed with gzip.
 pub(crate) fn read_text(path: &Path) -> Result<String, InputError> {
     let _stage = reading_stage(path);
-    match read_file(path).map_err(|error| InputError::from_io(path, &error))? {
-        Contents::Text(text) => Ok(text),
+    match read_file(path, false).map_err(|error| InputError::from_io(path, &error))? {
+        Contents::Text(text, _) => Ok(text),
         Contents::Bundle(_) => Err(InputError::new(
             path.display().to_string(),
             "expected a text file, but found a tar archive",
@@ -172,12 +179,14 @@ fn reading_stage(path: &Path) -> Option<progress::Stage> {
 }
 
 enum Contents {
-    Text(String),
+    /// Some text, and the lines after it that have not been read.
+    Text(String, Option<Box<dyn BufRead>>),
     Bundle(Bundle),
 }
 
-/// Reads a file whose format is detected from its first bytes.
-fn read_file(path: &Path) -> io::Result<Contents> {
+/// Reads a file whose format is detected from its first bytes. With `may_stream`, only the first
+/// lines of a large plain file are read.
+fn read_file(path: &Path, may_stream: bool) -> io::Result<Contents> {
     const TAR_MAGIC_OFFSET: usize = 257;
     const OTHER_ARCHIVES: [&[u8]; 4] = [b"PK\x03\x04", b"\xfd7zXZ", b"\x28\xb5\x2f\xfd", b"BZh9"];
 
@@ -198,13 +207,22 @@ fn read_file(path: &Path) -> io::Result<Contents> {
         return Bundle::from_tar(Cursor::new(bytes).chain(reader)).map(Contents::Bundle);
     }
     if !is_compressed {
-        reader.read_to_end(&mut bytes)?;
-        return Ok(Contents::Text(decode(bytes)));
+        let mut reader = BufReader::with_capacity(1 << 16, reader);
+        if may_stream && !bytes.starts_with(UTF16_BOM) {
+            bytes.extend(read_prefix(&mut reader, STREAM_AFTER_BYTES)?);
+            if bytes.len() as u64 > STREAM_AFTER_BYTES {
+                reader.read_until(b'\n', &mut bytes)?;
+                return Ok(Contents::Text(decode(bytes), Some(Box::new(reader))));
+            }
+        } else {
+            reader.read_to_end(&mut bytes)?;
+        }
+        return Ok(Contents::Text(decode(bytes), None));
     }
     let reader = Cursor::new(bytes).chain(reader);
     let text = decode(bundle::read_limited(reader, MAX_EXPANDED_BYTES)?);
     bundle::check_size(text.len() as u64, bundle::count_line_breaks(&text))?;
-    Ok(Contents::Text(text))
+    Ok(Contents::Text(text, None))
 }
 
 /// Decompresses a stream if it is in gzip format, and returns whether it is.
@@ -236,7 +254,7 @@ fn too_large(limit: impl fmt::Display) -> io::Error {
 
 /// Decodes UTF-8, replacing what is invalid, or the UTF-16 that Windows PowerShell writes.
 fn decode(bytes: Vec<u8>) -> String {
-    if let Some(utf16) = bytes.strip_prefix(b"\xff\xfe") {
+    if let Some(utf16) = bytes.strip_prefix(UTF16_BOM) {
         let units = utf16.as_chunks().0.iter().copied().map(u16::from_le_bytes);
         return String::from_utf16_lossy(&units.collect::<Vec<_>>());
     }

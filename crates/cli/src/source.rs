@@ -1,10 +1,11 @@
 //! Loads the observed state from a cluster, a recording or kubectl output.
 
 use crate::args::ClusterArgs;
-use crate::files::{Input, InputError, Locations};
+use crate::files::{Input, InputError, Locations, STDIN};
 use crate::progress;
 use crate::suggest::{similar_name, with_hint};
 use std::fmt::Display;
+use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 use tsunagu_i18n::{Lang, watch as messages};
 use tsunagu_kubectl::ObservedState;
@@ -100,11 +101,14 @@ pub(crate) struct Loaded {
 pub(crate) fn from_files(paths: &[PathBuf]) -> Result<Loaded, InputError> {
     let input = Input::read(paths)?;
     let _stage = progress::stage("Parsing the input");
-    let mut state = match paths {
-        [path] if Recording::is_recording(&input.text) => {
-            parse_recording(path, &input.text)?.latest()
-        }
-        _ => tsunagu_kubectl::read(&input.text),
+    let last = paths.last().map_or(Path::new(STDIN), PathBuf::as_path);
+    let to_input_error = |error| InputError::new(last.display().to_string(), error);
+    let unread = input.unread.unwrap_or_else(|| Box::new(io::empty()));
+    let reader = input.text.as_bytes().chain(unread);
+    let mut state = if paths.len() == 1 && Recording::is_recording(&input.text) {
+        parse_recording(last, &io::read_to_string(reader).map_err(to_input_error)?)?.latest()
+    } else {
+        tsunagu_kubectl::read_from(reader).map_err(to_input_error)?
     };
     state.has_incomplete_document |= input.lacks_objects;
     Ok(Loaded {

@@ -5,6 +5,7 @@
 mod bundles;
 mod check;
 mod explain;
+mod large_input;
 mod readme;
 mod support;
 mod targets;

@@ -12,6 +12,7 @@ mod evidence;
 mod fixes;
 mod fixtures;
 mod known_errors;
+mod large_cluster;
 mod pictures;
 mod properties;
 mod redaction;
