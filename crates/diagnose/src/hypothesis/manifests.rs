@@ -15,7 +15,7 @@ use tsunagu_model::cluster::{Operation, PodId};
 
 /// The maximum number of pods in a rebuilt hypothesis. With more, it would be too slow to simulate
 /// every fix for every pod.
-const MAX_PODS: usize = 64;
+pub(super) const MAX_PODS: usize = 64;
 /// The largest cluster, in nodes, for which all nodes are simulated. In a larger one, only the
 /// nodes of the hypothesis and those with a simulated pod or volume are kept.
 const MAX_NODES: usize = 24;

@@ -1,6 +1,7 @@
 //! Adds the context of a blocked object: the other pods of its workloads, and additional nodes. In
 //! a large cluster, only a sample of them is added.
 
+use super::manifests::MAX_PODS;
 use super::objects::assumed;
 use super::{HypothesisBuilder, MAX_NEIGHBORS};
 use crate::convert::{AffinityScope, affinity, is_accessible, ordinal, workload_key};
@@ -14,9 +15,6 @@ use tsunagu_model::cluster::{HOSTNAME, Operator, PodId, WorkloadKind};
 /// The maximum number of nodes to add in each of two groups: nodes that the pod fits on, and nodes
 /// that are not schedulable.
 const MAX_NODES: usize = 3;
-/// The maximum number of equivalent nodes to add for pod affinity and topology spread. It is enough
-/// for every simulated pod to have one to itself.
-const MAX_EQUIVALENT_NODES: usize = 64;
 
 impl HypothesisBuilder<'_> {
     /// Completes the hypothesis with the workloads, attachments and nodes around its pods.
@@ -273,6 +271,7 @@ impl HypothesisBuilder<'_> {
         let accessible = |node: &&Node| {
             node.labels.is_empty() || volumes.iter().all(|volume| is_accessible(volume, node))
         };
+        let replicas = workload_key(&pod).map_or(0, |key| index.replicas(key).len());
         let next_pod = if pod.node_name().is_some() {
             index.replacement(&pod)
         } else {
@@ -288,13 +287,15 @@ impl HypothesisBuilder<'_> {
             || (next_pod.constraints.from_manifest && !affecting.is_empty());
         if depends_on_topology {
             let occupied: HashSet<_> = affecting.iter().filter_map(|pod| pod.node_name()).collect();
+            // Every simulated pod can have one of the equivalent nodes to itself.
+            let limit = MAX_PODS.min(replicas + MAX_NEIGHBORS);
             let mut counts: HashMap<_, usize> = HashMap::new();
             for node in observed.nodes.iter().filter(|node| node.status.is_some()) {
                 if !occupied.contains(node.meta.name.as_str()) {
                     let suitability = (accessible(&node), next_pod.allows(node), fits(&node));
                     let count = counts.entry((suitability, node_class(node))).or_default();
                     *count += 1;
-                    if *count > MAX_EQUIVALENT_NODES {
+                    if *count > limit {
                         continue;
                     }
                 }
