@@ -6,7 +6,7 @@ use tsunagu_kubectl::read;
 
 const NODES: usize = 200;
 
-/// Diagnoses a pod on a failed node whose replacement has to run next to a `cache` pod.
+/// Diagnoses a Pending pod that has to run next to a `cache` pod. The first node is down.
 fn resolution(cache_node: usize) -> Resolution {
     let mut dump = String::from("apiVersion: v1\nitems:\n");
     for index in 0..NODES {
@@ -39,13 +39,12 @@ fn resolution(cache_node: usize) -> Resolution {
     uid: c
     ownerReferences: [{{kind: ReplicaSet, name: web-5d7fd5569f, controller: true}}]
   spec:
-    nodeName: node-0
     affinity:
       podAffinity:
         requiredDuringSchedulingIgnoredDuringExecution:
         - labelSelector: {{matchLabels: {{app: cache}}}}
           topologyKey: kubernetes.io/hostname
-  status: {{phase: Running}}
+  status: {{phase: Pending}}
 kind: List
 "
     );
@@ -58,6 +57,6 @@ kind: List
 
 #[test]
 fn the_one_node_that_satisfies_pod_affinity_is_simulated() {
-    assert_eq!(resolution(NODES - 1), Resolution::Automatic);
-    assert_ne!(resolution(0), Resolution::Automatic);
+    assert_eq!(resolution(NODES - 1), Resolution::Unknown);
+    assert_eq!(resolution(0), Resolution::Never);
 }
