@@ -59,7 +59,8 @@ pub use api::resources::ResourceList;
 pub use api::rule::{Rejection, Rule};
 pub use api::scheduling::{
     Background, BackgroundPod, HostPort, NAMESPACE_NAME_LABEL, NODE_NAME_FIELD, POD_INDEX_LABEL,
-    POD_NAME_LABEL, PodAffinityTerm, PodSelector, Scheduling, SpreadConstraint, Taint, Toleration,
+    POD_NAME_LABEL, PodAffinityTerm, PodSelector, Scheduling, SelectorKey, SpreadConstraint, Taint,
+    Toleration,
 };
 pub use api::selector::{NodeSelectorTerm, Operator, Requirement, terms_for_any_label};
 pub use api::snapshot::{Snapshot, SnapshotClass, SnapshotContent, SnapshotSpec};

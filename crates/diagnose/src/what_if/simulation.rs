@@ -95,8 +95,7 @@ impl<'s> Simulation<'s> {
         let runs =
             (PLACEMENT_BUDGET / slice.pods.len().max(likely.pods.len()).max(1)).min(MAX_PLACEMENTS);
         let arbitrary = forecast
-            .with_arbitrary_placement(runs as u32)
-            .impact(&disruption)
+            .impact_with_arbitrary_placement(&disruption, runs as u32)
             .map_err(|_| inconsistent())?;
 
         let templates = likely.pods.iter().filter_map(|impact| {

@@ -2,6 +2,8 @@
 
 pub mod attach;
 pub(crate) mod disk;
+pub(crate) mod index;
+pub(crate) mod quota;
 pub(crate) mod stall;
 pub(crate) mod world;
 pub(crate) mod zones;

@@ -8,6 +8,7 @@ use crate::cluster::api::object::{DriverCall, Node, Pod, PodPhase, Workload};
 use crate::cluster::api::operation::Operation;
 use crate::cluster::api::rule::Rule;
 use crate::cluster::api::spec::{NoExecuteToleration, WorkloadKind};
+use crate::cluster::controllers::scheduler::cache::SchedulerCache;
 use crate::cluster::state::attach::{AttachedVolume, MAX_WAIT_FOR_UNMOUNT, RECONCILER_LOOP_PERIOD};
 use crate::cluster::state::world::World;
 use crate::names::NodeId;
@@ -278,16 +279,18 @@ impl World {
             }
             return;
         }
+        let fits = || self.find_node(id, &SchedulerCache::default()).is_ok();
         if let Some(since) = pod.missed_event_at
-            && self.find_node(id).is_ok()
+            && fits()
         {
             let resolution = Resolution::after(since, self.timings.scheduler_flush);
             chain.push_with_resolution(Rule::SchedulerEventMissed, ObjectRefs::pod(id), resolution);
             return;
         }
-        if !self.stalls.is_empty()
-            && self.find_node(id).is_ok()
-            && self.explain_stall(Operation::Schedule(id), None, chain)
+        let operation = Operation::Schedule(id);
+        if self.stalls.iter().any(|stall| stall.operation == operation)
+            && fits()
+            && self.explain_stall(operation, None, chain)
         {
             return;
         }

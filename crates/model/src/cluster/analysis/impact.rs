@@ -82,30 +82,41 @@ struct AffectedPod {
 }
 
 impl Forecast {
-    /// Returns the same cluster with `count` different schedulers, each of which picks pods and
-    /// feasible nodes in an arbitrary but reproducible order. This shows whether a result depends
-    /// on scoring. At least two are used.
-    #[must_use]
-    pub fn with_arbitrary_placement(&self, count: u32) -> Forecast {
-        let worlds = (0..count.max(2))
-            .zip(self.worlds.iter().cycle())
-            .map(|(seed, world)| World {
-                placement: Placement::Arbitrary(seed),
-                ..world.clone()
-            })
-            .collect();
-        Forecast { worlds }
-    }
-
     /// Simulates a disruption until the cluster is stable.
     ///
     /// # Errors
     /// Fails if a command is rejected, or if a pod to evict does not exist.
     pub fn impact(&self, disruption: &Disruption) -> Result<Impact, Rejection> {
+        let runs = self.worlds.iter().map(|world| (world, world.placement));
+        Impact::from_runs(runs, disruption)
+    }
+
+    /// Simulates a disruption with `count` different schedulers, each of which picks pods and
+    /// feasible nodes in an arbitrary but reproducible order. This shows whether a result depends
+    /// on scoring. At least two are used.
+    ///
+    /// # Errors
+    /// Fails in the same cases as [`Forecast::impact`].
+    pub fn impact_with_arbitrary_placement(
+        &self,
+        disruption: &Disruption,
+        count: u32,
+    ) -> Result<Impact, Rejection> {
+        let placements = (0..count.max(2)).map(Placement::Arbitrary);
+        Impact::from_runs(self.worlds.iter().cycle().zip(placements), disruption)
+    }
+}
+
+impl Impact {
+    /// Simulates a disruption in each cluster with its placement, and merges the results.
+    fn from_runs<'w>(
+        runs: impl Iterator<Item = (&'w World, Placement)>,
+        disruption: &Disruption,
+    ) -> Result<Impact, Rejection> {
         let mut impact = Impact::default();
         let mut pods: BTreeMap<PodKey, (PodImpact, Vec<Option<Millis>>)> = BTreeMap::new();
-        for before in &self.worlds {
-            let (end, log) = before.simulate_disruption(disruption)?;
+        for (before, placement) in runs {
+            let (end, log) = before.simulate_disruption(disruption, placement)?;
             let end = Arc::new(end);
             impact.record_run(before, &end, disruption);
             impact.record_preemption(before, &end, &log);
@@ -154,9 +165,7 @@ impl Forecast {
             .collect();
         Ok(impact)
     }
-}
 
-impl Impact {
     /// Merges the data loss, released PVs and incomplete actions of one run.
     fn record_run(&mut self, before: &World, end: &Arc<World>, disruption: &Disruption) {
         self.data_loss.extend(end.data_loss_since(before));
@@ -223,11 +232,18 @@ impl Impact {
 
 impl World {
     /// Returns the stable state after a disruption, and the events that follow its commands.
-    fn simulate_disruption(&self, disruption: &Disruption) -> Result<(World, EventLog), Rejection> {
+    fn simulate_disruption(
+        &self,
+        disruption: &Disruption,
+        placement: Placement,
+    ) -> Result<(World, EventLog), Rejection> {
         for &id in &disruption.evictions {
             self.require_pod(id)?;
         }
-        let mut world = self.clone();
+        let mut world = World {
+            placement,
+            ..self.clone()
+        };
         for command in &disruption.commands {
             world.apply(command)?;
         }

@@ -412,6 +412,12 @@ pub(crate) struct ReplicaStatus {
 }
 
 impl Claim {
+    /// Returns `true` if the PVC is Pending, Lost or Terminating.
+    pub(crate) fn needs_sync(&self) -> bool {
+        !self.removed
+            && (!self.bound || self.deletion_requested_at.is_some() || self.claim_ref_mismatch)
+    }
+
     /// Returns `true` if `spec.resources` requests more than `status.capacity`.
     #[must_use]
     pub fn needs_expansion(&self) -> bool {

@@ -4,9 +4,11 @@
 
 use super::object::TaintEffect;
 use super::resources::ResourceList;
-use super::selector::{NodeSelectorTerm, Requirement, matches_any_term};
+use super::selector::{NodeSelectorTerm, Operator, Requirement, matches_any_term};
 use super::spec::Label;
+use crate::hash::fnv_1a_all;
 use crate::names::Name;
+use alloc::collections::BTreeSet;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
@@ -37,7 +39,7 @@ pub struct Scheduling {
     /// Preferred node affinity, as weight and term.
     pub preferred_nodes: Vec<(u32, NodeSelectorTerm)>,
     /// Nodes that are known to be infeasible for a reason outside the simulation.
-    pub excluded_nodes: Vec<Name>,
+    pub excluded_nodes: BTreeSet<Name>,
     /// `spec.tolerations`
     pub tolerations: Vec<Toleration>,
     /// Required pod affinity.
@@ -88,6 +90,13 @@ impl Scheduling {
             && self.pod_anti_affinity.is_empty()
             && self.spread.is_empty()
             && self.host_ports.is_empty())
+    }
+
+    /// Returns the selectors of the pod affinity, anti-affinity and topology spread constraints.
+    pub fn selectors(&self) -> impl Iterator<Item = &PodSelector> {
+        let terms = self.pod_affinity.iter().chain(&self.pod_anti_affinity);
+        let spread = self.spread.iter().map(|constraint| &constraint.pods);
+        terms.map(|term| &term.pods).chain(spread)
     }
 
     /// Returns `true` if both pods need the same host port.
@@ -184,9 +193,60 @@ impl PodSelector {
             return false;
         };
         let by_name = |name: &Name| name.as_str() == namespace;
-        all_match(requirements, labels)
-            && (self.namespaces.iter().any(by_name)
-                || self.namespace_selector.as_deref().is_some_and(by_label))
+        (self.namespaces.iter().any(by_name)
+            || self.namespace_selector.as_deref().is_some_and(by_label))
+            && all_match(requirements, labels)
+    }
+
+    /// Returns keys of which every selected pod has at least one.
+    #[must_use]
+    pub fn keys(&self) -> Vec<SelectorKey> {
+        if self.namespace_selector.is_some() {
+            return Vec::from([SelectorKey::ANY]);
+        }
+        let mut requirements = self.labels.iter().flatten();
+        let required = requirements.find(|requirement| requirement.operator == Operator::In);
+        let mut keys = Vec::new();
+        for namespace in self.namespaces.iter().map(Name::as_str) {
+            match required {
+                Some(Requirement { key, values, .. }) => {
+                    keys.extend(
+                        values
+                            .iter()
+                            .map(|value| SelectorKey::label(namespace, key, value)),
+                    );
+                }
+                None => keys.push(SelectorKey::namespace(namespace)),
+            }
+        }
+        keys
+    }
+}
+
+/// A hash for indexing pods and selectors. If a [`PodSelector`] matches a pod, they have a key in
+/// common. The reverse does not hold.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct SelectorKey(pub(crate) u32);
+
+impl SelectorKey {
+    /// The key that every pod has.
+    const ANY: SelectorKey = SelectorKey(0);
+
+    /// Returns the keys of a pod with this namespace and these labels.
+    pub fn of_pod(namespace: &str, labels: &[Label]) -> impl Iterator<Item = SelectorKey> {
+        let of_label = move |label: &Label| SelectorKey::label(namespace, &label.key, &label.value);
+        [SelectorKey::ANY, SelectorKey::namespace(namespace)]
+            .into_iter()
+            .chain(labels.iter().map(of_label))
+    }
+
+    /// Returns the key that every pod in a namespace has.
+    fn namespace(namespace: &str) -> SelectorKey {
+        SelectorKey(fnv_1a_all([namespace]))
+    }
+
+    fn label(namespace: &str, key: &str, value: &str) -> SelectorKey {
+        SelectorKey(fnv_1a_all([namespace, key, value]))
     }
 }
 

@@ -26,7 +26,8 @@ use alloc::vec::Vec;
 
 impl World {
     pub(crate) fn enqueue_kubelets(&self, queue: &mut WorkQueue) {
-        for (id, node) in self.nodes() {
+        for &id in &queue.watch.nodes {
+            let node = &self.nodes[id.index()];
             let action = ControllerAction::ResumeHeartbeat(id);
             queue.add(self.heartbeat_resumes_at(id), action);
             let action = ControllerAction::ReportVolumesInUse(id);
@@ -267,6 +268,7 @@ impl World {
         }
 
         let now = self.now;
+        self.release_quota(id);
         let pod = &mut self.pods[id.index()];
         pod.process_running = false;
         // The volumes stay mounted, and the unmount is timed from now.

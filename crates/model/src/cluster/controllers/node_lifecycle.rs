@@ -18,7 +18,7 @@ const NODE_EVICTION_PERIOD: Millis = Millis(100);
 
 impl World {
     pub(crate) fn enqueue_node_lifecycle(&self, queue: &mut WorkQueue) {
-        for (id, _) in self.nodes() {
+        for &id in &queue.watch.nodes {
             let action = ControllerAction::MarkNodeUnreachable(id);
             queue.add(self.unreachable_at(id), action);
             queue.add(self.taint_at(id), ControllerAction::TaintNode(id));
@@ -55,10 +55,10 @@ impl World {
 
         // Nodes are tainted in FIFO order.
         let is_ahead = |(other, other_node): (NodeId, &Node)| {
-            other_node.spec.zone == node.spec.zone
-                && other_node
-                    .taint_queued_at
-                    .is_some_and(|time| (time, other) < (queued_at, id))
+            other_node
+                .taint_queued_at
+                .is_some_and(|time| (time, other) < (queued_at, id))
+                && other_node.spec.zone == node.spec.zone
         };
         if self.nodes().any(is_ahead) {
             return None;

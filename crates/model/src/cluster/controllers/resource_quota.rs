@@ -10,6 +10,7 @@
 
 use crate::cluster::api::quota::ResourceQuota;
 use crate::cluster::api::spec::{ClaimSpec, PodSpec};
+use crate::cluster::state::quota::TrackedQuota;
 use crate::cluster::state::world::World;
 use alloc::vec::Vec;
 
@@ -34,24 +35,28 @@ impl World {
         let new_claims: Vec<ClaimSpec> = new_claims.iter().map(with_default_class).collect();
         self.quotas
             .iter()
-            .filter(|quota| quota.namespace == pod.namespace)
+            .filter(|quota| quota.spec.namespace == pod.namespace)
             .find(|quota| self.is_rejected_by(quota, pod, &new_claims))
+            .map(|quota| &quota.spec)
     }
 
     /// Returns `true` if the new objects would exceed the quota, or if the pod omits a request or
     /// limit that the quota constrains.
-    fn is_rejected_by(&self, quota: &ResourceQuota, pod: &PodSpec, claims: &[ClaimSpec]) -> bool {
-        let existing_pods = self.pods.iter().filter(|pod| !pod.is_finished_or_removed());
-        let existing_claims = self.claims.iter().filter(|claim| !claim.removed);
-        let mut used = quota.usage(
-            existing_pods.map(|pod| &*pod.spec),
-            existing_claims.map(|claim| &claim.spec),
-        );
-        used.add(&quota.background);
+    fn is_rejected_by(&self, tracked: &TrackedQuota, pod: &PodSpec, claims: &[ClaimSpec]) -> bool {
+        let quota = &tracked.spec;
+        let mut used = quota.background.clone();
+        // A pod alone requests none of the resources that PVCs use.
+        if !claims.is_empty() {
+            let existing = self.claims.iter().filter(|claim| !claim.removed);
+            used.add(&quota.usage([], existing.map(|claim| &claim.spec)));
+        }
 
         let requested = quota.usage([pod], claims);
-        quota.hard.iter().any(|(name, hard)| {
-            requested.amount(name) > hard.saturating_sub(used.amount(name))
+        let mut limits = quota.hard.iter().zip(&tracked.used_by_pods);
+        limits.any(|((name, hard), used_by_pods)| {
+            let free =
+                u128::from(hard.saturating_sub(used.amount(name))).saturating_sub(*used_by_pods);
+            u128::from(requested.amount(name)) > free
                 || (quota.covers(pod) && pod.quota_usage.unspecified.contains(&name))
         })
     }

@@ -11,6 +11,7 @@
 //! anything changes; CSIStorageCapacity; the 600 s timeout after which a pod whose volumes are not
 //! provisioned is requeued.
 
+pub(crate) mod cache;
 pub(crate) mod node_fit;
 pub(crate) mod node_volume_limits;
 pub(crate) mod topology;
@@ -33,23 +34,28 @@ use crate::hash::fnv_1a;
 use crate::names::NodeId;
 use crate::time::Millis;
 use alloc::vec::Vec;
+use cache::{Rejections, SchedulerCache};
 use core::cell::OnceCell;
 use core::cmp::Reverse;
-use node_fit::NodeRank;
+use node_fit::{NodeRank, scored_amounts};
+use node_volume_limits::VolumeKey;
 use topology::Topology;
 use volume_restrictions::VolumeRestrictions;
 use volume_zone::{VolumeLookup, VolumeZones};
 
 /// A pod's requirements, computed once for all nodes.
 struct PreFilterState<'w> {
+    id: PodId,
     pod: &'w Pod,
+    cache: &'w SchedulerCache,
+    volumes: Vec<VolumeKey>,
     /// The PVs of the pod's bound PVCs.
     bound: Vec<VolumeId>,
     /// The unbound PVCs, smallest first.
     unbound: Vec<UnboundClaim<'w>>,
     rwop: VolumeRestrictions<'w>,
     zones: VolumeZones<'w>,
-    /// Computed only once a node has passed the cheaper filters, because it scans every pod.
+    /// Computed only once a node has passed the cheaper filters.
     topology: OnceCell<Topology<'w>>,
 }
 
@@ -60,6 +66,17 @@ struct UnboundClaim<'w> {
     id: ClaimId,
     /// The PVs that the PVC could bind to on some node.
     candidates: Vec<VolumeId>,
+}
+
+/// The result of a scheduling attempt.
+enum Attempt {
+    Fits(NodeId, VolumeBindings),
+    Fails {
+        /// The number of nodes that each reason excludes.
+        reasons: Vec<(Rule, u32)>,
+        /// A node on which the pod would fit without some other pods, and those pods.
+        preemption: Option<(NodeId, Vec<PodId>)>,
+    },
 }
 
 /// The progress of PreBind for a pod whose node has been selected.
@@ -81,7 +98,7 @@ impl World {
     /// Adds the pending pods in order of descending priority.
     pub(crate) fn enqueue_scheduler(&self, queue: &mut WorkQueue) {
         let mut pending = Vec::new();
-        for &id in &self.live_pods {
+        for &id in &queue.watch.unscheduled_pods {
             if let Some(due_at) = self.schedule_at(id) {
                 let priority = self.pods[id.index()].spec.priority;
                 let order = (Reverse(priority), self.queue_order_hash(id));
@@ -126,7 +143,7 @@ impl World {
     }
 
     /// Makes one scheduling attempt, or finishes binding a pod whose node is already selected.
-    pub(crate) fn schedule(&mut self, id: PodId, log: &mut EventLog) {
+    pub(crate) fn schedule(&mut self, id: PodId, cache: &mut SchedulerCache, log: &mut EventLog) {
         if let Some(node) = self.pods[id.index()].selected_node {
             match self.pre_bind_status(&self.pods[id.index()]) {
                 PreBindStatus::Ready => self.bind_pod(id, node, log),
@@ -142,13 +159,16 @@ impl World {
             return;
         }
 
-        let result = self.find_node(id);
+        let attempt = self.attempt(id, cache);
         let pod = &mut self.pods[id.index()];
         pod.last_attempt_generation = self.generation;
         pod.missed_event_at = None;
-        match result {
-            Ok((node, bindings)) => self.reserve_node(id, node, bindings, log),
-            Err(reasons) => {
+        match attempt {
+            Attempt::Fits(node, bindings) => self.reserve_node(id, node, bindings, log),
+            Attempt::Fails {
+                reasons,
+                preemption,
+            } => {
                 let pod = &mut self.pods[id.index()];
                 if pod.unschedulable != reasons {
                     pod.unschedulable = reasons;
@@ -163,7 +183,9 @@ impl World {
                         .with_count(count as usize);
                     self.record_event(log, Actor::Scheduler, EventKind::Unschedulable, refs);
                 }
-                self.preempt(id, log);
+                if let Some((node, victims)) = preemption {
+                    self.preempt(id, node, victims, log);
+                }
             }
         }
     }
@@ -192,40 +214,95 @@ impl World {
         }
     }
 
+    /// Looks for a node, and then for pods to preempt, among the nodes that may have changed since
+    /// the pod's last attempt.
+    fn attempt(&self, id: PodId, cache: &mut SchedulerCache) -> Attempt {
+        let mut retry = cache.take_retry(id);
+        let mut preemption = None;
+        if retry.changed.as_ref().is_none_or(|nodes| !nodes.is_empty()) {
+            let nodes = retry
+                .changed
+                .as_deref()
+                .unwrap_or(cache.existing_nodes(self));
+            let state = match self.pre_filter(id, cache) {
+                Ok(state) => state,
+                Err(rule) => {
+                    let reasons = Vec::from([(rule, cache.existing_nodes(self).len() as u32)]);
+                    return Attempt::Fails {
+                        reasons,
+                        preemption,
+                    };
+                }
+            };
+            if let Some((node, bindings)) = self.best_node(&state, nodes, &mut retry.rejections) {
+                return Attempt::Fits(node, bindings);
+            }
+            preemption = self.select_victims(&state, nodes, &retry.rejections);
+        }
+        let reasons = retry.rejections.counts.clone();
+        if preemption.is_none() && !self.pods[id.index()].spec.one_per_node {
+            cache.record_failure(id, retry.rejections);
+        }
+        Attempt::Fails {
+            reasons,
+            preemption,
+        }
+    }
+
     /// Returns the best feasible node, or the number of nodes that each reason excludes.
     pub(crate) fn find_node(
         &self,
         id: PodId,
-    ) -> Result<(NodeId, VolumeBindings), Vec<(Rule, u32)>> {
-        let existing_nodes = || self.nodes().filter(|(_, node)| node.removed_at.is_none());
+        cache: &SchedulerCache,
+    ) -> Result<NodeId, Vec<(Rule, u32)>> {
+        let nodes = cache.existing_nodes(self);
         let state = self
-            .pre_filter(id)
-            .map_err(|rule| Vec::from([(rule, existing_nodes().count() as u32)]))?;
+            .pre_filter(id, cache)
+            .map_err(|rule| Vec::from([(rule, nodes.len() as u32)]))?;
+        let mut rejections = Rejections::default();
+        let best = self.best_node(&state, nodes, &mut rejections);
+        best.map(|(node, _)| node).ok_or(rejections.counts)
+    }
+
+    /// Returns the best of `nodes` that is feasible. If there is none, `rejections` says why.
+    fn best_node<'w>(
+        &'w self,
+        state: &PreFilterState<'w>,
+        nodes: &[NodeId],
+        rejections: &mut Rejections,
+    ) -> Option<(NodeId, VolumeBindings)> {
         let mut best: Option<(NodeRank, NodeId, VolumeBindings)> = None;
-        let mut reasons: Vec<(Rule, u32)> = Vec::new();
-        for (node, _) in existing_nodes() {
-            match self.filter_node(&state, node, &[]) {
-                Ok(bindings) => {
-                    let rank = self.rank(id, node);
-                    let is_better = best.as_ref().is_none_or(|(best_rank, ..)| {
-                        rank < *best_rank || (self.reverse_tie_break && rank == *best_rank)
-                    });
-                    if is_better {
-                        best = Some((rank, node, bindings));
-                    }
-                }
-                Err(rule) => match reasons.binary_search_by_key(&rule, |&(rule, _)| rule) {
-                    Ok(index) => reasons[index].1 += 1,
-                    Err(index) => reasons.insert(index, (rule, 1)),
-                },
+        let requests = scored_amounts(&state.pod.spec.scheduling.requests);
+        let mut nodes = nodes.to_vec();
+        if self.reverse_tie_break {
+            nodes.reverse();
+        }
+        for node in nodes {
+            let rank = || self.rank(state.id, requests, node, state.cache.node_info(self, node));
+            // Ranking is cheaper than filtering.
+            if best.as_ref().is_some_and(|(best, ..)| rank() >= *best) {
+                continue;
+            }
+            let result = self
+                .filter_resources(state, node, &[])
+                .and_then(|bindings| match rejections.get(node) {
+                    Some(rule) if is_topology_rule(rule) => Err(rule),
+                    _ => self.filter_topology(state, node, &[]).map(|()| bindings),
+                });
+            match result {
+                Ok(bindings) => best = Some((rank(), node, bindings)),
+                Err(rule) => rejections.set(node, rule),
             }
         }
         best.map(|(_, node, bindings)| (node, bindings))
-            .ok_or(reasons)
     }
 
     /// Runs the checks that do not depend on a node (PreFilter).
-    fn pre_filter(&self, id: PodId) -> Result<PreFilterState<'_>, Rule> {
+    fn pre_filter<'w>(
+        &'w self,
+        id: PodId,
+        cache: &'w SchedulerCache,
+    ) -> Result<PreFilterState<'w>, Rule> {
         let pod = &self.pods[id.index()];
         let rwop = self.volume_restrictions(pod)?;
         let mut bound = Vec::new();
@@ -257,7 +334,10 @@ impl World {
         }
 
         Ok(PreFilterState {
+            id,
             pod,
+            cache,
+            volumes: self.volume_keys(pod)?,
             bound,
             unbound,
             rwop,
@@ -267,33 +347,58 @@ impl World {
     }
 
     /// Checks whether the pod fits on a node (Filter), ignoring the pods in `excluded`.
-    fn filter_node<'w>(
-        &'w self,
-        state: &PreFilterState<'w>,
+    fn fits<'w>(&'w self, state: &PreFilterState<'w>, id: NodeId, excluded: &[PodId]) -> bool {
+        self.filter_resources(state, id, excluded).is_ok()
+            && self.filter_topology(state, id, excluded).is_ok()
+    }
+
+    /// Runs the filters for the node itself, its capacity and the pod's volumes, ignoring the pods
+    /// in `excluded`.
+    fn filter_resources(
+        &self,
+        state: &PreFilterState,
         id: NodeId,
         excluded: &[PodId],
     ) -> Result<VolumeBindings, Rule> {
-        let pod = state.pod;
         let node = &self.nodes[id.index()];
-        self.filter_node_local(&pod.spec, node, excluded)?;
+        let info = match excluded {
+            [] => state.cache.node_info(self, id),
+            _ => &self.node_info(id, excluded),
+        };
+        self.filter_node_local(&state.pod.spec, node, info, excluded)?;
         let mut rwop = state.rwop.clone();
         for victim in excluded {
             rwop = rwop.without_pod(&self.pods[victim.index()]);
         }
         rwop.check()?;
-        if !node.spec.limits.is_empty() {
-            self.check_volume_limits(pod, id, excluded)?;
+        if !state.volumes.is_empty() && !node.spec.limits.is_empty() {
+            let volumes = match excluded {
+                [] => state.cache.node_volumes(self, id),
+                _ => &self.node_volumes(id, excluded, state.cache),
+            };
+            volumes.check(&state.volumes, &node.spec.limits)?;
         }
 
         let bindings = self.find_pod_volumes(state, id)?;
         state.zones.check(&node.labels)?;
-        match excluded {
-            [] => state
-                .topology
-                .get_or_init(|| self.topology(&pod.spec, &[]))
-                .filter(node)?,
-            _ => self.topology(&pod.spec, excluded).filter(node)?,
-        }
+        Ok(bindings)
+    }
+
+    /// Runs the filters that depend on where other pods run, ignoring the pods in `excluded`.
+    fn filter_topology<'w>(
+        &'w self,
+        state: &PreFilterState<'w>,
+        id: NodeId,
+        excluded: &[PodId],
+    ) -> Result<(), Rule> {
+        let pod = state.pod;
+        let node = &self.nodes[id.index()];
+        let topology = if self.constrains(excluded, pod) {
+            &self.topology(&pod.spec, excluded)
+        } else {
+            state.topology.get_or_init(|| self.topology(&pod.spec, &[]))
+        };
+        topology.filter(node)?;
 
         let mut others = self.pods_on(node, excluded);
         let owner = pod.owner.map(|owner| owner.workload);
@@ -302,7 +407,13 @@ impl World {
         {
             return Err(Rule::PodAntiAffinity);
         }
-        Ok(bindings)
+        Ok(())
+    }
+
+    fn constrains(&self, others: &[PodId], pod: &Pod) -> bool {
+        others
+            .iter()
+            .any(|other| pod.is_constrained_by(&self.pods[other.index()]))
     }
 
     /// Returns the PVs that an unbound PVC could bind to on some node. They must have its
@@ -407,12 +518,8 @@ impl World {
         self.bump_generation();
     }
 
-    /// Finds a node on which the pod would fit without some lower-priority pods, and terminates
-    /// them. As many as possible are spared, starting with the highest priority.
-    fn preempt(&mut self, id: PodId, log: &mut EventLog) {
-        let Some((node, victims)) = self.select_victims(id) else {
-            return;
-        };
+    /// Terminates the pods that have to make room for a pod on a node.
+    fn preempt(&mut self, id: PodId, node: NodeId, victims: Vec<PodId>, log: &mut EventLog) {
         for victim in victims {
             if self.pods[victim.index()].is_active() {
                 let refs = ObjectRefs::pod(victim)
@@ -424,26 +531,43 @@ impl World {
         }
     }
 
-    /// Returns the node that needs the fewest preemptions to fit the pod, and the pods to preempt.
-    fn select_victims(&self, id: PodId) -> Option<(NodeId, Vec<PodId>)> {
-        let state = self.pre_filter(id).ok()?;
+    /// Returns the one of `nodes` that needs the fewest preemptions to fit the pod, and the
+    /// lower-priority pods to preempt. As many as possible are spared, starting with the highest
+    /// priority.
+    fn select_victims<'w>(
+        &'w self,
+        state: &PreFilterState<'w>,
+        nodes: &[NodeId],
+        rejections: &Rejections,
+    ) -> Option<(NodeId, Vec<PodId>)> {
         if state.pod.spec.scheduling.never_preempts {
             return None;
         }
         let mut best: Option<(NodeId, Vec<PodId>)> = None;
-        for (node, node_object) in self.nodes().filter(|(_, node)| node.removed_at.is_none()) {
+        for &node in nodes {
+            let rejection = rejections.get(node);
+            let lowest = state.cache.node_info(self, node).lowest_priority;
+            if lowest >= state.pod.spec.priority || rejection.is_some_and(is_unresolvable) {
+                continue;
+            }
             let has_lower_priority = |pod: &&PodId| {
                 let other = &self.pods[pod.index()];
                 !other.is_finished_or_removed() && other.spec.priority < state.pod.spec.priority
             };
             // Sort by descending priority.
             let mut victims: Vec<PodId> = Vec::new();
-            for &pod in node_object.pods.iter().filter(has_lower_priority) {
+            for &pod in self.nodes[node.index()]
+                .pods
+                .iter()
+                .filter(has_lower_priority)
+            {
                 let priority = |pod: PodId| self.pods[pod.index()].spec.priority;
                 let index = victims.partition_point(|&other| priority(other) >= priority(pod));
                 victims.insert(index, pod);
             }
-            if victims.is_empty() || self.filter_node(&state, node, &victims).is_err() {
+            let is_futile =
+                rejection.is_some_and(is_topology_rule) && !self.constrains(&victims, state.pod);
+            if is_futile || !self.fits(state, node, &victims) {
                 continue;
             }
 
@@ -454,7 +578,7 @@ impl World {
                     .copied()
                     .filter(|&other| other != pod)
                     .collect();
-                if self.filter_node(&state, node, &reduced).is_ok() {
+                if self.fits(state, node, &reduced) {
                     victims = reduced;
                 }
             }
@@ -468,6 +592,27 @@ impl World {
         }
         best
     }
+}
+
+/// Returns `true` for the rules of [`World::filter_topology`].
+fn is_topology_rule(rule: Rule) -> bool {
+    matches!(
+        rule,
+        Rule::TopologySpread | Rule::PodAffinity | Rule::PodAntiAffinity
+    )
+}
+
+/// Returns `true` if removing pods from a node does not change that this rule rejects it
+/// (`UnschedulableAndUnresolvable`).
+fn is_unresolvable(rule: Rule) -> bool {
+    matches!(
+        rule,
+        Rule::NodeUnavailable
+            | Rule::NodeAffinityMismatch
+            | Rule::VolumeNodeAffinityConflict
+            | Rule::NoVolumeToBind
+            | Rule::VolumeZoneConflict
+    )
 }
 
 /// Returns `true` if the node has one of the allowed labels, which all share one key. An empty list

@@ -1,5 +1,6 @@
 //! Collects the actions that controllers have scheduled.
 
+use super::watch::Watch;
 use crate::cluster::api::command::ControllerAction;
 use crate::cluster::state::world::World;
 use crate::time::Millis;
@@ -8,6 +9,8 @@ use alloc::vec::Vec;
 /// The upcoming actions of a controller.
 pub(crate) struct WorkQueue<'w> {
     pub(crate) world: &'w World,
+    /// The objects that the controller has to look at.
+    pub(crate) watch: &'w Watch,
     /// The actions that are due now, in a fixed order of controllers and objects.
     pub(crate) due: Vec<ControllerAction>,
     /// The earliest time at which another action becomes due.

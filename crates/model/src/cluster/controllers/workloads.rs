@@ -43,7 +43,7 @@ enum SyncStep {
 
 impl World {
     pub(crate) fn enqueue_workloads(&self, queue: &mut WorkQueue) {
-        for (id, _) in self.workloads() {
+        for &id in &queue.watch.workloads {
             let action = ControllerAction::SyncWorkload(id);
             queue.add(self.workload_sync_at(id), action);
         }
@@ -494,7 +494,7 @@ impl World {
             .node_name
             .as_ref()
             .and_then(|name| self.node_named(name));
-        self.pods.push(Pod {
+        self.push_pod(Pod {
             spec,
             name,
             owner,
@@ -516,7 +516,6 @@ impl World {
             missed_event_at: None,
             last_attempt_generation: 0,
         });
-        self.live_pods.push(id);
 
         let workload = owner.map(|owner| owner.workload);
         let refs = ObjectRefs {
@@ -549,6 +548,7 @@ impl World {
 
     /// Removes a Pod object. Its process may keep running.
     pub(crate) fn remove_pod(&mut self, id: PodId, actor: Actor, log: &mut EventLog) {
+        self.release_quota(id);
         let pod = &mut self.pods[id.index()];
         let node = pod.node_id().or(pod.selected_node.take());
         if !pod.removed {

@@ -228,7 +228,7 @@ impl World {
             World::validate_claim(claim)?;
         }
         let id = WorkloadId(self.workloads.len() as u32);
-        self.workloads.push(Workload {
+        self.push_workload(Workload {
             spec: spec.clone(),
             template: Arc::new(template.clone()),
             revision: 0,
@@ -271,6 +271,7 @@ impl World {
             workload.switch_to(revision, template);
         }
         workload.spec = spec.clone();
+        self.index_workload(id);
         let refs = ObjectRefs::workload(id);
         self.record_event(log, Actor::User, EventKind::TemplateChanged, refs);
         Ok(())
@@ -287,6 +288,7 @@ impl World {
         };
         let template = workload.template_of(revision).clone();
         self.workloads[id.index()].switch_to(revision, template);
+        self.index_workload(id);
         let refs = ObjectRefs::workload(id);
         self.record_event(log, Actor::User, EventKind::TemplateRestored, refs);
         Ok(())
@@ -467,7 +469,7 @@ impl World {
 
     fn delete_quota(&mut self, namespace: &Name, name: &Name, log: &mut EventLog) {
         self.quotas
-            .retain(|quota| quota.namespace != *namespace || quota.name != *name);
+            .retain(|quota| quota.spec.namespace != *namespace || quota.spec.name != *name);
         let refs = ObjectRefs::default().with_name(name);
         self.record_event(log, Actor::User, EventKind::QuotaDeleted, refs);
     }
@@ -526,18 +528,22 @@ impl World {
                 self.discard_page_cache(id, log);
                 self.halt_machine(id);
                 let old = &self.nodes[id.index()];
-                self.nodes[id.index()] = Node {
+                let node = Node {
                     machine_generation: old.machine_generation + 1,
                     pods: old.pods.clone(),
                     connected_since: self.now,
                     ..Node::new(spec.clone())
                 };
+                self.put_node(id, node);
                 self.resync_pod_statuses(id);
             }
-            None => self.nodes.push(Node {
-                connected_since: self.now,
-                ..Node::new(spec.clone())
-            }),
+            None => self.put_node(
+                id,
+                Node {
+                    connected_since: self.now,
+                    ..Node::new(spec.clone())
+                },
+            ),
         }
 
         self.controller.add_node(id);

@@ -4,6 +4,7 @@ use crate::Model;
 use crate::cluster::api::command::{Actor, Command, ControllerAction};
 use crate::cluster::api::event::{Event, EventKind, ObjectRefs};
 use crate::cluster::api::rule::Rejection;
+use crate::cluster::controllers::watch::Watch;
 use crate::cluster::controllers::work_queue::WorkQueue;
 use crate::cluster::state::world::{EventLog, World};
 use crate::time::Millis;
@@ -46,9 +47,10 @@ impl World {
         world
     }
 
-    fn work_queue(&self, enqueue: Enqueue) -> WorkQueue<'_> {
+    fn work_queue<'w>(&'w self, enqueue: Enqueue, watch: &'w Watch) -> WorkQueue<'w> {
         let mut queue = WorkQueue {
             world: self,
+            watch,
             idle: self.is_control_plane_idle(),
             due: Vec::new(),
             next_wakeup: None,
@@ -60,9 +62,13 @@ impl World {
     /// Returns all controller actions that are due now, in a fixed order.
     #[must_use]
     pub fn due_actions(&self) -> Vec<ControllerAction> {
+        self.watched_actions(&Watch::new(self, &[]))
+    }
+
+    pub(crate) fn watched_actions(&self, watch: &Watch) -> Vec<ControllerAction> {
         CONTROLLERS
             .iter()
-            .flat_map(|&enqueue| self.work_queue(enqueue).due)
+            .flat_map(|&enqueue| self.work_queue(enqueue, watch).due)
             .collect()
     }
 
@@ -70,25 +76,37 @@ impl World {
     /// will.
     #[must_use]
     pub fn next_wakeup(&self) -> Option<Millis> {
+        self.watched_wakeup(&Watch::new(self, &[]))
+    }
+
+    pub(crate) fn watched_wakeup(&self, watch: &Watch) -> Option<Millis> {
         CONTROLLERS
             .iter()
-            .filter_map(|&enqueue| self.work_queue(enqueue).next_wakeup)
+            .filter_map(|&enqueue| self.work_queue(enqueue, watch).next_wakeup)
             .min()
     }
 
     /// Runs the controllers and advances time until `end`, or until the cluster is stable.
     pub(crate) fn run(&mut self, end: Millis, log: &mut EventLog) {
+        self.run_watched(end, &mut Watch::new(self, log), log);
+    }
+
+    /// Like [`World::run`], with a watch from earlier calls. Every change since then must be in
+    /// `log`.
+    pub(crate) fn run_watched(&mut self, end: Millis, watch: &mut Watch, log: &mut EventLog) {
+        watch.update(self, log);
         loop {
             let mut wakeup = None;
             for _ in 0..MAX_ROUNDS {
                 wakeup = None;
                 let mut is_stable = true;
+                watch.prune(self);
                 for enqueue in CONTROLLERS {
-                    let queue = self.work_queue(enqueue);
+                    let queue = self.work_queue(enqueue, watch);
                     wakeup = wakeup.into_iter().chain(queue.next_wakeup).min();
                     for action in queue.due {
                         // An earlier action in this round may have made this one obsolete.
-                        if self.run_action(action, log) {
+                        if self.run_action(action, watch, log) {
                             is_stable = false;
                         }
                     }
@@ -133,7 +151,12 @@ impl World {
     }
 
     /// Runs an action if it is still due. Returns whether it ran.
-    fn run_action(&mut self, action: ControllerAction, log: &mut EventLog) -> bool {
+    pub(crate) fn run_action(
+        &mut self,
+        action: ControllerAction,
+        watch: &mut Watch,
+        log: &mut EventLog,
+    ) -> bool {
         if self.is_control_plane_idle() && action.is_control_plane() {
             return false;
         }
@@ -152,7 +175,7 @@ impl World {
             ControllerAction::NodeExpand(id) => self.node_expand(id, log),
             ControllerAction::SyncSnapshot(id) => self.sync_snapshot(id, log),
             ControllerAction::Reclaim(id) => self.reclaim(id, log),
-            ControllerAction::Schedule(id) => self.schedule(id, log),
+            ControllerAction::Schedule(id) => self.schedule(id, &mut watch.scheduler, log),
             ControllerAction::ReconcileAttachments => self.reconcile_attachments(log),
             ControllerAction::CompleteCall(call) => self.complete_call(&call, log),
             ControllerAction::ResumeHeartbeat(id) => self.resume_heartbeat(id, log),
@@ -168,6 +191,11 @@ impl World {
             ControllerAction::GarbageCollectPod(id) => self.garbage_collect_pod(id, log),
             ControllerAction::AcquireLeadership => self.acquire_leadership(log),
         }
+        // The kubelet of a deleted node changes its pods without any event.
+        if let ControllerAction::ResumeHeartbeat(_) = action {
+            *watch = Watch::new(self, log);
+        }
+        watch.update(self, log);
         true
     }
 
@@ -188,7 +216,7 @@ impl World {
                 EventKind::TimePassed
             }
             Command::RunController(action) => {
-                self.run_action(action, log);
+                self.run_action(action, &mut Watch::new(self, log), log);
                 EventKind::NothingToDo
             }
             _ => return self.handle_command(command, log),

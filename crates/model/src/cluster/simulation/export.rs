@@ -60,7 +60,7 @@ impl World {
             snapshots: snapshots
                 .map(|(_, snapshot)| observe_snapshot(snapshot, &volume_ids))
                 .collect(),
-            quotas: self.quotas.clone(),
+            quotas: self.quotas.iter().map(|quota| quota.spec.clone()).collect(),
             timing_case: self.timing_case,
             timings: self.timings.clone(),
             disable_force_detach: self.controller.is_force_detach_disabled(),

@@ -12,7 +12,9 @@ use crate::cluster::api::observed::{
     SnapshotProblem, Volume, Workload,
 };
 use crate::cluster::api::spec::{ClaimRef, WorkloadKind};
+use crate::cluster::controllers::scheduler::cache::SchedulerCache;
 use crate::cluster::sorted_set::insert_sorted;
+use crate::cluster::state::quota::TrackedQuota;
 use crate::cluster::state::world::{EventLog, InFlightCall, World};
 use crate::names::{Name, NodeId};
 use crate::time::Millis;
@@ -77,7 +79,7 @@ impl World {
             classes: observed.classes,
             snapshot_classes: observed.snapshot_classes,
             snapshots: observed.snapshots,
-            quotas: observed.quotas,
+            quotas: observed.quotas.into_iter().map(TrackedQuota::new).collect(),
             leader_since: observed.leader_since,
             next_leader_at: (observed.leader_since > observed.now).then_some(observed.leader_since),
             api_outage_since: observed.api_outage_since,
@@ -102,7 +104,7 @@ impl World {
             let driver = world.driver_named(&volume.spec.driver);
             let referrer = ("pv", &volume.spec.name);
             require_reference(driver, referrer, "csidriver", &volume.spec.driver)?;
-            world.volumes.push(object::Volume::new(volume.spec.clone()));
+            world.push_volume(object::Volume::new(volume.spec.clone()));
         }
 
         for claim in &observed.claims {
@@ -145,7 +147,7 @@ impl World {
             self.api_outage_since
                 .is_none_or(|outage_start| since < outage_start)
         });
-        self.nodes.push(object::Node {
+        let node = object::Node {
             removed_at: observed.removed_at,
             powered,
             connected: !(partitioned && powered && observed.heartbeat_resumes_at.is_none()),
@@ -163,7 +165,8 @@ impl World {
             cordoned: observed.cordoned,
             out_of_service: observed.out_of_service.filter(|_| exists),
             ..object::Node::new(observed.spec.clone())
-        });
+        };
+        self.put_node(id, node);
         if exists {
             self.controller.set_node_ready(id, observed.ready);
             self.controller
@@ -210,7 +213,7 @@ impl World {
             deletion_requested_at: observed.deletion_requested_at,
             ..self.new_claim(spec.clone())
         };
-        self.claims.push(claim);
+        self.push_claim(claim);
         Ok(())
     }
 
@@ -234,7 +237,7 @@ impl World {
         // Only the PV's name is known, so it also fills in for the driver and the `claimRef`.
         let unknown = || name.clone();
         let spec = Volume::bound(name.clone(), unknown(), unknown(), unknown()).spec;
-        self.volumes.push(object::Volume {
+        self.push_volume(object::Volume {
             phase: VolumePhase::Deleted,
             ..object::Volume::new(spec)
         });
@@ -249,7 +252,7 @@ impl World {
             removed: true,
             ..self.new_claim(spec)
         };
-        self.claims.push(claim);
+        self.push_claim(claim);
         id
     }
 
@@ -277,7 +280,7 @@ impl World {
     }
 
     fn restore_workload(&mut self, observed: &Workload) {
-        self.workloads.push(object::Workload {
+        self.push_workload(object::Workload {
             missed_deletion: None,
             spec: observed.spec.clone(),
             template: Arc::new(observed.spec.template.clone()),
@@ -329,7 +332,7 @@ impl World {
         let stopped_at = observed
             .deletion_requested_at
             .filter(|_| observed.phase == PodPhase::Stopped && powered);
-        self.pods.push(object::Pod {
+        self.push_pod(object::Pod {
             spec: Arc::new(spec.clone()),
             name: spec.name.clone(),
             owner,
@@ -355,7 +358,6 @@ impl World {
             missed_event_at: observed.missed_event_at,
             last_attempt_generation: 0,
         });
-        self.live_pods.push(id);
         if let Some(owner) = owner.filter(|_| !observed.removed) {
             self.add_to_workload(owner.workload, id, owner.ordinal);
         }
@@ -476,8 +478,8 @@ impl World {
             }
         } else {
             in_use = self.volumes_in_use(id);
-            for attachment in &self.attachments {
-                if attachment.node == id && observed.unreachable_since.is_some() {
+            if observed.unreachable_since.is_some() {
+                for attachment in self.attachments.iter().filter(|other| other.node == id) {
                     insert_sorted(&mut in_use, attachment.volume);
                 }
             }
@@ -595,14 +597,15 @@ impl World {
             }
         }
 
+        let mut cache = SchedulerCache::default();
         for id in self.live_pods.clone() {
-            self.restore_pending_pod(id);
+            self.restore_pending_pod(id, &mut cache);
         }
         self.request_reconcile();
     }
 
     /// Restores a waiting pod's Multi-Attach report, selected node or scheduling failure.
-    fn restore_pending_pod(&mut self, id: PodId) {
+    fn restore_pending_pod(&mut self, id: PodId, cache: &mut SchedulerCache) {
         let pod = &self.pods[id.index()];
         if let Some(node) = pod.node_id() {
             if pod.multi_attach_events > 0 {
@@ -620,20 +623,21 @@ impl World {
             .filter(|claim| !claim.bound)
             .find_map(|claim| claim.selected_node);
         let is_deleted = |node: &NodeId| self.nodes[node.index()].removed_at.is_some();
-        match self.find_node(id) {
+        match self.find_node(id, cache) {
             // The scheduler is waiting for the pod's volumes to be provisioned on that node.
-            Ok((node, _)) if selected == Some(node) => self.restore_selected_node(id, node),
+            Ok(node) if selected == Some(node) => self.restore_selected_node(id, node, cache),
             Err(_) if let Some(node) = selected.filter(is_deleted) => {
-                self.restore_selected_node(id, node);
+                self.restore_selected_node(id, node, cache);
             }
             Err(reasons) => self.pods[id.index()].unschedulable = reasons,
             Ok(_) => {}
         }
     }
 
-    fn restore_selected_node(&mut self, id: PodId, node: NodeId) {
+    fn restore_selected_node(&mut self, id: PodId, node: NodeId, cache: &mut SchedulerCache) {
         self.pods[id.index()].selected_node = Some(node);
         self.nodes[node.index()].pods.push(id);
+        *cache = SchedulerCache::default();
     }
 }
 

@@ -7,7 +7,7 @@ use crate::cluster::api::spec::{ClaimSpec, CsiDriver, NodeSpec, StorageClass, Vo
 use crate::cluster::api::timings::Timings;
 use crate::cluster::sorted_set::insert_sorted;
 use crate::cluster::state::world::{EventLog, World};
-use crate::names::Name;
+use crate::names::{Name, NodeId};
 use crate::time::TimingCase;
 use alloc::vec::Vec;
 
@@ -87,10 +87,12 @@ impl World {
             world.check_driver(&class.driver)?;
         }
 
-        world.nodes.extend(initial.nodes.into_iter().map(Node::new));
+        for (id, spec) in (0..).map(NodeId).zip(initial.nodes) {
+            world.put_node(id, Node::new(spec));
+        }
         for spec in initial.volumes {
             world.check_driver(&spec.driver)?;
-            world.volumes.push(Volume::new(spec));
+            world.push_volume(Volume::new(spec));
         }
         for spec in initial.claims {
             world.add_initial_claim(spec)?;
@@ -137,7 +139,7 @@ impl World {
                 volume.phase = VolumePhase::Bound;
             }
         }
-        self.claims.push(claim);
+        self.push_claim(claim);
         Ok(())
     }
 }

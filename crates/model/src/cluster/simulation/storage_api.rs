@@ -69,7 +69,7 @@ impl World {
         }
 
         let id = VolumeId(self.volumes.len() as u32);
-        self.volumes.push(Volume::new(spec.clone()));
+        self.push_volume(Volume::new(spec.clone()));
         // A PVC refers to its PV only by name, so a Lost PVC picks up the new PV
         // (`syncBoundClaim`).
         for claim in &mut self.claims {

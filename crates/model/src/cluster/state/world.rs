@@ -2,6 +2,8 @@
 
 use super::attach::AttachDetachController;
 use super::disk::DiskContents;
+use super::index::{Index, Table};
+use super::quota::TrackedQuota;
 use super::stall::Stall;
 use super::zones::Zones;
 use crate::cluster::api::access_modes::AccessModes;
@@ -11,7 +13,6 @@ use crate::cluster::api::event::{Event, EventKind, ObjectRefs};
 use crate::cluster::api::id::{ClaimId, ClassId, PodId, SnapshotId, VolumeId, WorkloadId};
 use crate::cluster::api::object::{Claim, Node, Pod, Volume, VolumeAttachment, Workload};
 use crate::cluster::api::placement::Placement;
-use crate::cluster::api::quota::ResourceQuota;
 use crate::cluster::api::rule::{Rejection, Rule};
 use crate::cluster::api::snapshot::{Snapshot, SnapshotClass};
 use crate::cluster::api::spec::{ClaimSpec, CsiDriver, StorageClass};
@@ -39,6 +40,8 @@ pub struct World {
     pub(crate) snapshot_classes: Vec<SnapshotClass>,
     pub(crate) snapshots: Vec<Snapshot>,
     pub(crate) workloads: Vec<Workload>,
+    /// Covers the nodes, pods, PVCs, PVs and workloads. Add them only through its module.
+    pub(crate) index: Index,
     /// The contents of the backing volumes that have been written to.
     pub(crate) disks: Vec<DiskContents>,
     pub(crate) controller: AttachDetachController,
@@ -59,7 +62,7 @@ pub struct World {
     /// volume. Real clusters leave this order unspecified.
     pub(crate) reverse_tie_break: bool,
     pub(crate) placement: Placement,
-    pub(crate) quotas: Vec<ResourceQuota>,
+    pub(crate) quotas: Vec<TrackedQuota>,
     /// Incremented whenever something changes that can affect scheduling.
     pub(crate) generation: u64,
 }
@@ -111,6 +114,7 @@ impl World {
             snapshot_classes: Vec::new(),
             snapshots: Vec::new(),
             workloads: Vec::new(),
+            index: Index::default(),
             disks: Vec::new(),
             controller: AttachDetachController::new(disable_force_detach),
             in_flight_calls: Vec::new(),
@@ -249,9 +253,8 @@ impl World {
     /// Returns the node with this name, even if it has been deleted.
     #[must_use]
     pub fn node_named(&self, name: &Name) -> Option<NodeId> {
-        self.nodes()
-            .find(|(_, node)| node.spec.name == *name)
-            .map(|(id, _)| id)
+        let mut candidates = self.index.named(Table::NodesByName, &[name]).map(NodeId);
+        candidates.find(|id| self.nodes[id.index()].spec.name == *name)
     }
 
     /// Returns the existing pod with this name.
@@ -259,9 +262,9 @@ impl World {
     pub fn pod_named(&self, namespace: &Name, name: &Name) -> Option<PodId> {
         let is_match =
             |pod: &Pod| !pod.removed && pod.name == *name && pod.spec.namespace == *namespace;
-        self.live_pods
-            .iter()
-            .copied()
+        let candidates = self.index.named(Table::PodsByName, &[namespace, name]);
+        candidates
+            .map(PodId)
             .find(|id| is_match(&self.pods[id.index()]))
     }
 
@@ -271,9 +274,10 @@ impl World {
         let is_match = |claim: &Claim| {
             !claim.removed && claim.spec.name == *name && claim.spec.namespace == *namespace
         };
-        self.claims()
-            .find(|(_, claim)| is_match(claim))
-            .map(|(id, _)| id)
+        let candidates = self.index.named(Table::ClaimsByName, &[namespace, name]);
+        candidates
+            .map(ClaimId)
+            .find(|id| is_match(&self.claims[id.index()]))
     }
 
     /// Returns the existing VolumeSnapshot with this name.
@@ -293,9 +297,10 @@ impl World {
     #[must_use]
     pub fn volume_named(&self, name: &Name) -> Option<VolumeId> {
         let is_match = |volume: &Volume| volume.spec.name == *name && volume.exists();
-        self.volumes()
-            .find(|(_, volume)| is_match(volume))
-            .map(|(id, _)| id)
+        let candidates = self.index.named(Table::VolumesByName, &[name]);
+        candidates
+            .map(VolumeId)
+            .find(|id| is_match(&self.volumes[id.index()]))
     }
 
     /// Returns the existing workload with this name.
@@ -306,9 +311,23 @@ impl World {
                 && workload.name() == name
                 && workload.spec.template.namespace == *namespace
         };
-        self.workloads()
-            .find(|(_, workload)| is_match(workload))
-            .map(|(id, _)| id)
+        let candidates = self.index.named(Table::WorkloadsByName, &[namespace, name]);
+        candidates
+            .map(WorkloadId)
+            .find(|id| is_match(&self.workloads[id.index()]))
+    }
+
+    /// Returns the existing pods that refer to the PVC with this name.
+    pub(crate) fn pods_with_claim<'w>(
+        &'w self,
+        namespace: &'w Name,
+        name: &'w Name,
+    ) -> impl Iterator<Item = PodId> + 'w {
+        let candidates = self.index.named(Table::PodsByClaim, &[namespace, name]);
+        candidates.map(PodId).filter(move |id| {
+            let pod = &self.pods[id.index()];
+            !pod.removed && pod.spec.namespace == *namespace && pod.spec.claims.contains(name)
+        })
     }
 
     pub(crate) fn driver_named(&self, name: &Name) -> Option<&CsiDriver> {

@@ -2,14 +2,66 @@
 //!
 //! Source: Kubernetes v1.36, `pkg/scheduler/framework/plugins`.
 
-use crate::cluster::api::id::PodId;
+use crate::cluster::api::id::{PodId, WorkloadId};
 use crate::cluster::api::object::{Node, Pod, TaintEffect};
 use crate::cluster::api::placement::Placement;
+use crate::cluster::api::resources::ResourceList;
 use crate::cluster::api::rule::Rule;
 use crate::cluster::api::scheduling::Taint;
 use crate::cluster::api::spec::{Label, PodSpec};
 use crate::cluster::state::world::World;
 use crate::names::NodeId;
+use alloc::vec::Vec;
+
+/// The resources whose utilization decides between nodes.
+const SCORED_RESOURCES: [&str; 2] = ["cpu", "memory"];
+
+/// The amount of each of the [`SCORED_RESOURCES`].
+pub(crate) type ScoredAmounts = [u64; 2];
+
+pub(crate) fn scored_amounts(resources: &ResourceList) -> ScoredAmounts {
+    SCORED_RESOURCES.map(|name| resources.amount(name))
+}
+
+/// A summary of the pods that hold resources on a node.
+pub(crate) struct NodeInfo {
+    /// The simulated pods, each with its workload unless it is Terminating.
+    pods: Vec<(PodId, Option<WorkloadId>)>,
+    /// The allocatable resources minus all requests, or `None` if requests are not checked.
+    free: Option<ResourceList>,
+    allocatable: ScoredAmounts,
+    /// Includes the pods that are not simulated.
+    requested: ScoredAmounts,
+    /// The abstract capacity that the pods request.
+    capacity_used: u32,
+    /// The lowest priority of a simulated pod.
+    pub(crate) lowest_priority: i32,
+}
+
+impl NodeInfo {
+    /// Adds a pod, or records that it has become Terminating.
+    pub(crate) fn update_pod(&mut self, id: PodId, pod: &Pod) {
+        let owner = pod.owner.filter(|_| pod.is_active());
+        let entry = (id, owner.map(|owner| owner.workload));
+        if let Some(known) = self.pods.iter_mut().find(|(other, _)| *other == id) {
+            *known = entry;
+            return;
+        }
+        self.pods.push(entry);
+        self.reserve(&pod.spec.scheduling.requests);
+        self.capacity_used += pod.spec.capacity_request;
+        self.lowest_priority = self.lowest_priority.min(pod.spec.priority);
+    }
+
+    fn reserve(&mut self, requests: &ResourceList) {
+        if let Some(free) = &mut self.free {
+            free.subtract(requests);
+        }
+        for (total, amount) in self.requested.iter_mut().zip(scored_amounts(requests)) {
+            *total = total.saturating_add(amount);
+        }
+    }
+}
 
 /// The rank of a feasible node. The fields are compared in order, and the lowest rank wins.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -75,11 +127,34 @@ impl World {
             .filter(|pod| !pod.is_finished_or_removed())
     }
 
+    /// Summarizes the pods on a node, except for the preemption victims in `excluded`.
+    pub(crate) fn node_info(&self, id: NodeId, excluded: &[PodId]) -> NodeInfo {
+        let node = &self.nodes[id.index()];
+        let allocatable = node.spec.allocatable.as_ref();
+        let mut info = NodeInfo {
+            pods: Vec::new(),
+            free: allocatable.cloned(),
+            allocatable: allocatable.map(scored_amounts).unwrap_or_default(),
+            requested: ScoredAmounts::default(),
+            capacity_used: 0,
+            lowest_priority: i32::MAX,
+        };
+        info.reserve(&node.spec.background.requests);
+        for &id in node.pods.iter().filter(|id| !excluded.contains(id)) {
+            let pod = &self.pods[id.index()];
+            if !pod.is_finished_or_removed() {
+                info.update_pod(id, pod);
+            }
+        }
+        info
+    }
+
     /// Runs the filters that depend only on the node itself and the pods on it.
     pub(crate) fn filter_node_local(
         &self,
         pod: &PodSpec,
         node: &Node,
+        info: &NodeInfo,
         excluded: &[PodId],
     ) -> Result<(), Rule> {
         let scheduling = &pod.scheduling;
@@ -96,46 +171,29 @@ impl World {
             return Err(Rule::HostPortConflict);
         }
 
-        let insufficient = node.spec.allocatable.as_ref().is_some_and(|allocatable| {
-            let free = |name| {
-                allocatable
-                    .amount(name)
-                    .saturating_sub(self.requested(node, name, excluded))
-            };
-            scheduling
-                .requests
-                .iter()
-                .any(|(name, amount)| amount > free(name))
+        let insufficient = info.free.as_ref().is_some_and(|free| {
+            let mut requests = scheduling.requests.iter();
+            requests.any(|(name, amount)| amount > free.amount(name))
         });
-        if insufficient
-            || self.capacity_used(node, excluded) + pod.capacity_request > node.spec.capacity
-        {
+        if insufficient || info.capacity_used + pod.capacity_request > node.spec.capacity {
             return Err(Rule::InsufficientResources);
         }
         Ok(())
     }
 
-    /// Returns how much of a resource the node's pods request, including those not simulated.
-    fn requested(&self, node: &Node, resource: &str, excluded: &[PodId]) -> u64 {
-        let background = node.spec.background.requests.amount(resource);
-        self.pods_on(node, excluded)
-            .map(|pod| pod.spec.scheduling.requests.amount(resource))
-            .fold(background, u64::saturating_add)
-    }
-
-    fn capacity_used(&self, node: &Node, excluded: &[PodId]) -> u32 {
-        self.pods_on(node, excluded)
-            .map(|pod| pod.spec.capacity_request)
-            .sum()
-    }
-
-    /// Ranks a feasible node. This approximates the scores of the default plugins.
-    pub(crate) fn rank(&self, id: PodId, node_id: NodeId) -> NodeRank {
+    /// Ranks a node for a pod with these `requests`. This approximates the scores of the default plugins.
+    pub(crate) fn rank(
+        &self,
+        id: PodId,
+        requests: ScoredAmounts,
+        node_id: NodeId,
+        info: &NodeInfo,
+    ) -> NodeRank {
         let pod = &self.pods[id.index()];
         let node = &self.nodes[node_id.index()];
         let forced_order = match self.placement {
             Placement::Packed(preferred) if preferred == node_id => Some(0),
-            Placement::Packed(_) => Some(u32::MAX - self.pods_on(node, &[]).count() as u32),
+            Placement::Packed(_) => Some(u32::MAX - info.pods.len() as u32),
             Placement::Scored | Placement::Arbitrary(_) => self.placement_hash(id, node_id.0),
         };
         if forced_order.is_some() {
@@ -151,25 +209,19 @@ impl World {
             .filter(|(_, term)| !term.matches(&node.labels));
 
         // Default spreading finds the pods of a workload by their labels.
-        let workload = |pod: &Pod| {
-            pod.owner
-                .filter(|_| !scheduling.labels.is_empty())
-                .map(|owner| owner.workload)
-        };
-        let is_sibling = |other: &&Pod| {
-            other.is_active() && workload(pod).is_some() && workload(other) == workload(pod)
-        };
-        let percent_used = |resource| {
-            let requested = self
-                .requested(node, resource, &[])
-                .saturating_add(scheduling.requests.amount(resource));
-            requested.checked_div(node.spec.allocatable.as_ref()?.amount(resource) / 100)
+        let workload = pod
+            .owner
+            .filter(|_| !scheduling.labels.is_empty())
+            .map(|owner| owner.workload);
+        let is_sibling = |(_, other): &&(PodId, _)| workload.is_some() && *other == workload;
+        let percent_used = |index: usize| {
+            let requested = info.requested[index].saturating_add(requests[index]);
+            requested.checked_div(info.allocatable[index] / 100)
         };
 
         let unmet_weight = unmet.map(|(weight, _)| u64::from(*weight)).sum();
-        let siblings = self.pods_on(node, &[]).filter(is_sibling).count();
-        let utilization = ["cpu", "memory"]
-            .into_iter()
+        let siblings = info.pods.iter().filter(is_sibling).count();
+        let utilization = (0..SCORED_RESOURCES.len())
             .filter_map(percent_used)
             .fold(0, u64::saturating_add);
         NodeRank {
@@ -177,7 +229,7 @@ impl World {
             unmet_weight,
             siblings,
             utilization,
-            capacity_used: self.capacity_used(node, &[]),
+            capacity_used: info.capacity_used,
         }
     }
 }

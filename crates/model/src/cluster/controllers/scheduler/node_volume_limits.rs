@@ -2,23 +2,59 @@
 //!
 //! Source: Kubernetes v1.36 `pkg/scheduler/framework/plugins/nodevolumelimits/csi.go`.
 
+use super::cache::SchedulerCache;
 use super::volume_zone::VolumeLookup;
-use crate::cluster::api::id::{ClaimId, PodId};
-use crate::cluster::api::object::{Claim, Pod};
+use crate::cluster::api::id::{ClaimId, PodId, VolumeId};
+use crate::cluster::api::object::Pod;
 use crate::cluster::api::rule::Rule;
+use crate::cluster::api::spec::VolumeLimit;
 use crate::cluster::sorted_set::insert_sorted;
 use crate::cluster::state::world::World;
 use crate::names::{Name, NodeId};
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// A driver and one of its volumes.
-type VolumeKey<'w> = (&'w Name, VolumeIdentity<'w>);
+/// A volume and its driver.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct VolumeKey {
+    identity: VolumeIdentity,
+    driver: Name,
+}
 
 /// Identifies a volume by its handle, or by its PVC if it has not been provisioned yet.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum VolumeIdentity<'w> {
-    Handle(&'w str),
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum VolumeIdentity {
+    Handle(Arc<str>),
     Unprovisioned(ClaimId),
+}
+
+/// The volumes that count toward the limits of a node.
+pub(crate) struct NodeVolumes {
+    /// The volumes of the node's pods, sorted.
+    used: Vec<VolumeKey>,
+    /// The other volumes that are attached to the node.
+    attached: Vec<VolumeKey>,
+}
+
+impl NodeVolumes {
+    /// Checks whether there is room for the volumes of another pod.
+    pub(crate) fn check(&self, volumes: &[VolumeKey], limits: &[VolumeLimit]) -> Result<(), Rule> {
+        let upper_bound = volumes.len() + self.used.len() + self.attached.len();
+        for limit in limits {
+            let exceeds = |count| limit.advertised.is_some_and(|max| count > max as usize);
+            if !exceeds(upper_bound) {
+                continue;
+            }
+            let has_driver = |key: &&VolumeKey| key.driver == limit.driver;
+            let is_new = |key: &&VolumeKey| self.used.binary_search(key).is_err();
+            let added = volumes.iter().filter(has_driver).filter(is_new).count();
+            let existing = self.used.iter().chain(&self.attached).filter(has_driver);
+            if added > 0 && exceeds(added + existing.count()) {
+                return Err(Rule::MaxVolumeCount);
+            }
+        }
+        Ok(())
+    }
 }
 
 impl World {
@@ -37,67 +73,63 @@ impl World {
         node: NodeId,
         excluded: &[PodId],
     ) -> Result<(), Rule> {
-        let mut new: Vec<VolumeKey> = Vec::new();
+        let volumes = self.volume_keys(pod)?;
+        self.node_volumes(node, excluded, &SchedulerCache::default())
+            .check(&volumes, &self.nodes[node.index()].spec.limits)
+    }
+
+    /// Returns the distinct volumes of a pod.
+    pub(crate) fn volume_keys(&self, pod: &Pod) -> Result<Vec<VolumeKey>, Rule> {
+        let mut keys = Vec::new();
         for claim in self.claims_of(pod) {
-            let id = claim.ok_or(Rule::ClaimMissing)?;
-            if let Some(key) = self.volume_key(id, &self.claims[id.index()]) {
-                insert_sorted(&mut new, key);
+            if let Some(key) = self.claim_key(claim.ok_or(Rule::ClaimMissing)?) {
+                insert_sorted(&mut keys, key);
             }
         }
+        Ok(keys)
+    }
 
-        let node_object = &self.nodes[node.index()];
-        let limits = &node_object.spec.limits;
-        if new.is_empty() || limits.iter().all(|limit| limit.advertised.is_none()) {
-            return Ok(());
-        }
-
-        let mut used: Vec<VolumeKey> = Vec::new();
-        for other in self.pods_on(node_object, excluded) {
-            for id in self.claims_of(other).flatten() {
-                if let Some(key) = self.volume_key(id, &self.claims[id.index()]) {
-                    insert_sorted(&mut used, key);
-                }
+    /// Returns the volumes on a node, ignoring the preemption victims in `excluded`.
+    pub(crate) fn node_volumes(
+        &self,
+        node: NodeId,
+        excluded: &[PodId],
+        cache: &SchedulerCache,
+    ) -> NodeVolumes {
+        let mut used = Vec::new();
+        for pod in self.pods_on(&self.nodes[node.index()], excluded) {
+            for key in self.claims_of(pod).filter_map(|id| self.claim_key(id?)) {
+                insert_sorted(&mut used, key);
             }
         }
-
-        new.retain(|key| used.binary_search(key).is_err());
-        let mut attached: Vec<VolumeKey> = Vec::new();
-        for attachment in self.attachments.iter().filter(|a| a.node == node) {
-            let spec = &self.volumes[attachment.volume.index()].spec;
-            insert_sorted(
-                &mut attached,
-                (&spec.driver, VolumeIdentity::Handle(&spec.handle)),
-            );
-        }
-
-        attached.retain(|key| used.binary_search(key).is_err());
-        for limit in limits {
-            let count = |volumes: &[VolumeKey]| {
-                volumes
-                    .iter()
-                    .filter(|(driver, _)| **driver == limit.driver)
-                    .count()
-            };
-            let added = count(&new);
-            let total = added + count(&used) + count(&attached);
-            if added > 0 && limit.advertised.is_some_and(|max| total > max as usize) {
-                return Err(Rule::MaxVolumeCount);
+        let mut attached = Vec::new();
+        for &volume in cache.attached_volumes(self, node) {
+            let key = self.volume_key(volume);
+            if used.binary_search(&key).is_err() {
+                insert_sorted(&mut attached, key);
             }
         }
-        Ok(())
+        NodeVolumes { used, attached }
     }
 
     /// Returns the key of a PVC's volume. A PVC without a PV counts as a distinct volume of its
     /// StorageClass's driver.
-    fn volume_key<'w>(&'w self, id: ClaimId, claim: &'w Claim) -> Option<VolumeKey<'w>> {
+    fn claim_key(&self, id: ClaimId) -> Option<VolumeKey> {
+        let claim = &self.claims[id.index()];
         match self.resolve_volume_name(claim) {
-            VolumeLookup::Found(volume) => {
-                let spec = &self.volumes[volume.index()].spec;
-                Some((&spec.driver, VolumeIdentity::Handle(&spec.handle)))
-            }
-            VolumeLookup::NotFound | VolumeLookup::Unset => self
-                .class_of(claim)
-                .map(|class| (&class.driver, VolumeIdentity::Unprovisioned(id))),
+            VolumeLookup::Found(volume) => Some(self.volume_key(volume)),
+            VolumeLookup::NotFound | VolumeLookup::Unset => Some(VolumeKey {
+                identity: VolumeIdentity::Unprovisioned(id),
+                driver: self.class_of(claim)?.driver.clone(),
+            }),
+        }
+    }
+
+    fn volume_key(&self, id: VolumeId) -> VolumeKey {
+        let spec = &self.volumes[id.index()].spec;
+        VolumeKey {
+            identity: VolumeIdentity::Handle(spec.handle.clone()),
+            driver: spec.driver.clone(),
         }
     }
 }

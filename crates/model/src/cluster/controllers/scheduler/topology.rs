@@ -3,12 +3,16 @@
 //! Source: Kubernetes v1.36, `filtering.go` of both plugins in `pkg/scheduler/framework/plugins`.
 
 use crate::cluster::api::id::PodId;
-use crate::cluster::api::object::Node;
+use crate::cluster::api::object::{Node, Pod};
 use crate::cluster::api::rule::Rule;
-use crate::cluster::api::scheduling::{PodAffinityTerm, Scheduling, SpreadConstraint};
+use crate::cluster::api::scheduling::{
+    PodAffinityTerm, PodSelector, Scheduling, SelectorKey, SpreadConstraint,
+};
 use crate::cluster::api::spec::{Label, PodSpec};
 use crate::cluster::sorted_set::insert_sorted;
+use crate::cluster::state::index::Table;
 use crate::cluster::state::world::World;
+use crate::names::NodeId;
 use alloc::vec::Vec;
 
 /// A topology key and one of its values.
@@ -19,6 +23,24 @@ pub(crate) struct Resident<'w> {
     namespace: &'w str,
     terminating: bool,
     pub(crate) scheduling: &'w Scheduling,
+}
+
+impl<'w> Resident<'w> {
+    fn simulated(pod: &'w Pod) -> Resident<'w> {
+        Resident {
+            namespace: pod.spec.namespace.as_str(),
+            terminating: pod.deletion_requested_at.is_some(),
+            scheduling: &pod.spec.scheduling,
+        }
+    }
+
+    fn background(node: &'w Node) -> impl Iterator<Item = Resident<'w>> {
+        node.spec.background.pods.iter().map(|pod| Resident {
+            namespace: pod.namespace.as_str(),
+            terminating: pod.terminating,
+            scheduling: &pod.scheduling,
+        })
+    }
 }
 
 /// The PreFilter state of both plugins for one pod.
@@ -37,7 +59,69 @@ fn domain<'w>(node: &'w Node, key: &'w str) -> Option<Domain<'w>> {
     Some((key, Label::find(&node.labels, key)?))
 }
 
+impl Pod {
+    /// Returns `true` if `other` can affect where this pod may run by more than taking up room on
+    /// its own node.
+    pub(crate) fn is_constrained_by(&self, other: &Pod) -> bool {
+        let (ours, theirs) = (&*self.spec, &*other.spec);
+        let selects_other = |selector: &PodSelector| {
+            selector.matches(theirs.namespace.as_str(), &theirs.scheduling.labels)
+        };
+        let is_shared = |claim| theirs.claims.contains(claim) && ours.namespace == theirs.namespace;
+        ours.one_per_node
+            || ours.claims.iter().any(is_shared)
+            || ours.scheduling.selectors().any(selects_other)
+            || theirs
+                .scheduling
+                .pod_anti_affinity
+                .iter()
+                .any(|term| selects(term, ours))
+    }
+}
+
 impl World {
+    /// Looks up the pods that `pod` may select, and those that may select it, in the tables by label
+    /// and by selector. Returns sorted IDs.
+    fn find_related(&self, pod: &PodSpec, by_label: Table, by_selector: Table) -> Vec<u32> {
+        let selected = pod.scheduling.selectors().flat_map(PodSelector::keys);
+        let selecting = SelectorKey::of_pod(pod.namespace.as_str(), &pod.scheduling.labels);
+        let lookups =
+            (selected.map(|key| (by_label, key))).chain(selecting.map(|key| (by_selector, key)));
+        let mut ids = Vec::new();
+        for (table, key) in lookups {
+            for id in self.index.get(table, key.0) {
+                insert_sorted(&mut ids, id);
+            }
+        }
+        ids
+    }
+
+    /// Returns the simulated pods that `pod` may select, and those that may select it.
+    pub(crate) fn related_pods(&self, pod: &PodSpec) -> impl Iterator<Item = PodId> + use<> {
+        let ids = self.find_related(pod, Table::PodsByLabel, Table::PodsBySelector);
+        ids.into_iter().map(PodId)
+    }
+
+    /// Returns the pods on existing nodes that may matter to `pod`, except for the preemption
+    /// victims in `excluded`.
+    fn related_residents(&self, pod: &PodSpec, excluded: &[PodId]) -> Vec<(&Node, Resident<'_>)> {
+        let mut residents = Vec::new();
+        for id in self.related_pods(pod).filter(|id| !excluded.contains(id)) {
+            let other = &self.pods[id.index()];
+            if let Some(node) = other.node_id().or(other.selected_node)
+                && !other.is_finished_or_removed()
+            {
+                residents.push((&self.nodes[node.index()], Resident::simulated(other)));
+            }
+        }
+        for id in self.find_related(pod, Table::NodesByPodLabel, Table::NodesByPodSelector) {
+            let node = &self.nodes[NodeId(id).index()];
+            residents.extend(Resident::background(node).map(|other| (node, other)));
+        }
+        residents.retain(|(node, _)| node.removed_at.is_none());
+        residents
+    }
+
     /// Returns the pods that the scheduler counts on a node, except for the preemption victims in
     /// `excluded`.
     pub(crate) fn residents<'w>(
@@ -45,16 +129,8 @@ impl World {
         node: &'w Node,
         excluded: &[PodId],
     ) -> impl Iterator<Item = Resident<'w>> {
-        let simulated = self.pods_on(node, excluded).map(|pod| Resident {
-            namespace: pod.spec.namespace.as_str(),
-            terminating: pod.deletion_requested_at.is_some(),
-            scheduling: &pod.spec.scheduling,
-        });
-        simulated.chain(node.spec.background.pods.iter().map(|pod| Resident {
-            namespace: pod.namespace.as_str(),
-            terminating: pod.terminating,
-            scheduling: &pod.scheduling,
-        }))
+        let simulated = self.pods_on(node, excluded).map(Resident::simulated);
+        simulated.chain(Resident::background(node))
     }
 
     /// Computes the PreFilter state for a pod, ignoring the preemption victims in `excluded`.
@@ -66,13 +142,12 @@ impl World {
             anti_affinity_domains: Vec::new(),
             skewed_domains: Vec::new(),
         };
-        for node in self.nodes.iter().filter(|node| node.removed_at.is_none()) {
-            for other in self.residents(node, excluded) {
-                state.add_resident(node, &other);
-            }
+        let residents = self.related_residents(pod, excluded);
+        for (node, other) in &residents {
+            state.add_resident(node, other);
         }
         for constraint in &scheduling.spread {
-            let counts = self.spread_counts(pod, constraint, excluded);
+            let counts = self.spread_counts(pod, constraint, &residents);
             let minimum = if counts.len() < constraint.min_domains as usize {
                 0
             } else {
@@ -94,17 +169,18 @@ impl World {
         &'w self,
         pod: &PodSpec,
         constraint: &'w SpreadConstraint,
-        excluded: &[PodId],
+        residents: &[(&'w Node, Resident<'w>)],
     ) -> Vec<(Domain<'w>, usize)> {
-        let is_eligible = |node: &&Node| {
-            node.removed_at.is_none()
-                && pod
-                    .scheduling
-                    .spread
-                    .iter()
-                    .all(|spread| domain(node, &spread.topology_key).is_some())
+        let key = &*constraint.topology_key;
+        let eligible_value = |node: &'w Node| {
+            let has_key = |other: &SpreadConstraint| {
+                core::ptr::eq(other, constraint) || domain(node, &other.topology_key).is_some()
+            };
+            let is_eligible = node.removed_at.is_none()
+                && pod.scheduling.spread.iter().all(has_key)
                 && (!constraint.honor_node_affinity || pod.selects(node))
-                && (!constraint.honor_taints || pod.tolerates_taints(node))
+                && (!constraint.honor_taints || pod.tolerates_taints(node));
+            Label::find(&node.labels, key).filter(|_| is_eligible)
         };
 
         // Unlike everywhere else, an empty selector matches nothing here
@@ -122,15 +198,20 @@ impl World {
                     .matches(other.namespace, &other.scheduling.labels)
         };
         let mut counts: Vec<(Domain, usize)> = Vec::new();
-        for node in self.nodes.iter().filter(is_eligible) {
-            let Some(domain) = domain(node, &constraint.topology_key) else {
-                continue;
+        let mut add = |node, count| {
+            let Some(value) = eligible_value(node) else {
+                return;
             };
-            let count = self.residents(node, excluded).filter(is_counted).count();
-            match counts.binary_search_by_key(&domain, |(domain, _)| *domain) {
+            match counts.binary_search_by_key(&value, |&((_, value), _)| value) {
                 Ok(index) => counts[index].1 += count,
-                Err(index) => counts.insert(index, (domain, count)),
+                Err(index) => counts.insert(index, ((key, value), count)),
             }
+        };
+        for node in &self.nodes {
+            add(node, 0);
+        }
+        for &(node, _) in residents.iter().filter(|(_, other)| is_counted(other)) {
+            add(node, 1);
         }
         counts
     }

@@ -51,11 +51,9 @@ impl World {
         namespace: &'w Name,
         name: &'w Name,
     ) -> impl Iterator<Item = PodId> + 'w {
-        self.live_pods.iter().copied().filter(move |id| {
+        self.pods_with_claim(namespace, name).filter(|id| {
             let pod = &self.pods[id.index()];
-            let scheduled = (pod.node.is_some() || pod.selected_node.is_some())
-                && !pod.is_finished_or_removed();
-            scheduled && pod.spec.namespace == *namespace && pod.spec.claims.contains(name)
+            (pod.node.is_some() || pod.selected_node.is_some()) && !pod.is_finished()
         })
     }
 }

@@ -109,7 +109,7 @@ impl VolumeZones<'_> {
     /// Fails if the node is in a different zone or region.
     pub fn check(&self, labels: &[Label]) -> Result<(), Rule> {
         let has_label = |&(key, _): &(&str, &str)| Label::find(labels, key).is_some();
-        if !TOPOLOGY_LABELS.iter().any(has_label) {
+        if self.0.is_empty() || !TOPOLOGY_LABELS.iter().any(has_label) {
             return Ok(());
         }
         for TopologyLabel {

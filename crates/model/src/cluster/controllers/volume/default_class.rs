@@ -16,7 +16,7 @@ impl World {
         let id = ClaimId(self.claims.len() as u32);
         let class = self.default_class_for(&spec);
         let claim = self.new_claim(spec);
-        self.claims.push(claim);
+        self.push_claim(claim);
         self.record_event(log, actor, EventKind::ClaimCreated, ObjectRefs::claim(id));
         if let Some(class) = class {
             self.assign_default_class(id, class, actor, log);

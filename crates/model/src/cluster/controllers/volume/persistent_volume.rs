@@ -38,12 +38,9 @@ const PROVISIONER_ERRORS: [Rule; 8] = [
 
 impl World {
     pub(crate) fn enqueue_volumes(&self, queue: &mut WorkQueue) {
-        for (id, claim) in self.claims() {
-            if !claim.removed
-                && (!claim.bound
-                    || claim.deletion_requested_at.is_some()
-                    || claim.claim_ref_mismatch)
-            {
+        for &id in &queue.watch.claims {
+            let claim = &self.claims[id.index()];
+            if claim.needs_sync() {
                 queue.add(self.claim_sync_at(id), ControllerAction::SyncClaim(id));
                 queue.add(self.provision_at(id), ControllerAction::Provision(id));
             }
@@ -450,7 +447,7 @@ impl World {
         };
 
         let volume = VolumeId(self.volumes.len() as u32);
-        self.volumes.push(Volume::new(spec));
+        self.push_volume(Volume::new(spec));
         self.copy_data_source(id, volume);
         let refs = ObjectRefs::claim(id).with_volume(Some(volume));
         self.record_event(log, Actor::Provisioner, EventKind::Provisioned, refs);

@@ -26,11 +26,8 @@ impl World {
         namespace: &'w Name,
         name: &'w Name,
     ) -> impl Iterator<Item = PodId> + 'w {
-        self.live_pods.iter().copied().filter(move |id| {
-            let pod = &self.pods[id.index()];
-            let scheduled = pod.node.is_some() && !pod.removed;
-            scheduled && pod.spec.namespace == *namespace && pod.spec.claims.contains(name)
-        })
+        self.pods_with_claim(namespace, name)
+            .filter(|id| self.pods[id.index()].node.is_some())
     }
 
     /// Returns `true` if the PVC is Lost, because its PV is gone or bound to another PVC. A PV that

@@ -1,0 +1,145 @@
+//! Finds objects by name, namespace or label without scanning the cluster.
+//!
+//! The index holds hashes, and entries are never removed, because neither are objects. A lookup
+//! therefore returns candidates, which the caller has to check.
+
+use super::world::World;
+use crate::cluster::api::id::{ClaimId, PodId, VolumeId, WorkloadId};
+use crate::cluster::api::object::{Claim, Node, Pod, Volume, Workload};
+use crate::cluster::api::scheduling::{PodSelector, Scheduling, SelectorKey};
+use crate::hash::fnv_1a_all;
+use crate::names::{Name, NodeId};
+use alloc::collections::BTreeSet;
+use alloc::sync::Arc;
+
+/// The kind of object that an entry refers to, and what its key is made of.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) enum Table {
+    NodesByName,
+    PodsByName,
+    ClaimsByName,
+    VolumesByName,
+    WorkloadsByName,
+    /// By the namespace and name of each PVC that the pod mounts.
+    PodsByClaim,
+    /// By each [`SelectorKey`] of the pod.
+    PodsByLabel,
+    /// By each [`SelectorKey`] of the selectors in the pod's constraints.
+    PodsBySelector,
+    /// Like `PodsByLabel`, for the pods on the node that are not simulated.
+    NodesByPodLabel,
+    /// Like `PodsBySelector`, for the pods on the node that are not simulated.
+    NodesByPodSelector,
+}
+
+/// Object IDs by table and hash. Copies of a cluster share it until they add an object.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub(crate) struct Index(Arc<BTreeSet<(Table, u32, u32)>>);
+
+impl Index {
+    /// Returns the IDs of the objects that may have this hash, in ascending order.
+    pub(crate) fn get(&self, table: Table, hash: u32) -> impl Iterator<Item = u32> + use<'_> {
+        self.0
+            .range((table, hash, 0)..)
+            .take_while(move |entry| (entry.0, entry.1) == (table, hash))
+            .map(|&(.., id)| id)
+    }
+
+    /// Returns the IDs of the objects that may have this name, in ascending order. The name of a
+    /// namespaced object is preceded by its namespace.
+    pub(crate) fn named(
+        &self,
+        table: Table,
+        name: &[&Name],
+    ) -> impl Iterator<Item = u32> + use<'_> {
+        self.get(table, hash_name(name))
+    }
+
+    fn insert(&mut self, table: Table, hash: u32, id: u32) {
+        Arc::make_mut(&mut self.0).insert((table, hash, id));
+    }
+
+    fn insert_name(&mut self, table: Table, name: &[&Name], id: u32) {
+        self.insert(table, hash_name(name), id);
+    }
+
+    fn insert_scheduling(
+        &mut self,
+        [by_label, by_selector]: [Table; 2],
+        namespace: &Name,
+        scheduling: &Scheduling,
+        id: u32,
+    ) {
+        for key in SelectorKey::of_pod(namespace.as_str(), &scheduling.labels) {
+            self.insert(by_label, key.0, id);
+        }
+        for key in scheduling.selectors().flat_map(PodSelector::keys) {
+            self.insert(by_selector, key.0, id);
+        }
+    }
+}
+
+fn hash_name(name: &[&Name]) -> u32 {
+    fnv_1a_all(name.iter().map(|part| part.as_str()))
+}
+
+impl World {
+    /// Adds a node, or replaces the one with this ID.
+    pub(crate) fn put_node(&mut self, id: NodeId, node: Node) {
+        self.index
+            .insert_name(Table::NodesByName, &[&node.spec.name], id.0);
+        for pod in &node.spec.background.pods {
+            let tables = [Table::NodesByPodLabel, Table::NodesByPodSelector];
+            self.index
+                .insert_scheduling(tables, &pod.namespace, &pod.scheduling, id.0);
+        }
+        match self.nodes.get_mut(id.index()) {
+            Some(old) => *old = node,
+            None => self.nodes.push(node),
+        }
+    }
+
+    pub(crate) fn push_pod(&mut self, pod: Pod) {
+        let id = PodId(self.pods.len() as u32);
+        let namespace = &pod.spec.namespace;
+        self.index
+            .insert_name(Table::PodsByName, &[namespace, &pod.name], id.0);
+        for claim in &pod.spec.claims {
+            self.index
+                .insert_name(Table::PodsByClaim, &[namespace, claim], id.0);
+        }
+        let tables = [Table::PodsByLabel, Table::PodsBySelector];
+        self.index
+            .insert_scheduling(tables, namespace, &pod.spec.scheduling, id.0);
+        self.pods.push(pod);
+        self.live_pods.push(id);
+        self.charge_quota(id);
+    }
+
+    pub(crate) fn push_claim(&mut self, claim: Claim) {
+        let id = ClaimId(self.claims.len() as u32);
+        let name = [&claim.spec.namespace, &claim.spec.name];
+        self.index.insert_name(Table::ClaimsByName, &name, id.0);
+        self.claims.push(claim);
+    }
+
+    pub(crate) fn push_volume(&mut self, volume: Volume) {
+        let id = VolumeId(self.volumes.len() as u32);
+        self.index
+            .insert_name(Table::VolumesByName, &[&volume.spec.name], id.0);
+        self.volumes.push(volume);
+    }
+
+    pub(crate) fn push_workload(&mut self, workload: Workload) {
+        let id = WorkloadId(self.workloads.len() as u32);
+        self.workloads.push(workload);
+        self.index_workload(id);
+    }
+
+    /// Indexes a workload under the name in its current template.
+    pub(crate) fn index_workload(&mut self, id: WorkloadId) {
+        let template = &self.workloads[id.index()].spec.template;
+        let name = [&template.namespace, &template.name];
+        self.index.insert_name(Table::WorkloadsByName, &name, id.0);
+    }
+}
