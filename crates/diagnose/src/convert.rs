@@ -18,6 +18,8 @@ pub(crate) use placement::AffinityScope;
 pub(crate) use workloads::{ordinal, workload_key};
 
 use objects::{NOW, model_time};
+use std::collections::{HashMap, HashSet};
+use std::ptr;
 use tsunagu_kubectl::observed::{self, NO_PROVISIONER, ObservedState, text};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::observed::{Attachment, Claim, ClaimOwner, ClusterSnapshot, Node, Pod};
@@ -61,12 +63,7 @@ impl<'s> Index<'s> {
             });
         }
 
-        for volume in &slice.volumes {
-            for attachment in self.attachments(&volume.meta.name) {
-                let converted = self.convert_attachment(attachment, &snapshot)?;
-                snapshot.attachments.push(converted);
-            }
-        }
+        snapshot.attachments = self.convert_attachments(slice, &snapshot)?;
         snapshot.nodes = self.convert_nodes(slice, &snapshot);
         snapshot.quotas = self.convert_quotas(&snapshot);
 
@@ -80,8 +77,13 @@ impl<'s> Index<'s> {
             .attachments
             .iter()
             .map(|attachment| &attachment.node);
+        let mut known: HashSet<Name> = snapshot
+            .nodes
+            .iter()
+            .map(|node| node.spec.name.clone())
+            .collect();
         for node in pod_nodes.chain(attachment_nodes) {
-            if !snapshot.nodes.iter().any(|known| known.spec.name == *node) {
+            if known.insert(node.clone()) {
                 snapshot
                     .nodes
                     .push(Node::removed(node.clone(), NOW - Millis::secs(1)));
@@ -115,26 +117,32 @@ impl<'s> Index<'s> {
             }
         }
 
+        let addresses = slice.pods.iter().map(|pod| ptr::from_ref(*pod));
+        let positions: HashMap<_, usize> = addresses.zip(0..).collect();
         for claim in &slice.claims {
             let volume = self
                 .volume_of(claim)
                 .and_then(|volume| name(&volume.meta.name));
             let converted = snapshot.claims.push_mut(objects::claim(claim, volume)?);
             let owned_by_job = claim.is_owned_by_job();
-            let owners = self.owning_pods(claim);
             // A Job's PVC is deleted with a pod only if the Job will not replace that pod.
-            let is_owner = |pod: &&observed::Pod| {
-                owners.iter().any(|owner| std::ptr::eq(*owner, *pod))
-                    && (!owned_by_job || self.observed.job_without_retries(pod).is_some())
-            };
-            if !owners.is_empty()
-                && let Some(pod) = slice.pods.iter().copied().find(is_owner)
-            {
+            let first_owner = self
+                .owning_pods(claim)
+                .iter()
+                .filter(|pod| !owned_by_job || self.observed.job_without_retries(pod).is_some())
+                .filter_map(|pod| positions.get(&ptr::from_ref(*pod)))
+                .min();
+            if let Some(pod) = first_owner.map(|&position| slice.pods[position]) {
                 converted.owner = name(&pod.meta.name).map(ClaimOwner::Pod);
             }
         }
 
         // Add each PVC that is not in the slice but that the `claimRef` of a Bound PV refers to.
+        let mut known: HashSet<(Name, Name)> = snapshot
+            .claims
+            .iter()
+            .map(|claim| (claim.spec.namespace.clone(), claim.spec.name.clone()))
+            .collect();
         for volume in snapshot
             .volumes
             .iter()
@@ -143,11 +151,7 @@ impl<'s> Index<'s> {
             let Some(ClaimRef { namespace, name }) = volume.spec.claim_ref.clone() else {
                 continue;
             };
-            if !snapshot
-                .claims
-                .iter()
-                .any(|claim| claim.spec.name == name && claim.spec.namespace == namespace)
-            {
+            if known.insert((namespace.clone(), name.clone())) {
                 snapshot
                     .claims
                     .push(Claim::bound(namespace, name, volume.spec.name.clone()));
@@ -175,67 +179,71 @@ impl<'s> Index<'s> {
         Some(name)
     }
 
-    /// Converts a VolumeAttachment for a `snapshot` that already has its pods and PVCs.
-    fn convert_attachment(
+    /// Converts the VolumeAttachments for a `snapshot` that already has its pods and PVCs.
+    fn convert_attachments(
         &self,
-        observed: &observed::Attachment,
+        slice: &Slice<'s>,
         snapshot: &ClusterSnapshot,
-    ) -> Option<Attachment> {
-        let volume = name(text(&observed.volume)?)?;
-        let node = name(text(&observed.node)?)?;
-        let mut converted = match &observed.meta.deletion_requested_at {
-            Some(deleted) => Attachment::detaching(volume, node, model_time(deleted.value)),
-            None if observed.is_attached() => Attachment::attached(volume, node),
-            None => {
-                Attachment::attaching(volume, node, model_time(observed.meta.creation_timestamp))
+    ) -> Option<Vec<Attachment>> {
+        let mut claims = HashMap::new();
+        for Claim { spec, .. } in &snapshot.claims {
+            if let Some(volume) = &spec.volume_name {
+                claims.entry(volume).or_insert(spec);
             }
-        };
-        // After a failed detach, a single-node volume can have two VolumeAttachments with
-        // `attached: true`. Treat only the first as attached in the storage backend.
-        if snapshot
-            .attachments
-            .iter()
-            .any(|other| other.volume == converted.volume && other.attached)
-        {
-            converted.attached_in_backend = Some(false);
         }
-        converted.detach_requested_at = unneeded_since(
-            snapshot,
-            &converted,
-            self.released_at(observed).map(model_time),
-        );
-        Some(converted)
+        let mut consumers: HashMap<_, Vec<&Pod>> = HashMap::new();
+        for pod in &snapshot.pods {
+            let Some((node, _)) = &pod.node else { continue };
+            for claim in &pod.spec.claims {
+                let key = (node, &pod.spec.namespace, claim);
+                consumers.entry(key).or_default().push(pod);
+            }
+        }
+
+        let mut attachments = Vec::new();
+        let mut attached = HashSet::new();
+        for volume in &slice.volumes {
+            for observed in self.attachments(&volume.meta.name) {
+                let mut converted = convert_attachment(observed)?;
+                // After a failed detach, a single-node volume can have two VolumeAttachments with
+                // `attached: true`. Treat only the first as attached in the storage backend.
+                if attached.contains(&converted.volume) {
+                    converted.attached_in_backend = Some(false);
+                } else if converted.attached {
+                    attached.insert(converted.volume.clone());
+                }
+                converted.detach_requested_at = claims.get(&converted.volume).and_then(|claim| {
+                    let pods = consumers.get(&(&converted.node, &claim.namespace, &claim.name));
+                    let released = self.released_at(observed).map(model_time);
+                    unneeded_since(pods.map_or(&[], Vec::as_slice), released)
+                });
+                attachments.push(converted);
+            }
+        }
+        Some(attachments)
     }
 }
 
-/// Returns when a volume was last needed on the node of `attachment`, or `None` if it is still
-/// needed or the time is unknown. This is the deletion time of a terminating pod on that node, or
-/// else `released`, the time when the last such pod was observed to be deleted.
-fn unneeded_since(
-    snapshot: &ClusterSnapshot,
-    attachment: &Attachment,
-    released: Option<Millis>,
-) -> Option<Millis> {
-    let claim = snapshot
-        .claims
-        .iter()
-        .find(|claim| claim.spec.volume_name.as_ref() == Some(&attachment.volume))?;
-    let mounts_on_node = |pod: &&Pod| {
-        let on_node = pod
-            .node
-            .as_ref()
-            .is_some_and(|(node, _)| *node == attachment.node);
-        on_node
-            && pod.spec.namespace == claim.spec.namespace
-            && pod.spec.claims.contains(&claim.spec.name)
-    };
+fn convert_attachment(observed: &observed::Attachment) -> Option<Attachment> {
+    let volume = name(text(&observed.volume)?)?;
+    let node = name(text(&observed.node)?)?;
+    Some(match &observed.meta.deletion_requested_at {
+        Some(deleted) => Attachment::detaching(volume, node, model_time(deleted.value)),
+        None if observed.is_attached() => Attachment::attached(volume, node),
+        None => Attachment::attaching(volume, node, model_time(observed.meta.creation_timestamp)),
+    })
+}
+
+/// Returns when a volume was last needed on a node where `pods` mount it, or `None` if it is still
+/// needed or the time is unknown. This is the deletion time of a terminating pod, or else
+/// `released`, the time when the last such pod was observed to be deleted.
+fn unneeded_since(pods: &[&Pod], released: Option<Millis>) -> Option<Millis> {
     let needs_volume =
-        |pod: &Pod| pod.deletion_requested_at.is_none() || pod.phase == PodPhase::Running;
-    let mut pods = snapshot.pods.iter().filter(mounts_on_node);
-    if pods.clone().any(needs_volume) {
+        |pod: &&Pod| pod.deletion_requested_at.is_none() || pod.phase == PodPhase::Running;
+    if pods.iter().any(needs_volume) {
         return None;
     }
-    pods.next()
+    pods.first()
         .and_then(|pod| pod.deletion_requested_at)
         .or(released)
 }

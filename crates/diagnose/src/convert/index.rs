@@ -2,7 +2,8 @@
 //! pods depend on.
 
 use super::workload_key;
-use std::collections::{HashMap, HashSet};
+use std::cell::RefCell;
+use std::collections::{BTreeMap, HashMap, HashSet};
 use std::ptr;
 use tsunagu_kubectl::message::MessageKind;
 use tsunagu_kubectl::observed::{
@@ -21,6 +22,18 @@ pub(crate) struct Index<'s> {
     /// The PVCs that can be garbage-collected as a result of deleting a pod, each paired with the
     /// pods whose deletion can cause that.
     pub(crate) owned_claims: Vec<(&'s Claim, Vec<&'s Pod>)>,
+    /// The position of each PVC in `owned_claims`, by its namespace and name.
+    owned_claim_positions: HashMap<(&'s str, &'s str), usize>,
+    /// The PVCs and their positions in the input, by namespace and by name up to the last `-`.
+    claims_by_prefix: ClaimsByPrefix<'s>,
+    /// The first pod with each `priorityClassName`.
+    pub(super) priority_classes: HashMap<Option<&'s str>, &'s Pod>,
+    /// The pods that have anti-affinity terms and set a field that is not simulated.
+    pub(crate) unmodeled_anti_affinity: Vec<&'s Pod>,
+    /// The nodes that are known to be infeasible for a reason outside the simulation.
+    pub(super) filtered_out_nodes: Vec<&'s Node>,
+    /// The results of [`Index::is_rolling_out`] so far, by namespace and name.
+    pub(super) rolling_out: RefCell<HashMap<(String, String), bool>>,
     /// The VolumeAttachments, by PV name.
     attachments: HashMap<&'s str, Vec<&'s Attachment>>,
     /// The pods that have not terminated, by node.
@@ -34,6 +47,8 @@ pub(crate) struct Index<'s> {
     /// When an event last reported each node as NotReady.
     pub(super) not_ready_since: HashMap<&'s str, ObservedTime>,
 }
+
+type ClaimsByPrefix<'s> = HashMap<(&'s str, &'s str), Vec<(usize, &'s Claim)>>;
 
 /// The part of a cluster that is simulated.
 #[derive(Default)]
@@ -56,11 +71,25 @@ impl Slice<'_> {
 
 impl<'s> Index<'s> {
     pub(crate) fn new(observed: &'s ObservedState) -> Index<'s> {
+        let owned_claims = owned_claims(observed);
+        let owned_names = owned_claims
+            .iter()
+            .map(|&(claim, _)| (claim.meta.namespace.as_str(), claim.name()));
         let mut index = Index {
             observed,
             consumers: HashMap::new(),
             replicas: HashMap::new(),
-            owned_claims: owned_claims(observed),
+            owned_claim_positions: owned_names.zip(0..).collect(),
+            owned_claims,
+            claims_by_prefix: claims_by_prefix(observed),
+            priority_classes: HashMap::new(),
+            unmodeled_anti_affinity: Vec::new(),
+            filtered_out_nodes: observed
+                .nodes
+                .iter()
+                .filter(|node| node.filtered_out)
+                .collect(),
+            rolling_out: RefCell::default(),
             attachments: HashMap::new(),
             newest_sets: HashMap::new(),
             attachment_counts: HashMap::new(),
@@ -71,6 +100,14 @@ impl<'s> Index<'s> {
         for pod in observed.pods.iter() {
             for claim in pod.claim_names() {
                 index.consumers.entry(claim).or_default().push(pod);
+            }
+            let constraints = &pod.constraints;
+            let class = constraints.priority_class.as_deref();
+            index.priority_classes.entry(class).or_insert(pod);
+            if !constraints.unmodeled.is_empty()
+                && !constraints.scheduling.pod_anti_affinity.is_empty()
+            {
+                index.unmodeled_anti_affinity.push(pod);
             }
             if pod.is_finished() {
                 continue;
@@ -184,14 +221,19 @@ impl<'s> Index<'s> {
     fn claims_for(&self, workload: &'s Workload) -> Vec<(&'s str, &'s str)> {
         let namespace = workload.meta.namespace.as_str();
         let mut names: Vec<&str> = workload.template.claim_names().collect();
-        if !workload.claim_templates.is_empty() {
-            let existing = self
-                .observed
-                .claims
-                .in_namespace(namespace)
-                .map(Claim::name);
-            names.extend(existing.filter(|name| workload.creates_claim(name)));
+        let mut existing = BTreeMap::new();
+        for template in &workload.claim_templates {
+            let prefix = format!("{}-{}", template.meta.name, workload.meta.name);
+            let claims = self.claims_by_prefix.get(&(namespace, prefix.as_str()));
+            for (position, claim) in claims.into_iter().flatten() {
+                existing.insert(*position, claim.name());
+            }
         }
+        names.extend(
+            existing
+                .into_values()
+                .filter(|name| workload.creates_claim(name)),
+        );
         names.into_iter().map(|name| (namespace, name)).collect()
     }
 
@@ -218,9 +260,10 @@ impl<'s> Index<'s> {
 
     /// Returns the pods whose deletion can cause a PVC to be garbage-collected.
     pub(crate) fn owning_pods(&self, claim: &Claim) -> &[&'s Pod] {
-        self.owned_claims
-            .iter()
-            .find(|(owned, _)| ptr::eq(*owned, claim))
+        self.owned_claim_positions
+            .get(&(claim.meta.namespace.as_str(), claim.name()))
+            .map(|&position| &self.owned_claims[position])
+            .filter(|(owned, _)| ptr::eq(*owned, claim))
             .map_or(&[], |(_, pods)| pods)
     }
 
@@ -323,6 +366,17 @@ impl<'s> Index<'s> {
             .retain(|volume| seen_volumes.insert(&volume.meta.name));
         slice
     }
+}
+
+fn claims_by_prefix(observed: &ObservedState) -> ClaimsByPrefix<'_> {
+    let mut claims = ClaimsByPrefix::new();
+    for (position, claim) in observed.claims.iter().enumerate() {
+        if let Some((prefix, _)) = claim.name().rsplit_once('-') {
+            let key = (claim.meta.namespace.as_str(), prefix);
+            claims.entry(key).or_default().push((position, claim));
+        }
+    }
+    claims
 }
 
 /// Returns the PVCs that can be garbage-collected when a pod is deleted. A PVC that a pod owns is

@@ -3,51 +3,68 @@
 
 use super::objects::{self, driver_name, name, namespace};
 use super::{Index, Slice};
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 use tsunagu_kubectl::observed::{Node, Pod, text};
 use tsunagu_model::cluster::observed::{self, ClusterSnapshot};
 use tsunagu_model::cluster::{
-    Background, BackgroundPod, Label, PodPhase, PodSelector, PodSpec, ResourceQuota, Scheduling,
-    VolumeLimit,
+    Background, BackgroundPod, HostPort, Label, PodPhase, PodSelector, PodSpec, ResourceQuota,
+    Scheduling, SelectorKey, VolumeLimit,
 };
 use tsunagu_model::time::Millis;
 
 /// Decides which pods outside a simulation can affect where the simulated ones are scheduled.
+#[derive(Default)]
 pub(crate) struct AffinityScope<'a> {
     /// The namespace and constraints of each simulated pod and template.
-    pods: Vec<(&'a str, &'a Scheduling)>,
-    selectors: Vec<&'a PodSelector>,
+    pods: HashMap<SelectorKey, Vec<(&'a str, &'a Scheduling)>>,
+    /// The distinct selectors in their constraints.
+    selectors: HashMap<SelectorKey, HashSet<&'a PodSelector>>,
+    /// One of them for each distinct list of host ports.
+    port_users: HashMap<&'a [HostPort], &'a Scheduling>,
 }
 
 impl<'a> AffinityScope<'a> {
     pub(crate) fn new(pods: Vec<(&'a str, &'a Scheduling)>) -> AffinityScope<'a> {
-        let mut selectors = HashSet::new();
-        for (_, pod) in &pods {
-            let terms = pod.pod_affinity.iter().chain(&pod.pod_anti_affinity);
-            selectors.extend(terms.map(|term| &term.pods));
-            selectors.extend(pod.spread.iter().map(|constraint| &constraint.pods));
+        let mut scope = AffinityScope::default();
+        for (namespace, pod) in pods {
+            for key in SelectorKey::of_pod(namespace, &pod.labels) {
+                scope.pods.entry(key).or_default().push((namespace, pod));
+            }
+            for selector in pod.selectors() {
+                for key in selector.keys() {
+                    scope.selectors.entry(key).or_default().insert(selector);
+                }
+            }
+            if !pod.host_ports.is_empty() {
+                scope.port_users.insert(&pod.host_ports, pod);
+            }
         }
-        AffinityScope {
-            pods,
-            selectors: selectors.into_iter().collect(),
-        }
+        scope
     }
 
     /// Returns whether a pod can affect where the simulated pods are scheduled.
     pub(crate) fn includes(&self, pod: &Pod) -> bool {
+        let namespace = pod.meta.namespace_or_default();
         let other = &pod.constraints.scheduling;
-        let conflicts_with = |(namespace, simulated): &(&str, &Scheduling)| {
-            other.has_port_conflict(simulated)
-                || other
-                    .pod_anti_affinity
-                    .iter()
-                    .any(|term| term.pods.matches(namespace, &simulated.labels))
+        let is_selected = SelectorKey::of_pod(namespace, &other.labels)
+            .filter_map(|key| self.selectors.get(&key))
+            .flatten()
+            .any(|selector| selector.matches(namespace, &other.labels));
+        let selects_simulated = |selector: &PodSelector| {
+            let keys = selector.keys();
+            let mut pods = keys.iter().filter_map(|key| self.pods.get(key)).flatten();
+            pods.any(|(namespace, simulated)| selector.matches(namespace, &simulated.labels))
         };
-        self.selectors
-            .iter()
-            .any(|selector| selector.matches(pod.meta.namespace_or_default(), &other.labels))
-            || (other.depends_on_other_pods() && self.pods.iter().any(conflicts_with))
+        is_selected
+            || self
+                .port_users
+                .values()
+                .any(|simulated| other.has_port_conflict(simulated))
+            || other
+                .pod_anti_affinity
+                .iter()
+                .any(|term| selects_simulated(&term.pods))
     }
 }
 
@@ -98,11 +115,14 @@ impl<'s> Index<'s> {
                 .collect(),
         );
         let is_simulated = slice.membership();
-        let attachments: Vec<_> = slice
-            .volumes
-            .iter()
-            .flat_map(|volume| self.attachments(&volume.meta.name))
-            .collect();
+        let mut simulated_attachments: HashMap<_, u32> = HashMap::new();
+        for volume in &slice.volumes {
+            for attachment in self.attachments(&volume.meta.name) {
+                if let Some(key) = text(&attachment.node).zip(text(&attachment.driver)) {
+                    *simulated_attachments.entry(key).or_default() += 1;
+                }
+            }
+        }
         let convert = |node: &&Node| {
             let node_name = node.meta.name.as_str();
             let not_ready_since = self.not_ready_since.get(node_name).copied();
@@ -112,13 +132,10 @@ impl<'s> Index<'s> {
             spec.taints = node.custom_taints().collect();
             spec.background = self.background(node, &is_simulated, &scope).into();
             for (driver, count) in node.drivers.iter().flat_map(|drivers| &drivers.value) {
-                let simulated_attachments = attachments.iter().filter(|attachment| {
-                    text(&attachment.node) == Some(node_name)
-                        && text(&attachment.driver) == Some(driver)
-                });
+                let simulated = simulated_attachments.get(&(node_name, driver.as_str()));
                 let others = self
                     .attachment_count(node_name, driver)
-                    .saturating_sub(simulated_attachments.count() as u32);
+                    .saturating_sub(simulated.copied().unwrap_or(0));
                 if let Some(count) = count
                     && let Some(driver) = driver_name(driver)
                 {
@@ -178,7 +195,7 @@ impl<'s> Index<'s> {
                 pod.claim_names().map(name).collect::<Option<_>>()?,
             )
         };
-        self.exclude_nodes(&mut spec, |node| node.filtered_out);
+        exclude_nodes(&mut spec, self.filtered_out_nodes.iter().copied());
         Some(spec)
     }
 
@@ -189,17 +206,16 @@ impl<'s> Index<'s> {
             node_name: pod.node_name().and_then(name),
             ..self.pod_spec(pod)?
         };
-        self.exclude_nodes(&mut spec, |node| {
-            drivers.iter().any(|driver| node.lacks_driver(driver))
-        });
+        let lacks_driver = |node: &&Node| drivers.iter().any(|driver| node.lacks_driver(driver));
+        exclude_nodes(&mut spec, self.observed.nodes.iter().filter(lacks_driver));
         Some(spec)
     }
+}
 
-    fn exclude_nodes(&self, spec: &mut PodSpec, is_excluded: impl Fn(&Node) -> bool) {
-        for node in self.observed.nodes.iter().filter(|node| is_excluded(node)) {
-            Arc::make_mut(&mut spec.scheduling)
-                .excluded_nodes
-                .extend(name(&node.meta.name));
-        }
+fn exclude_nodes<'a>(spec: &mut PodSpec, nodes: impl Iterator<Item = &'a Node>) {
+    for node in nodes {
+        Arc::make_mut(&mut spec.scheduling)
+            .excluded_nodes
+            .extend(name(&node.meta.name));
     }
 }

@@ -78,9 +78,11 @@ impl Index<'_> {
     /// `runtimeClassName` is always marked as unmodeled.
     fn resolve_classes(&self, pod: &mut Pod) {
         let constraints = &mut pod.constraints;
-        let mut existing = self.observed.pods.iter().map(|pod| &pod.constraints);
-        if let Some(other) =
-            existing.find(|other| other.priority_class == constraints.priority_class)
+        let class = constraints.priority_class.as_deref();
+        if let Some(other) = self
+            .priority_classes
+            .get(&class)
+            .map(|pod| &pod.constraints)
         {
             constraints.priority = other.priority;
             Arc::make_mut(&mut constraints.scheduling).never_preempts =

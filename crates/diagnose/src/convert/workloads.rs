@@ -46,7 +46,13 @@ impl<'s> Index<'s> {
 
     /// Returns whether a Deployment has pods of a revision other than its latest.
     pub(crate) fn is_rolling_out(&self, key: WorkloadKey<'s>) -> bool {
-        key.0 == Kind::Deployment && self.revisions(key).len() > 1
+        let (kind, namespace, name) = key;
+        kind == Kind::Deployment
+            && *self
+                .rolling_out
+                .borrow_mut()
+                .entry((namespace.into(), name.into()))
+                .or_insert_with(|| self.revisions(key).len() > 1)
     }
 
     /// Returns whether a pod's controller replaces it independently of its other pods. This is true

@@ -236,10 +236,10 @@ impl<'a, 's> Coverage<'a, 's> {
     /// than `current_node`. Only that node, on which the pod being replaced runs, is known to have
     /// the path.
     pub(crate) fn check_host_path(&mut self, pod: &Pod, current_node: Option<&str>) {
+        let is_feasible = self.feasibility(pod);
+        let mut nodes = self.index.observed.nodes.iter();
         if pod.constraints.depends_on_host_path
-            && self
-                .feasible_nodes(pod)
-                .any(|node| current_node != Some(&node.meta.name))
+            && nodes.any(|node| current_node != Some(&node.meta.name) && is_feasible(node))
         {
             self.gaps
                 .push(Gap::field(Kind::Pod, pod.name(), "spec.volumes.hostPath"));
@@ -354,18 +354,19 @@ impl<'a, 's> Coverage<'a, 's> {
             .collect()
     }
 
-    /// Returns the schedulable nodes that a pod's own constraints and its volumes allow.
-    fn feasible_nodes<'p>(&self, pod: &'p Pod) -> impl Iterator<Item = &'s Node> + use<'p, 's> {
+    /// Returns a predicate for the schedulable nodes that a pod's own constraints and its volumes
+    /// allow. It is slow, so apply other conditions first.
+    fn feasibility<'p>(&self, pod: &'p Pod) -> impl Fn(&Node) -> bool + use<'p, 's> {
         let volumes: Vec<_> = self
             .claims(pod)
             .into_iter()
             .filter_map(|claim| self.index.volume_of(claim))
             .collect();
-        self.index.observed.nodes.iter().filter(move |node| {
+        move |node| {
             node.is_schedulable()
                 && pod.allows(node)
                 && volumes.iter().all(|volume| is_accessible(volume, node))
-        })
+        }
     }
 
     /// Checks the ResourceQuotas and LimitRanges that apply to a new pod.
@@ -418,17 +419,18 @@ impl<'a, 's> Coverage<'a, 's> {
         if !drivers.is_empty() && !index.observed.lists(Kind::CsiNode) {
             self.gaps.push(Gap::MissingKind(Kind::CsiNode));
         }
-        for node in self.feasible_nodes(pod) {
+        let is_feasible = self.feasibility(pod);
+        for node in index.observed.nodes.iter() {
             let name = &node.meta.name;
+            let mut gaps = Vec::new();
             for driver in drivers.iter().filter(|driver| node.lacks_driver(driver)) {
-                self.gaps.push(Gap::MissingDriver {
+                gaps.push(Gap::MissingDriver {
                     node: name.clone(),
                     driver: (*driver).into(),
                 });
             }
             if node.allocatable.is_none() {
-                self.gaps
-                    .push(Gap::OutdatedStatus(Kind::Node.format_object(name)));
+                gaps.push(Gap::OutdatedStatus(Kind::Node.format_object(name)));
             }
             let mut no_execute_taints = node
                 .custom_taints()
@@ -438,11 +440,14 @@ impl<'a, 's> Coverage<'a, 's> {
                     .toleration(&taint.key, &taint.value, taint.effect)
                     .is_some_and(|toleration| toleration.seconds.is_some())
             }) {
-                self.gaps.push(Gap::field(
+                gaps.push(Gap::field(
                     Kind::Pod,
                     pod.name(),
                     "spec.tolerations.tolerationSeconds",
                 ));
+            }
+            if !gaps.is_empty() && is_feasible(node) {
+                self.gaps.extend(gaps);
             }
         }
     }
@@ -454,11 +459,8 @@ impl<'a, 's> Coverage<'a, 's> {
             requirement.matches(&pod.constraints.scheduling.labels)
                 || PER_POD_LABELS.contains(&&*requirement.key)
         };
-        for other in self.index.observed.pods.iter() {
+        for other in &self.index.unmodeled_anti_affinity {
             let unmodeled = &other.constraints.unmodeled;
-            if unmodeled.is_empty() {
-                continue;
-            }
             let terms = &other.constraints.scheduling.pod_anti_affinity;
             let mut selectors = terms.iter().filter_map(|term| term.pods.labels.as_ref());
             if selectors.any(|selector| selector.iter().all(may_match)) {
@@ -544,9 +546,11 @@ impl<'a, 's> Coverage<'a, 's> {
                 class: name.clone(),
             });
         }
-        for node in self
-            .feasible_nodes(pod)
-            .filter(|node| is_csi && node.lacks_driver(driver))
+        let is_feasible = self.feasibility(pod);
+        for node in observed
+            .nodes
+            .iter()
+            .filter(|node| is_csi && node.lacks_driver(driver) && is_feasible(node))
         {
             self.gaps.push(Gap::MissingDriver {
                 node: node.meta.name.clone(),
@@ -555,14 +559,14 @@ impl<'a, 's> Coverage<'a, 's> {
         }
 
         // With Immediate binding the provisioner picks a zone without knowing the pod.
-        let zonal = existing_volumes().all(|volume| volume.affinity.is_some());
+        let zonal = || existing_volumes().all(|volume| volume.affinity.is_some());
         let fits = |node: &Node| {
             node.is_schedulable() && pod.allows(node) && self.index.has_room(node, pod)
         };
         let restricted = || {
             pod.constraints.scheduling.depends_on_other_pods() || !observed.nodes.iter().all(fits)
         };
-        if class.binding.is(VolumeBindingMode::Immediate) && zonal && restricted() {
+        if class.binding.is(VolumeBindingMode::Immediate) && zonal() && restricted() {
             self.gaps.push(Gap::field(
                 Kind::StorageClass,
                 name,
@@ -596,9 +600,11 @@ impl<'a, 's> Coverage<'a, 's> {
             node.attach_limit(driver)
                 .is_some_and(|limit| attached.saturating_add(needed) > limit)
         };
+        let is_feasible = self.feasibility(pod);
+        let mut nodes = self.index.observed.nodes.iter();
         if has_storage_quota
             || class.is_none_or(|class| class.is_static() || class.topology.is_some())
-            || self.feasible_nodes(pod).any(lacks_slots)
+            || nodes.any(|node| lacks_slots(node) && is_feasible(node))
         {
             self.gaps
                 .push(Gap::field(Kind::Pod, pod.name(), "spec.volumes.ephemeral"));

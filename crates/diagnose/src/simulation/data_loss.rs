@@ -26,10 +26,13 @@ impl Loss {
     /// Describes a result of `data_loss_since(before)`, where `before` was built from `input`.
     pub(crate) fn new(input: &ObservedState, before: &World, loss: DataLoss) -> Loss {
         let name = before.volume(loss.volume).map(|volume| &volume.spec.name);
-        let volume = input
-            .volumes
-            .iter()
-            .find(|volume| convert::name(&volume.meta.name).as_ref() == name);
+        // An invalid name in the input has another one in the model.
+        let volume = name
+            .and_then(|name| input.volumes.get("", name.as_str()))
+            .or_else(|| {
+                let mut volumes = input.volumes.iter();
+                volumes.find(|volume| convert::name(&volume.meta.name).as_ref() == name)
+            });
         let volume_name = volume.map_or(placeholder::VOLUME, |volume| &volume.meta.name);
         let claim = input
             .claims

@@ -8,7 +8,7 @@ use crate::fix;
 use crate::simulation::coverage::Gap;
 use crate::simulation::data_loss::Loss;
 use crate::text::{Text, format_kind, format_list, format_time_range, localized};
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashMap};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::observed::Pod;
 use tsunagu_model::cluster::{
@@ -33,9 +33,16 @@ impl Report<'_, '_> {
         } = self.simulation;
         let action_gaps = gaps::action_gaps(self.index, self.action, self.target, self.simulation);
         let mut gaps: BTreeSet<Gap> = action_gaps.into_iter().collect();
+        let mut arbitrary_pods = HashMap::new();
+        for impact in &arbitrary.pods {
+            arbitrary_pods.entry(impact.pod).or_insert(impact);
+        }
         let mut pods: Vec<PodOutcome> = self
             .relevant_pods(likely)
-            .filter_map(|impact| self.outcome(impact, &mut gaps))
+            .filter_map(|impact| {
+                let arbitrary = arbitrary_pods.get(&impact.pod).unwrap_or(&impact);
+                self.outcome(impact, arbitrary, &mut gaps)
+            })
             .collect();
         pods.sort_by(|a, b| (a.runs, &a.namespace, &a.pod).cmp(&(b.runs, &b.namespace, &b.pod)));
 
@@ -177,16 +184,14 @@ impl Report<'_, '_> {
 
     /// Returns the outcome for one pod, by combining its results with the scheduler's likely node
     /// choices and with arbitrary ones. Adds the gaps that concern the pod to `all_gaps`.
-    fn outcome(&self, likely: &PodImpact, all_gaps: &mut BTreeSet<Gap>) -> Option<PodOutcome> {
+    fn outcome(
+        &self,
+        likely: &PodImpact,
+        arbitrary: &PodImpact,
+        all_gaps: &mut BTreeSet<Gap>,
+    ) -> Option<PodOutcome> {
         let pod = likely.end.pod(likely.pod)?;
         let existing = self.simulation.pod(likely.pod);
-        let arbitrary = self
-            .simulation
-            .arbitrary
-            .pods
-            .iter()
-            .find(|other| other.pod == likely.pod)
-            .unwrap_or(likely);
 
         let mut gaps = gaps::pod_gaps(self.index, self.target, self.simulation, likely);
         let awaits_resync = !pod.removed

@@ -3,6 +3,7 @@
 use super::Action;
 use crate::convert::Index;
 use crate::text::{Text, localized};
+use std::collections::HashSet;
 use tsunagu_kubectl::observed::{Kind, Node, Object, Pod, Workload};
 
 /// The objects that an action applies to.
@@ -61,12 +62,11 @@ impl<'s> Target<'s> {
                 target.scaled = Some(find(manifests, *kind, namespace, name)?);
             }
         }
-        let on_nodes = observed.pods.iter().filter(|pod| {
-            target
-                .nodes
-                .iter()
-                .any(|node| pod.node_name() == Some(&node.meta.name))
-        });
+        let names: HashSet<&str> = target.nodes.iter().map(|node| &*node.meta.name).collect();
+        let on_nodes = observed
+            .pods
+            .iter()
+            .filter(|pod| pod.node_name().is_some_and(|node| names.contains(node)));
         target
             .pods
             .extend(on_nodes.filter(|pod| !belongs_to_node(pod)));
