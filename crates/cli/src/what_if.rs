@@ -3,15 +3,19 @@
 use crate::args::{Verb, WhatIf};
 use crate::files::InputError;
 use crate::output::{FAILED, INCONCLUSIVE, Output};
-use crate::style::{BAD, BOLD, DIM, GOOD};
+use crate::style::{BAD, BOLD, DIM, GOOD, VERBATIM};
 use crate::suggest::{did_you_mean, reference, similar_name, with_hint};
 use crate::{progress, source, wrap};
 use std::fmt::Write;
 use tsunagu_diagnose::{Action, DrainOptions, PodOutcome, RunOutcome, Verdict};
 use tsunagu_i18n::Lang;
-use tsunagu_i18n::watch::{Label, namespaces_in_input};
+use tsunagu_i18n::watch::{Label, more_pods, namespaces_in_input};
 use tsunagu_kubectl::ObservedState;
 use tsunagu_kubectl::observed::Kind;
+
+/// The most pods with the same outcome that the text output names. The loss of a zone can affect
+/// thousands.
+const MAX_LISTED_PODS: usize = 20;
 
 /// Runs the command. The exit code reflects the verdict.
 pub(crate) fn what_if(args: &WhatIf) -> Result<Output, InputError> {
@@ -168,7 +172,9 @@ fn render(prediction: &tsunagu_diagnose::WhatIf, from_file: bool, lang: Lang) ->
         let _ = writeln!(out, "  {BAD}!{BAD:#} {problem}");
     }
     render_pods(&mut out, &prediction.pods, lang);
-    render_section(&mut out, Label::Protect.text(lang), &prediction.protect);
+    let verbatim = |command| format!("{VERBATIM}{command}{VERBATIM:#}");
+    let commands: Vec<String> = prediction.protect.iter().map(verbatim).collect();
+    render_section(&mut out, Label::Protect.text(lang), &commands);
     out.extend(prediction.rebind.iter().map(|hint| format!("{hint}\n")));
     render_section(&mut out, Label::NotChecked.text(lang), &prediction.unknown);
     if from_file && prediction.verdict == Verdict::Unknown {
@@ -198,31 +204,38 @@ fn render_section(out: &mut String, heading: &str, lines: &[String]) {
     }
 }
 
+/// Lists pods, which are ordered by outcome. Only the first of each outcome are named.
 fn render_pods(out: &mut String, pods: &[PodOutcome], lang: Lang) {
     let name = |pod: &PodOutcome| format!("{}/{}", pod.namespace, pod.pod);
-    let width = pods
-        .iter()
+    let groups = || pods.chunk_by(|a, b| a.runs == b.runs);
+    let width = groups()
+        .flat_map(|group| group.iter().take(MAX_LISTED_PODS))
         .map(|pod| name(pod).chars().count())
         .max()
         .unwrap_or(0);
-    for pod in pods {
-        let style = match pod.runs {
-            RunOutcome::Yes => GOOD,
-            RunOutcome::Unknown => BOLD,
-            RunOutcome::Maybe | RunOutcome::Never => BAD,
-        };
-        let prefix = match (lang, pod.runs, pod.within) {
-            (Lang::En, RunOutcome::Yes, Some(_)) => "would run ",
-            _ => "",
-        };
-        let _ = writeln!(
-            out,
-            "  {:width$}  {style}{prefix}{}{style:#}",
-            name(pod),
-            pod.timing_label(lang)
-        );
-        for reason in &pod.reasons {
-            let _ = writeln!(out, "      {reason}");
+    for group in groups() {
+        for pod in group.iter().take(MAX_LISTED_PODS) {
+            let style = match pod.runs {
+                RunOutcome::Yes => GOOD,
+                RunOutcome::Unknown => BOLD,
+                RunOutcome::Maybe | RunOutcome::Never => BAD,
+            };
+            let prefix = match (lang, pod.runs, pod.within) {
+                (Lang::En, RunOutcome::Yes, Some(_)) => "would run ",
+                _ => "",
+            };
+            let timing = pod.timing_label(lang);
+            let _ = writeln!(
+                out,
+                "  {:width$}  {style}{prefix}{timing}{style:#}",
+                name(pod)
+            );
+            for reason in &pod.reasons {
+                let _ = writeln!(out, "      {reason}");
+            }
+        }
+        if let count @ 1.. = group.len().saturating_sub(MAX_LISTED_PODS) {
+            let _ = writeln!(out, "  {DIM}{}{DIM:#}", more_pods(count, lang));
         }
     }
 }

@@ -162,6 +162,15 @@ pub fn forbidden(resources: &[String], lang: Lang) -> String {
     }
 }
 
+/// Ends a shortened list of pods with the same outcome.
+#[must_use]
+pub fn more_pods(count: usize, lang: Lang) -> String {
+    match lang {
+        Lang::Ja => format!("同じ結果の Pod がほかに {count} 個あります（-o json ですべて表示）。"),
+        Lang::En => format!("… and {count} more with this outcome; -o json lists them all"),
+    }
+}
+
 /// Lists the namespaces on which a verdict from a file is based.
 #[must_use]
 pub fn namespaces_in_input(namespaces: &[String], lang: Lang) -> String {
