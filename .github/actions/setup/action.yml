@@ -17,7 +17,7 @@ runs:
     - uses: mamba-org/setup-micromamba@v2
       with:
         init-shell: none
-    # A release is built from source only.
+    # A release does not use caches that other runs have written.
     - if: github.ref_type != 'tag'
       uses: Swatinem/rust-cache@v2
     - if: github.ref_type != 'tag'

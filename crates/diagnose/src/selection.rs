@@ -2,7 +2,7 @@
 
 use std::fmt;
 use std::str::FromStr;
-use tsunagu_kubectl::observed::Kind;
+use tsunagu_kubectl::observed::{Kind, Owner};
 use tsunagu_model::cluster::{Operator, Requirement};
 
 /// The objects to diagnose.
@@ -84,6 +84,13 @@ impl ResourceType {
         };
         let is_built_in = matches!(group.trim_start_matches("v1."), "" | "apps" | "batch");
         (is_built_in && ResourceType::ALL.contains(&resource)).then_some(resource)
+    }
+
+    pub(crate) fn is_type_of(self, owner: &Owner) -> bool {
+        match self {
+            ResourceType::Kind(kind) => owner.kind == kind,
+            _ => ResourceType::from_name(&owner.other_kind) == Some(self),
+        }
     }
 
     /// Returns the kind, which is [`Kind::Other`] for a type that the parser does not read.

@@ -64,7 +64,7 @@ impl Bundle {
                     .and_then(|file| bundle.add(path.strip_prefix(root).unwrap_or(path), file))
                     .map_err(|error| error_in(path, error))?;
             } else if !entry.file_type().is_dir() {
-                bundle.skipped += 1;
+                bundle.skip_link(path.strip_prefix(root).unwrap_or(path));
             }
         }
         Ok(bundle)
@@ -88,7 +88,7 @@ impl Bundle {
                     return Err(io::Error::other("the archive is truncated"));
                 }
             } else if !entry_type.is_dir() {
-                bundle.skipped += 1;
+                bundle.skip_link(&path);
             }
             Ok(())
         });
@@ -109,13 +109,20 @@ impl Bundle {
         Ok(())
     }
 
+    /// Skips an entry that is not a regular file. Links to logs are common, and repeat other files.
+    fn skip_link(&mut self, path: &Path) {
+        let name = member_name(path);
+        if content_of(&name) == Some(Content::Objects) {
+            self.lacks_objects = true;
+            self.unread.push(format!("{name} (not a regular file)"));
+        } else {
+            self.skipped += 1;
+        }
+    }
+
     /// Reads a file, unless it is of no use for a diagnosis.
     fn add(&mut self, path: &Path, reader: impl Read) -> io::Result<()> {
-        let names = path.components().filter_map(|component| match component {
-            Component::Normal(name) => Some(name.to_string_lossy().replace(char::is_control, "?")),
-            _ => None,
-        });
-        let name = names.collect::<Vec<_>>().join("/");
+        let name = member_name(path);
         let Some(content) = content_of(&name) else {
             self.skipped += 1;
             return Ok(());
@@ -224,6 +231,15 @@ impl Bundle {
         }
         Ok(())
     }
+}
+
+/// Returns a path as a printable name, with `/` as the separator and without `..`.
+fn member_name(path: &Path) -> String {
+    let names = path.components().filter_map(|component| match component {
+        Component::Normal(name) => Some(name.to_string_lossy().replace(char::is_control, "?")),
+        _ => None,
+    });
+    names.collect::<Vec<_>>().join("/")
 }
 
 /// Reads to the end, or fails once there are more than `limit` bytes.

@@ -64,8 +64,8 @@ pub(super) fn relevant_objects(path: &str, text: String) -> Option<String> {
 
     let fields = |key| text.lines().filter_map(move |line| parse_field(line, key));
     if fields("kind").next().is_none() {
-        // The file may be JSON on one line.
-        return text.contains("\"kind\"").then_some(text);
+        // The file may be JSON on one line, or cut off before its first `kind`.
+        return (text.contains("\"kind\"") || text.contains("apiVersion")).then_some(text);
     }
     // The `kind` of an object or a typed list is next to its `metadata`, unlike that of a reference.
     let object_columns: HashSet<usize> = fields("metadata").map(|(column, _)| column).collect();
@@ -74,7 +74,9 @@ pub(super) fn relevant_objects(path: &str, text: String) -> Option<String> {
         object_columns.contains(&column)
             && (Kind::from_name(kind) != Kind::Other || kind.starts_with("VolumeSnapshot"))
     });
-    is_relevant.then_some(text)
+    // The parser reports a truncated file, whose missing part may be relevant.
+    let is_cut_off = text.starts_with(['{', '[']) && !text.trim_end().ends_with(['}', ']']);
+    (is_relevant || is_cut_off).then_some(text)
 }
 
 /// Returns the column and the value of a line of YAML or JSON, if it has this key.
@@ -82,6 +84,7 @@ fn parse_field<'l>(line: &'l str, key: &str) -> Option<(usize, &'l str)> {
     let field = line.trim_start_matches([' ', '-']);
     let rest = field.trim_start_matches('"').strip_prefix(key)?;
     let value = rest.trim_start_matches('"').strip_prefix(':')?;
+    let value = value.split(" #").next()?;
     Some((
         line.len() - field.len(),
         value.trim_matches([' ', '"', '\'', ',']),
@@ -134,6 +137,8 @@ mod tests {
             ),
             ("{\n  \"kind\": \"PodList\",\n  \"metadata\": {}\n}", true),
             ("{\"kind\": \"Pod\"}", true),
+            ("kind: Pod # comment\nmetadata: {}\n", true),
+            ("{\n  \"apiVersion\": \"v1\",\n  \"ite", true),
             (
                 "kind: Secret\nmetadata:\n  ownerReferences:\n  - kind: Pod\n",
                 false,

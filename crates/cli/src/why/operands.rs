@@ -33,7 +33,7 @@ impl Operands {
         for path in &args.targets {
             let is_file = path.as_os_str() == STDIN || (path.exists() && !path.is_dir());
             let word = path.to_str().unwrap_or_default();
-            if !types.is_empty() && is_name(word) && !(is_file && has_name) {
+            if !types.is_empty() && is_name(word) && !(has_name && path.exists()) {
                 has_name = true;
                 let objects = types
                     .iter()

@@ -143,6 +143,7 @@ fn each_workload_covers_only_its_own_pods() {
         failing_pod("shop", "agent-x", Some(("DaemonSet", "agent"))),
         failing_pod("shop", "db-0", Some(("StatefulSet", "db"))),
         failing_pod("shop", "db-old-0", Some(("StatefulSet", "db-old"))),
+        failing_pod("shop", "custom-x", Some(("Rollout", "legacy"))),
         failing_pod(
             "shop",
             "legacy-x",
@@ -273,4 +274,23 @@ fn what_may_belong_to_a_selection_rules_out_a_healthy_answer() {
             "{addition}"
         );
     }
+}
+
+#[test]
+fn a_node_is_healthy_only_if_it_and_all_of_its_pods_are_seen() {
+    assert_eq!(
+        why("node/node-c -n rollout-twice-undo", ""),
+        ["node/node-c unknown"]
+    );
+    let pods = "NAME    READY   STATUS    RESTARTS   AGE   IP         NODE\n\
+                web-0   1/1     Running   0          5m    10.0.0.1   node-a\n";
+    assert_eq!(why("node/node-a", pods), ["node/node-a unknown"]);
+}
+
+#[test]
+fn naming_one_pod_of_a_workload_does_not_hide_the_others() {
+    let pod = |name| failing_pod("shop", name, Some(("StatefulSet", "db")));
+    let input = list(&[pod("db-0"), pod("db-1")]);
+    let output = run_with_stdin(&mut cli(&["why", "-", "pod/db-0", "sts/db"]), &input);
+    assert!(out(&output).contains("db-1"), "{}", out(&output));
 }

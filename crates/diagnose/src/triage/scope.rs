@@ -2,7 +2,9 @@
 
 use crate::evidence::{Evidence, Subject, workload_of};
 use crate::selection::{ResourceType, Target};
-use tsunagu_kubectl::observed::{Kind, Meta, Node, ObservedState, Pod, Volume, Workload};
+use tsunagu_kubectl::observed::{
+    Kind, Meta, Node, Observation, ObservedState, Owner, Pod, Volume, Workload,
+};
 
 /// What a target refers to.
 pub(super) enum Scope<'s> {
@@ -21,8 +23,18 @@ pub(super) struct Group<'s> {
     /// The controllers, which may fail to create their pods.
     pub(super) workloads: Vec<(Kind, &'s Workload)>,
     pub(super) nodes: Vec<&'s Node>,
-    /// Whether the input has pods that may belong to the group, but does not show their labels.
-    pub(super) may_lack_pods: bool,
+    pub(super) gap: Option<Gap>,
+}
+
+/// Why a group may lack some of the objects that its target stands for.
+#[derive(Clone, Copy)]
+pub(super) enum Gap {
+    /// The input does not show the labels of some pods.
+    Labels,
+    /// A selected node is known only as the node of a pod.
+    Node,
+    /// A node's pods in other namespaces are not selected.
+    OtherNamespaces,
 }
 
 impl<'s> Group<'s> {
@@ -50,10 +62,7 @@ impl<'s> Scope<'s> {
                 let of_type = |resource| {
                     Scope::resolve(evidence, namespace, &Target::Object(resource, name.clone()))
                 };
-                // The other types match the name of any custom controller.
-                let types = ResourceType::ALL.into_iter();
-                let types = types.filter(|resource| resource.kind() != Kind::Other);
-                return types.flat_map(of_type).collect();
+                return ResourceType::ALL.into_iter().flat_map(of_type).collect();
             }
             Target::Object(resource, name) => {
                 let group = finder.of_type(*resource, |other| other == name);
@@ -74,9 +83,10 @@ impl<'s> Scope<'s> {
                 Group {
                     subjects: finder.pods(matches),
                     workloads: finder.workloads(|_, workload| matches(&workload.template)),
-                    may_lack_pods: !finder
+                    gap: (!finder
                         .pods(|pod| pod.status.is_some() && !pod.constraints.from_manifest)
-                        .is_empty(),
+                        .is_empty())
+                    .then_some(Gap::Labels),
                     ..Group::default()
                 }
             }
@@ -120,46 +130,41 @@ impl<'s> Finder<'s, '_> {
                 let nodes = self.observed.nodes.iter();
                 group.nodes = nodes.filter(|node| is_named(&node.meta.name)).collect();
                 group.subjects = self.pods(|pod| pod.node_name().is_some_and(&is_named));
+                let lacks_node = group
+                    .pods()
+                    .filter_map(Pod::node_name)
+                    .any(|name| self.observed.nodes.get("", name).is_none());
+                group.gap = if lacks_node {
+                    Some(Gap::Node)
+                } else {
+                    (!self.namespace.is_empty()).then_some(Gap::OtherNamespaces)
+                };
             }
-            kind => {
-                let is_target = |other: Kind, name: &str| other == kind && is_named(name);
+            _ => {
+                let is_target = |owner: &Owner| resource.is_type_of(owner) && is_named(&owner.name);
                 // A Deployment controls ReplicaSets, and a CronJob controls Jobs.
-                let child_kind = match resource {
-                    ResourceType::Kind(Kind::Deployment) => Some(Kind::ReplicaSet),
-                    ResourceType::CronJob => Some(Kind::Job),
-                    _ => None,
-                };
-                let is_child = |other: Kind, workload: &Workload| {
-                    let owner = workload.owner.as_ref().map(|owner| &owner.value);
-                    child_kind == Some(other)
-                        && owner.is_some_and(|owner| is_target(owner.kind, &owner.name))
-                };
-                group.workloads = self.workloads(|other, workload| {
-                    is_target(other, &workload.meta.name) || is_child(other, workload)
+                let is_child = |workload: &Workload| workload.owner.value().is_some_and(is_target);
+                group.workloads = self.workloads(|kind, workload| {
+                    (kind == resource.kind() && is_named(&workload.meta.name)) || is_child(workload)
                 });
-                group.subjects =
-                    self.pods(
-                        |pod| match (pod.controller(), self.observed.controller_of(pod)) {
-                            (Some((other, _)), Some(parent)) if child_kind.is_some() => {
-                                is_child(other, parent)
-                            }
-                            (Some((other, name)), _) if child_kind.is_none() => {
-                                is_target(other, name)
-                            }
-                            _ => self
-                                .inferred_workload(pod)
-                                .is_some_and(|(other, name)| is_target(other, &name)),
-                        },
-                    );
+                group.subjects = self.pods(|pod| {
+                    let owner = pod.owner.value().and_then(Option::as_ref);
+                    owner.is_some_and(is_target)
+                        || match self.observed.controller_of(pod) {
+                            Some(controller) => is_child(controller),
+                            None => self.inferred_workload(pod).as_ref().is_some_and(is_target),
+                        }
+                });
             }
         }
         group
     }
 
     /// Infers the Deployment or StatefulSet of a pod from names, for input without manifests.
-    fn inferred_workload(&self, pod: &Pod) -> Option<(Kind, String)> {
+    fn inferred_workload(&self, pod: &Pod) -> Option<Owner> {
         let object = Kind::Pod.format_object(&pod.meta.name);
-        workload_of(self.observed, &pod.meta.namespace, &object)
+        let (kind, name) = workload_of(self.observed, &pod.meta.namespace, &object)?;
+        Some(Owner::new(kind, &name))
     }
 
     fn pods(&self, is_selected: impl Fn(&Pod) -> bool) -> Vec<Subject<'s>> {

@@ -2,7 +2,7 @@
 
 use super::known_errors;
 use super::known_errors::finding::{self, Finding};
-use super::scope::{Group, Scope};
+use super::scope::{Gap, Group, Scope};
 use super::{
     MAX_DIAGNOSTICS, diagnose, diagnose_blocked, diagnose_unblocked, grouping, healthy,
     inconclusive, rejected, report_limit, sort_by_severity, with_namespace,
@@ -11,7 +11,7 @@ use crate::diagnostic::{Cause, Diagnostic};
 use crate::evidence::{Evidence, Subject};
 use crate::selection::{Selection, Target};
 use crate::simulation::Resolution;
-use crate::text::localized;
+use crate::text::{Text, localized};
 use std::collections::HashSet;
 use tsunagu_kubectl::observed::{Kind, Node, ObservedState, Pod, lines, text};
 
@@ -56,11 +56,14 @@ pub(crate) fn diagnostics<'t>(
     }
 }
 
-/// Keeps only the first diagnostic about each object.
+/// Drops each diagnostic whose objects have all been reported before.
 fn remove_repeats(diagnostics: &mut Vec<Diagnostic>) {
     let mut seen = HashSet::new();
     diagnostics.retain(|diagnostic| {
-        seen.insert((diagnostic.namespace.clone(), diagnostic.object.clone()))
+        let count = seen.len();
+        let objects = diagnostic.also_affected.iter().chain([&diagnostic.object]);
+        seen.extend(objects.map(|object| (diagnostic.namespace.clone(), object.clone())));
+        seen.len() > count
     });
 }
 
@@ -295,11 +298,8 @@ fn summarize(evidence: &Evidence<'_>, namespace: &str, group: &Group<'_>) -> Dia
             "その Pod は 1 つも見つかりませんでした。",
             "None of its pods was found."
         )
-    } else if group.may_lack_pods {
-        localized!(
-            "ラベルが分からない Pod は確認していません。ラベルは YAML と JSON からだけ読み取ります。",
-            "Some pods were not checked, because labels are read only from YAML and JSON."
-        )
+    } else if let Some(gap) = group.gap {
+        describe_gap(gap, namespace)
     } else if has_unattributed_error() {
         localized!(
             "入力には、どのオブジェクトのものか分からないエラーがあります。対象を指定せずに実行すると表示されます。",
@@ -316,4 +316,21 @@ fn summarize(evidence: &Evidence<'_>, namespace: &str, group: &Group<'_>) -> Dia
         "{name}: no problem was found, but one cannot be ruled out."
     );
     diagnostic.with_outlook(doubt)
+}
+
+fn describe_gap(gap: Gap, namespace: &str) -> Text {
+    match gap {
+        Gap::Labels => localized!(
+            "ラベルが分からない Pod は確認していません。ラベルは YAML と JSON からだけ読み取ります。",
+            "Some pods were not checked, because labels are read only from YAML and JSON."
+        ),
+        Gap::Node => localized!(
+            "Node オブジェクトが見つからないため、ノードの状態は不明です。",
+            "The Node object was not found, so the status of the node is unknown."
+        ),
+        Gap::OtherNamespaces => localized!(
+            "確認したのは Namespace {namespace} の Pod だけです。すべて確認するには -A を指定してください。",
+            "Only the pods in namespace {namespace} were checked. To check all, pass -A."
+        ),
+    }
 }

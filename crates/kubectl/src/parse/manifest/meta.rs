@@ -52,7 +52,8 @@ pub(super) fn controller(object: &YamlNode<'_>) -> Option<Fact<Owner>> {
 
 /// Parses an entry of `metadata.ownerReferences`.
 pub(super) fn parse_owner(reference: &YamlNode<'_>) -> Option<Fact<Owner>> {
-    let owner = Owner::new(built_in_kind(reference), reference.text_at(&["name"])?);
+    let owner = Owner::new(built_in_kind(reference), reference.text_at(&["name"])?)
+        .with_kind_name(reference.text_at(&["kind"]).unwrap_or_default());
     Some(Fact::new(owner, reference.line))
 }
 
