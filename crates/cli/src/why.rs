@@ -18,8 +18,8 @@ use tsunagu_diagnose::{
 };
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::ObservedState;
-use tsunagu_kubectl::observed::Kind;
-use tsunagu_live::Reading;
+use tsunagu_kubectl::observed::{Kind, Node};
+use tsunagu_live::{Cluster, Reading};
 
 /// Runs the command on the given files or, if there are none, on the cluster.
 pub(crate) fn why(args: &Why) -> Result<Output, InputError> {
@@ -53,27 +53,43 @@ async fn diagnose_cluster(
     targets: Vec<Target>,
     lang: Lang,
 ) -> Result<Output, InputError> {
-    // The pods of a node, and the PVC of a PV, can be in any namespace.
-    let is_cluster_scoped = |target: &Target| {
-        matches!(target, Target::Object(resource, _) | Target::Type(resource)
-            if matches!(resource.kind(), Kind::Node | Kind::Pv))
-    };
+    let has_namespace = args.cluster.namespace.is_some();
     let all_namespaces = args.all_namespaces
-        || (args.cluster.namespace.is_none()
-            && !targets.is_empty()
-            && targets.iter().all(is_cluster_scoped));
-    let (cluster, Reading { mut state, source }) =
-        cluster::read(&args.cluster, all_namespaces, &targets)
-            .await
-            .map_err(|error| mention_file(error, &targets))?;
-    let mut stderr = source::forbidden_notice(&source, lang);
-    let selection = Selection {
-        namespace: source.namespace,
-        targets,
-    };
+        || (!has_namespace && !targets.is_empty() && targets.iter().all(is_cluster_scoped));
+    let (cluster, mut reading) = cluster::read(&args.cluster, all_namespaces, &targets)
+        .await
+        .map_err(|error| mention_file(error, &targets))?;
+    let namespace = reading.source.namespace.clone();
+    let place =
+        (namespace.as_ref()).map_or("the cluster".into(), |name| format!("namespace {name}"));
+    let mut selection = Selection { namespace, targets };
+    let mut result = diagnose(&reading.state, &selection, &place, lang);
+
+    if selection.namespace.is_some() {
+        let names_node_or_volume =
+            names_node_or_volume(&cluster, &reading.state, &selection, result.is_ok()).await;
+        let affects_node = result
+            .as_ref()
+            .is_ok_and(|diagnoses| has_fix_for_failed_node(diagnoses, &reading.state));
+        // If this read fails, as it does with permissions for one namespace, the first answer
+        // stands. It says what it has not seen.
+        if (names_node_or_volume || affects_node)
+            && let Ok(whole_cluster) = read_whole(&cluster).await
+        {
+            reading = whole_cluster;
+            match selection.targets[..] {
+                [] => selection.targets.push(Target::All),
+                [_] if names_node_or_volume && !has_namespace => selection.namespace = None,
+                _ => {}
+            }
+            result = diagnose(&reading.state, &selection, &place, lang);
+        }
+    }
+
+    let Reading { mut state, source } = reading;
     let namespace = selection.namespace.as_deref();
-    let place = namespace.map_or("the cluster".into(), |name| format!("namespace {name}"));
-    let mut diagnoses = diagnose(&state, &selection, &place, lang).map_err(|mut error| {
+    let mut stderr = source::forbidden_notice(&source, lang);
+    let mut diagnoses = result.map_err(|mut error| {
         // The object may be missing for lack of permissions.
         error.message = format!("{}\n{stderr}", error.message).trim_end().into();
         error
@@ -108,6 +124,50 @@ async fn diagnose_cluster(
         stderr,
         code: 0,
     })
+}
+
+/// Returns whether a target is a node, whose pods can be in any namespace, or a PV.
+fn is_cluster_scoped(target: &Target) -> bool {
+    matches!(target, Target::Object(resource, _) | Target::Type(resource)
+        if matches!(resource.kind(), Kind::Node | Kind::Pv))
+}
+
+/// Returns whether a target is a node or PV, including one that is given by its bare name. `state`
+/// has only the PVs of its namespace, so the others are looked up unless every target was found.
+async fn names_node_or_volume(
+    cluster: &Cluster,
+    state: &ObservedState,
+    selection: &Selection,
+    all_found: bool,
+) -> bool {
+    let volumes = if all_found {
+        None
+    } else {
+        cluster.names(Kind::Pv, None).await.unwrap_or_default()
+    };
+    selection.targets.iter().any(|target| match target {
+        Target::Name(name) => {
+            state.nodes.get("", name).is_some()
+                || volumes.iter().flatten().any(|volume| volume == name)
+        }
+        _ => is_cluster_scoped(target),
+    })
+}
+
+/// Returns whether a diagnosis with fixes involves a NotReady node. Restarting or tainting that node
+/// stops its pods in every namespace, which can delete their Terminating PVCs.
+fn has_fix_for_failed_node(diagnoses: &Diagnostics, state: &ObservedState) -> bool {
+    let with_fixes = diagnoses.items.iter().filter(|item| !item.fixes.is_empty());
+    with_fixes
+        .flat_map(|item| &item.reasons)
+        .flat_map(|reason| &reason.objects)
+        .filter_map(|object| state.nodes.get("", object.strip_prefix("node/")?))
+        .any(Node::is_not_ready)
+}
+
+async fn read_whole(cluster: &Cluster) -> Result<Reading, InputError> {
+    let _stage = progress::stage(source::READING);
+    cluster.read(None).await.map_err(source::to_input_error)
 }
 
 /// Returns whether standard input is a pipe or a file. It is not read unasked, because a script may

@@ -97,17 +97,22 @@ fn report_limit(count: usize) -> Option<Diagnostic> {
 fn diagnose_unblocked(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagnostic {
     match subject {
         Subject::Pod(pod) => {
-            // Report a PVC that is Terminating, Lost or about to lose its data, even though the pod
-            // is running. The pod may not be able to start again.
+            // Report a PVC that is Terminating, Lost or about to lose its data, or a Terminating PV,
+            // even though the pod is running. The pod may not be able to start again.
             let at_risk = |claim: &Claim| {
                 let diagnostic = diagnose(evidence, Subject::Claim(claim))?;
                 (is_terminating_or_lost(claim) || !diagnostic.deletes.is_empty())
                     .then_some(diagnostic)
             };
+            let terminating_volume = |claim: &Claim| {
+                let volume = evidence.index.volume_of(claim)?;
+                volume.meta.deletion_requested_at.as_ref()?;
+                diagnose(evidence, Subject::Volume(volume))
+            };
             evidence
                 .claims_of(pod)
                 .into_iter()
-                .find_map(at_risk)
+                .find_map(|claim| at_risk(claim).or_else(|| terminating_volume(claim)))
                 .or_else(|| inconclusive::diagnose_pod(evidence, pod))
                 .unwrap_or_else(|| healthy::diagnose_pod(evidence, pod))
         }

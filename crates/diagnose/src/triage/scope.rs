@@ -72,6 +72,12 @@ impl<'s> Scope<'s> {
                 }
                 group
             }
+            Target::Type(ResourceType::Kind(Kind::Pod)) => Group {
+                subjects: finder.pods(|_| true),
+                // They explain the pods that could not be created.
+                workloads: finder.workloads(|_, _| true),
+                ..Group::default()
+            },
             Target::Type(resource) => finder.of_type(*resource, |_| true),
             Target::Labels(selector) => {
                 let matches = |pod: &Pod| {
