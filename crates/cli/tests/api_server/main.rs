@@ -4,6 +4,7 @@
 
 mod dependencies;
 mod logs;
+mod namespaces;
 mod server;
 #[allow(dead_code)]
 #[path = "../commands/support.rs"]
