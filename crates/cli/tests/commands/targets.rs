@@ -266,7 +266,8 @@ fn what_may_belong_to_a_selection_rules_out_a_healthy_answer() {
     let selector = "-l pod-template-hash=6bdc88d568";
     let pod_without_labels =
         "NAME   READY   STATUS    RESTARTS   AGE\nx      0/1     Pending   0          5m\n";
-    let error = include_str!("../../../../docs/nfs-error.txt");
+    let error = "orphaned pod \"1f6a\" found, but failed to rmdir() volume at path \
+                 /var/lib/kubelet/pods/1f6a/volumes/kubernetes.io~csi/pvc-1: directory not empty\n";
     assert!(why(selector, dump)[0].ends_with(" healthy"));
     for addition in [pod_without_labels, error] {
         assert!(
