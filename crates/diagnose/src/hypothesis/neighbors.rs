@@ -6,9 +6,11 @@ use super::objects::assumed;
 use super::{HypothesisBuilder, MAX_NEIGHBORS};
 use crate::convert::{AffinityScope, affinity, is_accessible, ordinal, workload_key};
 use crate::evidence::{NodeHealth, PodLifecycle};
-use std::collections::{HashMap, HashSet};
+use std::collections::{BTreeMap, HashMap, HashSet};
 use std::hash::Hash;
-use tsunagu_kubectl::observed::{Kind, Node, Owner, Pod, Volume, Workload, is_multi_node, text};
+use tsunagu_kubectl::observed::{
+    Kind, Node, Observation, Owner, Pod, Volume, Workload, is_multi_node, text,
+};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{HOSTNAME, Operator, PodId, WorkloadKind};
 
@@ -258,7 +260,7 @@ impl HypothesisBuilder<'_> {
     }
 
     /// Adds a sample of nodes: some that the pod fits on, some that are not schedulable, one that
-    /// can access the pod's volumes and one that cannot.
+    /// can attach the pod's volumes, one that can access them and one that cannot.
     pub(super) fn add_nodes_for(&mut self, id: PodId) {
         let volumes: Vec<Volume> = self
             .add_volumes_of(id)
@@ -278,6 +280,18 @@ impl HypothesisBuilder<'_> {
             pod
         };
         let fits = |node: &&Node| next_pod.allows(node) && index.has_room(node, &next_pod);
+        let free_slots = |node: &Node, driver: &str| {
+            let attached = index.attachment_count(&node.meta.name, driver);
+            node.attach_limit(driver)
+                .map_or(usize::MAX, |limit| limit.saturating_sub(attached) as usize)
+        };
+        let drivers = || volumes.iter().filter_map(|volume| text(&volume.driver));
+        let can_attach = |node: &&Node| {
+            drivers().all(|driver| {
+                let needed = drivers().filter(|other| *other == driver).count();
+                !node.lacks_driver(driver) && free_slots(node, driver) >= needed
+            })
+        };
 
         // Pod affinity and topology spread depend on the pods on every node, so a small sample of
         // nodes could give the wrong result. In that case, add every node that has such a pod, and
@@ -287,12 +301,21 @@ impl HypothesisBuilder<'_> {
             || (next_pod.constraints.from_manifest && !affecting.is_empty());
         if depends_on_topology {
             let occupied: HashSet<_> = affecting.iter().filter_map(|pod| pod.node_name()).collect();
-            // Every simulated pod can have one of the equivalent nodes to itself.
+            // Every simulated pod can have one of the equivalent nodes to itself. One that stays
+            // empty makes the minimum of a spread constraint 0, whatever its `minDomains` is.
             let limit = MAX_PODS.min(replicas + MAX_NEIGHBORS);
+            let pods = self.hypothesis.cluster.pods.iter().chain([&next_pod]);
+            let max_claims = pods.map(|pod| pod.claim_names().count()).max().unwrap_or(0);
             let mut counts: HashMap<_, usize> = HashMap::new();
             for node in observed.nodes.iter().filter(|node| node.status.is_some()) {
                 if !occupied.contains(node.meta.name.as_str()) {
-                    let suitability = (accessible(&node), next_pod.allows(node), fits(&node));
+                    // Slots beyond what one pod can use do not set a node apart.
+                    let slots = node.drivers.value().map(|drivers| {
+                        let usable = |driver| (driver, free_slots(node, driver).min(max_claims));
+                        BTreeMap::from_iter(drivers.iter().map(|(name, _)| usable(name.as_str())))
+                    });
+                    let has_room = index.has_room(node, &next_pod);
+                    let suitability = (accessible(&node), next_pod.allows(node), has_room, slots);
                     let count = counts.entry((suitability, node_class(node))).or_default();
                     *count += 1;
                     if *count > limit {
@@ -316,6 +339,12 @@ impl HypothesisBuilder<'_> {
             .filter(accessible)
             .filter(fits)
             .take(MAX_NODES)
+            .chain(
+                schedulable()
+                    .filter(accessible)
+                    .filter(fits)
+                    .find(can_attach),
+            )
             .chain(schedulable().find(accessible))
             .chain(inaccessible);
         for node in nodes.chain(unavailable.filter(accessible).take(MAX_NODES)) {
@@ -417,13 +446,18 @@ impl HypothesisBuilder<'_> {
     }
 }
 
-/// Returns what the scheduler can tell about a node, apart from its name and its load.
+/// Returns what the scheduler can tell about a node, apart from its name, its load and its drivers.
 fn node_class(node: &Node) -> impl Hash + Eq {
     let labels = node.labels.iter().map(|(key, value)| {
         let is_name = key == HOSTNAME || *value == node.meta.name;
         (key, (!is_name).then_some(value))
     });
-    let health = (node.is_schedulable(), node.is_ready(), node.is_cordoned());
+    let health = (
+        node.is_ready(),
+        node.is_not_ready(),
+        node.is_cordoned(),
+        node.out_of_service_taint().is_some(),
+    );
     (
         Vec::from_iter(labels),
         Vec::from_iter(node.custom_taints()),
