@@ -14,6 +14,6 @@ pub(crate) mod scheduler;
 pub(crate) mod sidecar_backoff;
 pub(crate) mod taint_eviction;
 pub(crate) mod volume;
-pub(crate) mod watch;
 pub(crate) mod work_queue;
+pub(crate) mod work_set;
 pub(crate) mod workloads;

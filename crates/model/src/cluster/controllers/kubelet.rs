@@ -26,7 +26,7 @@ use alloc::vec::Vec;
 
 impl World {
     pub(crate) fn enqueue_kubelets(&self, queue: &mut WorkQueue) {
-        for &id in &queue.watch.nodes {
+        for &id in &queue.work_set.nodes {
             let node = &self.nodes[id.index()];
             let action = ControllerAction::ResumeHeartbeat(id);
             queue.add(self.heartbeat_resumes_at(id), action);

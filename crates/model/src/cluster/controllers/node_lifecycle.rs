@@ -18,7 +18,7 @@ const NODE_EVICTION_PERIOD: Millis = Millis(100);
 
 impl World {
     pub(crate) fn enqueue_node_lifecycle(&self, queue: &mut WorkQueue) {
-        for &id in &queue.watch.nodes {
+        for &id in &queue.work_set.nodes {
             let action = ControllerAction::MarkNodeUnreachable(id);
             queue.add(self.unreachable_at(id), action);
             queue.add(self.taint_at(id), ControllerAction::TaintNode(id));

@@ -12,7 +12,7 @@ use crate::time::Millis;
 
 impl World {
     pub(crate) fn enqueue_pod_gc(&self, queue: &mut WorkQueue) {
-        for &id in &queue.watch.nodes {
+        for &id in &queue.work_set.nodes {
             let node = &self.nodes[id.index()];
             if node.removed_at.is_some() || node.out_of_service.is_some() {
                 for &pod in &node.pods {

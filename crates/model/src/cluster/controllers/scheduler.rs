@@ -98,7 +98,7 @@ impl World {
     /// Adds the pending pods in order of descending priority.
     pub(crate) fn enqueue_scheduler(&self, queue: &mut WorkQueue) {
         let mut pending = Vec::new();
-        for &id in &queue.watch.unscheduled_pods {
+        for &id in &queue.work_set.unscheduled_pods {
             if let Some(due_at) = self.schedule_at(id) {
                 let priority = self.pods[id.index()].spec.priority;
                 let order = (Reverse(priority), self.queue_order_hash(id));
@@ -371,13 +371,7 @@ impl World {
             rwop = rwop.without_pod(&self.pods[victim.index()]);
         }
         rwop.check()?;
-        if !state.volumes.is_empty() && !node.spec.limits.is_empty() {
-            let volumes = match excluded {
-                [] => state.cache.node_volumes(self, id),
-                _ => &self.node_volumes(id, excluded, state.cache),
-            };
-            volumes.check(&state.volumes, &node.spec.limits)?;
-        }
+        self.filter_volume_limits(&state.volumes, id, excluded, state.cache)?;
 
         let bindings = self.find_pod_volumes(state, id)?;
         state.zones.check(&node.labels)?;
@@ -565,9 +559,9 @@ impl World {
                 let index = victims.partition_point(|&other| priority(other) >= priority(pod));
                 victims.insert(index, pod);
             }
-            let is_futile =
+            let preemption_cannot_help =
                 rejection.is_some_and(is_topology_rule) && !self.constrains(&victims, state.pod);
-            if is_futile || !self.fits(state, node, &victims) {
+            if preemption_cannot_help || !self.fits(state, node, &victims) {
                 continue;
             }
 

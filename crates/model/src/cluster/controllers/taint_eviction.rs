@@ -15,7 +15,7 @@ use crate::time::Millis;
 
 impl World {
     pub(crate) fn enqueue_taint_eviction(&self, queue: &mut WorkQueue) {
-        for &id in &queue.watch.nodes {
+        for &id in &queue.work_set.nodes {
             let node = &self.nodes[id.index()];
             let has_no_execute = matches!(node.out_of_service, Some((TaintEffect::NoExecute, _)));
             if has_no_execute || node.no_execute_since.is_some() {

@@ -1,6 +1,6 @@
 //! Collects the actions that controllers have scheduled.
 
-use super::watch::Watch;
+use super::work_set::WorkSet;
 use crate::cluster::api::command::ControllerAction;
 use crate::cluster::state::world::World;
 use crate::time::Millis;
@@ -10,7 +10,7 @@ use alloc::vec::Vec;
 pub(crate) struct WorkQueue<'w> {
     pub(crate) world: &'w World,
     /// The objects that the controller has to look at.
-    pub(crate) watch: &'w Watch,
+    pub(crate) work_set: &'w WorkSet,
     /// The actions that are due now, in a fixed order of controllers and objects.
     pub(crate) due: Vec<ControllerAction>,
     /// The earliest time at which another action becomes due.

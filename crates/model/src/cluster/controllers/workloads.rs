@@ -43,7 +43,7 @@ enum SyncStep {
 
 impl World {
     pub(crate) fn enqueue_workloads(&self, queue: &mut WorkQueue) {
-        for &id in &queue.watch.workloads {
+        for &id in &queue.work_set.workloads {
             let action = ControllerAction::SyncWorkload(id);
             queue.add(self.workload_sync_at(id), action);
         }

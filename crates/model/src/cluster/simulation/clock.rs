@@ -4,8 +4,8 @@ use crate::Model;
 use crate::cluster::api::command::{Actor, Command, ControllerAction};
 use crate::cluster::api::event::{Event, EventKind, ObjectRefs};
 use crate::cluster::api::rule::Rejection;
-use crate::cluster::controllers::watch::Watch;
 use crate::cluster::controllers::work_queue::WorkQueue;
+use crate::cluster::controllers::work_set::WorkSet;
 use crate::cluster::state::world::{EventLog, World};
 use crate::time::Millis;
 use alloc::vec::Vec;
@@ -47,10 +47,10 @@ impl World {
         world
     }
 
-    fn work_queue<'w>(&'w self, enqueue: Enqueue, watch: &'w Watch) -> WorkQueue<'w> {
+    fn work_queue<'w>(&'w self, enqueue: Enqueue, work_set: &'w WorkSet) -> WorkQueue<'w> {
         let mut queue = WorkQueue {
             world: self,
-            watch,
+            work_set,
             idle: self.is_control_plane_idle(),
             due: Vec::new(),
             next_wakeup: None,
@@ -62,13 +62,13 @@ impl World {
     /// Returns all controller actions that are due now, in a fixed order.
     #[must_use]
     pub fn due_actions(&self) -> Vec<ControllerAction> {
-        self.watched_actions(&Watch::new(self, &[]))
+        self.due_actions_in(&WorkSet::new(self, &[]))
     }
 
-    pub(crate) fn watched_actions(&self, watch: &Watch) -> Vec<ControllerAction> {
+    pub(crate) fn due_actions_in(&self, work_set: &WorkSet) -> Vec<ControllerAction> {
         CONTROLLERS
             .iter()
-            .flat_map(|&enqueue| self.work_queue(enqueue, watch).due)
+            .flat_map(|&enqueue| self.work_queue(enqueue, work_set).due)
             .collect()
     }
 
@@ -76,37 +76,37 @@ impl World {
     /// will.
     #[must_use]
     pub fn next_wakeup(&self) -> Option<Millis> {
-        self.watched_wakeup(&Watch::new(self, &[]))
+        self.next_wakeup_in(&WorkSet::new(self, &[]))
     }
 
-    pub(crate) fn watched_wakeup(&self, watch: &Watch) -> Option<Millis> {
+    pub(crate) fn next_wakeup_in(&self, work_set: &WorkSet) -> Option<Millis> {
         CONTROLLERS
             .iter()
-            .filter_map(|&enqueue| self.work_queue(enqueue, watch).next_wakeup)
+            .filter_map(|&enqueue| self.work_queue(enqueue, work_set).next_wakeup)
             .min()
     }
 
     /// Runs the controllers and advances time until `end`, or until the cluster is stable.
     pub(crate) fn run(&mut self, end: Millis, log: &mut EventLog) {
-        self.run_watched(end, &mut Watch::new(self, log), log);
+        self.run_with(end, &mut WorkSet::new(self, log), log);
     }
 
-    /// Like [`World::run`], with a watch from earlier calls. Every change since then must be in
+    /// Like [`World::run`], with a work set from earlier calls. Every change since then must be in
     /// `log`.
-    pub(crate) fn run_watched(&mut self, end: Millis, watch: &mut Watch, log: &mut EventLog) {
-        watch.update(self, log);
+    pub(crate) fn run_with(&mut self, end: Millis, work_set: &mut WorkSet, log: &mut EventLog) {
+        work_set.update(self, log);
         loop {
             let mut wakeup = None;
             for _ in 0..MAX_ROUNDS {
                 wakeup = None;
                 let mut is_stable = true;
-                watch.prune(self);
+                work_set.prune(self);
                 for enqueue in CONTROLLERS {
-                    let queue = self.work_queue(enqueue, watch);
+                    let queue = self.work_queue(enqueue, work_set);
                     wakeup = wakeup.into_iter().chain(queue.next_wakeup).min();
                     for action in queue.due {
                         // An earlier action in this round may have made this one obsolete.
-                        if self.run_action(action, watch, log) {
+                        if self.run_action(action, work_set, log) {
                             is_stable = false;
                         }
                     }
@@ -154,7 +154,7 @@ impl World {
     pub(crate) fn run_action(
         &mut self,
         action: ControllerAction,
-        watch: &mut Watch,
+        work_set: &mut WorkSet,
         log: &mut EventLog,
     ) -> bool {
         if self.is_control_plane_idle() && action.is_control_plane() {
@@ -175,7 +175,7 @@ impl World {
             ControllerAction::NodeExpand(id) => self.node_expand(id, log),
             ControllerAction::SyncSnapshot(id) => self.sync_snapshot(id, log),
             ControllerAction::Reclaim(id) => self.reclaim(id, log),
-            ControllerAction::Schedule(id) => self.schedule(id, &mut watch.scheduler, log),
+            ControllerAction::Schedule(id) => self.schedule(id, &mut work_set.scheduler, log),
             ControllerAction::ReconcileAttachments => self.reconcile_attachments(log),
             ControllerAction::CompleteCall(call) => self.complete_call(&call, log),
             ControllerAction::ResumeHeartbeat(id) => self.resume_heartbeat(id, log),
@@ -193,9 +193,9 @@ impl World {
         }
         // The kubelet of a deleted node changes its pods without any event.
         if let ControllerAction::ResumeHeartbeat(_) = action {
-            *watch = Watch::new(self, log);
+            *work_set = WorkSet::new(self, log);
         }
-        watch.update(self, log);
+        work_set.update(self, log);
         true
     }
 
@@ -216,7 +216,7 @@ impl World {
                 EventKind::TimePassed
             }
             Command::RunController(action) => {
-                self.run_action(action, &mut Watch::new(self, log), log);
+                self.run_action(action, &mut WorkSet::new(self, log), log);
                 EventKind::NothingToDo
             }
             _ => return self.handle_command(command, log),

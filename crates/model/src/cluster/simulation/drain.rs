@@ -6,7 +6,7 @@ use crate::cluster::api::command::Actor;
 use crate::cluster::api::id::PodId;
 use crate::cluster::api::object::{Pod, PodPhase};
 use crate::cluster::api::scheduling::PodSelector;
-use crate::cluster::controllers::watch::Watch;
+use crate::cluster::controllers::work_set::WorkSet;
 use crate::cluster::state::world::{EventLog, World};
 use crate::names::Name;
 use crate::time::Millis;
@@ -81,7 +81,7 @@ impl World {
     ) {
         let mut remaining = pods.to_vec();
         remaining.sort_by_key(|id| self.queue_order_hash(*id));
-        let mut watch = Watch::new(self, log);
+        let mut work_set = WorkSet::new(self, log);
         loop {
             for &id in &remaining {
                 if self.pods[id.index()].is_active() && self.check_eviction(id, budgets).is_ok() {
@@ -89,16 +89,19 @@ impl World {
                 }
             }
             remaining.retain(|id| self.pods[id.index()].is_active());
-            self.run_watched(self.now, &mut watch, log);
+            self.run_with(self.now, &mut work_set, log);
             if remaining.is_empty() {
                 return;
             }
 
-            let Some(wakeup) = self.watched_wakeup(&watch).filter(|&time| time <= deadline) else {
+            let Some(wakeup) = self
+                .next_wakeup_in(&work_set)
+                .filter(|&time| time <= deadline)
+            else {
                 return;
             };
             let retry_at = wakeup.max(self.now + RETRY_INTERVAL);
-            self.run_watched(retry_at, &mut watch, log);
+            self.run_with(retry_at, &mut work_set, log);
             self.now = retry_at;
         }
     }

@@ -1,5 +1,5 @@
 //! What the scheduler remembers between attempts, so that it examines only what has changed.
-//! A [`Watch`](crate::cluster::controllers::watch::Watch) keeps it up to date.
+//! A [`WorkSet`](crate::cluster::controllers::work_set::WorkSet) keeps it up to date.
 
 use super::node_fit::NodeInfo;
 use super::node_volume_limits::NodeVolumes;

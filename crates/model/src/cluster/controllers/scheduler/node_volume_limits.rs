@@ -38,7 +38,7 @@ pub(crate) struct NodeVolumes {
 
 impl NodeVolumes {
     /// Checks whether there is room for the volumes of another pod.
-    pub(crate) fn check(&self, volumes: &[VolumeKey], limits: &[VolumeLimit]) -> Result<(), Rule> {
+    fn check(&self, volumes: &[VolumeKey], limits: &[VolumeLimit]) -> Result<(), Rule> {
         let upper_bound = volumes.len() + self.used.len() + self.attached.len();
         for limit in limits {
             let exceeds = |count| limit.advertised.is_some_and(|max| count > max as usize);
@@ -74,8 +74,26 @@ impl World {
         excluded: &[PodId],
     ) -> Result<(), Rule> {
         let volumes = self.volume_keys(pod)?;
-        self.node_volumes(node, excluded, &SchedulerCache::default())
-            .check(&volumes, &self.nodes[node.index()].spec.limits)
+        self.filter_volume_limits(&volumes, node, excluded, &SchedulerCache::default())
+    }
+
+    /// Runs the filter of [`World::check_volume_limits`] for a pod's [`World::volume_keys`].
+    pub(crate) fn filter_volume_limits(
+        &self,
+        volumes: &[VolumeKey],
+        node: NodeId,
+        excluded: &[PodId],
+        cache: &SchedulerCache,
+    ) -> Result<(), Rule> {
+        let limits = &self.nodes[node.index()].spec.limits;
+        if volumes.is_empty() || limits.is_empty() {
+            return Ok(());
+        }
+        let existing = match excluded {
+            [] => cache.node_volumes(self, node),
+            _ => &self.node_volumes(node, excluded, cache),
+        };
+        existing.check(volumes, limits)
     }
 
     /// Returns the distinct volumes of a pod.

@@ -38,7 +38,7 @@ const PROVISIONER_ERRORS: [Rule; 8] = [
 
 impl World {
     pub(crate) fn enqueue_volumes(&self, queue: &mut WorkQueue) {
-        for &id in &queue.watch.claims {
+        for &id in &queue.work_set.claims {
             let claim = &self.claims[id.index()];
             if claim.needs_sync() {
                 queue.add(self.claim_sync_at(id), ControllerAction::SyncClaim(id));

@@ -1,6 +1,6 @@
-use super::Watch;
+use super::WorkSet;
 use crate::cluster::{
-    ClaimSpec, Command, CsiDriver, EventKind, HOSTNAME, InitialState, Label, NodeSpec,
+    ClaimSpec, Command, CsiDriver, Event, EventKind, HOSTNAME, InitialState, Label, NodeSpec,
     PodAffinityTerm, PodId, PodSelector, PodSpec, Requirement, Rule, Scheduling, SpreadConstraint,
     StorageClass, VolumeLimit, WorkloadKind, WorkloadSpec, World, ZONE, observed,
 };
@@ -17,23 +17,23 @@ const NODES: u32 = 6;
 const WORKLOADS: u32 = 8;
 
 /// A reproducible source of arbitrary numbers.
-struct Dice(u32);
+struct Rng(u32);
 
-impl Dice {
+impl Rng {
     fn below(&mut self, limit: u32) -> u32 {
         self.0 = fnv_1a(&self.0.to_be_bytes());
         (self.0 >> 8) % limit
     }
 }
 
-fn crowded_cluster(dice: &mut Dice) -> World {
+fn crowded_cluster(rng: &mut Rng) -> World {
     let driver = Name::new_unchecked("disk");
     let node = |index: u32| NodeSpec {
         zone: Some(Zone::new_unchecked(&format!("zone-{}", index % 3))),
-        capacity: 3 + dice.below(4),
+        capacity: 3 + rng.below(4),
         limits: vec![VolumeLimit {
             driver: driver.clone(),
-            advertised: Some(1 + dice.below(2)),
+            advertised: Some(1 + rng.below(2)),
             actual: None,
         }],
         ..NodeSpec::new(Name::numbered("node-", index as usize))
@@ -56,22 +56,22 @@ fn crowded_cluster(dice: &mut Dice) -> World {
 }
 
 /// Returns the commands that create a workload with arbitrary constraints.
-fn create_workload(index: u32, dice: &mut Dice) -> Vec<Command> {
+fn create_workload(index: u32, rng: &mut Rng) -> Vec<Command> {
     let label = |index: u32| Label::new("app", &format!("{index}"));
     let name = Name::numbered("app-", index as usize);
     let mut template = PodSpec::new(name.clone(), Vec::new());
-    let selected = [index, dice.below(WORKLOADS)][dice.below(2) as usize];
+    let selected = [index, rng.below(WORKLOADS)][rng.below(2) as usize];
     let pods = PodSelector {
         namespaces: vec![template.namespace.clone()],
         namespace_selector: None,
         labels: Some(vec![Requirement::from_label(label(selected))]),
     };
-    let topology_key: Arc<str> = [HOSTNAME, ZONE][dice.below(2) as usize].into();
+    let topology_key: Arc<str> = [HOSTNAME, ZONE][rng.below(2) as usize].into();
     let mut scheduling = Scheduling {
         labels: vec![label(index)],
         ..Scheduling::default()
     };
-    match dice.below(5) {
+    match rng.below(5) {
         0 => scheduling.pod_affinity = vec![PodAffinityTerm { pods, topology_key }],
         1 => scheduling.pod_anti_affinity = vec![PodAffinityTerm { pods, topology_key }],
         2 => scheduling.spread.push(SpreadConstraint {
@@ -85,13 +85,13 @@ fn create_workload(index: u32, dice: &mut Dice) -> Vec<Command> {
         _ => {}
     }
     template.scheduling = scheduling.into();
-    template.priority = i32::from(dice.below(4) == 0);
+    template.priority = i32::from(rng.below(4) == 0);
 
     let mut commands = Vec::new();
     let mut claim_templates = Vec::new();
     let claim = observed::Claim::pending(template.namespace.clone(), name).spec;
     let mut kind = WorkloadKind::Recreate;
-    match dice.below(4) {
+    match rng.below(4) {
         0 => {
             kind = WorkloadKind::StatefulSet;
             claim_templates.push(claim);
@@ -107,7 +107,7 @@ fn create_workload(index: u32, dice: &mut Dice) -> Vec<Command> {
     }
     commands.push(Command::CreateWorkload(WorkloadSpec {
         kind,
-        replicas: 2 + dice.below(4),
+        replicas: 2 + rng.below(4),
         template,
         claim_templates,
         when_scaled: ReclaimPolicy::Retain,
@@ -117,31 +117,43 @@ fn create_workload(index: u32, dice: &mut Dice) -> Vec<Command> {
     commands
 }
 
-fn disrupt(world: &World, dice: &mut Dice) -> Command {
-    let node = NodeId(dice.below(NODES));
-    match dice.below(12) {
+fn disrupt(world: &World, rng: &mut Rng) -> Command {
+    let node = NodeId(rng.below(NODES));
+    match rng.below(12) {
         0 => Command::PowerOff(node),
         1 => Command::Cordon(node),
         2 => Command::DeleteNode(node),
-        _ => Command::DeletePod(PodId(dice.below(world.pods.len() as u32))),
+        _ => Command::DeletePod(PodId(rng.below(world.pods.len() as u32))),
+    }
+}
+
+/// Returns a work set that leaves out no object and has nothing cached.
+fn everything(world: &World, log: &[Event]) -> WorkSet {
+    WorkSet {
+        events_seen: log.len(),
+        nodes: world.nodes().map(|(id, _)| id).collect(),
+        claims: world.claims().map(|(id, _)| id).collect(),
+        workloads: world.workloads().map(|(id, _)| id).collect(),
+        unscheduled_pods: world.pods().map(|(id, _)| id).collect(),
+        scheduler: Default::default(),
     }
 }
 
 #[test]
-fn a_watch_never_changes_a_result() {
+fn a_work_set_never_changes_a_result() {
     let mut rules = BTreeSet::new();
     let mut kinds = BTreeSet::new();
     for seed in 0..100 {
-        let dice = &mut Dice(seed);
-        let mut world = crowded_cluster(dice);
+        let rng = &mut Rng(seed);
+        let mut world = crowded_cluster(rng);
         let mut reference = world.clone();
         let (mut log, mut reference_log) = (Vec::new(), Vec::new());
-        let mut watch = Watch::new(&world, &log);
+        let mut work_set = WorkSet::new(&world, &log);
         for step in 0..4 * WORKLOADS {
             let commands = if step < WORKLOADS {
-                create_workload(step, dice)
+                create_workload(step, rng)
             } else {
-                vec![disrupt(&world, dice)]
+                vec![disrupt(&world, rng)]
             };
             for command in &commands {
                 let result = world.handle_command(command, &mut log);
@@ -154,19 +166,32 @@ fn a_watch_never_changes_a_result() {
             // Preemption can go on forever, so limit the number of rounds.
             let end = world.now + Millis::minutes(2);
             for _ in 0..50 {
-                watch.update(&world, &log);
-                watch.prune(&world);
-                let actions = world.watched_actions(&watch);
-                assert_eq!(actions, reference.due_actions(), "seed {seed}, step {step}");
-                assert_eq!(world.watched_wakeup(&watch), reference.next_wakeup());
+                work_set.update(&world, &log);
+                work_set.prune(&world);
+                let actions = world.due_actions_in(&work_set);
+                let all = everything(&reference, &reference_log);
+                let expected = (
+                    reference.due_actions_in(&all),
+                    reference.next_wakeup_in(&all),
+                );
+                assert_eq!(
+                    (actions.clone(), world.next_wakeup_in(&work_set)),
+                    expected,
+                    "seed {seed}, step {step}"
+                );
+                assert_eq!(
+                    (world.due_actions(), world.next_wakeup()),
+                    expected,
+                    "seed {seed}, step {step}"
+                );
                 if actions.is_empty() {
                     world.now = world.next_wakeup().unwrap_or(end).min(end);
                     reference.now = world.now;
                 }
                 for action in actions {
-                    world.run_action(action, &mut watch, &mut log);
-                    let mut fresh = Watch::new(&reference, &reference_log);
-                    reference.run_action(action, &mut fresh, &mut reference_log);
+                    world.run_action(action, &mut work_set, &mut log);
+                    let mut all = everything(&reference, &reference_log);
+                    reference.run_action(action, &mut all, &mut reference_log);
                 }
             }
             assert!(

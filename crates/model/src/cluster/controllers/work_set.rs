@@ -1,8 +1,8 @@
 //! Follows the event log as an informer does, so that the controllers look only at the objects that
 //! may need work.
 //!
-//! A [`Watch`] never changes a result. It starts over at any event whose effect is not listed in
-//! [`Watch::update`]. It lasts only while the controllers run, and is not part of the cluster's
+//! A [`WorkSet`] never changes a result. It starts over at any event whose effect is not listed in
+//! [`WorkSet::update`]. It lasts only while the controllers run, and is not part of the cluster's
 //! state.
 
 use super::scheduler::cache::SchedulerCache;
@@ -15,7 +15,7 @@ use crate::names::NodeId;
 use alloc::vec::Vec;
 
 /// The objects for which an action may be due, now or later. Each list is sorted.
-pub(crate) struct Watch {
+pub(crate) struct WorkSet {
     /// How many events of the log have been handled.
     events_seen: usize,
     pub(crate) nodes: Vec<NodeId>,
@@ -25,15 +25,15 @@ pub(crate) struct Watch {
     pub(crate) scheduler: SchedulerCache,
 }
 
-impl Watch {
-    /// Starts watching a cluster whose state already reflects all events in `log`.
-    pub(crate) fn new(world: &World, log: &[Event]) -> Watch {
+impl WorkSet {
+    /// Returns the work set of a cluster whose state already reflects all events in `log`.
+    pub(crate) fn new(world: &World, log: &[Event]) -> WorkSet {
         let nodes = world
             .nodes()
             .filter(|(_, node)| !node.is_idle() || !world.disks.is_empty());
         let mut unscheduled_pods = world.live_pods.clone();
         unscheduled_pods.retain(|id| world.pods[id.index()].node.is_none());
-        Watch {
+        WorkSet {
             events_seen: log.len(),
             nodes: nodes.map(|(id, _)| id).collect(),
             claims: unsettled_claims(world),
@@ -66,11 +66,11 @@ impl Watch {
                 NodeTainted | Attached | AttachFailed | Detaching | ForceDetaching
                 | DetachFailed | ReportedInUse | Staged | Mounted | Running | Stopped
                 | Unmounted | Unstaged => {}
-                // These change nothing that is watched.
+                // These change nothing that a work set tracks.
                 Unschedulable | Preempted | MultiAttachByNode | MultiAttachByPod
                 | WaitForFirstConsumer | Provisioning | ProvisioningFailed => continue,
                 _ => {
-                    *self = Watch::new(world, log);
+                    *self = WorkSet::new(world, log);
                     return;
                 }
             }
