@@ -2,9 +2,10 @@
 
 use super::meta::{Meta, Object};
 use std::collections::{BTreeMap, HashMap};
+use std::fmt;
 
 /// The objects of one kind, indexed by name.
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 pub struct Table<T> {
     objects: Vec<T>,
     by_name: HashMap<String, Namesakes>,
@@ -12,11 +13,17 @@ pub struct Table<T> {
 
 /// The indices of the objects with one name. Only the first can have an unknown namespace, because
 /// that matches any other.
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 struct Namesakes {
     first: usize,
     /// The others, by namespace.
     others: BTreeMap<String, usize>,
+}
+
+impl<T: fmt::Debug> fmt::Debug for Table<T> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_list().entries(&self.objects).finish()
+    }
 }
 
 impl<T> Default for Table<T> {

@@ -4,9 +4,11 @@ use super::read_in_batches;
 use crate::syntax::large_list::{self, Visitor};
 use crate::syntax::tree::YamlNode;
 use crate::syntax::yaml::{Loader, replace_unsupported};
+use std::collections::{BTreeMap, BTreeSet};
 
 const YAML: &str = include_str!("list.yaml");
 const JSON: &str = include_str!("list.json");
+const STORAGE: &str = include_str!("storage.yaml");
 
 #[derive(Default)]
 struct Items(Vec<YamlNode<'static>>);
@@ -25,24 +27,23 @@ fn streamed_items(text: &str) -> Vec<YamlNode<'static>> {
     items.0
 }
 
+/// Formats the whole state, except for the copy of the input that only a small input has.
 fn summary(text: &str, batch_bytes: usize) -> String {
-    let state = read_in_batches(&mut text.as_bytes(), batch_bytes).expect("reading from memory");
-    let objects = (state.pods.iter(), state.claims.iter(), state.nodes.iter());
-    let messages = (&state.events, &state.free_text, &state.complete_events);
-    let coverage = (&state.listed, state.request_known, &state.last_row);
-    let damage = (
-        state.has_incomplete_document,
-        state.truncated,
-        &state.unparsed_lines,
+    let mut state =
+        read_in_batches(&mut text.as_bytes(), batch_bytes).expect("reading from memory");
+    state.unredacted_input.clear();
+    let sorted = (
+        BTreeMap::from_iter(state.io_errors.drain()),
+        BTreeMap::from_iter(state.released.drain()),
+        BTreeSet::from_iter(state.complete_events.drain()),
     );
-    let unapplied = (state.unapplied.len(), &state.unapplied_errors);
-    format!("{damage:?}\n{coverage:?}\n{unapplied:?}\n{objects:?}\n{messages:?}")
+    format!("{state:?}\n{sorted:?}")
 }
 
 /// Returns the lists without the text that is read correctly only in an intact document. With
 /// damage in a later item, it is misread as a whole, but not item by item.
-fn plain_lists() -> [String; 2] {
-    [YAML, JSON].map(|list| list.replace(['“', '”'], "").replace("...", "c"))
+fn plain_lists() -> [String; 3] {
+    [YAML, JSON, STORAGE].map(|list| list.replace(['“', '”'], "").replace("...", "c"))
 }
 
 #[track_caller]
@@ -60,6 +61,21 @@ fn all_items_but_the_last_are_streamed_as_the_complete_parser_reads_them() {
         assert_eq!(streamed_items(&list), expected);
         assert_eq!(streamed_items(&list.replace('\n', "\r\n")), expected);
     }
+}
+
+#[test]
+fn storage_and_workloads_are_streamed() {
+    assert_eq!(streamed_items(STORAGE).len(), 5);
+    let state = read_in_batches(&mut STORAGE.as_bytes(), 0).expect("reading from memory");
+    let counts = [
+        state.volumes.iter().len(),
+        state.attachments.iter().len(),
+        state.classes.iter().len(),
+        state.stateful_sets.iter().len(),
+        state.deployments.iter().len(),
+    ];
+    assert_eq!(counts, [1; 5]);
+    assert_same(STORAGE);
 }
 
 #[test]
