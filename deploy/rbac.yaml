@@ -47,3 +47,7 @@ rules:
   - apiGroups: [""]
     resources: [pods/log]
     verbs: [get]
+  # To find the pods of a driver in its namespace.
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [list]

@@ -58,15 +58,16 @@ pub(crate) async fn read_all(args: &ClusterArgs) -> Result<(Cluster, Reading), I
 }
 
 /// Fails if a namespace is known not to exist. Listing its objects would succeed and find nothing.
+/// The check only detects typos, so it passes if its own request fails.
 async fn check_namespace(cluster: &Cluster, namespace: &str) -> Result<(), InputError> {
-    match cluster.namespaces().await.map_err(to_input_error)? {
-        Some(names) if !names.iter().any(|name| name == namespace) => {
-            let hint = similar_name(namespace, names.iter().map(String::as_str));
-            let message = with_hint("not found", hint);
-            Err(InputError::new(format!("namespace {namespace}"), message))
-        }
-        _ => Ok(()),
+    let found = cluster.namespaces(Some(namespace)).await.ok().flatten();
+    if found.is_none_or(|names| !names.is_empty()) {
+        return Ok(());
     }
+    let names = cluster.namespaces(None).await.ok().flatten();
+    let hint = similar_name(namespace, names.iter().flatten().map(String::as_str));
+    let message = with_hint("not found", hint);
+    Err(InputError::new(format!("namespace {namespace}"), message))
 }
 
 pub(crate) fn to_input_error(error: impl Display) -> InputError {

@@ -9,14 +9,15 @@ use std::fs;
 use std::future::pending;
 use std::io::{self, Write};
 use std::path::Path;
-use std::sync::mpsc;
+use std::sync::{Arc, mpsc};
 use std::thread;
 use std::time::Duration;
-use tokio::sync::oneshot;
+use tokio::sync::{Mutex, oneshot};
+use tokio::task::spawn_blocking;
 use tokio::time::{Instant, sleep, timeout};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::watch::{self as messages, Label};
-use tsunagu_live::{Connection, Recording, Session, Transition, TransitionKind};
+use tsunagu_live::{Connection, Session, Transition, TransitionKind};
 use tsunagu_watch::{Server, format_time};
 
 /// How often `--save` writes the recording.
@@ -95,9 +96,10 @@ pub(crate) async fn watch(args: &Watch) -> Result<Output, InputError> {
         }
         server.serve(session.clone()).await
     };
+    let saving = Arc::default();
     let save_periodically = async {
         loop {
-            if let Err(error) = save(args, &session.recording()) {
+            if let Err(error) = save(args, &session, &saving).await {
                 return error;
             }
             sleep(SAVE_INTERVAL).await;
@@ -114,7 +116,7 @@ pub(crate) async fn watch(args: &Watch) -> Result<Output, InputError> {
         result = serve => result.map_err(port_error)?,
         error = save_periodically => return Err(error),
     }
-    save(args, &session.recording())?;
+    save(args, &session, &saving).await?;
 
     drop(printer);
     if !printer_stopped.is_terminated() && timeout(FLUSH_TIMEOUT, printer_stopped).await.is_err() {
@@ -141,13 +143,26 @@ fn spawn_printer() -> (mpsc::Sender<Line>, oneshot::Receiver<()>) {
     (sender, stopped)
 }
 
-/// Saves the recording if `--save` was given.
-fn save(args: &Watch, recording: &Recording) -> Result<(), InputError> {
+/// Saves the recording on another thread if `--save` was given. That thread holds `saving` until it
+/// is done, even if this future is dropped, so that it cannot overwrite a later save.
+async fn save(
+    args: &Watch,
+    session: &Arc<Session>,
+    saving: &Arc<Mutex<()>>,
+) -> Result<(), InputError> {
     let Some(file) = &args.save else {
         return Ok(());
     };
-    write_private(file, &recording.to_jsonl())
-        .map_err(|error| InputError::new(file.display().to_string(), error))
+    let guard = Arc::clone(saving).lock_owned().await;
+    let (session, path) = (Arc::clone(session), file.clone());
+    let write = spawn_blocking(move || {
+        let _guard = guard;
+        // The watches wait while the recording is locked, so serialize a copy.
+        let recording = session.recording().clone();
+        write_private(&path, &recording.to_jsonl())
+    });
+    let result = write.await.unwrap_or_else(|error| Err(error.into()));
+    result.map_err(|error| InputError::new(file.display().to_string(), error))
 }
 
 /// Replaces `file` atomically with one that only its owner can read (mode 0600 on Unix).

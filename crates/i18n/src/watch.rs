@@ -150,6 +150,16 @@ pub fn logs_unavailable(reason: &str, lang: Lang) -> String {
     }
 }
 
+/// Reports that there were more logs than one run reads.
+#[must_use]
+pub fn logs_limited(lang: Lang) -> String {
+    match lang {
+        Lang::Ja => "ログが多いため、一部のみ読み取りました。Pod または PVC を指定すると、そのログを読み取ります。",
+        Lang::En => "There are too many logs to read them all. Name a pod or PVC to read its logs.",
+    }
+    .into()
+}
+
 /// Lists the resources that the user is not allowed to list.
 #[must_use]
 pub fn forbidden(resources: &[String], lang: Lang) -> String {

@@ -1,6 +1,7 @@
 //! All communication with the API server.
 
 use crate::Time;
+use crate::dependencies::by_name;
 use crate::object::{NAMESPACES, Object, WATCHED, WatchedKind};
 use crate::recording::{Recording, Source};
 use anyhow::{Context, Result, bail, ensure};
@@ -202,6 +203,18 @@ impl Cluster {
         list_pages(api, params, |item| kind.convert(item).map(keep)).await
     }
 
+    /// Returns the `resourceVersion` that a list of this kind has now.
+    pub(crate) async fn latest_version(
+        &self,
+        kind: &WatchedKind,
+        namespace: Option<&str>,
+    ) -> Result<Option<String>> {
+        let api = self.api::<PartialObjectMeta<DynamicObject>>(kind, namespace);
+        let params = ListParams::default().limit(1);
+        let response = timeout(LIST_TIMEOUT, api.list(&params)).await;
+        Ok(response.ok().context(TIMED_OUT)??.metadata.resource_version)
+    }
+
     /// Like [`Self::list`], but returns `None` if the user may not list the kind. That is an error
     /// only for pods, without which there is nothing to diagnose.
     pub(crate) async fn list_if_allowed<T>(
@@ -227,24 +240,28 @@ impl Cluster {
     /// If a request fails for another reason, or if `kind` is [`Kind::Other`].
     pub async fn names(&self, kind: Kind, namespace: Option<&str>) -> Result<Option<Vec<String>>> {
         let kind = WatchedKind::of(kind).context("cannot list objects of an unknown kind")?;
-        self.list_names(kind, namespace).await
+        self.list_names(kind, namespace, ListParams::default())
+            .await
     }
 
-    /// Lists the names of the namespaces. Returns `None` if the user may not list them.
+    /// Lists the names of all namespaces, or only `name` if it exists. Returns `None` if the user
+    /// may not list them.
     ///
     /// # Errors
     /// If a request fails for another reason.
-    pub async fn namespaces(&self) -> Result<Option<Vec<String>>> {
-        self.list_names(&NAMESPACES, None).await
+    pub async fn namespaces(&self, name: Option<&str>) -> Result<Option<Vec<String>>> {
+        let params = name.map(by_name).unwrap_or_default();
+        self.list_names(&NAMESPACES, None, params).await
     }
 
     async fn list_names(
         &self,
         kind: &WatchedKind,
         namespace: Option<&str>,
+        params: ListParams,
     ) -> Result<Option<Vec<String>>> {
         let api = self.api::<PartialObjectMeta<DynamicObject>>(kind, namespace);
-        match list_pages(api, ListParams::default(), |item| item.metadata.name).await {
+        match list_pages(api, params, |item| item.metadata.name).await {
             Ok(names) => Ok(Some(names.items)),
             Err(error) if has_code(&error, StatusCode::FORBIDDEN) => Ok(None),
             Err(error) => Err(root_cause(error).context(format!("cannot list {}", kind.plural))),

@@ -49,6 +49,8 @@ pub struct LogReport {
     pub forbidden: BTreeSet<String>,
     /// Why a request failed for any other reason, in English. Only the first failure is kept.
     pub error: Option<String>,
+    /// Whether logs were skipped because there were too many objects or logs.
+    pub is_limited: bool,
 }
 
 impl LogReport {
@@ -108,21 +110,27 @@ impl Cluster {
                 let objects = [&item.object].into_iter().chain(&item.also_affected);
                 objects.flat_map(|object| lookups(state, item, object))
             })
-            .take(MAX_OBJECTS)
+            .take(MAX_OBJECTS + 1)
             .collect();
+        let mut report = LogReport {
+            is_limited: lookups.len() > MAX_OBJECTS,
+            ..LogReport::default()
+        };
+        lookups.truncate(MAX_OBJECTS);
         let found = join_all(lookups.iter_mut().map(|lookup| self.find_logs(lookup))).await;
 
-        let mut report = LogReport::default();
         let mut wanted = Vec::new();
         let mut logs = Vec::new();
         for (lookup, found) in lookups.iter().zip(found) {
             for log in report.check(&lookup.namespace, found).unwrap_or_default() {
-                if logs.len() < MAX_LOGS && !logs.contains(&log) {
+                if !logs.contains(&log) {
                     logs.push(log.clone());
                 }
                 wanted.push((lookup, log));
             }
         }
+        report.is_limited |= logs.len() > MAX_LOGS;
+        logs.truncate(MAX_LOGS);
         let results = join_all(logs.iter().map(|log| self.read_log(log))).await;
         let texts: HashMap<&Log, String> = (logs.iter().zip(results))
             .filter_map(|(log, text)| Some((log, report.check(&log.namespace, text)?)))
@@ -161,16 +169,29 @@ impl Cluster {
         timeout(TIMEOUT, find).await.ok().context(TIMED_OUT)?
     }
 
+    /// Reads and redacts the end of a log. The byte limit cuts off the newest lines, so this asks
+    /// for fewer lines until they fit.
     async fn read_log(&self, log: &Log) -> Result<String> {
+        let mut lines = if log.has_crashed {
+            APPLICATION_LINES
+        } else {
+            DRIVER_LINES
+        };
+        loop {
+            let bytes = self.read_tail(log, lines).await?;
+            if bytes.len() < MAX_LOG_BYTES as usize || lines == 1 {
+                return Ok(redact(&String::from_utf8_lossy(&bytes)));
+            }
+            lines = (lines / 4).max(1);
+        }
+    }
+
+    async fn read_tail(&self, log: &Log, lines: i64) -> Result<Vec<u8>> {
         let params = LogParams {
             container: Some(log.container.clone()),
             previous: log.previous,
             limit_bytes: Some(MAX_LOG_BYTES.into()),
-            tail_lines: Some(if log.has_crashed {
-                APPLICATION_LINES
-            } else {
-                DRIVER_LINES
-            }),
+            tail_lines: Some(lines),
             since_seconds: (!log.has_crashed).then_some(DRIVER_LOG_SECS),
             ..LogParams::default()
         };
@@ -182,7 +203,7 @@ impl Cluster {
             pin!(stream.take(MAX_LOG_BYTES.into()))
                 .read_to_end(&mut bytes)
                 .await?;
-            Ok(redact(&String::from_utf8_lossy(&bytes)))
+            Ok(bytes)
         };
         timeout(TIMEOUT, read).await.ok().context(TIMED_OUT)?
     }

@@ -68,8 +68,8 @@ impl Source {
     }
 }
 
-/// The state of a cluster over a period of time.
-#[derive(Debug)]
+/// The state of a cluster over a period of time. Clones share the objects.
+#[derive(Clone, Debug)]
 pub struct Recording {
     pub(crate) header: Header,
     initial: Objects,
@@ -82,7 +82,7 @@ pub struct Recording {
 type Objects = BTreeMap<Key, Arc<Object>>;
 
 /// The first line of a recording file. Every other line is a [`Change`].
-#[derive(Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct Header {
     format: String,
     source: Source,
@@ -92,7 +92,7 @@ pub(crate) struct Header {
 }
 
 /// A change to one object. `O` is the parsed object, or its JSON while a file is being read.
-#[derive(Debug, Deserialize)]
+#[derive(Clone, Debug, Deserialize)]
 struct Change<O> {
     at: Time,
     #[serde(rename = "change")]

@@ -19,7 +19,7 @@ use tsunagu_kubectl::observed::Kind;
 /// How long the API server is asked to keep a watch open. A dead connection looks like an idle
 /// cluster, so the only proof that a watch works is that the server ends it on time.
 const WATCH_DURATION: Duration = Duration::from_secs(10);
-/// The duration of the first watch after a list or a failure, which delivers the missed changes.
+/// The duration of the watches after a list or a failure, which deliver the missed changes.
 const CATCH_UP_DURATION: Duration = Duration::from_secs(1);
 /// How long a watch may be overdue before it counts as stalled.
 const STALL_MARGIN: Duration = Duration::from_secs(5);
@@ -52,7 +52,12 @@ impl<F: Fn(Update)> Watch<'_, F> {
         let mut is_current = false;
         let mut delay = MIN_RETRY_DELAY;
         loop {
-            let Err(error) = self.watch_once(is_current).await else {
+            let result = if is_current {
+                self.watch_once(true).await
+            } else {
+                self.catch_up(&report).await
+            };
+            let Err(error) = result else {
                 report(Connection::Live);
                 (is_current, delay) = (true, MIN_RETRY_DELAY);
                 continue;
@@ -70,8 +75,12 @@ impl<F: Fn(Update)> Watch<'_, F> {
         }
     }
 
-    /// Lists the kind if necessary, and runs one watch request to its end.
-    async fn watch_once(&mut self, is_current: bool) -> Result<()> {
+    /// Lists the kind if necessary, and receives the changes that were missed.
+    ///
+    /// The server ends a watch on time even if it has more to send. So this continues until a
+    /// request delivers nothing or, for a kind that is never quiet, until it reaches the version
+    /// that was the latest after the first request.
+    async fn catch_up(&mut self, report: impl Fn(Connection)) -> Result<()> {
         if self.version.is_none() {
             let params = ListParams::default();
             let list = self
@@ -81,6 +90,30 @@ impl<F: Fn(Update)> Watch<'_, F> {
             (self.on_update)(Update::Listed(self.kind.kind(), list.items));
             self.version = list.version;
         }
+        let mut target = None;
+        loop {
+            let before = self.version.clone();
+            self.watch_once(false).await?;
+            if self.version == before {
+                return Ok(());
+            }
+            report(Connection::Behind);
+            if target.is_none() {
+                target = self
+                    .cluster
+                    .latest_version(self.kind, self.namespace)
+                    .await?;
+            }
+            // The versions of a built-in kind are increasing integers (KEP-5504).
+            let number = |version: Option<&str>| version?.parse::<u128>().ok();
+            if number(self.version.as_deref()) >= number(target.as_deref()) {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Runs one watch request to its end.
+    async fn watch_once(&mut self, is_current: bool) -> Result<()> {
         let duration = if is_current {
             WATCH_DURATION
         } else {

@@ -60,11 +60,17 @@ async fn add_names(
     Ok(())
 }
 
-/// Returns a line that says why logs could not be read, or an empty string if they could.
+/// Returns a line for each reason that logs were not read, or an empty string if all were.
 pub(super) fn log_notice(logs: LogReport, lang: Lang) -> String {
-    if !logs.forbidden.is_empty() {
-        return messages::logs_forbidden(&Vec::from_iter(logs.forbidden), lang) + "\n";
-    }
-    let notice = |reason: String| messages::logs_unavailable(&reason, lang) + "\n";
-    logs.error.map(notice).unwrap_or_default()
+    let forbidden = Vec::from_iter(logs.forbidden);
+    let notices = [
+        (!forbidden.is_empty()).then(|| messages::logs_forbidden(&forbidden, lang)),
+        (logs.error).map(|reason| messages::logs_unavailable(&reason, lang)),
+        logs.is_limited.then(|| messages::logs_limited(lang)),
+    ];
+    notices
+        .into_iter()
+        .flatten()
+        .map(|notice| notice + "\n")
+        .collect()
 }

@@ -21,7 +21,7 @@ fn crashing(name: &str) -> [Value; 4] {
     objects
 }
 
-pub(crate) fn crashing_database() -> Vec<Value> {
+fn crashing_database() -> Vec<Value> {
     [&crashing("db")[..], &[node("node-a")]].concat()
 }
 
@@ -71,6 +71,13 @@ fn server_with_driver(mut objects: Vec<Value>, state: Value, logs: &[(&str, &str
         driver_pod("ebs-csi-node", "node-b", state),
     ]);
     with_logs(Server::start(objects), logs)
+}
+
+/// Returns a server with the crashing pod `db`, and the pod `one` whose volume fails to attach.
+#[cfg(unix)]
+pub(crate) fn server_with_failures() -> Server {
+    let objects = [crashing("db").into(), failing("one", false)].concat();
+    server_with_driver(objects, json!({"running": {}}), &[])
 }
 
 fn with_logs(server: Server, logs: &[(&str, &str)]) -> Server {
@@ -228,6 +235,26 @@ fn a_log_that_cannot_be_read_costs_one_line() {
 fn the_number_of_logs_is_limited() {
     let pods = (0..30).flat_map(|index| crashing(&format!("db-{index}")));
     let server = Server::start(pods.chain([node("node-a")]).collect());
-    rules(&server, &[]);
+    server.inject(|request| match request.name.as_str() {
+        "db-0" => Some(Fault::Status(403)),
+        "db-1" => Some(Fault::Status(500)),
+        _ => None,
+    });
+    let output = server.cli(&["why", "-n", "shop"]).output().unwrap();
     assert_eq!(log_requests(&server).len(), 12);
+    for notice in ["permission", "injected 500", "too many logs"] {
+        assert!(err(&output).contains(notice), "{}", err(&output));
+    }
+}
+
+#[test]
+fn long_lines_do_not_hide_the_end_of_a_log() {
+    let log =
+        format!("{}\n", "x ".repeat(150_000)).repeat(2) + &"starting\n".repeat(30) + CHOWN_ERROR;
+    let logs = [("db/app/previous", &*log)];
+    let server = with_logs(Server::start(crashing_database()), &logs);
+    assert_eq!(
+        rules(&server, &["pod/db"]),
+        ["pod/db container-chown-not-permitted"]
+    );
 }

@@ -150,6 +150,25 @@ fn a_list_starts_over_if_its_continue_token_expires() {
 }
 
 #[test]
+fn namespaces_are_listed_only_to_correct_a_typo() {
+    let server = Server::start(vec![pod("web")]);
+    let why = |namespace| server.cli(&["why", "-n", namespace]).output().unwrap();
+    let expected = code(&why("shop"));
+    let lists = server.requests(|request| request.resource == "namespaces");
+    let selectors = Vec::from_iter(lists.iter().map(|list| list.param("fieldSelector")));
+    assert_eq!(selectors, ["metadata.name=shop"]);
+
+    let typo = why("shpo");
+    assert_eq!(code(&typo), 2);
+    assert!(err(&typo).contains("shop"), "{}", err(&typo));
+
+    server.inject(|request| (request.resource == "namespaces").then_some(Fault::Status(500)));
+    let output = why("shop");
+    assert_eq!(code(&output), expected);
+    assert!(out(&output).contains("web"), "{}", err(&output));
+}
+
+#[test]
 fn a_missing_kubeconfig_or_context_is_explained() {
     let server = Server::start(Vec::new());
     for (option, expected) in [

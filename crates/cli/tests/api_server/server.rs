@@ -100,6 +100,8 @@ pub(crate) struct State {
     pub(crate) objects: Vec<Value>,
     /// The watch events. The `resourceVersion` of each is its position, counted from 1.
     events: Vec<Value>,
+    /// The most events that one watch request delivers.
+    pub(crate) events_per_watch: Option<usize>,
     /// The logs, by `pod/container`, with `/previous` appended for the previous container.
     pub(crate) logs: HashMap<String, String>,
     pub(crate) requests: Vec<Request>,
@@ -219,7 +221,10 @@ fn respond(shared: &Mutex<State>, mut stream: &TcpStream) -> io::Result<()> {
                 ""
             };
             let key = format!("{}/{}{suffix}", request.name, request.param("container"));
-            head(200) + state.logs.get(&key).map_or("", String::as_str)
+            let log = state.logs.get(&key).map_or("", String::as_str);
+            let lines: Vec<&str> = log.split_inclusive('\n').collect();
+            let tail = request.param("tailLines").parse().unwrap();
+            head(200) + &lines[lines.len().saturating_sub(tail)..].concat()
         }
         Some(Fault::Stall) | None => head(200),
     };
@@ -254,9 +259,12 @@ impl State {
 fn watch(state: &Mutex<State>, request: &Request, mut stream: &TcpStream) -> io::Result<()> {
     let mut position: usize = request.param("resourceVersion").parse().unwrap();
     let duration = Duration::from_secs(request.param("timeoutSeconds").parse().unwrap());
+    let limit = state.lock().unwrap().events_per_watch;
+    let end = limit.map_or(usize::MAX, |limit| position + limit);
     let started = Instant::now();
     while started.elapsed() < duration {
-        let events = state.lock().unwrap().events[position..].to_vec();
+        let mut events = state.lock().unwrap().events[position..].to_vec();
+        events.truncate(end - position);
         position += events.len();
         for event in events
             .iter()

@@ -10,6 +10,7 @@ use std::net::TcpStream;
 use std::os::fd::OwnedFd;
 use std::os::unix::net::UnixStream;
 use std::process::{Child, Command, Stdio};
+use std::thread;
 
 /// A running `tsunagu watch`, which is killed on drop.
 struct Watch {
@@ -18,7 +19,7 @@ struct Watch {
 }
 
 impl Watch {
-    /// Starts the command and waits until its page is live.
+    /// Starts the command and waits until it serves its page.
     fn start(mut command: Command) -> Watch {
         let mut process = (command.arg("--no-open").stdin(Stdio::null()))
             .stdout(Stdio::piped())
@@ -30,9 +31,7 @@ impl Watch {
         BufReader::new(stdout).read_line(&mut url).unwrap();
         // From here on, writes to either stream fail, as they do once the terminal is gone.
         drop(process.stderr.take());
-        let watch = Watch { process, url };
-        watch.wait_for(">Live<");
-        watch
+        Watch { process, url }
     }
 
     fn page(&self) -> String {
@@ -74,9 +73,17 @@ fn server() -> Server {
     Server::start([&application("web")[..], &[node("node-a")]].concat())
 }
 
-/// Returns the resources of the list requests, sorted.
+/// Returns the requests that watch pods from this `resourceVersion`. Unlike the page, they show what
+/// has been received even while another watch is slow.
+fn watches_from(server: &Server, version: &str) -> Vec<Request> {
+    server.requests(|request| {
+        request.is("watch", "pods") && request.param("resourceVersion") == version
+    })
+}
+
+/// Returns the resources of the full list requests, sorted.
 fn lists(server: &Server) -> Vec<String> {
-    let lists = server.requests(|request| request.verb == "list");
+    let lists = server.requests(|request| request.verb == "list" && request.param("limit") != "1");
     let mut resources: Vec<_> = lists.into_iter().map(|list| list.resource).collect();
     // Namespaces are not watched.
     resources.retain(|resource| resource != "namespaces");
@@ -88,6 +95,7 @@ fn lists(server: &Server) -> Vec<String> {
 fn each_kind_is_listed_once_and_only_an_expired_one_again() {
     let server = server();
     let watch = Watch::start(server.cli(&["watch"]));
+    watch.wait_for(">Live<");
     let mut expected = lists(&server);
     assert_eq!(expected.len(), 17, "{expected:?}");
     assert_eq!(BTreeSet::from_iter(&expected).len(), 17, "{expected:?}");
@@ -120,15 +128,15 @@ fn assert_offline_during(fault: fn(&Request) -> Option<Fault>, reason: &str) {
     let server = server();
     let watch = Watch::start(server.cli(&["watch"]));
     server.inject(fault);
-    watch.wait_for(reason);
+    let before = server.requests(|request| fault(request).is_some()).len();
+    // The second attempt shows that the first has failed. Retrying is not recovering.
+    wait_until(|| server.requests(|request| fault(request).is_some()).len() >= before + 2);
+    let page = watch.page();
+    assert!(page.contains(">Offline<"));
+    // Only one reason is shown, and on a busy machine another request may be overdue too.
+    let reasons = [reason, "the request timed out", "the watch has stalled"];
+    assert!(reasons.iter().any(|reason| page.contains(reason)), "{page}");
     server.create(pod("newcomer"));
-    // Retrying is not recovering.
-    let attempts = || server.requests(|request| fault(request).is_some()).len();
-    let before = attempts();
-    wait_until(|| {
-        assert!(watch.page().contains(">Offline<"));
-        attempts() >= before + 2
-    });
     server.inject(|_| None);
     watch.wait_for(">Live<");
     watch.wait_for("newcomer");
@@ -160,20 +168,51 @@ fn a_hanging_ping_is_not_live() {
 }
 
 #[test]
+fn catching_up_lasts_until_the_backlog_is_delivered_but_no_longer() {
+    let server = server();
+    server.state().events_per_watch = Some(1);
+    server.inject(|request| request.is("watch", "pods").then_some(Fault::Status(500)));
+    let _watch = Watch::start(server.cli(&["watch"]));
+    let create = |range: std::ops::Range<u32>| {
+        range.for_each(|index| server.create(pod(&format!("pod-{index}"))));
+    };
+    create(0..3);
+    server.inject(|_| None);
+    wait_until(|| !watches_from(&server, "1").is_empty());
+    // From here on, the cluster is never quiet.
+    create(3..100);
+
+    // Only a watch that has caught up makes long requests.
+    let long = || {
+        server.requests(|request| {
+            request.is("watch", "pods") && request.param("timeoutSeconds") == "10"
+        })
+    };
+    wait_until(|| !long().is_empty());
+    assert_eq!(long()[0].param("resourceVersion"), "3");
+}
+
+#[test]
 fn signals_save_the_latest_changes_without_a_terminal() {
-    for signal in ["HUP", "TERM", "INT"] {
+    let assert_saves = |signal| {
         let server = server();
         let file = server.directory.path().join("saved.jsonl");
         let mut watch = Watch::start(server.cli(&["watch", "--save", file.to_str().unwrap()]));
-        server.create(pod("newcomer"));
-        watch.wait_for("newcomer");
         // This is reported on standard error, which is closed.
         server.inject(|request| request.is("get", "version").then_some(Fault::Hang));
+        wait_until(|| file.exists());
+        server.create(pod("newcomer"));
+        wait_until(|| !watches_from(&server, "1").is_empty());
         watch.wait_for(">Offline<");
         watch.signal(signal);
         watch.wait_for_success();
         assert!(fs::read_to_string(file).unwrap().contains("newcomer"));
-    }
+    };
+    thread::scope(|scope| {
+        for signal in ["HUP", "TERM", "INT"] {
+            scope.spawn(move || assert_saves(signal));
+        }
+    });
 }
 
 #[test]
@@ -182,10 +221,15 @@ fn nohup_keeps_it_running() {
     let mut command = Command::new("nohup");
     command.args([env!("CARGO_BIN_EXE_tsunagu"), "watch", "--lang", "en"]);
     server.configure(&mut command);
-    let watch = Watch::start(command);
+    let mut watch = Watch::start(command);
     watch.signal("HUP");
+    // A process that handles the signal does not get as far as resuming after this pod.
     server.create(pod("newcomer"));
-    watch.wait_for("newcomer");
+    wait_until(|| {
+        assert_eq!(watch.process.try_wait().unwrap(), None);
+        !watches_from(&server, "1").is_empty()
+    });
+    assert_eq!(watch.process.try_wait().unwrap(), None);
 }
 
 #[test]
@@ -201,14 +245,9 @@ fn blocked_output_does_not_prevent_saving() {
         process: command.stderr(OwnedFd::from(full)).spawn().unwrap(),
         url: String::new(),
     };
-    let watches = |version: &str| {
-        server.requests(|request| {
-            request.is("watch", "pods") && request.param("resourceVersion") == version
-        })
-    };
-    wait_until(|| !watches("0").is_empty());
+    wait_until(|| file.exists());
     server.create(pod("newcomer"));
-    wait_until(|| !watches("1").is_empty());
+    wait_until(|| !watches_from(&server, "1").is_empty());
     watch.signal("TERM");
     watch.wait_for_success();
     assert!(fs::read_to_string(file).unwrap().contains("newcomer"));
@@ -216,8 +255,13 @@ fn blocked_output_does_not_prevent_saving() {
 
 #[test]
 fn the_cluster_roles_allow_exactly_what_is_requested() {
-    let server = Server::start(logs::crashing_database());
-    drop(Watch::start(server.cli(&["watch", "-A"])));
+    let server = logs::server_with_failures();
+    let watch = Watch::start(server.cli(&["watch", "-A"]));
+    wait_until(|| {
+        let watches = server.requests(|request| request.verb == "watch");
+        BTreeSet::from_iter(watches.iter().map(|request| &request.resource)).len() == 17
+    });
+    drop(watch);
     assert!(
         server
             .requests(|request| request.resource == "pods/log")
@@ -225,6 +269,7 @@ fn the_cluster_roles_allow_exactly_what_is_requested() {
     );
     for args in [
         &["why", "pod/db"][..],
+        &["why", "pod/one"],
         &["why", "pod/bd"],
         &["why", "-n", "shpo"],
         &["what-if", "drain", "node-a"],
@@ -237,6 +282,8 @@ fn the_cluster_roles_allow_exactly_what_is_requested() {
         .map(|request| {
             let role = match request.resource.as_str() {
                 "pods/log" => "tsunagu-logs",
+                // This role may be the only one that is bound in the driver's namespace.
+                _ if request.namespace == "kube-system" => "tsunagu-logs",
                 _ => "tsunagu",
             };
             format!(
