@@ -11,6 +11,7 @@ mod estimate;
 mod failure;
 mod pod;
 mod protection;
+mod scope;
 mod script;
 mod simulation;
 
@@ -28,7 +29,7 @@ use script::Script;
 use simulation::Trial;
 use std::collections::BTreeSet;
 use tsunagu_kubectl::observed::{
-    Claim, ClaimStatus, Kind, Observation, ObservedState, VolumeStatus, lines,
+    Claim, ClaimStatus, Kind, Observation, ObservedState, Pod, VolumeStatus, lines,
 };
 use tsunagu_model::cluster::{Command, Eta, Goal, LossKind, PodId};
 
@@ -128,8 +129,9 @@ pub(crate) fn announce_data_loss(
     let Some(without_action) = Simulation::run(before, &[]) else {
         return;
     };
-    let mut volumes = context.deleted_volumes(&without_action.settle());
+    let mut volumes = context.deleted_volumes(&[], &without_action.settle());
     volumes.retain(|(id, loss)| match outcome.goal {
+        // The name of a PVC in another namespace is qualified, so it does not match.
         Goal::Pod(pod) => context.pod(pod).is_some_and(|pod| pod.mounts(&loss.claim)),
         Goal::Claim(claim) => before
             .claim(claim)
@@ -500,6 +502,7 @@ impl Context<'_> {
         let losses: Vec<Loss> = trial
             .losses
             .iter()
+            .filter(|loss| self.concerns_loss(&protected.actions, **loss))
             .filter_map(|loss| self.loss(*loss))
             .collect();
         let failed_rebind = losses
@@ -625,7 +628,13 @@ impl Context<'_> {
     /// Returns warnings about the pods that a fix stops or restarts.
     fn disruptions(&self, trial: &Trial) -> impl Iterator<Item = Text> {
         let names = |pods: &BTreeSet<PodId>| {
-            let names: Vec<_> = pods.iter().map(|id| self.outcome.pod_name(*id)).collect();
+            let name = |pod: &Pod| self.qualified_name(&pod.meta, pod.name());
+            let names: Vec<_> = pods
+                .iter()
+                .filter_map(|id| self.pod(*id))
+                .map(name)
+                .collect();
+            let names: Vec<&str> = names.iter().map(String::as_str).collect();
             (!names.is_empty()).then(|| (format_list(&names), format_pods(&names)))
         };
         let stopped = names(&trial.stopped).map(|(ja, en)| {

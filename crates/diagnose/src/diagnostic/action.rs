@@ -231,6 +231,20 @@ impl Action {
         }
     }
 
+    /// Returns the object whose manifest the commands of this step write to a file.
+    pub(crate) fn saved_object(&self) -> Option<&ObjectRef> {
+        match self {
+            Action::Save(manifest) => Some(manifest.object()),
+            Action::SetTemplateClass { workload, .. } => Some(&workload.object),
+            _ => None,
+        }
+    }
+
+    /// Returns whether this step recreates `object` from a saved manifest.
+    pub(crate) fn recreates(&self, object: &ObjectRef) -> bool {
+        matches!(self.inner(), Action::Create(manifest) if manifest.object() == object)
+    }
+
     /// Returns the PVC whose deletion this step waits for.
     pub(crate) fn awaited_claim(&self) -> Option<&ObjectRef> {
         match self.inner() {

@@ -118,7 +118,11 @@ impl<'a> Context<'a> {
         if claim.is_some_and(|claim| self.is_unbound(claim)) {
             return None;
         }
-        Some(Loss::new(self.cluster(), before, loss))
+        let mut loss = Loss::new(self.cluster(), before, loss);
+        if let Some(claim) = claim.filter(|claim| claim.name() == loss.claim) {
+            loss.claim = self.qualified_name(&claim.meta, claim.name());
+        }
+        Some(loss)
     }
 
     /// Returns the Deployment or StatefulSet of a pod.

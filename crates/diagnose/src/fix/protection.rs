@@ -3,7 +3,7 @@
 //! PVs are retained and rebound. PVCs and pods that no controller would recreate are saved first
 //! and recreated afterwards.
 
-use super::simulation::{Simulation, losses_between};
+use super::simulation::{Simulation, mounts};
 use super::{Context, Intent, Plan, Topic, script};
 use crate::diagnostic::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, VolumeRef};
 use crate::shell::{cluster_options, is_plain, namespace_option};
@@ -14,7 +14,7 @@ use tsunagu_kubectl::observed::{
     Claim, ClaimStatus, Kind, Observation, Parsed, Pod, non_empty, text,
 };
 use tsunagu_kubectl::placeholder;
-use tsunagu_model::cluster::{self, Command, Goal, PodId, VolumeId, World};
+use tsunagu_model::cluster::{Command, Goal, PodId, VolumeId, World};
 use tsunagu_model::volume::ReclaimPolicy;
 
 impl Context<'_> {
@@ -24,9 +24,11 @@ impl Context<'_> {
             return Some(plan);
         }
         self.check_paused(&mut plan);
+        self.save_before_stopping(&mut plan);
+        plan.drop_repeated_deletions();
         let before = self.outcome.forecast.world();
         let after = Simulation::run(before, &plan.actions)?.settle();
-        let deleted = self.deleted_volumes(&after);
+        let deleted = self.deleted_volumes(&plan.actions, &after);
 
         let changes_retention = self.retain_claims(&mut plan);
         let after = if changes_retention {
@@ -39,8 +41,9 @@ impl Context<'_> {
         self.check_operators(&mut plan);
         self.check_finalizers(&mut plan);
         let unverified = self.unverified_claim_warning(&plan, &after);
+        let terminating = self.terminating_claim_warnings(&plan.actions, &after);
         plan.warn_about(Topic::Caution, unverified)
-            .warn_about(Topic::FollowUp, self.terminating_claim_warnings(&after));
+            .warn_about(Topic::FollowUp, terminating);
 
         // Raise quotas first, so that they cannot block a later step.
         plan.actions.sort_by_key(|action| {
@@ -59,7 +62,7 @@ impl Context<'_> {
         let released =
             !changes_retention && deleted.iter().any(|(_, loss)| !plan.reserves(&loss.volume));
         let abandoned =
-            plan.intent != Intent::KeepData && !losses_between(before, &after).is_empty();
+            plan.intent != Intent::KeepData && !self.losses(&plan.actions, &after).is_empty();
         // A Terminating PV disappears with its PVC, so it cannot be rebound.
         let is_volume_deleted = matches!(self.outcome.goal, Goal::Volume(_));
         if (released || abandoned) && !is_volume_deleted {
@@ -76,10 +79,35 @@ impl Context<'_> {
         Some(plan)
     }
 
+    /// Moves the step that saves a pod ahead of every step that can stop that pod. In a combined
+    /// plan, the first part may delete a pod that the second part recreates.
+    fn save_before_stopping(&self, plan: &mut Plan) {
+        for index in 0..plan.actions.len() {
+            let Action::Save(Manifest::Pod(object, _)) = &plan.actions[index] else {
+                continue;
+            };
+            let Some(pod) = self.cluster().pods.get(&object.namespace, &object.name) else {
+                continue;
+            };
+            let first_stop = (0..index)
+                .rev()
+                .take_while(|&earlier| !plan.actions[earlier].recreates(object))
+                .filter(|&earlier| plan.actions[earlier].may_stop(self.input, pod))
+                .last();
+            if let Some(first_stop) = first_stop {
+                plan.actions[first_stop..=index].rotate_right(1);
+            }
+        }
+    }
+
     /// Returns the PVs that are deleted or about to be deleted in `after`, except generic ephemeral
-    /// volumes.
-    pub(super) fn deleted_volumes(&self, after: &World) -> Vec<(VolumeId, Loss)> {
-        let losses = losses_between(self.outcome.forecast.world(), after).into_iter();
+    /// volumes and those that do not concern a fix with these actions.
+    pub(super) fn deleted_volumes(
+        &self,
+        actions: &[Action],
+        after: &World,
+    ) -> Vec<(VolumeId, Loss)> {
+        let losses = self.losses(actions, after).into_iter();
         let losses = losses
             .filter(|loss| loss.kind.is_deletion())
             .filter_map(|loss| Some((loss.volume, self.loss(loss)?)));
@@ -181,24 +209,22 @@ impl Context<'_> {
 
     /// Returns a warning for each PVC that is still Terminating in `after` because a running pod
     /// uses it.
-    fn terminating_claim_warnings(&self, after: &World) -> impl Iterator<Item = Text> {
-        let in_use = after.claims().filter(|(_, claim)| {
-            let holds = |pod: &cluster::Pod| {
-                pod.ready
-                    && pod.spec.namespace == claim.spec.namespace
-                    && pod.spec.claims.contains(&claim.spec.name)
-            };
+    fn terminating_claim_warnings(&self, actions: &[Action], after: &World) -> Vec<Text> {
+        let in_use = after.claims().filter(|(id, claim)| {
             claim.deletion_requested_at.is_some()
                 && !claim.removed
-                && after.pods().any(|(_, pod)| holds(pod))
+                && after.pods().any(|(_, pod)| pod.ready && mounts(pod, claim))
+                && self.concerns_claim(actions, *id)
         });
         in_use.filter_map(|(id, _)| self.claim(id)).map(|claim| {
-            let name = claim.name();
+            let name = self.qualified_name(&claim.meta, claim.name());
+            let namespace = self.foreign_namespace(&claim.meta).map(namespace_option);
+            let target = format!("pvc/{}{}", claim.name(), namespace.unwrap_or_default());
             localized!(
-                "PVC {name} は Terminating のままで、次に Pod が停止すると削除されます。続けて pvc/{name} を診断してください。",
-                "PVC {name} remains Terminating and will be deleted the next time its pod stops. Diagnose pvc/{name} next."
+                "PVC {name} は Terminating のままで、次に Pod が停止すると削除されます。続けて {target} を診断してください。",
+                "PVC {name} remains Terminating and will be deleted the next time its pod stops. Diagnose {target} next."
             )
-        })
+        }).collect()
     }
 
     /// Returns a warning if the plan terminates a pod and the input does not show whether its PVCs
@@ -376,7 +402,10 @@ impl Context<'_> {
             .filter_map(Action::awaited_claim)
             .find_map(|object| {
                 let claim = self.input.claims.get(&object.namespace, &object.name)?;
-                Some((claim.name(), claim.meta.foreign_finalizers()?))
+                Some((
+                    self.qualified_name(&claim.meta, claim.name()),
+                    claim.meta.foreign_finalizers()?,
+                ))
             });
         let Some((claim, finalizers)) = blocked else {
             return;
@@ -470,7 +499,7 @@ impl Context<'_> {
                     claim: object.clone(),
                 }),
             );
-            let name = claim.name();
+            let name = self.qualified_name(&claim.meta, claim.name());
             if let Some(consumer) = self.template_consumer(claim) {
                 if self.input.controller_of(consumer).is_none() {
                     let file = script::file(&object);
@@ -540,8 +569,9 @@ impl Context<'_> {
                 }
                 _ => continue,
             }
-            names.push(pod.name());
+            names.push(self.qualified_name(&pod.meta, pod.name()));
         }
+        let names: Vec<&str> = names.iter().map(String::as_str).collect();
         if !names.is_empty() {
             let pods = format_pods(&names);
             let (manifests, them) = if names.len() == 1 {
@@ -583,8 +613,10 @@ impl Context<'_> {
 
     /// Returns whether a simulated pod mounts one of the PVCs of `other`.
     fn shares_claim(&self, id: PodId, other: &Pod) -> bool {
-        self.pod(id)
-            .is_some_and(|pod| pod.claim_names().any(|claim| other.mounts(claim)))
+        self.pod(id).is_some_and(|pod| {
+            pod.meta.may_be_in(&other.meta.namespace)
+                && pod.claim_names().any(|claim| other.mounts(claim))
+        })
     }
 }
 
@@ -593,6 +625,26 @@ impl Plan {
         self.actions
             .iter()
             .any(|existing| existing.inner() == action)
+    }
+
+    /// Removes the second deletion of a pod that has no controller and has not been recreated.
+    fn drop_repeated_deletions(&mut self) {
+        for action in std::mem::take(&mut self.actions) {
+            if let Action::DeletePod(pod) = &action {
+                let earlier = || {
+                    self.actions
+                        .iter()
+                        .rev()
+                        .take_while(|earlier| !earlier.recreates(pod))
+                };
+                // Only a pod without a controller is saved.
+                let is_saved = earlier().any(|earlier| earlier.saved_object() == Some(pod));
+                if is_saved && earlier().any(|earlier| *earlier == action) {
+                    continue;
+                }
+            }
+            self.actions.push(action);
+        }
     }
 
     /// Adds an instruction to the start of the description.

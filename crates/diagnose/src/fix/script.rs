@@ -17,6 +17,9 @@ pub(super) const TIMEOUT_SECS: u64 = 180;
 /// A patch that leaves only the namespace and name in the `claimRef` of a PV.
 const RESERVE_PATCH: &str = r#"{"claimRef":{"uid":null,"resourceVersion":null}}"#;
 
+/// The number of commands that save a manifest. They come first among those of their action.
+const SAVE_COMMANDS: usize = 3;
+
 /// The commands of a fix.
 pub(super) struct Script {
     /// One command per line. They are joined with `&&`, so that nothing runs after a failure even
@@ -91,11 +94,7 @@ impl Script {
         // Only the commands that are printed should set this flag.
         kubectl.namespace_unknown.set(false);
         kubectl.saves_manifest.set(false);
-        let lines: Vec<String> = printed
-            .iter()
-            .filter_map(|action| kubectl.commands(action))
-            .flatten()
-            .collect();
+        let lines = kubectl.lines(&printed);
         Script {
             deferred,
             text: (!lines.is_empty()).then(|| lines.join(" &&\n")),
@@ -156,6 +155,33 @@ struct Kubectl<'a> {
 }
 
 impl Kubectl<'_> {
+    /// Returns the commands for all actions. Manifests are saved and validated before the first
+    /// destructive command, so that a rejected copy stops the fix while everything is still intact.
+    fn lines(&self, actions: &[&Action]) -> Vec<String> {
+        let harmless = actions
+            .iter()
+            .take_while(|action| !action.is_destructive() && !action.needs_fencing());
+        let (harmless, rest) = actions.split_at(harmless.count());
+        let commands = |action: &&Action| self.commands(action).unwrap_or_default();
+        let mut first: Vec<_> = harmless.iter().flat_map(commands).collect();
+        let mut last = Vec::new();
+        for (index, action) in rest.iter().enumerate() {
+            let mut commands = commands(action);
+            // A copy has to include the changes that earlier steps make to the object.
+            let can_save_first = action.saved_object().is_some_and(|object| {
+                !rest[..index]
+                    .iter()
+                    .any(|earlier| earlier.recreates(object) || earlier.workload() == Some(object))
+            });
+            if can_save_first {
+                first.extend(commands.drain(..SAVE_COMMANDS.min(commands.len())));
+            }
+            last.extend(commands);
+        }
+        first.extend(last);
+        first
+    }
+
     /// Returns the commands for an action, or `None` if it has to be done manually.
     fn commands(&self, action: &Action) -> Option<Vec<String>> {
         let arguments = match action {
@@ -179,7 +205,9 @@ impl Kubectl<'_> {
                 return Some(vec![self.check_phase(&self.object(claim)?, "Pending")]);
             }
             Action::Save(manifest) => {
-                return self.save(manifest.object(), "merge", &manifest_patch(manifest)?);
+                return self
+                    .save(manifest.object(), "merge", &manifest_patch(manifest)?)
+                    .map(Vec::from);
             }
             Action::Create(manifest) => {
                 let wait = format!(
@@ -377,7 +405,12 @@ impl Kubectl<'_> {
     /// A server-side dry run then makes sure that RBAC and admission accept the copy, before the
     /// original is deleted. It ignores the errors that occur only because the original still
     /// exists.
-    fn save(&self, object: &ObjectRef, patch_type: &str, patch: &str) -> Option<Vec<String>> {
+    fn save(
+        &self,
+        object: &ObjectRef,
+        patch_type: &str,
+        patch: &str,
+    ) -> Option<[String; SAVE_COMMANDS]> {
         self.saves_manifest.set(true);
         let copy = format!(
             "patch {} --dry-run=client -o yaml --type={patch_type} -p '{patch}'",
@@ -388,7 +421,7 @@ impl Kubectl<'_> {
             file(object),
             self.namespace(object)?
         ));
-        Some(vec![
+        Some([
             format!("manifest=$({})", self.command(&copy)),
             format!(
                 r#"(umask 077; printf '%s\n' "$manifest" > {})"#,
@@ -444,7 +477,7 @@ impl Kubectl<'_> {
             r#"[{{"op":"add","path":"{path}","value":"{}"}}]"#,
             safe_name(class)?
         );
-        let mut commands = self.save(set, "json", &patch)?;
+        let mut commands = Vec::from(self.save(set, "json", &patch)?);
         commands.push(self.command(&format!(
             "delete {} --cascade=orphan --timeout={TIMEOUT_SECS}s",
             self.object(set)?

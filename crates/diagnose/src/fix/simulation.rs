@@ -11,7 +11,7 @@ use std::sync::Arc;
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
-    ClaimSpec, Command, DataLoss, Eta, Goal, HOSTNAME, Label, LossKind, Pod, PodId, PodSpec,
+    Claim, ClaimSpec, Command, DataLoss, Eta, Goal, HOSTNAME, Label, LossKind, Pod, PodId, PodSpec,
     Requirement, Rule, StorageClass, Taint, TaintEffect, VolumeSpec, WorkloadId, WorkloadKind,
     WorkloadSpec, World, observed,
 };
@@ -132,6 +132,11 @@ fn is_running(pod: &Pod) -> bool {
     pod.ready && pod.is_active()
 }
 
+/// Returns whether a pod uses a PVC.
+pub(super) fn mounts(pod: &Pod, claim: &Claim) -> bool {
+    pod.spec.namespace == claim.spec.namespace && pod.spec.claims.contains(&claim.spec.name)
+}
+
 /// Returns whether two pods belong to one workload, or one was recreated from the other.
 pub(super) fn are_related(pod: &Pod, other: &Pod) -> bool {
     match pod.owner.zip(other.owner) {
@@ -147,9 +152,7 @@ pub(super) fn are_related(pod: &Pod, other: &Pod) -> bool {
 fn waiting_pod(world: &World, before: &World, goal: Goal) -> Option<PodId> {
     let is_affected = |(id, pod): &(PodId, &Pod)| match goal {
         Goal::Pod(goal) => goal == *id,
-        Goal::Claim(claim) => before
-            .claim(claim)
-            .is_some_and(|claim| pod.spec.claims.contains(&claim.spec.name)),
+        Goal::Claim(claim) => before.claim(claim).is_some_and(|claim| mounts(pod, claim)),
         Goal::Volume(_) => false,
     };
     let mut waiting = world

@@ -12,7 +12,8 @@ pub(crate) struct Loss {
     pub(crate) kind: LossKind,
     /// The name of the PV, or a [`placeholder`].
     pub(crate) volume: String,
-    /// The name of its PVC, or a placeholder.
+    /// The name of its PVC, or a placeholder. In a fix, a PVC in another namespace than the
+    /// diagnosed object is named `namespace/name`.
     pub(crate) claim: String,
     /// Whether it is a generic ephemeral volume, which is meant to be deleted with its pod.
     pub(crate) ephemeral: bool,

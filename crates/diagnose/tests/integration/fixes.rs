@@ -421,6 +421,33 @@ fn no_commands_are_suggested_if_a_name_is_unsafe() {
     }
 }
 
+/// Returns whether a command reads or deletes an object that an earlier command has deleted, and
+/// that no command has recreated since.
+fn uses_deleted_object(lines: &[&str]) -> bool {
+    let mut deleted: Vec<(String, String)> = Vec::new();
+    for line in lines {
+        for command in line.split("kubectl ").skip(1) {
+            let words: Vec<_> = command.split(' ').collect();
+            let [verb, kind, name, ..] = words[..] else {
+                continue;
+            };
+            let namespace = words.iter().skip_while(|word| **word != "-n").nth(1);
+            let object = (
+                namespace.unwrap_or(&"").to_string(),
+                format!("{kind}.{name}"),
+            );
+            if verb == "create" && kind == "-f" {
+                deleted.retain(|(_, object)| !name.ends_with(&format!(".{object}.yaml")));
+            } else if deleted.contains(&object) && !command.contains("--for=delete") {
+                return true;
+            } else if verb == "delete" {
+                deleted.push(object);
+            }
+        }
+    }
+    false
+}
+
 /// Returns the first rule that a fix violates.
 fn violated_rule(fix: &LocalizedFix) -> Option<&'static str> {
     let lines = command_lines(fix);
@@ -431,7 +458,28 @@ fn violated_rule(fix: &LocalizedFix) -> Option<&'static str> {
             .iter()
             .any(|kind| line.contains(kind))
     };
+    let is_destructive = |line: &str| {
+        [
+            "kubectl delete",
+            "kubectl scale",
+            ":NoExecute",
+            r#""claimRef":{"uid":null"#,
+        ]
+        .iter()
+        .any(|fragment| line.contains(fragment))
+    };
     let rules = [
+        (
+            "no command uses an object that has been deleted",
+            !uses_deleted_object(&lines),
+        ),
+        (
+            "manifests are saved and validated before the first destructive command",
+            lines
+                .iter()
+                .skip_while(|line| !is_destructive(line))
+                .all(|line| !line.contains("--dry-run")),
+        ),
         (
             "a manual fix has no recovery time",
             !fix.manual || fix.recovery_secs.is_none(),
@@ -897,4 +945,54 @@ fn a_fix_that_leaves_a_pvc_terminating_warns_about_it() {
         warns(fix_with(&diagnostic, "rollout undo"), "remains Terminating"),
         "{diagnostic:#?}"
     );
+}
+
+#[test]
+fn a_bare_pod_that_two_steps_delete_is_saved_first_and_deleted_once() {
+    let diagnostic = diagnose_object(&recorded_dump("unrelated-namespaces"), "pod/old");
+    assert_commands(
+        &diagnostic.fixes[0],
+        &[
+            RETAIN,
+            "patch pvc other -n held2 --dry-run=client",
+            "> tsunagu.held2.pvc.other.yaml",
+            "--dry-run=server",
+            "patch pod old -n held2 --dry-run=client",
+            "> tsunagu.held2.pod.old.yaml",
+            "--dry-run=server",
+            "deletionTimestamp",
+            r#""uid":null"#,
+            "delete pod old",
+            "wait pvc other",
+            "create -f tsunagu.held2.pvc.other.yaml",
+            "wait pod old",
+            "create -f tsunagu.held2.pod.old.yaml",
+        ],
+    );
+}
+
+#[test]
+fn a_pv_at_risk_on_a_dead_node_appears_only_in_the_fixes_that_affect_it() {
+    // The PV of the Terminating PVC deadsts/data-db-0, whose pod is on the dead node.
+    const VOLUME: &str = "pvc-2f9914c7-f8fe-454e-b8f3-d6a3a5427ed6";
+    let diagnostics = diagnose_all(&read(&recorded_dump("unrelated-namespaces")), Lang::En).items;
+    let fixes_in = |namespace: &str| {
+        let found = diagnostics
+            .iter()
+            .filter(|item| item.namespace == namespace);
+        let fixes: Vec<_> = found.flat_map(|item| &item.fixes).collect();
+        assert!(!fixes.is_empty(), "no fixes in {namespace}");
+        fixes
+    };
+
+    for fix in ["class-typo-sts", "held2"].into_iter().flat_map(fixes_in) {
+        assert!(!format!("{fix:?}").contains(VOLUME), "{fix:#?}");
+    }
+    for (namespace, claim) in [("deadsts", "data-db-0"), ("dead", "deadsts/data-db-0")] {
+        for fix in fixes_in(namespace) {
+            let subject = format!("PV {VOLUME} (PVC {claim}) to Retain");
+            assert!(fix.description.contains(&subject), "{fix:#?}");
+            assert!(command_lines(fix)[0].contains(VOLUME), "{fix:#?}");
+        }
+    }
 }

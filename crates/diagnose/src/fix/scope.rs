@@ -1,0 +1,127 @@
+//! Decides which PVCs a fix is responsible for.
+//!
+//! The simulation includes the at-risk PVCs on every NotReady node, in case a fix acts on that
+//! node. A fix that does not should neither change nor mention them.
+
+use super::Context;
+use super::simulation::{are_related, losses_between, mounts};
+use crate::diagnostic::action::Action;
+use std::collections::BTreeSet;
+use tsunagu_kubectl::observed::Meta;
+use tsunagu_kubectl::placeholder;
+use tsunagu_model::cluster::{ClaimId, Command, DataLoss, Goal, LossKind, Pod, PodId, World};
+
+impl Context<'_> {
+    /// Returns the data that is lost in `after` and that concerns a fix with these actions.
+    pub(super) fn losses(&self, actions: &[Action], after: &World) -> BTreeSet<DataLoss> {
+        let mut losses = losses_between(self.outcome.forecast.world(), after);
+        losses.retain(|loss| self.concerns_loss(actions, *loss));
+        losses
+    }
+
+    /// Returns `false` only for a deletion that is still pending after the fix, and whose PVC has
+    /// nothing to do with it. A loss that does happen in the simulation always counts.
+    pub(super) fn concerns_loss(&self, actions: &[Action], loss: DataLoss) -> bool {
+        let volume = self.outcome.forecast.world().volume(loss.volume);
+        loss.kind != LossKind::PendingDeletion
+            || volume
+                .and_then(|volume| volume.claim)
+                .is_none_or(|claim| self.concerns_claim(actions, claim))
+    }
+
+    /// Returns whether the diagnosed object or one of the actions may affect a PVC.
+    pub(super) fn concerns_claim(&self, actions: &[Action], id: ClaimId) -> bool {
+        let before = self.outcome.forecast.world();
+        let Some(claim) = before.claim(id) else {
+            return true;
+        };
+        let consumers: Vec<&Pod> = before
+            .pods()
+            .map(|(_, pod)| pod)
+            .filter(|pod| mounts(pod, claim))
+            .collect();
+        let mut awaited = actions.iter().filter_map(Action::awaited_claim);
+        if consumers.is_empty() || awaited.any(|other| other.find_claim(before) == Some(id)) {
+            return true;
+        }
+
+        let is_involved = |(id, pod): &(PodId, &Pod)| {
+            self.outcome.goal == Goal::Pod(*id)
+                || self
+                    .goal_claim()
+                    .and_then(|id| before.claim(id))
+                    .is_some_and(|claim| mounts(pod, claim))
+                || actions.iter().any(|action| self.may_affect(action, *id))
+        };
+        let neighbors = before
+            .pods()
+            .filter(|(_, pod)| pod.spec.namespace == claim.spec.namespace);
+        neighbors.filter(is_involved).any(|(_, pod)| {
+            // A PVC that is not Terminating yet can be owned by any pod in its namespace.
+            claim.deletion_requested_at.is_none()
+                || consumers.iter().any(|consumer| {
+                    let mut claims = consumer.spec.claims.iter();
+                    are_related(pod, consumer) || claims.any(|name| pod.spec.claims.contains(name))
+                })
+        })
+    }
+
+    /// Returns the `name` of an object, as `namespace/name` if it is in another namespace than the
+    /// diagnosed object.
+    pub(super) fn qualified_name(&self, meta: &Meta, name: &str) -> String {
+        match self.foreign_namespace(meta) {
+            Some(namespace) => format!("{namespace}/{name}"),
+            None => name.into(),
+        }
+    }
+
+    /// Returns the namespace of a named object, if it differs from that of the diagnosed object.
+    pub(super) fn foreign_namespace<'m>(&self, meta: &'m Meta) -> Option<&'m str> {
+        let own = match self.outcome.goal {
+            Goal::Pod(id) => &self.pod(id)?.meta,
+            _ => &self.claim(self.goal_claim()?)?.meta,
+        };
+        let is_named = !placeholder::observed_name(&meta.name).is_empty();
+        (is_named && !meta.may_be_in(&own.namespace)).then_some(meta.namespace.as_str())
+    }
+
+    /// Returns the diagnosed PVC, or the PVC of the diagnosed PV.
+    fn goal_claim(&self) -> Option<ClaimId> {
+        match self.outcome.goal {
+            Goal::Pod(_) => None,
+            Goal::Claim(id) => Some(id),
+            Goal::Volume(id) => self.outcome.forecast.world().volume(id)?.claim,
+        }
+    }
+
+    /// Returns whether an action may stop a pod, or let it finish terminating.
+    fn may_affect(&self, action: &Action, id: PodId) -> bool {
+        let before = self.outcome.forecast.world();
+        let Some((pod, observed)) = before.pod(id).zip(self.pod(id)) else {
+            return true;
+        };
+        match action.inner() {
+            // The user powers off the node first. A cloud controller may then delete the node, and
+            // all of its pods with it.
+            Action::ForceDeletePod(target) => target
+                .find_pod(before)
+                .and_then(|id| before.pod(id))
+                .is_none_or(|target| target.node_id() == pod.node_id()),
+            Action::RemoveTaint { node, .. } => observed.node_name() == Some(node),
+            Action::Manual(effect) => match **effect {
+                Command::PowerOff(node) | Command::PowerOn(node) => pod.node_id() == Some(node),
+                Command::Scale(id, _) => pod.owner.is_some_and(|owner| owner.workload == id),
+                Command::DeleteClaim(id) => before.claim(id).is_none_or(|claim| mounts(pod, claim)),
+                Command::CreateClaim(_)
+                | Command::CreatePod(_)
+                | Command::CreateStorageClass(_)
+                | Command::CreateVolume(_)
+                | Command::DeleteQuota(..)
+                | Command::RegisterNode(_)
+                | Command::Repair(_) => false,
+                _ => true,
+            },
+            action => action.may_stop(self.input, observed),
+        }
+    }
+}
