@@ -140,7 +140,11 @@ async fn names_node_or_volume(
     selection: &Selection,
     all_found: bool,
 ) -> bool {
-    let volumes = if all_found {
+    let has_bare_name = selection
+        .targets
+        .iter()
+        .any(|target| matches!(target, Target::Name(_)));
+    let volumes = if all_found || !has_bare_name {
         None
     } else {
         cluster.names(Kind::Pv, None).await.unwrap_or_default()

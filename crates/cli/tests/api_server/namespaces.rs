@@ -33,9 +33,9 @@ fn a_fix_for_a_failed_node_protects_the_data_of_other_namespaces() {
     db[1]["metadata"]["finalizers"] = json!(["kubernetes.io/pvc-protection"]);
     let server = Server::start([&web[..], &db, &[failed, node("node-b")]].concat());
 
-    for args in [&["why"][..], &["why", "pod/web"]] {
+    for args in [&["why", "-n", "shop"][..], &["why", "pod/web"]] {
         let output = server.cli(args).output().unwrap();
-        let (before_taint, _) = out(&output).split_once("kubectl taint").unwrap();
+        let (before_taint, _) = out(&output).split_once("kubectl taint").unwrap_or_default();
         assert!(
             before_taint.contains("kubectl patch pv pv-of-db"),
             "{}",

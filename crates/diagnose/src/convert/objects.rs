@@ -165,6 +165,7 @@ pub(crate) fn claim(claim: &observed::Claim, volume: Option<Name>) -> Option<Cla
         Some(Owner {
             kind: Kind::StatefulSet | Kind::Deployment,
             name: workload,
+            ..
         }) => name(workload).map(ClaimOwner::Workload),
         _ => None,
     };
