@@ -77,8 +77,9 @@ pub(crate) enum Command {
 #[derive(Args, Debug)]
 pub(crate) struct Why {
     /// What to diagnose, as in kubectl (TYPE/NAME, TYPE NAME, TYPE, or a pod's name), and any paths
-    /// to read instead of the cluster (- for standard input). Defaults to standard input or, if
-    /// nothing is piped, to everything that is stuck in the namespace
+    /// to read instead of the cluster (- for standard input). Defaults to everything that is stuck
+    /// in the namespace. Piped input is read without - only if no option selects a cluster,
+    /// namespace or label
     #[arg(value_name = "TARGET")]
     pub(crate) targets: Vec<PathBuf>,
     #[command(flatten)]
@@ -281,7 +282,8 @@ impl OutputArgs {
 /// The option that selects the output language.
 #[derive(Args, Clone, Copy, Debug)]
 pub(crate) struct LangArgs {
-    /// The output language; defaults to Japanese if LANG starts with ja, otherwise English
+    /// The output language; defaults to Japanese if the locale (LC_ALL, LC_MESSAGES or LANG) starts
+    /// with ja, otherwise English
     #[arg(long, global = true, value_parser = lang_parser())]
     lang: Option<Lang>,
 }
@@ -348,6 +350,7 @@ Examples:
 const EXPLAIN_EXAMPLES: &str = "\
 Examples:
   tsunagu explain
+    tsunagu explain aws-ebs
   tsunagu explain nfs-client-missing
   tsunagu explain nfs-client-missing --lang ja -o json";
 

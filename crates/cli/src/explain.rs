@@ -96,7 +96,8 @@ fn unknown_rule(id: &str) -> InputError {
         );
     }
     let ids = catalog().rules().iter().map(|rule| rule.id.as_str());
-    let hint = similar_name(id, ids).unwrap_or_else(|| {
+    let drivers = catalog().drivers().iter().map(|driver| driver.id.as_str());
+    let hint = similar_name(id, drivers.chain(ids)).unwrap_or_else(|| {
         "run `tsunagu explain` to list all rules, or pipe the message to `tsunagu why`".into()
     });
     InputError::new(id, format!("no such rule; {hint}"))
@@ -149,7 +150,12 @@ fn render_entry(entry: &Entry, lang: Lang) -> String {
 /// Lists entries that are ordered by driver. Each takes one line, so that `grep` can filter them.
 fn render_list(entries: &[Entry]) -> String {
     let render_driver = |entries: &[Entry]| {
-        let mut text = format!("{BOLD}{}{BOLD:#}\n", entries[0].driver_name);
+        let Entry {
+            driver,
+            driver_name,
+            ..
+        } = entries[0];
+        let mut text = format!("{BOLD}{driver_name}{BOLD:#}  {DIM}[{driver}]{DIM:#}\n");
         let id_lengths = entries.iter().map(|entry| entry.rule.len());
         let width = id_lengths.max().unwrap_or_default();
         for Entry { rule, summary, .. } in entries {

@@ -205,6 +205,7 @@ fn mention_file(error: InputError, targets: &[Target]) -> InputError {
 /// Diagnoses the combined contents of files.
 fn diagnose_files(args: &Why, operands: Operands, lang: Lang) -> Result<Output, InputError> {
     let loaded = source::from_files(&operands.files)?;
+    let directory_hint = operands.directory_hint();
     let state = &loaded.state;
     let mut selection = Selection {
         namespace: args.cluster.namespace.clone(),
@@ -230,7 +231,7 @@ fn diagnose_files(args: &Why, operands: Operands, lang: Lang) -> Result<Output, 
     let diagnoses = diagnose(state, &selection, &place, lang)?;
     Ok(Output {
         stdout: format_output(args, &diagnoses, Some(&loaded.locations), lang)?,
-        stderr: loaded.notice + &operands::directory_hint(&operands.files),
+        stderr: loaded.notice + &directory_hint,
         code: if diagnoses.items.is_empty() {
             FAILED
         } else {

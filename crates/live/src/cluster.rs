@@ -311,7 +311,7 @@ pub(crate) fn has_code(error: &anyhow::Error, code: StatusCode) -> bool {
 /// in-cluster configuration if there is no kubeconfig and none was requested.
 async fn load_config(kubeconfig: Option<&Path>, context: Option<&str>) -> Result<(Config, String)> {
     const HINT: &str = "To use a cluster, set KUBECONFIG or pass --kubeconfig, as for kubectl.\n\
-        To use saved kubectl output instead, run: tsunagu why FILE";
+        To use a saved file instead, see --help.";
     let file = match kubeconfig.map_or_else(Kubeconfig::read, Kubeconfig::read_from) {
         Ok(file) => file,
         Err(error) => {

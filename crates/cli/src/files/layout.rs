@@ -3,6 +3,9 @@
 use std::collections::HashSet;
 use tsunagu_kubectl::observed::Kind;
 
+/// The indentation of the top-level fields in kubectl's JSON, which is the deepest of all formats.
+const TOP_LEVEL_INDENT: usize = 4;
+
 /// What the name of a file says about its contents.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Content {
@@ -65,7 +68,8 @@ pub(super) fn relevant_objects(path: &str, text: String) -> Option<String> {
     let fields = |key| text.lines().filter_map(move |line| parse_field(line, key));
     if fields("kind").next().is_none() {
         // The file may be JSON on one line, or cut off before its first `kind`.
-        return (text.contains("\"kind\"") || text.contains("apiVersion")).then_some(text);
+        let has_version = fields("apiVersion").any(|(column, _)| column <= TOP_LEVEL_INDENT);
+        return (text.contains("\"kind\"") || has_version).then_some(text);
     }
     // The `kind` of an object or a typed list is next to its `metadata`, unlike that of a reference.
     let object_columns: HashSet<usize> = fields("metadata").map(|(column, _)| column).collect();
@@ -137,6 +141,7 @@ mod tests {
             ),
             ("{\n  \"kind\": \"PodList\",\n  \"metadata\": {}\n}", true),
             ("{\"kind\": \"Pod\"}", true),
+            ("metadata:\n  managedFields:\n    - apiVersion: v1\n", false),
             ("kind: Pod # comment\nmetadata: {}\n", true),
             ("{\n  \"apiVersion\": \"v1\",\n  \"ite", true),
             (

@@ -76,6 +76,21 @@ impl Operands {
         }
         Ok(operands)
     }
+
+    /// Returns a line if the only argument is a directory, but may have been meant as an object.
+    pub(super) fn directory_hint(&self) -> String {
+        match &self.files[..] {
+            [path]
+                if self.targets.is_empty()
+                    && path.is_dir()
+                    && path.to_str().is_some_and(is_name) =>
+            {
+                let name = path.display();
+                format!("{name} is a directory. For an object with this name, write TYPE/{name}.\n")
+            }
+            _ => String::new(),
+        }
+    }
 }
 
 /// Returns whether a word can be the name of an object, and does not look like that of a file.
@@ -85,17 +100,6 @@ fn is_name(word: &str) -> bool {
     word.starts_with(|c: char| c.is_ascii_alphanumeric())
         && word.chars().all(is_allowed)
         && !extension.is_some_and(|extension| EXTENSIONS.contains(&extension))
-}
-
-/// Returns a line for each directory whose name may have been meant as that of an object.
-pub(super) fn directory_hint(files: &[PathBuf]) -> String {
-    let directories = files.iter().filter(|path| path.is_dir());
-    directories
-        .filter_map(|path| path.to_str().filter(|word| is_name(word)))
-        .map(|name| {
-            format!("{name} is a directory. For an object with this name, write TYPE/{name}.\n")
-        })
-        .collect()
 }
 
 /// Fails for an argument such as `svc/web`, which has the form of an object and is not a path.

@@ -66,7 +66,7 @@ fn lists_every_rule_without_an_argument() {
         .filter_map(|line| line.strip_prefix("  ")?.split(' ').next())
         .collect();
     assert_eq!(listed, expected);
-    assert!(out(&output).contains("\nNFS\n"));
+    assert!(out(&output).contains("\nNFS  [nfs]\n"));
 
     let entries = as_json(&run(&["explain", "--json"]));
     assert_eq!(entries.as_array().unwrap().len(), expected.len());
