@@ -146,7 +146,8 @@ test(
     const server = await createServer(repoPath('tests/hosts/vitepress/docs'), { port: 0 });
     try {
       await server.listen();
-      await page.goto(`${server.resolvedUrls.local[0]}parts/volumes`);
+      // The first request bundles the dependencies, which is slow on a busy machine.
+      await page.goto(`${server.resolvedUrls.local[0]}parts/volumes`, { timeout: 60_000 });
       await page.locator('tsunagu-demo').waitFor();
       await ready(page);
       await lesson(page).clickOnNode('node-b', 'attach');
@@ -197,7 +198,8 @@ for (const [lang, theme] of [
 ]) {
   test(
     `a sandboxed cross-origin iframe resizes to fit the lesson: ${lang}, ${theme}`,
-    { url: '/book/', wait: false },
+    // Leaving the first page can cancel its prefetches.
+    { url: '/book/', wait: false, allowedErrors: /\/book\/assets\/\S+ net::ERR_ABORTED/ },
     async ({ page }) => {
       await page.goto(
         `${site().url}/frame/?from=${site().url.replace('127.0.0.1', 'localhost')}&lang=${lang}&theme=${theme}`,
