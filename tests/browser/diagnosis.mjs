@@ -41,6 +41,7 @@ export function diagnoseWithCli(input, lang) {
   if (!answers.length) return null;
   const [{ object, ends, cause, rule, confirm, sentence, outlook, because, ways, finding }] =
     answers;
+  const lines = text => text?.split('\n') ?? [];
   const isAboutManifests = finding || object === 'manifests';
   return {
     object,
@@ -53,11 +54,12 @@ export function diagnoseWithCli(input, lang) {
     verdict: isAboutManifests ? sentence : `${sentence} ${outlook}`,
     assumptions: isAboutManifests ? [outlook] : [],
     because: because.map(item => item.sentence),
-    ways: ways.flatMap(({ sentence, risk, manual, commands, yaml }) =>
+    ways: ways.flatMap(({ sentence, risk, manual, commands, yaml, notes }) =>
       [
-        manual && !yaml ? [risk ?? [], sentence] : [sentence, risk ?? []],
+        manual && !yaml ? [lines(risk), sentence] : [sentence, lines(risk)],
         commands,
         yaml ?? [],
+        notes ?? [],
       ].flat(2),
     ),
     ask: ask.map(item => item.command),
@@ -91,7 +93,7 @@ export const readDiagnosis = async text => {
       verdict: all('[data-role="verdict"]')[0],
       assumptions: all('.assumptions'),
       because: all('.causes .number + span'),
-      ways: all('.fixes > li > strong, .risk span, .fixes code'),
+      ways: all('.fixes > li > strong, .risk :is(span, li), .fixes code, .fix-note span'),
       ask: all('.next-steps code'),
     }
   );

@@ -46,7 +46,7 @@ test('a finding shows its rule, lines and fix, and can be copied', why, async ({
     '6 | accessModes: [ReadWriteOnce]',
   ]);
   assert.equal(await page.locator('.highlights :is([data-line="15"], [data-line="6"])').count(), 2);
-  const fixes = await page.locator('.fixes li').allInnerTexts();
+  const fixes = await page.locator('.fixes > li').allInnerTexts();
   assert.equal(fixes.length, 2);
   assert.match(fixes[0], /Cost: .*downtime[^]*type: Recreate/);
   const unsupported = '.playback, .diagnosis a, [data-action="link"], [data-action="copy-link"]';

@@ -135,7 +135,7 @@ fn render_entry(entry: &Entry, lang: Lang) -> String {
     section(why::Label::Confirm.text(lang), &confirm);
     let fix = match entry.risk {
         Some(risk) => {
-            let label = why::Label::Risk.text(lang);
+            let label = why::Label::Caution.text(lang);
             format!("{BAD}{label}:{BAD:#} {risk}\n{}", entry.fix)
         }
         None => entry.fix.to_owned(),

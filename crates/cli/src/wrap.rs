@@ -182,7 +182,7 @@ mod tests {
     fn commands_are_never_broken() {
         let command = "kubectl get pvc,pv -n shop --context production";
         let sentences = [
-            format!("Risk: Run \"{command}\" first to check for Terminating PVCs."),
+            format!("Caution: Run \"{command}\" first to check for Terminating PVCs."),
             format!("Compare it with {command}, and then repeat that."),
             format!("先に {command} を実行して、削除中の PVC がないか確認してください。"),
             format!("先に「{command}」を実行して、削除中の PVC がないか確認してください。"),

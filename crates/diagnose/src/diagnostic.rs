@@ -128,8 +128,10 @@ pub(crate) struct Fix {
     pub(crate) commands: Vec<String>,
     /// The earliest and latest time until recovery, in seconds.
     pub(crate) recovery_secs: Option<[u64; 2]>,
-    /// The side effects of the fix, and when it must not be applied.
+    /// See [`LocalizedFix::risk`].
     pub(crate) risk: Option<Text>,
+    /// See [`LocalizedFix::notes`].
+    pub(crate) notes: Vec<Text>,
     /// See [`LocalizedFix::deletes`].
     pub(crate) deletes: Vec<String>,
     /// Whether the fix loses data, or stops a running pod without recovering the workload.
@@ -138,6 +140,8 @@ pub(crate) struct Fix {
     pub(crate) manual: bool,
     /// See [`LocalizedFix::manual_steps`].
     pub(crate) manual_steps: Vec<ManualStep>,
+    /// See [`LocalizedFix::affects_whole_node`].
+    pub(crate) affects_whole_node: bool,
     /// The steps from which the commands and the simulation are derived.
     pub(crate) actions: Vec<Action>,
 }
@@ -315,9 +319,13 @@ pub struct LocalizedFix {
     /// predicted.
     #[serde(rename = "after")]
     pub recovery_secs: Option<[u64; 2]>,
-    /// Data loss, preconditions and side effects. Must be shown above the commands, and also above
-    /// the description if [`LocalizedFix::leads_with_risk`] says so.
+    /// The warnings about data loss, preconditions and side effects, one per line. They must be
+    /// shown above the commands, and also above the description if
+    /// [`LocalizedFix::leads_with_risk`] returns `true`.
     pub risk: Option<String>,
+    /// Remarks that can be read after the commands, such as the cleanup that the fix requires.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub notes: Vec<String>,
     /// The PVs that are deleted if the fix is applied, as `pv/NAME` (`pv/?` if the input does not
     /// name one).
     pub deletes: Vec<String>,
@@ -332,6 +340,12 @@ pub struct LocalizedFix {
 }
 
 impl LocalizedFix {
+    /// Returns the warnings in [`LocalizedFix::risk`], most serious first.
+    #[must_use]
+    pub fn warnings(&self) -> Vec<&str> {
+        self.risk.iter().flat_map(|risk| risk.lines()).collect()
+    }
+
     /// Returns whether the risk must be shown before the description. This applies to a manual fix,
     /// such as one from the catalog, because its description is an instruction that the user might
     /// follow without reading further. For other fixes, the description is only a title for the
@@ -414,8 +428,9 @@ impl Diagnostic {
             deletes: fix.deletes.clone(),
             manual: fix.manual,
             manual_steps: fix.manual_steps.clone(),
-            affects_whole_node: fix.actions.iter().any(Action::affects_whole_node),
+            affects_whole_node: fix.affects_whole_node,
             risk: fix.risk.as_ref().map(|risk| risk.get(lang).into()),
+            notes: fix.notes.iter().map(|note| note.get(lang).into()).collect(),
         });
         LocalizedDiagnostic {
             object: self.object.clone(),
@@ -429,10 +444,9 @@ impl Diagnostic {
             deletes: self.deletes.clone(),
             fixes: fixes.collect(),
             rule: self.rule().map(|rule| rule.id.clone()),
-            confirm: self.rule().map(|rule| LocalizedConfirmation {
-                command: known_error::confirm_command(rule, self, observed),
-                instruction: rule.confirm.instruction(lang).into(),
-            }),
+            confirm: self
+                .rule()
+                .map(|rule| known_error::confirmation(rule, self, observed, lang)),
             also_affected: self.also_affected.clone(),
             finding: None,
         }

@@ -25,7 +25,7 @@ use crate::diagnostic::action::{Action, ObjectRef, VolumeRef};
 use crate::diagnostic::{Diagnostic, Fix, ManualStep};
 use crate::simulation::data_loss::Loss;
 use crate::simulation::{Outcome, Resolution};
-use crate::text::{Text, format_list, format_pods, join, localized};
+use crate::text::{Text, format_list, format_pods, join, join_lines, localized};
 use context::Context;
 use script::Script;
 use simulation::{Trial, mounts};
@@ -74,11 +74,10 @@ fn simulated_fixes(index: &Index<'_>, outcome: &Outcome, confidence: Confidence)
 /// Returns the fixes for an outcome that is likely but not certain. They have no commands, and
 /// leave out anything that would do harm if the guess is wrong.
 pub(crate) fn tentative_fixes(index: &Index<'_>, outcome: &Outcome) -> Vec<Fix> {
-    let assumption = localized!(
-        "この対処は、最も可能性が高い原因を前提にしています。",
-        "This fix assumes the most likely cause."
+    let caution = localized!(
+        "この対処は、最も可能性が高い原因を前提にしています。先に原因を確認してください。",
+        "This fix assumes the most likely cause. Confirm the cause first."
     );
-    let caution = localized!("先に原因を確認してください。", "Confirm the cause first.");
     // A proposal that is not risky can still gain risky steps when it is simulated.
     simulated_fixes(index, outcome, Confidence::Tentative)
         .into_iter()
@@ -88,8 +87,10 @@ pub(crate) fn tentative_fixes(index: &Index<'_>, outcome: &Outcome) -> Vec<Fix> 
             // Investigating a driver failure is harmless, so it needs no warning.
             risk: match fix.risk {
                 None if fix.manual_steps == [ManualStep::RepairDriver] => None,
-                risk => Some(risk.unwrap_or_else(|| assumption.clone()).and(&caution)),
+                risk => join_lines([caution.clone()].into_iter().chain(risk)),
             },
+            notes: fix.notes,
+            affects_whole_node: fix.affects_whole_node,
             manual: true,
             manual_steps: if fix.manual_steps.is_empty() {
                 vec![ManualStep::Other]
@@ -156,7 +157,7 @@ pub(crate) fn announce_data_loss(
         .filter_map(|(_, loss)| loss.deleted_volume())
         .collect();
     if diagnostic.fixes.first().is_none_or(|fix| fix.harmful) {
-        retain.warn_about(Topic::FollowUp, [rebind_instructions()]);
+        retain.notes.push(rebind_instructions());
         let fix = Fix {
             manual: true,
             ..context.build_fix(retain, Confidence::Certain)
@@ -201,7 +202,7 @@ pub(crate) fn note_released_volume(
             "PV {name} still holds the data from an earlier PVC named {claim}. The current PVC will get an empty volume unless you first remove spec.claimRef.uid from that PV."
         );
         for fix in &mut diagnostic.fixes {
-            fix.risk = join([note.clone()].into_iter().chain(fix.risk.take()));
+            fix.risk = join_lines([note.clone()].into_iter().chain(fix.risk.take()));
         }
         diagnostic.caution = join(diagnostic.caution.take().into_iter().chain([note.clone()]));
         *diagnostic = diagnostic
@@ -254,8 +255,8 @@ enum Topic {
     Caution,
     /// The check for PVCs and PVs that the input does not show.
     UnobservedStorage,
-    /// The remaining work after the fix.
-    FollowUp,
+    /// What remains broken or at risk after the fix.
+    Aftermath,
 }
 
 /// A fix that has not been simulated yet.
@@ -265,6 +266,8 @@ struct Plan {
     actions: Vec<Action>,
     /// Preconditions and side effects outside the simulation.
     warnings: Vec<(Topic, Text)>,
+    /// Remarks on the commands, and the cleanup that follows them.
+    notes: Vec<Text>,
     intent: Intent,
     /// The PVs to which a recreated PVC did not bind again in an earlier simulation of this plan.
     cannot_rebind: Vec<String>,
@@ -276,6 +279,7 @@ impl Plan {
             description,
             actions: actions.into_iter().collect(),
             warnings: Vec::new(),
+            notes: Vec::new(),
             intent: Intent::KeepData,
             cannot_rebind: Vec::new(),
         }
@@ -291,7 +295,7 @@ impl Plan {
         self
     }
 
-    /// Adds the warnings about running the commands of `script`.
+    /// Adds the warnings and notes about running the commands of `script`.
     fn explain_commands(&mut self, script: &Script) {
         if script.waits_for_node {
             self.warn(localized!(
@@ -302,23 +306,20 @@ impl Plan {
         let dry_run = match script.saved_kinds[..] {
             [] => None,
             [Kind::Pod] => Some(localized!(
-                "コマンドは、Pod を削除する前にマニフェストを保存し、サーバー側の dry run で検証します。",
-                "The commands save the manifest and validate it with a server-side dry run before deleting the pod."
+                "コマンドは、Pod のマニフェストをファイルに保存し、サーバー側の dry run で検証します。想定外のエラーが出た場合は、Pod を削除せずに停止します。",
+                "The commands save the pod's manifest to a file and validate it with a server-side dry run. If that reports an unexpected error, they stop without deleting the pod."
             )),
             _ => Some(localized!(
-                "コマンドは、元のオブジェクトが削除される前に各マニフェストを保存し、サーバー側の dry run で検証します。",
-                "The commands save each manifest and validate it with a server-side dry run before the original object is deleted."
+                "コマンドは、再作成するオブジェクトのマニフェストをファイルに保存し、サーバー側の dry run で検証します。想定外のエラーが出た場合は、元のオブジェクトを削除せずに停止します。",
+                "Before recreating an object, the commands save its manifest to a file and validate it with a server-side dry run. If that reports an unexpected error, they stop without deleting the original."
             )),
         };
-        self.warn_about(Topic::FollowUp, dry_run);
+        self.notes.extend(dry_run);
         if script.text.is_some() && !script.deferred.is_empty() {
-            self.warn_about(
-                Topic::FollowUp,
-                [localized!(
+            self.notes.push(localized!(
                     "手作業に依存するコマンドは省いています。作業のあとにもう一度診断すると表示されます。",
                     "The commands that depend on the manual steps are not shown. To get them, run the diagnosis again after those steps."
-                )],
-            );
+                ));
         }
         if script.namespace_unknown {
             self.warn(localized!(
@@ -345,6 +346,7 @@ impl Plan {
         self.description = self.description.then(&next.description);
         self.actions.extend(next.actions);
         self.warnings.extend(next.warnings);
+        self.notes.extend(next.notes);
         Plan {
             intent: self.intent.max(next.intent),
             ..self
@@ -650,7 +652,7 @@ impl Context<'_> {
         .warn_about(Topic::Fencing, writers.into_iter().map(Loss::description));
         // A user who deletes the PVC on purpose does not expect its pods to recover.
         if plan.intent != Intent::FinishDeletion {
-            plan.warn_about(Topic::FollowUp, incomplete_recovery(&trial));
+            plan.warn_about(Topic::Aftermath, incomplete_recovery(&trial));
         }
 
         let delay = plan
@@ -719,10 +721,18 @@ impl Context<'_> {
             plan.explain_commands(&script);
         }
         plan.warnings.sort_by_key(|(topic, _)| *topic);
+        let mut notes = Vec::new();
+        for note in plan.notes {
+            if !notes.contains(&note) {
+                notes.push(note);
+            }
+        }
         Fix {
             description: plan.description,
             commands: script.text.into_iter().collect(),
-            risk: join(plan.warnings.into_iter().map(|(_, warning)| warning)),
+            risk: join_lines(plan.warnings.into_iter().map(|(_, warning)| warning)),
+            notes,
+            affects_whole_node: plan.actions.iter().any(Action::affects_whole_node),
             manual: !script.manual_steps.is_empty(),
             manual_steps: script.manual_steps,
             actions: plan.actions,

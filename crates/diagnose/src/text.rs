@@ -96,6 +96,19 @@ pub(crate) fn join(sentences: impl IntoIterator<Item = Text>) -> Option<Text> {
     })
 }
 
+/// Joins the warnings of a fix, one per line, omitting duplicates.
+pub(crate) fn join_lines(warnings: impl IntoIterator<Item = Text>) -> Option<Text> {
+    warnings.into_iter().reduce(|joined, Text { ja, en }| {
+        if joined.en.contains(&en) {
+            return joined;
+        }
+        Text {
+            ja: format!("{}\n{ja}", joined.ja),
+            en: format!("{}\n{en}", joined.en),
+        }
+    })
+}
+
 /// Rewrites every occurrence of either connective so that the two alternate.
 fn alternate(text: &str, connectives: [&str; 2]) -> String {
     let text = text.replace(connectives[1], connectives[0]);

@@ -85,7 +85,9 @@ texts! {
         LinkContents:
             "リンクに含まれるのは下のオブジェクトと状態だけです。貼ったテキストは含まれません。",
             "The link contains only these objects and states, never the text you pasted.";
-        Risk: "注意", "Risk";
+        Caution: "注意", "Caution";
+        Note: "補足", "Note";
+        Option: "方法", "Option";
         MultiAttach: "更新で Multi-Attach error", "Multi-Attach error in a rollout";
         FirstConsumer: "WaitForFirstConsumer", "WaitForFirstConsumer";
         NodeNotReady: "ノードが NotReady", "A node is NotReady";

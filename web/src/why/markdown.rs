@@ -42,19 +42,27 @@ pub(super) fn render(
             .recovery_secs
             .map(|[_, latest]| format!(" ({})", within(latest, lang)))
             .unwrap_or_default();
-        let (description, label) = (&fix.description, risk_label(fix).text(lang));
-        let _ = match &fix.risk {
-            Some(risk) if fix.leads_with_risk() => {
-                writeln!(text, "- {label}: {risk}\n\n  {description}{duration}")
-            }
-            Some(risk) => writeln!(text, "- {description}{duration} {label}: {risk}"),
-            None => writeln!(text, "- {description}{duration}"),
+        let label = risk_label(fix).text(lang);
+        let mut paragraphs: Vec<String> = fix
+            .warnings()
+            .iter()
+            .map(|warning| format!("{label}: {warning}"))
+            .collect();
+        let position = if fix.leads_with_risk() {
+            paragraphs.len()
+        } else {
+            0
         };
+        paragraphs.insert(position, format!("{}{duration}", fix.description));
+        let _ = writeln!(text, "- {}", paragraphs.join("\n\n  "));
         for command in &fix.commands {
             let _ = writeln!(text, "  ```sh\n  {}\n  ```", command.replace('\n', "\n  "));
         }
         if let Some(yaml) = &fix.yaml {
             let _ = writeln!(text, "  ```yaml\n  {}\n  ```", yaml.replace('\n', "\n  "));
+        }
+        for note in &fix.notes {
+            let _ = writeln!(text, "\n  {}: {note}", Label::Note.text(lang));
         }
     }
     if diagnostic.is_about_manifests() {
@@ -96,7 +104,10 @@ mod tests {
         let page = yew::ServerRenderer::<FixView>::with_props(|| FixProps { fix });
         for text in [render(diagnostic, &[], Lang::En), block_on(page.render())] {
             let position = |part| text.find(part).expect(part);
-            assert!(position("Risk") < position("Add allow-overwrite"), "{text}");
+            assert!(
+                position("Caution") < position("Add allow-overwrite"),
+                "{text}"
+            );
         }
     }
 

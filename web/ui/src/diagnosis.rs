@@ -96,30 +96,37 @@ pub fn confirmation(diagnostic: &LocalizedDiagnostic, lang: Lang) -> Html {
 
 /// Renders the risk of a fix.
 pub fn risk(text: &str, lang: Lang) -> Html {
-    caveat(Label::Risk, text, lang)
+    caveat(Label::Caution, &[text], lang)
 }
 
-fn caveat(label: Label, text: &str, lang: Lang) -> Html {
-    html! { <p class="risk"><b>{ label.text(lang) }{ ": " }</b><span>{ text }</span></p> }
+/// Renders warnings under one label: a single one as a paragraph, and several as a list.
+fn caveat(label: Label, warnings: &[&str], lang: Lang) -> Html {
+    let label = html! { <b>{ label.text(lang) }{ ": " }</b> };
+    match warnings {
+        [] => Html::default(),
+        [only] => html! { <p class="risk">{ label }<span>{ *only }</span></p> },
+        several => html! {
+            <div class="risk">
+                { label }
+                <ul>{ for several.iter().map(|warning| html! { <li>{ *warning }</li> }) }</ul>
+            </div>
+        },
+    }
 }
 
-/// Returns the label for [`LocalizedFix::risk`]: "Cost" for a change to the manifests, and "Risk"
-/// otherwise.
+/// Returns the label for [`LocalizedFix::risk`]: "Cost" for a change to the manifests, and
+/// "Caution" otherwise.
 #[must_use]
 pub fn risk_label(fix: &LocalizedFix) -> Label {
     match fix.yaml {
         Some(_) => Label::Cost,
-        None => Label::Risk,
+        None => Label::Caution,
     }
 }
 
-/// Renders a fix with its risk, commands or YAML, and expected duration.
+/// Renders a fix with its risk, commands or YAML, notes, and expected duration.
 pub fn instructions(fix: &LocalizedFix, lang: Lang) -> Html {
-    let warning = || {
-        fix.risk
-            .as_ref()
-            .map(|text| caveat(risk_label(fix), text, lang))
-    };
+    let warning = || caveat(risk_label(fix), &fix.warnings(), lang);
     html! {
         <>
             if fix.leads_with_risk() {
@@ -132,6 +139,9 @@ pub fn instructions(fix: &LocalizedFix, lang: Lang) -> Html {
             { for fix.commands.iter().map(|line| html! { <Command {lang} line={line.clone()} /> }) }
             if let Some(yaml) = &fix.yaml {
                 <Command {lang} line={yaml.clone()} scroll=true />
+            }
+            for note in &fix.notes {
+                <p class="fix-note"><b>{ Label::Note.text(lang) }{ ": " }</b><span>{ note }</span></p>
             }
             if let Some([_, latest]) = fix.recovery_secs {
                 <span class="recovery-time">

@@ -5,6 +5,7 @@ use crate::args::Program;
 use crate::files::Locations;
 use crate::style::{BAD, BOLD, DIM, GOOD, VERBATIM};
 use std::fmt::Write;
+use textwrap::indent;
 use tsunagu_diagnose::{
     Diagnostics, LocalizedDiagnostic, LocalizedFix, LocalizedReason, Resolution,
 };
@@ -55,12 +56,16 @@ pub(super) fn render(
                 "Add the output to your input and run the diagnosis again, or query the cluster directly:",
             );
             let namespace = inconclusive_namespace(diagnoses).unwrap_or("NAMESPACE");
-            let _ = writeln!(text, "{DIM}{hint} {why} -n {namespace}{DIM:#}");
+            let _ = writeln!(text, "  {hint}");
+            let _ = writeln!(text, "    {VERBATIM}{why} -n {namespace}{VERBATIM:#}");
         }
     }
     if program == Program::Tsunagu
         && let Some(rule) = diagnoses.items.iter().find_map(|item| item.rule.as_ref())
     {
+        if !text.ends_with("\n\n") {
+            text.push('\n');
+        }
         let _ = writeln!(text, "{DIM}{}{DIM:#}", explain_hint(rule, lang));
     }
     text
@@ -103,8 +108,11 @@ fn render_diagnosis(
         let _ = writeln!(text, "  {style}{}{style:#}", diagnosis.outlook);
     }
 
-    for (number, reason) in (1..).zip(&diagnosis.reasons) {
-        let _ = write!(text, "  {number}. {}", reason.message);
+    if !diagnosis.reasons.is_empty() {
+        text.push('\n');
+    }
+    for reason in &diagnosis.reasons {
+        let _ = write!(text, "  - {}", reason.message);
         if let Some(citation) = locations.and_then(|locations| citation(reason, locations, lang)) {
             let _ = write!(text, " {DIM}({citation}){DIM:#}");
         }
@@ -112,7 +120,7 @@ fn render_diagnosis(
     }
 
     if let Some(confirm) = &diagnosis.confirm {
-        let _ = writeln!(text, "{BOLD}{}{BOLD:#}", Label::Confirm.text(lang));
+        let _ = writeln!(text, "\n{BOLD}{}{BOLD:#}", Label::Confirm.text(lang));
         let _ = writeln!(text, "  {}", confirm.instruction);
         for line in confirm.command.lines() {
             let _ = writeln!(text, "    {VERBATIM}{line}{VERBATIM:#}");
@@ -120,10 +128,17 @@ fn render_diagnosis(
     }
     if !diagnosis.fixes.is_empty() {
         let label = Label::for_fixes(diagnosis.fixes.len());
-        let _ = writeln!(text, "{BOLD}{}{BOLD:#}", label.text(lang));
+        let _ = writeln!(text, "\n{BOLD}{}{BOLD:#}", label.text(lang));
     }
-    for fix in &diagnosis.fixes {
-        render_fix(text, fix, lang);
+    if let [only] = &diagnosis.fixes[..] {
+        *text += &indent(&render_fix(only, lang), "  ");
+    } else {
+        for (number, fix) in (1..).zip(&diagnosis.fixes) {
+            let separator = if number > 1 { "\n" } else { "" };
+            let label = Label::Option.text(lang);
+            let _ = writeln!(text, "{separator}  {BOLD}{label} {number}{BOLD:#}");
+            *text += &indent(&render_fix(fix, lang), "    ");
+        }
     }
     text.push('\n');
 }
@@ -144,26 +159,37 @@ fn citation(reason: &LocalizedReason, locations: &Locations, lang: Lang) -> Opti
     Some(format!("{prefix}{}", ranges.join(", ")))
 }
 
-fn render_fix(text: &mut String, fix: &LocalizedFix, lang: Lang) {
+/// Renders a fix without indentation: its description and warnings, its commands, then its notes.
+fn render_fix(fix: &LocalizedFix, lang: Lang) -> String {
     let mut description = fix.description.clone();
     if let Some([_, latest]) = fix.recovery_secs {
+        let time = within(latest, lang);
         let prefix = localize(lang, "", "resolves ");
-        let _ = write!(
-            description,
-            " {DIM}({prefix}{}){DIM:#}",
-            within(latest, lang)
-        );
+        let _ = write!(description, " {DIM}({prefix}{time}){DIM:#}");
     }
-    let label = Label::Risk.text(lang);
-    let _ = match &fix.risk {
-        Some(risk) if fix.leads_with_risk() => {
-            writeln!(text, "  - {BAD}{label}:{BAD:#} {risk}\n    {description}")
-        }
-        Some(risk) => writeln!(text, "  - {description}\n    {BAD}{label}:{BAD:#} {risk}"),
-        None => writeln!(text, "  - {description}"),
+    let label = Label::Caution.text(lang);
+    let warnings = match fix.warnings()[..] {
+        [] => String::new(),
+        [only] => format!("{BAD}{label}:{BAD:#} {only}\n"),
+        ref several => format!("{BAD}{label}:{BAD:#}\n  - {}\n", several.join("\n  - ")),
     };
+    let mut text = if fix.leads_with_risk() {
+        format!("{warnings}{description}\n")
+    } else {
+        format!("{description}\n{warnings}")
+    };
+
     let blocks = fix.commands.iter().chain(&fix.yaml);
-    for line in blocks.flat_map(|block| block.lines()) {
-        let _ = writeln!(text, "      {VERBATIM}{line}{VERBATIM:#}");
+    let mut lines = blocks.flat_map(|block| block.lines()).peekable();
+    if lines.peek().is_some() && fix.warnings().len() > 1 {
+        // Keep the commands apart from the list of warnings, which has the same indentation.
+        text.push('\n');
     }
+    for line in lines {
+        let _ = writeln!(text, "  {VERBATIM}{line}{VERBATIM:#}");
+    }
+    for note in &fix.notes {
+        let _ = writeln!(text, "{}: {note}", Label::Note.text(lang));
+    }
+    text
 }

@@ -272,12 +272,9 @@ impl Action {
     /// powered off.
     pub(crate) fn affects_whole_node(&self) -> bool {
         let action = self.inner();
-        action.cleared_node().is_some()
+        action.stops_all_pods_on_node()
             || action.needs_fencing()
-            || matches!(
-                action.manual_effect(),
-                Some(Command::PowerOff(_) | Command::PowerOn(_))
-            )
+            || matches!(action.manual_effect(), Some(Command::PowerOn(_)))
     }
 
     /// Returns whether this step itself can terminate every pod on a node, in all namespaces.

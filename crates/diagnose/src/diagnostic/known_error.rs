@@ -1,12 +1,13 @@
 //! Presents a rule of the catalog as the root cause of a [`Diagnostic`].
 
 use super::action::Action;
-use super::{Cause, Diagnostic, Fix, ManualStep, Reason};
+use super::{Cause, Diagnostic, Fix, LocalizedConfirmation, ManualStep, Reason};
 use crate::evidence::KnownError;
 use crate::shell::{is_object_name, with_cluster_options};
 use crate::simulation::Resolution;
-use crate::text::{Text, join, localized};
+use crate::text::{Text, join_lines, localized};
 use tsunagu_catalog::{Fault, Operation, Persistence, Rule};
+use tsunagu_i18n::Lang;
 use tsunagu_kubectl::observed::{Kind, Observation, ObservedState, non_empty};
 use tsunagu_model::cluster::{self, Command};
 
@@ -138,7 +139,7 @@ impl Diagnostic {
             .chain(rule.risk.as_ref().map(Text::from));
         Fix {
             description: Text::from(&rule.fix),
-            risk: join(risks),
+            risk: join_lines(risks),
             manual: true,
             manual_steps: vec![ManualStep::Other],
             ..Fix::default()
@@ -180,13 +181,14 @@ pub(crate) fn uncertain_outlook(rule: &Rule) -> Text {
     }
 }
 
-/// Returns the command that confirms a rule. Placeholders such as `POD_NAME` are replaced with
-/// names from the input where possible.
-pub(super) fn confirm_command(
+/// Returns the command that confirms a rule, with its instruction. Placeholders such as `POD_NAME`
+/// are replaced with names from the input where possible. The instruction lists the remaining ones.
+pub(super) fn confirmation(
     rule: &Rule,
     diagnostic: &Diagnostic,
     observed: &ObservedState,
-) -> String {
+    lang: Lang,
+) -> LocalizedConfirmation {
     let namespace = diagnostic.namespace.as_str();
     let cited = |kind: Kind| {
         let others = diagnostic
@@ -236,10 +238,41 @@ pub(super) fn confirm_command(
         value.filter(|value| is_object_name(value))
     };
     let is_name = |c: char| c.is_ascii_alphanumeric() || c == '_';
+    let instruction = rule.confirm.instruction(lang);
     let mut command = String::new();
+    let mut unfilled = Vec::new();
     for piece in rule.confirm.command.split_inclusive(|c| !is_name(c)) {
         let (word, separator) = piece.split_at(piece.trim_end_matches(|c| !is_name(c)).len());
-        command.extend([value_of(word).unwrap_or(word), separator]);
+        let value = value_of(word);
+        let is_placeholder = values.iter().any(|(name, _)| *name == word);
+        let is_explained = instruction.contains(word) || unfilled.contains(&word);
+        if is_placeholder && value.is_none() && !is_explained {
+            unfilled.push(word);
+        }
+        command.extend([value.unwrap_or(word), separator]);
     }
-    with_cluster_options(&command, observed)
+    LocalizedConfirmation {
+        command: with_cluster_options(&command, observed),
+        instruction: format!("{instruction}{}", replacement_hint(&unfilled).get(lang)),
+    }
+}
+
+/// Returns a sentence that asks the user to fill in `placeholders`, ready to be appended to another
+/// sentence. It is empty if there are none.
+fn replacement_hint(placeholders: &[&str]) -> Text {
+    let ja = placeholders.join("、");
+    match placeholders {
+        [] => Text::default(),
+        [only] => localized!(
+            "{ja} は実際の名前に置き換えてください。",
+            " Replace {only} with the actual name."
+        ),
+        [others @ .., last] => {
+            let others = others.join(", ");
+            localized!(
+                "{ja} は実際の名前に置き換えてください。",
+                " Replace {others} and {last} with the actual names."
+            )
+        }
+    }
 }

@@ -9,12 +9,15 @@ use tsunagu_kubectl::message::{Fault, Message, MessageKind};
 use tsunagu_kubectl::observed::{Event, FreeText, Kind, non_empty};
 use tsunagu_kubectl::{Lines, redact};
 
-/// How many bytes around the matching phrase are quoted, on each side.
-const QUOTE_MARGIN: usize = 70;
+/// The maximum number of bytes that are quoted on each side of the matching phrase.
+const QUOTE_MARGIN: usize = 120;
 /// How many bytes on each side of the matching phrase are searched for credentials.
 const REDACTION_MARGIN: usize = 8192;
 /// The maximum length in bytes of a quoted phrase. The middle of a longer phrase is omitted.
-const MAX_PHRASE_LEN: usize = 160;
+const MAX_PHRASE_LEN: usize = 240;
+
+/// Where a quote may be cut, in order of preference.
+const BREAKS: [&str; 4] = [": ", ". ", ", ", " "];
 
 /// Substrings of the pod names of common storage drivers.
 const DRIVER_NAMES: [&str; 10] = [
@@ -324,7 +327,8 @@ fn redact_near(message: &str, pattern: &Pattern) -> String {
     redact(&text[start..text.floor_char_boundary(end + REDACTION_MARGIN)])
 }
 
-/// Returns the part of a redacted message that a pattern matches, with a few words on each side.
+/// Returns the part of a redacted message that a pattern matches, with some context on each side.
+/// Context that is too long is cut at punctuation if possible, and otherwise between words.
 fn quote(text: &str, pattern: &Pattern) -> String {
     // Redaction may have removed part of the phrase.
     let Some(Range { start, end }) = pattern.locate(text) else {
@@ -332,17 +336,22 @@ fn quote(text: &str, pattern: &Pattern) -> String {
     };
     let before = &text[text.ceil_char_boundary(start.saturating_sub(QUOTE_MARGIN))..start];
     let after = &text[end..text.floor_char_boundary(end + QUOTE_MARGIN)];
-    let before = match before.split_once(' ') {
+    let before = if let Some((_, description)) = before.rsplit_once("desc = ") {
         // For a gRPC error, drop the `rpc error: code = … desc = ` prefix.
-        _ if let Some((_, description)) = before.rsplit_once("desc = ") => description.into(),
-        _ if before.len() == start => before.into(),
-        Some((_, words)) => format!("… {words}"),
-        None => format!("…{before}"),
+        description.into()
+    } else if before.len() == start {
+        before.into()
+    } else if let Some((_, rest)) = BREAKS.iter().find_map(|at| before.split_once(at)) {
+        format!("… {rest}")
+    } else {
+        format!("…{before}")
     };
-    let after = match after.rsplit_once(' ') {
-        _ if end + after.len() == text.len() => after.into(),
-        Some((words, _)) => format!("{words} …"),
-        None => format!("{after}…"),
+    let after = if end + after.len() == text.len() {
+        after.into()
+    } else if let Some((rest, _)) = BREAKS.iter().find_map(|at| after.rsplit_once(at)) {
+        format!("{rest} …")
+    } else {
+        format!("{after}…")
     };
     format!(
         "{before}{}{after}",

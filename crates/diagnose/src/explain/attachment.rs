@@ -425,6 +425,14 @@ impl DiagnosticBuilder<'_> {
                     "{subject} is waiting to be removed from {node}."
                 ),
             );
+        } else if self.diagnostic.resolution == Resolution::Automatic && terminating && is_subject {
+            self.set_cause(
+                Cause::ForceDetachWait,
+                localized!(
+                    "{name} は {node} で Terminating のままで、ボリュームはまだ強制デタッチされていません。",
+                    "{subject} is Terminating on {node}, and its volume has not been force-detached yet."
+                ),
+            );
         } else if self.diagnostic.resolution == Resolution::Automatic
             || blocker.rule == Rule::StillInUse
         {

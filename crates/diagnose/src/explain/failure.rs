@@ -580,8 +580,8 @@ impl DiagnosticBuilder<'_> {
                     "The volume for PVC {name} is being provisioned."
                 ),
                 reason: localized!(
-                    "プロビジョナーは処理を開始しており、エラーは報告されていません。",
-                    "The provisioner has started, and no errors have been reported."
+                    "プロビジョナーは、ボリュームの作成を開始しています。",
+                    "The provisioner has started to create the volume."
                 ),
             },
             MessageKind::ExternalProvisioning

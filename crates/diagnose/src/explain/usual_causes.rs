@@ -25,6 +25,9 @@ pub(super) fn usual_causes(
         Subject::Volume(_) => false,
     };
     let is_uncertain = diagnostic.resolution == Resolution::Unknown;
+    let is_waiting_for_detach = matches!(subject, Subject::Pod(pod) if evidence
+        .latest_event(pod, &[MessageKind::AttachedElsewhere, MessageKind::Attached])
+        .is_some_and(|event| event.message.kind == MessageKind::AttachedElsewhere));
     let mut claims = most_likely.hypothesis.cluster.claims.iter();
     let pending_claim = claims.find(|claim| claim.status.is(ClaimStatus::Pending));
     let mut assumptions = most_likely.hypothesis.assumptions.iter();
@@ -45,9 +48,9 @@ pub(super) fn usual_causes(
             "このタイムアウトは症状にすぎません。主な原因は、ボリュームが別のノードにアタッチされたままである、アタッチやマウントが失敗している(ほかのイベントと kubelet のログを確認)、fsGroup により大量のファイルの所有者を変更している、Pod が同じ PVC を 2 つのボリュームとして指定している、のいずれかです。",
             "This timeout is only a symptom. The usual causes are a volume that is still attached to another node, a failing attach or mount (see the other events and the kubelet log), an fsGroup ownership change on many files, or a pod that lists the same PVC twice."
         ),
-        _ if is_uncertain && has_event(MessageKind::AttachedElsewhere) => localized!(
+        _ if is_uncertain && is_waiting_for_detach => localized!(
             "6 分経っても解消しない場合は、以前のノードが停止しているか、デタッチが失敗して古い VolumeAttachment が残っていることがほとんどです。",
-            "If it is still stuck after 6 minutes, the usual cause is that the previous node is down, or that a failed detach has left a stale VolumeAttachment."
+            "If it is still stuck after 6 minutes, the usual cause is that the volume's previous node is down, or that a failed detach has left a stale VolumeAttachment."
         ),
         _ if is_uncertain && has_event(MessageKind::ResizeOnNode) => localized!(
             "ボリュームは拡張済みですが、ファイルシステムはまだです。数分たっても変わらない場合は、PVC を使う Pod を起動または再起動します。",

@@ -2,7 +2,7 @@
 //! create an object, the simulation assumes that the object is configured correctly.
 
 use super::simulation::{satisfying_label, working_class};
-use super::{Context, Intent, Plan, Topic};
+use super::{Context, Intent, Plan};
 use crate::convert::name;
 use crate::diagnostic::action::{Action, ClaimEdit, Manifest, ObjectRef, VolumeRef};
 use crate::text::{Text, format_list, format_pods, localized};
@@ -543,7 +543,7 @@ impl<'a> Context<'a> {
                 .into_iter()
                 .chain(create.map(Action::without_command));
             return Some(Plan {
-                warnings: vec![(Topic::Caution, super::rebind_instructions())],
+                notes: vec![super::rebind_instructions()],
                 ..Plan::new(description, actions)
             });
         }
@@ -554,7 +554,7 @@ impl<'a> Context<'a> {
         if self.cluster().volumes.get("", &volume).is_none() {
             let manual_steps = create.map(Action::without_command);
             return Some(Plan {
-                warnings: vec![(Topic::Caution, super::rebind_instructions())],
+                notes: vec![super::rebind_instructions()],
                 ..Plan::new(description, manual_steps)
             });
         }

@@ -6,9 +6,9 @@ use crate::diagnostic::action::Action;
 use crate::diagnostic::{Cause, Diagnostic, Fix};
 use crate::simulation::coverage::{Coverage, Gap};
 use crate::simulation::{Outcome, Resolution};
-use crate::text::{Text, join, localized};
+use crate::text::{Text, localized};
 
-/// Removes the recovery time of a fix that depends on unmodeled behavior, and adds a warning.
+/// Removes the recovery time of a fix that depends on unmodeled behavior, and adds a note.
 pub(super) fn qualify_fix(index: &Index<'_>, outcome: &Outcome, fix: &mut Fix) {
     if fix.recovery_secs.is_none() {
         return;
@@ -22,7 +22,7 @@ pub(super) fn qualify_fix(index: &Index<'_>, outcome: &Outcome, fix: &mut Fix) {
         "Recovery after this fix could not be verified because {en}"
     );
     fix.recovery_secs = None;
-    fix.risk = join(fix.risk.take().into_iter().chain([caveat]));
+    fix.notes.push(caveat);
 }
 
 /// Changes the resolution from `Automatic` to `Unknown` if a manifest has an unmodeled field that

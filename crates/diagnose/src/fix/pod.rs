@@ -261,7 +261,7 @@ impl Context<'_> {
             "{node} が復旧したら、taint を削除してください。",
             "Remove the taint when {node} recovers."
         );
-        taint.warn_about(Topic::FollowUp, [untaint]);
+        taint.notes.push(untaint);
         [restart_node(node), taint]
     }
 
@@ -401,13 +401,10 @@ impl Context<'_> {
             plan.actions
                 .insert(0, Action::Save(Manifest::Pod(object, PodEdit::Reschedule)));
             if !placeholder::is_placeholder(name) {
-                plan.warn_about(
-                    Topic::FollowUp,
-                    [localized!(
+                plan.notes.push(localized!(
                         "ボリュームが解放されたら、kubectl create -f {file} で {name} を再作成できます。",
                         "Once the volume is no longer in use, recreate Pod {name} by running \"kubectl create -f {file}\"."
-                    )],
-                );
+                    ));
             }
         }
         if self.input_owner(holder) != Some(None) {

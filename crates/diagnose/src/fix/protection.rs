@@ -40,7 +40,7 @@ impl Context<'_> {
         self.check_finalizers(&mut plan);
 
         let terminating = self.terminating_claim_warnings(&plan.actions, &after);
-        plan.warn_about(Topic::FollowUp, terminating);
+        plan.warn_about(Topic::Aftermath, terminating);
 
         // Raise quotas first, so that they cannot block a later step.
         plan.actions.sort_by_key(|action| {
@@ -63,7 +63,7 @@ impl Context<'_> {
         // A Terminating PV disappears with its PVC, so it cannot be rebound.
         let is_volume_deleted = matches!(self.outcome.goal, Goal::Volume(_));
         if (released || abandoned) && !is_volume_deleted {
-            plan.warn_about(Topic::FollowUp, [super::rebind_instructions()]);
+            plan.notes.push(super::rebind_instructions());
         }
         let retain = [
             self.retain_possibly_owned(&after, &deleted),

@@ -16,6 +16,10 @@ pub(super) const TIMEOUT_SECS: u64 = 180;
 /// A patch that leaves only the namespace and name in the `claimRef` of a PV.
 const RESERVE_PATCH: &str = r#"{"claimRef":{"uid":null,"resourceVersion":null}}"#;
 
+/// The kubectl arguments that list every PVC with its PV and the kinds of its owners.
+pub(super) const LIST_OWNERS: &str = "get pvc -A -o custom-columns='NAMESPACE:.metadata.namespace,\
+    NAME:.metadata.name,VOLUME:.spec.volumeName,OWNER:.metadata.ownerReferences[*].kind'";
+
 /// The commands of a fix.
 pub(super) struct Script {
     /// One command per line. They are joined with `&&`, so that nothing runs after a failure even
@@ -421,8 +425,6 @@ impl Kubectl<'_> {
     /// if there is one. Each list is stored in a variable first, so that they also fail if it cannot
     /// be read.
     fn check_no_pending_deletion(&self, protected: &[String]) -> Vec<String> {
-        const LIST_OWNERS: &str = "get pvc -A -o custom-columns='NAMESPACE:.metadata.namespace,\
-            NAME:.metadata.name,VOLUME:.spec.volumeName,OWNER:.metadata.ownerReferences[*].kind'";
         // The spaces match the whole VOLUME column of a PVC.
         let exceptions: String = protected
             .iter()

@@ -4,7 +4,7 @@
 //! is a PVC that a pod owns, as after scaling down a StatefulSet with `whenScaled: Delete`. The
 //! simulation finds that only for the PVCs in the input.
 
-use super::script::Script;
+use super::script::{LIST_OWNERS, Script};
 use super::{Context, Plan, Topic};
 use crate::diagnostic::action::Action;
 use crate::shell::{cluster_options, is_plain, namespace_option};
@@ -32,7 +32,7 @@ impl Context<'_> {
     /// warning that says so. If the step is manual, the warning asks the user to check instead.
     fn guard_node_wide_step(&self, plan: &mut Plan) -> Text {
         if !Script::new(self.input, &plan.actions).taints_node {
-            let command = format!("kubectl get pvc,pv -A{}", cluster_options(self.input));
+            let options = cluster_options(self.input);
             let is_taint = |action: &Action| matches!(action.inner(), Action::TaintOutOfService(_));
             let Text { ja, en } = if plan.actions.iter().any(is_taint) {
                 localized!(
@@ -46,8 +46,10 @@ impl Context<'_> {
                 )
             };
             return localized!(
-                "{ja}は、ノード上のすべての Namespace に影響し、Terminating の PVC のデータが削除されるおそれがあります。先に「{command}」を実行し、Terminating のものがあれば、その PV の再クレームポリシーを Retain にしてください。ownerReferences が Pod を指す PVC の PV も Retain にしてください。",
-                "{en} affects every namespace on the node and can delete the data of a Terminating PVC. First run \"{command}\". If a PVC or PV is Terminating, set the PV's reclaim policy to Retain. Also set Retain on the PV of any PVC whose ownerReferences name a pod."
+                "{ja}は、ノード上のすべての Namespace に影響し、Terminating の PVC のデータが削除されるおそれがあります。先に「kubectl get pvc,pv -A{options}」を実行し、Terminating のものがあれば、その PV の再クレームポリシーを Retain にしてください。\n\
+                Pod が所有する PVC も削除されることがあります。「kubectl {LIST_OWNERS}{options}」で OWNER が Pod の PVC があれば、その PV も Retain にしてください。",
+                "{en} affects every namespace on the node and can delete the data of a Terminating PVC. First run \"kubectl get pvc,pv -A{options}\". If a PVC or PV is Terminating, set the PV's reclaim policy to Retain.\n\
+                A PVC that is owned by a pod can also be deleted. Set its PV to Retain too. To list the owners, run \"kubectl {LIST_OWNERS}{options}\"."
             );
         }
 
@@ -67,8 +69,8 @@ impl Context<'_> {
         plan.actions
             .insert(position, Action::CheckNoPendingDeletion { protected });
         localized!(
-            "データの損失を防ぐため、コマンドは、Terminating の PVC や PV も、Pod が所有する PVC もない場合にだけ taint を追加します。該当するものが表示された場合は、その PV の再クレームポリシーを Retain にしてから、最初の printf の行より後のコマンドだけを実行してください。",
-            "To prevent data loss, the commands add the taint only if no PVC or PV is Terminating and no PVC is owned by a pod. If they list any, set the reclaim policy of the PVs to Retain, then run only the commands that follow the first printf line."
+            "taint により、Terminating の PVC や PV と、Pod が所有する PVC のデータが削除されるおそれがあります。そのためコマンドは、該当するものがあれば一覧を表示して停止します。その場合は、それらの PV の再クレームポリシーを Retain にしてから、最初の grep の次の行から再開してください。",
+            "The taint can delete the data of any PVC or PV that is Terminating, and of any PVC that is owned by a pod. If there are any, the commands list them and stop. In that case, set the reclaim policy of those PVs to Retain, and then continue from the line after the first grep."
         )
     }
 

@@ -168,6 +168,7 @@ fn fix(suggestion: &Suggestion, lang: Lang) -> LocalizedFix {
         yaml: Some(suggestion.yaml(lang)),
         recovery_secs: None,
         risk: Some(suggestion.caveats(lang)),
+        notes: Vec::new(),
         deletes: Vec::new(),
         manual: true,
         manual_steps: vec![ManualStep::Other],

@@ -2,7 +2,7 @@
 
 use crate::diagnostic::{Cause, Diagnostic};
 use crate::simulation::Resolution;
-use crate::text::{format_list, localized};
+use crate::text::{format_list, format_pods, localized};
 use std::collections::HashMap;
 use tsunagu_catalog::Operation;
 
@@ -26,10 +26,15 @@ pub(super) fn group_by_root_cause(diagnostics: Vec<Diagnostic>) -> Vec<Diagnosti
     for group in &mut groups {
         let objects: Vec<&str> = group.also_affected.iter().map(String::as_str).collect();
         if !objects.is_empty() {
-            let list = format_list(&objects);
+            let ja = format_list(&objects);
+            let pods: Option<Vec<&str>> = objects
+                .iter()
+                .map(|object| object.strip_prefix("pod/"))
+                .collect();
+            let en = pods.map_or_else(|| ja.clone(), |pods| format_pods(&pods));
             group.outlook = group.outlook.clone().and(&localized!(
-                "{list} でも同じ問題が起きています。",
-                "The same problem affects {list}."
+                "{ja} でも同じ問題が起きています。",
+                "The same problem affects {en}."
             ));
         }
     }
@@ -53,6 +58,7 @@ fn group_key(diagnostic: &Diagnostic) -> Option<Vec<String>> {
     for fix in &diagnostic.fixes {
         key.extend(fix.commands.iter().cloned());
         key.extend(fix.risk.iter().map(|risk| risk.en.clone()));
+        key.extend(fix.notes.iter().map(|note| note.en.clone()));
     }
 
     match (diagnostic.rule(), &diagnostic.root_cause) {

@@ -13,7 +13,7 @@ use crate::diagnostic::known_error::uncertain_outlook;
 use crate::diagnostic::{Cause, Diagnostic};
 use crate::evidence::Evidence;
 use crate::simulation::Resolution;
-use crate::text::{Text, join};
+use crate::text::{Text, join_lines};
 use finding::Finding;
 use placement::{Placement, failing_operation, place};
 use tsunagu_catalog::{Operation, Persistence};
@@ -100,7 +100,7 @@ fn cite(diagnostic: &mut Diagnostic, finding: &Finding<'_>) {
         // The existing fix for an etcd member mismatch already replaces the member, so add only the
         // rule's risk to it.
         for fix in &mut diagnostic.fixes {
-            fix.risk = join(fix.risk.take().into_iter().chain(known_fix.risk.clone()));
+            fix.risk = join_lines(fix.risk.take().into_iter().chain(known_fix.risk.clone()));
         }
     } else {
         diagnostic.fixes.push(known_fix);

@@ -43,6 +43,11 @@ fn warns(fix: &LocalizedFix, fragment: &str) -> bool {
         .is_some_and(|risk| risk.contains(fragment))
 }
 
+/// Returns whether a note of a fix contains `fragment`.
+fn notes(fix: &LocalizedFix, fragment: &str) -> bool {
+    fix.notes.iter().any(|note| note.contains(fragment))
+}
+
 /// Returns the first fix whose commands contain `command`.
 #[track_caller]
 fn fix_with<'a>(diagnostic: &'a LocalizedDiagnostic, command: &str) -> &'a LocalizedFix {
@@ -102,7 +107,7 @@ fn fencing_a_node_has_no_recovery_time_if_topology_spread_blocks_it() {
     let unmodeled =
         fencing(&relaxed.replace("schedulerName: default-scheduler", "schedulerName: volcano"));
     assert!(
-        unmodeled.recovery_secs.is_none() && warns(&unmodeled, "spec.schedulerName"),
+        unmodeled.recovery_secs.is_none() && notes(&unmodeled, "spec.schedulerName"),
         "{unmodeled:#?}"
     );
 }
@@ -394,7 +399,7 @@ fn a_statefulset_is_rolled_back_before_its_volume_is_abandoned() {
     assert!(
         command_lines(last)[0].contains(RETAIN)
             && warns(last, "empty volume")
-            && warns(last, "rebind"),
+            && notes(last, "rebind"),
         "{last:#?}"
     );
 }

@@ -145,7 +145,7 @@ fn pods_with_the_same_root_cause_share_one_diagnostic() {
     let diagnostic = diagnose_one(&input);
     assert_eq!(diagnostic.object, "pod/web-0");
     assert_eq!(diagnostic.also_affected, ["pod/web-1", "pod/web-2"]);
-    assert!(diagnostic.outlook.contains("pod/web-1, pod/web-2"));
+    assert!(diagnostic.outlook.contains("Pods web-1, web-2"));
 }
 
 #[test]
@@ -153,11 +153,11 @@ fn only_the_relevant_part_of_a_long_message_is_quoted_without_credentials() {
     let padding = "--description=transient ".repeat(40);
     let input = NFS_ERROR
         .replace("-t nfs", &format!("{padding}-t nfs"))
-        .replace("Output:", "-o password=hunter2 Output:");
+        .replace("bad option;", "bad option password=hunter2 ;");
     let diagnostic = diagnose_one(&input);
     let quote = &diagnostic.reasons[0].message;
     assert!(
-        quote.contains("[REDACTED] Output: mount: /mnt: bad option") && quote.len() < 250,
+        quote.contains("bad option password=[REDACTED]") && quote.len() < 250,
         "{quote}"
     );
     assert!(!format!("{diagnostic:?}").contains("hunter2"), "{quote}");

@@ -137,8 +137,11 @@ fn write_fix(f: &mut fmt::Formatter<'_>, fix: &LocalizedFix) -> fmt::Result {
         fix.description,
         duration(fix.recovery_secs)
     )?;
-    if let Some(risk) = &fix.risk {
-        writeln!(f, "    risk: {risk}")?;
+    for warning in fix.warnings() {
+        writeln!(f, "    risk: {warning}")?;
+    }
+    for note in &fix.notes {
+        writeln!(f, "    note: {note}")?;
     }
     for volume in &fix.deletes {
         writeln!(f, "    deletes: {volume}")?;

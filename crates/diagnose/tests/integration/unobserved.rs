@@ -92,7 +92,7 @@ fn a_terminating_pvc_that_the_fix_retains_does_not_stop_it() {
 fn a_manual_restart_says_what_to_check_first() {
     let risk = fix(ONE_NAMESPACE, "its kubelet").risk.unwrap();
     assert!(
-        risk.contains(r#"First run "kubectl get pvc,pv -A""#),
+        risk.contains(r#"First run "kubectl get pvc,pv -A""#) && risk.contains("OWNER:"),
         "{risk}"
     );
 }
