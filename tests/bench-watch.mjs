@@ -160,6 +160,7 @@ const browser = await launch();
 try {
   const page = await browser.newPage({ viewport: { width: 1280, height: 1400 } });
   await page.goto(String(await once(watch.stdout, 'data')).trim());
+  // Let the initial load finish, so that it is not measured.
   await sleep(10_000);
   await page.evaluate(() => {
     window.longFrames = [];
@@ -193,6 +194,7 @@ try {
 
   const times = [];
   for (let rollout = 0; rollout < ROLLOUTS; rollout += 1) {
+    // A random delay keeps the rollouts from synchronizing with the page's updates.
     await sleep(Math.random() * 600);
     // A pod in zone-2 gets a replacement on another node of that zone, which waits for the volume.
     const index = ZONES * rollout + 1;
@@ -216,9 +218,11 @@ try {
       status: readyCondition('Unknown'),
     }),
   );
-  const latency = await measureLatency(outage, ROLLOUTS + (failedNodes * CLAIMS) / NODES);
+  const podsWithVolumesOnFailedNodes = (failedNodes * CLAIMS) / NODES;
+  const latency = await measureLatency(outage, ROLLOUTS + podsWithVolumesOnFailedNodes);
   console.log(`${failedNodes} nodes fail at once: shown after ${latency} ms`);
 
+  // Include the updates that follow the outage in the memory and frame measurements.
   await sleep(6000);
   sampleMemory();
   const frames = await page.evaluate(() => longFrames);

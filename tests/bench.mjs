@@ -1,15 +1,18 @@
 // Measures click latency against a minimal Vue version of the lesson
-// (tests/hosts/vitepress/docs/components/Twin.vue), and the element's startup time. DESIGN.md lists
-// the budgets. The exit code is 1 if one is missed.
+// (tests/hosts/vitepress/docs/components/Twin.vue), and the element's startup time. The exit code
+// is 1 if the median click is slower than in Vue, or if a startup budget is missed.
 import { build } from './hosts/build.mjs';
 import { demo, host, launch, mounts, ready as waitUntilReady } from './browser/setup.mjs';
 import { serve } from './browser/server.mjs';
 
 const CLICKS = 500;
 const WARMUP_CLICKS = 50;
+/** The clicks are split into this many blocks, which alternate between the two versions. */
 const BLOCKS = 5;
 const COLD_STARTS = 15;
 const THROTTLED_STARTS = 5;
+const FIRST_CLICK_BUDGET_MS = 15;
+const READY_BUDGET_MS = 150;
 /** Lighthouse's "slow 4G": a round trip of 150 ms, 1.6 Mbit/s down and 750 kbit/s up. */
 const SLOW_4G = {
   offline: false,
@@ -169,8 +172,8 @@ const rows = [
   latencyRow('click, Tsunagu', times.get(tsunagu)),
   latencyRow('click, Vue baseline', times.get(vue)),
   ['ratio of medians', '', ratio.toFixed(2), '', `1 ${verdict(ratio <= 1)}`],
-  startupRow('first click', firstClickTimes, 15),
-  startupRow('ready after first byte', readyTimes, 150),
+  startupRow('first click', firstClickTimes, FIRST_CLICK_BUDGET_MS),
+  startupRow('ready after first byte', readyTimes, READY_BUDGET_MS),
   ...[...throttledTimes].map(([name, samples]) =>
     latencyRow(`first working click on 4G, ${name}`, samples),
   ),

@@ -53,7 +53,9 @@ async function runSuite(file) {
   let stderr = '';
   await new Promise(resolve => {
     run({ files: [directory + file], concurrency: 1, timeout: SUITE_TIMEOUT_MS })
-      .on('test:pass', test => isTestCase(test) && (counts.passed += 1))
+      .on('test:pass', test => {
+        if (isTestCase(test)) counts.passed += 1;
+      })
       .on('test:fail', test => {
         counts.failed += 1;
         const crashed = test.name.endsWith('.test.mjs');

@@ -11,6 +11,7 @@ import { launch } from './browser/setup.mjs';
 
 const kubectl = line =>
   execFileSync('kubectl', [...line.split(' '), '-n', 'shop'], { encoding: 'utf8' });
+// Only the test cluster has this fake CSI driver.
 assert.match(
   kubectl('get csidrivers'),
   /few\.csi\.example/,
@@ -60,6 +61,7 @@ try {
   kubectl(`annotate node ${node} lab/power=off`);
   await capture('is unreachable');
   kubectl('delete pod -l app=web --force --grace-period=0');
+  // `itself` marks a problem that resolves without manual action.
   await page.locator('#diagnostics li[data-resolution="itself"] a').click();
   await page.locator('[data-resolution="itself"] [data-action="try"]').last().click();
   await capture('This is only a simulation', 'node-death');

@@ -13,10 +13,10 @@
   const browserLang = navigator.languages
     .map(tag => tag.slice(0, 2))
     .find(tag => ['ja', 'en'].includes(tag));
-  // A page of the error reference is written in one language.
+  // The error reference has a separate page for each language, so those pages keep their `lang`.
   if (!('fixedLang' in root.dataset))
     root.lang = params.get('lang') ?? saved('lang') ?? browserLang ?? 'en';
   root.dataset.theme = params.get('theme') ?? saved('theme') ?? 'auto';
-  // The HTML contains the prerendered front page, but this URL selects another route.
+  // If the URL selects another route, set a flag so that the CSS hides the prerendered front page.
   if (location.hash || params.has('lesson')) root.dataset.deepLink = '';
 }

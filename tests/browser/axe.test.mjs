@@ -74,6 +74,7 @@ test(
       await page.emulateMedia(media);
       await figure.locator('[data-action="reset"]').click();
       await assertAccessible(page, `${mode}: at the start`);
+      // Answer the quiz with "11 minutes", which reveals the outcome.
       await figure.locator('[data-value="11"]').click();
       await assertAccessible(page, `${mode}: no recovery`);
       await choose(figure, 'failure', 'network');

@@ -9,7 +9,11 @@ export const example = name => readFileSync(repoPath(`web/src/why/examples/${nam
 export const knownError =
   'mount: wrong fs type, bad option, bad superblock on fileserver:/documents, missing codepage or helper program, or other error (for several filesystems (e.g. nfs, cifs) you might need a /sbin/mount.<type> helper program)';
 
-/** Returns every recorded fixture in each form that a user might paste. */
+/**
+ * Returns every fixture in each form that a user might paste. A fixture consists of sections that
+ * each start with a `%% NAME` line and contain the output of a command. A form is a list of the
+ * sections to concatenate.
+ */
 export function cases() {
   const folder = repoPath('crates/diagnose/tests/fixtures');
   const forms = [
@@ -53,6 +57,7 @@ export function diagnoseWithCli(input, lang) {
     verdict: isAboutManifests ? sentence : `${sentence} ${outlook}`,
     assumptions: isAboutManifests ? [outlook] : [],
     because: because.map(item => item.sentence),
+    // The texts of each fix in the order of the page, which shows the risk of a manual fix first.
     ways: ways.flatMap(({ sentence, risk, manual, commands, yaml }) =>
       [
         manual && !yaml ? [risk ?? [], sentence] : [sentence, risk ?? []],

@@ -265,6 +265,7 @@ test(
             element.addEventListener('tsunagu:ready', resolve, { once: true }),
           );
           document.body.prepend(element);
+          // Alternate between removing it before it is ready, once it is ready, and after a click.
           if (round % 3 > 0) await ready;
           if (round % 3 > 1) element.shadowRoot.querySelector('[data-action="attach"]').click();
           element.remove();

@@ -31,7 +31,10 @@ export const openFigure = (page, slug) =>
     }
   }, slug);
 
-/** A small phone's screen height in pixels. A control and the verdict must both fit within it. */
+/**
+ * A small phone's screen height in pixels. A control and the verdict, which describes the result of
+ * clicking it, must be visible together on such a screen.
+ */
 export const PHONE_SCREEN_HEIGHT = 640;
 
 /** The elements that a reader can click. The links and the clipboard are tested elsewhere. */
@@ -67,6 +70,7 @@ export const layoutProblems = root => {
     const outer = boundsOf(element.parentElement);
     const style = outer && getComputedStyle(element);
     let bounds = outer;
+    // `clip-path: inset(50%)` hides text that is meant only for screen readers.
     if (!outer || style.clipPath === 'inset(50%)' || style.opacity === '0') bounds = null;
     else if (style.visibility === 'hidden') bounds = null;
     else if (style.overflow !== 'visible' || element.matches('button, label'))
@@ -112,6 +116,7 @@ export const layoutProblems = root => {
       problems.add('an attachment does not connect the volume to its node');
   }
 
+  // A figure shows a hint about what to click next, or else the lesson's conclusion (takeaway).
   const hints = root.querySelectorAll('[data-role="hint"]').length;
   const takeaways = root.querySelectorAll('[data-role="takeaway"]').length;
   if (hints + takeaways !== 1) problems.add('expected either a hint or the takeaway');

@@ -18,10 +18,16 @@ import { binaryPath, isFullRun, test } from './harness.mjs';
 const RANDOM_CLICKS = isFullRun ? 200 : 50;
 const MAX_HINTS = 40;
 
-/** The page's margins leave a 688 px column on a 720 px screen. */
+/** The viewport widths in pixels. On the wide one, the page's margins leave a 688 px column. */
 const screens = { wide: 720, narrow: 360 };
 
-/** Runs in the page. Defines `window.inspect`, which checks the figure and picks the next click. */
+/**
+ * Runs in the page. Defines `window.inspect`, which checks the layout of the figure, saves a DOM
+ * snapshot in `window.states` and picks the next click.
+ *
+ * If `screenHeight` is set, the last clicked control and the verdict (the text that describes the
+ * result of the click) must fit on a screen of that height together.
+ */
 const defineInspect = ({ slug, controls, maxHeight, screenHeight, seed }) => {
   // The Park-Miller generator, because Math.random() cannot be seeded.
   const random = () => (seed = (seed * 48271) % 2147483647) / 2147483647;

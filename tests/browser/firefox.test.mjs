@@ -20,10 +20,10 @@ const test = (name, url, body) =>
     const page = await browser.newPage();
     t.after(() => page.close());
     const errors = [];
-    page.on(
-      'pageerror',
-      ({ message }) => /leak|Content-Security-Policy/.test(message) || errors.push(message),
-    );
+    page.on('pageerror', ({ message }) => {
+      // One test sends requests to `/leak` on purpose, and Firefox reports that it blocked them.
+      if (!/leak|Content-Security-Policy/.test(message)) errors.push(message);
+    });
     await page.setViewport({ width: 740, height: 900 });
     await page.goto(site.url + url);
     await page.evaluate(async () => {
@@ -75,7 +75,7 @@ test('every figure responds to a click and fits on one screen', '/page/?lang=en'
   }
 });
 
-test('the element responds to a click', '/one.html', async page => {
+test('<tsunagu-demo> responds to a click', '/one.html', async page => {
   await page.click('tsunagu-demo >>> [data-node="node-b"] [data-action="attach"]');
   assert.ok(await page.$('tsunagu-demo >>> [data-outcome="attached-elsewhere"]'));
 });

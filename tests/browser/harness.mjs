@@ -70,27 +70,23 @@ export function test(
     const page = await context.newPage();
     context.setDefaultTimeout(ACTION_TIMEOUT_MS);
     const errors = [];
-    const recordError = text => allowedErrors?.test(text) || errors.push(text);
-    page.on(
-      'console',
-      line =>
-        ['error', 'warning'].includes(line.type()) && recordError(`${line.type()}: ${line.text()}`),
-    );
+    const recordError = text => {
+      if (!allowedErrors?.test(text)) errors.push(text);
+    };
+    page.on('console', line => {
+      if (['error', 'warning'].includes(line.type())) recordError(`${line.type()}: ${line.text()}`);
+    });
     page.on('pageerror', error => recordError(`page error: ${error.message}`));
-    // Navigating away immediately aborts the download of the worker.
+    // A test that navigates away early aborts the download of the diagnosis web worker.
     const abortedByNavigation = request =>
       request.url().includes('why-worker') && request.failure()?.errorText === 'net::ERR_ABORTED';
-    page.on(
-      'requestfailed',
-      request =>
-        abortedByNavigation(request) ||
-        recordError(`failed: ${request.url()} ${request.failure()?.errorText}`),
-    );
-    page.on(
-      'response',
-      response =>
-        response.status() >= 400 && recordError(`${response.status()}: ${response.url()}`),
-    );
+    page.on('requestfailed', request => {
+      if (abortedByNavigation(request)) return;
+      recordError(`failed: ${request.url()} ${request.failure()?.errorText}`);
+    });
+    page.on('response', response => {
+      if (response.status() >= 400) recordError(`${response.status()}: ${response.url()}`);
+    });
     await page.addInitScript(defineRendered);
     await setup?.({ page });
     try {

@@ -49,7 +49,7 @@ test(
     const ring = await attachButton('node-b').evaluate(
       button => getComputedStyle(button).outlineStyle + getComputedStyle(button).outlineWidth,
     );
-    assert.match(ring, /^(?!none|.*0px).*$/, 'the focus ring is visible');
+    assert.doesNotMatch(ring, /^none|0px/, 'the focus ring is visible');
 
     for (let step = 0; step < 2; step++) {
       await demo.find('[data-action="undo"]').focus();

@@ -6,7 +6,7 @@ import { runActions } from './actions.mjs';
 
 const midLesson = 'attach node-a, mount node-a, mount node-a, attach node-b';
 
-/** Runs in the page. Follows the hints of every figure, and returns the layout problems. */
+/** Runs in the page. Clicks each figure's suggested controls and returns any layout problems. */
 const problemsWhileFollowingHints = async () => {
   const problems = new Set();
   for (const root of document.querySelectorAll('[data-lesson]')) {
@@ -67,13 +67,14 @@ for (const lang of ['ja', 'en']) {
         [binding.top, mode.left, mode.right],
       );
       assert.deepEqual(await root.evaluate(layoutProblems), []);
-      assert.ok((await find('fieldset, button:not(.toolbar *)').count()) <= 12);
+      const controls = await find('fieldset, button:not(.toolbar *)').count();
+      assert.ok(controls <= 12, 'the figure has at most 12 controls');
     },
   );
 }
 
 test(
-  'every target is 24 px or more, the main ones 40 px or more',
+  'touch targets are at least 24 px, and the attach and mount buttons at least 40 px',
   { url: '/one.html', viewport: { width: 320, height: 800 } },
   async ({ page }) => {
     const small = await lesson(page).root.evaluate(root =>

@@ -97,9 +97,10 @@ test(
         await restored.waitFor();
         const { y } = await restored.boundingBox();
         assert.ok(y >= 0 && y < 100, `${href} scrolls to its figure`);
-        if (permalinks++) continue;
-        // Checked for the first permalink only: a second click restores the state again, although
-        // the URL does not change.
+        permalinks++;
+        if (permalinks > 1) continue;
+        // Checked for the first permalink only: after the figure has changed, clicking the link
+        // again restores its state, even though the URL stays the same.
         await page.locator(`[data-lesson="${slug}"] .suggested`).first().click();
         await restored.waitFor({ state: 'detached' });
         await link.click();

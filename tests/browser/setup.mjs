@@ -9,7 +9,7 @@ export const repoPath = path => fileURLToPath(new URL(`../../${path}`, import.me
 export const binaryPath = name =>
   join(process.env.TSUNAGU_BINARIES ?? repoPath('target/debug'), name);
 
-/** Whether `cargo xtask test --full` has asked for the long form of each test. */
+/** Whether the tests run under `cargo xtask test --full`, which runs all cases, not a sample. */
 export const isFullRun = process.env.TSUNAGU_FULL === '1';
 
 /** Returns every `stride`-th case or, in a full run, all cases. */
@@ -51,6 +51,7 @@ export function host(name, body, head) {
   return `/${name}`;
 }
 
+/** The URL prefixes of the test server (`at`), and the directory or pages served there (`from`). */
 export const mounts = [
   { at: '/favicon.ico', from: { 'index.html': '' } }, // browsers request it automatically
   { at: '/tsunagu/', from: repoPath('dist/embed') },

@@ -47,8 +47,9 @@ for (const javaScriptEnabled of [true, false]) {
     assert.match(
       await page.locator('[data-seconds]').innerText(),
       /^6:[0-4]\d$/,
-      'six minutes from the force deletion',
+      'the countdown includes the six-minute force detach timeout',
     );
+    // The resolution "itself" marks a problem that recovers without action.
     await page.locator('#diagnostics li[data-resolution="itself"] a').press('Enter');
     await page.locator('[data-resolution="itself"] [data-action="try"]').last().press('Enter');
     await page.locator('.fixes [data-attached="true"] [data-pod^="web-"]:not(.waiting)').waitFor();

@@ -129,6 +129,7 @@ test(
       }
     };
     await paste(page, nodeNotReady);
+    // Move the cursor from the end of the input up to line 8, which reports the NotReady node.
     for (let line = 16; line > 8; line--) await page.keyboard.press('ArrowUp');
     assert.match(await page.locator('.causes .highlighted').innerText(), /node-d is unreachable/);
     await tabTo('.causes button');
@@ -169,6 +170,7 @@ test(
     };
     assert.deepEqual(await follow(named), diagnosis);
     const other = await follow(replaced);
+    // `ways` is the list of fixes.
     assert.deepEqual(
       [other.cause, other.resolution, other.ways.length],
       [diagnosis.cause, diagnosis.resolution, diagnosis.ways.length],

@@ -13,6 +13,8 @@ use tsunagu_tests::placements::{
 };
 
 const BUILT_IN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/quorum.json");
+/// The cases list the cut sets (failure domains whose joint failure loses quorum) up to this size.
+const MAX_CUT_SIZE: usize = 2;
 
 fn cases() -> Vec<Value> {
     let override_path = std::env::var("TSUNAGU_QUORUM_CASES").ok();
@@ -28,7 +30,7 @@ fn cases() -> Vec<Value> {
 }
 
 #[test]
-fn every_case_matches() {
+fn static_analysis_matches_each_case() {
     for row in &cases() {
         let (id, expect) = (&row["id"], &row["expect"]);
         let placement = placement_from_case(row);
@@ -74,7 +76,7 @@ fn every_case_matches() {
             .iter()
             .map(|cut| domains_named(&placement, cut))
             .collect();
-        let actual = placement.minimal_cuts(Domains::EMPTY, 2);
+        let actual = placement.minimal_cuts(Domains::EMPTY, MAX_CUT_SIZE);
         assert!(
             actual.is_sorted_by_key(|cut| cut.len()),
             "{id}: single points of failure come first"

@@ -431,7 +431,7 @@ fn real_etcd_agrees_on_every_failure() {
             .iter()
             .any(|event| matches!(event, Event::Elected { .. }));
         let leader_changed = has_election || !had_leader;
-        // A member that was down did not campaign, so its return causes no disruption.
+        // A member that was down could not start elections, so it rejoins without a leader change.
         assert_eq!(
             leader_changed,
             row["leader_change_within_8s_of_heal"].as_bool().unwrap(),

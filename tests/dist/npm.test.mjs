@@ -34,6 +34,7 @@ const write = (path, text) => {
 const documented = text =>
   readFileSync(repoPath('docs/embedding.md'), 'utf8')
     .split(/^```.*\n/m)
+    // After splitting at the fences, the code blocks are at the odd indices.
     .find((block, index) => index % 2 && block.includes(text));
 
 write('package.json', '{ "private": true, "type": "module" }');

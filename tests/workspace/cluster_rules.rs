@@ -60,6 +60,7 @@ fn unsettled_world(workload: Workload) -> World {
 /// Returns clusters whose replicas are blocked by constraints that stories cannot express.
 fn constrained_worlds() -> Vec<World> {
     let pods = PodSelector::default();
+    // No node has this label, so neither the affinity nor the spread constraint can be satisfied.
     let topology_key = Arc::<str>::from("rack");
     let affinity = PodAffinityTerm {
         pods: pods.clone(),
@@ -95,6 +96,7 @@ fn constrained_worlds() -> Vec<World> {
     let build = |scheduling: Scheduling| {
         let mut state = unsettled_world(Workload::Deployment).to_snapshot();
         let spec = &mut state.workloads[0].spec;
+        // One more replica than the quota below allows, so that the last pod is rejected.
         spec.replicas = 9;
         spec.template.scheduling = scheduling.into();
         Arc::make_mut(&mut spec.template.quota_usage)
@@ -233,6 +235,7 @@ fn events_and_blockers_render_with_names() {
         kinds.len(),
         EventKind::ALL.len()
     );
+    // The scenarios do not emit every kind. This lower bound detects a loss of coverage.
     assert!(kinds.len() > 35);
     for lang in Lang::ALL {
         for &rule in Rule::ALL {

@@ -12,7 +12,8 @@ const STORAGE_CLASS: &str = "
 const DATA_PVC: &str = "
         claims: [{name: data, storageClassName: disk, storage: 1Gi, accessModes: [ReadWriteOnce]}]";
 
-/// Runs a story and returns the forecast from its final state.
+/// Runs a story (a YAML scenario with the initial objects `given`, followed by `steps`) and returns
+/// the forecast from its final state.
 fn forecast_after(given: &str, steps: &str) -> Forecast {
     let text =
         format!("title: forecast\nmodel: cluster\ngiven:{STORAGE_CLASS}{given}\nsteps:{steps}\n");
@@ -190,7 +191,7 @@ fn uncordoning_the_only_node_of_the_zone_starts_the_pod() {
 
 /// Measured: the out-of-service taint worked after 15 s, and `--force` after 363 s.
 #[test]
-fn the_taint_is_the_fastest_fix_for_a_shut_down_node() {
+fn the_out_of_service_taint_is_the_fastest_fix_for_a_shut_down_node() {
     let given = "
         nodes: [{name: node-a}, {name: node-b}]
         statefulSets:

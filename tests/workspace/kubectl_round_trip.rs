@@ -135,6 +135,7 @@ fn allowed_causes(rule: Rule) -> &'static [Cause] {
         Rule::SizeOutOfRange => &[ProvisioningFailed, Resize],
         Rule::InstanceNotFound | Rule::AttachmentDeleting => &[DetachFailed],
         Rule::AccessModesConflict | Rule::VolumeMarkedForDeletion => &[AttachFailed],
+        // The following ranges rely on the declaration order of `Rule`.
         rule if (Rule::NoProvisioner..=Rule::LabelsMismatch).contains(&rule) => {
             &[NoMatchingVolume, ReleasedPv]
         }
@@ -203,11 +204,11 @@ fn find_mismatch(
     }
 
     for fix in &diagnosis.fixes {
-        // Only single, one-line commands are translated back. The check that precedes a taint
-        // changes nothing, so it is skipped.
+        // Only a fix that consists of a single one-line command is translated back.
         let [script] = &fix.commands[..] else {
             continue;
         };
+        // Strip the read-only safety check that may precede a taint. It ends with this pattern.
         let line = script.rsplit("'Terminating|Pod') &&\n").next().unwrap();
         if fix.manual || line.contains('\n') {
             continue;

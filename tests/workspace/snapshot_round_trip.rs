@@ -1,5 +1,6 @@
-//! Checks that the observable state is sufficient: at every step of every story, a simulation
-//! resumed from a snapshot continues like the original.
+//! Checks that a [`ClusterSnapshot`] contains enough state to resume a simulation. At every step of
+//! every story (a scenario file), a simulation resumed from a snapshot must behave like the
+//! original.
 
 use crate::support::cluster_stories;
 use std::collections::BTreeMap;
@@ -131,8 +132,8 @@ fn resumed_state_behaves_like_the_original() {
         for (label, mut world) in story_states(timing_case) {
             // First run everything that is due at this instant.
             let _ = world.apply(&Command::Settle(Millis::ZERO));
-            // Skip what is not observable: a fault injected into an in-flight call, and a call
-            // whose VolumeAttachment is gone.
+            // Skip states that a snapshot cannot represent: those with an in-flight CSI call that
+            // has an injected fault, or whose VolumeAttachment has been deleted.
             let is_unobservable = |in_flight: &InFlightCall| {
                 let mut attachments = world.attachments_of(in_flight.call.volume);
                 in_flight.fault.is_some()

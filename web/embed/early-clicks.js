@@ -16,13 +16,15 @@ export function recordClicks(root) {
     const selector =
       control.localName +
       attributes.map(name => `[data-${name}="${CSS.escape(control.dataset[name])}"]`).join('');
-    // The page is prerendered once per language, and only one copy is shown.
+    // The page is prerendered once per language, and only one copy is shown. The controls of a
+    // hidden copy have no `offsetParent`.
     const shown = [...root.querySelectorAll(selector)].filter(other => other.offsetParent);
     clicks.push({ selector, index: shown.indexOf(control) });
     (control.closest('label') ?? control).classList.add('queued');
   };
 
   // Infer the clicks made before this script ran from changed radio buttons and the focused button.
+  // A button that was focused with the keyboard matches `:focus-visible`, and is ignored.
   for (const radio of root.querySelectorAll('input[type="radio"]:checked:not([checked])'))
     record(radio);
   const focused = root.querySelector('button:focus:not(:focus-visible)');

@@ -5,7 +5,12 @@ import { bundleOf, markup, style } from './prerendered.js';
 const sheet = new CSSStyleSheet();
 sheet.replaceSync(style);
 
-/** The WebAssembly modules. The paths are literals so that bundlers can find them. */
+/**
+ * The WebAssembly modules. The paths are literals so that bundlers can find them.
+ *
+ * A `Mount` is a DOM node in which Yew renders a figure. Destroying one leaks its listeners, so
+ * unused ones are kept in `spareMounts` and reused.
+ */
 const bundles = {
   chapter: {
     import: () => import('./chapter.js'),
@@ -23,6 +28,9 @@ const bundles = {
     spareMounts: [],
   },
 };
+
+/** Returns the lesson in a permalink, which has the form `v1.<lesson>.<body>.<checksum>`. */
+const lessonOf = link => link.split('.')[1];
 
 /** Downloads and instantiates a bundle once, and returns its exports. A failure can be retried. */
 async function load(bundle) {
@@ -136,7 +144,7 @@ class TsunaguDemo extends HTMLElement {
   /** Opens a permalink to this figure, as written by its copy-link button. */
   #onHashChange = () => {
     const link = location.hash.slice(1);
-    if (link.split('.')[1] !== this.#attributes.lesson) return;
+    if (lessonOf(link) !== this.#attributes.lesson) return;
     this.#link = link;
     if (this.#mount) this.#showLesson();
   };
@@ -151,7 +159,7 @@ class TsunaguDemo extends HTMLElement {
   /** The bundle that contains the figure. A permalink overrides the `lesson` attribute. */
   get #bundle() {
     const { lesson, state } = this.#attributes;
-    return bundles[bundleOf.get(state.split('.')[1]) ?? bundleOf.get(lesson) ?? 'chapter'];
+    return bundles[bundleOf.get(lessonOf(state)) ?? bundleOf.get(lesson) ?? 'chapter'];
   }
 
   get #attributes() {
@@ -159,7 +167,7 @@ class TsunaguDemo extends HTMLElement {
     return {
       lesson,
       lang: /^en\b/i.test(this.closest('[lang]')?.lang) ? 'en' : 'ja',
-      state: this.getAttribute('state') ?? (this.#link.split('.')[1] === lesson ? this.#link : ''),
+      state: this.getAttribute('state') ?? (lessonOf(this.#link) === lesson ? this.#link : ''),
       full: this.getAttribute('controls') !== 'chapter',
     };
   }

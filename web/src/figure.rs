@@ -2,6 +2,9 @@
 //!
 //! A figure is the unit of embedding. The custom element calls it a lesson, as in
 //! `<tsunagu-demo lesson="volumes">`.
+//!
+//! A permalink *code* consists of the slug of a figure and a *body*, which encodes the state of
+//! that figure.
 
 mod frame;
 mod history;

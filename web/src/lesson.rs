@@ -15,7 +15,8 @@ use tsunagu_i18n::{Lang, SiteText};
 use tsunagu_model::Source;
 use yew::prelude::*;
 
-/// A page of the site. Only its figures are part of the custom element.
+/// A page of the site. The `<tsunagu-demo>` custom element embeds only its figures, without the
+/// article.
 pub struct Lesson {
     /// The name in URLs, which is also the slug of its main figure.
     pub slug: &'static str,
@@ -125,7 +126,7 @@ impl Lesson {
         }
     }
 
-    /// Renders HTML, replacing each comment with the content that it names.
+    /// Renders HTML, replacing each placeholder comment with its figure or table.
     fn expand(&self, html: &'static str, target: &Target, lang: Lang) -> Html {
         let section = |piece: &'static str| {
             let (comment, prose) = piece.split_once(" -->").unwrap_or(("", piece));
@@ -181,6 +182,8 @@ struct ArticleFigureProps {
 #[component]
 fn ArticleFigure(props: &ArticleFigureProps) -> Html {
     let ArticleFigureProps { figure, lang, .. } = *props;
+    // The state and visit number of the last permalink to this figure. The visit number is used as
+    // the key, so that following the same link again remounts the figure.
     let last_link = use_mut_ref(|| (AttrValue::default(), 0));
     if let Some(request) = &props.request
         && !request.state.is_empty()

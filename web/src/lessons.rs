@@ -39,7 +39,8 @@ pub struct Bundle {
     pub figures: &'static [Figure],
 }
 
-/// The book chapter's demo. It is embedded most often, so it has a bundle of its own.
+/// The `volumes` figure, which reproduces the demo in the "CSI and volumes" chapter of the book
+/// *sharin*. It is embedded most often, so it has a bundle of its own.
 pub const CHAPTER: Bundle = Bundle {
     name: "chapter",
     figures: &[volumes::FIGURE],

@@ -133,6 +133,7 @@ impl Route {
     /// Returns the slug of the figure that the route refers to, if it leads to a lesson.
     fn figure(&self) -> Option<&str> {
         match self {
+            // A permalink code has the form `<version>.<slug>.<body>`.
             Route::Lesson { slug, state } => Some(state.split('.').nth(1).unwrap_or(slug)),
             _ => None,
         }
@@ -167,7 +168,7 @@ pub fn Page(props: &PageProps) -> Html {
     use_effect_with((), |()| preload());
     use_effect_with((lang, *theme, route.clone()), |(lang, theme, route)| {
         let root = document_element();
-        // These only set attributes on the root element, so failures are ignored.
+        // `set_attribute` fails only for an invalid attribute name.
         let _ = root.set_attribute("lang", lang.tag());
         let _ = root.set_attribute("data-theme", theme.as_str());
         document().set_title(&title(route, *lang));

@@ -1,4 +1,5 @@
-//! File operations whose errors name the file. Relative paths start at the workspace root.
+//! File operations that include the path in their errors. Relative paths are resolved against the
+//! workspace root.
 
 use crate::process::workspace_root;
 use anyhow::{Context, Result};

@@ -16,7 +16,8 @@ use tiny_http::{Header, Response, Server};
 /// The binaries of `tsunagu-web`, and the kind of JavaScript module that each needs.
 const MODULES: [(&str, &str); 2] = [("tsunagu-web", "web"), ("why-worker", "no-modules")];
 
-/// An explicit target directory tells us where the modules are, whatever the user has configured.
+/// The options for every Cargo command. `--target-dir` overrides the user's configuration, so that
+/// the `.wasm` files are at a known path.
 const CARGO_OPTIONS: &str = "--profile preview --package tsunagu-web --target-dir target";
 
 /// Builds the site and returns its directory.

@@ -31,7 +31,7 @@ impl Requirement {
     /// Installs those of `requirements` that are missing.
     ///
     /// # Errors
-    /// If one cannot be installed. The message says what to run.
+    /// Returns an error if a requirement cannot be installed.
     pub(crate) fn install_all(requirements: &[Requirement]) -> Result<()> {
         requirements
             .iter()
@@ -62,7 +62,8 @@ struct CargoTool {
     package: &'static str,
     /// `None` for the version of the `wasm-bindgen` library in `Cargo.lock`.
     version: Option<&'static str>,
-    /// Options for `cargo install`. Without their default features, most tools need no TLS.
+    /// Options for `cargo install`. Most tools are built without their default features, which
+    /// avoids a dependency on a TLS library.
     options: &'static str,
     /// Whether to prefer conda-forge's binary, for tools that take minutes to compile.
     prebuilt: bool,
@@ -293,6 +294,7 @@ fn install_node_packages() -> Result<()> {
             .and_then(|file| file.modified())
             .ok()
     };
+    // npm writes this file on each install. A missing file gives `None`, which compares as older.
     if modified("tests/node_modules/.package-lock.json") >= modified("tests/package-lock.json") {
         return Ok(());
     }

@@ -60,20 +60,21 @@ struct Index {
     owners: Vec<usize>,
 }
 
-/// The whole input that a message is part of. It is searched only when a rule needs its context.
+/// The whole input that a message is part of. It is searched lazily, for the additional patterns
+/// that some rules require ([`Rule::context`]).
 pub struct Surroundings<'c, 'i> {
     catalog: &'c Catalog,
     input: &'i str,
     /// The input, normalized and in lowercase.
     text: OnceCell<String>,
-    /// The positions in [`Catalog::drivers`] of the drivers that the input names.
+    /// The positions in [`Catalog::drivers`] of the drivers that appear in the input.
     drivers: OnceCell<Vec<usize>>,
     /// For each rule ID, the position of the entry of [`Rule::context`] that the input contains.
     contexts: RefCell<HashMap<String, Option<usize>>>,
 }
 
 impl<'c> Surroundings<'c, '_> {
-    /// Returns the driver that the input names, if it names exactly one.
+    /// Returns the driver that appears in the input, if there is exactly one.
     pub fn only_driver(&self) -> Option<&'c Driver> {
         match self.drivers() {
             [position] => self.catalog.drivers.get(*position),
@@ -126,7 +127,7 @@ pub struct Match<'c> {
 
 impl<'c> Match<'c> {
     /// Returns a key that is greater for a more specific match. The ID only breaks ties, so that
-    /// the order of the files never matters.
+    /// the result does not depend on the order in which the rules were loaded.
     fn specificity(&self) -> impl Ord + use<'c> {
         (
             self.rule.confidence != Confidence::Generic,
@@ -230,8 +231,9 @@ impl Catalog {
         let fits_operation = context
             .operation
             .is_none_or(|reported| rule.operation.can_block(reported));
-        // The same root cause can break several operations, but a symptom such as a timeout has
-        // different causes in each.
+        // A generic rule matches a symptom, such as a timeout, whose cause depends on the
+        // operation, so the operation must fit. Other rules identify a root cause, which can break
+        // several operations.
         if (!fits_operation && rule.confidence == Confidence::Generic)
             || find_any(&rule.unless, text).is_some()
         {
@@ -261,7 +263,7 @@ impl Catalog {
             if driver.is_named_in(provisioner) {
                 names = format!("{names} {}", driver.provisioners.join(" "));
             } else if !driver.provisioners.is_empty() {
-                // The volume belongs to another driver, whatever else the input mentions.
+                // The volume belongs to another driver, so the rest of the input is not searched.
                 return find_any(&rule.context, &names);
             }
             if let Some(found) = find_any(&rule.context, &names) {

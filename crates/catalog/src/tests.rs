@@ -103,7 +103,7 @@ fn generic_rule_applies_only_to_its_operation() {
 }
 
 #[test]
-fn class_of_errors_applies_only_to_calls_to_a_driver() {
+fn any_driver_call_rule_matches_only_errors_from_a_driver_call() {
     let mut dns = rule("dns", "no such host");
     dns.operation = Operation::AnyDriverCall;
     let failed = rule("failed", "failed for volume");
@@ -130,7 +130,7 @@ fn class_of_errors_applies_only_to_calls_to_a_driver() {
 }
 
 #[test]
-fn context_comes_from_the_volume_before_the_rest_of_the_input() {
+fn provisioner_takes_precedence_over_drivers_mentioned_in_the_input() {
     let mut timeout = rule("timeout", "deadline exceeded");
     timeout.context = patterns(&["disk.csi.example.com"]);
     let catalog = catalog(vec![timeout]);
@@ -153,7 +153,7 @@ fn context_comes_from_the_volume_before_the_rest_of_the_input() {
 }
 
 #[test]
-fn validation_names_the_file_and_the_problem() {
+fn validation_reports_the_file_and_the_problem() {
     type Change = fn(&mut Rule);
     let cases: [(Change, &str); 17] = [
         (

@@ -120,7 +120,7 @@ fn check_overrides(catalog: &Catalog, rule: &Rule) -> Result<(), String> {
     for id in &rule.overrides {
         let other = catalog
             .rule(id)
-            .ok_or_else(|| format!("`overrides` names {id}, which does not exist"))?;
+            .ok_or_else(|| format!("`overrides` lists {id}, which does not exist"))?;
         ensure!(
             !other.overrides.contains(&rule.id),
             "this rule and {id} override each other"
@@ -256,6 +256,7 @@ fn check_read_only(command: &str) -> Result<(), String> {
         return Err(format!("a command with `{argument}` is not read-only"));
     }
     for stage in unquoted.split('|') {
+        // For `kubectl exec`, check the command that runs in the container.
         let inner = stage
             .trim()
             .strip_prefix("kubectl exec ")

@@ -74,7 +74,7 @@ fn read_cluster(args: &Check) -> Result<(Option<ObservedState>, String), InputEr
         }
         (dump.display().to_string(), state, notice)
     } else if args.cluster.context.is_some() || args.cluster.kubeconfig.is_some() {
-        // The manifests may name any namespace.
+        // Read all namespaces, because the manifests may specify any of them.
         let (_, reading) = source::block_on(source::read_all(&args.cluster))?;
         let notice = source::forbidden_notice(&reading.source, args.language.lang());
         ("cluster".into(), reading.state, notice)

@@ -75,7 +75,8 @@ pub(crate) struct Input {
     pub(crate) locations: Locations,
     /// A summary of the files that were read and skipped in each directory or archive.
     pub(crate) notices: Vec<String>,
-    /// Whether a bundle has a YAML or JSON file that could not be read.
+    /// Whether objects may be missing from the input, because a YAML or JSON file in a directory or
+    /// archive could not be read.
     pub(crate) lacks_objects: bool,
     /// The number of line breaks in `text` up to the start of the last file.
     line_breaks: u32,

@@ -57,8 +57,10 @@ pub(crate) async fn read_all(args: &ClusterArgs) -> Result<(Cluster, Reading), I
     Ok((cluster, reading))
 }
 
-/// Fails if a namespace is known not to exist. Listing its objects would succeed and find nothing.
-/// The check only detects typos, so it passes if its own request fails.
+/// Returns an error if the namespace does not exist.
+///
+/// The API server returns an empty list for a namespace that does not exist, so a typo would
+/// otherwise go unnoticed. The check is skipped if the namespace cannot be looked up.
 async fn check_namespace(cluster: &Cluster, namespace: &str) -> Result<(), InputError> {
     let found = cluster.namespaces(Some(namespace)).await.ok().flatten();
     if found.is_none_or(|names| !names.is_empty()) {
@@ -89,11 +91,11 @@ pub(crate) fn parse_recording(file: &Path, text: &str) -> Result<Recording, Inpu
         .map_err(|error| InputError::new(file.display().to_string(), format!("{error:#}")))
 }
 
-/// The observed state in some files.
+/// The result of [`from_files`].
 pub(crate) struct Loaded {
     pub(crate) state: ObservedState,
     pub(crate) locations: Locations,
-    /// A line for each directory or archive that says how much of it was read.
+    /// One line per directory or archive, which summarizes the files that were read and skipped.
     pub(crate) notice: String,
 }
 

@@ -25,7 +25,8 @@ pub(crate) fn did_you_mean<'n>(
     let mut matches = Vec::new();
     for (name, text) in candidates {
         let similarity = strsim::normalized_damerau_levenshtein(&typed, name);
-        // Generated names are long, so people type only their start.
+        // Generated names are long, so people type only their start. The prefix is one character
+        // longer than the input, so that it still matches if a character was left out.
         let start = name
             .get(..=typed.len())
             .filter(|_| typed.len() >= MIN_PREFIX_LENGTH);
@@ -62,7 +63,8 @@ pub(crate) fn similar_name<'n>(
     did_you_mean(typed, names.into_iter().map(|name| (name, name)))
 }
 
-/// Returns the arguments that name an object: `pod/web-0`, with `-n` if it is not in `namespace`.
+/// Formats an object as command-line arguments, such as `pod/web-0`. Adds `-n` if the object is not
+/// in `namespace`.
 pub(crate) fn reference(kind: Kind, meta: &Meta, namespace: &str) -> String {
     let object = kind.format_object(&meta.name);
     if meta.may_be_in(namespace) {

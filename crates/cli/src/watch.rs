@@ -24,9 +24,10 @@ use tsunagu_watch::{Server, format_time};
 const SAVE_INTERVAL: Duration = Duration::from_secs(60);
 /// How long to wait for the remaining output after the recording has been saved.
 const FLUSH_TIMEOUT: Duration = Duration::from_secs(2);
-/// How long catching up may take before it is reported. A short relist is routine.
+/// How long the view may lag behind the cluster before a notice is printed. Shorter delays are
+/// normal while a watch relists.
 const MAX_UNREPORTED_DELAY: Duration = Duration::from_secs(10);
-/// How often that delay is checked.
+/// How often the lag is compared with [`MAX_UNREPORTED_DELAY`].
 const DELAY_CHECK_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Text to print, with the stream that it goes to.

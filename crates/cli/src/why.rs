@@ -30,6 +30,8 @@ pub(crate) fn why(args: &Why) -> Result<Output, InputError> {
         || cluster.namespace.is_some()
         || cluster.context.is_some()
         || cluster.kubeconfig.is_some();
+    // If the arguments select a cluster or an object, standard input is read only when `-` is
+    // given. A calling script may keep standard input open, or need it for a later command.
     if args.targets.is_empty() && !cluster_selected && !io::stdin().is_terminal() {
         operands.files.push(STDIN.into());
     }
@@ -66,6 +68,8 @@ async fn diagnose_cluster(
     let mut selection = Selection { namespace, targets };
     let mut result = diagnose(&reading.state, &selection, &place, lang);
 
+    // One namespace is not enough if a target is cluster-scoped or a fix affects a whole node. In
+    // that case, read all namespaces and diagnose again.
     let widened = {
         let _stage = progress::stage(source::READING);
         let diagnoses = result.as_ref().ok();
@@ -124,9 +128,7 @@ async fn diagnose_cluster(
     })
 }
 
-/// Returns whether standard input is a pipe or a file. When the arguments select a cluster or an
-/// object, it is read only with `-`, because a script may hold it open or need it for a later
-/// command.
+/// Returns whether standard input is a pipe or a file.
 fn stdin_is_redirected() -> bool {
     #[cfg(unix)]
     if let Ok(metadata) = std::fs::metadata("/dev/stdin") {

@@ -7,7 +7,8 @@ use textwrap::{Options, WordSeparator, WordSplitter};
 
 /// A narrower terminal is treated as this wide, so that indented text has some room.
 const MIN_WIDTH: usize = 40;
-/// The programs that start a command inside a sentence, besides those that end in `ctl` or `adm`.
+/// The program names that mark the start of a command inside a sentence. Any word that ends in
+/// `ctl` or `adm` also counts as a program name.
 const PROGRAMS: [&str; 18] = [
     "aws",
     "az",
@@ -34,8 +35,8 @@ const CONNECTIVES: [&str; 16] = [
     "this", "to", "with",
 ];
 
-/// Returns the width of a stream in columns: `$COLUMNS`, or else the width of the terminal. Output
-/// that is piped has no width and is not wrapped.
+/// Returns the width of a stream in columns: `$COLUMNS`, or else the width of the terminal. Returns
+/// `None` if the output is piped and `$COLUMNS` is not set, in which case it is not wrapped.
 pub(crate) fn width_of(stream: &Term) -> Option<usize> {
     let columns = std::env::var("COLUMNS")
         .ok()
@@ -111,8 +112,9 @@ fn find_words(line: &str) -> Box<dyn Iterator<Item = Word<'_>> + '_> {
         let (before, after) = line.split_at(end);
         // Unicode also allows a break after `-` and `/`, which are part of many names.
         let is_between_words = after.is_empty()
-            || before.ends_with(|character| character == ' ' || is_wide(character))
-            || after.starts_with(is_wide);
+            || before.ends_with(' ')
+            || before.ends_with(is_break_opportunity)
+            || after.starts_with(is_break_opportunity);
         if !is_between_words {
             continue;
         }
@@ -135,7 +137,7 @@ fn find_words(line: &str) -> Box<dyn Iterator<Item = Word<'_>> + '_> {
 
 /// Returns whether a line may break next to a character without a space, as in Japanese. All
 /// non-ASCII characters are treated this way.
-fn is_wide(character: char) -> bool {
+fn is_break_opportunity(character: char) -> bool {
     !character.is_ascii()
 }
 
@@ -155,7 +157,7 @@ impl CommandTracker {
         let starts = is_program || (self.follows_run && !CONNECTIVES.contains(&name));
         let ends = !name.is_ascii()
             || word.ends_with([',', '.', ';', ':', ')', '"', '`'])
-            || next.starts_with(is_wide)
+            || next.starts_with(is_break_opportunity)
             || CONNECTIVES.contains(&next);
         self.is_in_command = (self.is_in_command || starts) && !ends;
         self.follows_run = word.trim_end_matches(':').eq_ignore_ascii_case("run");

@@ -11,7 +11,7 @@ use tsunagu_lab::differential::{self, Finding, Options, Report};
 
 /// A PodDisruptionBudget blocks the drain.
 const UNSAFE_DRAIN: u32 = 212;
-/// A PVC names a StorageClass that does not exist.
+/// A PVC refers to a StorageClass that does not exist.
 const CLASS_TYPO: u32 = 239;
 /// The PVC of a pod on a powered-off node was deleted.
 const POWERED_OFF_NODE: u32 = 228;
@@ -51,6 +51,7 @@ fn the_control_plane_confirms_verdicts_and_fixes() {
     assert_eq!(fixed, [POWERED_OFF_NODE, CLASS_TYPO], "{report}");
 }
 
+/// The `slow_` prefix excludes this test from `cargo xtask test cluster` unless `--full` is passed.
 #[test]
 #[ignore = "needs a control plane: cargo xtask test cluster"]
 fn slow_wrong_predictions_are_caught() {

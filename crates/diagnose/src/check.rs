@@ -1,8 +1,8 @@
 //! Finds the storage failures in manifests before they are applied.
 //!
 //! The manifests are installed in a simulated cluster and then updated, scaled, drained and
-//! upgraded under many placements. Whatever stays stuck, is rejected or is deleted becomes a
-//! finding.
+//! upgraded. This is repeated for many placements of the pods on the nodes. An operation that gets
+//! stuck, a rejected change or a loss of data is reported as a finding.
 //!
 //! 1. `group` splits the manifests into sets that cannot affect each other.
 //! 2. `environment` builds a cluster for each group, and `release` converts its manifests.
@@ -129,8 +129,9 @@ fn check_group(
         .not_checked
         .extend(outcome.gaps.iter().map(|gap| gap.localized(lang)));
 
-    // Storage that the input does not describe causes no findings, so list what would fail if it
-    // were a single-node disk, which is the most common kind.
+    // The search above assumes that storage of an unknown kind can be shared between nodes. Repeat
+    // it with single-node disks, which are the most common kind, and list the additional failures
+    // as not checked.
     if outcome.has_unknown_storage {
         let is_new = |failure: &&Failure<'_>| !outcome.contains(failure);
         let with_disks = scenario::search(environment, group, &release, UnknownStorage::Disk);
@@ -141,8 +142,8 @@ fn check_group(
     }
 }
 
-/// Returns the namespace for the manifests that have none. Many charts set the release's namespace
-/// on only some of their objects.
+/// Returns the namespace for the manifests that have none: the one that the other manifests share,
+/// or else `default`. Many Helm charts set the release's namespace on only some of their objects.
 fn common_namespace<'a>(input: &CheckInput<'a>) -> &'a str {
     let simulated = |manifests: &'a [Manifest]| {
         manifests
@@ -153,7 +154,8 @@ fn common_namespace<'a>(input: &CheckInput<'a>) -> &'a str {
         simulated(input.manifests).chain(simulated(input.previous.unwrap_or_default()));
     let mut namespaces: BTreeSet<&str> = both_versions.map(Manifest::namespace).collect();
     namespaces.remove("");
-    // Two objects with the same kind and name must be meant for different namespaces.
+    // If two objects have the same kind and name, they must be intended for different namespaces,
+    // so the manifests do not share one.
     let mut objects = HashSet::new();
     let has_unique_names = simulated(input.manifests)
         .all(|manifest| objects.insert((manifest.kind(), manifest.name())));

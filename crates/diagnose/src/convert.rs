@@ -96,7 +96,8 @@ impl<'s> Index<'s> {
     fn add_storage(&self, slice: &Slice<'s>, snapshot: &mut ClusterSnapshot) -> Option<()> {
         self.add_driver(placeholder::DRIVER, snapshot)?;
         for volume in &slice.volumes {
-            // A complete manifest without `csi` describes a volume type that needs no attach
+            // `provisioned` is set only if the input shows the PV in detail. If such a PV has no
+            // CSI driver and no VolumeAttachment, assume a volume type that needs no attach
             // operation, such as NFS or a local volume.
             let is_non_csi =
                 volume.provisioned.is_some() && self.attachments(&volume.meta.name).is_empty();
@@ -126,7 +127,8 @@ impl<'s> Index<'s> {
                 .and_then(|volume| name(&volume.meta.name));
             let converted = snapshot.claims.push_mut(objects::claim(claim, volume)?);
             let owned_by_job = claim.is_owned_by_job();
-            // A Job's PVC is deleted with a pod only if the Job will not replace that pod.
+            // Find the pod whose deletion causes this PVC to be garbage-collected. If a Job owns
+            // the PVC, a pod counts only if the Job would fail instead of replacing that pod.
             let first_owner = self
                 .owning_pods(claim)
                 .iter()

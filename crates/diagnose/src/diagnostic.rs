@@ -186,7 +186,8 @@ pub(crate) struct Diagnostic {
     pub(crate) cause: Cause,
     /// The headline, which says what is blocked and by what.
     pub(crate) headline: Text,
-    /// The cause without the symptom, if the headline states both.
+    /// The part of the headline that describes the cause, such as "node-a is NotReady.", without
+    /// the part that describes the symptom. `None` if it was not recorded separately.
     pub(crate) root_cause: Option<Text>,
     /// A sentence that says whether and when the problem resolves.
     pub(crate) outlook: Text,
@@ -316,7 +317,7 @@ pub struct LocalizedFix {
     #[serde(rename = "after")]
     pub recovery_secs: Option<[u64; 2]>,
     /// Data loss, preconditions and side effects. Must be shown above the commands, and also above
-    /// the description if [`LocalizedFix::leads_with_risk`] says so.
+    /// the description if [`LocalizedFix::leads_with_risk`] returns `true`.
     pub risk: Option<String>,
     /// The PVs that are deleted if the fix is applied, as `pv/NAME` (`pv/?` if the input does not
     /// name one).
@@ -325,8 +326,9 @@ pub struct LocalizedFix {
     pub manual: bool,
     /// The manual steps, in the order in which to perform them, if that is known.
     pub manual_steps: Vec<ManualStep>,
-    /// Whether the fix can stop the pods of every namespace on a node. It protects only the data of
-    /// the pods that are in the input. This is not serialized.
+    /// Whether the fix can stop the pods of every namespace on a node. The risk of data loss is
+    /// assessed only for the pods in the input, so such a fix is unsafe to suggest if the input is
+    /// limited to some namespaces. This is not serialized.
     #[serde(skip)]
     pub affects_whole_node: bool,
 }

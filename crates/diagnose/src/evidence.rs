@@ -38,7 +38,8 @@ pub(crate) enum Subject<'s> {
 }
 
 impl<'s> Subject<'s> {
-    /// Looks up an object such as `pod/web-0` or `pvc/?`.
+    /// Looks up an object such as `pod/web-0`. The kind defaults to `pod`, and `?`, as in `pvc/?`,
+    /// stands for a name that the input does not show.
     pub(crate) fn find(
         observed: &'s ObservedState,
         namespace: &str,
@@ -82,6 +83,7 @@ pub(crate) struct Evidence<'s> {
     pub(crate) events: BTreeMap<(Kind, &'s str, &'s str), Vec<&'s Event>>,
     /// The workloads whose replica counts are in the input, keyed by kind, namespace and name.
     pub(crate) workloads: BTreeMap<(Kind, &'s str, &'s str), &'s Workload>,
+    /// The whole input, which some catalog rules search for additional patterns.
     surroundings: Surroundings<'static, 's>,
 }
 
@@ -160,7 +162,8 @@ impl<'s> Evidence<'s> {
         }
     }
 
-    /// Returns when the object became Pending or Terminating.
+    /// Returns when the object became Pending or Terminating. For a Pending pod that has a
+    /// `Scheduled` event, returns the time of that event.
     pub(crate) fn blocked_since(&self, subject: Subject<'_>) -> Option<ObservedTime> {
         match subject {
             Subject::Pod(pod)
@@ -288,8 +291,8 @@ impl<'s> Evidence<'s> {
         occurrences
     }
 
-    /// Returns whether a PV may need a VolumeAttachment. A PV whose complete manifest has no `csi`
-    /// field, such as an NFS or local volume, does not.
+    /// Returns whether a PV may need a VolumeAttachment. It needs none if its CSIDriver sets
+    /// `attachRequired: false`, or if it is known to have no CSI driver, like an NFS or local PV.
     pub(crate) fn is_attachable(&self, volume: &Volume) -> bool {
         match text(&volume.driver) {
             Some(driver) => self
@@ -297,6 +300,8 @@ impl<'s> Evidence<'s> {
                 .drivers
                 .get("", driver)
                 .is_none_or(|driver| driver.attach_required != Some(false)),
+            // `provisioned` is set only from a manifest or from `kubectl describe`, which would
+            // also show a CSI driver. If it is unset, the PV may have a driver that is not shown.
             None => volume.provisioned.is_none(),
         }
     }
@@ -309,7 +314,8 @@ impl<'s> Evidence<'s> {
             .find(|attachment| text(&attachment.node) == Some(node))
     }
 
-    /// Returns the VolumeAttachment of a PV to a node other than `node`.
+    /// Returns a VolumeAttachment of a PV to a node other than `node`, preferring one with a detach
+    /// error. Ignores those whose `status.attached` is false.
     pub(crate) fn attachment_to_other_node(
         &self,
         volume: &str,

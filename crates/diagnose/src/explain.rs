@@ -69,8 +69,8 @@ pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagn
 }
 
 /// Returns whether an object may no longer exist. Events outlive their object, so an object that
-/// appears only in events may have been deleted. If the input has an incomplete document, its list
-/// of objects cannot confirm this either way.
+/// appears only in events may have been deleted. This check applies only if the input has a
+/// truncated or malformed document, because the object may then be missing for either reason.
 fn may_no_longer_exist(evidence: &Evidence<'_>, subject: Subject<'_>) -> bool {
     let observed = evidence.observed;
     let meta = subject.meta();
@@ -165,8 +165,11 @@ fn explain_inconclusive<'d>(
     (diagnostic, questions)
 }
 
-/// Adds the cause of the worst case to a diagnostic that states only what is certain. `question`
-/// is the one whose answer the outlook assumes.
+/// Adds the cause of the worst case to a diagnostic that states only what is certain. If only the
+/// worst case matches a known error, it replaces that diagnostic and is marked as inconclusive.
+///
+/// `question` is the open question on which the outlook depends. A cause that only repeats the
+/// assumed answer is not added as a reason if it is also the most likely one.
 fn with_worst_case(
     certain: Diagnostic,
     worst_case: Diagnostic,
@@ -179,9 +182,9 @@ fn with_worst_case(
             ..worst_case
         };
     }
-    // Skip the reasons that are certain, and the next one, which only restates the assumption in
-    // the outlook. For a volume that is in use, the last reason says why the other pod keeps
-    // running.
+    // If another pod is using the volume, the last reason of the worst case explains why that pod
+    // keeps running. It is new information only if it comes after the reasons in `certain` and
+    // after the one that follows them, which restates the assumption in the outlook.
     let further_reason = worst_case
         .reasons
         .iter()
@@ -243,7 +246,8 @@ fn explain_conclusive<'d>(
     }
     diagnostic.fixes = fix::fixes(&evidence.index, most_likely);
 
-    // The resolution is certain, but the right fix may not be.
+    // The hypotheses agree on the resolution, but may still differ in the cause, and so in the fix.
+    // Find the questions whose answers would change the headline.
     let headline = |outcome: &Outcome| {
         if is_fully_observed(outcome) {
             build(outcome).headline
@@ -605,6 +609,8 @@ impl DiagnosticBuilder<'_> {
             .take_while(|blocker| !outcome.is_unobserved(blocker));
         for blocker in observed_blockers {
             let objects = outcome.objects(&blocker.refs);
+            // Each of these adds its explanation to `builder` and returns `true` if it handles this
+            // kind of blocker. They are tried in order until one does.
             let explainers = [
                 DiagnosticBuilder::explain_failure,
                 DiagnosticBuilder::explain_unavailable_node,

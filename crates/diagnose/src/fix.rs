@@ -330,8 +330,9 @@ impl Plan {
 
     /// Combines two plans into one that runs `next` afterwards.
     fn then(mut self, next: Plan) -> Plan {
-        // The commands that follow a manual repair are omitted, because they cannot wait for it. A
-        // template change does not depend on the repair, so run it first.
+        // A script cannot pause while the user repairs a failing operation by hand, so it omits the
+        // commands that follow such a repair. A change that rolls out a workload does not depend on
+        // the repair. Put that change first, so that its command is still shown.
         let is_repair =
             |action: &Action| matches!(action.manual_effect(), Some(Command::Repair(_)));
         let starts_with_rollout = next
@@ -556,6 +557,8 @@ impl Context<'_> {
             .iter()
             .find(|loss| loss.kind == LossKind::Replaced && protected.reserves(&loss.volume));
         if let Some(loss) = failed_rebind {
+            // The PV was reserved, but the recreated PVC still bound to another volume. Simulate
+            // the plan again without that reservation, and rank it as one that abandons the PV.
             let mut cannot_rebind = proposed.cannot_rebind.clone();
             cannot_rebind.push(loss.volume.clone());
             return self.simulate_as_is(Plan {
@@ -586,6 +589,10 @@ impl Context<'_> {
 
     /// Appends up to `steps` plans for the remaining causes to `start`, until the workload
     /// recovers. Skips the plans in `sufficient`, which already recover it on their own.
+    ///
+    /// Returns `None` if `start` already recovers the workload, only completes a deletion, or
+    /// cannot be improved. If one of the further plans works without `start`, it may be returned
+    /// on its own.
     fn extend(&self, start: &Candidate, sufficient: &[Plan], steps: usize) -> Option<Candidate> {
         if steps == 0 || start.proposed.intent == Intent::FinishDeletion {
             return None;

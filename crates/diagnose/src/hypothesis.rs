@@ -42,8 +42,8 @@ pub(crate) const PERSISTENT_ERROR_SECS: u64 = 600;
 const DRIVER_REGISTRATION_SECS: u64 = 120;
 /// The kubelet's longest wait before it retries a volume operation, in seconds.
 const KUBELET_MAX_BACKOFF_SECS: u64 = 122;
-/// The number of seconds within which the first attempt at an operation has ended. This is the
-/// default timeout of the CSI sidecars.
+/// The longest that the first attempt at an operation can take, in seconds. This is the default
+/// timeout of the CSI sidecars.
 const FIRST_ATTEMPT_SECS: u64 = 15;
 /// The number of seconds after which an unfinished call to a CSI driver may be stuck rather than
 /// slow. This is the kubelet's timeout for such calls.
@@ -72,7 +72,7 @@ pub(crate) struct Hypothesis {
     /// expose a controller's timers, so a timer that the simulation starts from zero may already be
     /// running in the real cluster.
     pub(crate) head_start_secs: u64,
-    /// The assumptions that distinguish it from the other hypotheses.
+    /// The questions and assumed answers that distinguish this hypothesis from the others.
     pub(crate) assumptions: Vec<(Question, bool)>,
     /// A question for which only one answer was simulated, for example because there were too many
     /// questions. If this is set, the diagnosis is reported as unknown.
@@ -282,8 +282,8 @@ impl HypothesisBuilder<'_> {
         self.add_failure(operation, symptom, true);
     }
 
-    /// Adds a hypothesis in which an operation fails, because the input does not show that it
-    /// works.
+    /// Explores both outcomes of an operation whose result is not in the input: it succeeds in one
+    /// hypothesis, and fails persistently in another, less likely one.
     fn add_possible_failure(&mut self, operation: Operation, question: Question) {
         if self.assume_unlikely(question) {
             self.add_persistent_failure(operation, Symptom::Unobserved);
@@ -345,7 +345,8 @@ impl HypothesisBuilder<'_> {
             Fault::AttachmentDeleted => is_brief && duration.is_some(),
             Fault::Other if event.message.is_truncated() => true,
             Fault::Other if is_non_retryable => is_first_attempt,
-            // Nothing is known about the error, so only its repetition shows that it persists.
+            // An unrecognized error is considered persistent once the first attempt is over, which
+            // can be determined only if the event has a timestamp.
             Fault::Other => is_first_attempt || age.is_none(),
             // These errors describe a state that no retry can change.
             _ => false,

@@ -1,5 +1,7 @@
-//! Simulates each [`Hypothesis`] forward. If all of them resolve the same way, that is the
-//! diagnosis. Otherwise it depends on the questions that distinguish them.
+//! Simulates each [`Hypothesis`], a possible cluster state that is consistent with the input.
+//!
+//! If all hypotheses resolve the same way, that result is the diagnosis. Otherwise the diagnosis
+//! depends on facts that the input lacks, each of which is represented by a [`Question`].
 
 pub(crate) mod coverage;
 pub(crate) mod data_loss;
@@ -79,6 +81,7 @@ impl Outcome {
         let mut forecast = Forecast::from_snapshot(&snapshot).ok()?;
         for failure in &hypothesis.failures {
             forecast = forecast.with_command(&Command::Stall(failure.operation))?;
+            // A transient failure is repaired at once, so the operation succeeds on its next retry.
             if !failure.persistent {
                 forecast = forecast.with_command(&Command::Repair(failure.operation))?;
             }
@@ -238,17 +241,13 @@ impl Outcome {
         // Find the PVs that the PVC could have been meant to bind to. If the scheduler found no PV,
         // consider only Released ones: it may have rejected an Available PV for its node affinity,
         // which `mismatched_volumes` does not check.
-        let is_released = |volume: &cluster::Volume| {
-            blocker.rule == Rule::NoVolumeToBind
-                && volume.phase == VolumePhase::Released
-                && volume.spec.class == claim.spec.class
-        };
-        let static_provisioning = matches!(
-            blocker.rule,
-            Rule::StorageClassNotFound | Rule::NoStorageClass | Rule::NoProvisioner
-        );
-        let candidates = self.world.mismatched_volumes(id).filter(|(volume, _)| {
-            is_released(volume) || (static_provisioning && volume.phase != VolumePhase::Bound)
+        let mismatched = self.world.mismatched_volumes(id);
+        let candidates = mismatched.filter(|(volume, _)| match blocker.rule {
+            Rule::NoVolumeToBind => volume.phase == VolumePhase::Released,
+            Rule::StorageClassNotFound | Rule::NoStorageClass | Rule::NoProvisioner => {
+                volume.phase != VolumePhase::Bound
+            }
+            _ => false,
         });
         // Ignore PVs of another StorageClass, which may be intended for another application. The
         // closest match is the PV that passes the most checks before it fails one.
@@ -258,8 +257,8 @@ impl Outcome {
         lookup(&volume.spec.name, rule)
     }
 
-    /// Returns the referenced objects as they appear in the input. Objects created during the
-    /// simulation have no name.
+    /// Returns the referenced objects as they appear in the input. An object that was created
+    /// during the simulation has default values, with a placeholder name if it is a pod or a PV.
     pub(crate) fn objects(&self, refs: &ObjectRefs) -> Objects {
         let cluster = &self.hypothesis.cluster;
         let pod = refs.pod.and_then(|id| cluster.pods.iter().nth(id.index()));
@@ -423,7 +422,8 @@ impl Diagnosis {
         questions
     }
 
-    /// Returns the prefix of the causal chain that all outcomes share.
+    /// Returns the prefix of the causal chain that all outcomes share. It is empty if some
+    /// hypotheses were not simulated, because their chains might differ.
     pub(crate) fn common_prefix(&self) -> &[Blocker] {
         let Some(first) = self
             .outcomes
@@ -448,7 +448,8 @@ impl Diagnosis {
 }
 
 /// Returns the resolution that the outcomes share, or `Unknown` if they differ, and the time range
-/// in seconds of those that can resolve on their own.
+/// in seconds of those that can resolve on their own. The resolution is also `Unknown` if only one
+/// answer to some question was simulated.
 pub(crate) fn consensus<'o>(
     outcomes: impl IntoIterator<Item = &'o Outcome> + Clone,
 ) -> (Resolution, Option<[u64; 2]>) {

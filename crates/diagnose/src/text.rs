@@ -35,6 +35,7 @@ impl From<&Translation> for Text {
 }
 
 impl Text {
+    /// Creates a text, replacing each placeholder name with its entry in `DESCRIPTIONS`.
     pub(crate) fn new(ja: String, en: String) -> Text {
         let (ja, en) = substitute(ja, en);
         Text { ja, en }
@@ -172,9 +173,12 @@ pub(crate) fn format_pods(names: &[&str]) -> String {
     format!("{kind} {}", format_list(names))
 }
 
-/// The text to replace, and its Japanese and English replacements. Every placeholder starts with
-/// `\u{1}`. Entries are applied in order, so a phrase that contains a placeholder comes before the
-/// bare placeholder. A replacement is empty if the phrase does not occur in that language.
+/// Descriptions, such as "the pod", for objects whose names are not in the input. Such an object
+/// has a placeholder for a name, which starts with `\u{1}`.
+///
+/// Each entry is the text to replace, followed by its Japanese and English replacements. Entries
+/// are applied in order, so a phrase that contains a placeholder comes before the bare placeholder.
+/// A replacement is empty if the phrase does not occur in that language.
 const DESCRIPTIONS: &[(&str, &str, &str)] = &[
     ("Delete Pod \u{1}other-pod", "", "Delete the other pod"),
     ("stops Pod \u{1}other-pod", "", "stops the other pod"),

@@ -30,25 +30,27 @@ pub(crate) fn diagnostics(observed: &ObservedState) -> Vec<Diagnostic> {
     let mut diagnostics = Vec::from_iter(etcd::diagnose(&evidence));
 
     // Pods that may use storage come first, in case the limit is reached.
-    let (without_claims, others): (Vec<_>, Vec<_>) = observed
+    let (without_claims, may_have_claims): (Vec<_>, Vec<_>) = observed
         .pods
         .iter()
         .partition(|pod| pod.claims.as_ref().is_some_and(Vec::is_empty));
-    let pods = others.into_iter().chain(without_claims);
+    let pods = may_have_claims.into_iter().chain(without_claims);
     diagnostics.extend(diagnose_blocked(&evidence, pods, MAX_DIAGNOSTICS));
 
-    let count = observed
+    let blocked_count = observed
         .pods
         .iter()
         .filter(|pod| evidence.is_blocked(Subject::Pod(pod)))
         .count();
-    diagnostics.extend(report_limit(count));
+    diagnostics.extend(report_limit(blocked_count));
 
     diagnostics
         .extend(rejected::diagnose_failed_creations(&evidence, |_| true).take(MAX_DIAGNOSTICS));
     diagnostics.extend(inconclusive::diagnose_unexplained(&evidence, &diagnostics));
-    let separate = known_errors::explain(&evidence, &finding::find(&evidence), &mut diagnostics);
-    diagnostics.extend(separate);
+    // This adds known errors to the matching diagnostics, and returns new ones for the rest.
+    let unmatched_errors =
+        known_errors::explain(&evidence, &finding::find(&evidence), &mut diagnostics);
+    diagnostics.extend(unmatched_errors);
     if diagnostics.iter().all(has_no_cause) {
         let error = unknown_error::diagnose(&evidence, &diagnostics);
         diagnostics.extend(error);
@@ -60,7 +62,7 @@ pub(crate) fn diagnostics(observed: &ObservedState) -> Vec<Diagnostic> {
     grouping::group_by_root_cause(diagnostics)
 }
 
-/// Returns whether a diagnostic says only that an object is waiting.
+/// Returns whether a diagnostic has neither a cause nor a known error.
 fn has_no_cause(diagnostic: &Diagnostic) -> bool {
     diagnostic.cause == Cause::Unknown && diagnostic.known_error.is_none()
 }
@@ -263,8 +265,9 @@ fn is_covered_by_pod(diagnostic: &Diagnostic, blocked_pods: &[&Pod]) -> bool {
         .any(|pod| pod.meta.name.is_empty() || mentions(pod))
 }
 
-/// Sorts diagnostics: data loss first, then certain diagnoses, uncertain ones, and healthy objects.
-/// Within each group, those that name a cause come first.
+/// Sorts diagnostics: data loss first, then problems that need action, problems that resolve on
+/// their own, inconclusive diagnostics, and healthy objects. Within each group, those with a known
+/// cause come first.
 fn sort_by_severity(diagnostics: &mut [Diagnostic]) {
     diagnostics.sort_by_key(|diagnostic| {
         let rank = match diagnostic.resolution {

@@ -16,7 +16,7 @@ texts! {
     }
 }
 
-/// Names the chart template that a manifest was rendered from.
+/// Returns the note that identifies the Helm chart template that a manifest was rendered from.
 #[must_use]
 pub fn rendered_from(template: &str, lang: Lang) -> String {
     match lang {

@@ -259,7 +259,8 @@ fn nearest_minute(time: Millis) -> u64 {
     (time.0 + MILLIS_PER_MINUTE / 2) / MILLIS_PER_MINUTE
 }
 
-/// Formats the time from the reader's action until the pod runs again.
+/// Formats the time from the reader's action until the pod runs again. Returns a label instead if
+/// the pod never recovers, may not recover, or would recover without the fix.
 #[must_use]
 pub fn recovery_time(result: &FixResult, lang: Lang) -> String {
     let delay = result.outage.fix_delay;

@@ -288,6 +288,8 @@ pub fn cluster_function(function: ClusterFunction, lang: Lang) -> &'static str {
 /// is already lost.
 #[must_use]
 pub fn single_points_of_failure(world: &World, lang: Lang) -> Option<String> {
+    // A cut is a set of domains whose failure loses quorum, so a cut of size 1 is a single point of
+    // failure.
     let cuts = world.placement().minimal_cuts(world.failed(), 1);
     let domains = cuts.iter().fold(Domains::EMPTY, |all, &cut| all.union(cut));
     let args = TemplateArgs {

@@ -69,7 +69,7 @@ texts! {
 }
 
 texts! {
-    /// Messages that say where the data is.
+    /// Messages that describe where the data is.
     enum Summary {
         Used: "web のデータは pv-1 にある。", "web keeps its data on pv-1.";
         Unused:
@@ -233,7 +233,8 @@ fn verdict_texts(world: &World) -> VerdictTexts {
     let has_claim = claim.is_some();
     let has_pod = current_pod(world).is_some();
     let terminating = VerdictTexts::plain(Summary::Terminating, Reason::Terminating);
-    // The reader may also have deleted a later PVC, which does not hold the original data.
+    // `DataLocation` tracks only the original data, so it does not cover a Terminating PVC that was
+    // recreated and is bound to another PV.
     if claim.is_some_and(|claim| claim.deletion_requested_at.is_some()) {
         return terminating;
     }

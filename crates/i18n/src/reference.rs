@@ -64,7 +64,7 @@ pub fn operation(name: &str, lang: Lang) -> &str {
     translations[lang as usize]
 }
 
-/// Says whether a retry can succeed, given a rule's `persistence`.
+/// Returns the text for a rule's `persistence` field, which describes whether retries can succeed.
 #[must_use]
 pub fn persistence(name: &str, lang: Lang) -> &'static str {
     let translations = match name {

@@ -256,7 +256,8 @@ pub fn verdict(
         Explanation::Text(reason) => fill(reason.text(lang), &values),
         Explanation::Rule(rule) => crate::cluster::rule(rule, lang).to_owned(),
     };
-    // A real PVC is never rebound, so point out that changing a field recreates the objects.
+    // A real PVC is never rebound. After the reader changes a field, prefix the reason to make
+    // clear that the simulation started over with a new PVC and new PVs.
     if actions.len() > 1 && inspected.is_none() {
         reason.insert_str(0, Reason::Replayed.text(lang));
     }

@@ -1,4 +1,7 @@
 //! Messages for [`tsunagu_model::sandbox`].
+//!
+//! In this module, a *claim* is a SandboxClaim, not a PVC. A *guard* is a safety rule that can be
+//! bypassed to demonstrate the damage that it prevents.
 
 pub(crate) mod messages;
 
@@ -22,7 +25,8 @@ const UNKNOWN_NAME: &str = "?";
 /// Routine events are omitted from lists with more events than this.
 const MAX_UNFILTERED_EVENTS: usize = 3;
 
-/// Fills a template with the names of the referenced objects, and the slug of a guard.
+/// Fills a template with the names of the referenced objects. `guard` is the slug to substitute for
+/// `{guard}`, or empty if the template has no such placeholder.
 fn render(template: &str, world: &World, refs: &ObjectRefs, guard: &str) -> String {
     let text = |name: Option<&Name>| name.map_or(UNKNOWN_NAME, Name::as_str).to_owned();
     let claim = refs.claim.and_then(|id| world.claims().get(id.index()));
@@ -322,7 +326,7 @@ pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
     render(template.text(lang), world, refs, "")
 }
 
-/// Returns the rationale for a rule. For a guard, this says what happens if it is bypassed.
+/// Returns the rationale for a rule. For a guard, it describes the effect of bypassing it.
 #[must_use]
 pub fn rule(rule: Rule, lang: Lang) -> &'static str {
     let reason = match rule {
@@ -469,7 +473,7 @@ pub fn phase_name(phase: Phase, lang: Lang) -> &'static str {
     name.text(lang)
 }
 
-/// Says whether a latency is a published value or an estimate.
+/// Returns the label that marks a latency as a published value or an estimate.
 #[must_use]
 pub fn basis(basis: Basis, lang: Lang) -> &'static str {
     let label = match basis {

@@ -252,7 +252,7 @@ pub fn actor(actor: Actor, lang: Lang) -> &'static str {
     name.text(lang)
 }
 
-/// Returns the verdict on a PVC.
+/// Returns the verdict on a PVC: a summary of its current status, and the reason for it.
 #[must_use]
 pub fn verdict(world: &World, claim: ClaimId, lang: Lang) -> Verdict {
     let state = State::new(world, claim);
@@ -263,8 +263,8 @@ pub fn verdict(world: &World, claim: ClaimId, lang: Lang) -> Verdict {
     }
 }
 
-/// Returns the verdict after a step. If the step was rejected or changed nothing, the verdict says
-/// so. Otherwise, it describes the status of the PVC.
+/// Returns the verdict after a step. If the step was rejected or changed nothing, the verdict
+/// reports that. Otherwise, it describes the status of the PVC.
 #[must_use]
 pub fn step_verdict(
     world: &World,
@@ -288,8 +288,8 @@ pub fn step_verdict(
     }
 }
 
-/// Returns the log line for a step. For a rejection it names only the rule, because the verdict
-/// has the explanation.
+/// Returns the log line for a step. For a rejected step, the line contains only the command and the
+/// rule, because [`step_verdict`] has the explanation.
 #[must_use]
 pub fn log_line(world: &World, step: &Step<World>, lang: Lang) -> String {
     let template = match &step.outcome {
@@ -305,6 +305,8 @@ pub fn log_line(world: &World, step: &Step<World>, lang: Lang) -> String {
 }
 
 /// Describes the events of a step in one short line. Omits warnings, which the verdict shows.
+///
+/// If there are more than two events, only the first is described, followed by a count of the rest.
 fn abridged_events(world: &World, step_events: &[Event], lang: Lang) -> String {
     const MAX_EVENTS: usize = 2;
     let is_warning = |event: &Event| {
@@ -336,7 +338,7 @@ fn is_noop(events: &[Event]) -> bool {
     })
 }
 
-/// Names a command, such as "attach to node-b".
+/// Returns a short description of a command, such as "attach to node-b".
 fn command(world: &World, command: &Command, lang: Lang) -> String {
     let (template, node) = match command {
         Command::Attach { node, .. } => (CommandText::Attach, Some(*node)),

@@ -184,7 +184,7 @@ pub fn more_pods(count: usize, lang: Lang) -> String {
     }
 }
 
-/// Lists the namespaces on which a verdict from a file is based.
+/// Lists the namespaces in the input file, and warns that no others were considered.
 #[must_use]
 pub fn namespaces_in_input(namespaces: &[String], lang: Lang) -> String {
     let names = namespaces.join(", ");

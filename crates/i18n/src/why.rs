@@ -133,7 +133,7 @@ pub fn time_offset(seconds: u64, lang: Lang) -> String {
     }
 }
 
-/// Says how the `rollout` figure simplifies the reader's manifests.
+/// Returns a caption that explains how the `rollout` figure simplifies the user's manifests.
 #[must_use]
 pub fn rollout_caption(deployment: &str, claim: &str, lang: Lang) -> String {
     match lang {

@@ -162,12 +162,13 @@ impl Etcd {
         self.members.is_empty() && self.endpoints.is_empty() && self.symptoms.is_empty()
     }
 
-    /// Draws the conclusions that need the whole input.
+    /// Reports an election that never ended as [`Symptom::Unavailable`], and marks the endpoints of
+    /// learners. Call this after the whole input has been read.
     pub(crate) fn finalize(&mut self) {
         if let Some(election) = self.open_election.take() {
             self.add_symptom(Symptom::Unavailable, election.line);
         }
-        // Only the member list identifies learners.
+        // `endpoint health` does not identify learners, so look them up in the member list.
         for endpoint in &mut self.endpoints {
             endpoint.learner |= self
                 .members
@@ -292,11 +293,12 @@ impl Etcd {
             .next();
         let term = digits.and_then(|digits| digits.parse().ok()).unwrap_or(0);
         if action.ends_with("is starting a new election") {
-            self.open_election
-                .get_or_insert(Fact::new(term, line))
-                .value = term;
+            // Keep the line of the first unsuccessful election, but track the latest term.
+            let election = self.open_election.get_or_insert(Fact::new(term, line));
+            election.value = term;
         } else if action.ends_with(" became leader") || action.contains(" elected leader ") {
-            // The log of another member may follow, with the leader of an earlier term.
+            // A leader of an earlier term does not end the election. Such a line can appear if the
+            // logs of several members are concatenated.
             self.open_election
                 .take_if(|election| election.value <= term);
         } else {
@@ -328,6 +330,7 @@ impl Etcd {
             self.add_endpoint(Endpoint {
                 address: row.endpoint,
                 up: true,
+                // `endpoint status` does not run a health check.
                 healthy: false,
                 is_leader: row.is_leader,
                 leaderless: row.errors.contains("no leader"),

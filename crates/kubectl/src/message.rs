@@ -79,8 +79,8 @@ impl Message {
         classify(MESSAGES, &MESSAGE_INDEX, &normalize(text)).is_some()
     }
 
-    /// Parses the message of an event. If it is only a driver error, as in external-provisioner 6.0
-    /// and later, the event's reason shows what failed.
+    /// Parses the message of an event. Since external-provisioner 6.0, a message can consist of the
+    /// driver's error alone. The kind of such a message is derived from the event's `reason`.
     pub(crate) fn from_event(reason: &str, text: &str) -> Message {
         let mut message = Message::parse(text);
         if message.kind == MessageKind::Other
@@ -104,8 +104,8 @@ impl Message {
             .map(|(_, value)| value.as_str())
     }
 
-    /// Returns the pods that a Multi-Attach error names, without the namespace prefix that logs
-    /// add.
+    /// Returns the names of the pods listed in a Multi-Attach error, without the `namespace/`
+    /// prefix that they have in logs.
     pub fn pods(&self) -> Vec<&str> {
         // `|` and `` ` `` come from messages that were pasted in Markdown.
         let tokens = self
@@ -121,7 +121,7 @@ impl Message {
     }
 
     /// Returns the kind and name of the Secret or ConfigMap that a pod is missing. If the message
-    /// names only a missing key, returns that key instead of the name.
+    /// contains only a missing key, returns that key instead of the name.
     pub fn missing_object(&self) -> Option<(&'static str, &str)> {
         let is_missing = match self.kind {
             MessageKind::ConfigMissing => true,
@@ -152,9 +152,12 @@ impl Message {
     /// The text that replaces free text in a reformatted message.
     pub const OMITTED: &str = "(details omitted)";
 
-    /// Rebuilds the message from its pattern. `fill` receives the name and value of each
-    /// placeholder. An embedded error is reduced to `detail` and the text that identifies its
-    /// [`Fault`].
+    /// Rebuilds the message from its pattern without its free text, so that it can be anonymized.
+    /// Returns `None` if the message matches no pattern.
+    ///
+    /// `fill` receives the name and value of each named placeholder, and returns the replacement.
+    /// An embedded error is replaced by the phrase that identifies its [`Fault`], followed by
+    /// `detail` and [`Message::OMITTED`].
     pub fn reformat(&self, detail: &str, fill: &dyn Fn(&str, &str) -> String) -> Option<String> {
         let lowercase = self.text.to_ascii_lowercase();
         let render = |pattern: &'static str, error: &str| {

@@ -48,7 +48,8 @@ pub fn observed_name(name: &str) -> &str {
 }
 
 /// Returns a numbered copy of a placeholder, for several unnamed objects in the same role. Messages
-/// describe all copies in the same way.
+/// describe all copies in the same way. The number is encoded by repeating a second control
+/// character, so copy 0 is the placeholder itself.
 pub fn numbered(placeholder: &str, number: usize) -> String {
     placeholder.to_owned() + &"\u{2}".repeat(number)
 }

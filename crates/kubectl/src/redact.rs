@@ -15,7 +15,7 @@ const CREDENTIAL_SUFFIXES: &str = "\
 /// The length of a Ceph key in base64.
 const CEPH_KEY_LEN: usize = 40;
 const AWS_ACCESS_KEY_ID_LEN: usize = 20;
-/// The most digits of a numeric group ID.
+/// The maximum number of digits in a numeric group ID.
 const MAX_GROUP_ID_LEN: usize = 10;
 /// The minimum length of a value that is redacted only because it looks random.
 const MIN_RANDOM_LEN: usize = 16;
@@ -166,7 +166,7 @@ fn named_credential(scanner: &Scanner<'_>, name_range: Range<usize>) -> Option<R
         .to_ascii_lowercase()
         .replace(['_', '-', '.'], "");
     let is_credential_name = is_credential_name(&normalized, last_part)
-        // `&sig` in a percent-encoded URL.
+        // In a percent-encoded URL, `&sig` becomes `%26sig`, and the word starts after the `%`.
         || name == "26sig";
     // `secret` and `key` also introduce the name of a Secret and the key of a taint.
     let is_ambiguous_name = normalized.ends_with("secret") || normalized.ends_with("key");
@@ -189,7 +189,9 @@ fn named_credential(scanner: &Scanner<'_>, name_range: Range<usize>) -> Option<R
 
     let is_quoted = range.start > end + separator.len();
     let is_assigned_credential = if separator.contains(':') {
-        // A colon also follows object names, image names and the clauses of a Go error.
+        // A colon is weaker evidence than `=`, because it also follows object names, image names
+        // and the clauses of a Go error. Unless the value is quoted, require that the name looks
+        // like a field and that the value does not look like the rest of a sentence.
         let in_map = separator == ":"
             && scanner
                 .last(Mark::Bracket, 0..start)
@@ -201,13 +203,17 @@ fn named_credential(scanner: &Scanner<'_>, name_range: Range<usize>) -> Option<R
         let may_be_value = normalized == "password" || separator == ":" || !is_prose(value);
         is_credential_name && (is_quoted || (may_be_field && may_be_value))
     } else {
+        // An ambiguous name introduces a credential if it is a flag, an unquoted `secret=`, or an
+        // item in a list of mount options, a connection string or a query string.
         is_credential_name
             || name.starts_with("--")
             || (unescaped.unwrap_or(name) == "secret" && !is_quoted)
             || before.ends_with([',', ';', '?', '&'])
             || before.ends_with("-o ")
     };
-    ((is_assigned_credential && !before.ends_with('/')) || looks_random(scanner, range.clone()))
+    // A name after a slash is part of a path or of a label key, as in `example.com/token=true`.
+    let follows_slash = before.ends_with('/');
+    ((is_assigned_credential && !follows_slash) || looks_random(scanner, range.clone()))
         .then_some(range)
 }
 
@@ -317,7 +323,8 @@ fn user_info_range(scanner: &Scanner<'_>, start: usize) -> Option<Range<usize>> 
     (!in_path && !host.starts_with("sha256:")).then_some(start..at_sign)
 }
 
-/// Whether a word reads as part of a sentence, or as a status code.
+/// Whether a word looks like ordinary text rather than a credential: it is no longer than an HTTP
+/// status code, or its first character is followed only by lowercase letters and trailing periods.
 fn is_prose(word: &str) -> bool {
     const STATUS_CODE_LEN: usize = 3;
     word.len() <= STATUS_CODE_LEN

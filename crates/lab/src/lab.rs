@@ -1,4 +1,4 @@
-//! A running lab: the real control plane together with the fakes.
+//! A test cluster that consists of a real control plane, with fake kubelets and CSI drivers.
 
 use crate::api::{Api, JsonExt, Kind};
 use crate::binaries::Binaries;
@@ -87,6 +87,7 @@ impl Lab {
             kubectl,
             speed: flags.speed,
         };
+        // An empty patch succeeds once the API server has created the `default` namespace.
         let namespace = Kind::Namespace.named("default");
         lab.retry(|| Ok(lab.block_on(lab.api.patch(&namespace, json!({})))?))?;
         lab.wait_for("get --raw /readyz", "ok")?;

@@ -47,7 +47,6 @@ pub fn run<'s>(
     let on_done = &on_done;
     let mut running = Vec::new();
     thread::scope(|scope| {
-        // Stagger the starts: many at once would distort the measured times.
         for batch in group_into_batches(scripts) {
             let lab = Arc::new(Lab::empty(binaries, batch[0].flags));
             for (number, script) in batch.into_iter().enumerate() {
@@ -57,8 +56,10 @@ pub fn run<'s>(
                     Ok(lab) => on_done(script, runner::run(lab, number, script)),
                     Err(error) => on_done(script, Err(anyhow!("{error:#}"))),
                 });
+                // Stagger the starts: many at once would distort the measured times.
                 thread::sleep(START_INTERVAL);
             }
+            // Keep only a weak reference, which shows whether the control plane is still running.
             running.push(Arc::downgrade(&lab));
             drop(lab);
             while running.iter().filter(|lab| lab.strong_count() > 0).count() >= MAX_CONTROL_PLANES

@@ -323,6 +323,8 @@ fn changed_fact_outcome_or_time_is_a_discrepancy() {
     );
 
     let mut early: serde_json::Value = serde_json::from_str(line).expect("JSON");
+    // A line is `[file, recording]`, and each change of a fact starts with its time. Move the
+    // eviction 30 s earlier.
     let changes = early[1]["facts"]["pods.web-0.status"]
         .as_array_mut()
         .expect("a list of changes");

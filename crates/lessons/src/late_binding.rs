@@ -84,7 +84,7 @@ mod tests {
     use alloc::vec;
 
     /// The maximum number of suggested actions needed to reach one goal.
-    const MAX_HINTS: usize = 12;
+    const MAX_HINTS: usize = 11;
 
     /// Checks every sequence of up to `depth` actions. Its permalink must round-trip, and the
     /// suggested actions must lead from there to each goal.
@@ -99,12 +99,14 @@ mod tests {
             );
             for &goal in S::GOALS {
                 let mut history = history.clone();
-                let is_reached = (0..MAX_HINTS).any(|_| {
-                    let state = S::replay(&history);
+                let mut state = S::replay(&history);
+                let mut hints = 0;
+                while !state.is_at_goal(goal) {
+                    hints += 1;
+                    assert!(hints <= MAX_HINTS, "the tour loops after {link}");
                     history.push(state.action_toward(goal));
-                    state.is_at_goal(goal)
-                });
-                assert!(is_reached, "the tour loops after {link}");
+                    state = S::replay(&history);
+                }
             }
             if history.len() < depth {
                 for &action in actions {

@@ -19,8 +19,8 @@ pub const QUIZ: Outage = Outage::new(Workload::StatefulSet, Failure::Power, Fix:
 /// The longest selectable delay between the failure and the fix, in minutes.
 pub const MAX_FIX_DELAY_MINUTES: u8 = 12;
 
-/// The shortest delay between the failure and the fix. Without a delay, the kubelet on node-a could
-/// still observe the fix before the node fails.
+/// The shortest delay between the failure and the fix. Without a delay, the kubelet of the failing
+/// node could still observe the fix before the node fails.
 pub const MIN_FIX_DELAY: Millis = Millis::secs(5);
 
 /// Returns the delay for a position of the slider, which counts minutes.
@@ -58,7 +58,7 @@ pub enum Guess {
     OneMinute,
     /// The time to become NotReady, plus the default toleration.
     SixMinutes,
-    /// The toleration plus the force detach timeout.
+    /// The default toleration (5 minutes), plus the force detach timeout (6 minutes).
     ElevenMinutes,
     /// The pod does not recover.
     Never,

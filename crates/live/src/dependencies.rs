@@ -176,7 +176,8 @@ impl Reader<'_> {
             let Some(pod) = state.pods.get(self.namespace, self.name) else {
                 return Ok(state);
             };
-            if !self.fetch(dependencies(self, &state, pod)).await? {
+            let had_new_queries = self.fetch(dependencies(self, &state, pod)).await?;
+            if !had_new_queries {
                 return Ok(state);
             }
         }
@@ -314,7 +315,8 @@ impl Reader<'_> {
                 None => state.lists(Pvc),
             };
         }
-        // Only a list tells the diagnosis that an object does not exist.
+        // The diagnosis treats an object as missing only if its whole kind was listed, so list the
+        // kinds for which a request by name found nothing.
         let named_kinds = Kind::WORKLOADS.into_iter().chain([Pv]);
         queries.list(named_kinds.filter(|kind| self.has_missing(*kind)));
         if needs_new_volume && pod.claim_names().next().is_some() {
@@ -412,8 +414,15 @@ pub(crate) fn bound_volume<'s>(state: &'s ObservedState, claim: &Claim) -> Optio
     state.volumes.get("", non_empty(&claim.volume)?)
 }
 
-/// Returns the pods and the names of the PVCs that a fix for `pod` can affect: those that share a
-/// PVC or a workload with it, directly or not, and those whose data is lost if a pod stops.
+/// Returns the pods and the names of the PVCs that a fix for `pod` can affect.
+///
+/// The search starts from `pod` and from these PVCs:
+/// - PVCs that may be deleted when a pod stops, because they are Terminating or owned by a pod or
+///   a Job. Their owners are included too.
+/// - PVCs that a workload in `state` creates, or refers to in its pod template.
+///
+/// It then repeatedly adds the pods that use one of the PVCs or share a workload with one of the
+/// pods, together with their PVCs.
 fn related<'s>(state: &'s ObservedState, pod: &'s Pod) -> (Vec<&'s Pod>, HashSet<&'s str>) {
     // The ReplicaSets of a Deployment differ only in the hash at the end of their names.
     let workload = |pod: &'s Pod| match pod.controller()? {

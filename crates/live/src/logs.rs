@@ -1,4 +1,4 @@
-//! Reads the logs that may name the root cause of a diagnosis: those of a crashing container, or
+//! Reads the logs that may contain the root cause of a diagnosis: those of a crashing container, or
 //! of the CSI driver whose operation fails.
 
 mod command;
@@ -52,7 +52,7 @@ pub struct LogReport {
     pub has_entries: bool,
     /// The namespaces in which the user may not list pods or read their logs.
     pub forbidden: BTreeSet<String>,
-    /// Why a request failed for any other reason, in English. Only the first failure is kept.
+    /// The error message, in English, of the first request that failed for any other reason.
     pub error: Option<String>,
     /// Whether logs were skipped because there were too many objects or logs.
     pub is_limited: bool,
@@ -81,7 +81,8 @@ struct Lookup {
     namespace: String,
     /// Selects those pods.
     pods: ListParams,
-    /// `None` if the object is a crashing pod.
+    /// The CSI driver that those pods belong to, or `None` if the object is a crashing pod, whose
+    /// own logs are read.
     driver: Option<Driver>,
 }
 
@@ -186,8 +187,8 @@ impl Cluster {
         with_timeout(TIMEOUT, find).await?
     }
 
-    /// Reads and redacts the end of a log. The byte limit cuts off the newest lines, so this asks
-    /// for fewer lines until they fit.
+    /// Reads and redacts the end of a log. The byte limit cuts off the newest lines, so the request
+    /// is repeated with a smaller `tailLines` until the response fits.
     async fn read_log(&self, log: &Log) -> Result<String> {
         let mut lines = if log.has_crashed {
             APPLICATION_LINES
@@ -227,7 +228,7 @@ impl Cluster {
 }
 
 /// Returns whether an object is stuck and only a symptom is known. This is the case if no catalog
-/// rule matches, or if the rule only says that the operation failed or is still in progress.
+/// rule matches, or if the rule only reports that the operation failed or is still in progress.
 fn lacks_root_cause(item: &LocalizedDiagnostic) -> bool {
     let rule = item.rule.as_ref().and_then(|id| catalog().rule(id));
     matches!(item.resolution, Resolution::Never | Resolution::Unknown)
@@ -271,17 +272,23 @@ fn lookups(state: &ObservedState, item: &LocalizedDiagnostic, object: &str) -> V
         _ if is_provisioning => None,
         _ => return Vec::new(),
     };
+    // Provisioning affects only unbound PVCs, and the other operations affect only bound ones.
+    let is_affected = |claim: &Claim| {
+        let is_bound = non_empty(&claim.volume).is_some();
+        if is_provisioning { !is_bound } else { is_bound }
+    };
     let claims = pod.into_iter().flat_map(|pod| pod.claim_names());
     claims
         .chain((kind == Kind::Pvc).then_some(name))
         .filter_map(|name| state.claims.get(namespace, name))
-        .filter(|claim| is_provisioning == non_empty(&claim.volume).is_none())
+        .filter(|claim| is_affected(claim))
         .filter_map(|claim| driver_lookup(state, object.clone(), claim, node))
         .collect()
 }
 
 /// Looks up the pods of a PVC's driver in the catalog: the node plugin on `node`, or the controller
-/// if `node` is `None`.
+/// if `node` is `None`. Their namespace, selector and container are taken from the catalog's
+/// `kubectl logs` command. Returns `None` if the driver is unknown or has no such command.
 fn driver_lookup(
     state: &ObservedState,
     object: FreeText,
@@ -375,7 +382,7 @@ fn add_log(state: &mut ObservedState, lookup: &Lookup, log: &Log, text: &str) ->
     has_entries
 }
 
-/// Returns the lines of a driver's log that name one of the volumes. If the driver has crashed,
+/// Returns the lines of a driver's log that mention one of the volumes. If the driver has crashed,
 /// also returns the errors that keep it from starting, because they block all of its volumes.
 fn driver_entries(driver: &Driver, log: &Log, text: &str) -> Vec<String> {
     let context = tsunagu_catalog::Context {

@@ -161,8 +161,8 @@ impl Recording {
         &self.header.transitions
     }
 
-    /// Applies an update. Returns `false` if it modifies an object without changing any retained
-    /// field.
+    /// Applies an update. Returns `false` if it is an [`Update::Applied`] that changes none of the
+    /// fields that a recording stores, and `true` for any other update.
     pub(crate) fn update(&mut self, at: Time, update: Update) -> bool {
         match update {
             Update::Applied(object) => self.push(at, ChangeKind::Applied, object.into()),

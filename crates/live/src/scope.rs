@@ -1,8 +1,9 @@
 //! Widens a read to all namespaces when one namespace is not enough for a safe diagnosis.
 //!
-//! A node runs the pods of all namespaces. Tainting or restarting it removes them, which can
-//! complete the deletion of a Terminating PVC, and then delete its PV. A fix can protect only the
-//! PVs that the diagnosis has seen, so either all namespaces are read or the fix is withheld.
+//! A node can run pods from any namespace, and tainting or restarting the node removes those pods.
+//! If one of them is the last user of a Terminating PVC, the PVC is then deleted, and its PV may be
+//! deleted too. A fix can include steps to retain only the PVs that were read, so either all
+//! namespaces are read or the fix is withheld.
 
 use crate::cluster::{Cluster, Reading};
 use tsunagu_diagnose::{Diagnostics, LocalizedDiagnostic, Target};
@@ -83,9 +84,10 @@ pub(crate) fn withhold_node_wide_fixes(
     diagnosis: &mut LocalizedDiagnostic,
     state: &ObservedState,
 ) -> bool {
-    let count = diagnosis.fixes.len();
-    if state.scope.is_some() {
+    let must_withhold =
+        state.scope.is_some() && diagnosis.fixes.iter().any(|fix| fix.affects_whole_node);
+    if must_withhold {
         diagnosis.fixes.retain(|fix| !fix.affects_whole_node);
     }
-    diagnosis.fixes.len() < count
+    must_withhold
 }

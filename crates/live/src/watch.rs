@@ -126,7 +126,8 @@ impl<F: Fn(Update)> Watch<'_, F> {
                     .latest_version(self.kind, self.namespace)
                     .await?;
             }
-            // The versions of a built-in kind are increasing integers (KEP-5504).
+            // The versions of a built-in kind are increasing integers (KEP-5504). If the target is
+            // missing or not an integer, it compares as the lowest version, which ends the loop.
             let number = |version: Option<&str>| version?.parse::<u128>().ok();
             if number(self.version.as_deref()) >= number(target.as_deref()) {
                 return Ok(());

@@ -9,9 +9,9 @@
 //! - *same*: uses the same 100 PVCs repeatedly in both clusters. This excludes memory latency, so
 //!   any remaining difference comes from the model's logic.
 //!
-//! The budget applies to *in turn*. *spread* is the worst case, dominated by at least two or three
-//! cache misses per command. As long as PVCs and PVs are stored separately, it costs at least
-//! three times as much as in a cluster that fits in the L1 cache.
+//! The benchmark fails if *in turn* exceeds `MAX_RATIO` or `MAX_NANOS`. *spread* is the worst case
+//! and has no budget: PVCs and PVs are stored separately, so each command causes two or three cache
+//! misses, and costs at least three times as much as in a cluster that fits in the L1 cache.
 //!
 //! Each round measures both clusters, and the medians of the rounds are reported, so that other
 //! load on the machine affects both equally.
@@ -30,6 +30,8 @@ use tsunagu_model::volume::{
 const SMALL: usize = 100;
 const LARGE: usize = 1_000_000;
 const ROUNDS: usize = 5;
+/// The number of PVC lifecycles per measurement. The *same* pattern runs a tenth as many.
+const LIFECYCLES: usize = 1_000_000;
 /// The number of PVCs whose commands are prepared at a time, outside the timed section.
 const BATCH_SIZE: usize = 1000;
 /// The budget for the cost in the large cluster, relative to the small one.
@@ -76,9 +78,9 @@ fn main() -> ExitCode {
         println!("round {round} of {ROUNDS}");
         for (index, volumes) in [SMALL, LARGE].into_iter().enumerate() {
             let mut fixture = Fixture::new(volumes);
-            spread[index].push(fixture.measure_spread(LARGE, volumes));
-            in_turn[index].push(fixture.measure_in_turn(LARGE));
-            same[index].push(fixture.measure_spread(LARGE / 10, SMALL));
+            spread[index].push(fixture.measure_spread(LIFECYCLES, volumes));
+            in_turn[index].push(fixture.measure_in_turn(LIFECYCLES));
+            same[index].push(fixture.measure_spread(LIFECYCLES / 10, SMALL));
         }
     }
 
@@ -106,7 +108,11 @@ fn main() -> ExitCode {
     let within_budget = large <= MAX_RATIO * small && large <= MAX_NANOS;
     let verdict = if within_budget { "met" } else { "MISSED" };
     println!("\nbudget, in turn: at most {MAX_RATIO} times and {MAX_NANOS} ns: {verdict}");
-    ExitCode::from(u8::from(!within_budget))
+    if within_budget {
+        ExitCode::SUCCESS
+    } else {
+        ExitCode::FAILURE
+    }
 }
 
 struct Fixture {

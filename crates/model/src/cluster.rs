@@ -18,7 +18,8 @@
 //! world.apply(&Command::Advance(Millis::hours(24))).expect("time can always advance");
 //!
 //! // A day later the replacement is still waiting. The old pod's termination is unconfirmed, so
-//! // the volume is still desired on the old node and the six-minute timer has not started.
+//! // the attach/detach controller keeps the volume attached to the old node, and has not started
+//! // the six-minute timer for a force detach.
 //! let (replacement, _) = world.pods().last().expect("there are two pods");
 //! let blockers = world.pod_blockers(replacement);
 //! let root_cause = blockers.last().expect("the pod is blocked");

@@ -20,8 +20,9 @@
 //!     .map(|(name, domain)| Member::voter(name, Dependencies::all([domain])));
 //! let placement = Placement::new(sites, voters.into(), Vec::new()).expect("the input is valid");
 //!
-//! // Site A is a single point of failure.
-//! assert_eq!(placement.minimal_cuts(Domains::EMPTY, 1), [Domains::singleton(a)]);
+//! // Site A is a single point of failure: it is the only domain whose failure alone loses quorum.
+//! let (already_failed, max_size) = (Domains::EMPTY, 1);
+//! assert_eq!(placement.minimal_cuts(already_failed, max_size), [Domains::singleton(a)]);
 //!
 //! // The cluster keeps its leader when site B fails.
 //! let mut world = World::new(placement, Settings::default(), None).expect("any member may lead");

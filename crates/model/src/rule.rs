@@ -2,9 +2,9 @@
 
 /// Declares an enum of rules, in order of precedence.
 ///
-/// Each row holds the variant, its slug, and the document and location of its
-/// [`Source`](crate::Source). Slugs appear in stories and `data-*` attributes, so they must not
-/// change.
+/// A rule is a reason why the simulator rejects or delays an action. Each row holds the variant,
+/// its slug, and the `document` and `location` of its [`Source`](crate::Source). The slug is the
+/// rule's identifier in story files and HTML `data-*` attributes, so it must not change.
 #[macro_export]
 macro_rules! rules {
     (

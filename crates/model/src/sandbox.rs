@@ -2,10 +2,12 @@
 //! follows a guide to late binding in GKE Agent Sandbox ("the guide" in this module; see the
 //! README).
 //!
-//! A pool keeps sandboxes warm. After a claim adopts one, a daemon on the node mounts the session's
-//! volume into the running pod, without Kubernetes knowing about it. The files are safe only if an
-//! orchestrator performs its steps in the right order. Each ordering constraint is a *guard* here.
-//! Guards can be bypassed, and the state then reports the consequences as [`Violation`]s.
+//! A SandboxWarmPool (the *pool*) starts sandboxes before they are requested. After a SandboxClaim
+//! (a *claim*, not to be confused with a PVC) adopts one, a daemon on the node mounts the volume of
+//! the user's session into the running pod, bypassing the kubelet. The files are safe only if the
+//! *orchestrator*, which starts and ends sessions, performs its steps in the right order. Each
+//! ordering constraint is a *guard* here. Guards can be bypassed, and the state then reports the
+//! consequences as [`Violation`]s.
 //!
 //! ```
 //! use tsunagu_model::Model;
@@ -39,8 +41,8 @@
 //! assert_eq!(world.violations(), [Violation::FilesWiped(volume), Violation::EmptyDirStuck(pod)]);
 //! ```
 //!
-//! The orchestrator knows only what mount tables and API objects show. It cannot tell a powered-off
-//! node from a partitioned one, or see that a lazily unmounted volume is still in use.
+//! The orchestrator can observe only mount tables and API objects. It cannot distinguish a
+//! powered-off node from a partitioned one, or see that a lazily unmounted volume is still in use.
 //! [`World::writers`] returns the pods that can really write.
 //!
 //! Not modeled:

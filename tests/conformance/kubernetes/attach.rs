@@ -16,7 +16,7 @@ const CALL_LATENCY: Millis = Millis(10);
 const LOOP_PERIOD: Millis = Millis(100);
 
 /// Replays a trace for each order in which the reconciler can visit the nodes, and checks that the
-/// set of results equals `allowed`.
+/// set of results equals `allowed`. A result is an array with one entry for each reconciler pass.
 pub(crate) fn check_trace(row: &Value, allowed: &[Value]) -> Result<(), String> {
     let nodes: Vec<&str> = array(&row["nodes"]).iter().map(text).collect();
     // A trace with a single allowed result does not depend on the order.
@@ -149,7 +149,8 @@ impl<'t> Harness<'t> {
         (self.volumes[volume.index()].name, self.nodes[node.index()])
     }
 
-    /// Applies a step. Only a `pass` has a result.
+    /// Applies a step of a trace. For a `pass` step, which runs the reconciler once, returns its
+    /// result.
     fn apply(&mut self, step: &'t Value, order: &[usize]) -> Option<Value> {
         match text(&step["op"]) {
             "pod_add" => {
@@ -315,8 +316,9 @@ impl<'t> Harness<'t> {
         status
     }
 
-    /// Returns whether the backend call succeeded, or `None` if re-reading the Node aborted a
-    /// detach.
+    /// Executes a call on the fake backend, reports the result to the controller and returns
+    /// whether it succeeded. Returns `None` if a detach was aborted before it reached the backend,
+    /// because the Node still lists the volume in `status.volumesInUse`.
     fn execute(&mut self, call: &AttachOperation) -> Option<bool> {
         let (volume, node) = (call.volume, call.node);
         let mut end = self.now + CALL_LATENCY;

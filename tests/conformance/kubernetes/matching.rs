@@ -64,7 +64,7 @@ fn volume(row: &Value, claim: &Value) -> Volume {
         namespace: parse_name(text(&claim_ref["namespace"])),
         name: parse_name(text(&claim_ref["name"])),
     });
-    // A different name means a different PVC, whatever its UID.
+    // A `claimRef` with a UID identifies this PVC only if the namespace, name and UID all match.
     let claim_id = claim_ref
         .filter(|claim_ref| !text(&claim_ref["uid"]).is_empty())
         .map(|claim_ref| {
@@ -108,6 +108,7 @@ fn volume(row: &Value, claim: &Value) -> Volume {
     }
 }
 
+/// Converts a result to the name that the rows use for it.
 fn result_name(result: Result<(), Rule>) -> &'static str {
     match result {
         Ok(()) => "ok",
@@ -155,7 +156,8 @@ pub(crate) fn check_match(row: &Value) -> Result<(), String> {
         }
     }
 
-    // The per-volume checks must agree with the search results.
+    // Each search must agree with `check_match`: it returns a PV if and only if some PV passes the
+    // check, and the PV that it returns passes.
     let is_match = |id: VolumeId, labels| matcher.check_match(&volumes[id.index()], labels).is_ok();
     let has_match = all().any(|(id, _)| is_match(id, None));
     check_eq(

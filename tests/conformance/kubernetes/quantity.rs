@@ -10,6 +10,8 @@ use super::{check_eq, text};
 use serde_json::Value;
 use tsunagu_model::cluster::{ParseQuantityError, Quantity};
 
+/// Checks the model against one row of test vectors: the results that apimachinery returned for
+/// `row["input"]`, both as a JSON field and as a plain string.
 pub(crate) fn check_parse(row: &Value) -> Result<(), String> {
     let input = row["input"].as_str().unwrap();
     // Upstream parses the text between the JSON quotes without decoding escapes.
@@ -27,7 +29,8 @@ pub(crate) fn check_parse(row: &Value) -> Result<(), String> {
             } else {
                 "format"
             };
-            check_eq("ok", row["ok"] == true, false)?;
+            let upstream_accepts = row["ok"] == true;
+            check_eq("ok", upstream_accepts, false)?;
             return check_eq("error", text(&row["error"]), error_kind);
         }
     };
@@ -62,7 +65,8 @@ pub(crate) fn check_parse(row: &Value) -> Result<(), String> {
     }
 }
 
-/// Compares the canonical form, allowing for a suffix that upstream drops.
+/// Compares the canonical form. There is no suffix above `E`, so upstream drops the multiplier and
+/// prints `1` where the model prints `1000E`.
 fn check_canonical(label: &str, expected: &str, actual: &Quantity) -> Result<(), String> {
     let actual = actual.to_string();
     let beyond_exa = actual

@@ -1,4 +1,6 @@
-//! The scheduler's filters, run on a state that holds only what each row specifies.
+//! Compares the model with the scheduler's VolumeRestrictions, VolumeZone and NodeVolumeLimits
+//! plugins. Each `row` is a recorded test vector, with the objects to create and the upstream
+//! result.
 
 use super::{array, check_eq, labels, modes, optional_name, parse_name, text};
 use serde_json::Value;
@@ -108,6 +110,7 @@ fn pod_named<'w>(world: &'w World, name: &str) -> &'w Pod {
         .unwrap()
 }
 
+/// Returns the name that the test vectors use for a filter result.
 fn result_name(result: Result<(), Rule>) -> &'static str {
     match result {
         Ok(()) => "ok",

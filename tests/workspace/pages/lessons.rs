@@ -81,6 +81,7 @@ fn initial_view_has_a_pod_and_one_highlighted_button() {
     assert_eq!(html.matches("button suggested").count(), 1);
 }
 
+/// The attribute `controls="chapter"` selects a reduced set of controls.
 #[test]
 fn chapter_controls_omit_undo_and_links() {
     let html = figure_html_with_chapter_controls("volumes", Lang::En);
@@ -170,8 +171,9 @@ fn lesson_page_has_its_figures_and_rules() {
     }
 }
 
+/// A placeholder is an HTML comment, such as `<!-- figure volumes -->`, that the page replaces.
 #[test]
-fn articles_insert_exactly_what_their_lesson_provides() {
+fn articles_have_one_placeholder_for_each_figure_and_table() {
     for entry in LESSONS {
         let figures = entry
             .figures

@@ -49,7 +49,8 @@ fn initial_view_asks_the_question_and_highlights_one_site() {
     }
 }
 
-/// Checks each row of the source article's table.
+/// Checks each row of the table in the article that the lesson is based on, "Three control plane
+/// nodes, one failure domain" (see the README).
 #[test]
 fn renders_each_row_of_the_article_table() {
     let rows = [

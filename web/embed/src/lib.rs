@@ -37,9 +37,12 @@ pub struct Mount {
 /// The attributes of the custom element.
 #[derive(Deserialize)]
 struct Attributes {
+    /// The slug of the figure to show.
     lesson: String,
     lang: String,
+    /// A permalink code to start from, or an empty string.
     state: String,
+    /// Whether to show the undo, redo and permalink controls.
     full: bool,
 }
 

@@ -17,7 +17,8 @@ pub(crate) struct FrameProps {
     pub(crate) code: AttrValue,
     /// The number of steps taken.
     pub(crate) step: usize,
-    /// `ok`, or the slug of the rule that rejected the last step.
+    /// `data-outcome`: `ok`, the slug of the rule that rejected the last step, or a figure-specific
+    /// slug for the current state.
     #[prop_or("ok")]
     pub(crate) outcome: &'static str,
     /// `data-writes`: whether `all`, `some` or `none` of the running etcd voters accept writes.
@@ -94,7 +95,7 @@ pub(crate) fn Frame(props: &FrameProps) -> Html {
     }
 }
 
-/// Renders a verdict. `rejected` shows it as a failure, whatever its tone.
+/// Renders a verdict. If `rejected` is true, it is styled as a failure regardless of its tone.
 pub(crate) fn verdict_view(verdict: tsunagu_i18n::Verdict, rejected: bool) -> Html {
     let tsunagu_i18n::Verdict {
         tone,

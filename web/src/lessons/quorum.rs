@@ -62,7 +62,8 @@ fn Quorum(props: &FigureProps) -> Html {
         value: preset.as_str().into(),
         label: messages::placement_name(preset, lang).into(),
     });
-    // Show a placement's weakest point only after the reader has caused a failure in it.
+    // Reveal the smallest set of failures that stops writes in a placement only after the reader
+    // has caused a failure in that placement.
     let notes = PLACEMENTS.map(|preset| {
         if demo.tried.contains(&preset) {
             AttrValue::from(messages::smallest_cut_label(&preset.world(), lang))

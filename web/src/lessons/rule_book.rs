@@ -68,6 +68,7 @@ pub fn RuleBook(props: &FigureProps) -> Html {
         _ => None,
     };
     let outcome = demo.state.outcome();
+    let is_rejected = outcome != "ok";
     let revealed = demo.state.last_click.is_some().then_some(*result);
     let verdict = messages::verdict(request, result, demo.clicks(), lang);
     html! {
@@ -98,7 +99,7 @@ pub fn RuleBook(props: &FigureProps) -> Html {
                     {onclick}
                 />
             </div>
-            { verdict_view(verdict, outcome != "ok") }
+            { verdict_view(verdict, is_rejected) }
             <Guide
                 {lang}
                 hint={hint.map(|hint| hint.text(lang))}

@@ -55,6 +55,7 @@ pub fn caveat(code: &str) -> Option<Label> {
         (late_binding::SLUG, _) => Some(Label::OutsideKubernetes),
         (volumes::SLUG, body) => {
             let timeline = volumes_timeline(body).ok()?;
+            // After a force detach, pods that were not confirmed to have stopped may still write.
             let has_unconfirmed_pods = timeline
                 .now()
                 .volumes()
@@ -154,7 +155,8 @@ fn rollout_output(body: &str) -> Result<Option<String>, LinkError> {
     Ok(kubectl_output(&frame.world, &frame.history))
 }
 
-/// Renders the state at the time of the fix, before the fix is applied.
+/// Renders the cluster after the node has failed, just before the selected fix is applied. Returns
+/// `None` until the reader has entered a guess, because the output would reveal the answer.
 fn node_death_output(body: &str) -> Result<Option<String>, LinkError> {
     let state = node_death::LessonState::parse_permalink(body)?;
     let outage = Outage {
@@ -379,6 +381,7 @@ mod tests {
             volumes(&[Attach(NODE_A), Mount(NODE_A), UnmountAll, Attach(NODE_B)]),
             Some(Cause::SlowButNormal)
         );
+        // The options are the class `manual`, `WaitForFirstConsumer`, and no class.
         for (field, option) in [(Field::Class, 0), (Field::Binding, 1), (Field::Class, 2)] {
             let actions = [
                 rule_book::UserAction::SetSize("60Gi".into()),
@@ -418,7 +421,7 @@ mod tests {
         );
         for deviation in Deviation::all() {
             let code = GuideRun::permalink(&[deviation]);
-            // A table does not show why a pod is terminating.
+            // `kubectl get` does not show why a pod is terminating, so the cause may be unknown.
             let is_terminating = expect_output(&code).contains("Terminating");
             assert!(
                 cause(&code).is_some_and(|cause| cause != Cause::Unknown || is_terminating),
@@ -431,7 +434,7 @@ mod tests {
     }
 
     #[test]
-    fn force_detach_has_a_caveat_while_a_pod_is_unconfirmed() {
+    fn force_detach_has_a_caveat_while_the_old_pod_may_still_be_running() {
         use UserAction::{Attach, ForceDetach, Mount};
         let actions = [
             Attach(NODE_A),

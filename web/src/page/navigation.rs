@@ -14,10 +14,12 @@ use yew::prelude::*;
 #[derive(Debug, PartialEq)]
 pub(super) struct Navigation {
     pub(super) route: Route,
-    /// The route from which the reader opened a figure's terminal view. Its figures stay mounted
-    /// but hidden, so that their state is intact when the reader navigates back.
+    /// The previous route, if the reader left it by opening a figure's state in the terminal view
+    /// ([`Route::Why`]). The figures of that route stay mounted but hidden, so that their state is
+    /// intact when the reader navigates back.
     pub(super) background: Option<Route>,
-    /// The number of links followed since the page was loaded, other than to a terminal view.
+    /// The number of navigations since the page was loaded. Going from a figure to the terminal
+    /// view and back does not count.
     pub(super) visit: u32,
 }
 

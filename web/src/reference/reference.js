@@ -33,7 +33,10 @@ copyButton?.addEventListener('click', async () => {
   copyButton.ariaLabel = copyButton.dataset.note = document.body.dataset.copied;
 });
 
-/** Whether a row has every word of the query, or the query contains one of the row's patterns. */
+/**
+ * Whether a row contains every word of the query, or the query is an error message that matches one
+ * of the row's patterns. In a pattern, `…` stands for any text.
+ */
 function matches(row, query) {
   const { keywords, patterns } = row.dataset;
   const text = `${row.textContent} ${keywords} ${patterns}`.normalize('NFKC').toLowerCase();

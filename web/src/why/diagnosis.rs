@@ -179,8 +179,8 @@ fn next_step_list(steps: &[LocalizedNextStep], lang: Lang) -> Html {
     }
 }
 
-/// Returns the heading of the fixes. A finding has its own heading, because its fixes are not
-/// ordered by safety.
+/// Returns the heading above the fixes. Fixes are normally listed safest first. The fixes for a
+/// problem in an unapplied manifest (a `finding`) are not, so they get a different heading.
 pub(super) fn fixes_label(diagnostic: &LocalizedDiagnostic) -> Label {
     match diagnostic.finding {
         Some(_) => Label::ManifestFixes,

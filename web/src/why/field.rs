@@ -1,4 +1,7 @@
 //! The input field, and its paste and drop handlers.
+//!
+//! Text that is too long for the text area is split into [`Chunk`]s of whole lines, which are shown
+//! above it.
 
 use super::highlights::{LINE_HEIGHT, Marks, PADDING, use_scroll};
 use super::input::{Chunk, Editor, Input, Transfer, after_paint, count_lines, insert_indented};
@@ -176,7 +179,8 @@ fn use_editor_effects(editor: &Editor, focus: bool, text: AttrValue, example: At
     });
 }
 
-/// Handles a paste. Text that fits is left to the browser, so that its undo history keeps working.
+/// Handles a paste. If the text fits in the text area, the browser inserts it, so that undo keeps
+/// working.
 fn on_paste(editor: &Editor, event: &Event) {
     let Some(area) = editor.area() else {
         return;

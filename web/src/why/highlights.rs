@@ -1,4 +1,5 @@
-//! Highlights the lines that support a diagnosis, behind the text.
+//! Highlights the input lines that are the evidence for a diagnosis. The highlights are an SVG
+//! layer behind the text.
 
 use tsunagu_diagnose::LocalizedDiagnostic;
 use web_sys::Element;
@@ -39,8 +40,8 @@ impl Marks {
         Marks(marks)
     }
 
-    /// Splits the ranges into those within the first `lines` lines and the rest, which are
-    /// renumbered from 1.
+    /// Splits the ranges into those that start within the first `lines` lines and the rest. The
+    /// rest are renumbered so that line `lines + 1` becomes line 1.
     pub(super) fn split(&self, lines: i32) -> (Marks, Marks) {
         let (before, mut after): (Vec<Mark>, Vec<Mark>) =
             self.0.iter().partition(|mark| mark.first <= lines);
@@ -59,7 +60,9 @@ impl Marks {
             .map(|mark| mark.cause)
     }
 
-    /// Renders the highlights for text that is scrolled by `scroll_top` pixels.
+    /// Renders each range as a band, with the number of its cause in a circle on the first line.
+    /// `highlighted` is the index of the cause to emphasize, and `scroll_top` is the scroll offset
+    /// of the text in pixels.
     pub(super) fn render(&self, highlighted: Option<usize>, scroll_top: i32) -> Html {
         let band = |&Mark { cause, first, last }: &Mark| {
             let y = PADDING + (first - 1) * LINE_HEIGHT - scroll_top;

@@ -57,7 +57,7 @@ extern "C" {
     #[wasm_bindgen(method, js_name = getData)]
     pub(super) fn get_data(this: &Transfer, format: &str) -> JsString;
 
-    /// The only way to edit a text area that keeps its undo history.
+    /// Deprecated, but the only API that edits a text area without clearing its undo history.
     #[wasm_bindgen(js_namespace = document, js_name = execCommand)]
     fn exec_command(command: &str, show_ui: bool, value: &str);
 }
@@ -151,13 +151,13 @@ impl Editor {
         }
     }
 
-    /// Returns whether `text` also fits in the text area.
+    /// Returns whether `text` can be added to the text area without exceeding its limits.
     pub(super) fn fits(&self, text: &JsString) -> bool {
         let combined = self.area_text().concat(text);
         combined.length() <= MAX_TEXTAREA_CHARS && count_lines(&combined) <= MAX_TEXTAREA_LINES
     }
 
-    /// Ends the last line, so that the next output starts on a new one.
+    /// Appends a line break to the text area, unless it is empty or already ends with one.
     pub(super) fn end_line(&self) {
         let area_text = self.area_text();
         if area_text.length() > 0 && !area_text.ends_with("\n", area_text.length() as i32) {

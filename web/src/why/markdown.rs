@@ -57,6 +57,7 @@ pub(super) fn render(
             let _ = writeln!(text, "  ```yaml\n  {}\n  ```", yaml.replace('\n', "\n  "));
         }
     }
+    // For a diagnostic about manifests, `outlook` holds the assumptions of the simulation.
     if diagnostic.is_about_manifests() {
         let _ = writeln!(text, "\n{}", diagnostic.outlook);
     }

@@ -26,8 +26,8 @@ pub(super) enum WorkerRequest {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(super) struct Analysis {
     pub(super) diagnostics: Diagnostics,
-    /// Whether to offer a link. A link holds the states of objects, so it cannot reproduce a result
-    /// that comes from manifests.
+    /// Whether to offer a shareable link. A link encodes only the observed state of cluster
+    /// objects, so it cannot reproduce a diagnosis of manifests that have not been applied.
     pub(super) shareable: bool,
     /// The index of the diagnosis that the remaining fields refer to.
     pub(super) selected: usize,

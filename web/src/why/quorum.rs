@@ -9,9 +9,11 @@ use tsunagu_model::quorum::{
 };
 use tsunagu_model::time::Millis;
 
-/// Returns the permalink code for the user's etcd cluster, with each member on its own host and the
-/// unreachable ones failed. If there is only a member list, every started member is assumed to be
-/// running. Returns `None` if the members in the input do not reproduce the diagnostic.
+/// Returns the permalink code that shows the user's etcd cluster in the `quorum` lesson.
+///
+/// Each member gets its own host, and the hosts of unreachable members are marked as failed. If the
+/// input has only a member list, every started member is assumed to be running. Returns `None` if
+/// simulating these members does not reproduce the diagnostic.
 pub(super) fn quorum_permalink(
     observed: &ObservedState,
     diagnostic: &LocalizedDiagnostic,
@@ -28,8 +30,8 @@ pub(super) fn quorum_permalink(
     }
 
     let (members, mut failed) = members(observed, count)?;
-    // Without a member list or `--endpoints`, fewer than three rows are probably not the whole
-    // cluster.
+    // If the input has neither a member list nor an `--endpoints` flag, a status table with fewer
+    // than three rows probably shows only part of the cluster.
     let is_list_complete = !etcd.members.is_empty() || etcd.requested_endpoints > 0 || count > 2;
     if !is_list_complete || members.len() < count.max(etcd.requested_endpoints) {
         return None;
@@ -164,7 +166,7 @@ mod tests {
     use tsunagu_kubectl::read;
 
     #[test]
-    fn etcd_members_are_drawn_only_if_they_match_the_diagnostic() {
+    fn permalink_is_created_only_if_the_members_reproduce_the_diagnostic() {
         let votes = |text: &str| {
             let observed = read(text);
             let code = quorum_permalink(&observed, &diagnose_all(&observed, Lang::En).items[0])?;

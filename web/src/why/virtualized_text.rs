@@ -12,7 +12,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-/// The distance from the top of the viewport within which chunks are rendered, in pixels.
+/// Chunks are rendered if they are within this many pixels above or below the viewport's top edge.
 const RENDER_MARGIN: i32 = 600;
 /// A longer chunk is shown truncated and read-only. This happens only with very long lines.
 const MAX_CHUNK_CHARS: u32 = 20_000;
@@ -110,7 +110,8 @@ fn ChunkField(props: &ChunkFieldProps) -> Html {
         let cursor = area.selection_start().ok().flatten().unwrap_or(0);
         count_lines(&JsString::from(area.value()).slice(0, cursor))
     };
-    // The arrow keys move between chunks.
+    // On the first or last line of a chunk, the arrow keys move to the adjacent chunk. The browser
+    // clamps the cursor position, so `MAX_CHUNK_CHARS` means the end of the text.
     let onkeydown = move |event: KeyboardEvent| {
         let area = area(&event);
         let (next, cursor) = match event.key().as_str() {

@@ -6,6 +6,7 @@ onmessage = ({ data: module }) => {
     try {
       reply = wasm_bindgen.respond(request, texts.join('\n'));
     } finally {
+      // Reply even if the Rust code panics, so that the page does not wait forever.
       port.postMessage(reply);
     }
   };

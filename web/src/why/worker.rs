@@ -28,9 +28,10 @@ thread_local! {
     static WORKER: Promise = future_to_promise(spawn());
 }
 
-/// Fetches the worker's files, so that the input keeps working offline.
+/// Fetches the worker's files in advance, so that input can still be diagnosed if the browser goes
+/// offline.
 pub(crate) fn preload() {
-    // A failure is reported when the reader pastes something.
+    // A failure is reported when the user pastes something.
     spawn_local(async {
         let _ = JsFuture::from(FILES.with(Promise::clone)).await;
     });
@@ -61,6 +62,7 @@ pub(super) async fn send<T: DeserializeOwned>(input: &Input, request: &WorkerReq
         .ok()?
         .unchecked_into();
     if !input.chunks.is_empty() {
+        // Sending a large input blocks the main thread, so let the browser paint first.
         after_paint().await;
     }
     let channel = MessageChannel::new().ok()?;

@@ -12,8 +12,8 @@ pub fn link_to(code: &str) -> String {
     format!("{page}#{code}")
 }
 
-/// Copies `text` to the clipboard and returns whether that succeeded. The clipboard may be
-/// unavailable in a frame, and always is without TLS.
+/// Copies `text` to the clipboard and returns whether that succeeded. The Clipboard API exists
+/// only in a secure context (HTTPS or localhost), and an iframe may lack permission to use it.
 pub async fn write(text: &str) -> bool {
     let navigator = window().navigator();
     if Reflect::get(&navigator, &"clipboard".into())

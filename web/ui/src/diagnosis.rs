@@ -21,10 +21,13 @@ pub fn resolution_icon(resolution: Resolution) -> Shape {
     }
 }
 
-/// Renders the headline: what is waiting for what, and whether it will recover. The outlook of a
-/// diagnostic about manifests lists assumptions, so it is left to [`assumptions`].
+/// Renders the headline, followed by the outlook, which states whether the problem will resolve.
+///
+/// In a diagnostic about unapplied manifests, `outlook` lists the assumptions of the simulation
+/// instead. It is omitted here and rendered by [`assumptions`].
 pub fn headline(diagnostic: &LocalizedDiagnostic) -> Html {
-    // A finding or a pending PV deletion is shown as a failure, regardless of the resolution.
+    // A problem in a manifest or a pending PV deletion is shown as a failure, regardless of the
+    // resolution.
     let shape = if diagnostic.deletes.is_empty() && diagnostic.finding.is_none() {
         resolution_icon(diagnostic.resolution)
     } else {
@@ -52,7 +55,8 @@ pub fn assumptions(diagnostic: &LocalizedDiagnostic) -> Html {
     }
 }
 
-/// Renders the certainty and the rule ID of a finding. These rules have no page in the reference.
+/// Renders the certainty and the rule ID of a problem in a manifest. Unlike in [`rule_id`], the ID
+/// is not a link, because the error reference has no pages for these rules.
 pub fn finding_rule(finding: &Finding, lang: Lang) -> Html {
     let certainty = match finding.certainty {
         Certainty::WillFail => Label::WillFail,
@@ -66,7 +70,7 @@ pub fn finding_rule(finding: &Finding, lang: Lang) -> Html {
     }
 }
 
-/// Renders the ID of the rule that names the root cause, as a link if it has a page at `url`.
+/// Renders the ID of the rule that identified the root cause, as a link if `url` is set.
 pub fn rule_id(id: &str, url: Option<String>, lang: Lang) -> Html {
     html! {
         <p class="rule-id">

@@ -1,5 +1,7 @@
-//! The nodes with their attached disks. Unhealthy nodes are drawn in full; in a large cluster,
-//! healthy ones are shown as counts.
+//! The nodes with their attached disks.
+//!
+//! In a small cluster, every node gets a card. In a large one, only the expanded node and a few
+//! nodes that need attention do, and every node is shown as a tile with its number of disks.
 
 use crate::page::{View, ViewProps};
 use crate::route::WhatIfAction;
@@ -15,8 +17,9 @@ use yew::prelude::*;
 
 /// Every node is drawn if the cluster has at most this many.
 const MAX_NODES_TO_DRAW_ALL: usize = 6;
-/// The maximum number of unhealthy nodes drawn in a larger cluster.
-const MAX_UNHEALTHY_NODES: usize = 3;
+/// The maximum number of cards in a larger cluster for nodes that need attention, such as
+/// unreachable or cordoned ones.
+const MAX_ATTENTION_CARDS: usize = 3;
 /// The maximum number of disks shown on a collapsed node.
 const MAX_COLLAPSED_DISKS: usize = 4;
 /// The maximum number of pods, and of findings of each kind, listed in a what-if result.
@@ -37,7 +40,7 @@ pub(crate) fn Nodes(ViewProps { view }: &ViewProps) -> Html {
     if is_large {
         // Put unhealthy nodes first.
         drawn.sort_by_key(|node| node.state == NodeState::Healthy);
-        drawn.truncate(MAX_UNHEALTHY_NODES);
+        drawn.truncate(MAX_ATTENTION_CARDS);
     }
     drawn.retain(|node| Some(*node) != expanded);
 
@@ -218,6 +221,8 @@ fn what_if(view: &View, node: &NodeOverview, kind: WhatIfAction) -> Html {
         Err(error) => return html! { <p class="notice">{ error }</p> },
     };
     let row = |pod: &PodOutcome| {
+        // This selects only the style of the row. A pod that might not run again gets the same
+        // style as one that never will.
         let resolution = match pod.run_outcome {
             RunOutcome::Yes => Resolution::Automatic,
             RunOutcome::Unknown => Resolution::Unknown,

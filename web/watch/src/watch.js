@@ -64,7 +64,8 @@ async function follow(onRendered = () => {}) {
   page.ariaBusy = 'true';
   try {
     do {
-      // The first request has no timeout, because it may run a long simulation.
+      // Requests with `after` are long polls that wait for a version newer than that one. The first
+      // request has no timeout, because it may run a long simulation.
       const timeout = query.has('after') ? [AbortSignal.timeout(POLL_TIMEOUT_MS)] : [];
       const response = await fetch(`?${query}`, { signal: AbortSignal.any([signal, ...timeout]) });
       const fresh = new DOMParser().parseFromString(await response.text(), 'text/html');

@@ -8,7 +8,7 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 
 const PODS_PER_NODE: usize = 30;
 const ZONES: usize = 3;
-/// Each workload has been updated once.
+// Each workload has been updated once, so it has two revisions.
 const OLD_REVISION: usize = 1;
 const CURRENT_REVISION: usize = 2;
 const DRIVER: &str = "ebs.csi.aws.com";
@@ -207,7 +207,8 @@ impl Cluster {
     }
 }
 
-/// Returns the workloads of one namespace.
+/// Returns the workloads of the namespace with this index. Every fifth namespace also gets a
+/// Deployment with a stuck pod, whose problem is the next one in [`PROBLEMS`].
 fn namespace_workloads(namespace: &str, index: usize) -> Vec<Workload> {
     let new = |kind, name: &str, replicas| Workload::new(kind, namespace, name, replicas);
     let mut workloads = vec![new(Kind::Job, "migrate", 1)];
@@ -530,7 +531,8 @@ impl<'a> Pod<'a> {
         (self.workload.namespace.clone(), self.name.clone())
     }
 
-    /// Whether this is the first pod to use a PVC that exists.
+    /// Returns whether a PVC is generated for this pod. None is generated if the PVC is meant to be
+    /// missing, or for the new pod of a deadlocked rollout, which shares the old pod's PVC.
     fn owns_claim(&self) -> bool {
         self.workload.has_volume
             && !matches!(
@@ -595,7 +597,8 @@ impl<'a> Pod<'a> {
         object(("v1", "Pod"), &workload.namespace, &self.name, pod)
     }
 
-    /// Adds what the controller, the API server and the scheduler add to the template.
+    /// Completes a pod template's `spec` with the fields that the workload controller, the API
+    /// server and the scheduler set.
     fn admit(&self, spec: &mut Value) {
         spec["enableServiceLinks"] = true.into();
         spec["preemptionPolicy"] = "PreemptLowerPriority".into();
@@ -773,6 +776,7 @@ impl<'a> Pod<'a> {
         if let Some(warning) = self.warning(nodes) {
             return vec![event("Warning", warning)];
         }
+        // Three of the roughly 100 pods in each namespace have normal events.
         if self.workload.name != "web0" || self.ordinal >= 3 {
             return Vec::new();
         }

@@ -45,7 +45,8 @@ pub(crate) fn write_yaml(
     writeln!(out, "kind: List\nmetadata:\n  resourceVersion: \"\"")
 }
 
-/// Appends a value and a line break. Its first line is already indented.
+/// Appends `value` as YAML, followed by a line break. The first line continues the current line of
+/// `out`, and the other lines are indented by `indent` spaces.
 fn yaml(out: &mut String, value: &Value, indent: usize) {
     let pad = |out: &mut String, width| out.extend(std::iter::repeat_n(' ', width));
     match value {
@@ -53,14 +54,20 @@ fn yaml(out: &mut String, value: &Value, indent: usize) {
             for (index, (key, value)) in fields.iter().enumerate() {
                 pad(out, if index == 0 { 0 } else { indent });
                 *out += key;
-                let (separator, inner) = match value {
-                    Value::Object(fields) if !fields.is_empty() => (":\n", indent + 2),
-                    Value::Array(items) if !items.is_empty() => (":\n", indent),
-                    _ => (": ", indent + 2),
+                let block_indent = match value {
+                    Value::Object(fields) if !fields.is_empty() => Some(indent + 2),
+                    // kubectl does not indent a list relative to its key.
+                    Value::Array(items) if !items.is_empty() => Some(indent),
+                    _ => None,
                 };
-                *out += separator;
-                pad(out, if separator == ": " { 0 } else { inner });
-                yaml(out, value, inner);
+                if let Some(block_indent) = block_indent {
+                    *out += ":\n";
+                    pad(out, block_indent);
+                    yaml(out, value, block_indent);
+                } else {
+                    *out += ": ";
+                    yaml(out, value, indent + 2);
+                }
             }
         }
         Value::Array(items) if !items.is_empty() => {

@@ -17,7 +17,7 @@ const MAX_LISTED_OBJECTS: usize = 5;
 const NOTE_INDENT: usize = 15;
 
 /// Renders the findings, what was not checked, the assumptions and a summary. `is_assumed_cluster`
-/// says that the manifests were checked without a real cluster or a dump.
+/// is set if the manifests were checked without a real cluster or a dump.
 pub(super) fn render(
     report: &CheckReport,
     sources: &Sources,
@@ -26,7 +26,8 @@ pub(super) fn render(
 ) -> String {
     let mut findings = String::new();
     for (index, finding) in report.findings.iter().enumerate() {
-        // Workloads that compete for a volume share their fix.
+        // Workloads that compete for a volume each have a finding, with identical fixes. Print
+        // those fixes only once.
         let is_repeated = index > 0
             && !finding.fixes.is_empty()
             && report.findings[index - 1].fixes == finding.fixes;

@@ -37,7 +37,7 @@ pub(super) struct Bundle {
     skipped: usize,
     /// The files that may be relevant but could not be read, each with the reason.
     unread: Vec<String>,
-    /// Whether one of them is a YAML or JSON file.
+    /// Whether objects may be missing, because `unread` includes a YAML or JSON file.
     lacks_objects: bool,
 }
 
@@ -98,6 +98,7 @@ impl Bundle {
         // Reading to the end also verifies the checksum of gzip.
         let mut rest = archive.into_inner();
         let result = result.and_then(|()| io::copy(&mut rest, &mut io::sink()));
+        // Reaching the size limit looks like a truncated archive, so report the limit first.
         if rest.limit() == 0 {
             return Err(too_many_bytes(MAX_STREAM_BYTES));
         }
@@ -124,7 +125,8 @@ impl Bundle {
         }
     }
 
-    /// Reads a file, unless it is of no use for a diagnosis.
+    /// Reads a file, unless it is of no use for a diagnosis. An unreadable file is recorded in
+    /// `unread`, so this fails only if the bundle exceeds a size limit.
     fn add(&mut self, path: &Path, reader: impl Read) -> io::Result<()> {
         let name = member_name(path);
         let Some(content) = content_of(&name) else {

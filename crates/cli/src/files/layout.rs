@@ -5,7 +5,8 @@ use std::ffi::OsStr;
 use std::path::Path;
 use tsunagu_kubectl::observed::Kind;
 
-/// The indentation of the top-level fields in kubectl's JSON, which is the deepest of all formats.
+/// The maximum indentation of a top-level field. kubectl indents JSON by four spaces, and the other
+/// supported formats use fewer.
 const TOP_LEVEL_INDENT: usize = 4;
 /// The name that `kubectl cluster-info dump` gives to the log of each pod.
 const CLUSTER_INFO_LOG: &str = "logs.txt";
@@ -43,8 +44,8 @@ pub(crate) fn is_manifest(path: &Path) -> bool {
     extension.and_then(Content::from_extension) == Some(Content::Objects)
 }
 
-/// Returns whether a name has the extension of a file that a bundle may contain, of a compressed
-/// file or of a recording.
+/// Returns whether a name ends in the extension of a [`Content`] type, in `.gz`, or in `.jsonl`,
+/// which is the format of `tsunagu watch --save`.
 pub(crate) fn has_known_extension(name: &str) -> bool {
     name.rsplit_once('.').is_some_and(|(_, extension)| {
         matches!(extension, "gz" | "jsonl") || Content::from_extension(extension).is_some()
@@ -61,7 +62,7 @@ pub(super) fn content_of(path: &str) -> Option<Content> {
         return Some(Content::Text);
     };
     match Content::from_extension(extension) {
-        // The second form is a rotated log, such as `0.log.1`.
+        // A stem that ends in `.log` belongs to a rotated log, such as `0.log.1`.
         Some(Content::Text) | None if name == CLUSTER_INFO_LOG || stem.ends_with(".log") => {
             Some(Content::Log)
         }

@@ -18,8 +18,9 @@ pub(super) struct Operands {
 impl Operands {
     /// Accepts kubectl's forms `TYPE`, `TYPE/NAME` and `TYPE NAME…`, a bare name, and paths.
     ///
-    /// An existing file is always read. `TYPE` and `TYPE/NAME` take precedence over a directory,
-    /// because a repository often has one such as `deploy/web`.
+    /// An argument that is an existing file is treated as a file, unless it is the first name after
+    /// `TYPE`. `TYPE` and `TYPE/NAME` take precedence over a directory, because a repository often
+    /// has a directory such as `deploy/web`.
     pub(super) fn parse(args: &Why) -> Result<Operands, InputError> {
         let mut operands = Operands::default();
         // The types of a leading `TYPE` or `TYPE,TYPE` argument, and whether a name has followed.
@@ -27,7 +28,10 @@ impl Operands {
         for path in &args.targets {
             let is_file = path.as_os_str() == STDIN || (path.exists() && !path.is_dir());
             let word = path.to_str().unwrap_or_default();
-            if !types.is_empty() && is_name(word) && !(has_name && path.exists()) {
+            // The first name after `TYPE` is always an object. A later one is an object only if no
+            // such path exists.
+            let is_path_after_name = has_name && path.exists();
+            if !types.is_empty() && is_name(word) && !is_path_after_name {
                 has_name = true;
                 let objects = types
                     .iter()
@@ -104,7 +108,7 @@ fn reject_unknown_type(word: &str) -> Result<(), InputError> {
         {
             let known = ResourceType::ALL.map(|resource| resource.to_string());
             let aliases = known.iter().map(String::as_str).chain(["deploy"]);
-            // Short names such as `svc` and `pvc` resemble each other by chance.
+            // Suggest nothing for a short name: `svc` resembles `pvc`, but is not a typo of it.
             let hint = similar_name(resource, aliases)
                 .filter(|_| resource.len() > 3)
                 .unwrap_or_else(|| format!("the types are {}", known.join(", ")));
@@ -134,6 +138,8 @@ pub(super) fn not_found(
             similar(name, None).or_else(elsewhere),
         ),
         Target::Object(resource, name) => match resource.kind() {
+            // CronJobs and ReplicationControllers are not parsed, so they can be found only through
+            // the objects that they own.
             Kind::Other => (
                 format!("no pods or Jobs of this {resource} in {place}"),
                 elsewhere(),

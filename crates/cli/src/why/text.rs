@@ -88,6 +88,7 @@ fn render_diagnosis(
     lang: Lang,
 ) {
     let (mark, style) = match diagnosis.resolution {
+        // A PV that is about to be deleted is a problem, even if the object recovers on its own.
         _ if !diagnosis.deletes.is_empty() => ("✗", BAD),
         Resolution::Never => ("✗", BAD),
         Resolution::Automatic | Resolution::Healthy => ("✓", GOOD),

@@ -55,7 +55,7 @@ async fn diagnose(cluster: &Cluster, pod: &Value) -> [Diagnostics; 2] {
 }
 
 #[tokio::test]
-async fn recorded_pods_get_the_same_answer_as_from_a_full_read() {
+async fn recorded_pods_get_the_same_diagnosis_as_from_a_full_read() {
     let stride = if is_full_run() { 1 } else { SAMPLE_STRIDE };
     let server = Server::start(Vec::new());
     let (mut compared, mut with_risks) = (0, 0);
@@ -102,7 +102,7 @@ fn server_with_applications() -> Server {
     )
 }
 
-/// Returns the resources that were listed without a selector.
+/// Returns the resources that were listed without a selector, other than namespaces.
 fn listed(server: &Server) -> Vec<String> {
     let lists = server.requests(|request| {
         let selectors = ["fieldSelector", "labelSelector"];
@@ -115,7 +115,7 @@ fn listed(server: &Server) -> Vec<String> {
 }
 
 #[test]
-fn a_running_pod_needs_no_list() {
+fn a_running_pod_is_diagnosed_without_listing_all_objects_of_any_kind() {
     let server = server_with_applications();
     let output = server.cli(&["why", "pod/app-7"]).output().unwrap();
     assert!(out(&output).starts_with("✓"), "{}", err(&output));
@@ -128,7 +128,7 @@ fn a_running_pod_needs_no_list() {
 }
 
 #[test]
-fn a_pod_whose_volume_is_held_needs_no_list_of_volumes_events_or_workloads() {
+fn a_volume_in_use_on_another_node_is_diagnosed_without_listing_pvs_events_or_workloads() {
     let server = server_with_applications();
     let mut second = crate::pod("app-7");
     second["metadata"]["name"] = "second".into();

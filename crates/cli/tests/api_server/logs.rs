@@ -13,7 +13,8 @@ fn crash_loop() -> Value {
     json!({"waiting": {"reason": "CrashLoopBackOff"}})
 }
 
-/// Returns an application whose container `app` is in a crash loop.
+/// Returns the pod, PVC, PV and VolumeAttachment of an application whose container `app` is in a
+/// crash loop.
 fn crashing(name: &str) -> [Value; 4] {
     let [mut pod, claim, volume, attachment] = application(name);
     let sidecar = container("sidecar", json!({"running": {}}));
@@ -88,6 +89,7 @@ pub(crate) fn server_with_failures() -> Server {
     server_with_driver(objects, json!({"running": {}}), &[])
 }
 
+/// Adds logs to the server, keyed by `POD/CONTAINER` or `POD/CONTAINER/previous`.
 fn with_logs(server: Server, logs: &[(&str, &str)]) -> Server {
     let logs = logs.iter().map(|&(key, log)| (key.into(), log.into()));
     server.state().logs.extend(logs);
@@ -98,7 +100,7 @@ fn log_requests(server: &Server) -> Vec<Request> {
     server.requests(|request| request.resource == "pods/log")
 }
 
-/// Runs `why` and returns each object with the rule that explains it, or `-`.
+/// Runs `why` and returns `OBJECT RULE` for each diagnosis. The rule is `-` if none matched.
 fn rules(server: &Server, target: &[&str]) -> Vec<String> {
     let output = server
         .cli(&["why", "--json", "-n", "shop"])
@@ -122,7 +124,7 @@ fn rules(server: &Server, target: &[&str]) -> Vec<String> {
 }
 
 #[test]
-fn the_previous_log_of_a_crashing_container_names_the_cause() {
+fn the_previous_log_of_a_crashing_container_is_used_to_find_the_cause() {
     let log = format!("starting\n{CHOWN_ERROR} password=hunter2\n");
     let objects = [crashing_database(), crashing("other").into()].concat();
     let server = with_logs(Server::start(objects), &[("db/app/previous", &log)]);
@@ -149,7 +151,7 @@ fn the_previous_log_of_a_crashing_container_names_the_cause() {
 }
 
 #[test]
-fn a_line_in_the_controller_log_explains_only_the_volume_that_it_names() {
+fn a_line_in_the_controller_log_explains_only_the_volume_that_it_mentions() {
     let log = format!(
         "E0101 00:00:00.0 1 driver.go:108] \"GRPC error\" err=\"Could not attach volume \\\"vol-0one000\\\": {NO_CREDENTIALS}\"\n\
          E0101 00:00:01.0 1 driver.go:108] \"GRPC error\" err=\"{NO_CREDENTIALS}\"\n"
@@ -218,7 +220,8 @@ fn a_node_plugin_that_cannot_start_explains_a_failed_mount_on_its_node() {
     assert_eq!(log_requests(&server).len(), 1);
 }
 
-/// Asserts that `why` prints `notice` once if two logs fail with `fault`, and still answers.
+/// Asserts that if two log requests fail with `fault`, `why` prints `notice` only once and still
+/// prints a diagnosis.
 pub(crate) fn assert_log_notice(fault: Fault, notice: &str) {
     let server = Server::start([crashing_database(), crashing("other").into()].concat());
     server.inject(move |request| (request.resource == "pods/log").then_some(fault));
@@ -238,7 +241,7 @@ fn forbidden_logs_are_reported_once() {
 }
 
 #[test]
-fn a_conclusive_answer_keeps_the_next_step_that_reads_logs() {
+fn kubectl_logs_is_suggested_even_if_the_diagnosis_is_conclusive() {
     let server = Server::start(crashing_database());
     let output = server.cli(&["why", "pod/db"]).output().unwrap();
     let command = "kubectl logs db -n shop --previous";

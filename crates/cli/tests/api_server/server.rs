@@ -72,6 +72,7 @@ impl Request {
         self.query.get(name).map_or("", String::as_str)
     }
 
+    /// Returns whether an object matches the request's resource, namespace and selectors.
     fn selects(&self, object: &Value) -> bool {
         let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
         let terms = |name| {
@@ -81,7 +82,8 @@ impl Request {
         };
         let kind = text(&object["kind"]).to_lowercase();
         let metadata = &object["metadata"];
-        matches!(self.resource.strip_prefix(&kind), Some("s" | "es"))
+        let is_plural_of_kind = matches!(self.resource.strip_prefix(&kind), Some("s" | "es"));
+        is_plural_of_kind
             && (self.namespace.is_empty() || metadata["namespace"] == self.namespace)
             && terms("labelSelector").all(|(key, value)| metadata["labels"][key] == value)
             && terms("fieldSelector").all(|(path, value)| {
@@ -171,8 +173,8 @@ impl Server {
         self.state().faults = Some(Box::new(faults));
     }
 
-    /// Ends the watches of a resource, and its requests that stall or hang. The next request of the
-    /// CLI then comes at once, instead of after a timeout.
+    /// Ends all open requests for a resource: watches, and requests that stall or hang. The CLI
+    /// then sends its next request immediately, instead of after a timeout.
     pub(crate) fn finish_requests(&self, resource: &str) {
         self.state()
             .finishers

@@ -31,6 +31,7 @@ fn a_stalled_log_is_reported() {
     assert_log_notice(Fault::Stall, notice);
 }
 
+/// `tsunagu watch` pings the API server by requesting `/version` periodically.
 fn a_hanging_ping_is_shown_as_offline() {
     let server = server();
     let watch = Watch::start(server.cli(&["watch"]));
@@ -38,6 +39,7 @@ fn a_hanging_ping_is_shown_as_offline() {
     assert_offline_then_live(&server, &watch, "version", "the request timed out");
 }
 
+/// A watch is catching up while it delivers the changes that happened since the initial list.
 fn a_watch_that_stalls_while_catching_up_is_shown_as_offline() {
     let server = server();
     server.inject(stall_pod_watches);

@@ -78,22 +78,25 @@ pub(crate) fn server() -> Server {
     Server::start([&application("web")[..], &[node("node-a")]].concat())
 }
 
-/// Returns the requests that watch pods from this `resourceVersion`. Unlike the page, they show
-/// what has been received even while another watch is slow.
+/// Returns the requests that watch pods from this `resourceVersion`. Such a request proves that the
+/// CLI has received the pod events up to that version. The page may show them only later, if the
+/// watch of another kind is slow.
 fn watches_from(server: &Server, version: &str) -> Vec<Request> {
     server.requests(|request| {
         request.is("watch", "pods") && request.param("resourceVersion") == version
     })
 }
 
-/// Creates the first new pod, and waits until the CLI has received it.
+/// Creates the pod `newcomer`, and waits until the CLI has received it. This must be the server's
+/// first event, so that the pod gets `resourceVersion` 1.
 fn create_newcomer(server: &Server) {
     server.create(pod("newcomer"));
     server.finish_requests("pods");
     wait_until(|| !watches_from(server, "1").is_empty());
 }
 
-/// Returns the resources of the full list requests, sorted.
+/// Returns the resources of the list requests, sorted. Requests with `limit=1` are excluded,
+/// because they only read the current `resourceVersion`.
 fn lists(server: &Server) -> Vec<String> {
     let lists = server.requests(|request| request.verb == "list" && request.param("limit") != "1");
     let mut resources: Vec<_> = lists.into_iter().map(|list| list.resource).collect();
@@ -140,7 +143,8 @@ fn only_a_kind_whose_watch_expired_is_relisted() {
 }
 
 /// Asserts that the page is offline for `reason` while the injected fault keeps the requests for
-/// `resource` from succeeding. Then lifts the fault, and asserts that it catches up without a list.
+/// `resource` from succeeding. Then removes the fault, and asserts that the CLI catches up without
+/// relisting.
 pub(crate) fn assert_offline_then_live(
     server: &Server,
     watch: &Watch,
@@ -187,7 +191,7 @@ fn catching_up_ends_as_soon_as_the_backlog_is_delivered() {
     // From here on, every watch request has an event to deliver.
     create(3..100);
 
-    // Only a watch that has caught up makes long requests.
+    // The CLI requests the full watch duration of 10 seconds only once it has caught up.
     let long = || {
         server.requests(|request| {
             request.is("watch", "pods") && request.param("timeoutSeconds") == "10"

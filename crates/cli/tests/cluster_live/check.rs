@@ -3,7 +3,8 @@
 use crate::{LAB, TestEnv, claim_spec, support};
 use serde_json::{Value, json};
 
-/// Checks manifests against the lab, and returns the rules of the findings.
+/// Runs `tsunagu check` on a PVC and a Deployment against the test cluster, and returns the rule
+/// name of each finding.
 fn check(env: &TestEnv, manifests: &Value) -> Vec<String> {
     let kubeconfig = LAB.kubeconfig();
     let args = [
@@ -55,7 +56,8 @@ fn a_predicted_deadlock_happens_and_its_fix_works() {
     env.kubectl("rollout restart deployment/web");
     env.wait_for_event("Multi-Attach");
 
-    // As the fix warns, server-side apply needs the patch from `docs/check.md` first.
+    // Server-side apply does not remove the defaulted `rollingUpdate` field, so switching to
+    // Recreate is rejected until the Deployment is patched as described in `docs/check.md`.
     let fixed = release("Recreate").to_string();
     assert!(LAB.apply(&fixed).is_err());
     env.kubectl(

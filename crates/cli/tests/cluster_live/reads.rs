@@ -58,13 +58,15 @@ fn a_pod_is_diagnosed_without_reading_unrelated_workloads() {
     assert!(running + 5 * UNRELATED <= all);
     let (waiting, all) = env.assert_same_as_full_read("waiter");
     println!("waiting pod: {waiting} of {all} objects");
-    // Their pods and PVCs have to be listed now, but not the other three kinds.
+    // The diagnosis of a waiting pod lists all pods and PVCs in the namespace, but still skips the
+    // Deployment, ReplicaSet and PV of each unrelated workload.
     assert!(waiting + 3 * UNRELATED <= all);
 }
 
 #[test]
 #[ignore = "needs a control plane"]
 fn the_cluster_role_is_enough_for_every_command() {
+    // "role" is the name of the test's namespace, as in `--serviceaccount role:reader` below.
     let env = TestEnv::new("role");
     env.create_workload("Deployment", "web", Null, Null);
     LAB.apply(include_str!("../../../../deploy/rbac.yaml"))

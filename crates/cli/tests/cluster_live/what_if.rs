@@ -59,6 +59,9 @@ impl TestEnv {
 
     /// Asserts that the prediction for `verb` equals `expected`. Then calls `act` to perform the
     /// action, and asserts that the listed pods behave as predicted and no other pod is affected.
+    ///
+    /// Each entry of `expected` is a workload name followed by whether its pod will run, as in
+    /// `db yes` or `web never`.
     fn assert_prediction(&self, verb: &str, expected: &[&str], act: impl FnOnce()) {
         let (predicted, code) = self.predict(verb);
         let pods = predicted["pods"].as_array().unwrap();
@@ -80,7 +83,7 @@ impl TestEnv {
         let start = Instant::now();
         let mut seconds_until_ready = BTreeMap::new();
         act();
-        let mut settled_at = None;
+        let mut settled_at: Option<Instant> = None;
         let after = eventually(|| {
             let ready = self.ready_pods();
             for (_, name) in ready.iter().filter(|(uid, _)| !before.contains_key(*uid)) {
@@ -92,10 +95,12 @@ impl TestEnv {
                 pod["runs"] == "never"
                     || seconds_until_ready.contains_key(&workload_name(&pod["pod"]))
             });
-            let done = all_ready
-                && (!expects_stuck_pod
-                    || settled_at.get_or_insert_with(Instant::now).elapsed() > OBSERVATION_PERIOD);
-            if done {
+            if all_ready && settled_at.is_none() {
+                settled_at = Some(Instant::now());
+            }
+            let has_observed_long_enough =
+                settled_at.is_some_and(|since| since.elapsed() > OBSERVATION_PERIOD);
+            if all_ready && (!expects_stuck_pod || has_observed_long_enough) {
                 Ok(ready)
             } else {
                 Err(format!(

@@ -8,7 +8,9 @@ use tsunagu_lab::{Call, Power};
 
 impl TestEnv {
     /// Asserts the diagnosis of `object`, or the first diagnosis in the namespace if `object` is
-    /// empty. `expected` is the resolution and the cause, separated by a space.
+    /// empty. `expected` is the resolution (`ends` in the JSON output) and the cause, separated by
+    /// a space. The resolution `itself` means that the problem resolves without action, and `never`
+    /// means that it does not.
     fn assert_diagnosis(&self, object: &str, expected: &str) {
         let summary = |json: &Value| {
             ["ends", "cause"]
@@ -30,8 +32,8 @@ impl TestEnv {
         {
             self.assert_same_as_full_read(pod);
         }
-        // With fewer permissions the result may be unknown, with a suggested next step, but it must
-        // never be different.
+        // With fewer permissions the result may be unknown, with a suggested next step (`ask`), but
+        // it must never contradict the admin's result.
         let (json, output) = self.tsunagu(&namespaced_kubeconfig, &command);
         let resolution = &json["answers"][0]["ends"];
         assert!(
@@ -106,7 +108,7 @@ fn a_rollout_deadlock_is_diagnosed_and_its_fix_works() {
     // Simulate the expiry of events after an hour.
     env.kubectl("delete events --all");
     env.assert_diagnosis("", "never held-by-running-pod");
-    // The suggested fix must work exactly as printed.
+    // Run the command of the second suggested fix (`ways`), which must work exactly as printed.
     let (json, _) = env.tsunagu(LAB.kubeconfig(), "why");
     let command = json["answers"][0]["ways"][1]["commands"][0]
         .as_str()

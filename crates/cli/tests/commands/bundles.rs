@@ -55,7 +55,7 @@ fn why(bytes: &[u8], options: &[&str]) -> Output {
 }
 
 #[test]
-fn every_packaging_gives_the_same_answer() {
+fn a_dump_gives_the_same_diagnosis_as_text_archive_or_directory() {
     let mut files = lists();
     files.push(("dump/core.txt".into(), vec![0; 100]));
     files.push((
@@ -94,7 +94,7 @@ fn every_packaging_gives_the_same_answer() {
 }
 
 #[test]
-fn the_end_of_a_long_log_is_read_and_cited_by_its_own_line() {
+fn an_error_at_the_end_of_a_long_log_is_reported_with_its_original_line_number() {
     let log = "starting\n".repeat(100_000) + NFS_ERROR;
     let archive = tar(&[("logs/shop/web-0/app.log.gz".into(), gzip(log.as_bytes()))]);
     let output = why(&archive, &[]);
@@ -167,7 +167,7 @@ fn damaged_and_oversized_archives_are_errors() {
 }
 
 #[test]
-fn a_damaged_member_is_named_and_rules_out_a_healthy_answer() {
+fn a_damaged_file_in_an_archive_is_reported_and_makes_the_diagnosis_inconclusive() {
     let mut files = lists();
     files.push((
         "dump/more.json.gz".into(),

@@ -7,7 +7,7 @@ const CASES: &str = "crates/diagnose/tests/fixtures/manifests/basic";
 const DEADLOCK: &str = "docs/web.yaml";
 
 #[test]
-fn the_exit_code_says_whether_there_are_findings() {
+fn exit_code_is_1_with_findings_and_0_without() {
     let output = run(&["check", DEADLOCK, "--json"]);
     let finding = &as_json(&output)["findings"][0];
     assert_eq!((code(&output), err(&output)), (1, ""));
@@ -48,7 +48,7 @@ fn the_printed_fix_works_when_it_is_pasted() {
 }
 
 #[test]
-fn directories_are_searched_and_each_location_names_its_file() {
+fn directories_are_searched_and_each_location_includes_its_file() {
     let case = format!("{CASES}/claim-renamed");
     let [new, old] = ["manifest", "before"].map(|name| format!("{case}/{name}.yaml"));
     let report = as_json(&run(&["check", &new, "--previous", &old, "--json"]));

@@ -1,11 +1,12 @@
-//! Tests the ways to name what `why` diagnoses, which follow kubectl.
+//! Tests the arguments that select which objects `why` diagnoses. They use kubectl's syntax.
 
 use crate::support::{cli, code, err, out, run_with_stdin};
 use serde_json::{Value, json};
 
-/// The output of `kubectl cluster-info dump` on the lab, during a deadlocked rolling update.
+/// The output of `kubectl cluster-info dump` on a test cluster, during a deadlocked rolling update.
 pub(crate) const DUMP: &str = "crates/cli/tests/fixtures/cluster-info-dump.txt";
-/// The answer for [`DUMP`], in the format of [`answers`].
+/// The diagnosis of [`DUMP`], in the format of [`answers`]. `never` means that the pod will not
+/// recover without action.
 pub(crate) const STUCK_POD: &str = "pod/web-6d4ff5896c-wsr49 never";
 
 /// Runs `why` on `input`, or on [`DUMP`] if it is empty. Returns the object and resolution of each
@@ -73,7 +74,7 @@ fn workload(kind: &str, name: &str, owner: Option<(&str, &str)>, status: Value) 
 }
 
 #[test]
-fn every_spelling_finds_the_stuck_pod() {
+fn every_form_of_target_finds_the_stuck_pod() {
     for args in [
         "deploy/web",
         "deployment web",
@@ -200,7 +201,7 @@ fn the_namespace_selects_among_objects_with_the_same_name() {
 }
 
 #[test]
-fn output_is_wrapped_only_if_it_has_a_width() {
+fn piped_output_is_wrapped_only_if_columns_is_set() {
     let piped = cli(&["why", DUMP]).output().unwrap();
     let narrow = cli(&["why", DUMP]).env("COLUMNS", "60").output().unwrap();
     assert!(
@@ -280,7 +281,7 @@ fn a_selection_is_not_healthy_if_an_unattributed_problem_may_belong_to_it() {
 }
 
 #[test]
-fn a_node_is_healthy_only_if_it_and_all_of_its_pods_are_seen() {
+fn a_node_is_healthy_only_if_the_input_includes_it_and_all_of_its_pods() {
     assert_eq!(
         why("node/node-c -n rollout-twice-undo", ""),
         ["node/node-c unknown"]

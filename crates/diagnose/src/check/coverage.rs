@@ -23,8 +23,12 @@ pub(super) fn conditional_failure<'m>(failure: &Failure<'m>) -> Gap<'m> {
     Gap::new(failure.object, "spec".into(), reason)
 }
 
-/// Returns the gaps that can be found without running a simulation. `all` has the objects of
-/// `manifests` that are simulated.
+/// Returns the gaps (parts of the input that are not checked) that can be found without running a
+/// simulation.
+///
+/// `all` contains the simulated objects of `manifests` and, if known, of the installed release.
+/// `is_assumed_cluster` is true if no real cluster was given, in which case only the StorageClasses
+/// in the input are known.
 pub(super) fn static_gaps<'m>(
     manifests: &'m [Manifest],
     all: &Group<'m>,
@@ -69,6 +73,7 @@ pub(super) fn static_gaps<'m>(
         gaps.extend(match current.get(&object_key(installed)) {
             None => removal_gap(installed),
             Some(manifest) => update_gap(installed, manifest, |class| {
+                // A StorageClass is cluster-scoped, so its key has an empty namespace.
                 is_assumed_cluster && !current.contains_key(&("StorageClass", "", class))
             }),
         });
@@ -76,7 +81,7 @@ pub(super) fn static_gaps<'m>(
     gaps
 }
 
-/// Returns the Secrets and ConfigMaps that a workload has to mount, but that are not `defined`.
+/// Returns a gap for each required Secret or ConfigMap volume whose object is not in `defined`.
 fn missing_secrets_and_config_maps<'m>(
     manifest: &'m Manifest,
     defined: &HashSet<group::ObjectKey<'_>>,

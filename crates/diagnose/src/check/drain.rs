@@ -23,7 +23,7 @@ impl<'m> Run<'m> {
         pods.map(|(id, _)| id).collect()
     }
 
-    /// Cordons and drains a node, and returns what goes wrong while it stays cordoned.
+    /// Cordons and drains a node, and returns the problems that occur while it stays cordoned.
     pub(super) fn drain(&mut self, node: NodeId, budgets: &Budgets<'m>) -> Vec<Symptom<'m>> {
         self.execute(&Command::Cordon(node));
         let models: Vec<DisruptionBudget> =
@@ -40,8 +40,9 @@ impl<'m> Run<'m> {
         blocked.chain(stranded).collect()
     }
 
-    /// Explains why a pod is never evicted. Returns `None` if the PodDisruptionBudget is only
-    /// waiting for a replacement pod that cannot be scheduled.
+    /// Explains why a pod is never evicted. Returns `None` if the pod is stuck Terminating, or if
+    /// its PodDisruptionBudget blocks the eviction only because another pod is not Ready, unless
+    /// pod affinity is what keeps that other pod Pending.
     fn blocked_eviction(
         &self,
         id: PodId,
@@ -82,9 +83,11 @@ impl<'m> Run<'m> {
         ))
     }
 
-    /// Reports a Pending pod if its volume is what prevents it from being rescheduled. Nothing is
-    /// reported if the pod may use no other node anyway, or if the volume is zonal and the drained
-    /// node is the only one in its zone.
+    /// Reports a Pending pod if its volume is what prevents it from being rescheduled.
+    ///
+    /// Returns `None` if the pod's node selection and tolerations allow no other node anyway. For a
+    /// zonal volume, only the other nodes in the drained node's zone count, and the pod must also
+    /// be schedulable without its PVCs.
     fn stranded_pod(&self, id: PodId, drained: NodeId) -> Option<Symptom<'m>> {
         let (pod, node) = (self.world.pod(id)?, self.world.node(drained)?);
         let others = || {
@@ -98,6 +101,7 @@ impl<'m> Run<'m> {
             let reachable = others().filter(|other| volume.is_accessible_from(&other.labels));
             Some((claim, volume, reachable.count()))
         });
+        // Report the PV that is accessible from the fewest other nodes.
         let (claim, volume, reachable_nodes) = volumes.min_by_key(|(.., count)| *count)?;
         let is_local = reachable_nodes == 0
             && !volume

@@ -1,4 +1,5 @@
-//! The capabilities of well-known provisioners. The Kubernetes API exposes only `attachRequired`.
+//! The capabilities of well-known provisioners. They are hard-coded because a CSIDriver object
+//! shows whether volumes must be attached, but not whether they are zonal or can be shared.
 //!
 //! Source: the capability table at <https://kubernetes-csi.github.io/docs/drivers.html>, and the
 //! CSIDriver object that each project ships.
@@ -8,12 +9,12 @@ use tsunagu_kubectl::unapplied::{FieldPath, Manifest};
 use tsunagu_model::cluster::{CsiDriver, MultiNodeSupport};
 use tsunagu_model::names::Name;
 
-/// The model's name for the driver of a StorageClass that provisions regional disks on Google
-/// Cloud. They are replicated only to zones that the StorageClass allows.
+/// A synthetic driver name for a StorageClass that provisions regional disks on Google Cloud. Such
+/// a disk is replicated only to zones that the StorageClass allows.
 pub(super) const REGIONAL_DISK: &str = "regional-disk";
 
-/// The model's name for the driver of a StorageClass that provisions zone-redundant (ZRS) disks on
-/// Azure. They are accessible from every zone.
+/// A synthetic driver name for a StorageClass that provisions zone-redundant (ZRS) disks on Azure.
+/// Such a disk is accessible from every zone.
 pub(super) const ZONE_REDUNDANT_DISK: &str = "zone-redundant-disk";
 
 /// A family of drivers that behave alike.
@@ -120,8 +121,8 @@ pub(super) fn is_in_tree_disk(field: &str) -> bool {
     IN_TREE_DISKS.contains(&field)
 }
 
-/// If a StorageClass replicates its disks across zones, returns the parameter that says so and the
-/// model's name for its driver.
+/// If a StorageClass replicates its disks across zones, returns the parameter that enables the
+/// replication, and the synthetic driver to simulate in place of the zonal one.
 pub(super) fn regional_parameter(class: &Manifest) -> Option<(FieldPath, &'static str)> {
     if DriverFamily::of(class.text(&"provisioner".into())?) != Some(DriverFamily::ZonalDisk) {
         return None;

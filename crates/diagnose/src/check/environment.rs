@@ -91,7 +91,7 @@ impl<'c> Environment<'c> {
     }
 
     /// Builds the cluster for `manifests`, which will run about `pod_count` pods. Returns `None` if
-    /// the objects of the real cluster contradict each other.
+    /// an object lacks a required field, or the objects of the real cluster contradict each other.
     pub(super) fn cluster<'m>(
         &self,
         manifests: &[&'m Manifest],
@@ -304,7 +304,8 @@ impl<'m> ClusterBuilder<'_, 'm> {
             .filter_map(convert_class)
             .collect();
         convert::keep_newest_default(&mut self.snapshot.classes, self.cluster);
-        // A StorageClass shows which label its driver uses for topology.
+        // If a StorageClass has `allowedTopologies`, its label key replaces the zone label as the
+        // topology key of the driver.
         for class in classes.into_iter().filter_map(convert_class) {
             let mut drivers = self.snapshot.drivers.iter_mut();
             if let Some(label) = class.allowed_topologies.first()
@@ -352,9 +353,13 @@ impl<'m> ClusterBuilder<'_, 'm> {
         Some(())
     }
 
-    /// Adds a stand-in for the PVC that `field` names, if it is unknown whether it exists.
-    fn add_claim(&mut self, manifest: &'m Manifest, field: FieldPath) -> Option<()> {
-        let (namespace, name) = (manifest.namespace(), manifest.text(&field)?);
+    /// Adds a stand-in for the PVC that `field` refers to, if the input does not show whether that
+    /// PVC exists.
+    fn add_claim(&mut self, manifest: &'m Manifest, field: FieldPath) {
+        let namespace = manifest.namespace();
+        let Some(name) = manifest.text(&field) else {
+            return;
+        };
         let defines_it = |other: &&Manifest| {
             other.namespace() == namespace
                 && match &other.spec {
@@ -367,7 +372,7 @@ impl<'m> ClusterBuilder<'_, 'm> {
             || self.cluster.claims.get(namespace, name).is_some()
             || self.cluster.lacks_claim(namespace, name)
         {
-            return None;
+            return;
         }
         let reason = localized!(
             "PVC {name} は入力にありません。",
@@ -375,16 +380,19 @@ impl<'m> ClusterBuilder<'_, 'm> {
         );
         self.unknown.push(Gap::new(manifest, field, reason));
 
-        let mut claim = Claim::pending(convert::name(namespace)?, convert::name(name)?);
+        let (Some(namespace), Some(name)) = (convert::name(namespace), convert::name(name)) else {
+            return;
+        };
+        let mut claim = Claim::pending(namespace, name);
         claim.spec.class = Some(Name::new_unchecked(UNKNOWN_STORAGE));
 
         if !self.snapshot.claims.contains(&claim) {
             self.snapshot.claims.push(claim);
         }
-        Some(())
     }
 
-    /// Adds a stand-in for the PV that a PVC names, if it is unknown whether it exists.
+    /// Adds a stand-in for the PV in a PVC's `volumeName`, if the input does not show whether that
+    /// PV exists. Returns `None` if the name is invalid.
     fn add_volume(
         &mut self,
         manifest: &'m Manifest,
@@ -432,7 +440,8 @@ impl<'m> ClusterBuilder<'_, 'm> {
         Some(())
     }
 
-    /// Adds a stand-in for a PVC's StorageClass, if it is unknown whether it exists.
+    /// Adds a stand-in for a PVC's StorageClass, if the input does not show whether that class
+    /// exists. Returns `None` if the name is invalid or the class has no `provisioner`.
     fn add_class(
         &mut self,
         manifest: &'m Manifest,

@@ -184,8 +184,8 @@ impl<'a> Explainer<'a, '_> {
         self.point_at_claim(claim, "accessModes", &label);
     }
 
-    /// Returns the words that say how certain the failure is: the end of a Japanese sentence, and
-    /// the English modal verb.
+    /// Returns the Japanese sentence ending and the English modal verb that express how certain the
+    /// failure is.
     fn modality(&self) -> (&'static str, &'static str) {
         match self.failure.certainty {
             Certainty::WillFail => ("します", "will"),
@@ -194,7 +194,10 @@ impl<'a> Explainer<'a, '_> {
     }
 
     /// Adds a caveat to the note if the PVC's volume comes from a StorageClass whose parameters
-    /// could make the finding a false positive. Parameters are not read from a real cluster.
+    /// could make the finding a false positive.
+    ///
+    /// The parameters of a StorageClass in a real cluster are not read, so a class that is not
+    /// defined in the input may have some. The simulator's own default class has none.
     fn add_parameters_caveat(&mut self, claim: &Pvc) {
         let Some(class) = claim.spec.class.as_ref().map(Name::as_str) else {
             return;
@@ -205,9 +208,9 @@ impl<'a> Explainer<'a, '_> {
         };
         let existing = &self.environment.index.observed.volumes;
         let is_existing = |volume: &Name| existing.get("", volume.as_str()).is_some();
-        let is_provisioned =
+        let is_newly_provisioned =
             self.volume_of(claim).is_none() && !claim.volume.as_ref().is_some_and(is_existing);
-        if may_have_parameters && is_provisioned {
+        if may_have_parameters && is_newly_provisioned {
             let caveat = localized!(
                 "StorageClass {class} の parameters で複数のゾーンやノードから使えるディスクを指定している場合は、誤検知のことがあります。",
                 "This may be a false positive if the parameters of StorageClass {class} make its disks regional or multi-attach."

@@ -97,7 +97,8 @@ pub(super) fn suggest<'m>(
 
 /// Applies `edits` and repeats the search for failures. Returns the rules of any new failures.
 ///
-/// Returns `None` if `failure` remains, or if the edits keep a pod from starting or delete a PVC.
+/// Returns `None` if an edit cannot be applied, if `failure` remains, or if the edits keep a pod
+/// from starting or delete a PVC.
 fn simulate(
     environment: &Environment<'_>,
     group: &Group<'_>,
@@ -279,8 +280,8 @@ fn single_replica<'m>(contention: &Contention<'m>, release: &Release<'m>) -> Opt
     applies.then(|| with_recreate(candidate, workload))
 }
 
-/// Returns the only one of `consumers` that is not a Job or CronJob, with the labels of its
-/// selector as YAML entries. The Jobs can use pod affinity to run next to it.
+/// If exactly one of `consumers` is neither a Job nor a CronJob, returns that workload and its
+/// `matchLabels` as `key: value` lines. The Jobs can use these labels in a pod affinity term.
 fn long_running_consumer<'m>(consumers: &[&'m Manifest]) -> Option<(&'m Manifest, Vec<String>)> {
     let mut permanent = group::workloads(consumers)
         .filter(|(_, controller, _)| !matches!(controller, Controller::Job | Controller::CronJob));
@@ -295,17 +296,20 @@ fn long_running_consumer<'m>(consumers: &[&'m Manifest]) -> Option<(&'m Manifest
     (!labels.is_empty()).then(|| (manifest, labels.iter().filter_map(entry).collect()))
 }
 
-/// Keeps the pods that mount a PVC on one node. If all but one workload are Jobs, they get an
-/// affinity to that workload. Otherwise all workloads get a common label and an affinity to it.
+/// Suggests pod affinity that schedules all pods that mount a PVC on the same node.
+///
+/// If Jobs are waiting for a PVC that a single long-running workload uses, the Jobs get an affinity
+/// to that workload. Otherwise every workload gets [`SHARED_VOLUME_LABEL`] and an affinity to the
+/// pods with that label.
 fn same_node<'m>(contention: &Contention<'m>, release: &Release<'m>) -> Option<Candidate<'m>> {
     let claim = &contention.claim.spec;
     let name = claim.name.as_str();
     let consumers = release.consumers(claim.namespace.as_str(), name);
     let value =
         string_literal(name[..name.len().min(MAX_LABEL_LENGTH)].trim_end_matches(['-', '.']));
-    let (leader, labels) = match long_running_consumer(&consumers) {
-        Some((leader, labels)) if !std::ptr::eq(leader, contention.waiter.owner) => {
-            (Some(leader), labels)
+    let (affinity_target, labels) = match long_running_consumer(&consumers) {
+        Some((target, labels)) if !std::ptr::eq(target, contention.waiter.owner) => {
+            (Some(target), labels)
         }
         _ => (None, vec![format!("{SHARED_VOLUME_LABEL}: {value}")]),
     };
@@ -318,8 +322,8 @@ fn same_node<'m>(contention: &Contention<'m>, release: &Release<'m>) -> Option<C
     for (manifest, controller, workload) in group::workloads(&consumers) {
         let template = controller.template_path();
         let field = template.join("spec.affinity.podAffinity");
-        match leader {
-            Some(leader) if std::ptr::eq(leader, manifest) => continue,
+        match affinity_target {
+            Some(target) if std::ptr::eq(target, manifest) => continue,
             // The edit would replace the existing affinity.
             _ if !manifest.leaves(&field).is_empty() => return None,
             Some(_) => {}
@@ -333,7 +337,7 @@ fn same_node<'m>(contention: &Contention<'m>, release: &Release<'m>) -> Option<C
         }
         edits.push(set(manifest, field, &affinity));
     }
-    let existing_pods = match leader {
+    let existing_pods = match affinity_target {
         Some(_) => Text::default(),
         None => localized!(
             "実行中の Pod にはこのラベルがないため、先にスケールして 0 個にする必要があります。",
@@ -379,7 +383,8 @@ fn match_volume<'m>(
     release: &Release<'m>,
 ) -> Option<Candidate<'m>> {
     let (source, volume) = (source_of(release, claim)?, &mismatch.volume);
-    // Any other PV in the cluster may hold someone else's data.
+    // Suggest only a PV that the PVC specifies in `volumeName` or that the release defines. Any
+    // other PV in the cluster may hold someone else's data.
     let is_intended = claim.spec.volume_name.is_some()
         || release
             .cluster_object("PersistentVolume", volume.as_str())
@@ -511,7 +516,8 @@ fn allow_one_eviction(budget: &Manifest, pods: usize) -> Candidate<'_> {
 }
 
 fn revert<'m>(manifest: &'m Manifest, changes: &[Change]) -> Option<Candidate<'m>> {
-    // Renaming, adding or removing a template, or changing a selector, involves other fields too.
+    // Some changes cannot be reverted on their own: volume mounts refer to the name of a volume
+    // claim template, and the labels of the pod template have to match the selector.
     let is_self_contained = |change: &Change| {
         let field = change.field.to_string();
         let is_pod_selector =
@@ -631,7 +637,7 @@ fn keep_name<'m>(
     })
 }
 
-/// The cost of an edit to the previous manifests.
+/// Returns the caveat for an edit that has to be applied to the installed version of the manifests.
 fn installed_version_cost() -> Text {
     localized!(
         "アップグレードの前に、インストール済みのバージョンに適用する必要があります。",

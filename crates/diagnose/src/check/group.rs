@@ -169,8 +169,10 @@ impl<'m> Group<'m> {
         previous.chain(&self.current).copied().collect()
     }
 
-    /// Splits the group into the sets of objects that refer to each other. Each also gets the
-    /// StorageClasses, the CSIDrivers and the Namespaces that an upgrade removes.
+    /// Splits the group into smaller groups of objects that refer to each other.
+    ///
+    /// All StorageClasses and CSIDrivers are added to every group, as is any Namespace that the
+    /// upgrade removes. At least one group is returned, even if it has only these shared objects.
     /// `existing_volumes` are the PVs that are available in the cluster.
     pub(super) fn partition(
         &self,
@@ -359,7 +361,8 @@ impl<'a> Links<'a> {
         links
     }
 
-    /// Returns the links to a PVC, and to the StatefulSet that would use it.
+    /// Returns the link to a PVC. If the PVC is named like one that a StatefulSet creates from its
+    /// `volumeClaimTemplates`, also returns the link to that StatefulSet.
     fn claim(&self, namespace: &'a str, name: &'a str) -> impl Iterator<Item = Link<'a>> + use<'a> {
         let stateful_set = name
             .rsplit_once('-')

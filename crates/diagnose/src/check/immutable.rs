@@ -1,7 +1,8 @@
 //! Finds the changes to immutable fields that the API server would reject.
 //!
 //! [`changes`] compares two versions of a manifest. [`claim_changes`] compares a PVC with the one
-//! in the cluster, which may have no manifest and has the fields that Kubernetes filled in.
+//! in the cluster. The existing PVC may have no manifest to compare with, and Kubernetes may have
+//! set its `storageClassName` and `volumeName`.
 //!
 //! Source: Kubernetes v1.34, the `Validate…Update` functions in
 //! `pkg/apis/{apps,batch,core,storage}`.
@@ -59,7 +60,7 @@ fn immutable_fields(kind: &str) -> &'static [&'static str] {
 }
 
 /// Default values, keyed by the last segment of a field path. The API server treats a field with
-/// this value the same as an omitted one.
+/// this value the same as an omitted one. The values are quoted as by [`string_literal`].
 const DEFAULTS: [(&str, &str); 14] = [
     ("apiVersion", "v1"),
     ("completionMode", "NonIndexed"),
@@ -93,15 +94,16 @@ const OPAQUE: [&str; 4] = [
     "spec.volumes",
 ];
 
-/// Returns whether a change names a field whose contents must not be shown.
+/// Returns whether a change is to a field whose contents must not be shown.
 pub(super) fn is_opaque(change: &Change) -> bool {
     OPAQUE.contains(&change.field.to_string().as_str())
 }
 
-/// Returns whether applying a new version of an object may create it rather than update it: it is a
-/// hook, has a generated name, or is a Job that is deleted once it has finished. A suspended Job is
-/// included because part of its template is mutable.
-fn is_recreated(installed: &Manifest) -> bool {
+/// Returns whether a change to the immutable fields of an object may succeed anyway.
+///
+/// A Helm or Argo CD hook, an object with a generated name, and a Job with a TTL may be recreated
+/// rather than updated. A suspended Job is updated, but part of its template is mutable.
+fn may_accept_changes(installed: &Manifest) -> bool {
     helm::is_hook(installed)
         || installed
             .annotation_values("argocd.argoproj.io/hook")
@@ -112,7 +114,8 @@ fn is_recreated(installed: &Manifest) -> bool {
         || installed.text(&"spec.suspend".into()) == Some("true")
 }
 
-/// Returns each current manifest that changes immutable fields of its previous version.
+/// Returns each current manifest that changes immutable fields of its previous version, with
+/// those changes. Objects for which [`may_accept_changes`] is true are skipped.
 pub(super) fn changes<'m>(group: &Group<'m>) -> impl Iterator<Item = (&'m Manifest, Vec<Change>)> {
     group.current.iter().filter_map(|&manifest| {
         let mut previous = group.previous.as_ref()?.iter();
@@ -128,7 +131,7 @@ pub(super) fn changes<'m>(group: &Group<'m>) -> impl Iterator<Item = (&'m Manife
                 }
             })
             .collect();
-        (!changes.is_empty() && !is_recreated(installed)).then_some((manifest, changes))
+        (!changes.is_empty() && !may_accept_changes(installed)).then_some((manifest, changes))
     })
 }
 
@@ -149,7 +152,8 @@ pub(super) fn claim_changes(world: &World, claim: &Claim, new: &ClaimSpec) -> Ve
             let installed = string_literal(class.as_str());
             changes.push(Change::new("spec.storageClassName", Some(installed)));
         } else if !new.class.as_ref().is_some_and(is_unknown_class) {
-            // A StorageClass outside the input is exempt, because it may be the default one.
+            // The PVC uses the default StorageClass, whose name is unknown. A class that is not
+            // defined in the input may be that same class, so it is not reported as a change.
             changes.push(Change::new("spec.storageClassName", None));
         }
     }
@@ -162,7 +166,8 @@ pub(super) fn claim_changes(world: &World, claim: &Claim, new: &ClaimSpec) -> Ve
         changes.push(Change::new("spec.volumeMode", Some(installed)));
     }
 
-    // A PV outside the input is exempt, because it may be the one that was provisioned for the PVC.
+    // A PV that is not defined in the input may be the one that was provisioned for the PVC, so
+    // requesting it is not reported as a change.
     let is_known = |id| {
         world
             .driver_of(id)

@@ -1,4 +1,5 @@
-//! Chooses the nodes on which a group is simulated.
+//! Chooses the nodes on which a group of related manifests is simulated. They come from a real
+//! cluster if the input includes one, and otherwise from a small default ("assumed") cluster.
 
 use crate::convert::{self, affinity, is_accessible};
 use std::collections::HashMap;
@@ -31,14 +32,21 @@ pub(super) fn is_zone_key(key: &str) -> bool {
 }
 
 /// Returns the schedulable nodes of a real cluster. Nodes are interchangeable if they are in the
-/// same zone and suit the same pods and PVs, and at most `limit` of each such set are kept.
+/// same zone, can run the same pods and can access the same PVs. At most `limit` nodes of each
+/// interchangeable set are kept.
 pub(super) fn real(
     cluster: &ObservedState,
     constraints: &NodeConstraints<'_>,
     limit: usize,
 ) -> Vec<Node> {
+    let to_model = |node: &observed::Node| {
+        let mut converted = convert::node(node, observed::ObservedTime::default())?;
+        converted.spec.taints = node.custom_taints().collect();
+        Some(converted)
+    };
     let mut counts: HashMap<_, usize> = HashMap::new();
-    let is_needed = |node: &&observed::Node| {
+    let mut nodes = Vec::new();
+    for node in cluster.nodes.iter().filter(|node| node.is_schedulable()) {
         let name = Some(node.meta.name.as_str());
         let pods = constraints.pods.iter();
         let allowed = pods.flat_map(|pod| [pod.allows(node), pod.node_name() == name]);
@@ -52,15 +60,11 @@ pub(super) fn real(
         );
         let count = counts.entry(signature).or_default();
         *count += 1;
-        *count <= limit
-    };
-    let to_model = |node: &observed::Node| {
-        let mut converted = convert::node(node, observed::ObservedTime::default())?;
-        converted.spec.taints = node.custom_taints().collect();
-        Some(converted)
-    };
-    let schedulable = cluster.nodes.iter().filter(|node| node.is_schedulable());
-    schedulable.filter(is_needed).filter_map(to_model).collect()
+        if *count <= limit {
+            nodes.extend(to_model(node));
+        }
+    }
+    nodes
 }
 
 /// Returns the nodes to use if no real cluster is given. The manifests are presumably written for a
@@ -167,7 +171,8 @@ fn requirements(constraints: &NodeConstraints<'_>) -> Vec<Requirement> {
 }
 
 /// Labels the nodes so that at least one satisfies a requirement. If they all have another value
-/// for its key, the manifests use several node pools, so the nodes are duplicated.
+/// for its key, the manifests use several node pools, so the nodes are duplicated with the required
+/// value. The requirement stays unsatisfied if that would exceed [`MAX_ASSUMED_NODES`].
 fn add_label(nodes: &mut Vec<AssumedNode>, requirement: &Requirement) {
     if nodes.iter().any(|node| requirement.matches(&node.labels)) {
         return;

@@ -5,7 +5,7 @@ use super::group::object_key;
 use super::problem::{Failure, Problem, Symptom};
 use super::report::{Certainty, CheckRule, Step};
 
-/// The result of a search.
+/// The combined result of all simulations of a group of manifests.
 #[derive(Default)]
 pub(super) struct Outcome<'m> {
     pub(super) failures: Vec<Failure<'m>>,
@@ -27,7 +27,10 @@ impl<'m> Outcome<'m> {
         all.any(|other| other.is_duplicate_of(failure))
     }
 
-    /// Records the results of trying one action under several placements.
+    /// Records the symptoms of one step, such as an install or a drain.
+    ///
+    /// `attempts` has one entry per simulation, each with a different assignment of pods to nodes.
+    /// A problem is reported as certain only if it occurs in all of them.
     pub(super) fn record(&mut self, step: Step, attempts: &[Vec<Symptom<'m>>]) {
         for symptom in attempts.iter().flatten() {
             match symptom {
@@ -41,7 +44,8 @@ impl<'m> Outcome<'m> {
                     self.add(Failure {
                         object,
                         problem: problem.clone(),
-                        // Installing into a real cluster updates the PVCs that already exist.
+                        // A rejected update is always reported as an upgrade failure. It can also
+                        // occur during an install, if the PVC already exists in the cluster.
                         step: if problem.is_rejected_update() {
                             Step::Upgrade
                         } else {

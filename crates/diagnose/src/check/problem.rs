@@ -71,11 +71,13 @@ pub(super) enum Problem<'m> {
     /// None of the nodes on which a pod is allowed to run can access all of these PVCs.
     Inaccessible { pod: PodRef<'m>, claims: Vec<Pvc> },
     /// A pod is evicted from `node`, and cannot be scheduled on another node that can access its
-    /// volume. If `is_local` is `false`, other constraints rule out the other nodes in the zone.
+    /// volume.
     Stranded {
         pod: PodRef<'m>,
         claim: Pvc,
         node: Name,
+        /// Whether the volume is local to `node`. Otherwise it is accessible from a whole zone, and
+        /// the pod's other scheduling constraints rule out the remaining nodes in that zone.
         is_local: bool,
     },
     /// A PodDisruptionBudget never allows a pod to be evicted.
@@ -146,7 +148,7 @@ impl Problem<'_> {
     }
 }
 
-/// Two pods that need the same PVC.
+/// Two pods that need the same PVC. `waiter` cannot start while `holder` is using it.
 #[derive(Clone)]
 pub(super) struct Contention<'m> {
     pub(super) waiter: PodRef<'m>,
@@ -167,8 +169,8 @@ pub(super) enum BudgetCause<'m> {
     },
     /// This other budget covers the pod too.
     Overlap(&'m Manifest),
-    /// The replacement for an evicted pod must be scheduled in the same place as the remaining
-    /// pods.
+    /// The replacement for an evicted pod stays Pending, because its pod affinity allows only the
+    /// node that is being drained. The budget therefore allows no further evictions.
     ReplacementHasAffinity,
 }
 

@@ -1,4 +1,7 @@
-//! Converts one version of a group's manifests for the model.
+//! Converts manifests into the resources of the cluster model.
+//!
+//! Manifests that can affect each other are checked together, as a [`group`]. A [`Release`] is one
+//! version of a group, such as the version before or after an upgrade.
 
 use super::drivers::regional_parameter;
 use super::environment::{Environment, convert_class, volume_driver};
@@ -117,6 +120,7 @@ impl<'m> Release<'m> {
             Spec::Volume(volume) => {
                 let driver = convert::driver_name(volume_driver(volume))?;
                 let mut spec = convert::volume(volume, driver)?.spec;
+                // The API server defaults the reclaim policy of a manually created PV to Retain.
                 if volume.reclaim.is_none() {
                     spec.reclaim_policy = ReclaimPolicy::Retain;
                 }
@@ -155,7 +159,9 @@ impl<'m> Release<'m> {
         workload: &observed::Workload,
         mut template: PodSpec,
     ) -> Option<WorkloadSpec> {
-        // In the model, workloads of different kinds cannot share a name.
+        // In the model, workloads of different kinds cannot share a name, so prefix the name with
+        // the kind if they do. A StatefulSet with `volumeClaimTemplates` keeps its name, because
+        // the names of its PVCs are derived from it.
         let shares_name = |other: &&Manifest| {
             matches!(other.spec, Spec::Workload(controller, _) if controller.is_scalable())
                 && (other.namespace(), other.name()) == (manifest.namespace(), manifest.name())
@@ -172,6 +178,7 @@ impl<'m> Release<'m> {
                 .max(autoscaler.min_replicas),
             _ => workload.replicas,
         };
+        // Both fields of `persistentVolumeClaimRetentionPolicy` default to Retain.
         let retention = |policy: &Option<_>| match policy {
             Some(_) => convert::policy(policy.value()),
             None => ReclaimPolicy::Retain,
@@ -248,6 +255,7 @@ impl<'m> Release<'m> {
             let spec = "spec".into();
             return Some(ClaimSource { manifest, spec });
         }
+        // The PVCs of a StatefulSet are named `<template>-<statefulset>-<ordinal>`.
         let from_stateful_set = |manifest: &Manifest| {
             let (prefix, _ordinal) = name.rsplit_once('-')?;
             let template = prefix.strip_suffix(manifest.name())?.strip_suffix('-')?;
@@ -292,9 +300,11 @@ impl<'m> Release<'m> {
                 .workloads()
                 .filter(|(_, workload)| covers(&workload.template));
             let expected: u32 = covered.map(|(_, workload)| workload.spec.replicas).sum();
+            // A DaemonSet has no scale subresource, so the expected number of pods is unknown.
+            let expected = (!covers_daemon_set).then_some(expected);
             let converted = DisruptionBudget {
                 name: convert::name(manifest.name())?,
-                desired_healthy: budget.desired_healthy((!covers_daemon_set).then_some(expected)),
+                desired_healthy: budget.desired_healthy(expected),
                 pods,
                 background_healthy: 0,
                 always_evicts_unhealthy: budget.always_evicts_unhealthy,

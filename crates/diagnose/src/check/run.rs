@@ -29,7 +29,7 @@ pub(super) struct Run<'m> {
     pub(super) workloads: Vec<(WorkloadId, &'m Manifest)>,
     /// The manifest of each pod that has no workload in the model.
     pods: Vec<(PodId, &'m Manifest)>,
-    /// The Job and hook pods that have not run yet. Each completes as soon as it is running.
+    /// The Job and hook pods that have not completed yet. Each completes as soon as it is Ready.
     jobs: Vec<PodId>,
     /// The changes that the API server rejected.
     pub(super) rejections: Vec<(&'m Manifest, Problem<'m>)>,
@@ -139,12 +139,13 @@ impl<'m> Run<'m> {
             self.apply(object, None);
         }
 
-        // Pods that are created at the same moment share the node that is selected for a new
-        // volume, which hides a conflict. In a real cluster that is a race, so start them one at a
-        // time.
+        // Move the workload at `first_workload` to the front.
         if let Some(until_first) = workloads.get_mut(..=first_workload) {
             until_first.rotate_right(1);
         }
+        // Simulated pods that are created at the same moment all go to the node that is selected
+        // for their new volume, which hides a Multi-Attach error. In a real cluster, that depends
+        // on timing. So start the workloads one at a time, and the first replica before the others.
         for object in workloads {
             match &object.resource {
                 Resource::Workload(spec)
@@ -185,6 +186,8 @@ impl<'m> Run<'m> {
             }
         }
         self.settle();
+        // Restore the replica counts that `update_workload` lowered, as an autoscaler does on its
+        // next sync.
         for object in &release.objects {
             if let (Resource::Workload(spec), Some(id)) =
                 (&object.resource, self.workload_id(object.manifest))
@@ -202,7 +205,7 @@ impl<'m> Run<'m> {
         hooks.retain(|object| helm::runs_at(object.manifest, &[event]));
         hooks.sort_by_key(|object| helm::hook_order(object.manifest));
         for hook in &hooks {
-            let waiting_jobs = self.jobs.len();
+            let unfinished_before_hook = self.jobs.len();
             if helm::is_deleted_before_run(hook.manifest) {
                 self.delete(hook);
                 self.settle();
@@ -215,7 +218,9 @@ impl<'m> Run<'m> {
                 _ => self.apply(hook, None),
             }
             self.settle();
-            if self.jobs.len() > waiting_jobs {
+            // `settle` removes completed pods from `jobs`, so any extra pod is a stuck hook pod.
+            let is_hook_stuck = self.jobs.len() > unfinished_before_hook;
+            if is_hook_stuck {
                 return false;
             }
         }
@@ -413,9 +418,10 @@ impl<'m> Run<'m> {
         // A ReplicaSet does not replace its pods when its template changes.
         let rolls_out = manifest.leaves(&template) != installed.leaves(&template)
             && !matches!(manifest.spec, Spec::Workload(Controller::ReplicaSet, _));
-        // Applying or removing `replicas` overrides an autoscaler until its next sync, which races
-        // with the scale-down. To cover both outcomes, the autoscaler wins in the runs with a
-        // packed placement and loses in the others.
+        // An upgrade that sets or removes `spec.replicas` resets the replica count that an
+        // autoscaler chose. Whether pods are deleted before the autoscaler restores the count is a
+        // race. To cover both outcomes, runs with `Placement::Packed` keep the autoscaler's count,
+        // and the other runs scale down.
         let mut spec = spec.clone();
         let replicas = "spec.replicas".into();
         if let Spec::Workload(_, declared) = &manifest.spec

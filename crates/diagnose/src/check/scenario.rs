@@ -1,7 +1,9 @@
-//! Searches the life cycle of a group for failures.
+//! Simulates the install, rollout, scale-up, node drain and upgrade of a [`Group`] of related
+//! manifests, and records the failures.
 //!
-//! The group is installed once for each placement. Every later step starts again from each install
-//! that succeeded, so the steps do not affect each other.
+//! The result can depend on which nodes the scheduler picks, so the group is installed once for
+//! each of several [`Placement`] strategies. The rollout, scale-up and drain each start from a copy
+//! of every successful install, so they do not affect each other.
 
 use super::drain::Budgets;
 use super::environment::{Environment, UnknownStorage};
@@ -85,7 +87,8 @@ fn involves_storage_or_eviction(manifest: &Manifest) -> bool {
 fn placements(release: &Release<'_>, world: &World) -> Vec<(Placement, usize)> {
     let pods = release.pod_count();
     let limit = (PLACEMENT_BUDGET / pods.max(1)).clamp(2, MAX_PLACEMENTS);
-    // A CronJob keeps running after the others have started, so it never goes first.
+    // CronJobs are not candidates for starting first, because their Jobs also run after the other
+    // workloads have started.
     let workloads = group::workloads(&release.manifests)
         .filter(|(_, controller, _)| *controller != Controller::CronJob)
         .count()
@@ -174,7 +177,8 @@ impl<'m> Search<'_, 'm> {
         }
     }
 
-    /// Returns whether a PVC has `volumeMode: Block`, or `None` if it is outside the input.
+    /// Returns whether a PVC has `volumeMode: Block`, or `None` if the input does not contain the
+    /// PVC or does not show its volume mode.
     fn is_block(&self, namespace: &str, claim: &str) -> Option<bool> {
         if let Some(source) = self.release.claim_source(namespace, claim) {
             return Some(source.manifest.text(&source.spec.join("volumeMode")) == Some("Block"));
@@ -189,7 +193,8 @@ impl<'m> Search<'_, 'm> {
         Some(existing.volume_mode.is(VolumeMode::Block))
     }
 
-    /// Records a gap for the steps that were skipped without a finding that explains why.
+    /// Records a [`Gap`] for checks that would otherwise be skipped silently: the steps after an
+    /// install whose failure is suppressed, and PodDisruptionBudgets that select no workload.
     fn note_skipped_steps(&mut self, installed: &[Run<'m>]) {
         if installed.is_empty() {
             let reason = localized!(
@@ -330,7 +335,8 @@ impl<'m> Search<'_, 'm> {
         self.outcome.record(Step::Drain, &attempts);
     }
 
-    /// Drains a node and uncordons it again.
+    /// Drains a node in a copy of `run`, and returns the symptoms. If the drain leaves pods stuck,
+    /// also uncordons the node and adds the symptoms that remain afterwards.
     fn drain_node(&self, run: &Run<'m>, node: NodeId, budgets: &Budgets<'m>) -> Vec<Symptom<'m>> {
         if run.evictable_pods(node).is_empty() {
             return Vec::new();
@@ -347,7 +353,8 @@ impl<'m> Search<'_, 'm> {
 
     /// Installs the manifests `previous`, and upgrades them to the current ones.
     fn upgrade(&mut self, previous: &[&'m Manifest]) -> Result<(), Text> {
-        // A StorageClass that is new in the release must have existed if the old PVCs used it.
+        // If the old PVCs use a StorageClass that only the current manifests define, assume that it
+        // already existed in the cluster, and install it with the previous version.
         let was_used = |class: &&Manifest| {
             let mut claims = previous.iter().flat_map(|manifest| group::claims(manifest));
             claims.any(|claim| non_empty(&claim.class) == Some(class.name()))

@@ -1,4 +1,7 @@
-//! Determines what went wrong in a simulation from the blockers of its stuck pods.
+//! Determines what went wrong in a simulation by examining why its stuck pods are blocked.
+//!
+//! Each result is either a [`Problem`] in a manifest or a [`Gap`], which marks a part of the input
+//! that the simulation could not check.
 
 use super::gap::Gap;
 use super::problem::{
@@ -120,6 +123,7 @@ impl<'m> Run<'m> {
             let (_, claim) = claims().find(|(_, claim)| claim.volume == blocker.refs.volume)?;
             return self.contention(id, blocker.refs.other_pod?, claim);
         }
+        // The last blocker is the root cause.
         if let Some(blocker) = blockers.last()
             && let Some(claim) = blocker.refs.claim
         {
@@ -134,12 +138,15 @@ impl<'m> Run<'m> {
             return self.unbound(claim, blocker);
         }
 
-        find(&[
+        let topology_rules = [
             Rule::VolumeNodeAffinityConflict,
             Rule::VolumeZoneConflict,
             Rule::MountNodeAffinityMismatch,
-        ])?;
-        self.inaccessible(id, pod, blockers)
+        ];
+        if find(&topology_rules).is_some() {
+            return self.inaccessible(id, pod, blockers);
+        }
+        None
     }
 
     /// Returns the problem of a pod whose volumes are not accessible from any eligible node. If the
@@ -231,7 +238,8 @@ impl<'m> Run<'m> {
     }
 }
 
-/// Describes a simulated pod that waits for a volume that the real kubelet would skip.
+/// Returns the gap for a pod that waits for a PVC that none of its containers mounts. The simulated
+/// pod is stuck, but a real kubelet ignores unused volumes and would start it.
 fn unused_claim_gap<'m>(workload: &'m Manifest, claim: &str) -> Gap<'m> {
     let reason = localized!(
         "どのコンテナも PVC {claim} をマウントしないため、Pod はアタッチを待たずに起動します。その先は確認していません。",

@@ -32,7 +32,7 @@ pub(crate) struct Index<'s> {
     pub(super) priority_classes: HashMap<Option<&'s str>, &'s Pod>,
     /// The pods that have anti-affinity terms and set a field that is not simulated.
     pub(crate) unmodeled_anti_affinity: Vec<&'s Pod>,
-    /// The nodes that are known to be infeasible for a reason outside the simulation.
+    /// The nodes that a scheduler filter unrelated to storage is assumed to reject.
     pub(super) filtered_out_nodes: Vec<&'s Node>,
     /// The results of [`Index::is_rolling_out`] so far, by namespace and name.
     pub(super) rolling_out: RefCell<HashMap<(String, String), bool>>,
@@ -40,7 +40,7 @@ pub(crate) struct Index<'s> {
     attachments: HashMap<&'s str, Vec<&'s Attachment>>,
     /// The pods that have not terminated, by node.
     pods_on: HashMap<&'s str, Vec<&'s Pod>>,
-    /// The sum of their requests, by node.
+    /// The total resource requests of the pods in `pods_on`, by node.
     requested: HashMap<&'s str, ResourceList>,
     /// The ReplicaSet with the highest revision, by the namespace and name of its Deployment.
     newest_replica_sets: HashMap<(&'s str, &'s str), &'s Workload>,

@@ -113,8 +113,8 @@ pub(crate) fn volume(volume: &observed::Volume, driver: Name) -> Option<Volume> 
     Some(converted)
 }
 
-/// Returns the node affinity of a PV. Parsed `describe` output does not say which requirements
-/// belong to which term, so those on the same label are treated as alternatives.
+/// Returns the node affinity of a PV. Parsed `describe` output does not record which requirements
+/// belong to which term, so requirements on the same label are treated as alternatives.
 pub(crate) fn affinity(volume: &observed::Volume) -> Option<Vec<NodeSelectorTerm>> {
     volume.affinity.clone().or_else(|| {
         let mut expressions: Vec<Requirement> = Vec::new();
@@ -219,7 +219,8 @@ pub(crate) fn class(class: &observed::StorageClass) -> Option<StorageClass> {
     })
 }
 
-/// Converts a node. `not_ready_since` is when an event reported it as NotReady.
+/// Converts a node. Any NotReady node is modeled as unreachable. `not_ready_since` is when an event
+/// reported it as NotReady, and is used if the input does not show its last transition time.
 pub(crate) fn node(node: &observed::Node, not_ready_since: observed::ObservedTime) -> Option<Node> {
     let name = name(&node.meta.name)?;
     let status = node.status.value()?;
@@ -251,11 +252,12 @@ pub(crate) fn node(node: &observed::Node, not_ready_since: observed::ObservedTim
         }
     };
     converted.out_of_service = strongest_effect(OUT_OF_SERVICE).map(|effect| (effect, NOW));
-    if node.taints.is_some()
-        && ![UNREACHABLE, NOT_READY]
-            .map(strongest_effect)
-            .contains(&Some(TaintEffect::NoExecute))
-    {
+    // `Node::unreachable` assumes that the node has a NoExecute taint. Drop that assumption if the
+    // input lists the node's taints and there is no such taint among them.
+    let has_no_execute_taint = [UNREACHABLE, NOT_READY]
+        .map(strongest_effect)
+        .contains(&Some(TaintEffect::NoExecute));
+    if node.taints.is_some() && !has_no_execute_taint {
         converted.no_execute_since = None;
     }
 

@@ -98,7 +98,8 @@ impl<'s> Index<'s> {
         background
     }
 
-    /// Converts the nodes of a slice whose pods and workloads are already in `snapshot`.
+    /// Converts the nodes of `slice`, the part of the cluster that is simulated. `snapshot` must
+    /// already contain its pods and workloads.
     pub(super) fn convert_nodes(
         &self,
         slice: &Slice<'s>,
@@ -132,6 +133,8 @@ impl<'s> Index<'s> {
             spec.taints = node.custom_taints().collect();
             spec.background = self.background(node, &is_simulated, &scope).into();
             for (driver, count) in node.drivers.iter().flat_map(|drivers| &drivers.value) {
+                // Attached volumes that are not simulated still count toward the node's volume
+                // limit, so the limit is lowered by their number.
                 let simulated = simulated_attachments.get(&(node_name, driver.as_str()));
                 let others = self
                     .attachment_count(node_name, driver)
@@ -151,7 +154,8 @@ impl<'s> Index<'s> {
         slice.nodes.iter().filter_map(convert).collect()
     }
 
-    /// Converts the quotas for a `snapshot` that already has its pods and PVCs.
+    /// Converts the ResourceQuotas. `snapshot` must already contain the simulated pods and PVCs.
+    /// Their usage is subtracted from `status.used`, because the simulator counts it itself.
     pub(super) fn convert_quotas(&self, snapshot: &ClusterSnapshot) -> Vec<ResourceQuota> {
         let convert = |quota: &tsunagu_kubectl::observed::ResourceQuota| {
             let mut converted = ResourceQuota {

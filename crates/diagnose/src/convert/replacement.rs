@@ -11,7 +11,7 @@ use tsunagu_model::cluster::{Label, NODE_NAME_FIELD, NodeSelectorTerm, Requireme
 
 impl Index<'_> {
     /// Returns the pod that would replace `pod`, with the same name. If the input has no template
-    /// for it, returns a copy of `pod`.
+    /// for it, or it is below the partition of its StatefulSet, returns a copy of `pod`.
     pub(crate) fn replacement(&self, pod: &Pod) -> Pod {
         // A StatefulSet recreates pods below its partition from their current revision.
         let is_below_partition = |owner: &&Workload| {
@@ -178,8 +178,10 @@ fn inherit_immutable_fields(new: &mut Pod, old: &Pod) {
 }
 
 /// Copies the tolerations that admission is known to add: the built-in ones, those for extended
-/// resources, and those that accompany an injected node selector. Others are not copied, because
-/// they may have been added to the running pod manually.
+/// resources, and those that accompany an injected node selector or a RuntimeClass. In the last two
+/// cases, they cannot be identified by their key, so all tolerations are copied if both pods have
+/// the same template. Others are not copied, because they may have been added to the running pod
+/// manually.
 fn inherit_tolerations(new: &mut Pod, old: &Pod, same_template: bool) {
     let scheduling = &old.constraints.scheduling;
     let selector_injected = old.selector.len() > new.selector.len();

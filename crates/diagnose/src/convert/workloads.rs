@@ -1,5 +1,6 @@
-//! Converts the controllers of a slice's pods, from their manifests if available. Otherwise they
-//! are inferred from the pods.
+//! Converts the controllers of the pods in a [`Slice`], the simulated part of a cluster, to
+//! workloads of the model. A controller whose manifest is not in the input is inferred from its
+//! pods.
 
 use super::objects::{self, name};
 use super::{Index, Slice};

@@ -59,7 +59,7 @@ impl PartialEq for WorkloadRef {
     }
 }
 
-/// A PV and its PVC. If the input does not name the PV, commands read the name from the PVC.
+/// A PV and its PVC. If the PV's name is not in the input, commands read it from the PVC.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct VolumeRef {
     pub(crate) name: String,
@@ -125,9 +125,11 @@ pub(crate) enum Action {
     CheckPending(ObjectRef),
     /// Aborts the fix if a PVC is bound to a PV other than the one that was retained.
     CheckBound(VolumeRef),
-    /// Aborts the fix if any PVC or PV in the cluster is Terminating or is owned by a pod, except for
-    /// the PVCs of these PVs, which the fix protects.
+    /// Aborts the fix if any PVC or PV in the cluster is Terminating, or if any PVC is owned by a
+    /// pod. Removing a node's pods could then delete a volume.
     CheckNoPendingDeletion {
+        /// The names of the PVs whose data the fix already protects. The check ignores these PVs
+        /// and their PVCs.
         protected: Vec<String>,
     },
     /// Writes a manifest to a file in the current directory.
@@ -326,8 +328,8 @@ impl Action {
         }
     }
 
-    /// Returns whether this step deletes, stops or unbinds something that may be in use. Steps for
-    /// a node that is powered off are covered by [`Action::needs_fencing`] instead.
+    /// Returns whether this step deletes, stops or unbinds something that may be in use. This
+    /// excludes force deletion and the out-of-service taint; see [`Action::needs_fencing`].
     pub(crate) fn is_destructive(&self) -> bool {
         matches!(
             self,

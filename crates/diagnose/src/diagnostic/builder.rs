@@ -7,8 +7,8 @@ use tsunagu_i18n::Lang;
 use tsunagu_kubectl::Lines;
 
 impl Diagnostic {
-    /// Sets the range, in seconds, in which the problem resolves on its own, and a matching
-    /// outlook.
+    /// Sets the earliest and latest time, in seconds, at which the problem resolves on its own, and
+    /// replaces the outlook with a sentence that states this range.
     pub(crate) fn with_recovery_time(mut self, earliest: u64, latest: u64) -> Diagnostic {
         self.recovery_secs = Some([earliest, latest]);
         let ja = format_time_range(earliest, latest, Lang::Ja);
@@ -20,7 +20,7 @@ impl Diagnostic {
         self
     }
 
-    /// Replaces the default outlook.
+    /// Replaces the outlook, the sentence that states whether and when the problem resolves.
     pub(crate) fn with_outlook(mut self, outlook: Text) -> Diagnostic {
         self.outlook = outlook;
         self
@@ -42,6 +42,8 @@ impl Diagnostic {
     }
 
     /// Adds a manual fix that the cluster model cannot simulate, so it has no recovery time.
+    ///
+    /// If any of the commands fails [`is_safe`], the fix is added without commands.
     pub(crate) fn with_manual_fix(
         mut self,
         description: Text,

@@ -46,7 +46,8 @@ impl Cause {
 
 impl Diagnostic {
     /// Makes a known error the root cause: sets the headline, and adds the quoted message and its
-    /// explanation to the causal chain.
+    /// explanation to the causal chain. The explanation and fix of any previous known error are
+    /// removed.
     pub(crate) fn set_known_error(&mut self, error: KnownError, objects: Vec<String>) {
         if let Some(previous) = &self.known_error {
             let explanation = Text::from(&previous.rule().explanation);
@@ -57,7 +58,9 @@ impl Diagnostic {
         let rule = error.rule();
         let summary = Text::from(&rule.summary);
         let (object, Text { ja, en }) = (&self.object, &summary);
-        let headline = if object.contains('/') && !object.ends_with('?') {
+        // An object whose name is not in the input appears as `pod/?`.
+        let is_named = object.contains('/') && !object.ends_with('?');
+        let headline = if is_named {
             localized!("{object}: {ja}", "{object}: {en}")
         } else {
             summary.clone()
@@ -207,7 +210,7 @@ pub(super) fn confirm_command(
     });
     let claim_name = cited(Kind::Pvc).or(only_claim);
     let claim = claim_name.and_then(|name| observed.claims.get(namespace, name));
-    // The kubelet's messages name an inline volume in the same way as a PV.
+    // The volume name in a kubelet message may be that of an inline volume rather than a PV.
     let is_pv = |name: &&str| name.starts_with("pvc-") || observed.volumes.get("", name).is_some();
     let values = [
         ("POD_NAME", cited(Kind::Pod)),
@@ -230,7 +233,7 @@ pub(super) fn confirm_command(
         ("NAMESPACE", Some(namespace)),
     ];
 
-    // Names come from untrusted input.
+    // The input is untrusted, so only valid object names are inserted into the shell command.
     let value_of = |word: &str| {
         let (_, value) = values.iter().find(|(name, _)| *name == word)?;
         value.filter(|value| is_object_name(value))

@@ -57,7 +57,8 @@ impl Evidence<'_> {
         }
     }
 
-    /// Returns whether a PVC is unbound, according to its status or else its events.
+    /// Returns whether a PVC is unbound, according to its status or else its events. If the input
+    /// has neither, the PVC is assumed to be unbound.
     pub(crate) fn is_pending(&self, claim: &Claim) -> bool {
         use MessageKind::*;
         if let Some(status) = claim.status.value() {
@@ -83,14 +84,21 @@ impl Evidence<'_> {
         }
 
         // The PV controller repeats this event every 15 seconds until the volume is provisioned,
-        // so the PVC is still unbound if the event is recent.
+        // so the PVC is still unbound if the event is recent. An event that has been repeating for
+        // a while may be throttled, so a longer gap is allowed for it.
         let Some(request) = self.latest_event(claim, &[ExternalProvisioning]) else {
             return true;
         };
         request.last_seen.min_age_secs.is_none_or(|age| {
-            age < PROVISIONING_EVENT_GAP_SECS
-                || (age < THROTTLED_INTERVAL_SECS
-                    && request.first_seen.min_age_secs > Some(age + THROTTLING_START_SECS))
+            let may_be_throttled = request
+                .first_seen
+                .min_age_secs
+                .is_some_and(|first_age| first_age.saturating_sub(age) > THROTTLING_START_SECS);
+            if may_be_throttled {
+                age < THROTTLED_INTERVAL_SECS
+            } else {
+                age < PROVISIONING_EVENT_GAP_SECS
+            }
         })
     }
 
@@ -174,7 +182,8 @@ impl Evidence<'_> {
     }
 
     /// Returns whether the input proves that no pod uses a PVC. Call this only if no pod in the
-    /// input uses it.
+    /// input uses it. The proof is either the PVC's `Used By` field from `kubectl describe`, or a
+    /// complete list of pods.
     pub(crate) fn is_known_unused(&self, claim: &Claim) -> bool {
         claim.used_by.is_some() || self.all_consumers_known(&claim.meta.namespace)
     }

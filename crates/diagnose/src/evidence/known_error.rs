@@ -37,7 +37,7 @@ pub(crate) struct KnownError {
     /// The relevant part of the message, without credentials.
     pub(crate) quote: String,
     pub(crate) lines: Lines,
-    /// The volume that the message names: a PV, or an inline volume of a pod.
+    /// The volume that the message refers to: a PV, or an inline volume of a pod.
     pub(crate) volume: Option<String>,
     /// The pod that logged the message, if its log was read from a cluster.
     pub(crate) logged_by: Option<String>,
@@ -55,8 +55,8 @@ impl KnownError {
         }
     }
 
-    /// Quotes and cites the line of an entry that matches, or the whole entry if no single line
-    /// does.
+    /// Creates the error for a match in a log entry or a status message. The quote and the line
+    /// numbers come from the matching line, or from the whole entry if the match spans lines.
     pub(crate) fn in_free_text(found: Match<'static>, entry: &FreeText) -> KnownError {
         // Redact the whole entry, because a credential can be on the line after its key.
         let redacted = redact_near(&entry.unredacted, found.pattern);
@@ -86,7 +86,7 @@ impl KnownError {
         rule.confidence == Confidence::Generic || rule.fault == Some(tsunagu_catalog::Fault::Busy)
     }
 
-    /// Returns whether this error says more about the root cause than `other`.
+    /// Returns whether this error is closer to the root cause than `other`.
     pub(crate) fn explains(&self, other: &KnownError) -> bool {
         let overrides = |a: &KnownError, b: &KnownError| a.rule().overrides.contains(&b.rule().id);
         overrides(self, other)
@@ -149,7 +149,8 @@ impl<'s> Evidence<'s> {
             surroundings: Some(&self.surroundings),
         };
         let found = catalog().best_match(text, &context)?;
-        // The rules for a driver's own Secret do not apply to one in a container's environment.
+        // This kind of message is about a Secret or ConfigMap in a container's environment, so
+        // ignore the rules for a missing Secret of a storage driver.
         if message.kind == MessageKind::ConfigMissing
             && found.rule.operation != Operation::StartContainer
         {
@@ -157,7 +158,7 @@ impl<'s> Evidence<'s> {
         }
         let normalized = normalize(&message.text);
         let redacted = match found.pattern.locate(&normalized) {
-            // `Message::parse` has redacted exactly this text.
+            // `Message::parse` has already redacted this text, and normalizing did not change it.
             Some(_) if normalized == message.text => normalized,
             Some(_) => redact_near(&normalized, found.pattern),
             None => redact_near(text, found.pattern),
@@ -192,7 +193,8 @@ impl<'s> Evidence<'s> {
                 let line = lines
                     .iter()
                     .position(|line| found.pattern.locate(line).is_some());
-                // A match that spans lines is a wrapped message, which has only one cause.
+                // Always keep the best match. Keep another only if it is on a different line. If
+                // the best match spans lines, the entry is a single wrapped message with one cause.
                 let is_new = taken.is_empty()
                     || (line.is_some() && taken[0].is_some() && !taken.contains(&line));
                 taken.push(line);
@@ -226,7 +228,7 @@ impl<'s> Evidence<'s> {
         }
     }
 
-    /// Returns whether an event says that the backend has the volume attached to another machine.
+    /// Returns whether an event reports that the volume is already attached to another machine.
     pub(crate) fn is_in_use_elsewhere(&self, event: &Event) -> bool {
         let known = self.match_event(event).and_then(|error| error.fault());
         known.unwrap_or(event.message.fault) == Fault::InUseElsewhere

@@ -39,8 +39,10 @@ impl Evidence<'_> {
         }
     }
 
-    /// Returns the node of a pod and its health. If the input does not name the node, the pod is
-    /// Terminating and exactly one node is NotReady, that node is assumed.
+    /// Returns the name and health of a pod's node. The name is empty if the node is unknown.
+    ///
+    /// If the input does not include the node of a Terminating pod and exactly one node is
+    /// NotReady, the pod is assumed to be on that node.
     pub(crate) fn node_of(&self, pod: &Pod) -> (String, NodeHealth) {
         if let Some(name) = pod.node_name() {
             let health = self.node_health(name);

@@ -50,6 +50,7 @@ impl<'s> Evidence<'s> {
             }
             PodStatus::Pending | PodStatus::SchedulingGated => PodLifecycle::Unscheduled,
             PodStatus::ContainerCreating | PodStatus::PodInitializing => PodLifecycle::Scheduled,
+            // The node is unreachable, so the containers have to be assumed to be still running.
             PodStatus::Unknown | PodStatus::NodeLost => PodLifecycle::Running,
             status if status.is_init_progress() => PodLifecycle::Scheduled,
             status if status.is_container_failure() => PodLifecycle::Failing,
@@ -121,9 +122,13 @@ impl<'s> Evidence<'s> {
         }
     }
 
-    /// Returns the state of a scheduled pod if it is known to be current. A pod that appears only
-    /// in events may no longer exist.
+    /// Returns the state of a scheduled pod, or `None` if the input does not confirm it.
+    ///
+    /// A pod that appears only in events may no longer exist. Its state is therefore confirmed only
+    /// if the input has all of its events, and they do not show that its node was unreachable.
     pub(crate) fn confirmed_lifecycle(&self, pod: &Pod) -> Option<PodLifecycle> {
+        // `kubectl describe node` lists the non-terminated pods without their status. Unless the
+        // node is Ready, assume that such a pod is still running.
         if pod.status.is_none() && pod.listed_by_node && self.node_of(pod).1 != NodeHealth::Ready {
             return Some(PodLifecycle::Running);
         }
@@ -266,9 +271,11 @@ impl<'s> Evidence<'s> {
             .map(|(_, other)| other)
     }
 
-    /// Returns the PVCs that a pod mounts. They come from its spec, or else from the PVCs that name
-    /// the pod. Failing that, they are guessed if it is the only pod in its namespace, or the only
-    /// unscheduled one.
+    /// Returns the PVCs that a pod mounts.
+    ///
+    /// If the pod's spec is not in the input, returns the PVCs whose `Used By` field or events
+    /// mention the pod. If there are none, the PVCs are guessed, but only for a pod that is the
+    /// only pod, or the only unscheduled pod, in its namespace.
     pub(crate) fn claims_of(&self, pod: &Pod) -> Vec<&'s Claim> {
         if pod.claims.is_some() {
             return pod
@@ -283,15 +290,16 @@ impl<'s> Evidence<'s> {
                 .iter()
                 .filter(|claim| claim.meta.may_be_in(&pod.meta.namespace))
         };
-        let names_pod = |claim: &&Claim| {
+        let mentions_pod = |claim: &&Claim| {
             let used_by = claim.used_by.as_ref();
             used_by.is_some_and(|pods| pods.value.contains(&pod.meta.name))
                 || self
                     .events_of(*claim)
                     .any(|event| event.message.get("pod") == Some(&pod.meta.name))
         };
-        let claims: Vec<&Claim> = candidates().filter(names_pod).collect();
-        if !claims.is_empty() || self.observed.pods.get("", &pod.meta.name).is_none() {
+        let claims: Vec<&Claim> = candidates().filter(mentions_pod).collect();
+        let is_pod_in_input = self.observed.pods.get("", &pod.meta.name).is_some();
+        if !claims.is_empty() || !is_pod_in_input {
             return claims;
         }
 

@@ -17,6 +17,7 @@ impl DiagnosticBuilder<'_> {
         let name = self.name;
         let node = objects.node.meta.name.as_str();
         let volume = objects.volume.meta.name.as_str();
+        // Whether an earlier blocker has shown that the object is waiting for a detach.
         let awaiting_detach = matches!(
             self.diagnostic.cause,
             Cause::ForceDetachWait | Cause::HeldByRunningPod
@@ -324,7 +325,7 @@ impl DiagnosticBuilder<'_> {
         );
     }
 
-    /// Sets the cause of a Multi-Attach error, based on which pod its message names, if any.
+    /// Sets the cause of a Multi-Attach error, based on the first pod in its message, if any.
     fn set_multi_attach_cause(&mut self, attached_node: &str) {
         let subject = self.subject();
         let name = self.name;
@@ -411,10 +412,12 @@ impl DiagnosticBuilder<'_> {
             .volumes(blocker)
             .iter()
             .all(|volume| volume.spec.access_modes.is_multi_attach_allowed());
-        // A pod of a Deployment whose volumes can be shared does not block its replacement.
-        let deployment = workload_key(&objects.pod)
+        // If the diagnosed pod belongs to a Deployment and its volumes can be attached to several
+        // nodes, it does not block its replacement.
+        let unblocked_deployment = workload_key(&objects.pod)
             .filter(|(kind, ..)| *kind == Kind::Deployment && is_subject && are_volumes_shareable);
-        if terminating && !has_no_claims && self.kind == Kind::Pod && deployment.is_none() {
+        let holds_volume = !has_no_claims && unblocked_deployment.is_none();
+        if terminating && holds_volume && self.kind == Kind::Pod {
             self.add_terminating_reason(objects);
         }
         if self.diagnostic.resolution == Resolution::Automatic && has_no_claims {
@@ -444,7 +447,7 @@ impl DiagnosticBuilder<'_> {
         ));
         self.add_node_reason(blocker, objects);
 
-        if let Some((_, _, owner)) = deployment {
+        if let Some((_, _, owner)) = unblocked_deployment {
             let mut outlook = localized!(
                 "この Pod は {node} が復帰するまで残りますが、ボリュームは占有しません。",
                 "The pod remains until {node} comes back, but does not prevent other pods from using its volumes."

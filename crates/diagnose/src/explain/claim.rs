@@ -305,6 +305,7 @@ impl DiagnosticBuilder<'_> {
     }
 
     /// Explains why a PVC cannot bind to `volume`. `rule` is the check that failed.
+    /// `source_lines` must start with the lines of the event that reports the problem.
     pub(super) fn explain_volume_mismatch(
         &mut self,
         claim: &Claim,
@@ -333,8 +334,9 @@ impl DiagnosticBuilder<'_> {
         };
         self.set_claim_cause(cause, headline);
 
-        // If there is an earlier reason, it already says that the PVC is unbound.
-        if !self.cite(source_lines) {
+        // An earlier reason already states that the PVC is unbound, so only add the lines to it.
+        let has_earlier_reason = self.cite(source_lines);
+        if !has_earlier_reason {
             self.add_reason(
                 localized!("PVC {name} は Pending です。", "PVC {name} is Pending."),
                 &[],
@@ -445,7 +447,8 @@ impl DiagnosticBuilder<'_> {
         }
     }
 
-    /// Explains a PVC whose StorageClass uses `WaitForFirstConsumer`.
+    /// Explains a PVC whose StorageClass uses `WaitForFirstConsumer`. If its pod bypasses the
+    /// scheduler with `spec.nodeName`, reports that as the cause.
     fn explain_first_consumer(&mut self, claim: &Claim, source_lines: &[Lines]) {
         let name = claim.name();
         let class = non_empty(&claim.class).unwrap_or(placeholder::CLASS);

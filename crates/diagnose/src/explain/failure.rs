@@ -76,7 +76,7 @@ impl DiagnosticBuilder<'_> {
     }
 
     /// Replaces the last reason, which quotes the error, with the explanation from the catalog. If
-    /// the error is not in the catalog, adds a reason that says so.
+    /// the error is not in the catalog, adds a reason that reports it as unrecognized.
     fn explain_root_cause(&mut self, failure: &Failure, message: &Message) {
         let diagnostic = &mut self.diagnostic;
         match &failure.known_error {
@@ -208,8 +208,9 @@ impl DiagnosticBuilder<'_> {
         );
     }
 
-    /// Returns why a pod needs a new node, and adds a reason if it is a volume node affinity
-    /// conflict. Uses the scheduler's latest message, because a scale-up event gives no cause.
+    /// Returns why a pod needs a new node. The cause comes from the scheduler's latest message,
+    /// because the autoscaler's scale-up event does not include one. If the cause is a volume node
+    /// affinity conflict, also adds it to the diagnostic's reasons.
     fn explain_scale_up(&mut self, pod: &Pod) -> Cause {
         let observed_pod = self
             .evidence

@@ -1,4 +1,5 @@
-//! The questions that the input can leave open, and the commands that answer them.
+//! Formats each [`Question`], a yes-or-no fact that the input does not determine, and builds the
+//! kubectl command that the user can run to answer it.
 
 use crate::diagnostic::NextStep;
 use crate::hypothesis::Question;
@@ -7,7 +8,7 @@ use crate::text::{Text, format_object, localized};
 use tsunagu_kubectl::observed::Kind;
 use tsunagu_kubectl::placeholder;
 
-/// The maximum number of questions that the topic of a next step mentions.
+/// The maximum number of questions that are listed in [`NextStep::topic`].
 const MAX_TOPICS: usize = 2;
 
 /// A `kubectl get` or `kubectl describe` command.
@@ -284,7 +285,8 @@ impl Question {
 pub(crate) fn next_step(questions: &[&Question], namespace: &str) -> Option<NextStep> {
     let Query { verb, name, .. } = questions.first()?.kubectl_query();
 
-    // `Blocked` is too general to be worth adding to a more specific question.
+    // One command can only answer questions that use the same verb. `Blocked` is kept only if it
+    // is the first question, because it adds nothing to a more specific one.
     let mut answered = questions.to_vec();
     answered.retain(|question| {
         question.kubectl_query().verb == verb
@@ -312,7 +314,7 @@ pub(crate) fn next_step(questions: &[&Question], namespace: &str) -> Option<Next
     if single_object {
         command = format!("{command} {name}");
     }
-    // `ClaimExists` is asked for a PV, whose PVC may be in any namespace.
+    // `ClaimExists` arises when a PV is diagnosed, and the PV's PVC may be in any namespace.
     if matches!(questions[0], Question::ClaimExists(_)) {
         command += " -A";
     } else if has_kind(Kind::Pod) || has_kind(Kind::Pvc) {

@@ -182,7 +182,8 @@ impl<'a> DiagnosticBuilder<'a> {
         );
     }
 
-    /// Returns the simulated PVCs that a pod mounts.
+    /// Returns the simulated PVCs that a pod mounts. The empty namespace in the lookup matches any
+    /// namespace.
     fn claims_of(&self, pod: &Pod) -> Vec<&'a Claim> {
         pod.claim_names()
             .filter_map(|name| self.outcome.hypothesis.cluster.claims.get("", name))
@@ -250,9 +251,12 @@ impl<'a> DiagnosticBuilder<'a> {
             .volumes(blocker)
             .iter()
             .any(|volume| volume.spec.node_affinity.is_some());
+        // If node affinity restricts the PVs to nodes that are all unschedulable, the first of
+        // those nodes is reported as the cause.
+        let all_unschedulable = !accessible.iter().any(|node| node.is_schedulable());
         let unavailable = accessible
             .first()
-            .filter(|_| has_affinity && !accessible.iter().any(|node| node.is_schedulable()));
+            .filter(|_| has_affinity && all_unschedulable);
         let affinity_conflict = matches!(
             blocker.rule,
             Rule::VolumeNodeAffinityConflict | Rule::VolumeZoneConflict
@@ -525,7 +529,8 @@ impl<'a> DiagnosticBuilder<'a> {
         }
     }
 
-    /// Explains which pod is using a ReadWriteOncePod PVC.
+    /// Explains which pod is using a ReadWriteOncePod PVC. If the input does not identify that pod,
+    /// suggests a command that does.
     pub(super) fn explain_read_write_once_pod(&mut self, holder: &Objects) {
         let subject = self.subject();
         let name = self.name;

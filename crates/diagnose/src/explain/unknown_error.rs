@@ -6,7 +6,7 @@ use crate::text::{Text, localized};
 use tsunagu_catalog::{Driver, Operation};
 
 impl Diagnostic {
-    /// Adds a reason that says that an error is not in the catalog and explains its gRPC status
+    /// Reports that an error is not in the catalog of known errors, and explains its gRPC status
     /// `code`. Also sets the next step for finding the driver's logs.
     pub(crate) fn add_unknown_error(
         &mut self,
@@ -62,7 +62,7 @@ fn log_step(
     }))
 }
 
-/// Returns a sentence that says what a status code means, and which specification defines that.
+/// Returns a sentence that explains a status code and cites the specification that defines it.
 fn explain_code(code: &str, operation: Option<Operation>) -> Option<Text> {
     if let Some(Text { ja, en }) = csi_meaning(code, operation) {
         return Some(localized!(
@@ -77,7 +77,7 @@ fn explain_code(code: &str, operation: Option<Operation>) -> Option<Text> {
     ))
 }
 
-/// Returns what the CSI specification says that a status code means for an operation, as a clause.
+/// Returns the meaning of a status code for a CSI operation, as a clause for [`explain_code`].
 ///
 /// Source: "Error Scheme" and the error table of each RPC in
 /// <https://github.com/container-storage-interface/spec/blob/master/spec.md>.

@@ -1,5 +1,5 @@
-//! Lists the usual causes of a symptom, if the input lacks the objects that would show the actual
-//! one.
+//! Lists the usual causes of a symptom when the input lacks the objects that are needed to
+//! determine the actual cause.
 
 use crate::diagnostic::{Cause, Diagnostic};
 use crate::evidence::{Evidence, Subject};

@@ -23,7 +23,9 @@ use tsunagu_model::volume::{ReclaimPolicy, VolumeBindingMode};
 const MAX_TYPO_DISTANCE: usize = 2;
 
 impl<'a> Context<'a> {
-    /// Proposes fixes if `blocker` involves a PVC that is unbound, Lost or Terminating.
+    /// Appends fixes to `plans` if `blocker` involves a PVC that is missing, unbound, Lost,
+    /// Terminating or waiting for a file system resize, or a bound PV that is being deleted. The
+    /// `Option` only serves to return early, and the caller ignores it.
     pub(super) fn propose_for_claim(&self, blocker: &Blocker, plans: &mut Vec<Plan>) -> Option<()> {
         let world = &self.outcome.world;
         if blocker.rule == Rule::ClaimMissing {
@@ -237,7 +239,9 @@ impl<'a> Context<'a> {
         Some(plan)
     }
 
-    /// Returns whether a controller might recreate the PVC unchanged.
+    /// Returns whether the PVC may come from a template, in which case a controller would recreate
+    /// it unchanged. A name such as `data-web-0` suggests a StatefulSet, and is enough if the input
+    /// does not show the owner of any pod that uses the PVC.
     fn may_have_template(&self, claim: &'a Claim) -> bool {
         let has_ordinal = claim
             .name()
@@ -312,6 +316,8 @@ impl<'a> Context<'a> {
                 Action::DeletePod(ObjectRef::from_object(pod)),
             ]);
         }
+        // Exact commands need the name of a real StorageClass and the position of the template in
+        // the StatefulSet's manifest.
         if placeholder::is_placeholder(class)
             || declared.is_none_or(|declared| declared.meta.name != template.name.as_str())
         {
@@ -393,7 +399,7 @@ impl<'a> Context<'a> {
     }
 
     /// Handles a Terminating PVC. A deletion cannot be canceled, so the plans complete it. The
-    /// protective steps then rebind the PV to a new PVC.
+    /// `protection` module later adds the steps that retain the PV and rebind it to a new PVC.
     fn propose_for_terminating_claim(&self, id: ClaimId, claim: &'a Claim, plans: &mut Vec<Plan>) {
         let name = claim.name();
         let finalize = Operation::FinalizeClaim(id);
@@ -441,8 +447,11 @@ impl<'a> Context<'a> {
             plans.extend(recoveries.map(|recovery| delete.clone().then(recovery)));
             return;
         }
-        if holder_ids().any(|pod| self.propose_for_stuck_unmount(pod, plans)) {
-            return;
+        for pod in holder_ids() {
+            let is_stuck_unmounting = self.propose_for_stuck_unmount(pod, plans);
+            if is_stuck_unmounting {
+                return;
+            }
         }
 
         plans.push(delete);
@@ -492,7 +501,7 @@ impl<'a> Context<'a> {
             .iter()
             .find(|name| world.claim_named(&pod.namespace, name).is_none())?;
         // If the input still has the PVC, it was deleted during the simulation. Only wait for that
-        // deletion, because the protective steps recreate the PVC.
+        // deletion, because the `protection` module adds the steps that recreate the PVC.
         let old_claim = self
             .cluster()
             .claims

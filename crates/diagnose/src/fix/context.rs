@@ -25,7 +25,8 @@ impl<'a> Context<'a> {
         }
     }
 
-    /// Returns the objects from which the simulation started, in the order of their IDs.
+    /// Returns the objects from which the simulation started, in the order of their simulator IDs.
+    /// Unlike `input`, they include facts that were only assumed.
     pub(super) fn cluster(&self) -> &'a ObservedState {
         &self.outcome.hypothesis.cluster
     }
@@ -84,11 +85,13 @@ impl<'a> Context<'a> {
     /// the input has the StatefulSet, this is inferred from the names.
     pub(super) fn template_consumer(&self, claim: &'a Claim) -> Option<&'a Pod> {
         self.consumers(claim).find(|pod| {
-            let owner = self
+            let known_owner = self
                 .input_owner(pod)
                 .or(pod.owner.value().map(Option::as_ref));
-            let may_be_stateful = owner
-                .is_none_or(|owner| owner.is_some_and(|owner| owner.kind == Kind::StatefulSet));
+            let may_be_stateful = match known_owner {
+                Some(owner) => owner.is_some_and(|owner| owner.kind == Kind::StatefulSet),
+                None => true,
+            };
             claim.name().ends_with(&format!("-{}", pod.name()))
                 && may_be_stateful
                 && self
@@ -98,7 +101,7 @@ impl<'a> Context<'a> {
         })
     }
 
-    /// Returns a pod's owner as the input shows it: `None` if the input does not say, and
+    /// Returns a pod's owner according to the input: `None` if the owner is unknown, and
     /// `Some(None)` if the pod is known to have no owner.
     pub(super) fn input_owner(&self, pod: &Pod) -> Option<Option<&'a Owner>> {
         self.input
@@ -138,7 +141,8 @@ impl<'a> Context<'a> {
     /// Returns the Deployment or StatefulSet of a pod.
     pub(super) fn workload(&self, pod: &Pod) -> Option<WorkloadRef> {
         let (kind, namespace, name) = workload_key(pod)?;
-        // A ReplicaSet can also have no owner, or belong to another controller.
+        // The Deployment was inferred from the ReplicaSet's name. That is wrong if the input shows
+        // that the ReplicaSet has no owner, or belongs to another controller.
         let set = self
             .input
             .replica_sets

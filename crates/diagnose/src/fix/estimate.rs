@@ -26,7 +26,8 @@ pub(super) fn qualify_fix(index: &Index<'_>, outcome: &Outcome, fix: &mut Fix) {
 }
 
 /// Changes the resolution from `Automatic` to `Unknown` if a manifest has an unmodeled field that
-/// could prevent recovery. Missing input is ignored here, because the hypotheses account for it.
+/// could prevent recovery. Gaps that are caused by incomplete input are ignored here, because the
+/// diagnosis already simulates several hypotheses about the missing state.
 pub(crate) fn qualify_recovery(index: &Index<'_>, outcome: &Outcome, diagnostic: &mut Diagnostic) {
     if diagnostic.resolution != Resolution::Automatic {
         return;
@@ -68,7 +69,7 @@ fn gaps(index: &Index<'_>, outcome: &Outcome, actions: &[Action]) -> Vec<Gap> {
     let Some(after) = Simulation::run(before, actions).map(Simulation::settle) else {
         return Vec::new();
     };
-    let scheduled: Vec<_> = after
+    let newly_scheduled: Vec<_> = after
         .pods()
         .filter(|(id, pod)| {
             pod.node_id().is_some() && before.pod(*id).is_none_or(|old| old.node_id().is_none())
@@ -76,9 +77,10 @@ fn gaps(index: &Index<'_>, outcome: &Outcome, actions: &[Action]) -> Vec<Gap> {
         .collect();
 
     let mut coverage = Coverage::new(index);
+    // The simulated pods are in the same order as the pods of the hypothesis.
     for ((id, old), pod) in before.pods().zip(outcome.hypothesis.cluster.pods.iter()) {
         let deleted = after.pod(id).is_some_and(|pod| !pod.is_active());
-        let needs_scheduling = scheduled
+        let needs_scheduling = newly_scheduled
             .iter()
             .any(|(new_id, new)| *new_id == id || (deleted && are_related(old, new)));
         if !needs_scheduling {

@@ -24,14 +24,19 @@ impl Context<'_> {
     /// Proposes fixes for a terminating pod whose volume fails to unmount. Returns `false` for any
     /// other pod.
     pub(super) fn propose_for_stuck_unmount(&self, pod: PodId, plans: &mut Vec<Plan>) -> bool {
-        let cause = self.outcome.world.pod_blockers(pod).pop();
-        cause.is_some_and(|blocker| {
-            blocker.refs.operation == Some(Operation::Unmount(pod))
-                && self.propose_for_failure(&blocker, plans).is_some()
-        })
+        let Some(root_cause) = self.outcome.world.pod_blockers(pod).pop() else {
+            return false;
+        };
+        if root_cause.refs.operation != Some(Operation::Unmount(pod)) {
+            return false;
+        }
+        self.propose_for_failure(&root_cause, plans).is_some()
     }
 
-    /// Proposes fixes for a persistently failing operation. Returns `None` if `blocker` is not one.
+    /// Appends the fixes for a persistently failing operation to `plans`.
+    ///
+    /// Returns `None` if `blocker` does not refer to such an operation, or if the pod or node that
+    /// a workaround needs is unknown.
     pub(super) fn propose_for_failure(
         &self,
         blocker: &Blocker,
@@ -63,7 +68,8 @@ impl Context<'_> {
             Some(rule) => Text::from(&rule.fix),
             None => repair_instruction(operation, message, &objects),
         };
-        // One fix resolves all failures of the same kind.
+        // Assume that all failing operations of the same kind, such as all mounts, have the same
+        // cause, so that one fix resolves them all.
         let same_kind = self
             .outcome
             .hypothesis

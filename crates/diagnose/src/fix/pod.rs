@@ -1,5 +1,8 @@
-//! Plans for a pod that is on an unreachable node, waits for a volume that another pod uses, or
-//! cannot be scheduled.
+//! Proposes fixes for a pod that is on an unreachable node, waits for a volume that another pod
+//! uses, or cannot be scheduled.
+//!
+//! The `propose_*` methods append to `plans`. They return an `Option<()>` only so that `?` can stop
+//! them early.
 
 use super::simulation::satisfying_label;
 use super::{Context, Intent, Plan, Topic, script};
@@ -39,7 +42,8 @@ impl Context<'_> {
             blocker.refs.operation,
             None | Some(Operation::Schedule(_) | Operation::Start(_))
         );
-        if template_matters && self.outcome.within.is_none() {
+        let never_resolves = self.outcome.within.is_none();
+        if template_matters && never_resolves {
             plans.extend(self.roll_back());
         }
 
@@ -87,7 +91,8 @@ impl Context<'_> {
             .find_map(|blocker| blocker.refs.pod)
     }
 
-    /// Returns a pod of the input that has the same template as a simulated one.
+    /// Returns the observed pod that corresponds to a simulated pod. For a pod that was created
+    /// during the simulation, returns another replica of the same workload.
     fn representative_pod(&self, id: PodId) -> Option<&Pod> {
         self.pod(id).or_else(|| Some(self.replicas(id).next()?.1))
     }
@@ -106,6 +111,7 @@ impl Context<'_> {
                 Action::Create(manifest),
             ];
             return Some(match self.input_owner(pod) {
+                // The input shows that the pod has no owner.
                 Some(None) => (
                     localized!("{name} を再作成して", "Recreate Pod {name}"),
                     actions.into(),
@@ -245,7 +251,8 @@ impl Context<'_> {
         ))
     }
 
-    /// Returns the two plans that let the pods of an unreachable node terminate.
+    /// Returns the two plans that let the pods on an unreachable node terminate: restarting the
+    /// node, and adding the out-of-service taint.
     pub(super) fn recover_node(&self, node: &str) -> [Plan; 2] {
         let description = localized!(
             "{node} に out-of-service taint を付けて、すべての Pod を退避させる(Kubernetes v1.26 以降)。",
@@ -410,7 +417,8 @@ impl Context<'_> {
                 );
             }
         }
-        if self.input_owner(holder) != Some(None) {
+        let may_have_owner = self.input_owner(holder) != Some(None);
+        if may_have_owner {
             plan.warn(localized!(
                 "削除した Pod をコントローラーが再作成すると、その Pod が先にボリュームを再び使用することがあります。",
                 "If a controller recreates the deleted pod, the new pod may acquire the volume first."
@@ -442,8 +450,8 @@ impl Context<'_> {
             "HorizontalPodAutoscaler があれば、先に maxReplicas を 1 にしてください。",
             "If the workload has a HorizontalPodAutoscaler, set its maxReplicas to 1 first."
         ));
-        // Replicas may be simulated as separate workloads. In that case, also scale the workload of
-        // the blocked pod to zero.
+        // The simulation may represent the two replicas as separate workloads. To leave only one
+        // replica in that case, also scale the blocked pod's simulated workload to zero.
         if owner(waiting)?.workload != owner(holder)?.workload {
             plan.actions.insert(
                 0,
@@ -532,7 +540,8 @@ impl Context<'_> {
             .find(|id| own.is_none() || workload(*id) != own)
     }
 
-    /// Removes the fewest `nodeSelector` keys that let the pod run where its volumes are.
+    /// Removes as few `nodeSelector` keys as possible, so that the pod can run on a node with
+    /// access to its volumes.
     fn relax_selector(&self, blocker: &Blocker) -> Option<Plan> {
         let pod = blocker.refs.pod?;
         let options = self
@@ -772,7 +781,7 @@ impl Context<'_> {
     }
 
     /// Proposes fixes for a pod that cannot run where its volumes are. `relaxed` is the plan that
-    /// relaxes the pod's node selector or node affinity, if that is what rules those nodes out.
+    /// relaxes the pod's node selector or node affinity, if one of them causes the conflict.
     fn propose_for_topology_conflict(
         &self,
         blocker: &Blocker,

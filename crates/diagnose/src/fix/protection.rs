@@ -42,7 +42,8 @@ impl Context<'_> {
         let terminating = self.terminating_claim_warnings(&plan.actions, &after);
         plan.warn_about(Topic::FollowUp, terminating);
 
-        // Raise quotas first, so that they cannot block a later step.
+        // Raise quotas first, so that they cannot block a later step. The simulation represents
+        // raising a quota as deleting it.
         plan.actions.sort_by_key(|action| {
             !matches!(action.manual_effect(), Some(Command::DeleteQuota(..)))
         });
@@ -60,9 +61,10 @@ impl Context<'_> {
             !changes_retention && deleted.iter().any(|(_, loss)| !plan.reserves(&loss.volume));
         let abandoned =
             plan.intent != Intent::KeepData && !self.losses(&plan.actions, &after).is_empty();
-        // A Terminating PV disappears with its PVC, so it cannot be rebound.
-        let is_volume_deleted = matches!(self.outcome.goal, Goal::Volume(_));
-        if (released || abandoned) && !is_volume_deleted {
+        // If the diagnosed object is a Terminating PV, it is removed along with its PVC and cannot
+        // be rebound.
+        let is_volume_terminating = matches!(self.outcome.goal, Goal::Volume(_));
+        if (released || abandoned) && !is_volume_terminating {
             plan.warn_about(Topic::FollowUp, [super::rebind_instructions()]);
         }
         let retain = [
@@ -394,7 +396,7 @@ impl Context<'_> {
     /// Keeps the PVCs of a StatefulSet that is scaled down, including those of replicas that the
     /// input does not show. Returns whether any step was added.
     fn retain_claims(&self, plan: &mut Plan) -> bool {
-        let action_count = plan.actions.len();
+        let mut added_step = false;
         for action in plan.actions.clone() {
             let Action::Scale(workload, _) = action.inner() else {
                 continue;
@@ -422,11 +424,13 @@ impl Context<'_> {
             plan.warn(warning);
             plan.actions
                 .insert(0, Action::RetainClaims(workload.clone()));
+            added_step = true;
         }
-        plan.actions.len() > action_count
+        added_step
     }
 
-    /// Rebinds the PVs whose PVC disappears as a side effect.
+    /// Finds the PVCs that are deleted as a side effect of the plan although a pod still needs
+    /// them, and adds the steps that bind each PV to a recreated PVC.
     fn restore_claims(&self, plan: &mut Plan, after: &World) {
         let before = self.outcome.forecast.world();
         for ((id, old), claim) in before.claims().zip(self.cluster().claims.iter()) {
@@ -513,6 +517,7 @@ impl Context<'_> {
                 .node_id()
                 .and_then(|node| before.node(node))
                 .is_some_and(|node| !node.is_ready());
+            // An evicted pod is not recreated if it would compete with the diagnosed pod for a PVC.
             let blocks_goal = match self.outcome.goal {
                 Goal::Pod(goal) => goal != id && self.shares_claim(goal, pod),
                 _ => false,
@@ -531,7 +536,10 @@ impl Context<'_> {
             }
             let manifest = Manifest::Pod(object, PodEdit::Reschedule);
             match self.input_owner(pod) {
+                // The pod is known to have no owner.
                 Some(None) => plan.recreate(manifest),
+                // The owner is unknown, so a controller may recreate the pod. Save its manifest,
+                // but leave it to the user to create the pod.
                 None if !evicted => {
                     plan.actions.insert(0, Action::Save(manifest.clone()));
                     plan.actions

@@ -30,7 +30,10 @@ impl Context<'_> {
                 .is_none_or(|claim| self.concerns_claim(actions, claim))
     }
 
-    /// Returns whether the diagnosed object or one of the actions may affect a PVC.
+    /// Returns whether a PVC is relevant to a fix with these actions.
+    ///
+    /// A PVC that pods use is relevant only if an action waits for its deletion, or if it is linked
+    /// to a pod that is involved in the diagnosis or the fix. Any other PVC is always relevant.
     pub(super) fn concerns_claim(&self, actions: &[Action], id: ClaimId) -> bool {
         let before = self.outcome.forecast.world();
         let Some(claim) = before.claim(id) else {
@@ -54,15 +57,16 @@ impl Context<'_> {
                     .is_some_and(|claim| mounts(pod, claim))
                 || actions.iter().any(|action| self.may_affect(action, *id))
         };
-        let neighbors = before
+        let pods_in_namespace = before
             .pods()
             .filter(|(_, pod)| pod.spec.namespace == claim.spec.namespace);
-        neighbors.filter(is_involved).any(|(_, pod)| {
+        pods_in_namespace.filter(is_involved).any(|(_, pod)| {
             // A PVC that is not Terminating yet can be owned by any pod in its namespace.
             claim.deletion_requested_at.is_none()
                 || consumers.iter().any(|consumer| {
                     let mut claims = consumer.spec.claims.iter();
-                    are_related(pod, consumer) || claims.any(|name| pod.spec.claims.contains(name))
+                    let shares_a_claim = claims.any(|name| pod.spec.claims.contains(name));
+                    shares_a_claim || are_related(pod, consumer)
                 })
         })
     }

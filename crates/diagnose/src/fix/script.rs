@@ -41,17 +41,21 @@ impl Script {
             input,
             options: cluster_options(input),
         };
+        // Print the actions up to the first one that has to wait for the user. Of the rest, print
+        // only those that are safe to run on their own.
         let (prefix, rest) = actions.split_at(kubectl.printable_prefix(actions));
         let mut printed: Vec<_> = prefix
             .iter()
             .chain(rest.iter().filter(|action| action.is_independent()))
             .collect();
-        // Waiting is pointless if no command follows.
+        // These two actions only wait, which is unnecessary if no command follows them.
         while let Some(Action::RestartNode(_) | Action::AwaitClaim(_)) = printed.last() {
             printed.pop();
         }
 
         let is_restart = |action: &Action| matches!(action, Action::RestartNode(_));
+        // An action that is not printed becomes a manual step. If it has commands, it is also
+        // listed as deferred. Restarting a node is always manual, because its command only waits.
         let omitted = rest.iter().filter(|action| {
             !matches!(action, Action::AwaitClaim(_))
                 && (!action.is_independent() || kubectl.commands(action).is_none())
@@ -128,7 +132,8 @@ fn namespaced_target(action: &Action) -> Option<&ObjectRef> {
 }
 
 /// Returns the length of the longest prefix of `actions[..end]` that leaves no object partially
-/// recreated.
+/// recreated. If an object is deleted or created only after `end`, the prefix stops before the step
+/// that saves or checks that object.
 fn complete_prefix(actions: &[Action], end: usize) -> usize {
     let recreated_later = |object: &ObjectRef| {
         actions[end..].iter().any(|later| match later.inner() {
@@ -150,9 +155,9 @@ fn complete_prefix(actions: &[Action], end: usize) -> usize {
 /// The commands of one action, in the order in which they run.
 #[derive(Default)]
 struct Commands {
-    /// Save a manifest and validate it. These commands do not change the cluster.
+    /// The commands that save a manifest and validate it. They do not change the cluster.
     save: Vec<String>,
-    /// Carry out the rest of the action.
+    /// The commands that carry out the rest of the action.
     apply: Vec<String>,
 }
 
@@ -387,8 +392,9 @@ impl Kubectl<'_> {
         Some(format!("pv {}", safe_name(&volume.name)?))
     }
 
-    /// Reserves a PV, after checking that its PVC is still being deleted. Without the check,
-    /// running the commands a second time would put the recreated PVC into the Lost phase.
+    /// Reserves a PV, after checking that its PVC is still the old one, which is either Terminating
+    /// or owned by a pod. Without the check, running the commands a second time would put the
+    /// recreated PVC into the Lost phase.
     fn reserve(&self, volume: &VolumeRef) -> Option<Vec<String>> {
         let claim = self
             .input
@@ -417,9 +423,9 @@ impl Kubectl<'_> {
         ))
     }
 
-    /// Returns commands that print the PVCs and PVs that are Terminating or owned by a pod, and fail
-    /// if there is one. Each list is stored in a variable first, so that they also fail if it cannot
-    /// be read.
+    /// Returns commands that print the PVCs and PVs that are Terminating or owned by a pod, and
+    /// fail if there is one. The PVs in `protected` and their PVCs are ignored. Each list is stored
+    /// in a variable first, so that the commands also fail if kubectl cannot read the list.
     fn check_no_pending_deletion(&self, protected: &[String]) -> Vec<String> {
         const LIST_OWNERS: &str = "get pvc -A -o custom-columns='NAMESPACE:.metadata.namespace,\
             NAME:.metadata.name,VOLUME:.spec.volumeName,OWNER:.metadata.ownerReferences[*].kind'";
@@ -443,6 +449,7 @@ impl Kubectl<'_> {
         let claim = &volume.claim;
         let namespace = match safe_name(&claim.namespace) {
             Some(namespace) => namespace.into(),
+            // The patch is in single quotes. Close them around the lookup so that it is expanded.
             None => format!(
                 "'{}'",
                 self.lookup(&self.object(claim)?, ".metadata.namespace")

@@ -52,6 +52,7 @@ impl Trial {
                 world.is_goal_reached(outcome.goal, before)
                     || awaits_first_consumer(world, before, outcome.goal)
             });
+            // If the affected workloads also recover, report that time instead, which may be later.
             let recovers = |world: &World| waiting_pod(world, before, outcome.goal).is_none();
             let mut time = run.world.now();
             if reached && run.world.run_until(limit, recovers) {
@@ -65,19 +66,21 @@ impl Trial {
                 .pods()
                 .filter(|(id, pod)| is_running(pod) && !end.pod(*id).is_some_and(is_running));
             for (id, pod) in terminated {
-                let count = |world: &World| {
+                let running_replicas = |world: &World| {
                     world
                         .pods()
                         .filter(|(_, other)| is_running(other) && are_related(pod, other))
                         .count()
                 };
-                if count(&end) < count(before) {
+                if running_replicas(&end) < running_replicas(before) {
                     stopped.insert(id);
                 } else {
                     restarted.insert(id);
                 }
             }
 
+            // Prefer the original goal if it still has blockers to report. Otherwise use a pod of
+            // an affected workload that has not recovered, such as a replacement pod.
             let waiting = waiting_pod(&end, before, outcome.goal).map(Goal::Pod);
             let unreached = (!reached).then_some(outcome.goal);
             let goal = unreached
@@ -155,14 +158,14 @@ fn waiting_pod(world: &World, before: &World, goal: Goal) -> Option<PodId> {
         Goal::Claim(claim) => before.claim(claim).is_some_and(|claim| mounts(pod, claim)),
         Goal::Volume(_) => false,
     };
-    let mut waiting = world
+    let mut unready = world
         .pods()
         .filter(|(_, pod)| pod.is_active() && !pod.ready && !pod.is_finished());
     let lacks_replicas = |(_, pod): &(PodId, &Pod)| {
         let workload = pod.owner.and_then(|owner| world.workload(owner.workload));
         workload.is_some_and(|workload| workload.pods.len() < workload.spec.replicas as usize)
     };
-    let waiting = waiting.find(|(_, pod)| {
+    let waiting = unready.find(|(_, pod)| {
         before
             .pods()
             .filter(is_affected)
@@ -462,8 +465,8 @@ impl<'a> Simulation<'a> {
         self.apply(Command::CreateClaim(spec))
     }
 
-    /// Creates the PVC on behalf of a StatefulSet whose `volumeClaimTemplates` are not in the
-    /// simulation.
+    /// Simulates a StatefulSet recreating a PVC. If the simulation has the StatefulSet's
+    /// `volumeClaimTemplates`, its controller does so. Otherwise the PVC is recreated here.
     fn await_claim(&mut self, claim: &ObjectRef) -> Option<()> {
         let has_template = self.world.workloads().any(|(_, set)| {
             set.spec.claim_templates.iter().any(|template| {
@@ -480,7 +483,8 @@ impl<'a> Simulation<'a> {
     }
 }
 
-/// Returns a copy of `spec` with `edit` applied.
+/// Returns a copy of `spec` with `edit` applied and `nodeName` cleared, so that the new pod goes
+/// through the scheduler.
 fn apply_edit(spec: &PodSpec, edit: &PodEdit) -> PodSpec {
     let mut spec = PodSpec {
         node_name: None,

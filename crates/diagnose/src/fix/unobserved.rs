@@ -1,8 +1,9 @@
 //! Guards against the loss of volumes that the input does not show.
 //!
-//! A Terminating PVC is deleted as soon as its last pod stops, and usually its data with it. So
-//! is a PVC that a pod owns, as after scaling down a StatefulSet with `whenScaled: Delete`. The
-//! simulation finds that only for the PVCs in the input.
+//! A fix that stops a pod can delete a PVC, and usually its data too. This happens if the PVC is
+//! Terminating and no other pod uses it, or if the pod owns the PVC, as it does after a StatefulSet
+//! with `whenScaled: Delete` is scaled down. The simulation detects these deletions only for PVCs
+//! that are in the input, so this module adds a warning or a check for the others.
 
 use super::script::Script;
 use super::{Context, Plan, Topic};
@@ -28,8 +29,11 @@ impl Context<'_> {
         plan.warn_about(Topic::UnobservedStorage, warning);
     }
 
-    /// Makes the commands stop before they taint a node if that could delete a PVC, and returns the
-    /// warning that says so. If the step is manual, the warning asks the user to check instead.
+    /// Returns the warning for a plan that stops all pods on a node.
+    ///
+    /// If the plan's commands add the out-of-service taint, this also inserts a check that aborts
+    /// them if the taint could delete a PVC. If the user performs the step manually, the warning
+    /// describes how to check by hand.
     fn guard_node_wide_step(&self, plan: &mut Plan) -> Text {
         if !Script::new(self.input, &plan.actions).taints_node {
             let command = format!("kubectl get pvc,pv -A{}", cluster_options(self.input));
@@ -60,7 +64,8 @@ impl Context<'_> {
         let mut protected: Vec<String> = protected.collect();
         protected.sort_unstable();
         protected.dedup();
-        // The PVs that are known to be at risk are retained even if the check fails.
+        // Insert the check after the leading `RetainVolume` actions, so that the PVs that are known
+        // to be at risk are set to Retain even if the check aborts the commands.
         let retains = plan.actions.iter();
         let retains = retains.take_while(|action| matches!(action, Action::RetainVolume(_)));
         let position = retains.count();
@@ -84,7 +89,8 @@ impl Context<'_> {
         }
     }
 
-    /// Returns whether the input shows all that the plan needs to know about a PVC of a pod.
+    /// Returns whether the input has enough information about a pod's PVC and its PV for the
+    /// simulation to detect a loss of data. The PV is not needed if the plan sets it to Retain.
     fn is_storage_observed(&self, pod: &Pod, claim_name: &str, plan: &Plan) -> bool {
         let input = self.input;
         let Some(claim) = input.claims.get(&pod.meta.namespace, claim_name) else {

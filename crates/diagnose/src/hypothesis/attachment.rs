@@ -27,8 +27,8 @@ struct HeldVolume<'s> {
 }
 
 impl HeldVolume<'_> {
-    /// Returns whether the event says that another pod was using the volume. If so, that pod may
-    /// have stopped at any time since, so the event does not show how long the detach has taken.
+    /// Returns whether the event reports that another pod was using the volume. That pod may have
+    /// stopped at any time since, so such an event does not show how long the detach has taken.
     fn was_in_use(&self) -> bool {
         self.event.is_some_and(|event| {
             matches!(
@@ -137,8 +137,9 @@ impl HypothesisBuilder<'_> {
 
     /// Returns the pod that last used the volume on the other node (the holder), and its state.
     ///
-    /// The Multi-Attach message says whether there was such a pod and may name it, but the pod may
-    /// have been deleted since the event.
+    /// The Multi-Attach message reports whether there was such a pod and may include its name, but
+    /// the pod may have been deleted since the event. Returns `None` if there is no holder, or if
+    /// this hypothesis assumes that it is gone.
     fn find_holder(
         &mut self,
         pod: &Pod,
@@ -190,9 +191,12 @@ impl HypothesisBuilder<'_> {
                 && !observed.pods.iter().any(|other| {
                     other.status.is_some() && evidence.lifecycle(other) == PodLifecycle::Scheduled
                 });
-            let still_exists = state != PodLifecycle::Terminating
-                || !no_pod_is_starting
-                || self.assume_likely(Question::PodRuns(holder.name().into()));
+            let may_be_gone = state == PodLifecycle::Terminating && no_pod_is_starting;
+            let still_exists = if may_be_gone {
+                self.assume_likely(Question::PodRuns(holder.name().into()))
+            } else {
+                true
+            };
             return still_exists.then(|| (holder.clone(), state));
         }
 
@@ -387,7 +391,13 @@ impl HypothesisBuilder<'_> {
         if let Some(event) = unmount_error {
             self.add_persistent_failure(operation, event.into());
         } else if confirmed && overdue_secs > 0 {
-            if overdue_secs > timeout_secs || attach_attempted || self.assume_likely(question) {
+            let is_failing = if overdue_secs > timeout_secs || attach_attempted {
+                true
+            } else {
+                // The operation may only be slow, so explore both possibilities.
+                self.assume_likely(question)
+            };
+            if is_failing {
                 self.add_persistent_failure(operation, Symptom::State);
             }
         } else if !confirmed || since.max_age_secs().is_none_or(|max_age| max_age > limit) {

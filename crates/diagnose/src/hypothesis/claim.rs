@@ -1,5 +1,7 @@
 //! Builds hypotheses for a PVC that is Pending, Terminating, Lost or being expanded, and for the
 //! pods that use it.
+//!
+//! A fact with line number 0 is assumed, rather than read from the input.
 
 use super::objects::{assume, observed_or_default, symptom_from_status};
 use super::question::Question;
@@ -70,7 +72,7 @@ impl HypothesisBuilder<'_> {
         // so a single event does not prove that the PVC is still waiting for a pod.
         let reported_once = event
             .is_some_and(|event| event.first_seen.min_age_secs <= event.last_seen.min_age_secs);
-        let outdated = claim.status.is_none()
+        let event_may_be_outdated = claim.status.is_none()
             && (self.observed.truncated || (!claim.meta.name.is_empty() && reported_once));
 
         let mut consumer = self
@@ -84,8 +86,9 @@ impl HypothesisBuilder<'_> {
                     self.namespace,
                     pod_name,
                 ));
-            } else if outdated && self.assume_unlikely(Question::ClaimUsed(name.into())) {
-                consumer = Some(self.unknown_consumer());
+            } else if event_may_be_outdated {
+                let is_used = self.assume_unlikely(Question::ClaimUsed(name.into()));
+                consumer = is_used.then(|| self.unknown_consumer());
             }
         }
 
@@ -133,23 +136,29 @@ impl HypothesisBuilder<'_> {
         if consumers.is_empty() {
             if claim.meta.foreign_finalizers().is_some() {
                 self.add_finalizer_failure(Operation::FinalizeClaim(id), claim);
-            } else if !self.evidence.is_known_unused(claim)
-                && self.assume_likely(Question::ClaimUsed(name.into()))
-            {
-                consumers.push(self.unknown_consumer());
             } else {
-                self.add_possible_failure(
-                    Operation::FinalizeClaim(id),
-                    Question::Blocked(Kind::Pvc, name.into()),
-                );
+                let has_unknown_consumer = if self.evidence.is_known_unused(claim) {
+                    false
+                } else {
+                    self.assume_likely(Question::ClaimUsed(name.into()))
+                };
+                if has_unknown_consumer {
+                    consumers.push(self.unknown_consumer());
+                } else {
+                    self.add_possible_failure(
+                        Operation::FinalizeClaim(id),
+                        Question::Blocked(Kind::Pvc, name.into()),
+                    );
+                }
             }
         }
 
         for (index, consumer) in consumers.iter().enumerate() {
-            // Terminating pods sort last, so if the first one is Terminating, they all are.
-            let all_terminating =
+            // Terminating pods sort last, so if the first one is Terminating, they all are. The PVC
+            // then only waits for them to be removed, so diagnose what blocks the first one.
+            let is_diagnosed =
                 index == 0 && self.evidence.lifecycle(consumer) == PodLifecycle::Terminating;
-            let pod = if all_terminating {
+            let pod = if is_diagnosed {
                 self.add_blocked_pod(consumer)
             } else {
                 self.add_neighbor(consumer)
@@ -213,25 +222,36 @@ impl HypothesisBuilder<'_> {
                 (known_error.is_some() || event.message.fault != Fault::Other)
                     && self.may_be_transient(Operation::Expand(id), event, known_error.as_ref())
             });
-            let persistent = !(is_being_released || may_clear)
-                || self.assume_likely(Question::KeepsFailing(Kind::Pvc, name.into()));
+            let persistent = if is_being_released || may_clear {
+                self.assume_likely(Question::KeepsFailing(Kind::Pvc, name.into()))
+            } else {
+                true
+            };
             self.add_failure(Operation::Expand(id), symptom, persistent);
             consumers = vec![self.unknown_consumer()];
         } else if consumers.is_empty()
             && expansion.controller_expanded
             && self.evidence.is_known_idle(claim)
         {
+            // Nothing has failed. The filesystem resize is waiting for a pod to mount the volume.
             return id;
-        } else if consumers.is_empty() && self.assume_likely(Question::ClaimUsed(name.into())) {
-            consumers.push(self.unknown_consumer());
-        } else if !any_running
-            || expansion.age_secs.is_none_or(|age| age > SLOW_CALL_SECS)
-            || !self.observed.has_all_events(Kind::Pvc, &claim.meta.name)
-        {
-            self.add_possible_failure(
-                Operation::Expand(id),
-                Question::Blocked(Kind::Pvc, name.into()),
-            );
+        } else {
+            let has_unknown_consumer = if consumers.is_empty() {
+                self.assume_likely(Question::ClaimUsed(name.into()))
+            } else {
+                false
+            };
+            let may_have_failed = !any_running
+                || expansion.age_secs.is_none_or(|age| age > SLOW_CALL_SECS)
+                || !self.observed.has_all_events(Kind::Pvc, &claim.meta.name);
+            if has_unknown_consumer {
+                consumers.push(self.unknown_consumer());
+            } else if may_have_failed {
+                self.add_possible_failure(
+                    Operation::Expand(id),
+                    Question::Blocked(Kind::Pvc, name.into()),
+                );
+            }
         }
         if let Some(consumer) = consumers.first() {
             let pod = self.add_neighbor(consumer);

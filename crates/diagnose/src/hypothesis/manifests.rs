@@ -1,6 +1,8 @@
-//! Rebuilds a hypothesis from the manifests in the input. A hypothesis has just enough objects to
-//! explain one problem, but a fix also affects the other replicas, their volumes and the other pods
-//! of a node.
+//! Rebuilds a hypothesis from the manifests in the input, so that fixes can be simulated on it.
+//!
+//! A hypothesis is a cluster state that is consistent with the input. It normally has just enough
+//! objects to explain one problem. A fix can also affect other replicas, their volumes and other
+//! pods on the same node, so the rebuilt hypothesis includes those too.
 
 use super::pod::unmounting_since;
 use super::{Failure, Hypothesis, SLOW_CALL_SECS, Symptom};
@@ -16,8 +18,8 @@ use tsunagu_model::cluster::{Operation, PodId};
 /// The maximum number of pods in a rebuilt hypothesis. With more, it would be too slow to simulate
 /// every fix for every pod.
 pub(super) const MAX_PODS: usize = 64;
-/// The largest cluster, in nodes, for which all nodes are simulated. In a larger one, only the
-/// nodes of the hypothesis and those with a simulated pod or volume are kept.
+/// The maximum number of nodes for which the whole cluster is simulated. In a larger cluster, only
+/// the nodes of the hypothesis and those with a simulated pod or volume are kept.
 const MAX_NODES: usize = 24;
 
 impl Hypothesis {
@@ -163,6 +165,8 @@ impl Hypothesis {
             pod.claim_names()
                 .filter_map(|claim| input.former_volume(&pod.meta.namespace, claim))
         });
+        // IDs are positions in these lists. The objects of the hypothesis are moved to the front,
+        // so that they keep their IDs.
         put_first(released.take(1).collect(), &mut slice.volumes);
         put_first(pods, &mut slice.pods);
         // Drop the PVCs without a status. They may be known only from events and no longer exist.
@@ -203,7 +207,8 @@ impl Hypothesis {
 
 /// Returns whether the input has the full manifest of every object in `slice`.
 fn has_manifests(index: &Index<'_>, slice: &Slice<'_>) -> bool {
-    // The checks below test for fields that `kubectl get` tables do not show.
+    // Fields such as `provisioned`, `terminal` and `request` do not appear in `kubectl get` tables,
+    // so their presence indicates that the manifest is available.
     let claim_is_complete = |claim: &&Claim| match index.volume_of(claim) {
         Some(volume) => volume.provisioned.is_some(),
         None if non_empty(&claim.volume).is_some() => !claim.status.is(ClaimStatus::Bound),

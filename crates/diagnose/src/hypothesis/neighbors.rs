@@ -14,8 +14,7 @@ use tsunagu_kubectl::observed::{
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{HOSTNAME, Operator, PodId, WorkloadKind};
 
-/// The maximum number of nodes to add that the pod fits on. The same limit applies separately to
-/// unschedulable nodes.
+/// The size of the sample of nodes that the pod fits on, and of the sample of unschedulable nodes.
 const MAX_NODES: usize = 3;
 
 impl HypothesisBuilder<'_> {
@@ -151,8 +150,9 @@ impl HypothesisBuilder<'_> {
                     is_first && manifest.is_none_or(|workload| !workload.stateful.parallel);
                 self.add_stateful_set(&pod, name, ordered);
             }
-            // Add other replicas only if the first pod is scheduled. Otherwise the nodes in the
-            // hypothesis were chosen to match the scheduler's message, and replicas would add more.
+            // Add other replicas only if the pod being diagnosed is scheduled. If it is not, the
+            // nodes in the hypothesis were chosen to match its FailedScheduling message, and adding
+            // the replicas' nodes would break that match.
             Some((kind, _, name)) if self.hypothesis.cluster.pods[0].node_name().is_some() => {
                 let replicas = [self.namespace, ""]
                     .map(|namespace| self.evidence.index.replicas((kind, namespace, name)))
@@ -408,7 +408,8 @@ impl HypothesisBuilder<'_> {
     }
 
     /// Labels each node whose labels are unknown so that it satisfies the pod's node selector and
-    /// the node affinity of its PVs.
+    /// the node affinity of its PVs. If there is such a node, also drops the affinity and topology
+    /// spread constraints of all pods, because they cannot be evaluated without the real labels.
     fn label_nodes(&mut self, id: PodId) {
         let mut wanted: Vec<(String, String)> = self
             .pod(id)

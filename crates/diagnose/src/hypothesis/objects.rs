@@ -1,4 +1,5 @@
-//! Adds objects to a hypothesis as they were observed, with typical values for what is missing.
+//! Adds objects from the input to a hypothesis, which is one complete cluster state that is
+//! consistent with the input. Missing fields get typical values.
 
 use super::question::Question;
 use super::{FIRST_ATTEMPT_SECS, HypothesisBuilder, MAX_NEIGHBORS, Symptom};
@@ -20,8 +21,8 @@ pub(super) fn assumed<T>(value: T) -> Option<Fact<T>> {
     Some(Fact { value, line: 0 })
 }
 
-/// Sets a fact to `value`, even if the input says otherwise. Keeps its line number if it already
-/// has that value.
+/// Sets a fact to `value`, overriding the input. If the fact already has that value, it keeps its
+/// line number.
 pub(super) fn assume<T: PartialEq>(field: &mut Option<Fact<T>>, value: impl Into<T>) {
     let value = value.into();
     if field.value() != Some(&value) {
@@ -79,8 +80,8 @@ impl HypothesisBuilder<'_> {
         pod.meta.line = observed.lines().0;
 
         // A pod name that ends in a number is weak evidence of a StatefulSet, and a wrong guess
-        // could produce a fix that scales a StatefulSet that does not exist. For any pod but the
-        // first, also require a PVC that is named after the pod.
+        // could produce a fix that scales a StatefulSet that does not exist. For every pod except
+        // the first one added, also require a PVC that is named after the pod.
         let cluster = &self.hypothesis.cluster;
         let is_plausible = |owner: &Owner| {
             owner.kind != Kind::StatefulSet
@@ -96,9 +97,10 @@ impl HypothesisBuilder<'_> {
             pod.owner = assumed(Some(owner));
         }
 
-        // The revisions of a workload are ordered by the age of their pods. Make pods with a
-        // different owner than the first (blocked) pod look older, so that the blocked pod's
-        // revision counts as the newest even if a pod of the old revision was created after it.
+        // The revisions of a workload are ordered by the age of their pods. The first pod added is
+        // the blocked one, and its revision must count as the newest, even if a pod of an old
+        // revision was created after it. Pods with another owner therefore get the maximum age, and
+        // the age of all other pods is capped below that.
         let first = cluster.pods.iter().next();
         let same_revision = first.is_none_or(|first| first.owner.value() == pod.owner.value());
         let age = &mut pod.meta.creation_timestamp.min_age_secs;

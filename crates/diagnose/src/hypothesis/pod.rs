@@ -26,7 +26,7 @@ const SLOW_START_SECS: u64 = 60;
 const MAX_GRACE_PERIOD: Millis = Millis::hours(12);
 
 impl HypothesisBuilder<'_> {
-    /// Adds a pod that is being diagnosed, and whatever may be blocking it.
+    /// Adds a pod that is being diagnosed, and the objects and failures that may be blocking it.
     pub(super) fn add_blocked_pod(&mut self, pod: &Pod) -> PodId {
         let state = self.evidence.lifecycle(pod);
         if state == PodLifecycle::Unscheduled {
@@ -91,19 +91,15 @@ impl HypothesisBuilder<'_> {
             return false;
         };
         let node_lost_lines = pod.and_then(|pod| self.evidence.node_lost_evidence(pod));
+        let pod_implies_not_ready =
+            pod.is_some_and(|pod| self.evidence.node_of(pod).1 == NodeHealth::NotReady);
         let reachable = match self.evidence.node_health(name) {
-            NodeHealth::Unknown
-                if pod.is_some_and(|pod| self.evidence.node_of(pod).1 == NodeHealth::NotReady) =>
-            {
-                false
+            NodeHealth::Unknown if pod_implies_not_ready => false,
+            NodeHealth::Unknown if may_be_unreachable => {
+                let is_likely_reachable = node_lost_lines.is_none();
+                self.branch(Question::NodeReachable(name.into()), is_likely_reachable)
             }
-            NodeHealth::Unknown => {
-                !may_be_unreachable
-                    || self.branch(
-                        Question::NodeReachable(name.into()),
-                        node_lost_lines.is_none(),
-                    )
-            }
+            NodeHealth::Unknown => true,
             health => health == NodeHealth::Ready,
         };
         if !reachable {
@@ -122,24 +118,27 @@ impl HypothesisBuilder<'_> {
         reachable
     }
 
-    /// Adds a hypothesis in which the node has the out-of-service taint, because
-    /// `kubectl get nodes` does not show taints. `replacement_age` is the age of the pod's
-    /// replacement in seconds.
+    /// Adds a hypothesis in which the node has the out-of-service taint, if the input does not show
+    /// its taints (`kubectl get nodes` omits them). This applies only if the pod was deleted before
+    /// its toleration expired, or if the node's reachability is itself an assumption.
+    ///
+    /// `replacement_age` is the age of the pod's replacement in seconds.
     pub(super) fn add_possible_out_of_service_taint(
         &mut self,
         pod: &Pod,
         node: &str,
         replacement_age: Option<u64>,
     ) {
-        if let Some(id) = self.add_node(node)
-            && self.node(id).taints.is_none()
-            && (self.evidence.was_deleted_early(pod, replacement_age)
-                || self
-                    .hypothesis
-                    .answer_to(&Question::NodeReachable(node.into()))
-                    .is_some())
-            && self.assume_unlikely(Question::OutOfService(node.into()))
-        {
+        let Some(id) = self.add_node(node) else {
+            return;
+        };
+        let is_reachability_assumed = self
+            .hypothesis
+            .answer_to(&Question::NodeReachable(node.into()))
+            .is_some();
+        let may_be_tainted = self.node(id).taints.is_none()
+            && (self.evidence.was_deleted_early(pod, replacement_age) || is_reachability_assumed);
+        if may_be_tainted && self.assume_unlikely(Question::OutOfService(node.into())) {
             let taint = NodeTaint {
                 key: OUT_OF_SERVICE.into(),
                 value: String::new(),
@@ -407,7 +406,7 @@ impl HypothesisBuilder<'_> {
         }
     }
 
-    /// Handles a starting pod whose events do not say what it is waiting for. It may be slow,
+    /// Handles a starting pod whose events do not show what it is waiting for. It may be slow,
     /// waiting for a volume on another node, or blocked by something that the input does not show.
     fn add_unexplained_wait(&mut self, pod: &Pod, id: PodId, node: NodeId) {
         let evidence = self.evidence;

@@ -8,8 +8,8 @@ use crate::convert::affinity;
 use tsunagu_kubectl::message::{Fault, MessageKind};
 use tsunagu_kubectl::observed::{
     AccessModeList, Claim, ClaimStatus, Event, Fact, Kind, NO_PROVISIONER, Observation,
-    ObservedTime, Parsed, Size, StorageClass, Volume, VolumeMode, VolumeStatus, fact, lines,
-    non_empty, text,
+    ObservedTime, Parsed, Size, StorageClass, Volume, VolumeMode, VolumeStatus, fact, non_empty,
+    text,
 };
 use tsunagu_kubectl::parse::KubectlArgs;
 use tsunagu_kubectl::placeholder::{self, NOWHERE};
@@ -26,7 +26,8 @@ const REPEATED_EVENT_SECS: u64 = 60;
 
 impl HypothesisBuilder<'_> {
     /// Adds a Pending PVC. `binding` is the binding mode of its StorageClass, if the state of a pod
-    /// implies it.
+    /// implies it. If the only sign that the PVC is Pending is an event that may be outdated, an
+    /// alternative hypothesis adds it as Bound instead.
     pub(super) fn add_pending_claim(
         &mut self,
         name: &str,
@@ -73,8 +74,12 @@ impl HypothesisBuilder<'_> {
             && class_error.is_some_and(|event| {
                 event.last_seen.min_age_secs.is_some() && event.first_seen == event.last_seen
             });
-        if may_be_outdated && !self.assume_likely(Question::ClaimPending(name.into())) {
-            return self.add_bound_claim(name, None).0;
+        if may_be_outdated {
+            let is_still_pending = self.assume_likely(Question::ClaimPending(name.into()));
+            if !is_still_pending {
+                let (id, _volume) = self.add_bound_claim(name, None);
+                return id;
+            }
         }
 
         let id = self.add_claim(name, ClaimStatus::Pending);
@@ -167,7 +172,8 @@ impl HypothesisBuilder<'_> {
         // The default StorageClass is set when a PVC is created, and a matching PV is bound soon
         // after. So an empty `storageClassName` means that the PVC has no StorageClass only if the
         // PVC has been Pending for a while, or if it can be compared with a list of the PVs.
-        let is_settled = lines(&claim.status).0 > 0
+        let is_status_in_input = claim.status.as_ref().is_some_and(|status| status.line > 0);
+        let is_settled = is_status_in_input
             && (claim.meta.creation_timestamp.min_age_secs >= Some(PROMPT_RESPONSE_SECS)
                 || (observed.lists(Kind::Pv) && claim.request.is_some()));
         let name = non_empty(&claim.class).or(class_in_event);
@@ -235,16 +241,24 @@ impl HypothesisBuilder<'_> {
         volume_id
     }
 
-    /// Adds the PV that a PVC names in `volumeName`, as the PV controller's error describes it.
+    /// Adds the PV that a PVC specifies in `volumeName`, unless it is known or assumed not to
+    /// exist. If the PV controller reported a `rejection`, adjusts the PV or the PVC so that the
+    /// simulated binding fails for the same reason.
     fn add_named_volume(&mut self, id: ClaimId, name: &str, rejection: Option<&Event>) {
         assume(&mut self.claim(id).volume, name);
         let observed_volume = self.observed.volumes.get("", name);
-        // The PV controller reports no error for a PV that does not exist.
-        if observed_volume.is_none()
-            && (self.observed.would_list(Kind::Pv, name)
-                || (rejection.is_none()
-                    && !self.assume_likely(Question::VolumeExists(name.into()))))
-        {
+        let exists = if observed_volume.is_some() {
+            true
+        } else if self.observed.would_list(Kind::Pv, name) {
+            // The input has a list of PVs that would include this one.
+            false
+        } else if rejection.is_some() {
+            // The PV controller reports an error only for a PV that exists.
+            true
+        } else {
+            self.assume_likely(Question::VolumeExists(name.into()))
+        };
+        if !exists {
             return;
         }
         let volume_id = self.add_matching_volume(id, name);
@@ -384,6 +398,8 @@ impl HypothesisBuilder<'_> {
             &mut class.binding,
             Parsed::Known(VolumeBindingMode::WaitForFirstConsumer),
         );
+        // Reproduce the scheduler's failure by restricting the StorageClass, or else its PVs, to a
+        // node that does not exist.
         if provisions {
             class.topology = assumed(vec![(HOSTNAME.into(), vec![NOWHERE.into()])]);
             return;
@@ -438,8 +454,10 @@ impl HypothesisBuilder<'_> {
         if is_working == Some(true) {
             self.hypothesis.timings.provision.latest = Millis::secs(SLOW_CALL_SECS);
         } else {
-            let persistent = is_working.is_some()
-                || self.assume_unlikely(Question::Blocked(Kind::Pvc, claim.name().into()));
+            let persistent = match is_working {
+                Some(is_working) => !is_working,
+                None => self.assume_unlikely(Question::Blocked(Kind::Pvc, claim.name().into())),
+            };
             let event = started.unwrap_or(requested);
             // Healthy provisioning begins with the same event, so do not guess a cause too early.
             let is_early =

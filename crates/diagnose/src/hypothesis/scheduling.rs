@@ -40,8 +40,11 @@ impl HypothesisBuilder<'_> {
             self.interpret_filter_reasons(id, &message, source_lines);
         let has_pending_claim =
             self.add_claims_from_message(pod, id, &message, source_lines, &reasons);
-        let holder_terminating =
-            reasons.contains(&FilterReason::SinglePod) && self.add_single_pod_claim(pod, id);
+        let holder_terminating = if reasons.contains(&FilterReason::SinglePod) {
+            self.add_single_pod_claim(pod, id)
+        } else {
+            false
+        };
         self.add_nodes_from_reasons(id, &reasons, caused_by_other_pods);
 
         let schedule = Operation::Schedule(id);
@@ -62,7 +65,8 @@ impl HypothesisBuilder<'_> {
                     Question::Blocked(Kind::Pod, pod.name().into()),
                 );
             }
-            self.add_failure(schedule, Symptom::State, false);
+            let persistent = false;
+            self.add_failure(schedule, Symptom::State, persistent);
         } else if message.kind == MessageKind::ScaleUp {
             // The autoscaler requests a node that fits the pod.
             self.add_node(placeholder::SPARE_NODE);
@@ -359,13 +363,14 @@ impl HypothesisBuilder<'_> {
         };
 
         let terminating = evidence.lifecycle(&holder) == PodLifecycle::Terminating;
-        let holder = match self.pod(id).node_name().map(String::from) {
-            _ if terminating => self.add_blocked_pod(&holder),
-            _ if may_finish(&holder)
-                && self.assume_unlikely(Question::PodFinishes(holder.name().into())) =>
-            {
+        if !terminating && may_finish(&holder) {
+            let finishes = self.assume_unlikely(Question::PodFinishes(holder.name().into()));
+            if finishes {
                 return true;
             }
+        }
+        let holder = match self.pod(id).node_name().map(String::from) {
+            _ if terminating => self.add_blocked_pod(&holder),
             Some(node) => self.add_pod(&holder, PodLifecycle::Running, &node),
             None => self.add_neighbor(&holder),
         };
@@ -591,10 +596,12 @@ impl HypothesisBuilder<'_> {
             .collect();
         let known_hint = hint.filter(|node| evidence.node_health(node) != NodeHealth::Unknown);
         let volume_node = match known_hint {
-            Some(node) => self
-                .add_node(&node)
-                .is_some_and(|id| !self.node(id).is_schedulable())
-                .then_some(node),
+            Some(node) => {
+                let added = self.add_node(&node);
+                // If the PV were accessible from a schedulable node, there would be no conflict.
+                let is_unschedulable = added.is_some_and(|id| !self.node(id).is_schedulable());
+                is_unschedulable.then_some(node)
+            }
             None => unavailable
                 .into_iter()
                 .take(MAX_VOLUME_NODE_CANDIDATES)

@@ -7,11 +7,14 @@ use crate::text::localized;
 use tsunagu_kubectl::observed::{Kind, Object, ObservedState, Table};
 use tsunagu_kubectl::parse::KubectlArgs;
 
-/// Returns the commands to suggest for a diagnostic. If it is inconclusive and the input already
-/// has everything it asks for, suggests a dump of the namespace, and after that a watch.
+/// Returns the commands to suggest for a diagnostic.
+///
+/// If the diagnostic is inconclusive and the input already contains the output of all its commands,
+/// suggests dumping the namespace as YAML. If the input also contains that dump, suggests watching
+/// the namespace's events.
 pub(crate) fn next_steps(diagnostic: &Diagnostic, observed: &ObservedState) -> Vec<NextStep> {
-    // A known error comes with its own command to confirm it. More output is needed only if it is
-    // not known whether the error persists.
+    // An error from the catalog already has a command that confirms it. More output is needed only
+    // to determine whether the error persists.
     let is_known = diagnostic.known_error.is_some();
     if is_known && diagnostic.resolution != Resolution::Unknown {
         return Vec::new();
@@ -141,8 +144,8 @@ fn has_objects(observed: &ObservedState, wanted: &KubectlArgs<'_>, kind: Kind) -
     }
 }
 
-/// Implements [`has_objects`] for one table. `has_row` returns whether the columns of `kubectl get`
-/// are known for an object.
+/// Implements [`has_objects`] for one table. `has_row` returns whether the input contains the
+/// fields that `kubectl get` would print for an object.
 fn has_table_objects<T: Object>(
     observed: &ObservedState,
     wanted: &KubectlArgs<'_>,

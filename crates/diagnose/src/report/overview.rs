@@ -90,8 +90,11 @@ pub fn overview(observed: &ObservedState) -> Vec<NodeOverview> {
             };
             let state = pod_state(pod, node_state(node));
             let volume = by_node.entry(node).or_default();
-            // Without VolumeAttachments, a pod that has started shows where the volume is mounted.
-            volume.attached_here |= attachments.is_empty() && state != PodState::Waiting;
+            // Without VolumeAttachments, assume that the volume is mounted on the node of every pod
+            // that has started.
+            if attachments.is_empty() && state != PodState::Waiting {
+                volume.attached_here = true;
+            }
             volume.pods.push(PodPicture {
                 name: pod.meta.name.clone(),
                 state,

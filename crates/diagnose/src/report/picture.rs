@@ -184,7 +184,7 @@ struct Scene<'o> {
 
 impl Scene<'_> {
     /// Applies `commands` and returns a frame for each visible change until the problem is
-    /// resolved.
+    /// resolved. Returns `None` if a command is rejected or the problem is never resolved.
     fn frames(&self, commands: &[Command]) -> Option<Vec<Frame>> {
         let end = self
             .outcome
@@ -217,6 +217,7 @@ impl Scene<'_> {
     fn draw(&self, world: &World) -> Option<Picture> {
         let cluster = &self.outcome.hypothesis.cluster;
         let before = self.outcome.forecast.world();
+        // A simulated PVC has the same index as the PVC of the hypothesis that it was created from.
         let claim = cluster
             .claims
             .iter()
@@ -229,6 +230,7 @@ impl Scene<'_> {
             world
                 .pods()
                 .filter(|(_, pod)| {
+                    // The containers of a force-deleted pod can outlive its API object.
                     let is_present = (!pod.removed || pod.process_running) && !pod.is_finished();
                     let uses_volume = pod.volumes.iter().flatten().any(|id| *id == self.volume);
                     pod.node_id() == Some(node) && is_present && uses_volume
@@ -297,7 +299,8 @@ impl Scene<'_> {
             .or_else(stateful_set_pod);
         let name = match original {
             Some(observed) => placeholder::observed_name(observed.name()).into(),
-            // The controller generates a random suffix for its name.
+            // The pod is created during the simulation, and its real name would have a random
+            // suffix. Show the prefix only if a known pod has it too.
             None => {
                 let prefix = format!("{}-", world.workload(pod.owner?.workload)?.name());
                 if observed.iter().any(|pod| pod.name().starts_with(&prefix)) {

@@ -47,13 +47,10 @@ pub fn minimize(
             == (diagnostic.cause, diagnostic.resolution, &diagnostic.rule)
     };
     // A trailing shell prompt marks the events as complete. Omit it if that changes the diagnosis.
-    let mut trailing_prompt = true;
-    let expected = diagnose(&items, trailing_prompt)
-        .filter(is_equivalent)
-        .or_else(|| {
-            trailing_prompt = false;
-            diagnose(&items, trailing_prompt).filter(is_equivalent)
-        })?;
+    let (trailing_prompt, expected) = [true, false].into_iter().find_map(|trailing_prompt| {
+        let found = diagnose(&items, trailing_prompt).filter(is_equivalent)?;
+        Some((trailing_prompt, found))
+    })?;
 
     // Drop everything that does not affect the diagnostic, so that it is not shared.
     for index in (0..items.len()).rev() {

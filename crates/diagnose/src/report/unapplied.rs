@@ -18,7 +18,11 @@ const MAX_ENTRIES: usize = 50;
 /// the diagnosis after every edit.
 const MAX_MANIFESTS: usize = 1000;
 
-/// Replaces the inconclusive diagnostics with the result of checking the input's manifests.
+/// Checks the input's manifests, and replaces the inconclusive and healthy diagnostics with the
+/// result.
+///
+/// Does nothing if the input also contains cluster state or has nothing to check. If there are more
+/// than [`MAX_MANIFESTS`] manifests, only adds a notice that they were not checked.
 pub(super) fn add_findings(diagnostics: &mut Diagnostics, observed: &ObservedState, lang: Lang) {
     let errors = &observed.unapplied_errors;
     if (observed.unapplied.is_empty() && errors.is_empty()) || has_cluster_state(observed) {
@@ -55,6 +59,7 @@ pub(super) fn add_findings(diagnostics: &mut Diagnostics, observed: &ObservedSta
         .any(|manifest| matches!(manifest.spec, Spec::Workload(..)));
     items.retain(|item| match item.cause {
         Cause::Unknown | Cause::Healthy => false,
+        // A workload in the input may be the consumer that the PVC is waiting for.
         Cause::WaitsForFirstConsumer => !has_workload,
         _ => true,
     });

@@ -336,6 +336,8 @@ impl<'a, 's> Coverage<'a, 's> {
                     .get("", driver)
                     .is_none_or(|driver| driver.attach_required != Some(false))
             };
+            // A Ready pod has its volumes attached, so a missing VolumeAttachment means that the
+            // input is incomplete.
             if pod.is_ready()
                 && text(&volume.driver).is_some_and(requires_attach)
                 && self.index.attachments(&volume.meta.name).is_empty()
@@ -473,6 +475,8 @@ impl<'a, 's> Coverage<'a, 's> {
         }
     }
 
+    /// Checks an existing PV for attach and detach errors. Its unmodeled fields are reported only
+    /// if it has no VolumeAttachment.
     fn check_volume(&mut self, volume: &Volume) {
         let name = &volume.meta.name;
         let attachments = self.index.attachments(name);
@@ -536,6 +540,8 @@ impl<'a, 's> Coverage<'a, 's> {
         };
         let registered = |node: &Node| node.drivers.is_some() && !node.lacks_driver(driver);
         let is_csi = observed.nodes.iter().any(registered);
+        // The evidence is an existing PV of the class with the same access modes. A registered CSI
+        // driver is also assumed to support ReadWriteOnce.
         let is_supported = existing_volumes()
             .any(|volume| volume.modes.value() == claim.modes.value())
             || (is_csi && claim.modes.is(AccessMode::ReadWriteOnce));
@@ -558,7 +564,8 @@ impl<'a, 's> Coverage<'a, 's> {
             });
         }
 
-        // With Immediate binding the provisioner picks a zone without knowing the pod.
+        // With Immediate binding, the provisioner picks a zone before the pod is scheduled. If the
+        // pod cannot run on every node, that zone may have no feasible node.
         let is_zonal = || existing_volumes().all(|volume| volume.affinity.is_some());
         let fits = |node: &Node| {
             node.is_schedulable() && pod.allows(node) && self.index.has_room(node, pod)

@@ -24,7 +24,8 @@ pub(crate) struct Loss {
 }
 
 impl Loss {
-    /// Describes a result of `data_loss_since(before)`, where `before` was built from `input`.
+    /// Converts a loss that [`World::data_loss_since`] reported, by looking up its PV and PVC in
+    /// `input`. `before` is the simulated cluster that was built from `input`, before the loss.
     pub(crate) fn new(input: &ObservedState, before: &World, loss: DataLoss) -> Loss {
         let name = before.volume(loss.volume).map(|volume| &volume.spec.name);
         // `convert::name` replaces names that the model rejects, so fall back to comparing the
@@ -50,8 +51,8 @@ impl Loss {
         }
     }
 
-    /// Returns `pv/NAME` if the PV is deleted, now or later, or `pv/?` if the input does not name
-    /// it.
+    /// Returns `pv/NAME` if the PV is deleted, now or later, or `pv/?` if the input does not
+    /// show its name.
     pub(crate) fn deleted_volume(&self) -> Option<String> {
         self.kind
             .is_deletion()

@@ -226,6 +226,7 @@ fn diagnose_quorum(etcd: &Etcd, voters: &Voters<'_>) -> Option<Diagnostic> {
     }
 
     let needed = quorum(total);
+    // A health check passes only if the cluster has a leader.
     let has_leader = endpoints
         .iter()
         .any(|endpoint| endpoint.is_leader || endpoint.healthy);
@@ -241,6 +242,10 @@ fn diagnose_quorum(etcd: &Etcd, voters: &Voters<'_>) -> Option<Diagnostic> {
     // `etcdctl endpoint status` queries only one member unless it is given more.
     let unqueried = total - endpoints.len().max(etcd.requested_endpoints);
 
+    // etcd can tolerate a failure only if more members are healthy than a quorum requires.
+    let has_spare_member = healthy > needed;
+    let may_have_spare_member = healthy + unqueried > needed;
+
     if !has_leader && (leaderless.is_some() || too_many_down) {
         Some(match leaderless {
             Some(endpoint) if !list_complete => report_no_leader(endpoint),
@@ -249,9 +254,9 @@ fn diagnose_quorum(etcd: &Etcd, voters: &Voters<'_>) -> Option<Diagnostic> {
         })
     } else if leaderless.is_some() && healthy < needed {
         Some(report_unconfirmed_leader(voters))
-    } else if healthy <= needed && healthy + unqueried > needed && has_leader {
+    } else if has_leader && !has_spare_member && may_have_spare_member {
         Some(report_unqueried_members(voters, unqueried))
-    } else if healthy <= needed && has_leader && total > 1 {
+    } else if has_leader && !has_spare_member && total > 1 {
         Some(report_quorum_at_risk(voters))
     } else if up >= needed && (has_leader || list_complete) {
         let summary = if healthy < up {

@@ -13,14 +13,17 @@ const MAX_CITED_MESSAGES: usize = 5;
 /// others are added to its `also_affected`.
 pub(super) fn group_by_root_cause(diagnostics: Vec<Diagnostic>) -> Vec<Diagnostic> {
     let mut groups: Vec<Diagnostic> = Vec::new();
-    let mut positions = HashMap::new();
+    let mut positions: HashMap<Vec<String>, usize> = HashMap::new();
     for diagnostic in diagnostics {
-        let next = groups.len();
-        let position =
-            group_key(&diagnostic).map_or(next, |key| *positions.entry(key).or_insert(next));
-        match groups.get_mut(position) {
-            Some(group) => add_member(group, diagnostic),
-            None => groups.push(diagnostic),
+        let Some(key) = group_key(&diagnostic) else {
+            groups.push(diagnostic);
+            continue;
+        };
+        if let Some(&position) = positions.get(&key) {
+            add_member(&mut groups[position], diagnostic);
+        } else {
+            positions.insert(key, groups.len());
+            groups.push(diagnostic);
         }
     }
     for group in &mut groups {
@@ -37,7 +40,8 @@ pub(super) fn group_by_root_cause(diagnostics: Vec<Diagnostic>) -> Vec<Diagnosti
 }
 
 /// Returns a key that is equal for diagnostics that can be merged, because they have the same
-/// cause, outcome and fixes. Returns `None` for a diagnostic that is never merged.
+/// cause, outcome and fixes. Returns `None` for a diagnostic that is never merged, such as one for
+/// a healthy object or one that warns of the deletion of a PV.
 fn group_key(diagnostic: &Diagnostic) -> Option<Vec<String>> {
     let Diagnostic {
         resolution,
@@ -104,7 +108,7 @@ fn add_member(group: &mut Diagnostic, member: Diagnostic) {
     {
         quote.lines.push(other.lines);
     }
-    // An object whose name is not in the input is written as `kind/?`.
+    // Do not list an object whose name is not in the input, which is written as `kind/?`.
     if !member.object.ends_with('?') {
         group.also_affected.push(member.object);
     }

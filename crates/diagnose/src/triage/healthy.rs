@@ -54,10 +54,14 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
     diagnostics
 }
 
-/// Reduces the diagnostics of the running pods and bound PVCs to one. Several healthy objects are
-/// reported as a count.
+/// Reduces the diagnostics of the running pods and bound PVCs to one.
+///
+/// If the first pod is not confirmed to be healthy, returns its diagnostic. Otherwise, considers
+/// only healthy objects: a single pod or PVC is reported by name, and several are reported as a
+/// count. A single pod takes precedence over any PVCs.
 fn summarize(mut pods: Vec<Diagnostic>, claims: Vec<Diagnostic>) -> Option<Diagnostic> {
-    // A pod whose volume has just moved between nodes may still have a problem.
+    // Put pods whose volume has just moved between nodes first, because they may still have a
+    // problem. `diagnose_recent_move` gives them the cause `SlowButNormal`.
     pods.sort_by_key(|pod| pod.cause != Cause::SlowButNormal);
     if pods
         .first()
@@ -118,8 +122,8 @@ fn summarize(mut pods: Vec<Diagnostic>, claims: Vec<Diagnostic>) -> Option<Diagn
     Some(summary)
 }
 
-/// Qualifies healthy diagnostics if the input is incomplete: suggests what else to check, and makes
-/// them inconclusive if a document is damaged.
+/// Adds caveats to healthy diagnostics if the input is incomplete. Suggests what else to check, and
+/// marks them as inconclusive if a YAML or JSON document is truncated or malformed.
 pub(super) fn qualify(evidence: &Evidence<'_>, diagnostics: &mut [Diagnostic]) {
     // Suggest checking the nodes and PVs if the input omits them. A pod stays Running for a while
     // after its node fails, and a PVC stays Bound after the deletion of its PV is requested.
@@ -154,6 +158,7 @@ pub(super) fn qualify(evidence: &Evidence<'_>, diagnostics: &mut [Diagnostic]) {
 /// Returns whether a PVC is known to be Bound only from its PV. That is not reliable, because a PV
 /// stays Bound while its PVC is being deleted.
 fn is_inferred_from_volume(evidence: &Evidence<'_>, claim: &Claim) -> bool {
+    // An inferred PVC has no capacity, and its status refers to the same input line as the PV's.
     evidence.index.volume_of(claim).is_some_and(|volume| {
         claim.meta.line > 0
             && claim.capacity.is_none()
@@ -163,7 +168,8 @@ fn is_inferred_from_volume(evidence: &Evidence<'_>, claim: &Claim) -> bool {
     })
 }
 
-/// Returns whether the input lists all pods, nodes, PVs and VolumeAttachments.
+/// Returns whether the input lists all pods, nodes, PVs and VolumeAttachments, shows the PV of
+/// every PVC, and cannot have been cut off in the middle of a line or a table.
 fn is_input_complete(evidence: &Evidence<'_>) -> bool {
     let observed = evidence.observed;
     let has_volume = |claim: &Claim| {
@@ -180,7 +186,7 @@ fn is_input_complete(evidence: &Evidence<'_>) -> bool {
         && observed.last_row.is_none()
 }
 
-/// Reports the PVCs that the input names without showing their status.
+/// Reports the PVCs that are mentioned in the input, but whose status is not shown.
 fn report_claims_without_status(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
     let observed = evidence.observed;
     let from_pods = observed.pods.iter().flat_map(|pod| {

@@ -372,7 +372,7 @@ fn diagnose_volume_warning<T: Object>(evidence: &Evidence<'_>, object: &T) -> Op
     Some(diagnostic)
 }
 
-/// Reports an object that the input names without showing its status.
+/// Reports an object whose name appears in the input, but whose status does not.
 pub(super) fn report_missing_status(kind: Kind, meta: &Meta) -> Diagnostic {
     let object = kind.format_object(&meta.name);
     inconclusive(

@@ -1,8 +1,8 @@
-//! Diagnoses the known errors that the simulation does not see: those in logs, command output,
-//! status messages and unrecognized events.
+//! Diagnoses errors that match a rule in the error catalog but are not an input to the simulation:
+//! those in logs, command output, status messages and unrecognized events.
 //!
-//! [`finding`] collects them, [`placement`] decides which diagnostic each one belongs to, and this
-//! module updates or creates that diagnostic.
+//! Each such error is called a finding. [`finding`] collects them, [`placement`] decides which
+//! diagnostic each one belongs to, and this module updates or creates that diagnostic.
 
 pub(crate) mod finding;
 mod placement;
@@ -41,8 +41,9 @@ pub(super) fn explain(
 
 /// Creates a separate diagnostic for a finding.
 fn report(evidence: &Evidence<'_>, finding: &Finding<'_>) -> Diagnostic {
-    // The logs in a full dump may be days old. An error from a Ready pod that explains no blocked
-    // object has probably been resolved.
+    // An input with the events of all objects is treated as a full dump, whose logs may be days
+    // old. This error explains no blocked object, so if its pod is Ready, the error has probably
+    // been resolved.
     let mut finding = finding.clone();
     finding.may_be_stale |=
         evidence.observed.all_events_complete && finding.is_from_ready_pod(evidence);
@@ -64,7 +65,10 @@ fn set_root_cause(diagnostic: &mut Diagnostic, finding: &Finding<'_>) {
         diagnostic.cause,
         Cause::Unknown | Cause::NotStorage | Cause::Healthy
     );
-    if has_no_cause || (failing_operation(diagnostic).is_none() && !finding.error.is_symptom()) {
+    // An existing cause is kept if it already identifies the failing operation, or if the error is
+    // only a symptom of another problem.
+    let is_more_specific = failing_operation(diagnostic).is_none() && !finding.error.is_symptom();
+    if has_no_cause || is_more_specific {
         diagnostic.cause = Cause::of_rule(rule);
     }
 
@@ -80,13 +84,15 @@ fn set_root_cause(diagnostic: &mut Diagnostic, finding: &Finding<'_>) {
         };
     }
 
-    // The finding replaces the reasons that cite no input lines, and those that cite only the same
-    // message. Reasons that name an object are kept.
+    // The finding replaces the existing reasons, except those that refer to an object or cite other
+    // lines of the input. Line number 0 means that a fact does not come from the input.
     let (first, last) = finding.error.lines;
     diagnostic.reasons.retain(|reason| {
-        let mut cited = reason.lines.iter();
-        !reason.objects.is_empty()
-            || cited.any(|&(start, end)| start > 0 && (end < first || last < start))
+        let cites_other_lines = reason
+            .lines
+            .iter()
+            .any(|&(start, end)| start > 0 && (end < first || last < start));
+        !reason.objects.is_empty() || cites_other_lines
     });
     diagnostic.set_known_error(finding.error.clone(), Vec::new());
     diagnostic.add_known_fix();

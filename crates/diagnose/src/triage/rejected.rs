@@ -96,7 +96,7 @@ pub(super) fn diagnose_failed_creations<'s>(
             .iter()
             .copied()
             .filter(is_failure)
-            .filter(|event| event.last_seen.min_age_secs <= Some(MAX_BACKOFF_SECS));
+            .filter(|event| may_be_recent(event));
         let repeated = latest.count != Some(1) || recent_failures.count() > 1;
         if is_resolved(evidence, latest) {
             return None;
@@ -109,7 +109,17 @@ pub(super) fn diagnose_failed_creations<'s>(
     })
 }
 
-/// Returns whether the objects show that a FailedCreate event no longer applies.
+/// Returns whether an event may have occurred within the controller's longest retry delay. This
+/// includes events of unknown age.
+fn may_be_recent(event: &Event) -> bool {
+    event
+        .last_seen
+        .min_age_secs
+        .is_none_or(|age| age <= MAX_BACKOFF_SECS)
+}
+
+/// Returns whether the pods and workloads in the input show that a FailedCreate event no longer
+/// applies.
 fn is_resolved(evidence: &Evidence<'_>, event: &Event) -> bool {
     let observed = evidence.observed;
     let namespace = event.namespace.as_str();
@@ -125,6 +135,7 @@ fn is_resolved(evidence: &Evidence<'_>, event: &Event) -> bool {
     else {
         return false;
     };
+    // The namespace is empty for a workload that the input lists without one.
     let workload = [namespace, ""]
         .into_iter()
         .find_map(|namespace| evidence.workloads.get(&(kind, namespace, name.as_str())));
@@ -140,9 +151,8 @@ fn is_resolved(evidence: &Evidence<'_>, event: &Event) -> bool {
         .is_some_and(|ready| ready.value >= workload.replicas);
     // Ready replicas do not prove that a Deployment has recovered: during a blocked rollout, they
     // belong to the old ReplicaSet.
-    let may_be_rolling_out = kind != Kind::StatefulSet
-        && workload.replicas > 0
-        && event.last_seen.min_age_secs <= Some(MAX_BACKOFF_SECS);
+    let may_be_rolling_out =
+        kind != Kind::StatefulSet && workload.replicas > 0 && may_be_recent(event);
     all_ready && !may_be_rolling_out
 }
 
@@ -189,9 +199,7 @@ fn report_failed_creation(latest: &Event, repeated: bool) -> Diagnostic {
     };
 
     // A controller retries immediately, so an error that occurred only once may have cleared.
-    let ongoing = latest.last_seen.min_age_secs <= Some(MAX_BACKOFF_SECS)
-        && repeated
-        && cause != Cause::InUseProtection;
+    let ongoing = may_be_recent(latest) && repeated && cause != Cause::InUseProtection;
     let resolution = if ongoing {
         Resolution::Never
     } else {

@@ -33,7 +33,7 @@ pub(super) enum Gap {
     Labels,
     /// A pod refers to a selected node, but the Node object is not in the input.
     Node,
-    /// A node's pods in other namespaces are not selected.
+    /// The target is a node, but only its pods in one namespace are selected.
     OtherNamespaces,
 }
 
@@ -87,13 +87,13 @@ impl<'s> Scope<'s> {
                     pod.constraints.from_manifest
                         && requirements.all(|requirement| requirement.matches(labels))
                 };
+                // The labels of a pod are known only if its manifest is in the input.
+                let pods_with_unknown_labels =
+                    finder.pods(|pod| pod.status.is_some() && !pod.constraints.from_manifest);
                 Group {
                     subjects: finder.pods(matches),
                     workloads: finder.workloads(|_, workload| matches(&workload.template)),
-                    gap: (!finder
-                        .pods(|pod| pod.status.is_some() && !pod.constraints.from_manifest)
-                        .is_empty())
-                    .then_some(Gap::Labels),
+                    gap: (!pods_with_unknown_labels.is_empty()).then_some(Gap::Labels),
                     ..Group::default()
                 }
             }

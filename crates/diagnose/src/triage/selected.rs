@@ -21,7 +21,8 @@ const DISK_PRESSURE_TAINT: &str = "node.kubernetes.io/disk-pressure";
 /// Diagnoses each target in turn, whether or not it is blocked.
 ///
 /// # Errors
-/// Returns the first target that matches nothing.
+/// Returns the first target that matches nothing. A resource type without any objects is an error
+/// only if no other target produces a diagnostic.
 pub(crate) fn diagnostics<'t>(
     observed: &ObservedState,
     selection: &'t Selection,
@@ -33,11 +34,12 @@ pub(crate) fn diagnostics<'t>(
     let mut empty_type = None;
     for target in &selection.targets {
         let scopes = Scope::resolve(&evidence, namespace, target);
-        match target {
-            _ if !scopes.is_empty() => {}
-            // As in `kubectl get deploy,sts`, one of several types may have no objects.
-            Target::Type(_) => empty_type = empty_type.or(Some(target)),
-            _ => return Err(target),
+        if scopes.is_empty() {
+            match target {
+                // As in `kubectl get deploy,sts`, one of several types may have no objects.
+                Target::Type(_) => empty_type = empty_type.or(Some(target)),
+                _ => return Err(target),
+            }
         }
         for scope in scopes {
             diagnostics.extend(match scope {
@@ -62,10 +64,13 @@ pub(crate) fn diagnostics<'t>(
 fn remove_duplicates(diagnostics: &mut Vec<Diagnostic>) {
     let mut seen = HashSet::new();
     diagnostics.retain(|diagnostic| {
-        let count = seen.len();
-        let objects = diagnostic.also_affected.iter().chain([&diagnostic.object]);
-        seen.extend(objects.map(|object| (diagnostic.namespace.clone(), object.clone())));
-        seen.len() > count
+        let mut has_new_object = false;
+        for object in diagnostic.also_affected.iter().chain([&diagnostic.object]) {
+            if seen.insert((diagnostic.namespace.clone(), object.clone())) {
+                has_new_object = true;
+            }
+        }
+        has_new_object
     });
 }
 
@@ -134,8 +139,8 @@ impl<'a> KnownErrors<'a> {
         selected
     }
 
-    /// Returns whether the input has an error that does not name its object. Such an error may be
-    /// about any of the selected objects.
+    /// Returns whether the input contains an error that does not identify its object. Such an error
+    /// may be about any of the selected objects.
     fn has_unattributed(&self) -> bool {
         let unnamed_pod = self.evidence.observed.pods.get("", "");
         let is_unattributed = |finding: &Finding<'_>| {
@@ -217,12 +222,13 @@ fn subjects_to_diagnose<'s>(evidence: &Evidence<'s>, group: &Group<'s>) -> Vec<S
         .iter()
         .filter(|pod| evidence.is_blocked(Subject::Pod(pod)));
     let key = |subject: Subject<'s>| std::ptr::from_ref(subject.meta());
+    // The diagnostic of a blocked pod covers its PVCs, unless they are Terminating or Lost.
     let mut covered: HashSet<_> = blocked_pods
         .flat_map(|pod| evidence.claims_of(pod))
         .filter(|claim| !super::is_terminating_or_lost(claim))
         .map(|claim| key(Subject::Claim(claim)))
         .collect();
-    // The diagnostic of a running pod already says if the input lacks its PVCs.
+    // The diagnostic of a running pod already reports PVCs that are missing from the input.
     let claims = pods.iter().flat_map(|pod| evidence.claims_of(pod));
     let claims = claims
         .filter(|claim| claim.status.is_some())
@@ -239,8 +245,9 @@ fn subjects_to_diagnose<'s>(evidence: &Evidence<'s>, group: &Group<'s>) -> Vec<S
         .collect()
 }
 
-/// Returns the blocked pods that may be waiting for a volume on one of these nodes. Those with a
-/// volume that is attached to one come first, in case the limit is reached.
+/// Returns the blocked pods that may be waiting for a volume on one of `nodes`. Pods with a volume
+/// that is attached to one of these nodes come first, because only the first `MAX_DIAGNOSTICS` are
+/// diagnosed.
 fn pods_that_may_wait_for<'s>(
     evidence: &Evidence<'s>,
     namespace: &str,

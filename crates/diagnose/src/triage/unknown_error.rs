@@ -62,7 +62,8 @@ const FAILURE_REASONS: [(&str, Operation); 8] = [
     ("volumemodifyfailed", Operation::Expand),
     ("volumefaileddelete", Operation::Delete),
 ];
-/// The CSI calls and the phrases that name an operation, as whole words. The first match wins.
+/// The CSI calls and phrases that identify an operation. They match only whole words, and the first
+/// match wins.
 const OPERATION_PHRASES: [(Operation, &[&str]); 8] = [
     (
         Operation::Snapshot,
@@ -141,8 +142,11 @@ const OPERATION_PHRASES: [(Operation, &[&str]); 8] = [
     ),
 ];
 
-/// Diagnoses the last error that mentions storage, in a log, or in an event or a status message of
-/// an object whose state is unknown. Skips the errors that the `existing` diagnostics cite.
+/// Diagnoses the last error that mentions storage and that no `existing` diagnostic cites.
+///
+/// Events are searched first, but only those without an object name and those that may be blocking
+/// a pod (see [`may_block_pod`]). Logs are searched next, along with any status messages without an
+/// object name.
 pub(super) fn diagnose(evidence: &Evidence<'_>, existing: &[Diagnostic]) -> Option<Diagnostic> {
     let observed = evidence.observed;
     let is_cited = |lines| existing.iter().any(|diagnostic| diagnostic.cites(lines));
@@ -181,7 +185,7 @@ pub(super) fn diagnose(evidence: &Evidence<'_>, existing: &[Diagnostic]) -> Opti
     })
 }
 
-/// Returns whether an event is recent, and nothing shows that its pod has started.
+/// Returns whether an event is recent and is about a pod whose lifecycle state is unknown.
 fn may_block_pod(evidence: &Evidence<'_>, event: &Event) -> bool {
     let pod = evidence.observed.pods.get(&event.namespace, &event.name);
     event.kind == Kind::Pod
@@ -204,7 +208,7 @@ fn operation_of_reason(words: &[String]) -> Option<Operation> {
     Some(operation)
 }
 
-/// Returns the operation that an error names.
+/// Returns the failed operation, based on an event reason, CSI call or phrase in `line`.
 fn operation(line: &str) -> Option<Operation> {
     let words = words(line);
     operation_of_reason(&words).or_else(|| {
@@ -219,7 +223,8 @@ fn operation(line: &str) -> Option<Operation> {
 /// Returns whether a line of a log or an event reports an error and mentions storage.
 fn is_storage_error(line: &str) -> bool {
     let lowercase = line.to_ascii_lowercase();
-    // Drivers log their events and failed calls at any level.
+    // Drivers also log failure events and failed gRPC calls at the info level, so these count as
+    // errors regardless of the log level.
     if lowercase.contains("failed") && operation_of_reason(&words(line)).is_some() {
         return true;
     }

@@ -314,7 +314,8 @@ fn is_being_scheduled(pod: &Pod) -> bool {
             || (pod.seen_by_scheduler == Some(false) && pod.custom_scheduler().is_none()))
 }
 
-/// Returns whether a pod on a Ready node is still Terminating after its grace period.
+/// Returns whether a pod on a Ready node is still Terminating after its grace period. A pod whose
+/// deletion time is unknown counts as overdue.
 fn is_overdue(observed: &ObservedState, pod: &Pod) -> bool {
     let age = pod
         .meta
@@ -327,9 +328,12 @@ fn is_overdue(observed: &ObservedState, pod: &Pod) -> bool {
         && age.is_none_or(|age| age > pod.constraints.grace_period_seconds.into())
 }
 
-/// Returns the namespaces to which the input is known to be limited, judging by its command lines
-/// or its PVs. PVs are cluster-scoped, so one that is bound to a PVC outside the input reveals a
-/// partial dump.
+/// Returns the comma-separated namespaces to which the input is limited, or `None` if nothing shows
+/// that it is limited.
+///
+/// Unless its scope is recorded, the input counts as limited if its `kubectl get pods` commands all
+/// lack `--all-namespaces`, or if it covers one namespace but has a PV that is bound to a missing
+/// PVC in another.
 fn limited_scope(observed: &ObservedState) -> Option<String> {
     if observed.scope.is_some() {
         return observed.scope.clone();

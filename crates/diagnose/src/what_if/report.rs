@@ -1,4 +1,8 @@
 //! Turns simulation results into a verdict and its explanation.
+//!
+//! There are two results: `likely`, in which the scheduler scores nodes as it does by default, and
+//! `arbitrary`, in which it may pick any feasible node. A [`Gap`] is something that could change
+//! the result but is missing from the input or is not simulated.
 
 use super::simulation::Simulation;
 use super::target::{Target, belongs_to_node};
@@ -48,6 +52,8 @@ impl Report<'_, '_> {
             (a.run_outcome, &a.namespace, &a.pod).cmp(&(b.run_outcome, &b.namespace, &b.pod))
         });
 
+        // A cordon stops no pods, so it is always safe. The report lists the pods that might not be
+        // rescheduled if they stopped later.
         if let Action::Cordon(_) = self.action {
             pods.retain(|pod| pod.run_outcome != RunOutcome::Yes);
             let headline = localized!(
@@ -196,6 +202,8 @@ impl Report<'_, '_> {
         let existing = self.simulation.pod(likely.pod);
 
         let mut gaps = gaps::pod_gaps(self.index, self.target, self.simulation, likely);
+        // A Terminating pod counts against a ResourceQuota until the quota controller's next
+        // resync, so its replacement may be rejected only temporarily.
         let awaits_resync = !pod.removed
             && likely
                 .blockers
@@ -316,7 +324,8 @@ impl Report<'_, '_> {
         let count = blocker.refs.count;
         let find_claim = |name| world.claim(world.claim_named(&pod.spec.namespace, name)?);
         Some(match blocker.rule {
-            // The simulation stalls unhealthy pods itself, so these rules are not the real cause.
+            // These blockers come from how the simulation keeps an unhealthy pod from becoming
+            // Ready. They are not the cause in the real cluster.
             Rule::Stalled | Rule::TaintTolerated if self.simulation.unhealthy.contains(&id) => {
                 localized!(
                     "{name} は現在 Ready ではありません。",
@@ -438,7 +447,10 @@ impl Report<'_, '_> {
         let Some((world, blockers)) = &self.simulation.likely.incomplete_scale else {
             return Vec::new();
         };
-        if pods.iter().any(|pod| pod.run_outcome <= RunOutcome::Maybe) {
+        let has_stuck_pod = pods
+            .iter()
+            .any(|pod| matches!(pod.run_outcome, RunOutcome::Never | RunOutcome::Maybe));
+        if has_stuck_pod {
             return Vec::new();
         }
         let object = self.action.object();
@@ -453,7 +465,8 @@ impl Report<'_, '_> {
         ]
     }
 
-    /// Describes the worst consequence, or returns `None` if there is none.
+    /// Describes the worst consequence, or returns `None` if there is none. `pods` must be sorted
+    /// with the worst outcome first.
     fn unsafe_headline(
         &self,
         losses: &[Loss],

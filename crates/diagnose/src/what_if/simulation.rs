@@ -12,7 +12,8 @@ use tsunagu_model::cluster::{
     PodSelector,
 };
 
-/// The maximum number of pods that are added to a simulation as possible preemption victims.
+/// The maximum number of pods that are added to a simulation as possible preemption victims. If
+/// there are more candidates, none are added.
 const MAX_VICTIMS: usize = 200;
 /// The maximum number of simulation runs in which the scheduler may pick any feasible node.
 const MAX_PLACEMENTS: usize = 48;
@@ -49,6 +50,7 @@ impl<'s> Simulation<'s> {
         let mut pods = target.pods.clone();
         pods.extend(active_pods().filter(|pod| pod.node_name().is_none()));
         let simulation = Simulation::run_on(index, action, target, pods.clone())?;
+        // If a new pod fits on no node, simulate again with the pods that it could preempt.
         let victims: Vec<&Pod> = active_pods()
             .filter(|pod| simulation.may_preempt(pod))
             .collect();
@@ -162,8 +164,8 @@ fn initial_state<'s>(
         }
     }
 
-    // If the action makes a Job fail, its PVCs are garbage-collected, whichever of its pods is
-    // stopped.
+    // If the action makes a Job fail, the Job's PVCs are garbage-collected. Simulate that by making
+    // one of the stopped pods their owner.
     for (claim, converted) in slice.claims.iter().zip(&mut state.claims) {
         let is_stopped = |pod: &Pod| target.pods.iter().any(|other| ptr::eq(*other, pod));
         let mut owners = index.owning_pods(claim).iter();
@@ -190,7 +192,9 @@ fn exhausts_job(index: &Index<'_>, pod: &Pod, target: &Target<'_>) -> bool {
     owners.filter(|owner| ptr::eq(*owner, job)).count() > policy.retries_left as usize
 }
 
-/// Returns the pods that are not Ready although nothing in the model blocks them permanently.
+/// Returns the pods that are not Ready for a reason outside the simulation, such as a failing
+/// readiness probe. Such a pod is not on a NotReady node, and it either is already Running or has
+/// no permanent blocker in the model.
 fn find_unhealthy_pods(forecast: &Forecast) -> Vec<PodId> {
     let world = forecast.world();
     let unready = world
@@ -230,6 +234,7 @@ fn disruption(
         .filter_map(|pod| convert::pod_id(forecast, pod));
     let commands = match action {
         Action::Drain(_, options) => {
+            // A PDB with an outdated status is not simulated. It is reported as a gap instead.
             let budgets = covering_budgets(index, target)
                 .filter(|budget| !budget.is_status_outdated && !options.disable_eviction);
             return Disruption {

@@ -278,7 +278,7 @@ fn a_change_that_does_not_help_is_not_suggested() {
 }
 
 #[test]
-fn a_fix_names_the_failure_that_it_uncovers() {
+fn a_fix_lists_the_failure_that_occurs_once_it_is_applied() {
     let classless = with(claim("data"), "/spec/storageClassName", json!(""));
     let findings = Input::of(&[classless, deployment("web", "data")])
         .check()
@@ -349,7 +349,7 @@ fn storage_outside_the_input_is_listed_as_not_checked() {
 }
 
 #[test]
-fn custom_and_misspelled_kinds_are_listed() {
+fn custom_and_misspelled_kinds_are_listed_as_not_checked() {
     let custom = with(
         deployment("web", "data"),
         "/apiVersion",
@@ -446,7 +446,7 @@ fn hooks_run_in_helms_order() {
 }
 
 #[test]
-fn switching_to_an_existing_claim_deletes_it() {
+fn removing_a_mounted_pvc_from_the_release_deletes_it() {
     let input = Input::of(&[recreate_deployment("web", "data")])
         .upgrading(&[claim("data"), recreate_deployment("web", "data")]);
     let findings = input.check().findings;
@@ -532,7 +532,7 @@ fn removing_a_namespace_deletes_even_a_kept_pvc() {
 }
 
 #[test]
-fn an_upgrade_is_not_blamed_for_what_it_does_not_change() {
+fn omitting_the_namespace_or_expanding_a_pvc_is_a_safe_upgrade() {
     let in_shop = with(claim("data"), "/metadata/namespace", json!("shop"));
     assert_eq!(
         Input::of(&[claim("data")]).upgrading(&[in_shop]).rules(),
@@ -683,7 +683,7 @@ fn a_container_must_use_a_pvc_as_its_volume_mode_requires() {
 }
 
 #[test]
-fn regional_disks_are_recognized_in_the_manifests_and_noted_otherwise() {
+fn regional_disks_are_detected_only_from_storage_classes_in_the_manifests() {
     let zonal = with(
         class("disk", "disk.csi.azure.com"),
         "/volumeBindingMode",
@@ -863,7 +863,7 @@ fn why_reports_the_same_findings() {
 }
 
 #[test]
-fn why_refers_a_huge_release_to_check() {
+fn why_reports_a_very_large_release_as_not_checked() {
     let claims = Vec::from_iter((0..1001).map(|index| claim(&format!("data-{index}"))));
     let items = diagnose_all(&read(&stream(&claims)), Lang::En).items;
     assert!(
@@ -874,7 +874,7 @@ fn why_refers_a_huge_release_to_check() {
 }
 
 #[test]
-fn why_does_not_pass_an_invalid_manifest() {
+fn why_reports_an_invalid_manifest() {
     let web = with(deployment("web", "data"), "/spec/replicas", json!("many"));
     let items = diagnose_all(&read(&stream(&[claim("data"), web])), Lang::En).items;
     assert_eq!(
@@ -884,7 +884,7 @@ fn why_does_not_pass_an_invalid_manifest() {
 }
 
 #[test]
-fn a_rename_is_undone_only_if_the_mount_path_is_the_same() {
+fn keeping_the_old_pvc_name_is_suggested_only_if_the_mount_path_is_unchanged() {
     let release = |name: &str, path: &str| {
         let mut web = recreate_deployment("web", name);
         container(&mut web)["volumeMounts"] = json!([{"name": "data", "mountPath": path}]);
@@ -899,7 +899,7 @@ fn a_rename_is_undone_only_if_the_mount_path_is_the_same() {
 }
 
 #[test]
-fn why_does_not_assume_a_cluster_if_the_input_shows_one() {
+fn why_does_not_assume_a_cluster_if_the_input_contains_a_node() {
     let paste = stream(&[claim("data"), deployment("web", "data")]);
     let has_finding = |text: &str| {
         diagnose_all(&read(text), Lang::En)

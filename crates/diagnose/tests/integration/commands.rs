@@ -4,6 +4,8 @@ use tsunagu_diagnose::{NameStyle, diagnose_all, minimize};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
 
+/// Pod `new` cannot attach a volume that the Terminating pod `old` still uses. The input does not
+/// show the node of `old`, so the diagnosis infers that it is the NotReady node.
 const STUCK: &str = "\
 NAME     STATUS     ROLES    AGE   VERSION
 edge-1   NotReady   <none>   6d    v1.27.5
@@ -80,7 +82,7 @@ fn commands_use_the_kubeconfig_of_the_input() {
 }
 
 #[test]
-fn a_link_omits_the_kubeconfig() {
+fn share_link_omits_the_kubeconfig() {
     let observed = read(&format!(
         "$ kubectl --kubeconfig /home/alice/prod get no,po\n{STUCK}"
     ));
@@ -90,7 +92,7 @@ fn a_link_omits_the_kubeconfig() {
 }
 
 #[test]
-fn inferred_node_is_flagged_and_overridden_by_evidence() {
+fn inferred_node_needs_confirmation_and_a_volume_attachment_overrides_it() {
     assert!(commands(STUCK).contains("kubectl get pod old -o wide"));
     let attached = "NAME    ATTACHER   PV     NODE     ATTACHED   AGE\ncsi-1   disk       pv-1   edge-3   true       41m\n";
     let suggested = commands(&format!("{STUCK}{attached}"));

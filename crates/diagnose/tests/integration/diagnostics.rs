@@ -64,7 +64,7 @@ fn placeholder_names_never_appear_in_output() {
 }
 
 #[test]
-fn stuck_object_cites_lines_and_has_a_complete_or_manual_fix() {
+fn stuck_object_cites_lines_and_has_a_usable_fix() {
     let mut violations = Vec::new();
     for DiagnosedInput {
         name, diagnostics, ..
@@ -75,11 +75,12 @@ fn stuck_object_cites_lines_and_has_a_complete_or_manual_fix() {
             candidate.resolution == Resolution::Never && !candidate.headline.contains("API server")
         });
         for diagnostic in stuck {
-            let complete = diagnostic
+            // A fix is usable if it needs no manual work, or if it lists the manual steps.
+            let has_usable_fix = diagnostic
                 .fixes
                 .iter()
                 .any(|fix| !fix.manual || !fix.manual_steps.is_empty());
-            // General remarks, such as what the catalog says about an error, have no line to cite.
+            // General remarks, such as the explanation of a known error, have no line to cite.
             // They come after the evidence and name no object.
             let (evidence, remarks): (Vec<_>, Vec<_>) = diagnostic
                 .reasons
@@ -88,9 +89,9 @@ fn stuck_object_cites_lines_and_has_a_complete_or_manual_fix() {
             let cites_lines = evidence.first() == diagnostic.reasons.first().as_ref()
                 && !evidence.is_empty()
                 && remarks.iter().all(|reason| reason.objects.is_empty());
-            if !complete || !cites_lines {
+            if !has_usable_fix || !cites_lines {
                 violations.push(format!(
-                    "{name}, complete {complete}, lines {cites_lines}: {}",
+                    "{name}, usable fix {has_usable_fix}, lines {cites_lines}: {}",
                     diagnostic.headline
                 ));
             }
@@ -157,7 +158,7 @@ fn following_the_next_steps_makes_a_diagnostic_conclusive() {
 }
 
 #[test]
-fn a_healthy_input_with_several_objects_says_what_was_checked() {
+fn a_healthy_input_with_several_objects_reports_what_was_checked() {
     let input = "\
 NAME   READY   STATUS    RESTARTS   AGE
 db-0   1/1     Running   0          9d

@@ -40,13 +40,14 @@ fn diagnose(members: &[Member]) -> (Cause, Resolution, String) {
 }
 
 #[test]
-fn majority_without_a_leader_is_not_told_to_restore_a_snapshot() {
+fn snapshot_restore_is_not_suggested_while_a_majority_responds() {
     let (cause, resolution, text) = diagnose(&[Leaderless, Leaderless, Down]);
     assert_eq!((cause, resolution), (Cause::QuorumLost, Resolution::Never));
     assert!(
         text.contains("2 of 3 members respond, but they have no leader"),
         "{text}"
     );
+    // Checking the peer port (2380) is suggested before starting the member that is down.
     assert!(text.find("2380").unwrap() < text.find("Start the members").unwrap());
     assert!(!text.contains("snapshot"), "{text}");
 
@@ -55,7 +56,7 @@ fn majority_without_a_leader_is_not_told_to_restore_a_snapshot() {
 }
 
 #[test]
-fn member_without_a_leader_is_named_and_is_not_healthy() {
+fn member_without_a_leader_is_listed_and_not_counted_as_healthy() {
     let (cause, _, text) = diagnose(&[Leader, Follower, Leaderless]);
     assert_eq!(cause, Cause::QuorumAtRisk);
     assert!(text.contains("2 of 3 members are healthy"), "{text}");
@@ -68,7 +69,7 @@ fn member_without_a_leader_is_named_and_is_not_healthy() {
 }
 
 #[test]
-fn leader_of_a_minority_is_not_healthy() {
+fn diagnosis_is_inconclusive_if_a_leader_has_only_a_minority() {
     let (_, resolution, _) = diagnose(&[Leader, Leaderless, Leaderless]);
     assert_eq!(resolution, Resolution::Unknown);
 }

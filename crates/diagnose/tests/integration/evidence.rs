@@ -28,6 +28,7 @@ fn a_deleted_pod_that_remains_after_its_containers_exit_is_stuck_unmounting() {
         .expect("the pod should be in the input");
     assert_eq!(by_name.items, [early]);
 
+    // Later node heartbeats make the dump appear to be taken four minutes later.
     let later = diagnose(&dump.replace(
         "lastHeartbeatTime: '2026-12-25T11:40",
         "lastHeartbeatTime: '2026-12-25T11:44",

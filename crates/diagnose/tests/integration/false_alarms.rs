@@ -19,6 +19,7 @@ fn a_job_needs_only_as_many_pods_as_it_has_completions_left() {
             .unwrap()
             .lacks_pods
     };
+    // The arguments are `spec.completions`, `status.succeeded` and `status.active`.
     assert!(!lacks_pods("5", 3, 2));
     assert!(lacks_pods("5", 3, 1));
     assert!(lacks_pods("5", 0, 2));
@@ -80,7 +81,7 @@ fn a_successful_attach_in_a_controller_log_implies_no_pod() {
 }
 
 #[test]
-fn an_older_default_class_is_not_taken_for_the_default() {
+fn the_newest_of_several_default_classes_is_the_default() {
     let observed = read(
         "NAME            PROVISIONER       RECLAIMPOLICY   VOLUMEBINDINGMODE   AGE\n\
          gp2 (default)   ebs.csi.aws.com   Delete          Immediate           90d\n\

@@ -36,7 +36,7 @@ fn retain_count(fix: &LocalizedFix) -> usize {
     lines.iter().filter(|line| line.contains(RETAIN)).count()
 }
 
-/// Returns whether the risk of a fix contains `fragment`.
+/// Returns whether the warning of a fix (its `risk` field) contains `fragment`.
 fn warns(fix: &LocalizedFix, fragment: &str) -> bool {
     fix.risk
         .as_ref()
@@ -181,7 +181,8 @@ fn the_reclaim_policy_determines_the_headline() {
     );
     let retained = with_policy("persistentVolumeReclaimPolicy: Retain");
     assert!(retained.deletes.is_empty());
-    // The pod would still come back on an empty volume.
+    // The data is safe, but the fix must still rebind the PV. Otherwise, the replacement pod would
+    // get a new, empty volume.
     assert_commands(
         fix_with(&retained, "taint"),
         &[
@@ -400,7 +401,7 @@ fn a_statefulset_is_rolled_back_before_its_volume_is_abandoned() {
 }
 
 #[test]
-fn an_unsupported_access_mode_needs_another_class() {
+fn another_storage_class_is_suggested_for_an_unsupported_access_mode() {
     let input = recorded_dump("statefulset-storage-class-typo")
         .replace(r#"storageclass.storage.k8s.io "dsik" not found"#, r#"'failed to provision volume with StorageClass "disk": rpc error: code = InvalidArgument desc = Volume capabilities not supported'"#)
         .replace("dsik", "disk-now")
@@ -623,7 +624,7 @@ fn every_fix_of_every_case_is_safe_to_paste() {
 }
 
 #[test]
-fn the_stuck_unmount_of_another_pod_has_to_be_repaired() {
+fn repairing_the_driver_is_suggested_if_another_pod_cannot_unmount_the_volume() {
     for case in [
         "rwop-holder-cannot-unmount",
         "terminating-pvc-cannot-unmount",
@@ -790,7 +791,7 @@ QoS Class:    BestEffort
 }
 
 #[test]
-fn no_pod_is_deleted_to_wait_for_a_pvc_with_a_foreign_finalizer() {
+fn no_pod_is_deleted_if_a_third_party_finalizer_also_blocks_the_pvc_deletion() {
     let finalizer = "- kubernetes.io/pvc-protection";
     let input = recorded_dump("deployment-pvc-terminating")
         .replace(finalizer, &format!("{finalizer}\n    - example.com/backup"));
@@ -871,7 +872,7 @@ fn a_pvc_is_rebound_for_the_replacement_of_a_pod_that_has_already_exited() {
 }
 
 #[test]
-fn any_pod_of_a_job_can_make_it_fail() {
+fn pvcs_of_a_failing_job_are_retained_even_if_it_has_another_pod() {
     let sibling = "- kind: Pod
   metadata:
     name: migrate-aaaaa
@@ -891,7 +892,7 @@ fn any_pod_of_a_job_can_make_it_fail() {
 
 #[cfg(unix)]
 #[test]
-fn the_admission_check_fails_only_if_the_copy_is_rejected() {
+fn the_dry_run_of_a_saved_manifest_ignores_already_exists_but_fails_on_forbidden() {
     let diagnostic = diagnose(&recorded_dump("deployment-pvc-terminating"));
     let check = command_lines(&diagnostic.fixes[0])
         .into_iter()
@@ -916,7 +917,7 @@ fn the_admission_check_fails_only_if_the_copy_is_rejected() {
 }
 
 #[test]
-fn a_pv_is_reserved_before_a_restart_even_if_later_steps_are_manual() {
+fn the_claim_ref_uid_is_removed_before_a_node_restart_even_if_later_steps_are_manual() {
     let fix = &diagnose(&recorded_dump("dead-node-then-manual-step")).fixes[0];
     assert!(fix.manual_steps.contains(&ManualStep::Other), "{fix:#?}");
     assert_commands(fix, &["deletionTimestamp", r#""uid":null"#]);

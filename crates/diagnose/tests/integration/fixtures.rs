@@ -3,7 +3,7 @@
 use crate::support::{Completeness, Grade, Input, case, cases, cases_in};
 
 #[test]
-fn no_diagnostic_is_wrong_and_nearly_all_complete_inputs_are_diagnosed() {
+fn only_the_known_inputs_are_misdiagnosed_or_inconclusive() {
     let mut inconclusive = Vec::new();
     let mut wrong = Vec::new();
     for case in cases() {
@@ -18,13 +18,16 @@ fn no_diagnostic_is_wrong_and_nearly_all_complete_inputs_are_diagnosed() {
             if is_complete && grade != Grade::Correct {
                 inconclusive.push(format!("{}/{format}", case.name));
             }
+            // A partial input may be inconclusive, but then the diagnostic must suggest a command
+            // that would determine the cause.
             if grade == Grade::Wrong || (!is_complete && grade == Grade::Vague) {
                 wrong.push(format!("{}/{format}", case.name));
             }
         }
     }
-    // These two show only "didn't find available persistent volumes to bind". The diagnostic
-    // suggests the usual cause, missing local PVs, and asks for the StorageClass.
+    // The only evidence in these two inputs is "didn't find available persistent volumes to bind".
+    // The diagnostic suggests the usual cause, missing local PVs, which is not the cause here. Its
+    // next step is to inspect the StorageClass.
     assert_eq!(
         wrong,
         [

@@ -108,6 +108,7 @@ fn public_reports_get_their_root_cause() {
 #[test]
 fn healthy_clusters_trigger_no_rule() {
     let mut healthy = all_cases();
+    // Skip a healthy cluster in which an expansion was rejected: its output may contain that error.
     healthy.retain(|case| case.expected["ends"] == "healthy" && case.expected["cause"] != "resize");
     assert!(healthy.len() > 5);
     for case in healthy {
@@ -495,7 +496,7 @@ fn uncertain_multi_attach_names_the_rolling_update_but_prints_no_command() {
 }
 
 #[test]
-fn labeled_scheduler_message_gets_the_usual_causes_of_an_unbound_claim() {
+fn unbound_pvc_message_is_diagnosed_with_or_without_a_prefix() {
     for label in ["", "Unschedulable: ", "Message: "] {
         let diagnostic = diagnose_one(&format!(
             "{label}0/2 nodes are available: 2 pod has unbound immediate PersistentVolumeClaims.\n"
@@ -512,7 +513,7 @@ fn labeled_scheduler_message_gets_the_usual_causes_of_an_unbound_claim() {
 }
 
 #[test]
-fn a_lone_message_of_a_controller_gets_its_usual_cause() {
+fn controller_message_pasted_alone_is_diagnosed_with_its_usual_cause() {
     for (message, expected) in [
         (
             "1 node(s) had volume node affinity conflict",
@@ -581,7 +582,7 @@ fn events_in_a_markdown_quote_without_spaces_are_separate() {
 }
 
 #[test]
-fn the_same_words_suggest_storage_in_a_sandbox_error_and_in_a_log() {
+fn sandbox_errors_and_logs_are_classified_by_the_same_storage_keywords() {
     let sandbox_cause = |error: &str| {
         let event = "Warning  FailedCreatePodSandBox  5s (x9 over 20m)  kubelet  \
             Failed to create pod sandbox: rpc error: code = Unknown desc =";
@@ -719,7 +720,7 @@ fn sentence_about_etcd_health_is_not_taken_for_an_endpoint() {
 }
 
 #[test]
-fn sign_of_recovery_clears_the_error_that_it_quotes() {
+fn recovery_message_clears_an_error_even_if_it_repeats_the_error_text() {
     let failed = "2026-12-26T10:00:00.000+0000 mon.a [WRN] \
         Health check failed: 1/3 mons down, quorum a,b (MON_DOWN)\n";
     let cleared = "2026-12-26T10:00:20.000+0000 mon.a [INF] \

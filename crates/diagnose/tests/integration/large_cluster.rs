@@ -1,4 +1,7 @@
 //! In a large cluster, only a sample of the nodes is simulated. That must not change the outcome.
+//!
+//! A Pending pod is diagnosed as [`Resolution::Never`] if it fits on no node. If it does fit on a
+//! node, the input does not explain why it is Pending, so the result is [`Resolution::Unknown`].
 
 use serde_json::{Value, json};
 use tsunagu_diagnose::{LocalizedDiagnostic, Resolution, diagnose_all};
@@ -7,8 +10,9 @@ use tsunagu_kubectl::read;
 
 const NODES: usize = 200;
 
-/// Diagnoses a Pending pod that has to run next to a `cache` pod. The first node is down.
-fn resolution(cache_node: usize) -> Resolution {
+/// Diagnoses a Pending pod whose pod affinity requires the node of a `cache` pod, which is on the
+/// node with index `cache_node`. Node 0 is down.
+fn affinity_resolution(cache_node: usize) -> Resolution {
     let mut dump = String::from("apiVersion: v1\nitems:\n");
     for index in 0..NODES {
         let ready = if index == 0 { "Unknown" } else { "True" };
@@ -58,8 +62,8 @@ kind: List
 
 #[test]
 fn the_one_node_that_satisfies_pod_affinity_is_simulated() {
-    assert_eq!(resolution(NODES - 1), Resolution::Unknown);
-    assert_eq!(resolution(0), Resolution::Never);
+    assert_eq!(affinity_resolution(NODES - 1), Resolution::Unknown);
+    assert_eq!(affinity_resolution(0), Resolution::Never);
 }
 
 const HOSTNAME: &str = "kubernetes.io/hostname";

@@ -1,4 +1,5 @@
-//! Tests the pictures of where the volume is now and after each fix, and the share links.
+//! Tests the diagrams that show where a volume is attached, now and after each fix, and the links
+//! that share a diagnostic.
 
 use crate::support::{Input, case, cases, sample};
 use tsunagu_diagnose::{
@@ -17,7 +18,8 @@ fn pictures_of(text: &str) -> Vec<Pictures> {
         .collect()
 }
 
-/// Renders one line per node: its name, its volume in brackets, and its pods.
+/// Renders one line per node: its name, its volume in brackets, and its pods. A `?` marks a pod on
+/// an unreachable node, which may or may not still use the volume.
 fn render(picture: &Picture) -> Vec<String> {
     let node = |node: &NodePicture| {
         let pods = node.pods.iter().map(|pod| match pod.state {
@@ -88,7 +90,7 @@ fn volume_stays_on_an_unreachable_node_until_a_fix_is_applied() {
 }
 
 #[test]
-fn node_known_only_from_an_event_has_no_name() {
+fn attached_node_has_no_name_if_the_input_has_only_events() {
     let events = &NODE_DOWN[NODE_DOWN.find("Events:").unwrap()..];
     let pictures = pictures_of(events);
     assert_eq!(
@@ -143,7 +145,8 @@ fn pictures_use_only_names_from_the_input() {
             }
         }
     }
-    // Few fixes are drawn, because manual and unverified fixes have no recovery time.
+    // The minimum for fixes is lower because a fix is drawn only if its recovery time is known,
+    // which is not the case for manual and unverified fixes.
     assert!(
         drawn_count > 150 && fix_count > 40,
         "only {drawn_count} diagnostics and {fix_count} fixes were drawn"

@@ -101,6 +101,7 @@ fn assert_none(violations: &[String]) {
 
 #[test]
 fn unrelated_objects_do_not_change_a_diagnosis() {
+    // The arguments of `kubectl get`, and its output. `zz` is an arbitrary, unrelated name.
     const UNRELATED: [(&str, &str); 6] = [
         (
             "pod zz -n zz -o wide",
@@ -206,10 +207,12 @@ fn a_healthy_neighbor_changes_neither_a_diagnosis_nor_a_verdict() {
     assert_none(&violations);
 }
 
-/// The recorded objects are minutes old, so these events belong to an earlier object with the same
-/// name. The `paste` sections are skipped, because their objects can be older than the events.
+/// Adds events that are 170 minutes old. The recorded objects are only minutes old, so the events
+/// must belong to an earlier object with the same name. Inputs in the `paste` format are skipped,
+/// because their objects can be older than the events.
 #[test]
 fn stale_events_do_not_change_a_diagnosis() {
+    // The kind of the object, and the reason and message of the event.
     const STALE: [(&str, &str, &str); 10] = [
         ("pod", "Scheduled", "Successfully assigned zz to zz"),
         (
@@ -294,7 +297,8 @@ fn more_output_of_the_same_state_never_makes_a_diagnosis_less_specific() {
             let object = case.expected["object"].as_str()?;
             let mut diagnostics = diagnose_objects(&observed, &[object], Lang::En).ok()?;
             let diagnostic = diagnostics.items.pop()?;
-            // An unused PVC is healthy but never binds, so treat the two as the same.
+            // An unused PVC that waits for its first consumer is reported as `Healthy`. It never
+            // binds on its own either, so treat that result as equivalent to `Never`.
             let is_unused = (diagnostic.resolution, diagnostic.cause)
                 == (Resolution::Healthy, Cause::WaitsForFirstConsumer);
             let resolution = if is_unused {

@@ -39,9 +39,10 @@ pub(crate) enum Grade {
     Correct,
     /// It is inconclusive, but suggests a command that would decide it.
     Unknown,
-    /// It is inconclusive and suggests no command, or only its resolution is correct.
+    /// It is inconclusive and suggests no command, or its resolution is correct but its cause,
+    /// object names or recovery time are not.
     Vague,
-    /// It states something false.
+    /// It is conclusive, but its resolution is not the expected one.
     Wrong,
 }
 
@@ -179,6 +180,9 @@ fn object_name(object: &str) -> &str {
 
 /// Compares diagnostics with the expectation of a case. A complete input is also checked for the
 /// expected names and recovery time.
+///
+/// In the JSON, `answers` holds the diagnostics and `ask` the commands to run next. `ends` is the
+/// resolution (the outcome if nobody acts), and `within` is the range of recovery times in seconds.
 pub(crate) fn grade(
     expected: &Value,
     diagnostics: &Diagnostics,

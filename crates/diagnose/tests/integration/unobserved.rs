@@ -41,12 +41,13 @@ fn fix(input: &str, phrase: &str) -> LocalizedFix {
     fixes.find(|fix| fix.description.contains(phrase)).unwrap()
 }
 
-/// Runs a fix with a fake kubectl, for which `get` runs `list`. Returns the verbs of the other
-/// kubectl commands that were run.
+/// Runs a fix with a fake kubectl, in which `kubectl get` runs the shell command `on_get`.
+/// Returns the verbs of the other kubectl commands that were run.
 #[cfg(unix)]
-fn run(fix: &LocalizedFix, list: &str) -> Vec<String> {
+fn run(fix: &LocalizedFix, on_get: &str) -> Vec<String> {
+    // Print "dry run", which a fix accepts as success when it validates a saved manifest.
     let kubectl = format!(
-        r#"kubectl() {{ if [ "$1" = get ]; then {list}; else echo "$1 (dry run)" >&2; fi; }}"#
+        r#"kubectl() {{ if [ "$1" = get ]; then {on_get}; else echo "$1 (dry run)" >&2; fi; }}"#
     );
     let output = std::process::Command::new("sh")
         .args(["-c", &format!("{kubectl}\n{}", fix.commands.concat())])
@@ -67,13 +68,13 @@ fn a_node_is_tainted_only_if_no_namespace_has_a_terminating_pvc() {
     let taint = fix(ONE_NAMESPACE, "out-of-service");
     assert_eq!(run(&taint, "echo 'bank ledger Bound pv-1 1Gi'"), ["taint"]);
     assert!(run(&taint, "echo 'bank ledger Terminating pv-1 1Gi'").is_empty());
-    // Permissions for one namespace do not allow the check.
+    // The fix also aborts if `kubectl get` fails, as it does without cluster-wide permissions.
     assert!(run(&taint, "false").is_empty());
 }
 
 #[cfg(unix)]
 #[test]
-fn a_terminating_pvc_that_the_fix_retains_does_not_stop_it() {
+fn a_terminating_pvc_does_not_abort_a_fix_that_retains_its_pv() {
     let input = ONE_NAMESPACE.replace(
         "NAME        STATUS   VOLUME   CAPACITY   ACCESS MODES   STORAGECLASS   AGE\ndata-db-0   Bound    ",
         "NAME        STATUS        VOLUME   CAPACITY   ACCESS MODES   STORAGECLASS   AGE\ndata-db-0   Terminating   ",
@@ -89,7 +90,7 @@ fn a_terminating_pvc_that_the_fix_retains_does_not_stop_it() {
 }
 
 #[test]
-fn a_manual_restart_says_what_to_check_first() {
+fn the_risk_of_a_manual_restart_includes_a_command_to_run_first() {
     let risk = fix(ONE_NAMESPACE, "its kubelet").risk.unwrap();
     assert!(
         risk.contains(r#"First run "kubectl get pvc,pv -A""#),
@@ -110,7 +111,7 @@ fn a_node_is_not_tainted_if_a_pod_owns_a_pvc() {
 
 #[cfg(unix)]
 #[test]
-fn pasted_lists_are_checked_even_if_they_look_complete() {
+fn a_fix_checks_for_terminating_pvcs_even_if_the_input_looks_complete() {
     let taint = fix(&with_other_claim("Bound"), "out-of-service");
     assert!(run(&taint, "echo 'mail spool Terminating pv-2 1Gi'").is_empty());
 }

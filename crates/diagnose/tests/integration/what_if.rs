@@ -177,7 +177,7 @@ fn assert_verdict(prediction: WhatIf, verdict: Verdict, reason: &str) {
     );
 }
 
-/// Like [`assert_verdict`], but `reason` is expected only if the verdict is not safe.
+/// Like [`assert_verdict`], but `reason` is ignored if the expected verdict is `Safe`.
 #[track_caller]
 fn assert_safe_or_unsafe(prediction: WhatIf, verdict: Verdict, reason: &str) {
     let reason = if verdict == Verdict::Safe {
@@ -529,7 +529,7 @@ fn a_missing_kind_is_reported() {
 }
 
 #[test]
-fn a_field_outside_the_allowlist_is_reported() {
+fn an_unmodeled_field_of_an_evicted_pod_makes_the_verdict_unknown() {
     let by_namespace_label =
         json!([{"topologyKey": "rack", "namespaceSelector": {"matchLabels": {"a": "b"}}}]);
     for (field, value) in [
@@ -774,6 +774,7 @@ fn an_ordered_stateful_set_waits_for_an_unready_lower_ordinal() {
 
 #[test]
 fn an_eviction_uses_up_a_retry_of_a_job() {
+    // `backoffLimit` defaults to 6, and the evicted pod counts as one more failure.
     for (failed, verdict) in [(5, Verdict::Safe), (6, Verdict::Unsafe)] {
         let prediction = drain(|items| {
             items[POD]["metadata"]["ownerReferences"][0]["kind"] = "Job".into();
@@ -784,7 +785,7 @@ fn an_eviction_uses_up_a_retry_of_a_job() {
 }
 
 #[test]
-fn a_result_that_depends_on_scoring_is_not_safe() {
+fn the_verdict_is_unknown_if_it_depends_on_scheduler_scoring() {
     // `web` prefers `c`, but if it took the last slot on `b`, `db-0` would have no node.
     let prediction = drain(|items| {
         items.extend([node("c"), stateless("web", "a")]);

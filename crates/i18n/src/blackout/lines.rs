@@ -171,8 +171,9 @@ impl Writer<'_> {
             );
         }
 
-        // The cluster model does not know when the API will accept writes again, so omit its
-        // estimate if the outage simulation shows that the pods recover.
+        // A blocker's `resolution` comes from the cluster model, which cannot predict when the API
+        // will accept writes again. If the outage simulation shows that the pods recover, replace
+        // it with `WithNext`, which carries no estimate of its own.
         let resolution = |blocker: &cluster::Blocker| {
             if app.all_pods_recovery.is_guaranteed() {
                 cluster::Resolution::WithNext

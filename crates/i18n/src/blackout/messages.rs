@@ -114,7 +114,7 @@ texts! {
 }
 
 texts! {
-    /// The status of a session.
+    /// The status of a session, which is an agent sandbox together with its volume.
     pub(super) enum SessionStatusText {
         Working: "ボリュームを使って動作を続けている。", "running with its volume.";
         Hung: "ファイルサーバーの応答待ちでハングしている。", "waiting for the file server.";

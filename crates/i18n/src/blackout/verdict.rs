@@ -159,7 +159,7 @@ impl VerdictBuilder<'_> {
         )
     }
 
-    /// Returns whether neither writes nor any app were interrupted.
+    /// Returns whether the outage interrupted neither writes to the API server nor any app.
     fn is_unnoticed(&self) -> bool {
         self.report.write_recovery == Recovery::Unaffected
             && self
@@ -212,7 +212,7 @@ impl VerdictBuilder<'_> {
             let is_majority_down = up.len() * 2 < voters.len();
             return match report.outcome() {
                 Outcome::ServiceOnly => with_member_counts(Cause::QuorumLost),
-                Outcome::Neither if is_majority_down && self.is_only_load_balancer_down() => {
+                Outcome::Neither if is_majority_down && self.is_sole_load_balancer_down() => {
                     self.with_names(Cause::QuorumAndLoadBalancerLost, &self.failed_domains())
                 }
                 _ => with_member_counts(Cause::NoReplacement),
@@ -246,7 +246,7 @@ impl VerdictBuilder<'_> {
     }
 
     /// Returns whether the cluster has exactly one load balancer, and it is down.
-    fn is_only_load_balancer_down(&self) -> bool {
+    fn is_sole_load_balancer_down(&self) -> bool {
         let is_down =
             |availability: Availability| availability.rule() == Some(Rule::LoadBalancerDown);
         self.report.balancers.len() == 1 && !self.apps(is_down).is_empty()

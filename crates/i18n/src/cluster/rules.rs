@@ -109,25 +109,25 @@ texts! {
         // The parentheses quote the PV controller's message, so that users can search for it.
         VolumeAlreadyBound:
             "PVC {claim} が指定した PV は、別の PVC のもの（already bound to a different claim）。",
-            "The PV named by {claim} belongs to another PVC (already bound to a different claim).";
+            "The PV specified by {claim} belongs to another PVC (already bound to a different claim).";
         VolumeDeleting:
             "PVC {claim} が指定した PV は削除中。",
-            "The PV named by {claim} is being deleted.";
+            "The PV specified by {claim} is being deleted.";
         VolumeTooSmall:
             "PVC {claim} が指定した PV は小さすぎる（requested PV is too small）。",
-            "The PV named by {claim} is too small (requested PV is too small).";
+            "The PV specified by {claim} is too small (requested PV is too small).";
         StorageClassMismatch:
             "PVC {claim} が指定した PV は、StorageClass が違う（storageClassName does not match）。",
-            "The PV named by {claim} has a different StorageClass (storageClassName does not match).";
+            "The PV specified by {claim} has a different StorageClass (storageClassName does not match).";
         AttributesMismatch:
             "PVC {claim} が指定した PV は、volumeAttributesClassName が違う。",
-            "The PV named by {claim} has a different volumeAttributesClassName.";
+            "The PV specified by {claim} has a different volumeAttributesClassName.";
         VolumeModeMismatch:
             "PVC {claim} が指定した PV は、volumeMode が違う（incompatible volumeMode）。",
-            "The PV named by {claim} has a different volumeMode (incompatible volumeMode).";
+            "The PV specified by {claim} has a different volumeMode (incompatible volumeMode).";
         AccessModesMismatch:
             "PVC {claim} が指定した PV には、必要なアクセスモードがない（incompatible accessMode）。",
-            "The PV named by {claim} lacks a requested access mode (incompatible accessMode).";
+            "The PV specified by {claim} lacks a requested access mode (incompatible accessMode).";
         LabelsMismatch:
             "{volume} のラベルが PVC {claim} の selector に一致しない。",
             "The labels of {volume} do not match the selector of {claim}.";
@@ -305,8 +305,8 @@ texts! {
         ClaimNotFound: "対象の PVC が存在する必要がある。", "The PVC must exist.";
         VolumeNotFound: "対象の PV が存在する必要がある。", "The PV must exist.";
         DriverNotFound:
-            "このモデルにはドライバーの機能の情報が必要。実際のクラスターは受け付けるが、何も起きない。",
-            "The model needs to know the driver's capabilities. A real cluster accepts the object, and nothing happens.";
+            "シミュレートできるのは既知のドライバーだけ。実際のクラスターは受け付けるが、何も起きない。",
+            "The simulator supports only known drivers. A real cluster accepts the object, and nothing happens.";
         WorkloadNotFound: "対象のワークロードが存在する必要がある。", "The workload must exist.";
         SnapshotNotFound:
             "対象のスナップショットが存在する必要がある。",
@@ -416,10 +416,10 @@ texts! {
             "A PV must be at least as large as the request; 10G is less than 10Gi.";
         StorageClassMismatch:
             "PV を名前で指定しても StorageClass の一致が必要。省略した PVC にはデフォルトの StorageClass が設定される。",
-            "The StorageClass must match even if the PVC names a PV. A PVC that omits it gets the default.";
+            "The StorageClass must match even if the PVC specifies a PV. A PVC that omits it gets the default.";
         AttributesMismatch:
             "PV を名前で指定しても volumeAttributesClassName の一致が必要。",
-            "volumeAttributesClassName must match even if the PVC names a PV.";
+            "volumeAttributesClassName must match even if the PVC specifies a PV.";
         VolumeModeMismatch:
             "ファイルシステムと raw ブロックデバイスに互換性はない。",
             "A filesystem and a raw block device are not interchangeable.";
@@ -458,7 +458,7 @@ texts! {
             "The data source determines where a copy can be provisioned, but the scheduler ignores it.";
         NoSnapshotClass:
             "指定した VolumeSnapshotClass か、そのドライバーのデフォルトがちょうど 1 つ必要。",
-            "A snapshot needs the VolumeSnapshotClass that it names, or exactly one default for the driver.";
+            "The specified VolumeSnapshotClass must exist. If none is set, the driver needs exactly one default.";
         SnapshotUnsupported:
             "すべてのドライバーがスナップショットに対応しているわけではない。",
             "Not every driver supports snapshots.";

@@ -1,4 +1,5 @@
-//! The text of the `warm-pool` figure.
+//! The text of the `warm-pool` figure, in which a SandboxClaim adopts a running pod from a pool and
+//! a daemon on the node then mounts a volume into that pod.
 
 use super::Captions;
 use crate::template::fill;
@@ -200,13 +201,13 @@ fn verdict(state: &WarmPool, lang: Lang) -> Verdict {
 
 fn hint(state: &WarmPool, action: Action, lang: Lang) -> String {
     let has_earlier_work = !state.world.volume(VOLUME).written_by.is_empty();
-    let about =
+    let with_setting =
         |hint: Hint, setting: Setting| fill(hint.text(lang), &[("setting", setting.into())]);
     let hint = match action {
         Action::Toggle(setting) if setting.is_on(state.world.template()) => {
-            return about(Hint::SwitchOff, setting);
+            return with_setting(Hint::SwitchOff, setting);
         }
-        Action::Toggle(setting) => return about(Hint::SwitchOn, setting),
+        Action::Toggle(setting) => return with_setting(Hint::SwitchOn, setting),
         Action::Perform(Step::Claim) if has_earlier_work => Hint::ClaimAgain,
         Action::Perform(Step::Claim) => Hint::Claim,
         Action::Perform(Step::Mount) if has_earlier_work => Hint::MountAgain,

@@ -203,7 +203,7 @@ texts! {
             "Default reads fail on {members} too. Only serializable reads work, and they may be stale.";
         SharedDependency:
             "{domains} の障害で、1 台も残らなかった。",
-            "The failure of {domains} stopped them all.";
+            "Losing {domains} stopped every member.";
         ConnectivityCounts:
             "稼働台数ではなく、相互に通信できる台数で決まる。",
             "Only connected members count toward quorum.";

@@ -200,7 +200,7 @@ texts! {
             "gVisor sandboxes do not support Bidirectional mounts.";
         PoolNotFound:
             "{claim} が指定したプール {pool} が存在しない。",
-            "Pool {pool}, named by {claim}, does not exist.";
+            "Pool {pool}, specified by {claim}, does not exist.";
         NotDue: "現時点では実行する必要がない。", "There is nothing to reconcile yet.";
         PoolNotProgressing:
             "{sandbox} はスケジュールできるノードを待っている。再作成しても変わらない。",
@@ -308,7 +308,7 @@ texts! {
             "Mounts do not propagate out of a gVisor sandbox, which is why the daemon runs on the node.";
         PoolNotFound:
             "SandboxClaim はプールを名前で指定し、存在しなければ作成されるまで待つ。",
-            "A SandboxClaim names its pool and waits until that pool exists.";
+            "A SandboxClaim waits until the pool that it references exists.";
         NotDue:
             "コントローラーは観測した状態に応じて動く。差分がなければ何もしない。",
             "A controller acts on observed state, and here there is nothing to reconcile.";
@@ -423,7 +423,7 @@ texts! {
             "The mount for {pod} covers a different path on the node.";
         WorkingOutsideVolume:
             "{pod} のエージェントは、気づかずにボリュームの外で処理している。",
-            "The agent in {pod} is unknowingly working outside its volume.";
+            "The agent in {pod} is working outside its volume, with no error.";
         ReadyNotVisible:
             "{pod} のエージェントには .ready が見えず、待ち続ける。",
             "The agent in {pod} cannot see .ready and waits forever.";

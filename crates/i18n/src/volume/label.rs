@@ -1,4 +1,7 @@
 //! Short labels for the `volumes` lesson: buttons, headings and hints.
+//!
+//! The Japanese labels deliberately use everyday words for the Kubernetes terms: 要求 (PVC),
+//! 実体 (PV), 区画 (zone), 繋ぐ (attach) and 見せる (mount).
 
 use crate::texts::texts;
 
@@ -88,7 +91,8 @@ texts! {
 }
 
 texts! {
-    /// Labels shown only when a link contains a story.
+    /// Labels for the expected results of a story (a scripted scenario), shown only when the page
+    /// is opened from a link that contains one.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum StoryLabel {
         Expected: "期待する結果", "Expected";

@@ -280,7 +280,8 @@ texts! {
 }
 
 texts! {
-    /// Messages that compare the same clicks under two settings.
+    /// Messages that report whether the result differs after the reader changes a setting and the
+    /// previous commands are replayed.
     pub(crate) enum ComparisonText {
         Restarted:
             "「{setting}」で、要求を出すところからやり直した。",

@@ -26,7 +26,7 @@ struct VolumeUsage<'w> {
     nodes_with_pods: Vec<&'w str>,
     /// The pods that mount the volume.
     pods: Vec<&'w str>,
-    /// The pods whose termination is unconfirmed.
+    /// The pods that may still be running because the volume was force detached from their node.
     unconfirmed: Vec<&'w str>,
     /// The nodes of the unconfirmed pods.
     unreachable_nodes: Vec<&'w str>,
@@ -107,8 +107,8 @@ impl<'w> State<'w> {
             StatusText::Terminating => StatusReason::Terminating,
             StatusText::ConcurrentWriters => StatusReason::ConcurrentWriters,
             StatusText::Unconfirmed | StatusText::UnconfirmedReaders => StatusReason::Unconfirmed,
-            // Unconfirmed pods take precedence over any other reason, unless the volume is deleted.
             StatusText::Deleted => return String::new(),
+            // A pod that may still be running takes precedence over the reasons below.
             _ if !usage.unconfirmed.is_empty() => StatusReason::ConcurrentWriters,
             StatusText::Zoned => StatusReason::Zoned,
             StatusText::Unattached => StatusReason::Unattached,

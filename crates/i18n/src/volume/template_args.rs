@@ -1,5 +1,5 @@
-//! The objects that a message names. A `World` keeps deleted objects, so every ID in its events
-//! resolves to a name.
+//! Fills message templates with the names of objects. A `World` keeps deleted objects, so every ID
+//! in its events resolves to a name.
 
 use crate::template::fill;
 use tsunagu_model::names::NodeId;
@@ -18,6 +18,7 @@ pub(super) struct TemplateArgs<'e> {
     pub(super) holder: Option<NodeId>,
     pub(super) pod: &'e str,
     pub(super) zone: &'e str,
+    /// The access mode. If `volume` is set, the mode of that volume is used instead.
     pub(super) mode: &'e str,
     /// Any other name in the message: the other pod, the node's zone, or an object that does not
     /// exist.

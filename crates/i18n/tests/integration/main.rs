@@ -17,6 +17,7 @@ fn is_japanese(c: char) -> bool {
 #[track_caller]
 fn assert_well_formed(text: &str, lang: Lang) {
     assert!(!text.trim().is_empty(), "empty message in {}", lang.tag());
+    // A name that cannot be looked up is rendered as `?`, so allow that only in a question.
     assert!(
         !text.contains('?') || text.ends_with('?'),
         "a name is missing: {text}"

@@ -239,7 +239,8 @@ fn two_site_verdicts_render_as_expected() {
     );
 }
 
-/// Checks the explanations and the runbook for every built-in placement and every leader.
+/// Checks the runbook and `messages::answers`, which explains the effect of power, site and link
+/// failures, for every built-in placement and every leader.
 #[test]
 fn every_placement_has_answers_and_a_runbook() {
     for preset in Preset::ALL {

@@ -178,6 +178,7 @@ fn scenario(rule: Rule) -> (Fixture, Command) {
                 ..VolumeSpec::new(name("data-1"))
             };
             let mut commands = protected_session();
+            // Replace the command that creates the volume.
             commands[1] = Command::CreateVolume { spec };
             (Fixture::after(&commands), bind_mount())
         }
@@ -261,6 +262,7 @@ fn scenario(rule: Rule) -> (Fixture, Command) {
         ),
         Rule::PodUnprotected => {
             let mut commands = protected_session();
+            // Omit the last command, which adds the pod's finalizer.
             commands.pop();
             (Fixture::after(&commands), bind_mount())
         }
@@ -489,8 +491,8 @@ fn bind_mount_is_rejected_in_order_of_precedence() {
     );
 }
 
-/// Like [`crate::assert_well_formed`], but rejects any `?`, and accepts a Japanese message that
-/// only names the kubelet.
+/// Like [`crate::assert_well_formed`], but also rejects any `?`, which stands for a missing name.
+/// The word "kubelet" is not translated, so a message that contains it needs no Japanese text.
 #[track_caller]
 fn assert_well_formed(text: &str, lang: Lang) {
     assert!(!text.contains('?'), "a name is missing: {text}");
@@ -498,8 +500,8 @@ fn assert_well_formed(text: &str, lang: Lang) {
     crate::assert_well_formed(text, if is_untranslated { Lang::En } else { lang });
 }
 
-/// Visits every state of a long random walk over the candidate commands, with guards both bypassed
-/// and enforced.
+/// Applies many sequences of random commands, with guards both bypassed and enforced. After each
+/// command, calls `observe` with the new state, the command and its outcome.
 fn walk(mut observe: impl FnMut(&World, &Command, Result<&[Event], &Rejection>)) {
     // A linear congruential generator keeps the walk deterministic.
     let mut seed = 1_u32;

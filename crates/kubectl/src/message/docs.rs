@@ -9,7 +9,7 @@ const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/messages.md"
 const MARKER: &str = "<!-- The rest is generated from patterns.rs. -->\n";
 const ENUMS: &str = include_str!("kind.rs");
 
-/// Returns the line offset and doc comment of an enum variant.
+/// Returns the line offset of a variant within its enum, and the last line of its doc comment.
 fn variant_doc(enum_name: &str, variant: &impl Debug) -> (usize, &'static str) {
     let (_, variants) = ENUMS
         .split_once(&format!("enum {enum_name} {{"))
@@ -36,7 +36,7 @@ fn table<T: Debug>(title: &str, enum_name: &str, patterns: &[Pattern<T>]) -> Str
     for ((_, meaning), row) in rows {
         let pattern = row.pattern;
         let [component, versions, source] = row.origin;
-        // For a pattern that has no upstream source, the versions column says why.
+        // For a pattern without an upstream source, the versions column gives the reason instead.
         let has_no_source = matches!(versions, "not found" | "common words" | "gRPC status");
         assert_eq!(
             source.is_empty(),

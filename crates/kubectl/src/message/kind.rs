@@ -224,8 +224,10 @@ impl FilterReason {
         )
     }
 
-    /// Returns whether this reason, with this `wording`, can clear when another pod leaves the
-    /// node. A node selector or affinity mismatch cannot, because it depends only on the node.
+    /// Returns whether the node may pass this filter once another pod has left it.
+    ///
+    /// `wording` is the scheduler's text for the reason. It is needed because [`Self::Other`] also
+    /// covers "didn't match Pod's node affinity/selector", which does not depend on other pods.
     pub fn is_caused_by_other_pods(self, wording: &str) -> bool {
         self == FilterReason::VolumeLimit
             || (self == FilterReason::Other && !wording.contains("selector"))

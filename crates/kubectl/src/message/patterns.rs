@@ -1,5 +1,7 @@
 //! Every recognized message, one per row: meaning, pattern, component, versions, source.
 //!
+//! A pattern is literal text in which `{name}` captures a value and `{_}` skips text.
+//!
 //! The first matching row wins. `docs/messages.md` is generated from these tables, and explains the
 //! last two columns and how to add a row.
 
@@ -232,7 +234,8 @@ pub(super) const FAULTS: &[Pattern<Fault>] = table! { Fault:
     Timeout, "code = deadlineexceeded", "any driver", "gRPC status", "";
     Timeout, "context deadline exceeded", "any", "common words", "";
     Timeout, "timed out", "any", "common words", "";
-    // The kubelet has not read the object yet, or the pod is terminating.
+    // The kubelet reports a Secret or ConfigMap as "not registered" if it is not watching the
+    // object yet, or if the pod is terminating.
     Transient, "not registered", "kubelet", "1.6–1.36", "pkg/kubelet/util/manager/watch_based_manager.go";
     Transient, "has get error for volume attachment", "kubelet", "1.13–1.36", "pkg/volume/csi/csi_attacher.go";
     Transient, "snapshot {_} is not ready", "external-provisioner", "1.0–6.3", "pkg/controller/controller.go";

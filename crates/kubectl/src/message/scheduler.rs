@@ -15,8 +15,9 @@ pub struct ReportedReason {
     pub wording: String,
 }
 
-/// Whether every reason in a scheduler message is known to be unrelated to storage. Extended
-/// resources, scheduler extenders and startup taints may all belong to a CSI driver.
+/// Returns whether every reason that [`reasons`] finds in a scheduler message is known to be
+/// unrelated to storage. An unrecognized reason counts as possibly related, because a CSI driver
+/// can add its own extended resources, scheduler extenders and startup taints.
 pub fn rules_out_storage(message: &str) -> bool {
     const UNRELATED: [&str; 10] = [
         "cpu",
@@ -40,6 +41,9 @@ pub fn rules_out_storage(message: &str) -> bool {
 }
 
 /// Parses a message into its reasons.
+///
+/// If the message is truncated, an unrecognized last reason is dropped. If the remaining text
+/// accounts for only some of the nodes and has no storage-related reason, the result is empty.
 pub fn reasons(message: &str) -> Vec<ReportedReason> {
     // Ignore the preemption result and the trailing plugin messages.
     let end = ["preemption:", "no new claims to deallocate"]
@@ -71,7 +75,8 @@ pub fn reasons(message: &str) -> Vec<ReportedReason> {
         });
     }
 
-    // Every node has at least one reason, so a list that covers fewer nodes is truncated.
+    // Every node has at least one reason, so a list that covers fewer nodes is truncated. Unless it
+    // already has a storage-related reason, discard it, because the missing part may contain one.
     let total = message
         .split_once("nodes are available")
         .and_then(|(before, _)| before.trim().rsplit('/').next()?.parse::<u32>().ok());

@@ -105,8 +105,9 @@ impl ObservedState {
         }
     }
 
-    /// Assigns each event that names no object to the pending object of its kind, if there is
-    /// exactly one.
+    /// Fills in the object name of events that lack one, such as a message pasted on its own. Such
+    /// an event is assigned to the only starting pod or the only Pending PVC. A scheduling failure
+    /// falls back to the only unscheduled pod.
     fn assign_unnamed_events(&mut self) {
         let starting_pod = only_match(&self.pods, |pod| {
             pod.status
@@ -119,7 +120,7 @@ impl ObservedState {
         let pending_claim = only_match(&self.claims, |claim| claim.status.is(ClaimStatus::Pending));
 
         // If the input has no pods, take the pod's name from a `Scheduled` event, provided that no
-        // event names a different pod.
+        // event refers to a different pod.
         let mut named_pods = self
             .events
             .iter()
@@ -155,7 +156,8 @@ impl ObservedState {
             if !event.name.is_empty() && self.would_list(event.kind, &event.name) {
                 continue;
             }
-            // A controller logs this for every volume, so it does not imply a waiting pod.
+            // Without an object name or a reason, this is a controller's log line. Every successful
+            // attach is logged, so the line does not imply that a pod is waiting.
             if event.message.kind == MessageKind::Attached
                 && event.name.is_empty()
                 && event.reason.is_empty()
@@ -190,6 +192,7 @@ impl ObservedState {
                         .into();
                 }
                 let node = node.split(' ').next().unwrap_or(node);
+                // A name that is only a prefix of a known node's name was cut off in the input.
                 let is_truncated = self.nodes.get("", node).is_none()
                     && self
                         .nodes
@@ -222,7 +225,7 @@ fn only_match<T: Object>(table: &Table<T>, predicate: impl Fn(&T) -> bool) -> Op
     }
 }
 
-/// What the events of one object show about its lifetime, in seconds ago.
+/// Points in the lifetime of an object, derived from its events. Both are ages in seconds.
 #[derive(Default)]
 struct Lifetime {
     /// When it was last known to be unscheduled (a pod) or unbound (a PVC).
@@ -252,7 +255,7 @@ fn remove_stale_events(observed: &mut ObservedState) {
 
     let mut lifetimes: HashMap<_, Lifetime> = HashMap::new();
     for (event, meta) in observed.events.iter().zip(&subjects) {
-        // Events that name no object may belong to different objects.
+        // Events without an object name may belong to different objects.
         let Some(meta) = meta.filter(|meta| !meta.name.is_empty()) else {
             continue;
         };
@@ -272,6 +275,8 @@ fn remove_stale_events(observed: &mut ObservedState) {
     let is_stale = observed.events.iter().zip(&subjects).map(|(event, meta)| {
         let Some(meta) = meta else { return false };
         let lifetime = lifetimes.get(&(event.kind, &meta.namespace, &meta.name));
+        // `kubectl describe` lists the events of the current object only, so an event from other
+        // output that is older than all of those belongs to an earlier object.
         let described_limit = lifetime
             .filter(|_| meta.described && !event.described)
             .map(|lifetime| lifetime.oldest_described.max(REPEAT_INTERVAL_SECS));

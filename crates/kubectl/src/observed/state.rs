@@ -83,7 +83,8 @@ pub struct ObservedState {
     pub kubeconfig: Option<String>,
     /// The single namespace that the input covers, if that is known.
     pub scope: Option<String>,
-    /// The kind and last name of a table at the very end of the input, which may be truncated.
+    /// The kind and name of the object in the last row, if the input ends with a table. The rows
+    /// after it may have been cut off.
     pub last_row: Option<(Kind, String)>,
     /// The objects whose `Events` section is known not to be truncated, because other output
     /// follows it.
@@ -155,7 +156,8 @@ impl ObservedState {
         })
     }
 
-    /// The default StorageClass. Of several, Kubernetes uses the newest, and then the first by name.
+    /// Returns the default StorageClass. If several are marked as the default, Kubernetes uses the
+    /// newest, and breaks ties by name.
     ///
     /// Source: kubernetes `pkg/volume/util/storageclass.go`, `GetDefaultClass`.
     pub fn default_class(&self) -> Option<&StorageClass> {
@@ -273,7 +275,8 @@ impl ObservedState {
         self.now = self.now.max(timestamp);
     }
 
-    /// Records a timestamp that a running cluster keeps renewing.
+    /// Advances `now` to a timestamp that is likely to be recent, such as a node heartbeat or the
+    /// last occurrence of an event, and sets `has_clock`. Does nothing for `None`.
     pub(crate) fn record_heartbeat(&mut self, timestamp: Option<i64>) {
         self.record_timestamp(timestamp);
         self.has_clock |= timestamp.is_some();

@@ -1,4 +1,4 @@
-//! The types of [`crate::unapplied`].
+//! Types for manifests that have not been applied to a cluster. See [`crate::unapplied`].
 
 mod field_path;
 mod manifest;

@@ -7,9 +7,9 @@ use crate::observed::Kind;
 pub struct KubectlArgs<'t> {
     /// The verb, such as `get`, `describe` or `logs`.
     pub verb: &'t str,
-    /// The first object that it names, or empty.
+    /// The name of the first requested object, or empty.
     pub name: &'t str,
-    /// How many objects it names.
+    /// The number of object names on the command line.
     pub name_count: usize,
     /// The value of `-o`.
     pub output: &'t str,
@@ -25,7 +25,8 @@ pub struct KubectlArgs<'t> {
     pub kubeconfig: &'t str,
     /// The requested kinds that are recognized.
     pub kinds: Vec<Kind>,
-    /// Whether it selects only some objects: by name, by selector, or through a pipe.
+    /// Whether the output may omit objects, because the command has a selector, or is a `get` that
+    /// has an object name or is piped into another command.
     pub filtered: bool,
 }
 
@@ -59,6 +60,7 @@ impl KubectlArgs<'_> {
                 "-A" | "--all-namespaces" => args.all_namespaces = true,
                 "-w" | "--watch" => args.watch = true,
                 "-o" | "--output" => args.output = take_value(),
+                // Skip the values of these options, so that they are not parsed as names.
                 "-c" | "--container" | "--tail" | "--since" | "--sort-by" | "-L" => {
                     take_value();
                 }
@@ -83,7 +85,8 @@ impl KubectlArgs<'_> {
             .map(Kind::from_name)
             .filter(|kind| *kind != Kind::Other)
             .collect();
-        args.filtered |= verb == "get" && (first_command != command || !name.is_empty());
+        let is_piped = command.contains('|');
+        args.filtered |= verb == "get" && (is_piped || !name.is_empty());
         args
     }
 }

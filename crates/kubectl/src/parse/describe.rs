@@ -98,6 +98,8 @@ pub(crate) struct ObjectRef {
 
 /// Records the described object and returns a reference to it. `context` is the namespace and name
 /// from its events, used if the beginning of the output was cut off.
+///
+/// Returns `None` if the kind of the object is not recognized.
 pub(crate) fn parse(
     entries: &[Entry<'_>],
     namespace: &str,
@@ -509,6 +511,8 @@ impl<'e, 't> Description<'e, 't> {
             if pod.awaits_readiness_gate {
                 pod.ready = Some(Fact::new(false, row.line));
             } else {
+                // The containers are ready but the pod is not. The node lifecycle controller sets
+                // this combination when the pod's node is no longer Ready.
                 pod.node_unreachable = Some(Fact::new(true, row.line));
             }
         }

@@ -6,7 +6,9 @@ use crate::syntax::tree::{Value, YamlNode};
 use crate::syntax::yaml::Loader;
 
 impl Manifest {
-    /// Returns a copy in which a field is set to the YAML `value`, or removed if `value` is `None`.
+    /// Returns a copy in which a field is set to the YAML `value`. If `value` is `None`, the field
+    /// is set to null, which is equivalent to removing it. Missing parent maps are created.
+    ///
     /// Returns `None` if `value` is invalid, or the path passes through a missing list item or a
     /// scalar.
     #[must_use]

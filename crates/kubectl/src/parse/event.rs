@@ -85,6 +85,7 @@ fn parse_leading_columns(words: &[&str], event: &mut Event) -> Vec<u64> {
         if let Some(age) = parse_age(word) {
             ages.push(age);
         } else if index == 0 {
+            // With `--all-namespaces`, the namespace precedes the LAST SEEN column.
             if parse_age(words[1]).is_some() {
                 event.namespace = word.into();
             }
@@ -105,9 +106,10 @@ fn after<'t>(line: &'t str, word: &str) -> Option<&'t str> {
     line.split_once(word).map(|(_, rest)| rest)
 }
 
-/// Parses an event or error in a component's log, and the object that the line names.
+/// Parses an event or error in a component's log. Returns `None` if the line does not identify an
+/// object, or if its message is not recognized.
 pub(crate) fn parse_log_line(line: &str, number: u32) -> Option<Event> {
-    // Only a line with a `key="value"` pair, an object reference or a pod UID names an object.
+    // Only a line with a `key="value"` pair, an object reference or a pod UID identifies an object.
     if !["=\"", "Name:\"", "(UID:"]
         .iter()
         .any(|marker| line.contains(marker))

@@ -5,22 +5,23 @@ use crate::observed::{FreeText, Kind};
 use crate::syntax::lines::{Line, timestamp_len};
 use crate::syntax::tree::{Value, YamlNode};
 
-/// The most lines that one entry can have. Text without timestamps has no other boundaries.
+/// The maximum number of lines in one entry. Without this limit, a log that has no timestamps or
+/// other recognized prefixes would become a single entry.
 const MAX_ENTRY_LINES: u32 = 15;
-/// How structured and leveled log lines begin.
+/// The prefixes that start a new log entry: JSON, a bracket, a logfmt key or a log level.
 const ENTRY_PREFIXES: [&str; 10] = [
     "{\"", "[", "time=", "ts=", "t=", "level=", "DEBUG", "INFO", "WARN", "ERROR",
 ];
 /// The keys under `status` whose values are messages.
 const MESSAGE_KEYS: [&str; 4] = ["message", "error", "errorMessage", "failureReason"];
 
-/// Appends a line to the last of `entries` if it continues that entry, or else starts a new entry
-/// for the object of `source`.
-pub(super) fn add_line(entries: &mut Vec<FreeText>, line: &Line<'_>, source: &FreeText) {
+/// Appends a line to the last of `entries` if it continues that entry, or else starts a new entry.
+/// A new entry copies all fields except its text and line numbers from `template`.
+pub(super) fn add_line(entries: &mut Vec<FreeText>, line: &Line<'_>, template: &FreeText) {
     match entries.last_mut() {
         Some(entry)
             if entry.lines.1 + 1 == line.number
-                && entry.is_status == source.is_status
+                && entry.is_status == template.is_status
                 && line.number - entry.lines.0 < MAX_ENTRY_LINES
                 && !starts_entry(line) =>
         {
@@ -30,7 +31,7 @@ pub(super) fn add_line(entries: &mut Vec<FreeText>, line: &Line<'_>, source: &Fr
         _ => entries.push(FreeText {
             unredacted: line.trimmed().into(),
             lines: (line.number, line.number),
-            ..source.clone()
+            ..template.clone()
         }),
     }
 }
@@ -48,15 +49,19 @@ fn starts_entry(line: &Line<'_>) -> bool {
 }
 
 /// Collects the messages in `kubectl describe` output, and any unindented text that was pasted
-/// below it. `lines` is the surrounding input, and `object` names the described object.
+/// below it. `lines` is the surrounding input, and `object` is the template for the entries about
+/// the described object.
 pub(super) fn add_description(
     entries: &mut Vec<FreeText>,
     description: &[Entry<'_>],
     lines: &[Line<'_>],
     object: &FreeText,
 ) {
-    // A log line such as `Status: failed` only looks like the start of a description.
+    // If no known kind was recognized, a line such as `Status: failed` is treated as a log line,
+    // although `Status` is also a key in `kubectl describe` output.
     let is_recognized = object.kind != Kind::Other;
+    // The indentation of the key of the current message, or `None` outside a message. A message
+    // continues until the next key that is not indented further.
     let mut message_indent = None;
     // `====` starts the data of a ConfigMap, which can contain any text.
     for entry in description.iter().take_while(|entry| entry.value != "====") {
@@ -69,11 +74,10 @@ pub(super) fn add_description(
         if is_message {
             message_indent.get_or_insert(entry.indent);
         }
+        let is_describe_field = || is_recognized && describe::is_start(&line.text, line.number);
         if message_indent.is_some() {
             add_line(entries, line, object);
-        } else if entry.indent == 0
-            && !(is_recognized && describe::is_start(&line.text, line.number))
-        {
+        } else if entry.indent == 0 && !is_describe_field() {
             add_line(entries, line, &FreeText::default());
         }
     }

@@ -12,7 +12,8 @@ pub(super) fn parse_start(line: &str) -> Option<(&str, &str)> {
 }
 
 /// Returns the lines to put before and after a log, so that [`read`](crate::read) attributes it to
-/// a pod. They have no line breaks.
+/// a pod. The lines have no trailing newline, and use `*` in place of the container name, which the
+/// parser ignores.
 #[must_use]
 pub fn log_markers(namespace: &str, pod: &str) -> [String; 2] {
     [START, END].map(|marker| format!("{marker}* of pod {namespace}/{pod} ===="))

@@ -67,6 +67,7 @@ fn read_in_batches(input: &mut dyn BufRead, batch_bytes: usize) -> io::Result<Ob
     let mut reader = Reader::default();
     let rest = large_list::read(input, batch_bytes, &mut reader)?;
     let text = rest.text();
+    // `rest` is the text after the last streamed list, or the whole input if there was none.
     let was_streamed = rest.first_line > 1;
     let lines = if was_streamed {
         normalize_lines(&text, rest.first_line)
@@ -184,26 +185,36 @@ impl<'t> Reader<'t> {
                 self.log_source = FreeText::default();
                 self.described = None;
                 self.position += 1;
-            } else if let count @ 1.. = self.observed.etcd.read_output(&self.lines[self.position..])
-            {
-                self.position += count;
-                self.add_free_text(before);
-            } else if self.is_at_document() {
-                self.read_documents();
-            } else if text.starts_with("No resources found") {
-                self.observed.listed.append(&mut self.requested_kinds);
-                self.position += 1;
-            } else if let Some(header) = Header::parse(text) {
-                self.position += 1;
-                let first_event = self.observed.events.len();
-                self.read_table(&header);
-                infer_namespace(&mut self.observed.events[first_event..]);
-            } else if starts_description(line) {
-                self.read_description();
             } else {
-                self.read_unstructured();
+                self.read_command_output(line);
             }
+            // Always advance, even if no parser consumed the line.
             self.position = self.position.max(before + 1);
+        }
+    }
+
+    /// Detects the format of the output that starts at `line`, the current line, and reads it.
+    fn read_command_output(&mut self, line: &Line<'_>) {
+        let start = self.position;
+        let text: &str = &line.text;
+        let etcd_line_count = self.observed.etcd.read_output(&self.lines[start..]);
+        if etcd_line_count > 0 {
+            self.position += etcd_line_count;
+            self.add_free_text(start);
+        } else if self.is_at_document() {
+            self.read_documents();
+        } else if text.starts_with("No resources found") {
+            self.observed.listed.append(&mut self.requested_kinds);
+            self.position += 1;
+        } else if let Some(header) = Header::parse(text) {
+            self.position += 1;
+            let first_event = self.observed.events.len();
+            self.read_table(&header);
+            infer_namespace(&mut self.observed.events[first_event..]);
+        } else if starts_description(line) {
+            self.read_description();
+        } else {
+            self.read_unstructured();
         }
     }
 
@@ -248,7 +259,7 @@ impl<'t> Reader<'t> {
         if document.is_exhaustive_list() && !self.filtered {
             // Only a complete, unfiltered List proves that no other objects of its kinds exist.
             kinds.extend(&self.requested_kinds);
-            // A typed list, as in a cluster-info dump, shows what was requested even if it is empty.
+            // A typed list such as `PodList` identifies the requested kind even if it is empty.
             let item_kind = document.item_kind().map(Kind::from_name);
             kinds.extend(item_kind.filter(|kind| !kinds.contains(kind)));
             self.observed.request_known |= !self.requested_kinds.is_empty() || item_kind.is_some();
@@ -354,7 +365,10 @@ impl<'t> Reader<'t> {
                 Row::Event(event) => {
                     self.position += 1;
                     self.add_wrapped_event(*event);
-                    self.observed.all_events_complete |= self.has_more_output();
+                    // If other output follows the table, its last events were not cut off.
+                    if self.is_followed_by_other_output() {
+                        self.observed.all_events_complete = true;
+                    }
                     continue;
                 }
                 Row::Unrecognized => break,
@@ -470,8 +484,9 @@ impl<'t> Reader<'t> {
         if object.is_none() && events.is_empty() {
             self.unparsed.extend(entries.iter().map(|entry| entry.line));
         }
+        // `Events` is the last section, so it was not cut off if other output follows.
         if let Some(object) = &object
-            && self.has_more_output()
+            && self.is_followed_by_other_output()
         {
             self.observed
                 .complete_events
@@ -488,8 +503,9 @@ impl<'t> Reader<'t> {
         }
     }
 
-    /// Returns whether the next non-blank line exists and is not an event.
-    fn has_more_output(&self) -> bool {
+    /// Returns whether the next non-blank line exists and is not an event. A large list after the
+    /// last line also counts as other output.
+    fn is_followed_by_other_output(&self) -> bool {
         let next = self.lines[self.position..]
             .iter()
             .find(|line| !line.text.is_empty());
@@ -591,17 +607,20 @@ impl<'t> Reader<'t> {
                     &mut self.observed,
                 );
             } else {
-                let (start, event_count) = (self.position - 1, self.observed.events.len());
+                let start = self.position - 1;
                 // Known Kubernetes messages take precedence, because etcd's error phrases also
                 // occur in volume errors and inside names (`raft` in `minecraft`).
                 let message = Message::parse(text);
-                if message.kind != MessageKind::Other
-                    || !self.observed.etcd.read_line(text, line.number)
-                {
-                    self.read_message(text, message, line.number);
+                if message.kind == MessageKind::Other {
+                    let is_etcd_line = self.observed.etcd.read_line(text, line.number);
+                    if is_etcd_line {
+                        self.add_free_text(start);
+                        continue;
+                    }
                 }
-                if self.observed.events.len() == event_count {
-                    self.add_free_text(start);
+                match self.read_message(text, message, line.number) {
+                    Some(event) => self.add_event(event),
+                    None => self.add_free_text(start),
                 }
             }
         }
@@ -625,7 +644,10 @@ impl<'t> Reader<'t> {
     }
 
     /// Reads a standalone message. `message` is its first line, `text`, in parsed form.
-    fn read_message(&mut self, text: &str, message: Message, number: u32) {
+    ///
+    /// Returns the message as an event, or `None` if it is not recognized or only reports that an
+    /// object is missing or that access is forbidden.
+    fn read_message(&mut self, text: &str, message: Message, number: u32) -> Option<Event> {
         if message.kind == MessageKind::Other
             && let Some(&index) = IO_ERROR_PHRASES.matches(text).first()
         {
@@ -636,7 +658,7 @@ impl<'t> Reader<'t> {
         }
         if message.kind == MessageKind::Other && message.fault == Fault::Other {
             self.unparsed.push(number);
-            return;
+            return None;
         }
         // Do not append lines to a progress message, because that would hide an error on the next
         // line.
@@ -651,11 +673,15 @@ impl<'t> Reader<'t> {
             message
         };
         match message.kind {
-            MessageKind::Other => self.unparsed.push(number),
-            MessageKind::Forbidden => self
-                .observed
-                .forbidden
-                .push(Kind::from_name(message.get("kind").unwrap_or_default())),
+            MessageKind::Other => {
+                self.unparsed.push(number);
+                None
+            }
+            MessageKind::Forbidden => {
+                let kind = Kind::from_name(message.get("kind").unwrap_or_default());
+                self.observed.forbidden.push(kind);
+                None
+            }
             MessageKind::NotFound | MessageKind::ForceDeleted => {
                 let kind = Kind::from_name(message.get("kind").unwrap_or("pod"));
                 let name = message.get("name").unwrap_or_default();
@@ -666,6 +692,7 @@ impl<'t> Reader<'t> {
                             || message.kind == MessageKind::ForceDeleted)
                 });
                 self.observed.missing.push((kind, name.into()));
+                None
             }
             MessageKind::ResizeRejected => {
                 let mut event = event::new_event(
@@ -675,9 +702,9 @@ impl<'t> Reader<'t> {
                     (number, number),
                 );
                 event.message = message;
-                self.add_event(event);
+                Some(event)
             }
-            _ => self.add_event(Event {
+            _ => Some(Event {
                 message,
                 lines: (number, last_line.unwrap_or(number)),
                 ..Event::default()

@@ -130,6 +130,7 @@ impl ObservedState {
             }
         }
 
+        // Record when the last pod that used each PV was removed from each node.
         for (removed_at, Resource(data)) in removed {
             let ResourceData::Pod(pod) = data else {
                 continue;

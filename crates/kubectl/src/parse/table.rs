@@ -42,8 +42,8 @@ impl Header {
             return None;
         }
 
-        // A name with a space that is not a known column is really several columns, which shows
-        // that the padding was collapsed.
+        // kubectl separates columns by at least two spaces, but pasting can collapse them to one.
+        // In that case, splitting at two spaces yields a name that consists of several columns.
         let collapsed = split_cells(line, false)
             .iter()
             .any(|(_, name)| name.contains(' ') && !TWO_WORD_COLUMNS.contains(&name.as_str()));
@@ -176,7 +176,8 @@ fn split_cells(line: &str, collapsed: bool) -> Vec<(usize, String)> {
     for word in line.split_ascii_whitespace() {
         let offset = word.as_ptr() as usize - line.as_ptr() as usize;
         match cells.last_mut() {
-            // "3 (5m ago)" is one cell.
+            // A word after a single space continues the previous cell. In a collapsed table, this
+            // applies only to the parentheses of a restart count, such as "3 (5m ago)".
             Some((_, cell))
                 if end + 1 == offset
                     && (!collapsed || word.starts_with('(') || word.ends_with("ago)")) =>
@@ -208,7 +209,9 @@ fn is_valid_name(word: &str) -> bool {
         })
 }
 
-/// Parses a row and records its object.
+/// Parses a row and records its object in `observed`. An event is returned instead of recorded.
+///
+/// `number` is the line number, and `namespace` is used if the row has no NAMESPACE column.
 pub(crate) fn parse_row(
     header: &Header,
     line: &str,
@@ -249,7 +252,8 @@ pub(crate) fn parse_row(
         if let Some(workload) = cells.to_workload(namespace, name) {
             observed.workload_rows.push((kind, workload));
         }
-        // A row has no pod template, so it does not count as a listing of its kind.
+        // Return `Kind::Other`, so that the table is not taken for a complete list of workloads:
+        // its rows lack the pod template.
         return Row::Object(Kind::Other, name.into());
     }
     add_object(&cells, kind, namespace, name, observed);

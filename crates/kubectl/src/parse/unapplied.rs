@@ -59,8 +59,10 @@ pub fn parse(file: &str, text: &str) -> Result<Vec<Manifest>, ManifestError> {
     };
     let mut manifests = Vec::new();
     for root in parse_documents(&text).map_err(|error| source.syntax_error(error))? {
-        let document = Document::new(root, false, Vec::new());
+        let truncated = false;
+        let document = Document::new(root, truncated, Vec::new());
         for node in document.objects() {
+            // For a List without `items`, `objects` returns the List itself.
             let is_empty_list = node.text_at(&["kind"]) == Some("List");
             if node.value != Value::Null && !is_empty_list {
                 let manifest = read_manifest(file.clone(), node);
@@ -217,7 +219,8 @@ fn validate(manifest: &Manifest) -> Validation {
             return fields.require(&"kind".into());
         }
         Spec::NotAnObject | Spec::Custom => return Ok(()),
-        // An object of one of these kinds ends up here if it lacks a required field.
+        // The kinds below have their own `Spec` variants, but are parsed as `OtherBuiltIn` if a
+        // required field is missing. Report that field.
         Spec::OtherBuiltIn => {
             return match manifest.kind() {
                 "PersistentVolumeClaim" | "PersistentVolume" | "StorageClass" | "CSIDriver" => {

@@ -133,7 +133,7 @@ impl Source<'_> {
         self.event.refs.rule.map(rpc_error).unwrap_or_default()
     }
 
-    /// Adds the events for the pod that the event names.
+    /// Adds the events for the pod that the simulation event refers to.
     fn add_pod_events(&self, pod: &Pod, recorder: &mut Recorder<'_>) {
         let refs = &self.event.refs;
         let full_name = format!("{}/{}", pod.spec.namespace, pod.name);
@@ -178,7 +178,8 @@ impl Source<'_> {
         }
     }
 
-    /// Adds the events that are recorded on every affected pod of the event's node.
+    /// Adds the attach and `NodeNotReady` events, which are recorded on every affected pod on the
+    /// node.
     fn add_node_events(&self, rows: &mut Vec<EventRow>) {
         let Event { at, refs, .. } = self.event;
         let volume = self.volume_name();
@@ -310,7 +311,7 @@ impl Source<'_> {
         }
     }
 
-    /// Adds the events for the PV that the event names.
+    /// Adds the events for the PV that the simulation event refers to.
     fn add_volume_events(&self, rows: &mut Vec<EventRow>) {
         let refs = &self.event.refs;
         if self.event.kind == EventKind::VolumeNotDeleted

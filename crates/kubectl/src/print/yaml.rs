@@ -25,6 +25,7 @@ const START_UNIX_SECS: u64 = 1_767_225_600;
 const STORAGE_API: &str = "storage.k8s.io/v1";
 const CLAIM_UID: &str = "5c9041d8-b3c8-4c3e-a6f9-c945d307c05b";
 
+/// The scheduler's message for each unschedulable pod, keyed by namespace and pod name.
 pub(super) type SchedulerMessages = HashMap<(Name, Name), String>;
 
 pub(super) fn scheduler_messages(world: &World) -> SchedulerMessages {
@@ -191,8 +192,8 @@ impl Kubectl {
         for label in &node.spec.labels {
             metadata["labels"][&*label.key] = (*label.value).into();
         }
-        // The kubelet updates the node status at least every five minutes. Liveness is based on its
-        // Lease.
+        // As a simplification, a reachable node has always just sent a heartbeat. A real kubelet
+        // renews its Lease instead, and updates an unchanged node status only every five minutes.
         let heartbeat = node.unreachable_since.unwrap_or(self.snapshot.now);
         let (status, reason) = if node.ready {
             ("True", "KubeletReady")

@@ -26,19 +26,24 @@ pub(super) enum Mark {
     NonPunctuation,
     ClosingBrace,
     ClosingDoubleQuote,
+    /// The `\"` that closes a string nested in another quoted string.
     ClosingEscapedQuote,
     ClosingSingleQuote,
     /// A delimiter that starts another `name=`. Other delimiters may be part of a password.
     NextOption,
     /// A comma that starts another `name=`.
     NextMountOption,
+    /// The end of a list of mount options: a following path or flag, `: ` or `; `.
     MountOptionsEnd,
     UrlEnd,
     /// The `@` of a URL. This is separate from `DsnAtSign` because the two searches start at
     /// different positions, and each mark caches only one result.
     UrlAtSign,
+    /// The `@` of a connection string such as `user:password@tcp(host)/database`.
     DsnAtSign,
+    /// The `-----END` line of a PEM block.
     PemEnd,
+    /// The word `mysql`, after which `-p` introduces a password.
     Mysql,
 }
 
@@ -127,6 +132,7 @@ impl<'t> Scanner<'t> {
     pub(super) fn last(&self, mark: Mark, range: Range<usize>) -> Option<usize> {
         let latest = &self.backward[mark as usize];
         let (searched, earlier) = match latest.get() {
+            // The cached occurrence is after the range, so search the text again.
             (_, Some(found)) if found >= range.end => (0, None),
             latest => latest,
         };

@@ -88,6 +88,8 @@ impl<'t> Document<'t> {
             && self.has_only_whole_objects()
     }
 
+    /// Whether every Kubernetes object in the document is intact. This is also true of text that
+    /// merely parses as a flat mapping and contains no object.
     fn has_only_whole_objects(&self) -> bool {
         let has = |key| self.root.at(&[key]).is_some();
         if let Some(items) = self.root.at(&["items"]) {
@@ -109,7 +111,8 @@ impl<'t> Document<'t> {
             _ if self.is_list() => false,
             _ if has("apiVersion") => is_object(&self.root),
             _ if has("kind") => !has_absorbed_fields(&self.root),
-            // Prose such as `note: see below` is harmless, but nested data would go unread.
+            // Without `kind` and `apiVersion`, accept only prose such as `note: see below`. Nested
+            // data may be a fragment of an object, which would not be read.
             _ => self.root.pairs().iter().all(|(key, node)| {
                 !matches!(&**key, "metadata" | "spec")
                     && matches!(node.value, Value::Null | Value::Text(_))
@@ -256,7 +259,8 @@ fn read_document(
     {
         return;
     }
-    // Cleaning replaces typographic quotes, which breaks a string that really contains them.
+    // `Line::text` has typographic quotes replaced with ASCII ones, which breaks a string that
+    // really contains them, so also try the raw lines.
     if reader.edited_lines.is_empty() && lines.iter().any(|line| line.raw != line.text) {
         let raw: String = lines.iter().flat_map(|line| [line.raw, "\n"]).collect();
         if reader.try_parse(&replace_unsupported(&raw), first_line, truncated) {
@@ -293,8 +297,9 @@ impl<V: FnMut(&Document<'_>)> DocumentReader<'_, V> {
         true
     }
 
-    /// Visits the document and returns `true` if it is well-formed as it is and every suspected
-    /// edit is really part of a scalar, such as `...` in a script.
+    /// Handles lines that [`recovery::undo_edits`] mistook for manual edits, such as `...` in an
+    /// embedded script. If the original text is well-formed and all such lines are inside scalars,
+    /// visits the document and returns `true`. Returns `false` if there are no such lines.
     fn try_parse_unedited(&mut self, lines: &[Line<'_>], truncated: bool) -> bool {
         if self.edited_lines.is_empty() {
             return false;

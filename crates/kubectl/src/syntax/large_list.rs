@@ -91,7 +91,8 @@ pub(crate) fn read(
             open = OpenList::start(text);
             continue;
         };
-        if !list.add_line(text, Position { offset, line }) {
+        let is_in_list = list.add_line(text, Position { offset, line });
+        if !is_in_list {
             open = None;
         } else if list.exceeds(batch_bytes) {
             open = list.visit_items(&mut rest, visitor);
@@ -117,7 +118,8 @@ impl OpenList {
         })
     }
 
-    /// Records where an item starts. Returns `false` if the line is not part of one.
+    /// Records the position of `line` if it starts an item. Returns `false` if the line does not
+    /// belong to any item, which ends the list.
     fn add_line(&mut self, line: &[u8], position: Position) -> bool {
         let is_first = self.items.is_empty();
         let is_nested = line.first() == Some(&b' ') && line.get(self.indent) == Some(&b' ');
@@ -179,10 +181,12 @@ impl OpenList {
             Some(())
         };
         let mut count = 0;
-        while let [start, end, ..] = self.items[count..]
-            && let text = decode(&rest.bytes[start.offset..end.offset])
-            && self.parse_item(&text, start.line, &mut visit).is_some()
-        {
+        while let [start, end, ..] = self.items[count..] {
+            let text = decode(&rest.bytes[start.offset..end.offset]);
+            let visited = self.parse_item(&text, start.line, &mut visit);
+            if visited.is_none() {
+                break;
+            }
             count += 1;
         }
         if count == 0 {
@@ -195,8 +199,9 @@ impl OpenList {
         rest.first_line = next.line - header.lines().count() as u32;
         rest.bytes.drain(first.offset..next.offset);
         rest.bytes.drain(..first.offset - header_length);
-        let is_last = count + 1 == self.items.len();
-        is_last.then(|| OpenList {
+        // If an item was declined, stop streaming, so that the rest of the list is read as a whole.
+        let only_last_remains = count + 1 == self.items.len();
+        only_last_remains.then(|| OpenList {
             items: vec![Position {
                 offset: header_length,
                 ..next

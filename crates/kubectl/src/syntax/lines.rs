@@ -83,7 +83,7 @@ pub(crate) fn is_clean(text: &str) -> bool {
 /// Returns the characters that end a line. Terminals also use a carriage return to redraw a line,
 /// so it counts only if most lines end with a carriage return and no line feed.
 fn line_terminators(text: &str) -> &'static [char] {
-    // A terminal behind `ssh -t` ends each line with `\r\r\n`.
+    // Allow two carriage returns per line feed, because `ssh -t` ends each line with `\r\r\n`.
     if text.matches('\r').count() > 2 * text.matches('\n').count() {
         &['\r', '\n']
     } else {
@@ -100,8 +100,8 @@ fn normalize(line: &str) -> Cow<'_, str> {
         text = Cow::Owned(replace_special_chars(&text));
     }
     let unquoted = text.trim_start_matches("> ");
-    // Markdown needs no space after the marker. An indented marker is removed only from an event,
-    // because it may also be part of a block scalar in YAML.
+    // Markdown also allows a `>` that is indented or has no space after it. An indented `>` could
+    // be text in a YAML block scalar, so it is removed only if a Kubernetes event follows it.
     let unquoted = match unquoted.trim_start().strip_prefix('>') {
         Some(rest) if rest.starts_with("Normal ") || rest.starts_with("Warning ") => rest,
         Some(rest) if unquoted.starts_with('>') && rest.starts_with(char::is_alphabetic) => rest,

@@ -17,8 +17,8 @@ use super::tree::{Entry, Value, YamlNode};
 use super::yaml::{self, Loader, MAX_YAML_KEY_LENGTH, is_null, is_omission};
 use std::collections::HashSet;
 
-/// The nesting at which an item is left to the complete parser, which then applies its own limit.
-/// That limit also counts the list around the item, so this one is lower.
+/// The nesting depth at which the fast path gives up. It is lower than the limit of the complete
+/// parser, because that parser also counts the levels of the list that contains the item.
 const MAX_DEPTH: usize = yaml::MAX_DEPTH - 4;
 
 /// Parses a JSON value and the comma after it. `text` starts on line `line` of the input.
@@ -44,12 +44,13 @@ pub(super) fn parse_yaml(text: &str, line: u32) -> Option<YamlNode<'_>> {
     parser.row.is_end().then_some(node)
 }
 
-/// Parses a value at nesting level `depth` with the complete parser. Returns `None` if it is
-/// damaged or too deep, or if it has an anchor, to which another item could refer.
+/// Parses a value at nesting level `depth` with the complete parser. Returns `None` if the value
+/// is malformed or nested too deeply, if a user replaced part of it with a marker such as `...`, or
+/// if it defines an anchor, to which another item could refer.
 fn parse_fully(text: &str, line: u32, depth: usize) -> Option<Value<'_>> {
     let mut loader = Loader::default();
     let parsed = loader.parse(text, line);
-    let is_edit = |(number, text): (u32, &str)| {
+    let is_omission_marker = |(number, text): (u32, &str)| {
         is_omission(text.trim().trim_end_matches(',')) && !parsed.is_in_scalar(number)
     };
     let is_intact = parsed.error_line.is_none()
@@ -58,7 +59,7 @@ fn parse_fully(text: &str, line: u32, depth: usize) -> Option<Value<'_>> {
         && depth + parsed.root.depth() < MAX_DEPTH
         // The complete parser counts a carriage return as a line break.
         && !text.contains('\r')
-        && !(line..).zip(text.lines()).any(is_edit);
+        && !(line..).zip(text.lines()).any(is_omission_marker);
     is_intact.then_some(parsed.root.value)
 }
 
@@ -215,8 +216,9 @@ impl<'t> JsonParser<'t> {
 #[derive(Clone, Copy)]
 struct Row<'t> {
     number: u32,
-    /// The offsets of this line and the next.
+    /// The byte offset of this line.
     start: usize,
+    /// The byte offset of the next line.
     end: usize,
     /// The indentation. It is `usize::MAX` for a blank line, so that the line continues any scalar.
     indent: usize,
@@ -356,8 +358,8 @@ fn only_item(list: Value<'_>) -> Option<YamlNode<'_>> {
     }
 }
 
-/// Whether a line starts with a key, so that its entry means the same when it is parsed on its own.
-/// That is not so for a merge key, or for a comment or tag above lines that are indented further.
+/// Whether a line starts with an ordinary key, so that its entry can be parsed on its own. This
+/// excludes merge keys, comments and tags, whose meaning depends on the surrounding lines.
 fn starts_independent_entry(text: &str) -> bool {
     text.strip_prefix("? ")
         .unwrap_or(text)
@@ -366,7 +368,7 @@ fn starts_independent_entry(text: &str) -> bool {
 
 /// Splits `key: value` or `key:`, if the key is an ordinary field or label name.
 fn simple_entry(text: &str) -> Option<(&str, &str)> {
-    let is_in_key = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-'..=b'/' | b'_');
+    let is_in_key = |byte: u8| byte.is_ascii_alphanumeric() || b"-./_".contains(&byte);
     let (key, rest) = text.split_at(text.bytes().position(|byte| !is_in_key(byte))?);
     let value = if rest == ":" {
         ""

@@ -1,9 +1,10 @@
 //! Recognizes shell prompts and the commands that follow them.
 
-/// The shell prompts that show that a command has finished.
+/// Common shell prompts. A line that contains only a prompt ends the previous command's output.
 pub(crate) const PROMPTS: [&str; 4] = ["$", "#", "%", "❯"];
 
-/// Returns the command on a line, with or without a prompt.
+/// Returns the `kubectl`, `oc` or `etcdctl` command on a line, without any prompt before it. The
+/// alias `k` is recognized too. Returns `None` for any other line, including other commands.
 pub(crate) fn command(text: &str) -> Option<&str> {
     let start = ["kubectl ", "oc ", "etcdctl "]
         .iter()

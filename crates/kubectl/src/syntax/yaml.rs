@@ -65,7 +65,8 @@ impl Loader {
     /// Parses `text`, which starts on line `first_line` of the input.
     pub(crate) fn parse<'t>(&mut self, text: &'t str, first_line: u32) -> Parsed<'t> {
         let parsed = self.parse_with_key_limit(text, first_line, MAX_YAML_KEY_LENGTH);
-        // The higher limit is only a fallback, because a syntax error discards the buffered text.
+        // JSON allows longer keys than YAML. The higher limit is only a fallback: it makes the
+        // parser read further ahead, and a syntax error discards all text that was read ahead.
         let may_have_long_key = |line: &str| line.len() > MAX_YAML_KEY_LENGTH && line.contains('"');
         if parsed.error_line.is_some() && text.lines().any(may_have_long_key) {
             let retried = self.parse_with_key_limit(text, first_line, MAX_JSON_KEY_LENGTH);
@@ -76,7 +77,8 @@ impl Loader {
         parsed
     }
 
-    /// Whether any of the parsed text has defined an anchor.
+    /// Whether any of the parsed text has defined an anchor. Storing an anchored value counts
+    /// against the alias budget, even if no alias refers to it.
     pub(crate) fn has_anchors(&self) -> bool {
         self.alias_bytes > 0
     }
@@ -310,7 +312,7 @@ impl<'t> TreeBuilder<'_, 't> {
         {
             let is_merge_key = event.scalar() == Some(("<<", ScalarStyle::Plain));
             let key = self.build_node(event, line, depth);
-            // A value is cited by the line of its key.
+            // The value gets the line number of its key, so that diagnostics cite that line.
             let value = self
                 .next_event()
                 .and_then(|(event, _)| self.build_node(event, line, depth));
@@ -323,7 +325,8 @@ impl<'t> TreeBuilder<'_, 't> {
                 _ => self.skipped_lines.push(line),
             }
         }
-        // kubectl sorts keys, so this check usually avoids the hashing.
+        // Keys in strictly ascending order have no duplicates. kubectl sorts keys, so the slower
+        // search for duplicates is rarely needed.
         if !entries.is_sorted_by(|(left, _), (right, _)| left < right) {
             self.remove_duplicates(&mut entries);
         }

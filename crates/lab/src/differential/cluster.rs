@@ -1,5 +1,6 @@
-//! Operations on the cluster of one seed: applying changes, waiting for it to settle, and resetting
-//! it for the next seed.
+//! Operations on the cluster of a differential test: applying changes, waiting for it to settle,
+//! and resetting it for the next test case. Each test case is generated from a random seed, and is
+//! called a "seed" here.
 
 use super::generate::{self, DEDICATED, GPU, HIGH_PRIORITY, Manifest, RACK};
 use super::state::{State, claim_names};
@@ -310,6 +311,10 @@ impl<'a> Cluster<'a> {
     /// Waits until `done`, or until the cluster has settled and not changed for at least
     /// `min_quiet`. The quiet time is counted in polls rather than wall-clock time, so that an
     /// overloaded machine waits longer.
+    ///
+    /// While waiting, this also speeds up force detaches from stopped nodes (see
+    /// [`Self::skip_unmount_wait`]). It fails after [`TIMEOUT`], or if a node that was never
+    /// stopped is not Ready.
     pub(super) fn wait(
         &self,
         min_quiet: Duration,
@@ -397,6 +402,7 @@ impl<'a> Cluster<'a> {
                     has_no_execute_taint(node, "node.kubernetes.io/out-of-service")
                 })
         };
+        // The node's `volumesAttached` does not list the volume of the VolumeAttachment yet.
         let is_unreported = |attachment: &Object| {
             let volume = state.get(
                 Kind::Volume,

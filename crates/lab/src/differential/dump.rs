@@ -12,7 +12,7 @@ const AGE: SignedDuration = SignedDuration::from_mins(15);
 /// How often a failed operation is retried in that time, at the longest backoff of 5 minutes.
 const RETRIES: u64 = 3;
 
-/// Lists the objects of the seed's namespace and all relevant cluster-scoped objects.
+/// Lists the objects in the test case's namespace and all relevant cluster-scoped objects.
 pub(super) fn read(cluster: &Cluster<'_>) -> Result<Vec<Value>> {
     use Kind::{Attachment, CsiDriver, CsiNode, Event, Node, PriorityClass, StorageClass, Volume};
     let cluster_scoped = [
@@ -91,6 +91,7 @@ fn is_recurring(event: &Value, state: &State) -> bool {
         "PersistentVolumeClaim" => {
             find(Kind::Claim).is_some_and(|claim| claim.status["phase"] == "Pending")
         }
+        // Any other warning recurs if it is about a workload that is still missing pods.
         _ => state.apps().iter().any(|app| {
             involved["name"].text().starts_with(app)
                 && state.pods(app).count() < state.desired_replicas(app)

@@ -1,4 +1,4 @@
-//! The faults that a seed injects into its running cluster.
+//! The faults that a randomized test injects into its running cluster.
 
 use super::cluster::Cluster;
 use super::generate::{self, Random, Workload};
@@ -73,7 +73,10 @@ impl Fault {
     }
 
     /// Picks a scheduled pod with a PVC, and injects the fault into its node, workload or volume.
-    /// With `trigger`, also deletes that pod if the fault would otherwise stay latent.
+    /// Does nothing if there is no such pod.
+    ///
+    /// With `trigger`, the fault is meant to take effect now: a cordon or taint covers the pod's
+    /// whole zone, and the pod is deleted if the fault only affects its deletion or replacement.
     pub(super) fn inject(
         self,
         cluster: &mut Cluster<'_>,
@@ -134,6 +137,8 @@ struct Injection<'a, 'lab> {
 
 impl Injection<'_, '_> {
     fn apply(mut self, fault: Fault, trigger: bool) -> Result<()> {
+        // The replacement pod is only sure to be stuck if no node in its volume's zone accepts it.
+        let whole_zone = trigger;
         match fault {
             NodeDown => {
                 let power = self
@@ -141,8 +146,8 @@ impl Injection<'_, '_> {
                     .pick([Power::Off, Power::Off, Power::Disconnected]);
                 self.cluster.set_power(self.node.name(), power)?;
             }
-            Cordon => self.patch_nodes(trigger, |_| json!({"unschedulable": true}))?,
-            Taint => self.patch_nodes(trigger, maintenance_taint_patch)?,
+            Cordon => self.patch_nodes(whole_zone, |_| json!({"unschedulable": true}))?,
+            Taint => self.patch_nodes(whole_zone, maintenance_taint_patch)?,
             DeleteClaim => self.cluster.delete(&self.claim.key)?,
             Rollout => self.start_rollout()?,
             TemplateDrift => self.change_template_only()?,
@@ -157,11 +162,11 @@ impl Injection<'_, '_> {
             UnboundClaim => self.add_unbound_claim()?,
         }
 
-        let is_latent = matches!(
+        let needs_pod_deletion = matches!(
             fault,
             Cordon | Taint | DeleteClaim | TemplateDrift | Quota | DriverError
         );
-        if trigger && is_latent {
+        if trigger && needs_pod_deletion {
             self.cluster.settle()?;
             self.cluster.delete(&self.pod.key)?;
         }

@@ -9,18 +9,20 @@ const MAX_MANUAL_FIXES_PERCENT: f64 = 15.0;
 const MIN_WORKING_FIXES_PERCENT: f64 = 95.0;
 const MAX_SETUP_ERROR_PERCENT: f64 = 2.0;
 
-/// A result of running a seed. One seed can have several findings.
+/// A result of comparing a prediction with a real cluster. Each random seed generates one test
+/// case, which can have several findings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Finding {
-    /// `what-if` predicted safe, and it was.
+    /// `what-if` correctly predicted that the action was safe.
     Safe,
-    /// `what-if` predicted unsafe, and it was.
+    /// `what-if` correctly predicted that the action was unsafe.
     Unsafe,
-    /// `what-if` predicted safe, but it was not.
+    /// `what-if` predicted that the action was safe, but it was unsafe.
     FalseSafe,
-    /// `what-if` predicted unsafe, but it was safe.
+    /// `what-if` predicted that the action was unsafe, but it was safe.
     FalseAlarm,
-    /// `what-if` reported that it depends on the scheduler's choice, and it was safe this time.
+    /// `what-if` reported that the outcome depends on which nodes the scheduler chooses, and the
+    /// action was safe in this run.
     SchedulerDependent,
     /// `what-if` gave no verdict.
     Inconclusive,

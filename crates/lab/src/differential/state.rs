@@ -139,6 +139,7 @@ impl State {
     /// Pods removed by a scale-down do not count, nor do pods that were already stuck.
     pub(super) fn degraded_since(&self, before: &State, name: &str) -> bool {
         let is_stuck = |pod: &&Object| is_active(pod) && !is_ready(pod);
+        // A stuck pod that has since been deleted or has finished must have a Ready replacement.
         let stopped_while_stuck = before
             .pods(name)
             .filter(is_stuck)
@@ -148,7 +149,9 @@ impl State {
         let added = self
             .desired_replicas(name)
             .saturating_sub(before.desired_replicas(name));
+        // For a StatefulSet, this range is the ordinals that a scale-down removes.
         let removed = self.desired_replicas(name)..before.desired_replicas(name);
+        // The number of pods that should be Ready now, not counting those added by a scale-up.
         let retained = match self.workload(name).map(|workload| workload.key.kind) {
             // When scaled down, a Deployment removes its stuck pods first, and a StatefulSet
             // removes the pods with the highest ordinals.
@@ -170,7 +173,8 @@ impl State {
                 .any(|pod| before.find(pod).is_none_or(is_ready))
     }
 
-    /// Whether any object is waiting for this driver call to succeed.
+    /// Whether any object is waiting for this driver call to succeed. Waits for [`Call::Delete`]
+    /// and [`Call::Expand`] are not detected, so the result for them is always `false`.
     pub(super) fn waits_for(&self, call: Call) -> bool {
         let has_error = |field| {
             self.all(Kind::Attachment)

@@ -1,4 +1,5 @@
-//! Runs one seed, from setup to saving its artifacts.
+//! Runs one trial of the differential test: generates a cluster from a random seed, injects faults,
+//! compares the prediction of `tsunagu` with the real outcome, and saves the artifacts.
 
 use super::cluster::{Cluster, QUIET_CONFIRMED};
 use super::faults::Fault;
@@ -14,7 +15,7 @@ use std::path::Path;
 use std::process::Command;
 use std::{fmt, fs};
 
-/// The name of the file that the binary reads, in the seed's directory.
+/// The file name of the cluster dump that `tsunagu` reads, in the seed's directory.
 pub(super) const DUMP: &str = "dump.json";
 /// The maximum number of attempts at a query, which is repeated if the cluster changes while it
 /// runs.
@@ -34,8 +35,8 @@ impl Outcome {
         }
     }
 
-    /// Adds a data loss finding if any volume was `lost`. The loss counts as announced only if
-    /// every lost volume is listed in `announced`.
+    /// Adds a data loss finding if any volume was `lost`. `announced` lists the volumes whose loss
+    /// `tsunagu` predicted. The finding is `AnnouncedLoss` only if it includes every lost volume.
     pub(super) fn with_losses(mut self, lost: &[String], announced: &[String]) -> Outcome {
         if let Some(volume) = lost.iter().find(|volume| !announced.contains(volume)) {
             self.findings.push(Finding::UnannouncedLoss);
@@ -178,8 +179,8 @@ impl<'a> Trial<'a> {
         Ok(output.status.code().zip(json))
     }
 
-    /// Evaluates the settled cluster. A mismatch counts only if it outlasts the controllers' retry
-    /// backoff.
+    /// Waits for the cluster to settle, then calls `compare` to check its state against the
+    /// prediction. A mismatch is reported only if it outlasts the controllers' retry backoff.
     ///
     /// Unannounced data loss is reported even if the cluster does not settle. Returning the error
     /// instead would rerun the seed and discard that finding.

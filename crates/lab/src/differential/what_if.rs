@@ -96,6 +96,8 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
         return Ok(None);
     }
 
+    // If the action was predicted to be safe, a command that hangs is a mismatch, so wait longer
+    // before giving up on it.
     let idle_timeout = if verdict == SAFE {
         QUIET_CONFIRMED
     } else {
@@ -152,7 +154,10 @@ fn find_harm(before: &State, after: &State) -> Option<String> {
         .next()
 }
 
+/// Compares `verdict`, the exit code of `what-if`, with whether the action actually caused harm.
 fn classify(verdict: i32, prediction: &Value, harmed: bool) -> Finding {
+    // `runs` is "never" for a pod that will stay stuck, and "perhaps" if that depends on which node
+    // the scheduler chooses.
     let predicts = |runs: &str| prediction["pods"].items().any(|pod| pod["runs"] == runs);
     match (verdict, harmed) {
         (SAFE, false) => Finding::Safe,

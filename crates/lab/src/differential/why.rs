@@ -115,6 +115,8 @@ impl<'a> Target<'a> {
         let progressed = after.unavailable_count(self.app) < before.unavailable_count(self.app);
         match self.pod.and_then(|pod| after.get(Kind::Pod, pod.name())) {
             Some(pod) => {
+                // A pod may stay Terminating while a replacement runs, except in a StatefulSet,
+                // where the replacement needs the same name.
                 is_ready(pod)
                     || (progressed && pod.is_terminating() && !pod.is_owned_by("StatefulSet"))
             }

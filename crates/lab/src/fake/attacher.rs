@@ -83,6 +83,7 @@ async fn attach(fakes: &Fakes, driver: &CsiDriver, attachment: &Object) -> Resul
         rwx || !(rwo && rox),
         "CSI does not support ReadOnlyMany and ReadWriteOnce on the same PersistentVolume"
     );
+    // The CSINode is treated as missing unless both the Node object and its machine exist.
     let machine = fakes
         .cache
         .get(&Kind::Node.named(node))
@@ -102,10 +103,11 @@ async fn attach(fakes: &Fakes, driver: &CsiDriver, attachment: &Object) -> Resul
     fakes.check_fault(Call::Attach, &volume, Some(node))?;
     {
         let disks = &mut fakes.backend().disks;
+        // Attaching is idempotent, so an existing attachment to this node is replaced.
         disks.retain(|(disk, holder)| disk != volume.name() || holder.name() != node);
-        if let Some((_, other)) = disks
-            .iter()
-            .find(|(disk, _)| disk == volume.name() && !rox && !rwx)
+        let is_multi_node = rox || rwx;
+        if !is_multi_node
+            && let Some((_, other)) = disks.iter().find(|(disk, _)| disk == volume.name())
         {
             return Err(rpc_error(
                 "FailedPrecondition",

@@ -12,7 +12,8 @@ use std::time::{Duration, Instant};
 use tokio::time::timeout;
 use tsunagu_model::cluster::{CsiDriver, HOSTNAME, ZONE};
 
-/// The interval between lease renewals, and `nodeStatusUpdateFrequency`.
+/// How often the kubelet renews its Lease and checks for status changes
+/// (`nodeStatusUpdateFrequency`).
 const HEARTBEAT_INTERVAL: Duration = Duration::from_secs(10);
 const ACCELERATED_HEARTBEAT_INTERVAL: Duration = Duration::from_secs(3);
 /// `nodeStatusReportFrequency`: how often the status is written even if nothing has changed.

@@ -20,7 +20,9 @@ const CONTAINER_DELAY: Duration = Duration::from_secs(1);
 const ACCELERATED_CONTAINER_DELAY: Duration = Duration::from_millis(100);
 /// `syncFrequency`: how often the volumes of a running pod are checked.
 const SYNC_FREQUENCY: Duration = Duration::from_secs(60);
-/// `maxDurationBeforeRetry`: the longest delay between two attempts at a volume operation.
+/// The longest delay between two `FailedMount` events. The real kubelet backs off the mount itself
+/// for up to this long (`maxDurationBeforeRetry`). The fake retries on every sync, and backs off
+/// only the event.
 const MAX_MOUNT_BACKOFF: Duration = Duration::from_secs(122);
 /// The exit code that the kubelet reports for a container that it cannot find.
 const EXIT_CODE_NOT_FOUND: i32 = 137;
@@ -52,7 +54,8 @@ pub(super) struct PodWorker {
     volumes: Vec<Arc<Object>>,
     mounted: bool,
     exit_code: i32,
-    backoff: Backoff,
+    /// Limits how often a `FailedMount` event is recorded.
+    event_backoff: Backoff,
 }
 
 impl PodWorker {
@@ -71,7 +74,7 @@ impl PodWorker {
             volumes: Vec::new(),
             mounted: false,
             exit_code: EXIT_CODE_NOT_FOUND,
-            backoff: Backoff::up_to(MAX_MOUNT_BACKOFF),
+            event_backoff: Backoff::up_to(MAX_MOUNT_BACKOFF),
         }
     }
 
@@ -239,8 +242,8 @@ impl PodWorker {
                 self.expand_file_systems().await?;
                 self.mounted = true;
             }
-            Err(error) if self.backoff.is_due() => {
-                self.backoff.advance();
+            Err(error) if self.event_backoff.is_due() => {
+                self.event_backoff.advance();
                 self.fakes
                     .record_event(&self.pod, "kubelet", "FailedMount", &format!("{error:#}"))
                     .await;
@@ -380,7 +383,7 @@ impl PodWorker {
         let (pod, code) = (&self.pod, self.exit_code);
         let (phase, ready) = match self.stage {
             Stage::Running | Stage::Stopping => ("Running", true),
-            // The node has rebooted.
+            // A pod that is starting again after a node reboot keeps its Running phase.
             Stage::Waiting | Stage::Starting if pod.status["phase"] == "Running" => {
                 ("Running", false)
             }

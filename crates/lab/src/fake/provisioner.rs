@@ -163,9 +163,10 @@ impl Request {
         fakes
             .record_event(claim, &source, "ProvisioningFailed", &message)
             .await;
+        // Driver errors are plain text here, so the gRPC status code has to be read from the text.
+        let is_exhausted = message.contains("code = ResourceExhausted");
         if claim.annotation(SELECTED_NODE).is_some()
-            && (self.missing_selected_node().is_some()
-                || message.contains("code = ResourceExhausted"))
+            && (self.missing_selected_node().is_some() || is_exhausted)
         {
             // End this attempt and let the scheduler select a node again.
             let patch = json!({"metadata": {"annotations": {SELECTED_NODE: null}}});
@@ -175,6 +176,7 @@ impl Request {
         Err(error)
     }
 
+    /// Returns the name of the PVC's selected node if that Node does not exist.
     fn missing_selected_node(&self) -> Option<&str> {
         self.claim
             .annotation(SELECTED_NODE)
@@ -210,6 +212,7 @@ impl Request {
             MultiNodeSupport::Block => claim.spec["volumeMode"] == "Block",
             MultiNodeSupport::Always => true,
         };
+        // The driver accepts ReadOnlyMany for a clone even if it has no multi-node support.
         let needs_multi_node = has_access_mode(claim, "ReadWriteMany")
             || (has_access_mode(claim, "ReadOnlyMany") && source_volume.is_none());
         ensure!(

@@ -11,6 +11,8 @@ use tsunagu_model::cluster::{CsiDriver, ExpansionSupport};
 
 pub(super) const FS_RESIZE_PENDING: &str = "FileSystemResizePending";
 
+/// Returns a resize job for each bound PVC that requests more than the capacity of its PV, if the
+/// driver supports expansion.
 pub(super) fn jobs(fakes: &Arc<Fakes>) -> Vec<Job> {
     let job = |claim: Arc<Object>| {
         let requested = &claim.spec["resources"]["requests"];
@@ -22,14 +24,19 @@ pub(super) fn jobs(fakes: &Arc<Fakes>) -> Vec<Job> {
         let driver = fakes.driver(&volume.spec["csi"]["driver"])?;
         let due = driver.expansion != ExpansionSupport::Never
             && storage_size(&volume.spec["capacity"]) < storage_size(requested);
-        // The key includes the attachment count, so an expansion that was rejected while the volume
-        // was in use is retried right after the detach.
-        let name = format!(
+        // The job key includes the attachment count, so an expansion that was rejected while the
+        // volume was in use is retried right after the detach.
+        let job_key = format!(
             "resize {} {requested} {}",
             claim.uid,
             fakes.attached_machines(volume.name()).len()
         );
-        due.then(|| (name, resize(fakes.clone(), driver, claim, volume).boxed()))
+        due.then(|| {
+            (
+                job_key,
+                resize(fakes.clone(), driver, claim, volume).boxed(),
+            )
+        })
     };
     fakes.cache.all(Kind::Claim).filter_map(job).collect()
 }

@@ -110,6 +110,7 @@ impl Action {
                     names.global_key(Kind::StorageClass, &world.classes().get(id.index())?.name);
                 Action::Patch(class, json!({"allowVolumeExpansion": allow}))
             }
+            // In a merge patch, `null` removes a field: either the UID or the whole `claimRef`.
             Command::ClearClaimRef {
                 volume: id,
                 uid_only,

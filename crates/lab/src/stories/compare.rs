@@ -1,5 +1,8 @@
 //! Compares a recording with the model, which replays the same actions at the recorded times with
 //! early, typical and late timing.
+//!
+//! A *fact* is the value of one field of one object, identified by a path such as
+//! `pods.web-0.status`.
 
 use super::observe;
 use super::recording::{ABSENT, Recording, Trace, field};
@@ -169,16 +172,17 @@ impl Script {
                 let times = || models.iter().map(|model| model.before(path, end).0);
                 let model = [times().min(), times().max()].map(Option::unwrap_or_default);
                 let (_, previous) = typical.before(path, last_action);
+                // Times are comparable if both sides changed to this value since the last action.
                 let changed =
                     observed == value && since.min(model[0]) >= last_action && previous != value;
                 // A new volume has no attachments; do not count that as a detach.
                 let is_new_and_empty = value == "[]" && previous == ABSENT;
-                if changed
-                    && !is_new_and_empty
-                    && TIMED_FIELDS.contains(&field(path))
-                    && since > 0
-                    && already_timed.insert((path, since))
-                {
+                let is_timed_field = TIMED_FIELDS.contains(&field(path));
+                if !changed || is_new_and_empty || !is_timed_field || since == 0 {
+                    continue;
+                }
+                // Consecutive waits observe the same change, which is recorded only once.
+                if already_timed.insert((path, since)) {
                     comparison.times.push(Timing {
                         step: number,
                         path: path.clone(),

@@ -1,4 +1,5 @@
-//! Converts the objects of a story to manifests. A null value stands for an omitted field.
+//! Converts the objects of a story (a test scenario for the simulator) to Kubernetes manifests. A
+//! null value stands for an omitted field.
 
 use super::names::{Names, WORKLOAD_LABEL};
 use crate::api::Kind;
@@ -165,8 +166,9 @@ fn affinity(names: &Names, pod: &PodSpec) -> Value {
         .rev()
         .zip(&names.nodes)
         .map(|(weight, node)| json!({"weight": weight, "preference": node_name_term(node)}));
-    // Selecting nodes by name excludes those of other stories before filtering, so they do not
-    // appear in the scheduler's counts. `none` keeps the list valid in a story without nodes.
+    // Several stories share the cluster. Selecting this story's nodes by name excludes the others
+    // before the filters run, so they are not counted under a filter's reason in `FailedScheduling`
+    // events. The list of terms must not be empty, so it also includes a nonexistent node, `none`.
     let own_nodes: Value = names
         .nodes
         .iter()

@@ -128,6 +128,8 @@ impl Names {
             self.generated
                 .insert(key.clone(), format!("{workload}-{count}"));
         } else if key.kind == Kind::Volume && self.strip_prefix(&key.name).is_none() {
+            // A PV without the story's prefix was dynamically provisioned. Give it the name of the
+            // PV that the model provisions for the same PVC.
             let claim = &object.spec["claimRef"];
             let claim = Kind::Claim.namespaced(claim["namespace"].text(), claim["name"].text());
             let index = self

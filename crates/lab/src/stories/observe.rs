@@ -1,4 +1,7 @@
-//! Converts a story's objects in the API server to the facts of `docs/story-format.md`.
+//! Reads the state of a story's objects from a real API server.
+//!
+//! A story is a test scenario written in YAML (see `docs/story-format.md`). The state is returned
+//! as facts: path-value pairs, such as `pods.web-0.status: Running`, that a story can assert on.
 
 use super::names::{Names, WORKLOAD_LABEL};
 use super::recording::Facts;
@@ -12,8 +15,8 @@ use tsunagu_model::cluster::Rule;
 
 pub(super) const OUT_OF_SERVICE: &str = "node.kubernetes.io/out-of-service";
 
-/// Returns the observable fields of the kind that `path` starts with. The first field is always
-/// present.
+/// Returns the observable fields of the resource type in the first segment of `path`, such as
+/// `pods` in `pods.web-0.status`. Every existing object has a value for the first field.
 pub(super) fn fields(path: &str) -> &'static [&'static str] {
     match path.split('.').next() {
         Some("nodes") => &[

@@ -1,4 +1,4 @@
-//! The history of a story's facts over time.
+//! Records how the fields of a real cluster's objects ("facts") change while a story runs.
 
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;

@@ -191,11 +191,13 @@ impl Runner<'_> {
                     .facts
                     .record(self.now(), observe::facts(&self.cache, &mut self.names));
             }
-            // A cluster that differs from the model may just be slow, so give it more time.
+            // A cluster that differs from the model may just be slow, so wait as long as for an
+            // unreachable node, which is the longest quiet period.
             let facts = &self.recording.facts;
-            let matches_model = expected
-                .iter()
-                .all(|(path, value)| facts.before(path, u64::MAX).1 == value);
+            let matches_model = expected.iter().all(|(path, value)| {
+                let (_, latest_value) = facts.before(path, u64::MAX);
+                latest_value == value
+            });
             let quiet_period = if matches_model {
                 QUIET
             } else {
@@ -221,8 +223,9 @@ impl Runner<'_> {
         }
     }
 
-    /// Executes an action. For an API request, returns the response as a rule slug, or verbatim if
-    /// no rule matches.
+    /// Executes an action. Returns `None` unless it is an API request. The outcome of a request is
+    /// `ok`, the slug of the [`Rule`] that corresponds to the error or timeout, or the API server's
+    /// error message if no rule matches.
     async fn execute_with_outcome(&self, action: Action) -> Result<Option<String>> {
         if matches!(
             action,

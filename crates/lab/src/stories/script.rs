@@ -1,4 +1,5 @@
-//! A story prepared for a real cluster, where time cannot be skipped.
+//! Prepares a story (a scripted test scenario) to run on a real cluster. Time cannot be skipped
+//! there, so each wait is shortened to the time that the model needs to settle.
 
 use super::observe;
 use super::recording::{Trace, field};
@@ -184,7 +185,8 @@ pub(super) fn wait_duration(command: &Command) -> Option<Millis> {
     }
 }
 
-/// Returns the minimum time for which each step is observed, which is zero for an action.
+/// Returns the minimum time for which each step is observed, which is zero for an action. With
+/// `wait_in_full`, no wait is shortened.
 fn plan_waits(timelines: &[Timeline<World>], wait_in_full: bool) -> Vec<Millis> {
     let mut worlds: Vec<World> = timelines
         .iter()
@@ -218,6 +220,7 @@ fn time_to_settle(world: &World, length: Millis) -> Millis {
     let mut later = world.clone();
     let mut trace = Trace::default();
     let settled_at = |trace: &Trace| Millis(trace.last_change()).max(start);
+    // Simulate until the model stays unchanged for `LOOK_AHEAD`, or the wait ended that long ago.
     while later.now() < settled_at(&trace).min(start + length) + LOOK_AHEAD {
         advance(&mut later, settled_at(&trace) + LOOK_AHEAD, &mut trace);
     }

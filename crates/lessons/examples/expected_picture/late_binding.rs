@@ -1,4 +1,5 @@
-//! The expected pictures of the `late-binding` lesson.
+//! The elements that each figure of the `late-binding` lesson must render for a permalink, as CSS
+//! selectors with the expected number of matches.
 
 use crate::Expected;
 use tsunagu_lessons::late_binding::Scenario;

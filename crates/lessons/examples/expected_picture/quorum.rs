@@ -1,4 +1,6 @@
-//! The expected pictures of the `quorum`, `partition` and `placement` figures.
+//! Computes the DOM elements that the `quorum`, `partition` and `placement` figures should render
+//! for a permalink, as CSS selectors with their expected number of matches. `.crown` is the icon
+//! that marks a leader.
 
 use crate::Expected;
 use tsunagu_lessons::permalink::LinkError;
@@ -20,7 +22,8 @@ pub(crate) fn quorum(body: &str) -> Result<Expected, LinkError> {
     for (id, domain) in placement.domain_ids().iter().zip(placement.domains()) {
         let switch = format!("[data-domain={}]", domain.name);
         expected.one(&switch);
-        // Equipment is also drawn as down when something that it depends on has failed.
+        // Domains other than sites and links are also drawn as down when a dependency has failed,
+        // so their state is checked only if they have failed themselves.
         let is_failed = world.failed().contains(id);
         if is_failed || matches!(domain.kind, DomainKind::Site | DomainKind::Link) {
             expected.count(format!("{switch}[aria-checked=false]"), is_failed);

@@ -1,5 +1,5 @@
 //! Recommends what to do during an outage. The out-of-service taint is recommended only if it
-//! lets a workload or a session recover.
+//! lets a workload recover or an agent's sandbox session resume.
 
 use super::layout::{Connectivity, Layout, MachineRole};
 use super::report::{OutageReport, Risk, is_owned_by};
@@ -84,7 +84,8 @@ pub(super) fn runbook_steps(layout: &Layout, report: &OutageReport) -> Vec<Runbo
     let mut balancers = layout
         .machines_with_role(MachineRole::LoadBalancer)
         .peekable();
-    if balancers.peek().is_some() && !balancers.any(|balancer| connectivity.is_up(balancer)) {
+    let has_balancers = balancers.peek().is_some();
+    if has_balancers && !balancers.any(|balancer| connectivity.is_up(balancer)) {
         steps.push(RunbookStep::BypassLoadBalancers);
     }
 

@@ -36,7 +36,8 @@ pub enum Example {
     ThreeSites,
 }
 
-/// The domains that a machine depends on, as groups of alternatives.
+/// The failure domains that a machine depends on. The machine is up only if at least one domain in
+/// each inner slice is up.
 type Location = &'static [&'static [&'static str]];
 
 const HYPERVISOR_A: Location = &[&["site-a"], &["rack-a1"], &["power-a"], &["hv-a"]];
@@ -156,7 +157,8 @@ impl Example {
 
     /// Returns the layout. `web` is a Deployment with three replicas and no volume, and `db` is a
     /// StatefulSet with two replicas. `shop` and `wiki` are single-replica Deployments with a
-    /// volume, in sites B and A respectively. Three sessions are active.
+    /// volume, in sites B and A respectively. Three agent sessions are active (see
+    /// [`Layout::sessions`]).
     #[must_use]
     pub fn layout(self) -> Layout {
         let Tables {

@@ -24,7 +24,7 @@ pub enum MachineRole {
     #[strum(serialize = "load-balancer")]
     LoadBalancer,
     /// The storage backend of a site. The first one in the layout also serves the volumes of the
-    /// sandbox sessions.
+    /// agent sessions (see [`Layout::sessions`]).
     #[strum(serialize = "storage")]
     Storage,
 }
@@ -79,8 +79,9 @@ pub struct Layout {
     machines: Vec<Machine>,
     workloads: Vec<AppSpec>,
     sessions: usize,
-    /// A placement with every machine as a member, used to compute reachability. Only control plane
-    /// nodes vote.
+    /// The network between all machines. To reuse the reachability computation of the etcd model,
+    /// every machine is added as an etcd member: control plane nodes as voting members, and all
+    /// others as learners.
     network: Placement,
     /// A placement with only the etcd voting members.
     etcd_placement: Placement,
@@ -165,7 +166,8 @@ impl Layout {
         &self.workloads
     }
 
-    /// Returns the number of active sessions in warm sandboxes.
+    /// Returns the number of active sessions. A session is an agent that works on a volume in a
+    /// sandbox pod.
     #[must_use]
     pub fn sessions(&self) -> usize {
         self.sessions

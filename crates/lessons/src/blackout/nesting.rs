@@ -5,7 +5,8 @@ use alloc::vec::Vec;
 use tsunagu_model::quorum::{DomainId, DomainKind, Domains, LinkEnds};
 
 impl Layout {
-    /// Returns the index of the machine if `domain` is a machine's own failure domain.
+    /// Returns the index of the machine that `domain` represents, if any. Each machine has a
+    /// failure domain of its own, and these come last in the list of domains.
     #[must_use]
     pub fn machine_of(&self, domain: DomainId) -> Option<usize> {
         let first_machine = self.domains().len() - self.machines().len();

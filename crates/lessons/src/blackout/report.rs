@@ -1,4 +1,5 @@
-//! Combines the results of the three models into one report.
+//! Combines the results of the three models into one report: [`quorum`] for etcd, [`cluster`] for
+//! pods and volumes, and [`sandbox`] for sessions (agents that work on a volume in a sandbox pod).
 
 use super::advice::{self, RunbookStep};
 use super::layout::{AppSpec, Layout, MachineRole};
@@ -212,6 +213,7 @@ fn all_served_since(run: &SimulationResult, index: usize) -> Option<Millis> {
     let all_series = || run.served.iter().map(|workloads| &workloads[index]);
     let mut times: Vec<Millis> = all_series().flatten().map(|(from, _)| *from).collect();
     times.sort_unstable();
+    // `Availability` is ordered from best to worst.
     let best_at = |from: Millis| {
         all_series()
             .filter_map(|series| value_at(series, from))

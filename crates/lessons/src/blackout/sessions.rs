@@ -1,4 +1,6 @@
 //! Sets up the sandbox sessions before an outage, and checks afterwards whether they can resume.
+//!
+//! A session is an agent that runs in a sandbox pod and works on a volume on the file server.
 
 use super::layout::{Layout, MachineRole};
 use strum::IntoStaticStr;
@@ -124,7 +126,7 @@ pub(super) fn session_status(
     world: &World,
     claim: ClaimId,
     volume: VolumeId,
-    writable: bool,
+    is_api_writable: bool,
 ) -> SessionStatus {
     if is_working(world, claim, volume) {
         return if world.storage().up {
@@ -133,7 +135,7 @@ pub(super) fn session_status(
             SessionStatus::Hung
         };
     }
-    if !writable {
+    if !is_api_writable {
         return SessionStatus::ApiUnavailable;
     }
 

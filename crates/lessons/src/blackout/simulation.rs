@@ -32,7 +32,7 @@ pub(super) type TimeSeries<T> = Vec<(Millis, T)>;
 pub(super) struct SimulationResult {
     /// Whether the API is writable.
     pub(super) writable: TimeSeries<bool>,
-    /// The number of working pods of each workload.
+    /// For each workload, the number of pods that are running and can reach their volumes.
     pub(super) working: Vec<TimeSeries<u32>>,
     /// Availability, indexed by load balancer and then by workload.
     pub(super) served: Vec<Vec<TimeSeries<Availability>>>,
@@ -200,11 +200,14 @@ impl<'l> Simulation<'l> {
         };
         let writable_at = stage.at + pause;
         match (self.quorum.leader(), self.cluster.api_outage_since()) {
+            // etcd has just lost its leader.
             (None, None) => {
                 self.apply_to_cluster(&Command::StartApiOutage);
                 self.result.writable.push((stage.at, false));
             }
+            // etcd still has no leader.
             (None, Some(_)) => {}
+            // etcd has kept its quorum, but writes pause if it has to elect a new leader.
             (Some(_), None) => {
                 self.update_connectivity();
                 if pause > Millis::ZERO {
@@ -212,6 +215,7 @@ impl<'l> Simulation<'l> {
                     self.result.writable.push((writable_at, true));
                 }
             }
+            // etcd has a leader again. The API outage ends when writes resume.
             (Some(_), Some(_)) => {
                 self.advance_to(writable_at);
                 self.update_connectivity();

@@ -9,7 +9,7 @@ use strum::{IntoStaticStr, VariantArray};
 use tsunagu_model::sandbox::{World, presets};
 use tsunagu_model::{Model, variants};
 
-/// The conditions of a race, which apply to both sides.
+/// The conditions under which the cold start and the warm start are compared.
 #[derive(
     Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, VariantArray,
 )]
@@ -63,7 +63,8 @@ impl Conditions {
     }
 }
 
-/// The phases that each side goes through before its agent can work.
+/// A comparison of two sessions that start at the same time, one in a new pod and one from the warm
+/// pool. Each goes through a list of startup phases before its agent can work.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Race {
     /// The conditions that the reader selected.
@@ -93,7 +94,8 @@ impl Scenario for Race {
         cold.retain(|latency| conditions.requires(latency.phase));
 
         let mut warm = cold.clone();
-        let mut late_binding = latency::warm_start(0);
+        let files_to_chown = 0;
+        let mut late_binding = latency::warm_start(files_to_chown);
         if is_adopted {
             // The pool starts pods in advance, but it does not provision their volumes.
             warm.retain(|latency| latency.phase == Phase::Provision);
@@ -143,10 +145,10 @@ mod tests {
         assert_eq!(
             cold_and_warm_millis,
             [
-                [15_800, 155],
-                [17_300, 1_655],
-                [3_800, 155],
-                [15_800, 15_863]
+                [15_800, 155],    // ExistingVolume
+                [17_300, 1_655],  // NewVolume
+                [3_800, 155],     // CachedImage
+                [15_800, 15_863], // EmptyPool
             ]
         );
     }

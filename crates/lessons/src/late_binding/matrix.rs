@@ -1,5 +1,8 @@
 //! A table of the effect of each finalizer, for each way in which a pod can terminate. It is
-//! computed by simulating the guide's example.
+//! computed by simulating the example in the GKE late-binding guide (see the [lesson](super)).
+//!
+//! In this module, a claim is a SandboxClaim. A volume is wiped if the kubelet deletes its files
+//! while it cleans up a pod in which the volume is still bind-mounted.
 
 use super::{mount_command, ready_command};
 use alloc::vec;
@@ -147,7 +150,8 @@ impl TerminationPath {
         }
     }
 
-    /// Starts a session on a volume with three files, and then follows this path.
+    /// Starts a session on a volume with three files, terminates its pod in this way, and returns
+    /// the resulting state.
     fn simulate(self, setup: SessionSetup) -> SessionState {
         let mut world = presets::warm_world();
         for &guard in Rule::GUARDS {
@@ -249,8 +253,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn finalizer_matrix_matches_expected_behavior() {
+    fn only_background_deletion_lets_a_finalizer_keep_the_pod_running() {
         use FinalizerEffect::{KeepsObject, KeepsRunning, NoEffect, NotNeeded};
+        // The effect of the claim's finalizer, that of the pod's, and whether the volume is wiped.
         let expected = |path| match path {
             TerminationPath::DeleteClaim | TerminationPath::ExpireDelete => {
                 (KeepsRunning, NotNeeded, false)

@@ -1,4 +1,5 @@
-//! The `late-binding` figure: the guide's steps from start to finish.
+//! The `late-binding` figure, which runs the steps of the GKE Agent Sandbox guide to late binding
+//! ("the guide") from start to finish.
 //!
 //! One session works on a volume and pauses, and the next resumes with that volume in another pod.
 //! Any step can be skipped, and the node can be drained halfway.
@@ -172,7 +173,7 @@ impl GuideRun {
         &last.world
     }
 
-    /// Returns the pod of the next session, or that of the first session if there is no other.
+    /// Returns the pod of the next session. If it has none, returns the pod of the first session.
     #[must_use]
     pub fn next_pod(&self) -> PodId {
         let world = self.final_state();
@@ -231,7 +232,7 @@ impl GuideRun {
 impl Scenario for GuideRun {
     /// Toggles a deviation.
     type Action = Deviation;
-    /// A goal is reached when this is the only deviation.
+    /// A deviation to try. The goal is reached when the run has this deviation and no other.
     type Goal = Deviation;
 
     const SLUG: &'static str = super::SLUG;

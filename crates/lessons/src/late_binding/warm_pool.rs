@@ -20,9 +20,10 @@ use tsunagu_model::{Model, variants};
 pub enum Step {
     /// Creates a SandboxClaim, and adds the finalizer to the pod that it adopts.
     Claim,
-    /// Asks the node daemon to mount the volume in the pod's emptyDir.
+    /// Calls the node daemon to mount the volume in the pod's emptyDir.
     Mount,
-    /// Asks the node daemon to write `.ready`. An agent that sees it writes one file.
+    /// Calls the node daemon to write `.ready`. If the agent detects that file, it starts and
+    /// writes one file of its own.
     Signal,
     /// Deletes the SandboxClaim, stops the agent, unmounts the volume and removes the finalizers.
     Pause,
@@ -167,7 +168,8 @@ impl WarmPool {
             files: 1,
             ..VolumeSpec::new(Name::new_unchecked("data-1"))
         };
-        // The guide does not validate the template, so disable that check to show the consequences.
+        // The simulator normally rejects a mount if the template lacks a required setting. Disable
+        // that check, so that the reader can see the consequences.
         let bypass = Command::BypassGuard {
             guard: Rule::IncompatibleTemplate,
             bypass: true,
@@ -290,7 +292,8 @@ impl Scenario for WarmPool {
     }
 
     fn is_at_goal(&self, goal: Status) -> bool {
-        // `Resumed` counts as `Working`, which is unreachable once a pod has written to the volume.
+        // Once a pod has written to the volume, later sessions are `Resumed` instead of `Working`,
+        // so either status satisfies the `Working` goal.
         self.status() == goal || (goal == Status::Working && self.status() == Status::Resumed)
     }
 

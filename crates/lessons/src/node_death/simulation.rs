@@ -1,4 +1,6 @@
 //! Simulates the outcome and the risk of each fix for an outage.
+//!
+//! In every outage, the node that fails is node-a, and the *old pod* is the pod that ran on it.
 
 use super::trace::{OutageTrace, WaitReason, trace_outage};
 use alloc::string::{String, ToString};
@@ -136,7 +138,8 @@ impl Simulation {
         &self.fixes[self.outage.fix as usize]
     }
 
-    /// Returns the slug of the outcome: `ok`, the kind of damage, or the rule that blocks recovery.
+    /// Returns the slug of the outcome: the kind of damage if there is any, otherwise `ok` if the
+    /// pod recovers, the rule that blocks recovery, or `unmanaged` if no controller replaces it.
     #[must_use]
     pub fn outcome_slug(&self) -> &'static str {
         let outcome = self.selected().outcome;

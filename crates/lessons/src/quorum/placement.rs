@@ -168,7 +168,8 @@ impl Layout {
     /// Returns the sites and hosts whose failure alone stops writes.
     #[must_use]
     pub fn single_points(self) -> Domains {
-        let cuts = self.placement().minimal_cuts(Domains::EMPTY, 1);
+        let max_cut_size = 1;
+        let cuts = self.placement().minimal_cuts(Domains::EMPTY, max_cut_size);
         cuts.into_iter().fold(Domains::EMPTY, Domains::union)
     }
 

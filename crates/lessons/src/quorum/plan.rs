@@ -60,7 +60,7 @@ impl Plan {
         self.preset
     }
 
-    /// Returns the first leader, if the plan names one.
+    /// Returns the first leader, if the plan specifies one.
     #[must_use]
     pub fn leader(&self) -> Option<MemberId> {
         self.leader
@@ -72,7 +72,8 @@ impl Plan {
         &self.placement
     }
 
-    /// Returns a link to the state after `commands`. Its length is only checked when decoding.
+    /// Returns a link to the state after `commands`. This never fails, but a link that is too long
+    /// is rejected when it is decoded.
     ///
     /// ```
     /// use tsunagu_lessons::permalink;

@@ -23,7 +23,8 @@ pub enum MemberStatus {
 }
 
 impl MemberStatus {
-    /// Returns the status of a member after any pending election.
+    /// Returns the status of a member after any pending election. The result is therefore never
+    /// [`MemberStatus::IsolatedLeader`], which only occurs during a failover.
     #[must_use]
     pub fn of(world: &World, id: MemberId) -> MemberStatus {
         let endpoint = world.endpoint(id);

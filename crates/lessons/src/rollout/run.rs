@@ -99,7 +99,8 @@ pub struct Frame {
     pub volume_nodes: Vec<Target>,
     /// The state of the application.
     pub health: Health,
-    /// The Multi-Attach event of the new pod, while the disk is still attached to the other node.
+    /// The Multi-Attach event of the new pod, while the disk is attached only to the old pod's node
+    /// ([`Target::SameNode`]).
     pub multi_attach: Option<Event>,
     /// Whether the two pods are waiting for each other.
     pub is_deadlocked: bool,
@@ -107,6 +108,7 @@ pub struct Frame {
 
 impl Frame {
     fn new(world: &World, history: &[Event], elapsed: Option<Millis>) -> Frame {
+        // Pods are listed in order of creation, including those that have been removed.
         let mut pods = world.pods();
         let (old_pod, new_pod) = (pods.next(), pods.next());
         let volume_nodes: Vec<Target> = Target::ALL

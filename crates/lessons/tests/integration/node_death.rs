@@ -37,8 +37,8 @@ fn diagram_recovery_time_matches_the_table() {
                 );
             }
             Some((from, to)) => {
-                // The diagram omits anything shorter than a second.
                 let &(time, _) = recovered.expect("a pod recovers");
+                // Allow a second of tolerance, because the diagram omits states shorter than that.
                 assert!(
                     from <= time + Millis::secs(1) && time <= to,
                     "{outage:?}: {time:?} not in {from:?} to {to:?}"
@@ -126,7 +126,7 @@ fn immediate_force_delete_never_recovers() {
 
 #[test]
 fn each_wait_is_explained_by_a_rule_of_the_lesson() {
-    // An earlier fix races with the node becoming NotReady, so those outages are skipped.
+    // A fix in the first two minutes races with the node becoming NotReady, so it is skipped.
     for outage in outages()
         .into_iter()
         .filter(|outage| outage.fix_delay >= Millis::minutes(2))

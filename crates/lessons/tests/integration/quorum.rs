@@ -364,8 +364,8 @@ fn the_leader_may_remove_itself() {
     assert_eq!(fixture.leader(), Some(2));
 }
 
-/// Writes that were replicated only within site A are lost when that site fails. If the leader is
-/// in site B, nothing is lost.
+/// Site A has m1 and m2, and site B has m3. Writes that were replicated only within site A are lost
+/// when that site fails. If the leader is in site B, nothing is lost.
 #[test]
 fn force_new_cluster_loss_depends_on_leader_location() {
     let site_a = ["m1", "m2"];
@@ -572,10 +572,9 @@ fn presets_have_the_expected_single_points_of_failure() {
             .placement()
             .recommend_change(DomainKind::Site)
             .unwrap();
-        (
-            change.moved + change.added + change.removed,
-            change.transit_domains.len(),
-        )
+        let changed_members = change.moved + change.added + change.removed;
+        let sites_to_bypass = change.transit_domains.len();
+        (changed_members, sites_to_bypass)
     };
     assert_eq!(
         recommended_change(Preset::HubAndSpoke),
@@ -675,8 +674,8 @@ fn random_walks_preserve_invariants() {
             }
         }
     }
-    // The counts ensure that the walks keep reaching the same kinds of events and rejections. With
-    // three voting members, an outdated log never blocks an election.
+    // These counts detect a change in how many kinds of events and rejections the walks reach. They
+    // do not reach `ElectionBlockedByLogs`, which cannot occur with three voting members.
     assert_eq!(event_kinds.len(), 24, "{event_kinds:?}");
     assert_eq!(rejections.len(), 10, "{rejections:?}");
 }

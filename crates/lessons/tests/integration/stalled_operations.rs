@@ -1,5 +1,5 @@
-//! Tests that a failing operation blocks its goal until it is repaired, and is reported as the
-//! blocker.
+//! Tests that a stalled operation, which fails on every retry until it is repaired, is reported as
+//! the blocker of a pod, PVC or PV. A `Goal` is the object whose progress is forecast.
 
 use tsunagu_lessons::reclaim;
 use tsunagu_model::Model;
@@ -100,7 +100,7 @@ fn stalled_expansion_blocks_the_claim() {
 }
 
 #[test]
-fn stalled_teardown_blocks_pod_deletion() {
+fn stalled_teardown_blocks_the_deleted_pod_or_its_volume() {
     let commands = [Command::DeletePod(POD)];
     for (operation, goal, backoff_secs) in [
         (Operation::Unmount(POD), Goal::Volume(VOLUME), 122),
@@ -112,7 +112,7 @@ fn stalled_teardown_blocks_pod_deletion() {
 }
 
 #[test]
-fn stalled_finalizer_blocks_claim_deletion() {
+fn stalled_finalizer_blocks_claim_or_volume_deletion() {
     let commands = [Command::DeletePod(POD), Command::DeleteClaim(CLAIM)];
     for (operation, goal) in [
         (Operation::FinalizeClaim(CLAIM), Goal::Claim(CLAIM)),

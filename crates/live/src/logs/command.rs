@@ -1,4 +1,5 @@
-//! Parses the `kubectl logs` commands in the catalog, which say where the pods of each driver run.
+//! Parses the `kubectl logs` commands in the catalog of storage drivers, to get the namespace and
+//! label selector of each driver's pods.
 
 /// The containers whose logs a command prints.
 #[derive(Debug, PartialEq, Eq)]
@@ -6,7 +7,7 @@ pub(super) struct LogCommand {
     pub(super) namespace: String,
     /// The label selector of the pods.
     pub(super) selector: String,
-    /// `None` if the command names no container.
+    /// The container, or `None` if the command does not specify one.
     pub(super) container: Option<String>,
 }
 
@@ -41,7 +42,7 @@ mod tests {
         );
     }
 
-    /// The logs of a driver would be skipped silently if its command had another form.
+    /// If a driver's command could not be parsed, its logs would be skipped silently.
     #[test]
     fn the_commands_of_every_provisioner_can_be_parsed() {
         let drivers = catalog().drivers().iter();

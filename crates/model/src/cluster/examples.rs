@@ -433,7 +433,8 @@ impl Outage {
 
         // Advancing the clock is never rejected.
         let _ = world.apply(&Command::Advance(HORIZON));
-        // A pod that never stopped recovers when its node is reachable again.
+        // If a pod kept running throughout the outage, it counts as recovered at the time of the
+        // fix, when its node becomes reachable again.
         let ready_after = |(_, pod): (PodId, &Pod)| {
             let since = pod.running_since.filter(|_| pod.is_active() && pod.ready)?;
             Some(if since > failed_at {

@@ -41,7 +41,8 @@ impl Placement {
     #[must_use]
     pub fn recommend_change(&self, kind: DomainKind) -> Option<PlacementChange> {
         let domains = self.domains_of_kind(kind);
-        let cuts = domains.difference(self.tolerated_domains(Domains::EMPTY, kind));
+        // The domains whose failure alone causes a loss of quorum.
+        let critical = domains.difference(self.tolerated_domains(Domains::EMPTY, kind));
         let counts = self.voters_per_domain(kind);
         let voters: usize = counts.iter().sum();
         let max_per_domain = fault_tolerance(voters);
@@ -52,12 +53,12 @@ impl Placement {
                 added: 0,
                 removed: 0,
                 new_domains: 0,
-                transit_domains: cuts,
+                transit_domains: critical,
             };
-            return (!cuts.is_empty()).then_some(unchanged);
+            return (!critical.is_empty()).then_some(unchanged);
         }
 
-        let transit_domains = cuts
+        let transit_domains = critical
             .iter()
             .filter(|&domain| self.voters_lost_with(Domains::EMPTY, domain) <= max_per_domain)
             .collect();
@@ -88,16 +89,18 @@ impl Placement {
                 .filter(|&other| other == Some(domain))
                 .count()
         });
-        let unbound = voter_domains.clone().filter(Option::is_none).map(|_| 1);
+        let outside = voter_domains.clone().filter(Option::is_none).map(|_| 1);
         per_domain
             .filter(|&count| count > 0)
-            .chain(unbound)
+            .chain(outside)
             .collect()
     }
 }
 
 /// Plans the change from these per-domain counts to `target` voting members. Members above a
 /// domain's limit are moved or removed. Existing domains are filled before new ones are added.
+///
+/// Returns `None` if a cluster with `target` voting members cannot tolerate any failure.
 fn plan_for_size(counts: &[usize], voters: usize, target: usize) -> Option<PlacementChange> {
     let max_per_domain = fault_tolerance(target);
     if max_per_domain == 0 {
@@ -107,6 +110,7 @@ fn plan_for_size(counts: &[usize], voters: usize, target: usize) -> Option<Place
         .iter()
         .map(|&count| count.saturating_sub(max_per_domain))
         .sum();
+    // A member that moves counts as both leaving one domain and joining another.
     let leaving = excess.max(voters.saturating_sub(target));
     let joining = target + leaving - voters;
     let spare: usize = counts

@@ -7,8 +7,8 @@ use crate::testing::Explorable;
 use alloc::vec::Vec;
 
 impl Explorable for World {
-    /// Returns a failure or repair for each domain, a write and the administrative commands for
-    /// each member, and disaster recovery if there is no leader.
+    /// Returns commands that fail or repair each failure domain, write through each member, and
+    /// administer each member. Without a leader, the disaster recovery commands are included too.
     fn candidate_commands(&self) -> Vec<Command> {
         let mut commands = Vec::new();
         for domain in self.placement.domain_ids().iter() {

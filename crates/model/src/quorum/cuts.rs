@@ -1,4 +1,6 @@
 //! Finds the sets of failures that lose quorum: single points of failure, then pairs and triples.
+//!
+//! As in fault tree analysis, such a set of failure domains is called a cut.
 
 use super::placement::{DomainId, DomainKind, Domains, Placement};
 use alloc::vec::Vec;

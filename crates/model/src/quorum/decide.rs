@@ -41,6 +41,7 @@ impl World {
             }
             Command::Write { via, replicate_to } => {
                 draft.write(*via, *replicate_to)?;
+                // Skip `settle`, which would let the members outside `replicate_to` catch up.
                 return Ok((draft.world, draft.events));
             }
             Command::AddMember {

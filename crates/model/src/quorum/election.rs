@@ -111,7 +111,8 @@ pub enum WritePause {
     /// The leader kept its quorum, so there was no pause.
     #[strum(serialize = "kept")]
     LeaderKept,
-    /// Enough voting members lost the old leader to elect a new one as soon as they time out.
+    /// A quorum of voting members lost contact with the old leader, so they elect a new one as soon
+    /// as their election timeout expires.
     #[strum(serialize = "free")]
     Election,
     /// Every quorum includes a member that still receives heartbeats from the old leader, and does
@@ -134,8 +135,8 @@ impl WritePause {
         <Self as VariantNames>::VARIANTS[self as usize]
     }
 
-    /// Returns how long writes are unavailable after the triggering event. The latest value allows
-    /// for one split vote and another election timeout.
+    /// Returns how long writes are unavailable after the triggering event. The upper bound,
+    /// [`Timing::latest`], allows for one split vote and another election timeout.
     ///
     /// `tests/conformance/raft.rs` checks these ranges against recorded runs of etcd's Raft
     /// library.

@@ -87,7 +87,8 @@ pub enum Event {
         dependencies: Dependencies,
         /// Whether the member is a non-voting learner.
         learner: bool,
-        /// The member's direct links to other members.
+        /// The member's direct links to other members, each as the peer, the failure domains that
+        /// the link passes through, and the round-trip time.
         links: Vec<(MemberId, Dependencies, Millis)>,
     },
     /// A newly added member started.
@@ -123,8 +124,8 @@ pub enum Event {
         /// The number of acknowledged writes that were lost.
         lost_writes: u32,
     },
-    /// The members left behind can form their own quorum. There are now two diverging clusters with
-    /// the same clients and certificates.
+    /// A new cluster was created, but the remaining members of the old one can still form a quorum.
+    /// There are now two diverging clusters with the same clients and certificates.
     SplitBrain {
         /// The members that could lead the old cluster.
         leaders: Members,

@@ -149,7 +149,9 @@ impl World {
         }
     }
 
-    /// Starts a new cluster with these members and this data. The old cluster is left as it is.
+    /// Starts a new cluster with these members and this data. The other members keep their data and
+    /// remain in `old_cluster`. There, the members of the new cluster are marked as `DiskLost`,
+    /// because they can no longer rejoin it.
     fn start_new_cluster(&mut self, members: Members, data: Vec<LogEntry>) {
         let mut old_cluster = self.placement.clone();
         for id in Members::first_n(self.logs.len()).iter() {

@@ -62,8 +62,8 @@ impl Placement {
     /// Returns the members that can become leader while these domains are down: the running voting
     /// members with direct two-way links to a quorum, counting themselves.
     ///
-    /// If the logs are equal, one of them is elected. The conformance tests compare this with
-    /// results recorded from etcd's Raft library.
+    /// If all Raft logs are equal, one of these is elected. The conformance tests compare this
+    /// with results recorded from etcd's Raft library.
     #[must_use]
     pub fn possible_leaders(&self, failed: Domains) -> Members {
         self.reachability(failed).possible_leaders()
@@ -164,7 +164,10 @@ impl Reachability {
     }
 
     /// Returns `true` if some electable member can reach a quorum of members that have all lost
-    /// contact with the old leader. Otherwise its lease blocks the election until it steps down.
+    /// contact with the old leader.
+    ///
+    /// A member that still receives heartbeats rejects vote requests (the leader lease). If every
+    /// quorum includes such a member, no election succeeds until the old leader steps down.
     #[must_use]
     pub fn can_elect_without(&self, old_leader: MemberId, electable: Members) -> bool {
         let leased = self.reachable_from(old_leader);

@@ -1,5 +1,5 @@
-//! A bit set of up to 64 items. It needs to be fast, because a placement is queried thousands of
-//! times.
+//! A bit set of up to 64 IDs, used for sets of etcd members and of failure domains. It needs to be
+//! fast, because analyzing the fault tolerance of a cluster takes thousands of set operations.
 
 use core::fmt;
 use core::marker::PhantomData;

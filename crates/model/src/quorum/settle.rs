@@ -10,7 +10,8 @@ use super::world::{World, common_prefix};
 use alloc::vec::Vec;
 
 impl Draft {
-    /// Emits the events that follow from the change since `before`.
+    /// Emits the events that follow from a command, such as members going down and elections.
+    /// `before` is the state before the command was applied.
     pub(super) fn settle(&mut self, before: &World) {
         let previous = before.reachability();
         let reach = self.world.reachability();
@@ -51,7 +52,9 @@ impl Draft {
         reach: &Reachability,
         leader: MemberId,
     ) {
-        // Members that were running without a leader have been campaigning the whole time.
+        // Voters that were partitioned from the leader have kept starting elections. Without
+        // `--pre-vote`, each attempt increments their term, so the first one that rejoins forces
+        // the leader to step down.
         let voters = before.placement.voters();
         let followers = before
             .leader
@@ -94,7 +97,8 @@ impl Draft {
         self.elect(reach, electable, pause);
     }
 
-    /// Elects the first electable member, or reports why there is no leader.
+    /// Elects the electable member with the lowest ID, or reports why there is no leader. `pause`
+    /// is how writes are interrupted, and is `None` only if no member is electable.
     fn elect(&mut self, reach: &Reachability, electable: Members, pause: Option<WritePause>) {
         let candidates = reach.possible_leaders();
         if let (Some(leader), Some(pause)) = (electable.lowest(), pause) {

@@ -1,4 +1,4 @@
-//! The objects, commands, events and rules of the sandbox simulator.
+//! The objects, commands, events and rules of the GKE Agent Sandbox simulator.
 
 pub(crate) mod command;
 pub(crate) mod event;

@@ -1,4 +1,5 @@
-//! The guide's example: two nodes, a pool of two warm sandboxes, and a volume outside the pool.
+//! The example from the guide to late binding in GKE Agent Sandbox: two nodes, a pool of two warm
+//! sandboxes, and a volume outside the pool. A "claim" here is a SandboxClaim, not a PVC.
 
 use super::api::command::Command;
 use super::api::object::{Agent, ContainerState, FileServer, Node, Pool, VolumePhase};
@@ -20,7 +21,7 @@ pub const SANDBOX: SandboxId = SandboxId(0);
 /// The first pod of the first sandbox.
 pub const POD: PodId = PodId(0);
 
-/// Returns the guide's setup, in which the daemon mounts each volume individually.
+/// Returns the guide's setup, in which the node daemon makes a separate NFS mount for each volume.
 #[must_use]
 pub fn setup() -> Setup {
     Setup {

@@ -1,5 +1,8 @@
 //! Validates commands and derives their events. Checks run in the order of
 //! [`Rule::ALL`](super::Rule::ALL).
+//!
+//! A pod is *unconfirmed* if its volume was force detached before the pod was confirmed to have
+//! stopped. Such a pod may still be writing to the volume.
 
 use super::command::Command;
 use super::event::Event;
@@ -214,7 +217,8 @@ impl World {
     }
 
     fn unmount(&self, id: ClaimId, node: NodeId, pod: &Name, events: &mut Events) -> CheckResult {
-        // An unconfirmed pod can outlive its PVC, and can still be confirmed as stopped.
+        // Accept a deleted PVC, because an unconfirmed pod can outlive its PVC, and unmounting is
+        // what confirms that the pod has stopped.
         let leftover = self.leftover_volume(id);
         if leftover.is_none() {
             self.require_claim(id)?;

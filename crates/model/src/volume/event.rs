@@ -1,4 +1,7 @@
 //! The events of the volume model.
+//!
+//! A pod is *unconfirmed* if its volume was force detached while it was mounted. The pod may still
+//! be running and writing, because its node has not reported that it stopped.
 
 use super::persistent::VolumeId;
 use super::spec::{ClaimId, ClaimSpec, ClassId};
@@ -102,7 +105,8 @@ pub enum Event {
         /// The pod.
         pod: Name,
     },
-    /// The volume was not mounted into this pod, or into any, so nothing changed.
+    /// An unmount had no effect, because the volume was not mounted into the specified pod (or into
+    /// any pod, if none was specified).
     NothingMounted {
         /// The PVC.
         claim: ClaimId,
@@ -130,7 +134,8 @@ pub enum Event {
         /// The pod.
         pod: Name,
     },
-    /// The volume was not attached to this node, or to any, so nothing changed.
+    /// A detach had no effect, because the volume was not attached to the specified node (or to any
+    /// node, if none was specified).
     NothingAttached {
         /// The volume.
         volume: VolumeId,

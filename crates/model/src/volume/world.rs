@@ -132,14 +132,14 @@ impl World {
         ids(self.volumes.len(), VolumeId)
     }
 
-    /// Returns the existing PVs, in natural order of their names.
+    /// Returns the existing PVs, in creation order.
     pub fn volumes(&self) -> impl Iterator<Item = &Volume> {
         self.volumes.iter().filter(|volume| volume.exists())
     }
 
     /// Returns the command that mounts the PVC's volume into the next pod on a node. The pod is
-    /// named `web-N`, where N is one more than the number of pods on that node, including
-    /// unconfirmed ones.
+    /// named `web-N`, where N is one more than the number of pods that use the volume on that node.
+    /// This count includes the pods that may still be running after a force detach.
     #[must_use]
     pub fn next_mount(&self, claim: ClaimId, node: NodeId) -> Command {
         let pods = self.volume_of(claim).map_or(0, |volume| {

@@ -328,7 +328,7 @@ proptest! {
             "a joint vote with one empty half is a plain vote"
         );
 
-        // The result depends on what the missing votes can still change.
+        // A vote without a majority is pending only if the missing votes could still provide one.
         let missing = old.difference(yes).difference(no);
         let is_majority =
             |yes: Members| 2 * yes.intersection(old).len() > old.len() || old.is_empty();
@@ -427,6 +427,8 @@ fn recommended_change_is_minimal() {
         let change = change.unwrap_or_else(|| panic!("{counts:?} needs a change"));
         let used: Vec<usize> = counts.iter().copied().filter(|&count| count > 0).collect();
         let slots = used.len() + NEW_SITES;
+        // Costs are compared by the number of changed members, then by the number of new sites,
+        // and then by the cluster size.
         let mut best = None;
         for target in &targets[slots] {
             let current = |index: usize| used.get(index).copied().unwrap_or_default();
@@ -439,7 +441,9 @@ fn recommended_change_is_minimal() {
             let new_sites = (used.len()..slots)
                 .filter(|&index| target[index] > 0)
                 .count();
-            let cost = (removed.max(added), new_sites, target.iter().sum::<usize>());
+            // A removal from one site and an addition to another count as a single move.
+            let changed = removed.max(added);
+            let cost = (changed, new_sites, target.iter().sum::<usize>());
             if best.is_none_or(|best| cost < best) && target.iter().any(|&count| count > 0) {
                 let filled: Vec<usize> =
                     target.iter().copied().filter(|&count| count > 0).collect();

@@ -17,8 +17,9 @@ enum Op {
     Seek(usize),
 }
 
-/// Returns commands that often interact: two names, every kind of StorageClass, two nodes and two
-/// pods. Some use IDs that do not exist yet, so every kind of rejection occurs.
+/// Returns the commands from which random histories are drawn. They use only a few PVCs, two nodes
+/// and two pods, so that they often affect the same objects. Some refer to objects that may not
+/// exist yet, so that the histories also contain rejected commands.
 fn commands() -> Vec<Command> {
     let mut fixture = Fixture::new(Topology::Zonal);
     let mut lines = Vec::new();

@@ -39,7 +39,7 @@ fn link_decodes_to_the_story() {
 }
 
 #[test]
-fn other_models_are_rejected() {
+fn only_stories_of_the_volume_model_can_be_linked() {
     let output = run(&["link", "tests/stories/rule-book/expansion.yaml"]);
     assert_eq!((output.code, output.stdout.as_str()), (2, ""));
     let message = "the demo can only open stories of the `volume` model\n";

@@ -1,4 +1,4 @@
-//! The observed state of a simulator, as a tree.
+//! The state of a simulator as a JSON-like tree, against which a story's expectations are checked.
 
 use crate::unit::Unit;
 use std::collections::BTreeMap;

@@ -1,4 +1,4 @@
-//! Comparing expectations with facts.
+//! Compares the `expect` blocks of a story with the values observed in the simulation ([`Fact`]).
 
 use super::fact::Fact;
 use crate::error::Location;
@@ -23,7 +23,9 @@ pub struct Check {
 }
 
 impl Check {
-    /// Merges the result of the same expectation in another variant of the run.
+    /// Merges in the result of the same expectation from another run of the story, such as the one
+    /// with the `latest` timing. `variant` is the name of that run. The check passes only if it
+    /// passes in both runs.
     pub(crate) fn merge_variant(&mut self, variant: &str, other: &Check) {
         if other.actual != self.actual {
             self.actual += &format!("; {variant} {}", other.actual);

@@ -1,4 +1,7 @@
 //! The serde types from which each model builds its `expect` block.
+//!
+//! Two variant names are special to this crate's YAML deserializer: `$mapping` receives any
+//! mapping, and `$value` receives any value that matches no other variant.
 
 use super::matcher::{FieldMatcher, Matcher};
 use crate::error::{Location, Result};

@@ -1,4 +1,7 @@
-//! The top-level structure of a story file.
+//! The top-level structure of a story file, which describes a test scenario in YAML.
+//!
+//! The serde names `$flatten`, `$value` and `$mapping` have a special meaning to the deserializer
+//! in [`crate::yaml`].
 
 use super::values::{Name, Text, inline_schema};
 use crate::yaml::Spanned;
@@ -6,7 +9,7 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 use tsunagu_i18n::Lang;
 
-/// A title or a `because` reference.
+/// The text of a title, or of a `because` field (see [`Rationale`]).
 pub(crate) type ShortText = Text<300>;
 
 /// A story file. The types of `given`, `steps` and `expect` depend on the model.
@@ -92,7 +95,7 @@ impl From<TitleField> for Title {
     }
 }
 
-/// What a story or a step demonstrates.
+/// The value of a `because` field: the rule or issue that a story or a step demonstrates.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Rationale {
     /// The slug of one of the model's rules.

@@ -245,6 +245,7 @@ fn resolve_settings(input: &Spanned<input::Settings>) -> Result<Settings> {
     })
 }
 
+/// Looks up a member by alias or by name. The name may be that of a member that has been removed.
 fn resolve_member(context: &Context<'_>, name: &NameRef) -> Result<MemberId> {
     let world = context.world;
     let found = context

@@ -30,7 +30,7 @@ pub(crate) trait ModelAdapter: Sized + 'static {
     /// The ID of an object that can be named with `as`.
     type AliasId: Copy;
 
-    /// The value of `model`.
+    /// The value of a story's `model` field that selects this simulator.
     const NAME: &'static str;
     /// The values that [`ModelAdapter::actor`] can return.
     const ACTORS: &'static [&'static str];
@@ -39,7 +39,8 @@ pub(crate) trait ModelAdapter: Sized + 'static {
     const ALIASED_ACTION: Option<AliasedAction> = None;
     /// The keys of `given` that [`ModelAdapter::setup`] turns into actions.
     const SETUP_KEYS: &'static [&'static str] = &[];
-    /// A story runs once per variant and must pass in all of them. The report shows the first.
+    /// The names of the simulator's configurations, such as typical, earliest and latest timing. A
+    /// story runs once per variant and must pass in all of them. The report shows the first.
     const VARIANTS: &'static [&'static str] = &["default"];
 
     /// Declares the names of the objects that `given` and `actions` create.

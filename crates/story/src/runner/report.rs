@@ -20,7 +20,8 @@ pub struct Report {
     pub because: Option<Rationale>,
     /// The objects that exist from the start, such as `nodes {name: node-a, zone: zone-a}`.
     pub given: Vec<String>,
-    /// The actions that created the other objects of `given`, such as PVCs and pods.
+    /// The actions that created the remaining objects in the story's `given` section, such as PVCs
+    /// and pods.
     pub setup: Vec<StepReport>,
     /// The steps.
     pub steps: Vec<StepReport>,

@@ -12,7 +12,9 @@ use tsunagu_model::{Model, Timeline};
 
 /// A [`Scenario`] of any model.
 pub(crate) trait Runnable: Any + Send + Sync {
-    /// Runs every variant, and reports the first in `lang`.
+    /// Runs the story once for each configuration in [`ModelAdapter::VARIANTS`], such as typical or
+    /// latest timing. The report describes the first run in `lang`, and a check passes only if it
+    /// passes in every run.
     fn report(&self, file: &str, lang: Lang) -> Result<Report>;
 }
 

@@ -16,6 +16,8 @@ pub(crate) fn model_schema<M: ModelAdapter>() -> Value {
     let mut generator = settings.into_generator();
 
     let outcomes = outcomes::<M>();
+    // `because` is either the slug of a rule, or free text that does not look like a slug. The
+    // first outcome is `ok`, which is not a rule.
     let free_text =
         json!({ "allOf": [generator.subschema_for::<ShortText>(), { "pattern": "[^a-z0-9-]" }] });
     let because = json!({ "anyOf": [{ "enum": outcomes[1..] }, free_text] });

@@ -6,7 +6,7 @@ use std::fs;
 /// Returns the error for each file in a directory of `fixtures/invalid`, one per line.
 fn error_messages(directory: &str) -> String {
     let files = fixtures(&format!("invalid/{directory}"));
-    assert!(files.len() > 20);
+    assert!(files.len() > 20, "fixtures are missing from {directory}");
     let mut messages = String::new();
     for path in &files {
         let name = path.file_name().unwrap().to_str().unwrap();

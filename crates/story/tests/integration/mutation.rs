@@ -7,7 +7,8 @@ use tsunagu_story::{Location, Report};
 
 const MUTANT: &str = "mutant.yaml";
 
-/// Candidate values, grouped by model. The first that is valid for a field is used.
+/// Whitespace-separated YAML values to substitute for an expected value, grouped by the model whose
+/// stories accept them. The first that differs from the original and is valid there is used.
 const REPLACEMENTS: &str = "
     [somebody] absent {} ok still-mounted user kubelet true false somewhere 1 1s never
     member-down no-leader environment client m1 kept
@@ -67,7 +68,8 @@ fn every_expectation_fails_when_mutated() {
             mutated += 1;
             let name = format!("{}:{}: {}", path.display(), check.location, check.path);
             let Some(mutant) = run_mutant(&text, check.location) else {
-                // A step that names a missing object is only valid with its `unknown-` outcome.
+                // A step that refers to a nonexistent object is valid only if it expects an
+                // `unknown-*` outcome, so that outcome cannot be replaced.
                 if !(check.path == "outcome" && check.expected.starts_with("unknown-")) {
                     problems.push(format!("{name} has no valid replacement"));
                 }

@@ -68,6 +68,7 @@ async fn changing_the_cluster_replays_the_outage() {
 #[wasm_bindgen_test]
 async fn an_unavailable_app_with_running_pods_shows_the_cause() {
     let figure = MountedFigure::new("blackout").await;
+    // The pod count and the status are separate elements, so no space separates their text.
     for (domain, app, text) in [
         ("lb-a", "web", "3/3down: no load balancer"),
         ("vpn", "shop", "1/1down: no route to pods"),

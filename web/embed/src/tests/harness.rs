@@ -31,6 +31,7 @@ impl MountedFigure {
             .expect("valid attributes");
         wait_for_render().await;
         let figure = MountedFigure { mount };
+        // Panics if the figure was not rendered.
         figure.find(&format!("[data-lesson='{slug}']"));
         figure
     }

@@ -83,7 +83,7 @@ async fn without_force_shared_the_pod_sees_neither_mount_nor_ready_file() {
 }
 
 #[wasm_bindgen_test]
-async fn each_switch_has_its_outcome_and_a_second_click_restores_it() {
+async fn each_switch_sets_the_expected_outcome_and_a_second_click_reverts_it() {
     let figure = MountedFigure::new("late-binding").await;
     for (switch, outcome) in [
         ("claim-finalizer", "files-wiped"),
@@ -104,8 +104,9 @@ async fn each_switch_has_its_outcome_and_a_second_click_restores_it() {
 }
 
 #[wasm_bindgen_test]
-async fn skipping_a_step_does_not_restore_another() {
+async fn several_steps_can_be_skipped_at_once() {
     let figure = figure_after("late-binding", &["unmount", "pod-finalizer"]).await;
+    // The `drain` switch is off by default.
     assert_eq!(
         figure.attributes("[aria-checked=false]", "data-action"),
         ["pod-finalizer", "drain", "unmount"]

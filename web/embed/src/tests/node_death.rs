@@ -7,7 +7,8 @@ use web_sys::{Event, HtmlInputElement};
 
 const SLIDER: &str = "[data-action=fix-time]";
 
-/// Mounts the figure and answers its opening question.
+/// Mounts the figure and answers its opening question. `guess` is the number of minutes until the
+/// pod recovers, or `never`.
 async fn after_guessing(guess: &str) -> MountedFigure {
     let figure = MountedFigure::new("node-death").await;
     figure.click(&format!(".quiz [data-value='{guess}']")).await;
@@ -94,7 +95,7 @@ async fn immediate_taint_of_a_running_node_causes_two_writers() {
 }
 
 #[wasm_bindgen_test]
-async fn changing_a_setting_keeps_the_guess_correct() {
+async fn a_correct_guess_stays_marked_correct_after_the_settings_change() {
     let figure = after_guessing("never").await;
     figure.choose("workload", "Deployment").await;
     figure.choose("volume", "ReadWriteMany").await;
@@ -115,6 +116,7 @@ async fn waits_that_are_too_short_for_a_label_are_in_the_legend() {
     let figure = after_guessing("never").await;
     figure.click(&card("force delete")).await;
     let legend = figure.text(".legend");
+    // The text of an entry is its number, directly followed by its label.
     for entry in [
         "1until NotReady",
         "2toleration",

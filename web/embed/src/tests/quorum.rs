@@ -19,10 +19,13 @@ async fn move_to(figure: &MountedFigure, host: &str) {
         .await;
 }
 
+/// Returns the state of each member, separated by spaces: `writes` if it accepts writes, `stale` if
+/// it serves only serializable reads, or `down`.
 fn member_states(figure: &MountedFigure) -> String {
     figure.attributes("[data-member]", "data-state").join(" ")
 }
 
+/// Returns whether `all`, `some` or `none` of the running voting members accept writes.
 fn writes(figure: &MountedFigure) -> String {
     figure.attribute("[data-lesson]", "data-writes")
 }
@@ -32,6 +35,7 @@ fn marked_leaders(figure: &MountedFigure) -> Vec<String> {
     figure.attributes("[data-member]:has(.crown)", "data-member")
 }
 
+/// Returns the failure domains that are marked as single points of failure.
 fn single_points(figure: &MountedFigure) -> Vec<String> {
     figure.attributes("[data-single-point=true]", "data-domain")
 }

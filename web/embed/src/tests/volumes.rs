@@ -1,4 +1,5 @@
-//! The behavior of the book chapter's demo.
+//! Browser tests of the interactive `volumes` demo. The *verdict* is the status message that
+//! explains the result of the last action.
 
 use super::harness::{MountedFigure, wait_for_render};
 use wasm_bindgen_test::wasm_bindgen_test;

@@ -12,7 +12,7 @@ use yew::prelude::*;
 /// The inputs of the diagram.
 pub(super) struct Diagram<'a> {
     pub(super) demo: &'a Demo,
-    /// The suggested click.
+    /// The action to highlight as the suggested next step.
     pub(super) next: Option<UserAction>,
     pub(super) on_click: &'a Callback<UserAction>,
     pub(super) lang: Lang,

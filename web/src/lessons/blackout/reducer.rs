@@ -17,7 +17,7 @@ pub(super) struct Demo {
     clicks: ClickHistory<UserAction>,
     /// The simulated cluster, including the outcome once a domain has failed.
     world: World,
-    /// The state of the models before any failure.
+    /// The state of the healthy cluster, before any failure.
     pub(super) before: Checkpoint,
     /// The tour goals that have not been reached yet. Undo and reset do not affect this list.
     pub(super) remaining_goals: Vec<Goal>,
@@ -78,7 +78,8 @@ impl Demo {
         self.clicks.applied()
     }
 
-    /// Returns whether the last click changed a setting, which replays the current failure.
+    /// Returns whether the last click changed a setting while a failure domain was down, so that
+    /// the same failure was simulated again with the new setting.
     #[must_use]
     pub(super) fn is_replay(&self) -> bool {
         self.report().is_some()

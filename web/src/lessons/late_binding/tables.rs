@@ -8,7 +8,8 @@ use tsunagu_lessons::late_binding::latency::{PhaseLatency, cold_start, warm_star
 use tsunagu_lessons::late_binding::matrix::TerminationPath;
 use yew::prelude::*;
 
-/// Renders the range and the basis of each phase of a session's startup.
+/// Renders the typical duration and the range of each phase of a sandbox's startup, with the source
+/// of those numbers.
 pub(super) fn latency(lang: Lang) -> Html {
     let row = |latency: PhaseLatency| {
         let timing = latency.duration;
@@ -22,7 +23,8 @@ pub(super) fn latency(lang: Lang) -> Html {
             </tr>
         }
     };
-    let warm = warm_start(0);
+    let files_to_chown = 0;
+    let warm = warm_start(files_to_chown);
     let columns = [TableText::Phase, TableText::Duration, TableText::Basis];
     table(
         &columns,

@@ -16,7 +16,7 @@ const MIN_LABELED_DURATION: Millis = Millis::secs(40);
 
 /// The lane of the node that fails.
 const NODE_A: usize = 0;
-/// The lane of the other node, which also shows what the pod waits for.
+/// The lane of the other node. It also shows the reasons why the pod is waiting.
 const NODE_B: usize = 1;
 
 /// The state that a bar represents.
@@ -64,7 +64,7 @@ pub(super) struct Bar {
 /// The label of a bar.
 #[derive(Clone, PartialEq)]
 pub(super) struct Caption {
-    /// The character that identifies the bar in the legend, if its text does not fit.
+    /// The character that is shown in the bar if `text` does not fit. The legend explains it.
     pub(super) key: char,
     /// The text.
     pub(super) text: String,
@@ -130,6 +130,7 @@ fn node_bars(simulation: &Simulation, lane: usize, lang: Lang) -> Vec<Bar> {
                 Caption::new('✕', Label::Unreachable.text(lang))
             }
             (BarKind::Empty, Failure::Power) if starts_with_failure => {
+                // The node stays empty after it is powered on again, so end the "off" bar there.
                 if outage.fix == Fix::Repair {
                     span.to = Some(outage.fix_delay);
                 }

@@ -17,8 +17,13 @@ pub(super) struct CombinationsProps {
 
 /// The outcome of every combination of workload, volume, failure and fix. The table is collapsed,
 /// because it contains the answer to the quiz.
+///
+/// Each cell shows the recovery time. `?` marks a fix that is safe only because the node is powered
+/// off, and `✕` marks one that risks concurrent writers or data damage.
 #[component]
 pub(super) fn Combinations(&CombinationsProps { lang }: &CombinationsProps) -> Html {
+    // A column covers both kinds of failure. Only the label of `Fix::Repair` depends on the kind,
+    // so it gets a generic heading, and `Failure::Power` is an arbitrary choice for the others.
     let heading = |fix| match fix {
         Fix::Repair => Label::Repair.text(lang),
         _ => messages::fix_label(fix, Failure::Power).text(lang),
@@ -46,6 +51,7 @@ pub(super) fn Combinations(&CombinationsProps { lang }: &CombinationsProps) -> H
             </tr>
         }
     };
+    // Keep one outage per workload, volume and failure. `row` replaces its fix for each column.
     let rows = outages()
         .into_iter()
         .filter(|outage| outage.fix == QUIZ.fix && outage.fix_delay == QUIZ.fix_delay);

@@ -199,7 +199,8 @@ fn two_writers(trace: &OutageTrace, lang: Lang) -> Option<Html> {
     })
 }
 
-/// Renders the marker for the time of the fix. Until a fix is selected, only its handle is shown.
+/// Renders the marker for the time of the fix. Its line crosses the bars only if the user has
+/// selected a fix other than waiting.
 fn fix_marker(outage: Outage, lang: Lang) -> Html {
     let x = x_position(minutes(outage.fix_delay));
     let top = match outage.fix {

@@ -1,4 +1,4 @@
-//! The opening question: when does the pod run again?
+//! The quiz that opens the lesson: how long after its node fails does a pod run again?
 
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::node_death::{self as messages, Label};
@@ -18,8 +18,10 @@ pub(super) struct QuizProps {
     pub(super) onguess: Callback<Guess>,
 }
 
-/// A button for each guess, replaced by the result once the reader has guessed. All buttons are
-/// highlighted, so that the hint does not reveal the answer.
+/// Shows a button for each possible answer, and then whether the reader's guess was correct.
+///
+/// The `suggested` class highlights the control to click next. Every button has that class, so that
+/// the highlight does not reveal the answer.
 #[component]
 pub(super) fn Quiz(props: &QuizProps) -> Html {
     let QuizProps { lang, guess, .. } = *props;

@@ -61,7 +61,8 @@ pub(super) fn SettingsPanel(props: &SettingsProps) -> Html {
     }
 }
 
-/// The slider for the time of the fix. It is transparent, and lies over the picture's marker.
+/// The slider for the time of the fix. It is transparent and overlays the diagram, so that the user
+/// appears to drag the diagram's marker for the fix.
 #[component]
 pub(super) fn DelaySlider(props: &SettingsProps) -> Html {
     let SettingsProps { lang, outage, .. } = *props;

@@ -1,4 +1,5 @@
-//! The guided tour after the guess: its goals, and the suggested click toward the next goal.
+//! The guided tour that starts after the reader has guessed the downtime. Each goal is an outcome
+//! for the reader to see, and the tour suggests which setting to change to reach the next one.
 
 use super::reducer::Demo;
 use tsunagu_i18n::node_death::Hint;
@@ -90,7 +91,7 @@ mod tests {
     use tsunagu_lessons::node_death::{Guess, MIN_FIX_DELAY, QUIZ, outages};
     use yew::Reducible;
 
-    /// Follows the suggestions to the takeaway. Returns every state on the way.
+    /// Applies the suggestions until every goal is reached. Returns every state on the way.
     fn follow(outage: Outage) -> Vec<Rc<Demo>> {
         let mut demo = Rc::new(Demo::from_permalink(""))
             .reduce(Action::Guess(Guess::Never))
@@ -122,7 +123,8 @@ mod tests {
         }
     }
 
-    /// The earliest fix comes while node-a is still Ready, so these outages need the most hints.
+    /// With the shortest delay, the fix is applied while the failed node is still reported as
+    /// Ready. The tour may then have to suggest a longer delay too, so this is the worst case.
     #[test]
     fn tour_ends_from_every_outage_with_an_immediate_fix() {
         for outage in outages() {

@@ -1,4 +1,5 @@
-//! The state of the `quorum` figure: a placement and its failed domains.
+//! The state of the `quorum` figure: a placement of etcd members, and which of its failure domains
+//! (such as hosts and sites) are down.
 
 use super::diagram::ClickTarget;
 use super::tour::Tour;
@@ -20,7 +21,7 @@ pub(super) const PLACEMENTS: [Preset; 4] = [
 /// An action that the reader can take.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Action {
-    /// Fails a domain or, if it is down, repairs whatever it depends on.
+    /// Fails a domain or, if it is down, repairs the failed domains that it depends on.
     Click(ClickTarget),
     /// Switches to another placement, keeping the same failures.
     Choose(Preset),
@@ -33,8 +34,9 @@ pub(super) enum Action {
 pub(super) struct Demo {
     /// The commands and their outcomes.
     pub(super) timeline: Timeline<World, Plan>,
-    /// After a change of placement, the previous one with the same domains failed, which the
-    /// verdict uses for comparison. The next action clears it.
+    /// The previous placement and its state under the same failures, so that the verdict can
+    /// compare the two. It is set when the reader switches placements, and the next action clears
+    /// it.
     pub(super) before: Option<(Preset, World)>,
     /// The placements in which the reader has already caused a failure.
     pub(super) tried: Vec<Preset>,

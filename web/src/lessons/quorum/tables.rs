@@ -86,6 +86,7 @@ fn answers(lang: Lang) -> Html {
 /// Lists which Kubernetes functions keep working without quorum.
 fn functions(lang: Lang) -> Html {
     let mut world = Preset::TwoSites.world();
+    // Fail every domain, so that etcd has no quorum.
     world
         .apply(&Command::Fail(world.placement().domain_ids()))
         .expect("the placement's own domains can fail");

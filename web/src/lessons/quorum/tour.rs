@@ -1,4 +1,4 @@
-//! The hints of the `quorum` figure.
+//! The guided tour of the `quorum` figure, which suggests the next click with a hint.
 
 use super::diagram::ClickTarget;
 use super::reducer::Action;
@@ -7,7 +7,7 @@ use tsunagu_i18n::quorum::Hint;
 use tsunagu_lessons::quorum::Preset;
 use tsunagu_model::quorum::{Domains, World};
 
-/// A state that the reader should see.
+/// A stop on the tour: a placement of etcd members in which certain failure domains have failed.
 #[derive(Debug, PartialEq)]
 struct Goal {
     preset: Preset,

@@ -41,7 +41,8 @@ impl Picture<'_> {
         }
     }
 
-    /// Returns the status of the pod as `kubectl get` prints it, or `None` if there is no pod.
+    /// Returns the status of the pod, simplified to Running or Pending, or `None` if there is no
+    /// pod.
     fn pod_status(&self) -> Option<&'static str> {
         let pod = self.world.pod(reclaim::current_pod(self.world)?)?;
         Some(match pod.phase {
@@ -107,6 +108,7 @@ impl Picture<'_> {
         let claim = reclaim::current_claim(world).and_then(|claim| world.claim(claim));
         let is_claimed = claim.is_some_and(|claim| claim.bound && claim.volume == Some(id));
         let contents: Vec<_> = world.contents(id).iter().map(ToString::to_string).collect();
+        // Only the first and the newest PV are drawn. Count the existing PVs between them.
         let omitted = world
             .volumes()
             .take(id.index())
@@ -151,7 +153,7 @@ impl Picture<'_> {
         };
         let root = self.root.clone();
         let onclick = self.on_click.reform(move |()| {
-            // This button is about to be removed, so move the keyboard focus to the PVC's.
+            // This button is about to be removed, so move the keyboard focus to the PVC's button.
             if click == UserAction::ClearClaimRef
                 && let Some(button) = claim_button(&root)
             {

@@ -84,7 +84,8 @@ impl Demo {
         self.clicks.applied()
     }
 
-    /// Returns the slug of the [`DataLocation`], which is `ok` while the original PV is claimed.
+    /// Returns the figure's `data-outcome` attribute, which identifies where the original data is.
+    /// It is `ok` while the original PV is bound to the PVC.
     #[must_use]
     pub(super) fn outcome(&self) -> &'static str {
         DataLocation::from_world(&self.world).slug()

@@ -38,6 +38,7 @@ impl Goal {
             Goal::NotRebound => {
                 location == DataLocation::Released && reclaim::current_claim(world).is_some()
             }
+            // `claims` includes deleted PVCs, so more than one means that the PVC was recreated.
             Goal::Recovered => location == DataLocation::Claimed && world.claims().count() > 1,
         }
     }
@@ -67,7 +68,8 @@ pub(super) fn suggest(demo: &Demo) -> Option<(Action, Hint)> {
             Hint::ClearClaimRef,
         ),
         (_, DataLocation::Released) => (toggle_claim, Hint::RecreateClaim),
-        // A PVC that is bound to another PV must be deleted first, and so must its pod.
+        // The current PVC is bound to a new, empty PV. Its pod and then the PVC must be deleted
+        // before a new PVC can bind to the original PV.
         (_, DataLocation::Available) if has_claim && has_pod => (toggle_pod, Hint::FreeClaim),
         (_, DataLocation::Available) if has_claim => (toggle_claim, Hint::DeleteEmptyClaim),
         (_, DataLocation::Available) => (toggle_claim, Hint::BindAgain),
@@ -82,7 +84,7 @@ mod tests {
     use tsunagu_diagnose::Cause;
     use yew::Reducible;
 
-    /// Follows the suggestions to the takeaway, and returns the state after each click.
+    /// Follows the suggestions until the tour ends, and returns the state after each click.
     fn follow(mut demo: Rc<Demo>) -> Vec<Rc<Demo>> {
         let mut states = Vec::new();
         while let Some((action, _)) = suggest(&demo) {

@@ -23,7 +23,7 @@ pub(super) enum Action {
 /// The states that the reader has visited, and the simulation of the current one.
 #[derive(Clone, Debug)]
 pub(super) struct Demo {
-    /// The names from the reader's manifests, or `None` in the lesson.
+    /// The object names from the reader's own input, or `None` to use the lesson's example names.
     names: Option<ObjectNames>,
     /// The state before the first step.
     initial: LessonState,
@@ -143,6 +143,7 @@ impl Demo {
         self.load_run(self.state().scenario);
     }
 
+    /// Removes the goals that the current state has reached.
     fn update_goals(&mut self) {
         let mut goals = std::mem::take(&mut self.remaining_goals);
         goals.retain(|goal| goal.next_action(self).is_some());

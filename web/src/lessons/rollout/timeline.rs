@@ -1,4 +1,5 @@
-//! The order of events, as a table with one column for each frame and one lane for each object.
+//! The timeline of a rollout, as a table with one column for each point in time (a [`Frame`]) and
+//! one row (a lane) for each object.
 
 use super::Controls;
 use super::picture::status_shape;

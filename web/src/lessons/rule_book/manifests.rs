@@ -43,6 +43,7 @@ pub(super) fn Manifests(props: &ManifestsProps) -> Html {
                 name: &'static str,
                 options: Vec<(ChoiceOption, UserAction)>| {
         let (options, clicks): (Vec<_>, Vec<_>) = options.into_iter().unzip();
+        // If the current value is not among the options, an out-of-range index selects none.
         let chosen = clicks
             .iter()
             .position(|click| request.is_unchanged_by(click))
@@ -159,7 +160,8 @@ fn read_only_fields(request: &Request) -> Vec<Html> {
         ("volumeMode", Field::VolumeMode),
         ("selector", Field::Selector),
     ] {
-        if request.selected_options[field as usize] > 0 {
+        let is_default = request.selected_options[field as usize] == 0;
+        if !is_default {
             lines.push(line(name, request.value_of(field)));
         }
     }

@@ -15,7 +15,7 @@ use yew::prelude::*;
 pub(super) struct Picture<'t> {
     pub(super) timeline: &'t Timeline<World, InitialState>,
     pub(super) claim: ClaimId,
-    /// The click to highlight as the suggestion.
+    /// The suggested next action, whose button is highlighted.
     pub(super) next: Option<UserAction>,
     pub(super) on_click: Callback<UserAction>,
     pub(super) lang: Lang,
@@ -205,8 +205,8 @@ struct ActionButtonProps {
     onclick: Callback<UserAction>,
 }
 
-/// A button that takes a comparable action instead of a closure, so that it re-renders only when
-/// its appearance changes.
+/// A button that emits `click` when it is pressed. It takes a [`UserAction`] instead of a new
+/// closure on each render, so that Yew can compare its props and skip unnecessary renders.
 #[component]
 fn ActionButton(props: &ActionButtonProps) -> Html {
     let ActionButtonProps {

@@ -113,7 +113,8 @@ impl Demo {
         demo
     }
 
-    /// Undoes the last step or, if there is none, the restart that discarded the earlier ones.
+    /// Undoes the last step. If the timeline is empty because a settings change reset it, restores
+    /// the settings and the timeline from before that change.
     fn undo(&mut self) {
         if !self.timeline.undo()
             && let Some((settings, timeline)) = self.before_restart.take()

@@ -1,5 +1,5 @@
-//! Replays a story from a link, with its own nodes, PVCs, steps and expectations. The reader can
-//! continue from any step.
+//! Replays a story from a permalink. A story is a scripted scenario that defines nodes, PVCs, steps
+//! and expected results. The reader can continue from any step.
 
 use super::FIGURE;
 use super::log::use_log;

@@ -109,6 +109,7 @@ impl Goal {
     fn next_action(self, volume: Option<&Volume>) -> (Action, Hint) {
         let click = |click, hint| (Action::Click(click), hint);
         let attachment = volume.and_then(|volume| volume.attachments.first());
+        // The node that the volume was force detached from, on which a pod may still be writing.
         let unconfirmed_node = volume.and_then(|volume| Some(volume.unconfirmed.first()?.node));
         let is_in_zone_a = volume
             .and_then(|volume| volume.zone.as_ref())
@@ -144,7 +145,7 @@ impl Goal {
 /// Returns the suggested action and its hint, or `None` once the reader has reached every goal.
 pub(super) fn suggest(demo: &Demo) -> Option<(Action, Hint)> {
     // Prefer a goal that fits the current state, so that the tour continues the reader's own
-    // experiment. `false` sorts first.
+    // experiment. The sort key lists the drawbacks of a goal, most important first.
     let settings = demo.settings;
     let was_force_detached = demo
         .volume()
@@ -152,10 +153,13 @@ pub(super) fn suggest(demo: &Demo) -> Option<(Action, Hint)> {
     let goal = demo.remaining_goals.iter().min_by_key(|goal| {
         let needs_zones = matches!(goal, Goal::WrongZone | Goal::RightZone);
         let needs_change = goal.required_change(settings).is_some();
+        let switches_zones = needs_zones != settings.zones;
+        let abandons_force_detach = was_force_detached && **goal != Goal::TwoWriters;
+        let changes_custom_settings = needs_change && settings != Settings::default();
         (
-            needs_zones != settings.zones,
-            was_force_detached && **goal != Goal::TwoWriters,
-            needs_change && settings != Settings::default(),
+            switches_zones,
+            abandons_force_detach,
+            changes_custom_settings,
         )
     })?;
     Some(match goal.required_change(settings) {

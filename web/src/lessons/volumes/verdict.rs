@@ -18,7 +18,8 @@ pub(super) fn view(demo: &Demo, lang: Lang) -> Html {
     }
 }
 
-/// Renders why a step was rejected, that it changed nothing, or the state that it led to.
+/// Renders the result of a step: the reason if it was rejected, a notice if it changed nothing, and
+/// the resulting state otherwise.
 pub(super) fn step_view(
     world: &World,
     claim: ClaimId,
@@ -41,7 +42,8 @@ fn change_view(demo: &Demo, change: &Change, lang: Lang) -> Html {
     let setting = changed_label(before, demo.settings, lang);
     let summary = messages::comparison(world, &comparison, setting, lang);
 
-    // The step that differs may not be the last, so the reason describes the current state.
+    // The summary may refer to an earlier step whose outcome changed with the new setting. The
+    // reason describes the current state, so that it matches the diagram.
     let status = messages::verdict(world, demo.claim(), lang);
     let reason = match demo.rejection() {
         Some(rejection) => messages::rejection(world, rejection, lang),

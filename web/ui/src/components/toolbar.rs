@@ -13,9 +13,9 @@ pub struct ToolbarProps {
     pub lang: Lang,
     /// Whether to show undo, redo and the permalink in addition to reset.
     pub full: bool,
-    /// The permalink code of the current state.
+    /// The current state, encoded as the URL fragment of its permalink.
     pub code: AttrValue,
-    /// Whether to highlight reset as the suggested click.
+    /// Whether to highlight the reset button as the suggested next action.
     #[prop_or_default]
     pub suggest_reset: bool,
     /// Called to undo a step.
@@ -26,8 +26,8 @@ pub struct ToolbarProps {
     pub onreset: Callback<()>,
 }
 
-/// A context provided by pages that have the `#why` input. It returns whether the lesson state in a
-/// permalink code can be shown there as terminal output.
+/// A context provided by sites that include the diagnosis page (`#why`). Given a permalink code,
+/// the callback returns whether that page can show the lesson's state as terminal output.
 pub type HasTerminalView = Callback<AttrValue, bool>;
 
 /// The result of copying the link.

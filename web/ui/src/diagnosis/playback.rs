@@ -36,7 +36,8 @@ pub struct TimelineViewProps {
     pub play: bool,
 }
 
-/// The reader's own nodes, disk and pods, with a timeline to scrub through.
+/// Draws the nodes, volume and pods of a diagnosis. If there are predicted frames, a slider selects
+/// the time that is shown.
 #[component]
 pub fn TimelineView(props: &TimelineViewProps) -> Html {
     let TimelineViewProps {
@@ -74,7 +75,8 @@ pub fn TimelineView(props: &TimelineViewProps) -> Html {
         }
     };
     let timeline = frames.last().map(|end| {
-        // The last quarter shows the state after the longest wait.
+        // Extend the slider by a third beyond the longest wait, to leave room for the recovered
+        // state. Adding 1 avoids a division by zero.
         let total = end.at.max(*span) * 4 / 3 + 1;
         let percent = |at: u64| format!("{}%", at * 100 / total);
         html! {
@@ -135,7 +137,7 @@ fn is_move_blocked(picture: &Picture, never_recovers: bool) -> bool {
     is_waiting && (never_recovers || from.volume.is_some())
 }
 
-/// Advances `time` through `times`, unless the reader has moved the slider.
+/// Advances `time` through `times`, unless the user has moved the slider.
 async fn play_frames(times: Vec<u64>, time: UseStateSetter<u64>, scrubbed: Rc<RefCell<bool>>) {
     let reduced_motion = window()
         .match_media("(prefers-reduced-motion)")
@@ -173,7 +175,7 @@ fn node_card(node: &NodePicture, index: usize, picture: &Picture, lang: Lang) ->
             ..*pod
         })
         .collect();
-    let volume = node.volume.as_ref().map(|disk| name_or(disk, "PV"));
+    let volume = node.volume.as_ref().map(|name| name_or(name, "PV"));
     html! {
         <NodeCard
             key={index}

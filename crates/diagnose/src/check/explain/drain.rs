@@ -7,6 +7,10 @@ use tsunagu_kubectl::unapplied::{FieldPath, Manifest};
 use tsunagu_model::names::Name;
 
 impl Explainer<'_, '_> {
+    /// Explains why a pod cannot be rescheduled after `node` is drained, and returns the summary.
+    ///
+    /// If `is_local` is set, the volume of `claim` exists only on that node. Otherwise, the pod
+    /// cannot run on any other node from which the volume is accessible.
     pub(super) fn stranded(
         &mut self,
         pod: &PodRef<'_>,
@@ -74,6 +78,8 @@ impl Explainer<'_, '_> {
         )
     }
 
+    /// Explains why a PodDisruptionBudget blocks the eviction of a pod during a drain, and returns
+    /// the summary.
     pub(super) fn budget(
         &mut self,
         pod: &PodRef<'_>,

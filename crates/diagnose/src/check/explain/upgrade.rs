@@ -8,6 +8,7 @@ use tsunagu_kubectl::unapplied::Spec;
 use tsunagu_model::cluster::{Quantity, Rule};
 
 impl Explainer<'_, '_> {
+    /// Explains an update that changes immutable fields, and returns the finding's message.
     pub(super) fn immutable(&mut self, changes: &[Change]) -> Text {
         /// How many changes to point at.
         const MAX_SHOWN: usize = 3;
@@ -60,6 +61,7 @@ impl Explainer<'_, '_> {
         )
     }
 
+    /// Explains a PVC resize that is rejected for `reason`, and returns the finding's message.
     pub(super) fn resize(
         &mut self,
         claim: &Pvc,
@@ -107,6 +109,7 @@ impl Explainer<'_, '_> {
         )
     }
 
+    /// Explains why the upgrade deletes `claims`, and returns the finding's message.
     pub(super) fn deleted(&mut self, claims: &[Pvc]) -> Text {
         let manifest = self.failure.object;
         let object = describe(manifest);
@@ -142,6 +145,7 @@ impl Explainer<'_, '_> {
                     "Helm deletes the objects that the new release no longer has."
                 ),
             ),
+            // The remaining cases are a StatefulSet that is removed, and one that is scaled down.
             _ if is_removed => (
                 "spec.persistentVolumeClaimRetentionPolicy.whenDeleted".into(),
                 localized!(

@@ -20,7 +20,7 @@ enum VolumeLocation {
     OwnNode,
 }
 
-/// Sketches a diagnostic, or returns `None` if its cause says nothing about where a volume is.
+/// Sketches a diagnostic, or returns `None` if the location of the volume cannot be inferred.
 pub(super) fn pictures(
     observed: &ObservedState,
     diagnostic: &LocalizedDiagnostic,
@@ -154,6 +154,7 @@ impl<'a> Sketch<'a> {
             Cause::ReleasedPv => VolumeLocation::Storage,
             Cause::MountFailed if self.has_no_claims() => return None,
             Cause::MountFailed => VolumeLocation::OwnNode,
+            // The pod has no volume, so only the pod is drawn on its unreachable node.
             Cause::NodeUnreachable if self.has_no_claims() && !is_waiting => {
                 VolumeLocation::OwnNode
             }

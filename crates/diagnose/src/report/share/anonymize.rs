@@ -104,7 +104,8 @@ impl Anonymizer {
             return (0..word.len()).map(char_at).collect();
         }
         if word.bytes().all(|byte| byte.is_ascii_hexdigit()) && word.contains(char::is_numeric) {
-            // Replace a number with a number that is too large to be taken for an ordinal (a `u8`).
+            // Replace a decimal or hexadecimal number with a number that is too large to be
+            // mistaken for an ordinal (a `u8`).
             return (256 + index).to_string();
         }
         match index / PSEUDONYMS.len() {
@@ -117,9 +118,11 @@ impl Anonymizer {
     pub(super) fn placeholder_value(&self, placeholder: &str, text: &str) -> String {
         match placeholder {
             "reasons" => self.anonymize_reasons(text),
+            // Keep only the trailing digits, because the capture may include text before them.
             "free" | "total" | "count" => {
                 text.rsplit(|c: char| !c.is_ascii_digit()).take(1).collect()
             }
+            // The first word is a Kubernetes term, such as `SetUp` or `pods`, and is not private.
             "step" | "kind" => text
                 .split_whitespace()
                 .next()
@@ -127,7 +130,8 @@ impl Anonymizer {
                 .to_owned(),
             // The Multi-Attach message may say "one node" in place of a node name.
             "node" if text == "one node" => text.to_owned(),
-            // A placeholder at the end of a pattern also captures all the text after the name.
+            // A placeholder at the end of a pattern also captures the rest of the message. Keep
+            // only the leading name, or the leading comma-separated list of names.
             _ => {
                 let name_count = text
                     .split_whitespace()

@@ -128,6 +128,7 @@ pub(super) fn items(
             ));
         }
     }
+    // Put the table rows first, so that rows of the same kind are adjacent and form one table.
     printer
         .items
         .sort_by_key(|item| matches!(item.output, Output::Text(_)));
@@ -136,8 +137,11 @@ pub(super) fn items(
     printer.items
 }
 
-/// Returns the known error of a diagnostic as a log line, unless the simulation found it in an
-/// event.
+/// Returns a log line or event that reproduces the known error of a diagnostic, without any text
+/// from the input.
+///
+/// Returns `None` if the diagnostic has no known error, or if the error comes from an event that
+/// the simulation handles. [`Printer::add_events`] prints such events.
 fn logged_error(
     evidence: &Evidence<'_>,
     diagnostic: &LocalizedDiagnostic,

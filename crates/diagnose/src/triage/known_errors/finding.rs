@@ -83,11 +83,17 @@ fn has_cleared(found: &Match<'_>, entries: &[FreeText]) -> bool {
     let lines = same_log
         .take(MAX_LOOKAHEAD_ENTRIES)
         .flat_map(|entry| entry.unredacted.lines());
-    // The error has cleared if a recovery message follows it. That message may quote the error.
-    lines.map(normalize).fold(false, |has_cleared, line| {
-        signs.iter().any(|sign| sign.locate(&line).is_some())
-            || (has_cleared && found.pattern.locate(&line).is_none())
-    })
+    let mut is_cleared = false;
+    for line in lines.map(normalize) {
+        // Check for a recovery message first, because it may quote the error.
+        if signs.iter().any(|sign| sign.locate(&line).is_some()) {
+            is_cleared = true;
+        } else if is_cleared && found.pattern.locate(&line).is_some() {
+            // The error occurred again after the recovery.
+            is_cleared = false;
+        }
+    }
+    is_cleared
 }
 
 /// Returns whether events of this kind are handled by the simulation or the `rejected` module.
@@ -189,9 +195,10 @@ impl<'s> Finding<'s> {
             name,
             may_be_stale: false,
         };
-        // A driver stays Ready while its calls fail, but an application usually does not.
-        let is_own_error = scope != Scope::Operation || operation == Operation::StartDriver;
-        finding.may_be_stale = is_own_error && finding.is_from_ready_pod(evidence);
+        // If the error would keep its pod from being Ready, a Ready pod suggests that the error is
+        // old. This does not apply to failed CSI calls, because a driver stays Ready during those.
+        let affects_readiness = scope != Scope::Operation || operation == Operation::StartDriver;
+        finding.may_be_stale = affects_readiness && finding.is_from_ready_pod(evidence);
         finding
     }
 
@@ -247,6 +254,7 @@ impl<'s> Finding<'s> {
             None => {
                 let is_deleted = matches!(self.kind, Kind::Pod | Kind::Pvc | Kind::Pv)
                     && observed.would_list(self.kind, self.name);
+                // An old error is kept if the input has no object list to show the current state.
                 is_deleted || (self.may_be_stale && !observed.listed.is_empty())
             }
         }

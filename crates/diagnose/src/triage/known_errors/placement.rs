@@ -1,4 +1,4 @@
-//! Decides which diagnostic a finding belongs to.
+//! Decides which diagnostic a [`Finding`], a known error in an event, status or log, belongs to.
 
 use super::finding::{Finding, Scope};
 use crate::diagnostic::{Cause, Diagnostic};
@@ -37,7 +37,7 @@ pub(super) fn place(
         _ if let Some(index) = find_zone_conflict(finding, diagnostics, own) => {
             Placement::Confirms(index)
         }
-        (Scope::Object, Some(index)) if is_same_message(finding, &diagnostics[index]) => {
+        (Scope::Object, Some(index)) if explains_citation(finding, &diagnostics[index]) => {
             Placement::Confirms(index)
         }
         // Prefer the existing diagnostic, which is based on the object's whole state rather than on
@@ -49,6 +49,7 @@ pub(super) fn place(
                 let diagnostic = &diagnostics[index];
                 can_block(evidence, finding, diagnostic) && improves(finding, diagnostic)
             });
+            // Attribute the error to a diagnostic only if exactly one diagnostic fits.
             match (candidates.next(), candidates.next()) {
                 (Some(index), None) => Placement::Explains(index),
                 _ => Placement::Separate,
@@ -66,16 +67,17 @@ pub(super) fn place(
 
 /// Returns whether a diagnostic is about the object that reports a finding.
 fn is_about(finding: &Finding<'_>, diagnostic: &Diagnostic) -> bool {
-    // Two unnamed objects are the same only if the parser has assigned the message to one.
+    // A finding of `Kind::Other` has no known object. Errors about etcd are the exception: they
+    // all refer to the same etcd cluster.
     let is_identified = finding.kind != Kind::Other || finding.scope == Scope::Etcd;
     is_identified
         && diagnostic.object == finding.object()
         && may_share_namespace(finding, diagnostic)
 }
 
-/// Returns whether a finding names the root cause of a message that a diagnostic already cites, and
-/// the diagnostic has no known error yet.
-fn is_same_message(finding: &Finding<'_>, diagnostic: &Diagnostic) -> bool {
+/// Returns whether a finding identifies the root cause of a message that a diagnostic already
+/// cites, and the diagnostic has no known error yet.
+fn explains_citation(finding: &Finding<'_>, diagnostic: &Diagnostic) -> bool {
     !finding.error.is_symptom()
         && diagnostic.known_error.is_none()
         && diagnostic.cites(finding.error.lines)
@@ -130,7 +132,7 @@ fn find_zone_conflict(
     })
 }
 
-/// Returns whether a finding says more about the root cause than a diagnostic does.
+/// Returns whether a finding identifies the root cause more precisely than a diagnostic does.
 fn improves(finding: &Finding<'_>, diagnostic: &Diagnostic) -> bool {
     if let Some(current) = &diagnostic.known_error {
         return finding.error.explains(current);
@@ -144,7 +146,7 @@ fn improves(finding: &Finding<'_>, diagnostic: &Diagnostic) -> bool {
     }
 }
 
-/// Returns whether an error in a log can be what blocks the object of a diagnostic.
+/// Returns whether an error in a log could be blocking the object of a diagnostic.
 fn can_block(evidence: &Evidence<'_>, finding: &Finding<'_>, diagnostic: &Diagnostic) -> bool {
     if finding.scope == Scope::Application {
         let workload = workload_of(evidence.observed, &diagnostic.namespace, &diagnostic.object);

@@ -159,7 +159,8 @@ fn parse_fields(lines: &[&Line<'_>]) -> Result<Output, ParseError> {
 /// Parses JSON: an object with `members` for `member list`, or an array for `endpoint status`.
 fn parse_json_format(lines: &[&Line<'_>]) -> Result<Output, ParseError> {
     let text = Vec::from_iter(lines.iter().map(|line| line.trimmed())).join("\n");
-    // Standard error was removed from `lines`, so their numbers are not consecutive.
+    // Maps a line number in `text` to one in the input. They differ because the lines that etcdctl
+    // wrote to standard error have been removed from `lines`.
     let input_line = |line: u32| lines[(line as usize).clamp(1, lines.len()) - 1].number;
     let root = parse_json(&text, 1).map_err(|line| ParseError::Malformed {
         line: input_line(line),

@@ -27,7 +27,7 @@ pub const OUT_OF_SERVICE: &str = Taint::OUT_OF_SERVICE;
 /// The scheduling, admission and eviction constraints of a pod or pod template.
 #[derive(Clone, Debug, Default)]
 pub struct Constraints {
-    /// Whether they were read from a manifest. Otherwise they are mostly unknown.
+    /// Whether the constraints were read from a manifest. Otherwise most of them are unknown.
     pub from_manifest: bool,
     /// Labels, affinity, tolerations and requests, as the scheduler sees them.
     pub scheduling: Arc<Scheduling>,
@@ -72,7 +72,8 @@ impl Constraints {
         Arc::make_mut(&mut self.scheduling).node_affinity = None;
     }
 
-    /// Returns how long the pod tolerates an unreachable node.
+    /// Returns how long the pod tolerates an unreachable node. Without a matching toleration, this
+    /// is the 300 seconds that the DefaultTolerationSeconds admission plugin adds.
     pub fn unreachable_toleration(&self) -> NoExecuteToleration {
         let toleration = |key, value| {
             self.scheduling
@@ -80,7 +81,8 @@ impl Constraints {
         };
         match toleration(UNREACHABLE, "").map(|toleration| toleration.seconds) {
             None => NoExecuteToleration::default(),
-            // In the model, `Forever` also tolerates the out-of-service taint.
+            // In the model, `Forever` also tolerates the out-of-service taint. A pod that has no
+            // time limit but does not tolerate that taint gets the longest possible limit instead.
             Some(None) if toleration(OUT_OF_SERVICE, "nodeshutdown").is_some() => {
                 NoExecuteToleration::Forever
             }

@@ -89,8 +89,11 @@ impl PodResources {
         requests
     }
 
-    /// Sums the selected amounts over the pod. An init container runs alongside only the sidecars
-    /// that started before it.
+    /// Returns the pod's effective requests or limits, depending on `select`.
+    ///
+    /// Each amount is the pod-level value if there is one, or else the highest total of the
+    /// containers that run at the same time, plus the overhead in either case. An init container
+    /// runs alongside only the sidecars that started before it.
     fn sum(&self, select: fn(&Requirements) -> &ResourceList) -> ResourceList {
         let mut running = ResourceList::default();
         let mut peak = ResourceList::default();
@@ -110,20 +113,23 @@ impl PodResources {
         total
     }
 
-    /// The CPU and memory requests and limits that some container omits. Empty if the pod sets
-    /// pod-level resources.
+    /// The CPU and memory requests and limits that some container omits, such as `limits.cpu`. A
+    /// ResourceQuota on one of them rejects the pod. Empty if the pod sets pod-level resources.
     pub(super) fn unspecified(&self) -> Vec<&'static str> {
         let has_pod_level_resources = self
             .pod_level
             .cpu_and_memory()
             .iter()
             .any(|(_, amount)| amount.is_some());
+        if has_pod_level_resources {
+            return Vec::new();
+        }
         let amounts = self
             .containers
             .iter()
             .flat_map(|container| container.resources.cpu_and_memory());
         amounts
-            .filter(|(_, amount)| amount.is_none() && !has_pod_level_resources)
+            .filter(|(_, amount)| amount.is_none())
             .map(|(name, _)| name)
             .collect()
     }

@@ -5,6 +5,9 @@ use std::collections::{BTreeMap, HashMap};
 use std::fmt;
 
 /// The objects of one kind, indexed by name.
+///
+/// kubectl output often omits the namespace. An unknown namespace is represented by the empty
+/// string and matches any namespace, both in a stored object and in a lookup.
 #[derive(Clone)]
 pub struct Table<T> {
     objects: Vec<T>,
@@ -96,7 +99,7 @@ impl<T: Object> Table<T> {
         exact.or_else(|| Some(*first).filter(|first| self[*first].meta().may_be_in(namespace)))
     }
 
-    /// Adds an object, or replaces the one with the same name. Returns its index.
+    /// Adds an object, or replaces the one with a matching namespace and name. Returns its index.
     pub fn insert(&mut self, object: T) -> u32 {
         let index = self.find_or_insert(&object.meta().namespace, &object.meta().name, 0);
         self.objects[index] = object;
@@ -145,7 +148,8 @@ impl<T: Object> Table<T> {
         index
     }
 
-    /// Returns the object with this name, inserting it if necessary.
+    /// Returns the object with this name, inserting it if necessary. `line` is the input line to
+    /// record for a new object. If the object's namespace was unknown, it is set to `namespace`.
     pub fn entry(&mut self, namespace: &str, name: &str, line: u32) -> &mut T {
         let index = self.find_or_insert(namespace, name, line);
         let object = &mut self.objects[index];

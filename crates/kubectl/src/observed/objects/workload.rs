@@ -30,7 +30,8 @@ objects! {
         /// Whether `status.phase` is Running, as it is even while a container is in
         /// CrashLoopBackOff.
         phase_running: bool,
-        /// Whether its containers are running and ready, and no readiness gate is known to be unmet.
+        /// Whether its containers are running and ready, and no readiness gate is known to be
+        /// unmet.
         ready: Option<Fact<bool>>,
         /// Whether only a readiness gate keeps it from being Ready.
         awaits_readiness_gate: bool,
@@ -76,7 +77,7 @@ objects! {
         ready_replicas: Option<Fact<u32>>,
         /// Whether its status shows that fewer pods exist than desired, regardless of readiness.
         lacks_pods: bool,
-        /// Its update strategy.
+        /// A Deployment's update strategy, or `WorkloadKind::StatefulSet` for a StatefulSet.
         strategy: Option<WorkloadKind>,
         /// How a StatefulSet orders and updates its pods.
         stateful: StatefulSetPolicy,
@@ -194,7 +195,8 @@ impl Workload {
         Some(&self.owner.value()?.name)
     }
 
-    /// Whether a PVC's name is that of one of the `volumeClaimTemplates`, for any ordinal.
+    /// Whether `claim` has the form `<template>-<StatefulSet>-<ordinal>` for one of the
+    /// `volumeClaimTemplates`.
     pub fn creates_claim(&self, claim: &str) -> bool {
         self.claim_templates.iter().any(|template| {
             let ordinal =
@@ -220,7 +222,8 @@ impl Workload {
         (kind, &self.meta.namespace, &self.meta.name)
     }
 
-    /// Whether a pod is known to come from the current template.
+    /// Whether `pod`, which must belong to this workload, is known to have been created from the
+    /// current pod template.
     pub fn is_source_of(&self, pod: &Pod) -> bool {
         match pod.controller() {
             Some((Kind::StatefulSet, _)) => {

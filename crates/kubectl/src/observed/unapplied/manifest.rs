@@ -9,9 +9,9 @@ use std::sync::Arc;
 /// One Kubernetes object, with the input line of each field.
 #[derive(Clone, Debug)]
 pub struct Manifest {
-    /// The name of the file that it came from.
+    /// The name of the file that contains the object.
     pub file: Arc<str>,
-    /// What it defines.
+    /// The parsed, kind-specific content of the object.
     pub spec: Spec,
     pub(crate) root: YamlNode<'static>,
 }

@@ -80,7 +80,7 @@ impl Kind {
         }
     }
 
-    /// Formats an object as diagnostics name it: `pod/web-0`, or `pod/?` if the name is unknown.
+    /// Formats an object reference, such as `pod/web-0`, or `pod/?` if the name is unknown.
     pub fn format_object(self, name: &str) -> String {
         let name = placeholder::name_or(placeholder::observed_name(name), "?");
         format!("{}/{name}", self.short_name())

@@ -82,13 +82,15 @@ const JOB: &[Rule] = &[(
      selector successPolicy suspend=false template ttlSecondsAfterFinished",
 )];
 
-/// Applies only to a PVC that still has to be provisioned.
+/// Other fields, such as `dataSource`, affect only provisioning, so callers can ignore them for a
+/// PVC that is already bound.
 const CLAIM: &[Rule] = &[(
     "spec",
     "accessModes resources selector storageClassName volumeMode volumeName",
 )];
 
-/// Other volume sources are accepted when a VolumeAttachment shows that they were migrated to CSI.
+/// In-tree volume sources, such as `awsElasticBlockStore`, are reported as unmodeled. Callers can
+/// ignore them if a VolumeAttachment shows that the PV was migrated to CSI.
 const VOLUME: &[Rule] = &[(
     "spec",
     "accessModes capacity claimRef csi local mountOptions nfs nodeAffinity \

@@ -16,7 +16,8 @@ pub(super) fn read_spec(manifest: &YamlNode<'_>, pod: &mut Pod, extra_label: Opt
     let spec = manifest.at(&["spec"]);
     pod.owner = match controller(manifest) {
         Some(owner) => Some(Fact::new(Some(owner.value), owner.line)),
-        // The spec follows the metadata, so if it is present, no owner reference was cut off.
+        // The input may be truncated. kubectl prints `spec` after `metadata`, so if `spec` is
+        // present, the metadata is complete and the pod has no controller.
         None => spec.map(|_| Fact::new(None, manifest.line)),
     };
 
@@ -93,8 +94,8 @@ pub(super) fn read_status(manifest: &YamlNode<'_>, pod: &mut Pod) {
     pod.terminal = phase
         .value()
         .map(|phase| matches!(phase, PodStatus::Succeeded | PodStatus::Failed));
-    // Computes the STATUS column as kubectl does, except that kubectl hides the deletion of a pod
-    // that has terminated.
+    // Compute the STATUS column as kubectl does, with one difference: a deleted pod is Terminating
+    // here even in the Succeeded or Failed phase, where kubectl does not show it as Terminating.
     pod.status = if let Some(deleted) = &pod.meta.deletion_requested_at {
         Some(Fact::new(PodStatus::Terminating, deleted.line))
     } else if let Some((reason, message)) = container_statuses(manifest).find_map(stop_reason) {

@@ -15,7 +15,7 @@ const DEFAULT_BACKOFF_LIMIT: u32 = 6;
 impl JobPolicy {
     pub(super) fn read(job: &YamlNode<'_>) -> JobPolicy {
         let count = |key| job.parsed_at(&["status", key]).unwrap_or(0_u32);
-        // A work queue Job creates no more pods once one has succeeded.
+        // A Job without `completions` (a work queue) creates no more pods once one has succeeded.
         let is_finishing = job.at(&["spec", "completions"]).is_none() && count("succeeded") > 0;
         // A `podFailurePolicy` may ignore evictions, so no limit is assumed. The field is not
         // modeled, which makes the verdict inconclusive.

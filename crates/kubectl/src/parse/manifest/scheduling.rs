@@ -12,7 +12,8 @@ use tsunagu_model::names::Name;
 const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 const PREFERRED: &str = "preferredDuringSchedulingIgnoredDuringExecution";
 
-/// Resolves selectors against the pod that declares them.
+/// Reads the scheduling constraints of one pod. The pod's namespace is the default namespace of its
+/// selectors, and its labels supply the values for `matchLabelKeys` and `mismatchLabelKeys`.
 pub(super) struct SchedulingReader<'a> {
     pub(super) namespace: Option<Name>,
     pub(super) labels: Vec<Label>,
@@ -21,7 +22,7 @@ pub(super) struct SchedulingReader<'a> {
 }
 
 impl SchedulingReader<'_> {
-    /// Reads everything but the requests.
+    /// Reads the scheduling constraints in a pod spec. Resource requests are left empty.
     pub(super) fn read(mut self, spec: &YamlNode<'_>) -> Scheduling {
         let required = spec.at(&["affinity", "nodeAffinity", REQUIRED, "nodeSelectorTerms"]);
         let preferred = |item: &YamlNode<'_>| {
@@ -140,7 +141,8 @@ impl SchedulingReader<'_> {
     }
 }
 
-/// Parses a node selector term, treating `matchFields` as labels.
+/// Parses a node selector term. Its `matchFields` become ordinary expressions, because
+/// [`Scheduling::matches_node`] treats `metadata.name` as a label of the node.
 fn node_term(term: &YamlNode<'_>) -> NodeSelectorTerm {
     let expressions = ["matchExpressions", "matchFields"]
         .into_iter()

@@ -26,6 +26,8 @@ pub(super) fn read_claim(manifest: &YamlNode<'_>, claim: &mut Claim) {
     claim.provisioner = annotation(manifest, "volume.kubernetes.io/storage-provisioner")
         .or_else(|| annotation(manifest, "volume.beta.kubernetes.io/storage-provisioner"));
 
+    // An omitted field is recorded as empty rather than `None`, because a manifest shows that the
+    // field is unset.
     let spec_line = manifest.at(&["spec"]).unwrap_or(manifest).line;
     claim.volume = text_fact(manifest, &["spec", "volumeName"]).or_else(|| fact("", spec_line));
     claim.request = parsed(text_fact(
@@ -36,7 +38,8 @@ pub(super) fn read_claim(manifest: &YamlNode<'_>, claim: &mut Claim) {
     claim.class = text_fact(manifest, &["spec", "storageClassName"])
         .or_else(|| annotation(manifest, "volume.beta.kubernetes.io/storage-class"))
         .or_else(|| fact("", spec_line));
-    // `storageClassName: null` is the same as leaving the field out.
+    // `storageClassName: ""` requests a PV without a class, whereas `null` is the same as leaving
+    // the field out.
     let class_field = manifest.at(&["spec", "storageClassName"]);
     claim.classless = class_field.is_some_and(|field| field.value != Value::Null)
         && non_empty(&claim.class).is_none();

@@ -40,8 +40,9 @@ fn summary(text: &str, batch_bytes: usize) -> String {
     format!("{state:?}\n{sorted:?}")
 }
 
-/// Returns the test lists without typographic quotes and ellipses. The two code paths differ on
-/// these: recovery from a syntax error treats them as edits, whereas streaming keeps them.
+/// Returns the test lists without typographic quotes and ellipses, which the two code paths handle
+/// differently. After a syntax error, the whole-list parser assumes that someone introduced them
+/// while editing the text by hand. Streaming keeps them as part of the value.
 fn plain_lists() -> [String; 3] {
     [YAML, JSON, STORAGE].map(|list| list.replace(['“', '”'], "").replace("...", "c"))
 }
@@ -57,7 +58,7 @@ fn assert_same(text: &str) {
 
 #[test]
 fn all_items_but_the_last_are_streamed_as_the_complete_parser_reads_them() {
-    // Cleaning would replace these.
+    // Remove typographic quotes, because line normalization would replace them with ASCII quotes.
     for list in [YAML, JSON].map(|list| list.replace(['“', '”'], "")) {
         let text = replace_unsupported(&list);
         let root = Loader::default().parse(&text, 1).root;
@@ -144,7 +145,7 @@ fn an_alias_can_refer_to_an_earlier_item() {
 }
 
 #[test]
-fn truncation_has_the_same_effect() {
+fn a_truncated_list_is_read_the_same_with_and_without_streaming() {
     for list in plain_lists() {
         for (end, _) in list.char_indices() {
             assert_same(&list[..end]);
@@ -153,7 +154,7 @@ fn truncation_has_the_same_effect() {
 }
 
 #[test]
-fn damaged_lines_have_the_same_effect() {
+fn a_list_with_a_damaged_line_is_read_the_same_with_and_without_streaming() {
     for list in plain_lists() {
         let lines: Vec<&str> = list.split_inclusive('\n').collect();
         for (index, line) in lines.iter().enumerate() {

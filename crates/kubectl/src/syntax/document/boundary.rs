@@ -273,6 +273,8 @@ fn block_length(lines: &[Line<'_>]) -> usize {
         } else if let Some((key, value)) = field(line) {
             expects_items = is_blank(value);
             if !keys.insert(key) {
+                // The next object has started. If it is a StorageClass, its first keys have
+                // already been counted as part of this object, so exclude them.
                 length = length_before_class_keys
                     .filter(|&length| !may_continue_class(lines, length))
                     .unwrap_or(length);
@@ -362,6 +364,8 @@ impl NestedLines {
             None => (line.indent().saturating_sub(1), content(text)),
         };
         self.expects_value = is_blank(value) || value == "-";
+        // Determine whether the value may continue on the next line. A final quote does not close
+        // the string if it is escaped, as in `\"` or `''`.
         let is_open = match value.as_bytes() {
             [b'"', b'"'] | [b'\'', b'\''] | [b'{', b'}'] | [b'[', b']'] => false,
             [b'"', inner @ .., b'"'] => inner.ends_with(b"\\"),

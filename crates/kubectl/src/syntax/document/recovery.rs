@@ -5,12 +5,15 @@ use crate::syntax::lines::Line;
 use crate::syntax::tree::{Entry, Value, YamlNode};
 use crate::syntax::yaml::{Loader, is_omission};
 
-/// How deep a malformed entry is subdivided.
+/// The maximum nesting depth to which a malformed entry is split into smaller entries.
 const MAX_SPLIT_DEPTH: usize = 16;
 
-/// Joins the lines of a document, undoing edits that the parser would fold into a neighboring
-/// scalar or stop at: ellipses, `//` comments in JSON, and hard wrapping. Every line keeps its
-/// number. Returns the text and the lines that were changed.
+/// Joins the lines of a document and undoes the edits that are common in pasted text: ellipses and
+/// `//` comments in JSON are removed, and hard-wrapped lines are rejoined. The parser would
+/// otherwise reject these lines, or treat them as part of a neighboring scalar.
+///
+/// An empty line is inserted for each removed or rejoined line, so that the other lines keep their
+/// numbers. Returns the text and the numbers of the changed lines.
 pub(super) fn undo_edits(lines: &[Line<'_>], style: Style) -> (String, Vec<u32>) {
     let mut text = String::new();
     let mut changed = Vec::new();
@@ -48,7 +51,7 @@ pub(super) fn close_brackets(text: &str) -> Option<String> {
 }
 
 /// Splits a document into entries by indentation and parses each separately, subdividing those that
-/// fail. This works for indented JSON too. Returns the tree and the lines that are not in it.
+/// fail. This works for indented JSON too. Returns the tree and the numbers of the skipped lines.
 pub(super) fn salvage<'t>(
     text: &'t str,
     first_line: u32,
@@ -128,7 +131,8 @@ impl<'t> Salvager<'_, 't> {
     fn salvage_flow_collection(&mut self, rows: &[Row<'t>], depth: usize) -> Value<'t> {
         let (opener, mut inner) = (rows[0], &rows[1..]);
         if !opener.text.ends_with(['{', '[']) || depth > MAX_SPLIT_DEPTH {
-            // There is no indentation to follow, so keep what precedes the error.
+            // The collection cannot be split any further. Report all of its rows as skipped, but
+            // keep the part that the parser reads before it reaches the error.
             self.skip(rows);
             return self
                 .loader

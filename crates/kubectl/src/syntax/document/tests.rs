@@ -177,6 +177,8 @@ fn concatenated_json_needs_no_line_break() {
 
 #[test]
 fn leading_keys_of_a_storage_class_stay_with_it() {
+    // kubectl sorts keys, so `allowVolumeExpansion` and `allowedTopologies` precede `apiVersion`.
+    // Without a separator, they could also be read as the end of the previous document.
     let class = "apiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata:\n  name: a\n";
     let stored_class = format!("{class}  uid: 5c9041d8\n");
     let keys = "allowVolumeExpansion: true\nallowedTopologies:\n- matchLabelExpressions: []\n";
@@ -332,7 +334,7 @@ fn whitespace_does_not_end_a_json_document() {
 }
 
 #[test]
-fn an_omission_does_not_swallow_the_next_key() {
+fn a_placeholder_for_omitted_lines_is_skipped_without_losing_other_keys() {
     let json = |omission| {
         format!("{{\n  \"kind\": \"Pod\",\n  {omission}\n  \"metadata\": {{\"name\": \"a\"}}\n}}\n")
     };
@@ -432,7 +434,7 @@ fn an_ellipsis_inside_a_scalar_is_content() {
 }
 
 #[test]
-fn an_end_marker_is_not_an_ellipsis_after_a_start_marker() {
+fn three_dots_are_a_yaml_end_marker_if_the_document_starts_with_three_dashes() {
     let text = format!("---\n{CLAIM}...\n");
     assert_eq!(summarize(&text.repeat(2)), complete(&["a", "a"]));
     assert!(summarize(&format!("{CLAIM}{text}")).incomplete);
@@ -476,7 +478,7 @@ fn indented_output_is_not_part_of_the_previous_document() {
 }
 
 #[test]
-fn json_that_is_not_read_is_incomplete() {
+fn unrecognized_json_after_a_list_makes_the_input_incomplete() {
     for rest in [
         "    \"minAvailable\": 1\n  }\n}",
         r#"{"type": "ADDED", "object": {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "c"}}}"#,

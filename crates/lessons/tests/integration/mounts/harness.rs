@@ -174,7 +174,8 @@ impl Harness {
         });
     }
 
-    /// Starts the agent in `user_data`, whether or not a volume is mounted there.
+    /// Starts the agent (the process in the pod), whether or not a volume is mounted at its mount
+    /// point, the `user_data` directory in the emptyDir.
     pub(crate) fn start_agent(&mut self, pod: PodId) {
         self.apply(Command::SignalReady {
             pod,

@@ -1,4 +1,7 @@
-//! Replays the experiment that a row's ID names, and compares its measurements with the model.
+//! Replays experiments on real Linux mounts in the model, and compares the results.
+//!
+//! A row is one line of `tests/vectors/mounts.jsonl`. It holds the measurements of one experiment,
+//! and its ID, such as `BUSY-cwd-rslave`, encodes the setup.
 
 use super::harness::{Harness, HostOptions, runc_template};
 use super::storage::{replay_nfs, replay_other};

@@ -1,4 +1,8 @@
 //! Replays the experiments on NFS, root squash, stacked mounts, file ownership and timing.
+//!
+//! A [`Row`] holds the results of one experiment on a real Linux host, as recorded in
+//! `tests/vectors/mounts.jsonl`. The `setup` and `action` fields in that file describe the
+//! experiment behind each ID, such as `NFSv3-RM-sub`.
 
 use super::harness::{Harness, HostOptions, runc_template};
 use super::rows::{Row, count_files, lazy_unmount_with_writer};
@@ -23,6 +27,7 @@ const BIND_MOUNT: Timing = Timing {
     latest: Millis(7),
 };
 
+/// Replays an experiment whose ID starts with an NFS version, such as `NFSv3-`.
 pub(crate) fn replay_nfs(id: &str, row: &mut Row<'_>) {
     let (version, kind) = id.split_once('-').unwrap();
     let mut harness = Harness::new(runc_template(HostToContainer), MountMethod::Nfs);
@@ -274,6 +279,7 @@ fn replay_server_down(harness: &mut Harness, row: &mut Row<'_>) {
     row.compare("queued write", queued, harness.has_written(pod, volume));
 }
 
+/// Replays the remaining experiments. An unknown ID adds no comparisons.
 pub(crate) fn replay_other(id: &str, row: &mut Row<'_>) {
     let mut harness = Harness::new(runc_template(HostToContainer), MountMethod::Bind);
     let volume = harness.create_volume("a", 1);

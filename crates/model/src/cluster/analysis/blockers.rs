@@ -15,7 +15,7 @@ use crate::names::NodeId;
 use crate::time::Millis;
 use alloc::vec::Vec;
 
-/// How much later than requested the attach/detach reconciler may act.
+/// The maximum delay between a request to reconcile and the attach/detach reconciler acting on it.
 const RECONCILE_SLACK: Millis = Millis(2 * RECONCILER_LOOP_PERIOD.0);
 
 impl World {
@@ -179,7 +179,8 @@ impl World {
             && node.is_reachable()
             && let Some(since) = pod.mounted_at
         {
-            if !self.explain_stall(Operation::Start(id), Some(node_id), chain) {
+            let is_stalled = self.explain_stall(Operation::Start(id), Some(node_id), chain);
+            if !is_stalled {
                 let resolution = Resolution::after(since, self.timings.container_start);
                 chain.push_with_resolution(Rule::ContainerCreating, refs, resolution);
             }
@@ -204,11 +205,15 @@ impl World {
     /// Appends the reason why a pod is stuck Terminating.
     fn explain_terminating_pod(&self, id: PodId, pod: &Pod, node: &Node, chain: &mut BlockerChain) {
         let refs = ObjectRefs::pod(id).with_node(pod.node_id());
-        if self.explain_stall(Operation::FinalizePod(id), pod.node_id(), chain)
-            || (node.is_reachable()
-                && self.explain_stall(Operation::Unmount(id), pod.node_id(), chain))
-        {
+        let is_stalled = self.explain_stall(Operation::FinalizePod(id), pod.node_id(), chain);
+        if is_stalled {
             return;
+        }
+        if node.is_reachable() {
+            let is_stalled = self.explain_stall(Operation::Unmount(id), pod.node_id(), chain);
+            if is_stalled {
+                return;
+            }
         }
 
         let since = pod.deletion_requested_at.unwrap_or_default();
@@ -288,11 +293,11 @@ impl World {
             return;
         }
         let operation = Operation::Schedule(id);
-        if self.stalls.iter().any(|stall| stall.operation == operation)
-            && fits()
-            && self.explain_stall(operation, None, chain)
-        {
-            return;
+        if self.stalls.iter().any(|stall| stall.operation == operation) && fits() {
+            let is_stalled = self.explain_stall(operation, None, chain);
+            if is_stalled {
+                return;
+            }
         }
 
         for &(rule, count) in &pod.unschedulable {
@@ -334,18 +339,24 @@ impl World {
             return;
         }
         let claim = &self.claims[id.index()];
-        match (self.claim_pending_reason(id), claim.driver_call) {
-            (None, _) if self.explain_stall(Operation::Provision(id), None, chain) => {}
-            (Some(Rule::SourceNotReady), _) => {
+        match self.claim_pending_reason(id) {
+            Some(Rule::SourceNotReady) => {
                 chain.push(Rule::SourceNotReady, ObjectRefs::claim(id));
                 self.explain_data_source(claim, chain);
             }
-            (Some(rule), _) => chain.push_permanent(rule, ObjectRefs::claim(id)),
-            (None, Some(DriverCall::InFlight(time) | DriverCall::Backoff(time, _))) => {
-                let resolution = Resolution::at(time);
-                chain.push_with_resolution(Rule::VolumesPending, ObjectRefs::claim(id), resolution);
+            Some(rule) => chain.push_permanent(rule, ObjectRefs::claim(id)),
+            None => {
+                let is_stalled = self.explain_stall(Operation::Provision(id), None, chain);
+                if is_stalled {
+                    return;
+                }
+                if let Some(DriverCall::InFlight(time) | DriverCall::Backoff(time, _)) =
+                    claim.driver_call
+                {
+                    let refs = ObjectRefs::claim(id);
+                    chain.push_with_resolution(Rule::VolumesPending, refs, Resolution::at(time));
+                }
             }
-            (None, _) => {}
         }
     }
 
@@ -416,8 +427,11 @@ impl World {
             .attachment_index(volume, node)
             .ok()
             .and_then(|index| self.attachments[index].last_error);
-        if last_error.is_none() && self.explain_pending_call(volume, node, chain) {
-            return;
+        if last_error.is_none() {
+            let has_pending_call = self.explain_pending_call(volume, node, chain);
+            if has_pending_call {
+                return;
+            }
         }
 
         let other_attachment = self
@@ -450,7 +464,8 @@ impl World {
 
     /// Appends the attach call in flight, or else the backoff before the next one.
     fn explain_attach_retry(&self, volume: VolumeId, node: NodeId, chain: &mut BlockerChain) {
-        if !self.explain_pending_call(volume, node, chain) {
+        let has_pending_call = self.explain_pending_call(volume, node, chain);
+        if !has_pending_call {
             let refs = ObjectRefs::volume(volume).with_node(Some(node));
             chain.push_with_resolution(Rule::BackOff, refs, self.next_reconcile_resolution());
         }
@@ -461,7 +476,10 @@ impl World {
         let (volume, node) = (entry.volume, entry.node);
         if let Some(scheduled_pod) = self.controller.scheduled_pods(node, volume).first() {
             self.explain_volume_user(scheduled_pod.pod, Some(volume), chain);
-        } else if !self.explain_pending_call(volume, node, chain) {
+            return;
+        }
+        let has_pending_call = self.explain_pending_call(volume, node, chain);
+        if !has_pending_call {
             self.explain_stale_attachment(volume, node, chain);
         }
     }
@@ -486,11 +504,13 @@ impl World {
     ) {
         let refs = ObjectRefs::volume(volume).with_node(Some(node_id));
         let node = &self.nodes[node_id.index()];
-        let mut users = self.pods_mounting(volume, node);
-        if node.is_reachable()
-            && users.any(|pod| self.explain_stall(Operation::Unmount(pod), Some(node_id), chain))
-        {
-            return;
+        if node.is_reachable() {
+            for pod in self.pods_mounting(volume, node) {
+                let is_stalled = self.explain_stall(Operation::Unmount(pod), Some(node_id), chain);
+                if is_stalled {
+                    return;
+                }
+            }
         }
         let resolution = if !self.controller.is_volume_in_use(volume, node_id) {
             self.next_reconcile_resolution()
@@ -588,7 +608,8 @@ impl World {
             OperationKind::Attach => Operation::Attach(volume, in_flight.call.node),
             OperationKind::Detach => Operation::Detach(volume),
         };
-        if self.explain_stall(operation, Some(in_flight.call.node), chain) {
+        let is_stalled = self.explain_stall(operation, Some(in_flight.call.node), chain);
+        if is_stalled {
             return true;
         }
 
@@ -611,7 +632,8 @@ impl World {
             })
     }
 
-    /// Ends the chain with the operation if it is stalled. Returns `false` if it is not.
+    /// Appends a blocker if the operation is stalled, which means that it keeps failing, or that
+    /// the cause was fixed and the next retry is not due yet. Returns whether it appended one.
     pub(crate) fn explain_stall(
         &self,
         operation: Operation,

@@ -62,7 +62,8 @@ impl BlockerChain {
         self.push_with_resolution(rule, refs, Resolution::WithNext);
     }
 
-    /// Appends a blocker, unless it closes a cycle.
+    /// Appends a blocker. If the chain already contains it, records a cycle instead, and ignores
+    /// all later blockers.
     pub(crate) fn push_with_resolution(
         &mut self,
         rule: Rule,

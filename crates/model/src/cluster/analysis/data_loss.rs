@@ -45,8 +45,8 @@ impl World {
     /// volume and kind.
     ///
     /// A volume can appear with several kinds. A volume that was already pending deletion in
-    /// `before` is reported only once it is deleted. Concurrent writers are detected only if the
-    /// unreachable node is simulated as powered on.
+    /// `before` is reported only once it is deleted. A pod on an unreachable node counts as a
+    /// concurrent writer only if the node is simulated as partitioned, not as powered off.
     #[must_use]
     pub fn data_loss_since(&self, before: &World) -> Vec<DataLoss> {
         let kinds = [
@@ -58,8 +58,9 @@ impl World {
         let volumes = before.volumes().filter(|(_, volume)| volume.exists());
         let candidates =
             volumes.flat_map(|(volume, _)| kinds.map(|kind| DataLoss { volume, kind }));
+        let existed_before = |loss: DataLoss| before.has_loss(loss, before);
         candidates
-            .filter(|loss| self.has_loss(*loss, before) && !before.has_loss(*loss, before))
+            .filter(|loss| self.has_loss(*loss, before) && !existed_before(*loss))
             .collect()
     }
 
@@ -110,8 +111,8 @@ impl World {
         new.volume.filter(|volume| *volume != id)
     }
 
-    /// Returns `true` if two instances of one StatefulSet pod wrote at once, which ReadWriteMany
-    /// does not make safe.
+    /// Returns `true` if two pods with the same StatefulSet ordinal wrote to the volume at the same
+    /// time. This is unsafe even with ReadWriteMany, because each expects to be the only instance.
     fn has_duplicate_writer(&self, volume: &Volume) -> bool {
         let identity = |session: &WriteSession| {
             let owner = self.pods[session.pod.index()].owner?;

@@ -1,4 +1,4 @@
-//! Predicts when a goal is reached by simulating every timing that the cluster could have.
+//! Predicts when a goal is reached by simulating the cluster with a range of timings.
 
 use super::goal::Goal;
 use crate::Model;
@@ -12,8 +12,9 @@ use alloc::vec::Vec;
 /// How far ahead to simulate. A goal that is not reached by then counts as never reached.
 pub const HORIZON: Millis = Millis::hours(24);
 
-/// A set of simulations that covers the uncertainty in a cluster: every timing, both orders where
-/// the order is unspecified, and both power states for unreachable nodes whose state is unknown.
+/// A set of simulations that covers the uncertainty in a cluster: each [`TimingCase`], both ways
+/// of breaking ties between nodes, and both power states for unreachable nodes whose state is
+/// unknown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Forecast {
     /// The simulated variants, starting with one for each of [`TimingCase::ALL`] in that order.
@@ -129,7 +130,8 @@ impl Forecast {
     }
 
     /// Returns the cluster, with typical timing, at the time when the goal is reached after the
-    /// commands. Returns `None` if they do not help or are rejected.
+    /// commands. Returns `None` if a command is rejected or the goal is not reached within
+    /// [`HORIZON`].
     #[must_use]
     pub fn world_after(&self, goal: impl Into<Goal>, commands: &[Command]) -> Option<World> {
         let (goal, current) = (goal.into(), self.world());

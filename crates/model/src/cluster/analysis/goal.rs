@@ -29,8 +29,8 @@ impl From<PodId> for Goal {
 }
 
 impl World {
-    /// Returns `true` if the goal is reached. `before` is the earlier state to which the goal
-    /// refers.
+    /// Returns `true` if the goal is reached. `before` is the state in which the goal was set. It
+    /// determines whether the pod or PVC was already Terminating at that time.
     #[must_use]
     pub fn is_goal_reached(&self, goal: Goal, before: &World) -> bool {
         match goal {

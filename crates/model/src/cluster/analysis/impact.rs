@@ -70,6 +70,7 @@ pub struct PodImpact {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum PodKey {
     Existing(PodId),
+    /// A new pod, identified by its workload and its position among that workload's added pods.
     Added(WorkloadId, usize),
 }
 
@@ -290,9 +291,9 @@ impl World {
                 .position(|(_, pod)| self.replaces(pod, previous))
                 .map(|index| new_pods.remove(index).0);
             // Ignore a pod whose node was already down, unless the action targets that pod.
-            if (is_reachable(before, previous) || is_targeted(id))
-                && (successor.is_some() || !self.is_surplus(current, previous))
-            {
+            let is_caused_by_action = is_reachable(before, previous) || is_targeted(id);
+            let is_needed = successor.is_some() || !self.is_surplus(current, previous);
+            if is_caused_by_action && is_needed {
                 affected.push(AffectedPod {
                     key: PodKey::Existing(id),
                     pod: id,
@@ -324,8 +325,12 @@ impl World {
         })
     }
 
-    /// Returns `true` if a pod was deleted and needs no replacement. A pod that was Ready can only
-    /// be replaced by a Ready pod.
+    /// Returns `true` if a pod needs no replacement. `previous` is the same pod before the
+    /// disruption.
+    ///
+    /// A stopped pod is surplus if its ordinal is beyond the replica count of its StatefulSet or,
+    /// for other workloads, if enough active pods are left. If the pod was Ready, only Ready pods
+    /// count. A pod without an owner is surplus only if it was inactive before the disruption.
     fn is_surplus(&self, pod: &Pod, previous: &Pod) -> bool {
         let Some(owner) = pod.owner.filter(|_| !pod.is_active()) else {
             return !previous.is_active();

@@ -19,7 +19,8 @@ pub struct Node {
     pub spec: NodeSpec,
     /// All labels, including those derived from the name and zone.
     pub labels: Vec<Label>,
-    /// When the Node object was deleted.
+    /// When the Node object was deleted. A controller restart resets this time, because the pod
+    /// garbage collector's timer counts from it.
     pub removed_at: Option<Millis>,
     /// Whether the machine has power.
     pub powered: bool,
@@ -39,7 +40,8 @@ pub struct Node {
     pub not_ready_since: Option<Millis>,
     /// When the node was queued for the `unreachable:NoExecute` taint.
     pub taint_queued_at: Option<Millis>,
-    /// When the `unreachable:NoExecute` taint was added.
+    /// When the `unreachable:NoExecute` taint was added. A controller restart resets this time,
+    /// because the eviction timers count from it.
     pub no_execute_since: Option<Millis>,
     /// `spec.unschedulable`: no new pods are scheduled to the node.
     pub cordoned: bool,
@@ -49,7 +51,7 @@ pub struct Node {
     pub volumes_in_use: Vec<VolumeId>,
     /// `status.volumesAttached`, sorted.
     pub volumes_attached: Vec<VolumeId>,
-    /// Since when the kubelet has had a changed list of volumes in use to report.
+    /// When the set of volumes in use changed, if the kubelet has not reported the change yet.
     pub status_dirty_since: Option<Millis>,
     /// Since when the attach/detach controller has assumed that a volume is in use although the
     /// node does not list it.
@@ -112,8 +114,8 @@ pub struct Pod {
     pub(crate) in_desired_state: bool,
     /// Whether the process is running, regardless of the status in the API.
     pub process_running: bool,
-    /// When the pod's volumes were mounted, or `None` if they are not mounted. The time is reset
-    /// when the container exits.
+    /// When the pod's volumes were mounted, or `None` if they are not mounted. When the container
+    /// exits, this is set to the time of the exit, from which the unmount delay is measured.
     pub mounted_at: Option<Millis>,
     /// When the pod started running.
     pub running_since: Option<Millis>,
@@ -125,7 +127,8 @@ pub struct Pod {
     pub last_multi_attach_at: Option<Millis>,
     /// When the scheduler missed an event that would have made the pod schedulable.
     pub missed_event_at: Option<Millis>,
-    /// The generation of the cluster state at the last scheduling attempt.
+    /// The value of `World::generation` at the last scheduling attempt. That counter increases with
+    /// every change that may make a pod schedulable, which triggers another attempt.
     pub(crate) last_attempt_generation: u64,
 }
 

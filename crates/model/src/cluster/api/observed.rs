@@ -374,7 +374,7 @@ pub struct Pod {
     /// When the last Multi-Attach event was reported.
     pub last_multi_attach_at: Option<Millis>,
     /// Since when the pod has been schedulable but not scheduled, because the scheduler missed the
-    /// event ([`Rule::SchedulerEventMissed`]).
+    /// change that made it schedulable ([`Rule::SchedulerEventMissed`]).
     pub missed_event_at: Option<Millis>,
     /// When the pod's volumes were mounted, if known. Otherwise it is inferred from the phase.
     pub mounted_at: Option<Millis>,
@@ -521,7 +521,7 @@ pub enum SnapshotProblem {
     Duplicate,
     /// The object refers to a missing object with this kind and name.
     MissingReference(&'static str, Name),
-    /// The object is bound or running, but does not name its PV, PVC or node.
+    /// The object is bound or running, but does not specify its PV, PVC or node.
     MissingBinding,
     /// The single-node volume is also attached to this node.
     MultiAttached(Name),

@@ -33,8 +33,9 @@ pub enum Operation {
 }
 
 impl Operation {
-    /// Returns the time from a repair to the next retry, which can be anywhere within the
-    /// component's maximum backoff.
+    /// Returns the earliest, typical and latest time until the next retry, counted from when the
+    /// cause of the failure is fixed. The latest time is the maximum backoff of the component that
+    /// retries the operation.
     pub(crate) const fn backoff(self) -> Timing {
         match self {
             // `podMaxBackoffSeconds` of the scheduler

@@ -21,16 +21,16 @@ pub struct ResourceQuota {
     pub background: ResourceList,
 }
 
-/// What quotas charge for a pod.
+/// The resources of a pod that count against a ResourceQuota.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct QuotaUsage {
     /// Amounts by quota resource name, such as `pods` and `limits.memory`.
     pub amounts: ResourceList,
-    /// CPU and memory requests and limits that some container omits. A quota on one of them rejects
-    /// the pod.
+    /// The CPU and memory requests and limits that at least one container does not specify. The pod
+    /// is rejected if a quota restricts any of them.
     pub unspecified: Vec<&'static str>,
-    /// The scopes that the pod is in, such as `BestEffort`. `PriorityClass` has the class as its
-    /// value.
+    /// The quota scopes that the pod matches, such as `BestEffort`, as label keys. The value of the
+    /// `PriorityClass` label is the name of the pod's PriorityClass.
     pub scopes: Vec<Label>,
 }
 
@@ -44,8 +44,8 @@ impl ResourceQuota {
                 .all(|scope| scope.matches(&pod.quota_usage.scopes))
     }
 
-    /// Returns the total that this quota charges for the given pods and PVCs, counting only those
-    /// that it covers.
+    /// Returns the total usage of the given pods and PVCs, counting only those that this quota
+    /// applies to.
     pub fn usage<'a>(
         &self,
         pods: impl IntoIterator<Item = &'a PodSpec>,
@@ -67,7 +67,7 @@ impl ResourceQuota {
     }
 }
 
-/// Returns what quotas charge for a PVC, both in total and for its StorageClass.
+/// Returns the quota usage of a PVC, including the resources that are specific to its StorageClass.
 fn claim_usage(claim: &ClaimSpec) -> ResourceList {
     let mut usage = ResourceList::default();
     usage.set("count/persistentvolumeclaims", ResourceList::UNIT);

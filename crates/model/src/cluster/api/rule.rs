@@ -37,7 +37,8 @@ rules! {
     WorkloadNotFound "unknown-workload" "kubernetes API conventions" "404 NotFound";
     /// The VolumeSnapshot does not exist.
     SnapshotNotFound "unknown-snapshot" "kubernetes API conventions" "404 NotFound";
-    /// The VolumeAttachment or call does not exist.
+    /// The volume has no VolumeAttachment on the node, or there is no attach or detach call in
+    /// flight into which to inject a fault.
     AttachmentNotFound "unknown-attachment" "kubernetes API conventions" "404 NotFound";
     /// An object with this name already exists in the namespace.
     AlreadyExists "already-exists" "kubernetes API conventions" "409 AlreadyExists";
@@ -54,7 +55,7 @@ rules! {
     ExpansionNotAllowed "expansion-not-allowed" "kubernetes" "plugin/pkg/admission/storage/persistentvolume/resize/admission.go, Validate";
     /// The `volumeClaimTemplates` of a StatefulSet are immutable.
     ClaimTemplateImmutable "claim-template-immutable" "kubernetes" "pkg/apis/apps/validation/validation.go, ValidateStatefulSetUpdate";
-    /// Only a running process can write.
+    /// The pod is not running, so it cannot write to the volume.
     PodNotRunning "pod-not-running" "kubernetes" "pkg/kubelet, container lifecycle";
     /// The volume is mounted read-only.
     ReadOnlyMount "read-only" "kubernetes" "pkg/volume/csi/csi_mounter.go, readOnly of NodePublishVolume";
@@ -165,7 +166,8 @@ rules! {
     /// The filesystem has yet to be expanded on the node, at the latest on the next mount.
     FileSystemResizePending "file-system-resize-pending" "kubernetes" "pkg/volume/util/operationexecutor/node_expander.go, condition FileSystemResizePending";
 
-    /// The controller knows that the single-node volume is attached to another node.
+    /// The attach/detach controller has the single-node volume recorded as attached to another
+    /// node, which causes the Multi-Attach error.
     AttachedElsewhere "attached-elsewhere" "kubernetes" "pkg/controller/volume/attachdetach/reconciler, attachDesiredVolumes";
     /// The storage backend has the single-node volume attached to another node.
     PublishedToAnotherNode "published-to-another-node" "CSI" "ControllerPublishVolume, FAILED_PRECONDITION";
@@ -179,7 +181,7 @@ rules! {
     VolumeMarkedForDeletion "volume-marked-for-deletion" "external-attacher" "pkg/controller/csi_handler.go, marked for deletion";
     /// The Node was deleted, along with the CSINode that the driver needs.
     NodeDeleted "node-deleted" "external-attacher" "pkg/controller/csi_handler.go, CSINode";
-    /// A call failed, or its response was lost.
+    /// A call to the CSI driver failed, or its response was lost.
     CallFailed "call-failed" "CSI" "error scheme: DEADLINE_EXCEEDED, INTERNAL";
     /// A failed call is waiting for its backoff to expire.
     BackOff "back-off" "kubernetes" "pkg/util/goroutinemap/exponentialbackoff";
@@ -221,7 +223,7 @@ rules! {
     SnapshotInUse "snapshot-in-use" "external-snapshotter" "pkg/common-controller, isVolumeBeingCreatedFromSnapshot";
     /// The PVC is being cloned or snapshotted.
     ClaimIsSource "claim-is-source" "external-snapshotter and external-provisioner" "finalizers pvc-as-source-protection and cloning-protection";
-    /// Only the volume's node can clean it up, and that node is gone.
+    /// A local volume can be cleaned up only on its own node, which no longer exists.
     NodeMissing "node-missing" "local volume provisioners" "cleanup runs on the volume's node";
     /// The PV is bound to a PVC.
     VolumeBound "volume-bound" "kubernetes" "pkg/controller/volume/pvprotection";

@@ -12,7 +12,8 @@ use alloc::collections::BTreeSet;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// The label key that stands for `matchFields` in [`Scheduling::node_affinity`].
+/// The key of a `matchFields` requirement on the node's name. [`Scheduling::node_affinity`] stores
+/// such a requirement as if the name were a node label with this key.
 pub const NODE_NAME_FIELD: &str = "metadata.name";
 
 /// The label that the API server sets on every namespace to its name.
@@ -171,7 +172,8 @@ impl Toleration {
 pub struct PodSelector {
     /// Namespaces selected by name.
     pub namespaces: Vec<Name>,
-    /// Selects further namespaces. Only [`NAMESPACE_NAME_LABEL`] is available to it.
+    /// `namespaceSelector`, which selects further namespaces. The model does not store namespace
+    /// labels, so each namespace is treated as having only [`NAMESPACE_NAME_LABEL`].
     pub namespace_selector: Option<Vec<Requirement>>,
     /// `labelSelector`. `None` matches no pod and an empty list matches every pod.
     pub labels: Option<Vec<Requirement>>,

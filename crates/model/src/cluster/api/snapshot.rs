@@ -74,6 +74,6 @@ pub struct SnapshotContent {
     pub topology: Option<Vec<NodeSelectorTerm>>,
     /// What happens to the content when the VolumeSnapshot is deleted.
     pub deletion_policy: ReclaimPolicy,
-    /// The data that was on disk. Unflushed writes are not included.
+    /// The data that was on disk, with one record per write. Unflushed writes are not included.
     pub records: Vec<Name>,
 }

@@ -231,7 +231,7 @@ pub struct NodeSpec {
     pub zone: Option<Zone>,
     /// Additional labels.
     pub labels: Vec<Label>,
-    /// The node's abstract capacity, in the unit of [`PodSpec::capacity_request`].
+    /// A unitless stand-in for CPU and memory. Each pod uses [`PodSpec::capacity_request`] of it.
     pub capacity: u32,
     /// The volume limit of each driver (CSINode).
     pub limits: Vec<VolumeLimit>,
@@ -376,7 +376,7 @@ pub struct PodSpec {
     /// Required anti-affinity to the other pods of the same workload, which allows one pod per
     /// node.
     pub one_per_node: bool,
-    /// How much of a node's abstract capacity the pod needs.
+    /// How much of [`NodeSpec::capacity`] the pod needs.
     pub capacity_request: u32,
     /// The pod's priority. It may preempt pods with a lower one.
     pub priority: i32,
@@ -387,7 +387,7 @@ pub struct PodSpec {
     pub termination_grace: Millis,
     /// The pod's labels, requests and other scheduling constraints.
     pub scheduling: Arc<Scheduling>,
-    /// What ResourceQuotas charge for the pod.
+    /// The pod's resource usage that counts against ResourceQuotas.
     pub quota_usage: Arc<QuotaUsage>,
 }
 

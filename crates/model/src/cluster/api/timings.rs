@@ -10,13 +10,14 @@ pub const EVENT_TTL: Millis = Millis::hours(1);
 /// are estimates, and can be overridden.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Timings {
-    /// From the last contact with a node until its Ready condition is Unknown. This is the 50 s
-    /// grace period, minus the age of the last lease (up to 10 s), checked every 5 s. The grace
-    /// period was 40 s up to v1.31. Source: `pkg/controller/nodelifecycle`.
+    /// From the failure of a node until its Ready condition is Unknown. The 50 s grace period
+    /// starts at the last lease renewal, up to 10 s before the failure, and the controller checks
+    /// it every 5 s. It was 40 s up to v1.31. Source: `pkg/controller/nodelifecycle`.
     pub node_unreachable: Timing,
-    /// After all nodes were unreachable, from the recovery of the first node until the others are
-    /// tainted again. The recovery is noticed within 5 s, and the new rate limiter starts empty
-    /// (10 s). Observed on v1.33 and v1.34.
+    /// While all nodes are unreachable, the node lifecycle controller removes their `NoExecute`
+    /// taints. This is the time from the recovery of the first node until the others are tainted
+    /// again. The controller notices the recovery within 5 s, and then waits 10 s for the first
+    /// token of its new rate limiter. Observed on v1.33 and v1.34.
     /// Source: `pkg/controller/nodelifecycle/scheduler`, `SwapLimiter`.
     pub retaint: Timing,
     /// Until the next run of the pod garbage collector (every 20 s). Source:
@@ -69,13 +70,15 @@ pub struct Timings {
     /// resync. Observed on v1.33 and v1.34. Source:
     /// `pkg/controller/volume/persistentvolume/pv_controller.go`, `bind` and `syncVolume`.
     pub bind_conflict: Timing,
-    /// Until the scheduler retries a pod whose event it missed: after 5 minutes, checked every
-    /// 30 s. Source: `pkg/scheduler/backend/queue`, `flushUnschedulableEntitiesLeftover`.
+    /// Until the scheduler retries an unschedulable pod that no cluster event has requeued. Every
+    /// 30 s, it requeues the pods that have waited for 5 minutes.
+    /// Source: `pkg/scheduler/backend/queue`, `flushUnschedulableEntitiesLeftover`.
     pub scheduler_flush: Timing,
 }
 
 impl Default for Timings {
     fn default() -> Timings {
+        // The arguments of `Timing::secs` are the best, typical and worst case.
         Timings {
             node_unreachable: Timing::secs(40, 50, 60),
             retaint: Timing::secs(10, 12, 15),

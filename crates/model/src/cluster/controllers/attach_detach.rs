@@ -200,6 +200,7 @@ impl World {
                 }
                 self.duration_of(|timings| timings.attach)
             }
+            // This detach fails its safety check, so the VolumeAttachment is left untouched.
             OperationKind::Detach if self.is_still_in_use(&call) => NODE_READ_LATENCY,
             OperationKind::Detach => {
                 if let Ok(index) = existing {
@@ -251,10 +252,12 @@ impl World {
             OperationKind::Attach => self.attach_error(call),
             OperationKind::Detach => self.detach_error(call),
         };
-        if rejection.is_none() && fault.is_none() && self.defer_to_attacher_retry(call) {
+        if rejection.is_none() && fault.is_none() && self.is_attacher_backing_off(call) {
+            self.defer_to_attacher_retry(call);
             return;
         }
 
+        // If only the response is lost, the call takes effect but the controller sees a failure.
         let error = rejection.or(fault.map(|_| Rule::CallFailed));
         let kind = match (call.kind, error) {
             (OperationKind::Attach, None) => EventKind::Attached,
@@ -291,36 +294,36 @@ impl World {
         self.bump_generation();
     }
 
-    /// Postpones a call that would now succeed until the external-attacher retries it. Returns
-    /// `false` if the attacher is not backing off.
-    fn defer_to_attacher_retry(&mut self, call: &AttachOperation) -> bool {
+    /// Returns `true` if the external-attacher is backing off after an earlier failure of the call.
+    fn is_attacher_backing_off(&self, call: &AttachOperation) -> bool {
         use Rule::{AttachLimitReached, InstanceNotFound, NodeDeleted, PublishedToAnotherNode};
         let Ok(index) = self.attachment_index(call.volume, call.node) else {
             return false;
         };
-        let is_backing_off = matches!(
+        matches!(
             (call.kind, self.attachments[index].last_error),
             (
                 OperationKind::Attach,
                 Some(PublishedToAnotherNode | AttachLimitReached | NodeDeleted)
             ) | (OperationKind::Detach, Some(InstanceNotFound))
-        );
-        if !is_backing_off {
-            return false;
-        }
+        )
+    }
 
+    /// Postpones a call that would now succeed until the external-attacher retries it.
+    fn defer_to_attacher_retry(&mut self, call: &AttachOperation) {
         // A VolumeAttachment does not record how often it has failed, so assume the longest
         // interval.
         let started_at = self.next_retry(MAX_INTERVAL);
         let ends_at = started_at + self.duration_of(|timings| call.kind.duration(timings));
-        self.attachments[index].last_error = None;
+        if let Ok(index) = self.attachment_index(call.volume, call.node) {
+            self.attachments[index].last_error = None;
+        }
         self.in_flight_calls.push(InFlightCall {
             call: *call,
             started_at,
             ends_at,
             fault: None,
         });
-        true
     }
 
     /// Applies the effect of a call that the driver accepted, whether or not its response arrives.
@@ -363,7 +366,8 @@ impl World {
             .attachments_of(call.volume)
             .any(|attachment| attachment.attached_in_backend && attachment.node != call.node);
 
-        // The driver's capability does not affect which combinations of access modes are invalid.
+        // The driver's SINGLE_NODE_MULTI_WRITER capability does not affect which combinations of
+        // access modes are invalid, so either value works here.
         let multi_writer = false;
         if self.attachments[index].deleting {
             Some(Rule::AttachmentDeleting)

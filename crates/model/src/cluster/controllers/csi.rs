@@ -207,6 +207,9 @@ impl World {
     /// Returns the actual lifecycle state of a volume on a node, regardless of the status in the
     /// API. Returns `None` if the volume was detached while still mounted, a state that the CSI
     /// specification does not define.
+    ///
+    /// Never returns [`VolumeState::VolReady`], because the model stages a volume in the same step
+    /// as its first mount on the node, and unstages it in the same step as its last unmount.
     #[must_use]
     pub fn csi_state(&self, volume: VolumeId, node: NodeId) -> Option<VolumeState> {
         let attachable = self.is_attachable(volume);

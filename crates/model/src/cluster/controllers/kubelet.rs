@@ -25,6 +25,8 @@ use crate::volume::AccessMode;
 use alloc::vec::Vec;
 
 impl World {
+    /// Queues the pending actions of the kubelets. Each `*_at` method returns the time at which its
+    /// action is due, or `None` if the action is not needed or is blocked.
     pub(crate) fn enqueue_kubelets(&self, queue: &mut WorkQueue) {
         for &id in &queue.work_set.nodes {
             let node = &self.nodes[id.index()];
@@ -257,8 +259,10 @@ impl World {
         self.sync_desired_state(id);
     }
 
-    /// Handles a process that exits on its own. This has no effect if a workload owns the pod,
-    /// because the container is restarted, or if the node is unreachable and cannot report it.
+    /// Moves a pod whose container exits on its own to the Succeeded or Failed phase.
+    ///
+    /// Does nothing if a workload owns the pod, because its container would be restarted. Also does
+    /// nothing if the node is unreachable, because the kubelet could not report the new phase.
     pub(crate) fn finish_pod(&mut self, id: PodId, succeeded: bool, log: &mut EventLog) {
         let pod = &self.pods[id.index()];
         let refs = ObjectRefs::pod(id).with_node(pod.node_id());

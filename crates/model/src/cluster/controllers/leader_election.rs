@@ -9,8 +9,8 @@
 //!
 //! Source: client-go `tools/leaderelection/leaderelection.go` and component-base
 //! `config/v1alpha1/defaults.go` (a 15 s lease, a 10 s renew deadline and a 2 s retry period);
-//! Kubernetes v1.36 `pkg/controller/nodelifecycle/node_lifecycle_controller.go`, "Assuming now as a
-//! timestamp".
+//! Kubernetes v1.36 `pkg/controller/nodelifecycle/node_lifecycle_controller.go`, which restarts a
+//! node's grace period when a new leader first observes it ("Assuming now as a timestamp").
 //!
 //! Not modeled: reads, which also need an etcd quorum (see `quorum::CACHED_READS`); the backoff of
 //! up to 5 minutes for static pods that crash during the outage. Driver calls complete only when
@@ -42,6 +42,8 @@ impl World {
         queue.add(self.leader_elected_at(), action);
     }
 
+    /// Returns when the pending election will complete. Returns `None` if no election is pending,
+    /// or during an API outage, when the lease cannot be acquired.
     pub(crate) fn leader_elected_at(&self) -> Option<Millis> {
         self.next_leader_at
             .filter(|_| self.api_outage_since.is_none())

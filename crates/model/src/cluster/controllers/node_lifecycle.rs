@@ -34,8 +34,8 @@ impl World {
         Some(since + self.duration_of(|timings| timings.node_unreachable))
     }
 
-    /// Returns since when the current leader has missed the node's heartbeats. A new leader counts
-    /// from its own start.
+    /// Returns the time from which the node's heartbeats count as missing. The timer is kept in
+    /// memory, so it restarts when a new kube-controller-manager becomes the leader.
     pub(crate) fn heartbeat_missing_since(&self, node: &Node) -> Option<Millis> {
         node.unreachable_since
             .map(|since| since.max(self.next_leader_at.unwrap_or(self.leader_since)))
@@ -148,8 +148,10 @@ impl World {
         }
     }
 
-    /// Counts the Ready nodes in each zone. If all zones are down, removes the taints and stops
-    /// evicting.
+    /// Updates the state of each zone from its number of Ready nodes.
+    ///
+    /// If no zone has a Ready node, evictions stop and the NoExecute taints are removed. Once a
+    /// node is Ready again, the nodes that are still unreachable are tainted again after a delay.
     pub(crate) fn update_zone_states(&mut self, log: &mut EventLog) {
         let mut counts: Vec<NodeCounts> = Vec::new();
         for node in self.nodes.iter().filter(|node| node.removed_at.is_none()) {

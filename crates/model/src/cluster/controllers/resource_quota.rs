@@ -45,8 +45,8 @@ impl World {
     fn is_rejected_by(&self, tracked: &TrackedQuota, pod: &PodSpec, claims: &[ClaimSpec]) -> bool {
         let quota = &tracked.spec;
         let mut used = quota.background.clone();
-        // The existing PVCs matter only if new ones are created, because pods and PVCs are charged
-        // for different resources.
+        // Pods and PVCs count against different quota resources, so the usage of existing PVCs is
+        // needed only if new PVCs are created.
         if !claims.is_empty() {
             let existing = self.claims.iter().filter(|claim| !claim.removed);
             used.add(&quota.usage([], existing.map(|claim| &claim.spec)));

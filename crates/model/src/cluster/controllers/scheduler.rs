@@ -116,19 +116,20 @@ impl World {
         }
     }
 
-    /// Returns the pod's pseudo-random position in a queue, if the placement is arbitrary.
+    /// Returns a pseudo-random sort key for the pod's position in a queue, or `None` unless the
+    /// placement is [`Placement::Arbitrary`].
     pub(crate) fn queue_order_hash(&self, pod: PodId) -> Option<u32> {
-        // Node ranking passes a node ID as the decision, so use a value that no node has.
+        // Node ranking uses node IDs as the salt, so use a value that is not a node ID.
         self.placement_hash(pod, u32::MAX)
     }
 
-    /// Returns a reproducible pseudo-random number for one decision about a pod, if the placement
-    /// is arbitrary.
-    pub(crate) fn placement_hash(&self, pod: PodId, decision: u32) -> Option<u32> {
+    /// Returns a reproducible pseudo-random number derived from the pod, `salt` and the seed of
+    /// [`Placement::Arbitrary`]. Returns `None` for any other placement.
+    pub(crate) fn placement_hash(&self, pod: PodId, salt: u32) -> Option<u32> {
         let Placement::Arbitrary(seed) = self.placement else {
             return None;
         };
-        let input = [decision, pod.0, seed].map(u32::to_le_bytes);
+        let input = [salt, pod.0, seed].map(u32::to_le_bytes);
         // FNV mixes nearby inputs poorly in one round.
         Some(fnv_1a(&fnv_1a(input.as_flattened()).to_be_bytes()))
     }
@@ -278,7 +279,8 @@ impl World {
         best.map(|(node, _)| node).ok_or(rejections.counts)
     }
 
-    /// Returns the best of `nodes` that is feasible. If there is none, `rejections` says why.
+    /// Returns the best of `nodes` that is feasible. If there is none, `rejections` has the
+    /// reason for each node.
     fn best_node<'w>(
         &'w self,
         state: &PreFilterState<'w>,
@@ -611,7 +613,7 @@ fn is_topology_rule(rule: Rule) -> bool {
     )
 }
 
-/// Returns `true` if removing pods from a node does not change that this rule rejects it
+/// Returns `true` if preemption cannot help on a node that this rule rejects
 /// (`UnschedulableAndUnresolvable`).
 fn is_unresolvable(rule: Rule) -> bool {
     matches!(

@@ -17,8 +17,9 @@ impl World {
     pub(crate) fn enqueue_taint_eviction(&self, queue: &mut WorkQueue) {
         for &id in &queue.work_set.nodes {
             let node = &self.nodes[id.index()];
-            let has_no_execute = matches!(node.out_of_service, Some((TaintEffect::NoExecute, _)));
-            if has_no_execute || node.no_execute_since.is_some() {
+            let is_out_of_service =
+                matches!(node.out_of_service, Some((TaintEffect::NoExecute, _)));
+            if is_out_of_service || node.no_execute_since.is_some() {
                 for &pod in &node.pods {
                     queue.add(self.eviction_at(pod), ControllerAction::Evict(pod));
                 }
@@ -26,8 +27,12 @@ impl World {
         }
     }
 
-    /// Returns when the pod is evicted: as its toleration expires, or at once if its node is out of
-    /// service.
+    /// Returns when the pod is evicted: when its toleration of the `unreachable` taint expires, or
+    /// immediately if its node has the `out-of-service:NoExecute` taint.
+    ///
+    /// Returns `None` if the pod is unscheduled or already deleted, if its node has neither taint,
+    /// or if its toleration has no time limit. As a simplification, such a toleration also covers
+    /// the `out-of-service` taint, whereas Kubernetes matches tolerations to each taint separately.
     pub(crate) fn eviction_at(&self, id: PodId) -> Option<Millis> {
         let pod = &self.pods[id.index()];
         let (node, bound_at) = pod.node.filter(|_| pod.is_active())?;

@@ -49,6 +49,10 @@ impl World {
         }
     }
 
+    /// Returns when the workload's controller next syncs it, or `None` if no sync is due.
+    ///
+    /// A StatefulSet that missed the deletion of a PVC that it was waiting for is not synced until
+    /// another change triggers a sync.
     pub(crate) fn workload_sync_at(&self, id: WorkloadId) -> Option<Millis> {
         if self.workloads[id.index()].missed_deletion.is_some() {
             return self.has_resynced(id).then_some(self.now);
@@ -315,6 +319,8 @@ impl World {
             }
         }
 
+        // With `OrderedReady`, a surplus pod that is already Terminating blocks the deletion of the
+        // next one. With `Parallel`, it is skipped.
         let condemned = self
             .owned_pods(workload)
             .filter(|(id, pod)| self.is_condemned(*id) && (pod.is_active() || !policy.parallel));

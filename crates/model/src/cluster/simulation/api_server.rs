@@ -184,6 +184,8 @@ impl World {
     }
 
     fn create_pod(&mut self, spec: &PodSpec, log: &mut EventLog) -> ApiResult {
+        // A real API server accepts any `nodeName`. The model refers to nodes by ID, so it cannot
+        // represent a pod that is bound to a node that has never existed.
         if let Some(name) = &spec.node_name
             && self.node_named(name).is_none()
         {
@@ -576,6 +578,7 @@ impl World {
         Ok(())
     }
 
+    /// Makes the scheduler miss the cluster event that would requeue an unschedulable pod.
     fn drop_scheduler_event(&mut self, id: PodId, log: &mut EventLog) -> ApiResult {
         self.require_pod(id)?;
         let now = self.now;

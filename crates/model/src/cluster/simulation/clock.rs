@@ -27,8 +27,8 @@ const CONTROLLERS: [Enqueue; 10] = [
     World::enqueue_kubelets,
 ];
 
-/// The maximum number of rounds at one instant. More would mean that the controllers are in a
-/// livelock.
+/// The maximum number of passes over all controllers at one instant. The limit prevents an infinite
+/// loop if the controllers are in a livelock.
 const MAX_ROUNDS: usize = 1000;
 
 impl World {
@@ -37,8 +37,8 @@ impl World {
     #[must_use]
     pub fn canonicalize(&self) -> World {
         let mut world = self.clone();
-        // Only whether a pod's last attempt is current matters, so renumber the generations as 1
-        // (current) and 0 (stale).
+        // A pod's `last_attempt_generation` is only compared with the current generation, so the
+        // exact numbers do not matter. Renumber them as 1 (current) and 0 (stale).
         for pod in &mut world.pods {
             pod.last_attempt_generation =
                 u64::from(pod.last_attempt_generation == world.generation);
@@ -99,30 +99,39 @@ impl World {
     pub(crate) fn run_with(&mut self, end: Millis, work_set: &mut WorkSet, log: &mut EventLog) {
         work_set.update(self, log);
         loop {
-            let mut wakeup = None;
-            for _ in 0..MAX_ROUNDS {
-                wakeup = None;
-                let mut is_stable = true;
-                work_set.prune(self);
-                for enqueue in CONTROLLERS {
-                    let queue = self.work_queue(enqueue, work_set);
-                    wakeup = wakeup.into_iter().chain(queue.next_wakeup).min();
-                    for action in queue.due {
-                        // An earlier action in this round may have made this one obsolete.
-                        if self.run_action(action, work_set, log) {
-                            is_stable = false;
-                        }
-                    }
-                }
-                if is_stable {
-                    break;
-                }
-            }
+            let wakeup = self.run_current_instant(work_set, log);
             match wakeup {
                 Some(next) if next <= end => self.now = next,
                 _ => return,
             }
         }
+    }
+
+    /// Runs the controllers without advancing time, until no action is due or [`MAX_ROUNDS`] is
+    /// reached. Returns when the next action becomes due.
+    fn run_current_instant(
+        &mut self,
+        work_set: &mut WorkSet,
+        log: &mut EventLog,
+    ) -> Option<Millis> {
+        let mut wakeup = None;
+        for _ in 0..MAX_ROUNDS {
+            wakeup = None;
+            let mut any_ran = false;
+            work_set.prune(self);
+            for enqueue in CONTROLLERS {
+                let queue = self.work_queue(enqueue, work_set);
+                wakeup = wakeup.into_iter().chain(queue.next_wakeup).min();
+                for action in queue.due {
+                    // An earlier action in this round may have made this one obsolete.
+                    any_ran |= self.run_action(action, work_set, log);
+                }
+            }
+            if !any_ran {
+                break;
+            }
+        }
+        wakeup
     }
 
     /// Returns when an action is due, or `None` if it is not due in the current state.

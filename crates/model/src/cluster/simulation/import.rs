@@ -147,10 +147,13 @@ impl World {
             self.api_outage_since
                 .is_none_or(|outage_start| since < outage_start)
         });
+        // Missing heartbeats imply a network failure only if the machine has power and is not
+        // already recovering.
+        let disconnected = partitioned && powered && observed.heartbeat_resumes_at.is_none();
         let node = object::Node {
             removed_at: observed.removed_at,
             powered,
-            connected: !(partitioned && powered && observed.heartbeat_resumes_at.is_none()),
+            connected: !disconnected,
             api_writable: self.api_outage_since.is_none(),
             unreachable_since: observed.unreachable_since,
             heartbeat_resumes_at: observed.heartbeat_resumes_at,
@@ -274,7 +277,9 @@ impl World {
         if let Some(claim) = claim {
             volume.spec.claim_ref = None;
             let claim = &mut self.claims[claim.index()];
-            claim.claim_ref_mismatch &= claim.volume != Some(VolumeId(index as u32));
+            if claim.volume == Some(VolumeId(index as u32)) {
+                claim.claim_ref_mismatch = false;
+            }
         }
         Ok(())
     }
@@ -426,11 +431,13 @@ impl World {
         node: NodeId,
     ) {
         let multi_attach_allowed = self.access_modes_of(volume).is_multi_attach_allowed();
+        // If the volume is already attached, a pending or failed call can only be a detach.
         let kind = if observed.attached || observed.deleting {
             OperationKind::Detach
         } else {
             OperationKind::Attach
         };
+        // The controller adds an attachment to its actual state only once a call has returned.
         let is_first_attach = kind == OperationKind::Attach && observed.error.is_none();
         if !is_first_attach {
             let confirmed = observed.attached && observed.error.is_none();

@@ -215,16 +215,18 @@ impl AttachDetachController {
                     multi_attach_allowed,
                 };
                 self.actual.insert(index, entry);
+                // Assume that the volume is in use until the node next reports `volumesInUse`.
                 insert_sorted(&mut self.node_state_mut(node).in_use, volume);
             }
         }
 
         let state = self.node_state_mut(node);
-        state.status_update_needed |= match (kind, succeeded) {
+        let changed = match (kind, succeeded) {
             (OperationKind::Attach, true) => insert_sorted(&mut state.volumes_attached, volume),
             (OperationKind::Attach, false) => false,
             (OperationKind::Detach, _) => remove_sorted(&mut state.volumes_attached, &volume),
         };
+        state.status_update_needed |= changed;
         self.operations.complete(
             now,
             volume,
@@ -250,7 +252,8 @@ impl AttachDetachController {
             };
             self.actual.insert(index, entry);
             let state = self.node_state_mut(node);
-            state.status_update_needed |= insert_sorted(&mut state.volumes_attached, volume);
+            let changed = insert_sorted(&mut state.volumes_attached, volume);
+            state.status_update_needed |= changed;
         }
     }
 
@@ -259,7 +262,8 @@ impl AttachDetachController {
         if let Ok(index) = self.actual_index(volume, node) {
             self.actual.remove(index);
             let state = self.node_state_mut(node);
-            state.status_update_needed |= remove_sorted(&mut state.volumes_attached, &volume);
+            let changed = remove_sorted(&mut state.volumes_attached, &volume);
+            state.status_update_needed |= changed;
         }
     }
 

@@ -12,6 +12,7 @@ use alloc::vec::Vec;
 pub(crate) struct DiskContents {
     pub(crate) driver: Name,
     pub(crate) handle: Arc<str>,
+    /// The writes that have reached the disk, oldest first. A name stands for each write's data.
     pub(crate) records: Vec<Name>,
     pub(crate) cached: Vec<CachedWrite>,
 }

@@ -83,6 +83,9 @@ impl World {
     }
 
     /// Returns `true` if `action` cannot complete while `operation` is stalled.
+    ///
+    /// As a simplification, a stalled pod finalizer also blocks the pod's unmount. In a real
+    /// cluster, the kubelet unmounts the volumes and only the Pod object remains.
     fn is_blocked_by(&self, action: ControllerAction, operation: Operation) -> bool {
         let is_terminating =
             |claim: ClaimId| self.claims[claim.index()].deletion_requested_at.is_some();

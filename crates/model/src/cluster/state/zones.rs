@@ -67,8 +67,9 @@ pub struct ZoneStatus {
     pub zone: Option<Zone>,
     /// The last observed state, or `None` before the first observation.
     pub state: Option<ZoneState>,
-    /// How often nodes are tainted. It is updated only when the state changes, so a zone that grows
-    /// beyond 50 nodes during a disruption keeps its rate.
+    /// How often nodes are tainted. It is updated only when the zone's state changes or there is a
+    /// [`DisruptionChange`], so a zone that grows beyond 50 nodes during a disruption keeps its
+    /// rate.
     pub eviction_interval: EvictionInterval,
     /// When the next node in the zone may be tainted.
     pub next_taint_at: Millis,
@@ -119,7 +120,8 @@ impl Zones {
         }
     }
 
-    /// Updates the zones from their numbers of Ready and NotReady nodes.
+    /// Updates the zones from their numbers of Ready and NotReady nodes, and returns whether the
+    /// cluster has entered or left the state in which all zones are fully disrupted.
     pub fn observe(&mut self, counts: &[NodeCounts]) -> DisruptionChange {
         self.0
             .retain(|status| counts.iter().any(|count| count.zone == status.zone));
@@ -160,6 +162,7 @@ impl Zones {
                         SECONDARY_INTERVAL
                     }
                     ZoneState::PartialDisruption => None,
+                    // If only some zones are down, their pods can move to the other zones.
                     ZoneState::Normal | ZoneState::FullDisruption => NORMAL_INTERVAL,
                 };
             }

@@ -1,4 +1,7 @@
 //! The commands of the sandbox model, and the actors that issue them.
+//!
+//! In this module, a *claim* is a SandboxClaim, the *pool* is the SandboxWarmPool, and the *daemon*
+//! is the process on each node that mounts volumes into running pods.
 
 use super::rule::Rule;
 use super::spec::{
@@ -15,10 +18,11 @@ use strum::IntoStaticStr;
     reason = "the field names and types are self-explanatory"
 )]
 pub enum Command {
-    /// Bypasses a guard from now on, or enforces it again.
+    /// Disables or re-enables a guard, which is a rule that enforces the order of the
+    /// orchestrator's steps.
     #[strum(serialize = "bypass-guard")]
     BypassGuard { guard: Rule, bypass: bool },
-    /// Runs the actions that are due until there are none left.
+    /// Runs the controllers and other components until none of them has work left.
     #[strum(serialize = "settle")]
     Settle,
 
@@ -46,7 +50,7 @@ pub enum Command {
     /// Adds the finalizer to the pod.
     #[strum(serialize = "add-finalizer")]
     AddFinalizer { pod: PodId },
-    /// Asks the daemon to create the directory, mount the volume and change its owner to the agent.
+    /// The daemon creates the mount point, mounts the volume and makes the agent its owner.
     #[strum(serialize = "bind-mount")]
     BindMount {
         pod: PodId,
@@ -54,7 +58,7 @@ pub enum Command {
         mode: MountMode,
         target: MountTarget,
     },
-    /// Asks the daemon to write `.ready`.
+    /// The daemon writes the `.ready` file, which signals the agent to start working.
     #[strum(serialize = "signal-ready")]
     SignalReady { pod: PodId, location: ReadyLocation },
     /// Checks from inside the sandbox that the volume itself is visible, not just `.ready`.
@@ -63,10 +67,10 @@ pub enum Command {
     /// Deletes the claim, which pauses or ends the session.
     #[strum(serialize = "delete-claim")]
     DeleteClaim { claim: ClaimId, cascade: Cascade },
-    /// Tells the agent to exit.
+    /// Stops the agent process.
     #[strum(serialize = "stop-agent")]
     StopAgent { pod: PodId },
-    /// Asks the daemon to unmount the topmost mount, immediately or lazily (`umount -l`).
+    /// The daemon unmounts the topmost mount, immediately or lazily (`umount -l`).
     #[strum(serialize = "unmount")]
     Unmount { pod: PodId, lazy: bool },
     /// Removes the finalizers of the claim and its pod.
@@ -82,13 +86,13 @@ pub enum Command {
     /// The agent writes a line to its session's file.
     #[strum(serialize = "write")]
     Write { pod: PodId },
-    /// The agent removes all files that it sees in `user_data`.
+    /// The agent removes all files that are visible to it in the `user_data` directory.
     #[strum(serialize = "remove-files")]
     RemoveFiles { pod: PodId },
     /// The agent replaces or removes the mount point.
     #[strum(serialize = "tamper")]
     Tamper { pod: PodId, action: TamperAction },
-    /// The agent unmounts the volume that it sees.
+    /// The agent unmounts the volume from inside the sandbox.
     #[strum(serialize = "unmount-inside")]
     UnmountInside { pod: PodId },
 
@@ -147,8 +151,8 @@ pub enum Command {
     /// Provisions and binds a Pending volume.
     #[strum(serialize = "bind-claim")]
     BindVolume { volume: VolumeId },
-    /// Picks a sandbox for the claim and records the choice. `waited` means that the two-second
-    /// wait for a pool member without an IP address has expired.
+    /// Picks a sandbox for the claim and records the choice. The controller waits up to two seconds
+    /// for a pool member to get an IP address. `waited` is `true` if that timeout has expired.
     #[strum(serialize = "pick-sandbox")]
     PickSandbox { claim: ClaimId, waited: bool },
     /// Adopts the sandbox that was picked.

@@ -1,4 +1,8 @@
 //! The events of the sandbox model.
+//!
+//! A *claim* here is a SandboxClaim, not a PVC. The *agent* is the process that runs in a sandbox,
+//! and it waits for a `.ready` file before it starts working. A *guard* is a rule that enforces the
+//! order of the steps and can be bypassed.
 
 use super::object::{Cwd, Mount, VolumeWrite};
 use super::rule::{ObjectRefs, Rule};
@@ -78,7 +82,7 @@ pub enum Event {
     VolumeSelected { claim: ClaimId, volume: VolumeId },
     /// The PVC was deleted, and the volume was retained.
     VolumeReleased { volume: VolumeId },
-    /// The volume was deleted, along with its data.
+    /// The volume was deleted, along with its data. `mounted` is `true` if a pod still used it.
     VolumeDeleted { volume: VolumeId, mounted: bool },
 
     /// A pod was created.
@@ -112,7 +116,7 @@ pub enum Event {
     /// The volume was already mounted. Mounting the same share on the same directory again has no
     /// effect.
     AlreadyMounted { pod: PodId, volume: VolumeId },
-    /// The owner of this many files was changed to the agent.
+    /// The agent became the owner of the volume's files. `files` is the number of files changed.
     Chowned { volume: VolumeId, files: u32 },
     /// `root_squash` prevented root from changing the owner of the files. The mount remains.
     ChownDenied { pod: PodId, volume: VolumeId },
@@ -133,7 +137,8 @@ pub enum Event {
     MountVerified { pod: PodId, volume: VolumeId },
     /// The agent exited.
     AgentExited { pod: PodId },
-    /// The topmost mount was removed. `still_in_use` is `true` if the agent is still working in it.
+    /// The topmost mount was removed, leaving `remaining` mounts. `still_in_use` is `true` if the
+    /// agent is still working in the volume, or the container has a private copy of the mount.
     Unmounted {
         pod: PodId,
         volume: VolumeId,

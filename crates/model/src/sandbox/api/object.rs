@@ -1,4 +1,8 @@
 //! The objects of the sandbox model: nodes, sandboxes, pods and their mounts, claims and volumes.
+//!
+//! The *agent* is the process that runs in a sandbox's pod. The *orchestrator* has a storage
+//! *daemon* on the node mount a volume at `user_data` in the pod's emptyDir, and then writes a
+//! `.ready` file to signal the agent to start. A *claim* is a SandboxClaim, not a PVC.
 
 use super::spec::{
     Cascade, ClaimId, ClaimSpec, FileOwner, MountMethod, MountMode, MountTarget, PodId, SandboxId,
@@ -240,7 +244,8 @@ pub struct Pod {
     /// Whether the orchestrator has signaled that the volume is ready. This is reset when the
     /// agent exits or the volume is unmounted.
     pub signaled: bool,
-    /// Whether `.ready` was written from another client, so that the agent sees it late.
+    /// Whether `.ready` was written by another client of the file server. The agent then sees it
+    /// late, because the node has cached the failed lookup.
     pub signaled_remotely: bool,
     /// The state of the pod's agent.
     pub agent: Agent,

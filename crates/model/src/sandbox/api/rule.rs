@@ -11,9 +11,12 @@ rules! {
     /// the first is reported.
     ///
     /// The first variants are hard constraints. From [`ClaimFinalizer`](Rule::ClaimFinalizer) on,
-    /// they are *guards*, which only a careful orchestrator enforces.
+    /// they are *guards*: Kubernetes and Linux do not enforce them, so the orchestrator that mounts
+    /// volumes into sandboxes has to.
     ///
-    /// In a source, "our experiments" are those recorded in `tests/vectors/mounts.jsonl`.
+    /// Each variant is followed by its slug, the upstream project or document that defines the
+    /// rule, and the location in it. "Our experiments" refers to the results that are recorded in
+    /// `tests/vectors/mounts.jsonl`.
     pub enum Rule;
 
     /// The claim does not exist.
@@ -34,13 +37,13 @@ rules! {
     BidirectionalUnsupported "bidirectional-unsupported" "gvisor" "issue 9324; openkruise/agents issue 698";
     /// The claim's pool does not exist.
     PoolNotFound "pool-not-found" "agent-sandbox" "sandboxclaim_controller.go, WarmPoolNotFound";
-    /// The action is not due, because its component has no reason to take it.
+    /// The command is a controller's action, and the condition that triggers it is not met.
     NotDue "not-due" "agent-sandbox" "controllers act only on observed state";
     /// The pool does not replace a member whose pod is unschedulable.
     PoolNotProgressing "pool-not-progressing" "agent-sandbox" "sandboxwarmpool_controller.go, WarmPoolNotProgressing";
     /// No finalizer can be added to an object that is being deleted.
     PodTerminating "pod-terminating" "kubernetes" "API validation: no new finalizers on an object that is being deleted";
-    /// The PersistentVolumeClaim is Pending, so there is no address to mount.
+    /// The PersistentVolumeClaim is Pending, so there is no volume to mount yet.
     PvcNotBound "pvc-not-bound" "kubernetes" "Storage Classes, volumeBindingMode";
     /// The node is unreachable.
     NodeUnreachable "node-unreachable" "kubernetes" "Nodes, node status: Ready is Unknown";
@@ -50,7 +53,8 @@ rules! {
     NoDaemonOnNode "no-daemon-on-node" "agent-sandbox" "examples/latebind-storage-gke-sandbox: a daemon on every node";
     /// The file server is not responding.
     StorageUnreachable "storage-unreachable" "Linux" "nfs(5), hard mounts; confirmed by our experiments";
-    /// The agent is not running, or is still waiting for `.ready`.
+    /// The agent is not running, or is still waiting for the `.ready` file, which signals that the
+    /// volume is mounted.
     AgentNotRunning "agent-not-running" "agent-sandbox" "examples/latebind-storage-gke-sandbox: the agent polls .ready";
     /// The volume was deleted on the server (`ESTALE`).
     StaleHandle "stale-handle" "Linux" "ESTALE; confirmed by our experiments";
@@ -72,7 +76,7 @@ rules! {
     MountOnRoot "mount-on-root" "gvisor" "issue 14854; agent-sandbox issue 1607";
     /// The mount point must be a directory that the daemon created inside the emptyDir.
     MountPointOutside "mount-point-outside" "agent-sandbox" "the daemon's path check; confirmed by our experiments";
-    /// Do not mount into a pod whose template keeps it from seeing the mount safely.
+    /// Do not mount into a pod whose template does not support mounting a volume after startup.
     IncompatibleTemplate "incompatible-template" "GKE, agent-sandbox-latebind" "template; gvisor containerd/configuration.md; kubernetes, mount propagation";
     /// Mount only one volume at a time.
     AlreadyMounted "already-mounted" "Linux" "umount(2): removes only the topmost mount; confirmed by our experiments";

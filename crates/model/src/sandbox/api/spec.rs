@@ -1,4 +1,8 @@
 //! The specs of templates, pools, claims and volumes, and the options for mounting a volume.
+//!
+//! The *agent* is the process in a sandbox, and the *daemon* mounts volumes on the node at the
+//! request of the *orchestrator*. See [`crate::sandbox`] for an overview, and for the GKE Agent
+//! Sandbox guide that the defaults follow. A *story* is a YAML file that describes a simulation.
 
 use crate::id::ids;
 use crate::names::Name;
@@ -316,7 +320,7 @@ impl MountTarget {
     }
 }
 
-/// Where the orchestrator writes `.ready`.
+/// Where the orchestrator writes `.ready`, the file that signals to the agent that it may start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
 pub enum ReadyLocation {
     /// In the emptyDir, as a local file.

@@ -1,4 +1,7 @@
 //! The agent's commands: what a process inside the sandbox can do to a volume and its mount point.
+//!
+//! The mount point is the `user_data` directory in the pod's emptyDir, where a daemon on the node
+//! mounts the volume. The agent waits for a `.ready` file before it starts working.
 
 use super::decide::{CheckResult, Events, reject};
 use crate::sandbox::api::event::Event;
@@ -11,8 +14,8 @@ use crate::sandbox::state::visibility::MountView;
 use crate::sandbox::state::world::World;
 
 impl World {
-    /// Returns the pod if its agent can act: its containers are really running, on a node that has
-    /// power.
+    /// Returns the pod if its agent can run a command: the containers are running on a node that is
+    /// powered on, and the agent has neither exited nor blocked on a write.
     fn require_running_agent(&self, id: PodId) -> Result<&Pod, Rejection> {
         let Some(pod) = self.pods.get(id.index()) else {
             return reject(Rule::UnknownPod, ObjectRefs::default());
@@ -29,8 +32,8 @@ impl World {
             return reject(Rule::AgentNotRunning, ObjectRefs::for_pod(id));
         };
         let Cwd::Volume { volume, writable } = cwd else {
-            // A directory created by the daemon is owned by root. Anything else here is
-            // world-writable.
+            // The working directory is not on the volume. The write succeeds locally, unless the
+            // daemon created the directory, in which case it is owned by root.
             if pod.mount_point == MountPoint::RootOwned {
                 return reject(Rule::PermissionDenied, ObjectRefs::for_pod(id));
             }
@@ -169,8 +172,8 @@ impl World {
         Ok(())
     }
 
-    /// Starts the agent. Its working directory is whatever `user_data` resolves to now, and is not
-    /// affected by later mounts.
+    /// Starts the agent. Its working directory is the volume if one is visible at `user_data`, and
+    /// the underlying directory otherwise. Later mounts do not change it.
     pub(super) fn wake_agent(&self, id: PodId, events: &mut Events) {
         let pod = self.pod(id);
         let cwd = match self.mount_view(pod) {

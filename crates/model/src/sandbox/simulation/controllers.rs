@@ -1,4 +1,7 @@
 //! The actions of the controllers, the kubelet and the garbage collector, and when each is due.
+//!
+//! In this module, a claim is a SandboxClaim, and a pool member is an unclaimed sandbox in the warm
+//! pool.
 
 use super::decide::{CheckResult, Events, reject};
 use crate::names::NodeId;
@@ -267,7 +270,7 @@ impl World {
         })
     }
 
-    /// Returns `true` if the claim waits because all candidates are still starting.
+    /// Returns `true` if the claim waits because all members that it may take are still starting.
     fn should_wait_for_member(&self, claim: &Claim) -> bool {
         let mut members = self
             .sandboxes

@@ -1,4 +1,5 @@
-//! Dispatches every command to its checks, and enforces the guards.
+//! Dispatches every command to its checks, and enforces the guards. A guard is a rule that rejects
+//! an unsafe order of steps, and that the user can bypass to see the consequences.
 
 use crate::Model;
 use crate::sandbox::api::command::Command;
@@ -159,7 +160,8 @@ impl World {
         Ok(())
     }
 
-    /// Runs the first due action repeatedly, until none is due.
+    /// Runs the pending actions of the controllers and other components one at a time, until none
+    /// is left or `MAX_SETTLE_STEPS` is reached.
     fn settle(&self, events: &mut Events) -> CheckResult {
         let mut world = self.clone();
         for _ in 0..MAX_SETTLE_STEPS {
@@ -167,7 +169,8 @@ impl World {
                 break;
             };
             let start = events.0.len();
-            // A due action is always accepted. If it were not, retrying would not help.
+            // `due_actions` returns only valid commands. If one is rejected anyway, stop, because
+            // the next iteration would pick the same one.
             if world.dispatch(&next, events).is_err() {
                 break;
             }

@@ -20,8 +20,9 @@ impl World {
         Ok(())
     }
 
-    /// Restarts a container. The emptyDir, `.ready` and the node's mounts remain. Without mount
-    /// propagation, the container gets a private copy of the current mount.
+    /// Restarts a container. The pod's emptyDir, the `.ready` marker file in it and the mounts on
+    /// the node are kept. Without mount propagation, the new container sees the volume that is
+    /// mounted in the emptyDir when it starts, but not later mounts or unmounts.
     pub(super) fn restart_container(&self, id: PodId, events: &mut Events) -> CheckResult {
         let pod = self.require_pod(id)?;
         if !self.is_running(pod) {
@@ -108,10 +109,14 @@ impl World {
         }
 
         for (id, pod) in self.pod_ids().zip(&self.pods) {
-            if let Some(write) = pod.blocked_write
-                && self.is_running(pod)
-                && self.finish_write(id, write, events).is_err()
-            {
+            let Some(write) = pod.blocked_write else {
+                continue;
+            };
+            if !self.is_running(pod) {
+                continue;
+            }
+            let result = self.finish_write(id, write, events);
+            if result.is_err() {
                 events.emit(Event::WriteFailed {
                     pod: id,
                     volume: write.volume,

@@ -1,4 +1,7 @@
 //! The kubelet's own actions: starting and stopping containers, and removing the emptyDir.
+//!
+//! The kubelet removes an emptyDir recursively. If a volume is still mounted inside it, the removal
+//! descends into that mount and deletes ("wipes") the files on the volume.
 
 use super::decide::Events;
 use crate::sandbox::api::event::Event;
@@ -27,8 +30,8 @@ impl World {
             && (pod.terminating || pod.removed || pod.failed);
         let can_begin = match pod.removal {
             EmptyDirRemoval::NotStarted => true,
-            // The removal is retried indefinitely, but a retry only has an effect if the mount has
-            // changed.
+            // The kubelet retries indefinitely. The model skips the retries that change nothing, so
+            // it retries only if the mount is gone or has files that would be deleted.
             EmptyDirRemoval::Stuck => pod
                 .top_mount_in_empty_dir()
                 .is_none_or(|mount| self.would_wipe(mount)),
@@ -51,13 +54,15 @@ impl World {
         pod.terminating && !pod.removed && !pod.finalizer && stopped
     }
 
-    /// Returns `true` if a removal that descends into this mount deletes files. Nothing is
-    /// deleted if the mount is read-only, root is squashed to `nobody`, or the volume is empty.
+    /// Returns `true` if a removal that descends into this mount deletes files. Nothing is deleted
+    /// if the mount is read-only, the NFS export has `root_squash`, or the volume is empty or
+    /// already deleted.
     ///
-    /// `root_squash` protects the files whoever owns them, because directories have mode 0755. The
-    /// `NFS*-ROOT_SQUASH` rows of `mounts.jsonl` record the failed removal for the agent's files.
-    /// For a root-owned directory it is inferred: creating a file there fails with `EACCES`, and
-    /// deleting one needs the same write permission on the directory.
+    /// With `root_squash`, the kubelet acts as `nobody`, which cannot write to a directory with
+    /// mode 0755, regardless of its owner. The `NFS*-ROOT_SQUASH` experiments in
+    /// `tests/vectors/mounts.jsonl` confirm that the removal fails for the agent's files. It was
+    /// not tested in a root-owned directory, but creating a file there fails with `EACCES`, and
+    /// deleting one requires the same permission.
     pub(super) fn would_wipe(&self, mount: Mount) -> bool {
         let volume = self.volume(mount.volume);
         let squashed = self.storage.root_squash;
@@ -67,7 +72,8 @@ impl World {
 
     /// Finishes the removal. The kubelet deletes what it finds, continues after errors, and finally
     /// fails on the mount point. If the volume was unmounted meanwhile, the removal succeeds, but
-    /// the directory that it had already entered is still wiped.
+    /// the subdirectory that it had already entered is still wiped. For a `nested` volume, that
+    /// subdirectory contains all the files.
     pub(super) fn finish_empty_dir_removal(&self, id: PodId, pod: &Pod, events: &mut Events) {
         if let EmptyDirRemoval::InProgress(Some(mount)) = pod.removal {
             let volume = mount.volume;

@@ -1,5 +1,5 @@
-//! Commands from users and timers that edit templates, and suspend, expire or delete sandboxes and
-//! pods.
+//! Handles the lifecycle commands: editing the template, suspending, resuming, expiring or deleting
+//! a sandbox, expiring a claim, deleting a pod, and draining a node.
 
 use super::decide::{CheckResult, Events, reject};
 use crate::names::NodeId;
@@ -30,8 +30,8 @@ impl World {
         Ok(())
     }
 
-    /// Checks that the volume is unmounted, because every pod termination ends with the removal of
-    /// its emptyDir.
+    /// Checks that no volume is mounted for the sandbox's pod. When a pod terminates, the kubelet
+    /// removes its emptyDir recursively, which also deletes the files of a volume mounted in it.
     fn require_unmounted(&self, sandbox: SandboxId, events: &mut Events) -> CheckResult {
         let mounted_pod = self
             .sandbox(sandbox)
@@ -121,7 +121,8 @@ impl World {
             return Ok(());
         }
         let mounted_pod = self.pod_of(id).filter(|&pod| self.has_mounts(pod));
-        // `Delete` is a background deletion, which the claim's finalizer blocks.
+        // The `Delete` policy does not terminate the pod yet: it deletes the claim in the
+        // background, so the sandbox remains for as long as the claim has its finalizer.
         let harmful = mounted_pod.is_some() && claim.spec.shutdown != ShutdownPolicy::Delete;
         let refs = ObjectRefs {
             pod: mounted_pod,

@@ -87,8 +87,8 @@ impl World {
         events: &mut Events,
     ) -> CheckResult {
         if self.require_pod(id)?.removal == EmptyDirRemoval::Done {
-            // The daemon requires the pod's directory to exist. The guide's `mkdir -p` would
-            // recreate it.
+            // The simulated daemon requires the pod's directory to exist. The daemon in the GKE
+            // late binding guide differs: it runs `mkdir -p`, which would recreate the directory.
             return reject(Rule::UnknownPod, ObjectRefs::for_pod(id));
         }
         let object = self.require_volume(volume)?;
@@ -191,7 +191,7 @@ impl World {
         self.check_guard(Rule::VolumeHasLiveWriter, other_pod.is_some(), refs, events)
     }
 
-    /// Returns `true` if the pod's sandbox belongs to a claim, and the volume is that claim's.
+    /// Returns `true` if the pod's sandbox belongs to a claim for which `volume` was selected.
     fn owns_volume(&self, pod: &Pod, volume: VolumeId) -> bool {
         match self.sandbox(pod.sandbox).owner {
             SandboxOwner::Claim(claim) => self.claims[claim.index()].volume == Some(volume),
@@ -199,7 +199,8 @@ impl World {
         }
     }
 
-    /// Returns `true` if the pod, its sandbox or its claim is terminating.
+    /// Returns `true` if the pod is terminating, has failed or has stopped, if its sandbox is not
+    /// running, or if its claim has expired or been marked for deletion.
     fn is_terminating(&self, pod: &Pod) -> bool {
         let sandbox = self.sandbox(pod.sandbox);
         let owner_terminating = match sandbox.owner {
@@ -389,18 +390,19 @@ impl World {
         if let Some(pod) = pod {
             self.check_finalizer_removal(pod, events)?;
         }
-        let event_count = events.0.len();
+        let pod_with_finalizer = pod.filter(|&pod| self.pod(pod).finalizer);
+        if !claim.finalizer && pod_with_finalizer.is_none() {
+            events.emit(Event::NothingToDo);
+            return Ok(());
+        }
         if claim.finalizer {
             events.emit(Event::ClaimFinalizerRemoved { claim: id });
             if claim.deletion == Some(Cascade::Background) {
                 events.emit(Event::ClaimDeleted { claim: id });
             }
         }
-        if let Some(pod) = pod.filter(|&pod| self.pod(pod).finalizer) {
+        if let Some(pod) = pod_with_finalizer {
             events.emit(Event::PodFinalizerRemoved { pod });
-        }
-        if events.0.len() == event_count {
-            events.emit(Event::NothingToDo);
         }
         Ok(())
     }
@@ -416,8 +418,8 @@ impl World {
         Ok(())
     }
 
-    /// Checks that finalizers may be removed. On an unreachable node, it is unknown whether the
-    /// mounts and writers are gone.
+    /// Rejects the removal of finalizers while the pod has a mount. If its node is unreachable, the
+    /// volume cannot be unmounted, so the rejection reports that the node has to be fenced.
     fn check_finalizer_removal(&self, id: PodId, events: &mut Events) -> CheckResult {
         let pod = self.pod(id);
         let unreachable = self.node_health(pod) != NodeHealth::Up;

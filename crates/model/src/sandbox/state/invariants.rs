@@ -1,5 +1,8 @@
-//! Invariants that hold in every reachable state, even if guards are bypassed. What can go wrong
-//! after a bypass is a [`Violation`](crate::sandbox::Violation) instead.
+//! Invariants that hold in every reachable state of the sandbox model.
+//!
+//! They hold even if a command bypasses a guard (a constraint on the order of steps). The damage
+//! that a bypass causes is reported as a [`Violation`](crate::sandbox::Violation) instead. A claim
+//! in this module is a SandboxClaim, not a PVC.
 
 use super::world::World;
 use crate::sandbox::api::object::{

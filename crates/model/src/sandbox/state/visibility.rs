@@ -1,4 +1,7 @@
 //! Which of the node's mounts a container can see, and which pods can write to a volume.
+//!
+//! A volume is normally mounted at `user_data`, a directory in the pod's emptyDir. The agent (the
+//! process in the container) waits for a file named `.ready` before it starts to work.
 
 use super::world::World;
 use crate::sandbox::api::object::{
@@ -61,6 +64,7 @@ impl World {
         match self.mount_view(pod) {
             MountView::Internal => false,
             MountView::Directory => pod.has_ready_file,
+            // A mount over the emptyDir itself hides a `.ready` file in the emptyDir.
             MountView::Volume(mount) if mount.location == MountTarget::Root => {
                 self.volume(mount.volume).has_ready_file
             }

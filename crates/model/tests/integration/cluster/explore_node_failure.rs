@@ -139,6 +139,8 @@ fn invariants_hold_with_any_two_faults_or_user_actions() {
         );
     }
 
+    // In these states, a volume is detached from a node where it is still mounted, which the CSI
+    // specification does not allow. The count is pinned to detect changes in the model.
     assert_eq!(
         result.outside_csi, 342,
         "states outside the CSI state diagram"
@@ -168,9 +170,9 @@ fn single_fault_during_startup_allows_two_writers() {
     );
 }
 
-/// With late timing, one action is enough to cause damage. When a healthy node gets the
-/// out-of-service taint, its pods terminate gracefully, but the volume is detached while it is
-/// still being unmounted.
+/// If every operation takes its maximum time (`TimingCase::Latest`), one action is enough to cause
+/// damage. When a healthy node gets the out-of-service taint, its pods terminate gracefully, but
+/// the volume is detached while it is still being unmounted.
 #[test]
 fn single_action_causes_damage_only_with_late_timing() {
     for (timing_case, counts) in [

@@ -1,5 +1,7 @@
-//! Explores expansion, snapshots, clones, static binding and disk contents in every order, with a
-//! statically provisioned PV, a PVC that binds to it, a pod that writes, and user actions on them.
+//! Checks that stored data survives every ordering of writes, expansion, snapshots, clones,
+//! deletions and power failures, up to a bounded number of actions.
+//!
+//! The search starts with a statically provisioned PV, a PVC bound to it, and a pod that uses it.
 
 use super::explorer::{Counts, Search, assert_counts, explore};
 use tsunagu_model::Model;
@@ -266,5 +268,8 @@ fn stored_data_survives_every_interleaving() {
         );
     }
     assert_eq!(result.damage, []);
-    assert_eq!(result.outside_csi, 0);
+    assert_eq!(
+        result.outside_csi, 0,
+        "a volume was detached from a node that still mounts it"
+    );
 }

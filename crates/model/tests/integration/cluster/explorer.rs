@@ -4,8 +4,9 @@
 //! The clock advances only when nothing is due, so only steps at the same instant are reordered.
 //! Slow controllers are covered by running a search with each `TimingCase`.
 //!
-//! There are two bounds: a history has at most [`Search::max_actions`] user actions and faults, and
-//! lasts at most [`HORIZON`]. Histories that reach the bounds are counted.
+//! A history is a sequence of commands from the initial state. It has at most
+//! [`Search::max_actions`] user actions and faults, and lasts at most [`HORIZON`]. The histories
+//! that reach the time limit are counted in [`Exploration::truncated`].
 
 use std::collections::hash_map::DefaultHasher;
 use std::collections::{BTreeSet, HashMap, VecDeque};
@@ -31,7 +32,7 @@ pub(crate) struct Search {
     pub(crate) actions: Actions,
     /// The maximum number of user actions and faults in one history.
     pub(crate) max_actions: u32,
-    /// An additional check of every transition.
+    /// An additional check, called with the states before and after every transition.
     pub(crate) check: fn(&World, &World),
 }
 
@@ -260,10 +261,12 @@ fn check_csi(before: &World, command: &Command, events: &[Event], after: &World)
                     continue;
                 };
                 match call.rpc {
+                    // A call that timed out may or may not have taken effect.
                     _ if call.code == Code::DeadlineExceeded => {
                         state = after.csi_state(volume, node)
                     }
                     _ if call.code != Code::Ok => {}
+                    // Only the first mount and the last unmount on a node change the state.
                     Rpc::NodePublishVolume if pods > 0 => pods += 1,
                     Rpc::NodeUnpublishVolume if pods > 1 => pods -= 1,
                     Rpc::ControllerUnpublishVolume if state == Some(VolumeState::Published) => {

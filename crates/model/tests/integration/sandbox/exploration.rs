@@ -1,5 +1,7 @@
-//! Explores late binding: every interleaving of the orchestrator, controllers, kubelet, agent and
-//! one fault, with one volume, two sandboxes and two nodes.
+//! Model checks late binding, in which a volume is mounted into a sandbox pod that is already
+//! running. The search covers every interleaving of the orchestrator, controllers, kubelet, agent
+//! and one fault, with one volume, two sandboxes and two nodes. A "claim" here is a SandboxClaim,
+//! not a PVC, and a "history" is a sequence of commands.
 //!
 //! With all guards ([`Rule::GUARDS`]) enabled, no reachable state has a [`Violation`], such as
 //! deleted files or concurrent writers. With one guard disabled, the breadth-first search finds the
@@ -9,7 +11,7 @@
 //! The search is bounded as follows:
 //! - There is one volume, which already has files.
 //! - There are at most two claims, and each selects the volume when it is created.
-//! - The pool is not refilled after an adoption.
+//! - The warm pool is not refilled after a claim takes a sandbox from it.
 //! - A history has at most one fault, and its repair. The fault affects something that a claim
 //!   uses, and [`Sessions`] determines which kinds of fault are possible.
 //! - The orchestrator does not delete a claim twice, and does not touch unclaimed pool members
@@ -159,7 +161,8 @@ fn repairs(world: &World) -> Vec<Command> {
     repairs
 }
 
-/// Returns all that the orchestrator may try, safe or not. Only the guards prevent violations.
+/// Returns every command that the orchestrator may issue, including the unsafe ones, so that only
+/// the guards prevent violations.
 fn orchestrator_commands(world: &World, sessions: Sessions) -> Vec<Command> {
     let mut commands = Vec::new();
     let volume = volume(world);
@@ -236,7 +239,7 @@ fn orchestrator_commands(world: &World, sessions: Sessions) -> Vec<Command> {
     commands
 }
 
-/// Returns what the agents in the pods may try.
+/// Returns the commands that the agents in the pods may issue.
 fn agent_commands(world: &World) -> Vec<Command> {
     let mut commands = Vec::new();
     for (pod, state) in world.pod_ids().zip(world.pods()) {
@@ -253,7 +256,7 @@ fn agent_commands(world: &World) -> Vec<Command> {
     commands
 }
 
-/// Returns the automatic steps that are due, within the bounds.
+/// Returns the automatic steps that are due, except those that exceed the bounds of the search.
 fn due_commands(world: &World, sessions: Sessions) -> Vec<Command> {
     // A history may add one pod and one sandbox to the two warm ones.
     let is_in_bounds = |command: &Command| match command {
@@ -397,7 +400,8 @@ fn prepare_new_claim(world: &mut World) -> bool {
     world
         .apply(&Command::SelectVolume { claim, volume })
         .unwrap();
-    if claim.index() != 1 {
+    let is_second_claim = claim.index() == 1;
+    if !is_second_claim {
         return true;
     }
 

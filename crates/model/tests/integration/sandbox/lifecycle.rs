@@ -1,5 +1,5 @@
-//! Late binding with the default setup: the normal lifecycle, the warm pool and both kinds of
-//! pause.
+//! Tests late binding with the default setup: the normal lifecycle, the warm pool, and pausing a
+//! session by deleting its SandboxClaim or by suspending its Sandbox.
 
 use tsunagu_model::Model;
 use tsunagu_model::names::Name;
@@ -212,6 +212,7 @@ fn claim_with_overrides_starts_cold() {
 fn only_non_annotation_changes_make_members_stale() {
     let mut world = presets::warm_world();
     let original = *world.template();
+    // `force_shared` is an annotation, whereas `sticky` is part of the pod spec.
     let template = Template {
         force_shared: false,
         ..original

@@ -1,4 +1,7 @@
 //! Edge cases of the volume model that the workspace-wide suites do not cover individually.
+//!
+//! A pod is *unconfirmed* if its volume was force-detached before its node confirmed that the pod
+//! had stopped, so it may still be writing.
 
 use tsunagu_model::Model;
 use tsunagu_model::names::{Name, NodeId, Zone};

@@ -1,4 +1,5 @@
-//! The facts of the `blackout` model. They describe the outage that was simulated last.
+//! The facts of the `blackout` model, which are the values that a story can assert on. They
+//! describe the outage that was simulated last.
 
 use crate::expect::{Count, Fact, List, Literal, Map, Time, facts};
 use crate::format::{Name, Set};
@@ -213,6 +214,7 @@ fn observe_load_balancer(
     report: &OutageReport,
     balancer: &LoadBalancerReport,
 ) -> Fact {
+    // An outage without a duration is permanent, so it covers the whole history.
     let is_during_outage = |(time, _): &&(Millis, Availability)| {
         *time < report.during_outage.at || report.outage.duration.is_none()
     };

@@ -1,4 +1,11 @@
-//! The facts of the `cluster` model.
+//! The facts of the `cluster` model: the values that a story (a YAML test scenario) can assert in
+//! `expect`.
+//!
+//! Pods, PVCs, snapshots and workloads share four facts that explain why they are blocked:
+//! - `why`: the chain of rules from the symptom to the root cause.
+//! - `blockedBy`: the root cause.
+//! - `code`: the gRPC status code of the driver's error.
+//! - `recoversIn`: the time until the object recovers without action, or `never`.
 
 use super::objects::LabelText;
 use crate::expect::{Count, Fact, List, Literal, Map, Time, facts};

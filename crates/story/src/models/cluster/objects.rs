@@ -345,6 +345,8 @@ impl Volume {
                 None => model::terms_for_any_label(labels(&self.node_affinity)),
             },
             labels: labels(&self.labels),
+            // The default is that of a dynamically provisioned PV. In Kubernetes, a manually
+            // created PV defaults to `Retain`.
             reclaim_policy: Keyword::or(self.reclaim_policy, ReclaimPolicy::Delete),
             read_only: self.read_only,
         }
@@ -564,7 +566,8 @@ pub(crate) enum Strategy {
     Recreate,
 }
 
-/// Converts the update strategy of a Deployment.
+/// Converts the update strategy of a Deployment. The defaults of `max_surge` and `max_unavailable`
+/// equal the Kubernetes defaults of 25% for up to three replicas.
 pub(super) fn workload_kind(
     strategy: Option<Strategy>,
     max_surge: Option<u32>,

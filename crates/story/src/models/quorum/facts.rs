@@ -1,4 +1,4 @@
-//! The facts of the `quorum` model.
+//! The facts of the `quorum` model: the values that a story can assert on with `expect`.
 
 use crate::expect::{Count, DomainName, Fact, List, Literal, Map, MemberName, Time, facts};
 use crate::format::{Keyword, Name, Set, vocabulary};

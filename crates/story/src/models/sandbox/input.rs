@@ -1,4 +1,8 @@
 //! The `given` block and the actions of the `sandbox` model.
+//!
+//! Here, a *claim* is a SandboxClaim rather than a PVC, the *orchestrator* is the service that
+//! starts and ends sessions, and a *guard* is a constraint on the order of its steps. See
+//! [`tsunagu_model::sandbox`] for an overview.
 
 use crate::format::{Keyword, Name, NameRef, Set, Vocabulary, vocabulary};
 use crate::yaml::Spanned;

@@ -1,4 +1,4 @@
-//! The facts of the `volume` model.
+//! The properties of the `volume` model that a story can check in `expect` (its *facts*).
 
 use super::input::VolumeName;
 use crate::expect::{ClaimName, ClassName, Fact, Literal, Map, NodeName, Number, facts};

@@ -5,7 +5,8 @@ use tsunagu_i18n::quorum::placement::Hint;
 use tsunagu_lessons::quorum::placement::{Finding, FourthMember, Host, Layout};
 use tsunagu_model::quorum::MemberId;
 
-/// A finding that the reader should see, and how to reach it.
+/// A step of the guided tour: a property of etcd member placement that the reader should discover,
+/// and the change to the layout that demonstrates it.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Goal {
     finding: Finding,
@@ -32,6 +33,7 @@ impl Default for Tour {
             route,
             hint,
         };
+        // The first and third members stay on their hosts; only the second, m2, moves.
         let m2_on = |host| Route::Arrange([Host::A1, host, Host::B1]);
         let majority_with = |host: Host| Finding::MajoritySite(host.site());
         Tour(vec![

@@ -1,5 +1,5 @@
-//! What the scheduler remembers between attempts, so that it examines only what has changed.
-//! A [`WorkSet`](crate::cluster::controllers::work_set::WorkSet) keeps it up to date.
+//! Caches the results of scheduling attempts, so that a retry examines only the nodes that have
+//! changed. A [`WorkSet`](crate::cluster::controllers::work_set::WorkSet) keeps the cache current.
 
 use super::node_fit::NodeInfo;
 use super::node_volume_limits::NodeVolumes;
@@ -200,8 +200,8 @@ impl SchedulerCache {
         };
         let mut nodes = Vec::new();
         for &node in &self.changes[failure.changes_seen..] {
-            // A deleted node has no rejection. A node's taints and labels do not depend on its pods
-            // or attachments, so the rejections that they cause still hold.
+            // Skip deleted nodes, which have no recorded rejection. Also skip nodes that were
+            // rejected for their taints or labels, which do not depend on pods or attachments.
             if !matches!(
                 failure.rejections.get(node),
                 None | Some(Rule::NodeUnavailable | Rule::NodeAffinityMismatch)

@@ -32,7 +32,7 @@ pub(crate) struct NodeInfo {
     allocatable: ScoredAmounts,
     /// Includes the pods that are not simulated.
     requested: ScoredAmounts,
-    /// The abstract capacity that the pods request.
+    /// The sum of the pods' [`PodSpec::capacity_request`], a unitless stand-in for CPU and memory.
     capacity_used: u32,
     /// The lowest priority of a simulated pod.
     pub(crate) lowest_priority: i32,
@@ -67,7 +67,8 @@ impl NodeInfo {
 /// The rank of a feasible node. The fields are compared in order, and the lowest rank wins.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct NodeRank {
-    /// Replaces all other criteria, unless the placement is [`Placement::Scored`].
+    /// The position of the node when a [`Placement`] other than [`Placement::Scored`] overrides
+    /// scoring. If this is set, all other fields are zero.
     forced_order: Option<u32>,
     /// The total weight of the preferred node affinity terms that the node does not match.
     unmet_weight: u64,
@@ -75,7 +76,7 @@ pub(crate) struct NodeRank {
     siblings: usize,
     /// The requested CPU plus the requested memory, each as a percentage of the allocatable amount.
     utilization: u64,
-    /// The abstract capacity that the node's pods request.
+    /// The sum of [`PodSpec::capacity_request`] over the node's pods.
     capacity_used: u32,
 }
 

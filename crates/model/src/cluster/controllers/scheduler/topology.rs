@@ -80,8 +80,9 @@ impl Pod {
 }
 
 impl World {
-    /// Looks up the pods that `pod` may select, and those that may select it. Returns the sorted
-    /// IDs that `tables` holds for them.
+    /// Looks up the pods that may match an affinity or topology spread selector of `pod`, and the
+    /// pods whose selectors may match `pod`. Returns sorted IDs: those of the pods for
+    /// [`SelectorTables::SIMULATED`], and those of their nodes for [`SelectorTables::BACKGROUND`].
     fn find_related(&self, pod: &PodSpec, tables: SelectorTables) -> Vec<u32> {
         let selected = pod.scheduling.selectors().flat_map(PodSelector::keys);
         let selecting = SelectorKey::of_pod(pod.namespace.as_str(), &pod.scheduling.labels);
@@ -185,8 +186,8 @@ impl World {
             Label::find(&node.labels, key).filter(|_| is_eligible)
         };
 
-        // Unlike everywhere else, an empty selector matches nothing here
-        // (`countPodsMatchSelector`).
+        // An empty label selector usually matches every pod, but `countPodsMatchSelector` in the
+        // upstream plugin counts no pods for it.
         let has_selector = constraint
             .pods
             .labels

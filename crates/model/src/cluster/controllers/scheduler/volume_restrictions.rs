@@ -45,7 +45,8 @@ impl World {
         self.pods_using_claim(namespace, name).next().is_some()
     }
 
-    /// Returns the scheduled pods that use a PVC and have not finished.
+    /// Returns the scheduled pods that use a PVC and have not finished. A pod counts as scheduled
+    /// as soon as a node is selected for it, even while its volumes are still being provisioned.
     pub(crate) fn pods_using_claim<'w>(
         &'w self,
         namespace: &'w Name,
@@ -59,9 +60,11 @@ impl World {
 }
 
 impl VolumeRestrictions<'_> {
-    /// Returns the state after preempting a pod. The upstream code compares only PVC names, not
-    /// namespaces, and counts every reference. So preempting the user of a PVC with the same name
-    /// in another namespace also helps.
+    /// Returns the state after preempting a pod.
+    ///
+    /// Like the upstream code, this compares only PVC names, not namespaces, and counts every
+    /// reference. Preempting a pod that uses a PVC with the same name in another namespace
+    /// therefore also lowers the number of conflicts.
     #[must_use]
     pub fn without_pod(mut self, pod: &Pod) -> Self {
         let matching = pod

@@ -65,6 +65,8 @@ impl World {
             return reject(Rule::UnboundClaimImmutable, refs);
         }
 
+        // A request may be lowered to recover from a failed expansion, but it must stay above
+        // `status.capacity`.
         let capacity = claim.capacity.as_ref();
         if size < old_size && capacity.is_none_or(|capacity| size <= capacity) {
             return reject(Rule::ShrinkForbidden, refs);
@@ -101,8 +103,8 @@ impl World {
         Some((id, self.volume(id)?, self.driver_of(id)?))
     }
 
-    /// Returns when the external-resizer next acts. It has work while the PV is smaller than
-    /// requested.
+    /// Returns when the external-resizer next acts on a PVC. Returns `None` if the PV is already
+    /// large enough, the driver does not support expansion, or an offline expansion is blocked.
     pub(crate) fn controller_expand_at(&self, id: ClaimId) -> Option<Millis> {
         let claim = &self.claims[id.index()];
         let (_, volume, driver) = self.expansion_target(claim)?;
@@ -228,8 +230,8 @@ impl World {
         })
     }
 
-    /// Returns when the filesystem of a mounted volume is expanded online. Otherwise it is expanded
-    /// at the next mount.
+    /// Returns when the kubelet completes a pending filesystem expansion online. Returns `None` if
+    /// none is pending, or if it has to wait for the next mount (see [`Self::expand_at_mount`]).
     pub(crate) fn node_expand_at(&self, id: ClaimId) -> Option<Millis> {
         let claim = &self.claims[id.index()];
         let pending_since = claim.fs_resize_pending_since?;

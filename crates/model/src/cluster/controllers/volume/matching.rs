@@ -1,5 +1,5 @@
-//! Matches a PVC to a PV: the one that it names, one that is reserved for it, or the smallest that
-//! fits.
+//! Matches a PVC to a PV: the one in its `volumeName`, one whose `claimRef` reserves it for the
+//! PVC, or the smallest that fits.
 //!
 //! Source: Kubernetes v1.36 component-helpers `storage/volume/pv_helpers.go`
 //! (`FindMatchingVolume`); `pkg/controller/volume/persistentvolume/index.go`
@@ -156,15 +156,15 @@ impl ClaimMatcher<'_> {
         }
     }
 
-    /// Checks whether the PVC can bind to the unclaimed PV that it names. The phase, selector and
-    /// node affinity are not checked.
+    /// Checks whether the PVC can bind to the unclaimed PV in its `volumeName`. The phase, selector
+    /// and node affinity are not checked.
     ///
     /// # Errors
     /// Returns the rule of the first check that fails.
     pub fn check_prebound(self, volume: &Volume) -> Result<(), Rule> {
         let spec = &volume.spec;
         let requested = self.spec;
-        // Here Kubernetes compares whole bytes.
+        // `checkVolumeSatisfyClaim` rounds both sizes to whole bytes, unlike `FindMatchingVolume`.
         let too_small = spec.size.round_to_bytes() < requested.size.round_to_bytes();
 
         if volume.deletion_requested_at.is_some() {

@@ -53,8 +53,12 @@ impl World {
         }
     }
 
-    /// Returns when a PVC is next synced. A Terminating PVC is removed after its last user. An
-    /// unbound PVC is bound if a PV matches, and otherwise the reason is reported once.
+    /// Returns when a PVC is next synced. Returns `None` if a sync would change nothing.
+    ///
+    /// A Terminating PVC needs a sync once no pod, clone or snapshot uses it. An unbound PVC needs
+    /// one if a PV matches, if it can be assigned the default StorageClass, or if the reason why it
+    /// is Pending has not been reported yet. A bound PVC needs one only if its PV no longer refers
+    /// back to it.
     pub(crate) fn claim_sync_at(&self, id: ClaimId) -> Option<Millis> {
         let claim = &self.claims[id.index()];
         let is_unreported = || claim.last_error != self.claim_pending_reason(id);
@@ -93,6 +97,8 @@ impl World {
         if !notified {
             sync_at += self.duration_of(|timings| timings.pv_controller_sync);
         }
+        // Binding a PVC with a `volumeName` can lose a write conflict on the PV, and then has to
+        // wait for the next resync.
         if claim.spec.volume_name.is_some()
             && !claim.bound
             && self.find_matching_volume(id).is_some()
@@ -174,8 +180,8 @@ impl World {
         }
     }
 
-    /// Returns why a PVC cannot bind to the PV that it names. A PV that is reserved for the PVC is
-    /// not checked.
+    /// Returns why a PVC cannot bind to the PV in its `volumeName`. A PV that is reserved for the
+    /// PVC is not checked.
     fn prebound_mismatch(&self, id: ClaimId, volume: VolumeId) -> Option<Rule> {
         let volume = &self.volumes[volume.index()];
         if volume.is_unclaimed() {
@@ -243,7 +249,8 @@ impl World {
         }
     }
 
-    /// Calls the driver, or handles its response.
+    /// Advances provisioning by one step: starts or retries `CreateVolume`, or handles its
+    /// response. If the selected node has been deleted, clears the selection instead.
     pub(crate) fn provision(&mut self, id: ClaimId, log: &mut EventLog) {
         let is_deleted = |selected: NodeId| self.nodes[selected.index()].removed_at.is_some();
         let claim = &self.claims[id.index()];

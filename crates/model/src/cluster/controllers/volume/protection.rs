@@ -65,8 +65,8 @@ impl World {
         self.bump_generation();
     }
 
-    /// Returns when a PV that should be deleted is next processed: to delete it, or to report a new
-    /// blocker once.
+    /// Returns when [`World::reclaim`] should next run for a PV. Returns `None` if the PV is not
+    /// due for deletion, or if its deletion is blocked for a reason that has already been reported.
     pub(crate) fn reclaim_at(&self, id: VolumeId) -> Option<Millis> {
         let volume = &self.volumes[id.index()];
         let should_delete =
@@ -79,7 +79,7 @@ impl World {
         (!already_reported).then_some(volume.delete_retry_at.unwrap_or(self.now))
     }
 
-    /// Returns what blocks the deletion of a PV.
+    /// Returns the rule that blocks the deletion of a PV, if any.
     pub(crate) fn volume_delete_blocker(&self, id: VolumeId) -> Option<Rule> {
         let volume = &self.volumes[id.index()];
         if volume.phase == VolumePhase::Bound {
@@ -120,7 +120,8 @@ impl World {
             .is_some_and(|driver| driver.has_provisioner)
     }
 
-    /// Deletes a PV, and its backing volume if the reclaim policy says so, or reports the blocker.
+    /// Deletes a PV, and also its backing volume if the reclaim policy is Delete. If the deletion
+    /// is blocked, records an event with the reason instead.
     pub(crate) fn reclaim(&mut self, id: VolumeId, log: &mut EventLog) {
         let blocker = self.volume_delete_blocker(id);
         let deletes_disk =
@@ -129,8 +130,8 @@ impl World {
             .delete_failing_since
             .filter(|_| deletes_disk);
 
-        // With exponential backoff, the current interval is about as long as all earlier ones
-        // together.
+        // Once the blocker is gone, the deletion waits for the provisioner's next retry. The retry
+        // interval doubles each time, so it is roughly the time since the first failure.
         let retry_at = failing_since
             .filter(|_| blocker.is_none())
             .map(|since| self.next_retry(self.now - since));

@@ -75,8 +75,8 @@ impl World {
         }
     }
 
-    /// Returns when a snapshot is next synced: to cut it, to mark it ready, or to remove it once no
-    /// PVC is being restored from it.
+    /// Returns when a snapshot is next synced: to take it, to mark it ready, or to remove it once
+    /// no PVC is being restored from it.
     pub(crate) fn snapshot_sync_at(&self, id: SnapshotId) -> Option<Millis> {
         let snapshot = self
             .snapshots
@@ -137,7 +137,8 @@ impl World {
             .ok_or(Rule::SourceNotReady)
     }
 
-    /// Returns the class that the snapshot names, or else the driver's only default class.
+    /// Returns the VolumeSnapshotClass that the snapshot specifies. If it specifies none, returns
+    /// the driver's default class, provided that there is exactly one.
     fn snapshot_class(&self, spec: &SnapshotSpec, driver: &Name) -> Option<&SnapshotClass> {
         let mut classes = self.snapshot_classes.iter();
         if let Some(name) = &spec.class {
@@ -167,7 +168,7 @@ impl World {
         (!driver.supports_snapshots).then_some(Rule::SnapshotUnsupported)
     }
 
-    /// Cuts a snapshot from what is on disk now, and starts uploading it.
+    /// Takes a snapshot of the volume's current contents, and starts uploading it.
     fn take_snapshot(&mut self, id: SnapshotId, log: &mut EventLog) {
         let spec = &self.snapshots[id.index()].spec;
         let Ok(volume_id) = self.snapshot_source_volume(spec) else {

@@ -1,5 +1,7 @@
-//! Runs random clusters twice in lockstep: with a long-lived work set, and with one that lists
-//! every object and caches nothing. Both must take the same actions at the same times.
+//! Checks that limiting the controllers to the objects in a [`WorkSet`] does not change a result.
+//!
+//! Runs random clusters twice in lockstep: with an incrementally updated work set, and with one
+//! that lists every object and caches nothing. Both must take the same actions at the same times.
 
 use super::WorkSet;
 use crate::cluster::state::quota::TrackedQuota;

@@ -44,7 +44,9 @@ impl World {
         }
     }
 
-    /// Returns a stale PVC that must be removed before the pod with this name is recreated.
+    /// Returns the PVC that keeps the StatefulSet from recreating the pod with this name, because
+    /// it is still owned by the previous pod and is about to be garbage-collected. A PVC that is
+    /// already gone also counts until the controller notices its removal (see [`MissedDeletion`]).
     pub(crate) fn stale_claim(&self, workload: &Workload, pod: &Name) -> Option<ClaimId> {
         let stale = self
             .template_claims(workload, pod)
@@ -110,9 +112,9 @@ impl World {
         }
     }
 
-    /// Terminates the pods of a deleted workload. If `whenDeleted` is Delete, also deletes all PVCs
-    /// from its templates, including those of pods that no longer exist. With `orphan`, deletes
-    /// neither.
+    /// Terminates the pods of a deleted workload and deletes the PVCs that it owns. If
+    /// `whenDeleted` is Delete, also deletes all PVCs from its templates, including those of pods
+    /// that no longer exist. With `orphan` (`--cascade=orphan`), all pods and PVCs are kept.
     pub(crate) fn cascade_workload_deletion(
         &mut self,
         id: WorkloadId,

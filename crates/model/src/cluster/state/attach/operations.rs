@@ -23,6 +23,8 @@ pub(crate) struct PendingOperations(Vec<Operation>);
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Operation {
     volume: VolumeId,
+    /// `None` if the volume does not allow multi-attach. Its operations are then serialized across
+    /// all nodes.
     node: Option<NodeId>,
     /// The kind of operation to which the backoff applies. As in the upstream code, it is not
     /// updated if an operation of the other kind starts after the backoff has expired.
@@ -80,6 +82,8 @@ impl PendingOperations {
         };
         match self.find(volume, node) {
             Err(index) => self.0.insert(index, started),
+            // Only an operation of the other kind can start during a backoff, and it resets the
+            // backoff.
             Ok(index) if now <= self.0[index].backoff_until() => self.0[index] = started,
             Ok(index) => self.0[index].pending = true,
         }

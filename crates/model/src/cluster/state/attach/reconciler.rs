@@ -175,8 +175,9 @@ impl AttachDetachController {
             return;
         }
 
-        // An uncertain attachment does not block other nodes, so the storage backend has to reject
-        // the attach.
+        // An attachment is uncertain (not `confirmed`) if a CSI call failed with an unknown effect.
+        // It does not block attaching to another node. If the volume is in fact still attached,
+        // only the storage backend can reject the second attach.
         let attached_elsewhere =
             !multi_attach_allowed && self.entries(volume).any(|entry| entry.confirmed);
         if attached_elsewhere {
@@ -203,7 +204,8 @@ impl AttachDetachController {
         }
     }
 
-    /// Reports a Multi-Attach error to each waiting pod, naming only the pods in its own namespace.
+    /// Reports a Multi-Attach error to each waiting pod. The error lists the pods that use the
+    /// volume in the waiting pod's namespace, and only counts those in other namespaces.
     fn report_multi_attach_error(&self, index: usize, result: &mut ReconcileResult) {
         let waiting = &self.desired[index];
         let (volume, node) = (waiting.volume, waiting.node);
