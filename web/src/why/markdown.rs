@@ -65,6 +65,7 @@ pub(super) fn render(
             let _ = writeln!(text, "\n  {}: {note}", Label::Note.text(lang));
         }
     }
+    // For a diagnostic about manifests, `outlook` holds the assumptions of the simulation.
     if diagnostic.is_about_manifests() {
         let _ = writeln!(text, "\n{}", diagnostic.outlook);
     }
