@@ -27,22 +27,24 @@ summary:
   ja: ボリュームやマウントが未定義か重複しているか、フィールドに不足や誤りがあるため、マニフェストが拒否されました。
 explanation:
   en: >-
-    Each volumeMount needs a unique mountPath and a matching volume with one source. A patch that
-    changes a volume's type can merge both sources. Volume names allow at most 63 lowercase letters,
-    digits and hyphens. An invalid volume is also reported as not found.
-  ja: 各 volumeMount には、一意の mountPath と、ソースを 1 つ持つ対応するボリュームが必要です。ボリュームの種類を変えるパッチでは、新旧のソースがマージされることがあります。ボリューム名に使えるのは、63 文字以内の小文字、数字、ハイフンです。不正なボリュームは not found とも報告されます。
+    Each volumeMount needs a unique mountPath and must name a volume that has exactly one source. A
+    patch that changes a volume's type can leave it with two sources. Volume names allow at most 63
+    lowercase letters, digits and hyphens. If a volume is invalid, the mounts that refer to it are
+    also reported as "Not found".
+  ja: 各 volumeMount には一意の mountPath が必要で、ソースを 1 つだけ持つボリュームを指定する必要があります。ボリュームの種類を変えるパッチでは、ソースが 2 つ残ることがあります。ボリューム名に使えるのは、63 文字以内の小文字、数字、ハイフンです。ボリュームが不正な場合、それを参照するマウントも「Not found」と報告されます。
 confirm:
   command: kubectl describe deployment,statefulset,daemonset -n NAMESPACE
   en: >-
-    Find the field that the error names in the manifest that you applied, and compare it with Mounts
-    and Volumes in the output.
-  ja: エラーに示されたフィールドについて、Mounts と Volumes を適用したマニフェストと比べます。
+    Find the field that the error names in your manifest. If the workload already exists, compare
+    that field with Mounts and Volumes in the output.
+  ja: エラーが示すフィールドをマニフェストで探します。ワークロードがすでに存在する場合は、出力の Mounts および Volumes と比べます。
 fix:
   en: >-
-    Define each mounted volume once, with a valid name and one complete source, and remove repeated
-    mounts. Keep subPath relative and defaultMode within octal 0777. When changing a volume's type,
-    set the old source to null. With Helm, set extra volumes and mounts together.
-  ja: マウントする各ボリュームを、有効な名前と完全なソース 1 つで 1 回だけ定義し、重複したマウントを取り除く。subPath は相対パスに、defaultMode は 8 進数の 0777 以下にします。種類を変えるときは、古いソースを null にします。Helm では、追加のボリュームとマウントを一緒に設定します。
+    Define each mounted volume once, with a valid name and one complete source, and remove duplicate
+    mounts. Use a relative subPath and a defaultMode no greater than 0777 (octal). When changing a
+    volume's type, set the old source to null. In Helm values, add a matching volume for each extra
+    mount.
+  ja: マウントする各ボリュームを、有効な名前と完全なソース 1 つで 1 回だけ定義し、重複したマウントを取り除く。subPath は相対パスに、defaultMode は 8 進数の 0777 以下にします。種類を変えるときは、古いソースを null にします。Helm の値では、追加するマウントごとに対応するボリュームも追加します。
 risk:
   en: >-
     Changing a volume's source restarts the pods and does not move the data. Copy anything you need

@@ -13,10 +13,10 @@ summary:
   ja: 更新が拒否されました。volumeName のないマニフェストで Bound の PVC を置き換えようとした可能性があります。
 explanation:
   en: >-
-    Kubernetes fills in volumeName and the default storageClassName, and both are then immutable.
-    Helm's --force, Argo CD's Replace=true and kubectl replace send the whole manifest, which clears
-    them.
-  ja: volumeName とデフォルトの storageClassName は Kubernetes が設定し、その後は変更できません。Helm の --force、Argo CD の Replace=true、kubectl replace はマニフェスト全体を送るため、これらが空になります。
+    Kubernetes fills in volumeName and the default storageClassName, and both fields are then
+    immutable. Helm's --force flag, Argo CD's Replace=true option and kubectl replace overwrite the
+    whole object, so they try to clear any field that the manifest omits.
+  ja: volumeName とデフォルトの storageClassName は Kubernetes が設定し、その後は変更できません。Helm の --force、Argo CD の Replace=true、kubectl replace はオブジェクト全体を上書きするため、マニフェストにないフィールドを空にしようとします。
 confirm:
   command: kubectl get pvc PVC_NAME -n NAMESPACE -o yaml
   en: >-
@@ -25,15 +25,16 @@ confirm:
   ja: PVC には、マニフェストにない volumeName があります。他のフィールドも異なっていないか確認します。
 fix:
   en: >-
-    Upgrade without Helm's force option or Argo CD's Replace, so that the PVC is patched.
-    Alternatively, set volumeName and storageClassName in the manifest to their current values. Any
-    other immutable field must also match.
+    Apply the change without Helm's force option or Argo CD's Replace=true option, so that the PVC
+    is patched instead of replaced. Alternatively, set volumeName and storageClassName in the
+    manifest to their current values. Any other immutable field must also match.
   ja: Helm の force オプションや Argo CD の Replace を使わずにアップグレードし、PVC にパッチが適用されるようにする。または、マニフェストの volumeName と storageClassName を現在の値にします。他の変更できないフィールドも一致させる必要があります。
 risk:
   en: >-
-    Do not delete the PVC. If you switch the chart to existingClaim, first annotate the PVC with
-    helm.sh/resource-policy=keep, or Helm deletes the PVC and possibly its data.
-  ja: PVC は削除しないでください。existingClaim に切り替える前に helm.sh/resource-policy=keep アノテーションを付けないと、Helm が PVC を削除し、データも失われることがあります。
+    Do not delete the PVC to get past this error, because that can destroy its data. Helm also
+    deletes a PVC that you remove from a release, for example by setting a chart's existingClaim
+    value, unless the PVC has the annotation helm.sh/resource-policy=keep.
+  ja: データが失われることがあるため、このエラーを回避するために PVC を削除しないでください。チャートの existingClaim を設定するなどして PVC をリリースから外した場合も、helm.sh/resource-policy=keep アノテーションがなければ Helm が PVC を削除します。
 sources:
   - https://github.com/owncloud-docker/helm-charts/pull/69
   - https://github.com/helm/helm/blob/e9b85e4de16ad45805843fb121748018cf89094b/pkg/kube/client.go

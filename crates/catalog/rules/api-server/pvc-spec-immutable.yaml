@@ -11,20 +11,21 @@ explanation:
   en: >-
     Only the storage request and volumeAttributesClassName can change, and only while the PVC is
     Bound. Usually the manifest has a different or empty storageClassName or accessModes. Replacing
-    the object, as Helm's force option and Argo CD's Replace do, also clears volumeName.
+    the object, as Helm's --force flag and Argo CD's Replace=true option do, also tries to clear
+    volumeName.
   ja: 変更できるのは要求容量と volumeAttributesClassName だけで、それも PVC が Bound の間に限られます。多くの場合、マニフェストの storageClassName や accessModes が異なるか空です。Helm の force オプションや Argo CD の Replace でオブジェクトを置き換えると、volumeName も空になります。
 confirm:
   command: kubectl get pvc PVC_NAME -n NAMESPACE -o yaml
   en: >-
-    Compare storageClassName, volumeName and accessModes with the manifest, or read the lines marked
-    - and + in the error.
-  ja: storageClassName、volumeName、accessModes をマニフェストと比べるか、エラー中の - と + の行を読みます。
+    Compare storageClassName, volumeName and accessModes with the manifest. If the error includes a
+    diff, the lines marked - and + show the changed field.
+  ja: storageClassName、volumeName、accessModes をマニフェストと比べます。エラーに差分が含まれる場合は、- と + の行が変更されたフィールドを示します。
 fix:
   en: >-
-    Set storageClassName, or whichever field differs, back to the PVC's current value in the
-    manifest or chart values (often persistence.storageClass), even if it came from the default
-    class. Apply without force or Replace. For another StorageClass or access mode, create a new PVC
-    and copy the data.
+    In the manifest or chart values, set the changed field (often storageClassName, or
+    persistence.storageClass in a chart) to the PVC's current value, even if that value was a
+    default. Apply the change without Helm's force option or Argo CD's Replace=true option. To use
+    another StorageClass or access mode, create a new PVC and copy the data.
   ja: マニフェストまたはチャートの値(多くは persistence.storageClass)で、storageClassName など異なっているフィールドを PVC の現在の値に戻す。デフォルトの StorageClass から設定された値でも同様です。force や Replace を使わずに適用します。別の StorageClass やアクセスモードが必要な場合は、新しい PVC を作成してデータをコピーします。
 risk:
   en: >-

@@ -28,11 +28,11 @@ fix:
   ja: 意図しない変更であれば元に戻す。容量を増やす場合は、各 PVC を拡張し、--cascade=orphan で Pod と PVC を残したまま StatefulSet オブジェクトだけを削除してから、新しいマニフェストを適用します。
 risk:
   en: >-
-    Deleting the StatefulSet without --cascade=orphan deletes its pods, and also its PVCs if
-    whenDeleted is Delete. Before you recreate the StatefulSet, back up the data. Keep the template
-    names and selector unchanged.
-  ja: >-
-    --cascade=orphan を付けずに StatefulSet を削除すると Pod が削除され、whenDeleted が Delete なら PVC も削除されます。先にバックアップを取り、テンプレート名と selector は変えないでください。
+    Back up the data before you recreate a StatefulSet, and keep its selector and
+    volumeClaimTemplates names unchanged. Unless you pass --cascade=orphan to kubectl delete,
+    deleting a StatefulSet also deletes its pods and, if
+    persistentVolumeClaimRetentionPolicy.whenDeleted is Delete, its PVCs.
+  ja: StatefulSet を再作成する前にデータをバックアップし、selector と volumeClaimTemplates の名前は変えないでください。kubectl delete に --cascade=orphan を付けずに StatefulSet を削除すると Pod も削除され、persistentVolumeClaimRetentionPolicy.whenDeleted が Delete なら PVC も削除されます。
 sources:
   - https://github.com/bitnami/charts/issues/21787
   - https://github.com/timescale/helm-charts/issues/120

@@ -17,10 +17,11 @@ summary:
   ja: Cluster Autoscaler が Pod 用のノードを追加しません。拡張できるノードグループのうち、ボリュームのゾーンにあると認識されたものがない可能性があります。
 explanation:
   en: >-
-    The autoscaler simulates one template node per group, so a multi-zone group represents only one
-    zone. A group at zero nodes lacks the CSI driver's topology label. The matching group may also
-    be at its maximum size. A local PV cannot use a new node at all.
-  ja: オートスケーラーはグループごとに 1 つのテンプレートノードで判定するため、複数ゾーンのグループも 1 つのゾーンとして扱われます。ノード数 0 のグループには CSI ドライバーのトポロジーラベルがありません。該当グループが最大サイズの場合もあります。ローカル PV は新しいノードでは使えません。
+    The Cluster Autoscaler found no node group that can add a node in the volume's zone. It treats a
+    multi-zone group as if it were in only one zone, and it may not know the CSI topology label of a
+    group that has no nodes. The matching group may also be at its maximum size. A new node never
+    helps a local PV.
+  ja: Cluster Autoscaler は、ボリュームのゾーンにノードを追加できるノードグループを見つけられませんでした。複数ゾーンのグループは 1 つのゾーンにあるものとして扱われ、ノード数 0 のグループでは CSI のトポロジーラベルを認識できないことがあります。該当グループが最大サイズの場合もあります。ローカル PV は新しいノードでは使えません。
 confirm:
   command: kubectl describe pv PV_NAME
   en: Compare the key and zone under Node Affinity with each node group's zone and template labels.

@@ -12,9 +12,10 @@ summary:
 explanation:
   en: >-
     Since Kubernetes 1.23, even the gp2 StorageClass needs this driver, which EKS does not install
-    by default. The controller may also lack IAM credentials. EKS Auto Mode uses a different
-    provisioner name. This event is normal if provisioning succeeds within seconds.
-  ja: Kubernetes 1.23 以降は gp2 StorageClass にもこのドライバーが必要ですが、EKS は既定ではインストールしません。コントローラーに IAM 認証情報がない場合もあります。EKS Auto Mode ではプロビジョナー名が異なります。数秒でプロビジョニングが成功するなら、このイベントは正常です。
+    by default. If the driver is installed, its controller may lack IAM credentials. EKS Auto Mode
+    uses a different provisioner name. A working driver usually provisions a volume within seconds
+    of the request.
+  ja: Kubernetes 1.23 以降は gp2 StorageClass にもこのドライバーが必要ですが、EKS は既定ではインストールしません。インストール済みの場合は、コントローラーに IAM 認証情報がない可能性があります。EKS Auto Mode ではプロビジョナー名が異なります。ドライバーが正常なら、通常は要求から数秒でプロビジョニングされます。
 confirm:
   command: kubectl get pods -A -l app=ebs-csi-controller
   en: >-

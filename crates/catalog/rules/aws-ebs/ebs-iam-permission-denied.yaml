@@ -59,14 +59,16 @@ fix:
   en: >-
     Attach AmazonEBSCSIDriverPolicy or AmazonEBSCSIDriverPolicyV2 to a role, assign the role to
     ebs-csi-controller-sa through Pod Identity or IRSA, and restart the ebs-csi-controller
-    Deployment. The in-tree plugin and EKS Auto Mode use the control plane's role instead. If the
-    message reports an explicit deny, meet the conditions of the policy that denies the request.
-  ja: AmazonEBSCSIDriverPolicy(または V2)を付けたロールを Pod Identity か IRSA で ebs-csi-controller-sa に割り当て、ebs-csi-controller Deployment を再起動する。in-tree プラグインと EKS Auto Mode はコントロールプレーンのロールを使います。明示的な拒否と表示される場合は、そのポリシーの条件を満たしてください。
+    Deployment. With AmazonEBSCSIDriverPolicyV2, also tag imported volumes with
+    ebs.csi.aws.com/cluster=true. The in-tree plugin and EKS Auto Mode use the control plane's role
+    instead. If the message reports an explicit deny, meet the conditions of the policy that denies
+    the request.
+  ja: AmazonEBSCSIDriverPolicy(または V2)を付けたロールを Pod Identity か IRSA で ebs-csi-controller-sa に割り当て、ebs-csi-controller Deployment を再起動する。V2 では、インポート済みボリュームに ebs.csi.aws.com/cluster=true タグも付けます。in-tree プラグインと EKS Auto Mode はコントロールプレーンのロールを使います。明示的な拒否と表示される場合は、そのポリシーの条件を満たしてください。
 risk:
   en: >-
-    Permissions that you add to the node role are also available to other pods, so use a dedicated
-    role. Adding the ebs.csi.aws.com/cluster tag to a volume lets the driver delete it, so set its
-    PV's reclaim policy to Retain.
+    Use a dedicated role, because other pods can also use the node role's permissions. If you tag an
+    imported volume with ebs.csi.aws.com/cluster=true, the driver can delete that volume, so first
+    set its PV's reclaim policy to Retain.
   ja: ノードのロールの権限は他の Pod も利用できるため、専用のロールを使ってください。ボリュームに ebs.csi.aws.com/cluster タグを付けるとドライバーが削除できるようになるため、PV の回収ポリシーは Retain にしてください。
 lesson: volumes
 sources:

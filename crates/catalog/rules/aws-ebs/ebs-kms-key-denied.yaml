@@ -18,9 +18,10 @@ summary:
   ja: 暗号化された EBS ボリュームを作成またはアタッチできません。ドライバーがその KMS キーを使えない可能性があります。
 explanation:
   en: >-
-    The driver may lack permission, or the key may be mistyped or disabled. EC2 then deletes a new
-    volume, so retries report NotFound or inconsistent idempotent parameters. An idempotency error
-    alone can also follow a retry in another zone.
+    The driver may lack permission to use the key, or the key may be mistyped or disabled. In that
+    case, EC2 deletes the volume just after creating it, so the driver reports that the volume does
+    not exist, or reports IdempotentParameterMismatch on a retry. IdempotentParameterMismatch alone
+    can also mean that the request was retried in another zone.
   ja: ドライバーに権限がないか、キーの指定が誤っているか、キーが無効になっていることが考えられます。この場合 EC2 は新しいボリュームを削除するため、再試行では NotFound や冪等性パラメーターの不一致が報告されます。冪等性のエラーだけなら、別のゾーンでの再試行でも起こります。
 confirm:
   command: aws kms describe-key --key-id KEY_ID

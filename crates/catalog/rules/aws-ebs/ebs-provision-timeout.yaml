@@ -29,20 +29,21 @@ unless:
   - 'StorageClass "fsx'
 summary:
   en: >-
-    The EBS CSI controller's EC2 calls fail, likely because it cannot reach the EC2 or STS API, or
-    has no IAM role.
+    The EBS CSI controller's calls to EC2 fail, likely because the controller cannot reach the EC2
+    or STS API, or has no IAM role.
   ja: EBS CSI コントローラーの EC2 呼び出しが失敗しています。EC2 や STS の API に到達できないか、IAM ロールがない可能性があります。
 explanation:
   en: >-
     The AWS SDK retries until the deadline, which hides the real error. Typical causes are a private
     subnet without NAT or VPC endpoints, broken cluster DNS, a missing proxy setting, and a
-    controller without an IAM role. Recent versions also fail their health check and restart.
+    controller without an IAM role. In recent driver versions, the controller also fails its health
+    check and restarts.
   ja: AWS SDK が期限まで再試行するため、本当のエラーが見えません。よくある原因は、NAT や VPC エンドポイントのないプライベートサブネット、クラスター DNS の障害、プロキシ設定の不足、コントローラーに IAM ロールがないことです。最近のバージョンはヘルスチェックにも失敗し、再起動します。
 confirm:
   command: kubectl logs -n kube-system -l app=ebs-csi-controller -c ebs-plugin --tail=100
   en: >-
-    Look for DNS, connection or credential errors.
-  ja: DNS、接続、認証情報のエラーを探します。
+    Look for DNS, connection or credential errors in the controller's log.
+  ja: コントローラーのログで、DNS、接続、認証情報のエラーを探します。
 fix:
   en: >-
     Let the controller pods resolve and reach the regional ec2 and sts endpoints on port 443,

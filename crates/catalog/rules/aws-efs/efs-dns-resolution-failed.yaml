@@ -26,8 +26,9 @@ explanation:
   en: >-
     The name resolves only through the VPC's Amazon DNS server, in a zone that has a mount target.
     Other causes are a wrong file system ID, disabled VPC DNS attributes and a mount target created
-    minutes ago. Any botocore error comes only from the fallback lookup.
-  ja: この名前は、マウントターゲットのあるゾーンで VPC の Amazon DNS サーバーを使う場合にだけ解決できます。ファイルシステム ID の誤り、VPC の DNS 属性が無効であること、マウントターゲットの作成直後であることも原因になります。botocore のエラーは代替の検索で生じたものです。
+    minutes ago. When DNS fails, the mount helper can look up the address through the AWS API
+    instead. If the message mentions botocore, that fallback lookup also failed.
+  ja: この名前は、マウントターゲットのあるゾーンで VPC の Amazon DNS サーバーを使う場合にだけ解決できます。ファイルシステム ID の誤り、VPC の DNS 属性が無効であること、マウントターゲットの作成直後であることも原因になります。DNS で解決できない場合、マウントヘルパーは代わりに AWS API でアドレスを検索できます。メッセージに botocore とあれば、この代替の検索も失敗しています。
 confirm:
   command: aws efs describe-mount-targets --file-system-id FILE_SYSTEM_ID
   en: >-

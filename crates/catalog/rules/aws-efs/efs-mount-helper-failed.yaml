@@ -23,9 +23,10 @@ summary:
   ja: EFS のマウントヘルパーが失敗しました。このバージョンのドライバーのイメージに、不具合か壊れた efs-utils.conf がある可能性があります。
 explanation:
   en: >-
-    The driver runs mount.efs, which starts a TLS tunnel. Images with the latest tag have been
-    incompatible with older manifests, causing "No section" errors. Old versions also fail on access
-    points or on many concurrent mounts. The node plugin may be short of memory.
+    The driver runs the mount helper, mount.efs, which starts a TLS tunnel. The helper can fail with
+    a "No section" error if an image with the latest tag is used with older manifests. Old driver
+    versions can also fail when mounting an access point or many volumes at once. Another possible
+    cause is that the node plugin is short of memory.
   ja: ドライバーは mount.efs を実行し、mount.efs が TLS トンネルを起動します。latest タグのイメージが古いマニフェストと合わず、「No section」エラーになった例があります。古いバージョンは、アクセスポイントや多数の同時マウントでも失敗します。ノードプラグインのメモリ不足も考えられます。
 confirm:
   command: kubectl describe pods -n kube-system -l app=efs-csi-node

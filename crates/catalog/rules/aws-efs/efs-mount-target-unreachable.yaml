@@ -31,10 +31,11 @@ summary:
   ja: ノードが EFS に接続できません。マウントターゲットのセキュリティグループが、ノードからの TCP 2049 を許可していない可能性があります。
 explanation:
   en: >-
-    The node, not the pod, connects to the mount target. Network ACLs and missing routes have the
-    same effect. If only some mounts fail, the efs-csi-node pod may be short of memory. The warning
-    about amazon-efs-mount-watchdog is harmless. Old drivers also hang on concurrent mounts.
-  ja: マウントターゲットに接続するのは Pod ではなくノードです。ネットワーク ACL や経路の不足でも同じ結果になります。一部のマウントだけが失敗する場合は、efs-csi-node Pod のメモリ不足も考えられます。amazon-efs-mount-watchdog の警告は無害です。古いドライバーは同時マウントでもハングします。
+    The node, not the pod, connects to the mount target. A network ACL or a missing route can also
+    block the connection. If only some mounts fail and you use the EFS CSI driver, its efs-csi-node
+    pod may be short of memory, or an old version may be hanging on concurrent mounts. If you see a
+    warning about amazon-efs-mount-watchdog, you can ignore it.
+  ja: マウントターゲットに接続するのは Pod ではなくノードです。ネットワーク ACL や経路の不足でも接続が遮断されます。EFS CSI ドライバーを使っていて一部のマウントだけが失敗する場合は、efs-csi-node Pod のメモリ不足や、古いバージョンでの同時マウントによるハングも考えられます。amazon-efs-mount-watchdog の警告が出ていても、無視してかまいません。
 confirm:
   command: nc -vz -w 5 MOUNT_TARGET_IP 2049
   en: >-
@@ -44,9 +45,10 @@ confirm:
 fix:
   en: >-
     Allow inbound TCP 2049 from the nodes' security group on every mount target, and check the
-    nodes' outbound rules, network ACLs and routes. If the port is reachable, check efs-csi-node for
-    restarts and raise its memory limit. Upgrade an old driver.
-  ja: すべてのマウントターゲットでノードのセキュリティグループからの TCP 2049 を許可し、ノードのアウトバウンドルール、ネットワーク ACL、ルートを確認する。ポートに到達できる場合は、efs-csi-node の再起動の有無を確認してメモリ上限を引き上げます。ドライバーが古い場合はアップグレードします。
+    nodes' outbound rules, network ACLs and routes. If the port is reachable and you use the EFS CSI
+    driver, check efs-csi-node for restarts, raise its memory limit, and upgrade the driver if it is
+    old.
+  ja: すべてのマウントターゲットでノードのセキュリティグループからの TCP 2049 を許可し、ノードのアウトバウンドルール、ネットワーク ACL、ルートを確認する。ポートに到達でき、EFS CSI ドライバーを使っている場合は、efs-csi-node の再起動の有無を確認してメモリ上限を引き上げ、ドライバーが古ければアップグレードします。
 risk:
   en: >-
     Without a file system policy, opening port 2049 lets any client that reaches it mount the file

@@ -15,9 +15,9 @@ context:
   - 'Could not mount "fs-*:/"'
 summary:
   en: >-
-    The EFS mount failed, likely because the subdirectory in the PV does not exist on the file
-    system.
-  ja: EFS のマウントに失敗しました。PV に指定したサブディレクトリがファイルシステムにない可能性があります。
+    The EFS mount failed, likely because the subdirectory in the PV does not exist, or the driver is
+    too old to parse its path.
+  ja: EFS のマウントに失敗しました。PV に指定したサブディレクトリがないか、ドライバーが古くそのパスを解釈できない可能性があります。
 explanation:
   en: >-
     The driver does not create the path in a static volumeHandle. With an access point, the path is

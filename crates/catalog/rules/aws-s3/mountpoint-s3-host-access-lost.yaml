@@ -12,8 +12,9 @@ summary:
   ja: S3 のマウントに失敗しました。Mountpoint CSI ドライバー 1.x がホストのマウントテーブルや systemd にアクセスできなくなる、既知の不具合の可能性があります。
 explanation:
   en: >-
-    Before 1.12, the node plugin can fail to read /host/proc/mounts, mostly on newly started nodes.
-    Before 1.15, it does not reconnect after losing its D-Bus connection to systemd.
+    Before version 1.12 of the driver, the node plugin can fail to read /host/proc/mounts, mostly on
+    newly started nodes. Before version 1.15, it does not reconnect after losing its D-Bus
+    connection to systemd.
   ja: 1.12 より前のノードプラグインは、主に起動直後のノードで /host/proc/mounts を読み取れなくなることがあります。1.15 より前は、systemd への D-Bus 接続が切れても再接続しません。
 confirm:
   command: kubectl get daemonset s3-csi-node -n kube-system -o wide

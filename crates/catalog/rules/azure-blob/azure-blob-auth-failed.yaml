@@ -15,28 +15,32 @@ unless:
   - 'ContainerNotFound'
 summary:
   en: >-
-    BlobFuse could not mount the container, likely because its credentials are wrong or the
+    The Azure Blob Storage mount failed, likely because the credentials are missing or wrong, or the
     account's firewall blocks the node.
-  ja: BlobFuse がコンテナーをマウントできません。認証情報が誤っているか、アカウントのファイアウォールがノードを遮断している可能性があります。
+  ja: Azure Blob Storage のマウントに失敗しました。認証情報がないか誤っている、またはアカウントのファイアウォールがノードを遮断している可能性があります。
 explanation:
   en: >-
-    BlobFuse tests its access before mounting. The test fails for a rotated key, an expired SAS
-    token, an identity without a blob data role, or a subnet that the account does not allow. A
-    container that does not exist (404) gives the same message.
-  ja: BlobFuse はマウントの前にアクセスを確認します。キーのローテーション、SAS トークンの期限切れ、BLOB データのロールがない ID、アカウントで許可されていないサブネットが原因で失敗します。コンテナーが存在しない場合(404)も同じメッセージになります。
+    BlobFuse tests its access before mounting. The test fails with a rotated key, an expired SAS
+    token, an identity without a blob data role, a blocked subnet or a missing container. "No key
+    for storage account" means that the driver found no key in a Secret and could not get one from
+    Azure, so BlobFuse never started.
+  ja: BlobFuse はマウントの前にアクセスを確認します。キーのローテーション、SAS トークンの期限切れ、BLOB データのロールがない ID、遮断されたサブネット、存在しないコンテナーが原因で失敗します。"no key for storage account" は、ドライバーが Secret からも Azure からもキーを取得できず、BlobFuse が起動していないことを示します。
 confirm:
   command: 'grep -o -e ''RESPONSE [0-9][0-9]*'' -e ''RESPONSE Status: [0-9]*'' /var/log/blobfuse2.log'
   en: >-
-    On the pod's node, check the response status in the BlobFuse log. Status 403 means wrong
-    credentials or a firewall rule, and 404 means a missing container.
-  ja: Pod のノードで実行します。403 なら認証情報の誤りかファイアウォール、404 ならコンテナーが存在しません。
+    If BlobFuse started, check the response status in its log on the pod's node. Status 403 means
+    wrong credentials or a firewall rule, and 404 means a missing container. Otherwise, check the
+    volume's Secret.
+  ja: BlobFuse が起動している場合は、Pod のノードでログの応答ステータスを確認します。403 なら認証情報の誤りかファイアウォール、404 ならコンテナーが存在しません。起動していない場合は、ボリュームの Secret を確認します。
 fix:
   en: >-
-    Correct the account name and key or SAS token in the Secret. For a managed identity, set
-    AzureStorageAuthType: MSI and AzureStorageIdentityClientID, assign the identity to the nodes,
-    and give it Storage Blob Data Contributor. Allow the nodes' subnet in the account's firewall,
-    and check containerName. Data Lake accounts need the --use-adls=true mount option.
-  ja: 'ボリュームの Secret のアカウント名と、キーまたは SAS トークンを修正する。マネージド ID の場合は、AzureStorageAuthType: MSI と AzureStorageIdentityClientID を設定し、ID をノードに割り当てて Storage Blob Data Contributor を付与します。アカウントのファイアウォールでノードのサブネットを許可し、containerName を確認します。Data Lake のアカウントには、マウントオプション --use-adls=true が必要です。'
+    Make sure that the volume references a Secret with the correct account name and key or SAS
+    token. For a managed identity, set AzureStorageAuthType: MSI and AzureStorageIdentityClientID,
+    assign the identity to the nodes, and give it Storage Blob Data Contributor. Allow the nodes'
+    subnet in the account's firewall, and check containerName. Data Lake accounts need the
+    --use-adls=true mount option.
+  ja: >-
+    正しいアカウント名と、キーまたは SAS トークンを持つ Secret をボリュームから参照する。マネージド ID の場合は、AzureStorageAuthType: MSI と AzureStorageIdentityClientID を設定し、ID をノードに割り当てて Storage Blob Data Contributor を付与します。アカウントのファイアウォールでノードのサブネットを許可し、containerName を確認します。Data Lake のアカウントには、マウントオプション --use-adls=true が必要です。
 risk:
   en: >-
     Granting Storage Blob Data Contributor lets an identity write and delete blobs, and any pod that

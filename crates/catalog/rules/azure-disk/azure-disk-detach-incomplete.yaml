@@ -19,20 +19,21 @@ explanation:
 confirm:
   command: az vmss list-instances -g RESOURCE_GROUP -n VMSS_NAME -o table
   en: >-
-    Check whether the affected VM's ProvisioningState is Failed or Updating. Replace RESOURCE_GROUP
-    with the node resource group, and VMSS_NAME with the scale set in the message.
-  ja: ノードリソースグループと、メッセージにあるスケールセットを指定します。該当する VM の ProvisioningState が Failed または Updating になっています。
+    Check whether the VM's ProvisioningState is Failed or Updating. Replace RESOURCE_GROUP with the
+    node resource group, and VMSS_NAME with the VM's scale set. For a standalone VM, use az vm show
+    instead.
+  ja: VM の ProvisioningState が Failed または Updating かを確認します。ノードリソースグループと、VM のスケールセットを指定します。スケールセットに属さない VM では、代わりに az vm show を使います。
 fix:
   en: >-
-    Wait a few minutes. If the error persists, update the VM so that Azure reapplies its disk list:
-    run az vmss update-instances for that instance, or az vm update. If the cluster uses the old
-    in-tree plugin, upgrade to the CSI driver.
-  ja: 数分待つ。解消しない場合は、そのインスタンスへの az vmss update-instances または az vm update で VM を更新し、ディスクの一覧を再適用させます。古いクラスターは CSI ドライバーにアップグレードします。
+    If the error has lasted more than a few minutes, update the VM so that Azure reapplies its disk
+    list. Run az vmss update-instances for a scale set instance, or az vm update for a standalone
+    VM. If the cluster uses the old in-tree plugin, upgrade to the CSI driver.
+  ja: エラーが数分以上続いている場合は、VM を更新してディスクの一覧を再適用させる。スケールセットのインスタンスには az vmss update-instances、単独の VM には az vm update を実行します。古い in-tree プラグインを使っている場合は、CSI ドライバーにアップグレードします。
 risk:
   en: >-
-    Updating an instance can restart or reimage it, which erases node-local data. Drain the node
-    first.
-  ja: インスタンスを更新すると、再起動や再イメージ化が起こり、ノード上のデータが消えることがあります。先にノードを drain してください。
+    Updating the node's VM in Azure can restart or reimage it, and reimaging erases node-local data.
+    Drain the node first.
+  ja: Azure でノードの VM を更新すると、再起動や再イメージ化が起こることがあり、再イメージ化ではノード上のデータが消えます。先にノードを drain してください。
 lesson: volumes
 sources:
   - https://github.com/Azure/AKS/issues/1278

@@ -24,9 +24,9 @@ confirm:
   ja: disk.csi.azure.com の Count を、メッセージの上限および Azure 上の VM のデータディスク数と比較します。
 fix:
   en: >-
-    Move the pod to a node with a free slot: cordon this node and restart the pod. If all nodes are
-    full, add nodes or a node pool with a larger VM size.
-  ja: 空きスロットのあるノードに Pod を移す。このノードを cordon してから Pod を再起動します。すべてのノードが上限に達している場合は、ノードを増やすか、より大きい VM サイズのノードプールを追加します。
+    If every node has reached its disk limit, add nodes or a node pool with a larger VM size. To
+    move the pod to a node with a free slot, cordon its current node and delete the pod.
+  ja: すべてのノードがディスク数の上限に達している場合は、ノードを増やすか、より大きい VM サイズのノードプールを追加する。空きスロットのあるノードに Pod を移すには、現在のノードを cordon してから Pod を削除します。
 risk:
   en: >-
     Adding nodes or using larger ones increases cost. If you cordon the node to move the pod,

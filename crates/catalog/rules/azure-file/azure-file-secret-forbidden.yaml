@@ -24,14 +24,15 @@ confirm:
   ja: メッセージのサービスアカウントが異なる場合は置き換えます。結果は no になります。
 fix:
   en: >-
-    In the namespace that the message names, bind the service account to a Role that allows get and
-    create on secrets.
-  ja: メッセージの Namespace で secrets の get と create を許可する Role を、そのサービスアカウントにバインドする。
+    Bind the service account to a Role that allows get and create on Secrets. Create the Role in the
+    namespace where the Secret is stored, which is the PVC's namespace unless the StorageClass sets
+    secretNamespace.
+  ja: Secret の get と create を許可する Role を、そのサービスアカウントにバインドする。Role は Secret の保存先の Namespace に作成します。StorageClass に secretNamespace がなければ、PVC の Namespace です。
 risk:
   en: >-
-    Granting this access with a ClusterRoleBinding lets the service account read Secrets in all
-    namespaces.
-  ja: ClusterRoleBinding を使うと、そのアカウントはすべての Namespace の Secret を読めるようになります。
+    Grant access to Secrets with a RoleBinding. A ClusterRoleBinding would let the provisioner's
+    service account read Secrets in all namespaces.
+  ja: Secret へのアクセスは RoleBinding で付与してください。ClusterRoleBinding を使うと、プロビジョナーのサービスアカウントがすべての Namespace の Secret を読めるようになります。
 lesson: volumes
 sources:
   - https://github.com/andyzhangx/demo/blob/a5bc48e/issues/azurefile-issues.md

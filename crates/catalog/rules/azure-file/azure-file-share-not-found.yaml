@@ -39,9 +39,9 @@ fix:
   ja: 'shareName を修正するか、削除した共有を復元する。新しい共有を作成するのは、復旧するデータがない場合に限ります。共有が存在する場合は、Microsoft.Storage サービスエンドポイントでサブネットを許可し、TCP 445 を開きます。FIPS ノードでは、protocol: nfs の共有を使います。'
 risk:
   en: >-
-    A PV's volume source cannot be edited. Before you recreate the PV or its PVC, set
-    persistentVolumeReclaimPolicy to Retain, or the data can be deleted.
-  ja: PV のボリュームソースは変更できません。PV や PVC を再作成する前に persistentVolumeReclaimPolicy を Retain にしてください。そうしないとデータが削除されることがあります。
+    Correcting the share name in a PV requires recreating the PV. Before you delete the PV or its
+    PVC, set persistentVolumeReclaimPolicy to Retain, or the data can be deleted.
+  ja: PV の共有名を修正するには、PV の再作成が必要です。PV や PVC を削除する前に persistentVolumeReclaimPolicy を Retain にしてください。そうしないとデータが削除されることがあります。
 lesson: volumes
 sources:
   - https://github.com/MicrosoftDocs/SupportArticles-docs/blob/002ffe79a790a5b448ab6d1313e66bf548dc262e/support/azure/azure-kubernetes/storage/fail-to-mount-azure-file-share.md

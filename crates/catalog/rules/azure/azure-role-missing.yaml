@@ -58,10 +58,10 @@ confirm:
   ja: OBJECT_ID はメッセージにあります。示されたスコープでそのアクションを許可するロールがなければ、これが原因です。
 fix:
   en: >-
-    Assign a role to the object ID in the message, on the named scope: Contributor for a disk,
-    Storage Account Contributor for a storage account, Network Contributor for a subnet, or Reader
-    for a disk encryption set. The assignment can take several minutes to apply.
-  ja: メッセージのオブジェクト ID に、示されたスコープのロールを割り当てる。ディスクには Contributor、ストレージアカウントには Storage Account Contributor、サブネットには Network Contributor、ディスク暗号化セットには Reader を使います。反映には数分かかります。
+    Assign a role to the object ID in the message, on the named scope: Contributor for a disk or
+    snapshot, Storage Account Contributor for a storage account, Network Contributor for a subnet,
+    or Reader for a disk encryption set. The assignment can take several minutes to apply.
+  ja: メッセージのオブジェクト ID に、示されたスコープのロールを割り当てる。ディスクやスナップショットには Contributor、ストレージアカウントには Storage Account Contributor、サブネットには Network Contributor、ディスク暗号化セットには Reader を使います。反映には数分かかります。
 risk:
   en: >-
     Assigning a role can let the cluster change or delete resources in the role's scope. Use the

@@ -30,8 +30,8 @@ explanation:
   en: >-
     A denial while connecting usually means a wrong key, a key from an earlier cluster, values that
     were base64-encoded twice, or a user ID with the "client." prefix. A denial after connecting
-    means that the caps do not cover the pool or filesystem. CephFS also needs mgr caps and access
-    to the metadata pool.
+    means that the user's capabilities (caps) do not cover the pool or filesystem. CephFS also needs
+    mgr caps and access to the metadata pool.
   ja: 接続時の拒否は通常、キーの誤り、以前のクラスターのキー、二重に base64 エンコードされた値、"client." が付いたユーザー ID が原因です。接続後の拒否は、caps がプールやファイルシステムを対象にしていないことを示します。CephFS では mgr の caps とメタデータプールへのアクセスも必要です。
 confirm:
   command: kubectl describe storageclass STORAGE_CLASS
@@ -41,15 +41,18 @@ confirm:
   ja: provisioner の Secret、マウントの場合は node-stage の Secret を特定します(静的な PV では PV 自体に指定があります)。そのユーザー、キー、caps を Ceph の管理者に確認してもらいます。
 fix:
   en: >-
-    In the Secret, set the user ID (without the "client." prefix) and the user's current key,
-    base64-encoded only once. For RBD, grant mon "profile rbd", and osd and mgr "profile rbd
-    pool=POOL". For CephFS, grant the caps in ceph-csi's docs/capabilities.md, where metadata= and
-    data= take the filesystem's name, not a pool's.
-  ja: '"client." を付けないユーザー ID と現在のキーを、base64 エンコードが二重にならないように保存する。RBD では mon に "profile rbd"、osd と mgr に "profile rbd pool=POOL" を付与します。CephFS では ceph-csi の docs/capabilities.md の caps を付与し、metadata= と data= にはプール名ではなくファイルシステム名を指定します。'
+    In the Secret, set the user ID (without the "client." prefix) and its current key,
+    base64-encoded only once. Then grant any missing capabilities with ceph auth caps. RBD needs
+    "profile rbd" for mon, and "profile rbd pool=POOL" for osd and mgr. For CephFS, follow
+    docs/capabilities.md in the ceph-csi repository; metadata= and data= take the filesystem name,
+    not a pool name.
+  ja: >-
+    "client." を付けないユーザー ID と現在のキーを、base64 エンコードが二重にならないように Secret に保存する。次に、足りない caps を ceph auth caps で付与します。RBD では mon に "profile rbd"、osd と mgr に "profile rbd pool=POOL" が必要です。CephFS では ceph-csi リポジトリの docs/capabilities.md に従い、metadata= と data= にはプール名ではなくファイルシステム名を指定します。
 risk:
   en: >-
-    Running ceph auth caps replaces all of a user's caps, so include the existing ones. Never set
-    the CSI driver's caps on client.admin, which would lose its administrative access.
+    If you change a user's capabilities with ceph auth caps, include the existing ones, because the
+    command replaces them all. Never set the CSI driver's capabilities on client.admin, which would
+    lose its administrative access.
   ja: ceph auth caps はユーザーの caps をすべて置き換えるため、既存の caps も含めて指定してください。client.admin は管理権限を失うため、CSI ドライバー用の caps を設定しないでください。
 lesson: volumes
 sources:

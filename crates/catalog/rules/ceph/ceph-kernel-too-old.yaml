@@ -19,19 +19,20 @@ explanation:
 confirm:
   command: dmesg -T | grep -E 'libceph|rbd'
   en: >-
-    As root on the pod's node, check the kernel log. "unsupported features" refers to the image, and
-    "feature set mismatch" refers to the cluster.
-  ja: Pod のノードで root として実行します。"unsupported features" はイメージの機能、"feature set mismatch" はクラスターの機能を指します。
+    As root on the pod's node, check the kernel log. Lines from rbd refer to the image's features,
+    and lines from libceph refer to the cluster's features.
+  ja: Pod のノードで root としてカーネルログを確認します。rbd の行はイメージの機能、libceph の行はクラスターの機能を指します。
 fix:
   en: >-
-    Upgrade the node's kernel to 5.4 or later. For image features, you can instead run the rbd
-    feature disable command that the message suggests, and set imageFeatures: layering in the
+    Upgrade the node's kernel to 5.4 or later. If the unsupported features belong to the image, you
+    can instead turn them off with rbd feature disable, and set imageFeatures: layering in the
     StorageClass for new volumes.
-  ja: 'ノードのカーネルを 5.4 以降に更新する。イメージの機能が原因であれば、メッセージに示された rbd feature disable コマンドを実行し、新しいボリューム用に StorageClass で imageFeatures: layering を設定する方法もあります。'
+  ja: >-
+    ノードのカーネルを 5.4 以降に更新する。イメージの機能が原因であれば、rbd feature disable でその機能を無効にし、新しいボリューム用に StorageClass で imageFeatures: layering を設定する方法もあります。
 risk:
   en: >-
-    Once you disable deep-flatten on an image, you cannot enable it again. Disabling journaling
-    stops journal-based mirroring. A kernel upgrade requires a reboot.
+    A kernel upgrade requires a reboot. If you disable RBD image features instead, deep-flatten
+    cannot be enabled again, and disabling journaling stops journal-based mirroring.
   ja: deep-flatten は、一度無効にすると再び有効にできません。journaling を無効にすると、ジャーナル方式のミラーリングが停止します。カーネルの更新には再起動が必要です。
 lesson: volumes
 sources:

@@ -25,15 +25,15 @@ unless:
 summary:
   en: >-
     Ceph CSI has not created the volume, likely because it cannot reach Ceph, too few OSDs are up,
-    or its provisioner is not running.
-  ja: Ceph CSI がボリュームを作成していません。Ceph に接続できないか、稼働中の OSD が足りないか、provisioner が動作していない可能性があります。
+    or its provisioner is stuck or down.
+  ja: Ceph CSI がボリュームを作成していません。Ceph に接続できないか、稼働中の OSD が足りないか、provisioner が応答しないか停止している可能性があります。
 explanation:
   en: >-
-    A short wait is normal. Requests hang if monitors or OSDs are unreachable, placement groups are
-    inactive or no MDS is active. Retries then report that an operation already exists. If there is
-    no Provisioning event, the provisioner is down or has a different name. Rook prefixes the name
-    with the operator's namespace.
-  ja: 短い待ち時間は正常です。モニターや OSD に接続できない場合、プレイスメントグループが inactive の場合、active な MDS がない場合はリクエストが応答せず、再試行では操作がすでに存在すると報告されます。Provisioning イベントがなければ、provisioner が停止しているか名前が異なります。Rook は名前の先頭に operator の Namespace を付けます。
+    Requests hang if monitors or OSDs are unreachable, placement groups (PGs) are inactive, or no
+    CephFS metadata server is active. Retries then report that an operation already exists. If the
+    PVC has no Provisioning event after a minute, the provisioner is down or its name differs from
+    the one in the StorageClass. Rook prefixes that name with the operator's namespace.
+  ja: モニターや OSD に接続できない場合、プレイスメントグループ(PG)が inactive の場合、active な CephFS メタデータサーバーがない場合はリクエストが応答せず、再試行では操作がすでに存在すると報告されます。1 分たっても PVC に Provisioning イベントがなければ、provisioner が停止しているか、名前が StorageClass の指定と異なります。Rook は名前の先頭に operator の Namespace を付けます。
 confirm:
   command: ceph status
   en: >-
@@ -42,13 +42,14 @@ confirm:
   ja: Rook の toolbox か Ceph のホストで実行し、OSD の不足、inactive な PG、slow ops を探します。Ceph が正常なら、provisioner Pod とネットワークを確認します。
 fix:
   en: >-
-    Provide OSDs on as many hosts as the pool's replicated.size. Check the monitor addresses in the
-    CSI ConfigMap, and allow TCP 3300, 6789 and 6800-7568 from the provisioner pods. Initialize a
-    manually created RBD pool with rbd pool init. Then restart the provisioner pods.
-  ja: プールの replicated.size と同じ数のホストに OSD を用意する。CSI の ConfigMap にあるモニターのアドレスを確認し、provisioner Pod からの TCP 3300、6789、6800-7568 を許可します。手動で作成した RBD プールは rbd pool init で初期化します。その後、provisioner Pod を再起動します。
+    Make sure that the provisioner pods are running and can reach Ceph: check the monitor addresses
+    in the CSI ConfigMap, and allow TCP ports 3300, 6789 and 6800-7568. If fewer hosts have OSDs
+    than the pool's replicated.size, add OSDs. If you created an RBD pool manually, initialize it
+    with rbd pool init. Then restart the provisioner pods.
+  ja: provisioner Pod が動作し、Ceph に接続できるようにする。CSI の ConfigMap にあるモニターのアドレスを確認し、TCP 3300、6789、6800-7568 を許可します。OSD のあるホストがプールの replicated.size より少なければ、OSD を追加します。手動で作成した RBD プールは rbd pool init で初期化します。その後、provisioner Pod を再起動します。
 risk:
   en: >-
-    When you add OSDs, Rook takes over every empty device that matches the CephCluster's storage
+    If you add OSDs with Rook, it formats every empty device that matches the CephCluster's storage
     settings.
   ja: Rook は、CephCluster の storage 設定に一致する空のデバイスをすべて使用します。
 lesson: volumes

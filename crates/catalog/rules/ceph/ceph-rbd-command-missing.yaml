@@ -12,9 +12,10 @@ summary:
   ja: in-tree の RBD プラグインが、kube-controller-manager またはノードで rbd コマンドを見つけられません。
 explanation:
   en: >-
-    The kubernetes.io/rbd provisioner runs rbd inside kube-controller-manager, whose image does not
-    include the command. Installing rbd on the host therefore does not help provisioning. For
-    mounts, the kubelet runs the node's rbd. Kubernetes 1.31 removed this plugin.
+    To mount a volume, the kubelet runs the rbd command on the node. To provision one, the
+    kubernetes.io/rbd provisioner runs rbd inside kube-controller-manager, whose image does not
+    include the command, so installing it on the host does not fix provisioning. Kubernetes 1.31
+    removed this plugin.
   ja: kubernetes.io/rbd プロビジョナーは kube-controller-manager の中で rbd を実行しますが、そのイメージには含まれていないため、ホストにインストールしてもプロビジョニングは直りません。マウント時は kubelet がノードの rbd を実行します。このプラグインは Kubernetes 1.31 で削除されました。
 confirm:
   command: kubectl get storageclass
@@ -23,9 +24,9 @@ confirm:
   ja: ボリュームの StorageClass のプロビジョナーが kubernetes.io/rbd になっています。
 fix:
   en: >-
-    Install Ceph CSI and create the PVC with a StorageClass whose provisioner is rbd.csi.ceph.com.
-    If the error comes from mounting an existing volume, install ceph-common on every node.
-  ja: Ceph CSI をインストールし、プロビジョナーが rbd.csi.ceph.com の StorageClass で PVC を作成する。既存のボリュームのマウントで発生している場合は、すべてのノードに ceph-common をインストールします。
+    If mounting fails, install ceph-common on every node. If provisioning fails, install Ceph CSI
+    and recreate the Pending PVC with a StorageClass whose provisioner is rbd.csi.ceph.com.
+  ja: マウントに失敗している場合は、すべてのノードに ceph-common をインストールする。プロビジョニングに失敗している場合は、Ceph CSI をインストールし、プロビジョナーが rbd.csi.ceph.com の StorageClass で Pending の PVC を再作成します。
 risk:
   en: Recreate a PVC only while it is Pending. Deleting a Bound PVC can delete its data.
   ja: PVC の再作成は Pending の間だけにしてください。Bound の PVC を削除すると、データも削除されることがあります。

@@ -34,10 +34,10 @@ fix:
   ja: 古い Pod を停止し、そのノードがボリュームをアンマウントするのを待つ。マッピングが残る場合は、そのノードでアンマウントして rbd unmap を実行するか、ノードを drain して再起動します。ノードが応答しない場合は、電源を切ってから node.kubernetes.io/out-of-service taint を付けます。
 risk:
   en: >-
-    Adding the out-of-service taint to a node that can still write can corrupt the filesystem, so
-    verify that the node is off. Rebooting a node stops its other pods and OSDs. Releasing the image
-    lets a pending deletion destroy it, so copy needed data first.
-  ja: 書き込める状態のノードに taint を付けるとファイルシステムが破損するおそれがあるため、電源オフを確認してください。再起動するとそのノードのほかの Pod と OSD も停止します。削除が保留中の場合は解放と同時にイメージが失われるため、必要なデータは先にコピーしてください。
+    Verify that a node is powered off before you mark it out of service, or the filesystem can be
+    corrupted. Rebooting a node stops its pods and OSDs. If the volume is being deleted, copy its
+    data first, because deletion completes once it is unmapped.
+  ja: ノードを out-of-service にする前に電源オフを確認してください。そうしないとファイルシステムが破損するおそれがあります。再起動するとそのノードの Pod と OSD も停止します。ボリュームが削除中の場合は、アンマップすると削除が完了するため、データを先にコピーしてください。
 lesson: node-death
 sources:
   - https://github.com/ceph/ceph-csi/blob/52fcb7b00c3d586c12c05593b1c73ad2c42b171f/internal/rbd/rbd_attach.go

@@ -27,14 +27,14 @@ confirm:
   ja: VOLUME_ID はメッセージにあります。status と attachments を確認します。
 fix:
   en: >-
-    If the volume is in-use, stop the pod that uses it on the other instance. If it stays in another
-    state, ask the OpenStack administrator to check the nova-compute and cinder-volume logs and
-    clear the failed attachment.
-  ja: in-use の場合は、別のインスタンスでボリュームを使っている Pod を停止する。ほかの状態のままなら、OpenStack の管理者に nova-compute と cinder-volume のログの確認と、失敗したアタッチの解除を依頼します。
+    If the volume's status is in-use, stop the pod that uses it on the other instance. If it is
+    stuck in another state, ask the OpenStack administrator to check the nova-compute and
+    cinder-volume logs, clear the failed attachment and, if necessary, reset the volume's state.
+  ja: in-use の場合は、別のインスタンスでボリュームを使っている Pod を停止する。ほかの状態のままなら、OpenStack の管理者に nova-compute と cinder-volume のログの確認、失敗したアタッチの解除、必要に応じてボリュームの状態のリセットを依頼します。
 risk:
   en: >-
-    Resetting the state of a volume that is still attached lets two instances write to it and
-    corrupt it. First check whether any instance is using the volume.
+    Resetting the Cinder state of a volume that is still attached lets two instances write to it and
+    corrupt its data. First check whether any instance is using the volume.
   ja: 実際にはアタッチされているボリュームの状態をリセットすると、2 台のインスタンスが書き込んで破損するおそれがあります。先にインスタンスを確認してください。
 lesson: volumes
 sources:

@@ -7,8 +7,10 @@ patterns:
   - 'CreateVolume failed due to exceeded quota'
   - '/volumes], but got 413'
 summary:
-  en: The Cinder volume cannot be created because the OpenStack project's volume quota is used up.
-  ja: OpenStack プロジェクトのボリュームのクォータを使い切ったため、Cinder のボリュームを作成できません。
+  en: >-
+    The Cinder volume cannot be created or expanded because the request exceeds the OpenStack
+    project's volume quota.
+  ja: 要求が OpenStack プロジェクトのボリュームのクォータを超えるため、Cinder のボリュームを作成または拡張できません。
 explanation:
   en: >-
     Cinder limits both the number of volumes and their total gigabytes, and can limit each volume
@@ -27,8 +29,8 @@ fix:
   ja: OpenStack の管理者に volumes または gigabytes のクォータの引き上げを依頼するか、不要なボリュームを削除する。
 risk:
   en: >-
-    Additional storage costs more. Deleting a volume destroys its data. An unattached volume may
-    still belong to a PV, so check for one and back up the volume first.
+    Additional storage increases cost. Deleting a volume to free quota destroys its data. Even an
+    unattached volume may belong to a PV, so first check that no PV refers to it, and back it up.
   ja: ストレージを増やすと料金も増えます。ボリュームを削除するとデータは失われます。アタッチされていないボリュームも PV が使っていることがあるため、先に確認してバックアップしてください。
 lesson: volumes
 sources:

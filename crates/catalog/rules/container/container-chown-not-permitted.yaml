@@ -54,15 +54,16 @@ overrides:
   - container-volume-permission-denied
 summary:
   en: >-
-    chown or chmod failed, likely because the container's user does not own the volume, or NFS root
-    squashing or SMB forbids it.
-  ja: chown または chmod に失敗しました。コンテナのユーザーがボリュームの所有者でないか、NFS の root squash や SMB が変更を禁じている可能性があります。
+    Changing file ownership or permissions failed, likely because the container's user does not own
+    the volume or the file server forbids it.
+  ja: ファイルの所有者や権限の変更に失敗しました。コンテナのユーザーがボリュームの所有者でないか、ファイルサーバーが変更を禁じている可能性があります。
 explanation:
   en: >-
-    Only root can change a file's owner, and chmod requires owning the file. fsGroup changes only
-    the group. NFS exports that squash users, EFS access points and SMB shares can refuse even root.
-    Root without the DAC_OVERRIDE capability cannot enter other users' private directories. Some
-    entrypoints print this error and continue.
+    Only root can change a file's owner (chown), and only the owner or root can change its
+    permissions (chmod). Setting fsGroup does not change the owner. NFS exports with root squashing,
+    EFS access points and SMB shares can refuse even root. Without the DAC_OVERRIDE capability, root
+    cannot enter other users' private directories. Some containers log this error and continue to
+    run.
   ja: chown には root、chmod には所有者であることが必要です。fsGroup が変更するのはグループだけです。ユーザーを squash する NFS、EFS アクセスポイント、SMB 共有は、root でも拒否することがあります。DAC_OVERRIDE ケーパビリティのない root は、ほかのユーザー専用のディレクトリに入れません。このエラーを出力して処理を続けるエントリポイントもあります。
 confirm:
   command: kubectl get pod POD_NAME -n NAMESPACE -o jsonpath='{..securityContext}'
@@ -72,15 +73,16 @@ confirm:
   ja: 失敗したコンテナの runAsUser と capabilities.drop を確認します。root で CHOWN と FOWNER もあるなら、拒否しているのはストレージです。
 fix:
   en: >-
-    Set runAsUser to the directory's owner (unless that is root) and disable any chown init
-    container. Alternatively, change the owner on the storage side. A new database can use a
-    subdirectory (PGDATA). On SMB, set uid, gid, dir_mode and file_mode in mountOptions. On NFS,
-    no_root_squash is the last resort.
+    Set runAsUser to the directory's owner (unless that is root) and disable any init container that
+    runs chown. Alternatively, change the owner on the storage server, or point a new database at a
+    subdirectory (PGDATA for PostgreSQL). On SMB, set uid, gid, dir_mode and file_mode in
+    mountOptions. On NFS, export the share with no_root_squash only as a last resort.
   ja: runAsUser をディレクトリの所有者(root を除く)に合わせて chown を行う Init コンテナを無効にするか、ストレージ側で所有者を変更する。新規のデータベースならサブディレクトリ(PGDATA)も使える。SMB では mountOptions に uid、gid、dir_mode、file_mode を設定する。NFS の no_root_squash は最後の手段とする。
 risk:
   en: >-
-    An existing database starts empty if you change its path without moving the files.
-    no_root_squash gives root on every permitted client full access to the export.
+    Pointing an existing database at a subdirectory makes it start empty unless you move its files.
+    Exporting an NFS share with no_root_squash gives root on every permitted client full access to
+    the share.
   ja: 既存のデータベースでファイルを移さずにパスを変えると、空の状態で起動します。no_root_squash を指定すると、許可されたすべてのクライアントの root がエクスポート全体を操作できます。
 sources:
   - https://github.com/docker-library/postgres/issues/361

@@ -28,8 +28,8 @@ fix:
 risk:
   en: >-
     Setting fsGroup restarts the pod. Do not delete node.lock while another pod may be running,
-    because two writers corrupt the indices. If you move to new volumes, they start empty, so keep
-    the old PVC.
+    because two writers can corrupt the indices. If you give each pod its own volume, the new
+    volumes start empty, so keep the old PVC.
   ja: fsGroup を設定すると Pod が再起動します。別の Pod が動作している可能性がある間は node.lock を削除しないでください。2 つのプロセスが書き込むとインデックスが破損します。新しいボリュームは空のため、古い PVC は残してください。
 sources:
   - https://github.com/elastic/cloud-on-k8s/issues/7082

@@ -27,11 +27,10 @@ summary:
   ja: データベースがボリュームを使えません。必要な機能のない SMB などの共有ファイルシステムである可能性があります。
 explanation:
   en: >-
-    MongoDB fails to open its files on SMB shares such as Azure Files. PostgreSQL can need hard
-    links, Prometheus needs locks, Vault and Consul need mmap, and MinIO and SQL Server need
-    O_DIRECT. Elasticsearch and Solr stop if a lock file's timestamp changes, which also happens
-    when another process touches the file. FUSE mounts and folders shared into a VM have similar
-    limits.
+    SMB shares such as Azure Files, FUSE mounts and VM shared folders can lack features that
+    databases need: hard links (PostgreSQL), locks (Prometheus), mmap (Vault, Consul) or O_DIRECT
+    (MinIO, SQL Server). MongoDB cannot open its files on SMB. Elasticsearch and Solr stop if the
+    share or another process changes a lock file's timestamp.
   ja: MongoDB は、Azure Files などの SMB 共有ではファイルを開けません。PostgreSQL はハードリンクを必要とすることがあり、Prometheus にはロック、Vault と Consul には mmap、MinIO と SQL Server には O_DIRECT が必要です。Elasticsearch と Solr は、ロックファイルのタイムスタンプが変わると停止します(ほかのプロセスが触れた場合も同じです)。FUSE のマウントや、VM に共有したフォルダーにも同様の制限があります。
 confirm:
   command: kubectl describe pv PV_NAME
@@ -39,7 +38,9 @@ confirm:
     Check whether the PV's source is an SMB, NFS or FUSE driver, or a hostPath in a shared folder.
   ja: ソースが SMB、NFS、FUSE のドライバーか、共有フォルダー内の hostPath であることを確認します。
 fix:
-  en: Use a PVC from a block storage StorageClass with ext4 or XFS, such as managed-csi on AKS.
+  en: >-
+    Move the database to a PVC that uses block storage with ext4 or XFS, such as one from the
+    managed-csi StorageClass on AKS.
   ja: AKS の managed-csi など、ext4 か XFS を使うブロックストレージの StorageClass で PVC を用意する。
 risk:
   en: >-

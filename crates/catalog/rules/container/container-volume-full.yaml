@@ -75,10 +75,10 @@ summary:
   ja: 書き込みが失敗しているか、制限されています。ボリュームが満杯か、クォータに達した可能性があります。
 explanation:
   en: >-
-    Typical causes are long retention and PostgreSQL WAL files that are kept for a failed archive or
-    replica. Elasticsearch, RabbitMQ and MinIO stop writing before usage reaches 100%. CephFS, ZFS
-    and NFS can report a full volume as an exceeded quota. For hostPath, or a path outside any PVC,
-    the node's disk is full.
+    Volumes often fill up because data is retained too long or, for PostgreSQL, because write-ahead
+    log (WAL) files accumulate after archiving or a replica fails. Elasticsearch, RabbitMQ and MinIO
+    stop writing before usage reaches 100%. CephFS, ZFS and NFS can report a full volume as an
+    exceeded quota. If the path is on a hostPath volume or outside any PVC, the node's disk is full.
   ja: 保持期間が長すぎる場合や、アーカイブやレプリカの障害で PostgreSQL の WAL がたまった場合によく起こります。Elasticsearch、RabbitMQ、MinIO は 100% になる前に書き込みを止めます。CephFS、ZFS、NFS は、満杯をクォータ超過として報告することがあります。hostPath や PVC 外のパスでは、ノードのディスクが満杯です。
 confirm:
   command: df -h
@@ -89,14 +89,15 @@ confirm:
 fix:
   en: >-
     Expand the PVC by raising spec.resources.requests.storage; its StorageClass needs
-    allowVolumeExpansion set to true. For hostPath or local-path, free or enlarge the node's disk
-    instead. Then limit the growth: shorten retention, or fix WAL archiving and stalled replicas. On
-    old Elasticsearch versions, also reset index.blocks.read_only_allow_delete.
+    allowVolumeExpansion set to true. For hostPath or local-path volumes, free up space on the
+    node's disk or enlarge it. Then shorten the application's retention period or, for PostgreSQL,
+    fix WAL archiving and stalled replicas. On old Elasticsearch versions, also reset
+    index.blocks.read_only_allow_delete.
   ja: spec.resources.requests.storage を増やして PVC を拡張する。StorageClass の allowVolumeExpansion が true である必要がある。hostPath や local-path では、代わりにノードのディスクを空けるか拡張する。その後、保持期間の短縮や、WAL アーカイブと停止したレプリカの修正で増加を抑える。古い Elasticsearch では index.blocks.read_only_allow_delete もリセットする。
 risk:
   en: >-
-    A larger volume costs more and cannot be shrunk. Shorter retention discards old data. Never
-    delete WAL or other database files by hand.
+    An expanded volume costs more and cannot be shrunk. Shortening the application's retention
+    period discards old data. Never delete database files, including WAL files, to free space.
   ja: ボリュームを拡張すると費用が増え、縮小はできません。保持期間を短くすると古いデータは失われます。WAL などのデータベースのファイルを手動で削除しないでください。
 sources:
   - https://github.com/holos-run/holos/issues/97

@@ -94,13 +94,14 @@ confirm:
 fix:
   en: >-
     First make sure that the storage is healthy, has free capacity and is reachable. Then scale the
-    workload to zero and up again, so that the volume is mounted again. If the errors continue, take
-    a snapshot and check the unmounted filesystem, or restore a backup to a new volume.
-  ja: まずストレージの状態、空き容量、接続を復旧する。次にワークロードを 0 にスケールしてから戻し、ボリュームをマウントし直す。エラーが続く場合は、スナップショットを取ってアンマウント状態のファイルシステムを検査するか、新しいボリュームにバックアップを復元する。
+    workload down to zero and up again to remount the volume. If the errors continue, take a
+    snapshot and repair the filesystem while it is unmounted, or restore a backup to a new volume.
+  ja: まずストレージの状態、空き容量、接続を復旧する。次にワークロードを 0 にスケールしてから戻し、ボリュームをマウントし直す。エラーが続く場合は、スナップショットを取ってアンマウント状態のファイルシステムを修復するか、新しいボリュームにバックアップを復元する。
 risk:
   en: >-
-    Scaling to zero stops the workload, and deletes a StatefulSet's PVCs if whenScaled is Delete. A
-    filesystem repair or a restore can lose recent data, so keep the original volume and a snapshot.
+    Scaling to zero stops the workload, and deletes a StatefulSet's PVCs if its
+    persistentVolumeClaimRetentionPolicy.whenScaled is Delete. Repairing the filesystem or restoring
+    a backup can lose recent data, so keep the original volume and a snapshot.
   ja: レプリカ数を 0 にするとワークロードは停止します。修復や復元で最近のデータが失われることがあるため、元のボリュームとスナップショットを残してください。whenScaled が Delete の StatefulSet は、0 にスケールすると PVC が削除されます。
 sources:
   - https://github.com/longhorn/longhorn/issues/2553

@@ -58,14 +58,14 @@ fix:
   en: >-
     Restore the storage and its connection first. Then scale every workload that uses the volume to
     zero, wait until the volume is unmounted, and scale up again. Restarting only the container
-    keeps the read-only mount. If the errors return, take a snapshot and check the unmounted
-    filesystem.
-  ja: まずストレージとその接続を復旧する。次に、ボリュームを使うすべてのワークロードを 0 にスケールし、アンマウントを待ってから元に戻す。コンテナの再起動だけでは読み取り専用のままになる。再発する場合は、スナップショットを取り、アンマウントした状態でファイルシステムを検査する。
+    keeps the read-only mount. If the errors return, take a snapshot and repair the filesystem while
+    it is unmounted.
+  ja: まずストレージとその接続を復旧する。次に、ボリュームを使うすべてのワークロードを 0 にスケールし、アンマウントを待ってから元に戻す。コンテナの再起動だけでは読み取り専用のままになる。再発する場合は、スナップショットを取り、アンマウントした状態でファイルシステムを修復する。
 risk:
   en: >-
-    Scaling to zero stops the workload, and recent writes may be lost. A StatefulSet with
-    whenScaled: Delete loses its PVCs when scaled down. A filesystem repair can discard data, so
-    take a snapshot first.
+    Scaling to zero stops the workload, and recent writes may be lost. It also deletes a
+    StatefulSet's PVCs if persistentVolumeClaimRetentionPolicy.whenScaled is Delete. Repairing the
+    filesystem can discard data, so take a snapshot first.
   ja: レプリカ数を 0 にするとワークロードは停止し、直前の書き込みは失われていることがあります。ファイルシステムの修復でデータが失われることがあるため、先にスナップショットを取ってください。whenScaled が Delete の StatefulSet は、スケールダウンすると PVC を失います。
 sources:
   - https://github.com/democratic-csi/democratic-csi/issues/193

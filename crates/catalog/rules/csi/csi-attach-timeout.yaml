@@ -34,7 +34,8 @@ fix:
   ja: 'ドライバーのコントローラー Pod を動かし、csi-attacher のログに出ているエラーを解消する。アタッチが不要なドライバーでは、付属の CSIDriver オブジェクト(attachRequired: false)を適用します。'
 risk:
   en: >-
-    Setting attachRequired: false for a driver that attaches disks makes its new mounts fail.
+    Do not set attachRequired: false in the CSIDriver object of a driver that attaches disks,
+    because new mounts would fail.
   ja: 'ディスクをアタッチするドライバーに attachRequired: false を設定すると、新しいマウントが失敗します。'
 lesson: volumes
 sources:

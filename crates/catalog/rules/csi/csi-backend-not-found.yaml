@@ -40,30 +40,33 @@ unless:
   - 'mount error('
 summary:
   en: >-
-    The storage API returned "not found", likely because the configured volume type, zone, pool,
-    project or endpoint does not exist.
-  ja: ストレージ API が not found を返しました。設定されたボリュームタイプ、ゾーン、プール、プロジェクト、エンドポイントのいずれかが存在しない可能性があります。
+    The storage API could not find a resource, likely because the configured volume type, zone,
+    pool, account or endpoint does not exist.
+  ja: ストレージ API がリソースを見つけられません。設定されたボリュームタイプ、ゾーン、プール、アカウント、エンドポイントのいずれかが存在しない可能性があります。
 explanation:
   en: >-
-    Kubernetes does not validate these names, so a typo or a value copied from another environment
-    fails only when it is used. A wrong endpoint path or API version also returns 404. If the error
-    names an existing volume, bucket or source snapshot, that resource may have been deleted outside
-    Kubernetes.
-  ja: Kubernetes はこれらの名前を検証せずに渡すため、誤記や別の環境からコピーした値は、この時点で初めてエラーになります。エンドポイントのパスや API バージョンの誤りでも 404 になります。エラーが既存のボリューム、バケット、復元元のスナップショットを指している場合は、Kubernetes の外で削除されたことが考えられます。
+    Kubernetes does not validate StorageClass parameters or the driver's configuration, so a typo or
+    a value copied from another environment fails only when it is used. A wrong endpoint path or API
+    version causes the same error. If the error names a volume, bucket or snapshot that used to
+    exist, that resource may have been deleted outside Kubernetes.
+  ja: Kubernetes は StorageClass のパラメーターやドライバーの設定を検証しないため、誤記や別の環境からコピーした値は、使われた時点で初めてエラーになります。エンドポイントのパスや API バージョンの誤りでも同じエラーになります。エラーが以前は存在したボリューム、バケット、スナップショットを指している場合は、Kubernetes の外で削除されたことが考えられます。
 confirm:
   command: kubectl describe storageclass STORAGE_CLASS
   en: >-
-    Look up each parameter in the storage system, using the driver's account and region.
+    Check that each resource named in the StorageClass parameters exists in the storage system,
+    using the driver's account and region.
   ja: ドライバーのアカウントとリージョンで、各パラメーターの値がストレージシステムにあるか確認します。
 fix:
   en: >-
-    Create what is missing, or recreate the StorageClass with the right type, availability zone or
-    pool. Check the endpoint, API version, region and project in the driver's configuration.
+    Create the missing resource in the storage system, or recreate the StorageClass with the correct
+    parameters, such as the volume type, availability zone or pool. Check the endpoint, API version,
+    region and project in the driver's configuration.
   ja: 足りないものを作成するか、正しいタイプ、アベイラビリティゾーン、プールで StorageClass を再作成する。ドライバーの設定にあるエンドポイント、API バージョン、リージョン、プロジェクトも確認します。
 risk:
   en: >-
-    Changing the driver's region or project can make its existing volumes inaccessible. A recreated
-    volume or bucket is empty. While you recreate the StorageClass, provisioning and expansion fail.
+    Changing the driver's region or project can make its existing volumes inaccessible. Recreating a
+    deleted volume or bucket does not restore its data. While you recreate the StorageClass,
+    provisioning and expansion fail.
   ja: ドライバーのリージョンやプロジェクトを変更すると、既存のボリュームを使えなくなることがあります。作成し直したボリュームやバケットは空です。StorageClass がない間はプロビジョニングと拡張に失敗します。
 sources:
   - https://github.com/rancher/rancher/issues/14461

@@ -32,10 +32,11 @@ summary:
   ja: プロビジョニングに失敗しました。ストレージの容量が不足しているか、クォータに達している可能性があります。
 explanation:
   en: >-
-    The pool, node or zone cannot hold the volume, or the account is at its limit. Replicated
-    storage such as GlusterFS or LINSTOR needs one online node with free space for each replica.
-    With WaitForFirstConsumer, the scheduler may try another node.
-  ja: プール、ノード、ゾーンにボリュームが収まらないか、アカウントが上限に達しています。GlusterFS や LINSTOR などのレプリケーションを行うストレージでは、レプリカごとに空き容量のあるオンラインのノードが必要です。WaitForFirstConsumer では、スケジューラーが別のノードを試すことがあります。
+    The pool, node or zone does not have room for the volume, or the account has reached its quota.
+    If the storage is replicated, as with GlusterFS or LINSTOR, each replica needs an online node
+    with free space. If the StorageClass uses WaitForFirstConsumer, the scheduler may try another
+    node, which helps only if that node has access to free capacity.
+  ja: プール、ノード、ゾーンにボリュームが収まらないか、アカウントがクォータに達しています。GlusterFS や LINSTOR などのレプリケーションを行うストレージでは、レプリカごとに空き容量のあるオンラインのノードが必要です。WaitForFirstConsumer ではスケジューラーが別のノードを試すことがありますが、解消するのはそのノードから空き容量を使える場合だけです。
 confirm:
   command: kubectl describe pvc PVC_NAME -n NAMESPACE
   en: >-

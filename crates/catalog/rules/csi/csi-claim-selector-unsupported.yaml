@@ -22,8 +22,9 @@ fix:
     labels and storageClassName match the PVC.
   ja: 新しいボリュームが必要なら、spec.selector を外して Pending の PVC を再作成する。既存の PV を使うなら、そのラベルと storageClassName を PVC に合わせます。
 risk:
-  en: Delete the PVC only if it is still Pending.
-  ja: PVC を削除するのは Pending の場合だけにしてください。
+  en: >-
+    Recreate the PVC only if it is still Pending. Deleting a Bound PVC can destroy its data.
+  ja: PVC の再作成は Pending の間だけにしてください。Bound の PVC を削除すると、データが失われることがあります。
 lesson: volumes
 sources:
   - https://github.com/kubernetes-csi/external-provisioner/blob/0688604faa43ae14273cf71fbfde4f3534ec6b8c/pkg/controller/controller.go

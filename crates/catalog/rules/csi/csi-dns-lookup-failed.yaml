@@ -52,8 +52,9 @@ fix:
   ja: '名前を修正するか、CoreDNS を動かすか、ポート 53 を許可する。ノードの resolv.conf を修正した後は、ドライバーの Pod を再起動します。Service 名の場合は、IP アドレスを使うか、hostNetwork の Pod に dnsPolicy: ClusterFirstWithHostNet を設定します。'
 risk:
   en: >-
-    Changing the driver can restart its node plugin, which breaks existing mounts if it uses FUSE.
-  ja: FUSE を使うノードプラグインを再起動すると、そのノードのマウントが切断されます。
+    Restarting the driver's node plugin pod, or changing its dnsPolicy, breaks the existing mounts
+    on that node if the driver uses FUSE.
+  ja: FUSE を使うドライバーでは、ノードプラグインの Pod を再起動したり dnsPolicy を変更したりすると、そのノードの既存のマウントが切断されます。
 sources:
   - https://github.com/kubernetes/kubernetes/issues/42306
   - https://github.com/kubernetes-sigs/blob-csi-driver/issues/745

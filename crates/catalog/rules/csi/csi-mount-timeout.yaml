@@ -20,10 +20,10 @@ summary:
   ja: マウントが終わりません。ノードからストレージサーバーに到達できないか、ドライバーが大きなボリュームをまだ準備している可能性があります。
 explanation:
   en: >-
-    The first call to the CSI node plugin times out, and the plugin rejects retries with "operation
-    already exists" until that call ends. The cause can be a blocked network path, a filesystem
+    The kubelet's call to the CSI node plugin timed out. Until that call ends, the plugin may reject
+    retries with "operation already exists". The cause can be a blocked network path, a filesystem
     check or an ownership change on many files.
-  ja: CSI ノードプラグインへの最初の呼び出しがタイムアウトし、その処理が終わるまで再試行は operation already exists で拒否されます。通信の遮断のほか、ファイルシステムの検査や大量のファイルの所有権の変更に時間がかかっている場合もあります。
+  ja: kubelet から CSI ノードプラグインへの呼び出しがタイムアウトしました。その処理が終わるまで、再試行は operation already exists で拒否されることがあります。通信の遮断のほか、ファイルシステムの検査や大量のファイルの所有権の変更に時間がかかっている場合もあります。
 confirm:
   command: kubectl get pods -A -o wide --field-selector spec.nodeName=NODE_NAME
   en: Find the driver's node plugin pod, and look in its log for the last step on this volume.

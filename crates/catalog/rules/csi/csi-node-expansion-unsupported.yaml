@@ -26,7 +26,8 @@ fix:
   ja: Pod から新しい容量が見えていれば、警告を無視する。見えない場合や Pod が起動しない場合は、リサイザーのログを確認し、ドライバーと csi-resizer サイドカーをアップグレードします。
 risk:
   en: >-
-    Changing the driver can restart its node plugin, which breaks existing mounts if it uses FUSE.
+    Upgrading the driver restarts its node plugin. If the driver uses FUSE, the restart breaks
+    existing mounts.
   ja: FUSE を使うノードプラグインを再起動すると、そのノードのマウントが切断されます。
 sources:
   - https://github.com/kubernetes-sigs/azurefile-csi-driver/issues/1470

@@ -44,15 +44,17 @@ confirm:
   ja: ノードで root として実行します。拒否の記録がなければ、プラグインの securityContext とパスの所有者を確認します。
 fix:
   en: >-
-    Run the node plugin with privileged: true, as its manifests do, and allow that in Pod Security
-    or the OpenShift SCC. For SELinux, correct the path's label or the policy. On a share or server,
-    give the driver's user write access.
-  ja: '付属のマニフェストのとおりにノードプラグインを privileged: true で動かし、Pod Security や OpenShift の SCC でそれを許可する。SELinux では、パスのラベルかポリシーを修正します。共有やサーバーでは、ドライバーのユーザーに書き込み権限を与えます。'
+    If the node plugin is not privileged, set privileged: true in its securityContext, and allow
+    privileged mode in Pod Security or the OpenShift SCC. If SELinux denies access, correct the
+    path's label or the policy. If the share or storage server denies access, give the driver's user
+    write access there.
+  ja: >-
+    ノードプラグインに特権がない場合は、securityContext に privileged: true を設定し、Pod Security や OpenShift の SCC で特権モードを許可する。SELinux に拒否されている場合は、パスのラベルかポリシーを修正します。共有やストレージサーバーに拒否されている場合は、ドライバーのユーザーに書き込み権限を与えます。
 risk:
   en: >-
     A privileged container has full access to the node, so allow privileged mode only for the
-    driver. Changing the driver can restart its node plugin, which breaks existing mounts if it uses
-    FUSE.
+    driver. Editing the node plugin's DaemonSet restarts its pods, which breaks existing mounts if
+    the driver uses FUSE.
   ja: 特権コンテナはノードのすべてにアクセスできるため、ドライバーだけに許可してください。FUSE を使うノードプラグインを再起動すると、そのノードのマウントが切断されます。
 sources:
   - https://github.com/kubernetes/kubernetes/issues/9051

@@ -10,11 +10,11 @@ summary:
   ja: マウントに失敗しました。Pod のノードで CSI ドライバーのノードプラグインが動いていない可能性があります。
 explanation:
   en: >-
-    The driver's DaemonSet pod must run on the node and register with its kubelet. On a new or
-    rebooted node, this takes a minute or two. Otherwise, the driver may be uninstalled, crashing,
-    kept off the node by a taint, nodeSelector or Pod Security, or using the wrong kubelet
-    directory.
-  ja: ドライバーの DaemonSet の Pod がノードで動き、kubelet に登録される必要があります。追加や再起動の直後のノードでは、登録に 1〜2 分かかります。それ以外では、未インストール、クラッシュ、taint や nodeSelector、Pod Security による配置の失敗、kubelet のディレクトリの誤りが考えられます。
+    The driver's DaemonSet pod must run on the node and register with the kubelet, normally within
+    two minutes after the node starts. If it does not register, the driver may not be installed, or
+    its pod may be crashing or using the wrong kubelet directory. A taint, a nodeSelector or Pod
+    Security can also keep the pod off the node.
+  ja: ドライバーの DaemonSet の Pod がノードで動き、kubelet に登録される必要があります。通常はノードの起動から 2 分以内に登録されます。登録されない場合は、未インストール、Pod のクラッシュ、kubelet のディレクトリの誤りが考えられます。taint や nodeSelector、Pod Security のために Pod がノードに配置されないこともあります。
 confirm:
   command: kubectl describe csinode NODE_NAME
   en: >-
@@ -23,11 +23,11 @@ confirm:
   ja: エラーに示されたドライバーが Drivers にないことを確認します。
 fix:
   en: >-
-    On a new node, wait a minute or two. Otherwise, install the driver if it is missing, and make
-    sure that its DaemonSet pod runs on this node: check the node's taints and the pod's
-    tolerations, nodeSelector and logs. If that pod is running, set the driver's kubelet directory
-    to the kubelet's --root-dir.
-  ja: 起動直後のノードなら 1〜2 分待つ。それ以外では、ドライバーがなければインストールし、DaemonSet の Pod がこのノードで動くようにします(ノードの taint と、Pod の toleration、nodeSelector、ログを確認)。すでに動いている場合は、ドライバーの kubelet ディレクトリを kubelet の --root-dir に合わせます。
+    Install the driver if it is missing. If its DaemonSet pod is not running on the node, check the
+    node's taints and the pod's tolerations, nodeSelector and logs. If that pod has been running for
+    a few minutes without registering, make sure that the driver's kubelet directory matches the
+    kubelet's --root-dir.
+  ja: ドライバーがなければインストールする。DaemonSet の Pod がノードで動いていない場合は、ノードの taint と、Pod の toleration、nodeSelector、ログを確認します。Pod が数分間動いていても登録されない場合は、ドライバーの kubelet ディレクトリを kubelet の --root-dir に合わせます。
 lesson: volumes
 sources:
   - https://github.com/democratic-csi/democratic-csi/issues/270

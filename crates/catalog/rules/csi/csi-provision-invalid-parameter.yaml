@@ -21,26 +21,28 @@ unless:
   - 'DataSource'
 summary:
   en: >-
-    Provisioning failed, likely because a StorageClass parameter is misspelled, missing or has an
-    invalid value.
-  ja: StorageClass のパラメーターに誤記、不足、不正な値があるため、プロビジョニングに失敗した可能性があります。
+    Provisioning failed because the request was rejected as invalid. A StorageClass parameter is
+    likely misspelled, missing or incorrect.
+  ja: 要求が不正として拒否され、プロビジョニングに失敗しました。StorageClass のパラメーターに誤記、不足、不正な値がある可能性があります。
 explanation:
   en: >-
-    Parameters are checked only at provisioning. Look for a typo, or a key meant for another driver
-    or version. Only predefined keys may start with csi.storage.k8s.io/, and each secret-name key
-    needs its secret-namespace key. The driver may instead be rejecting the PVC's size or access
-    mode.
-  ja: パラメーターはプロビジョニング時に初めて検証されます。誤記や、別のドライバーやバージョン向けのキーがないか確認してください。csi.storage.k8s.io/ で始められるのは定義済みのキーだけで、secret-name のキーには対になる secret-namespace のキーが必要です。PVC のサイズやアクセスモードが拒否されている場合もあります。
+    StorageClass parameters are not validated until a volume is provisioned. A key may be mistyped
+    or meant for another driver or version. Only predefined keys may start with csi.storage.k8s.io/,
+    and each secret-name key needs its secret-namespace key. Some drivers also report an unsupported
+    size or access mode, or a lack of capacity, as an invalid request.
+  ja: StorageClass のパラメーターはプロビジョニング時に初めて検証されます。キーに誤記があるか、別のドライバーやバージョン向けのキーである可能性があります。csi.storage.k8s.io/ で始められるのは定義済みのキーだけで、secret-name のキーには対になる secret-namespace のキーが必要です。対応していないサイズやアクセスモード、容量の不足を、不正な要求として報告するドライバーもあります。
 confirm:
   command: kubectl describe storageclass STORAGE_CLASS
   en: >-
-    Compare the parameter in the error with the documentation for the installed driver version.
-  ja: エラーにあるパラメーターを、インストールされているバージョンのドライバーのドキュメントと比べます。
+    Compare the StorageClass's parameters, especially any that the error names, with the
+    documentation for the installed driver version.
+  ja: StorageClass のパラメーター(特にエラーに示されたもの)を、インストールされているバージョンのドライバーのドキュメントと比べます。
 fix:
   en: >-
-    Correct, add or remove the parameter. Because parameters are immutable, save the StorageClass
-    and recreate it under the same name. Pending PVCs are retried automatically.
-  ja: パラメーターを修正、追加、または削除する。パラメーターは変更できないため、StorageClass を保存してから同じ名前で再作成します。Pending の PVC は自動的に再試行されます。
+    If a parameter is wrong or missing, save the StorageClass's manifest, correct it, and recreate
+    the StorageClass under the same name, because parameters are immutable. If the error names
+    another cause, fix that cause instead. Provisioning is retried automatically for Pending PVCs.
+  ja: パラメーターに誤りや不足がある場合は、StorageClass のマニフェストを保存して修正し、同じ名前で再作成する(パラメーターは変更できません)。エラーに別の原因が示されている場合は、その原因を解消します。Pending の PVC のプロビジョニングは自動的に再試行されます。
 risk:
   en: >-
     Recreating the StorageClass does not affect existing volumes, but provisioning and expansion

@@ -18,10 +18,10 @@ summary:
   ja: プロビジョニングがタイムアウトしました。CSI コントローラープラグインがストレージ API に到達できないか、API の応答が遅い可能性があります。
 explanation:
   en: >-
-    The provisioner times out and retries, and the driver rejects retries with "operation already
-    exists" until the first call ends. A large restore or clone eventually succeeds, but a call
-    blocked by DNS, a firewall or a proxy does not.
-  ja: プロビジョナーはタイムアウトすると再試行しますが、最初の呼び出しが終わるまでドライバーは operation already exists で拒否します。大きな復元やクローンはいずれ成功しますが、DNS、ファイアウォール、プロキシで遮断されている場合は成功しません。
+    The provisioner retries after each timeout. Until the first call ends, the driver may reject
+    retries with "operation already exists". A slow operation, such as a large restore or clone,
+    eventually succeeds, but a call blocked by DNS, a firewall or a proxy does not.
+  ja: プロビジョナーはタイムアウトするたびに再試行します。最初の呼び出しが終わるまで、ドライバーは再試行を operation already exists で拒否することがあります。大きな復元やクローンなどの遅い処理はいずれ成功しますが、DNS、ファイアウォール、プロキシで遮断されている場合は成功しません。
 confirm:
   command: kubectl describe pvc PVC_NAME -n NAMESPACE
   en: >-
@@ -30,10 +30,10 @@ confirm:
   ja: イベントの送信元にコントローラーの Pod 名が示されます。そのドライバーのコンテナのログを読みます。
 fix:
   en: >-
-    Wait a few minutes. If the error persists, check the storage system's health and that the
-    controller plugin can reach the storage API. If the operation is only slow, raise --timeout on
-    csi-provisioner.
-  ja: 数分待つ。続く場合は、ストレージの状態と、コントローラープラグインからその API への接続を確認します。単に遅い場合は、csi-provisioner の --timeout を延ばします。
+    If the error lasts more than a few minutes, check that the storage system is healthy and that
+    the controller plugin can reach the storage API. If the operation is only slow, raise --timeout
+    on csi-provisioner.
+  ja: エラーが数分以上続く場合は、ストレージの状態と、コントローラープラグインからその API への接続を確認する。単に遅い場合は、csi-provisioner の --timeout を延ばします。
 lesson: volumes
 sources:
   - https://github.com/kubernetes-csi/external-provisioner/blob/0688604faa43ae14273cf71fbfde4f3534ec6b8c/pkg/controller/controller.go

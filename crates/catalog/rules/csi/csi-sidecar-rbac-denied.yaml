@@ -25,10 +25,11 @@ summary:
   ja: サービスアカウントに RBAC の権限がないため、コントローラーがストレージのオブジェクトを操作できません。
 explanation:
   en: >-
-    Newer CSI sidecars need more permissions, such as patch on volumeattachments/status, so
-    upgrading images without their roles breaks them. The ClusterRoleBinding may also name the wrong
-    namespace for the service account.
-  ja: 新しい CSI サイドカーは volumeattachments/status の patch など追加の権限を必要とするため、ロールを更新せずにイメージだけを上げると失敗します。ClusterRoleBinding に書かれたサービスアカウントの Namespace が誤っている場合もあります。
+    No role that is bound to the service account allows the request. The role may be incomplete, or
+    its binding may be missing or name the wrong namespace for the service account. This often
+    follows an upgrade of images without their roles, because newer versions can need more
+    permissions, such as patch on volumeattachments/status.
+  ja: サービスアカウントにバインドされたどのロールも、この要求を許可していません。ロールの権限が足りないか、バインディングがないか、バインディングに書かれたサービスアカウントの Namespace が誤っている可能性があります。新しいバージョンは volumeattachments/status の patch など追加の権限を必要とすることがあるため、ロールを更新せずにイメージだけをアップグレードした後によく起こります。
 confirm:
   command: kubectl auth can-i --list --as=SERVICE_ACCOUNT_USER
   en: >-

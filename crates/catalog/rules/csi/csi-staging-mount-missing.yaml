@@ -29,13 +29,14 @@ confirm:
 fix:
   en: >-
     Scale the workload to zero, wait until the node releases the volume, and scale up so that the
-    volume is staged again. Otherwise, move the pod to another node or restart the kubelet. Give
-    each static PV a unique volumeHandle.
-  ja: ワークロードを 0 にスケールし、ノードがボリュームを解放してから元に戻して、ステージングをやり直す。直らなければ、Pod を別のノードに移すか kubelet を再起動します。静的な PV には一意の volumeHandle を付けます。
+    volume is staged again. If the error persists, move the pod to another node or restart the
+    kubelet. If two static PVs have the same volumeHandle, recreate one of them with a unique
+    volumeHandle.
+  ja: ワークロードを 0 にスケールし、ノードがボリュームを解放してから元に戻して、ステージングをやり直す。直らなければ、Pod を別のノードに移すか kubelet を再起動します。2 つの静的な PV の volumeHandle が同じ場合は、一方を一意の volumeHandle で再作成します。
 risk:
   en: >-
-    Scaling to zero stops the workload. A StatefulSet with whenScaled: Delete loses its PVCs when
-    scaled down. Set the reclaim policy to Retain before recreating a PV. Do not create the missing
+    Scaling to zero stops the workload, and deletes the PVCs of a StatefulSet that has whenScaled:
+    Delete. Before you recreate a PV, set its reclaim policy to Retain. Do not create the missing
     path manually, because pods would write to the node's disk.
   ja: 'スケールダウン中はワークロードが停止します。PV を再作成する前に回収ポリシーを Retain にしてください。Pod がノードのディスクに書き込んでしまうため、パスを手動で作成しないでください。whenScaled: Delete の StatefulSet は、スケールダウンすると PVC が削除されます。'
 lesson: volumes

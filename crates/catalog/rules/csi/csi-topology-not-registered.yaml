@@ -9,9 +9,9 @@ patterns:
   - 'topologyKeys*were not found on any nodes'
 summary:
   en: >-
-    Provisioning failed, likely because the CSI node plugin is not running on the node and has not
-    registered its topology.
-  ja: プロビジョニングに失敗しました。CSI ノードプラグインがノードで動いておらず、トポロジーを登録していない可能性があります。
+    Provisioning failed because the driver's topology is not registered, likely because its node
+    plugin is not running on one or more nodes.
+  ja: ドライバーのトポロジーが登録されていないため、プロビジョニングに失敗しました。一部またはすべてのノードでノードプラグインが動いていない可能性があります。
 explanation:
   en: >-
     The provisioner reads topology keys from CSINode objects, which are filled in when the node
@@ -25,14 +25,15 @@ confirm:
   ja: ノードの項目にドライバーがないか、Topology Keys がないことを確認します。
 fix:
   en: >-
-    Get the driver's node plugin running on the node by checking its logs, tolerations and kubelet
-    directory, or keep the workload off unsupported nodes. If the driver reports no topology by
-    design, pass --feature-gates=Topology=false to csi-provisioner.
+    Make sure that the driver's node plugin runs on each node that needs its volumes: check the
+    plugin's logs, tolerations and kubelet directory. Keep the workload off nodes that the driver
+    does not support. If the driver reports no topology by design, pass
+    --feature-gates=Topology=false to csi-provisioner.
   ja: ログ、toleration、kubelet のディレクトリを確認してノードプラグインを動かすか、対応していないノードにワークロードを配置しないようにする。ドライバーが仕様としてトポロジーを報告しない場合は、csi-provisioner に --feature-gates=Topology=false を指定します。
 risk:
   en: >-
-    Turning off the Topology feature gate for a zonal or node-local driver creates volumes where
-    pods cannot use them.
+    Do not turn off csi-provisioner's Topology feature gate for a zonal or node-local driver,
+    because volumes would be created where pods cannot use them.
   ja: ゾーンやノードに依存するドライバーで Topology を無効にすると、Pod が使えない場所にボリュームが作成されます。
 lesson: volumes
 sources:

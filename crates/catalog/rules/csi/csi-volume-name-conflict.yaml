@@ -19,9 +19,9 @@ summary:
   ja: 同じ名前でサイズや設定が要求と異なるボリュームをドライバーが見つけたため、プロビジョニングに失敗した可能性があります。
 explanation:
   en: >-
-    A StorageClass that names a fixed share or bucket maps every PVC to the same one. Otherwise, the
-    volume is left from an earlier attempt that failed halfway, and the first error is the real
-    cause. The driver may also misread the size that the storage system reports.
+    If a StorageClass names a fixed share or bucket, every PVC maps to the same volume. Otherwise,
+    the volume is likely left over from a failed provisioning attempt, and the error from that
+    attempt is the real cause. The driver may also misread the size that the storage system reports.
   ja: StorageClass で共有やバケットの名前を固定すると、すべての PVC が同じものに対応付けられます。それ以外の場合、そのボリュームは途中で失敗した以前の試行の残りで、最初のエラーが本当の原因です。ストレージシステムが報告するサイズをドライバーが読み違えていることもあります。
 confirm:
   command: kubectl describe pvc PVC_NAME -n NAMESPACE
@@ -30,14 +30,15 @@ confirm:
   ja: 最初の ProvisioningFailed イベントを読み、ストレージシステムでそのボリュームを調べます。
 fix:
   en: >-
-    Use a StorageClass without a fixed shareName or bucket, or request the existing size. Otherwise,
-    fix the first error, use a driver version that supports the storage system's release, and
-    recreate the Pending PVC to get a new volume name.
+    If the StorageClass sets a fixed shareName or bucket, use one that does not, or request the
+    existing volume's size. Otherwise, fix the error in the first ProvisioningFailed event, and
+    check that the driver supports the storage system's version. Then recreate the Pending PVC to
+    get a new volume name.
   ja: shareName や bucket を固定しない StorageClass を使うか、既存のサイズを要求する。それ以外の場合は、最初のエラーを解消し、ストレージシステムのリリースに対応するドライバーを使い、Pending の PVC を再作成して新しいボリューム名にします。
 risk:
   en: >-
-    Recreate the PVC only if it is still Pending. The existing volume may hold another PVC's data,
-    so check before removing it.
+    Recreate the PVC only if it is still Pending. Do not delete the existing volume from the storage
+    system without checking its contents, because it may hold another PVC's data.
   ja: 再作成してよいのは Pending の PVC だけです。既存のボリュームには別の PVC のデータがあるかもしれないため、削除する前に確認してください。
 sources:
   - https://github.com/container-storage-interface/spec/blob/e981e2a057ca10f4a7f81289c97a4e829fd69152/spec.md

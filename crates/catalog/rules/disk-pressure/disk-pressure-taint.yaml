@@ -29,14 +29,14 @@ fix:
   en: >-
     Enlarge the node's disk, or free space by removing unused images (crictl rmi --prune), old logs
     and files that you know are unused. On a large disk, set absolute thresholds in the kubelet's
-    evictionHard. The taint clears about five minutes after usage falls. Removing or tolerating the
-    taint does not help.
+    evictionHard. The node's disk-pressure taint clears about five minutes after usage falls.
+    Removing or tolerating the taint does not help.
   ja: ノードのディスクを拡張するか、未使用のイメージ(crictl rmi --prune)、古いログ、不要と確認できたファイルを整理して空きを作る。大きなディスクでは、kubelet の evictionHard に絶対値のしきい値を設定する。使用量が下がると、約 5 分後に taint は外れる。taint の削除や toleration の追加では解決しない。
 risk:
   en: >-
     Prune images only if every image, including the pause image, can be pulled again. Do not delete
-    files under /var/lib/kubelet, where volumes are mounted. Customizing evictionHard disables any
-    eviction signal that you omit.
+    files under /var/lib/kubelet, where volumes are mounted. If you change the kubelet's eviction
+    thresholds (evictionHard), list every threshold, because any that you omit is disabled.
   ja: イメージの削除は、pause を含むすべてのイメージを再取得できる場合に限ってください。/var/lib/kubelet 以下にはボリュームがマウントされているため、ファイルを削除しないでください。独自の evictionHard に書かなかったシグナルは無効になります。
 sources:
   - https://github.com/kubernetes/website/blob/000467288703108f29268f8221eb193b705d9547/content/en/docs/concepts/scheduling-eviction/node-pressure-eviction.md

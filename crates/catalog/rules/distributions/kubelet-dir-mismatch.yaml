@@ -26,8 +26,8 @@ unless:
   - 'Error: stat /var/lib/kubelet/'
 summary:
   en: >-
-    The CSI driver and the kubelet see different paths, likely because the driver is not set to this
-    kubelet's directory.
+    The CSI driver and the kubelet see different paths, likely because the driver is configured with
+    the wrong kubelet directory.
   ja: CSI ドライバーと kubelet から見えるパスが異なります。ドライバーにこの kubelet のディレクトリが設定されていない可能性があります。
 explanation:
   en: >-

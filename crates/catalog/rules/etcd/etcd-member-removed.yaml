@@ -18,9 +18,9 @@ explanation:
 confirm:
   command: etcdctl member list -w table
   en: >-
-    Check that the stopped member's ID is no longer listed. Run the command against a healthy member
+    Check that the removed member's ID is no longer listed. Run the command against a healthy member
     with etcd's client certificates.
-  ja: etcd のクライアント証明書を指定し、正常なメンバーに対して実行します。停止したメンバーの ID は一覧にありません。
+  ja: etcd のクライアント証明書を指定し、正常なメンバーに対して実行します。削除されたメンバーの ID は一覧にありません。
 fix:
   en: >-
     To add the member back, move its data directory aside, run etcdctl member add, and start the

@@ -31,15 +31,16 @@ fix:
   en: >-
     Start the stopped members with their existing data, and restore connectivity on port 2380. The
     cluster then recovers automatically. Only if a majority is permanently lost, stop all members
-    and API servers, and restore the same snapshot on every member with --bump-revision and
-    --mark-compacted. On k3s and RKE2, instead run --cluster-reset on one server and join the others
-    again.
-  ja: 停止したメンバーを既存のデータのまま起動し、ポート 2380 の通信を復旧する。これでクラスターは自動的に回復する。過半数が完全に失われた場合に限り、全メンバーと API サーバーを停止し、--bump-revision と --mark-compacted を付けて同じスナップショットを全メンバーに復元する。k3s と RKE2 では、代わりに 1 台のサーバーで --cluster-reset を実行し、ほかのサーバーを参加させ直す。
+    and API servers, and run etcdutl snapshot restore with --bump-revision and --mark-compacted on
+    every member, using the same snapshot. On k3s and RKE2, instead start one server with
+    --cluster-reset and rejoin the others.
+  ja: 停止したメンバーを既存のデータのまま起動し、ポート 2380 の通信を復旧する。これでクラスターは自動的に回復します。過半数が完全に失われた場合に限り、全メンバーと API サーバーを停止し、全メンバーで同じスナップショットを使って、--bump-revision と --mark-compacted を付けた etcdutl snapshot restore を実行します。k3s と RKE2 では、代わりに 1 台のサーバーを --cluster-reset 付きで起動し、ほかのサーバーを参加させ直します。
 risk:
   en: >-
-    Restoring a snapshot loses changes made after it was taken. Resetting the cluster while other
-    members are still running causes a split brain. Back up every data directory first.
-  ja: 復元すると、スナップショット以降の変更は失われます。ほかのメンバーの稼働中にリセットするとスプリットブレインになります。先にすべてのデータディレクトリをバックアップしてください。
+    Restoring a snapshot loses changes made after it was taken. On k3s and RKE2, resetting etcd to
+    one member while other members are still running causes a split brain. Back up every data
+    directory first.
+  ja: スナップショットを復元すると、それ以降の変更は失われます。k3s と RKE2 で、ほかのメンバーの稼働中に etcd を 1 メンバーにリセットすると、スプリットブレインになります。先にすべてのデータディレクトリをバックアップしてください。
 lesson: quorum
 sources:
   - https://github.com/etcd-io/website/blob/824597935df6e95992ef61c07e3222f4f796ca6c/content/en/docs/v3.6/op-guide/recovery.md

@@ -15,9 +15,10 @@ summary:
 explanation:
   en: >-
     Corruption usually follows a node crash, a lost storage connection, or two nodes writing to one
-    disk. The check at mount time fixes only minor damage. If resize2fs reports "Permission denied",
-    the ext4 filesystem has errors or, less often, the plugin lacks CAP_SYS_RESOURCE.
-  ja: 破損の多くは、ノードのクラッシュ、ストレージとの切断、2 つのノードからの同時書き込みの後に起きます。マウント時の検査で直せるのは軽微な破損だけです。resize2fs は、ext4 にエラーがある場合や、まれにプラグインに CAP_SYS_RESOURCE がない場合に Permission denied と報告します。
+    disk. The check at mount time fixes only minor damage. Errors in an ext4 filesystem also make
+    volume expansion fail with "Permission denied", although a node plugin without CAP_SYS_RESOURCE
+    occasionally causes the same message.
+  ja: 破損の多くは、ノードのクラッシュ、ストレージとの切断、2 つのノードからの同時書き込みの後に起きます。マウント時の検査で直せるのは軽微な破損だけです。ext4 にエラーがあると、ボリュームの拡張も Permission denied で失敗します。ただし、まれにノードプラグインに CAP_SYS_RESOURCE がない場合にも同じメッセージが出ます。
 confirm:
   command: dmesg -T | grep -iE 'ext4|xfs|I/O error'
   en: >-
@@ -28,14 +29,14 @@ fix:
   en: >-
     Stop the workload and take a snapshot of the volume. With the device attached to one node and
     unmounted, run e2fsck -f for ext4 or xfs_repair for XFS. If that fails, restore a backup to a
-    new volume.
-  ja: ワークロードを停止し、ボリュームのスナップショットを取る。デバイスを 1 つのノードにアタッチし、アンマウントした状態で、ext4 なら e2fsck -f、XFS なら xfs_repair を実行します。直らない場合は、バックアップを新しいボリュームに復元します。
+    new volume. If you have no backup and the XFS log cannot be replayed, run xfs_repair -L.
+  ja: ワークロードを停止し、ボリュームのスナップショットを取る。デバイスを 1 つのノードにアタッチし、アンマウントした状態で、ext4 なら e2fsck -f、XFS なら xfs_repair を実行します。直らない場合は、バックアップを新しいボリュームに復元します。バックアップがなく、XFS のログを再生できない場合は、xfs_repair -L を実行します。
 risk:
   en: >-
     Repairing a filesystem can discard damaged files, and destroys data if the device is mounted
-    anywhere. Take a snapshot first and verify the device name. xfs_repair -L also discards the
-    latest changes, so use it only as a last resort.
-  ja: 修復で破損したファイルが失われることがあり、どこかでマウント中のデバイスに実行するとデータが壊れます。必ず先にスナップショットを取り、デバイス名を確認してください。xfs_repair -L は直近の変更も破棄するため、最後の手段にしてください。
+    anywhere. Take a snapshot first and verify the device name. Discarding the XFS log (xfs_repair
+    -L) loses the latest changes, so do that only as a last resort.
+  ja: ファイルシステムの修復で破損したファイルが失われることがあり、どこかでマウント中のデバイスに実行するとデータが壊れます。必ず先にスナップショットを取り、デバイス名を確認してください。XFS のログの破棄(xfs_repair -L)は直近の変更を失うため、最後の手段にしてください。
 lesson: volumes
 sources:
   - https://github.com/kubernetes/mount-utils/blob/a6241358a7bfb2d5433d18dd868d13a1ac6fe85b/mount_linux.go

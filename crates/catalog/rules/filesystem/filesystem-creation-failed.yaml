@@ -22,14 +22,15 @@ explanation:
 confirm:
   command: kubectl describe pod POD_NAME -n NAMESPACE
   en: >-
-    Read the errcode and output fields in the FailedMount event.
-  ja: FailedMount イベントの errcode と output を読みます。
+    Read the end of the FailedMount event, which says why formatting failed.
+  ja: FailedMount イベントの末尾にある、フォーマットに失敗した理由を読みます。
 fix:
   en: >-
     If the volume should already hold data, stop the workload and check that the PV points to the
-    right disk. For a new, empty volume, mount it read-write once, choose an fsType that the driver
-    supports, or fix the storage connection.
-  ja: データがあるはずのボリュームなら、ワークロードを停止し、PV が正しいディスクを指しているか確認する。新しい空のボリュームであれば、一度読み書き可能でマウントするか、ドライバーが対応する fsType を選ぶか、ストレージとの接続を直します。
+    right disk. For a new, empty volume, fix the cause in the message: install the missing
+    formatting tool, choose an fsType that the driver supports, mount the volume read-write once, or
+    restore the storage connection.
+  ja: データがあるはずのボリュームなら、ワークロードを停止し、PV が正しいディスクを指しているか確認する。新しい空のボリュームであれば、メッセージが示す原因に応じて、不足しているフォーマット用のツールをインストールするか、ドライバーが対応する fsType を選ぶか、一度読み書き可能でマウントするか、ストレージとの接続を直します。
 risk:
   en: >-
     If the driver's next attempt to create the filesystem succeeds, it overwrites the device. If the

@@ -26,14 +26,15 @@ explanation:
 confirm:
   command: kubectl describe pod POD_NAME -n NAMESPACE
   en: >-
-    Read the tool's output at the end of the resize error.
-  ja: リサイズのエラーの末尾にあるツールの出力を読みます。
+    Read the resize tool's output at the end of the error. If the error shows only an exit status,
+    read the log of the CSI node plugin.
+  ja: エラーの末尾にあるリサイズ用のツールの出力を読みます。終了ステータスしかない場合は、CSI ノードプラグインのログを読みます。
 fix:
   en: >-
-    Upgrade the CSI driver if a tool is missing or too old. Otherwise, recreate the pod with the
-    volume mounted read-write. If the output reports errors, take a snapshot and check the
-    filesystem while it is unmounted.
-  ja: ツールがないか古い場合は、CSI ドライバーをアップグレードする。それ以外の場合は、ボリュームを読み書き可能でマウントして Pod を再作成します。出力にエラーがあれば、スナップショットを取り、アンマウントした状態でファイルシステムを検査します。
+    Upgrade the CSI driver if the resize tool is missing or too old. Otherwise, recreate the pod
+    with the volume mounted read-write. If the tool reports filesystem errors, take a snapshot and
+    repair the filesystem while it is unmounted.
+  ja: リサイズ用のツールがないか古い場合は、CSI ドライバーをアップグレードする。それ以外の場合は、ボリュームを読み書き可能でマウントして Pod を再作成します。ツールがファイルシステムのエラーを報告した場合は、スナップショットを取り、アンマウントした状態でファイルシステムを修復します。
 risk:
   en: >-
     Recreating the pod interrupts the workload. Repairing a filesystem can discard damaged files,

@@ -26,16 +26,17 @@ confirm:
   ja: マウントの失敗直後に Pod のノードで実行し、EXT4-fs または XFS の行を読みます。
 fix:
   en: >-
-    Match the PV's fsType to what blkid reports, and remove any rejected mount option. For a cloned
-    XFS volume, add nouuid. For unknown features, use a newer kernel. For corruption, take a
-    snapshot before any repair.
-  ja: PV の fsType を blkid の結果に合わせ、拒否されたマウントオプションを外す。XFS のクローンには nouuid を追加します。未知の機能が原因なら新しいカーネルを使います。破損している場合は、修復の前にスナップショットを取ります。
+    Run blkid on the node to find the disk's filesystem type. If the PV's fsType differs, recreate
+    the PV with that type. Remove any rejected mount option. For a cloned XFS volume, add the mount
+    option nouuid to disable the duplicate UUID check. If the kernel log reports unknown features,
+    use a newer kernel. If it reports corruption, take a snapshot before any repair.
+  ja: ノードで blkid を実行し、ディスクのファイルシステムの種類を調べる。PV の fsType と異なる場合は、その種類で PV を再作成します。拒否されたマウントオプションは外します。XFS のクローンには、マウントオプション nouuid を追加して UUID の重複チェックを無効にします。カーネルログに未知の機能とあれば新しいカーネルを使い、破損とあれば修復の前にスナップショットを取ります。
 risk:
   en: >-
-    The data is often intact, and creating a new filesystem would erase it. Changing fsType requires
-    a new PV, so first set the old PV's reclaim policy to Retain. Never use nouuid to mount the same
-    disk twice, which corrupts it.
-  ja: データは無事なことが多く、ファイルシステムを作り直すと消えてしまいます。fsType の変更には新しい PV が必要なので、先に元の PV を Retain にしてください。破損するため、nouuid で同じディスクを二重にマウントしないでください。
+    Do not reformat the disk, because its data is often intact. Before replacing a PV to change its
+    fsType, set its reclaim policy to Retain. Mounting one disk twice with the XFS duplicate UUID
+    check disabled corrupts the filesystem.
+  ja: データは無事なことが多いため、ディスクを再フォーマットしないでください。fsType を変更するために PV を置き換える前に、回収ポリシーを Retain にしてください。XFS の UUID の重複チェックを無効にして同じディスクを二重にマウントすると、ファイルシステムが破損します。
 lesson: volumes
 sources:
   - https://github.com/kubernetes/mount-utils/blob/a6241358a7bfb2d5433d18dd868d13a1ac6fe85b/mount_linux.go

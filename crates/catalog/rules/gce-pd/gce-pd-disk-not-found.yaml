@@ -29,14 +29,14 @@ confirm:
   ja: メッセージにあるディスクを探し、その場所を PV の volumeHandle およびノードのゾーンと比べます。
 fix:
   en: >-
-    If the disk exists, create a PV and PVC with the correct volumeHandle
+    If the disk exists, replace the PV and PVC with ones that have the correct volumeHandle
     (projects/PROJECT/zones/ZONE/disks/NAME) and node affinity for that zone. If the disk was
     deleted, recreate it from a snapshot, using the same disk name and zone.
-  ja: ディスクが存在する場合は、正しい volumeHandle(projects/PROJECT/zones/ZONE/disks/NAME)とそのゾーンのノードアフィニティを持つ PV と PVC を作成する。削除されていた場合は、スナップショットから同じ名前とゾーンで復元します。
+  ja: ディスクが存在する場合は、正しい volumeHandle(projects/PROJECT/zones/ZONE/disks/NAME)とそのゾーンのノードアフィニティを指定して PV と PVC を再作成する。削除されていた場合は、スナップショットから同じ名前とゾーンで復元します。
 risk:
   en: >-
-    Set the reclaim policy to Retain before removing an old PV or PVC, or the disk can be deleted.
-    Restoring a snapshot loses writes made after it was taken.
+    Before you replace a PV or PVC, set the PV's reclaim policy to Retain, or the disk can be
+    deleted. Restoring a snapshot loses writes made after it was taken.
   ja: 古い PV や PVC を削除する前に、回収ポリシーを Retain にしてください。そうしないとディスクが削除されることがあります。復元するとスナップショット後の書き込みは失われます。
 lesson: volumes
 sources:

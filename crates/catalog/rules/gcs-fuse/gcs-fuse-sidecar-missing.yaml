@@ -12,8 +12,9 @@ summary:
 explanation:
   en: >-
     A webhook adds the sidecar only when a pod is created with the gke-gcsfuse/volumes annotation.
-    The annotation is usually missing, or is on the Deployment or Job instead of its pod template.
-  ja: Webhook は、gke-gcsfuse/volumes アノテーション付きで Pod が作成されたときにだけサイドカーを追加します。多くの場合、アノテーションがないか、Pod テンプレートではなく Deployment や Job 自体に付いています。
+    Either the annotation is missing from the pod, for example because it is on the Deployment or
+    Job instead of the pod template, or the webhook did not process the pod.
+  ja: Webhook は、gke-gcsfuse/volumes アノテーション付きで Pod が作成されたときにだけサイドカーを追加します。Pod テンプレートではなく Deployment や Job 自体に付けたなどの理由で Pod にアノテーションがないか、Webhook が Pod を処理しなかったかのどちらかです。
 confirm:
   command: kubectl describe pod POD_NAME -n NAMESPACE
   en: >-
@@ -21,10 +22,11 @@ confirm:
   ja: 'アノテーションに gke-gcsfuse/volumes: true があるか確認します。'
 fix:
   en: >-
-    Add gke-gcsfuse/volumes: "true" to spec.template.metadata.annotations, so that new pods get the
-    sidecar. If the pod already has the annotation, the webhook did not process the pod, so restart
-    the workload.
-  ja: 'spec.template.metadata.annotations に gke-gcsfuse/volumes: "true" を追加し、新しい Pod にサイドカーが挿入されるようにする。Pod にすでにアノテーションがある場合は Webhook による注入が漏れているため、ワークロードを再起動します。'
+    If the pod lacks the annotation, add gke-gcsfuse/volumes: "true" to the workload's
+    spec.template.metadata.annotations. If the pod already has it, restart the workload so that the
+    webhook adds the sidecar to the new pods.
+  ja: >-
+    Pod にアノテーションがない場合は、ワークロードの spec.template.metadata.annotations に gke-gcsfuse/volumes: "true" を追加する。すでにある場合は、ワークロードを再起動して、Webhook が新しい Pod にサイドカーを追加するようにします。
 risk:
   en: Changing the pod template restarts the workload's pods.
   ja: Pod テンプレートを変更すると、ワークロードの Pod が再起動します。

@@ -10,9 +10,9 @@ summary:
   ja: gVisor がコンテナのコマンドを見つけられません。イメージボリュームなど、サンドボックスから見えないボリュームにコマンドがある可能性があります。
 explanation:
   en: >-
-    The sandbox sees only the host paths that runsc's gofer serves. A gVisor issue reports that OCI
-    image volumes (volumes[].image) are not passed through. If the path is not in a volume, the
-    error is not about storage: the command or its interpreter is missing from the image.
+    A gVisor sandbox sees only the host paths that its runtime, runsc, shares with it. OCI image
+    volumes (volumes[].image) have been reported not to be shared. If the path is not in a volume,
+    the error is not about storage: the command or its interpreter is missing from the image.
   ja: サンドボックスに見えるのは、runsc の gofer が提供するホストのパスだけです。gVisor の issue では、OCI イメージボリューム(volumes[].image)が渡されないと報告されています。パスがボリューム内でなければストレージの問題ではなく、コマンドかそのインタープリターがイメージにありません。
 confirm:
   command: kubectl get pod POD_NAME -n NAMESPACE -o yaml

@@ -15,9 +15,9 @@ explanation:
 confirm:
   command: kubectl describe pod POD_NAME -n NAMESPACE
   en: >-
-    Look under Mounts for the first path in the error. If the path is not listed, it comes from the
-    image.
-  ja: エラー中の最初のパスを Mounts で探します。なければ、イメージに由来します。
+    Check whether the relative path in the error is listed under Mounts. If it is not, it comes from
+    the image.
+  ja: エラー中の相対パスを Mounts で探します。なければ、イメージに由来します。
 fix:
   en: >-
     Make the VOLUME path absolute in the Dockerfile and rebuild the image, or add the leading slash

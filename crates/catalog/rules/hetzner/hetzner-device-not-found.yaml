@@ -14,10 +14,10 @@ summary:
   ja: Hetzner Cloud のボリュームのデバイスがノードから見えません。アタッチの記録が古いか、ノードにホストの /dev がない可能性があります。
 explanation:
   en: >-
-    Kubernetes considers the volume attached, but the device is absent. If the message has no file
-    name, the VolumeAttachment lacks its device path. On kind, the device can exist on the host but
-    not inside the node.
-  ja: Kubernetes はアタッチ済みとみなしていますが、デバイスがありません。メッセージにファイル名がない場合は、VolumeAttachment にデバイスのパスがありません。kind では、ホストにあるデバイスがノードの中から見えないことがあります。
+    Kubernetes considers the volume attached, but the device is absent. The attachment may be stale,
+    or the VolumeAttachment may lack the device path, in which case the message names no device. On
+    kind, the device can exist on the host but not inside the node.
+  ja: Kubernetes はアタッチ済みとみなしていますが、デバイスがありません。アタッチの記録が古いか、VolumeAttachment にデバイスのパスがない可能性があります。後者の場合、メッセージにデバイス名がありません。kind では、ホストにあるデバイスがノードの中から見えないことがあります。
 confirm:
   command: ls -l /dev/disk/by-id
   en: >-
@@ -26,15 +26,17 @@ confirm:
 fix:
   en: >-
     Scale the workload to zero, wait until its VolumeAttachment disappears, and scale it up so that
-    the volume is attached again. Upgrade an old driver. On kind, mount the host's /dev into every
-    node with extraMounts.
+    the volume is attached again. Upgrade the driver if it is old. On kind, mount the host's /dev
+    into every node with extraMounts in the cluster configuration.
   ja: ワークロードを 0 にスケールし、VolumeAttachment がなくなるのを待ってから元に戻して、アタッチをやり直す。ドライバーが古い場合はアップグレードします。kind では、extraMounts でホストの /dev をすべてのノードにマウントします。
 risk:
   en: >-
-    Scaling to zero stops the workload, and deletes a StatefulSet's PVCs if whenScaled is Delete.
-    Never run mke2fs yourself, because it erases the data. Adding extraMounts means recreating the
-    kind cluster, so back it up.
-  ja: レプリカ数を 0 にすると、ワークロードが停止します。データが消えるため、mke2fs を手動で実行しないでください。extraMounts の追加には kind クラスターの再作成が必要なため、バックアップしてください。whenScaled が Delete の StatefulSet は、0 にスケールすると PVC が削除されます。
+    Scaling to zero stops the workload, and deletes a StatefulSet's PVCs if its
+    persistentVolumeClaimRetentionPolicy has whenScaled: Delete. Formatting the volume yourself
+    erases its data. Changing a kind node's mounts requires recreating the cluster, so back up the
+    cluster first.
+  ja: >-
+    レプリカ数を 0 にするとワークロードが停止し、persistentVolumeClaimRetentionPolicy が whenScaled: Delete の StatefulSet では PVC が削除されます。ボリュームを手動でフォーマットすると、データが消えます。kind のノードのマウントを変更するにはクラスターの再作成が必要なため、先にバックアップしてください。
 lesson: volumes
 sources:
   - https://github.com/hetznercloud/csi-driver/issues/278

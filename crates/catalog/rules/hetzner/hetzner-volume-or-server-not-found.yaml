@@ -13,9 +13,10 @@ summary:
   ja: Hetzner Cloud のボリュームをアタッチできません。ボリュームまたはサーバーが削除されたか、別のプロジェクトにある可能性があります。
 explanation:
   en: >-
-    An API token has access only to its own project. The PV's volumeHandle must be the volume's
-    numeric ID.
-  ja: API トークンで参照できるのは、そのプロジェクトだけです。PV の volumeHandle は、ボリュームの数値 ID である必要があります。
+    The driver looks up volumes and servers with a Hetzner Cloud API token, which has access only to
+    its own project. It finds a volume by the PV's volumeHandle, which must be the volume's numeric
+    ID.
+  ja: ドライバーは Hetzner Cloud の API トークンでボリュームとサーバーを検索しますが、参照できるのはそのトークンのプロジェクトだけです。ボリュームの検索には PV の volumeHandle を使うため、これはボリュームの数値 ID である必要があります。
 confirm:
   command: hcloud volume list
   en: >-
@@ -24,10 +25,11 @@ confirm:
   ja: ドライバーのトークンで実行し、PV の volumeHandle を探します。ノードは hcloud server list で確認します。
 fix:
   en: >-
-    Use a token from the servers' project. Correct the volumeHandle of a static PV, or restore a
-    deleted volume from a backup. If the server was replaced, restart its node plugin to register
-    the new server ID.
-  ja: サーバーのあるプロジェクトのトークンを使う。静的 PV の volumeHandle を修正するか、削除されたボリュームをバックアップから復元します。マシンを入れ替えた場合は、そのノードプラグインを再起動して新しい ID を登録させます。
+    Give the driver an API token from the project that contains the servers. If a static PV has the
+    wrong volumeHandle, recreate the PV with the correct one. If the volume was deleted, restore its
+    data from a backup. If the server was replaced, restart its node plugin to register the new
+    server ID.
+  ja: サーバーのあるプロジェクトの API トークンをドライバーに設定する。静的 PV の volumeHandle が誤っている場合は、正しい値で PV を再作成します。ボリュームが削除されていた場合は、バックアップからデータを復元します。サーバーを入れ替えた場合は、そのノードプラグインを再起動して新しい ID を登録させます。
 risk:
   en: >-
     A PV's volume source cannot be edited. Before you recreate the PV or its PVC, set

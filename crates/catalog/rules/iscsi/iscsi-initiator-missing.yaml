@@ -34,9 +34,11 @@ confirm:
 fix:
   en: >-
     On every node, install open-iscsi (Debian, Ubuntu) or iscsi-initiator-utils (RHEL), and enable
-    and start iscsid. On Talos, add the iscsi-tools extension, and for democratic-csi set
-    ISCSIADM_HOST_STRATEGY=nsenter and ISCSIADM_HOST_PATH=/usr/local/sbin/iscsiadm with hostPID. For
-    Synology CSI, set --iscsiadm-path. On kind or k3d, use VM nodes instead.
+    and start iscsid. On Talos, add the iscsi-tools extension. If you use democratic-csi on Talos,
+    also enable hostPID and set ISCSIADM_HOST_STRATEGY=nsenter and
+    ISCSIADM_HOST_PATH=/usr/local/sbin/iscsiadm in its node plugin. For the Synology CSI driver, set
+    --iscsiadm-path to the location of iscsiadm. Instead of kind or k3d, use a cluster whose nodes
+    are VMs.
   ja: すべてのノードに open-iscsi(Debian、Ubuntu)または iscsi-initiator-utils(RHEL)をインストールし、iscsid を有効化して起動する。Talos では iscsi-tools 拡張を追加し、democratic-csi には hostPID とともに ISCSIADM_HOST_STRATEGY=nsenter と ISCSIADM_HOST_PATH=/usr/local/sbin/iscsiadm を設定します。Synology CSI では --iscsiadm-path を設定します。kind や k3d では、代わりに VM のノードを使います。
 lesson: volumes
 sources:

@@ -19,14 +19,16 @@ summary:
   ja: ボリュームのマウントポイントが壊れています。ネットワークマウントが無効になったか、それを提供していた FUSE プロセスか CSI ノードプラグインが再起動した可能性があります。
 explanation:
   en: >-
-    A FUSE mount stops working when its process exits, for example when the node plugin is upgraded
-    or runs out of memory. The stale mount remains, so attempts to create the directory fail with
-    "file exists". A stale network mount has the same symptoms.
-  ja: ノードプラグインのアップグレードやメモリ不足でプロセスが終了すると、FUSE のマウントは使えなくなります。壊れたマウントが残るため、ディレクトリの作成は file exists で失敗します。無効になったネットワークマウントでも同じ症状になります。
+    A network mount can go stale when its server restarts or becomes unreachable. A FUSE mount stops
+    working when its process exits, for example when the node plugin is upgraded or runs out of
+    memory. In both cases, the broken mount remains, so attempts to use or create the directory
+    fail.
+  ja: ネットワークマウントは、サーバーが再起動したり到達できなくなったりすると無効になることがあります。FUSE のマウントは、ノードプラグインのアップグレードやメモリ不足でプロセスが終了すると使えなくなります。どちらの場合も壊れたマウントが残るため、ディレクトリの使用や作成に失敗します。
 confirm:
   command: kubectl get pods -A -o wide --field-selector spec.nodeName=NODE_NAME
-  en: Check whether the driver's node plugin restarted after the workload started.
-  ja: ワークロードの起動後に、ドライバーのノードプラグインが再起動したか確認します。
+  en: >-
+    For a CSI volume, check whether the driver's node plugin restarted after the workload started.
+  ja: CSI ボリュームの場合は、ワークロードの起動後に、ドライバーのノードプラグインが再起動したか確認します。
 fix:
   en: >-
     Make sure that the storage server and the node plugin are running, then recreate all pods that

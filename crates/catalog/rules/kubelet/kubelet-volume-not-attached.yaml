@@ -30,9 +30,11 @@ fix:
   ja: 'ドライバーをインストールするかコントローラーの Pod を復旧し、アタッチのエラーを解消する。アタッチが不要なドライバーでは、attachRequired: false の CSIDriver オブジェクトを適用します。VolumeAttachment がないか、アタッチ済みの場合は、kube-controller-manager のログを確認します。'
 risk:
   en: >-
-    Set attachRequired: false only if the driver's own manifest sets it. Otherwise, the driver's
-    volumes are never attached.
-  ja: 'attachRequired: false は、ドライバー自身のマニフェストがそうなっている場合だけ設定してください。それ以外では、ボリュームがアタッチされなくなります。'
+    Disabling attachment in a CSIDriver object (attachRequired: false) stops Kubernetes from
+    attaching any of that driver's volumes. Do so only if the driver's own manifest has this
+    setting.
+  ja: >-
+    CSIDriver オブジェクトでアタッチを無効にする(attachRequired: false)と、そのドライバーのボリュームは一切アタッチされなくなります。ドライバー自身のマニフェストがそうなっている場合だけ設定してください。
 lesson: volumes
 sources:
   - https://github.com/openshift/microshift/blob/8e16b12fda5b1dccc41a6de48b3e356cc7d5048b/deps/github.com/openshift/kubernetes/pkg/volume/util/operationexecutor/operation_generator.go

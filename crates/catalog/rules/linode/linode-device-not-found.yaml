@@ -31,8 +31,10 @@ fix:
   ja: 数分待つ。続く場合は、ワークロードを 0 にスケールし、VolumeAttachment がなくなるのを待ってから元に戻して、アタッチをやり直します。ノードは再起動の前に drain します。
 risk:
   en: >-
-    Scaling to zero stops the workload, and deletes a StatefulSet's PVCs if whenScaled is Delete.
-  ja: 0 にスケールするとワークロードが停止します。whenScaled が Delete の StatefulSet は、0 にスケールすると PVC が削除されます。
+    Scaling to zero stops the workload, and deletes a StatefulSet's PVCs if its
+    persistentVolumeClaimRetentionPolicy has whenScaled: Delete.
+  ja: >-
+    レプリカ数を 0 にするとワークロードが停止し、persistentVolumeClaimRetentionPolicy が whenScaled: Delete の StatefulSet では PVC が削除されます。
 lesson: volumes
 sources:
   - https://github.com/linode/linode-blockstorage-csi-driver/issues/390

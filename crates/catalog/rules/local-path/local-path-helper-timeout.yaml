@@ -23,17 +23,17 @@ confirm:
   ja: イメージの取得、マウント、サンドボックスのエラーを探します。ヘルパー Pod が起動している場合は、次の試行中にそのログを確認します。
 fix:
   en: >-
-    Check that the node is Ready, make the helper image available (helperPod.yaml in the ConfigMap
-    local-path-config), and use a writable base path. On SELinux nodes, label that path
-    container_file_t or install k3s-selinux. Keep the ConfigMap and the provisioner at the same
-    version.
-  ja: ノードが Ready であることを確認し、ヘルパーのイメージ(ConfigMap local-path-config の helperPod.yaml)を取得できるようにして、書き込み可能なベースパスを使う。SELinux のノードでは、そのパスに container_file_t ラベルを付けるか、k3s-selinux をインストールします。ConfigMap とプロビジョナーのバージョンは揃えます。
+    Check that the node is Ready, can pull the helper image, and can write to the directory that
+    holds the volumes. On SELinux nodes, label that directory container_file_t or install
+    k3s-selinux. For Local Path Provisioner, the image is set in helperPod.yaml in the ConfigMap
+    local-path-config, which must come from the same release as the provisioner.
+  ja: ノードが Ready で、ヘルパーのイメージを取得でき、ボリュームを置くディレクトリに書き込めることを確認する。SELinux のノードでは、そのディレクトリに container_file_t ラベルを付けるか、k3s-selinux をインストールします。Local Path Provisioner では、イメージは ConfigMap local-path-config の helperPod.yaml で指定します。この ConfigMap はプロビジョナーと同じリリースのものを使います。
 risk:
   en: >-
-    Fixing the helper pod lets pending deletions remove the data of Released PVs. If you need that
-    data, first set their reclaim policy to Retain. Change a directory's SELinux label only if the
-    directory is dedicated to volumes.
-  ja: ヘルパー Pod が動くと、保留中の削除が実行され、Released の PV のデータが消えます。必要であれば、先に回収ポリシーを Retain にしてください。ラベルを変更するのは、ボリューム専用のディレクトリだけにしてください。
+    Once the helper pod works, it deletes the data of Released PVs whose reclaim policy is Delete.
+    To keep that data, first change the policy to Retain. Change a directory's SELinux label only if
+    the directory is dedicated to volumes.
+  ja: ヘルパー Pod が動くようになると、回収ポリシーが Delete の Released の PV のデータが削除されます。データを残すには、先に回収ポリシーを Retain にしてください。SELinux のラベルを変更するのは、ボリューム専用のディレクトリだけにしてください。
 lesson: volumes
 sources:
   - https://github.com/rancher/local-path-provisioner/issues/192

@@ -29,13 +29,14 @@ fix:
   en: >-
     On every node, add a blacklist section to /etc/multipath.conf with a device entry for vendor
     "IET" and product "VIRTUAL-DISK", and restart multipathd. On nodes where no disk needs
-    multipath, you can use the entry that Longhorn documents instead: devnode "^sd[a-z0-9]+".
+    multipath, you can instead exclude all SCSI disks with the entry that Longhorn documents:
+    devnode "^sd[a-z0-9]+".
   ja: すべてのノードで /etc/multipath.conf の blacklist セクションに、vendor が "IET"、product が "VIRTUAL-DISK" の device を追加し、multipathd を再起動する。マルチパスが必要なディスクのないノードでは、Longhorn のドキュメントにある devnode "^sd[a-z0-9]+" も使えます。
 risk:
   en: >-
-    Blacklisting devnode "^sd[a-z0-9]+" in multipath.conf disables multipath for all SCSI disks,
-    which can cut off SAN volumes or a SAN boot disk.
-  ja: multipath.conf の blacklist に devnode "^sd[a-z0-9]+" を追加すると、すべての SCSI ディスクのマルチパスが無効になり、SAN のボリュームやブートディスクが使えなくなることがあります。
+    Excluding all SCSI disks from multipathd, rather than only Longhorn's devices, can cut off the
+    node's SAN volumes or SAN boot disk.
+  ja: Longhorn のデバイスだけでなく、すべての SCSI ディスクを multipathd の対象から除外すると、ノードの SAN ボリュームや SAN のブートディスクに接続できなくなることがあります。
 lesson: volumes
 sources:
   - https://github.com/longhorn/website/blob/0f622500d3b8233f6f160932851f7189e3f8ba0e/content/kb/troubleshooting-volume-with-multipath.md

@@ -29,16 +29,18 @@ confirm:
   ja: NFS サーバーで実行するか、NAS の共有設定を開きます。パスが表示され、許可するクライアントにすべてのノードが含まれているか確認します。
 fix:
   en: >-
-    Export the path to the node subnet in /etc/exports and run exportfs -ra, or correct the path in
-    the volume. Remove the mount option noresvport unless the export has the option insecure. Add
-    insecure only if the nodes are behind NAT. A container that runs mount itself must be
-    privileged; prefer an nfs volume.
-  ja: /etc/exports でノードのサブネットにパスをエクスポートして exportfs -ra を実行するか、ボリュームのパスを修正する。エクスポートに insecure オプションがなければ、マウントオプションの noresvport を外します。insecure は、ノードが NAT の内側にある場合にだけ追加します。自分で mount を実行するコンテナには特権が必要なため、nfs ボリュームの利用を推奨します。
+    Export the path to the node subnet in /etc/exports and run exportfs -ra, or correct the volume's
+    path. If the nodes are behind NAT, add the export option insecure, which accepts unprivileged
+    source ports. Without that option, remove noresvport from the mount options. If a container runs
+    mount itself, use an nfs volume instead, or make the container privileged.
+  ja: >-
+    /etc/exports でノードのサブネットにパスをエクスポートして exportfs -ra を実行するか、ボリュームのパスを修正する。ノードが NAT の内側にある場合は、非特権の送信元ポートを許可するエクスポートオプション insecure を追加します。このオプションがない場合は、マウントオプションの noresvport を外します。コンテナが自分で mount を実行している場合は、代わりに nfs ボリュームを使うか、コンテナに特権を与えます。
 risk:
   en: >-
-    Exporting a path gives every allowed host access to its files. With the insecure option, any
-    process on those hosts can access them as any user. Limit the export to the node subnet.
-  ja: パスをエクスポートすると、許可したすべてのホストがファイルにアクセスできます。insecure を指定すると、そのホストのどのプロセスも任意のユーザーとしてアクセスできます。ノードのサブネットに限定してください。
+    Exporting a path gives every allowed host access to its files. If the export also accepts
+    unprivileged source ports, any process on those hosts can access the files as any user. Limit
+    the export to the node subnet.
+  ja: パスをエクスポートすると、許可したすべてのホストがファイルにアクセスできます。非特権の送信元ポートも許可すると、そのホストのどのプロセスも任意のユーザーとしてアクセスできます。エクスポートはノードのサブネットに限定してください。
 lesson: volumes
 sources:
   - https://github.com/kubernetes/kubernetes/issues/108963

@@ -10,10 +10,10 @@ summary:
   ja: NFS のマウントに失敗しました。パスがサーバーに存在しないか、エクスポートの配下にない可能性があります。
 explanation:
   en: >-
-    Kubernetes does not create the directory of a static PV or a share. With NFSv4, paths are
-    relative to the export that has fsid=0, so the full server path fails. The directory may also
-    have been moved or deleted.
-  ja: Kubernetes は静的 PV や共有のディレクトリを作成しません。NFSv4 のパスは fsid=0 のエクスポートからの相対パスになるため、サーバー上のフルパスでは失敗します。ディレクトリが移動または削除された場合もあります。
+    Kubernetes does not create directories on the NFS server when it mounts a volume. The directory
+    may never have been created, or it may have been moved or deleted. With NFSv4, if an export has
+    fsid=0, paths are relative to that export, so the full server path fails.
+  ja: Kubernetes は、ボリュームのマウント時に NFS サーバー上のディレクトリを作成しません。ディレクトリが作成されていないか、移動または削除された可能性があります。NFSv4 では、fsid=0 のエクスポートがあるとパスはそこからの相対パスになるため、サーバー上のフルパスでは失敗します。
 confirm:
   command: exportfs -v
   en: >-

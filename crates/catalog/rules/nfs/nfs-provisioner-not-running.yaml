@@ -20,10 +20,11 @@ summary:
   ja: PVC が待機しています。NFS プロビジョナーが未インストールか、動いていないか、名前が一致していない可能性があります。
 explanation:
   en: >-
-    This event is normal for a few seconds. If it lasts, the provisioner pod often cannot mount the
-    export itself. Other causes are a PROVISIONER_NAME that differs from the StorageClass's
-    provisioner, missing RBAC rules, and an old image that logs "selfLink was empty".
-  ja: このイベントは数秒であれば正常です。続く場合は、プロビジョナーの Pod 自身がエクスポートをマウントできていないことがよくあります。PROVISIONER_NAME と StorageClass の provisioner の不一致、RBAC の不足、「selfLink was empty」を出力する古いイメージも原因になります。
+    If this event repeats for more than a few seconds, no provisioner is handling the PVC. Often the
+    provisioner pod cannot mount the NFS export. Other causes are a PROVISIONER_NAME that differs
+    from the StorageClass's provisioner, missing RBAC rules, and an old image that logs "selfLink
+    was empty".
+  ja: このイベントが数秒を超えて繰り返される場合、PVC を処理しているプロビジョナーがありません。プロビジョナーの Pod が NFS のエクスポートをマウントできていないことがよくあります。PROVISIONER_NAME と StorageClass の provisioner の不一致、RBAC の不足、「selfLink was empty」を出力する古いイメージも原因になります。
 confirm:
   command: kubectl get pods -A -o wide | grep -i nfs
   en: >-
@@ -32,10 +33,11 @@ confirm:
   ja: プロビジョナーまたは csi-nfs-controller の Pod を探します。ContainerCreating であれば describe でマウントエラーを、Running であればログを確認します。
 fix:
   en: >-
-    Install the provisioner that the StorageClass names (csi-driver-nfs for nfs.csi.k8s.io), or fix
-    the error that its pod shows. nfs-subdir-external-provisioner needs v4 or later, its RBAC rules,
-    an NFS client on the nodes and a matching PROVISIONER_NAME.
-  ja: StorageClass が指すプロビジョナー(nfs.csi.k8s.io では csi-driver-nfs)をインストールするか、その Pod のエラーを解消する。nfs-subdir-external-provisioner には、v4 以降、RBAC、ノードの NFS クライアント、一致する PROVISIONER_NAME が必要です。
+    Check the spelling of the StorageClass's provisioner field. Install that provisioner if it is
+    missing (for example, csi-driver-nfs provides nfs.csi.k8s.io), or fix the error that its pod
+    shows. If you use nfs-subdir-external-provisioner, run v4 or later with its RBAC rules, install
+    an NFS client on the nodes, and set PROVISIONER_NAME to match the StorageClass.
+  ja: StorageClass の provisioner フィールドの綴りを確認する。そのプロビジョナーがなければインストールし(たとえば nfs.csi.k8s.io は csi-driver-nfs が提供します)、あればその Pod のエラーを解消します。nfs-subdir-external-provisioner の場合は、v4 以降を RBAC とともに使い、ノードに NFS クライアントをインストールし、PROVISIONER_NAME を StorageClass に合わせます。
 lesson: volumes
 sources:
   - https://github.com/kubernetes-sigs/nfs-subdir-external-provisioner/pull/16

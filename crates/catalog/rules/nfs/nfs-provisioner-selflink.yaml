@@ -25,9 +25,9 @@ confirm:
 fix:
   en: >-
     Upgrade the provisioner. For NFS, use nfs-subdir-external-provisioner v4.0.2 or later with the
-    same PROVISIONER_NAME. Avoid the old workaround of setting a feature gate on the API server,
-    which prevents Kubernetes 1.24 and later from starting.
-  ja: プロビジョナーをアップグレードする。NFS では、同じ PROVISIONER_NAME で nfs-subdir-external-provisioner v4.0.2 以降を使います。API サーバーのフィーチャーゲートによる以前の回避策を使うと、Kubernetes 1.24 以降は起動しなくなります。
+    same PROVISIONER_NAME. Avoid the old workaround of disabling the RemoveSelfLink feature gate,
+    because the API server does not start with that setting in Kubernetes 1.24 and later.
+  ja: プロビジョナーをアップグレードする。NFS では、同じ PROVISIONER_NAME で nfs-subdir-external-provisioner v4.0.2 以降を使います。RemoveSelfLink フィーチャーゲートを無効にする以前の回避策は使わないでください。Kubernetes 1.24 以降では API サーバーが起動しなくなります。
 lesson: volumes
 sources:
   - https://github.com/kubernetes-sigs/nfs-subdir-external-provisioner/issues/25

@@ -39,10 +39,10 @@ fix:
   ja: ディレクトリがサーバーに残っていることを確認し、ボリュームを使う Pod を再作成する。Pod が Terminating のままであれば、ノードで無効なマウントポイントに umount を実行します。再発を防ぐには、エクスポートに固定の fsid を設定します。
 risk:
   en: >-
-    Recreating the pods interrupts them and loses unsent writes. Changing fsid makes other clients'
-    mounts stale. Do not delete the PVC or PV. Deleting a pod's directory while the volume is
-    mounted deletes the files on the server.
-  ja: Pod を再作成すると処理が中断し、未送信の書き込みは失われます。fsid を変更すると、他のクライアントのマウントも無効になります。PVC と PV は残してください。マウント中の Pod のディレクトリを削除すると、サーバー上のファイルが消えます。
+    Recreating pods interrupts them and loses unsent writes. Changing an NFS export's filesystem ID
+    (fsid) makes other clients' mounts stale. Do not delete the PVC, the PV or a pod's directory
+    under /var/lib/kubelet, because that can delete the files on the server.
+  ja: Pod を再作成すると処理が中断し、未送信の書き込みは失われます。NFS エクスポートのファイルシステム ID (fsid) を変更すると、他のクライアントのマウントも無効になります。サーバー上のファイルが消えることがあるため、PVC、PV、/var/lib/kubelet 配下の Pod のディレクトリは削除しないでください。
 sources:
   - https://github.com/kubernetes/kubernetes/issues/75918
   - https://github.com/ehough/docker-nfs-server/issues/25

@@ -11,10 +11,11 @@ summary:
   ja: OpenEBS ZFS がボリュームを作成できません。StorageClass のプールがノードにないか、満杯である可能性があります。
 explanation:
   en: >-
-    The node plugin runs the host's zfs command, and the event omits its error. poolname must name
-    an existing pool or dataset. The plugin also fails if it cannot find the zfs binary, as on NixOS
-    or Talos.
-  ja: ノードプラグインはホストの zfs コマンドを実行しますが、そのエラーはイベントに含まれません。poolname は既存のプールまたはデータセットを指す必要があります。NixOS や Talos のように zfs のバイナリが見つからない場合も失敗します。
+    The node plugin runs the host's zfs command and writes that command's error to its own log, not
+    to the PVC's events. The StorageClass's poolname parameter must name an existing pool or dataset
+    with enough free space. The plugin also fails if it cannot find the zfs binary, as on NixOS or
+    Talos.
+  ja: ノードプラグインはホストの zfs コマンドを実行し、そのエラーを PVC のイベントではなく自身のログに出力します。StorageClass の poolname パラメーターは、十分な空きのある既存のプールまたはデータセットを指す必要があります。NixOS や Talos のように zfs のバイナリが見つからない場合も失敗します。
 confirm:
   command: kubectl logs -n openebs -l app=openebs-zfs-node -c openebs-zfs-plugin --tail=100
   en: >-

@@ -53,8 +53,9 @@ fix:
   ja: 'ワークロード ID の場合は、clientID を設定する。VM の ID の場合は、useVMManagedIdentity: "true" とし、userAssignedIdentityID に AKS アドオンの ID などスケールセットのクライアント ID を設定します。サービスプリンシパルの場合は、nodePublishSecretRef の Secret に有効な clientid と clientsecret を設定します。'
 risk:
   en: >-
-    Using a VM identity exposes its secrets to any pod that can reach the node's metadata service.
-  ja: ノードのメタデータサービスに接続できる Pod は、どれも VM の ID を使ってそのシークレットを読み取れます。
+    If you grant Key Vault access to the managed identity of a node's VM, any pod that can reach the
+    node's metadata service can read the same secrets.
+  ja: ノードの VM のマネージド ID に Key Vault へのアクセスを許可すると、ノードのメタデータサービスに接続できるすべての Pod が同じシークレットを読み取れます。
 lesson: volumes
 sources:
   - https://github.com/MicrosoftDocs/SupportArticles-docs/blob/08205d2f0073446a066ea7b01dc9815cd400fc58/support/azure/azure-kubernetes/extensions/troubleshoot-key-vault-csi-secrets-store-csi-driver.md

@@ -11,16 +11,17 @@ summary:
   ja: Azure Key Vault プロバイダーがトークンを取得できません。AAD Pod Identity が Pod に ID を割り当てていない可能性があります。
 explanation:
   en: >-
-    The pod's aadpodidbinding label may not match an AzureIdentityBinding, or MIC may lack the roles
-    to assign the identity to the node. The first assignment can take a few minutes. A refused
-    connection to port 2579 means that NMI is not running on the node.
-  ja: Pod の aadpodidbinding ラベルが AzureIdentityBinding と一致していないか、MIC に ID をノードへ割り当てるロールがないことが考えられます。最初の割り当てには数分かかることがあります。ポート 2579 への接続拒否は、ノードで NMI が動作していないことを示します。
+    The pod's aadpodidbinding label may not match an AzureIdentityBinding, or the Managed Identity
+    Controller (MIC) may lack the roles to assign the identity to the node. The provider requests
+    tokens from the Node Managed Identity (NMI) pod, so a refused connection to port 2579 means that
+    NMI is not running on the node.
+  ja: Pod の aadpodidbinding ラベルが AzureIdentityBinding と一致していないか、Managed Identity Controller (MIC) に ID をノードへ割り当てるロールがないことが考えられます。プロバイダーは Node Managed Identity (NMI) の Pod にトークンを要求するため、ポート 2579 への接続拒否は、ノードで NMI が動作していないことを示します。
 confirm:
   command: kubectl get azureassignedidentities -A
   en: >-
-    Check whether the pod has an assigned identity. If it is not listed, check its aadpodidbinding
-    label and the MIC pod's log.
-  ja: Pod の項目がなければ、Pod のラベルと MIC のログを確認します。
+    Check whether the pod has an assigned identity. If none is listed within a few minutes of the
+    pod's creation, check the pod's aadpodidbinding label and the MIC pod's log.
+  ja: Pod に ID が割り当てられているか確認します。Pod の作成から数分たっても表示されない場合は、Pod の aadpodidbinding ラベルと MIC の Pod のログを確認します。
 fix:
   en: >-
     Match the pod's label to the AzureIdentityBinding's selector, and fix any error in the MIC log.

@@ -21,26 +21,27 @@ context:
   - 'secrets-store-csi-providers'
 summary:
   en: >-
-    The Secrets Store CSI Driver cannot reach the provider, likely because the provider's pod is not
-    running on the node.
-  ja: Secrets Store CSI Driver がプロバイダーに接続できません。ノードでプロバイダーの Pod が動作していない可能性があります。
+    The secrets volume could not be mounted, likely because its provider is not running on the node
+    or is incompatible with the CSI driver.
+  ja: シークレットのボリュームをマウントできません。プロバイダーがノードで動作していないか、CSI ドライバーと互換性がない可能性があります。
 explanation:
   en: >-
-    Each provider is a separate DaemonSet that creates a socket on the node. The provider may be
-    missing, still starting or blocked by a taint, or its socket may be in a directory that the
-    driver does not search. If the message says "failed to find provider binary", the driver is an
-    early version that cannot use a gRPC-only provider by default.
-  ja: プロバイダーはそれぞれ独立した DaemonSet で、ノード上にソケットを作成します。未インストール、起動中、taint による未配置のほか、ドライバーが検索しないディレクトリにソケットを作成していることも考えられます。「failed to find provider binary」は初期のドライバーのメッセージで、デフォルトでは gRPC 専用のプロバイダーを使えません。
+    The Secrets Store CSI Driver calls a provider, which runs as a separate DaemonSet, through a
+    socket on the node. The provider may be missing, not ready or blocked by a taint, or its socket
+    may be in the wrong directory. Early driver versions look for a provider binary by default, so
+    they fail with a gRPC-only provider even if it is running.
+  ja: Secrets Store CSI Driver は、独立した DaemonSet として動作するプロバイダーを、ノード上のソケット経由で呼び出します。プロバイダーが未インストール、準備未完了、taint により未配置であるか、ソケットのディレクトリが誤っていることが考えられます。初期のドライバーはデフォルトでプロバイダーのバイナリを探すため、gRPC 専用のプロバイダーは動作中でも使えません。
 confirm:
   command: kubectl get pods -A -o wide | grep provider
   en: Look for a Running provider pod on the affected pod's node.
   ja: 該当する Pod のノードに Running のプロバイダーの Pod があるかを確認します。
 fix:
   en: >-
-    Install the provider that spec.provider specifies, with tolerations for the node's taints. Check
-    that its socket directory matches the driver's providersDir. If the driver is an early version,
-    upgrade it or add the provider's name to its --grpc-supported-providers flag.
-  ja: spec.provider のプロバイダーを、ノードの taint に対する toleration を付けてインストールする。そのソケットのディレクトリをドライバーの providersDir に合わせます。初期のドライバーはアップグレードするか、--grpc-supported-providers フラグにプロバイダー名を追加します。
+    If the provider named in the SecretProviderClass is not running on the node, install it with
+    tolerations for the node's taints. Check that its socket directory matches the driver's
+    providersDir setting. If the error names a missing provider binary or file, upgrade the driver
+    or add the provider's name to the driver's --grpc-supported-providers flag.
+  ja: SecretProviderClass が指定するプロバイダーがノードで動作していない場合は、ノードの taint に対する toleration を付けてインストールする。そのソケットのディレクトリをドライバーの providersDir に合わせます。プロバイダーのバイナリやファイルがないというエラーの場合は、ドライバーをアップグレードするか、--grpc-supported-providers フラグにプロバイダー名を追加します。
 lesson: volumes
 sources:
   - https://github.com/aws/secrets-store-csi-driver-provider-aws/issues/91

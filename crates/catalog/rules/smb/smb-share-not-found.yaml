@@ -13,9 +13,10 @@ summary:
   ja: SMB のマウントに失敗しました。サーバーに共有またはそのサブディレクトリが存在しない可能性があります。
 explanation:
   en: >-
-    source must be //server/share, with the share name rather than a path on the server, and any
-    subdirectory must exist. The same error occurs for a DFS path or Kerberos if the node lacks
-    keyutils and cifs-utils, and on nodes in FIPS mode.
+    The volume's source must have the form //server/share, with the share name rather than a path on
+    the server, and any subdirectory must exist. The same error occurs on nodes in FIPS mode, and
+    when a mount uses Distributed File System (DFS) or Kerberos on a node that lacks keyutils and
+    cifs-utils.
   ja: source は //server/share の形式で、サーバー上のパスではなく共有名を指定します。サブディレクトリも存在している必要があります。keyutils と cifs-utils がないノードで DFS パスや Kerberos を使った場合や、FIPS モードのノードでも同じエラーになります。
 confirm:
   command: dmesg -T | grep -i cifs
@@ -25,9 +26,10 @@ confirm:
   ja: Pod のノードで実行します。BAD_NETWORK_NAME なら共有名が誤っています。ほかの行に DFS やアルゴリズムの不足が示されることもあります。
 fix:
   en: >-
-    Correct source and subDir. Create the share or subdirectory only if there is no data to recover.
-    For DFS, install keyutils and cifs-utils on the nodes, or mount the target server directly. FIPS
-    mode blocks NTLM, so use Kerberos or a node that is not in FIPS mode.
+    Correct the share address (source) and subdirectory (subDir) in the volume's definition. Create
+    the share or subdirectory only if there is no data to recover. For DFS, install keyutils and
+    cifs-utils on the nodes, or mount the target server directly. FIPS mode blocks NTLM, so use
+    Kerberos or a node that is not in FIPS mode.
   ja: source と subDir を修正する。共有やサブディレクトリを作成するのは、復旧するデータがない場合に限ります。DFS の場合は、ノードに keyutils と cifs-utils をインストールするか、参照先のサーバーを直接マウントします。FIPS モードでは NTLM を使えないため、Kerberos か FIPS モードでないノードを使います。
 risk:
   en: >-

@@ -30,11 +30,12 @@ confirm:
   ja: Secret の指定がない PV や、source がないか空白を含む PV を探します。
 fix:
   en: >-
-    Put the keys username and password in the Secret. The PV needs nodeStageSecretRef and a source
-    without spaces (//server/share); recreate it if either is missing. In a StorageClass, set
+    If the PV's source (//server/share) is missing or contains spaces, or nodeStageSecretRef is
+    missing, recreate the PV with correct values. Rename a share or directory whose name contains
+    spaces. Put the keys username and password in the Secret. In a StorageClass, set
     csi.storage.k8s.io/node-stage-secret-name and csi.storage.k8s.io/node-stage-secret-namespace.
     For anonymous access, add guest to mountOptions.
-  ja: Secret に username と password のキーを設定する。PV に nodeStageSecretRef や空白を含まない source (//server/share) がなければ、それらを指定して再作成します。StorageClass には csi.storage.k8s.io/node-stage-secret-name と -namespace が必要です。匿名でアクセスする場合は、mountOptions に guest を追加します。
+  ja: PV の source (//server/share) がないか空白を含む場合、または nodeStageSecretRef がない場合は、正しい値で PV を再作成する。名前に空白を含む共有やディレクトリは名前を変更します。Secret には username と password のキーを設定します。StorageClass には csi.storage.k8s.io/node-stage-secret-name と csi.storage.k8s.io/node-stage-secret-namespace を設定します。匿名でアクセスする場合は、mountOptions に guest を追加します。
 risk:
   en: >-
     Set the reclaim policy to Retain before recreating a PV or PVC, or the data can be deleted.

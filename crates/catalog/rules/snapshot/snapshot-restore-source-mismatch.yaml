@@ -33,9 +33,10 @@ fix:
   ja: ソース以上の容量と、ソースと同じ StorageClass と volumeMode で、Pending の PVC を再作成する。復元時に意図してモードを変える場合は、VolumeSnapshotContent に snapshot.storage.kubernetes.io/allow-volume-mode-change=true アノテーションを付けます。
 risk:
   en: >-
-    Delete only the Pending PVC, never the source. Allow a volume mode change only for trusted
-    snapshots, because a malformed filesystem can crash the node.
-  ja: 削除するのは Pending の PVC だけにし、ソースは削除しないでください。不正なファイルシステムはノードをクラッシュさせることがあるため、モードの変更は信頼できるスナップショットに限ってください。
+    When you recreate the Pending PVC, do not delete the source snapshot or source PVC. Restore a
+    snapshot with a different volumeMode only if you trust its contents, because a malformed
+    filesystem can crash the node.
+  ja: Pending の PVC を再作成するときに、ソースのスナップショットや PVC を削除しないでください。不正なファイルシステムはノードをクラッシュさせることがあるため、異なる volumeMode で復元するのは内容を信頼できるスナップショットに限ってください。
 lesson: volumes
 sources:
   - https://github.com/kubernetes-csi/external-provisioner/blob/0688604faa43ae14273cf71fbfde4f3534ec6b8c/pkg/controller/controller.go

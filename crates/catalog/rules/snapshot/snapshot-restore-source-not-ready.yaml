@@ -16,21 +16,21 @@ summary:
   ja: PVC を復元できません。ソースの VolumeSnapshot がまだ準備できていないか、同じ Namespace にない可能性があります。
 explanation:
   en: >-
-    The provisioner retries until the VolumeSnapshot in dataSource is readyToUse. Large snapshots
-    take time. A snapshot that never gets a status usually means that no snapshot controller is
-    running. The snapshot must be in the PVC's namespace. If the message says "could not find the
-    requested resource", the snapshot CRDs may be missing.
-  ja: プロビジョナーは、dataSource の VolumeSnapshot が readyToUse になるまで再試行します。大きなスナップショットには時間がかかります。status がいつまでも付かない場合は、多くはスナップショットコントローラーが動いていません。スナップショットは PVC と同じ Namespace に必要です。「could not find the requested resource」は、スナップショットの CRD がないことを示す場合もあります。
+    The provisioner retries until the VolumeSnapshot in dataSource exists in the PVC's namespace and
+    is ready to use. A large snapshot can take a long time to become ready. If a snapshot never gets
+    a status, usually no snapshot controller is running. The lookup also fails if the snapshot CRDs
+    are not installed.
+  ja: プロビジョナーは、dataSource の VolumeSnapshot が PVC と同じ Namespace に存在し、使用可能になるまで再試行します。大きなスナップショットには時間がかかります。status がいつまでも付かない場合は、多くはスナップショットコントローラーが動いていません。スナップショットの CRD がない場合も、取得に失敗します。
 confirm:
   command: kubectl describe volumesnapshot -n NAMESPACE
   en: Check that the snapshot exists, then read Ready To Use and Error.
   ja: スナップショットが存在することを確認し、Ready To Use と Error を読みます。
 fix:
   en: >-
-    Wait if the snapshot is in progress, or fix the error in its status. If it has no status,
-    install the snapshot controller. If dataSource names the wrong snapshot, create a new PVC with
-    the correct name in the snapshot's namespace.
-  ja: スナップショットが作成中なら待ち、status にエラーがあれば解消する。status がない場合は、スナップショットコントローラーをインストールします。dataSource の名前が誤っている場合は、スナップショットと同じ Namespace に正しい指定で PVC を新しく作成します。
+    If the snapshot is not found, create a new PVC in the namespace of an existing snapshot, and
+    name that snapshot in dataSource. If the snapshot exists, fix any error in its status, or let it
+    finish if it is still in progress. If it has no status, install the snapshot controller.
+  ja: スナップショットが見つからない場合は、既存のスナップショットと同じ Namespace に、それを dataSource に指定した PVC を新しく作成する。存在する場合は、status のエラーを解消するか、作成中であれば完了を待ちます。status がない場合は、スナップショットコントローラーをインストールします。
 lesson: volumes
 sources:
   - https://github.com/kubernetes-csi/external-provisioner/blob/0688604faa43ae14273cf71fbfde4f3534ec6b8c/pkg/controller/controller.go

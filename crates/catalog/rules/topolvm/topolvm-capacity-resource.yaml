@@ -23,10 +23,13 @@ confirm:
   ja: 何も出力されなければ、拡張は設定されていないと考えられます。マネージドのコントロールプレーンでは、この Pod は表示されません。
 fix:
   en: >-
-    Use storage capacity tracking: set controller.storageCapacityTracking.enabled=true,
-    scheduler.enabled=false and webhook.podMutatingWebhook.enabled=false, then recreate the Pending
-    pod. Alternatively, add the extender to kube-scheduler with ignoredByScheduler.
-  ja: ストレージ容量の追跡を使う。controller.storageCapacityTracking.enabled=true、scheduler.enabled=false、webhook.podMutatingWebhook.enabled=false を設定し、Pending の Pod を再作成します。または、ignoredByScheduler を指定して kube-scheduler に拡張を追加します。
+    Switch to storage capacity tracking: in the TopoLVM Helm chart, set
+    controller.storageCapacityTracking.enabled=true, scheduler.enabled=false and
+    webhook.podMutatingWebhook.enabled=false, then recreate the Pending pod. Alternatively, add the
+    extender to the kube-scheduler configuration, with ignoredByScheduler: true for the capacity
+    resource.
+  ja: >-
+    ストレージ容量の追跡に切り替える。TopoLVM の Helm チャートで controller.storageCapacityTracking.enabled=true、scheduler.enabled=false、webhook.podMutatingWebhook.enabled=false を設定し、Pending の Pod を再作成します。または、capacity リソースに ignoredByScheduler: true を指定して、kube-scheduler の設定に拡張を追加します。
 risk:
   en: >-
     A mistake in the kube-scheduler configuration stops all scheduling. Save a copy before you edit

@@ -28,17 +28,17 @@ confirm:
   ja: Config に region がないか、拒否されたキーがあるか、Provider のプラグインがインストールされていません。
 fix:
   en: >-
-    For EBS volumes, set spec.config.region to their region. Remove any rejected key. Install a
-    missing plugin with velero plugin add, or correct spec.provider. If the provider cannot snapshot
-    your volumes, back up with --snapshot-volumes=false and --default-volumes-to-fs-backup, which
-    needs the node-agent.
+    For EBS volumes, set spec.config.region in the VolumeSnapshotLocation to their region. Remove
+    any rejected key. Install a missing plugin with velero plugin add, or correct spec.provider. If
+    the provider cannot snapshot your volumes, turn off snapshots (--snapshot-volumes=false) and use
+    File System Backup (--default-volumes-to-fs-backup), which needs the node-agent.
   ja: EBS ボリュームの場合は、spec.config.region にそのリージョンを設定する。拒否されたキーは取り除きます。プラグインがなければ velero plugin add で追加するか、spec.provider を修正します。プロバイダーがスナップショットを取れないボリュームは、--snapshot-volumes=false と --default-volumes-to-fs-backup でバックアップします。これには node-agent が必要です。
 risk:
   en: >-
-    Affected backups may contain no volume data. Take a new backup and test a restore. Setting
-    --snapshot-volumes=false disables snapshots for every volume in the backup, and File System
-    Backup skips hostPath volumes and PVCs that no pod mounts.
-  ja: 該当するバックアップにはボリュームのデータが含まれていないおそれがあります。バックアップを取り直し、復元を試してください。--snapshot-volumes=false はバックアップ内のすべてのボリュームに適用され、ファイルシステムバックアップは hostPath ボリュームと、どの Pod もマウントしていない PVC をスキップします。
+    Affected backups may contain no volume data, so take a new backup and test a restore. Turning
+    off snapshots for a backup affects all of its volumes, and Velero's alternative, File System
+    Backup, skips hostPath volumes and PVCs that no pod mounts.
+  ja: 該当するバックアップにはボリュームのデータが含まれていないおそれがあるため、バックアップを取り直し、復元を試してください。スナップショットの無効化はバックアップ内のすべてのボリュームに適用され、代わりに使うファイルシステムバックアップは、hostPath ボリュームと、どの Pod もマウントしていない PVC をスキップします。
 sources:
   - https://github.com/velero-io/velero/issues/5795
   - https://github.com/velero-io/velero/issues/3215

@@ -37,9 +37,9 @@ fix:
   ja: Pod や PVC が Pending になっている原因を解消する。単に遅い場合は、サーバーの --fs-backup-timeout か node-agent の --data-mover-prepare-timeout を延ばして再実行します。元の StorageClass がクラスターにない場合は、velero.io/change-storage-class の ConfigMap で置き換えます。
 risk:
   en: >-
-    Changing the timeout flags restarts Velero or the node-agent and interrupts running backups and
-    restores. The data of the affected volume is incomplete, so keep older backups.
-  ja: タイムアウトのフラグを変更すると Velero や node-agent が再起動し、実行中のバックアップと復元が中断されます。該当ボリュームのデータは不完全なため、古いバックアップを残してください。
+    The affected backup or restore is incomplete, so keep older backups. Changing Velero's timeouts
+    restarts its server or node-agent pods, which interrupts running backups and restores.
+  ja: 該当するバックアップや復元は不完全なため、古いバックアップを残してください。Velero のタイムアウトを変更するとサーバーや node-agent の Pod が再起動し、実行中のバックアップと復元が中断されます。
 sources:
   - https://github.com/vmware-tanzu/velero/blob/d30d389b56068eebd675d9953492183cb7b58a78/pkg/podvolume/backupper.go
   - https://github.com/vmware-tanzu/velero/blob/d30d389b56068eebd675d9953492183cb7b58a78/pkg/controller/data_upload_controller.go

@@ -30,17 +30,18 @@ confirm:
   ja: すべてのノードに、vsphere:// と実在する VM の UUID が設定されている必要があります。
 fix:
   en: >-
-    Check datacenters in the driver's configuration, and set each empty providerID to vsphere://
-    followed by the VM's UUID. With the CSI driver, the vSphere cloud provider (CPI) sets providerID
-    on new nodes. Remove the Node objects of deleted VMs, and restart vsphere-csi-controller
-    (kube-controller-manager for the in-tree plugin).
-  ja: ドライバーの設定の datacenters を確認し、空の providerID に vsphere:// と VM の UUID を設定する。CSI ドライバーの場合、新しいノードには vSphere クラウドプロバイダー (CPI) が設定します。削除済みの VM の Node オブジェクトを取り除き、vsphere-csi-controller (in-tree プラグインでは kube-controller-manager) を再起動します。
+    Check that the driver's datacenters setting covers every node VM. Set each empty providerID to
+    vsphere:// followed by the VM's UUID. With the CSI driver, run the external vSphere cloud
+    provider (--cloud-provider=external on the kubelet), which sets providerID on new nodes. Delete
+    Node objects whose VMs are gone, and restart vsphere-csi-controller (kube-controller-manager for
+    the in-tree plugin).
+  ja: ドライバーの設定の datacenters がすべてのノードの VM を含むことを確認する。空の providerID に vsphere:// と VM の UUID を設定します。CSI ドライバーの場合は、新しいノードに providerID を設定する外部の vSphere クラウドプロバイダーを使います(kubelet に --cloud-provider=external を指定)。VM がなくなった Node オブジェクトを削除し、vsphere-csi-controller (in-tree プラグインでは kube-controller-manager) を再起動します。
 risk:
   en: >-
-    A providerID cannot be changed once set. Removing a Node also deletes its pods, so first check
-    in vCenter that its VM is gone. Switching to --cloud-provider=external breaks in-tree volumes
-    that are not migrated to CSI.
-  ja: providerID は一度設定すると変更できません。Node を削除するとその Pod も削除されるため、先に vCenter で VM がないことを確認してください。--cloud-provider=external に切り替えると、CSI に移行していない in-tree のボリュームが使えなくなります。
+    A providerID cannot be changed once set. Deleting a Node also deletes its pods, so first check
+    in vCenter that its VM is gone. Moving a cluster to the external vSphere cloud provider breaks
+    in-tree volumes that are not migrated to CSI.
+  ja: providerID は一度設定すると変更できません。Node を削除するとその Pod も削除されるため、先に vCenter で VM がないことを確認してください。クラスターを外部の vSphere クラウドプロバイダーに切り替えると、CSI に移行していない in-tree のボリュームが使えなくなります。
 lesson: volumes
 sources:
   - https://github.com/kubernetes/kubernetes/issues/103155

@@ -15,9 +15,11 @@ summary:
   ja: vSphere のボリュームをアタッチまたはデタッチできません。vCenter の CNS の記録が失われ、VolumeAttachment が古いままになっている可能性があります。
 explanation:
   en: >-
-    The disk usually still exists, and the driver's periodic full sync can re-register it. Clusters
-    that share a cluster-id can remove each other's records.
-  ja: 通常、ディスク自体は残っており、ドライバーの定期的なフル同期で再登録されることがあります。cluster-id が同じクラスター同士は、互いの記録を削除することがあります。
+    vCenter tracks volumes in Cloud Native Storage (CNS). When a CNS record is lost, the disk
+    usually still exists, but the driver's periodic full sync does not always register it again.
+    Clusters that have the same cluster-id in their driver configuration can remove each other's
+    records.
+  ja: vCenter は Cloud Native Storage (CNS) でボリュームを管理します。CNS の記録が失われても通常ディスク自体は残っていますが、ドライバーの定期的なフル同期で再登録されるとは限りません。ドライバーの設定の cluster-id が同じクラスター同士は、互いの記録を削除することがあります。
 confirm:
   command: kubectl get volumeattachments | grep PV_NAME
   en: >-
@@ -26,15 +28,16 @@ confirm:
   ja: ノードと状態を、vCenter 上のその VM のディスクと比較します。
 fix:
   en: >-
-    Wait for the next full sync, and upgrade an old driver. If no VM has the disk attached, remove
-    the stale VolumeAttachment so that it is recreated. If clusters share a cluster-id, ask VMware
-    support how to make it unique.
-  ja: 次のフル同期を待ち、古いドライバーはアップグレードする。どの VM にもディスクがアタッチされていない場合は、古い VolumeAttachment を削除して再作成させます。複数のクラスターで cluster-id が同じ場合は、一意にする方法を VMware のサポートに相談します。
+    If the error outlasts a full sync (every 30 minutes by default) and no VM has the disk attached,
+    delete the stale VolumeAttachment so that it is recreated. Upgrade the driver if it is old. If
+    clusters share a cluster-id, ask VMware support how to make it unique.
+  ja: フル同期(デフォルトでは 30 分ごと)の後もエラーが続き、どの VM にもディスクがアタッチされていない場合は、古い VolumeAttachment を削除して再作成させる。ドライバーが古い場合はアップグレードします。複数のクラスターで cluster-id が同じ場合は、一意にする方法を VMware のサポートに相談します。
 risk:
   en: >-
-    Removing the VolumeAttachment of a mounted disk can corrupt it, so check vCenter first. Keep the
-    PV and PVC. Changing the cluster-id can make operations on existing volumes fail.
-  ja: マウント中のディスクの VolumeAttachment を削除すると破損することがあるため、先に vCenter で確認してください。PV と PVC は残してください。cluster-id を変更すると、既存のボリュームの操作に失敗することがあります。
+    Deleting a VolumeAttachment while its disk is mounted can corrupt the data, so first check in
+    vCenter that no VM has the disk attached. Keep the PV and PVC. Changing the driver's cluster-id
+    setting can make operations on existing volumes fail.
+  ja: ディスクのマウント中に VolumeAttachment を削除するとデータが破損することがあるため、どの VM にもアタッチされていないことを先に vCenter で確認してください。PV と PVC は残してください。ドライバーの cluster-id を変更すると、既存のボリュームの操作に失敗することがあります。
 lesson: volumes
 sources:
   - https://github.com/kubernetes-sigs/vsphere-csi-driver/issues/2954
