@@ -114,6 +114,13 @@ const CLUSTER: Lane = &[Check {
     .depends_on(&["compile"])
 }];
 
+/// The tests that wait for the CLI's real timeouts, which would slow down a plain `cargo test`.
+const TIMEOUTS: Lane = &[Check::tests(
+    "timeouts",
+    "cargo test --workspace --test api_server -- --ignored",
+)
+.depends_on(&["compile"])];
+
 /// CPU-bound checks. They run at low priority, so that no end-to-end test times out.
 const BACKGROUND: Lane = &[
     Check::tests("test", "nice cargo test --workspace --no-fail-fast").depends_on(&["compile"]),
@@ -163,7 +170,7 @@ const PREVIEW: Lane = &[Check::tests("preview", "node tests/run.mjs --preview")
 
 const STAGES: [&[Lane]; 4] = [
     &[NATIVE_BUILD, WASM_BUILD],
-    &[BROWSER, CLUSTER, BACKGROUND],
+    &[BROWSER, CLUSTER, TIMEOUTS, BACKGROUND],
     &[RELEASE, PACKAGES, PREVIEW],
     &[DIST],
 ];

@@ -9,7 +9,9 @@ use std::thread;
 const STALLED: &str = "cannot watch pods: the watch has stalled";
 
 /// The cases do nothing but wait, for 5 to 8 seconds each, so they share one test thread.
+/// `cargo xtask test timeouts` runs them.
 #[test]
+#[ignore = "waits for real timeouts"]
 fn requests_without_a_response_time_out() {
     thread::scope(|scope| {
         scope.spawn(a_stalled_log_is_reported);
