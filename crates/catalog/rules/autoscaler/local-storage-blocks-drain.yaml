@@ -22,9 +22,9 @@ confirm:
   ja: メッセージに示された Pod について、EmptyDir や HostPath の各ボリュームの用途を確認します。
 fix:
   en: >-
-    If the data is disposable, add --delete-emptydir-data to kubectl drain. For Cluster Autoscaler,
-    set the annotation cluster-autoscaler.kubernetes.io/safe-to-evict to "true" in the pod template.
-    Otherwise, move the data to a PVC first.
+    If you need the data, move it to a PVC first. Once the local data is disposable, add
+    --delete-emptydir-data to kubectl drain or, for Cluster Autoscaler, set the annotation
+    cluster-autoscaler.kubernetes.io/safe-to-evict to "true" in the pod template.
   ja: データが失われてもよい場合は、kubectl drain に --delete-emptydir-data を付ける。Cluster Autoscaler では、Pod テンプレートのアノテーション cluster-autoscaler.kubernetes.io/safe-to-evict を "true" にします。必要なデータは、先に PVC へ移します。
 risk:
   en: >-

@@ -40,8 +40,9 @@ fix:
   en: >-
     Install or restore ebs-csi-controller, give ebs-csi-controller-sa a role with
     AmazonEBSCSIDriverPolicy, and allow HTTPS to the EC2 API. If only one node is affected, cordon
-    it, restart the pod on another node in the same zone, and set node.reservedVolumeAttachments.
-  ja: ebs-csi-controller をインストールまたは復旧し、ebs-csi-controller-sa に AmazonEBSCSIDriverPolicy を持つロールを割り当て、EC2 API への HTTPS を許可する。1 つのノードだけで起きる場合は、そのノードを cordon して同じゾーンの別のノードで Pod を再起動し、node.reservedVolumeAttachments を設定します。
+    it and restart the pod so that it moves to another node in the same zone. Reserve attachment
+    slots with the driver's Helm value node.reservedVolumeAttachments, then uncordon the node.
+  ja: ebs-csi-controller をインストールまたは復旧し、ebs-csi-controller-sa に AmazonEBSCSIDriverPolicy を持つロールを割り当て、EC2 API への HTTPS を許可する。1 つのノードだけで起きる場合は、そのノードを cordon して同じゾーンの別のノードで Pod を再起動し、ドライバーの Helm の値 node.reservedVolumeAttachments でアタッチ枠を予約します。その後、ノードを uncordon します。
 risk:
   en: >-
     Cordoning a node stops new pods from being scheduled on it. If you delete a pod that has no

@@ -27,11 +27,12 @@ confirm:
   ja: allocatable.count を、インスタンスタイプの上限からネットワークインターフェイスと他のボリュームを引いた数と比較します。
 fix:
   en: >-
-    Cordon the node and restart the waiting pod so that it moves to another node in the same zone.
-    To prevent this, set node.reservedVolumeAttachments or node.volumeAttachLimit, or use instance
-    types with a dedicated EBS limit. With the MutableCSINodeAllocatableCount feature gate, driver
-    1.46 or later updates the limit automatically.
-  ja: ノードを cordon し、待機中の Pod を再起動して同じゾーンの別のノードに移す。予防するには、node.reservedVolumeAttachments か node.volumeAttachLimit を設定するか、EBS 専用の上限を持つインスタンスタイプを使います。MutableCSINodeAllocatableCount フィーチャーゲートが有効なら、ドライバー 1.46 以降は上限を自動更新します。
+    Cordon the node, restart the waiting pod so that it moves to another node in the same zone, then
+    uncordon the node. To prevent this error, set node.reservedVolumeAttachments or
+    node.volumeAttachLimit in the driver's Helm values, or use instance types with a dedicated EBS
+    limit. With the MutableCSINodeAllocatableCount feature gate, driver 1.46 or later updates the
+    limit automatically.
+  ja: ノードを cordon し、待機中の Pod を再起動して同じゾーンの別のノードに移す。その後、ノードを uncordon します。予防するには、ドライバーの Helm の値 node.reservedVolumeAttachments か node.volumeAttachLimit を設定するか、EBS 専用の上限を持つインスタンスタイプを使います。MutableCSINodeAllocatableCount フィーチャーゲートが有効なら、ドライバー 1.46 以降は上限を自動更新します。
 risk:
   en: >-
     Cordoning a node stops new pods from being scheduled on it. If you delete a pod that has no

@@ -50,8 +50,8 @@ fix:
   en: >-
     Put a valid key_id and access_key in aws-secret, or switch to IRSA or Pod Identity, and restart
     ebs-csi-controller. Synchronize the nodes' clocks with chrony or NTP, and check
-    controller.region.
-  ja: aws-secret に有効な key_id と access_key を設定するか、IRSA または Pod Identity に切り替えて、ebs-csi-controller を再起動する。chrony や NTP でノードの時刻を同期し、controller.region を確認します。
+    controller.region in the driver's Helm values.
+  ja: aws-secret に有効な key_id と access_key を設定するか、IRSA または Pod Identity に切り替えて、ebs-csi-controller を再起動する。chrony や NTP でノードの時刻を同期し、ドライバーの Helm の値 controller.region を確認します。
 lesson: volumes
 sources:
   - https://github.com/kubernetes/kubernetes/issues/11371

@@ -25,9 +25,9 @@ fix:
   ja: kubelet を復旧するか、ボリュームを使っているプロセスを停止してアンマウントする。ノードが応答しない場合は、インスタンスを停止してボリュームを解放します。
 risk:
   en: >-
-    Stopping an instance stops its pods and erases its instance store. Forcing a detach can corrupt
-    the filesystem, so take a snapshot first.
-  ja: インスタンスを停止すると Pod が止まり、インスタンスストアのデータも消えます。強制デタッチはファイルシステムを破損することがあるため、先にスナップショットを取得してください。
+    Stopping an instance stops its pods and erases its instance store. Avoid force detaching the
+    volume, which can corrupt its filesystem. If you must force detach it, take a snapshot first.
+  ja: インスタンスを停止すると Pod が止まり、インスタンスストアのデータも消えます。強制デタッチはファイルシステムを破損することがあるため避けてください。やむを得ない場合は、先にスナップショットを取得してください。
 lesson: node-death
 sources:
   - https://github.com/kubernetes/kubernetes/issues/37854

@@ -39,12 +39,12 @@ fix:
   en: >-
     If the instance is gone, let the pod move to another node. Otherwise, configure the CSI
     controller to use the nodes' region and account. For the in-tree plugin, register the node under
-    its EC2 private DNS name and tag the instance with kubernetes.io/cluster/CLUSTER_ID, or migrate
-    to the CSI driver.
-  ja: インスタンスが存在しなければ、Pod を別のノードに移す。存在する場合は、CSI コントローラーのリージョンとアカウントをノードに合わせます。in-tree プラグインでは、EC2 のプライベート DNS 名でノードを登録して kubernetes.io/cluster/CLUSTER_ID タグを付けるか、CSI ドライバーに移行します。
+    its EC2 private DNS name and tag the instance with kubernetes.io/cluster/ followed by your
+    cluster's ID, or migrate to the CSI driver.
+  ja: インスタンスが存在しなければ、Pod を別のノードに移す。存在する場合は、CSI コントローラーのリージョンとアカウントをノードに合わせます。in-tree プラグインでは、EC2 のプライベート DNS 名でノードを登録して kubernetes.io/cluster/ にクラスターの ID を続けたタグを付けるか、CSI ドライバーに移行します。
 risk:
   en: >-
-    Renaming a node requires draining it, which restarts its pods.
+    Before you register a node under another name, you must drain it, which restarts its pods.
   ja: ノード名の変更には drain が必要で、そのノードの Pod が再起動します。
 lesson: volumes
 sources:

@@ -49,8 +49,10 @@ fix:
   en: >-
     Recreate the Pending PVC with a larger size or a StorageClass with a corrected type, iops,
     iopsPerGB or throughput. If iopsPerGB yields too few IOPS, set allowAutoIOPSPerGBIncrease:
-    "true". For InvalidZone, check controller.region and allowedTopologies.
-  ja: 'サイズを増やすか、type、iops、iopsPerGB、throughput を修正した StorageClass を使って、Pending の PVC を再作成する。iopsPerGB から求めた IOPS が低すぎる場合は、allowAutoIOPSPerGBIncrease: "true" を設定します。InvalidZone の場合は、controller.region と allowedTopologies を確認します。'
+    "true". For InvalidZone, check the StorageClass's allowedTopologies and the driver's Helm value
+    controller.region.
+  ja: >-
+    サイズを増やすか、type、iops、iopsPerGB、throughput を修正した StorageClass を使って、Pending の PVC を再作成する。iopsPerGB から求めた IOPS が低すぎる場合は、allowAutoIOPSPerGBIncrease: "true" を設定します。InvalidZone の場合は、ドライバーの Helm の値 controller.region と StorageClass の allowedTopologies を確認します。
 risk:
   en: Recreate only a PVC that is still Pending. Deleting a Bound PVC can delete its data.
   ja: 再作成するのは Pending のままの PVC だけにしてください。Bound の PVC を削除すると、データも削除されることがあります。

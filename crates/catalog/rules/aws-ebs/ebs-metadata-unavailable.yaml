@@ -29,11 +29,11 @@ confirm:
   ja: ノードのインスタンス ID を指定します。MetadataOptions で HttpPutResponseHopLimit が 1 か、HttpEndpoint が無効になっていないか確認します。
 fix:
   en: >-
-    If only the EBS controller fails, set controller.region. For the node plugin, use hostNetwork,
-    install the AWS cloud controller manager, or raise the IMDS hop limit to 2 in the launch
-    template and on existing instances. If requests to the API server also time out, check the CNI
-    plugin.
-  ja: EBS のコントローラーだけなら controller.region を設定する。ノードプラグインでは、hostNetwork を使うか、AWS クラウドコントローラーマネージャーを導入するか、起動テンプレートと既存のインスタンスで IMDS のホップ制限を 2 に上げます。API サーバーもタイムアウトする場合は CNI プラグインを確認します。
+    If only the EBS controller fails, set controller.region in the driver's Helm values. For the
+    node plugin, use hostNetwork, install the AWS cloud controller manager, or raise the IMDS hop
+    limit to 2 in the launch template and on existing instances. If requests to the API server also
+    time out, check the CNI plugin.
+  ja: EBS のコントローラーだけなら Helm の値 controller.region を設定する。ノードプラグインでは、hostNetwork を使うか、AWS クラウドコントローラーマネージャーを導入するか、起動テンプレートと既存のインスタンスで IMDS のホップ制限を 2 に上げます。API サーバーもタイムアウトする場合は CNI プラグインを確認します。
 risk:
   en: >-
     Raising the IMDS hop limit lets every pod on the node obtain the node role's credentials.

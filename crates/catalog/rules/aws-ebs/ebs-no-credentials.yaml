@@ -58,8 +58,8 @@ fix:
   ja: Pod Identity または eks.amazonaws.com/role-arn アノテーションで AmazonEBSCSIDriverPolicy 付きの IAM ロールを kube-system/ebs-csi-controller-sa に割り当て、ebs-csi-controller Deployment を再起動する。EKS 以外では、インスタンスプロファイル(IMDS のホップ制限は 2 以上)か aws-secret Secret を使います。
 risk:
   en: >-
-    Permissions that you add to the node role are also available to every pod that can reach
-    instance metadata. Use a dedicated role for the driver.
+    Prefer a dedicated IAM role for the driver. If you use the node's instance profile instead, its
+    permissions are available to every pod that can reach instance metadata.
   ja: ノードのロールに付与した権限は、インスタンスメタデータにアクセスできるすべての Pod が利用できます。ドライバー専用のロールを使ってください。
 lesson: volumes
 sources:

@@ -27,10 +27,11 @@ confirm:
   ja: メッセージの vol- で始まる ID を指定します。数分たっても attached にならなければ、処理が止まっています。
 fix:
   en: >-
-    Wait a few minutes. If the error persists, cordon the node and restart the pod on another node.
-    Set node.reservedVolumeAttachments to leave room for network interfaces, and upgrade the driver,
-    because current versions retry stuck attachments.
-  ja: 数分待つ。続く場合はノードを cordon し、Pod を別のノードで再起動します。node.reservedVolumeAttachments でネットワークインターフェイス用の枠を確保し、止まったアタッチを再試行する新しいドライバーに更新します。
+    Wait a few minutes. If the error persists, cordon the node, restart the pod so that it moves to
+    another node in the same zone, then uncordon the node. Set node.reservedVolumeAttachments in the
+    driver's Helm values to leave room for network interfaces, and upgrade the driver, because
+    current versions retry stuck attachments.
+  ja: 数分待つ。続く場合はノードを cordon し、Pod を同じゾーンの別のノードで再起動してから、ノードを uncordon します。Helm の値 node.reservedVolumeAttachments でネットワークインターフェイス用の枠を確保し、止まったアタッチを再試行する新しいドライバーに更新します。
 risk:
   en: >-
     Cordoning a node stops new pods from being scheduled on it. If you delete a pod that has no

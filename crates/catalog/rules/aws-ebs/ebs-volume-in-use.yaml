@@ -39,8 +39,8 @@ fix:
   ja: デタッチされるまで数分待つ。アタッチされたままなら、そのインスタンスでボリュームを使っているワークロードを停止します。EC2 でデタッチするのは、アンマウント後かインスタンスの停止後だけにしてください。
 risk:
   en: >-
-    Detaching a mounted volume can corrupt it, so take a snapshot first. Stopping an instance stops
-    its pods and erases its instance store.
+    Detaching a mounted volume can corrupt it, so take a snapshot first. If you stop the instance to
+    release the volume, its pods stop and its instance store is erased.
   ja: マウント中のボリュームをデタッチすると破損することがあるため、先にスナップショットを取得してください。インスタンスを停止すると Pod が止まり、インスタンスストアのデータも消えます。
 lesson: node-death
 sources:

@@ -30,9 +30,10 @@ confirm:
   ja: PV の volumeHandle にある fsap- で始まる ID を指定し、PosixUser をアプリケーションのユーザーと比較します。
 fix:
   en: >-
-    Disable the chown step and set runAsUser and runAsGroup to the access point's IDs. For new
-    volumes, set the StorageClass parameters uid and gid to the application's user.
-  ja: chown の処理を無効にし、runAsUser と runAsGroup をアクセスポイントの ID に合わせる。新しいボリュームでは、StorageClass の uid と gid パラメーターをアプリケーションのユーザーに合わせます。
+    Disable the init container or startup step that runs chown, and set runAsUser and runAsGroup to
+    the access point's IDs. Alternatively, switch to a new PVC whose StorageClass sets the
+    parameters uid and gid to the application's user.
+  ja: chown の処理を無効にし、runAsUser と runAsGroup をアクセスポイントの ID に合わせる。uid と gid パラメーターをアプリケーションのユーザーに合わせた StorageClass で、新しい PVC に切り替える方法もあります。
 risk:
   en: >-
     If you switch to a new PVC, it starts empty. Copy the data before you delete the old PVC.

@@ -23,14 +23,16 @@ confirm:
   ja: StorageClass の fileSystemId を指定し、件数をクォータおよび GID の範囲と比較します。
 fix:
   en: >-
-    Upgrade the driver and create a StorageClass with a wider gidRangeStart to gidRangeEnd range,
-    request a higher quota, or add a StorageClass for another file system.
-  ja: ドライバーを更新して gidRangeStart から gidRangeEnd の範囲を広げた StorageClass を作成するか、クォータの引き上げを申請するか、別のファイルシステム用の StorageClass を追加する。
+    If no GIDs are left, upgrade the driver and create a StorageClass with a wider range between
+    gidRangeStart and gidRangeEnd. If no access points are left, request a higher quota or add a
+    StorageClass for another file system.
+  ja: GID が不足している場合は、ドライバーを更新し、gidRangeStart から gidRangeEnd の範囲を広げた StorageClass を作成する。アクセスポイントが不足している場合は、クォータの引き上げを申請するか、別のファイルシステム用の StorageClass を追加します。
 risk:
   en: >-
     Do not delete access points that a PV still uses, or its pods lose access to the data.
-    Restarting or upgrading efs-csi-node can hang the node's EFS mounts, so drain the node first.
-  ja: PV が使用中のアクセスポイントは削除しないでください。Pod がデータにアクセスできなくなります。efs-csi-node の再起動やアップグレードでノードの EFS マウントがハングすることがあるため、先にノードを drain してください。
+    Restarting or upgrading the driver can hang a node's EFS mounts, so drain each node first and
+    uncordon it afterward.
+  ja: PV が使用中のアクセスポイントは削除しないでください。Pod がデータにアクセスできなくなります。efs-csi-node の再起動やアップグレードでノードの EFS マウントがハングすることがあるため、先にノードを drain し、終わったら uncordon してください。
 lesson: volumes
 sources:
   - https://github.com/kubernetes-sigs/aws-efs-csi-driver/issues/517

@@ -27,8 +27,9 @@ fix:
   en: >-
     Install the aws-efs-csi-driver add-on or Helm chart, and give efs-csi-controller-sa a role with
     AmazonEFSCSIDriverPolicy. On Fargate, create a static PV. For example.com/aws-efs, make the
-    provisioner's PROVISIONER_NAME match the StorageClass, or migrate to the CSI driver.
-  ja: aws-efs-csi-driver のアドオンまたは Helm チャートをインストールし、AmazonEFSCSIDriverPolicy 付きのロールを efs-csi-controller-sa に割り当てる。Fargate では静的な PV を作成します。example.com/aws-efs の場合は、プロビジョナーの PROVISIONER_NAME を StorageClass に合わせるか、CSI ドライバーに移行します。
+    provisioner's PROVISIONER_NAME environment variable match the StorageClass, or migrate to the
+    CSI driver.
+  ja: aws-efs-csi-driver のアドオンまたは Helm チャートをインストールし、AmazonEFSCSIDriverPolicy 付きのロールを efs-csi-controller-sa に割り当てる。Fargate では静的な PV を作成します。example.com/aws-efs の場合は、プロビジョナーの環境変数 PROVISIONER_NAME を StorageClass に合わせるか、CSI ドライバーに移行します。
 lesson: volumes
 sources:
   - https://github.com/kubernetes-sigs/aws-efs-csi-driver/blob/a4fc67600be60d0f8350dc9459e55ff04e9aa944/docs/install.md

@@ -35,8 +35,8 @@ fix:
 risk:
   en: >-
     Restarting or upgrading efs-csi-node can hang the EFS mounts on that node. Update one node at a
-    time, and drain it first.
-  ja: efs-csi-node の再起動やアップグレードにより、そのノードの EFS のマウントがハングすることがあります。1 ノードずつ、先に drain してから更新してください。
+    time: drain it first, and uncordon it afterward.
+  ja: efs-csi-node の再起動やアップグレードにより、そのノードの EFS のマウントがハングすることがあります。1 ノードずつ、先に drain してから更新し、終わったら uncordon してください。
 lesson: volumes
 sources:
   - https://github.com/kubernetes-sigs/aws-efs-csi-driver/issues/1111

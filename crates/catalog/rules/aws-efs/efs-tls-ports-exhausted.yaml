@@ -21,9 +21,9 @@ confirm:
   ja: Pod のノードで実行します。ノードの EFS マウントの数を大きく超える、数百のプロセスが表示されます。
 fix:
   en: >-
-    Drain and reboot the node to release the ports. Upgrade the EFS CSI driver, because older
-    versions leak tunnels.
-  ja: ノードをドレインして再起動し、ポートを解放する。古いバージョンではトンネルが残るため、EFS CSI ドライバーをアップグレードします。
+    Drain and reboot the node to release the ports, then uncordon it. Upgrade the EFS CSI driver,
+    because older versions leak tunnels.
+  ja: ノードをドレインして再起動し、ポートを解放する。その後、ノードを uncordon します。古いバージョンではトンネルが残るため、EFS CSI ドライバーをアップグレードします。
 risk:
   en: >-
     Draining a node restarts its pods and deletes their emptyDir data. Upgrading the driver can hang

@@ -34,9 +34,9 @@ confirm:
   ja: 該当ノードでの再起動と OOMKilled を確認します。
 fix:
   en: >-
-    Restart the workload to remount the volume. If it stays stuck, drain and reboot the node. Raise
-    the memory limit of efs-csi-node and upgrade the driver.
-  ja: ワークロードを再起動してボリュームをマウントし直す。解消しない場合は、ノードを drain して再起動します。efs-csi-node のメモリの limit を引き上げ、ドライバーをアップグレードします。
+    Restart the workload to remount the volume. If it stays stuck, drain and reboot the node, then
+    uncordon it. Raise the memory limit of efs-csi-node and upgrade the driver.
+  ja: ワークロードを再起動してボリュームをマウントし直す。解消しない場合は、ノードを drain して再起動し、uncordon します。efs-csi-node のメモリの limit を引き上げ、ドライバーをアップグレードします。
 risk:
   en: >-
     Rebooting the node loses writes that have not reached EFS, and draining it deletes emptyDir

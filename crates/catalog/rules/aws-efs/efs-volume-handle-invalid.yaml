@@ -20,8 +20,10 @@ confirm:
     separate the IDs.
   ja: VolumeHandle を確認します。パスなしでアクセスポイントを指定するには、コロンが 2 つ必要です。
 fix:
-  en: Create a PV whose volumeHandle has the form fs-ID, fs-ID:/path or fs-ID::fsap-ID.
-  ja: volumeHandle が fs-ID、fs-ID:/path、fs-ID::fsap-ID のいずれかの形式の PV を作成する。
+  en: >-
+    Create a PV whose volumeHandle has the form fs-ID, fs-ID:/path or fs-ID::fsap-ID. Replace fs-ID
+    with the file system ID and fsap-ID with the access point ID.
+  ja: volumeHandle が fs-ID、fs-ID:/path、fs-ID::fsap-ID のいずれかの形式の PV を作成する。fs-ID はファイルシステムの ID、fsap-ID はアクセスポイントの ID に置き換えます。
 risk:
   en: >-
     Changing volumeHandle requires a new PV and PVC and a restart of the pods. Before you delete the

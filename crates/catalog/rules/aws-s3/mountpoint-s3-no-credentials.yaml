@@ -35,7 +35,9 @@ fix:
     the pods that use the service account. In a private subnet, add an STS VPC endpoint.
   ja: IRSA か Pod Identity でそのサービスアカウントに IAM ロールを割り当て、信頼ポリシーを Namespace と名前に一致させる。その後、そのサービスアカウントを使う Pod を再起動します。プライベートサブネットでは、STS の VPC エンドポイントを追加します。
 risk:
-  en: Restarting driver pods can interrupt S3 mounts on their nodes.
+  en: >-
+    If you restart the S3 CSI driver's pods to apply a new role, S3 mounts on their nodes can be
+    interrupted.
   ja: ドライバーの Pod を再起動すると、そのノードの S3 マウントが中断されることがあります。
 lesson: volumes
 sources:

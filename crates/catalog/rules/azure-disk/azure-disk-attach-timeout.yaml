@@ -40,8 +40,8 @@ fix:
 risk:
   en: >-
     Updating a VM instance or the AKS credentials can restart or reimage nodes, which erases
-    node-local data. Drain the nodes first.
-  ja: インスタンスや AKS の認証情報を更新すると、ノードが再起動または再イメージ化され、ノード上のデータが消えることがあります。先に drain してください。
+    node-local data. Drain the nodes first, and uncordon them afterward.
+  ja: インスタンスや AKS の認証情報を更新すると、ノードが再起動または再イメージ化され、ノード上のデータが消えることがあります。先に drain し、終わったら uncordon してください。
 lesson: volumes
 sources:
   - https://github.com/Azure/AKS/issues/2979

@@ -28,9 +28,10 @@ confirm:
   ja: DISK_ID は PV の volumeHandle または diskURI です。出力が Pod のノードでなければ、そのノードにはアタッチされていません。
 fix:
   en: >-
-    Wait several minutes. If it persists, cordon the node and restart the pod so that the disk is
-    attached again elsewhere, then upgrade Kubernetes, the driver and the node image.
-  ja: 数分待つ。解消しない場合は、ノードを cordon して Pod を再起動し、別のノードでディスクをアタッチさせます。その後、Kubernetes、ドライバー、ノードイメージをアップグレードします。
+    Wait several minutes. If the error persists, cordon the node and restart the pod so that the
+    disk is attached again elsewhere. Then uncordon the node, and upgrade Kubernetes, the driver and
+    the node image.
+  ja: 数分待つ。解消しない場合は、ノードを cordon して Pod を再起動し、別のノードでディスクをアタッチさせます。その後、ノードを uncordon し、Kubernetes、ドライバー、ノードイメージをアップグレードします。
 risk:
   en: >-
     Cordoning a node stops new pods from being scheduled on it, so uncordon it afterward. Moving the

@@ -21,9 +21,11 @@ confirm:
   ja: cachingMode がないか、None 以外になっています。
 fix:
   en: >-
-    Stop the workload so that the disk is detached and can be resized. If the disk fails to attach,
-    upgrade the driver or recreate the PV with cachingMode: None in volumeAttributes.
-  ja: 'ワークロードを停止し、ディスクがデタッチされた状態で拡張させる。アタッチに失敗する場合は、ドライバーをアップグレードするか、volumeAttributes に cachingMode: None を指定して PV を再作成します。'
+    Stop the workload so that the disk is detached and can be resized, then start the workload
+    again. If the disk fails to attach, upgrade the driver or recreate the PV with cachingMode: None
+    in volumeAttributes.
+  ja: >-
+    ワークロードを停止し、ディスクがデタッチされた状態で拡張させてから、ワークロードを再開する。アタッチに失敗する場合は、ドライバーをアップグレードするか、volumeAttributes に cachingMode: None を指定して PV を再作成します。
 risk:
   en: >-
     Stopping the workload to resize the disk causes downtime. Set persistentVolumeReclaimPolicy to

@@ -35,10 +35,10 @@ confirm:
   ja: アカウントのリソースグループを、メッセージのものと比較します。
 fix:
   en: >-
-    Set resourceGroup in the StorageClass and give the cluster's identity access to the account.
-    Alternatively, omit storageAccount so that the driver creates one, or create the account in the
-    node resource group.
-  ja: StorageClass に resourceGroup を設定し、クラスターの ID にアカウントへのアクセス権を付与する。storageAccount を省略してドライバーに作成させるか、ノードリソースグループにアカウントを作成する方法もあります。
+    Recreate the Pending PVC with a new StorageClass that sets resourceGroup to the account's group,
+    and give the cluster's identity access to the account. Alternatively, omit storageAccount so
+    that the driver creates one, or create the account in the node resource group.
+  ja: resourceGroup にアカウントのグループを設定した新しい StorageClass で Pending の PVC を再作成し、クラスターの ID にアカウントへのアクセス権を付与する。storageAccount を省略してドライバーに作成させるか、ノードリソースグループにアカウントを作成する方法もあります。
 risk:
   en: >-
     StorageClass parameters cannot be edited. Recreate only a PVC that is still Pending; deleting a

@@ -32,9 +32,10 @@ confirm:
   ja: 仮想ネットワークとそのリソースグループを、メッセージのものと比較します。
 fix:
   en: >-
-    Set vnetResourceGroup, vnetName and subnetName in the StorageClass or azure.json, give the
-    cluster's identity Network Contributor on the subnet, and upgrade an old driver.
-  ja: StorageClass または azure.json に vnetResourceGroup、vnetName、subnetName を設定する。クラスターの ID にサブネットの Network Contributor を付与し、古いドライバーはアップグレードします。
+    Set vnetResourceGroup, vnetName and subnetName in azure.json, or set them in a new StorageClass
+    and recreate the Pending PVC with it. Give the cluster's identity Network Contributor on the
+    subnet, and upgrade an old driver.
+  ja: vnetResourceGroup、vnetName、subnetName を azure.json に設定するか、新しい StorageClass に設定して Pending の PVC を再作成する。クラスターの ID にサブネットの Network Contributor を付与し、古いドライバーはアップグレードします。
 risk:
   en: >-
     Adding a service endpoint reroutes the subnet's storage traffic, which can then bypass a

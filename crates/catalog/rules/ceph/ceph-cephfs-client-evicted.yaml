@@ -35,9 +35,9 @@ confirm:
 fix:
   en: >-
     Stop every pod that uses the volume on that node so that it is unmounted, then start them again.
-    Otherwise, drain and reboot the node. The CephFS kernel mount option recover_session=clean
-    (Linux 5.4 or later) reconnects automatically.
-  ja: そのノードでボリュームを使うすべての Pod を停止してアンマウントさせ、再び起動する。解決しない場合は、ノードを drain して再起動します。CephFS のカーネルマウントオプション recover_session=clean (Linux 5.4 以降) を使うと、自動的に再接続します。
+    If that does not help, drain and reboot the node, then uncordon it. To reconnect automatically
+    in the future, set the CephFS kernel mount option recover_session=clean (Linux 5.4 or later).
+  ja: そのノードでボリュームを使うすべての Pod を停止してアンマウントさせ、再び起動する。解決しない場合は、ノードを drain して再起動し、uncordon します。CephFS のカーネルマウントオプション recover_session=clean (Linux 5.4 以降) を使うと、自動的に再接続します。
 risk:
   en: >-
     Remounting the volume or rebooting the node interrupts the pods and discards unflushed writes.

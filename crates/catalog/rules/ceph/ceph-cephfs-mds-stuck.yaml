@@ -38,8 +38,9 @@ fix:
 risk:
   en: >-
     Restarting an MDS pauses CephFS while the MDS replays its journal. Replaying a long journal can
-    take hours and exhaust the MDS's memory. Evicting a client discards its unwritten data.
-  ja: MDS を再起動すると、ジャーナルを再生する間 CephFS は停止します。ジャーナルが長いと数時間かかり、メモリを使い切ることがあります。クライアントを evict すると、未書き込みのデータが失われます。
+    take hours and exhaust the MDS's memory. Avoid evicting an unresponsive client from CephFS,
+    because that discards its unwritten data.
+  ja: MDS を再起動すると、ジャーナルを再生する間 CephFS は停止します。ジャーナルが長いと数時間かかり、メモリを使い切ることがあります。クライアントを evict すると、未書き込みのデータが失われるため、避けてください。
 sources:
   - https://github.com/ceph/ceph/blob/0113c11e0ae0c7c17f2a848f0f756729a82eccfc/doc/cephfs/health-messages.rst
   - https://github.com/rook/rook/issues/14309

@@ -22,12 +22,12 @@ confirm:
 fix:
   en: >-
     Mount the root of the filesystem as an administrator, and run setfattr -n ceph.dir.subvolume -v
-    0 on the root, volumes and volumes/csi directories.
+    0 on three directories: the mount point itself, and volumes and volumes/csi under it.
   ja: 管理者としてファイルシステムのルートをマウントし、ルート、volumes、volumes/csi の各ディレクトリに setfattr -n ceph.dir.subvolume -v 0 を実行する。
 risk:
   en: >-
-    Clear the ceph.dir.subvolume attribute only on the parent directories (the root, volumes and
-    volumes/csi), not on the csi-vol directories below them.
+    Clear the ceph.dir.subvolume attribute only on the parent directories (/, /volumes and
+    /volumes/csi in CephFS), not on the csi-vol directories below them.
   ja: ceph.dir.subvolume 属性を解除するのは親ディレクトリ(ルート、volumes、volumes/csi)だけにし、その下の csi-vol のディレクトリは変更しないでください。
 sources:
   - https://github.com/ceph/ceph-csi/issues/1939

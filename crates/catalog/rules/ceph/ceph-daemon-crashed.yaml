@@ -30,10 +30,10 @@ confirm:
   ja: Rook の toolbox で実行すると、何がいつクラッシュしたかがわかります。
 fix:
   en: >-
-    List the reports with ceph crash ls-new and read each with ceph crash info ID. If the same crash
-    recurs, check that node's disk or update Ceph. Then clear the warning with ceph crash archive
-    ID.
-  ja: ceph crash ls-new でレポートを一覧し、ceph crash info ID で内容を確認する。同じクラッシュが繰り返される場合は、そのノードのディスクを確認するか Ceph を更新します。その後、ceph crash archive ID で警告を消します。
+    List the reports with ceph crash ls-new and read each with ceph crash info ID, where ID is the
+    report's ID in that list. If the same crash recurs, check that node's disk or update Ceph. Then
+    clear the warning with ceph crash archive ID.
+  ja: ceph crash ls-new でレポートを一覧し、ceph crash info ID で内容を確認する。ID は一覧に表示されたレポートの ID です。同じクラッシュが繰り返される場合は、そのノードのディスクを確認するか Ceph を更新します。その後、ceph crash archive ID で警告を消します。
 sources:
   - https://github.com/ceph/ceph/blob/005504b159778a1f78926f8d1d995aca1abea542/doc/rados/operations/health-checks.rst
   - https://github.com/rook/rook/issues/9943

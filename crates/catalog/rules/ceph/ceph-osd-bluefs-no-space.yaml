@@ -31,8 +31,9 @@ fix:
     大量の書き込みを止めて OSD を追加し、Ceph がほかのレプリカから復旧できるようにする。停止した OSD がまだ必要な場合は、デバイスのイメージを取得してから拡張します。PVC 上の OSD では、次の起動時に Rook が BlueFS を拡張します。
 risk:
   en: >-
-    Do not raise the full ratio or wipe the OSD, which may hold the only copy of some data.
-    Expanding BlueFS after a crash has corrupted OSDs, so expand one OSD at a time.
+    Do not raise the full ratio. Do not wipe the OSD, which may hold the only copy of some data.
+    Expanding a crashed OSD's device and its BlueFS can corrupt the OSD, so expand one OSD at a
+    time.
   ja: >-
     唯一のコピーかもしれないため OSD を消去せず、full ratio も上げないでください。クラッシュ後の BlueFS の拡張で OSD が破損した例があるため、1 つずつ変更してください。
 sources:

@@ -27,7 +27,8 @@ fix:
   ja: イメージが新しすぎる場合は、稼働中のバージョンに戻し、先に Rook をマイナーリリース 1 つずつアップグレードする。古すぎる場合は、Rook の Ceph アップグレードガイドに従ってサポート対象のバージョンに移行します。
 risk:
   en: >-
-    A major Ceph upgrade cannot be rolled back. Use allowUnsupported only on test clusters.
+    A major Ceph upgrade cannot be rolled back. Do not bypass the version check with
+    allowUnsupported, except on a test cluster.
   ja: Ceph のメジャーアップグレードは元に戻せません。allowUnsupported はテスト用のクラスターでのみ使ってください。
 sources:
   - https://github.com/rook/rook/blob/d0c3b9ce6d64ff0c47074437aab7314b7adf7f2c/pkg/operator/ceph/cluster/version.go

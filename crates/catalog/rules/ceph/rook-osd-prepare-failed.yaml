@@ -23,10 +23,9 @@ confirm:
 fix:
   en: >-
     Install lvm2 if it is missing. If the disk has leftover data, give Rook an empty disk. If you
-    are sure that the data is not needed, you can instead clean that one disk as in "Zapping
-    Devices" in Rook's documentation. Then restart the operator to retry.
-  ja: >-
-    lvm2 がなければインストールする。ディスクに以前の内容が残っている場合は、空のディスクを Rook に渡します。内容が不要だと確認できれば、Rook のドキュメントの「Zapping Devices」に従ってそのディスクだけを消去することもできます。その後、オペレーターを再起動して再試行します。
+    are sure that the data is not needed, you can instead clean that one disk by following only the
+    "Zapping Devices" section of Rook's cleanup guide. Then restart the operator to retry.
+  ja: lvm2 がなければインストールする。ディスクに以前の内容が残っている場合は、空のディスクを Rook に渡します。内容が不要だと確認できれば、Rook のクリーンアップガイドの「Zapping Devices」の節だけに従ってそのディスクだけを消去することもできます。その後、オペレーターを再起動して再試行します。
 risk:
   en: >-
     Cleaning a disk destroys its data. Device names can change at boot, so check the disk's serial

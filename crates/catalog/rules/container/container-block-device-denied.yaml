@@ -38,8 +38,8 @@ fix:
 risk:
   en: >-
     A mistake when you edit the container runtime's configuration makes the node NotReady. Drain and
-    change one node at a time.
-  ja: ランタイムの設定を誤ると、ノードが NotReady になります。1 台ずつ drain して変更してください。
+    change one node at a time, and uncordon it afterward.
+  ja: ランタイムの設定を誤ると、ノードが NotReady になります。1 台ずつ drain して変更し、終わったら uncordon してください。
 sources:
   - https://github.com/kubevirt/containerized-data-importer/blob/c07cdb6fbd18976c44f65f1e4c0deae03e33e718/doc/block_cri_ownership_config.md
   - https://github.com/kubevirt/containerized-data-importer/issues/2638

@@ -41,9 +41,10 @@ fix:
   ja: ボリュームのスナップショットを取り、イメージをデータを書き込んだバージョンに固定する。MySQL や MariaDB は、アップグレードの前にそのバージョンを正常に停止します。MongoDB は、featureCompatibilityVersion を上げながらメジャーバージョンを 1 つずつ上げます。ダウングレードや、PostgreSQL と MinIO の古い fs 形式のアップグレードでは、データをエクスポートして新しいボリュームに読み込みます。
 risk:
   en: >-
-    Deleting the redo logs, dump.rdb or the PVC loses data. Migrating the data to a new volume
-    requires downtime. Keep the old PVC until you have verified the data.
-  ja: REDO ログ、dump.rdb、PVC を削除すると、データが失われます。移行にはダウンタイムが必要です。データを検証するまで古い PVC を残してください。
+    Do not delete the PVC or database files, such as MySQL's redo logs or Redis's dump.rdb, because
+    that loses data. Migrating the data to a new volume requires downtime. Keep the old PVC until
+    you have verified the data.
+  ja: データが失われるため、PVC や、MySQL の REDO ログ、Redis の dump.rdb などのデータベースのファイルは削除しないでください。移行にはダウンタイムが必要です。データを検証するまで古い PVC を残してください。
 sources:
   - https://github.com/bitnami/containers/issues/65688
   - https://github.com/lando/lando/issues/3463

@@ -65,9 +65,9 @@ fix:
   en: >-
     Stop the database and snapshot the volume. Rebuild the instance from a healthy replica, or
     restore a backup to a new volume. If you have neither, run the database's own recovery procedure
-    on a copy, such as redis-check-aof --fix or, as a last resort, pg_resetwal. Use a StatefulSet or
-    the Recreate strategy.
-  ja: データベースを停止し、ボリュームのスナップショットを取る。正常なレプリカからインスタンスを再構築するか、新しいボリュームにバックアップを復元する。どちらもなければ、redis-check-aof --fix や最後の手段の pg_resetwal など、データベース自体の復旧手順をコピー上で試す。以後は StatefulSet か Recreate 戦略を使う。
+    on a copy, such as redis-check-aof --fix or, as a last resort, pg_resetwal. To prevent
+    concurrent writers, use a StatefulSet or the Recreate strategy.
+  ja: データベースを停止し、ボリュームのスナップショットを取る。正常なレプリカからインスタンスを再構築するか、新しいボリュームにバックアップを復元する。どちらもなければ、redis-check-aof --fix や最後の手段の pg_resetwal など、データベース自体の復旧手順をコピー上で試す。同時書き込みを防ぐため、以後は StatefulSet か Recreate 戦略を使う。
 risk:
   en: >-
     Restoring a backup loses later writes. Database repair tools can discard data, and pg_resetwal

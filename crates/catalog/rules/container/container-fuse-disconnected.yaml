@@ -52,8 +52,9 @@ confirm:
 fix:
   en: >-
     Restart the application's pods on that node so that the volume is mounted again. If the FUSE
-    process was OOM-killed, raise its memory limit. Drain nodes before you upgrade the driver.
-  ja: そのノードのアプリケーションの Pod を再起動して、ボリュームをマウントし直す。FUSE プロセスが OOM kill されていた場合は、メモリ制限を引き上げる。ドライバーのアップグレード前にはノードをドレインする。
+    process was OOM-killed, raise its memory limit. When you upgrade the driver, drain each node
+    first and uncordon it afterward.
+  ja: そのノードのアプリケーションの Pod を再起動して、ボリュームをマウントし直す。FUSE プロセスが OOM kill されていた場合は、メモリ制限を引き上げる。ドライバーのアップグレード前にはノードをドレインし、終わったら uncordon する。
 risk:
   en: >-
     Restarting the application's pods interrupts the workload. Writes that the FUSE process had not

@@ -27,9 +27,9 @@ fix:
   ja: ボリュームが満杯なら、PVC を拡張して保持量を制限する。AccessDeniedException なら、fsGroup を設定するかディレクトリの所有者を修正します。I/O エラーなら、ストレージを復旧してから Pod を再起動します。
 risk:
   en: >-
-    Shortening retention or deleting log segments discards messages. An expanded volume cannot be
-    shrunk.
-  ja: 保持期間の短縮やログセグメントの削除を行うと、メッセージが失われます。拡張したボリュームは縮小できません。
+    Shortening retention discards older messages. Do not delete log segments manually, because they
+    contain the messages. An expanded volume cannot be shrunk.
+  ja: 保持期間を短縮すると、古いメッセージが失われます。ログセグメントにはメッセージが含まれるため、手動で削除しないでください。拡張したボリュームは縮小できません。
 sources:
   - https://github.com/apache/kafka/blob/1eb7644349cb07139d6a3c1ad1986979647cac99/core/src/main/scala/kafka/log/LogManager.scala
   - https://github.com/strimzi/strimzi-kafka-operator/issues/2551

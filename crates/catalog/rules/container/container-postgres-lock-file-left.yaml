@@ -24,15 +24,15 @@ fix:
   en: >-
     Stop any second pod that uses the volume, then recreate the failing pod, keeping its PVC. If the
     error remains, stop PostgreSQL, snapshot the volume, and remove only postmaster.pid from a
-    maintenance pod. If an operator manages the database, use its procedure instead. Allow enough
-    terminationGracePeriodSeconds.
+    maintenance pod. If an operator manages the database, use its procedure instead. Set
+    terminationGracePeriodSeconds high enough for a clean shutdown.
   ja: >-
     同じボリュームを使う別の Pod があれば停止し、PVC を残したまま失敗している Pod を再作成する。それでもエラーになる場合は、PostgreSQL を停止してスナップショットを取り、作業用の Pod から postmaster.pid だけを削除します。オペレーターが管理するデータベースでは、代わりにその手順に従います。terminationGracePeriodSeconds は十分に長くします。
 risk:
   en: >-
     Removing postmaster.pid while any server uses the volume, even on a NotReady node, can corrupt
-    the database. Power off such a node first. Scaling down a StatefulSet with whenScaled: Delete
-    deletes its PVCs.
+    the database. Power off such a node first. Scaling down a StatefulSet to stop PostgreSQL deletes
+    its PVCs if its whenScaled policy is Delete.
   ja: NotReady のノード上であっても、サーバーがボリュームを使っている間に postmaster.pid を削除すると、データベースが破損するおそれがあります。そのようなノードは先に電源を切ってください。whenScaled が Delete の StatefulSet は、スケールダウンすると PVC を失います。
 sources:
   - https://github.com/percona/pmm/issues/4796

@@ -22,9 +22,9 @@ confirm:
   ja: Redis サーバーの Pod 名と名前空間を指定し、直近の保存のエラーを探します。
 fix:
   en: >-
-    Expand a full PVC, make the data directory writable by the Redis user, or provide more memory,
-    as the log indicates. Writes resume after a successful save.
-  ja: ログに応じて、満杯の PVC を拡張するか、Redis のユーザーがデータディレクトリに書き込めるようにするか、メモリを増やす。保存に成功すると、書き込みが再開します。
+    Expand a full PVC, make the data directory writable by the Redis user (for example, with
+    fsGroup), or provide more memory, as the log indicates. Writes resume after a successful save.
+  ja: ログに応じて、満杯の PVC を拡張するか、fsGroup などで Redis のユーザーがデータディレクトリに書き込めるようにするか、メモリを増やす。保存に成功すると、書き込みが再開します。
 risk:
   en: >-
     Changing fsGroup or memory limits in the pod template restarts Redis, which loses everything

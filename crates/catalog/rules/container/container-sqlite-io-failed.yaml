@@ -26,14 +26,14 @@ confirm:
   ja: アプリケーションが動作する場所で、データベースのディレクトリを指定して実行します。ファイルシステムの種類と空き容量を確認します。
 fix:
   en: >-
-    Stop the application and copy the database's whole directory. If the file is malformed, restore
-    a backup. Keep the database on healthy block storage and run one replica, or use PostgreSQL or
-    MySQL.
+    Stop the application and copy the database's whole directory to a safe place. If the error says
+    that the database is malformed, restore an earlier backup. Keep the database on healthy block
+    storage and run one replica, or use PostgreSQL or MySQL.
   ja: アプリケーションを停止し、データベースのディレクトリ全体をコピーする。ファイルが破損していれば、バックアップを復元する。正常なブロックストレージに置いてレプリカを 1 つにするか、PostgreSQL や MySQL を使う。
 risk:
   en: >-
-    Restoring a backup loses later writes. Do not delete the -wal file, which can hold committed
-    data.
+    Restoring a backup loses later writes. Do not delete SQLite's write-ahead log (the file whose
+    name ends in -wal), which can hold committed data.
   ja: 復元するとそれ以降の書き込みは失われます。-wal ファイルにはコミット済みのデータが含まれることがあるため、削除しないでください。
 sources:
   - https://github.com/grafana/grafana/issues/47225

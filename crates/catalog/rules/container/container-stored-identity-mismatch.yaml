@@ -26,15 +26,17 @@ confirm:
   ja: StatefulSet より古い PVC がないか、ZooKeeper の PVC が存在しないか新しくなっていないかを確認します。該当しなければ、設定の変更を確認します。
 fix:
   en: >-
-    Check that the pod mounts its own volume. Then set Cassandra's cluster_name, or Kafka's node.id
-    (broker.id) or KRaft cluster ID, to the stored value. With ZooKeeper, check zookeeper.connect
-    and restore its original data. To start empty, use new PVCs.
+    Check that the pod mounts its own volume. Then change the mismatched setting back to the stored
+    value: cluster_name for Cassandra, or node.id (broker.id) or the KRaft cluster ID for Kafka. If
+    Kafka uses ZooKeeper, check zookeeper.connect and restore ZooKeeper's original data. To start
+    with no data instead, use new PVCs.
   ja: Pod が自身のボリュームをマウントしていることを確認する。次に、Cassandra の cluster_name、Kafka の node.id(broker.id)や KRaft のクラスター ID を、保存済みの値に設定する。ZooKeeper を使う場合は、zookeeper.connect を確認して元のデータを復元する。空の状態で始めるなら、新しい PVC を使う。
 risk:
   en: >-
-    Snapshot the volumes before you change anything. Emptying the data directory deletes its data,
-    and editing or removing meta.properties can lose messages. Two brokers must not share a node ID.
-  ja: 先にボリュームのスナップショットを取ってください。データディレクトリを空にするとデータが失われ、meta.properties の編集や削除でもメッセージを失うことがあります。2 つのブローカーに同じノード ID を設定しないでください。
+    Snapshot the volumes before you change anything. Do not empty the data directory, or edit or
+    remove Kafka's meta.properties file, because you can lose data. Two brokers must not share a
+    node ID.
+  ja: 先にボリュームのスナップショットを取ってください。データを失うおそれがあるため、データディレクトリを空にしたり、Kafka の meta.properties ファイルを編集、削除したりしないでください。2 つのブローカーに同じノード ID を設定しないでください。
 sources:
   - https://github.com/scylladb/scylla-tools-java/blob/4f1353ba4cbf1bee35dd5109730e3db02359f2e4/src/java/org/apache/cassandra/db/SystemKeyspace.java
   - https://github.com/apache/kafka/blob/1eb7644349cb07139d6a3c1ad1986979647cac99/metadata/src/main/java/org/apache/kafka/metadata/properties/MetaPropertiesEnsemble.java

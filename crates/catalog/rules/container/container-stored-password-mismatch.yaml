@@ -29,9 +29,9 @@ fix:
   ja: 元のパスワードを、できれば既存の Secret でチャートに渡す。紛失した場合は、データベース自体の復旧手順で再設定する。初回起動が止められていた場合は、Startup Probe の猶予も延ばす。
 risk:
   en: >-
-    Deleting the PVC, as often suggested, destroys the database. A password reset affects every
-    client.
-  ja: よく提案される PVC の削除は、データベースを失います。パスワードの再設定は、すべてのクライアントに影響します。
+    Do not delete the PVC to get a new password, because that destroys the database. Resetting the
+    password affects every client.
+  ja: データベースが失われるため、パスワードを設定し直す目的で PVC を削除しないでください。パスワードの再設定は、すべてのクライアントに影響します。
 sources:
   - https://github.com/bitnami/charts/issues/5817
   - https://github.com/bitnami/charts/issues/2411

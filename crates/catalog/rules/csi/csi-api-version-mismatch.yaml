@@ -35,8 +35,8 @@ fix:
   ja: ドライバーとサイドカーを、この Kubernetes のバージョンに対応するリリースにアップグレードし、そのリリースの CRD と RBAC のマニフェストを適用する。
 risk:
   en: >-
-    Upgrade the driver in place, because removing its CRDs can destroy its volumes. Restarting a
-    FUSE-based node plugin breaks its mounts.
+    Upgrade the driver in place, because removing its CRDs can destroy its volumes. The upgrade
+    restarts the node plugin, which breaks existing mounts if it uses FUSE.
   ja: ドライバーの CRD を削除するとボリュームを失うことがあるため、アンインストールせずにアップグレードしてください。FUSE を使うノードプラグインを再起動すると、そのマウントが切断されます。
 sources:
   - https://github.com/kubernetes-sigs/vsphere-csi-driver/issues/1479

@@ -54,8 +54,9 @@ fix:
 risk:
   en: >-
     Changing the driver can restart its node plugin, which breaks existing mounts if it uses FUSE.
-    Turning off certificate verification exposes the driver's credentials.
-  ja: FUSE を使うノードプラグインを再起動すると、そのマウントが切断されます。証明書の検証を無効にすると、ドライバーの認証情報が漏れるおそれがあります。
+    Do not turn off certificate verification as a workaround, because that exposes the driver's
+    credentials.
+  ja: ドライバーを変更するとノードプラグインが再起動し、FUSE を使う場合は既存のマウントが切断されることがあります。ドライバーの認証情報が漏れるおそれがあるため、回避策として証明書の検証を無効にしないでください。
 sources:
   - https://github.com/yandex-cloud/k8s-csi-s3/issues/120
   - https://github.com/datashim-io/datashim/issues/398

@@ -41,8 +41,8 @@ fix:
   ja: アタッチされていない場合は、ワークロードを 0 にスケールし、古い VolumeAttachment が消えてから元に戻す。アタッチされている場合は、ノードのストレージへの接続を確認し、ドライバーをアップグレードします。
 risk:
   en: >-
-    Scaling to zero stops the workload. A StatefulSet with whenScaled: Delete loses its PVCs when
-    scaled down, so check that policy first.
+    Scaling to zero stops the workload. Check a StatefulSet's persistentVolumeClaimRetentionPolicy
+    first: if whenScaled is Delete, scaling down deletes its PVCs.
   ja: レプリカ数を 0 にするとワークロードは停止します。StatefulSet の whenScaled ポリシーが Delete だと PVC が削除されるため、先に確認してください。
 lesson: volumes
 sources:

@@ -27,8 +27,8 @@ fix:
   ja: kubelet が再試行するので、数分待つ。デバイスが小さいままの場合は、ボリュームがデタッチされるまでワークロードを 0 にスケールし、元に戻します。
 risk:
   en: >-
-    Scaling to zero to reattach the volume stops the workload. A StatefulSet with whenScaled: Delete
-    loses its PVCs when scaled down.
+    Scaling to zero stops the workload. Check a StatefulSet's persistentVolumeClaimRetentionPolicy
+    first: if whenScaled is Delete, scaling down deletes its PVCs.
   ja: >-
     ボリュームをアタッチし直す間、ワークロードは停止します。whenScaled が Delete の StatefulSet は、スケールダウンすると PVC を失います。
 sources:

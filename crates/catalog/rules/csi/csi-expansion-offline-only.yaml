@@ -27,8 +27,8 @@ fix:
   ja: ワークロードを 0 にスケールし、PV が新しい容量になるのを待ってから元に戻す。Harvester では、VM を停止してから新しいサイズを要求し直します。
 risk:
   en: >-
-    Scaling to zero stops the workload. A StatefulSet with whenScaled: Delete loses its PVCs when
-    scaled down, so check that policy first.
+    Scaling to zero stops the workload. Check a StatefulSet's persistentVolumeClaimRetentionPolicy
+    first: if whenScaled is Delete, scaling down deletes its PVCs.
   ja: レプリカ数を 0 にするとワークロードは停止します。StatefulSet の whenScaled が Delete だと PVC が削除されるため、先に確認してください。
 sources:
   - https://github.com/UpCloudLtd/upcloud-csi/pull/33

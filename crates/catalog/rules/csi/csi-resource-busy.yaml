@@ -38,8 +38,8 @@ explanation:
 confirm:
   command: lsof FAILED_PATH
   en: >-
-    As root on the node, check which process uses the path or device in the error (FAILED_PATH). If
-    there is none, look for running tasks and locks in the storage system.
+    As root on the node, check which process uses the volume. Replace FAILED_PATH with the path or
+    device in the error. If the error names neither, check the storage system for tasks and locks.
   ja: エラーにあるパスやデバイスを指定して、ノードで root として実行します。パスがない場合は、ストレージシステムで実行中のタスクやロックを探します。
 fix:
   en: >-

@@ -29,7 +29,7 @@ fix:
   ja: 足りないノードのラベルを戻すか、ノードプラグインを再起動して登録し直す。または、allowedTopologies にドライバーのキーとノードのゾーンを含む StorageClass を使います。
 risk:
   en: >-
-    Changing the driver can restart its node plugin, which breaks existing mounts if it uses FUSE.
+    Restarting the node plugin breaks its existing mounts if it uses FUSE.
   ja: FUSE を使うノードプラグインを再起動すると、そのノードのマウントが切断されます。
 lesson: volumes
 sources:

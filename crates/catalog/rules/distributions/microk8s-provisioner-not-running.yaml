@@ -22,13 +22,14 @@ confirm:
   ja: NotFound であればアドオンが無効です。それ以外の場合はエラーを探します。
 fix:
   en: >-
-    Run microk8s enable hostpath-storage. If it is already enabled, fix the error in the log, or
-    update the Deployment's image.
-  ja: microk8s enable hostpath-storage を実行する。すでに有効な場合は、ログのエラーを解消するか、Deployment のイメージを更新します。
+    Run microk8s enable hostpath-storage. If the addon is already enabled, fix the error in the
+    provisioner's log. If its image is outdated, update the image in the Deployment or reinstall the
+    addon.
+  ja: microk8s enable hostpath-storage を実行する。すでに有効な場合は、プロビジョナーのログのエラーを解消します。イメージが古い場合は、Deployment のイメージを更新するか、アドオンを再インストールします。
 risk:
   en: >-
-    If you disable the hostpath-storage addon, MicroK8s offers to delete the data of all its
-    volumes. Back up the data first, and decline that prompt.
+    If you reinstall the hostpath-storage addon by disabling it first, MicroK8s offers to delete the
+    data of all its volumes. Back up the data beforehand, and decline that prompt.
   ja: アドオンを無効にすると、全ボリュームのデータを削除するか確認されます。先にバックアップし、削除は拒否してください。
 lesson: volumes
 sources:

@@ -31,9 +31,10 @@ confirm:
 fix:
   en: >-
     For a timeout, pass --port to minikube mount and allow that port from the node in the firewall.
-    Without 9p, use a kernel that has it, or create a Docker driver cluster with minikube start
-    --mount --mount-string.
-  ja: タイムアウトの場合は、minikube mount に --port を指定し、ノードからそのポートへの接続をファイアウォールで許可する。9p がない場合は、対応するカーネルを使うか、minikube start --mount --mount-string で Docker ドライバーのクラスターを作成します。
+    If 9p is missing, use a kernel that has it. Alternatively, create a cluster with the Docker
+    driver and pass --mount and --mount-string to minikube start. The value of --mount-string is the
+    host folder and the path on the node, separated by a colon.
+  ja: タイムアウトの場合は、minikube mount に --port を指定し、ノードからそのポートへの接続をファイアウォールで許可する。9p がない場合は、対応するカーネルを使うか、minikube start に --mount と --mount-string を指定して Docker ドライバーのクラスターを作成します。--mount-string には、ホストのフォルダーとノード上のパスをコロンで区切って指定します。
 risk:
   en: >-
     Creating a new cluster does not carry over the old cluster's volumes. Opening the mount's port

@@ -33,8 +33,8 @@ fix:
 risk:
   en: >-
     Before you move the member's data directory, save a snapshot and check that a majority of
-    members is healthy. Otherwise, that directory may be the only copy of the data. Adding a voting
-    member to a one-member cluster stops writes until the new member starts.
+    members is healthy. Otherwise, that directory may hold the only copy of the data. When a member
+    rejoins a one-member cluster, writes stop until it has started.
   ja: メンバーのデータディレクトリを移動する前にスナップショットを保存し、過半数が正常であることを確認してください。正常でない場合、このディレクトリがデータの唯一のコピーかもしれません。単一メンバーのクラスターに投票メンバーを追加すると、それが起動するまで書き込みが止まります。
 lesson: quorum
 sources:

@@ -26,9 +26,9 @@ fix:
   ja: スナップショットは新しい --data-dir に復元する。kubeadm で lost+found しかない場合は、etcd.local.dataDir にサブディレクトリを指定する。使わなくなったクラスターのデータなら、etcd を停止してディレクトリを別の場所に移す。
 risk:
   en: >-
-    The directory may hold the only copy of a cluster's state, and kubeadm reset erases it. Back it
-    up first.
-  ja: このディレクトリがクラスターの状態の唯一のコピーかもしれず、kubeadm reset はそれを消去します。先にバックアップしてください。
+    The data directory may hold the only copy of a cluster's state, so back it up first. Do not run
+    kubeadm reset without that backup, because it erases the directory.
+  ja: データディレクトリがクラスターの状態の唯一のコピーかもしれないため、先にバックアップしてください。kubeadm reset はこのディレクトリを消去するため、バックアップなしで実行しないでください。
 lesson: quorum
 sources:
   - https://github.com/kubernetes/kubeadm/issues/2127

@@ -34,7 +34,9 @@ fix:
     dedicated disk.
   ja: ディスクを拡張するか、ログや古いバックアップを別の場所に移してから、etcd を再起動する。etcd には専用のディスクを用意する。
 risk:
-  en: Never delete files in member/wal or member/snap. That destroys the member's data.
+  en: >-
+    When you free up space, never delete files under member/wal or member/snap in etcd's data
+    directory. That destroys the member's data.
   ja: member/wal や member/snap のファイルは削除しないでください。メンバーのデータが壊れます。
 lesson: quorum
 sources:

@@ -30,9 +30,9 @@ fix:
   ja: ノードに以前のアドレスを割り当てて固定する。フローティング IP の場合は、--listen-peer-urls と --listen-client-urls にインターフェースのアドレスを指定します。アドレスの変更が必要なら、etcdctl member update を実行し、マニフェスト、証明書、kubeconfig ファイルを更新します。
 risk:
   en: >-
-    Back up /etc/kubernetes and the data directory before you change the address. Running kubeadm
-    reset erases the member's data.
-  ja: 先に /etc/kubernetes とデータディレクトリをバックアップしてください。kubeadm reset はメンバーのデータを消去します。
+    Back up /etc/kubernetes and etcd's data directory before you change the address. Do not run
+    kubeadm reset to fix the address, because it erases the member's data.
+  ja: アドレスを変更する前に、/etc/kubernetes と etcd のデータディレクトリをバックアップしてください。メンバーのデータが消去されるため、アドレスを直す目的で kubeadm reset を実行しないでください。
 lesson: quorum
 sources:
   - https://github.com/kubernetes/kubeadm/issues/3299

@@ -28,8 +28,8 @@ fix:
   ja: ノードのアドレスを元に戻して固定し、node-ip を設定する。アドレスを変える必要がある場合は、正常なクラスターからサーバーを削除して参加し直す。単一サーバーでは、server/db とトークンをバックアップし、サービスを停止して --cluster-reset 付きで一度実行する。
 risk:
   en: >-
-    Running --cluster-reset removes all other members, so do not use it while other servers are
-    running. Save a snapshot before you remove a server.
+    Starting a server with --cluster-reset removes all other etcd members, so do not use that flag
+    while other servers are running. Save an etcd snapshot before you remove a server.
   ja: '--cluster-reset はほかのメンバーをすべて外すため、ほかのサーバーの稼働中には使わないでください。サーバーを削除する前にスナップショットを保存してください。'
 lesson: quorum
 sources:

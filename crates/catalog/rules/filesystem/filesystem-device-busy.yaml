@@ -25,8 +25,8 @@ fix:
   en: >-
     If the driver does not use multipath, blacklist its devices in /etc/multipath.conf and restart
     multipathd. If the storage needs multipath, enable it in the driver. For a leftover mount, drain
-    and reboot the node.
-  ja: ドライバーがマルチパスを使わない場合は、そのデバイスを /etc/multipath.conf のブラックリストに追加して multipathd を再起動する。マルチパスが必要なストレージでは、ドライバー側で有効にします。マウントが残っている場合は、ノードを drain して再起動します。
+    and reboot the node, and then uncordon it.
+  ja: ドライバーがマルチパスを使わない場合は、そのデバイスを /etc/multipath.conf のブラックリストに追加して multipathd を再起動する。マルチパスが必要なストレージでは、ドライバー側で有効にします。マウントが残っている場合は、ノードを drain して再起動し、uncordon します。
 risk:
   en: >-
     Adding a broad multipath blacklist can disconnect other multipath disks, including the boot

@@ -28,8 +28,8 @@ fix:
   ja: 最初のアタッチのエラーに応じて、PV の volumeHandle を修正する、空きスロットがありディスクに対応するマシンタイプのノードに Pod を移す、ディスクを使用中の Pod を停止する、のいずれかを行う。バックオフが終わると、ドライバーが再試行します。
 risk:
   en: >-
-    Changing a PV's volumeHandle requires a new PV and PVC. Set the reclaim policy to Retain first,
-    or the disk can be deleted.
+    If you replace the PV and PVC to correct the volumeHandle, which cannot be edited, first set the
+    PV's reclaim policy to Retain. Otherwise, the disk can be deleted.
   ja: volumeHandle の変更には新しい PV と PVC が必要です。ディスクが削除されないよう、先に回収ポリシーを Retain にしてください。
 lesson: volumes
 sources:

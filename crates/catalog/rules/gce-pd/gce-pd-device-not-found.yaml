@@ -25,8 +25,9 @@ confirm:
 fix:
   en: >-
     If retries keep failing, cordon the node and restart the pod so that the disk is attached
-    elsewhere. Then drain and reboot or replace the node, and upgrade GKE or the driver.
-  ja: 再試行が失敗し続ける場合は、ノードを cordon して Pod を再起動し、別のノードにアタッチさせる。その後、ノードを drain して再起動または交換し、GKE かドライバーをアップグレードします。
+    elsewhere. Then drain the node, and either replace it or reboot and uncordon it. Also upgrade
+    GKE or the driver.
+  ja: 再試行が失敗し続ける場合は、ノードを cordon して Pod を再起動し、別のノードにアタッチさせる。その後、ノードを drain し、交換するか、再起動して uncordon します。GKE かドライバーもアップグレードします。
 risk:
   en: >-
     Draining the node restarts its other pods and deletes their emptyDir data.

@@ -27,10 +27,11 @@ confirm:
 fix:
   en: >-
     Create a StorageClass whose network parameter is the cluster's VPC. For a Shared VPC, use
-    projects/HOST_PROJECT/global/networks/NAME, set connect-mode to PRIVATE_SERVICE_ACCESS, and
-    specify any reserved-ip-range as a range name, not a CIDR. Recreate the Pending PVC with that
+    projects/HOST_PROJECT/global/networks/NAME, where HOST_PROJECT is the project that owns the VPC
+    and NAME is the VPC's name. A Shared VPC also needs connect-mode set to PRIVATE_SERVICE_ACCESS,
+    and any reserved-ip-range must be a range name, not a CIDR. Recreate the Pending PVC with that
     StorageClass.
-  ja: network にクラスターの VPC を指定した StorageClass を作成する。共有 VPC では projects/HOST_PROJECT/global/networks/NAME の形式を使い、connect-mode を PRIVATE_SERVICE_ACCESS にし、reserved-ip-range には CIDR ではなく範囲の名前を指定します。その StorageClass で Pending の PVC を再作成します。
+  ja: network にクラスターの VPC を指定した StorageClass を作成する。共有 VPC では projects/HOST_PROJECT/global/networks/NAME(HOST_PROJECT は VPC を所有するプロジェクト、NAME は VPC の名前)の形式を使い、connect-mode を PRIVATE_SERVICE_ACCESS にし、reserved-ip-range には CIDR ではなく範囲の名前を指定します。その StorageClass で Pending の PVC を再作成します。
 risk:
   en: Recreate only a PVC that is still Pending. Deleting a Bound PVC can delete its data.
   ja: 再作成するのは Pending のままの PVC だけにしてください。Bound の PVC を削除すると、データも削除されることがあります。

@@ -29,9 +29,9 @@ confirm:
 fix:
   en: >-
     Allow egress to 169.254.169.254 and storage.googleapis.com, and restart the pod. With Istio, set
-    holdApplicationUntilProxyStarts, and annotate the pod template with
-    traffic.sidecar.istio.io/excludeOutboundIPRanges=169.254.169.254/32. REGISTRY_ONLY mode also
-    needs a ServiceEntry for storage.googleapis.com.
+    holdApplicationUntilProxyStarts to true, and annotate the pod template with
+    traffic.sidecar.istio.io/excludeOutboundIPRanges=169.254.169.254/32. If Istio's outbound traffic
+    policy is REGISTRY_ONLY, also add a ServiceEntry for storage.googleapis.com.
   ja: 両方への egress を許可し、Pod を再起動する。Istio では holdApplicationUntilProxyStarts を設定し、Pod テンプレートにアノテーション traffic.sidecar.istio.io/excludeOutboundIPRanges=169.254.169.254/32 を付けます。REGISTRY_ONLY モードでは storage.googleapis.com の ServiceEntry も必要です。
 lesson: volumes
 sources:

@@ -28,15 +28,15 @@ confirm:
   ja: Gluster のサーバーで実行します。PV の path にあるボリュームが表示され、ブリックがオンラインである必要があります。
 fix:
   en: >-
-    Start glusterd and the volume, and set the PV's path to the volume's name. In the pod's
-    namespace, create the Endpoints object and a Service with the same name. On every node, install
-    a client that matches the servers, make the bricks' host names resolvable, and allow TCP 24007
-    and the brick ports.
-  ja: glusterd とボリュームを起動し、path にボリューム名を設定する。Pod の Namespace に Endpoints と同名の Service を作成します。すべてのノードで、バージョンの合うクライアントをインストールし、ブリックのホスト名を解決できるようにして、TCP 24007 とブリックのポートを許可します。
+    Start glusterd and the volume. If the PV's path is not the volume's name, replace the PV. In the
+    pod's namespace, create the Endpoints object and a Service with the same name. On every node,
+    install a client that matches the servers, make the bricks' host names resolvable, and allow TCP
+    24007 and the brick ports.
+  ja: glusterd とボリュームを起動する。PV の path がボリューム名と異なる場合は、PV を作り直します。Pod の Namespace に Endpoints と同名の Service を作成します。すべてのノードで、バージョンの合うクライアントをインストールし、ブリックのホスト名を解決できるようにして、TCP 24007 とブリックのポートを許可します。
 risk:
   en: >-
-    A PV's path cannot be edited. Set the reclaim policy to Retain before replacing the PV or its
-    PVC.
+    If you replace the PV or its PVC to correct the PV's path, which cannot be edited, first set the
+    PV's reclaim policy to Retain.
   ja: PV の path は変更できません。PV や PVC を作り直す前に、回収ポリシーを Retain にしてください。
 sources:
   - https://github.com/openshift/openshift-ansible/issues/5308

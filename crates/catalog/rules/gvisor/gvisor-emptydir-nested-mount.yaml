@@ -9,10 +9,10 @@ summary:
   ja: kubelet が emptyDir を削除できません。その中に別のボリュームがマウントされたままの可能性があります。
 explanation:
   en: >-
-    Late binding for sandboxes, and sidecars with Bidirectional propagation, mount storage inside an
-    emptyDir. When the pod stops, the kubelet deletes the emptyDir's contents, including files on
-    that storage, and fails only at the mount point. It keeps retrying, and a pod finalizer does not
-    stop it.
+    Sidecars with Bidirectional mount propagation, and components that add volumes to a running
+    sandbox (late binding), mount storage inside an emptyDir. When the pod stops, the kubelet
+    deletes the emptyDir's contents, including files on that storage, and fails only at the mount
+    point. It keeps retrying, and a pod finalizer does not stop it.
   ja: サンドボックスの遅延バインディングや、Bidirectional の伝播を使うサイドカーは、emptyDir の中にストレージをマウントします。Pod が停止すると、kubelet はそのストレージ上のファイルも含めて emptyDir の内容を削除し、マウントポイントで初めて失敗します。削除は繰り返され、Pod のファイナライザーでは止められません。
 confirm:
   command: findmnt -l | grep kubernetes.io~empty-dir

@@ -22,10 +22,11 @@ confirm:
   ja: 複数の volumeMount で使われているボリュームを探し、その dev.gvisor.spec.mount アノテーションを確認します。
 fix:
   en: >-
-    For an emptyDir, set the annotation dev.gvisor.spec.mount.NAME.share to pod, together with the
-    type and options hints, and allow dev.gvisor.* in containerd's pod_annotations. Otherwise, use
-    the default --overlay2=root:self.
-  ja: emptyDir では、アノテーション dev.gvisor.spec.mount.NAME.share を pod にして type と options のヒントも指定し、containerd の pod_annotations で dev.gvisor.* を許可する。それ以外では、デフォルトの --overlay2=root:self を使う。
+    For an emptyDir, set the annotation dev.gvisor.spec.mount.NAME.share to pod, where NAME is the
+    volume's name. Also set the type and options annotations with the same prefix, and allow
+    dev.gvisor.* in containerd's pod_annotations. For other volumes, run runsc with the default
+    --overlay2=root:self.
+  ja: emptyDir では、アノテーション dev.gvisor.spec.mount.NAME.share(NAME はボリューム名)を pod にして type と options のヒントも指定し、containerd の pod_annotations で dev.gvisor.* を許可する。それ以外では、デフォルトの --overlay2=root:self を使う。
 risk:
   en: >-
     Disabling a volume's overlay lets the sandbox write to the real volume. Allowing annotations in

@@ -23,8 +23,9 @@ confirm:
 fix:
   en: >-
     If retries fail, drain the node, then shut down and start the server in the Hetzner Console; a
-    reboot may not be enough. Contact Hetzner support if it recurs.
-  ja: 再試行でも失敗する場合は、ノードをドレインし、Hetzner Console でサーバーを停止してから起動する。再起動だけでは解消しないことがあります。再発する場合は Hetzner のサポートに連絡します。
+    reboot may not be enough. Uncordon the node afterward. Contact Hetzner support if the error
+    recurs.
+  ja: 再試行でも失敗する場合は、ノードをドレインし、Hetzner Console でサーバーを停止してから起動する。再起動だけでは解消しないことがあります。起動したら、ノードを uncordon します。再発する場合は Hetzner のサポートに連絡します。
 risk:
   en: >-
     Draining the node evicts its pods and deletes their emptyDir data. Stopping a control plane node

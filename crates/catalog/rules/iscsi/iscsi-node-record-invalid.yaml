@@ -27,9 +27,9 @@ confirm:
   ja: ノードで実行すると、そのパラメーターを含むレコードが表示されます。メッセージにあるパラメーターに置き換えてください。
 fix:
   en: >-
-    Drain the node and move the invalid records to a backup directory. The driver writes new ones at
-    the next attachment.
-  ja: ノードを drain し、不正なレコードをバックアップ用のディレクトリに移動する。ドライバーは次のアタッチ時に新しいレコードを書き込みます。
+    Drain the node, move the invalid records to a backup directory, and uncordon the node. The
+    driver writes new records at the next attachment.
+  ja: ノードを drain し、不正なレコードをバックアップ用のディレクトリに移動してから、ノードを uncordon する。ドライバーは次のアタッチ時に新しいレコードを書き込みます。
 risk:
   en: >-
     Draining the node interrupts its pods. Moving the record of a manually configured target,

@@ -33,8 +33,9 @@ fix:
   ja: iSCSI サービスまたはターゲットの Pod を起動し、ポータルのアドレスを修正して、すべてのノードからの TCP 3260 を許可する。iscsiadm -m iface に誤った NIC に結び付いた独自の iface があれば、その iface とノードレコードを修正するか取り除きます。
 risk:
   en: >-
-    Changing an iSCSI iface interrupts the sessions that use it. Drain the node first.
-  ja: iface を変更すると、それを使うセッションが中断します。先にノードを drain してください。
+    Changing an iSCSI interface (iface) interrupts the sessions that use it. Drain the node before
+    such a change, and uncordon it afterward.
+  ja: iSCSI インターフェース(iface)を変更すると、それを使うセッションが中断します。変更の前にノードを drain し、変更後に uncordon してください。
 lesson: volumes
 sources:
   - https://github.com/open-iscsi/open-iscsi/blob/bc236140ff0f0b66c18c0064fdebe5916c32c5da/usr/iscsi_err.c

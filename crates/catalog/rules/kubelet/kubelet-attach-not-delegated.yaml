@@ -25,9 +25,11 @@ confirm:
   ja: 該当するノードには、アノテーション volumes.kubernetes.io/controller-managed-attach-detach がありません。
 fix:
   en: >-
-    Drain the node, set enableControllerAttachDetach: true in the kubelet configuration or remove
-    the --enable-controller-attach-detach=false flag, and restart the kubelet.
-  ja: 'ノードを drain し、kubelet の設定で enableControllerAttachDetach: true にするかフラグを外して、kubelet を再起動する。'
+    Drain the node. Set enableControllerAttachDetach: true in the kubelet configuration, or remove
+    the --enable-controller-attach-detach=false flag. Then restart the kubelet and uncordon the
+    node.
+  ja: >-
+    ノードを drain し、kubelet の設定で enableControllerAttachDetach: true にするか、--enable-controller-attach-detach=false フラグを外す。その後、kubelet を再起動してノードを uncordon します。
 risk:
   en: >-
     Draining the node restarts its pods. Setting enableControllerAttachDetach to true can break

@@ -26,14 +26,16 @@ confirm:
 fix:
   en: >-
     Restore the storage or its connection, then stop all pods that use the volume on this node. If
-    the error remains, unmount the volume's pod path and globalmount path on the node, or drain and
-    reboot the node. Then start the pods.
-  ja: ストレージやその接続を復旧し、このノードでボリュームを使う Pod をすべて停止する。エラーが続く場合は、ノード上でボリュームの Pod 用のパスと globalmount のパスをアンマウントするか、ノードをドレインして再起動します。その後、Pod を起動します。
+    the error remains, unmount the volume on the node, both under the pod's directory and at the
+    driver's globalmount directory. Alternatively, drain, reboot and uncordon the node. Then start
+    the pods.
+  ja: ストレージやその接続を復旧し、このノードでボリュームを使う Pod をすべて停止する。エラーが続く場合は、ノード上で Pod のディレクトリとドライバーの globalmount ディレクトリの両方からボリュームをアンマウントするか、ノードをドレインして再起動し、uncordon します。その後、Pod を起動します。
 risk:
   en: >-
     Unmounting the volume discards writes that had not reached the storage, and rebooting the node
-    interrupts other pods. Take a snapshot before any filesystem repair.
-  ja: ボリュームをアンマウントするとストレージに届いていない書き込みは失われ、ノードを再起動するとほかの Pod も中断します。ファイルシステムを修復する場合は、先にスナップショットを取得してください。
+    interrupts other pods. The I/O errors may have damaged the filesystem, so take a snapshot before
+    you try to repair it.
+  ja: ボリュームをアンマウントするとストレージに届いていない書き込みは失われ、ノードを再起動するとほかの Pod も中断します。I/O エラーでファイルシステムが破損していることがあるため、修復を試みる前にスナップショットを取得してください。
 sources:
   - https://github.com/kubernetes/kubernetes/issues/66868
   - https://github.com/kubernetes/kubernetes/issues/67072

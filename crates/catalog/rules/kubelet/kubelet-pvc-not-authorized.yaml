@@ -25,9 +25,9 @@ confirm:
   ja: PV の CLAIM が Pod の PVC であること、エラー中のノード名が Pod のノードであることを確認します。
 fix:
   en: >-
-    Ignore the message if the pod starts or no longer exists. Otherwise, correct the PV's binding or
-    the kubelet's node name. Do not grant nodes wider RBAC permissions.
-  ja: Pod が起動したか、すでに存在しないなら、このメッセージは無視する。それ以外の場合は、PV のバインドか kubelet のノード名を修正します。ノードの RBAC 権限は広げないでください。
+    Ignore the message if the pod starts or no longer exists. Otherwise, correct the PV's claimRef
+    or the kubelet's node name, whichever does not match. Do not grant nodes wider RBAC permissions.
+  ja: Pod が起動したか、すでに存在しないなら、このメッセージは無視する。それ以外の場合は、PV の claimRef と kubelet のノード名のうち、一致しないほうを修正します。ノードの RBAC 権限は広げないでください。
 risk:
   en: >-
     Set the PV's reclaim policy to Retain before you edit its claimRef, or the volume's data can be

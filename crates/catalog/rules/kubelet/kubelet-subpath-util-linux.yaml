@@ -35,8 +35,8 @@ fix:
 risk:
   en: >-
     Recreating the pod discards its emptyDir data. The node needs util-linux to boot, so drain the
-    node before changing that package.
-  ja: Pod を再作成すると、emptyDir のデータは失われます。util-linux はノードの起動に必要なため、変更する前にドレインしてください。
+    node before changing that package, and uncordon it afterward.
+  ja: Pod を再作成すると、emptyDir のデータは失われます。util-linux はノードの起動に必要なため、変更する前にノードをドレインし、変更後に uncordon してください。
 sources:
   - https://github.com/kubernetes/kubernetes/issues/130999
   - https://github.com/util-linux/util-linux/issues/3474

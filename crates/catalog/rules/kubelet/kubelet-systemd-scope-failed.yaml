@@ -29,8 +29,8 @@ confirm:
 fix:
   en: >-
     Run systemctl daemon-reload on the node to release leaked units. If the error remains, drain and
-    reboot the node. Upgrade systemd or the node image to stop the leak.
-  ja: ノードで systemctl daemon-reload を実行し、リークしたユニットを解放する。エラーが残る場合は、ノードを drain して再起動します。リークを止めるには、systemd かノードイメージをアップグレードします。
+    reboot the node, and then uncordon it. Upgrade systemd or the node image to stop the leak.
+  ja: ノードで systemctl daemon-reload を実行し、リークしたユニットを解放する。エラーが残る場合は、ノードを drain して再起動し、uncordon します。リークを止めるには、systemd かノードイメージをアップグレードします。
 risk:
   en: >-
     Draining the node restarts its pods and discards their emptyDir data.

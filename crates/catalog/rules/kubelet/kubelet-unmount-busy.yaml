@@ -28,15 +28,17 @@ confirm:
   ja: エラー中のパスを指定し、ノードで root として実行します。ボリュームを使っているプロセスが表示されます。
 fix:
   en: >-
-    Stop the process that uses the volume, or unmount the extra mount that the error lists. Set
-    mountPropagation: HostToContainer for agents that mount the kubelet directory. If you cannot
-    find what uses the volume, drain and reboot the node.
-  ja: 'そのプロセスを停止するか、エラーに示された余分なマウントをアンマウントする。kubelet のディレクトリをマウントするエージェントには、mountPropagation: HostToContainer を設定します。使用元が見つからない場合は、ノードを drain して再起動します。'
+    Stop the process that uses the volume. If the error lists another mount of the volume, unmount
+    it. Set mountPropagation: HostToContainer for agents that mount the kubelet directory. If you
+    cannot find what uses the volume, drain and reboot the node, and then uncordon it.
+  ja: >-
+    そのプロセスを停止するか、エラーに示された余分なマウントをアンマウントする。kubelet のディレクトリをマウントするエージェントには、mountPropagation: HostToContainer を設定します。使用元が見つからない場合は、ノードを drain して再起動し、uncordon します。
 risk:
   en: >-
     Stopping a process that writes to the volume can lose unsaved data, and draining the node
-    restarts its pods. Detaching the volume while it is mounted can corrupt it.
-  ja: 書き込み中のプロセスを止めると未保存のデータが失われることがあり、drain するとノード上の Pod が再起動します。マウントしたままデタッチすると、ボリュームが破損するおそれがあります。
+    restarts its pods. Do not force detach the volume while it is mounted, because that can corrupt
+    it.
+  ja: 書き込み中のプロセスを止めると未保存のデータが失われることがあり、drain するとノード上の Pod が再起動します。ボリュームが破損するおそれがあるため、マウントしたまま強制デタッチしないでください。
 sources:
   - https://github.com/kubernetes/kubernetes/issues/113426
   - https://github.com/dell/csm/issues/146

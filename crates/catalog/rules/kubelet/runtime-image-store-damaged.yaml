@@ -24,9 +24,9 @@ confirm:
 fix:
   en: >-
     Use crictl rmi to remove every image that shares the layer, and pull the images again. If that
-    fails, drain the node, stop the kubelet and containerd, move containerd's root directory aside,
-    and start both services again.
-  ja: そのレイヤーを共有するすべてのイメージを crictl rmi で削除し、再取得する。それでも失敗する場合は、ノードを drain して kubelet と containerd を停止し、containerd のルートディレクトリを別の場所に移してから起動し直します。
+    fails, drain the node, stop the kubelet and containerd, and move containerd's root directory
+    aside. Then start both services and uncordon the node.
+  ja: そのレイヤーを共有するすべてのイメージを crictl rmi で削除し、再取得する。それでも失敗する場合は、ノードを drain して kubelet と containerd を停止し、containerd のルートディレクトリを別の場所に移します。その後、両方を起動してノードを uncordon します。
 risk:
   en: >-
     Draining the node and resetting containerd stops the node's pods and deletes their emptyDir data

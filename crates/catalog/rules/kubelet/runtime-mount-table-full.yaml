@@ -25,10 +25,11 @@ confirm:
   ja: ノードで実行します。数万件あればリークです。そうでなければ、df -h と df -i を確認します。
 fix:
   en: >-
-    Find the path that repeats in the mount table. Change the pod that mounts it so that its
-    Bidirectional mounts are not nested, or upgrade the driver that the pod belongs to. Then drain
-    and reboot the node.
-  ja: マウントテーブルで繰り返されているパスを探し、それをマウントする Pod で Bidirectional のマウントの入れ子をやめるか、そのドライバーをアップグレードする。その後、ノードを drain して再起動します。
+    Find the path that repeats in /proc/1/mountinfo. Change the pod that mounts it so that its
+    Bidirectional mounts are not nested, or upgrade the driver that the pod belongs to. Then drain,
+    reboot and uncordon the node.
+  ja: >-
+    /proc/1/mountinfo で繰り返されているパスを探し、それをマウントする Pod で Bidirectional のマウントの入れ子をやめるか、そのドライバーをアップグレードする。その後、ノードを drain して再起動し、uncordon します。
 risk:
   en: >-
     Draining the node restarts its pods and deletes their emptyDir data.

@@ -30,9 +30,9 @@ fix:
   ja: PV の mountOptions に context オプションを追加し、固定の SELinux ラベルでボリュームをマウントする。マウントが無効になっているか読み取り専用に変わっている場合は、ストレージを復旧して Pod を再起動します。
 risk:
   en: >-
-    Setting an SELinux label without categories gives access to any container that mounts the
-    volume.
-  ja: カテゴリーのないラベルでは、そのボリュームをマウントするどのコンテナもアクセスできます。
+    If you mount the volume with a fixed SELinux label that has no categories (such as c1,c2),
+    SELinux allows any container that mounts the volume to access its files.
+  ja: カテゴリー(c1,c2 など)のない固定の SELinux ラベルでマウントすると、SELinux はそのボリュームをマウントするどのコンテナにもアクセスを許可します。
 sources:
   - https://github.com/cri-o/cri-o/blob/f954a17e505f8931e91004403b5f5eac71ab6085/server/label_linux.go
   - https://github.com/containerd/containerd/issues/8882

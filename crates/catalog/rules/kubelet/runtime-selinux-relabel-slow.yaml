@@ -27,9 +27,10 @@ confirm:
   ja: ノードで実行します。Disabled 以外なら、df -i でボリュームのファイル数を確認します。
 fix:
   en: >-
-    Let the relabeling finish. To avoid it, use ReadWriteOncePod and seLinuxOptions.level with a CSI
-    driver that supports SELinux mounts. On CRI-O, allow and set the annotation
-    io.kubernetes.cri-o.TrySkipVolumeSELinuxLabel, or, as a last resort, set seLinuxOptions.type to
+    Let the relabeling finish. To avoid relabeling, use a ReadWriteOncePod PVC with a CSI driver
+    that supports SELinux mounts, and set seLinuxOptions.level in the pod. On CRI-O, you can instead
+    allow the annotation io.kubernetes.cri-o.TrySkipVolumeSELinuxLabel in the runtime's
+    configuration and set it on the pod. As a last resort on CRI-O, set seLinuxOptions.type to
     spc_t.
   ja: ラベルの付け直しが終わるのを待つ。回避するには、SELinux マウントに対応した CSI ドライバーで ReadWriteOncePod と seLinuxOptions.level を使います。CRI-O では、アノテーション io.kubernetes.cri-o.TrySkipVolumeSELinuxLabel を許可して設定するか、最後の手段として seLinuxOptions.type を spc_t にします。
 risk:

@@ -13,9 +13,9 @@ summary:
   ja: DataVolume にも StorageProfile にもアクセスモードがないため、CDI が PVC を作成できません。
 explanation:
   en: >-
-    CDI fills in missing fields from the StorageProfile of the DataVolume's StorageClass. This fails
-    if the StorageClass does not exist, if there is no default StorageClass, or if CDI does not
-    recognize the provisioner and leaves the profile empty.
+    The Containerized Data Importer (CDI) fills in missing fields from the StorageProfile of the
+    DataVolume's StorageClass. This fails if the StorageClass does not exist, if there is no default
+    StorageClass, or if CDI does not recognize the provisioner and leaves the profile empty.
   ja: CDI は、DataVolume の StorageClass に対応する StorageProfile から、省略されたフィールドを補います。StorageClass が存在しない場合、デフォルトの StorageClass がない場合、CDI がプロビジョナーを認識できずプロファイルが空の場合に失敗します。
 confirm:
   command: kubectl get storageclass,storageprofile -o yaml

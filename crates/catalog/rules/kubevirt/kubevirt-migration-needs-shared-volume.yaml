@@ -26,10 +26,10 @@ confirm:
   ja: VM の PVC のいずれかで、ACCESS MODES が RWO であることを確認します。
 fix:
   en: >-
-    To move the VM now, cordon its node, then stop and start the VM. To enable live migration, clone
-    the stopped VM's disk to a ReadWriteMany PVC, such as Ceph RBD with volumeMode Block, and switch
-    the VM to that PVC.
-  ja: すぐに VM を移すには、ノードを cordon してから VM を停止し、起動し直す。ライブマイグレーションを使うには、volumeMode が Block の Ceph RBD など、ReadWriteMany の PVC に停止中の VM のディスクをクローンし、VM をそちらに切り替えます。
+    To move the VM now, cordon its node, then stop and start the VM. Uncordon the node when the VM
+    has moved and any maintenance is complete. To enable live migration, clone the stopped VM's disk
+    to a ReadWriteMany PVC, such as Ceph RBD with volumeMode Block, and switch the VM to that PVC.
+  ja: すぐに VM を移すには、ノードを cordon してから VM を停止し、起動し直す。VM の移動とメンテナンスが終わったら、ノードを uncordon します。ライブマイグレーションを使うには、volumeMode が Block の Ceph RBD など、ReadWriteMany の PVC に停止中の VM のディスクをクローンし、VM をそちらに切り替えます。
 risk:
   en: >-
     Stopping the VM to move or clone it discards changes to its containerDisk, ephemeral and

@@ -11,9 +11,9 @@ summary:
   ja: VM のディスクイメージが、ボリュームの空き容量に収まりません。
 explanation:
   en: >-
-    CDI needs room for the image's virtual size, which can be far larger than the downloaded file,
-    plus filesystem overhead. On an empty PVC, KubeVirt creates a disk.img of the PVC's size, which
-    fails if the share or node disk behind it has less free space.
+    The Containerized Data Importer (CDI) needs room for the image's virtual size, which can be far
+    larger than the downloaded file, plus filesystem overhead. On an empty PVC, KubeVirt creates a
+    disk.img of the PVC's size, which fails if the share or node disk behind it has less free space.
   ja: CDI には、イメージの仮想サイズとファイルシステムのオーバーヘッドを合わせた容量が必要です。仮想サイズは、ダウンロードしたファイルよりはるかに大きいことがあります。空の PVC では KubeVirt が PVC と同じサイズの disk.img を作成するため、背後の共有やノードのディスクの空きが足りないと失敗します。
 confirm:
   command: kubectl get pvc -n NAMESPACE

@@ -25,8 +25,9 @@ fix:
     the driver so that it reports the correct limit.
   ja: Pod をボリュームの少ないノードに移動するか、メモリが 16 GB 以上のプランを使う。正しい上限が報告されるよう、ドライバーをアップグレードします。
 risk:
-  en: Moving a pod restarts it, and additional nodes cost more.
-  ja: Pod を移動すると再起動が発生します。ノードを追加すると料金が増えます。
+  en: >-
+    Moving a pod restarts it. Larger Linode plans and additional nodes cost more.
+  ja: Pod を移動すると再起動が発生します。Linode のプランを大きくしたりノードを追加したりすると、料金が増えます。
 lesson: volumes
 sources:
   - https://github.com/linode/linode-blockstorage-csi-driver/blob/def6be4/internal/driver/errors.go

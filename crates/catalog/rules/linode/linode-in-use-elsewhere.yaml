@@ -19,8 +19,8 @@ confirm:
 fix:
   en: >-
     Stop any pod that uses the volume on the other Linode. If that Linode is powered off or has
-    unmounted the volume, run linode-cli volumes detach.
-  ja: その Linode でボリュームを使っている Pod を停止する。Linode が停止済みかアンマウント済みであれば、linode-cli volumes detach を実行します。
+    unmounted the volume, run linode-cli volumes detach with the volume ID from the message.
+  ja: その Linode でボリュームを使っている Pod を停止する。Linode が停止済みかアンマウント済みであれば、メッセージのボリューム ID を指定して linode-cli volumes detach を実行します。
 risk:
   en: >-
     Detaching a disk that is still mounted can corrupt its data. First make sure that the old

@@ -33,8 +33,9 @@ fix:
   ja: 実行中のカーネル用の linux-headers または kernel-devel をインストールし、DRBD 8.4 がロードされていればアンロードして、サテライトの Pod を再起動する。新しいカーネルではローダーのイメージを更新します。Key was rejected の場合はモジュールに署名して鍵を登録します。Talos では drbd 拡張を追加します。
 risk:
   en: >-
-    Unloading DRBD or rebooting interrupts the node's volumes. Drain the node first.
-  ja: DRBD のアンロードや再起動は、ノードのボリュームを中断します。先にノードをドレインしてください。
+    Unloading the DRBD module or rebooting the node interrupts the node's volumes. Drain the node
+    first, and uncordon it afterward.
+  ja: DRBD モジュールのアンロードやノードの再起動は、ノードのボリュームを中断します。先にノードをドレインし、作業後に uncordon してください。
 sources:
   - https://github.com/piraeusdatastore/piraeus-operator/issues/134
   - https://github.com/piraeusdatastore/piraeus-operator/issues/289

@@ -23,8 +23,8 @@ confirm:
 fix:
   en: >-
     Apply the complete manifest for the image's version, including RBAC and the ConfigMap. On k3s,
-    run only one provisioner: either the bundled one, or your own with --disable local-storage. If
-    the message reports a timeout, fix the pod network or firewall.
+    run only one provisioner: either use the bundled one, or start k3s with --disable local-storage
+    and install your own. If the message reports a timeout, fix the pod network or firewall.
   ja: RBAC と ConfigMap を含め、イメージと同じバージョンのマニフェスト全体を適用する。k3s では、同梱のものか、--disable local-storage を指定して独自に入れたもののどちらか一方だけを動かします。タイムアウトの場合は、Pod ネットワークかファイアウォールを修正します。
 risk:
   en: >-

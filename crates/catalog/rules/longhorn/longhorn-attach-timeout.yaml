@@ -40,9 +40,9 @@ fix:
 risk:
   en: >-
     Scaling to zero stops the workload, and deletes a StatefulSet's PVCs if whenScaled is Delete.
-    Detaching a mounted volume loses unwritten data. Restarting an instance-manager pod interrupts
-    all its volumes.
-  ja: スケールダウン中はサービスが停止します。マウント中のボリュームをデタッチすると、未書き込みのデータが失われます。instance-manager Pod を再起動すると、その全ボリュームが中断します。whenScaled が Delete の StatefulSet は、0 にスケールすると PVC が削除されます。
+    Detaching a mounted volume loses unwritten data. Avoid restarting an instance-manager pod,
+    because that interrupts every volume that the pod serves.
+  ja: スケールダウン中はサービスが停止します。whenScaled が Delete の StatefulSet は、0 にスケールすると PVC が削除されます。マウント中のボリュームをデタッチすると、未書き込みのデータが失われます。instance-manager Pod の再起動は、その全ボリュームを中断するため避けてください。
 lesson: volumes
 sources:
   - https://github.com/longhorn/longhorn-manager/blob/5ddaa369fa7e3b0da9ee9fd42dbec24e25f793f6/csi/controller_server.go

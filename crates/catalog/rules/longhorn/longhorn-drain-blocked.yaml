@@ -28,8 +28,9 @@ fix:
   ja: 別のノードにレプリカを追加して再構築を待つか、node-drain-policy を block-for-eviction-if-contains-last-replica にして Longhorn に移動させる。手動でアタッチしたボリュームはデタッチします。単一ノードのクラスターの再起動では、ワークロードを停止して allow-if-replica-is-stopped を使います。
 risk:
   en: >-
-    Removing a node that holds the last replica loses the data. Unmount a volume before detaching
-    it. If you change node-drain-policy, restore it after the drain.
+    If you remove a node that holds a volume's last replica, the volume's data is lost. Unmount a
+    volume before detaching it. If you change Longhorn's node-drain-policy setting, restore the
+    original value after the drain.
   ja: 最後のレプリカがあるノードを削除するとデータを失います。デタッチの前にボリュームをアンマウントしてください。作業後は node-drain-policy を元に戻してください。
 sources:
   - https://github.com/longhorn/longhorn/issues/2639

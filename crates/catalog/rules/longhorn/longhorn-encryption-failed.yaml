@@ -29,10 +29,11 @@ confirm:
 fix:
   en: >-
     Install cryptsetup and load dm_crypt on every node. If both are present, check that the Secret
-    still has the original CRYPTO_KEY_VALUE, and upgrade Longhorn. The StorageClass must set
-    csi.storage.k8s.io/node-stage-secret-name and its namespace, and a static PV needs
+    still has the original CRYPTO_KEY_VALUE, and upgrade Longhorn. The StorageClass must refer to
+    the Secret with csi.storage.k8s.io/node-stage-secret-name and
+    csi.storage.k8s.io/node-stage-secret-namespace. A static PV must refer to it with
     nodeStageSecretRef.
-  ja: すべてのノードに cryptsetup をインストールし、dm_crypt をロードする。どちらもある場合は、Secret の CRYPTO_KEY_VALUE が元のままであることを確認し、Longhorn をアップグレードします。StorageClass には csi.storage.k8s.io/node-stage-secret-name とその Namespace が、静的な PV には nodeStageSecretRef が必要です。
+  ja: すべてのノードに cryptsetup をインストールし、dm_crypt をロードする。どちらもある場合は、Secret の CRYPTO_KEY_VALUE が元のままであることを確認し、Longhorn をアップグレードします。StorageClass では csi.storage.k8s.io/node-stage-secret-name と csi.storage.k8s.io/node-stage-secret-namespace で、静的な PV では nodeStageSecretRef で Secret を参照する必要があります。
 risk:
   en: >-
     Do not overwrite the encryption Secret, because existing data is unreadable without its original

@@ -34,8 +34,8 @@ fix:
 risk:
   en: >-
     Scaling to zero stops the workload, and deletes a StatefulSet's PVCs if whenScaled is Delete.
-    Writes that were in progress during the crash may be lost. Do not delete the PVC. Changing the
-    CPU reservation restarts instance managers, so detach the volumes first.
+    Writes in progress during the crash may be lost. Do not delete the PVC. Reserving more CPU for
+    Longhorn's instance managers restarts them, so detach the volumes first.
   ja: 0 にスケールするとワークロードが停止します。クラッシュ時に処理中だった書き込みは失われていることがあります。PVC は残してください。CPU 予約を変更すると instance manager が再起動するため、先にボリュームをデタッチしてください。whenScaled が Delete の StatefulSet は、0 にスケールすると PVC が削除されます。
 sources:
   - https://github.com/longhorn/website/blob/0f622500d3b8233f6f160932851f7189e3f8ba0e/content/kb/troubleshooting-volume-readonly-or-io-error.md

@@ -38,10 +38,11 @@ fix:
   ja: 名前を解決できない場合は CoreDNS を修正する。ノード間で CNI のオーバーレイ用ポートを開き、API サーバーを含むクラスター内から manager Pod への TCP 9500-9502 を許可します。API サーバーの NO_PROXY には .svc を追加します。Service がなければ、同じバージョンの Longhorn を再適用します。
 risk:
   en: >-
-    Uninstalling Longhorn or deleting its CRDs deletes the volumes. Port 9500 has no authentication,
-    so never expose it outside the cluster. Changing NO_PROXY restarts the API server. If you
-    reapply Longhorn, use your existing values.
-  ja: Longhorn をアンインストールしたり CRD を削除したりすると、ボリュームが削除されます。ポート 9500 には認証がないため、クラスターの外には公開しないでください。NO_PROXY を変更すると API サーバーが再起動します。Longhorn は既存の設定値で再適用してください。
+    Do not uninstall Longhorn or delete its CRDs, because that deletes the volumes. Never expose
+    Longhorn's unauthenticated API (port 9500) outside the cluster. Changing the API server's
+    NO_PROXY variable restarts the API server. If you reapply Longhorn's chart, keep your existing
+    Helm values.
+  ja: ボリュームが削除されるため、Longhorn のアンインストールや CRD の削除はしないでください。Longhorn の API(ポート 9500)には認証がないため、クラスターの外には公開しないでください。API サーバーの NO_PROXY を変更すると API サーバーが再起動します。チャートを再適用する場合は、既存の Helm の値を使ってください。
 sources:
   - https://github.com/longhorn/website/blob/0f622500d3b8233f6f160932851f7189e3f8ba0e/content/kb/troubleshooting-manager-stuck-in-crash-loop-state-due-to-inaccessible-webhook.md
   - https://github.com/longhorn/longhorn-manager/blob/5ddaa369fa7e3b0da9ee9fd42dbec24e25f793f6/webhook/webhook.go

@@ -38,11 +38,12 @@ confirm:
   ja: ノードには、Ready 状態の longhorn-manager、engine-image、instance-manager、longhorn-csi-plugin の各 Pod が必要です。
 fix:
   en: >-
-    If a pod crashes, fix the error in its log. If pods are missing, include the node in
-    longhornManager.tolerations and longhornManager.nodeSelector (Helm) and in the settings
-    taint-toleration and system-managed-components-node-selector. Otherwise, set csi.kubeletRootDir
-    to the kubelet's --root-dir: /var/lib/kubelet by default, or
-    /var/snap/microk8s/common/var/lib/kubelet on MicroK8s.
+    If a pod crashes, fix the error in its log. If pods are missing, make Longhorn's tolerations and
+    node selectors match the node, both in the Helm values longhornManager.tolerations and
+    longhornManager.nodeSelector and in the Longhorn settings taint-toleration and
+    system-managed-components-node-selector. Otherwise, set the Helm value csi.kubeletRootDir to the
+    kubelet's --root-dir: /var/lib/kubelet by default, or /var/snap/microk8s/common/var/lib/kubelet
+    on MicroK8s.
   ja: Pod がクラッシュしている場合は、ログのエラーを解消する。Pod がなければ、Helm の longhornManager.tolerations と longhornManager.nodeSelector、および設定の taint-toleration と system-managed-components-node-selector の対象にノードを含めます。それ以外の場合は、csi.kubeletRootDir を kubelet の --root-dir に合わせます。デフォルトは /var/lib/kubelet、MicroK8s では /var/snap/microk8s/common/var/lib/kubelet です。
 risk:
   en: >-

@@ -27,8 +27,9 @@ fix:
   ja: 修正済みで CONFIG_NFS_V4_1 が有効なカーネルにノードを更新し、再起動する。それまでは、以前のカーネルで起動します。
 risk:
   en: >-
-    Rebooting a node interrupts its pods and replicas. Drain and reboot one node at a time.
-  ja: ノードを再起動すると、その Pod とレプリカが中断されます。1 台ずつ drain して再起動してください。
+    Rebooting a node interrupts its pods and replicas. Drain, reboot and uncordon one node at a
+    time.
+  ja: ノードを再起動すると、その Pod とレプリカが中断されます。1 台ずつドレイン、再起動、uncordon してください。
 lesson: volumes
 sources:
   - https://github.com/longhorn/website/blob/0f622500d3b8233f6f160932851f7189e3f8ba0e/content/kb/troubleshooting-rwx-volume-fails-to-attached-caused-by-protocol-not-supported.md

@@ -34,8 +34,11 @@ fix:
     longhorn_recov_init, check DNS and access to longhorn-recovery-backend on TCP 9503.
   ja: share-manager Pod のログやイベントに応じて、/etc/multipath.conf で Longhorn のデバイスを除外するか、そのノードで iscsid を起動するか、レプリカ用のディスク容量を確保する。ボリュームをマウントする各ノードには NFSv4 クライアントも必要です。longhorn_recov_init のエラーでは、DNS と、longhorn-recovery-backend の TCP 9503 への接続を確認します。
 risk:
-  en: A broad multipath blacklist also affects SAN disks on the node.
-  ja: マルチパスの除外範囲が広すぎると、ノードの SAN ディスクにも影響します。
+  en: >-
+    If you blacklist devices in /etc/multipath.conf, a pattern that is too broad also disables
+    multipathing for the node's SAN disks.
+  ja: >-
+    /etc/multipath.conf でデバイスを除外する場合、範囲が広すぎるとノードの SAN ディスクのマルチパスも無効になります。
 lesson: volumes
 sources:
   - https://github.com/longhorn/longhorn/issues/6429

@@ -30,8 +30,9 @@ fix:
   ja: snapshotMaxCount が 250 未満なら増やし、システムスナップショット用に snapshot-cleanup ジョブを追加する。次に、不要なスナップショットを削除し、定期スナップショットジョブの retain を減らします。live chain is too long の場合は Longhorn をアップグレードします。
 risk:
   en: >-
-    You cannot revert to a deleted snapshot, and merging snapshots needs temporary disk space.
-  ja: 削除したスナップショットには戻せません。スナップショットの統合には一時的にディスク容量が必要です。
+    You cannot revert to a deleted snapshot. Deleting a snapshot temporarily needs extra disk space,
+    because Longhorn merges its data with the next snapshot.
+  ja: 削除したスナップショットには戻せません。スナップショットを削除すると Longhorn がそのデータを次のスナップショットと統合するため、一時的に追加のディスク容量が必要です。
 sources:
   - https://github.com/longhorn/longhorn/issues/12934
   - https://github.com/longhorn/longhorn/issues/10308

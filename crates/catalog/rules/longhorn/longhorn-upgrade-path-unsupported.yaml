@@ -26,8 +26,9 @@ fix:
   ja: 記録されているバージョンのチャートかマニフェストを適用し直し、マイナーバージョンを順にアップグレードする。
 risk:
   en: >-
-    Back up the volumes before upgrading. Uninstalling Longhorn deletes them.
-  ja: アップグレードの前にボリュームをバックアップしてください。Longhorn をアンインストールするとボリュームは削除されます。
+    Back up the volumes before upgrading. Do not uninstall Longhorn to get past this error, because
+    uninstalling deletes the volumes.
+  ja: アップグレードの前にボリュームをバックアップしてください。ボリュームが削除されるため、このエラーを回避する目的で Longhorn をアンインストールしないでください。
 sources:
   - https://github.com/longhorn/longhorn-manager/blob/5ddaa369fa7e3b0da9ee9fd42dbec24e25f793f6/upgrade/util/util.go
 examples:

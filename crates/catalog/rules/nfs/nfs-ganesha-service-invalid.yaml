@@ -26,10 +26,10 @@ fix:
   ja: レプリカを 1 つにし、不足しているポートを Service に追加するか、イメージに合うチャートにアップグレードする。
 risk:
   en: >-
-    Edit the Service instead of recreating it, because existing PVs use its cluster IP. Restarting
-    the NFS server interrupts its clients, and loses all volumes if /export is not on persistent
-    storage.
-  ja: 既存の PV は Service のクラスター IP を使うため、Service は作り直さずに編集してください。サーバーを再起動するとクライアントは中断され、/export が永続ストレージ上になければすべてのボリュームが失われます。
+    Edit the Service instead of recreating it, because existing PVs use its cluster IP. Upgrading
+    the chart can restart the NFS server. A restart interrupts its clients, and loses all volumes if
+    /export is not on persistent storage.
+  ja: 既存の PV は Service のクラスター IP を使うため、Service は作り直さずに編集してください。チャートをアップグレードすると NFS サーバーが再起動することがあります。再起動するとクライアントは中断され、/export が永続ストレージ上になければすべてのボリュームが失われます。
 lesson: volumes
 sources:
   - https://github.com/kubernetes-sigs/nfs-ganesha-server-and-external-provisioner/issues/108

@@ -23,8 +23,8 @@ confirm:
 fix:
   en: >-
     Restore the server at the same address, or repair the network path to it. I/O then resumes. If
-    the server is permanently gone, drain and reboot the node.
-  ja: 同じアドレスでサーバーまたはネットワーク経路を復旧する。I/O は自動的に再開します。サーバーを復旧できない場合は、ノードを drain して再起動します。
+    the server is permanently gone, drain and reboot the node, and then uncordon it.
+  ja: 同じアドレスでサーバーまたはネットワーク経路を復旧する。I/O は自動的に再開します。サーバーを復旧できない場合は、ノードをドレインして再起動し、その後 uncordon します。
 risk:
   en: >-
     Rebooting the node interrupts all its pods and loses writes that have not reached the server.

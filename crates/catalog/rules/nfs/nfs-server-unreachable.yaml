@@ -37,9 +37,10 @@ fix:
   ja: すべてのノードからサーバーへの TCP 2049 を許可し、アドレスと経路を確認する。NFSv3 ではポート 111 と mountd のポートも必要です。クラスター内のサーバーでは、ボリュームに Service の現在の ClusterIP を指定し、Flannel が 0.20.2 より古ければアップグレードします。
 risk:
   en: >-
-    When you open the NFS ports in a firewall, allow only the node subnet. Before replacing a PV,
-    set its reclaim policy to Retain. Upgrading Flannel can interrupt pod traffic.
-  ja: ポートはノードのサブネットにだけ開放してください。PV を置き換える前に、回収ポリシーを Retain にしてください。Flannel のアップグレードで、Pod の通信が中断することがあります。
+    When you open the NFS ports in a firewall, allow only the node subnet. Changing a PV's server
+    address requires replacing the PV, so first set its reclaim policy to Retain. Upgrading Flannel
+    can interrupt pod traffic.
+  ja: NFS のポートはノードのサブネットにだけ開放してください。PV のサーバーアドレスの変更には PV の置き換えが必要なため、先に回収ポリシーを Retain にしてください。Flannel のアップグレードで、Pod の通信が中断することがあります。
 lesson: volumes
 sources:
   - https://github.com/kubernetes-sigs/nfs-subdir-external-provisioner/issues/102

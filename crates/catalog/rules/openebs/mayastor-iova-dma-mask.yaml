@@ -31,8 +31,10 @@ fix:
     --env-context=--iova-mode=pa to the io-engine container's arguments.
   ja: Mayastor の Helm の値 io_engine.envcontext を iova-mode=pa にするか、io-engine コンテナの引数に --env-context=--iova-mode=pa を追加する。
 risk:
-  en: Restarting io-engine pods takes their replicas offline. Restart one at a time.
-  ja: io-engine の Pod を再起動すると、そのレプリカはオフラインになります。1 つずつ再起動してください。
+  en: >-
+    Changing the io-engine's arguments requires restarting its pods, which takes their volume
+    replicas offline. Restart one pod at a time.
+  ja: io-engine の引数の変更には Pod の再起動が必要で、その間ボリュームのレプリカはオフラインになります。1 つずつ再起動してください。
 sources:
   - https://github.com/openebs/website/blob/2eda012ce1a092a4afbe064635d980231b2ee025/docs/main/troubleshooting/troubleshooting-replicated-storage.md
   - https://github.com/openebs/mayastor/issues/1571

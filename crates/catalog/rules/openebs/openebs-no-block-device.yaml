@@ -31,8 +31,9 @@ fix:
   ja: PVC ごとに空のディスクを 1 つ接続するか、空きディスクのあるノードに Pod をスケジュールする。複数の PVC でディスクを共有するには、Local PV Hostpath か LVM を使います。
 risk:
   en: >-
-    OpenEBS can overwrite any unclaimed device that it selects.
-  ja: OpenEBS は、選択した未使用のデバイスを上書きすることがあります。
+    OpenEBS can select and overwrite any unclaimed disk on a node, so make sure that those disks
+    hold no data that you need.
+  ja: OpenEBS は、ノード上の未割り当てのディスクをどれでも選択して上書きすることがあります。それらのディスクに必要なデータがないことを確認してください。
 lesson: volumes
 sources:
   - https://github.com/openebs/website/blob/2eda012ce1a092a4afbe064635d980231b2ee025/docs/versioned_docs/version-3.10.x/troubleshooting/localpv.md

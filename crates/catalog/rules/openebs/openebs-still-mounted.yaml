@@ -26,9 +26,9 @@ fix:
   ja: 古い Pod を停止し、Deployment では Recreate 戦略を使う。Pod が残っていない場合は、以前のノードの CSI ノードプラグインのログで、アンマウントに失敗した理由を調べます。
 risk:
   en: >-
-    Stopping the old pod causes downtime. Clearing the driver's mount record while the volume is
-    still mounted can corrupt the volume.
-  ja: Pod を停止すると停止時間が生じます。マウントされたまま記録を消すと、ボリュームが破損することがあります。
+    Stopping the old pod causes downtime. Do not clear the driver's record of the mount while the
+    volume is still mounted, because a second mount can corrupt the volume.
+  ja: 古い Pod を停止すると停止時間が生じます。二重マウントでボリュームが破損することがあるため、マウントされたままドライバーのマウント記録を消さないでください。
 lesson: rollout
 sources:
   - https://github.com/openebs-archive/cstor-csi/blob/17d3da9b57c09311b5a9a33b4371a5296d496ae0/pkg/driver/node_utils.go

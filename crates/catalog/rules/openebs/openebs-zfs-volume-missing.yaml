@@ -30,10 +30,10 @@ fix:
   ja: プールをインポートする。データセットの名前が異なる場合は、それに合う ZFSVolume と PV を作成します。Block の PVC には、fstype が zfs ではない StorageClass を使います。削除されたデータセットはバックアップから復元します。
 risk:
   en: >-
-    Creating a new pool on the original pool's disks destroys the existing volumes. Deleting a
-    ZFSVolume destroys its dataset, so never delete one manually, and set the PV's reclaim policy to
-    Retain.
-  ja: 元のプールのディスクに新しいプールを作成すると、既存のボリュームが破壊されます。ZFSVolume を削除するとデータセットも破棄されるため、手動では削除せず、PV の再クレームポリシーを Retain にしてください。
+    Do not create a new pool on the original pool's disks, because that destroys the existing
+    volumes. Never delete a ZFSVolume manually, because that destroys its dataset. If you create a
+    PV for an existing dataset, set its reclaim policy to Retain.
+  ja: 既存のボリュームが破壊されるため、元のプールのディスクに新しいプールを作成しないでください。ZFSVolume を削除するとデータセットも破棄されるため、手動では削除しないでください。既存のデータセット用に PV を作成する場合は、回収ポリシーを Retain にしてください。
 lesson: volumes
 sources:
   - https://github.com/openebs/zfs-localpv/issues/252

@@ -29,10 +29,10 @@ fix:
   ja: タスクログにホットプラグの問題があれば、VM をシャットダウンして Proxmox から起動し直す。それでもディスクが現れなければ、VM の SCSI コントローラーを VirtIO SCSI にして、もう一度停止と起動を行います。
 risk:
   en: >-
-    Shutting down the VM stops every pod on the node, so drain the node first. For a control plane
-    node, check that etcd keeps quorum. A guest without VirtIO drivers cannot boot from a VirtIO
-    SCSI controller.
-  ja: VM を停止するとノード上のすべての Pod が停止するため、先にドレインしてください。コントロールプレーンのノードでは、etcd のクォーラムを保てるか確認してください。VirtIO ドライバーのないゲストは、VirtIO SCSI コントローラーから起動できません。
+    Shutting down the VM stops every pod on the node, so drain the node first and uncordon it
+    afterward. For a control plane node, check that etcd keeps quorum. A guest without VirtIO
+    drivers cannot boot from a VirtIO SCSI controller.
+  ja: VM を停止するとノード上のすべての Pod が停止するため、先にドレインし、作業後に uncordon してください。コントロールプレーンのノードでは、etcd のクォーラムを保てるか確認してください。VirtIO ドライバーのないゲストは、VirtIO SCSI コントローラーから起動できません。
 lesson: volumes
 sources:
   - https://github.com/sergelogvinov/proxmox-csi-plugin/issues/621

@@ -34,8 +34,9 @@ fix:
   ja: ディスクに空きがあればボリュームサーバーの -max を増やし、なければディスクを追加する。レプリケーションの指定に必要な数のサーバー、ラック、データセンターを用意します。小さなコレクションが多い場合は、マスターの -volumeSizeLimitMB を下げ、-max を 0(自動)にします。
 risk:
   en: >-
-    Restarting the SeaweedFS servers interrupts I/O. Setting -max too high lets the disks fill up.
-    If you lower -volumeSizeLimitMB, volumes above the new limit stop accepting writes.
+    Restarting the SeaweedFS servers to change their flags interrupts I/O. Allowing too many volumes
+    per server (-max) lets the disks fill up. If you lower the volume size limit
+    (-volumeSizeLimitMB), volumes above the new limit stop accepting writes.
   ja: サーバーの再起動は I/O を中断します。-max を大きくすると、ディスクが満杯になることがあります。サイズの上限を下げると、それを超えるボリュームには書き込めなくなります。
 sources:
   - https://github.com/seaweedfs/seaweedfs-csi-driver/issues/88

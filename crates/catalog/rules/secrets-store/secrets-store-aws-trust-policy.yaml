@@ -32,8 +32,8 @@ fix:
   en: >-
     Register the cluster's OIDC provider in IAM. In the role's trust policy, allow that provider
     with the subject system:serviceaccount:NAMESPACE:SERVICE_ACCOUNT and the audience
-    sts.amazonaws.com.
-  ja: クラスターの OIDC プロバイダーを IAM に登録し、ロールの信頼ポリシーで system:serviceaccount:NAMESPACE:SERVICE_ACCOUNT とオーディエンス sts.amazonaws.com を許可する。
+    sts.amazonaws.com. Replace SERVICE_ACCOUNT with the name of the pod's service account.
+  ja: クラスターの OIDC プロバイダーを IAM に登録し、ロールの信頼ポリシーで system:serviceaccount:NAMESPACE:SERVICE_ACCOUNT とオーディエンス sts.amazonaws.com を許可する。SERVICE_ACCOUNT は Pod のサービスアカウント名に置き換えます。
 risk:
   en: >-
     Trusting a service account lets every pod that uses it read the role's secrets. Grant access

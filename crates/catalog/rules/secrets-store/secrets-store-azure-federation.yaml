@@ -35,7 +35,8 @@ fix:
   en: >-
     Set the pod's serviceAccountName to the intended account, and create a federated credential with
     the cluster's OIDC issuer and the subject system:serviceaccount:NAMESPACE:SERVICE_ACCOUNT.
-  ja: Pod の serviceAccountName を目的のアカウントにし、クラスターの OIDC 発行者とサブジェクト system:serviceaccount:NAMESPACE:SERVICE_ACCOUNT でフェデレーション資格情報を作成する。
+    Replace SERVICE_ACCOUNT with the name of that account.
+  ja: Pod の serviceAccountName を目的のアカウントにし、クラスターの OIDC 発行者とサブジェクト system:serviceaccount:NAMESPACE:SERVICE_ACCOUNT でフェデレーション資格情報を作成する。SERVICE_ACCOUNT はそのアカウント名に置き換えます。
 risk:
   en: >-
     Adding a federated credential lets every pod that uses the service account read the identity's

@@ -38,10 +38,12 @@ confirm:
   ja: Vault サーバーの Pod を指定し、ログインに失敗した理由を探します。ログレベルを debug にする必要がある場合もあります。
 fix:
   en: >-
-    Check that roleName, bound_service_account_names, bound_service_account_namespaces and the
-    audience match the pod. In auth/kubernetes/config, correct kubernetes_host, the CA and the
-    issuer. Grant system:auth-delegator to the token reviewer's service account. For another auth
-    path or Vault namespace, set vaultKubernetesMountPath or vaultNamespace.
+    Check roleName in the SecretProviderClass, and check that the role's
+    bound_service_account_names, bound_service_account_namespaces and audience match the pod. In
+    Vault's auth/kubernetes/config, correct kubernetes_host, the CA certificate and the issuer.
+    Grant system:auth-delegator to the service account that Vault uses to review tokens. For a
+    non-default auth path or Vault namespace, set vaultKubernetesMountPath or vaultNamespace in the
+    SecretProviderClass.
   ja: roleName、bound_service_account_names、bound_service_account_namespaces、オーディエンスを Pod に合わせる。auth/kubernetes/config の kubernetes_host、CA、発行者を修正し、レビュー用のアカウントに system:auth-delegator を付与します。認証パスや Vault の名前空間が異なる場合は、vaultKubernetesMountPath または vaultNamespace を設定します。
 risk:
   en: >-

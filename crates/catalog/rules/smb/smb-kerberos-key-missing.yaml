@@ -22,14 +22,16 @@ confirm:
   ja: Pod のノードで実行し、Kerberos、SessSetup、DFS のエラーを探します。
 fix:
   en: >-
-    Install cifs-utils and keyutils on every node, create /var/lib/kubelet/kerberos and set
-    default_ccache_name to FILE:/var/lib/kubelet/kerberos/krb5cc_%{uid}. Put a current ticket in the
-    Secret under krb5cc_UID, and set the same UID as the cruid mount option.
-  ja: すべてのノードに cifs-utils と keyutils をインストールし、/var/lib/kubelet/kerberos を作成して、default_ccache_name を FILE:/var/lib/kubelet/kerberos/krb5cc_%{uid} にする。Secret の krb5cc_UID に有効なチケットを格納し、同じ UID をマウントオプション cruid に設定します。
+    On every node, install cifs-utils and keyutils, create /var/lib/kubelet/kerberos, and set
+    default_ccache_name in /etc/krb5.conf to FILE:/var/lib/kubelet/kerberos/krb5cc_%{uid}. Put a
+    current ticket in the volume's Secret under the key krb5cc_UID, where UID is the user ID that
+    you set in the cruid mount option.
+  ja: すべてのノードに cifs-utils と keyutils をインストールし、/var/lib/kubelet/kerberos を作成して、/etc/krb5.conf の default_ccache_name を FILE:/var/lib/kubelet/kerberos/krb5cc_%{uid} にする。Secret のキー krb5cc_UID に有効なチケットを格納します。UID は、マウントオプション cruid に設定するユーザー ID です。
 risk:
   en: >-
-    Changing default_ccache_name affects every Kerberos client on the node.
-  ja: default_ccache_name は、ノード上のすべての Kerberos クライアントに適用されます。
+    Changing the default ticket cache (default_ccache_name in /etc/krb5.conf) affects every Kerberos
+    client on the node.
+  ja: デフォルトのチケットキャッシュ(/etc/krb5.conf の default_ccache_name)の変更は、ノード上のすべての Kerberos クライアントに影響します。
 lesson: volumes
 sources:
   - https://github.com/kubernetes-csi/csi-driver-smb/blob/95c696805/docs/driver-parameters.md

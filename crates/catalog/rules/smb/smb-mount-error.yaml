@@ -29,8 +29,9 @@ confirm:
 fix:
   en: >-
     Adjust vers, sec or domain in the PV's mountOptions to match the status in the kernel log and
-    the server's settings. If only one Windows node fails, drain and reboot it.
-  ja: カーネルログのステータスとサーバーの設定に合わせて、PV の mountOptions の vers、sec、domain を調整する。1 台の Windows ノードだけで失敗する場合は、ドレインして再起動します。
+    the server's settings. If only one Windows node fails, drain and reboot it, and then uncordon
+    it.
+  ja: カーネルログのステータスとサーバーの設定に合わせて、PV の mountOptions の vers、sec、domain を調整する。1 台の Windows ノードだけで失敗する場合は、ドレインして再起動し、その後 uncordon します。
 risk:
   en: >-
     Draining a node evicts its pods and deletes their emptyDir data.

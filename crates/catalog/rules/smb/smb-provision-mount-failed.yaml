@@ -28,9 +28,9 @@ fix:
   ja: エラー番号に応じてプロビジョナー用の Secret または StorageClass を修正し、コントローラーのノードからサーバーへの TCP ポート 445 を許可する。
 risk:
   en: >-
-    StorageClass parameters cannot be edited. Recreate only a PVC that is still Pending; deleting a
-    Bound PVC can delete its data.
-  ja: StorageClass のパラメーターは変更できません。再作成するのは Pending のままの PVC だけにしてください。Bound の PVC を削除するとデータが失われることがあります。
+    Changing a StorageClass's parameters requires recreating the StorageClass. If you also recreate
+    the PVC, do so only while it is Pending, because deleting a Bound PVC can delete its data.
+  ja: StorageClass のパラメーターを変更するには、StorageClass の再作成が必要です。PVC も再作成する場合は、Pending のものだけにしてください。Bound の PVC を削除すると、データも削除されることがあります。
 lesson: volumes
 sources:
   - https://github.com/kubernetes-csi/csi-driver-smb/blob/95c696805/pkg/smb/controllerserver.go

@@ -27,10 +27,10 @@ fix:
   ja: ノードで Get-SmbGlobalMapping を実行し、古いマッピングを Remove-SmbGlobalMapping で削除する。アカウントはサーバーごとに 1 つにし、source にはルートの共有を指定して Pod で subPath を使います。
 risk:
   en: >-
-    Removing an SMB mapping disconnects every pod on the node that uses it. Stop those pods first.
-    Set the reclaim policy to Retain before recreating a PV or PVC. Mounting the root share without
-    subPath gives a pod access to the whole share.
-  ja: マッピングを削除すると、ノード上でそれを使うすべての Pod が切断されます。先にそれらの Pod を停止してください。PV や PVC の再作成の前に、回収ポリシーを Retain にしてください。subPath のない Pod は共有全体にアクセスできます。
+    Before removing an SMB mapping, stop the node's pods that use it, because they are disconnected.
+    Changing a PV's source requires recreating the PV and PVC, so first set the reclaim policy to
+    Retain. Mounting the root share without subPath exposes the whole share.
+  ja: マッピングを削除すると、ノード上でそれを使うすべての Pod が切断されます。先にそれらの Pod を停止してください。PV の source の変更には PV と PVC の再作成が必要なため、先に回収ポリシーを Retain にしてください。subPath のない Pod は共有全体にアクセスできます。
 lesson: volumes
 sources:
   - https://github.com/kubernetes-csi/csi-driver-smb/blob/95c696805/known-issues.md

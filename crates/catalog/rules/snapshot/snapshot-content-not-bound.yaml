@@ -32,9 +32,9 @@ fix:
   ja: 'ストレージシステムにスナップショットが残っていれば、その snapshotHandle、deletionPolicy: Retain、UID なしの volumeSnapshotRef で新しい VolumeSnapshotContent を作成する。新しい VolumeSnapshot からそれを参照します。残っていなければ、スナップショットを取り直します。'
 risk:
   en: >-
-    Deleting the old VolumeSnapshot or VolumeSnapshotContent while deletionPolicy is Delete also
-    deletes the stored snapshot.
-  ja: deletionPolicy が Delete のまま古いオブジェクトを削除すると、保存されたスナップショットも削除されます。
+    Do not delete the old VolumeSnapshot or VolumeSnapshotContent while its deletionPolicy is
+    Delete, because that also deletes the snapshot in the storage system.
+  ja: deletionPolicy が Delete のまま、古い VolumeSnapshot や VolumeSnapshotContent を削除しないでください。ストレージシステム上のスナップショットも削除されます。
 sources:
   - https://github.com/kubernetes-csi/external-snapshotter/blob/afb2f0d85e00e40cda621549d56fda11ccd3558b/pkg/common-controller/snapshot_controller.go
 examples:

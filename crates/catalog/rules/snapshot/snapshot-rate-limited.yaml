@@ -27,8 +27,9 @@ fix:
   ja: 時間をおいて再実行し、同じボリュームを対象とするスケジュールの時刻をずらす。続く場合は、高速スナップショット復元の失敗など、csi-snapshotter のログにある最初のエラーを解消します。
 risk:
   en: >-
-    Affected backups lack data for this volume. Keep older backups until a new one completes.
-  ja: 該当するバックアップでは、このボリュームのデータが欠けています。新しいバックアップが完了するまで、古いものを残してください。
+    A backup whose snapshot failed has no data for this volume. Keep older backups until a new one
+    completes.
+  ja: スナップショットに失敗したバックアップには、このボリュームのデータがありません。新しいバックアップが完了するまで、古いものを残してください。
 sources:
   - https://github.com/velero-io/velero/issues/5776
   - https://github.com/kubernetes-sigs/aws-ebs-csi-driver/issues/1608

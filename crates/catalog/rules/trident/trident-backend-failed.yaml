@@ -24,10 +24,11 @@ confirm:
   ja: ステータスのメッセージを確認します。tridentctl で作成したバックエンドでは、コントローラーの trident-main のログを確認します。
 fix:
   en: >-
-    Correct managementLIF, dataLIF and svm, and allow TCP 443 from the controller pod to
-    managementLIF. Use either a password or a certificate, and do not base64-encode values under
-    stringData. Assign an aggregate with vserver add-aggregates. Then apply the backend again.
-  ja: managementLIF、dataLIF、svm を修正し、コントローラーの Pod から managementLIF への TCP 443 を許可する。パスワードか証明書のどちらか一方を使い、stringData の値は base64 でエンコードしないでください。vserver add-aggregates でアグリゲートを割り当て、バックエンドを再度適用します。
+    Correct managementLIF, dataLIF and svm in the backend configuration, and allow TCP 443 from the
+    controller pod to managementLIF. Authenticate with either a password or a certificate, and do
+    not base64-encode values under the Secret's stringData. If the SVM has no aggregate, assign one
+    with the ONTAP command vserver add-aggregates. Then apply the backend again.
+  ja: バックエンド設定の managementLIF、dataLIF、svm を修正し、コントローラーの Pod から managementLIF への TCP 443 を許可する。パスワードか証明書のどちらか一方を使い、Secret の stringData の値は base64 でエンコードしないでください。SVM にアグリゲートがなければ、ONTAP のコマンド vserver add-aggregates で割り当てます。その後、バックエンドを再度適用します。
 risk:
   en: >-
     Pointing a backend at another SVM prevents Trident from finding its existing volumes. If the

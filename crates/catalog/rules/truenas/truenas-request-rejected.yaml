@@ -38,14 +38,15 @@ confirm:
 fix:
   en: >-
     Correct the rejected setting in the driver configuration and restart the controller. In
-    datasetParentName, use an existing pool whose name has no spaces. Keep iSCSI names within 64
-    characters (zvol paths within 63 on CORE 12). Set the SSH user's shell to bash, zsh or sh. Only
-    a non-root user needs passwordless sudo and zfs.cli.sudoEnabled.
+    datasetParentName, use an existing pool whose name has no spaces. Limit iSCSI names to 64
+    characters, and zvol paths to 63 on TrueNAS CORE 12. Set the SSH user's shell to bash, zsh or
+    sh. If that user is not root, give it passwordless sudo and set zfs.cli.sudoEnabled to true.
   ja: ドライバーの設定で該当する項目を修正し、コントローラーを再起動する。datasetParentName には空白を含まない既存のプールを指定し、iSCSI の名前は 64 文字以内(CORE 12 の zvol のパスは 63 文字以内)にします。SSH ユーザーのシェルは bash、zsh、sh のいずれかにします。root 以外のユーザーの場合に限り、パスワードなしの sudo と zfs.cli.sudoEnabled が必要です。
 risk:
   en: >-
-    Changing datasetParentName prevents the driver from finding existing volumes. Enabling
-    passwordless sudo gives the SSH key root access to the NAS.
+    Changing the driver's parent dataset (datasetParentName) prevents it from finding existing
+    volumes. Enabling passwordless sudo for the driver's SSH user gives anyone with that user's key
+    root access to the NAS.
   ja: datasetParentName を変更すると、ドライバーは既存のボリュームを見つけられなくなります。パスワードなしの sudo は、その SSH 鍵に NAS の root 権限を与えます。
 sources:
   - https://github.com/democratic-csi/democratic-csi/issues/182

@@ -31,8 +31,9 @@ confirm:
 fix:
   en: >-
     Raise the memory request and limit of the Velero Deployment or node-agent that was killed, then
-    start a new backup or restore. After an eviction, enlarge the node disk or set cacheLimitMB.
-  ja: 強制終了された Velero の Deployment または node-agent のメモリの request と limit を引き上げ、バックアップまたは復元をやり直す。退避が原因なら、ノードのディスクを増やすか cacheLimitMB を設定します。
+    start a new backup or restore. If the pod was evicted, enlarge the node's disk, or limit Kopia's
+    cache with cacheLimitMB in Velero's backup repository ConfigMap.
+  ja: 強制終了された Velero の Deployment または node-agent のメモリの request と limit を引き上げ、バックアップまたは復元をやり直す。退避が原因なら、ノードのディスクを増やすか、Velero のバックアップリポジトリ用 ConfigMap の cacheLimitMB で Kopia のキャッシュを制限します。
 risk:
   en: >-
     Changing the memory settings restarts the Velero or node-agent pods and interrupts other running

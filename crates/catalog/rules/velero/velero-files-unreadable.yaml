@@ -36,9 +36,9 @@ fix:
   ja: バックアップフックでアプリケーションを一時停止するか、CSI スナップショットからバックアップする。node-agent に読み取り権限を与えるか、作業用ボリュームを backup.velero.io/backup-volumes-excludes で除外します。特殊ファイルが原因なら Velero をアップグレードします。
 risk:
   en: >-
-    Affected backups lack data for this volume. Keep older backups until a new one completes.
-    Excluding a volume leaves it out of File System Backup. Pausing the application with a hook
-    requires a post hook to resume it.
+    Backups with this error lack some or all of the volume's data, so keep older backups until a new
+    one completes. Excluding a volume leaves it out of File System Backup. If a backup hook pauses
+    the application, add a post hook to resume it.
   ja: 該当するバックアップでは、このボリュームのデータが欠けています。新しいバックアップが完了するまで、古いものを残してください。除外したボリュームはファイルシステムバックアップの対象外になります。アプリケーションを一時停止するフックには、再開する post フックが必要です。
 sources:
   - https://github.com/velero-io/velero/issues/6297

@@ -30,9 +30,9 @@ fix:
   ja: メンテナンスの終了かロックの失効を待ってから再実行する。prune が強制終了されていた場合は、Velero の Deployment のメモリの limit を引き上げます。
 risk:
   en: >-
-    Removing a lock that is in use can damage the repository. Changing Velero's memory limit
-    restarts it and causes running backups to fail.
-  ja: 使用中のロックを取り除くと、リポジトリが壊れることがあります。limit を変更すると Velero が再起動し、実行中のバックアップは失敗します。
+    Do not remove the repository's lock manually while it is in use, because that can damage the
+    repository. Changing Velero's memory limit restarts Velero and causes running backups to fail.
+  ja: リポジトリが壊れることがあるため、使用中のロックを手動で取り除かないでください。メモリの limit を変更すると Velero が再起動し、実行中のバックアップは失敗します。
 sources:
   - https://github.com/velero-io/velero/issues/5182
   - https://github.com/velero-io/velero/issues/6052

@@ -36,8 +36,9 @@ fix:
   ja: Velero プラグインの README にあるポリシーをその ID に付与する。AWS では ec2:DescribeVolumes、CreateSnapshot、CreateVolume、CreateTags など、Google Cloud ではディスクのプロジェクトでの compute.disks と compute.snapshots の権限が必要です。その後、再実行します。
 risk:
   en: >-
-    Affected backups lack data for this volume. Keep older backups until a new one completes.
-  ja: 該当するバックアップでは、このボリュームのデータが欠けています。新しいバックアップが完了するまで、古いものを残してください。
+    A backup whose snapshot failed has no data for this volume. Keep older backups until a new one
+    completes.
+  ja: スナップショットに失敗したバックアップには、このボリュームのデータがありません。新しいバックアップが完了するまで、古いものを残してください。
 sources:
   - https://github.com/velero-io/velero/issues/7124
   - https://github.com/velero-io/velero/issues/2891

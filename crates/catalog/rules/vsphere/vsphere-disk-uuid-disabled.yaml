@@ -26,15 +26,17 @@ confirm:
   ja: ノードの VM 名を指定します。出力がないか FALSE なら、これが原因です。
 fix:
   en: >-
-    Drain the node, power off the VM and set disk.EnableUUID to TRUE. Do the same for the other
-    nodes and the VM template. If it is already set and the VM lacks the disk, stop the pod until
-    the stale VolumeAttachment is removed, so that the disk is attached again.
-  ja: ノードをドレインして VM を停止し、disk.EnableUUID を TRUE にする。ほかのノードとテンプレートにも設定します。設定済みで VM にディスクがない場合は、古い VolumeAttachment が削除されるまで Pod を停止し、再アタッチさせます。
+    Drain the node, power off the VM and set disk.EnableUUID to TRUE. Then start the VM and uncordon
+    the node. Repeat for the other nodes, and update the VM template. If disk.EnableUUID is already
+    set and the VM lacks the disk, stop the pod until the stale VolumeAttachment is removed, so that
+    the disk is attached again.
+  ja: ノードをドレインして VM を停止し、disk.EnableUUID を TRUE にする。その後 VM を起動し、ノードを uncordon します。ほかのノードとテンプレートにも設定します。設定済みで VM にディスクがない場合は、古い VolumeAttachment が削除されるまで Pod を停止し、再アタッチさせます。
 risk:
   en: >-
-    Powering off a VM takes its node down, so change one node at a time. Before you scale down a
-    StatefulSet, check that scaling down does not delete its PVCs.
-  ja: VM の電源を切るとノードが停止するため、1 台ずつ変更してください。StatefulSet をスケールダウンする前に、PVC が削除されない設定か確認してください。
+    Powering off a VM takes its node down, so change one node at a time. If you scale down a
+    StatefulSet to stop the pod, first check that whenScaled is not Delete, which would delete its
+    PVCs.
+  ja: VM の電源を切るとノードが停止するため、1 台ずつ変更してください。Pod を停止するために StatefulSet をスケールダウンする場合は、whenScaled が Delete でないことを先に確認してください。Delete では PVC が削除されます。
 lesson: volumes
 sources:
   - https://github.com/kubernetes-sigs/vsphere-csi-driver/blob/2fb20b7cd/docs/book/driver-deployment/prerequisites.md

@@ -25,13 +25,14 @@ fix:
     With the CSI driver, use a StorageClass whose provisioner is csi.vsphere.vmware.com. On an old
     cluster without the external provider, set --cloud-provider=vsphere on kube-controller-manager
     and every kubelet, and --cloud-config on the control plane. Also set disk.EnableUUID to TRUE on
-    each node VM, which requires draining it and powering it off.
-  ja: CSI ドライバーを使う場合は、プロビジョナーが csi.vsphere.vmware.com の StorageClass を使う。外部プロバイダーを使っていない古いクラスターでは、これらのコンポーネントに --cloud-provider=vsphere を、コントロールプレーンに --cloud-config を設定します。各ノードの VM で disk.EnableUUID も TRUE にします。これには drain と電源オフが必要です。
+    each node's VM: drain the node, power off the VM, change the setting, start the VM and uncordon
+    the node.
+  ja: CSI ドライバーを使う場合は、プロビジョナーが csi.vsphere.vmware.com の StorageClass を使う。外部プロバイダーを使っていない古いクラスターでは、kube-controller-manager とすべての kubelet に --cloud-provider=vsphere を、コントロールプレーンに --cloud-config を設定します。各ノードの VM で disk.EnableUUID も TRUE にします。ノードをドレインして VM を停止し、設定を変更してから、VM を起動して uncordon します。
 risk:
   en: >-
-    Current Kubernetes versions do not start with --cloud-provider=vsphere. On old versions, setting
-    this flag can rename or remove Nodes, so test it first. Power off only one node at a time.
-    Recreate only a Pending PVC; deleting a Bound PVC can delete its data.
+    Current Kubernetes versions do not start with --cloud-provider=vsphere. On old versions, this
+    flag can rename or remove Nodes, so test it first. Power off one node at a time. To switch
+    StorageClasses, recreate only Pending PVCs; deleting a Bound PVC can delete its data.
   ja: 現在の Kubernetes は --cloud-provider=vsphere では起動しません。古いバージョンでも、有効にすると Node の名前が変わったり削除されたりすることがあるため、先に検証してください。ノードは 1 台ずつ停止してください。再作成するのは Pending のままの PVC だけにしてください。Bound の PVC を削除すると、データも削除されることがあります。
 lesson: volumes
 sources:

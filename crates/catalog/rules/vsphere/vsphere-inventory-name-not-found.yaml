@@ -33,9 +33,9 @@ fix:
   ja: オブジェクトを作成するか、vsphere.conf または StorageClass の名前や完全なインベントリパスを修正し、ユーザーにアクセス権を付与する。vsphere.conf を変更した後は kube-controller-manager を再起動します。
 risk:
   en: >-
-    StorageClass parameters cannot be edited. Recreate only a PVC that is still Pending; deleting a
-    Bound PVC can delete its data.
-  ja: StorageClass のパラメーターは変更できません。再作成するのは Pending のままの PVC だけにしてください。Bound の PVC を削除すると、データも削除されることがあります。
+    Changing a StorageClass's parameters requires recreating the StorageClass. If you also recreate
+    the PVC, do so only while it is Pending, because deleting a Bound PVC can delete its data.
+  ja: StorageClass のパラメーターを変更するには、StorageClass の再作成が必要です。PVC も再作成する場合は、Pending のものだけにしてください。Bound の PVC を削除すると、データも削除されることがあります。
 lesson: volumes
 sources:
   - https://github.com/kubernetes/kubernetes/issues/96847

@@ -41,8 +41,9 @@ fix:
   ja: x509 の場合は、vsphere-config-secret に thumbprint またはマウントした ca-file を設定し、証明書にあるホスト名を使う。それ以外の場合は、Pod の DNS を修正し、vCenter へのポート 443 を許可します。その後、vsphere-csi-controller を再起動します。
 risk:
   en: >-
-    Setting insecure-flag avoids the x509 error, but exposes the vCenter password to interception.
-  ja: insecure-flag でも x509 エラーを回避できますが、vCenter のパスワードを傍受されるおそれがあります。
+    Do not bypass a certificate error by setting insecure-flag in the driver's configuration,
+    because that exposes the vCenter password to interception.
+  ja: vCenter のパスワードを傍受されるおそれがあるため、ドライバーの設定の insecure-flag で証明書のエラーを回避しないでください。
 sources:
   - https://github.com/kubernetes-sigs/cluster-api-provider-vsphere/issues/1162
   - https://github.com/kubernetes-sigs/vsphere-csi-driver/issues/2284

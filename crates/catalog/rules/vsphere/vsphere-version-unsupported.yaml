@@ -24,9 +24,9 @@ confirm:
   ja: ノードの VM 名を指定します。vmx-15 以降である必要があります。満たしている場合は ESXi のバージョンを確認します。
 fix:
   en: >-
-    Drain the node, power off the VM and upgrade its compatibility to version 15 or later. Update
-    the VM template, and upgrade any older ESXi host.
-  ja: ノードをドレインして VM を停止し、互換性をバージョン 15 以降にアップグレードする。VM テンプレートを更新し、古い ESXi ホストもアップグレードします。
+    Drain the node, power off the VM and upgrade its compatibility to version 15 or later. Then
+    start the VM and uncordon the node. Update the VM template, and upgrade any older ESXi host.
+  ja: ノードをドレインして VM を停止し、互換性をバージョン 15 以降にアップグレードする。その後 VM を起動し、ノードを uncordon します。VM テンプレートを更新し、古い ESXi ホストもアップグレードします。
 risk:
   en: >-
     Upgrading the VM hardware takes the node down, and the VM can no longer run on older hosts. Back

@@ -30,8 +30,10 @@ fix:
     Otherwise, check the VM hardware version and rescan the ESXi cluster's storage.
   ja: 設定が異なる場合は、すべてのノードの VM とテンプレートで ctkEnabled を TRUE にする。同じ場合は、VM のハードウェアバージョンを確認し、ESXi クラスターのストレージを再スキャンします。
 risk:
-  en: Changing CBT requires powering off the VM, so drain one node at a time.
-  ja: CBT の変更には VM の停止が必要なため、ノードを 1 台ずつドレインしてください。
+  en: >-
+    Enabling Changed Block Tracking requires powering off the VM. Drain and change one node at a
+    time, and uncordon it afterward.
+  ja: Changed Block Tracking の有効化には VM の停止が必要です。ノードを 1 台ずつドレインして変更し、作業後に uncordon してください。
 lesson: volumes
 sources:
   - https://github.com/kubernetes-sigs/vsphere-csi-driver/issues/1416
