@@ -16,7 +16,7 @@ use crate::fix;
 use crate::hypothesis::{PERSISTENT_ERROR_SECS, Question};
 use crate::shell::namespace_option;
 use crate::simulation::{Diagnosis, Objects, Outcome, Resolution, consensus};
-use crate::text::{Text, format_object, format_time_range, localized};
+use crate::text::{Text, format_object, format_time_range, localized, status_sentence};
 use question::next_step;
 use std::fmt::Display;
 use tsunagu_i18n::{Lang, cluster as messages};
@@ -32,6 +32,15 @@ const NO_LINES: Lines = (0, 0);
 
 /// The maximum length in bytes of a message that a diagnostic quotes.
 pub(crate) const MAX_QUOTE_LEN: usize = 300;
+
+/// How long the kubelet waits for the volumes of a pod before it reports a timeout, in seconds.
+const MOUNT_TIMEOUT_SECS: u64 = 120;
+
+/// How long an autoscaler usually takes at most to add a node, in seconds.
+const SCALE_UP_SECS: u64 = 300;
+
+/// The shortest wait, in seconds, that is described as overdue.
+const MIN_OVERDUE_SECS: u64 = 60;
 
 /// Builds the diagnostic for a blocked object.
 pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagnostic {
@@ -132,7 +141,7 @@ fn explain_inconclusive<'d>(
         }
     }
 
-    let waited = evidence.blocked_since(subject);
+    let waited = waiting_since(evidence, subject);
     if diagnostic.cause == Cause::SlowButNormal
         && waited.and_then(|since| since.min_age_secs) > Some(PERSISTENT_ERROR_SECS)
     {
@@ -142,7 +151,7 @@ fn explain_inconclusive<'d>(
     if let Some(question) = questions.first() {
         diagnostic.outlook = match diagnostic.rule() {
             Some(rule) => uncertain_outlook(rule),
-            None => conditional_outlook(diagnosis, question, waited),
+            None => conditional_outlook(subject, diagnosis, question, waited),
         };
     } else {
         if most_likely.resolution == Resolution::Unknown
@@ -163,6 +172,32 @@ fn explain_inconclusive<'d>(
     }
     diagnostic.add_known_fix();
     (diagnostic, questions)
+}
+
+/// Returns when an object started to wait for the step that it is blocked on, if the input shows it.
+fn waiting_since(evidence: &Evidence<'_>, subject: Subject<'_>) -> Option<ObservedTime> {
+    use MessageKind::{ExternalProvisioning, MountTimeout, Provisioning, WaitForFirstConsumer};
+    let since = evidence.blocked_since(subject)?;
+    match subject {
+        // A timeout proves that the wait began before the earliest time in the input.
+        Subject::Pod(pod) if evidence.latest_event(pod, &[MountTimeout]).is_some() => {
+            (since.min_age_secs >= Some(MOUNT_TIMEOUT_SECS)).then_some(since)
+        }
+        // Do not count the time that the PVC spent waiting for a pod.
+        Subject::Claim(claim)
+            if evidence
+                .latest_event(claim, &[WaitForFirstConsumer])
+                .is_some() =>
+        {
+            evidence
+                .events_of(claim)
+                .filter(|event| matches!(event.message.kind, ExternalProvisioning | Provisioning))
+                .map(|event| event.first_seen)
+                .max_by_key(|time| time.min_age_secs)
+                .or(Some(since))
+        }
+        _ => Some(since),
+    }
 }
 
 /// Adds the cause of the worst case to a diagnostic that states only what is certain. If only the
@@ -195,6 +230,7 @@ fn with_worst_case(
             node != placeholder::LOST_NODE
         }
         (Some(Question::ClaimUsed(_)), Cause::InUseProtection)
+        | (Some(Question::KeepsFailing(..)), Cause::ProvisioningFailed)
         | (Some(Question::UnmountFails(_)), Cause::DetachFailed) => true,
         _ => false,
     };
@@ -206,6 +242,9 @@ fn with_worst_case(
                 .as_ref()
                 .unwrap_or(&worst_case.headline),
         ),
+        Cause::NodeUnreachable if is_most_likely && certain.cause == Cause::HeldByRunningPod => {
+            worst_case.root_cause.as_ref()
+        }
         Cause::HeldByRunningPod if is_most_likely => further_reason.map(|reason| &reason.message),
         _ => None,
     };
@@ -213,7 +252,10 @@ fn with_worst_case(
         if is_most_likely {
             localized!("最も可能性が高い原因: {ja}", "Most likely cause: {en}")
         } else {
-            localized!("考えられる原因: {ja}", "Possible cause: {en}")
+            localized!(
+                "解消しない場合に考えられる原因: {ja}",
+                "Possible cause if this persists: {en}"
+            )
         }
     });
     let diagnostic = Diagnostic {
@@ -300,6 +342,7 @@ fn is_fully_observed(outcome: &Outcome) -> bool {
 /// Describes the outlook under the likely answer to a question. If neither answer is likely, the
 /// worse one is assumed.
 fn conditional_outlook(
+    subject: Subject<'_>,
     diagnosis: &Diagnosis,
     question: &Question,
     waited: Option<ObservedTime>,
@@ -311,18 +354,29 @@ fn conditional_outlook(
         return match waited.and_then(|waited| waited.min_age_secs) {
             Some(waited) if waited > latest => {
                 let age = age(Millis::secs(waited));
-                localized!(
-                    "すでに {age} 待っています。入力からは理由が分かりません。",
-                    "It has already been waiting for {age}. The input does not show why."
-                )
+                if waited < MIN_OVERDUE_SECS {
+                    localized!(
+                        "待ち時間はまだ {age} です。問題があるかどうかは、入力からは分かりません。",
+                        "It has been waiting for only {age}. The input does not show whether anything is wrong."
+                    )
+                } else {
+                    localized!(
+                        "すでに {age} 待っています。根本原因は入力からは特定できません。",
+                        "It has already been waiting for {age}. The input does not confirm the root cause."
+                    )
+                }
             }
+            Some(_) if subject.meta().deletion_requested_at.is_some() => localized!(
+                "削除は通常{ja}完了します。止まっているかどうかは、入力からは分かりません。",
+                "The deletion usually completes {en}. The input does not show whether it is stuck."
+            ),
             Some(_) if waited.and_then(ObservedTime::max_age_secs).is_some() => localized!(
                 "通常は{ja}自動的に解消します。問題があるかどうかは、入力からは分かりません。",
                 "This usually resolves on its own {en}. The input does not show whether anything is wrong."
             ),
             _ => localized!(
-                "待っている時間も理由も、入力からは分かりません。",
-                "The input does not show how long it has been waiting, or why."
+                "待っている時間は入力からは分からず、根本原因も特定できません。",
+                "The input does not show how long it has been waiting, or confirm the root cause."
             ),
         };
     }
@@ -333,17 +387,21 @@ fn conditional_outlook(
         let most_likely = diagnosis.assuming(question, answer).next();
         most_likely.is_some_and(|outcome| outcome.resolution == Resolution::Never)
     };
+    let waited_secs = waited.and_then(|since| since.min_age_secs).unwrap_or(0);
     let has_deadline = |answer| {
         let (_, within) = consensus(diagnosis.assuming(question, answer));
-        let waited_secs = waited.and_then(|since| since.min_age_secs).unwrap_or(0);
         within.is_some_and(|[_, latest]| {
             latest > 0 && waited_secs <= PERSISTENT_ERROR_SECS.max(latest)
         })
     };
     // Present an answer as likely only if it explains the wait: under that answer, the object is
     // either stuck or still within the expected recovery time. The input gives no basis for
-    // preferring an answer to `KeepsFailing` or `Blocked`.
-    let is_guess = matches!(question, Question::KeepsFailing(..) | Question::Blocked(..));
+    // preferring an answer to `KeepsFailing` or `Blocked`, or for expecting an overdue node.
+    let is_guess = match question {
+        Question::KeepsFailing(..) | Question::Blocked(..) => true,
+        Question::NodeJoins => waited_secs > SCALE_UP_SECS,
+        _ => false,
+    };
     let likely = likely.filter(|&answer| !is_guess && (is_stuck(answer) || has_deadline(answer)));
     let answer = likely.unwrap_or_else(|| is_stuck(true));
 
@@ -351,7 +409,6 @@ fn conditional_outlook(
     let outlook = if likely.is_some() {
         let condition = match question {
             Question::PodFinishes(_) => "If it does",
-            Question::FreesCapacity(_) if !answer && is_stuck(answer) => "Unless it does",
             Question::DetachFails => "If so",
             // "If so" would be ambiguous after a negative sentence.
             _ if !answer => "In that case",
@@ -454,6 +511,7 @@ fn status_diagnostic(
     resolution: Resolution,
 ) -> Diagnostic {
     let name = name(subject);
+    let object = format_object(subject.kind(), name);
     let headline = status_headline(evidence, subject, resolution);
     let status = match subject {
         Subject::Pod(pod) => field_as_text(&pod.status),
@@ -482,18 +540,18 @@ fn status_diagnostic(
         }) => {
             let reason = if is_expanding {
                 localized!(
-                    "ステータスは {status} で、拡張が要求されています。",
-                    "Its status is {status}, and a larger size has been requested."
+                    "{object} のステータスは {status} で、拡張が要求されています。",
+                    "{object} is {status}, and a larger size has been requested."
                 )
             } else {
-                localized!("ステータスは {status} です。", "Its status is {status}.")
+                status_sentence(subject.kind(), name, status)
             };
             (reason, line)
         }
         None => {
             let reason = localized!(
-                "現在のステータスは入力に含まれていません。",
-                "The input does not show its current status."
+                "{object} の現在のステータスは入力に含まれていません。",
+                "The input does not show the current status of {object}."
             );
             (reason, subject.meta().line)
         }
@@ -578,6 +636,7 @@ struct DiagnosticBuilder<'a> {
     /// The kind of the blocked object.
     kind: Kind,
     name: &'a str,
+    namespace: &'a str,
     /// The namespace flag for commands, such as ` -n shop`.
     namespace_flag: String,
     diagnostic: Diagnostic,
@@ -600,6 +659,7 @@ impl DiagnosticBuilder<'_> {
             outcome,
             kind: subject.kind(),
             name: name(subject),
+            namespace: &subject.meta().namespace,
             namespace_flag,
             diagnostic,
         };
@@ -633,6 +693,9 @@ impl DiagnosticBuilder<'_> {
             }
         }
 
+        if builder.diagnostic.reasons.is_empty() {
+            builder.add_progress(subject);
+        }
         if builder.diagnostic.reasons.is_empty() {
             builder.add_latest_message();
         }
@@ -707,6 +770,43 @@ impl DiagnosticBuilder<'_> {
         true
     }
 
+    /// Adds a reason if the input shows that the object is past the step that its latest recognized
+    /// message describes.
+    fn add_progress(&mut self, subject: Subject<'_>) {
+        let evidence = self.evidence;
+        match subject {
+            Subject::Pod(pod)
+                if evidence.lifecycle(pod) == PodLifecycle::Scheduled
+                    && let Some(event) = evidence.mount_evidence(pod)
+                    && !evidence
+                        .events_of(pod)
+                        .any(|other| event.is_older_than(other)) =>
+            {
+                let text = shorten(&event.message.text, MAX_QUOTE_LEN);
+                let reason = localized!(
+                    "Pod のボリュームはマウント済みです。最新のイベント: {text}",
+                    "The pod's volumes are mounted. Latest event: {text}"
+                );
+                self.add_reason(reason, &[], &[event.lines]);
+            }
+            Subject::Claim(claim)
+                if let Some(Fact { value: node, line }) = &claim.selected_node
+                    && !node.is_empty()
+                    && evidence.is_pending(claim)
+                    && evidence
+                        .events_of(claim)
+                        .all(|event| event.message.kind == MessageKind::WaitForFirstConsumer) =>
+            {
+                let reason = localized!(
+                    "スケジューラーはノード {node} を選択しましたが、ボリュームはまだプロビジョニングされていません。",
+                    "The scheduler has selected node {node}, but no volume has been provisioned."
+                );
+                self.add_reason(reason, &[], &[(*line, *line)]);
+            }
+            _ => {}
+        }
+    }
+
     /// Adds the object's latest message as a reason. Used when no blocker provided one.
     fn add_latest_message(&mut self) {
         let Some((message, source_lines)) = self.outcome.hypothesis.message(self.kind, self.name)
@@ -728,7 +828,7 @@ impl DiagnosticBuilder<'_> {
             MessageKind::MountTimeout => self.add_reason(
                 localized!(
                     "kubelet はボリュームのアタッチまたはマウントの待機中にタイムアウトし、再試行しています。",
-                    "The kubelet timed out waiting for its volumes to attach or mount, and is retrying."
+                    "The kubelet timed out waiting for the pod's volumes to attach or mount, and is retrying."
                 ),
                 &[],
                 &[source_lines],
@@ -774,7 +874,7 @@ impl DiagnosticBuilder<'_> {
         }
         let verdict = localized!(
             "この Pod はストレージドライバーの一部のようです。起動するまで、そのドライバーのボリュームは使えない可能性があります。",
-            "The pod appears to be part of a storage driver, whose volumes may not work until it runs."
+            "The pod appears to be part of a storage driver. Volumes that use this driver may not work until the pod is running."
         );
         // A missing Secret or ConfigMap is an error in the setup of the driver. A lack of CPU or a
         // missing image is not specific to storage.

@@ -1,5 +1,6 @@
 //! Sentences in Japanese and English.
 
+use std::fmt::Display;
 use tsunagu_catalog::Translation;
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::observed::Kind;
@@ -170,6 +171,15 @@ pub(crate) fn format_object(kind: Kind, name: &str) -> String {
     format!("{} {name}", format_kind(kind))
 }
 
+/// Returns a sentence that states the status of an object.
+pub(crate) fn status_sentence(kind: Kind, name: &str, status: impl Display) -> Text {
+    let object = format_object(kind, name);
+    localized!(
+        "{object} のステータスは {status} です。",
+        "The status of {object} is {status}."
+    )
+}
+
 /// Formats the first three names and counts the rest: `a, b, c (+7)`.
 pub(crate) fn format_list(names: &[&str]) -> String {
     match names.split_at_checked(3) {
@@ -180,10 +190,20 @@ pub(crate) fn format_list(names: &[&str]) -> String {
     }
 }
 
+/// Like [`format_list`], for an English sentence: `a, b, c and 7 more`.
+pub(crate) fn format_english_list(names: &[&str]) -> String {
+    match names.split_at_checked(3) {
+        Some((first, rest)) if !rest.is_empty() => {
+            format!("{} and {} more", first.join(", "), rest.len())
+        }
+        _ => names.join(", "),
+    }
+}
+
 /// Formats pods for use in an English sentence: `Pod a` or `Pods a, b`.
 pub(crate) fn format_pods(names: &[&str]) -> String {
     let kind = if names.len() == 1 { "Pod" } else { "Pods" };
-    format!("{kind} {}", format_list(names))
+    format!("{kind} {}", format_english_list(names))
 }
 
 /// Descriptions, such as "the pod", for objects whose names are not in the input. Such an object

@@ -259,7 +259,7 @@ fn is_covered_by_pod(diagnostic: &Diagnostic, blocked_pods: &[&Pod]) -> bool {
     };
     matches!(
         diagnostic.cause,
-        Cause::WaitsForFirstConsumer | Cause::Unknown
+        Cause::WaitsForFirstConsumer | Cause::NotStorage | Cause::TooManyVolumes | Cause::Unknown
     ) && blocked_pods
         .iter()
         .any(|pod| pod.meta.name.is_empty() || mentions(pod))

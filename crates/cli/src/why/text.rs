@@ -4,6 +4,7 @@ use super::is_conclusive;
 use crate::args::Program;
 use crate::files::Locations;
 use crate::style::{BAD, BOLD, DIM, GOOD, VERBATIM};
+use std::collections::HashSet;
 use std::fmt::Write;
 use textwrap::indent;
 use tsunagu_diagnose::{
@@ -29,25 +30,31 @@ pub(super) fn render(
     if diagnoses.items.is_empty() {
         let message = localize(
             lang,
-            "この入力には診断できる情報がありません。たとえば、次のように Pod の詳細を渡してください。",
-            "The input contains nothing that can be diagnosed. Try the description of the stuck pod:",
+            "入力には、診断できる情報が見つかりませんでした。Pod が止まっている場合は、kubectl describe の出力を渡してください。",
+            "Nothing in the input could be diagnosed. If a pod is stuck, pass in the output of kubectl describe:",
         );
         let _ = writeln!(text, "{message}");
         let _ = writeln!(text, "  {VERBATIM}kubectl describe pod | {why}{VERBATIM:#}");
     }
-    let mut neighbors = diagnoses.items.windows(2);
-    let spans_namespaces = neighbors.any(|pair| pair[0].namespace != pair[1].namespace);
+    let namespaces: HashSet<&str> = diagnoses
+        .items
+        .iter()
+        .map(|diagnosis| diagnosis.namespace.as_str())
+        .filter(|namespace| !namespace.is_empty())
+        .collect();
     for diagnosis in &diagnoses.items {
-        if spans_namespaces && !diagnosis.namespace.is_empty() {
+        if namespaces.len() > 1 && !diagnosis.namespace.is_empty() {
             let _ = writeln!(text, "{DIM}namespace {}{DIM:#}", diagnosis.namespace);
         }
         render_diagnosis(&mut text, diagnosis, locations, lang);
     }
     if !diagnoses.next_steps.is_empty() {
         let _ = writeln!(text, "{BOLD}{}{BOLD:#}", Label::NextStep.text(lang));
-        for next_step in &diagnoses.next_steps {
-            let _ = writeln!(text, "  {}", next_step.instruction(lang));
-            let _ = writeln!(text, "    {VERBATIM}{}{VERBATIM:#}", next_step.command);
+        for steps in diagnoses.next_steps.chunk_by(|a, b| a.topic == b.topic) {
+            let _ = writeln!(text, "  {}", steps[0].instruction(lang));
+            for step in steps {
+                let _ = writeln!(text, "    {VERBATIM}{}{VERBATIM:#}", step.command);
+            }
         }
         if locations.is_some() && !is_conclusive(diagnoses) {
             let hint = localize(

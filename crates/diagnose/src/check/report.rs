@@ -136,7 +136,7 @@ impl Suggestion {
         };
         let reveals = localized!(
             "変更後にもう一度チェックしてください。別の問題（{rules}）が検出されます。",
-            " After this change, check again: {problems} ({rules}) will then appear."
+            " This change exposes {problems} ({rules}), so run the check again afterward."
         );
         self.cost.clone() + reveals.get(lang)
     }

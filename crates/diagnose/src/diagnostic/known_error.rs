@@ -91,7 +91,9 @@ impl Diagnostic {
         let quote = &error.quote;
         let node = objects
             .iter()
-            .find_map(|object| object.strip_prefix("node/"));
+            .find_map(|object| object.strip_prefix("node/"))
+            // Skip a name that was redacted with punctuation.
+            .filter(|node| node.contains(char::is_alphanumeric));
         let volume = error
             .volume
             .as_ref()

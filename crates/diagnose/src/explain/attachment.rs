@@ -436,6 +436,14 @@ impl DiagnosticBuilder<'_> {
                     "{subject} is Terminating on {node}, and its volume has not been force-detached yet."
                 ),
             );
+        } else if self.diagnostic.resolution == Resolution::Automatic && is_subject {
+            self.set_cause(
+                Cause::ForceDetachWait,
+                localized!(
+                    "{name} は、利用できない {node} 上にあります。代わりの Pod は、ボリュームが強制デタッチされた後に起動できます。",
+                    "{subject} is on {node}, which is unavailable. Its replacement can start after the volume is force-detached."
+                ),
+            );
         } else if self.diagnostic.resolution == Resolution::Automatic
             || blocker.rule == Rule::StillInUse
         {
@@ -528,14 +536,14 @@ impl DiagnosticBuilder<'_> {
                 ];
                 self.add_reason(
                     localized!(
-                        "{node} はすでに存在しません。その Pod は 1 分ほどでガベージコレクションされ、その 6 分後にボリュームが強制デタッチされます。",
-                        "{node} no longer exists. Its pods are garbage-collected within about a minute, and the volume is force-detached 6 minutes later."
+                        "{node} はすでに存在しません。ボリュームは、そのノードの Pod が削除されてから 6 分後に強制デタッチされます。残っている Pod は、1 分ほどでガベージコレクションされます。",
+                        "{node} no longer exists. Any pods that remain on it are garbage-collected within about a minute. The volume is force-detached 6 minutes after its pod is deleted."
                     ),
                     &involved,
                     &source_lines,
                 );
             }
-            Some(taint) if self.diagnostic.resolution == Resolution::Automatic => {
+            Some(taint) if self.diagnostic.resolution != Resolution::Never => {
                 self.add_reason(
                     localized!(
                         "{node} には out-of-service taint があるため、ボリュームは 6 分待たずにデタッチされます。",

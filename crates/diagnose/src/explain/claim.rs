@@ -55,14 +55,14 @@ impl DiagnosticBuilder<'_> {
                 self.set_claim_cause(
                     Cause::ProvisioningFailed,
                     localized!(
-                        "PVC {name} のボリュームはプロビジョニングできません。",
-                        "A volume cannot be provisioned for PVC {name}."
+                        "PVC {name} には selector がありますが、動的プロビジョニングは selector に対応していません。",
+                        "PVC {name} has a selector, which dynamic provisioning does not support."
                     ),
                 );
                 self.add_reason(
                     localized!(
-                        "selector を指定した PVC は、動的プロビジョニングできません。",
-                        "Dynamic provisioning does not support a PVC with a selector."
+                        "selector を指定した PVC は、ラベルが一致する既存の PV にしかバインドできません。",
+                        "A PVC with a selector can bind only to an existing PV with matching labels."
                     ),
                     &[],
                     &[event_lines, lines(&claim.selector)],
@@ -210,6 +210,10 @@ impl DiagnosticBuilder<'_> {
                         "PVC {name} には storageClassName がなく、デフォルトの StorageClass はこの PVC に適用されていません。",
                         "PVC {name} has no storageClassName and was not assigned the default StorageClass."
                     ),
+                    None if !observed.lists(Kind::StorageClass) => localized!(
+                        "PVC {name} には storageClassName がありません。クラスターにデフォルトの StorageClass がないようです。",
+                        "PVC {name} has no storageClassName, likely because the cluster has no default StorageClass."
+                    ),
                     None => localized!(
                         "PVC {name} には storageClassName がなく、デフォルトの StorageClass もありません。",
                         "PVC {name} has no storageClassName, and there is no default StorageClass."
@@ -218,8 +222,8 @@ impl DiagnosticBuilder<'_> {
                 self.set_claim_cause(Cause::NoStorageClass, headline);
                 self.add_reason(
                     localized!(
-                        "一致する PV がなく、StorageClass のない PVC にはボリュームがプロビジョニングされません。",
-                        "No existing PV matches the PVC, and no volume is provisioned for a PVC without a StorageClass."
+                        "StorageClass のない PVC にはボリュームがプロビジョニングされないため、一致する PV が用意されるまで Pending のままです。",
+                        "No volume is provisioned for a PVC without a StorageClass, so the PVC stays Pending until a matching PV is available."
                     ),
                     &[],
                     source_lines,
@@ -261,7 +265,18 @@ impl DiagnosticBuilder<'_> {
                 &[lines(&volume.class)],
             );
         }
-        if !observed.lists(Kind::Pv) {
+        if observed.lists(Kind::Pv) {
+            return;
+        }
+        if observed.lists(Kind::StorageClass) {
+            self.set_next_step(
+                "kubectl get pv".into(),
+                localized!(
+                    "PVC 用に静的にプロビジョニングされた PV があるか",
+                    "whether there is a statically provisioned PV for the PVC"
+                ),
+            );
+        } else {
             self.set_next_step(
                 format!("kubectl get pvc,pv,storageclass{}", self.namespace_flag),
                 localized!(
@@ -286,7 +301,7 @@ impl DiagnosticBuilder<'_> {
         let others = others.filter_map(|other| {
             let class = non_empty(&other.class).filter(is_missing)?;
             Some((
-                format!("{} (StorageClass {class})", other.meta.name),
+                format!("PVC {} (StorageClass {class})", other.meta.name),
                 lines(&other.class),
             ))
         });
@@ -295,8 +310,8 @@ impl DiagnosticBuilder<'_> {
             let names = names.join(", ");
             self.add_reason(
                 localized!(
-                    "同じ理由で Pending の PVC: {names}",
-                    "Other PVCs are Pending for the same reason: {names}."
+                    "{names} も、StorageClass が存在しないため Pending です。",
+                    "A missing StorageClass also blocks {names}."
                 ),
                 &[],
                 &source_lines,
@@ -389,7 +404,14 @@ impl DiagnosticBuilder<'_> {
                 None => Text { ja, en },
             }
         };
+        let names_claim = volume
+            .claim_ref()
+            .is_some_and(|(namespace, name)| name == claim.name() && namespace == self.namespace);
         match rule {
+            Rule::VolumeAlreadyBound if released && names_claim => localized!(
+                "同じ名前の以前の PVC を claimRef で参照したままです",
+                "still has a claimRef to an earlier PVC with the same name"
+            ),
             Rule::VolumeAlreadyBound if released => localized!(
                 "削除済みの PVC {owner} を claimRef で参照したままです",
                 "still has a claimRef to PVC {owner}, which was deleted"

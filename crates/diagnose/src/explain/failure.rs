@@ -6,7 +6,7 @@ use crate::diagnostic::{Cause, Diagnostic};
 use crate::evidence::{failed_operation, mentions_storage, shorten};
 use crate::hypothesis::{Failure, Symptom};
 use crate::simulation::{Objects, Resolution};
-use crate::text::{Text, format_object, localized};
+use crate::text::{Text, format_object, localized, status_sentence};
 use tsunagu_kubectl::message::{
     Fault, FilterReason, Message, MessageKind, reasons, rules_out_storage,
 };
@@ -140,7 +140,7 @@ impl DiagnosticBuilder<'_> {
             step.reads_logs = log_option.is_some();
         }
         self.add_reason(
-            localized!("ステータスは {status} です。", "Its status is {status}."),
+            status_sentence(Kind::Pod, name, &status),
             &[],
             &[pod.lines()],
         );
@@ -602,8 +602,8 @@ impl DiagnosticBuilder<'_> {
                         "PVC {name} is Pending because the external provisioner for {provisioner} is not responding."
                     ),
                     reason: localized!(
-                        "プロビジョニングは要求済みですが、{provisioner} からのイベントがありません。",
-                        "Provisioning was requested, but there are no events from {provisioner}."
+                        "プロビジョニングは要求済みですが、入力には {provisioner} からのイベントがありません。",
+                        "Provisioning was requested, but the input shows no events from {provisioner}."
                     ),
                 }
             }
@@ -614,8 +614,8 @@ impl DiagnosticBuilder<'_> {
                     "PVC {name} is Pending until {provisioner} provisions its volume."
                 ),
                 reason: localized!(
-                    "{provisioner} からのイベントはまだありません。",
-                    "There are no events from {provisioner} yet."
+                    "入力には {provisioner} からのイベントがありません。",
+                    "The input shows no events from {provisioner}."
                 ),
             },
             MessageKind::Unschedulable => Explanation {

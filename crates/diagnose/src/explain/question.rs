@@ -249,6 +249,14 @@ impl Question {
             (Self::UnmountFails(pod), true) => {
                 format!("A volume used by Pod {pod} is probably failing to unmount.")
             }
+            (Self::NodeReachable(_), false) => "A node that the pod needs is probably NotReady, or has a taint that the pod does not tolerate.".into(),
+            (Self::OutOfService(node), false) => {
+                format!("{node} probably does not have the out-of-service taint.")
+            }
+            (Self::ClaimUsed(claim), true) => format!("A pod is probably using PVC {claim}."),
+            (Self::VolumeExists(volume), true) => {
+                format!("PV {volume}, which is named in volumeName, probably exists.")
+            }
             _ => format!("It is likely that {en}."),
         };
         Text::new(format!("{ja}可能性が高いです。"), en)

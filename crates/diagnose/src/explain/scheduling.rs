@@ -7,7 +7,7 @@ use crate::simulation::Objects;
 use crate::text::localized;
 use std::collections::BTreeMap;
 use tsunagu_kubectl::message::{
-    FilterReason, MessageKind, ReportedReason, reasons, rules_out_storage,
+    FilterReason, Message, MessageKind, ReportedReason, reasons, rules_out_storage,
 };
 use tsunagu_kubectl::observed::{
     Claim, ClaimStatus, Kind, Node, Observation, Pod, Topology, lines, non_empty, text,
@@ -176,8 +176,8 @@ impl<'a> DiagnosticBuilder<'a> {
         self.set_next_step(
             "kubectl describe csinode".into(),
             localized!(
-                "ノードのボリューム数の上限(allocatable.count)",
-                "the node's volume limit (allocatable.count)"
+                "各ノードのボリューム数の上限(allocatable.count)",
+                "each node's volume limit (allocatable.count)"
             ),
         );
     }
@@ -199,9 +199,27 @@ impl<'a> DiagnosticBuilder<'a> {
             .unwrap_or_default()
     }
 
+    /// Returns the scheduler's latest message about a pod. The Cluster Autoscaler lists reasons in
+    /// the same format, but they apply to node groups, so its events are skipped.
+    fn scheduler_message(&self, name: &str) -> Option<(&'a Message, Lines)> {
+        let evidence = self.evidence;
+        let (message, source_lines) = self.outcome.hypothesis.message(Kind::Pod, name)?;
+        let pods = &evidence.observed.pods;
+        if let Some(pod) = pods.get(self.namespace, placeholder::observed_name(name))
+            && evidence
+                .events_of(pod)
+                .any(|event| event.lines == source_lines && event.reason == "NotTriggerScaleUp")
+            && let Some(event) =
+                evidence.latest_event_matching(pod, |event| event.reason == "FailedScheduling")
+        {
+            return Some((&event.message, event.lines));
+        }
+        Some((message, source_lines))
+    }
+
     /// Quotes the reasons from the scheduler's latest message about a pod.
     pub(super) fn add_scheduler_reasons(&mut self, pod: &str) {
-        let Some((message, source_lines)) = self.outcome.hypothesis.message(Kind::Pod, pod) else {
+        let Some((message, source_lines)) = self.scheduler_message(pod) else {
             return;
         };
         // Restores the scheduler's own format: `1 Insufficient cpu, 2 node(s) had …`.
@@ -661,8 +679,8 @@ fn format_topology(topologies: &Topology) -> String {
     values.join(", ")
 }
 
-/// Returns whether one name contains the other, or they share a prefix of at least three
-/// characters and differ only in their last one or two.
+/// Returns whether one name contains the other, they are one typo apart, or they share a prefix of
+/// at least three characters and differ only in their last one or two.
 fn is_similar(name: &str, other: &str) -> bool {
     let common_prefix = name
         .bytes()
@@ -671,5 +689,6 @@ fn is_similar(name: &str, other: &str) -> bool {
         .count();
     name.contains(other)
         || other.contains(name)
+        || (name.len() >= 5 && strsim::osa_distance(name, other) == 1)
         || (common_prefix >= 3 && common_prefix + 2 >= name.len().max(other.len()))
 }

@@ -6,10 +6,11 @@ use crate::evidence::{Evidence, Subject};
 use crate::hypothesis::Question;
 use crate::simulation::{Outcome, Resolution};
 use crate::text::{Text, localized};
-use tsunagu_kubectl::message::MessageKind;
+use tsunagu_kubectl::message::{FilterReason, MessageKind, reasons};
 use tsunagu_kubectl::observed::{
     Claim, ClaimStatus, Kind, Observation, ObservedState, VolumeStatus, non_empty, text,
 };
+use tsunagu_kubectl::placeholder;
 
 /// Returns a note on the usual causes of a diagnostic, or `None` if it needs none.
 pub(super) fn usual_causes(
@@ -19,11 +20,12 @@ pub(super) fn usual_causes(
     diagnostic: &Diagnostic,
 ) -> Option<Text> {
     let observed = evidence.observed;
-    let has_event = |kind| match subject {
-        Subject::Pod(pod) => evidence.latest_event(pod, &[kind]).is_some(),
-        Subject::Claim(claim) => evidence.latest_event(claim, &[kind]).is_some(),
-        Subject::Volume(_) => false,
+    let latest_event = |kind| match subject {
+        Subject::Pod(pod) => evidence.latest_event(pod, &[kind]),
+        Subject::Claim(claim) => evidence.latest_event(claim, &[kind]),
+        Subject::Volume(_) => None,
     };
+    let has_event = |kind| latest_event(kind).is_some();
     let is_uncertain = diagnostic.resolution == Resolution::Unknown;
     let is_waiting_for_detach = matches!(subject, Subject::Pod(pod) if evidence
         .latest_event(pod, &[MessageKind::AttachedElsewhere, MessageKind::Attached])
@@ -41,25 +43,37 @@ pub(super) fn usual_causes(
             "The scheduler selected a node, but no volume was provisioned. Usually the CSI driver of the StorageClass is not installed, or is failing, for example because of missing permissions or quota. See the PVC's events."
         ),
         Cause::Unknown if is_uncertain && let Some(claim) = pending_claim => {
-            pending_claim_causes(observed, claim)
+            let name = placeholder::observed_name(claim.name());
+            let observed_claim = observed.claims.get(&subject.meta().namespace, name);
+            unbindable_volume(observed, claim)
+                .unwrap_or_else(|| pending_claim_causes(evidence, observed_claim))
         }
         // For a pod that lists a PVC twice, see kubernetes/kubernetes#99453.
         Cause::Unknown if has_event(MessageKind::MountTimeout) => localized!(
             "このタイムアウトは症状にすぎません。主な原因は、ボリュームが別のノードにアタッチされたままである、アタッチやマウントが失敗している(ほかのイベントと kubelet のログを確認)、fsGroup により大量のファイルの所有者を変更している、Pod が同じ PVC を 2 つのボリュームとして指定している、のいずれかです。",
             "This timeout is only a symptom. The usual causes are a volume that is still attached to another node, a failing attach or mount (see the other events and the kubelet log), an fsGroup ownership change on many files, or a pod that lists the same PVC twice."
         ),
+        Cause::DetachFailed if !diagnostic.fixes.is_empty() => return None,
         _ if is_uncertain && is_waiting_for_detach => localized!(
-            "6 分経っても解消しない場合は、以前のノードが停止しているか、デタッチが失敗して古い VolumeAttachment が残っていることがほとんどです。",
-            "If it is still stuck after 6 minutes, the usual cause is that the volume's previous node is down, or that a failed detach has left a stale VolumeAttachment."
+            "アタッチされたままの場合は、以前のノードが停止しているか、デタッチが失敗して古い VolumeAttachment が残っていることがほとんどです。",
+            "If the volume stays attached, the usual cause is that its previous node is down, or that a failed detach has left a stale VolumeAttachment."
         ),
         _ if is_uncertain && has_event(MessageKind::ResizeOnNode) => localized!(
             "ボリュームは拡張済みですが、ファイルシステムはまだです。数分たっても変わらない場合は、PVC を使う Pod を起動または再起動します。",
             "The volume has been expanded, but its filesystem has not. If that does not change within a few minutes, start or restart a pod that uses the PVC."
         ),
         Cause::InUseProtection if is_uncertain && subject.kind() == Kind::Pvc => localized!(
-            "pvc-protection ファイナライザーは、PVC を使う Pod がなくなるまで削除を保留します。削除を完了させるには、ファイナライザーではなく、それらの Pod を取り除きます。",
-            "The pvc-protection finalizer delays the deletion until no pod uses the PVC. To let it finish, delete those pods instead of removing the finalizer."
+            "pvc-protection ファイナライザーは、PVC を使う Pod がなくなるまで削除を保留します。ファイナライザーは削除しないでください。データが不要であれば、PVC を使う Pod を削除します。",
+            "The pvc-protection finalizer delays the deletion until no pod uses the PVC. Do not remove the finalizer. If you no longer need the data, delete the pods that use the PVC."
         ),
+        Cause::WaitsForFirstConsumer
+            if observed.pods.is_empty() && has_event(MessageKind::WaitForPodScheduled) =>
+        {
+            localized!(
+                "Pod が Pending のままの場合は、その FailedScheduling イベントを確認してください。",
+                "If the pod stays Pending, see its FailedScheduling event."
+            )
+        }
         Cause::WaitsForFirstConsumer
             if observed.pods.is_empty() && diagnostic.resolution != Resolution::Healthy =>
         {
@@ -75,48 +89,95 @@ pub(super) fn usual_causes(
             )
         }
         Cause::ZoneConflict
-            if has_event(MessageKind::Unschedulable)
+            if let Some(event) = latest_event(MessageKind::Unschedulable)
+                && !has_event(MessageKind::ScaleUp)
                 && !assumes_accessible_node
                 && pending_claim.is_none()
                 && observed.volumes.is_empty() =>
         {
-            localized!(
-                "ボリュームのゾーンにノードがないか、そこのノードがスケジューラーの挙げたほかの理由で除外されています。後者であれば、CPU やメモリを空けるだけで解消することがあります。local PV では、nodeAffinity のホスト名が誤っているか、削除されたノードのものである場合もあります。",
-                "Either the volume's zone has no nodes, or they are ruled out for another reason in the scheduler's message, in which case freeing CPU or memory there may be enough. For a local PV, the hostname in its nodeAffinity may also be wrong or belong to a deleted node."
-            )
+            zone_conflict_causes(&event.message.text)
         }
         _ => return None,
     })
 }
 
-/// Returns the usual causes of a Pending PVC. If a PV seems to be meant for the PVC, explains why
-/// that PV cannot bind instead.
-fn pending_claim_causes(observed: &ObservedState, claim: &Claim) -> Text {
-    let class = text(&claim.class);
+/// Returns the usual causes of a volume node affinity conflict in a scheduler message.
+fn zone_conflict_causes(message: &str) -> Text {
+    let has_other_reason = reasons(message)
+        .iter()
+        .any(|reason| reason.kind != FilterReason::VolumeAffinity);
+    let zonal = if has_other_reason {
+        localized!(
+            "ボリュームのゾーンにノードがないか、そのゾーンのノードがスケジューラーのメッセージにあるほかの理由で除外されています。",
+            "Either the volume's zone has no nodes, or the scheduler rejected the nodes in that zone for another reason in its message."
+        )
+    } else {
+        localized!(
+            "主な原因は、ボリュームのゾーンにノードがないことです。",
+            "The usual cause is that the volume's zone has no nodes."
+        )
+    };
+    zonal.and(&localized!(
+        "local PV では、nodeAffinity のホスト名が誤っているか、削除されたノードのものである場合もあります。",
+        "For a local PV, the hostname in its nodeAffinity may be wrong or may belong to a deleted node."
+    ))
+}
+
+/// If a PV seems to be meant for a Pending PVC, explains why it cannot bind.
+fn unbindable_volume(observed: &ObservedState, claim: &Claim) -> Option<Text> {
+    let class = text(&claim.class).filter(|class| !placeholder::is_placeholder(class));
     for volume in observed.volumes.iter() {
         let name = &volume.meta.name;
         let is_reserved = volume
             .claim_ref()
             .is_some_and(|(_, name)| name == claim.name());
         if is_reserved && volume.status.is(VolumeStatus::Released) {
-            return localized!(
+            return Some(localized!(
                 "PV {name} は Released で、claimRef が以前の同名の PVC を指したままです。claimRef の uid を削除するまで、この PV にはバインドされません。",
                 "PV {name} is Released, and its claimRef still points to an earlier PVC of this name. It cannot bind until the uid is removed from claimRef."
-            );
+            ));
         }
         if volume.status.is(VolumeStatus::Available)
             && non_empty(&volume.claim).is_none()
             && let Some((wanted, actual)) = class.zip(text(&volume.class))
             && wanted != actual
         {
-            return localized!(
+            return Some(localized!(
                 "PV {name} を使うつもりであれば、storageClassName が一致していません。PV は「{actual}」、PVC は「{wanted}」です。",
                 "If the PVC is meant for PV {name}, storageClassName must match, but is \"{actual}\" on the PV and \"{wanted}\" on the PVC."
-            );
+            ));
         }
     }
-    localized!(
-        "PVC が Pending のままになる主な原因は、デフォルトの StorageClass がない、指定された StorageClass が存在しない、そのプロビジョナーがインストールされていないか失敗している、一致する PV がない、のいずれかです。",
-        "A PVC usually stays Pending because there is no default StorageClass, the StorageClass that it names does not exist, its provisioner is not installed or is failing, or no static PV matches it."
-    )
+    None
+}
+
+/// Returns the usual causes of a Pending PVC, leaving out those that the input rules out. `claim`
+/// is `None` if the input does not show the PVC.
+fn pending_claim_causes(evidence: &Evidence<'_>, claim: Option<&Claim>) -> Text {
+    let observed = evidence.observed;
+    let Some(name) = claim.and_then(|claim| non_empty(&claim.class)) else {
+        return localized!(
+            "PVC が Pending のままになる主な原因は、デフォルトの StorageClass がない、指定された StorageClass が存在しない、そのプロビジョナーがインストールされていないか失敗している、一致する PV がない、のいずれかです。",
+            "A PVC usually stays Pending because there is no default StorageClass, the StorageClass that it names does not exist, its provisioner is not installed or is failing, or no static PV matches it."
+        );
+    };
+    // A provisioning event on any PVC of the StorageClass shows that the class exists.
+    let is_being_provisioned = |other: &Claim| {
+        let kinds = [MessageKind::ExternalProvisioning, MessageKind::Provisioning];
+        text(&other.class) == Some(name) && evidence.latest_event(other, &kinds).is_some()
+    };
+    match observed.classes.get("", name) {
+        Some(class) if class.is_static() => localized!(
+            "主な原因は、PVC に一致する Available の PV がないことです。",
+            "The usual cause is that no Available PV matches the PVC."
+        ),
+        None if !observed.claims.iter().any(is_being_provisioned) => localized!(
+            "主な原因は、StorageClass {name} が存在しない、そのプロビジョナーがインストールされていないか失敗している、一致する PV がない、のいずれかです。",
+            "The usual causes are that StorageClass {name} does not exist, that its provisioner is not installed or is failing, or that no static PV matches the PVC."
+        ),
+        _ => localized!(
+            "主な原因は、StorageClass {name} のプロビジョナーが動作していないか、失敗していることです。",
+            "The usual cause is that the provisioner of StorageClass {name} is not running or is failing."
+        ),
+    }
 }

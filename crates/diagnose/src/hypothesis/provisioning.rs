@@ -340,7 +340,12 @@ impl HypothesisBuilder<'_> {
             .filter(is_static)
             .filter(is_related)
             .collect();
-        volumes.sort_by_key(|volume| non_empty(&volume.claim).is_some());
+        // Only the first few are simulated, so start with those that are most likely to match.
+        let request = claim.request.value().and_then(Size::quantity);
+        volumes.sort_by_key(|volume| {
+            let capacity = volume.capacity.value().and_then(Size::quantity);
+            (non_empty(&volume.claim).is_some(), capacity < request)
+        });
 
         // A new PVC may be about to bind to one of the PVs that are not simulated.
         if volumes.len() > MAX_NEIGHBORS

@@ -2,7 +2,7 @@
 
 use crate::diagnostic::{Cause, Diagnostic};
 use crate::simulation::Resolution;
-use crate::text::{format_list, format_pods, localized};
+use crate::text::{format_english_list, format_list, format_pods, localized};
 use std::collections::HashMap;
 use tsunagu_catalog::Operation;
 
@@ -14,8 +14,9 @@ const MAX_CITED_MESSAGES: usize = 5;
 pub(super) fn group_by_root_cause(diagnostics: Vec<Diagnostic>) -> Vec<Diagnostic> {
     let mut groups: Vec<Diagnostic> = Vec::new();
     let mut positions: HashMap<Vec<String>, usize> = HashMap::new();
+    let default_namespace = only_namespace(&diagnostics).unwrap_or_default();
     for diagnostic in diagnostics {
-        let Some(key) = group_key(&diagnostic) else {
+        let Some(key) = group_key(&diagnostic, &default_namespace) else {
             groups.push(diagnostic);
             continue;
         };
@@ -34,20 +35,38 @@ pub(super) fn group_by_root_cause(diagnostics: Vec<Diagnostic>) -> Vec<Diagnosti
                 .iter()
                 .map(|object| object.strip_prefix("pod/"))
                 .collect();
-            let en = pods.map_or_else(|| ja.clone(), |pods| format_pods(&pods));
-            group.outlook = group.outlook.clone().and(&localized!(
-                "{ja} でも同じ問題が起きています。",
-                "The same problem affects {en}."
-            ));
+            let en = pods.map_or_else(|| format_english_list(&objects), |pods| format_pods(&pods));
+            let others = if group.resolution == Resolution::Automatic {
+                localized!("{ja} も同じ状態です。", "The same applies to {en}.")
+            } else {
+                localized!(
+                    "{ja} でも同じ問題が起きています。",
+                    "The same problem affects {en}."
+                )
+            };
+            group.outlook = group.outlook.clone().and(&others);
         }
     }
     groups
 }
 
+/// Returns the namespace of the diagnostics, if those that have one all have the same.
+fn only_namespace(diagnostics: &[Diagnostic]) -> Option<String> {
+    let mut namespaces = diagnostics
+        .iter()
+        .map(|diagnostic| &diagnostic.namespace)
+        .filter(|namespace| !namespace.is_empty());
+    let first = namespaces.next()?;
+    namespaces
+        .all(|other| other == first)
+        .then(|| first.clone())
+}
+
 /// Returns a key that is equal for diagnostics that can be merged, because they have the same
 /// cause, outcome and fixes. Returns `None` for a diagnostic that is never merged, such as one for
-/// a healthy object or one that warns of the deletion of a PV.
-fn group_key(diagnostic: &Diagnostic) -> Option<Vec<String>> {
+/// a healthy object or one that warns of the deletion of a PV. `default_namespace` stands in for a
+/// namespace that the input does not show.
+fn group_key(diagnostic: &Diagnostic, default_namespace: &str) -> Option<Vec<String>> {
     let Diagnostic {
         resolution,
         cause,
@@ -58,7 +77,12 @@ fn group_key(diagnostic: &Diagnostic) -> Option<Vec<String>> {
         return None;
     }
     let (_, name) = diagnostic.object.split_once('/')?;
-    let mut key = vec![format!("{resolution:?}"), namespace.clone()];
+    let namespace = if namespace.is_empty() {
+        default_namespace
+    } else {
+        namespace
+    };
+    let mut key = vec![format!("{resolution:?}"), namespace.into()];
     for fix in &diagnostic.fixes {
         key.extend(fix.commands.iter().cloned());
         key.extend(fix.risk.iter().map(|risk| risk.en.clone()));

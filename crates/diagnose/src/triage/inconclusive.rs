@@ -7,7 +7,7 @@ use crate::evidence::{Evidence, PodLifecycle, Subject, workload_of};
 use crate::hypothesis::SLOW_CALL_SECS;
 use crate::shell::namespace_option;
 use crate::simulation::Resolution;
-use crate::text::{Text, format_object, localized};
+use crate::text::{Text, format_kind, format_object, localized, status_sentence};
 use std::collections::HashSet;
 use tsunagu_kubectl::Lines;
 use tsunagu_kubectl::message::MessageKind;
@@ -184,7 +184,7 @@ pub(super) fn diagnose_pod(evidence: &Evidence<'_>, pod: &Pod) -> Option<Diagnos
     match evidence.lifecycle(pod) {
         PodLifecycle::Finished if !succeeded => diagnostic(
             localized!("{name} は異常終了しました。", "Pod {name} has failed."),
-            localized!("ステータスは {status} です。", "Its status is {status}."),
+            status_sentence(Kind::Pod, name, &status),
             pod.lines(),
         ),
         PodLifecycle::Finished if pod.terminal.is_none() => {
@@ -200,8 +200,8 @@ pub(super) fn diagnose_pod(evidence: &Evidence<'_>, pod: &Pod) -> Option<Diagnos
                     "Pod {name} is Completed, but may be stuck Terminating."
                 ),
                 localized!(
-                    "{owner} の Pod が終了するのは、削除または退避されたときだけです。ファイナライザーやアンマウントの失敗があると、そのまま残ります。",
-                    "A pod that is managed by {owner} completes only when it is deleted or evicted. A finalizer or a failed unmount can then block its removal."
+                    "{owner} の Pod が終了するのは、通常は削除または退避されたときだけです。ファイナライザーやアンマウントの失敗があると、そのまま残ります。",
+                    "A pod that is managed by {owner} usually completes only when it is deleted or evicted. A finalizer or a failed unmount can then block its removal."
                 ),
                 pod.lines(),
             )?;
@@ -280,7 +280,7 @@ pub(super) fn diagnose_volume(volume: &Volume) -> Option<Diagnostic> {
                 "PV {name} は使用できない状態です。",
                 "PV {name} is neither Bound nor Available."
             ),
-            localized!("ステータスは {status} です。", "Its status is {status}."),
+            status_sentence(Kind::Pv, name, status),
             lines(&volume.status),
         )),
         None => Some(report_missing_status(Kind::Pv, &volume.meta)),
@@ -406,14 +406,15 @@ pub(super) fn inconclusive(
     );
     let object = kind.format_object(&meta.name);
     let diagnostic = Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, summary);
+    let kind = format_kind(kind);
     with_namespace(meta, diagnostic)
         .with_outlook(Text::default())
         .with_reason(reason, &[], &[source_lines])
         .with_next_step(
             command,
             localized!(
-                "現在の状態とイベント",
-                "the object's current status and events"
+                "{kind} の現在の状態とイベント",
+                "the current status and events of the {kind}"
             ),
         )
 }

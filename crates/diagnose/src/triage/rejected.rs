@@ -17,8 +17,8 @@ const MAX_BACKOFF_SECS: u64 = 1000;
 /// Returns the outlook for a request that the API server rejected.
 pub(super) fn rejection_outlook() -> Text {
     localized!(
-        "このオブジェクトは変更されていません。同じリクエストは再び拒否されます。",
-        "The object was not changed. The same request will be rejected again."
+        "リクエストは反映されていません。原因を解消するまで、同じリクエストは再び拒否されます。",
+        "The request had no effect, and will be rejected again until the cause is fixed."
     )
 }
 

@@ -1,6 +1,6 @@
 //! Properties of every diagnostic, whatever its cause.
 
-use crate::support::{Case, Completeness, Grade, Input, all_cases, cases};
+use crate::support::{Case, Completeness, Grade, Input, all_cases, case, cases};
 use std::sync::LazyLock;
 use tsunagu_diagnose::{Diagnostics, Resolution, diagnose_all};
 use tsunagu_i18n::Lang;
@@ -184,4 +184,18 @@ data-db-0   Bound    pv-0     1Gi        RWO            disk           9d
             "1 PVC is Bound."
         ]
     );
+}
+
+#[test]
+fn a_problem_is_reported_once() {
+    // These inputs show one problem on two objects. In the first two, the namespace of one of the
+    // objects is unknown.
+    for name in [
+        "field/A34",
+        "field/E06",
+        "synthetic/only-node-has-control-plane-taint",
+    ] {
+        let items = diagnose_all(&read(&case(name).text()), Lang::En).items;
+        assert_eq!(items.len(), 1, "{name}: {items:#?}");
+    }
 }

@@ -169,13 +169,13 @@ texts! {
             "Snapshot {snapshot} is being taken.";
         MultiNodeUnsupported:
             "PVC {claim} は複数ノードからのアクセスを要求しているが、ドライバーが対応していない。",
-            "{claim} requests multi-node access, which the driver does not support.";
+            "PVC {claim} requests multi-node access, which the driver does not support.";
         ReadOnlyWithoutSource:
             "PVC {claim} は空の読み取り専用ボリュームを要求しているが、ドライバーが対応していない。",
-            "{claim} requests an empty read-only volume, which the driver does not support.";
+            "PVC {claim} requests an empty read-only volume, which the driver does not support.";
         SizeOutOfRange:
             "PVC {claim} のサイズはドライバーの対応範囲外。",
-            "{claim} requests a size that the driver does not support.";
+            "PVC {claim} requests a size that the driver does not support.";
         TopologyNotAllowed:
             "PVC {claim} の StorageClass が許可するトポロジーを、ドライバーが認識しない。",
             "The StorageClass of {claim} allows no topology known to the driver.";
