@@ -11,7 +11,9 @@ mod usual_causes;
 
 use crate::diagnostic::known_error::uncertain_outlook;
 use crate::diagnostic::{Cause, Diagnostic, NextStep, Reason};
-use crate::evidence::{ClaimState, Evidence, PodLifecycle, Subject, is_driver_name, shorten};
+use crate::evidence::{
+    ClaimState, Evidence, PodLifecycle, Subject, is_driver_name, newest, shorten,
+};
 use crate::fix;
 use crate::hypothesis::{PERSISTENT_ERROR_SECS, Question};
 use crate::shell::namespace_option;
@@ -36,7 +38,7 @@ pub(crate) const MAX_QUOTE_LEN: usize = 300;
 /// How long the kubelet waits for the volumes of a pod before it reports a timeout, in seconds.
 const MOUNT_TIMEOUT_SECS: u64 = 120;
 
-/// How long an autoscaler usually takes at most to add a node, in seconds.
+/// The number of seconds within which an autoscaler is expected to add a node.
 const SCALE_UP_SECS: u64 = 300;
 
 /// The shortest wait, in seconds, that is described as overdue.
@@ -376,7 +378,7 @@ fn conditional_outlook(
             ),
             _ => localized!(
                 "待っている時間は入力からは分からず、根本原因も特定できません。",
-                "The input does not show how long it has been waiting, or confirm the root cause."
+                "The input does not show how long it has been waiting, and does not confirm the root cause."
             ),
         };
     }
@@ -694,7 +696,7 @@ impl DiagnosticBuilder<'_> {
         }
 
         if builder.diagnostic.reasons.is_empty() {
-            builder.add_progress(subject);
+            builder.add_observation(subject);
         }
         if builder.diagnostic.reasons.is_empty() {
             builder.add_latest_message();
@@ -770,9 +772,9 @@ impl DiagnosticBuilder<'_> {
         true
     }
 
-    /// Adds a reason if the input shows that the object is past the step that its latest recognized
-    /// message describes.
-    fn add_progress(&mut self, subject: Subject<'_>) {
+    /// Adds a reason from what the input shows but the simulation does not use, such as an image
+    /// pull or an unrecognized event. Used when no blocker provided one.
+    fn add_observation(&mut self, subject: Subject<'_>) {
         let evidence = self.evidence;
         match subject {
             Subject::Pod(pod)
@@ -802,6 +804,14 @@ impl DiagnosticBuilder<'_> {
                     "The scheduler has selected node {node}, but no volume has been provisioned."
                 );
                 self.add_reason(reason, &[], &[(*line, *line)]);
+            }
+            Subject::Claim(claim)
+                if let Some(event) = newest(evidence.events_of(claim))
+                    && event.message.kind == MessageKind::Other =>
+            {
+                let text = shorten(&event.message.text, MAX_QUOTE_LEN);
+                let reason = localized!("最新のイベント: {text}", "Latest event: {text}");
+                self.add_reason(reason, &[], &[event.lines]);
             }
             _ => {}
         }

@@ -270,7 +270,7 @@ impl DiagnosticBuilder<'_> {
         }
         if observed.lists(Kind::StorageClass) {
             self.set_next_step(
-                "kubectl get pv".into(),
+                format!("kubectl get pvc,pv{}", self.namespace_flag),
                 localized!(
                     "PVC 用に静的にプロビジョニングされた PV があるか",
                     "whether there is a statically provisioned PV for the PVC"

@@ -163,7 +163,11 @@ fn pending_claim_causes(evidence: &Evidence<'_>, claim: Option<&Claim>) -> Text 
     };
     // A provisioning event on any PVC of the StorageClass shows that the class exists.
     let is_being_provisioned = |other: &Claim| {
-        let kinds = [MessageKind::ExternalProvisioning, MessageKind::Provisioning];
+        let kinds = [
+            MessageKind::ExternalProvisioning,
+            MessageKind::Provisioning,
+            MessageKind::ProvisioningFailed,
+        ];
         text(&other.class) == Some(name) && evidence.latest_event(other, &kinds).is_some()
     };
     match observed.classes.get("", name) {
