@@ -95,12 +95,30 @@ impl Pattern {
         }
         let mut starts = text.match_indices(first).take(MAX_ATTEMPTS);
         starts.find_map(|(start, _)| {
-            let mut end = start + first.len();
+            // Track every occurrence of a literal, because the next literal may be within reach of
+            // only a later one.
+            let mut ends = vec![start + first.len()];
             for literal in self.literals().skip(1) {
-                let limit = text.floor_char_boundary(end + MAX_GAP + literal.len());
-                end += text[end..limit].find(literal)? + literal.len();
+                ends = ends_after_gap(text, &ends, literal)?;
             }
-            Some(start..end)
+            Some(start..*ends.first()?)
         })
     }
+}
+
+/// Returns the end of each occurrence of `literal` that starts at most [`MAX_GAP`] bytes after one
+/// of `positions`, which must be in ascending order. Returns `None` if `positions` is empty.
+fn ends_after_gap(text: &str, positions: &[usize], literal: &str) -> Option<Vec<usize>> {
+    let from = *positions.first()?;
+    let limit = text.floor_char_boundary(positions.last()? + MAX_GAP + literal.len());
+    let is_within_reach = |start: &usize| {
+        let nearest = positions.partition_point(|position| position <= start) - 1;
+        start - positions[nearest] <= MAX_GAP
+    };
+    let ends = text[from..limit]
+        .match_indices(literal)
+        .map(|(offset, _)| from + offset)
+        .filter(is_within_reach)
+        .map(|start| start + literal.len());
+    Some(ends.collect())
 }

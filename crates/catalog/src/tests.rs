@@ -67,6 +67,18 @@ fn wildcard_matches_literals_in_order_within_its_limit() {
 }
 
 #[test]
+fn middle_literal_can_match_a_later_occurrence() {
+    let pattern = Pattern::from("stat*/pods/*not found".to_owned());
+    let gap = "x".repeat(300);
+    let text = format!("stat /pods/{gap}/pods/{gap} not found");
+    assert_eq!(pattern.find(&text), Some(0..text.len()));
+    assert_eq!(
+        pattern.find(&format!("stat /pods/{gap}{gap} not found")),
+        None
+    );
+}
+
+#[test]
 fn specific_rule_wins_in_any_order() {
     let message = "disk.csi.example.com: the attach timed out after a minute";
     let none = Context::default();

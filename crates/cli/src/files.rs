@@ -30,7 +30,7 @@ const TAR_HEADER_BYTES: u64 = 512;
 /// The position of the word `ustar` in a tar header.
 const TAR_MAGIC_OFFSET: usize = 257;
 /// The first bytes of a zip, xz, zstd and bzip2 file.
-const UNSUPPORTED_MAGIC: [&[u8]; 4] = [b"PK\x03\x04", b"\xfd7zXZ", b"\x28\xb5\x2f\xfd", b"BZh9"];
+const UNSUPPORTED_MAGIC: [&[u8]; 4] = [b"PK\x03\x04", b"\xfd7zXZ", b"\x28\xb5\x2f\xfd", b"BZh"];
 
 /// An input that could not be read.
 #[derive(Debug)]

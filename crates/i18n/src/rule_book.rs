@@ -340,7 +340,7 @@ fn claim_verdict(request: &Request, result: &MatchResult) -> VerdictTexts {
             };
         }
         Outcome::Provisioned => {
-            let reason = if request.value_of(Field::Class).is_empty() {
+            let reason = if request.omits_class() {
                 Reason::DefaultClass
             } else {
                 Reason::HasProvisioner

@@ -332,6 +332,7 @@ fn is_noop(events: &[Event]) -> bool {
         matches!(
             event,
             Event::AlreadyAttached { .. }
+                | Event::AlreadyMounted { .. }
                 | Event::NothingMounted { .. }
                 | Event::NothingAttached { .. }
         )

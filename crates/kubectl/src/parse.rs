@@ -14,6 +14,7 @@ mod table;
 pub(crate) mod unapplied;
 
 pub use command::KubectlArgs;
+pub use free_text::klog_severity;
 pub use pod_logs::log_markers;
 pub use reader::{read, read_from};
 pub use resource::Resource;

@@ -43,21 +43,28 @@ pub enum InvalidName {
     TooLong(usize),
     /// The character at this byte offset is not allowed there.
     Character(usize),
+    /// The `.` at this byte offset is next to a `-` or another `.`.
+    Dot(usize),
 }
 
 impl Name {
     /// The maximum length of a name in Kubernetes, in bytes.
     pub const MAX: usize = 253;
 
-    /// Creates a name from lowercase letters, digits, `-` and `.`. It must start and end with a
-    /// letter or digit.
+    /// Creates a name from lowercase letters, digits, `-` and `.`. Each part between dots must
+    /// start and end with a letter or digit.
     ///
     /// # Errors
-    /// Returns the first problem and its position.
+    /// Returns a problem and its position.
     pub fn new(text: &str) -> Result<Name, InvalidName> {
         let is_allowed = |byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-' | b'.');
         validate_name(text, Name::MAX, is_allowed)?;
-        Ok(Name::new_unchecked(text))
+        let has_misplaced_dot =
+            |bytes: &[u8]| matches!(bytes, [b'-', b'.', _] | [_, b'.', b'-' | b'.']);
+        match text.as_bytes().windows(3).position(has_misplaced_dot) {
+            Some(index) => Err(InvalidName::Dot(index + 1)),
+            None => Ok(Name::new_unchecked(text)),
+        }
     }
 
     /// Creates a name from a literal, without validating it. Use [`Name::new`] for input.
@@ -229,6 +236,10 @@ mod tests {
         assert_eq!(Name::new("web_1"), Err(InvalidName::Character(3)));
         assert_eq!(Name::new("-web"), Err(InvalidName::Character(0)));
         assert_eq!(Name::new("web."), Err(InvalidName::Character(3)));
+        assert_eq!(Name::new("a..b"), Err(InvalidName::Dot(1)));
+        assert_eq!(Name::new("a.-b"), Err(InvalidName::Dot(1)));
+        assert_eq!(Name::new("a-.b"), Err(InvalidName::Dot(2)));
+        assert!(Name::new("a--b.c.d").is_ok());
         assert_eq!(Name::new("要求"), Err(InvalidName::Character(0)));
         assert_eq!(Name::new(&"a".repeat(254)), Err(InvalidName::TooLong(253)));
         assert!(Name::new(&"a".repeat(253)).is_ok());

@@ -159,6 +159,7 @@ fn damaged_and_oversized_archives_are_errors() {
             "found no Kubernetes objects",
         ),
         (b"PK\x03\x04", "extract this archive"),
+        (b"BZh11AY&SY", "extract this archive"),
     ] {
         let output = why(bytes, &[]);
         assert_eq!((code(&output), out(&output)), (2, ""), "{message}");

@@ -15,8 +15,6 @@ use tsunagu_model::cluster::ResourceList;
 /// The observed state, with reverse lookups for its references.
 pub(crate) struct Index<'s> {
     pub(crate) observed: &'s ObservedState,
-    /// Whether the input shows every PVC in the cluster that has a volume, in all namespaces.
-    pub(crate) has_all_bound_claims: bool,
     /// The pods that mount each PVC, by PVC name.
     consumers: HashMap<&'s str, Vec<&'s Pod>>,
     /// The pods that have not terminated, by workload.
@@ -50,16 +48,6 @@ pub(crate) struct Index<'s> {
     pub(super) not_ready_since: HashMap<&'s str, ObservedTime>,
 }
 
-/// Returns whether the input is known to have the PVCs of all namespaces. Pasted output never is,
-/// because nothing shows whether a list was filtered by name, by label or with `grep`.
-fn has_all_bound_claims(observed: &ObservedState) -> bool {
-    observed.is_from_api
-        && observed.scope.is_none()
-        && [Kind::Pod, Kind::Pvc, Kind::Pv]
-            .into_iter()
-            .all(|kind| observed.lists(kind))
-}
-
 type ClaimsByPrefix<'s> = HashMap<(&'s str, &'s str), Vec<(usize, &'s Claim)>>;
 
 /// The part of a cluster that is simulated.
@@ -89,7 +77,6 @@ impl<'s> Index<'s> {
             .map(|&(claim, _)| (claim.meta.namespace.as_str(), claim.name()));
         let mut index = Index {
             observed,
-            has_all_bound_claims: has_all_bound_claims(observed),
             consumers: HashMap::new(),
             replicas: HashMap::new(),
             owned_claim_positions: owned_names.zip(0..).collect(),

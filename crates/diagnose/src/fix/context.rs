@@ -12,8 +12,6 @@ use tsunagu_model::cluster::{ClaimId, DataLoss, PodId};
 pub(super) struct Context<'a> {
     pub(super) input: &'a ObservedState,
     pub(super) outcome: &'a Outcome,
-    /// See [`Index::has_all_bound_claims`].
-    pub(super) has_all_bound_claims: bool,
 }
 
 impl<'a> Context<'a> {
@@ -21,7 +19,6 @@ impl<'a> Context<'a> {
         Context {
             input: index.observed,
             outcome,
-            has_all_bound_claims: index.has_all_bound_claims,
         }
     }
 

@@ -10,15 +10,25 @@ use super::{Context, Plan, Topic};
 use crate::diagnostic::action::Action;
 use crate::shell::{cluster_options, is_plain, namespace_option};
 use crate::text::{Text, localized};
-use tsunagu_kubectl::observed::{ClaimStatus, Kind, Observation, Pod, text};
+use tsunagu_kubectl::observed::{ClaimStatus, Kind, Observation, ObservedState, Pod, text};
 use tsunagu_model::cluster::World;
+
+/// Returns whether the input is known to have the PVCs of all namespaces. Pasted output never is,
+/// because nothing shows whether a list was filtered by name, by label or with `grep`.
+fn has_all_bound_claims(observed: &ObservedState) -> bool {
+    observed.is_from_api
+        && observed.scope.is_none()
+        && [Kind::Pod, Kind::Pvc, Kind::Pv]
+            .into_iter()
+            .all(|kind| observed.lists(kind))
+}
 
 impl Context<'_> {
     /// Adds a check for Terminating PVCs and PVs, if the plan stops pods that may have one.
     /// `after` is the state in which the plan ends.
     pub(super) fn check_unobserved_storage(&self, plan: &mut Plan, after: &World) {
         let warning = if plan.actions.iter().any(Action::stops_all_pods_on_node)
-            && !self.has_all_bound_claims
+            && !has_all_bound_claims(self.input)
         {
             Some(self.guard_node_wide_step(plan))
         } else {

@@ -27,10 +27,13 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
     let report_pod = |pod: &Pod| with_namespace(&pod.meta, diagnose_pod(evidence, pod));
     let mut diagnostics = Vec::new();
 
+    // Events outlive their pod, so a pod that is missing from a complete list has been deleted.
+    let is_deleted =
+        |pod: &Pod| pod.status.is_none() && observed.would_list(Kind::Pod, &pod.meta.name);
     let running_pods: Vec<Diagnostic> = observed
         .pods
         .iter()
-        .filter(|pod| evidence.lifecycle(pod) == PodLifecycle::Running)
+        .filter(|pod| evidence.lifecycle(pod) == PodLifecycle::Running && !is_deleted(pod))
         .map(report_pod)
         .collect();
     let bound_claims: Vec<Diagnostic> = observed
@@ -56,20 +59,19 @@ pub(super) fn diagnostics(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
 
 /// Reduces the diagnostics of the running pods and bound PVCs to one.
 ///
-/// If the first pod is not confirmed to be healthy, returns its diagnostic. Otherwise, considers
-/// only healthy objects: a single pod or PVC is reported by name, and several are reported as a
-/// count. A single pod takes precedence over any PVCs.
+/// If any pod is not confirmed to be healthy, returns the diagnostic of one such pod. Otherwise, a
+/// single pod or PVC is reported by name, and several are reported as a count. A single pod takes
+/// precedence over any PVCs.
 fn summarize(mut pods: Vec<Diagnostic>, claims: Vec<Diagnostic>) -> Option<Diagnostic> {
     // Put pods whose volume has just moved between nodes first, because they may still have a
     // problem. `diagnose_recent_move` gives them the cause `SlowButNormal`.
     pods.sort_by_key(|pod| pod.cause != Cause::SlowButNormal);
-    if pods
-        .first()
-        .is_some_and(|pod| pod.resolution != Resolution::Healthy)
+    if let Some(index) = pods
+        .iter()
+        .position(|pod| pod.resolution != Resolution::Healthy)
     {
-        return pods.into_iter().next();
+        return Some(pods.swap_remove(index));
     }
-    pods.retain(|pod| pod.resolution == Resolution::Healthy);
     if pods.len() == 1 || pods.len() + claims.len() <= 1 {
         return pods.into_iter().chain(claims).next();
     }
@@ -199,12 +201,16 @@ fn report_claims_without_status(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
         .map(|claim| (&claim.meta.namespace, &claim.meta.name, claim.meta.line));
 
     let mut diagnostics = Vec::new();
-    let mut reported = HashSet::new();
-    for (namespace, name, line) in from_pods.chain(from_claims).take(MAX_DIAGNOSTICS) {
+    let mut mentioned = HashSet::new();
+    for (namespace, name, line) in from_pods.chain(from_claims) {
+        if diagnostics.len() == MAX_DIAGNOSTICS {
+            break;
+        }
         let has_status = observed.claims.get(namespace, name).is_some_and(|claim| {
             claim.status.is_some() && !is_inferred_from_volume(evidence, claim)
         });
-        if has_status || name.is_empty() || !reported.insert((namespace, name)) {
+        let is_first_mention = mentioned.insert((namespace, name));
+        if has_status || name.is_empty() || !is_first_mention {
             continue;
         }
         let summary = localized!(

@@ -10,6 +10,7 @@ use tsunagu_catalog::Operation;
 use tsunagu_kubectl::Lines;
 use tsunagu_kubectl::message::{Message, MessageKind};
 use tsunagu_kubectl::observed::{Event, Kind};
+use tsunagu_kubectl::parse::klog_severity;
 
 /// How many of the last log entries are searched.
 const MAX_ENTRIES: usize = 1000;
@@ -242,15 +243,6 @@ fn is_storage_error(line: &str) -> bool {
         });
     let is_term = |word: &String| STORAGE_TERMS.contains(&word.as_str());
     is_error && !is_routine && (mentions_storage(line) || words(line).iter().any(is_term))
-}
-
-/// Returns the severity letter of a line that starts with a klog header, such as `E0424`.
-fn klog_severity(line: &str) -> Option<char> {
-    let mut header = line.split_whitespace().next()?.chars();
-    let severity = header.next()?;
-    let date = header.as_str();
-    (date.len() == "MMDD".len() && date.bytes().all(|byte| byte.is_ascii_digit()))
-        .then_some(severity)
 }
 
 /// Returns the kind of object that a failed operation blocks, and a headline.

@@ -82,13 +82,37 @@ fn commands_use_the_kubeconfig_of_the_input() {
 }
 
 #[test]
+fn a_kubeconfig_variable_is_treated_like_the_option() {
+    let suggested = |command: &str| commands(&format!("{command} get no,po\n{STUCK}"));
+    let expected = suggested("$ kubectl --kubeconfig /etc/adhoc");
+    for command in [
+        "KUBECONFIG=/etc/adhoc kubectl",
+        "$ KUBECONFIG=/etc/adhoc k",
+        "root@edge-3:~# KUBECONFIG='/etc/adhoc' AWS_PROFILE=prod kubectl",
+        "$ sudo env KUBECONFIG=/etc/adhoc kubectl",
+        "$ KUBECONFIG=/etc/other kubectl --kubeconfig /etc/adhoc",
+    ] {
+        assert_eq!(suggested(command), expected, "{command}");
+    }
+    for command in [
+        "$ kubectl exec old -- env KUBECONFIG=/etc/adhoc kubectl",
+        "$ OLD_KUBECONFIG=/etc/adhoc kubectl",
+    ] {
+        assert!(!suggested(command).contains("adhoc"), "{command}");
+    }
+}
+
+#[test]
 fn share_link_omits_the_kubeconfig() {
-    let observed = read(&format!(
-        "$ kubectl --kubeconfig /home/alice/prod get no,po\n{STUCK}"
-    ));
-    let diagnostic = &diagnose_all(&observed, Lang::En).items[0];
-    let link = minimize(&observed, diagnostic, NameStyle::Original).unwrap();
-    assert!(!link.contains("alice"), "{link}");
+    for command in [
+        "kubectl --kubeconfig /home/alice/prod",
+        "KUBECONFIG=/home/alice/prod kubectl",
+    ] {
+        let observed = read(&format!("$ {command} get no,po\n{STUCK}"));
+        let diagnostic = &diagnose_all(&observed, Lang::En).items[0];
+        let link = minimize(&observed, diagnostic, NameStyle::Original).unwrap();
+        assert!(!link.contains("alice"), "{link}");
+    }
 }
 
 #[test]

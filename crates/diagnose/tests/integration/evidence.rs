@@ -125,6 +125,10 @@ fn one_running_pod_does_not_make_the_rest_healthy() {
         ),
         ("db-0  1/2  Running  0  1h", "pod/db-0"),
         (
+            "apiVersion: v1\nkind: Pod\nmetadata:\n  name: worker\nstatus:\n  phase: Running",
+            "pod/worker",
+        ),
+        (
             "NAME  RECLAIM POLICY  STATUS\nold  Delete  Failed",
             "pv/old",
         ),
@@ -143,6 +147,51 @@ fn one_running_pod_does_not_make_the_rest_healthy() {
             (object, Resolution::Unknown),
             "{extra}"
         );
+    }
+}
+
+#[test]
+fn the_events_of_a_deleted_pod_do_not_make_a_healthy_list_inconclusive() {
+    let event = "1m  Normal  Started  pod/db-0  Started container db\n";
+    let diagnostic = diagnose(&format!("$ kubectl get pods\n{RUNNING}{event}"));
+    assert_eq!(diagnostic.resolution, Resolution::Healthy);
+}
+
+#[test]
+fn a_pvc_without_a_status_is_reported_after_any_number_of_bound_ones() {
+    let volume = |claim| format!("  - persistentVolumeClaim: {{claimName: {claim}}}\n");
+    let input = format!(
+        "$ kubectl get pvc data\nNAME  STATUS  VOLUME  CAPACITY\ndata  Bound  pv-1  1Gi\n\n\
+         apiVersion: v1\nkind: Pod\nmetadata: {{name: web}}\n\
+         status: {{phase: Running, containerStatuses: [{{ready: true}}]}}\nspec:\n  volumes:\n{}{}",
+        volume("data").repeat(300),
+        volume("logs")
+    );
+    let diagnostics = diagnose_all(&read(&input), Lang::En).items;
+    assert!(
+        diagnostics.iter().any(|item| item.object == "pvc/logs"),
+        "{diagnostics:#?}"
+    );
+}
+
+#[test]
+fn the_beta_annotation_overrides_storage_class_name() {
+    let manifest = |kind: &str, annotation: &str| {
+        read(&format!(
+            "apiVersion: v1\nkind: {kind}\nmetadata:\n  name: data\n  \
+             annotations: {{volume.beta.kubernetes.io/storage-class: {annotation}}}\n\
+             spec: {{storageClassName: fast}}\n"
+        ))
+    };
+    for (annotation, class) in [("slow", "slow"), ("''", ""), ("null", "fast")] {
+        let claims = manifest("PersistentVolumeClaim", annotation).claims;
+        let claim = claims.get("", "data").unwrap();
+        assert_eq!(claim.class.as_ref().unwrap().value, class);
+        assert_eq!(claim.classless, class.is_empty());
+
+        let volumes = manifest("PersistentVolume", annotation).volumes;
+        let volume = volumes.get("", "data").unwrap();
+        assert_eq!(volume.class.as_ref().unwrap().value, class);
     }
 }
 

@@ -25,8 +25,8 @@ texts! {
             "{name} という名前はすでに使われている。",
             "The name {name} is already in use.";
         InvalidAccessModes:
-            "{name} のアクセスモードは組み合わせられない。",
-            "The access modes of {name} cannot be combined.";
+            "{name} のアクセスモードが空か、併用できない組み合わせになっている。",
+            "The access modes of {name} are missing or cannot be combined.";
         InvalidSize: "{name} のサイズが 0 以下。", "The size of {name} is zero or negative.";
         UnboundClaimImmutable:
             "PVC {claim} はまだバインドされていない。",

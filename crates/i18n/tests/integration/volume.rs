@@ -11,7 +11,7 @@ use tsunagu_model::names::Name;
 use tsunagu_model::volume::{
     AccessMode, Event, InitialState, ReclaimPolicy, Rejection, Rule, VolumeBindingMode, World,
 };
-use tsunagu_model::{Model, Timeline};
+use tsunagu_model::{Model, Step, Timeline};
 use tsunagu_tests::volume_fixture::{Fixture, Topology};
 
 /// Click sequences that reach interesting states. Each is extended with every pair of clicks.
@@ -191,6 +191,21 @@ fn model_only_events_render() {
             assert!(message.contains("web-1"), "{message}");
         }
     }
+}
+
+#[test]
+fn repeated_mount_is_logged_as_no_change() {
+    let mount = "mount data node-a web-1";
+    let mut fixture = Fixture::with_commands(
+        Topology::Flat,
+        &["create-claim data immediate", "attach data node-a", mount],
+    );
+    let step = Step {
+        command: fixture.command(mount).unwrap(),
+        outcome: fixture.apply(mount),
+    };
+    let line = volume::log_line(&fixture.world, &step, Lang::En);
+    assert!(line.ends_with("no change"), "{line}");
 }
 
 #[test]

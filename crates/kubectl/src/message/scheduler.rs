@@ -15,7 +15,7 @@ pub struct ReportedReason {
     pub wording: String,
 }
 
-/// Returns whether every reason that [`reasons`] finds in a scheduler message is known to be
+/// Returns whether a scheduler message accounts for every node with reasons that are known to be
 /// unrelated to storage. An unrecognized reason counts as possibly related, because a CSI driver
 /// can add its own extended resources, scheduler extenders and startup taints.
 pub fn rules_out_storage(message: &str) -> bool {
@@ -31,13 +31,15 @@ pub fn rules_out_storage(message: &str) -> bool {
         "ports",
         "no nodes",
     ];
-    reasons(message).into_iter().all(|reason| {
+    let is_unrelated = |reason: &ReportedReason| {
         let wording = reason.wording.to_ascii_lowercase();
         let mentions = |words: &[&str]| words.iter().any(|word| wording.contains(word));
         !reason.kind.is_storage_related()
             && !mentions(&["csi", "disk", "storage", "volume"])
             && (reason.kind != FilterReason::Other || mentions(&UNRELATED))
-    })
+    };
+    let reasons = parse_list(message);
+    !reasons.is_empty() && !omits_nodes(message, &reasons) && reasons.iter().all(is_unrelated)
 }
 
 /// Parses a message into its reasons.
@@ -45,12 +47,40 @@ pub fn rules_out_storage(message: &str) -> bool {
 /// If the message is truncated, an unrecognized last reason is dropped. If the remaining text
 /// accounts for only some of the nodes and has no storage-related reason, the result is empty.
 pub fn reasons(message: &str) -> Vec<ReportedReason> {
-    // Ignore the preemption result and the trailing plugin messages.
-    let end = ["preemption:", "no new claims to deallocate"]
+    let mut reasons = parse_list(message);
+
+    // The missing part of a truncated list may contain a storage-related reason.
+    if omits_nodes(message, &reasons)
+        && !reasons
+            .iter()
+            .any(|reason| reason.kind.is_storage_related())
+    {
+        reasons.clear();
+    }
+
+    // The list ends with a period. Without one, its last reason may be truncated.
+    if trailer_start(message).is_none()
+        && !message.trim_end().ends_with('.')
+        && reasons
+            .last()
+            .is_some_and(|reason| reason.kind == FilterReason::Other)
+    {
+        reasons.pop();
+    }
+    reasons
+}
+
+/// Returns the position of the preemption result or the plugin messages that follow the reasons.
+fn trailer_start(message: &str) -> Option<usize> {
+    ["preemption:", "no new claims to deallocate"]
         .iter()
         .filter_map(|wording| message.find(wording))
-        .min();
-    let message = &message[..end.unwrap_or(message.len())];
+        .min()
+}
+
+/// Parses every reason in a message, even if the message is truncated.
+fn parse_list(message: &str) -> Vec<ReportedReason> {
+    let message = &message[..trailer_start(message).unwrap_or(message.len())];
     let list = message
         .split_once("available:")
         .map_or(message, |(_, list)| list);
@@ -74,9 +104,12 @@ pub fn reasons(message: &str) -> Vec<ReportedReason> {
             wording: wording.into(),
         });
     }
+    reasons
+}
 
-    // Every node has at least one reason, so a list that covers fewer nodes is truncated. Unless it
-    // already has a storage-related reason, discard it, because the missing part may contain one.
+/// Returns whether `reasons` cover fewer nodes than the message reports. Every node has at least
+/// one reason, so such a list is truncated.
+fn omits_nodes(message: &str, reasons: &[ReportedReason]) -> bool {
     let total = message
         .split_once("nodes are available")
         .and_then(|(before, _)| before.trim().rsplit('/').next()?.parse::<u32>().ok());
@@ -84,24 +117,7 @@ pub fn reasons(message: &str) -> Vec<ReportedReason> {
         .iter()
         .map(|reason| reason.count)
         .fold(0, u32::saturating_add);
-    if total.is_some_and(|total| counted > 0 && counted < total)
-        && !reasons
-            .iter()
-            .any(|reason| reason.kind.is_storage_related())
-    {
-        reasons.clear();
-    }
-
-    // The list ends with a period. Without one, its last reason may be truncated.
-    if end.is_none()
-        && !message.trim_end().ends_with('.')
-        && reasons
-            .last()
-            .is_some_and(|reason| reason.kind == FilterReason::Other)
-    {
-        reasons.pop();
-    }
-    reasons
+    total.is_some_and(|total| counted > 0 && counted < total)
 }
 
 /// The fixed wording of every known scheduler reason, in lowercase.
@@ -129,7 +145,7 @@ fn split_reasons(list: &str) -> Vec<&str> {
 
 #[cfg(test)]
 mod tests {
-    use super::{FilterReason, reasons};
+    use super::{FilterReason, reasons, rules_out_storage};
 
     #[test]
     fn parses_predicate_names_of_old_schedulers() {
@@ -162,5 +178,21 @@ mod tests {
                 (FilterReason::Other, 8)
             ]
         );
+    }
+
+    #[test]
+    fn truncated_list_does_not_rule_out_storage() {
+        for (message, expected) in [
+            ("0/12 nodes are available: 12 Insufficient cpu", true),
+            ("no nodes available to schedule pods", true),
+            ("0/12 nodes are available: 1 Insufficient cpu", false),
+            (
+                "0/2 nodes are available: 1 Insufficient cpu, 1 node(s) had vol",
+                false,
+            ),
+            ("0/12 nodes are available:", false),
+        ] {
+            assert_eq!(rules_out_storage(message), expected, "{message}");
+        }
     }
 }

@@ -79,7 +79,7 @@ pub struct ObservedState {
     /// The `--context` of the input. Suggested commands repeat it, so that they target the same
     /// cluster.
     pub context: Option<String>,
-    /// The `--kubeconfig` of the input. Suggested commands repeat it too.
+    /// The `--kubeconfig` or `KUBECONFIG` of the input. Suggested commands repeat it too.
     pub kubeconfig: Option<String>,
     /// The single namespace that the input covers, if that is known.
     pub scope: Option<String>,

@@ -36,14 +36,18 @@ pub(super) fn add_line(entries: &mut Vec<FreeText>, line: &Line<'_>, template: &
     }
 }
 
+/// Returns the severity letter of a line that starts with a klog header, such as
+/// `E1210 14:42:01.500487`.
+pub fn klog_severity(line: &str) -> Option<char> {
+    let (header, _) = line.trim_start().split_once(' ')?;
+    let date = header.strip_prefix(['I', 'W', 'E', 'F'])?;
+    let is_date = date.len() == "MMDD".len() && date.bytes().all(|byte| byte.is_ascii_digit());
+    header.chars().next().filter(|_| is_date)
+}
+
 fn starts_entry(line: &Line<'_>) -> bool {
     let text = line.trimmed();
-    // The header of klog, such as `E1210 14:42:01.500487`.
-    let is_klog = text
-        .strip_prefix(['I', 'W', 'E', 'F'])
-        .and_then(|rest| rest.split_once(' '))
-        .is_some_and(|(date, _)| date.len() == 4 && date.parse::<u16>().is_ok());
-    is_klog
+    klog_severity(text).is_some()
         || timestamp_len(line.raw.trim_start()) > 0
         || ENTRY_PREFIXES.iter().any(|prefix| text.starts_with(prefix))
 }

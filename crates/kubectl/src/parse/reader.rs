@@ -16,7 +16,7 @@ use crate::phrases::Phrases;
 use crate::syntax::document::{self, Document, starts_document};
 use crate::syntax::large_list;
 use crate::syntax::lines::{Line, clean, normalize_lines, ranges};
-use crate::syntax::prompt::{PROMPTS, command, is_shell_command};
+use crate::syntax::prompt::{PROMPTS, command, is_shell_command, kubeconfig_variable};
 use crate::syntax::tree::YamlNode;
 use crate::syntax::yaml::Loader;
 use std::collections::{BTreeMap, HashSet};
@@ -179,7 +179,7 @@ impl<'t> Reader<'t> {
             } else if let Some(pod) = pod_logs::parse_start(text) {
                 self.read_pod_logs(pod);
             } else if let Some(command) = command(text) {
-                self.read_command(command);
+                self.read_command(command, kubeconfig_variable(text));
                 self.position += 1;
             } else if PROMPTS.contains(&text.trim()) || is_shell_command(text) {
                 self.log_source = FreeText::default();
@@ -293,16 +293,18 @@ impl<'t> Reader<'t> {
         }
     }
 
-    /// Records a command line, which determines how its output is interpreted.
-    fn read_command(&mut self, command: &str) {
+    /// Records a command line, which determines how its output is interpreted. As in kubectl,
+    /// `--kubeconfig` takes precedence over `kubeconfig_variable`, the value of `KUBECONFIG`.
+    fn read_command(&mut self, command: &str, kubeconfig_variable: Option<&str>) {
         let args = KubectlArgs::parse(command);
         self.observed.etcd.read_command(command);
         self.namespace = args.namespace.into();
         if !args.context.is_empty() {
             self.observed.context = Some(args.context.trim_matches(['"', '\'']).into());
         }
-        if !args.kubeconfig.is_empty() {
-            self.observed.kubeconfig = Some(args.kubeconfig.trim_matches(['"', '\'']).into());
+        let kubeconfigs = [args.kubeconfig, kubeconfig_variable.unwrap_or_default()];
+        if let Some(path) = kubeconfigs.into_iter().find(|path| !path.is_empty()) {
+            self.observed.kubeconfig = Some(path.trim_matches(['"', '\'']).into());
         }
         self.filtered = args.filtered;
         self.described = match args.kinds[..] {

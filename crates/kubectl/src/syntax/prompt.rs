@@ -3,26 +3,64 @@
 /// Common shell prompts. A line that contains only a prompt ends the previous command's output.
 pub(crate) const PROMPTS: [&str; 4] = ["$", "#", "%", "❯"];
 
-/// Returns the `kubectl`, `oc` or `etcdctl` command on a line, without any prompt before it. The
-/// alias `k` is recognized too. Returns `None` for any other line, including other commands.
+/// The characters that can end a prompt, or the markup before a command.
+const PROMPT_ENDS: [char; 7] = ['$', '#', '%', '>', '❯', '`', '~'];
+
+/// Returns the `kubectl`, `oc` or `etcdctl` command on a line, without any prompt or environment
+/// variables before it. The alias `k` is recognized too. Returns `None` for any other line,
+/// including other commands.
 pub(crate) fn command(text: &str) -> Option<&str> {
+    Some(text[command_start(text)?..].trim_end_matches('`'))
+}
+
+/// Returns the value of a `KUBECONFIG=` prefix of the [`command`] on a line.
+pub(crate) fn kubeconfig_variable(text: &str) -> Option<&str> {
+    let mut words = text[..command_start(text)?].split_whitespace();
+    words.find_map(|word| word.strip_prefix("KUBECONFIG="))
+}
+
+/// Returns the position of the [`command`] on a line.
+fn command_start(text: &str) -> Option<usize> {
+    let starts_word = |start: &usize| {
+        let previous = text[..*start].chars().next_back();
+        previous.is_none_or(|c| c.is_whitespace() || PROMPT_ENDS.contains(&c))
+    };
     let start = ["kubectl ", "oc ", "etcdctl "]
-        .iter()
-        .filter_map(|tool| text.find(tool))
+        .into_iter()
+        .filter_map(|tool| {
+            text.match_indices(tool)
+                .map(|(start, _)| start)
+                .find(starts_word)
+        })
         .min();
     let find_alias = || {
+        let is_alias =
+            |before: &str| before.ends_with(['$', '#', '%', '❯']) || before.contains("KUBECONFIG=");
         text.find(" k ")
-            .filter(|start| text[..*start].ends_with(['$', '#', '%', '❯']))
+            .filter(|start| is_alias(&text[..*start]))
             .or_else(|| text.starts_with("k ").then_some(0))
     };
     let start = start.or_else(find_alias)?;
 
     let before = text[..start].trim_end();
-    let follows_prompt = before.is_empty()
-        || before.ends_with(['$', '#', '%', '>', '❯', '`', '~'])
-        || before.ends_with("ETCDCTL_API=3")
-        || before == "sudo";
-    follows_prompt.then(|| text[start..].trim_end_matches('`'))
+    let prompt = before
+        .split_whitespace()
+        .rfind(|word| !is_command_prefix(word));
+    let follows_prompt = prompt.is_none_or(|prompt| prompt.ends_with(PROMPT_ENDS))
+        || before.ends_with("ETCDCTL_API=3");
+    follows_prompt.then_some(start)
+}
+
+/// Returns whether a word is `sudo`, `env` or a complete assignment to an environment variable.
+fn is_command_prefix(word: &str) -> bool {
+    let is_assignment = word.split_once('=').is_some_and(|(name, value)| {
+        let has_open_quote = value.matches(['"', '\'']).count() % 2 == 1;
+        let is_name = name
+            .chars()
+            .all(|c| matches!(c, 'A'..='Z' | '0'..='9' | '_'));
+        !name.is_empty() && is_name && !has_open_quote
+    });
+    is_assignment || matches!(word, "sudo" | "env")
 }
 
 /// Returns whether a line is a prompt followed by any command, such as `root@node-a:~# dmesg`.

@@ -6,7 +6,7 @@ use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
-use strum::{IntoStaticStr, VariantArray};
+use strum::{IntoStaticStr, VariantArray, VariantNames};
 use tsunagu_model::Source;
 use tsunagu_model::cluster::{
     AccessModes, ClaimId, ClaimMatcher, ClaimRef, ClaimSpec, CsiDriver, HOSTNAME, InitialState,
@@ -88,14 +88,13 @@ pub enum Field {
     /// `metadata.name`
     #[strum(serialize = "name")]
     Name,
-    /// `storageClassName`. `standard` is the default StorageClass and has a provisioner, while
-    /// `manual` has none. The last option omits the field.
+    /// `storageClassName`
     #[strum(serialize = "storageClassName")]
     Class,
     /// `volumeMode`
     #[strum(serialize = "volumeMode")]
     VolumeMode,
-    /// `selector`. The first option omits the field.
+    /// `selector`
     #[strum(serialize = "selector")]
     Selector,
     /// The `volumeBindingMode` of both StorageClasses.
@@ -122,13 +121,52 @@ impl Field {
     pub const fn options(self) -> &'static [&'static str] {
         match self {
             Field::Name => &["data", "db"],
-            Field::Class => &["manual", "standard", NO_CLASS, ""],
-            Field::VolumeMode => &["Filesystem", "Block"],
-            Field::Selector => &["", "disk: ssd"],
-            Field::Binding => &["Immediate", "WaitForFirstConsumer"],
+            Field::Class => <ClassOption as VariantNames>::VARIANTS,
+            Field::VolumeMode => <VolumeModeOption as VariantNames>::VARIANTS,
+            Field::Selector => <SelectorOption as VariantNames>::VARIANTS,
+            Field::Binding => <BindingOption as VariantNames>::VARIANTS,
             Field::Node => &["node-a", "node-b"],
         }
     }
+}
+
+/// The options of [`Field::Class`].
+#[derive(Clone, Copy, VariantArray, VariantNames)]
+enum ClassOption {
+    /// A StorageClass without a provisioner.
+    #[strum(serialize = "manual")]
+    Manual,
+    /// The default StorageClass, which has a provisioner.
+    #[strum(serialize = "standard")]
+    Standard,
+    /// An empty name, which explicitly requests no StorageClass.
+    #[strum(serialize = "\"\"")]
+    NoClass,
+    #[strum(serialize = "")]
+    Omitted,
+}
+
+/// The options of [`Field::VolumeMode`].
+#[derive(Clone, Copy, VariantArray, VariantNames)]
+enum VolumeModeOption {
+    Filesystem,
+    Block,
+}
+
+/// The options of [`Field::Selector`].
+#[derive(Clone, Copy, VariantArray, VariantNames)]
+enum SelectorOption {
+    #[strum(serialize = "")]
+    Omitted,
+    #[strum(serialize = "disk: ssd")]
+    Ssd,
+}
+
+/// The options of [`Field::Binding`].
+#[derive(Clone, Copy, VariantArray, VariantNames)]
+enum BindingOption {
+    Immediate,
+    WaitForFirstConsumer,
 }
 
 /// The reader's input: a PVC, its StorageClass and the pod that uses it.
@@ -251,8 +289,6 @@ pub const RULES: [Rule; 15] = [
 ];
 
 const CLAIM: ClaimId = ClaimId::from_index(0);
-/// The option for `storageClassName: ""`, which explicitly requests no StorageClass.
-const NO_CLASS: &str = "\"\"";
 /// The `provisioner` of a StorageClass whose PVs are created by an administrator.
 const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
 
@@ -261,6 +297,24 @@ impl Request {
     #[must_use]
     pub fn value_of(&self, field: Field) -> &'static str {
         field.options()[self.selected_options[field as usize]]
+    }
+
+    /// Returns the selected option of a field. `T` must be the type of that field's options.
+    fn option<T: Copy + VariantArray>(&self, field: Field) -> T {
+        T::VARIANTS[self.selected_options[field as usize]]
+    }
+
+    fn binding_mode(&self) -> VolumeBindingMode {
+        match self.option(Field::Binding) {
+            BindingOption::Immediate => VolumeBindingMode::Immediate,
+            BindingOption::WaitForFirstConsumer => VolumeBindingMode::WaitForFirstConsumer,
+        }
+    }
+
+    /// Returns `true` if the PVC omits `storageClassName`, and so gets the default StorageClass.
+    #[must_use]
+    pub fn omits_class(&self) -> bool {
+        matches!(self.option(Field::Class), ClassOption::Omitted)
     }
 
     /// Returns what happens to the PVC and the pod, and the result for each PV.
@@ -337,10 +391,12 @@ impl Request {
 
     /// Returns what happens to a PVC that no PV matches.
     fn provisioning_outcome(&self, spec: &ClaimSpec) -> Outcome {
-        match self.value_of(Field::Class) {
-            "manual" if self.waits_for_consumer() => Outcome::Pending(Rule::NoVolumeToBind),
-            "manual" => Outcome::Pending(Rule::NoProvisioner),
-            NO_CLASS => Outcome::Pending(Rule::NoStorageClass),
+        match self.option(Field::Class) {
+            ClassOption::Manual if self.waits_for_consumer() => {
+                Outcome::Pending(Rule::NoVolumeToBind)
+            }
+            ClassOption::Manual => Outcome::Pending(Rule::NoProvisioner),
+            ClassOption::NoClass => Outcome::Pending(Rule::NoStorageClass),
             _ if !spec.selector.is_empty() => Outcome::Pending(Rule::SelectorUnsupported),
             _ => CsiDriver::disk(Name::new_unchecked("disk"))
                 .provisioning_error(spec)
@@ -352,16 +408,17 @@ impl Request {
     /// binding mode and never waits.
     #[must_use]
     pub fn waits_for_consumer(&self) -> bool {
-        self.value_of(Field::Binding) == "WaitForFirstConsumer" && self.storage_class().is_some()
+        self.binding_mode() == VolumeBindingMode::WaitForFirstConsumer
+            && self.storage_class().is_some()
     }
 
     /// Returns the name of the PVC's StorageClass, or of the default one if the field is omitted.
     #[must_use]
     pub fn storage_class(&self) -> Option<&'static str> {
-        match self.value_of(Field::Class) {
-            NO_CLASS => None,
-            "" => Some("standard"),
-            name => Some(name),
+        match self.option(Field::Class) {
+            ClassOption::Manual => Some("manual"),
+            ClassOption::Standard | ClassOption::Omitted => Some("standard"),
+            ClassOption::NoClass => None,
         }
     }
 
@@ -379,7 +436,7 @@ impl Request {
         let class = |name, driver| StorageClass {
             name: Name::new_unchecked(name),
             driver: Name::new_unchecked(driver),
-            binding_mode: VolumeBindingMode::ALL[self.selected_options[Field::Binding as usize]],
+            binding_mode: self.binding_mode(),
             reclaim_policy: ReclaimPolicy::Retain,
             allow_volume_expansion: false,
             is_default: name == "standard",
@@ -423,10 +480,9 @@ impl Request {
     #[must_use]
     pub fn claim(&self, size: Quantity) -> ClaimSpec {
         let class = self.storage_class();
-        let selector = if self.value_of(Field::Selector).is_empty() {
-            Vec::new()
-        } else {
-            vec![Requirement::from_label(Label::new("disk", "ssd"))]
+        let selector = match self.option(Field::Selector) {
+            SelectorOption::Omitted => Vec::new(),
+            SelectorOption::Ssd => vec![Requirement::from_label(Label::new("disk", "ssd"))],
         };
         ClaimSpec {
             namespace: Name::new_unchecked("default"),
@@ -435,7 +491,7 @@ impl Request {
             explicitly_no_class: class.is_none(),
             size,
             access_modes: self.modes,
-            block: self.value_of(Field::VolumeMode) == "Block",
+            block: matches!(self.option(Field::VolumeMode), VolumeModeOption::Block),
             data_source: None,
             attributes_class: None,
             selector,

@@ -184,7 +184,7 @@ fn text() -> impl Strategy<Value = String> {
 }
 
 fn name() -> impl Strategy<Value = Name> {
-    matching("[a-z0-9]([a-z0-9.-]{0,9}[a-z0-9])?")
+    matching(r"[a-z0-9]((\.|-{0,2})[a-z0-9]){0,5}")
         .prop_map(|text| Name::new(&text).expect("a valid name"))
 }
 

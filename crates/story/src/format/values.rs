@@ -80,7 +80,7 @@ impl TryFrom<String> for Name {
 named_schema!(Name, "Name", {
     "type": "string",
     "maxLength": names::Name::MAX,
-    "pattern": "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$",
+    "pattern": r"^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$",
 });
 
 /// A name, or `""` for none, as in `storageClassName`.
@@ -138,6 +138,7 @@ fn invalid_name(kind: &str, text: &str, error: InvalidName, allowed: &str) -> St
         InvalidName::Character(_) => {
             format!("must consist of {allowed}, and start and end with a letter or digit")
         }
+        InvalidName::Dot(_) => "must have a letter or digit on both sides of each `.`".to_owned(),
     };
     format!("invalid {kind} {}: {reason}", quote(text))
 }

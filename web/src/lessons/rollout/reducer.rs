@@ -33,6 +33,8 @@ pub(super) struct Demo {
     pub(super) run: Rc<Run>,
     /// Whether the last action replayed the update under another setup.
     pub(super) was_replayed: bool,
+    /// The goals that the tour starts with.
+    initial_goals: Vec<Goal>,
     /// The goals of the tour that the reader has not reached yet.
     pub(super) remaining_goals: Vec<Goal>,
 }
@@ -65,6 +67,7 @@ impl Demo {
             history: Vec::new().into(),
             run: Rc::new(state.scenario.simulate(TimingCase::Typical)),
             was_replayed: false,
+            initial_goals: Goal::ALL.to_vec(),
             remaining_goals: Goal::ALL.to_vec(),
         };
         demo.push_state(state);
@@ -77,13 +80,15 @@ impl Demo {
         let scenario = Scenario::new(Setup::Default, Target::OtherNode);
         let run = scenario.simulate_with_names(names.clone(), TimingCase::Typical);
         let frame = run.frames().len() - 1;
+        let fixes: Vec<Goal> = Goal::ALL.into_iter().filter(Goal::is_fix).collect();
         Demo {
             names: Some(names),
             initial: LessonState { scenario, frame },
             history: Vec::new().into(),
             run: Rc::new(run),
             was_replayed: false,
-            remaining_goals: Goal::ALL.into_iter().filter(Goal::is_fix).collect(),
+            initial_goals: fixes.clone(),
+            remaining_goals: fixes,
         }
     }
 
@@ -138,7 +143,7 @@ impl Demo {
     fn navigate(&mut self, action: HistoryAction) {
         self.history.navigate(action);
         if action == HistoryAction::Reset && self.remaining_goals.is_empty() {
-            self.remaining_goals = Goal::ALL.to_vec();
+            self.remaining_goals.clone_from(&self.initial_goals);
         }
         self.load_run(self.state().scenario);
     }

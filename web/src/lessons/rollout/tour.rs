@@ -97,7 +97,7 @@ mod tests {
     use crate::lessons::terminal;
     use std::rc::Rc;
     use tsunagu_diagnose::Cause;
-    use tsunagu_lessons::rollout::{LessonState, Scenario};
+    use tsunagu_lessons::rollout::{LessonState, ObjectNames, Scenario};
     use tsunagu_model::time::TimingCase;
     use yew::Reducible;
 
@@ -116,6 +116,14 @@ mod tests {
     fn tour_takes_one_click_for_each_goal() {
         let states = follow(Rc::new(Demo::from_permalink("")));
         assert_eq!(states.len(), Goal::ALL.len());
+    }
+
+    #[test]
+    fn reset_repeats_a_tour_that_covers_only_the_fixes() {
+        let start = Rc::new(Demo::from_deadlock(ObjectNames::default()));
+        let finished = follow(start.clone()).pop().unwrap();
+        let restarted = finished.reduce(Action::History(HistoryAction::Reset));
+        assert_eq!(restarted.remaining_goals, start.remaining_goals);
     }
 
     #[test]

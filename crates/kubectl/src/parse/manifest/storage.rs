@@ -6,7 +6,7 @@ use super::selector::{labels, selector, terms};
 use super::{strings, text_fact};
 use crate::observed::{
     AccessModeList, Attachment, Claim, ClaimStatus, Fact, Kind, Parsed, StorageClass, TextFact,
-    Volume, VolumeStatus, fact, non_empty, parsed,
+    Volume, VolumeStatus, fact, parsed,
 };
 use crate::syntax::tree::{Value, YamlNode};
 use tsunagu_model::volume::VolumeBindingMode;
@@ -35,14 +35,9 @@ pub(super) fn read_claim(manifest: &YamlNode<'_>, claim: &mut Claim) {
         &["spec", "resources", "requests", "storage"],
     ));
     claim.modes = access_modes(manifest);
-    claim.class = text_fact(manifest, &["spec", "storageClassName"])
-        .or_else(|| annotation(manifest, "volume.beta.kubernetes.io/storage-class"))
-        .or_else(|| fact("", spec_line));
-    // `storageClassName: ""` requests a PV without a class, whereas `null` is the same as leaving
-    // the field out.
-    let class_field = manifest.at(&["spec", "storageClassName"]);
-    claim.classless = class_field.is_some_and(|field| field.value != Value::Null)
-        && non_empty(&claim.class).is_none();
+    let class = storage_class(manifest);
+    claim.classless = class.as_ref().is_some_and(|class| class.value.is_empty());
+    claim.class = class.or_else(|| fact("", spec_line));
     claim.volume_mode = parsed(text_fact(manifest, &["spec", "volumeMode"]));
     let requirements = manifest.at(&["spec", "selector"]).map(selector);
     claim.selector = Some(Fact::new(requirements.unwrap_or_default(), spec_line));
@@ -58,6 +53,22 @@ pub(super) fn read_claim(manifest: &YamlNode<'_>, claim: &mut Claim) {
         .filter(|condition| condition.text_at(&["status"]) != Some("False"))
         .filter_map(format_condition)
         .collect();
+}
+
+/// Returns the StorageClass of a PVC or PV. An empty name means no class, whereas `null` is the same
+/// as leaving the field out. As in Kubernetes (`GetPersistentVolumeClaimClass`), the deprecated
+/// annotation takes precedence over `storageClassName`.
+fn storage_class(manifest: &YamlNode<'_>) -> TextFact {
+    const ANNOTATION: &str = "volume.beta.kubernetes.io/storage-class";
+    let fields = [
+        manifest.at(&["metadata", "annotations", ANNOTATION]),
+        manifest.at(&["spec", "storageClassName"]),
+    ];
+    let field = fields
+        .into_iter()
+        .flatten()
+        .find(|field| field.value != Value::Null)?;
+    fact(field.text().unwrap_or_default(), field.line)
 }
 
 /// Formats a condition as `type: message`.
@@ -77,8 +88,7 @@ pub(super) fn read_volume(manifest: &YamlNode<'_>, volume: &mut Volume) {
         let name = reference.text_at(&["name"])?;
         fact(format!("{namespace}/{name}"), reference.line)
     });
-    volume.class =
-        text_fact(manifest, &["spec", "storageClassName"]).or_else(|| fact("", manifest.line));
+    volume.class = storage_class(manifest).or_else(|| fact("", manifest.line));
     volume.capacity = parsed(text_fact(manifest, &["spec", "capacity", "storage"]));
     volume.modes = access_modes(manifest);
     volume.reclaim = parsed(text_fact(

@@ -6,7 +6,7 @@
 
 use super::world::World;
 use crate::sandbox::api::object::{
-    EmptyDirRemoval, MountPoint, Sandbox, SandboxOwner, SandboxPhase, Volume, VolumePhase,
+    EmptyDirRemoval, MountPoint, SandboxOwner, SandboxPhase, Volume, VolumePhase,
 };
 
 /// Returns the first invariant that is violated.
@@ -32,12 +32,6 @@ pub(crate) fn check_invariants(world: &World) -> Option<&'static str> {
             return Some("a sandbox refers to another sandbox's pod");
         }
     }
-    if world.pool.exists
-        && world.surplus_member().is_none()
-        && unclaimed_members(world) > world.pool.replicas as usize
-    {
-        return Some("a pool has more members than its desired count");
-    }
     for pod in &world.pods {
         if pod.removal == EmptyDirRemoval::Done
             && (pod.top_mount_in_empty_dir().is_some() || pod.mount_point != MountPoint::Absent)
@@ -58,12 +52,4 @@ pub(crate) fn check_invariants(world: &World) -> Option<&'static str> {
         return Some("a disk outlived the sandbox that owns it");
     }
     None
-}
-
-/// Returns the number of unclaimed pool members that have not been deleted.
-fn unclaimed_members(world: &World) -> usize {
-    let is_unclaimed = |sandbox: &&Sandbox| {
-        sandbox.owner == SandboxOwner::Pool && sandbox.phase != SandboxPhase::Deleted
-    };
-    world.sandboxes.iter().filter(is_unclaimed).count()
 }

@@ -7,7 +7,9 @@ use tsunagu_model::Model;
 use tsunagu_model::cluster::examples::{
     self, DEFAULT_FIX_DELAY, Failure, Fix, Outage, Outcome, Workload,
 };
-use tsunagu_model::cluster::{ClaimSpec, Command, Eta, Forecast, PodSpec, Resolution, World};
+use tsunagu_model::cluster::{
+    ClaimSpec, Command, Eta, EventKind, Forecast, PodSpec, Resolution, World,
+};
 use tsunagu_model::names::Name;
 use tsunagu_model::time::{Millis, TimingCase};
 use tsunagu_model::volume::ReclaimPolicy;
@@ -165,6 +167,32 @@ fn retained_volume_needs_claim_ref_cleared() {
             uid_only: false
         }]]
     );
+}
+
+#[test]
+fn detach_interrupts_every_writer_on_the_node() {
+    let mut world = examples::world(Workload::Pod, TimingCase::Typical);
+    let (volume, _) = world.volumes().last().unwrap();
+    let (first, pod) = world.pods().last().unwrap();
+    let node = pod.node_id().unwrap();
+    let spec = PodSpec {
+        name: Name::new("second").unwrap(),
+        node_name: Some(world.node(node).unwrap().spec.name.clone()),
+        ..PodSpec::clone(&pod.spec)
+    };
+    world.apply(&Command::CreatePod(spec)).unwrap();
+    world.apply(&Command::Settle(examples::HORIZON)).unwrap();
+    let (second, _) = world.pods().last().unwrap();
+
+    let events = world
+        .apply(&Command::RemoveAttachment(volume, node))
+        .unwrap();
+    let interrupted: Vec<_> = events
+        .iter()
+        .filter(|event| event.kind == EventKind::DetachedWhileWriting)
+        .filter_map(|event| event.refs.pod)
+        .collect();
+    assert_eq!(interrupted, [first, second]);
 }
 
 /// Every blocker that is predicted to resolve does so within its range, and one that is predicted

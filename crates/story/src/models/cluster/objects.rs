@@ -6,7 +6,7 @@ use crate::format::{
 };
 use crate::yaml::Spanned;
 use schemars::JsonSchema;
-use serde::Deserialize;
+use serde::{Deserialize, Deserializer, de};
 use tsunagu_model::cluster::{self as model, NoExecuteToleration, Operator, WorkloadKind};
 use tsunagu_model::names;
 use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
@@ -475,13 +475,25 @@ struct PodTemplate {
     /// The resource request, in the units of a node's `capacity`. Defaults to 1.
     capacity_request: Option<u32>,
     /// The scheduling priority. Defaults to 0.
-    #[serde(default)]
+    #[serde(default, deserialize_with = "deserialize_priority")]
+    #[schemars(range(max = MAX_PRIORITY))]
     priority: u32,
     /// How long a pod tolerates an unreachable node. Defaults to `5m`.
     unreachable_toleration: Option<Duration>,
     /// Whether a pod tolerates an unreachable node indefinitely.
     #[serde(default)]
     tolerates_forever: bool,
+}
+
+fn deserialize_priority<'de, D: Deserializer<'de>>(
+    deserializer: D,
+) -> std::result::Result<u32, D::Error> {
+    let priority = u32::deserialize(deserializer)?;
+    if priority > MAX_PRIORITY {
+        let message = format!("`priority` must be at most {MAX_PRIORITY}");
+        return Err(de::Error::custom(message));
+    }
+    Ok(priority)
 }
 
 impl PodTemplate {
@@ -493,7 +505,7 @@ impl PodTemplate {
         pod.node_selector = labels(&self.node_selector);
         pod.one_per_node = self.one_per_node;
         pod.capacity_request = self.capacity_request.unwrap_or(1);
-        pod.priority = self.priority.min(MAX_PRIORITY).cast_signed();
+        pod.priority = self.priority.cast_signed();
         if self.tolerates_forever {
             pod.unreachable_toleration = NoExecuteToleration::Forever;
         } else if let Some(Duration(duration)) = self.unreachable_toleration {

@@ -8,6 +8,7 @@ use crate::cluster::api::object::{Volume, WriteSession};
 use crate::cluster::state::world::{EventLog, World};
 use crate::names::{Name, NodeId};
 use crate::volume::AccessMode;
+use alloc::vec::Vec;
 use strum::IntoStaticStr;
 
 /// Possible damage to the contents of a volume.
@@ -160,20 +161,23 @@ impl World {
         log: &mut EventLog,
     ) {
         self.discard_cached_writes(volume_id, node, log);
-        let writes = &mut self.volumes[volume_id.index()].writes;
-        let open = writes
-            .iter_mut()
-            .find(|session| session.node == node && session.end.is_none() && !session.interrupted);
-        let Some(session) = open else { return };
-        session.interrupted = true;
-        let refs = ObjectRefs::pod(session.pod)
-            .with_volume(Some(volume_id))
-            .with_node(Some(node));
-        self.record_event(
-            log,
-            Actor::Environment,
-            EventKind::DetachedWhileWriting,
-            refs,
-        );
+        let mut writers = Vec::new();
+        for session in &mut self.volumes[volume_id.index()].writes {
+            if session.node == node && session.end.is_none() && !session.interrupted {
+                session.interrupted = true;
+                writers.push(session.pod);
+            }
+        }
+        for pod in writers {
+            let refs = ObjectRefs::pod(pod)
+                .with_volume(Some(volume_id))
+                .with_node(Some(node));
+            self.record_event(
+                log,
+                Actor::Environment,
+                EventKind::DetachedWhileWriting,
+                refs,
+            );
+        }
     }
 }
