@@ -84,9 +84,9 @@ pub(crate) fn tentative_fixes(index: &Index<'_>, outcome: &Outcome) -> Vec<Fix> 
         .filter(|fix| !fix.harmful && fix.deletes.is_empty() && !fix.actions.iter().any(is_risky))
         .map(|fix| Fix {
             description: fix.description,
-            // Investigating a driver failure is harmless, so it needs no warning.
+            // Repairing a failing operation is harmless, so it needs no warning.
             risk: match fix.risk {
-                None if fix.manual_steps == [ManualStep::RepairDriver] => None,
+                None if fix.actions.iter().all(is_repair) => None,
                 risk => join_lines([caution.clone()].into_iter().chain(risk)),
             },
             notes: fix.notes,
@@ -107,6 +107,11 @@ fn is_risky(action: &Action) -> bool {
     let action = action.inner();
     // `RetainVolume` is harmless, but it implies that a later step could delete the volume.
     action.is_destructive() || action.needs_fencing() || matches!(action, Action::RetainVolume(_))
+}
+
+/// Returns whether a step is the manual repair of a failing operation.
+fn is_repair(action: &Action) -> bool {
+    matches!(action.manual_effect(), Some(Command::Repair(_)))
 }
 
 /// Makes data loss the headline if the object's volumes will be deleted even without any action,
@@ -255,6 +260,8 @@ enum Topic {
     Caution,
     /// The check for PVCs and PVs that the input does not show.
     UnobservedStorage,
+    /// How to run the commands.
+    Commands,
     /// What remains broken or at risk after the fix.
     Aftermath,
 }
@@ -298,10 +305,11 @@ impl Plan {
     /// Adds the warnings and notes about running the commands of `script`.
     fn explain_commands(&mut self, script: &Script) {
         if script.waits_for_node {
-            self.warn(localized!(
-                "先に下のコマンドを実行し、待機している間にノードを再起動してください。",
-                "Start the commands below before you restart the node, because they wait for it to become Ready."
-            ));
+            let warning = localized!(
+                "下のコマンドは、ノードを再起動する前に実行してください。コマンドは、ノードが Ready になるまで待ってから続行します。",
+                "Start the commands below before the node is restarted. They wait until the node is Ready, and then continue."
+            );
+            self.warn_about(Topic::Commands, [warning]);
         }
         let dry_run = match script.saved_kinds[..] {
             [] => None,
@@ -322,10 +330,11 @@ impl Plan {
                 ));
         }
         if script.namespace_unknown {
-            self.warn(localized!(
+            let warning = localized!(
                 "Namespace が入力にありません。現在の Namespace と違う場合は -n を付けてください。",
                 "The input does not show the namespace. If it is not your current namespace, add -n to the commands."
-            ));
+            );
+            self.warn_about(Topic::Commands, [warning]);
         }
     }
 
@@ -334,8 +343,6 @@ impl Plan {
         // A script cannot pause while the user repairs a failing operation by hand, so it omits the
         // commands that follow such a repair. A change that rolls out a workload does not depend on
         // the repair. Put that change first, so that its command is still shown.
-        let is_repair =
-            |action: &Action| matches!(action.manual_effect(), Some(Command::Repair(_)));
         let starts_with_rollout = next
             .actions
             .first()
@@ -447,8 +454,8 @@ fn incomplete_recovery(trial: &Trial) -> Option<Text> {
             "This fix might not work, depending on where and in what order the pods are scheduled."
         ),
         _ => localized!(
-            "これだけではワークロードは復旧しません。そのあと、もう一度診断してください。",
-            "This fix alone is not enough for the workload to recover. Run the diagnosis again afterwards."
+            "これだけでは、おそらくワークロードは復旧しません。対処のあと、もう一度診断してください。",
+            "This fix alone is probably not enough for the workload to recover. Run the diagnosis again afterwards."
         ),
     })
 }

@@ -180,10 +180,15 @@ pub(crate) fn format_list(names: &[&str]) -> String {
     }
 }
 
-/// Formats pods for use in an English sentence: `Pod a` or `Pods a, b`.
+/// Formats pods for use in an English sentence: `Pod a`, `Pods a, b` or `Pods a, b, c and 7 more`.
 pub(crate) fn format_pods(names: &[&str]) -> String {
-    let kind = if names.len() == 1 { "Pod" } else { "Pods" };
-    format!("{kind} {}", format_list(names))
+    match names {
+        [name] => format!("Pod {name}"),
+        [a, b, c, rest @ ..] if !rest.is_empty() => {
+            format!("Pods {a}, {b}, {c} and {} more", rest.len())
+        }
+        _ => format!("Pods {}", names.join(", ")),
+    }
 }
 
 /// Descriptions, such as "the pod", for objects whose names are not in the input. Such an object

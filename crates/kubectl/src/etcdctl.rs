@@ -96,8 +96,8 @@ const SYMPTOMS: &[(Symptom, &str)] = &[
         Symptom::RaftLogLost,
         "was the raft log corrupted, truncated, or lost",
     ),
+    (Symptom::RaftLogLost, "has already been bootstrapped"),
     (Symptom::MemberListMismatch, "member count is unequal"),
-    (Symptom::MemberListMismatch, "has already been bootstrapped"),
     (Symptom::MemberListMismatch, "could not match member"),
     (
         Symptom::ReconfigurationRejected,
@@ -134,7 +134,7 @@ const MEMBER_PREFIXES: &[&str] = &[
     "\"name\":\"",
 ];
 
-/// The maximum number of member names and IDs to collect from logs.
+/// The maximum length of [`Etcd::mentioned_members`].
 const MAX_MENTIONED_MEMBERS: usize = 20;
 
 /// Everything that the input shows about etcd.
@@ -148,7 +148,7 @@ pub struct Etcd {
     pub requested_endpoints: usize,
     /// Each symptom, with the line of its first occurrence.
     pub symptoms: Vec<(Symptom, u32)>,
-    /// The member names and IDs that appear in the logs.
+    /// The member names and IDs that appear in the logs, and the addresses of competing leaders.
     pub mentioned_members: Vec<String>,
     /// The term of the latest election that has produced no leader, at the line where the
     /// unsuccessful elections began.
@@ -322,9 +322,10 @@ impl Etcd {
         let leaders = Vec::from_iter(rows.iter().filter(|row| row.is_leader));
         // A cluster has only one leader, so different leaders indicate different clusters.
         if leaders.iter().any(|leader| leader.id != leaders[0].id) {
-            self.symptoms.push((Symptom::ClusterIdMismatch, first_line));
-            self.mentioned_members
-                .extend(leaders.iter().map(|leader| leader.endpoint.clone()));
+            self.add_symptom(Symptom::ClusterIdMismatch, first_line);
+            for leader in leaders {
+                self.add_mentioned_member(redact(&leader.endpoint));
+            }
         }
         for row in rows {
             self.add_endpoint(Endpoint {
@@ -368,10 +369,14 @@ impl Etcd {
                 .chars()
                 .take_while(|c| c.is_ascii_alphanumeric() || matches!(c, '-' | '.' | '_'))
                 .collect();
-            let known = &mut self.mentioned_members;
-            if !name.is_empty() && !known.contains(&name) && known.len() < MAX_MENTIONED_MEMBERS {
-                known.push(name);
-            }
+            self.add_mentioned_member(name);
+        }
+    }
+
+    fn add_mentioned_member(&mut self, name: String) {
+        let known = &mut self.mentioned_members;
+        if !name.is_empty() && !known.contains(&name) && known.len() < MAX_MENTIONED_MEMBERS {
+            known.push(name);
         }
     }
 }

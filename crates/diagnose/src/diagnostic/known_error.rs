@@ -123,8 +123,7 @@ impl Diagnostic {
         self.known_error = Some(error);
     }
 
-    /// Adds the catalog's fix for the known error, and removes any generic advice to repair the
-    /// failing operation.
+    /// Adds the catalog's fix for the known error, and removes the general advice that it replaces.
     pub(crate) fn add_known_fix(&mut self) {
         let Some(rule) = self.rule() else { return };
         self.fixes.retain(|fix| !is_general_advice(fix));
@@ -155,7 +154,8 @@ impl Diagnostic {
     }
 }
 
-/// Returns whether a fix only tells the user to repair a failing volume operation or container.
+/// Returns whether a fix only tells the user to repair a failing volume operation or container, or
+/// to add a node.
 fn is_general_advice(fix: &Fix) -> bool {
     let repairs_container = |action: &Action| {
         matches!(
@@ -166,7 +166,11 @@ fn is_general_advice(fix: &Fix) -> bool {
     let only_repairs_container =
         !fix.actions.is_empty() && fix.actions.iter().all(repairs_container);
     only_repairs_container
-        || (fix.commands.is_empty() && fix.manual_steps == [ManualStep::RepairDriver])
+        || (fix.commands.is_empty()
+            && matches!(
+                fix.manual_steps[..],
+                [ManualStep::RepairDriver | ManualStep::AddNode]
+            ))
 }
 
 /// Returns the outlook for a known error if the input does not show whether it is still occurring.

@@ -2,7 +2,7 @@
 //! create an object, the simulation assumes that the object is configured correctly.
 
 use super::simulation::{satisfying_label, working_class};
-use super::{Context, Intent, Plan};
+use super::{Context, Intent, Plan, Topic};
 use crate::convert::name;
 use crate::diagnostic::action::{Action, ClaimEdit, Manifest, ObjectRef, VolumeRef};
 use crate::text::{Text, format_list, format_pods, localized};
@@ -53,28 +53,45 @@ impl<'a> Context<'a> {
             .classes
             .get("", class)
             .is_some_and(StorageClass::is_static);
+        let has_no_classes = self.input.lists(observed::Kind::StorageClass)
+            && self.input.classes.iter().next().is_none();
 
         match blocker.rule {
             Rule::StorageClassNotFound => {
+                let best = self.best_class(claim, |_| true);
                 plans.extend(self.reprovision(
                     claim,
-                    self.best_class(claim, |_| true),
+                    best,
                     localized!("既存の StorageClass", "an existing StorageClass"),
                 ));
-                let description = localized!(
-                    "{class} という名前の StorageClass を作成する。",
-                    "Create a StorageClass named {class}."
-                );
+                let description = match best {
+                    Some(best) if strsim::osa_distance(class, best) <= MAX_TYPO_DISTANCE => {
+                        localized!(
+                            "{class} という名前が正しい場合は、その名前の StorageClass を作成する。",
+                            "If the name {class} is correct, create a StorageClass with that name."
+                        )
+                    }
+                    _ => localized!(
+                        "{class} という名前の StorageClass を作成する。",
+                        "Create a StorageClass named {class}."
+                    ),
+                };
                 let new_class = working_class(spec.class.clone()?)?;
                 let create = Action::manual(Command::CreateStorageClass(new_class));
                 plans.push(Plan::new(description, [create]));
+            }
+            Rule::NoStorageClass if has_no_classes && !claim.classless => {
+                plans.extend(install_provisioner())
             }
             Rule::NoStorageClass => {
                 let best = self.best_class(claim, |_| true);
                 plans.extend(self.reprovision(
                     claim,
                     best,
-                    localized!("storageClassName", "storageClassName set"),
+                    localized!(
+                        "storageClassName に既存の StorageClass",
+                        "storageClassName set to an existing StorageClass"
+                    ),
                 ));
                 if self.input.default_class().is_none() && !claim.classless {
                     let class = best.and_then(|name| self.input.classes.get("", name));
@@ -180,12 +197,16 @@ impl<'a> Context<'a> {
         });
         let name = claim.name();
         let object = ObjectRef::from_object(claim);
+        let in_tree = class
+            .and_then(|name| self.input.classes.get("", name))
+            .and_then(in_tree_warning);
         let class = class.map_or_else(new_object_name, String::from);
         let description = localized!(
             "{ja} を指定して PVC {name} を再作成する。",
             "Recreate PVC {name} with {en}."
         );
-        if let Some(plan) = self.reprovision_from_template(claim, &class, description.clone()) {
+        if let Some(mut plan) = self.reprovision_from_template(claim, &class, description.clone()) {
+            plan.warn_about(Topic::Caution, in_tree);
             return Some(plan);
         }
         let manifest = Manifest::Claim(object.clone(), ClaimEdit::Provision(class));
@@ -198,12 +219,22 @@ impl<'a> Context<'a> {
             description,
             [check_unchanged(claim)].into_iter().chain(steps),
         );
-        if self.may_have_template(claim) {
+        plan.warn_about(Topic::Caution, in_tree);
+        if self.is_ephemeral(claim) {
             plan.omit_commands();
-            plan.warn(localized!(
-                "テンプレートから作成された PVC は同じ内容で再作成されるため、先にテンプレートを修正してください。StatefulSet のテンプレートの場合は、StatefulSet を --cascade=orphan で削除して再作成します。",
-                "If the PVC was created from a template, change the template before you delete the PVC; otherwise, the same PVC is created again. If the template belongs to a StatefulSet, delete the StatefulSet with --cascade=orphan and recreate it."
+            plan.description = plan.description.and(&localized!(
+                "この PVC はエフェメラルボリュームのものなので、Pod の volumeClaimTemplate を変更して Pod を再作成します。",
+                "The PVC belongs to an ephemeral volume, so make the change in the pod's volumeClaimTemplate and recreate the pod."
             ));
+        } else if self.may_have_template(claim) {
+            plan.omit_commands();
+            // A Lost PVC needs only a new volume, which the unchanged template provides.
+            if !claim.status.is(ClaimStatus::Lost) {
+                plan.warn(localized!(
+                    "StatefulSet やオペレーターが作成した PVC は元の設定で再作成されるため、先にテンプレートを修正してください。StatefulSet の volumeClaimTemplates を変更するには、--cascade=orphan で Pod を残したまま StatefulSet を削除し、再作成します。",
+                    "If a StatefulSet or an operator created the PVC, it recreates the PVC with the old settings, so update its template first. To change a StatefulSet's volumeClaimTemplates, delete the StatefulSet with --cascade=orphan, which keeps its pods running, and create it again."
+                ));
+            }
         }
         Some(plan)
     }
@@ -249,13 +280,16 @@ impl<'a> Context<'a> {
             .is_some_and(|(_, last)| last.parse::<u32>().is_ok());
         claim.owner.is_some()
             || self.template_consumer(claim).is_some()
-            || self
-                .consumers(claim)
-                .any(|pod| pod.ephemeral.contains(&claim.meta.name))
             || (has_ordinal
                 && self
                     .consumers(claim)
                     .all(|pod| self.input_owner(pod).is_none()))
+    }
+
+    /// Returns whether the PVC belongs to a generic ephemeral volume.
+    fn is_ephemeral(&self, claim: &'a Claim) -> bool {
+        self.consumers(claim)
+            .any(|pod| pod.ephemeral.contains(&claim.meta.name))
     }
 
     /// Makes a StatefulSet recreate a PVC, along with the PVCs of other replicas that are Pending
@@ -521,6 +555,14 @@ impl<'a> Context<'a> {
             name: missing.to_string(),
         };
         let create = [Action::CreateMissingClaim(claim.clone())];
+        let observed_pod = self.pod(blocker.refs.pod?);
+        if observed_pod.is_some_and(|pod| pod.ephemeral.contains(&claim.name)) {
+            let description = localized!(
+                "エフェメラルボリュームの PVC を Kubernetes が作成できるよう、Pod の FailedBinding イベントにあるエラーを解消する。",
+                "Fix the error in the pod's FailedBinding event, so that Kubernetes can create the PVC for the ephemeral volume."
+            );
+            return Some(Plan::new(description, create));
+        }
         let Some(volume) = self
             .input
             .former_volume(pod.namespace.as_str(), missing.as_str())
@@ -531,8 +573,8 @@ impl<'a> Context<'a> {
             );
             let mut plan = Plan::new(description, create);
             plan.warn(localized!(
-                "PVC を作成してもデータは復元されません。新しくプロビジョニングされるボリュームは空です。",
-                "Creating the PVC does not restore any data, because a newly provisioned volume is empty."
+                "PVC を新しく作成すると、空のボリュームが割り当てられます。Pod に既存のデータが必要な場合は、そのデータがある PVC を使用してください。",
+                "A newly created PVC gets an empty volume. If the pod needs existing data, use the PVC that holds that data."
             ));
             return Some(plan);
         };
@@ -624,11 +666,20 @@ impl<'a> Context<'a> {
                 selector: Vec::new(),
                 ..spec.clone()
             };
-            plans.push(Plan::new(
+            // For a Released PV, this plan follows the one above, which may be sufficient.
+            let description = if observed_volume.status.is(VolumeStatus::Released) {
+                localized!(
+                    "PVC が Pending のままであれば、PV {name} に一致するように再作成する。",
+                    "If the PVC stays Pending, recreate it so that it matches PV {name}."
+                )
+            } else {
                 localized!(
                     "PV {name} に一致するように PVC を再作成する。",
                     "Recreate the PVC so that it matches PV {name}."
-                ),
+                )
+            };
+            plans.push(Plan::new(
+                description,
                 [
                     Action::DeleteClaim(ObjectRef::from_object(claim)).without_command(),
                     Action::manual(Command::CreateClaim(matching)),
@@ -672,21 +723,25 @@ fn set_default_class(storage_class: &StorageClass) -> Plan {
         "{class} をデフォルトにすると、クラスター内の storageClassName のない PVC は、今後のものも含めてすべて {class} になります。",
         "Making {class} the default affects every pending or future PVC in the cluster that has no storageClassName."
     ));
-    let provisioner = text(&storage_class.provisioner).unwrap_or_default();
-    if provisioner.starts_with("kubernetes.io/") {
-        plan.warn(localized!(
-            "{provisioner} は in-tree のプロビジョナーです。現在の Kubernetes では、後継の CSI ドライバーがインストールされていなければ動作しません。",
-            "{provisioner} is an in-tree provisioner. On current Kubernetes, it works only if the CSI driver that replaces it is installed."
-        ));
-    }
+    plan.warn_about(Topic::Caution, in_tree_warning(storage_class));
     plan
+}
+
+/// Returns a warning if a StorageClass uses an in-tree provisioner.
+fn in_tree_warning(class: &StorageClass) -> Option<Text> {
+    let name = &class.meta.name;
+    let provisioner = text(&class.provisioner).filter(|name| name.starts_with("kubernetes.io/"))?;
+    Some(localized!(
+        "StorageClass {name} は in-tree のプロビジョナー {provisioner} を使います。現在の Kubernetes では、対応する CSI ドライバーがインストールされていなければ動作しません。",
+        "StorageClass {name} uses the in-tree provisioner {provisioner}. In current versions of Kubernetes, this provisioner works only if the corresponding CSI driver is installed."
+    ))
 }
 
 /// Adds a default StorageClass, for a cluster that may have no provisioner at all.
 fn install_provisioner() -> Option<Plan> {
     let description = localized!(
-        "クラスターに StorageClass がない場合は、CSI ドライバーなどのプロビジョナーをインストールし、その StorageClass をデフォルトにする。",
-        "If the cluster has no StorageClass, install a CSI driver or another provisioner and make its StorageClass the default."
+        "CSI ドライバーなどのプロビジョナーがなければインストールし、その StorageClass をデフォルトにする。",
+        "Install a CSI driver or another provisioner if the cluster has none, and make its StorageClass the default."
     );
     let create = Action::manual(Command::CreateStorageClass(working_class(
         new_model_name()?

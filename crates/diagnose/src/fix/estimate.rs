@@ -18,8 +18,8 @@ pub(super) fn qualify_fix(index: &Index<'_>, outcome: &Outcome, fix: &mut Fix) {
     };
     let Text { ja, en } = reason(&gap);
     let caveat = localized!(
-        "この対処で復旧するかどうかは、検証できていません。理由: {ja}",
-        "Recovery after this fix could not be verified because {en}"
+        "この対処だけで復旧するかどうかは分かりません。理由: {ja}",
+        "It is not known whether this fix is sufficient, because {en}"
     );
     fix.recovery_secs = None;
     fix.notes.push(caveat);

@@ -6,7 +6,7 @@ use crate::evidence::KnownError;
 use crate::hypothesis::Symptom;
 use crate::simulation::Objects;
 use crate::text::{Text, localized};
-use tsunagu_kubectl::message::{Fault, Message, MessageKind};
+use tsunagu_kubectl::message::{Fault, FilterReason, Message, MessageKind, reasons};
 use tsunagu_kubectl::observed::{Observation, PodStatus};
 use tsunagu_model::cluster::{Blocker, Command, Goal, Operation, PodId};
 
@@ -136,6 +136,9 @@ fn repair_instruction(operation: Operation, message: &Message, objects: &Objects
         .is_some_and(PodStatus::is_image_failure);
     let cannot_pull_image = message.kind == MessageKind::ImageFailed
         || (matches!(operation, Operation::Start(_)) && has_image_status);
+    let is_driver_missing = reasons(&message.text)
+        .iter()
+        .any(|reason| reason.kind == FilterReason::DriverMissing);
     match (operation, message.kind, message.fault) {
         _ if let Some((kind, key)) = message.missing_key() => localized!(
             "{kind} にキー {key} を追加するか、Pod が参照するキーを修正する。",
@@ -168,6 +171,10 @@ fn repair_instruction(operation: Operation, message: &Message, objects: &Objects
         _ if cannot_pull_image => localized!(
             "イメージの名前とタグ、またはレジストリの認証情報を修正する。",
             "Correct the image name and tag, or the registry credentials."
+        ),
+        (Operation::Schedule(_), MessageKind::Unschedulable, _) if is_driver_missing => localized!(
+            "CSI ドライバーをインストールし、Pod をスケジュールできるノードでそのノードプラグインが実行されるようにする。",
+            "Install the CSI driver, and make sure that its node plugin runs on the nodes where the pod can be scheduled."
         ),
         (Operation::Schedule(_), MessageKind::Unschedulable, _) => {
             localized!(
@@ -230,8 +237,8 @@ fn repair_instruction(operation: Operation, message: &Message, objects: &Objects
             "Create {path} on the node, or correct the pod's hostPath."
         ),
         (Operation::Unmount(_), ..) => localized!(
-            "kubelet がアンマウントできるよう、{node} でマウントポイントを使用中のプロセスを停止する。",
-            "On {node}, stop any process that is using the mount point, so that the kubelet can unmount the volume."
+            "{node} の kubelet のログでアンマウントのエラーを調べる。マウントポイントが使用中であれば、使用しているプロセスを停止する。",
+            "On {node}, find the unmount error in the kubelet log. If the mount point is busy, stop the process that is using it."
         ),
         (Operation::Detach(_), ..) if message.text.is_empty() => localized!(
             "失敗しているアンマウント({node} の kubelet のログを確認)またはデタッチ(VolumeAttachment を確認)を修正する。",
@@ -240,6 +247,10 @@ fn repair_instruction(operation: Operation, message: &Message, objects: &Objects
         (Operation::Detach(_), _, Fault::AttachmentDeleted) => localized!(
             "CSI ドライバーの external-attacher が実行中かを確認し、デタッチのエラーを修正する。",
             "Check that the CSI driver's external-attacher is running, and fix the detach error."
+        ),
+        (Operation::Expand(_), ..) if mentions(&["too large", "outofrange"]) => localized!(
+            "PVC のストレージ要求を、ストレージが対応していて現在の容量より大きいサイズに変更する。要求を下げるには、RecoverVolumeExpansionFailure 機能(Kubernetes v1.32 以降はデフォルトで有効)が必要です。",
+            "Change the PVC's storage request to a size that the storage system supports and that is larger than the current capacity. Lowering a request requires the RecoverVolumeExpansionFailure feature, which is enabled by default in Kubernetes v1.32 and later."
         ),
         (Operation::Expand(_), ..) if mentions(&OFFLINE_EXPANSION_TERMS) => {
             localized!(
@@ -256,12 +267,12 @@ fn repair_instruction(operation: Operation, message: &Message, objects: &Objects
             "Start or fix the controller that added the finalizer."
         ),
         (Operation::Mount(_) | Operation::Start(_), ..) => localized!(
-            "{node} の kubelet と、CSI ドライバーのノードプラグインのログで元のエラーを調べ、ドライバーの issue を検索する。",
-            "On {node}, find the underlying error in the logs of the kubelet and the CSI node plugin, and search the driver's issue tracker for it."
+            "{node} の kubelet のログでエラーの詳細を調べる。CSI ドライバーのボリュームであれば、そのノードプラグインのログも確認し、ドライバーの issue でエラーを検索する。",
+            "On {node}, check the kubelet log for details. If the volume uses a CSI driver, also check the log of its node plugin, and search the driver's issue tracker for the error."
         ),
         _ => localized!(
-            "ストレージドライバーのコントローラーのログで元のエラーを調べ、ドライバーの issue を検索する。",
-            "Find the underlying error in the logs of the storage driver's controller, and search the driver's issue tracker for it."
+            "ストレージドライバーのコントローラーのログで詳細を調べ、ドライバーの issue でエラーを検索する。",
+            "Check the logs of the storage driver's controller for details, and search the driver's issue tracker for the error."
         ),
     }
 }

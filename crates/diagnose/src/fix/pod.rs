@@ -9,12 +9,13 @@ use super::{Context, Intent, Plan, Topic, script};
 use crate::convert::name;
 use crate::diagnostic::action::{Action, Manifest, ObjectRef, PodEdit, WorkloadRef};
 use crate::text::{Text, format_object, localized};
+use std::collections::BTreeSet;
 use tsunagu_kubectl::observed::{Kind, Pod};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::observed::Node;
 use tsunagu_model::cluster::{
     Blocker, Command, Goal, HOSTNAME, Label, NodeSpec, Operation, Operator, PodId, PodPhase, Rule,
-    Taint,
+    Taint, VolumeSpec,
 };
 use tsunagu_model::names::NodeId;
 use tsunagu_model::volume::AccessMode;
@@ -29,6 +30,8 @@ enum NodeFit {
     VolumesOnly,
     /// The node affinity of the volumes, and the pod's own node selector and node affinity.
     VolumesAndPod,
+    /// Like `VolumesAndPod`, but the node stands in for the one that the pod selects by hostname.
+    SelectedHost,
 }
 
 impl Context<'_> {
@@ -58,13 +61,7 @@ impl Context<'_> {
             }
             Rule::MaxVolumeCount => {
                 self.restore_nodes(blocker, plans);
-                plans.push(Plan::new(
-                    localized!(
-                        "ノードを追加するか、ボリュームを使うほかの Pod を上限に達したノードから移動する。",
-                        "Add a node, or move a pod that uses a volume off a node that has reached its limit."
-                    ),
-                    [self.add_node(blocker, NodeFit::VolumesAndPod)?],
-                ));
+                plans.push(self.free_attachment(blocker)?);
             }
             Rule::NodeUnavailable
             | Rule::NodeAffinityMismatch
@@ -118,8 +115,8 @@ impl Context<'_> {
                 ),
                 _ => (
                     localized!(
-                        "{name} (コントローラーがあればそのテンプレート) を変更して",
-                        "Change Pod {name} (or its controller's pod template)"
+                        "{name} を再作成して(コントローラーがあればそのテンプレートを変更して)",
+                        "Recreate Pod {name} (or change its controller's pod template)"
                     ),
                     actions.map(Action::without_command).into(),
                 ),
@@ -502,16 +499,21 @@ impl Context<'_> {
         if observed_node.is_none_or(|node| node.labels.is_empty()) {
             actions = actions.into_iter().map(Action::without_command).collect();
         }
+        let node_suffix = if placeholder::is_placeholder(&node) {
+            String::new()
+        } else {
+            format!(" ({node})")
+        };
         let mut plan = Plan::new(
             localized!(
-                "{ja}、{other} と同じ {node} で実行する。同じノードの Pod は ReadWriteOnce のボリュームを共有できます。",
-                "{en} to run on {node} alongside Pod {other}. Pods on the same node can share a ReadWriteOnce volume."
+                "{ja}、{other} と同じノード{node_suffix}で実行する。同じノードの Pod は ReadWriteOnce のボリュームを共有できます。",
+                "{en} so that the pod runs on the same node as Pod {other}{node_suffix}. Pods on the same node can share a ReadWriteOnce volume."
             ),
             actions,
         );
         plan.warn(localized!(
-            "ボリュームを両方の Pod で同時にマウントすると、同じファイルに書き込んだ場合にデータが壊れるおそれがあります。",
-            "Mounting the volume in both pods at once can corrupt data if they write to the same files."
+            "この対処では、2 つの Pod がボリュームを同時にマウントします。同じファイルに書き込むと、データが壊れるおそれがあります。",
+            "This fix lets two pods mount the volume at the same time. If they write to the same files, the data can be corrupted."
         ));
         Some(plan)
     }
@@ -623,7 +625,7 @@ impl Context<'_> {
 
     /// Returns the manual step that adds a node for the blocked pod.
     fn add_node(&self, blocker: &Blocker, fit: NodeFit) -> Option<Action> {
-        let matches_pod = fit == NodeFit::VolumesAndPod;
+        let matches_pod = fit != NodeFit::VolumesOnly;
         let volumes = self.outcome.volumes(blocker);
         let volume_requirements = volumes.iter().flat_map(|volume| volume.spec.requirements());
         let pod = &self.outcome.world.pod(blocker.refs.pod?)?.spec;
@@ -637,11 +639,12 @@ impl Context<'_> {
             .chain(affinity)
             .filter(|requirement| matches!(requirement.operator, Operator::In | Operator::Exists));
         let mut labels: Vec<Label> = required.map(satisfying_label).collect();
-        // Skip the hostname, because a new node cannot reuse that of an existing node.
+        // A node that is really new cannot reuse the hostname of an existing node.
+        let reuses_hostname = fit == NodeFit::SelectedHost;
         labels.extend(
             pod.node_selector
                 .iter()
-                .filter(|label| matches_pod && *label.key != *HOSTNAME)
+                .filter(|label| matches_pod && (reuses_hostname || *label.key != *HOSTNAME))
                 .cloned(),
         );
 
@@ -674,6 +677,29 @@ impl Context<'_> {
             labels,
             ..node.spec
         })))
+    }
+
+    /// Makes room for a pod whose eligible nodes have all reached their volume limit. A node with
+    /// room is simulated as a new node.
+    fn free_attachment(&self, blocker: &Blocker) -> Option<Plan> {
+        let pod = &self.outcome.world.pod(blocker.refs.pod?)?.spec;
+        let (description, fit) = match Label::find(&pod.node_selector, HOSTNAME) {
+            Some(host) => (
+                localized!(
+                    "ボリュームを使うほかの Pod を別のノードに移して、{host} のアタッチ数を減らす。",
+                    "Make room on {host} by moving one of the pods that have a volume attached there."
+                ),
+                NodeFit::SelectedHost,
+            ),
+            None => (
+                localized!(
+                    "ノードを追加するか、ボリュームを使うほかの Pod を別のノードに移して、既存のノードのアタッチ数を減らす。",
+                    "Add a node, or make room on an existing node by moving one of the pods that have a volume attached there."
+                ),
+                NodeFit::VolumesAndPod,
+            ),
+        };
+        Some(Plan::new(description, [self.add_node(blocker, fit)?]))
     }
 
     /// Proposes to restore each unavailable node that can access the pod's volumes. Returns whether
@@ -752,8 +778,8 @@ impl Context<'_> {
 
         if !is_volume_conflict {
             let description = localized!(
-                "Pod の要件を満たすノードを追加する。",
-                "Add a node that meets the pod's requirements."
+                "Pod の要件を満たすノードを追加するか、既存のノードに合うように Pod の要件(リソース要求、toleration、アフィニティなど)を変更する。",
+                "Add a node that meets the pod's requirements, or change the pod's resource requests, tolerations or affinity to fit an existing node."
             );
             plans.push(Plan::new(
                 description,
@@ -785,7 +811,33 @@ impl Context<'_> {
         relaxed: Option<&Plan>,
         plans: &mut Vec<Plan>,
     ) -> Option<()> {
-        if relaxed.is_none() && !self.has_local_volume() {
+        if !self.has_disjoint_volumes(blocker) {
+            self.propose_node_for_volumes(blocker, relaxed, plans)?;
+        }
+        // Do not suggest replacing a volume if its node is merely full or tainted.
+        if relaxed.is_some() || self.outcome.accessible_nodes(blocker).is_empty() {
+            let consequence = localized!(
+                "既存のデータは新しいボリュームにコピーされないため、必要であればスナップショットやバックアップから復元します。",
+                "The existing data is not copied to the new volume, so restore it from a snapshot or a backup if the pod needs it."
+            );
+            plans.extend(self.replace_volumes(blocker).map(|plan| Plan {
+                description: plan.description.and(&consequence),
+                intent: Intent::AbandonVolume,
+                ..plan
+            }));
+        }
+        Some(())
+    }
+
+    /// Proposes to provide a node on which the pod can run and access its volumes.
+    fn propose_node_for_volumes(
+        &self,
+        blocker: &Blocker,
+        relaxed: Option<&Plan>,
+        plans: &mut Vec<Plan>,
+    ) -> Option<()> {
+        let is_local = self.has_local_volume();
+        if relaxed.is_none() && !is_local {
             let description = localized!(
                 "ボリュームのあるゾーンに、Pod の要件を満たすノードを追加する。",
                 "In the same zone as the volume, add a node that meets the pod's requirements."
@@ -795,10 +847,17 @@ impl Context<'_> {
                 [self.add_node(blocker, NodeFit::VolumesAndPod)?],
             ));
         }
-        let description = localized!(
-            "ボリュームを利用できるノードに空きを確保し、Pod の nodeSelector と affinity でそのノードを許可する。",
-            "Make sure that a node with free capacity can access the volume, and that the pod's nodeSelector and affinity allow that node."
-        );
+        let description = if is_local && self.outcome.accessible_nodes(blocker).is_empty() {
+            localized!(
+                "ボリュームのあるノードが、PV の nodeAffinity にあるホスト名でクラスターに参加しており、Pod を実行できるようにする。",
+                "Make sure that the node that holds the volume is in the cluster, has the hostname in the PV's nodeAffinity, and can run the pod."
+            )
+        } else {
+            localized!(
+                "ボリュームを利用できるノードに空きを確保し、Pod の nodeSelector と affinity でそのノードを許可する。",
+                "Make sure that a node with free capacity can access the volume, and that the pod's nodeSelector and affinity allow that node."
+            )
+        };
         let (_, edit) = self.edit_pod(blocker.refs.pod?, PodEdit::Unconstrain)?;
         plans.push(Plan::new(
             description,
@@ -806,19 +865,28 @@ impl Context<'_> {
                 .into_iter()
                 .chain(edit),
         ));
-        // Do not suggest replacing a volume if its node is merely full or tainted.
-        if relaxed.is_some() || self.outcome.accessible_nodes(blocker).is_empty() {
-            let consequence = localized!(
-                "Pod は古いデータを使えなくなります。",
-                "The pod loses access to its old data."
-            );
-            plans.extend(self.replace_volumes(blocker).map(|plan| Plan {
-                description: plan.description.and(&consequence),
-                intent: Intent::AbandonVolume,
-                ..plan
-            }));
-        }
         Some(())
+    }
+
+    /// Returns whether the pod's volumes require different values of one node label, so that not
+    /// even a new node could access all of them.
+    fn has_disjoint_volumes(&self, blocker: &Blocker) -> bool {
+        let allowed_values = |volume: &VolumeSpec, key: &str| -> BTreeSet<_> {
+            volume
+                .requirements()
+                .filter(|required| required.operator == Operator::In && *required.key == *key)
+                .flat_map(|required| required.values.clone())
+                .collect()
+        };
+        let volumes = self.outcome.volumes(blocker);
+        let specs = || volumes.iter().map(|volume| &volume.spec);
+        specs().flat_map(VolumeSpec::requirements).any(|required| {
+            specs()
+                .map(|volume| allowed_values(volume, &required.key))
+                .filter(|values| !values.is_empty())
+                .reduce(|common, values| &common & &values)
+                .is_some_and(|common| common.is_empty())
+        })
     }
 
     /// Returns whether one of the simulated PVs is tied to a single node.

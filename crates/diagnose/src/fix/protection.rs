@@ -201,8 +201,8 @@ impl Context<'_> {
             .filter(may_own)
             .flat_map(|pod| pod.claim_names().map(move |name| (pod, name)));
         let description = localized!(
-            "PV の再クレームポリシーを Retain にする。PVC が Pod とともに削除される(ownerReferences)かどうかが、入力から分からないためです。",
-            "Set the PV's reclaim policy to Retain, because the input does not show whether its PVC is deleted along with the pod (ownerReferences)."
+            "Pod が所有する PVC は Pod とともに削除されるため、念のため、Pod が使う各 PV の再クレームポリシーを Retain にする。",
+            "As a precaution, set the reclaim policy of each PV that the pod uses to Retain, because a PVC that the pod owns is deleted along with it."
         );
         let plan = Plan::new(description, claims.filter_map(retain));
         (!plan.actions.is_empty()).then_some(plan)
@@ -509,6 +509,7 @@ impl Context<'_> {
     fn restore_pods(&self, plan: &mut Plan, after: &World) {
         let before = self.outcome.forecast.world();
         let mut names = Vec::new();
+        let mut may_have_controller = false;
         for ((id, old), pod) in before.pods().zip(self.cluster().pods.iter()) {
             let object = ObjectRef::from_object(pod);
             // Assume that a Terminating pod on an unreachable node was evicted, and that any other
@@ -541,6 +542,7 @@ impl Context<'_> {
                 // The owner is unknown, so a controller may recreate the pod. Save its manifest,
                 // but leave it to the user to create the pod.
                 None if !evicted => {
+                    may_have_controller = true;
                     plan.actions.insert(0, Action::Save(manifest.clone()));
                     plan.actions
                         .push(Action::Create(manifest).without_command());
@@ -558,10 +560,17 @@ impl Context<'_> {
                 ("their manifests", "them")
             };
             let names = format_list(&names);
-            plan.append_instruction(localized!(
-                "コントローラーのない Pod ({names}) は、マニフェストを保存しておいて再作成する。",
-                "No controller will recreate {pods}, so save {manifests} beforehand and recreate {them} yourself."
-            ));
+            plan.append_instruction(if may_have_controller {
+                localized!(
+                    "{names} がコントローラーで管理されていない場合は、マニフェストを保存しておいて再作成する。",
+                    "Unless a controller manages {pods}, also save {manifests} beforehand and recreate {them} afterwards."
+                )
+            } else {
+                localized!(
+                    "コントローラーのない Pod ({names}) は、マニフェストを保存しておいて再作成する。",
+                    "No controller manages {pods}, so also save {manifests} beforehand and recreate {them} afterwards."
+                )
+            });
         }
     }
 

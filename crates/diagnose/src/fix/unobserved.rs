@@ -50,10 +50,10 @@ impl Context<'_> {
                 )
             };
             return localized!(
-                "{ja}は、ノード上のすべての Namespace に影響し、Terminating の PVC のデータが削除されるおそれがあります。先に「kubectl get pvc,pv -A{options}」を実行し、Terminating のものがあれば、その PV の再クレームポリシーを Retain にしてください。\n\
-                Pod が所有する PVC も削除されることがあります。「kubectl {LIST_OWNERS}{options}」で OWNER が Pod の PVC があれば、その PV も Retain にしてください。",
-                "{en} affects every namespace on the node and can delete the data of a Terminating PVC. First run \"kubectl get pvc,pv -A{options}\". If a PVC or PV is Terminating, set the PV's reclaim policy to Retain.\n\
-                A PVC that is owned by a pod can also be deleted. Set its PV to Retain too. To list the owners, run \"kubectl {LIST_OWNERS}{options}\"."
+                "{ja}により、どの Namespace の Pod も削除される可能性があります。その Pod が Terminating の PVC や PV を使っていると、ボリュームのデータが削除されるおそれがあります。先に「kubectl get pvc,pv -A{options}」を実行し、Terminating のものがあれば、その PV の再クレームポリシーを Retain にしてください。\n\
+                Pod が所有する PVC は、その Pod とともに削除されます。「kubectl {LIST_OWNERS}{options}」を実行し、OWNER が Pod の PVC があれば、その PV の再クレームポリシーも Retain にしてください。",
+                "{en} can remove pods from any namespace. If one of them uses a Terminating PVC or PV, the data on that volume can be deleted. First run \"kubectl get pvc,pv -A{options}\". If a PVC or PV is Terminating, set the PV's reclaim policy to Retain.\n\
+                A PVC that is owned by a pod is deleted along with that pod. To find such PVCs, run \"kubectl {LIST_OWNERS}{options}\". If the OWNER column shows Pod, set the reclaim policy of the PV in that row to Retain."
             );
         }
 
@@ -74,8 +74,8 @@ impl Context<'_> {
         plan.actions
             .insert(position, Action::CheckNoPendingDeletion { protected });
         localized!(
-            "taint により、Terminating の PVC や PV と、Pod が所有する PVC のデータが削除されるおそれがあります。そのためコマンドは、該当するものがあれば一覧を表示して停止します。その場合は、それらの PV の再クレームポリシーを Retain にしてから、最初の grep の次の行から再開してください。",
-            "The taint can delete the data of any PVC or PV that is Terminating, and of any PVC that is owned by a pod. If there are any, the commands list them and stop. In that case, set the reclaim policy of those PVs to Retain, and then continue from the line after the first grep."
+            "ノードの Pod を退避させると、PVC や PV が Terminating のボリュームや、PVC を Pod が所有しているボリュームのデータが削除されるおそれがあります。該当するボリュームがあれば、コマンドは一覧を表示して停止します。その場合は、各 PV の再クレームポリシーを Retain にしてから、「grep -Ew」を含む行より後のコマンドを実行してください。",
+            "Evicting the pods can delete the data on a volume whose PVC or PV is Terminating, or whose PVC is owned by a pod. If the commands below find such volumes, they list them and stop. In that case, set the reclaim policy of each affected PV to Retain, and then run the commands after the line that contains \"grep -Ew\"."
         )
     }
 
@@ -112,7 +112,8 @@ impl Context<'_> {
         let is_retained = plan.actions.iter().any(
             |action| matches!(action, Action::RetainVolume(volume) if volume.name == volume_name),
         );
-        self.is_unbound(claim) || (is_claim_known && (is_volume_known || is_retained))
+        let has_no_volume = self.is_unbound(claim) || claim.status.is(ClaimStatus::Lost);
+        has_no_volume || (is_claim_known && (is_volume_known || is_retained))
     }
 
     /// Returns whether the input shows another pod that uses a PVC of `pod` and that the fix leaves
@@ -142,8 +143,8 @@ impl Context<'_> {
             cluster_options(self.input)
         );
         localized!(
-            "PVC や PV が Terminating の Pod を停止すると、データが失われるおそれがあります。先に「{command}」で確認してください。",
-            "Stopping a pod can delete its data if its PVC or PV is Terminating. Check first with \"{command}\"."
+            "この対処では Pod が削除されます。その Pod が Terminating の PVC や PV を使っていると、ボリュームのデータが削除されるおそれがあります。先に「{command}」を実行し、その Pod の PVC か PV が Terminating であれば、PV の再クレームポリシーを Retain にしてください。",
+            "This fix removes a pod. If that pod uses a Terminating PVC or PV, the data on the volume can be deleted. First run \"{command}\". If the pod's PVC or PV is Terminating, set the PV's reclaim policy to Retain."
         )
     }
 }

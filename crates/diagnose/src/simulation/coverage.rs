@@ -109,8 +109,8 @@ impl Gap {
                 "A YAML or JSON document in the input is truncated or malformed."
             ),
             Gap::NoManifests => localized!(
-                "表や describe の出力には Pod の spec がありません。-o yaml を使ってください。",
-                "The input does not include the pod spec. To include it, use \"kubectl get -o yaml\"."
+                "入力に Pod の spec がありません。含めるには、kubectl get に -o yaml を付けてください。",
+                "The input does not include the pod spec. To include it, add \"-o yaml\" to your kubectl get command."
             ),
             Gap::Inconsistent(object) => localized!(
                 "{object} の状態をシミュレートできません。まず tsunagu why で確認してください。",

@@ -81,8 +81,8 @@ impl Loss {
                 "The pod that uses {en} will start with a new, empty volume."
             ),
             LossKind::ConcurrentWriters => localized!(
-                "古い Pod がまだ動いていると、2 つの Pod が {ja} に同時に書き込み、データが壊れるおそれがあります。",
-                "If the old pod is still running, two pods will write to {en} at the same time, which can corrupt the data."
+                "代わりの Pod が起動したときに元の Pod がまだ動いていると、2 つの Pod が {ja} に同時に書き込み、データが壊れるおそれがあります。",
+                "If the original pod is still running when its replacement starts, two pods will write to {en} at the same time, which can corrupt the data."
             ),
         }
         .capitalized()
@@ -149,14 +149,14 @@ impl Loss {
     pub(crate) fn assumptions(&self) -> impl Iterator<Item = Text> {
         let reclaim = self.reclaim_assumed.then(|| {
             localized!(
-                "現在の再クレームポリシーが入力にないため、念のため Retain にします。",
-                "The input does not show the current reclaim policy, so setting it to Retain is a precaution."
+                "入力からは PV の再クレームポリシーが分かりません。Delete の場合、データは PVC とともに削除されます。",
+                "The input does not show the PV's reclaim policy. If the policy is Delete, the data is deleted along with the PVC."
             )
         });
         let retention = self.retention_assumed.then(|| {
             localized!(
-                "StatefulSet の persistentVolumeClaimRetentionPolicy が入力にないため、念のため PV を保持します。",
-                "The input does not show the StatefulSet's persistentVolumeClaimRetentionPolicy, so retaining the PV is a precaution."
+                "入力からは StatefulSet の persistentVolumeClaimRetentionPolicy が分かりません。Delete の場合、PVC とそのデータが削除されるおそれがあります。",
+                "The input does not show the StatefulSet's persistentVolumeClaimRetentionPolicy. If the policy is Delete, the PVC and its data can be deleted."
             )
         });
         reclaim

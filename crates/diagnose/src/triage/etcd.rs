@@ -21,7 +21,7 @@ pub(super) fn diagnose(evidence: &Evidence<'_>) -> Option<Diagnostic> {
     let voters = Voters::new(etcd);
     diagnose_member_mismatch(etcd)
         .or_else(|| diagnose_stale_member(evidence, etcd))
-        .or_else(|| diagnose_quorum(etcd, &voters))
+        .or_else(|| Some(cite_learner(etcd, diagnose_quorum(etcd, &voters)?)))
         .or_else(|| diagnose_rejected_reconfiguration(etcd))
         .or_else(|| diagnose_unstarted_member(etcd, voters.listed))
         .or_else(|| diagnose_timeout(etcd))
@@ -86,8 +86,8 @@ impl<'a> Voters<'a> {
             return diagnostic;
         };
         let reason = localized!(
-            "到達できないメンバー: {unreachable}",
-            "Unreachable members: {unreachable}."
+            "{unreachable} に到達できません。",
+            "etcdctl cannot reach {unreachable}."
         );
         diagnostic.with_reason(reason, &[], &source_lines)
     }
@@ -120,19 +120,31 @@ fn find_symptom(etcd: &Etcd, symptom: Symptom) -> Option<Lines> {
         .map(|(_, line)| (*line, *line))
 }
 
+/// Explains why the member count in `diagnostic` is lower than in the input, if there is a learner.
+fn cite_learner(etcd: &Etcd, diagnostic: Diagnostic) -> Diagnostic {
+    let listed = etcd.members.iter().find(|member| member.learner);
+    let queried = etcd.endpoints.iter().find(|endpoint| endpoint.learner);
+    let Some(line) = listed
+        .map(|member| member.line)
+        .or(queried.map(|endpoint| endpoint.line))
+    else {
+        return diagnostic;
+    };
+    let reason = localized!(
+        "learner メンバーは投票しないため、数に含めていません。",
+        "Learner members are not counted, because they do not vote."
+    );
+    diagnostic.with_reason(reason, &[], &[(line, line)])
+}
+
 /// Diagnoses a member that disagrees with the rest of the cluster about its identity or its data.
 fn diagnose_member_mismatch(etcd: &Etcd) -> Option<Diagnostic> {
-    let names = if etcd.mentioned_members.is_empty() {
-        String::new()
-    } else {
-        format!(" ({})", etcd.mentioned_members.join(", "))
-    };
     let mismatches = [
         (
             Symptom::ClusterIdMismatch,
             localized!(
-                "etcd のメンバー間でクラスター ID が一致しません{names}。",
-                "The etcd members have a cluster ID mismatch{names}."
+                "etcd のメンバー間でクラスター ID が一致しません。",
+                "The etcd members have a cluster ID mismatch."
             ),
             localized!(
                 "既存のクラスターに参加せず、新しいクラスターとして起動したメンバーがあります。",
@@ -142,8 +154,8 @@ fn diagnose_member_mismatch(etcd: &Etcd) -> Option<Diagnostic> {
         (
             Symptom::MemberRemoved,
             localized!(
-                "クラスターから削除された etcd メンバーが、まだ実行されています{names}。",
-                "An etcd member that was removed from the cluster is still running{names}."
+                "クラスターから削除された etcd メンバーが、まだ実行されています。",
+                "An etcd member that was removed from the cluster is still running."
             ),
             localized!(
                 "削除されたメンバーは、そのままでは再参加できません。",
@@ -153,8 +165,8 @@ fn diagnose_member_mismatch(etcd: &Etcd) -> Option<Diagnostic> {
         (
             Symptom::RaftLogLost,
             localized!(
-                "etcd のメンバーが、書き込み済みとして応答したデータを失っています{names}。",
-                "An etcd member has lost data that it had acknowledged{names}."
+                "etcd のメンバーが、書き込み済みとして応答したデータを失っています。",
+                "An etcd member has lost data that it had acknowledged."
             ),
             localized!(
                 "データディレクトリを失ったメンバーは、同じメンバー ID では再参加できません。",
@@ -164,8 +176,8 @@ fn diagnose_member_mismatch(etcd: &Etcd) -> Option<Diagnostic> {
         (
             Symptom::MemberListMismatch,
             localized!(
-                "etcd のメンバーが、実際のクラスターと異なるメンバーリストで起動されました{names}。",
-                "An etcd member was started with a member list that does not match the cluster{names}."
+                "etcd のメンバーが、実際のクラスターと異なるメンバーリストで起動されました。",
+                "An etcd member was started with a member list that does not match the cluster."
             ),
             localized!(
                 "--initial-cluster が現在のメンバーリストと一致しません。",
@@ -181,12 +193,12 @@ fn diagnose_member_mismatch(etcd: &Etcd) -> Option<Diagnostic> {
                 Some((find_symptom(etcd, symptom)?, summary, reason))
             })?;
     let fix = localized!(
-        "どちらが正しいデータを持っているかを確認する。もう一方のメンバーのデータディレクトリを空にし、正しい側のクラスターに対して member remove と member add を実行してから、そのメンバーを --initial-cluster-state existing で起動する。",
-        "Determine whether the mismatched member or the rest of the cluster has the correct data. On the member with the incorrect data, empty the data directory. Run \"etcdctl member remove\" and \"etcdctl member add\" against the correct cluster, then start that member with --initial-cluster-state existing."
+        "下のコマンドで、どのメンバーが正しいデータを持っているかを確認する。データが正しくないメンバーを停止し、そのデータディレクトリを退避する。正しい側のクラスターに対して member remove と member add を実行してから、そのメンバーを --initial-cluster-state=existing で起動する。",
+        "Use the commands below to determine which members have the correct data. Stop the member with the incorrect data, and move its data directory aside. Run \"etcdctl member remove\" and \"etcdctl member add\" against the correct cluster, then start that member with --initial-cluster-state=existing."
     );
     let warning = localized!(
-        "空にする側を間違えると、データが失われます。先にスナップショットを取得してください。",
-        "If you empty the data directory of the wrong member, its data is lost. Take a snapshot first."
+        "この対処では、メンバー 1 つのデータを破棄します。メンバーを間違えると必要なデータが失われるため、先に各メンバーのスナップショットを取得してください。",
+        "This fix discards the data of one member. If you choose the wrong member, you lose data that you need, so take a snapshot of each member first."
     );
     let diagnostic = Diagnostic::new(
         OBJECT.into(),
@@ -210,7 +222,15 @@ fn diagnose_member_mismatch(etcd: &Etcd) -> Option<Diagnostic> {
             "the cluster ID and revision of each member"
         ),
     );
-    Some(diagnostic)
+    if etcd.mentioned_members.is_empty() {
+        return Some(diagnostic);
+    }
+    let members = etcd.mentioned_members.join(", ");
+    let reason = localized!(
+        "入力にあるメンバーの名前、ID、アドレス: {members}",
+        "Member names, IDs or addresses in the input: {members}"
+    );
+    Some(diagnostic.with_reason(reason, &[], &[]))
 }
 
 /// Diagnoses whether etcd has quorum. Returns `None` if the endpoints in the input are not enough
@@ -244,7 +264,6 @@ fn diagnose_quorum(etcd: &Etcd, voters: &Voters<'_>) -> Option<Diagnostic> {
 
     // etcd can tolerate a failure only if more members are healthy than a quorum requires.
     let has_spare_member = healthy > needed;
-    let may_have_spare_member = healthy + unqueried > needed;
 
     if !has_leader && (leaderless.is_some() || too_many_down) {
         Some(match leaderless {
@@ -254,8 +273,10 @@ fn diagnose_quorum(etcd: &Etcd, voters: &Voters<'_>) -> Option<Diagnostic> {
         })
     } else if leaderless.is_some() && healthy < needed {
         Some(report_unconfirmed_leader(voters))
-    } else if has_leader && !has_spare_member && may_have_spare_member {
+    } else if has_leader && !has_spare_member && unqueried > 0 {
         Some(report_unqueried_members(voters, unqueried))
+    } else if has_leader && healthy < needed {
+        Some(report_unreachable_majority(voters))
     } else if has_leader && !has_spare_member && total > 1 {
         Some(report_quorum_at_risk(voters))
     } else if up >= needed && (has_leader || list_complete) {
@@ -371,6 +392,29 @@ fn report_unconfirmed_leader(voters: &Voters<'_>) -> Diagnostic {
     with_health_check(voters.cite_unreachable(voters.explain_leaderless(diagnostic)))
 }
 
+/// Reports that a member has a leader, although too few members respond to form a quorum. This is
+/// inconclusive: the leader may be about to step down, or only etcdctl may be unable to reach the
+/// other members.
+fn report_unreachable_majority(voters: &Voters<'_>) -> Diagnostic {
+    let Voters { total, up, .. } = *voters;
+    let needed = quorum(total);
+    let summary = localized!(
+        "etcd はクォーラムを失っている可能性があります。{total} メンバーのうち {needed} が必要ですが、到達できるのは {up} だけです。",
+        "etcd may have lost quorum: it needs {needed} of {total} members, but only {up} can be reached."
+    );
+    let outlook = localized!(
+        "まだリーダーがいると報告されているため、ほかのメンバーは動作していて、etcdctl から到達できないだけの可能性もあります。",
+        "A member still reports a leader, so the others may be running but unreachable from etcdctl."
+    );
+    let diagnostic = Diagnostic::new(
+        OBJECT.into(),
+        Resolution::Unknown,
+        Cause::QuorumAtRisk,
+        summary,
+    );
+    with_health_check(voters.cite_unreachable(diagnostic.with_outlook(outlook)))
+}
+
 fn report_quorum_lost(voters: &Voters<'_>, leaderless: Option<&Endpoint>) -> Diagnostic {
     let Voters { total, up, .. } = *voters;
     let needed = quorum(total);
@@ -392,12 +436,12 @@ fn report_quorum_lost(voters: &Voters<'_>, leaderless: Option<&Endpoint>) -> Dia
         "Start the members that are down. If their data is intact, nothing else is needed."
     );
     let restore = localized!(
-        "データが失われている場合は、スナップショットから新しいクラスターを復元する。",
-        "If their data is lost, restore a new cluster from a snapshot."
+        "到達できないメンバーのデータが失われている場合は、スナップショットから新しいクラスターを復元する。",
+        "If the data of the members that are down is lost, restore a new cluster from a snapshot."
     );
     let warning = localized!(
-        "スナップショット以降の書き込みは失われます。元のメンバーが復帰する可能性がある間は、実行しないでください。",
-        "All writes made after the snapshot was taken are lost. Never do this while an old member might come back."
+        "スナップショットから etcd を復元すると、スナップショット以降の書き込みは失われます。元のメンバーが復帰する可能性がある間は、復元しないでください。",
+        "Restoring etcd from a snapshot discards all writes made after the snapshot was taken. Never restore while an old member might come back."
     );
     diagnostic
         .with_manual_fix(restart, &[], None)

@@ -13,7 +13,7 @@ use crate::diagnostic::known_error::uncertain_outlook;
 use crate::diagnostic::{Cause, Diagnostic};
 use crate::evidence::Evidence;
 use crate::simulation::Resolution;
-use crate::text::{Text, join_lines};
+use crate::text::Text;
 use finding::Finding;
 use placement::{Placement, failing_operation, place};
 use tsunagu_catalog::{Operation, Persistence};
@@ -103,11 +103,8 @@ fn cite(diagnostic: &mut Diagnostic, finding: &Finding<'_>) {
     diagnostic.cite_known_error(finding.error.clone(), Vec::new());
     let known_fix = diagnostic.fix_of_rule(finding.error.rule());
     if diagnostic.cause == Cause::MemberMismatch {
-        // The existing fix for an etcd member mismatch already replaces the member, so add only the
-        // rule's risk to it.
-        for fix in &mut diagnostic.fixes {
-            fix.risk = join_lines(fix.risk.take().into_iter().chain(known_fix.risk.clone()));
-        }
+        // The rule's fix is specific to the message, unlike the general advice to replace a member.
+        diagnostic.fixes = vec![known_fix];
     } else {
         diagnostic.fixes.push(known_fix);
     }

@@ -75,6 +75,29 @@ fn diagnosis_is_inconclusive_if_a_leader_has_only_a_minority() {
 }
 
 #[test]
+fn a_leader_without_a_reachable_majority_is_not_reported_as_available() {
+    let (_, resolution, text) = diagnose(&[Leader, Down, Down]);
+    assert_eq!(resolution, Resolution::Unknown);
+    assert!(text.contains("may have lost quorum"), "{text}");
+    assert!(!text.contains("snapshot"), "{text}");
+}
+
+#[test]
+fn repeated_status_output_names_each_leader_once() {
+    let status = "\
+$ etcdctl endpoint status
+https://m1:2379, 1, 3.5.21, 20 kB, true, false, 2, 4, 4,
+https://m2:2379, 2, 3.5.21, 20 kB, true, false, 2, 4, 4,
+";
+    let etcd = read(&status.repeat(2)).etcd;
+    assert_eq!(etcd.symptoms.len(), 1);
+    assert_eq!(
+        etcd.mentioned_members,
+        ["https://m1:2379", "https://m2:2379"]
+    );
+}
+
+#[test]
 fn members_that_were_not_queried_are_not_reported_as_down() {
     let input = "\
 $ etcdctl member list
