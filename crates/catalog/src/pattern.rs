@@ -23,6 +23,10 @@ pub fn normalize(text: &str) -> String {
                 normalized.push(' ');
                 &part[1..]
             }
+            // Any other `\r` may be part of a Windows path.
+            Some(b'r') if part.len() == 1 || part[1..].starts_with(char::is_whitespace) => {
+                &part[1..]
+            }
             _ => {
                 normalized.push('\\');
                 part

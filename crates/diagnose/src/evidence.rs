@@ -9,7 +9,7 @@ mod storage_terms;
 mod topology;
 
 pub(crate) use claim::{ClaimState, Expansion};
-pub(crate) use known_error::{KnownError, failed_operation, is_driver_name, shorten};
+pub(crate) use known_error::{KnownError, failed_operation, is_driver_name};
 pub(crate) use node::NodeHealth;
 pub(crate) use pod::{PodLifecycle, infer_owner, may_finish, workload_of};
 pub(crate) use storage_terms::mentions_storage;

@@ -11,9 +11,10 @@ mod usual_causes;
 
 use crate::diagnostic::known_error::uncertain_outlook;
 use crate::diagnostic::{Cause, Diagnostic, NextStep, Reason};
-use crate::evidence::{ClaimState, Evidence, PodLifecycle, Subject, is_driver_name, shorten};
+use crate::evidence::{ClaimState, Evidence, PodLifecycle, Subject, is_driver_name};
 use crate::fix;
 use crate::hypothesis::{PERSISTENT_ERROR_SECS, Question};
+use crate::quote::quote;
 use crate::shell::namespace_option;
 use crate::simulation::{Diagnosis, Objects, Outcome, Resolution, consensus};
 use crate::text::{Text, format_object, format_time_range, localized};
@@ -29,9 +30,6 @@ use tsunagu_model::time::Millis;
 
 /// The line range of a value that does not come from the input.
 const NO_LINES: Lines = (0, 0);
-
-/// The maximum length in bytes of a message that a diagnostic quotes.
-pub(crate) const MAX_QUOTE_LEN: usize = 300;
 
 /// Builds the diagnostic for a blocked object.
 pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagnostic {
@@ -713,7 +711,7 @@ impl DiagnosticBuilder<'_> {
         else {
             return;
         };
-        let text = shorten(&message.text, MAX_QUOTE_LEN);
+        let text = quote(&message.text);
         match message.kind {
             MessageKind::Other => {}
             MessageKind::Scheduled => self.add_reason(

@@ -22,6 +22,7 @@ mod evidence;
 mod explain;
 mod fix;
 mod hypothesis;
+mod quote;
 mod report;
 mod selection;
 mod shell;

@@ -228,7 +228,8 @@ impl Message {
 /// Collapses whitespace, and removes the backslashes with which logs escape quotation marks.
 fn normalize(text: &str) -> String {
     if text.contains('\\') {
-        collapse_whitespace(&text.replace("\\\"", "\"").replace("\\n", " "))
+        let text = text.replace("\\n\"", "\"").replace("\\\"", "\"");
+        collapse_whitespace(&text.replace("\\n", " "))
     } else {
         collapse_whitespace(text)
     }

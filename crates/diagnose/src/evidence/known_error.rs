@@ -1,6 +1,7 @@
 //! Matches the messages in the input against the catalog of known errors.
 
 use super::Evidence;
+use crate::quote::quote_match;
 use std::ops::Range;
 use tsunagu_catalog::{
     Confidence, Context, Driver, Match, Operation, Pattern, Rule, catalog, normalize,
@@ -9,15 +10,8 @@ use tsunagu_kubectl::message::{Fault, Message, MessageKind};
 use tsunagu_kubectl::observed::{Event, FreeText, Kind, non_empty};
 use tsunagu_kubectl::{Lines, redact};
 
-/// The maximum number of bytes that are quoted on each side of the matching phrase.
-const QUOTE_MARGIN: usize = 120;
 /// How many bytes on each side of the matching phrase are searched for credentials.
 const REDACTION_MARGIN: usize = 8192;
-/// The maximum length in bytes of a quoted phrase. The middle of a longer phrase is omitted.
-const MAX_PHRASE_LEN: usize = 240;
-
-/// Where a quote may be cut, in order of preference.
-const BREAKS: [&str; 4] = [": ", ". ", ", ", " "];
 
 /// Substrings of the pod names of common storage drivers.
 const DRIVER_NAMES: [&str; 10] = [
@@ -50,7 +44,7 @@ impl KnownError {
     /// Quotes a message that is already normalized and redacted.
     fn new(found: Match<'static>, redacted: &str, lines: Lines) -> KnownError {
         KnownError {
-            quote: quote(redacted, found.pattern),
+            quote: quote_match(redacted, found.pattern),
             found,
             lines,
             volume: None,
@@ -66,10 +60,26 @@ impl KnownError {
         // A log that was read from a cluster has no line numbers.
         let unnumbered = std::iter::repeat(0).take_while(|_| entry.log_source.is_some());
         let numbers = (entry.lines.0..=entry.lines.1).chain(unnumbered);
-        let mut lines = entry.unredacted.lines().map(normalize).zip(numbers);
-        let error = match lines.find(|(line, _)| found.pattern.locate(line).is_some()) {
-            Some((line, number)) if redacted.contains(&line) => {
-                KnownError::new(found, &line, (number, number))
+        let lines = entry.unredacted.lines().map(normalize);
+        let lines: Vec<(String, u32)> = lines.zip(numbers).collect();
+        let is_safe = |line: &str| redacted.contains(line);
+        let index = lines
+            .iter()
+            .position(|(line, _)| found.pattern.locate(line).is_some());
+        let error = match index.map(|index| &lines[..=index]) {
+            // A plain sentence below an error, such as a hint, makes sense only with that error.
+            Some([.., (error, first), (hint, last)])
+                if error.contains(": ")
+                    && !hint.contains(':')
+                    && hint.starts_with(char::is_uppercase)
+                    && is_safe(error)
+                    && is_safe(hint) =>
+            {
+                let text = format!("{}. {hint}", error.trim_end_matches('.'));
+                KnownError::new(found, &text, (*first, *last))
+            }
+            Some([.., (line, number)]) if is_safe(line) => {
+                KnownError::new(found, line, (*number, *number))
             }
             _ => KnownError::new(found, &redacted, entry.lines),
         };
@@ -327,49 +337,4 @@ fn redact_near(message: &str, pattern: &Pattern) -> String {
     let Range { start, end } = pattern.locate(&text).unwrap_or_default();
     let start = text.ceil_char_boundary(start.saturating_sub(REDACTION_MARGIN));
     redact(&text[start..text.floor_char_boundary(end + REDACTION_MARGIN)])
-}
-
-/// Returns the part of a redacted message that a pattern matches, with some context on each side.
-/// Context that is too long is cut at punctuation if possible, and otherwise between words.
-fn quote(text: &str, pattern: &Pattern) -> String {
-    // Redaction may have removed part of the phrase.
-    let Some(Range { start, end }) = pattern.locate(text) else {
-        return pattern.to_string();
-    };
-    let before = &text[text.ceil_char_boundary(start.saturating_sub(QUOTE_MARGIN))..start];
-    let after = &text[end..text.floor_char_boundary(end + QUOTE_MARGIN)];
-    let before = if let Some((_, description)) = before.rsplit_once("desc = ") {
-        // For a gRPC error, drop the `rpc error: code = … desc = ` prefix.
-        description.into()
-    } else if before.len() == start {
-        before.into()
-    } else if let Some((_, rest)) = BREAKS.iter().find_map(|at| before.split_once(at)) {
-        format!("… {rest}")
-    } else {
-        format!("…{before}")
-    };
-    let after = if end + after.len() == text.len() {
-        after.into()
-    } else if let Some((rest, _)) = BREAKS.iter().find_map(|at| after.rsplit_once(at)) {
-        format!("{rest} …")
-    } else {
-        format!("{after}…")
-    };
-    format!(
-        "{before}{}{after}",
-        shorten(&text[start..end], MAX_PHRASE_LEN)
-    )
-}
-
-/// Omits the middle of a text that is longer than `max_len` bytes.
-pub(crate) fn shorten(text: &str, max_len: usize) -> String {
-    if text.len() <= max_len {
-        return text.into();
-    }
-    // Keep more of the end, because a wrapped error ends with its root cause.
-    let head = &text[..text.floor_char_boundary(max_len / 3)];
-    let tail = &text[text.ceil_char_boundary(text.len() - max_len * 2 / 3)..];
-    let head = head.rsplit_once(' ').map_or(head, |(words, _)| words);
-    let tail = tail.split_once(' ').map_or(tail, |(_, words)| words);
-    format!("{head} … {tail}")
 }

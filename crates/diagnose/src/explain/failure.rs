@@ -1,10 +1,11 @@
 //! Explains a failing operation. The model only knows which operation fails; the reason comes from
 //! the message that reported it.
 
-use super::{DiagnosticBuilder, MAX_QUOTE_LEN};
+use super::DiagnosticBuilder;
 use crate::diagnostic::{Cause, Diagnostic};
-use crate::evidence::{failed_operation, mentions_storage, shorten};
+use crate::evidence::{failed_operation, mentions_storage};
 use crate::hypothesis::{Failure, Symptom};
+use crate::quote::quote;
 use crate::simulation::{Objects, Resolution};
 use crate::text::{Text, format_object, localized};
 use tsunagu_kubectl::message::{
@@ -300,7 +301,7 @@ impl DiagnosticBuilder<'_> {
     ) -> Option<Explanation> {
         let subject = self.subject();
         let name = self.name;
-        let error = shorten(message.error(), MAX_QUOTE_LEN);
+        let error = quote(message.error());
         let claim = message.get("claim").unwrap_or(placeholder::CLAIM);
         let kubelet_error = localized!("kubelet のエラー: {error}", "Kubelet error: {error}");
         // A Secret that a CSI driver needs is part of the storage configuration.
@@ -414,7 +415,7 @@ impl DiagnosticBuilder<'_> {
     ) -> Option<Explanation> {
         let subject = self.subject();
         let name = self.name;
-        let error = shorten(message.error(), MAX_QUOTE_LEN);
+        let error = quote(message.error());
 
         let explanation = match (operation, message.fault) {
             (Operation::Attach(..) | Operation::Mount(_), Fault::DriverMissing) => {
@@ -500,7 +501,7 @@ impl DiagnosticBuilder<'_> {
         let subject = self.subject();
         let name = self.name;
         let volume = objects.volume.meta.name.as_str();
-        let error = shorten(message.error(), MAX_QUOTE_LEN);
+        let error = quote(message.error());
         let driver_error = localized!("ドライバーのエラー: {error}", "Driver error: {error}");
         let kubelet_error = localized!("kubelet のエラー: {error}", "Kubelet error: {error}");
 
@@ -567,7 +568,7 @@ impl DiagnosticBuilder<'_> {
     /// Explains a PVC from the latest message about its provisioning.
     fn explain_provisioning(&mut self, message: &Message, source_lines: Lines, objects: &Objects) {
         let name = objects.claim.name();
-        let error = shorten(message.error(), MAX_QUOTE_LEN);
+        let error = quote(message.error());
         let provisioner = message.get("provisioner").unwrap_or(placeholder::DRIVER);
         let failed = localized!(
             "PVC {name} のボリュームのプロビジョニングに失敗しています。",
@@ -635,7 +636,7 @@ impl DiagnosticBuilder<'_> {
                     cause: Cause::ProvisioningFailed,
                     headline: failed,
                     reason: if error.is_empty() {
-                        let text = shorten(&message.text, MAX_QUOTE_LEN);
+                        let text = quote(&message.text);
                         localized!("メッセージ: {text}", "Message: {text}")
                     } else {
                         localized!("ドライバーのエラー: {error}", "Driver error: {error}")

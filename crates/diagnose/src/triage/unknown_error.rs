@@ -2,8 +2,8 @@
 //! with such an error is not reported as healthy.
 
 use crate::diagnostic::{Cause, Diagnostic};
-use crate::evidence::{Evidence, PodLifecycle, mentions_storage, shorten};
-use crate::explain::MAX_QUOTE_LEN;
+use crate::evidence::{Evidence, PodLifecycle, mentions_storage};
+use crate::quote::quote;
 use crate::simulation::Resolution;
 use crate::text::{Text, localized};
 use tsunagu_catalog::Operation;
@@ -330,7 +330,11 @@ fn report(
     operation: Option<Operation>,
     lines: Lines,
 ) -> Diagnostic {
-    let error = shorten(message.error(), MAX_QUOTE_LEN);
+    // An unrecognized message may be a whole log entry, which `Message::error` would cut apart.
+    let error = match message.kind {
+        MessageKind::Other => quote(&message.text),
+        _ => quote(message.error()),
+    };
     let (kind, headline) = describe(operation);
     let cause = operation.map_or(Cause::Unknown, |operation| {
         Cause::of_failure(operation, None)

@@ -168,6 +168,7 @@ pub(super) const MESSAGES: &[Pattern<MessageKind>] = table! { MessageKind:
     ResizeFailed, r#"resize volume "{volume}" by resizer{error}"#, "external-resizer", "1.0–2.2", "pkg/controller/controller.go";
     ResizeFailed, "resize volume {volume} failed{error}", "external-resizer", "0.1, 0.5", "pkg/controller/controller.go";
     ResizeFailed, "only supports offline expansion{error}", "external-resizer", "1.0–2.2", "pkg/controller/controller.go";
+    ResizeFailed, r#"error expanding volume "{volume}" of plugin "{_}"{error}"#, "expand controller", "1.8–1.36", "pkg/volume/util/operationexecutor/operation_generator.go";
     ResizeFailed, r#"error expanding volume "{volume}"{error}"#, "expand controller", "1.8–1.36", "pkg/volume/util/operationexecutor/operation_generator.go";
     DeleteFailed, "persistentvolume {volume} is still attached to node {node}", "external-provisioner", "2.0–6.3", "pkg/controller/controller.go";
     DeleteFailed, "error deleting volume{error}", "unknown", "not found", "";

@@ -7,6 +7,8 @@ use crate::syntax::time::parse_age;
 
 /// How many words at the start of a row are searched for the event type and reason.
 const MAX_LEADING_WORDS: usize = 14;
+/// The number of hexadecimal digits in the timestamp that ends the name of an Event.
+const EVENT_SUFFIX_LEN: usize = 16;
 
 /// Creates an event for an object, with an empty message.
 pub(crate) fn new_event(kind: Kind, namespace: &str, name: &str, lines: Lines) -> Event {
@@ -50,7 +52,7 @@ pub(crate) fn parse_row(line: &str, number: u32) -> Option<(Event, &str)> {
         event.kind = Kind::from_name(kind);
         event.name = name.into();
         rest = after(rest, first).unwrap_or_default();
-    } else if parse_age(first).is_some() || first == "<unknown>" {
+    } else if parse_age(first).is_some() || matches!(first, "<unknown>" | "<invalid>") {
         // The Age column of `kubectl describe`, such as `5s (x3 over 2m)`.
         ages.extend(parse_age(first));
         event.count = Some(1);
@@ -68,11 +70,40 @@ pub(crate) fn parse_row(line: &str, number: u32) -> Option<(Event, &str)> {
         }
         // Skip the From column.
         rest = rest.trim_start();
-        rest = rest.split_once("  ").map_or(rest, |(_, message)| message);
+        rest = rest
+            .split_once("  ")
+            .map_or_else(|| skip_source(rest), |(_, message)| message);
+    } else {
+        rest = skip_source(rest);
     }
     event.last_seen = ObservedTime::from_age(ages.iter().min().copied());
     event.first_seen = ObservedTime::from_age(ages.iter().max().copied());
     Some((event, rest.trim()))
+}
+
+/// Removes the first word of `text` if it names the component that reported an event.
+fn skip_source(text: &str) -> &str {
+    let is_source = |word: &str| {
+        word == "kubelet"
+            || word.ends_with("-controller")
+            || word.ends_with("-scheduler")
+            // An external provisioner is named `DRIVER_HOST_UID`.
+            || (word.contains('.') && word.matches('_').count() == 2)
+    };
+    text.split_once(' ')
+        .filter(|(word, _)| is_source(word))
+        .map_or(text, |(_, message)| message)
+}
+
+/// Returns the name of the object that an Event is named after, as in `web-0.17a2c90e2f58a1c4`.
+/// Any other name is returned unchanged.
+fn involved_name(name: &str) -> &str {
+    let is_timestamp = |suffix: &str| {
+        suffix.len() == EVENT_SUFFIX_LEN && suffix.bytes().all(|byte| byte.is_ascii_hexdigit())
+    };
+    name.rsplit_once('.')
+        .filter(|(_, suffix)| is_timestamp(suffix))
+        .map_or(name, |(object, _)| object)
 }
 
 /// Parses the columns up to and including the event type into `event`. Returns the ages among them,
@@ -95,7 +126,7 @@ fn parse_leading_columns(words: &[&str], event: &mut Event) -> Vec<u64> {
         } else if Kind::from_name(word) != Kind::Other {
             // Older versions of kubectl print the name and the kind in separate columns.
             event.kind = Kind::from_name(word);
-            event.name = words[index - 1].into();
+            event.name = involved_name(words[index - 1]).into();
         }
     }
     ages
@@ -139,6 +170,8 @@ pub(crate) fn parse_log_line(line: &str, number: u32) -> Option<Event> {
             .rsplit_once("pod \"")
             .map(|(_, name)| name)
     });
+    // For a pod that no longer exists, the kubelet logs the UID in place of the name.
+    let quoted_pod = quoted_pod.filter(|&name| Some(name) != quoted("(UID: \""));
     let object = object.or(quoted_pod.map(|name| (Kind::Pod, name)));
     let reference =
         quoted("Name:\"").map(|name| (quoted("Namespace:\"").unwrap_or_default(), name));
@@ -237,5 +270,23 @@ mod tests {
         assert_eq!(event.namespace, "shop");
         assert_eq!(event.name, "web-0");
         assert!(parse_row("Normal text is ignored", 1).is_none());
+    }
+
+    #[test]
+    fn the_source_is_not_part_of_the_message() {
+        for line in [
+            "Warning FailedMount 5s kubelet mount failed",
+            "Warning FailedMount <invalid> (x3 over 17s)  kubelet  mount failed",
+            "Warning FailedMount 5s disk.csi.example_node-a_1f0c mount failed",
+            "5s 2m 3 web-0 Pod Warning FailedMount attachdetach-controller mount failed",
+        ] {
+            assert_eq!(parse_row(line, 1).expect(line).1, "mount failed");
+        }
+    }
+
+    #[test]
+    fn the_name_of_an_event_identifies_its_object() {
+        let line = "5s 2m 3 web-0.17a2c90e2f58a1c4 Pod Warning FailedMount mount failed";
+        assert_eq!(parse_row(line, 1).expect(line).0.name, "web-0");
     }
 }

@@ -164,6 +164,8 @@ fn replace_special_chars(line: &str) -> String {
         }
     }
     for (entity, replacement) in [
+        // The borders between the rows of a k9s pane that was pasted without line breaks.
+        ("││", "  "),
         ("&lt;", "<"),
         ("&gt;", ">"),
         ("&quot;", "\""),

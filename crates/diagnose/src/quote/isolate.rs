@@ -1,0 +1,232 @@
+//! Removes the fields, headers, table cells and other records that surround a message.
+//!
+//! The text has already lost its line breaks and escapes, so it cannot be parsed exactly. A step
+//! is therefore skipped if it would remove the match of the catalog's pattern.
+
+use std::ops::Range;
+use tsunagu_catalog::Pattern;
+
+/// The keys of the JSON and logfmt fields that describe what happened, in lowercase.
+const MESSAGE_KEYS: [&str; 3] = ["msg", "message", "log"];
+/// The keys of the fields that hold the underlying error, in lowercase.
+const ERROR_KEYS: [&str; 4] = ["err", "error", "error.message", "stderr"];
+/// The separators of Markdown table cells and inline code, and the text that glog prints before
+/// the header of a record.
+const SEPARATORS: [&str; 4] = [" | ", " -- |", "`", "ERROR: logging before flag.Parse:"];
+/// The first and last text of each header that can precede a message.
+const HEADERS: [(&str, &str); 12] = [
+    // A log level in brackets.
+    ("[ERROR", "] "),
+    ("[FATAL", "] "),
+    // Events in the logs of a controller or an end-to-end test, and in `kubectl describe`.
+    ("reason: '", "' "),
+    (" - event for ", "} "),
+    ("(combined from similar events)", ": "),
+    (") kubelet", " "),
+    // The volume operations of the kubelet and the attach/detach controller.
+    ("(durationBeforeRetry ", "Error: "),
+    ("(UID: \"", "\") : "),
+    ("error syncing claim \"", "\": "),
+    // A gRPC status.
+    ("code = ", " desc = "),
+    // The output of a mount command, which systemd-run may have started.
+    (" Output:", " "),
+    ("Running scope as unit", ".scope"),
+];
+/// The maximum length in bytes of a header.
+const MAX_HEADER_LEN: usize = 160;
+/// The words that only label a message or state its severity.
+const LABELS: [&str; 10] = [
+    "Output:", "LOG:", "Message:", "message:", "Error:", "ERROR", "WARN", "INFO", "FATAL", "UTC",
+];
+
+/// Returns the message in `text` that contains the match of `pattern`. Without a pattern, returns
+/// the most likely message.
+pub(super) fn isolate(text: &str, pattern: Option<&Pattern>) -> String {
+    let is_message = |part: &str| match pattern {
+        Some(pattern) => pattern.locate(part).is_some(),
+        None => part.contains(char::is_alphabetic),
+    };
+    let matched = |text: &str| pattern.and_then(|pattern| pattern.locate(text));
+
+    let fields = join_fields(text, matched(text)).filter(|fields| is_message(fields));
+    let mut text = fields.as_deref().unwrap_or(text);
+    text = record(text, matched(text));
+    for (first, last) in HEADERS {
+        // Try the last header, and then the last one before the match.
+        let limits = [Some(text.len()), matched(text).map(|found| found.start)];
+        text = limits
+            .into_iter()
+            .filter_map(|limit| header_end(&text[..limit?], first, last))
+            .map(|end| &text[end..])
+            .find(|rest| is_message(rest))
+            .unwrap_or(text);
+    }
+    for step in [strip_prefixes, strip_quotes] {
+        text = Some(step(text))
+            .filter(|part| is_message(part))
+            .unwrap_or(text);
+    }
+    text.trim().into()
+}
+
+/// A JSON or logfmt field that holds a message or an error.
+struct Field {
+    is_error: bool,
+    value: Range<usize>,
+}
+
+/// Returns the message of a structured log entry as `message: error`. It is taken from the field
+/// in which the match starts, or from the last field if there is no match.
+fn join_fields(text: &str, matched: Option<Range<usize>>) -> Option<String> {
+    let fields = fields(text);
+    let index = fields.iter().rposition(|field| {
+        matched
+            .as_ref()
+            .is_none_or(|matched| field.value.contains(&matched.start))
+    })?;
+    let value = |field: &Field| text[field.value.clone()].trim();
+    let mut neighbors = fields[index.saturating_sub(1)..].windows(2).take(2);
+    let pair = neighbors.find(|pair| {
+        let has_field = pair.iter().any(|field| field.value == fields[index].value);
+        has_field && !pair[0].is_error && pair[1].is_error
+    });
+    Some(match pair {
+        Some([message, error]) if !value(message).contains(value(error)) => {
+            format!("{}: {}", value(message).trim_end_matches('.'), value(error))
+        }
+        Some([message, _]) => value(message).into(),
+        _ => value(&fields[index]).into(),
+    })
+}
+
+/// Returns the outermost `"key":"value"` and `key="value"` fields that hold a message or an error.
+fn fields(text: &str) -> Vec<Field> {
+    let mut fields: Vec<Field> = Vec::new();
+    for (index, _) in text.match_indices('"') {
+        if fields.last().is_some_and(|last| index <= last.value.end) {
+            continue;
+        }
+        let before = text[..index].trim_end();
+        let Some(before) = before.strip_suffix("\":").or(before.strip_suffix('=')) else {
+            continue;
+        };
+        let key = before.rsplit([' ', '"']).next().unwrap_or_default();
+        let is_among = |keys: &[&str]| keys.iter().any(|known| known.eq_ignore_ascii_case(key));
+        let is_error = is_among(&ERROR_KEYS);
+        if is_error || is_among(&MESSAGE_KEYS) {
+            let start = index + 1;
+            let value = start..start + value_len(&text[start..]);
+            fields.push(Field { is_error, value });
+        }
+    }
+    fields
+}
+
+/// Returns the length of the quoted value that `text` starts in. The value ends at the first
+/// unpaired quotation mark that is followed by another field or by the end of the record.
+fn value_len(text: &str) -> usize {
+    let ends_value = |rest: &str| {
+        let next_word = rest.strip_prefix(' ').map(|rest| {
+            rest.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || "._-".contains(c))
+        });
+        let rest = rest.trim_start();
+        rest.is_empty()
+            || ["}", ",\"", ", \""].iter().any(|end| rest.starts_with(end))
+            || next_word.is_some_and(|rest| rest.starts_with('='))
+    };
+    let mut unpaired = text.match_indices('"').step_by(2).map(|(index, _)| index);
+    unpaired
+        .find(|index| ends_value(&text[index + 1..]))
+        .unwrap_or(text.len())
+}
+
+/// Returns the log record or table cell that contains the match, or else the longest one.
+fn record(text: &str, matched: Option<Range<usize>>) -> &str {
+    let mut separators = klog_headers(text);
+    for separator in SEPARATORS {
+        // A separator between quotation marks is part of the message, as in `try "dmesg | tail"`.
+        let mut offset = 0;
+        for (index, part) in text.split('"').enumerate() {
+            if index % 2 == 0 {
+                let starts = part.match_indices(separator).map(|(at, _)| offset + at);
+                separators.extend(starts.map(|start| start..start + separator.len()));
+            }
+            offset += part.len() + 1;
+        }
+    }
+    separators.push(text.len()..text.len());
+    separators.sort_by_key(|separator| separator.start);
+    let mut start = 0;
+    let mut records = Vec::new();
+    for separator in separators {
+        records.push(start.min(separator.start)..separator.start);
+        start = start.max(separator.end);
+    }
+    let record = match matched {
+        Some(matched) => records
+            .into_iter()
+            .find(|record| record.start <= matched.start && matched.end <= record.end),
+        None => records.into_iter().max_by_key(Range::len),
+    };
+    record.map_or(text, |record| &text[record])
+}
+
+/// Returns the ranges of the klog headers, such as `E0927 15:58:28.337564 1 controller.go:957] `.
+fn klog_headers(text: &str) -> Vec<Range<usize>> {
+    let has_shape = |start: usize| {
+        let shape = b"0000 00:00:00";
+        let bytes = text.as_bytes()[start + 1..].iter();
+        let digits = bytes.map(|&byte| if byte.is_ascii_digit() { b'0' } else { byte });
+        digits.take(shape.len()).eq(*shape)
+    };
+    text.match_indices(['I', 'W', 'E', 'F'])
+        .filter(|&(start, _)| has_shape(start))
+        .filter_map(|(start, _)| Some(start..end_of(text, start, "] ")?))
+        .collect()
+}
+
+/// Returns the end of the last header in `text` that runs from `first` to `last`.
+fn header_end(text: &str, first: &str, last: &str) -> Option<usize> {
+    text.rmatch_indices(first)
+        .find_map(|(start, _)| end_of(text, start + first.len(), last))
+}
+
+/// Returns the end of the first `marker` within [`MAX_HEADER_LEN`] bytes from `start`.
+fn end_of(text: &str, start: usize, marker: &str) -> Option<usize> {
+    let header = &text[start..text.floor_char_boundary(start + MAX_HEADER_LEN)];
+    Some(start + header.find(marker)? + marker.len())
+}
+
+/// Removes the timestamps, tags, source locations and labels at the start of a text.
+fn strip_prefixes(text: &str) -> &str {
+    let is_prefix = |word: &str| {
+        let is_timestamp = word.starts_with(|c: char| c.is_ascii_digit() || c == '[')
+            && ['-', '/', ':']
+                .iter()
+                .any(|&separator| word.matches(separator).count() == 2)
+            && !word.contains(|c: char| c.is_ascii_lowercase());
+        let is_tag = word.starts_with('[') && word.ends_with(']');
+        is_timestamp || is_tag || word.contains(".go:") || LABELS.contains(&word)
+    };
+    // A header may leave its final period behind.
+    let mut text = text.strip_prefix(". ").unwrap_or(text).trim_start();
+    while let Some((_, rest)) = text.split_once(' ').filter(|(word, _)| is_prefix(word)) {
+        text = rest;
+    }
+    text
+}
+
+/// Removes the quotation marks around a text, and whatever follows the value that it starts in.
+fn strip_quotes(text: &str) -> &str {
+    let text = text.trim_end();
+    // The next quotation mark must end the value or open a nested quote. Otherwise, the text only
+    // starts with a quoted word.
+    let is_enclosed = |inner: &&str| {
+        inner.split_once('"').is_some_and(|(before, _)| {
+            before.len() == value_len(inner) || before.ends_with([' ', '=', '(', '[', '{'])
+        })
+    };
+    let text = text.strip_prefix('"').filter(is_enclosed).unwrap_or(text);
+    &text[..value_len(text)]
+}

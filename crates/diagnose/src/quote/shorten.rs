@@ -1,0 +1,161 @@
+//! Shortens a long message without cutting through its clauses.
+
+use std::ops::Range;
+use tsunagu_catalog::Pattern;
+
+/// The length in bytes up to which a message is quoted whole.
+const MAX_LEN: usize = 440;
+/// The length in bytes above which a token in a long message is abbreviated.
+const MAX_TOKEN_LEN: usize = 100;
+/// About how many bytes are kept at each end of an abbreviated token.
+const TOKEN_END_LEN: usize = 48;
+/// A clause with fewer words is the label of the value after its colon, as in `RetryAfter: 0s`.
+const MIN_CLAUSE_WORDS: usize = 3;
+
+/// Shortens a message to about [`MAX_LEN`] bytes, and marks each omission with an ellipsis.
+///
+/// Keeps the clauses around the match of `pattern`, or the first clause if there is none. Also
+/// keeps the root cause at the end of a wrapped error, if it fits.
+pub(super) fn shorten(message: &str, pattern: Option<&Pattern>) -> String {
+    let mut text = shorten_diff(message).unwrap_or_else(|| message.into());
+    if text.len() > MAX_LEN {
+        let tokens = text.split_inclusive([' ', '"', ',']);
+        text = tokens.map(abbreviate).collect();
+    }
+    if text.len() <= MAX_LEN {
+        return text;
+    }
+    let clauses = split(&text, Boundary::OuterClause);
+    let matched = pattern.and_then(|pattern| pattern.locate(&text));
+    let kept = select(&clauses, matched);
+    let mut quote = String::new();
+    for (index, clause) in clauses.iter().enumerate() {
+        if kept[index] {
+            quote += clause;
+        } else if index == 0 {
+            quote += "… ";
+        } else if kept[index - 1] {
+            quote.truncate(quote.trim_end_matches([' ', ',', ':', ';']).len());
+            quote += " … ";
+        }
+    }
+    quote.trim_end().into()
+}
+
+/// Omits the unchanged fields from the diff of a spec that the API server appends to a validation
+/// error. Returns `None` if the message contains no such diff.
+fn shorten_diff(message: &str) -> Option<String> {
+    let (before, diff) = message.split_once("Spec{ ")?;
+    let changes: Vec<&str> = diff
+        .split_inclusive(", ")
+        .filter(|field| field.starts_with("- ") || field.starts_with("+ "))
+        .collect();
+    (!changes.is_empty()).then(|| format!("{before}Spec{{ … {}… }}", changes.concat()))
+}
+
+/// Omits the middle of a very long token. A path keeps whole components at both ends.
+fn abbreviate(token: &str) -> String {
+    if token.len() <= MAX_TOKEN_LEN {
+        return token.into();
+    }
+    let head = &token[..token.floor_char_boundary(TOKEN_END_LEN)];
+    let tail = &token[token.ceil_char_boundary(token.len() - TOKEN_END_LEN)..];
+    let head = head.rfind('/').map_or(head, |slash| &head[..=slash]);
+    let file_name = token.rfind('/').map(|slash| &token[slash..]);
+    let file_name = file_name.filter(|name| name.len() <= MAX_TOKEN_LEN);
+    let components = tail.find('/').map(|slash| &tail[slash..]);
+    let tail = components.or(file_name).unwrap_or(tail);
+    if head.len() + tail.len() >= token.len() {
+        return token.into();
+    }
+    format!("{head}…{tail}")
+}
+
+/// Where a text may be split.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Boundary {
+    /// Between clauses, outside brackets and quotation marks.
+    OuterClause,
+    /// Between any clauses.
+    Clause,
+    /// Between words.
+    Word,
+}
+
+/// Splits a text at `boundary`, and each piece that is still too long at the next finer boundary.
+/// The pieces keep their trailing punctuation and space.
+fn split(text: &str, boundary: Boundary) -> Vec<&str> {
+    let finer = match boundary {
+        Boundary::OuterClause => Boundary::Clause,
+        Boundary::Clause => Boundary::Word,
+        Boundary::Word => return text.split_inclusive([' ', '"', ',']).collect(),
+    };
+    let mut pieces = Vec::new();
+    let (mut start, mut end, mut words) = (0, 0, 0);
+    let (mut depth, mut is_quoted) = (0_usize, false);
+    for word in text.split_inclusive(' ') {
+        end += word.len();
+        words += 1;
+        depth += word.matches(['(', '[', '{']).count();
+        depth = depth.saturating_sub(word.matches([')', ']', '}']).count());
+        is_quoted ^= word.matches('"').count() % 2 == 1;
+        let may_split = boundary == Boundary::Clause || (depth == 0 && !is_quoted);
+        if end == text.len() || (may_split && ends_clause(word, words, &text[end..])) {
+            match &text[start..end] {
+                piece if piece.len() > MAX_LEN => pieces.extend(split(piece, finer)),
+                piece => pieces.push(piece),
+            }
+            (start, words) = (end, 0);
+        }
+    }
+    pieces
+}
+
+/// Returns whether `word` ends a clause of `words` words. It does not if `rest` starts with a
+/// value, such as a number, a path or a quoted name.
+fn ends_clause(word: &str, words: usize, rest: &str) -> bool {
+    let word = word.trim_end();
+    let is_label = word.ends_with(':') && words < MIN_CLAUSE_WORDS;
+    word.ends_with([':', '.', ',', ';']) && !is_label && rest.starts_with(char::is_alphabetic)
+}
+
+/// Returns which of `clauses` to keep. `matched` is a byte range in their concatenation.
+fn select(clauses: &[&str], matched: Option<Range<usize>>) -> Vec<bool> {
+    let last = clauses.len() - 1;
+    let index_at = |offset: usize| {
+        let ends = clauses.iter().scan(0, |end, clause| {
+            *end += clause.len();
+            Some(*end)
+        });
+        ends.take_while(|&end| end <= offset).count()
+    };
+    // The quote grows outward from the end of the match, or else from the root cause.
+    let (first, center) = matched.map_or((0, last), |matched| {
+        (index_at(matched.start), index_at(matched.end - 1))
+    });
+    let mut kept = vec![false; clauses.len()];
+    (kept[first], kept[center]) = (true, true);
+    let mut len = clauses[first].len();
+    if center != first {
+        len += clauses[center].len();
+    }
+    let mut keep_while_fitting = |indices: &mut dyn Iterator<Item = usize>| {
+        for index in indices {
+            if kept[index] {
+                continue;
+            }
+            if len + clauses[index].len() > MAX_LEN {
+                break;
+            }
+            len += clauses[index].len();
+            kept[index] = true;
+        }
+    };
+    keep_while_fitting(&mut (first..center).rev());
+    if matches!(clauses, [.., wrapper, _] if wrapper.ends_with(": ")) {
+        keep_while_fitting(&mut (last..=last));
+    }
+    keep_while_fitting(&mut (center..=last));
+    keep_while_fitting(&mut (0..first).rev());
+    kept
+}

@@ -1,0 +1,100 @@
+use super::{quote, quote_match};
+
+fn quote_around(text: &str, pattern: &str) -> String {
+    quote_match(text, &pattern.to_owned().into())
+}
+
+#[test]
+fn a_message_is_taken_out_of_its_log_or_table() {
+    for text in [
+        "E0927 15:58:28.337564 1 node.go:95] mount: disk is bent I0927 15:58:29.1 1 node.go:7] ok",
+        "2025-03-14 16:12:32.303933 ERROR node/node.go:95 mount: disk is bent",
+        r#"{"level":"error","msg":"mount","error":"disk is bent","stacktrace":"main.main"}"#,
+        r#"time="2025-03-14T16:12:32Z" level=error msg="mount: disk is bent" pod="shop/db""#,
+        "Event(v1.ObjectReference{}): type: 'Warning' reason: 'FailedMount' mount: disk is bent",
+        "Warning | FailedMount | mount: disk is bent | 2m ago -- | -- | --",
+        "Error: `mount: disk is bent`",
+        "Message: rpc error: code = Internal desc = mount: disk is bent",
+        "exit status 32 Output: Running scope as unit run-8.scope. mount: disk is bent",
+    ] {
+        assert_eq!(quote(text), "mount: disk is bent", "{text}");
+        assert_eq!(quote_around(text, "is bent"), "mount: disk is bent");
+    }
+}
+
+#[test]
+fn a_short_message_is_quoted_whole() {
+    for text in [
+        r#"rbd: map failed, try "dmesg | tail". rbd: timed out"#,
+        r#"secret "login" not found in namespace "shop""#,
+        r#""fsck" failed for volumes ["a","b"]"#,
+        r#""fsck" failed for volume "a""#,
+        "10.0.0.5:2049 is unreachable",
+    ] {
+        assert_eq!(quote(text), text);
+    }
+}
+
+#[test]
+fn a_wrapper_is_kept_if_the_match_includes_it() {
+    let text = "failed to provision: rpc error: code = Aborted desc = busy";
+    assert_eq!(quote_around(text, "provision*code = Aborted"), text);
+}
+
+#[test]
+fn a_long_path_is_abbreviated_before_a_clause_is_omitted() {
+    let path = format!("/var/lib/kubelet/pods/{}/mount", "1f0c".repeat(120));
+    assert_eq!(
+        quote(&format!("lstat {path}: not found")),
+        "lstat /var/lib/kubelet/pods/…/mount: not found"
+    );
+}
+
+#[test]
+fn a_long_message_keeps_the_match_and_the_root_cause() {
+    let filler = format!("the call failed ({}): ", "after a retry, ".repeat(28));
+    let text = format!("{filler}the limit is reached, Limit: 16, {filler}out of space");
+    assert_eq!(
+        quote_around(&text, "limit is reached"),
+        "… the limit is reached, Limit: 16 … out of space"
+    );
+    assert_eq!(
+        quote(&format!("cannot attach the disk: {filler}out of space")),
+        "cannot attach the disk … out of space"
+    );
+}
+
+#[test]
+fn a_diff_keeps_only_the_changed_fields() {
+    assert_eq!(
+        quote("immutable PodSpec{ Selector: nil, - Size: 1, + Size: 2, Mode: nil, }"),
+        "immutable PodSpec{ … - Size: 1, + Size: 2, … }"
+    );
+}
+
+#[test]
+fn credentials_are_redacted() {
+    let quote = quote(r#"msg="login failed" error="bad option password=hunter2 in request""#);
+    assert!(quote.contains("[REDACTED]") && !quote.contains("hunter2"));
+}
+
+#[test]
+fn a_huge_repetitive_message_gives_a_short_quote() {
+    for unit in [
+        "é",
+        "a ",
+        "\"",
+        "=\"",
+        "a=\"",
+        "msg=\"",
+        "(",
+        "a, ",
+        " | ",
+        "code = ",
+        "E0927 15:58:28 ",
+    ] {
+        let text = format!("{} disk is bent", unit.repeat(1_000_000 / unit.len()));
+        assert!(quote(&text).len() < 600, "{unit}");
+        assert!(quote_around(&text, "is bent").contains("is bent"), "{unit}");
+    }
+}
