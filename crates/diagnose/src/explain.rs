@@ -11,11 +11,10 @@ mod usual_causes;
 
 use crate::diagnostic::known_error::uncertain_outlook;
 use crate::diagnostic::{Cause, Diagnostic, NextStep, Reason};
-use crate::evidence::{
-    ClaimState, Evidence, PodLifecycle, Subject, is_driver_name, newest, shorten,
-};
+use crate::evidence::{ClaimState, Evidence, PodLifecycle, Subject, is_driver_name, newest};
 use crate::fix;
 use crate::hypothesis::{PERSISTENT_ERROR_SECS, Question};
+use crate::quote::quote;
 use crate::shell::namespace_option;
 use crate::simulation::{Diagnosis, Objects, Outcome, Resolution, consensus};
 use crate::text::{Text, format_object, format_time_range, localized, status_sentence};
@@ -31,9 +30,6 @@ use tsunagu_model::time::Millis;
 
 /// The line range of a value that does not come from the input.
 const NO_LINES: Lines = (0, 0);
-
-/// The maximum length in bytes of a message that a diagnostic quotes.
-pub(crate) const MAX_QUOTE_LEN: usize = 300;
 
 /// How long the kubelet waits for the volumes of a pod before it reports a timeout, in seconds.
 const MOUNT_TIMEOUT_SECS: u64 = 120;
@@ -784,7 +780,7 @@ impl DiagnosticBuilder<'_> {
                         .events_of(pod)
                         .any(|other| event.is_older_than(other)) =>
             {
-                let text = shorten(&event.message.text, MAX_QUOTE_LEN);
+                let text = quote(&event.message.text);
                 let reason = localized!(
                     "Pod のボリュームはマウント済みです。最新のイベント: {text}",
                     "The pod's volumes are mounted. Latest event: {text}"
@@ -809,7 +805,7 @@ impl DiagnosticBuilder<'_> {
                 if let Some(event) = newest(evidence.events_of(claim))
                     && event.message.kind == MessageKind::Other =>
             {
-                let text = shorten(&event.message.text, MAX_QUOTE_LEN);
+                let text = quote(&event.message.text);
                 let reason = localized!("最新のイベント: {text}", "Latest event: {text}");
                 self.add_reason(reason, &[], &[event.lines]);
             }
@@ -823,7 +819,7 @@ impl DiagnosticBuilder<'_> {
         else {
             return;
         };
-        let text = shorten(&message.text, MAX_QUOTE_LEN);
+        let text = quote(&message.text);
         match message.kind {
             MessageKind::Other => {}
             MessageKind::Scheduled => self.add_reason(
