@@ -84,7 +84,8 @@ printRow('real cases of about 200 lines', small.times, 100);
 
 const huge = await paste(Array(3).fill(longInput(101_000)));
 printRow('10 MB, diagnosis', huge.times, 2000);
-// Even an empty page blocks for about 130 ms when it reads 10 MB from the clipboard.
+// This includes the browser's own time to read 10 MB from the clipboard. That has been measured at
+// about 130 ms on an empty page, so this budget can be missed regardless of the page's code.
 printRow('10 MB, longest frame', huge.gaps, 100);
 
 const long = await paste([longInput(10_000)]);

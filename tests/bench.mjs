@@ -92,7 +92,7 @@ const measureClicks = (page, { selector }, count) =>
  * Opens a URL on a throttled connection with an empty cache, and clicks as soon as there is a
  * button. Returns the milliseconds from the start of the navigation until the result is shown.
  */
-async function measureFirstClick(url) {
+async function measureThrottledStart(url) {
   const context = await browser.newContext({ viewport: { width: 688, height: 900 } });
   const page = await context.newPage();
   const client = await context.newCDPSession(page);
@@ -141,7 +141,8 @@ for (let round = 0; round < COLD_STARTS; round++) {
 const throttledTimes = new Map();
 for (const [name, url] of Object.entries({ embed: tsunagu.url, page: '/page/' })) {
   const samples = [];
-  for (let round = 0; round < THROTTLED_STARTS; round++) samples.push(await measureFirstClick(url));
+  for (let round = 0; round < THROTTLED_STARTS; round++)
+    samples.push(await measureThrottledStart(url));
   throttledTimes.set(name, samples);
 }
 await browser.close();

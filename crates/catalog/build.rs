@@ -63,6 +63,7 @@ fn build() -> Result<(), Vec<String>> {
     if !problems.is_empty() {
         return Err(problems);
     }
+    // The near misses (messages that a rule must not match) are needed only for validation.
     for rule in &mut rules {
         rule.near_misses.clear();
     }

@@ -69,7 +69,8 @@ fn check_script(body: &str) {
     assert_eq!(timeline.now().violated_invariant(), None, "{body}");
 }
 
-/// Replays a body that decodes as a `quorum` link.
+/// Treats `body` as the state of the `quorum` lesson. If it parses, it must replay without
+/// violating an invariant.
 fn check_quorum(body: &str) {
     let Ok((plan, commands)) = Plan::parse_permalink(body) else {
         return;

@@ -15,6 +15,7 @@ const targets = {
   'page in English': '/page/?lang=en',
   element: host('axe.html', `<main><h1>host</h1>${demo()}</main>`),
 };
+// The actions that lead to each state from the previous one.
 const states = {
   'at the start': '',
   'in the middle': 'attach node-a, mount node-a, mount node-a',

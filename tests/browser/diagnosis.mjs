@@ -37,7 +37,11 @@ export function cases() {
     });
 }
 
-/** Diagnoses `input` with the CLI and returns the result in the format of `readDiagnosis`. */
+/**
+ * Diagnoses `input` with the CLI and returns the result in the format of `readDiagnosis`. In the
+ * CLI's JSON, `answers` are the diagnoses, `because` is the chain of causes, `ways` are the fixes,
+ * and `ask` lists the commands to run next.
+ */
 export function diagnoseWithCli(input, lang) {
   const { stdout, error } = spawnSync(cliPath, ['why', '--json', '--lang', lang], { input });
   if (error) throw error;

@@ -46,6 +46,7 @@ export const layoutProblems = root => {
   const problems = new Set();
   const name = element =>
     `"${(element.closest('label') ?? element).textContent.trim().slice(0, 40) || element.ariaLabel}"`;
+  // Allows 1 px horizontally for rounding, and `slack` pixels vertically.
   const contains = (outer, inner, slack) =>
     inner.left >= outer.left - 1 &&
     inner.right <= outer.right + 1 &&

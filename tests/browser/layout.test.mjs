@@ -119,11 +119,12 @@ test(
         probe.remove();
         return color;
       });
+      const isTransparent = paint => paint === 'none' || /, 0\)$/.test(paint);
       return [...root.querySelectorAll('svg[role="img"] *')].flatMap(shape => {
         const { fill, stroke, opacity } = getComputedStyle(shape);
         if (opacity === '0' || ['g', 'svg'].includes(shape.tagName)) return [];
         return [fill, stroke]
-          .filter(paint => paint !== 'none' && !/, 0\)$/.test(paint) && !system.includes(paint))
+          .filter(paint => !isTransparent(paint) && !system.includes(paint))
           .map(paint => `${shape.tagName}.${shape.getAttribute('class')}: ${paint}`);
       });
     });
@@ -197,6 +198,7 @@ test(
     const { width, height } = await site.boundingBox();
     for (const x of [0.1, 0.25, 0.5, 0.75, 0.9])
       for (const y of [0.1, 0.5, 0.9]) {
+        // The states of the three etcd members after failing the site, and after restoring it.
         for (const expected of ['down down stale', 'writes writes writes']) {
           await site.click({ position: { x: x * width, y: y * height } });
           assert.equal(await memberStates(page, figure), expected, `at ${x}, ${y}`);
@@ -212,6 +214,7 @@ test(
       await figure.locator(`[data-permalink="${code}"]`).waitFor();
       for (const toggle of await figure.getByRole('switch').all()) {
         const name = await toggle.innerText();
+        // A touch target must be 44 px tall. Allow for subpixel rounding.
         assert.ok((await toggle.boundingBox()).height >= 43.5, `${name} is easy to tap`);
         assert.ok((await toggle.locator('b').boundingBox()).width > 15, `${name} is labeled`);
       }

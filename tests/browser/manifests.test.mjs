@@ -99,6 +99,7 @@ const configMaps = Array.from(
   (_, index) => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: config-${index}\n---\n`,
 ).join('');
 
+// The editor splits an input that is too long for its text area into chunks.
 for (const [name, text, isChunked] of [
   ['short', manifests, false],
   ['long', configMaps + manifests, true],

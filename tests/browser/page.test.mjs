@@ -88,6 +88,7 @@ test(
         const link = page.locator(`.article a[href="${href}"]`).first();
         await link.evaluate(link => link.closest('details')?.setAttribute('open', ''));
         await link.click();
+        // A link is either `#<name>` or a permalink of the form `#<version>.<slug>.<body>`.
         const [name, slug] = href.slice(1).split('.');
         if (!slug) {
           await page.locator(name === 'why' ? '#why-field' : `[data-lesson="${name}"]`).waitFor();
@@ -132,6 +133,7 @@ test(
   'the theme follows the system until one is chosen, and the choice is remembered',
   { url: '/page/', colorScheme: 'dark' },
   async ({ page }) => {
+    // The sum of the RGB channels is 384 for medium gray.
     const isLight = () =>
       page.evaluate(
         () =>

@@ -1,11 +1,11 @@
-// Stories opened from a permalink: undo, redo and further actions, by mouse and by keyboard, in
-// both languages.
+// Tests stories (scenarios with expected results) that are opened from a permalink: undo, redo and
+// further actions, by mouse and by keyboard, in both languages.
 import assert from 'node:assert/strict';
 import { assertAccessible, assertFitsViewport } from './accessibility.mjs';
 import { demo, host, lesson, sample, test } from './harness.mjs';
 import { runActions } from './actions.mjs';
 
-/** tests/stories/chapter/once-means-one-node.yaml, six steps. */
+/** The permalink of tests/stories/chapter/once-means-one-node.yaml, a story with six steps. */
 const once = [
   'v1.volumes.AThSZWFkV3JpdGVPbmNlIOOBruOAjE9uY2XjgI3jga8gUG9kIOOBp-OBr-OBquOBj-ODjuODvOODiQE0VGhlICJPb',
   'mNlIiBvZiBSZWFkV3JpdGVPbmNlIGlzIG9uZSBub2RlLCBub3Qgb25lIHBvZAEEZGlzawAAAgZub2RlLWEABm5vZGUtYgABAARkY',
@@ -16,7 +16,7 @@ const once = [
   '01vZGVzOiBbUmVhZFdyaXRlT25jZV0GH3ZvbHVtZXMucHYtMS5hdHRhY2hlZDogW25vZGUtYV0GL3ZvbHVtZXMucHYtMS5wb2RzL',
   'm5vZGUtYTogW3dlYi0xLCB3ZWItMiwgd2ViLTNd.01f9ec',
 ].join('');
-/** Twelve nodes, two PVCs, long cloud-style names and five steps. */
+/** The permalink of a story with twelve nodes, two PVCs, long cloud-style names and five steps. */
 const large = [
   'v1.volumes.AWblkI3liY3jga7plbfjgYTopoHmsYLjgajjg47jg7zjg4njgYzljYHkuozjgYLjgaPjgabjgoLjgIHkuInjgaTnm',
   '67jgYvjgonlhYjjga7jg47jg7zjg4njgavjgoLnuYvjgYzjgosBPlR3ZWx2ZSBub2RlcyBhbmQgbG9uZyBuYW1lcywgYW5kIHRoZ',

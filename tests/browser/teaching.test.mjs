@@ -1,4 +1,4 @@
-// Follows the clicks in docs/teaching.md, and checks that each figure shows what the table says.
+// Follows the clicks in docs/teaching.md, and checks that each figure displays the listed results.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { openFigure, selectedFigures } from './figures.mjs';

@@ -43,7 +43,7 @@ test('only the printed URL is accepted', async t => {
 for (const javaScriptEnabled of [true, false]) {
   test(`navigates from a stuck pod to its fix and back in time (JavaScript: ${javaScriptEnabled})`, async t => {
     const { page } = await open(t, 'en', { javaScriptEnabled });
-    assert.match(await page.locator('#nodes .rejected').innerText(), /held by node-[ab]/);
+    assert.match(await page.locator('#nodes .rejected').innerText(), /in use on node-[ab]/);
     assert.match(
       await page.locator('[data-seconds]').innerText(),
       /^6:[0-4]\d$/,

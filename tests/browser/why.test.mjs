@@ -46,6 +46,7 @@ test(
     await field(page).evaluate(area =>
       area.setSelectionRange(area.value.indexOf('NotReady'), area.value.indexOf('NotReady')),
     );
+    // Edit `NotReady` to `Ready`, with one key press per character.
     for (const _ of 'Not') await page.keyboard.press('Delete');
     assert.notEqual((await page.evaluate(readDiagnosis)).cause, 'node-dead');
   },
@@ -110,6 +111,7 @@ test('in 10,000 lines, a cause links to its line, which can be edited', why, asy
   const { x, y } = await page.locator('.highlights .highlighted rect').boundingBox();
   await page.mouse.click(x + 60, y + 10);
   await page.keyboard.press('Home');
+  // Skip the node's name, and edit `NotReady` to `Ready`, with one key press per character.
   for (const _ of 'node/node-d   ') await page.keyboard.press('ArrowRight');
   for (const _ of 'Not') await page.keyboard.press('Delete');
   assert.deepEqual(
@@ -260,7 +262,7 @@ test(
     await page.locator('[data-lesson="quorum"]').waitFor();
     await page.goBack();
     await page.locator('.members [data-member="cp-1"]').waitFor();
-    assert.equal(await page.locator('.members .crown').count(), 0, 'the list names no leader');
+    assert.equal(await page.locator('.members .crown').count(), 0, 'the list reports no leader');
     await page.locator('.members [data-member="cp-1"]').click();
     await page.locator('[data-lesson="quorum"][data-writes="all"] [data-member="cp-2"]').click();
     await action(page, 'terminal').click();

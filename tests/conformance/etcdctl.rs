@@ -137,12 +137,12 @@ fn expected_error(stderr: &str) -> ParseError {
 /// after it, and with CRLF line endings.
 fn assert_matches_json(case: &str, format: &str, stdout: &str, stderr: &str, json: &Value) {
     let inputs = [
-        stdout.to_owned(),
-        format!("{stderr}{stdout}"),
-        format!("{stdout}{stderr}"),
-        stdout.replace('\n', "\r\n"),
+        (stdout.to_owned(), ""),
+        (format!("{stderr}{stdout}"), stderr),
+        (format!("{stdout}{stderr}"), stderr),
+        (stdout.replace('\n', "\r\n"), ""),
     ];
-    for text in inputs {
+    for (text, included_stderr) in inputs {
         match parse(&text) {
             Ok(Output::Members(rows)) => {
                 let mut expected = members(json);
@@ -156,12 +156,7 @@ fn assert_matches_json(case: &str, format: &str, stdout: &str, stderr: &str, jso
             }
             Ok(Output::Status { rows, unreachable }) => {
                 assert_eq!(rows, statuses(json), "{case}");
-                let includes_stderr = text.len() > stdout.len() && text.contains(stderr);
-                let expected = if includes_stderr {
-                    unreachable_endpoints(stderr)
-                } else {
-                    Vec::new()
-                };
+                let expected = unreachable_endpoints(included_stderr);
                 let endpoints: Vec<_> = unreachable.into_iter().map(|row| row.endpoint).collect();
                 assert_eq!(endpoints, expected, "{case}");
             }

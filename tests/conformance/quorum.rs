@@ -13,7 +13,8 @@ use tsunagu_tests::placements::{
 };
 
 const BUILT_IN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/quorum.json");
-/// The cases list the cut sets (failure domains whose joint failure loses quorum) up to this size.
+/// The size of the largest cut set that the cases list. A cut set is a set of failure domains whose
+/// joint failure causes a loss of quorum.
 const MAX_CUT_SIZE: usize = 2;
 
 fn cases() -> Vec<Value> {

@@ -430,8 +430,9 @@ fn real_etcd_agrees_on_every_failure() {
         let has_election = events
             .iter()
             .any(|event| matches!(event, Event::Elected { .. }));
+        // The leader changes only if there was none or a rejoining member forces an election. A
+        // member that was down has not raised its term, so it never forces one.
         let leader_changed = has_election || !had_leader;
-        // A member that was down could not start elections, so it rejoins without a leader change.
         assert_eq!(
             leader_changed,
             row["leader_change_within_8s_of_heal"].as_bool().unwrap(),

@@ -59,7 +59,8 @@ test('every command has a man page and completions', () => {
 
 test('the archive has its licenses', () => assertLicensed(directory, 'kube'));
 
-// Skip these tests if the control plane binaries are missing, except in CI.
+// Skip these tests if the control plane binaries are missing, except in CI. `tsunagu-lab missing`
+// prints the reason to skip them, or nothing if the binaries are installed.
 const skip = !process.env.CI && (run(binaryPath('tsunagu-lab'), ['missing']).trim() || false);
 
 describe('with kubectl and a control plane', { skip }, () => {
@@ -104,6 +105,7 @@ describe('with kubectl and a control plane', { skip }, () => {
 
   test('the krew manifest describes a working plugin', () => {
     const input = readFileSync(releasePath('why.yaml'));
+    // An empty local patch makes kubectl convert the YAML to JSON.
     const parse = 'patch --local -f - --type merge -p {} -o json';
     const { metadata, spec } = JSON.parse(kubectl(parse, { input }));
     assert.equal(spec.version, `v${version}`);

@@ -21,6 +21,7 @@ for (const name of ['npm', 'sh'])
   symlinkSync(run('sh', ['-c', `command -v ${name}`]).trim(), join(bin, name));
 symlinkSync(process.execPath, join(bin, 'node'));
 
+// The project directory. It holds the VitePress site (the "book") and a plain Vite app.
 const book = temporaryDirectory();
 const options = { cwd: book, env: { ...process.env, PATH: bin } };
 const installed = join(book, 'node_modules/tsunagu-embed');

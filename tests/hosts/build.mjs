@@ -1,5 +1,5 @@
-// Installs dist/embed into the test books as docs/embedding.md describes, and builds them into
-// target/hosts.
+// Installs dist/embed into a VitePress site and an mdBook, as docs/embedding.md describes, and
+// builds them into target/hosts.
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, rmSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';

@@ -1,4 +1,4 @@
-// The build that `cargo xtask serve` makes and serves in a fresh clone, where Trunk is missing.
+// Tests that `cargo xtask serve` builds and serves the site without Trunk, as in a fresh clone.
 import { spawn } from 'node:child_process';
 import { binaryPath, test } from '../browser/harness.mjs';
 import { walkThroughSite } from '../browser/walkthrough.mjs';

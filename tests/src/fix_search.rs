@@ -93,8 +93,8 @@ pub fn search_fixes(forecast: &Forecast, pod: PodId) -> Vec<CandidateFix> {
     fixes
 }
 
-/// Simulates the commands and evaluates them against a goal. Returns `None` if they do not help or
-/// are rejected.
+/// Applies the commands to each of the forecast's variants of the cluster, and simulates until the
+/// goal is reached. Returns `None` if a command is rejected or no variant reaches the goal.
 pub fn evaluate_fix(
     forecast: &Forecast,
     goal: impl Into<Goal>,

@@ -1,4 +1,5 @@
-//! Builds placements from test vectors and converts members to and from 1-based numbers.
+//! Builds placements of etcd members from JSON test vectors, which identify members by 1-based
+//! numbers.
 
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -8,7 +9,8 @@ use tsunagu_model::quorum::{
 };
 use tsunagu_model::time::Millis;
 
-/// Builds the placement of a case in `quorum.json` from its `needs`, `links` and `learners`.
+/// Builds the placement of a case in `quorum.json` from its `links`, its `learners` and its
+/// `needs`, which lists the failure domains that each member depends on.
 pub fn placement_from_case(row: &Value) -> Placement {
     let mut domains: Vec<Domain> = Vec::new();
     let mut domain_id = |name: &Value| {

@@ -32,7 +32,8 @@ fn forecast_after(given: &str, steps: &str) -> Forecast {
     Forecast::from(timeline.now())
 }
 
-/// Formats the fixes for a pod, each with the time range in which it takes effect.
+/// Formats each fix for a pod as `<commands>: <earliest>..<latest> s`, the time until it takes
+/// effect, followed by any damage to the data and any pods that it stops.
 fn describe_fixes(forecast: &Forecast, pod: &str) -> Vec<String> {
     let world = forecast.world();
     let (id, _) = world

@@ -87,6 +87,8 @@ impl Rng {
         ];
         let position = self.below(input.len() + 1);
         let end = (position + self.below(16)).min(input.len());
+        // Choose the new bytes: one byte with a flipped bit, nothing, a dictionary entry, a piece
+        // of this input, or a piece of a seed.
         let replacement = match self.below(5) {
             0 if position < input.len() => vec![input[position] ^ (1 << self.below(8))],
             1 => Vec::new(),
@@ -97,6 +99,7 @@ impl Rng {
                 self.slice(&seeds[other]).to_vec()
             }
         };
+        // Half of the time, insert them instead of replacing existing bytes.
         let end = if self.below(2) == 0 { position } else { end };
         input.splice(position..end, replacement);
     }

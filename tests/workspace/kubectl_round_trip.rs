@@ -106,7 +106,7 @@ fn parse_command(world: &World, namespace: &Name, line: &str) -> Option<Command>
     })
 }
 
-/// Returns the causes that a diagnosis may name if the model's last blocker has this rule.
+/// Returns the causes that a diagnosis may report if `rule` is the root cause in the model.
 fn allowed_causes(rule: Rule) -> &'static [Cause] {
     use Cause::*;
     match rule {
@@ -156,7 +156,7 @@ fn overlaps(eta: Eta, [earliest, latest]: [u64; 2]) -> bool {
 }
 
 /// Describes how a conclusive diagnosis differs from the full model in resolution, time, cause or
-/// fixes.
+/// fixes. Returns `None` if they agree. Increments `fixes_checked` for each fix that it simulates.
 fn find_mismatch(
     world: &World,
     goal: Goal,

@@ -24,7 +24,7 @@ fn story_states(timing_case: TimingCase) -> Vec<(String, World)> {
             states.push((format!("{name} {index}"), world.clone()));
         }
     }
-    assert!(states.len() > 400);
+    assert!(states.len() > 400, "too few story steps were loaded");
     states
 }
 

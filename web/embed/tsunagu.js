@@ -62,13 +62,13 @@ class TsunaguDemo extends HTMLElement {
   #root = this.shadowRoot ?? this.attachShadow({ mode: 'open' });
   #mount;
   #mountedBundle;
-  #link = ''; // the last permalink in the host's URL
+  #link = ''; // the last permalink in the host page's URL
   #stopRecording; // set while the prerendered markup is shown
 
   constructor() {
     super();
     this.#root.adoptedStyleSheets = [sheet];
-    // Book themes bind single keys to page navigation, so keep those keys inside the lesson.
+    // Documentation sites bind single keys to page navigation, so keep those keys inside the lesson.
     this.#root.addEventListener('keydown', event => {
       const isHostKey =
         event.ctrlKey || event.metaKey || event.altKey || ['Escape', 'Tab'].includes(event.key);
@@ -105,6 +105,7 @@ class TsunaguDemo extends HTMLElement {
     } else if (this.#bundle === this.#mountedBundle) {
       this.#showLesson();
     } else {
+      // The new figure is in another bundle, so start over as a newly connected element.
       this.#unmount();
       this.#showPrerendered();
       this.connectedCallback();
@@ -168,6 +169,7 @@ class TsunaguDemo extends HTMLElement {
       lesson,
       lang: /^en\b/i.test(this.closest('[lang]')?.lang) ? 'en' : 'ja',
       state: this.getAttribute('state') ?? (lessonOf(this.#link) === lesson ? this.#link : ''),
+      // Whether to show the undo, redo and permalink controls.
       full: this.getAttribute('controls') !== 'chapter',
     };
   }

@@ -241,6 +241,9 @@ pub(crate) fn reference_path(name: &str, lang: Lang) -> String {
 }
 
 /// Renders the part of the page that has figures: the top of the front page, or a lesson.
+///
+/// While the diagnosis page shows the terminal output of a figure, this renders the previous route
+/// (`navigation.background`). The caller hides it, and its figures keep their state.
 fn figures_view(navigation: &Navigation, lang: Lang) -> Html {
     match navigation.background.as_ref().unwrap_or(&navigation.route) {
         Route::Front => html! {

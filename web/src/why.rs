@@ -255,6 +255,7 @@ fn use_analysis(input: Option<Rc<Input>>, lang: Lang, selected: usize) -> (Reply
             },
         )
     });
+    // The last request that was completed, and its reply.
     let last = use_state(|| (None, Reply::Pending));
     let in_flight = use_mut_ref(|| false);
     let (last_request, reply) = &*last;

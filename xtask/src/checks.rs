@@ -175,7 +175,8 @@ const STAGES: [&[Lane]; 4] = [
     &[DIST],
 ];
 
-/// The numbers of passed and failed tests. A check that runs no tests counts as one test.
+/// The numbers of passed and failed tests. A check that is not a test suite, such as `clippy`,
+/// counts as one test.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Counts {
     passed: u32,
@@ -295,7 +296,10 @@ fn skip(check: &Check, earlier: &[Outcome], requested: bool) -> Option<Outcome> 
         .find(|outcome| outcome.counts.failed > 0 && check.depends_on.contains(&outcome.name));
     let (reason, is_failure) = match failed_dependency {
         Some(dependency) => (format!("{} failed", dependency.name), true),
-        None if name == "cluster" => (missing_control_plane()?, requested),
+        None if name == "cluster" => match missing_control_plane() {
+            Some(reason) => (reason, requested),
+            None => return None,
+        },
         None => return None,
     };
     Some(Outcome {

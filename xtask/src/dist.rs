@@ -100,7 +100,8 @@ pub(crate) fn package_libraries() -> Result<()> {
 }
 
 fn cli() -> Result<()> {
-    // Panic messages contain the source paths of dependencies, and so the builder's home directory.
+    // Panic messages contain the source paths of dependencies. Remap those paths, so that the
+    // binary does not reveal the home directory of the user who built it.
     let cargo_home = env::var_os("CARGO_HOME")
         .map(PathBuf::from)
         .or_else(|| Some(env::home_dir()?.join(".cargo")))

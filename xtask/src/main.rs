@@ -160,6 +160,8 @@ fn story(args: &[&str]) -> Result<ExitCode> {
     Ok(ExitCode::from(code.unwrap_or(2)))
 }
 
+/// Passes `args` to `tsunagu-lab`. Before `diff`, builds the CLI to test, unless `--binary`
+/// specifies one. After `record`, regenerates the files that are derived from the recordings.
 fn cluster(args: &[&str]) -> Result<()> {
     if args.first() == Some(&"diff") && !args.iter().any(|arg| arg.starts_with("--binary")) {
         run("cargo build --package tsunagu")?;

@@ -62,6 +62,8 @@ fn generate_bindings(site: &Path) -> Result<()> {
 fn expand_assets(html: &str) -> Result<String> {
     let mut expanded = String::new();
     for line in html.lines() {
+        // `build` writes these files to the site, and their elements produce no markup.
+        let is_file_only = line.contains("early-clicks.js") || line.contains("why-worker");
         if !line.contains("data-trunk") {
             expanded += line;
         } else if line.contains(r#"src="web/preferences.js""#) {
@@ -69,7 +71,7 @@ fn expand_assets(html: &str) -> Result<String> {
         } else if line.contains(r#"data-bin="tsunagu-web""#) {
             expanded += "<script type=\"module\">import init from './tsunagu-web.js'; await init(); \
                          dispatchEvent(new CustomEvent('TrunkApplicationStarted'));</script>";
-        } else if !line.contains("early-clicks.js") && !line.contains("why-worker") {
+        } else if !is_file_only {
             bail!("unsupported asset in index.html; add it to xtask/src/preview.rs:\n{line}");
         }
         expanded.push('\n');

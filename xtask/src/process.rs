@@ -54,7 +54,8 @@ pub(crate) fn run_command(command: &mut Command) -> Result<()> {
     Ok(())
 }
 
-/// Returns the trimmed standard output of a command line, or `None` if it is missing or fails.
+/// Returns the trimmed standard output of a command line, or `None` if the program is not installed
+/// or fails.
 pub(crate) fn output(line: &str) -> Option<String> {
     let output = command(line).stderr(Stdio::null()).output().ok()?;
     let text = String::from_utf8_lossy(&output.stdout);

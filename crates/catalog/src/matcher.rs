@@ -261,6 +261,7 @@ impl Catalog {
         if let Some(provisioner) = context.provisioner {
             let mut names = provisioner.to_ascii_lowercase();
             if driver.is_named_in(provisioner) {
+                // A driver can have several provisioner names, and the rule may list any of them.
                 names = format!("{names} {}", driver.provisioners.join(" "));
             } else if !driver.provisioners.is_empty() {
                 // The volume belongs to another driver, so the rest of the input is not searched.
@@ -271,6 +272,8 @@ impl Catalog {
             }
         }
         let surroundings = context.surroundings?;
+        // If the volume's driver is unknown and the input mentions several drivers, a match in the
+        // rest of the input may belong to another volume.
         let is_ambiguous = context.provisioner.is_none()
             && !driver.provisioners.is_empty()
             && surroundings.drivers().len() > 1;

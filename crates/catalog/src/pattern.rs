@@ -15,9 +15,12 @@ const MAX_ATTEMPTS: usize = 64;
 #[must_use]
 pub fn normalize(text: &str) -> String {
     let mut normalized = String::with_capacity(text.len());
-    for (index, part) in text.split('\\').enumerate() {
+    let mut parts = text.split('\\');
+    normalized += parts.next().unwrap_or_default();
+    // Each remaining part follows a backslash. A part is empty if text was escaped more than once,
+    // as in `\\\"`.
+    for part in parts {
         let part = match part.as_bytes().first() {
-            _ if index == 0 => part,
             None | Some(b'"') => part,
             Some(b'n' | b't') => {
                 normalized.push(' ');
@@ -56,7 +59,7 @@ impl From<Pattern> for String {
 }
 
 impl fmt::Display for Pattern {
-    /// Shows each wildcard as an ellipsis. The result still matches the pattern.
+    /// Shows each wildcard as an ellipsis.
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str(&self.0.replace('*', "…"))
     }

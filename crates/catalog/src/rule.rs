@@ -20,7 +20,7 @@ pub struct Rule {
     pub persistence: Persistence,
     /// How strongly the message implies the cause.
     pub confidence: Confidence,
-    /// The condition that the error reports, if the diagnosis treats it specially.
+    /// The kind of failure, if it is one that the diagnosis has dedicated logic for.
     pub fault: Option<Fault>,
     /// The rule matches a message that contains any of these.
     pub patterns: Vec<Pattern>,
@@ -36,9 +36,9 @@ pub struct Rule {
     /// The IDs of the rules that this one takes precedence over if both match.
     #[serde(default)]
     pub overrides: Vec<String>,
-    /// One sentence that says what failed, and why.
+    /// One sentence that describes what failed, and why.
     pub summary: Translation,
-    /// The mechanism, and other causes of the same message.
+    /// How the error arises, and what else can cause the same message.
     pub explanation: Translation,
     /// How to confirm the cause.
     pub confirm: Confirm,
@@ -205,7 +205,8 @@ pub enum Confidence {
     Generic,
 }
 
-/// A condition that the diagnosis treats specially, or reports as a cause of its own.
+/// A kind of failure that the diagnosis has dedicated logic for. For example, `VolumeLimit` is
+/// reported as too many volumes on the node rather than as a generic attach failure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Fault {

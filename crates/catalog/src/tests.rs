@@ -1,3 +1,5 @@
+//! Tests of message matching and of rule validation.
+
 use crate::validate::problems;
 use crate::{Catalog, Confidence, Context, Driver, Operation, Pattern, Rule, normalize};
 
@@ -60,6 +62,7 @@ fn wildcard_matches_literals_in_order_within_its_limit() {
     let pattern = Pattern::from("Volume*NOT found".to_owned());
     assert_eq!(pattern.find("a volume é not found"), Some(2..21));
     assert_eq!(pattern.find("not found: volume"), None);
+    // A `*` matches at most 400 bytes. Each `é` takes two, and the spaces exceed the limit.
     let far = format!("volume {} not found", "é".repeat(200));
     assert_eq!(pattern.find(&far), None);
     assert!(pattern.find(&format!("{far} volume not found")).is_some());
@@ -123,6 +126,7 @@ fn any_driver_call_rule_matches_only_errors_from_a_driver_call() {
         best("no such host", Some(Operation::Detach)).as_deref(),
         Some("dns")
     );
+    // Here the message itself mentions a driver call. Markdown bold markers are ignored.
     assert_eq!(
         best("failed for volume: **no such** host", None).as_deref(),
         Some("dns")

@@ -11,7 +11,7 @@ const MAX_SUMMARY_WORDS: usize = 30;
 const MAX_PARAGRAPH_WORDS: usize = 65;
 const MAX_CONFIRM_WORDS: usize = 35;
 const MAX_RISK_WORDS: usize = 45;
-/// Shorter patterns cause false positives.
+/// The minimum number of literal bytes in a pattern. Shorter patterns cause false positives.
 const MIN_PATTERN_LEN: usize = 10;
 /// Commands and options that a fix must not contain.
 const DESTRUCTIVE: [&str; 10] = [
@@ -32,15 +32,18 @@ const NOT_READ_ONLY: [&str; 11] = [
     "--rotate",
     "--flush",
     "--clear",
+    // `dmesg` clears the kernel ring buffer.
     "-T -C",
     "-T -c",
+    // `iscsiadm` logs out of a session.
     "session -u",
     "--logout",
     "get-secret-value",
     "--with-decryption",
     "keys list",
 ];
-/// Word stems that require the rule to have a `risk` if they appear in `fix`.
+/// The stems of words for risky operations. A rule whose `fix` contains such a word must also have
+/// a `risk`.
 const RISKY: [&str; 7] = [
     "delet", "recreat", "repair", "detach", "fsck", "reboot", "restor",
 ];

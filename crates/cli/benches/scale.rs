@@ -115,8 +115,8 @@ fn main() -> Result<ExitCode> {
             );
             for case in CASES.iter().filter(|case| pods <= case.max_pods) {
                 let measurement = measure(case, &path)?;
-                let growth = previous.insert(case.name, (pods, measurement.cpu));
-                let growth = growth.map(|(previous_pods, previous_cpu)| Growth {
+                let previous_run = previous.insert(case.name, (pods, measurement.cpu));
+                let growth = previous_run.map(|(previous_pods, previous_cpu)| Growth {
                     cpu: measurement.cpu.div_duration_f64(previous_cpu),
                     pods: pods as f64 / previous_pods as f64,
                 });
@@ -269,7 +269,8 @@ fn verify_zone_loss(cluster: &Cluster, answer: &Value) -> Result<()> {
     Ok(())
 }
 
-/// Returns whether each pod in a prediction would run, by namespace and name.
+/// Returns the `runs` field of each pod in a prediction, such as `yes` or `never`, keyed by the
+/// pod's namespace and name.
 fn outcomes(answer: &Value) -> HashMap<(String, String), &str> {
     let key = |pod: &Value| (text(&pod["namespace"]).into(), text(&pod["pod"]).into());
     let pods = list(&answer["pods"]).iter();

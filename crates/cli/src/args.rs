@@ -275,9 +275,14 @@ pub(crate) struct ClusterArgs {
 }
 
 fn parse_namespace(value: &str) -> Result<String, &'static str> {
-    Name::new(value)
-        .map(|_| value.into())
-        .map_err(|_| "a namespace must consist of lowercase letters, digits and '-'")
+    /// The maximum length of a DNS label, which the name of a namespace must be.
+    const MAX_LEN: usize = 63;
+    if Name::new(value).is_err() || value.contains('.') || value.len() > MAX_LEN {
+        return Err(
+            "a namespace must consist of lowercase letters, digits and '-', up to 63 characters",
+        );
+    }
+    Ok(value.into())
 }
 
 /// The options that select the output format.
@@ -334,7 +339,8 @@ impl LangArgs {
     }
 }
 
-/// Returns the command line of the `kubectl why` plugin, which is that of `tsunagu why`.
+/// Returns the clap definition of the `kubectl why` plugin, which takes the same arguments as
+/// `tsunagu why`.
 pub(crate) fn plugin_command() -> clap::Command {
     let why = Cli::command().find_subcommand("why").cloned();
     let name = Program::KubectlPlugin.why_command();
@@ -345,7 +351,8 @@ pub(crate) fn plugin_command() -> clap::Command {
         .after_help(WHY_EXAMPLES.replace(Program::Tsunagu.why_command(), name))
 }
 
-/// Returns the command line without its hidden subcommands, which `clap_complete` would offer.
+/// Returns the clap definition for shell completions. It omits the hidden subcommands, because
+/// `clap_complete` would otherwise suggest them.
 pub(crate) fn visible_command() -> clap::Command {
     let all = Cli::command();
     let visible = all

@@ -62,7 +62,7 @@ pub(crate) fn check(args: &Check) -> Result<Output, InputError> {
 }
 
 /// Reads the cluster that the options select, if any. Also returns a notice about the resources
-/// that could not be read.
+/// that could not be read. Fails if the cluster has no node on which to simulate the manifests.
 fn read_cluster(args: &Check) -> Result<(Option<ObservedState>, String), InputError> {
     let (name, state, notice) = if let Some(dump) = &args.dump {
         let Loaded { state, notice, .. } = source::from_files(std::slice::from_ref(dump))?;
@@ -81,11 +81,13 @@ fn read_cluster(args: &Check) -> Result<(Option<ObservedState>, String), InputEr
     } else {
         return Ok((None, String::new()));
     };
-    if !state
+    // Every real node has labels, so a node without any is only partly described by the input.
+    // Node selectors and topology constraints cannot be evaluated against it.
+    let has_usable_node = state
         .nodes
         .iter()
-        .any(|node| node.is_schedulable() && !node.labels.is_empty())
-    {
+        .any(|node| node.is_schedulable() && !node.labels.is_empty());
+    if !has_usable_node {
         let message = format!(
             "no schedulable node was found; a dump needs the output of `kubectl get no,sc,csidrivers,pv,pvc -A -o yaml`\n{notice}"
         );

@@ -151,8 +151,10 @@ fn render_entry(entry: &Entry, lang: Lang) -> String {
     text
 }
 
-/// Lists entries that are ordered by driver. Without a `width`, as in a pipe, each takes one line,
-/// so that `grep` can filter them.
+/// Renders a list of rules with a heading for each driver. `entries` must be sorted by driver.
+///
+/// `width` is `None` if the output is not a terminal. Each rule then takes one line, so that `grep`
+/// can filter the list.
 fn render_list(entries: &[Entry], width: Option<usize>) -> String {
     let render_driver = |entries: &[Entry]| {
         let Entry {

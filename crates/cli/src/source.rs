@@ -18,7 +18,8 @@ pub(crate) const READING: &str = "Reading the cluster";
 pub(crate) fn block_on<T>(
     future: impl Future<Output = Result<T, InputError>>,
 ) -> Result<T, InputError> {
-    // Limit the threads: each one that has diagnosed a large cluster retains the memory it used.
+    // Keep the blocking pool small to limit memory use. A thread that has diagnosed a large cluster
+    // retains the memory that it allocated.
     let runtime = tokio::runtime::Builder::new_current_thread()
         .max_blocking_threads(3)
         .enable_all()
@@ -52,7 +53,8 @@ pub(crate) async fn connect(
 /// Connects to the cluster and reads its current state in all namespaces.
 pub(crate) async fn read_all(args: &ClusterArgs) -> Result<(Cluster, Reading), InputError> {
     let _stage = progress::stage(READING);
-    let (cluster, _) = connect(args, true).await?;
+    let all_namespaces = true;
+    let (cluster, _) = connect(args, all_namespaces).await?;
     let reading = cluster.read(None).await.map_err(to_input_error)?;
     Ok((cluster, reading))
 }

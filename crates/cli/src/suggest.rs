@@ -16,7 +16,7 @@ struct Suggestion {
 }
 
 /// Returns `did you mean A or B?` for the candidates whose name resembles or contains `typed`. Each
-/// candidate is a name, and the text that suggests it.
+/// candidate is a pair: the name to compare with `typed`, and the text to show in the suggestion.
 pub(crate) fn did_you_mean<'n>(
     typed: &str,
     candidates: impl IntoIterator<Item = (&'n str, impl Display)>,

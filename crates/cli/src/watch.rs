@@ -99,7 +99,8 @@ pub(crate) async fn watch(args: &Watch) -> Result<Output, InputError> {
 
     drop(printer);
     if !printer_stopped.is_terminated() && timeout(FLUSH_TIMEOUT, printer_stopped).await.is_err() {
-        // The printer holds the lock on an output stream, so `main` could not finish.
+        // The printer thread is blocked in a write and holds the lock on an output stream. `main`
+        // would wait for that lock forever, so exit here instead of returning.
         std::process::exit(0);
     }
     Ok(Output::default())
@@ -150,8 +151,10 @@ fn spawn_printer() -> (mpsc::Sender<Line>, oneshot::Receiver<()>) {
     (sender, stopped)
 }
 
-/// Saves the recording on another thread if `--save` was given. That thread holds `saving` until it
-/// is done, even if this future is dropped, so that it cannot overwrite a later save.
+/// Saves the recording on another thread if `--save` was given.
+///
+/// The thread keeps running if this future is dropped. It holds the `saving` lock until the file is
+/// written, so that a slow save cannot overwrite a later one.
 async fn save(
     args: &Watch,
     session: &Arc<Session>,
@@ -283,7 +286,7 @@ mod tests {
     use std::os::unix::fs::PermissionsExt;
 
     #[test]
-    fn recording_is_private_despite_readable_leftover() -> io::Result<()> {
+    fn recording_has_mode_0600_even_if_a_world_readable_partial_file_exists() -> io::Result<()> {
         let file = std::env::temp_dir().join(format!("tsunagu-recording-{}", std::process::id()));
         let leftover = file.with_added_extension("partial");
         fs::write(&leftover, "old")?;

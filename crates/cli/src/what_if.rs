@@ -20,7 +20,8 @@ const MAX_LISTED_PODS: usize = 20;
 /// Runs the command. The exit code reflects the verdict.
 pub(crate) fn what_if(args: &WhatIf) -> Result<Output, InputError> {
     let lang = args.language.lang();
-    // Report usage errors before contacting the cluster.
+    // Report usage errors before contacting the cluster. The action is parsed again below, once
+    // the default namespace is known.
     parse_action(&args.verb, "")?;
     let stderr;
     let (state, default_namespace) = match &args.from {
@@ -68,7 +69,7 @@ pub(crate) fn what_if(args: &WhatIf) -> Result<Output, InputError> {
     })
 }
 
-/// Suggests what was meant if the target of an action does not exist.
+/// Returns a "did you mean" hint if the target of an action does not exist.
 fn suggest_target(state: &ObservedState, action: &Action) -> Option<String> {
     let (wanted, namespace, typed) = match action {
         Action::LoseZone(zone) => {
@@ -115,6 +116,7 @@ fn parse_action(verb: &Verb, namespace: &str) -> Result<Action, InputError> {
     let name = name.to_owned();
     let namespace = namespace.to_owned();
 
+    // The kind may be omitted, as in `kubectl drain worker-1`.
     let is_kind = |default_kind| kind_name.is_empty() || kind == default_kind;
     let usage_error = |expected: &str| {
         Err(InputError::new(

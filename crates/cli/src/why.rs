@@ -82,6 +82,7 @@ async fn diagnose_cluster(
         match selection.targets[..] {
             // Still diagnose only the objects in the selected namespace.
             [] => selection.targets.push(Target::All),
+            // The only target is a node or a PV, which pods in any namespace may use.
             [_] if reason == WideningReason::ClusterScopedTarget && !has_namespace => {
                 selection.namespace = None;
             }
@@ -94,7 +95,7 @@ async fn diagnose_cluster(
     let namespace = selection.namespace.as_deref();
     let mut stderr = source::forbidden_notice(&source, lang);
     let mut diagnoses = result.map_err(|mut error| {
-        // The object may be missing for lack of permissions.
+        // The object may only appear to be missing, so list the requests that were forbidden.
         error.message = format!("{}\n{stderr}", error.message).trim_end().into();
         error
     })?;
@@ -176,6 +177,7 @@ fn diagnose_files(args: &Why, operands: Operands, lang: Lang) -> Result<Output, 
             let message = with_hint("not found in the input", hint);
             return Err(InputError::new(format!("namespace {namespace}"), message));
         }
+        // Without a target, `diagnose` would ignore the selected namespace.
         if selection.targets.is_empty() && namespaces.len() > 1 {
             selection.targets.push(Target::All);
         }

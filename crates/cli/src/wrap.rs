@@ -84,8 +84,8 @@ pub(crate) fn can_hang_at(column: usize, width: usize) -> bool {
     column <= width / 2
 }
 
-/// Returns the column at which a line continues: under the last column of a table row, after a
-/// list marker, or else at its own indentation.
+/// Returns the indentation for the continuation of a wrapped line. It aligns with the last column
+/// of a table row, with the text after a list marker, or else with the start of the line.
 fn hanging_indent(line: &str, width: usize) -> usize {
     let content = line.trim_start();
     let column_of = |rest: &str| measure_text_width(&line[..line.len() - rest.len()]);
@@ -122,7 +122,7 @@ fn find_words(line: &str) -> Box<dyn Iterator<Item = Word<'_>> + '_> {
         let next = after.split(' ').next().unwrap_or_default();
         previous_break = end;
 
-        let is_in_command = commands.continues(&word, next);
+        let is_in_command = commands.advance(&word, next);
         let is_quoted = ['"', '`']
             .into_iter()
             .any(|quote| line[start..end].matches(quote).count() % 2 == 1 && after.contains(quote));
@@ -151,7 +151,7 @@ struct CommandTracker {
 
 impl CommandTracker {
     /// Advances past `word`. Returns whether it belongs to a command that includes `next`.
-    fn continues(&mut self, word: &str, next: &str) -> bool {
+    fn advance(&mut self, word: &str, next: &str) -> bool {
         let name = word.trim_start_matches(|character: char| !character.is_alphanumeric());
         let is_program = PROGRAMS.contains(&name) || name.ends_with("ctl") || name.ends_with("adm");
         let starts = is_program || (self.follows_run && !CONNECTIVES.contains(&name));

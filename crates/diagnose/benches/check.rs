@@ -11,7 +11,8 @@ use tsunagu_diagnose::{CheckInput, check};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::unapplied;
 
-/// The numbers of workloads, with their budgets in milliseconds. The first is a typical chart.
+/// The number of workloads in each run, and its time limit in milliseconds, if it has one. The
+/// first run is the size of a typical Helm chart.
 const SIZES: [(usize, Option<u128>); 5] = [
     (5, Some(100)),
     (250, None),

@@ -21,7 +21,8 @@ use tsunagu_lessons::blackout::{
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::quorum::Domains;
 
-/// Describes an event, using the messages of the model that emitted it.
+/// Describes an event, using the messages of the model that emitted it. Returns an empty string if
+/// no outage has been simulated.
 #[must_use]
 pub fn event(world: &World, timed_event: &TimedEvent, lang: Lang) -> String {
     // Deleted objects keep their names in the final state.

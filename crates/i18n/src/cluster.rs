@@ -74,6 +74,7 @@ pub fn blocker(world: &World, blocker: &Blocker, lang: Lang) -> String {
     };
     let mut output = fill_names(world, &blocker.refs, template);
     let when = match blocker.resolution {
+        // This blocker resolves together with the next one in the chain, so no time is shown.
         Resolution::WithNext => return output,
         Resolution::Never => Fragment::Never.text(lang).to_string(),
         Resolution::Between(from, to) => {

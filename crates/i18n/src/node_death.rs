@@ -155,7 +155,7 @@ texts! {
         StillAttached:
             "新しい Pod はボリューム待ち。古い Pod の停止を確認できる node-a が応答しない。",
             "The new pod waits for the volume, and only node-a can confirm that the old one stopped.";
-        NotElevenMinutes:
+        DetachTimerNeverStarts:
             "デタッチの 6 分は古い Pod が消えてから数えるが、その確認が来ない。",
             "The 6 min detach timer starts once the old pod is gone, which node-a never confirms.";
         Unmanaged:
@@ -419,13 +419,16 @@ fn reason(simulation: &Simulation, guess: Guess) -> Reason {
         (Risk::Damage(Damage::DetachedWhileMounted), _) => Reason::DetachedWhileRunning,
         (Risk::SharedWriters, _) => Reason::BothWrite,
         _ if trace.waits_for(Rule::NodeUnreachable) => Reason::TooEarly,
-        _ if *outage == QUIZ && guess == Guess::ElevenMinutes => Reason::NotElevenMinutes,
+        // This guess adds the 6 min detach timer to the 5 min toleration, so explain why it is
+        // wrong.
+        _ if *outage == QUIZ && guess == Guess::ElevenMinutes => Reason::DetachTimerNeverStarts,
         (_, None) => match outage.workload {
             Workload::Pod => Reason::Unmanaged,
             Workload::StatefulSet => Reason::UniqueIdentity,
             Workload::Deployment => Reason::StillAttached,
         },
         _ if !result.outcome.certain => Reason::RepairRacesEviction,
+        // A pod recovers without a fix only if its volume is shared, and so needs no detach.
         _ if result.recovers_unaided() => Reason::SharedVolume,
         _ => match outage.fix {
             Fix::Wait => Reason::SharedVolume,

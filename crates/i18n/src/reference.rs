@@ -41,7 +41,7 @@ texts! {
 /// Returns the display name of a rule's `operation`, or `name` itself if it is unknown.
 #[must_use]
 pub fn operation(name: &str, lang: Lang) -> &str {
-    let translations = match name {
+    let [ja, en] = match name {
         "provision" => ["プロビジョニング", "Provisioning"],
         "bind" => ["PVC のバインド", "PVC binding"],
         "schedule" => ["Pod のスケジューリング", "Pod scheduling"],
@@ -61,13 +61,16 @@ pub fn operation(name: &str, lang: Lang) -> &str {
         "any-driver-call" => ["ドライバーの任意の呼び出し", "Any call to a driver"],
         _ => return name,
     };
-    translations[lang as usize]
+    match lang {
+        Lang::Ja => ja,
+        Lang::En => en,
+    }
 }
 
 /// Returns the text for a rule's `persistence` field, which describes whether retries can succeed.
 #[must_use]
 pub fn persistence(name: &str, lang: Lang) -> &'static str {
-    let translations = match name {
+    let [ja, en] = match name {
         "permanent" => ["対処するまで失敗する", "Fail until the cause is fixed"],
         "transient" => ["通常は成功する", "Normally succeed"],
         _ => [
@@ -75,7 +78,10 @@ pub fn persistence(name: &str, lang: Lang) -> &'static str {
             "May succeed, depending on the cause",
         ],
     };
-    translations[lang as usize]
+    match lang {
+        Lang::Ja => ja,
+        Lang::En => en,
+    }
 }
 
 /// Returns the hint that tells the user to run `tsunagu explain` for `rule`.

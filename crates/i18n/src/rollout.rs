@@ -152,7 +152,9 @@ pub fn duration_range(typical: Millis, min: Millis, max: Millis, lang: Lang) -> 
 #[must_use]
 pub fn verdict(scenario: Scenario, run: &Run, frame: &Frame, lang: Lang) -> Verdict {
     let (tone, summary, reason) = match (frame.elapsed, scenario.target) {
+        // The reader has not picked a node yet.
         (_, None) => (Tone::Plain, Summary::Before, Reason::Before),
+        // The reader has moved the timeline back to before the update.
         (None, _) => (Tone::Plain, Summary::Before, Reason::Rewound),
         (Some(_), Some(target)) if frame.elapsed == run.last().elapsed => {
             return final_verdict(scenario.setup, target, run, lang);

@@ -171,6 +171,7 @@ pub fn note(volume_match: VolumeMatch, lang: Lang) -> &'static str {
             Rule::AccessModesMismatch => Note::ModeMissing,
             Rule::LabelsMismatch => Note::LabelMissing,
             Rule::VolumeNodeAffinityConflict => Note::WrongNode,
+            // The only other mismatch in this lesson is a PV that is reserved for another PVC.
             _ => Note::Reserved,
         },
     };
@@ -295,6 +296,7 @@ fn volume_verdict(request: &Request, volume_match: VolumeMatch) -> Option<Verdic
             Rule::AccessModesMismatch => (Summary::ModeMissing, Explanation::Rule(rule)),
             Rule::LabelsMismatch => (Summary::LabelMissing, Explanation::Rule(rule)),
             Rule::VolumeNodeAffinityConflict => (Summary::WrongNode, Explanation::Rule(rule)),
+            // The only other mismatch in this lesson is a PV that is reserved for another PVC.
             _ => (
                 Summary::Reserved,
                 Explanation::Text(Reason::ReservedForOther),

@@ -33,6 +33,7 @@ fn render(template: &str, world: &World, refs: &ObjectRefs, guard: &str) -> Stri
     let sandbox = refs
         .sandbox
         .and_then(|id| world.sandboxes().get(id.index()));
+    // A pod has the same name as its sandbox.
     let pod_name = |id: Option<PodId>| {
         let pod = id.and_then(|id| world.pods().get(id.index()))?;
         world
@@ -216,7 +217,7 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
 }
 
 /// Describes the events of one command in a single line. In a long list, routine controller events
-/// are omitted so that data loss, which comes last, is not truncated.
+/// other than the first event are omitted, so that data loss, which comes last, is not truncated.
 #[must_use]
 pub fn events(world: &World, events: &[Event], lang: Lang) -> String {
     let is_routine = |event: &Event| {
@@ -247,8 +248,10 @@ pub fn events(world: &World, events: &[Event], lang: Lang) -> String {
 /// Explains why a command was rejected, naming the objects involved.
 #[must_use]
 pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
-    let choose = |has_name: bool, named: RejectionText, unnamed: RejectionText| {
-        if has_name { named } else { unnamed }
+    // Some rules have two messages, depending on whether the rejection refers to an object. For
+    // example, a deleted claim still has an ID, whereas one that never existed does not.
+    let choose = |has_ref: bool, with_ref: RejectionText, without_ref: RejectionText| {
+        if has_ref { with_ref } else { without_ref }
     };
     let refs = &rejection.refs;
     let template = match rejection.rule {

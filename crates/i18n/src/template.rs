@@ -49,8 +49,8 @@ pub(crate) fn split(text: &str, is_separator: fn(char) -> bool) -> impl Iterator
 /// The maximum number of events listed for one command.
 const MAX_LISTED_EVENTS: usize = 6;
 
-/// Joins the events of one command into a line. Events beyond the limit are summarized as a count,
-/// using the template `more`.
+/// Joins `count` events into one line. `describe` returns the text of the event at an index. Events
+/// beyond [`MAX_LISTED_EVENTS`] are summarized as a count, using the template `more`.
 pub(crate) fn join_events(
     count: usize,
     more: &str,

@@ -100,7 +100,7 @@ pub fn more(count: usize, lang: Lang) -> String {
 pub fn held_by(node: &str, lang: Lang) -> String {
     match lang {
         Lang::Ja => format!("{node} が使用中"),
-        Lang::En => format!("held by {node}"),
+        Lang::En => format!("in use on {node}"),
     }
 }
 
@@ -158,7 +158,7 @@ pub fn logs_unavailable(reason: &str, lang: Lang) -> String {
 pub fn logs_limited(lang: Lang) -> String {
     match lang {
         Lang::Ja => "ログが多いため、一部のみ読み取りました。Pod または PVC を指定すると、そのログを読み取ります。",
-        Lang::En => "There are too many logs to read them all. Name a pod or PVC to read its logs.",
+        Lang::En => "There are too many logs to read them all. Specify a pod or PVC to read its logs.",
     }
     .into()
 }

@@ -125,9 +125,11 @@ impl Worker<'_> {
         } else {
             fs::remove_dir_all(&directory)?;
         }
-        if outcome.is_ok() && trial.cluster.reset().is_ok() {
+        let outcome = outcome?;
+        let reset = trial.cluster.reset();
+        if reset.is_ok() {
             self.lab = Some(lab);
         }
-        outcome
+        Ok(outcome)
     }
 }

@@ -67,8 +67,8 @@ struct Machine {
 #[derive(Clone, Copy)]
 struct PowerStatus {
     state: Power,
-    /// How often the machine has been powered off. It lets the kubelet detect a power cycle that
-    /// happened between two syncs.
+    /// The number of times that the machine has been powered off. It lets the kubelet detect a
+    /// power cycle that happened between two syncs.
     power_off_count: u32,
 }
 
@@ -216,6 +216,7 @@ impl Fakes {
             .speed
             .limit(MAX_RETRY_DELAY, ACCELERATED_MAX_RETRY_DELAY);
         let new_backoff = move || Backoff::up_to(max_delay);
+        // Taking the backoff leaves `None` in the map, which marks the job as running.
         let due = self
             .backend()
             .jobs

@@ -26,7 +26,8 @@ fn main() -> Result<()> {
         ["record"] => record(&[STORIES]),
         ["record", ref files @ ..] => record(files),
         ["diff", ..] => diff(&differential::Options::parse_from(&args)),
-        // For `cargo xtask test`: prints the reason to skip, if there is one.
+        // If the Kubernetes binaries are unavailable, prints why. `cargo xtask test` runs this to
+        // decide whether to skip the tests that need a control plane.
         ["missing"] => {
             if let Err(missing) = Binaries::find() {
                 println!("{missing}");

@@ -48,6 +48,7 @@ pub fn run<'s>(
     let mut running = Vec::new();
     thread::scope(|scope| {
         for batch in group_into_batches(scripts) {
+            // A script with non-default flags is alone in its batch.
             let lab = Arc::new(Lab::empty(binaries, batch[0].flags));
             for (number, script) in batch.into_iter().enumerate() {
                 // The control plane shuts down when its last story finishes.
@@ -77,6 +78,8 @@ fn group_into_batches(scripts: &[Script]) -> Vec<Vec<&Script>> {
     scripts.sort_by_key(|script| std::cmp::Reverse(script.duration()));
     let mut batches: Vec<Vec<&Script>> = Vec::new();
     for script in scripts {
+        // Two stories that rely on the default StorageClass, or on having none (`Classless`), would
+        // interfere with each other.
         let is_compatible = |other: &&Script| {
             !matches!(
                 (script.isolation, other.isolation),

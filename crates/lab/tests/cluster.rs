@@ -118,12 +118,14 @@ fn cleans_up_after_sigkill() -> Result<()> {
         .spawn()?;
     let mut lines = BufReader::new(lab.stdout.take().context("stdout is piped")?).lines();
     let line = lines.next().context("the lab did not start")??;
+    // The line is `export KUBECONFIG='PATH'`, and that file is in the lab's directory.
     let dir = line
         .split('\'')
         .nth(1)
         .and_then(|file| Path::new(file).parent())
         .context("no kubeconfig path in the output")?;
-    // Without /proc, only the directory is checked.
+    // Counts the processes that run in the lab's directory. On a system without /proc, the count is
+    // always zero, so only the removal of the directory is checked.
     let count_processes = || {
         let all = std::fs::read_dir("/proc").into_iter().flatten().flatten();
         let working_dirs = all.filter_map(|process| process.path().join("cwd").read_link().ok());

@@ -140,7 +140,8 @@ impl Cluster {
         let listed: Vec<Kind> = source.allowed_kinds().map(WatchedKind::kind).collect();
         // Each resource is freed as soon as the state has a copy of it.
         let resources = lists.into_iter().flat_map(|list| list.items);
-        let state = source.observe(resources, [].into_iter(), &listed, self.now());
+        let removed = std::iter::empty();
+        let state = source.observe(resources, removed, &listed, self.now());
         Ok(Reading { state, source })
     }
 
@@ -214,8 +215,8 @@ impl Cluster {
         Ok(page.metadata.resource_version)
     }
 
-    /// Like [`Self::list`], but returns `None` if the user may not list the kind. That is an error
-    /// only for pods, without which there is nothing to diagnose.
+    /// Like [`Self::list`], but returns `None` if the user may not list the kind. For pods, it
+    /// returns an error instead, because there is nothing to diagnose without them.
     pub(crate) async fn list_if_allowed<T>(
         &self,
         kind: &WatchedKind,
@@ -279,8 +280,8 @@ async fn list_pages<K: Clone + Debug + DeserializeOwned + Resource, T>(
     let mut restarts = 0;
     loop {
         let page = match with_timeout(LIST_TIMEOUT, api.list(&params)).await? {
-            // etcd has compacted the revision of the earlier pages. Continuing from a later one
-            // would miss the changes to their objects.
+            // The continue token has expired because etcd compacted its revision. Start over:
+            // continuing at a newer revision would miss changes to the objects already listed.
             Err(kube::Error::Api(status))
                 if status.code == StatusCode::GONE && restarts < MAX_LIST_RESTARTS =>
             {

@@ -268,8 +268,9 @@ impl Reader<'_> {
         queries
     }
 
-    /// Returns whether the diagnosis may depend on other pods. It does not if the pod is on a Ready
-    /// node, is not Terminating, does not compete for its PVCs, and has a self-contained diagnosis.
+    /// Returns whether the diagnosis may depend on other pods. It is independent of them only if
+    /// the pod is on a Ready node, is not Terminating and does not compete for its PVCs, and
+    /// neither the cause nor the fixes found so far involve other pods.
     fn depends_on_neighbors(&self, state: &ObservedState) -> bool {
         let Some(pod) = state.pods.get(self.namespace, self.name) else {
             return false;
@@ -312,6 +313,7 @@ impl Reader<'_> {
                 Some(claim) => {
                     claim.status.is(ClaimStatus::Pending) || non_empty(&claim.volume).is_none()
                 }
+                // The PVC is known to be missing only once all PVCs have been listed.
                 None => state.lists(Pvc),
             };
         }
@@ -402,7 +404,8 @@ fn is_self_contained(diagnoses: &Diagnostics) -> bool {
         })
 }
 
-/// Returns whether a diagnosis is inconclusive, and more objects might change that.
+/// Returns whether a diagnosis is inconclusive, and more objects might change that. They cannot
+/// help if every suggested next step is to read container logs.
 fn needs_more_objects(diagnoses: &Diagnostics) -> bool {
     let mut items = diagnoses.items.iter();
     let mut steps = diagnoses.next_steps.iter();

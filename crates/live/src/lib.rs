@@ -2,8 +2,8 @@
 //!
 //! [`Cluster::read`] returns the current state, which can be passed to `tsunagu_diagnose` just like
 //! parsed kubectl output. [`Cluster::read_pod`] reads only what one pod depends on,
-//! [`Cluster::widen`] reads all namespaces if one is not enough, and [`Cluster::read_logs`] adds
-//! the logs that may name a root cause.
+//! [`Cluster::widen`] reads all namespaces if a diagnosis depends on objects in other namespaces,
+//! and [`Cluster::read_logs`] adds the logs that may contain a root cause.
 //!
 //! [`Cluster::record`] starts a [`Recording`]. A [`Session`] can then watch the cluster, append
 //! each change to the recording and keep a [`Snapshot`] up to date.

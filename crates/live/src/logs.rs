@@ -41,8 +41,7 @@ const DRIVER_LINES: i64 = 500;
 const DRIVER_LOG_SECS: i64 = 15 * 60;
 /// The timeout for each request.
 const TIMEOUT: Duration = Duration::from_secs(5);
-/// The shortest name that is searched for in a log. A name such as `data` also occurs in lines
-/// about other volumes.
+/// The minimum length of a PV name or volume handle that is searched for in a log.
 const MIN_IDENTIFIER_LEN: usize = 8;
 
 /// The outcome of [`Cluster::read_logs`].
@@ -265,7 +264,7 @@ fn lookups(state: &ObservedState, item: &LocalizedDiagnostic, object: &str) -> V
         item.cause,
         Cause::ProvisioningFailed | Cause::ProvisionerUnresponsive
     );
-    // The node whose plugin fails, or `None` for the controller.
+    // The node on which the CSI node plugin fails, or `None` if the CSI controller plugin fails.
     let node = match (item.cause, pod.and_then(|pod| pod.node_name())) {
         (Cause::MountFailed | Cause::DriverMissing, Some(node)) => Some(node),
         (Cause::AttachFailed | Cause::DetachFailed | Cause::Resize, _) => None,
@@ -310,6 +309,7 @@ fn driver_lookup(
 
     let volume_name = non_empty(&claim.volume);
     let handle = volume.and_then(|volume| non_empty(&volume.handle));
+    // A short name or a plain word could also occur in lines about other volumes.
     let is_distinctive =
         |name: &&str| name.len() >= MIN_IDENTIFIER_LEN && !name.chars().all(char::is_alphabetic);
     let names = volume_name.into_iter().chain(handle).filter(is_distinctive);

@@ -2,8 +2,9 @@
 //!
 //! A node can run pods from any namespace, and tainting or restarting the node removes those pods.
 //! If one of them is the last user of a Terminating PVC, the PVC is then deleted, and its PV may be
-//! deleted too. A fix can include steps to retain only the PVs that were read, so either all
-//! namespaces are read or the fix is withheld.
+//! deleted too. A suggested fix includes steps that protect such PVs, but it cannot protect a PV
+//! that was never read. A fix that affects a whole node is therefore offered only if all namespaces
+//! were read.
 
 use crate::cluster::{Cluster, Reading};
 use tsunagu_diagnose::{Diagnostics, LocalizedDiagnostic, Target};
@@ -31,6 +32,7 @@ impl Cluster {
         targets: &[Target],
         diagnoses: Option<&Diagnostics>,
     ) -> Option<(Reading, WideningReason)> {
+        // There is nothing to widen unless `state` is limited to one namespace.
         state.scope.as_ref()?;
         let mut fixes = diagnoses
             .into_iter()

@@ -56,8 +56,8 @@ impl Snapshot {
         }
     }
 
-    /// Returns whether a fix was removed from one of the diagnoses, because it could delete data in
-    /// a namespace that was not recorded.
+    /// Returns whether a fix was removed from `diagnosis` because it affects a whole node, and so
+    /// could delete data in a namespace that was not recorded.
     #[must_use]
     pub fn has_withheld_fixes(&self, diagnosis: &LocalizedDiagnostic) -> bool {
         self.withheld.contains(&object_key(diagnosis))
@@ -259,7 +259,8 @@ impl Session {
         }
     }
 
-    /// Publishes a new snapshot after each change, and at least once per `REFRESH_INTERVAL`.
+    /// Publishes a new snapshot after each change, or after `REFRESH_INTERVAL` without one.
+    /// Publishes nothing while a watch is behind or the connection is lost.
     async fn diagnose(
         self: &Arc<Self>,
         cluster: &Cluster,

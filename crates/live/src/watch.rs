@@ -1,4 +1,4 @@
-//! Watches one kind, and reports whether it is up to date.
+//! Watches one kind of resource, and reports whether the watch is up to date.
 //!
 //! This does not use `kube::runtime::watcher`, which cannot start from an earlier list, and which
 //! reconnects a stalled watch without telling its consumer.
@@ -19,7 +19,7 @@ use tsunagu_kubectl::observed::Kind;
 /// How long the API server is asked to keep a watch open. A dead connection looks like an idle
 /// cluster, so the only proof that a watch works is that the server ends it on time.
 const WATCH_DURATION: Duration = Duration::from_secs(10);
-/// The duration of the watches after a list or a failure, which deliver the missed changes.
+/// How long a watch stays open while it catches up on missed changes, after a list or a failure.
 const CATCH_UP_DURATION: Duration = Duration::from_secs(1);
 /// How long a watch may be overdue before it counts as stalled.
 const STALL_MARGIN: Duration = Duration::from_secs(5);
@@ -135,7 +135,7 @@ impl<F: Fn(Update)> Watch<'_, F> {
         }
     }
 
-    /// Runs one watch request to its end. Fails if that is much earlier or later than requested.
+    /// Runs one watch request. Fails if it ends much earlier or later than the requested timeout.
     async fn watch_once(&mut self, phase: Phase) -> Result<()> {
         let duration = phase.watch_duration();
         let started = Instant::now();

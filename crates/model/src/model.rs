@@ -27,8 +27,8 @@ pub trait Model: Clone + Eq + Debug {
     /// Fails in the same cases as `decide`, and leaves the state unchanged.
     fn apply(&mut self, command: &Self::Command) -> Result<Vec<Self::Event>, Self::Rejection>;
 
-    /// Returns the first violated invariant, or `None` in every reachable state. This checks the
-    /// entire state and is intended for tests.
+    /// Returns a description of the first violated invariant, if any. A violation is a bug in the
+    /// simulator. This checks the entire state and is intended for tests.
     fn violated_invariant(&self) -> Option<&'static str>;
 
     /// Returns the stable slug of the rule behind a rejection, as used by tests and pages.

@@ -29,9 +29,10 @@ pub fn timeline(story: &Story, timing_case: TimingCase) -> Result<Option<Timelin
     Ok(Some(trace.timeline))
 }
 
-/// Returns the facts about every object, keyed by paths such as `pods.web-0.status`.
+/// Returns the values that a story's `expect` block can check, for every object. They are keyed by
+/// paths such as `pods.web-0.status`.
 ///
-/// Absent facts are omitted. Lists and mappings are formatted as sorted lists.
+/// Unset fields are omitted. Lists and mappings are formatted as sorted lists.
 #[must_use]
 pub fn facts(world: &World) -> BTreeMap<String, String> {
     let mut facts = BTreeMap::new();

@@ -76,7 +76,8 @@ impl SourceError {
     }
 }
 
-/// Puts input text in backticks, truncated to the start of its first line.
+/// Puts input text in backticks. Text that is long or has several lines is shortened and ends with
+/// an ellipsis.
 pub(crate) fn quote(text: &str) -> String {
     const MAX_QUOTED_CHARS: usize = 40;
 

@@ -35,8 +35,9 @@ impl Story {
     /// Runs the story and checks its expectations. A failed expectation is not an error.
     ///
     /// # Errors
-    /// Fails if the simulator rejects `given`, if a step names an object that does not exist at
-    /// that point, or if the run exceeds [`MAX_EVENTS`](crate::limits::MAX_EVENTS).
+    /// Fails if the simulator rejects the initial state (the `given` field), if a step refers to an
+    /// object that does not exist at that point, or if the run exceeds
+    /// [`MAX_EVENTS`](crate::limits::MAX_EVENTS).
     pub fn run(&self, lang: Lang) -> Result<Report, Error> {
         self.scenario
             .report(&self.file, lang)
@@ -56,6 +57,8 @@ impl Story {
                  a story has the fields `title`, `model`, `given` and `steps`",
             ));
         }
+        // The types of `given`, the steps and the expectations depend on the model, so they are
+        // ignored until the model is known.
         let header: Document<IgnoredAny, IgnoredAny, IgnoredAny> = yaml::from_node(&root)?;
         let Some(model) = MODELS.iter().find(|model| model.name == *header.model) else {
             let candidates = MODELS.iter().map(|model| model.name);

@@ -16,7 +16,8 @@ const DURATION_SUFFIXES: [(&str, u64); 4] =
     [("h", 3_600_000), ("m", 60_000), ("s", 1000), ("ms", 1)];
 
 impl Unit {
-    /// Parses `3`, `20Gi` or `1m30s`, depending on the unit. Returns `None` on overflow.
+    /// Parses `3`, `20Gi` or `1m30s`, depending on the unit. Returns `None` if the text is
+    /// malformed or the value overflows.
     pub(crate) fn parse(self, text: &str) -> Option<u64> {
         match self {
             Unit::Count => parse_digits(text),

@@ -1,6 +1,8 @@
 //! Checks which existing PV the PV controller and the scheduler select for a PVC, and whether the
-//! PVC can bind to a PV named in its `volumeName`. Where the upstream result depends on map
-//! iteration order, any result listed in the row is accepted.
+//! PVC can bind to a PV named in its `volumeName`.
+//!
+//! Each *row* is a test case with the results recorded from the Kubernetes code. Where a result
+//! depends on map iteration order, the row lists several, and any of them is accepted.
 
 use super::{array, check_eq, labels, modes, optional_name, parse_name, text};
 use serde_json::Value;
@@ -122,6 +124,7 @@ fn result_name(result: Result<(), Rule>) -> &'static str {
     }
 }
 
+/// Compares the model's PV selection with one row, and returns the first difference as an error.
 pub(crate) fn check_match(row: &Value) -> Result<(), String> {
     let spec = claim(&row["claim"]);
     let matcher = ClaimMatcher {
@@ -156,8 +159,8 @@ pub(crate) fn check_match(row: &Value) -> Result<(), String> {
         }
     }
 
-    // Each search must agree with `check_match`: it returns a PV if and only if some PV passes the
-    // check, and the PV that it returns passes.
+    // Each search must agree with `ClaimMatcher::check_match`: it returns a PV if and only if some
+    // PV passes the check, and the PV that it returns passes.
     let is_match = |id: VolumeId, labels| matcher.check_match(&volumes[id.index()], labels).is_ok();
     let has_match = all().any(|(id, _)| is_match(id, None));
     check_eq(

@@ -7,6 +7,8 @@ use tsunagu_model::cluster::{EvictionInterval, NodeCounts, ZoneState, Zones};
 use tsunagu_model::names::Zone;
 use tsunagu_model::time::Millis;
 
+/// Checks the state of a zone with the given numbers of Ready and NotReady nodes. Also checks its
+/// eviction rate, both when another zone is healthy and when it is the only zone.
 pub(crate) fn check_state(row: &Value) -> Result<(), String> {
     let count = |key: &str| row[key].as_u64().unwrap() as u32;
     let (ready, not_ready) = (count("ready"), count("not_ready"));
@@ -38,6 +40,8 @@ pub(crate) fn check_state(row: &Value) -> Result<(), String> {
     Ok(())
 }
 
+/// Checks a sequence of updates. In each step, `in` maps every zone to its `[ready, not ready]`
+/// node counts, and `out` maps it to the expected state and eviction rate.
 pub(crate) fn check_steps(row: &Value) -> Result<(), String> {
     let mut zones = Zones::default();
     for (index, step) in array(&row["steps"]).iter().enumerate() {

@@ -199,7 +199,8 @@ fn articles_have_one_placeholder_for_each_figure_and_table() {
             );
             // The only block quote is the takeaway.
             assert_eq!(article.matches("<blockquote>").count(), 1, "{}", entry.slug);
-            // CommonMark does not recognize emphasis next to some Japanese punctuation.
+            // CommonMark does not recognize emphasis next to some Japanese punctuation, and then
+            // leaves the literal `**` in the HTML.
             assert!(!article.contains("**"), "{} in {lang:?}", entry.slug);
         }
     }

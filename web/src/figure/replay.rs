@@ -1,4 +1,6 @@
-//! The reducer of a figure that replays its clicks after each action and has a guided tour.
+//! A reducer for figures whose state is recomputed from the list of the reader's clicks after every
+//! action. It also tracks the guided tour: a list of results that the figure prompts the reader to
+//! reach.
 
 use super::{ClickHistory, FigureAction};
 use std::rc::Rc;

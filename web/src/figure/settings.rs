@@ -24,7 +24,8 @@ pub(crate) struct SettingChoices<'a, T> {
 }
 
 impl<T: Copy + PartialEq + 'static> SettingChoices<'_, T> {
-    /// Renders one control.
+    /// Renders one group of radio buttons. `control` is its stable name, rendered as
+    /// `data-control`, and `legend` is its visible label.
     pub(crate) fn render(
         &self,
         control: &'static str,

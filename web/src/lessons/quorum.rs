@@ -71,9 +71,11 @@ fn Quorum(props: &FigureProps) -> Html {
             Label::Unknown.text(lang).into()
         }
     });
+    // A permalink can set a placement that has no button. An out-of-range index then selects none.
     let chosen = PLACEMENTS
         .iter()
-        .position(|&preset| demo.preset() == Some(preset));
+        .position(|&preset| demo.preset() == Some(preset))
+        .unwrap_or(PLACEMENTS.len());
     let suggested_placement = PLACEMENTS
         .iter()
         .position(|&preset| next == Some(Action::Choose(preset)));
@@ -96,7 +98,7 @@ fn Quorum(props: &FigureProps) -> Html {
                 legend={Label::Placement.text(lang)}
                 options={options.to_vec()}
                 notes={notes.to_vec()}
-                chosen={chosen.unwrap_or(PLACEMENTS.len())}
+                {chosen}
                 suggested={suggested_placement}
                 onchoose={dispatch.reform(|index: usize| Action::Choose(PLACEMENTS[index]))}
             />

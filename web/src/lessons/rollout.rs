@@ -64,7 +64,8 @@ pub(crate) struct DeadlockProps {
 }
 
 /// A variant of the figure that uses the names of the reader's own Deployment and PVC, and starts
-/// in the deadlocked state. It has no permalink or terminal view, which cannot show those names.
+/// in the deadlocked state. The permalink and the terminal view are disabled, because neither
+/// supports custom names.
 #[component]
 pub(crate) fn Deadlock(DeadlockProps { lang, names }: &DeadlockProps) -> Html {
     let demo = use_reducer(|| Demo::from_deadlock(names.clone()));

@@ -69,6 +69,7 @@ pub fn RuleBook(props: &FigureProps) -> Html {
     };
     let outcome = demo.state.outcome();
     let is_rejected = outcome != "ok";
+    // The result stays hidden until the first click, so that the reader can guess it first.
     let revealed = demo.state.last_click.is_some().then_some(*result);
     let verdict = messages::verdict(request, result, demo.clicks(), lang);
     html! {

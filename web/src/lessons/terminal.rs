@@ -22,8 +22,8 @@ use tsunagu_model::{Model, Timeline, volume};
 
 /// Returns the terminal output for the state in a permalink code.
 ///
-/// Returns `None` if the figure has no terminal view, if the reader has yet to enter a guess, or if
-/// the cluster has no pod or PVC.
+/// Returns `None` if the figure has no terminal view, if the cluster has no pod or PVC, or if the
+/// lesson asks the reader to guess the outcome first and there is no guess yet.
 ///
 /// # Errors
 /// Returns an error if the code is invalid.
@@ -266,7 +266,8 @@ fn sandbox_output(world: &sandbox::World) -> String {
     text + "\n$ "
 }
 
-/// Queries each member by its own address, because listing the members requires quorum.
+/// Renders `etcdctl endpoint status`. The command lists each member's address instead of using
+/// `--cluster`, because listing the members requires quorum.
 fn etcdctl_output(world: &tsunagu_model::quorum::World) -> String {
     let placement = world.placement();
     let reachability = world.reachability();
@@ -381,7 +382,8 @@ mod tests {
             volumes(&[Attach(NODE_A), Mount(NODE_A), UnmountAll, Attach(NODE_B)]),
             Some(Cause::SlowButNormal)
         );
-        // The options are the class `manual`, `WaitForFirstConsumer`, and no class.
+        // In order, these indexes select the StorageClass `manual`, the binding mode
+        // `WaitForFirstConsumer`, and no StorageClass.
         for (field, option) in [(Field::Class, 0), (Field::Binding, 1), (Field::Class, 2)] {
             let actions = [
                 rule_book::UserAction::SetSize("60Gi".into()),

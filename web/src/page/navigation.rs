@@ -14,9 +14,10 @@ use yew::prelude::*;
 #[derive(Debug, PartialEq)]
 pub(super) struct Navigation {
     pub(super) route: Route,
-    /// The previous route, if the reader left it by opening a figure's state in the terminal view
-    /// ([`Route::Why`]). The figures of that route stay mounted but hidden, so that their state is
-    /// intact when the reader navigates back.
+    /// The previous route, if the reader left it for the terminal view: the diagnosis page
+    /// ([`Route::Why`]), prefilled with the terminal output for a figure's state. The figures of
+    /// the previous route stay mounted but hidden, so that their state is intact when the reader
+    /// navigates back.
     pub(super) background: Option<Route>,
     /// The number of navigations since the page was loaded. Going from a figure to the terminal
     /// view and back does not count.
@@ -89,6 +90,7 @@ fn reveal(route: &Route, is_first_visit: bool, saved_position: Option<f64>) {
     let find = |selector| document().query_selector(selector).ok().flatten();
     let (article, figure) = match route {
         Route::Lesson { slug, .. } if is_lesson(slug) => (find(".article"), None),
+        // The route refers to one figure within a lesson, by its slug or by a permalink.
         Route::Lesson { .. } => (None, find(".figure.target")),
         _ => (None, None),
     };

@@ -1,4 +1,4 @@
-//! The page of one rule.
+//! The reference page for one rule in the catalog of known errors.
 
 use super::{app_url, diagnosis_link};
 use crate::lesson::Lesson;

@@ -140,7 +140,8 @@ fn cause_list(
     html! { <ol class="causes">{ for reasons.iter().enumerate().map(cause) }</ol> }
 }
 
-/// Renders the fixes, each with a preview if `pictures` has one. `span` is the time scale.
+/// Renders the fixes, each with a preview if `pictures` has one. `span` is the number of seconds
+/// that the time axis of each preview covers.
 fn fix_list(fixes: &[LocalizedFix], pictures: Option<&Pictures>, span: u64, lang: Lang) -> Html {
     let fix = |(index, fix): (usize, &LocalizedFix)| {
         let preview = pictures.and_then(|pictures| {

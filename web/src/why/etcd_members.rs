@@ -15,9 +15,10 @@ use yew::prelude::*;
 pub(super) struct MembersProps {
     /// The display language.
     pub(super) lang: Lang,
-    /// A permalink code for the `quorum` lesson.
+    /// The etcd cluster to draw, encoded as a permalink to the `quorum` lesson.
     pub(super) code: AttrValue,
-    /// The resolution of the diagnosis.
+    /// Whether the diagnosed problem resolves on its own. If that is unknown, the diagram has a
+    /// caption stating that it assumes that every started member responds.
     pub(super) resolution: Resolution,
 }
 

@@ -179,8 +179,8 @@ fn use_editor_effects(editor: &Editor, focus: bool, text: AttrValue, example: At
     });
 }
 
-/// Handles a paste. If the text fits in the text area, the browser inserts it, so that undo keeps
-/// working.
+/// Handles a paste anywhere in the document. If the text is pasted into the field and fits, the
+/// browser inserts it, so that undo keeps working. Otherwise, it is appended to the input.
 fn on_paste(editor: &Editor, event: &Event) {
     let Some(area) = editor.area() else {
         return;
@@ -201,9 +201,11 @@ fn on_paste(editor: &Editor, event: &Event) {
     // A single line can also be pasted directly into one of the chunks.
     let in_chunk =
         event.target_dyn_into::<HtmlTextAreaElement>().is_some() && !text.includes("\n", 0);
-    if !(in_area || in_chunk) || !editor.fits(&text) {
+    let browser_inserts = (in_area || in_chunk) && editor.fits(&text);
+    if !browser_inserts {
         event.prevent_default();
         if in_area {
+            // Delete the selection, as a normal paste would.
             let _ = area.set_range_text("");
         }
         let _ = area.focus();

@@ -187,6 +187,7 @@ impl Editor {
         let mut from = 0;
         while from < text.length() {
             let min_end = (from + MIN_CHUNK_CHARS).min(text.length() - 1);
+            // `index_of` returns -1 if no line break follows, in which case the chunk is the last.
             let end = u32::try_from(text.index_of("\n", min_end as i32)).unwrap_or(text.length());
             let cr_len = u32::from(text.ends_with("\r", end as i32));
             self.chunks
@@ -197,7 +198,8 @@ impl Editor {
     }
 }
 
-/// Inserts `text` at the cursor of the focused text area, indenting each line like the cursor's.
+/// Inserts `text` at the cursor of the focused text area. Each line after the first gets the
+/// indentation of the line that contains the cursor.
 pub(super) fn insert_indented(area: &HtmlTextAreaElement, text: &str) {
     let cursor = area.selection_start().ok().flatten().unwrap_or(0);
     let before = String::from(JsString::from(area.value()).slice(0, cursor));

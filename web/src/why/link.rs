@@ -1,5 +1,5 @@
-//! Shareable links to a diagnosis. A link contains a reduced state that reproduces the same
-//! diagnosis.
+//! Shareable links to a diagnosis. Instead of the pasted text, a link contains only the object
+//! names and states that are needed to reproduce the diagnosis.
 
 use super::diagnosis::CopyButton;
 use super::input::Input;
@@ -45,7 +45,7 @@ enum LinkText {
     Pending,
     /// The worker could not build a link that reproduces the diagnosis.
     Unavailable,
-    /// The reduced input.
+    /// The object names and states to put in the link.
     Ready(String),
 }
 

@@ -48,12 +48,13 @@ pub(super) fn render(
             .iter()
             .map(|warning| format!("{label}: {warning}"))
             .collect();
-        let position = if fix.leads_with_risk() {
+        let description_index = if fix.leads_with_risk() {
             paragraphs.len()
         } else {
             0
         };
-        paragraphs.insert(position, format!("{}{duration}", fix.description));
+        let description = format!("{}{duration}", fix.description);
+        paragraphs.insert(description_index, description);
         let _ = writeln!(text, "- {}", paragraphs.join("\n\n  "));
         for command in &fix.commands {
             let _ = writeln!(text, "  ```sh\n  {}\n  ```", command.replace('\n', "\n  "));

@@ -31,6 +31,7 @@ pub(super) struct Analysis {
     pub(super) shareable: bool,
     /// The index of the diagnosis that the remaining fields refer to.
     pub(super) selected: usize,
+    /// The data for the diagrams that illustrate the diagnosis.
     pub(super) pictures: Option<Pictures>,
     /// The etcd members, as a permalink code for the `quorum` lesson.
     pub(super) quorum: Option<String>,

@@ -108,7 +108,8 @@ fn members(observed: &ObservedState, count: usize) -> Option<(Vec<Member>, Domai
         }
     }
 
-    // An unstarted member has no endpoint.
+    // Add the members that have no endpoint in the input: all of them if there is only a member
+    // list, and otherwise those that have not started.
     let without_endpoint = etcd
         .members
         .iter()

@@ -46,6 +46,7 @@ pub(super) fn warm_up() {
             chunks: Vec::new(),
             area_text: example.into(),
         };
+        // The result is discarded, so the language does not matter.
         let request = WorkerRequest::Analyze {
             lang: String::new(),
             selected: 0,

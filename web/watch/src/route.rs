@@ -8,11 +8,11 @@ use tsunagu_live::Time;
 pub(crate) struct Route {
     /// A time in the past, or `None` for the present.
     pub(crate) at: Option<Time>,
-    /// The selected waiting object as `namespace/kind/name`, or `None` for the first.
+    /// The selected stuck object as `namespace/kind/name`, or `None` for the first.
     pub(crate) object: Option<String>,
     /// The index of the fix being previewed.
     pub(crate) fix: Option<usize>,
-    /// The number of waiting objects skipped at the top of the list.
+    /// The number of stuck objects skipped at the top of the list.
     pub(crate) skip: Option<usize>,
     /// The expanded node.
     pub(crate) node: Option<String>,
@@ -24,8 +24,11 @@ pub(crate) struct Route {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum WhatIfAction {
+    /// The node is drained.
     Drain,
+    /// The node fails.
     Lose,
+    /// Every node in the node's zone fails.
     LoseZone,
 }
 

@@ -111,6 +111,7 @@ pub(crate) fn History(ViewProps { view }: &ViewProps) -> Html {
                 route.object = Some(format!("{}/{}", transition.namespace, transition.object));
             })
         };
+        // A diagnosis is reported only once it is stable, so link to the time of that report.
         let (shape, label, at) = match transition.kind {
             TransitionKind::Stuck => (Shape::Clock, Label::StartedWaiting, transition.reported_at),
             TransitionKind::Changed => (Shape::Redo, Label::Changed, transition.reported_at),

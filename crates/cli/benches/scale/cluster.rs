@@ -235,6 +235,8 @@ fn namespace_workloads(namespace: &str, index: usize) -> Vec<Workload> {
                 problem,
                 Problem::MissingConfigMap | Problem::MissingImage | Problem::InsufficientCpu
             ),
+            // A quarter of the stuck pods also have a spread constraint, and an eighth have
+            // anti-affinity.
             has_spread: index % 20 == 5,
             has_anti_affinity: index % 40 == 10,
             problem: Some(problem),
@@ -510,7 +512,8 @@ impl<'a> Pod<'a> {
         node: Option<usize>,
         problem: Option<Problem>,
     ) -> Pod<'a> {
-        // Multiplying by an odd number keeps the suffixes of a workload distinct.
+        // Derive a random-looking suffix of five hex digits from the ordinal. The multiplier is
+        // odd, so no two pods of a revision get the same suffix.
         let suffix = (ordinal + 1) * 0x9e377 % 0x10_0000;
         let name = match workload.kind {
             Kind::StatefulSet => format!("{}-{ordinal}", workload.name),
@@ -755,7 +758,8 @@ impl<'a> Pod<'a> {
         )
     }
 
-    /// Returns the warning of a stuck pod, and the normal events of one pod in 30.
+    /// Returns the pod's events: a Warning if it is stuck, and the Normal startup events for about
+    /// one pod in 30. The other pods have none.
     fn events(&self, nodes: usize) -> Vec<Value> {
         let namespace = &self.workload.namespace;
         let event = |kind, (source, reason, message): (&str, &str, String)| {
@@ -800,6 +804,8 @@ impl<'a> Pod<'a> {
         .into()
     }
 
+    /// Returns the pod's PVC. If the pod is not scheduled, the PVC is Pending because it requests
+    /// the StorageClass `fast`, which does not exist.
     fn claim(&self) -> Value {
         let mut claim = json!({
             "metadata": {"finalizers": ["kubernetes.io/pvc-protection"], "labels": self.workload.labels()},

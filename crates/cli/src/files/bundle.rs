@@ -179,7 +179,7 @@ impl Bundle {
         }
         let (bytes, dropped_lines) = result?;
         let text = decode(bytes);
-        // A crash can leave NUL bytes in a log.
+        // NUL bytes indicate a binary file. Logs are exempt, because a crash can leave some there.
         if content != Content::Log && text.contains('\0') {
             return Err(io::Error::other("not text"));
         }
@@ -224,7 +224,8 @@ impl Bundle {
             let first_line = dropped_lines + 1;
             match pod_of_log(&name).map(|(namespace, pod)| log_markers(namespace, pod)) {
                 Some([start, end]) => {
-                    // The start marker adds a line, so number it one less than the log's first.
+                    // Marker lines around the log identify its pod for the parser. The start marker
+                    // is not in the file, so it gets the number before the log's first line.
                     let part = Part {
                         name,
                         first_line: dropped_lines,

@@ -10,7 +10,8 @@ use tsunagu_kubectl::ObservedState;
 use tsunagu_kubectl::observed::Kind;
 use tsunagu_live::{Cluster, LogReport, Reading};
 
-/// Reads only the dependencies of a single pod, or everything for any other targets.
+/// Connects to the cluster and reads its objects. If the only target is a pod, reads just that pod
+/// and its dependencies. Otherwise, reads the selected namespace, or all namespaces.
 pub(super) async fn read(
     args: &ClusterArgs,
     all_namespaces: bool,
@@ -46,6 +47,9 @@ async fn add_names(
     namespace: &str,
     state: &mut ObservedState,
 ) -> Result<(), InputError> {
+    // These objects do not come from an input file, so they have no line number.
+    const NO_LINE: u32 = 0;
+
     for kind in [
         Kind::Pod,
         Kind::Deployment,
@@ -55,9 +59,9 @@ async fn add_names(
         let names = cluster.names(kind, Some(namespace)).await;
         for name in names.map_err(to_input_error)?.unwrap_or_default() {
             if kind == Kind::Pod {
-                state.pods.entry(namespace, &name, 0);
+                state.pods.entry(namespace, &name, NO_LINE);
             } else {
-                state.workloads_mut(kind).entry(namespace, &name, 0);
+                state.workloads_mut(kind).entry(namespace, &name, NO_LINE);
             }
         }
     }

@@ -72,12 +72,14 @@ async fn recorded_pods_get_the_same_diagnosis_as_from_a_full_read() {
         let cluster = Cluster::connect(Some(&kubeconfig), None).await.unwrap();
         for pod in objects.iter().filter(|object| object["kind"] == "Pod") {
             let [mut full, mut partial] = diagnose(&cluster, pod).await;
-            // Ages can differ between the reads. Connecting again resets the clock.
+            // Time passes between the two reads, so the ages in their diagnoses can differ. Retry
+            // with a new connection, which resets the client's clock to the server's fixed date.
             for _ in 0..MAX_RETRIES {
-                if full != partial {
-                    let cluster = Cluster::connect(Some(&kubeconfig), None).await.unwrap();
-                    [full, partial] = diagnose(&cluster, pod).await;
+                if full == partial {
+                    break;
                 }
+                let cluster = Cluster::connect(Some(&kubeconfig), None).await.unwrap();
+                [full, partial] = diagnose(&cluster, pod).await;
             }
             compared += 1;
             with_risks += usize::from(full.items[0].fixes.iter().any(|fix| fix.risk.is_some()));
@@ -119,7 +121,7 @@ fn a_running_pod_is_diagnosed_without_listing_all_objects_of_any_kind() {
     let server = server_with_applications();
     let output = server.cli(&["why", "pod/app-7"]).output().unwrap();
     assert!(out(&output).starts_with("✓"), "{}", err(&output));
-    assert_eq!(listed(&server), [""; 0]);
+    assert_eq!(listed(&server), Vec::<String>::new());
     assert_eq!(
         server.state().objects_sent,
         5,

@@ -46,7 +46,8 @@ enum Operation {
     Mount,
 }
 
-/// Returns an application for whose volume an operation fails with an unknown error.
+/// Returns the objects of an application that cannot start, with an event that reports a failed
+/// `operation`. The event's error matches no known cause.
 fn failing(name: &str, operation: Operation) -> Vec<Value> {
     let [mut pod, claim, volume, mut attachment] = application(name);
     let creating = container("app", json!({"waiting": {"reason": "ContainerCreating"}}));
@@ -258,6 +259,7 @@ fn the_number_of_logs_is_limited() {
         _ => None,
     });
     let output = server.cli(&["why", "-n", "shop"]).output().unwrap();
+    // The limit is `MAX_LOGS` in `tsunagu_live`. Failed requests count toward it.
     assert_eq!(log_requests(&server).len(), 12);
     for notice in ["permission", "injected 500", "too many logs"] {
         assert!(err(&output).contains(notice), "{}", err(&output));

@@ -36,6 +36,8 @@ fn server_with_failed_node() -> Server {
     Server::start([&web[..], &db, &[failed, node("node-b")]].concat())
 }
 
+/// Asserts that the fix sets the reclaim policy of `db`'s PV to Retain before it taints the node,
+/// instead of asking the user to look for PVCs in other namespaces.
 #[track_caller]
 fn assert_retains_before_taint(text: &str) {
     assert!(!text.contains("pvc,pv -A"), "needless check: {text}");

@@ -19,7 +19,7 @@ const WATCH_POLL_INTERVAL: Duration = Duration::from_millis(50);
 /// tests. It must be above one half, or the CLI treats the watch as closed early.
 const WATCH_DURATION_FACTOR: f64 = 0.6;
 
-/// A request, in the terms of RBAC.
+/// A request, parsed into the attributes that RBAC rules match on, and its query parameters.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Request {
     pub(crate) verb: &'static str,
@@ -92,6 +92,7 @@ impl Request {
     }
 }
 
+/// A failure that the server injects in place of the normal response.
 #[derive(Clone, Copy)]
 pub(crate) enum Fault {
     /// Responds with this HTTP status code.
@@ -214,8 +215,8 @@ impl Server {
 
 fn respond(shared: &Mutex<State>, mut stream: &TcpStream) -> io::Result<()> {
     let lines = BufReader::new(stream).lines().map_while(Result::ok);
-    let head: Vec<String> = lines.take_while(|line| !line.is_empty()).collect();
-    let Some(request_line) = head.first() else {
+    let request_head: Vec<String> = lines.take_while(|line| !line.is_empty()).collect();
+    let Some(request_line) = request_head.first() else {
         return Ok(());
     };
     let target = request_line

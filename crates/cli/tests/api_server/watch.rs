@@ -276,6 +276,7 @@ fn the_cluster_roles_allow_exactly_what_is_requested() {
             .requests(|request| request.resource == "pods/log")
             .is_empty()
     );
+    // `bd` and `shpo` are deliberate typos, which make the CLI look for similar names.
     for args in [
         &["why", "pod/db"][..],
         &["why", "pod/one"],

@@ -1,5 +1,7 @@
 //! Predicts each action with `what-if` and then performs it. With `--nocapture`, prints the rows of
 //! the table in `docs/watch.md`.
+//!
+//! The `slow_` prefix excludes a test from `cargo xtask test cluster` unless `--full` is passed.
 
 use crate::{LAB, TestEnv, eventually, on_node, shared_claim, support};
 use serde_json::Value::Null;

@@ -121,7 +121,7 @@ fn a_rollout_deadlock_is_diagnosed_and_its_fix_works() {
 
 #[test]
 #[ignore = "needs a control plane"]
-fn the_access_mode_decides_whether_a_second_pod_is_stuck() {
+fn the_access_mode_determines_whether_a_second_pod_is_stuck() {
     let env = TestEnv::new("modes");
     let once_pod = json!({"accessModes": ["ReadWriteOncePod"]});
     // The name, the PVC overrides, the node of the second pod, and the diagnosis of that pod.

@@ -9,6 +9,8 @@ use std::io::Write;
 use std::path::Path;
 use std::process::Output;
 
+/// The output of `kubectl cluster-info dump`. Its container logs start with `Request log error`,
+/// which some tests replace in order to insert their own log lines.
 const DUMP_TEXT: &str = include_str!("../fixtures/cluster-info-dump.txt");
 const NFS_ERROR: &str = include_str!("../../../../docs/nfs-error.txt");
 

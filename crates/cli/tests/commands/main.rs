@@ -44,6 +44,7 @@ fn completions_cover_the_visible_commands_in_every_shell() {
                 "{shell} completions lack {word}"
             );
         }
+        // "man pages" is part of the description of the hidden `man` command.
         assert!(!out(&output).contains("man pages"), "{shell}");
     }
 }

@@ -39,6 +39,7 @@ pub(crate) fn run_with_stdin(command: &mut Command, input: &str) -> Output {
     child.wait_with_output().expect("the binary should exit")
 }
 
+/// Returns the exit code.
 pub(crate) fn code(output: &Output) -> i32 {
     output
         .status
@@ -46,10 +47,12 @@ pub(crate) fn code(output: &Output) -> i32 {
         .expect("the binary should not be killed by a signal")
 }
 
+/// Returns standard output as text.
 pub(crate) fn out(output: &Output) -> &str {
     std::str::from_utf8(&output.stdout).expect("the output should be UTF-8")
 }
 
+/// Returns standard error as text.
 pub(crate) fn err(output: &Output) -> &str {
     std::str::from_utf8(&output.stderr).expect("the output should be UTF-8")
 }

@@ -93,7 +93,7 @@ fn every_form_of_target_finds_the_stuck_pod() {
 }
 
 #[test]
-fn unaffected_objects_get_one_answer() {
+fn an_unaffected_object_is_reported_as_healthy() {
     assert_eq!(
         why("rs/web-6bdc88d568", ""),
         ["replicaset/web-6bdc88d568 healthy"]
@@ -229,7 +229,7 @@ fn piped_output_is_wrapped_only_if_columns_is_set() {
 }
 
 #[test]
-fn a_bare_name_covers_every_object_that_has_it() {
+fn a_name_without_a_type_selects_every_object_with_that_name() {
     let input = list(&[
         failing_pod("dev", "db", None),
         failing_pod("shop", "db-0", Some(("StatefulSet", "db"))),

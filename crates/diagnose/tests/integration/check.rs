@@ -37,6 +37,7 @@ impl Input {
         }
     }
 
+    /// Checks the manifests as an upgrade from the `previous` release.
     fn upgrading(self, previous: &[Value]) -> Input {
         Input {
             previous: Some(stream(previous)),
@@ -44,6 +45,7 @@ impl Input {
         }
     }
 
+    /// Checks the manifests against a cluster with these objects, instead of an assumed cluster.
     fn on(self, cluster: &[Value]) -> Input {
         let list = json!({"apiVersion": "v1", "items": cluster, "kind": "List"});
         Input {
@@ -87,6 +89,7 @@ impl Input {
     }
 }
 
+/// Formats the objects as a multi-document YAML stream.
 fn stream(objects: &[Value]) -> String {
     objects
         .iter()

@@ -20,13 +20,6 @@ impl Rng {
     }
 }
 
-fn floor_char_boundary(text: &str, mut index: usize) -> usize {
-    while !text.is_char_boundary(index) {
-        index -= 1;
-    }
-    index
-}
-
 /// Cases in which the object looks healthy and only another object shows the problem. An excerpt
 /// without that other object is identical to an excerpt from a healthy cluster (two cases in
 /// `reported` expect "healthy" for such input), so the diagnostic only has to suggest a next step.
@@ -61,7 +54,7 @@ fn truncation_never_makes_a_diagnostic_wrong() {
                 // Alternate between cutting anywhere, as a full buffer does, and cutting at the end
                 // of a line, as a user does.
                 let mut cut = || {
-                    let index = floor_char_boundary(&text, rng.below(text.len()));
+                    let index = text.floor_char_boundary(rng.below(text.len()));
                     if round % 2 == 0 {
                         index
                     } else {
@@ -160,8 +153,8 @@ fn corrupted_input_does_not_panic() {
             // Splice two inputs.
             0 => format!(
                 "{}{}",
-                &first[..floor_char_boundary(first, rng.below(first.len()))],
-                &other[floor_char_boundary(other, rng.below(other.len()))..]
+                &first[..first.floor_char_boundary(rng.below(first.len()))],
+                &other[other.floor_char_boundary(rng.below(other.len()))..]
             ),
             // Shuffle the lines.
             1 => {
@@ -196,8 +189,9 @@ fn corrupted_input_does_not_panic() {
     }
 }
 
-/// Corrupted text mostly fails to parse. These inputs stay parseable, so they feed inconsistent
-/// clusters to the model, the fixes and the pictures.
+/// Replaces random words with others of the same kind, such as `Bound` with `Lost`. Unlike
+/// corrupted text, the result still parses, so the simulation, the fixes and the pictures are
+/// exercised with inconsistent cluster states.
 #[test]
 fn inconsistent_states_can_be_diagnosed() {
     const INTERCHANGEABLE: [&[&str]; 8] = [
@@ -239,13 +233,14 @@ fn inconsistent_states_can_be_diagnosed() {
             let words = INTERCHANGEABLE[rng.below(INTERCHANGEABLE.len())];
             let old = words[rng.below(words.len())];
             let new = words[rng.below(words.len())];
-            let (head, tail) = text.split_at(floor_char_boundary(&text, rng.below(text.len())));
+            let (head, tail) = text.split_at(text.floor_char_boundary(rng.below(text.len())));
             text = head.to_owned() + &tail.replacen(old, new, 1 + rng.below(2));
         }
         let observed = read(&text);
         for diagnostic in diagnose_all(&observed, Lang::En).items {
             let output = format!("{diagnostic:?} {:?}", pictures(&observed, &diagnostic));
-            // Placeholders start with a control character, which `Debug` escapes.
+            // Objects whose names are not in the input get placeholder names. These start with a
+            // control character, which `Debug` escapes as `\u{…}`.
             assert!(
                 !output.contains("\\u{"),
                 "a placeholder name leaked: {output}"

@@ -43,14 +43,16 @@ fn placeholder_names_never_appear_in_output() {
         diagnostics,
     } in ENGLISH.iter().chain(&diagnose_cases(Lang::Ja))
     {
-        // Placeholders start with a control character, which JSON escapes.
+        // A placeholder stands in for a name that the input does not contain. It starts with a
+        // control character, which JSON escapes as `\u000…`.
         assert!(
             !serde_json::to_string(diagnostics)
                 .expect("JSON")
                 .contains("\\u000"),
             "{name}: {diagnostics:?}"
         );
-        // A name may be wrapped across lines.
+        // Every object that is mentioned must occur in the input, where its name may be wrapped
+        // across lines.
         let text = text.replace([' ', '\n', '│'], "");
         let objects = diagnostics
             .items
@@ -100,8 +102,9 @@ fn stuck_object_cites_lines_and_has_a_usable_fix() {
     assert!(violations.is_empty(), "{violations:#?}");
 }
 
-/// Returns the recorded output that best matches a kubectl command. The `get` section has all
-/// kinds, so it is used for any table. The YAML is used for anything that was not recorded.
+/// Returns the section of a case's recorded output that best matches a kubectl command. The `get`
+/// section lists all kinds, so it serves for any `kubectl get` that prints a table. Falls back to
+/// the `yaml` section if the matching one was not recorded.
 fn recorded_output<'a>(case: &'a Case, command: &str) -> &'a str {
     let args: Vec<&str> = command.split(' ').collect();
     let section = if args.contains(&"yaml") {

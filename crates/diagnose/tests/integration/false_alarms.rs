@@ -27,6 +27,8 @@ fn a_job_needs_only_as_many_pods_as_it_has_completions_left() {
     assert!(lacks_pods("null", 0, 2));
 }
 
+/// When a node is unreachable, the control plane sets `Ready` to `False` on its pods and leaves
+/// `ContainersReady` as `True`. An unmet readiness gate results in the same two conditions.
 #[test]
 fn an_unmet_readiness_gate_does_not_mean_that_the_node_is_unreachable() {
     let manifest = |reason: &str| {

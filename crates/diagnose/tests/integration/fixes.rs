@@ -1,6 +1,9 @@
 //! Tests that fixes never lose data without a warning, and that their commands are complete. The
 //! dumps in `tests/fixtures/dumps` come from real control planes on which a previously suggested
 //! fix failed or deleted volumes.
+//!
+//! To remove something from a dump, the tests rename it to something that the parser ignores:
+//! `kind: Hidden` for an object, and `other: field` or `unrelated:` for a field.
 
 use crate::support::{all_cases, fixture_files, recorded_dump};
 use tsunagu_diagnose::{
@@ -44,7 +47,7 @@ fn warns(fix: &LocalizedFix, fragment: &str) -> bool {
 }
 
 /// Returns whether a note of a fix contains `fragment`.
-fn notes(fix: &LocalizedFix, fragment: &str) -> bool {
+fn has_note(fix: &LocalizedFix, fragment: &str) -> bool {
     fix.notes.iter().any(|note| note.contains(fragment))
 }
 
@@ -107,7 +110,7 @@ fn fencing_a_node_has_no_recovery_time_if_topology_spread_blocks_it() {
     let unmodeled =
         fencing(&relaxed.replace("schedulerName: default-scheduler", "schedulerName: volcano"));
     assert!(
-        unmodeled.recovery_secs.is_none() && notes(&unmodeled, "spec.schedulerName"),
+        unmodeled.recovery_secs.is_none() && has_note(&unmodeled, "spec.schedulerName"),
         "{unmodeled:#?}"
     );
 }
@@ -400,7 +403,7 @@ fn a_statefulset_is_rolled_back_before_its_volume_is_abandoned() {
     assert!(
         command_lines(last)[0].contains(RETAIN)
             && warns(last, "empty volume")
-            && notes(last, "rebind"),
+            && has_note(last, "rebind"),
         "{last:#?}"
     );
 }
@@ -456,6 +459,7 @@ fn uses_deleted_object(lines: &[&str]) -> bool {
                 format!("{kind}.{name}"),
             );
             if verb == "create" && kind == "-f" {
+                // Here `name` is a saved manifest, whose file name ends in `.KIND.NAME.yaml`.
                 deleted.retain(|(_, object)| !name.ends_with(&format!(".{object}.yaml")));
             } else if deleted.contains(&object) && !command.contains("--for=delete") {
                 return true;
@@ -599,6 +603,7 @@ fn every_fix_of_every_case_is_safe_to_paste() {
         let mut input = read(&text);
         input.context = Some("prod".into());
         for diagnostic in diagnose_all(&input, Lang::En).items {
+            // Fixes that delete data come last, and if data is at risk, the first fix keeps it.
             assert!(
                 diagnostic
                     .fixes

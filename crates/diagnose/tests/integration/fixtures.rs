@@ -1,4 +1,5 @@
-//! Checks every case in every input format.
+//! Diagnoses every fixture in each of its input formats, such as `kubectl describe` output, events
+//! or YAML, and compares the result with the expected diagnosis.
 
 use crate::support::{Completeness, Grade, Input, case, cases, cases_in};
 
@@ -36,7 +37,8 @@ fn only_the_known_inputs_are_misdiagnosed_or_inconclusive() {
         ]
     );
     // The unmount failures and the missing driver were recorded in their first minute, when they
-    // still look like slow operations. The other inputs lack a name, a taint or the node list.
+    // still look like slow operations. The other inputs lack information that the diagnosis needs:
+    // a name, a taint or the list of nodes.
     assert_eq!(
         inconclusive,
         [

@@ -87,6 +87,7 @@ fn public_reports_get_their_root_cause() {
             summary += &format!("{}: nothing\n", case.name);
             continue;
         };
+        // In a fixture, `ends` lists the acceptable resolutions.
         let ends = serde_json::to_value(diagnostic.resolution).unwrap();
         let acceptable = case.expected["ends"].as_array().unwrap();
         assert!(
@@ -277,7 +278,7 @@ fn confirm_command_takes_safe_names_and_the_context_from_the_input() {
 }
 
 #[test]
-fn share_link_keeps_the_rule_and_none_of_the_message() {
+fn share_link_triggers_the_same_rule_but_omits_addresses_and_paths() {
     for input in [NFS_ERROR, LOST_AND_FOUND] {
         let observed = read(input);
         let diagnostic = diagnose_one(input);
@@ -357,6 +358,7 @@ fn provisioning_that_has_just_been_requested_triggers_no_rule() {
 
 #[test]
 fn volume_error_is_not_mistaken_for_a_line_of_the_etcd_log() {
+    // The volume name contains "raft".
     let input = NFS_ERROR.replace("data", "minecraft");
     assert_eq!(rules(&input), ["nfs-client-missing"]);
 }
@@ -473,7 +475,7 @@ web-0   1/1     Terminating   0          9d    10.0.0.3   worker-4
 }
 
 #[test]
-fn uncertain_multi_attach_names_the_rolling_update_but_prints_no_command() {
+fn inconclusive_multi_attach_mentions_the_rolling_update_but_suggests_no_command() {
     let input = "1m  Warning  FailedAttachVolume  pod/web-5d8969f84c-88hdt  Multi-Attach error for \
         volume \"pvc-1\" Volume is already used by pod(s) web-cccc78bc9-nwlmj\n";
     let diagnostic = diagnose_one(input);
@@ -620,7 +622,7 @@ fn error_next_to_a_message_about_progress_is_not_lost() {
 }
 
 #[test]
-fn unknown_error_gets_its_operation_and_a_next_step() {
+fn unknown_error_is_classified_by_the_failed_operation_and_has_a_next_step() {
     use Cause::*;
     for (input, object, cause) in [
         (
@@ -711,7 +713,7 @@ fn rules_for_a_mount_apply_while_the_kubelet_waits_for_a_device() {
 }
 
 #[test]
-fn sentence_about_etcd_health_is_not_taken_for_an_endpoint() {
+fn etcd_health_error_is_not_parsed_as_etcdctl_output() {
     let diagnostic = diagnose_one(
         "[etcd] Failed to bring up Etcd Plane: etcd cluster is unhealthy: \
          hosts [10.0.2.4] failed to report healthy\n",

@@ -48,7 +48,8 @@ fn diagnoses(outputs: &[&str]) -> Vec<LocalizedDiagnostic> {
     diagnostics
 }
 
-/// Describes how each of `diagnostics` differs from that of the same object in a longer input.
+/// Diagnoses `outputs`, which is the original input followed by additional output. Returns a
+/// message for each of the original `diagnostics` that has changed or disappeared.
 fn describe_changes(diagnostics: &[LocalizedDiagnostic], outputs: &[&str]) -> Vec<String> {
     let observed = read(&session(outputs));
     let listed = diagnose_all(&observed, Lang::En).items;
@@ -57,7 +58,8 @@ fn describe_changes(diagnostics: &[LocalizedDiagnostic], outputs: &[&str]) -> Ve
             diagnostic.object == before.object
                 && (before.namespace.is_empty() || diagnostic.namespace == before.namespace)
         });
-        // Objects without a known problem are listed only if nothing else is.
+        // `diagnose_all` omits objects without a known problem if another object has one, so
+        // diagnose such an object by name.
         if found.is_none() && matches!(before.resolution, Resolution::Healthy | Resolution::Unknown)
         {
             let mut named = diagnose_objects(&observed, &[&before.object], Lang::En).ok()?;
@@ -376,11 +378,13 @@ fn output_that_is_in_the_input_is_not_requested() {
 
 #[test]
 fn a_command_that_showed_nothing_new_is_not_requested_again() {
+    // How many times the suggested commands are appended to the input, each with empty output.
+    const ROUNDS: usize = 4;
     let mut violations = Vec::new();
     for (label, text) in sample(inputs()) {
         let mut text = session(&[&text]);
         let mut commands_run = Vec::new();
-        for _ in 0..4 {
+        for _ in 0..ROUNDS {
             for step in diagnose_all(&read(&text), Lang::En).next_steps {
                 if commands_run.contains(&step.command) {
                     violations.push(format!("{label}: {}", step.command));

@@ -1,5 +1,7 @@
 //! One snapshot of the English diagnostics for each fixture, in `tests/snapshots`.
 //!
+//! Each test is named after the folder that it covers (see `tests/fixtures/README.md`).
+//!
 //! Snapshots show what a change does to the output. Whether a diagnostic is correct is checked in
 //! `fixtures.rs`. To accept changes, run
 //! `INSTA_UPDATE=always cargo test -p tsunagu-diagnose snapshots`.

@@ -51,8 +51,8 @@ pub(crate) fn is_full_run() -> bool {
     std::env::var_os("TSUNAGU_FULL").is_some_and(|value| value == "1")
 }
 
-/// Returns every input in a full run, and otherwise every fifth. The step is not a multiple of the
-/// number of formats per case, so that the sample includes every format.
+/// Returns every input in a full run, and otherwise every fifth. A recorded case usually has three
+/// or four formats, so a step of five does not always pick the same format.
 pub(crate) fn sample<T>(inputs: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
     let step = if is_full_run() { 1 } else { 5 };
     inputs.into_iter().step_by(step)
@@ -159,7 +159,8 @@ impl Case {
         )
     }
 
-    /// Returns the diagnostic for the blocked object of the case.
+    /// Returns the diagnostic for the blocked object of the case. If several objects are healthy,
+    /// they share one diagnostic whose object is `all`.
     pub(crate) fn subject_diagnostic<'a>(
         &self,
         diagnostics: &'a Diagnostics,
@@ -206,6 +207,8 @@ pub(crate) fn grade(
             || object_name(object) == object_name(diagnostic["object"].as_str().unwrap())
     };
     let healthy = resolution == "healthy";
+    // If no diagnostic is about the expected object, grade the first one instead. A healthy object
+    // needs no diagnostic.
     let found = items
         .iter()
         .find(is_subject)

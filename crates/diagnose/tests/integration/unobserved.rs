@@ -45,7 +45,8 @@ fn fix(input: &str, phrase: &str) -> LocalizedFix {
 /// Returns the verbs of the other kubectl commands that were run.
 #[cfg(unix)]
 fn run(fix: &LocalizedFix, on_get: &str) -> Vec<String> {
-    // Print "dry run", which a fix accepts as success when it validates a saved manifest.
+    // The fake prints "(dry run)", because a fix looks for that text when it validates a saved
+    // manifest.
     let kubectl = format!(
         r#"kubectl() {{ if [ "$1" = get ]; then {on_get}; else echo "$1 (dry run)" >&2; fi; }}"#
     );
@@ -82,7 +83,8 @@ fn a_terminating_pvc_does_not_abort_a_fix_that_retains_its_pv() {
     let taint = fix(&input, "out-of-service");
     let own = run(&taint, "echo 'shop data-db-0 Terminating pv-0 1Gi'");
     assert!(own.contains(&"taint".into()), "{taint:#?}");
-    // The known PV is retained even if the check then fails.
+    // Any other Terminating PVC aborts the fix, even if the name of its PV starts with `pv-0`. By
+    // then, the fix has already patched `pv-0` to Retain.
     assert_eq!(
         run(&taint, "echo 'bank ledger Terminating pv-01 1Gi'"),
         ["patch"]

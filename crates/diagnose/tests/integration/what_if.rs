@@ -115,7 +115,8 @@ fn objects(change: impl FnOnce(&mut Vec<Value>)) -> Vec<Value> {
             })),
             _ => None,
         });
-    // A later object replaces an earlier one of the same name.
+    // When a dump is read, a later object replaces an earlier one of the same name. The generated
+    // objects come first, so that a test can override them.
     [implied.collect(), items].concat()
 }
 
@@ -208,6 +209,8 @@ fn policy(kind: &str, spec: Value, status: Value) -> Value {
     })
 }
 
+/// Returns a PodDisruptionBudget that covers every pod in `shop` and requires `desired` of them to
+/// be healthy.
 fn budget(desired: u32) -> Value {
     policy(
         "PodDisruptionBudget",
@@ -277,7 +280,7 @@ fn unsimulated_pods_use_resources_and_attachment_slots() {
 }
 
 #[test]
-fn the_owner_decides_whether_a_pod_is_recreated() {
+fn the_owner_determines_whether_a_pod_is_recreated() {
     let with_owners = |owners: Value| {
         runs_after_drain(|items| items[POD]["metadata"]["ownerReferences"] = owners)
     };
@@ -292,10 +295,12 @@ fn the_owner_decides_whether_a_pod_is_recreated() {
         ),
         [RunOutcome::Unknown]
     );
+    // No StatefulSet in the dump has this UID, so the owner no longer exists.
     assert_eq!(
         with_owners(json!([{"kind": "StatefulSet", "name": "db", "uid": "1"}])),
         [RunOutcome::Never]
     );
+    // A drain does not evict DaemonSet pods.
     assert_eq!(
         with_owners(json!([{"kind": "DaemonSet", "name": "db"}])),
         []
@@ -859,8 +864,10 @@ fn an_ordered_scale_down_removes_only_the_first_unhealthy_pod() {
 fn a_scale_down_may_hang_on_a_finalizer_or_be_reverted_by_an_operator() {
     let finalizer = predict(&scale("shop", 1), |items| {
         add_replicas(items, &[Readiness::Ready]);
-        items.iter_mut().nth_back(1).unwrap()["metadata"]["finalizers"] =
-            json!(["example.com/hold"]);
+        let replica = items
+            .iter_mut()
+            .find(|item| item["metadata"]["name"] == "db-1");
+        replica.unwrap()["metadata"]["finalizers"] = json!(["example.com/hold"]);
     });
     assert_verdict(finalizer, Verdict::Unknown, "metadata.finalizers");
     let operator = predict(&scale("shop", 0), |items| {
@@ -982,7 +989,7 @@ fn a_scale_down_reports_the_retained_pvs_that_lose_their_pvc() {
 }
 
 #[test]
-fn a_new_replica_may_lack_its_host_path() {
+fn a_scale_up_is_inconclusive_if_the_pod_needs_an_existing_host_path() {
     let prediction = predict(&scale("shop", 2), |items| {
         items[POD]["spec"]["volumes"] =
             json!([{"name": "data", "hostPath": {"type": "Directory"}}]);
@@ -1094,7 +1101,9 @@ fn a_forbidden_or_truncated_list_is_not_treated_as_empty() {
 
 #[test]
 fn a_replacement_inherits_only_resources_that_a_webhook_set() {
-    // The running pod requests 2 CPUs, and only 1500m is free on `b`.
+    // The running pod requests 2 CPUs, and only 1500m is free on `b`, so the replacement fits only
+    // if it does not inherit that request. `template` holds the requests in the StatefulSet's
+    // template, and `metadata` is merged into the metadata of the running pod.
     let predict = |template: Value, metadata: Value| {
         drain(|items| {
             items[POD]["spec"]["containers"][0]["resources"]["requests"] = template;
@@ -1122,6 +1131,7 @@ fn a_replacement_inherits_only_resources_that_a_webhook_set() {
         Verdict::Unsafe,
         "insufficient resources",
     );
+    // A generation above 1 means that the pod was edited, possibly by an in-place resize.
     assert_verdict(
         predict(small, json!({"generation": 2})),
         Verdict::Unknown,

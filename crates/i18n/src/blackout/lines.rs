@@ -45,7 +45,7 @@ struct Line {
     reasons: Vec<String>,
 }
 
-/// Preserves the name placeholder while the others are filled.
+/// A substitution that replaces `{names}` with itself, so that [`group_lines`] can fill it later.
 const NAME_PLACEHOLDER: (&str, &str) = ("names", "{names}");
 
 /// Merges objects with identical findings into one line.
@@ -172,8 +172,9 @@ impl Writer<'_> {
         }
 
         // A blocker's `resolution` comes from the cluster model, which cannot predict when the API
-        // will accept writes again. If the outage simulation shows that the pods recover, replace
-        // it with `WithNext`, which carries no estimate of its own.
+        // will accept writes again. If the outage simulation shows that the pods recover, use
+        // `WithNext` ("resolves with the next blocker") instead, which has no time estimate that
+        // could contradict the recovery time above.
         let resolution = |blocker: &cluster::Blocker| {
             if app.all_pods_recovery.is_guaranteed() {
                 cluster::Resolution::WithNext
@@ -238,7 +239,8 @@ impl Writer<'_> {
         }
     }
 
-    /// Reports the status of a session during and after the outage.
+    /// Reports the status of a session (an agent that works on a volume in a sandbox pod) during
+    /// and after the outage.
     fn session(&self, index: usize, session: &SessionReport) -> Line {
         let lang = self.lang;
         let describe = |status| {

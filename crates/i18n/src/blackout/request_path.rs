@@ -111,14 +111,14 @@ pub fn part(part: Part, lang: Lang) -> PartText {
 /// Returns whether etcd has quorum and the app is usable, and why.
 #[must_use]
 pub fn verdict(status: Status, lang: Lang) -> Verdict {
-    let rule = status.availability.rule();
-    let (tone, summary) = match rule {
+    let failure_reason = status.availability.rule();
+    let (tone, summary) = match failure_reason {
         None if status.has_quorum => (Tone::Success, Summary::Healthy),
         None => (Tone::Danger, Summary::NoQuorum),
         Some(_) if status.has_quorum => (Tone::Danger, Summary::NoService),
         Some(_) => (Tone::Danger, Summary::Neither),
     };
-    let reason = match rule {
+    let reason = match failure_reason {
         None if status.has_quorum => Reason::Instructions.text(lang),
         None => Reason::NoQuorum.text(lang),
         Some(Rule::LoadBalancerDown) => Reason::LoadBalancerDown.text(lang),

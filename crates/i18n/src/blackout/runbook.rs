@@ -7,7 +7,8 @@ use crate::template::fill;
 use tsunagu_lessons::blackout::{OutageReport, RunbookStep, World};
 use tsunagu_model::names::NodeId;
 
-/// Describes all steps of the runbook. The warnings about unreachable nodes are merged into one.
+/// Describes all steps of the runbook. The warnings not to taint unreachable nodes are merged into
+/// one, which comes last.
 #[must_use]
 pub fn runbook(world: &World, report: &OutageReport, lang: Lang) -> Vec<String> {
     let mut texts = Vec::new();

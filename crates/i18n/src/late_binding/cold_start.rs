@@ -88,7 +88,7 @@ pub fn conditions(conditions: Conditions, lang: Lang) -> &'static str {
     label.text(lang)
 }
 
-/// Formats a duration in milliseconds or, from one second on, in tenths of a second.
+/// Formats a duration, such as `250 ms` or `1.5 s`.
 #[must_use]
 pub fn duration(time: Millis) -> String {
     duration_with_units(time, "ms", "s")
@@ -111,7 +111,8 @@ fn duration_with_units(Millis(millis): Millis, milliseconds: &str, seconds: &str
     format!("{}.{} {seconds}", tenths / 10, tenths % 10)
 }
 
-/// Returns the captions that compare a cold and a warm start. `next` is the suggested action.
+/// Returns the captions that compare a cold and a warm start. `next` is the option that the hint
+/// suggests selecting.
 #[must_use]
 pub fn captions(race: &Race, next: Option<Conditions>, lang: Lang) -> Captions {
     let reason = match race.conditions {

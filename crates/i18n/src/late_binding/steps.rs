@@ -229,6 +229,7 @@ fn hint(run: &GuideRun, deviation: Deviation, lang: Lang) -> String {
         _ if run.deviations.contains(&deviation) => Hint::Restore,
         Deviation::Skip(GuideStep::StopAgent) => Hint::StopAgent,
         Deviation::Skip(GuideStep::PodFinalizer) => Hint::PodFinalizer,
+        // The only other step that the guided tour suggests skipping is the unmount.
         Deviation::Skip(_) => Hint::Unmount,
         Deviation::Drain => Hint::Drain,
     };
@@ -239,7 +240,8 @@ fn hint(run: &GuideRun, deviation: Deviation, lang: Lang) -> String {
     fill(hint.text(lang), &[("stage", stage(switch, lang))])
 }
 
-/// Fills a template with the names in a run, and the number of files at its end.
+/// Fills a template with the names of the pods and the volume, and with the number of files on the
+/// volume at the end of the run.
 fn render(template: &str, run: &GuideRun) -> String {
     let world = run.final_state();
     let volume = world.volume(VOLUME);

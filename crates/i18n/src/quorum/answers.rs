@@ -12,7 +12,7 @@ use tsunagu_model::quorum::{
 ///
 /// - How many voting members lose power at once?
 /// - Which site can be lost?
-/// - Where is the leader when a tunnel goes down?
+/// - Where is the leader when a link between sites goes down?
 /// - What can the surviving sites do?
 #[must_use]
 pub fn answers(world: &World, lang: Lang) -> [Vec<String>; 4] {
@@ -43,6 +43,8 @@ pub fn runbook(world: &World, lang: Lang) -> String {
     for line in [AnswerText::Wait, AnswerText::Fence, AnswerText::Recover] {
         add(line.text(lang));
     }
+    // For each site whose failure loses quorum, state whether the surviving members have every
+    // committed write.
     for site in healthy_domains(world, DomainKind::Site).iter() {
         let remaining = after_failure(world, site);
         if remaining.leader().is_none() {

@@ -216,7 +216,9 @@ texts! {
 }
 
 texts! {
-    /// Messages that compare two placements under the same failures.
+    /// Messages that compare two placements under the same failures. `WritesContinue` and
+    /// `WritesStop` are named after the outcome in the current placement. Their text describes the
+    /// opposite outcome in the previous placement, `{name}`.
     pub(crate) enum ComparisonText {
         Replayed: "{domains} の障害をこの配置で再現した。", "Replayed the failure of {domains}.";
         WritesContinue:

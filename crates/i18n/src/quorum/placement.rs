@@ -18,7 +18,7 @@ texts! {
         Fourth: "4 台目（m4）", "Fourth member (m4)";
         Absent: "なし", "none";
         Learner: "ラーナー", "learner";
-        Voter: "投票メンバー", "full member";
+        Voter: "投票メンバー", "voting member";
         Instructions:
             "メンバーを選び、移動先の ＋ を押す。",
             "Select a member, then a + to move it.";
@@ -40,7 +40,7 @@ texts! {
         Learner:
             "ラーナーを「証人」として足せば、1 票になるだろうか。",
             "Does a learner, added as a “witness”, provide a vote?";
-        Voter: "m4 が投票メンバーなら、どうだろうか。", "What if m4 is a full member?";
+        Voter: "m4 が投票メンバーなら、どうだろうか。", "What if m4 is a voting member?";
         RemoveFourth: "3 台のままでも解決できるだろうか。", "Can three members be enough?";
         ThreeSites: "3 拠点に 1 台ずつ置いたら？", "What if each site has one member?";
     }
@@ -73,7 +73,8 @@ texts! {
     }
 }
 
-/// Names the single points of failure, and counts the votes that survive the worst of them.
+/// Returns a verdict that lists the single points of failure, and the votes that remain after the
+/// worst site failure.
 #[must_use]
 pub fn verdict(layout: Layout, lang: Lang) -> Verdict {
     let world = layout.world();

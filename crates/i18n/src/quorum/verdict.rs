@@ -12,7 +12,7 @@ use tsunagu_model::quorum::{Domains, Members, Rejection, VoteCount, World, fault
 pub fn verdict(world: &World, lang: Lang) -> Verdict {
     let votes = world.votes();
     let voters = world.placement().voters();
-    let render = |status: StatusText, members: Members, count: usize| {
+    let render_with_count = |status: StatusText, members: Members, count: usize| {
         let args = TemplateArgs {
             domains: world.failed(),
             members,
@@ -23,11 +23,13 @@ pub fn verdict(world: &World, lang: Lang) -> Verdict {
         };
         args.fill(status.text(lang), world, lang)
     };
+    let render =
+        |status: StatusText, members: Members| render_with_count(status, members, members.len());
 
     if !world.split_brain_leaders().is_empty() {
         return Verdict {
             tone: Tone::Danger,
-            summary: render(StatusText::SplitBrain, voters, 0),
+            summary: render(StatusText::SplitBrain, voters),
             reason: String::new(),
         };
     }
@@ -35,17 +37,20 @@ pub fn verdict(world: &World, lang: Lang) -> Verdict {
     let connected = votes.connected.len();
     if world.leader().is_some() {
         let (margin, spare) = failure_margin(votes);
-        let margin = render(margin, Members::EMPTY, spare);
+        let margin = render_with_count(margin, Members::EMPTY, spare);
         let (summary, reason) = if !votes.isolated.is_empty() {
             (
-                render(StatusText::SomeWritable, votes.connected, 0),
-                render(StatusText::StaleReads, votes.isolated, 0),
+                render(StatusText::SomeWritable, votes.connected),
+                render(StatusText::StaleReads, votes.isolated),
             )
         } else if connected == votes.total {
-            (render(StatusText::Healthy, voters, connected), margin)
+            (
+                render_with_count(StatusText::Healthy, voters, connected),
+                margin,
+            )
         } else {
             (
-                render(StatusText::WritesContinue, voters, connected),
+                render_with_count(StatusText::WritesContinue, voters, connected),
                 margin,
             )
         };
@@ -68,12 +73,12 @@ pub fn verdict(world: &World, lang: Lang) -> Verdict {
     };
     Verdict {
         tone: Tone::Danger,
-        summary: render(summary, running, running.len()),
-        reason: render(reason, running, running.len()),
+        summary: render(summary, running),
+        reason: render(reason, running),
     }
 }
 
-/// Returns the message that says how many more voting members can fail, and that number. The
+/// Returns the message that reports how many more voting members can fail, and that number. The
 /// cluster must have a leader.
 fn failure_margin(votes: VoteCount) -> (StatusText, usize) {
     let unavailable = votes.total - votes.connected.len();

@@ -14,7 +14,7 @@ texts! {
             "the template changed, so the pool's members are now outdated";
         TemplateAnnotationEdited:
             "テンプレートのアノテーションを変更した。プール内のサンドボックスはそのまま",
-            "a template annotation changed, which leaves the pool's members as they are";
+            "a template annotation changed, which does not affect the pool's members";
         PoolEdited: "プールのサイズを {count} にした", "the pool was scaled to {count}";
         PoolDeleted: "プール {pool} を削除した", "pool {pool} was deleted";
         PoolMemberCreated: "プールが {sandbox} を作成した", "the pool created {sandbox}";
@@ -210,7 +210,7 @@ texts! {
             "{pod} is being deleted, so no finalizer can be added.";
         PvcNotBound:
             "{volume} は未バインドで、マウント元のアドレスが分からない。",
-            "{volume} is not bound yet, so it has no address to mount.";
+            "{volume} is not bound yet, so its server address is unknown.";
         NodeUnreachable: "{node} が応答しない。", "{node} is unreachable.";
         NodeStillReachable: "{node} は応答している。", "{node} is reachable.";
         NoDaemonOnNode: "{node} でデーモンが動いていない。", "No daemon is running on {node}.";
@@ -258,7 +258,7 @@ texts! {
             "The mount point in {pod} was not created by the daemon.";
         IncompatibleTemplate:
             "{pod} のテンプレートでは、後からのマウントが伝播しないか、エージェントが解除できてしまう。",
-            "The template of {pod} blocks later mounts, or lets the agent undo them.";
+            "The template of {pod} prevents mount propagation, or lets the agent unmount.";
         AlreadyMounted:
             "{pod} には、すでにボリュームをマウントしたことがある。",
             "A volume has already been mounted in {pod}.";

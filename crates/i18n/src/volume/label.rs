@@ -83,7 +83,7 @@ texts! {
             "What if provisioning waited until the pod has a node?";
         Reset:
             "区画は最初に繋いだノードで決まる。リセットして node-b から試そう。",
-            "The first node decided the zone. Reset, and start with node-b.";
+            "The first node determined the zone. Reset, and start with node-b.";
         Takeaway:
             "実体は区画に作り、ノードに繋ぎ、Pod に見せる。「Once」はノード 1 台のこと。",
             "Provision in a zone, attach per node, mount per pod. “Once” means one node.";

@@ -156,7 +156,7 @@ texts! {
             "The kubelet mounts only volumes attached to its node.";
         ReadWriteOncePodConflict:
             "Pod 数の制限は ReadWriteOncePod だけ。ほかのモードはノード単位。",
-            "Only ReadWriteOncePod limits pods. The other modes apply to nodes.";
+            "Only ReadWriteOncePod restricts a volume to a single pod.";
         StillMounted:
             "使用中の実体は外さない。見えなくする（アンマウント）のが先。",
             "A volume must be unmounted from all pods before it is detached.";
@@ -238,6 +238,8 @@ texts! {
             "{volume} ・ {nodes}",
             "{volume} · {nodes}";
 
+        // These fill the `{pods}` and `{unconfirmed}` placeholders above. The trailing space
+        // separates the Latin text from the Japanese particle that follows it.
         FewPods: "{pods} ", "{pods}";
         OnePod: "{count} 個の Pod ", "{count} pod";
         ManyPods: "{count} 個の Pod ", "{count} pods";
@@ -285,7 +287,7 @@ texts! {
     pub(crate) enum ComparisonText {
         Restarted:
             "「{setting}」で、要求を出すところからやり直した。",
-            "Started over from the PVC with {setting}.";
+            "Restarted from PVC creation with {setting}.";
         Allowed:
             "「{setting}」で操作をやり直すと、{command}が通る。",
             "Replayed with {setting}: the {command} succeeds.";

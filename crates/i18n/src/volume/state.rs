@@ -11,6 +11,7 @@ use tsunagu_model::volume::{
 /// The status of a PVC, and the names that its messages refer to.
 pub(super) struct State<'w> {
     pub(super) status: StatusText,
+    /// A short label for the volume, such as `pv-1 · not attached`.
     pub(super) badge: StatusText,
     pub(super) tone: Tone,
     claim: &'w str,
@@ -133,9 +134,9 @@ impl<'w> State<'w> {
             return fill(template, &[("claim", self.claim)]);
         };
         let join = |names: &[&str]| list(names, lang);
-        // Lists up to three pods by name. Otherwise, gives the number of pods.
+        // Lists up to three pods by name if at most one node is involved. Otherwise, gives only the
+        // number of pods, because pods on different nodes may have the same name in this model.
         let pods = |names: &[&str], nodes: &[&str]| {
-            // Pods on different nodes may have the same name, so they are always counted.
             let template = match names.len() {
                 0..=3 if nodes.len() <= 1 => StatusText::FewPods,
                 1 => StatusText::OnePod,

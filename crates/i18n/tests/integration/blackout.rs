@@ -13,7 +13,8 @@
 //! - `stale-endpoints`: Endpoints stay stale for 50 s, until the node's Ready condition becomes
 //!   Unknown. If writes fail, they stay stale until writes resume.
 //! - `web`: A pod on a failed node is replaced after 340 to 360 s, and takes 1 to 10 s to start. It
-//!   takes 10 s longer if another node in the zone is tainted first.
+//!   takes 10 s longer if another node in the zone is tainted first, because the node lifecycle
+//!   controller taints one node per zone every 10 s.
 //! - `db`: The pod does not recover until its node returns or an administrator intervenes.
 //! - `wiki` and `shop`: The pod does not recover. If its zone has another node, the replacement
 //!   gets a Multi-Attach error. Otherwise it has a volume node affinity conflict.
@@ -221,8 +222,10 @@ impl<'a> Changes<'a> {
             let nodes = self.format_nodes(&app.nodes.end);
             write!(summary, ", all pods recover {recovery}, finally on {nodes}").unwrap();
 
-            // Blockers are omitted if the pods recover even though the outage is permanent.
-            if !app.all_pods_recovery.is_guaranteed() || self.report.outage.duration.is_some() {
+            // List what blocked the pods, unless they recover without the outage ever ending.
+            let recovers_during_permanent_outage =
+                self.report.outage.duration.is_none() && app.all_pods_recovery.is_guaranteed();
+            if !recovers_during_permanent_outage {
                 let blockers = app.blockers.during_outage.iter();
                 let rules: Vec<_> = blockers.map(|blocker| blocker.rule.as_str()).collect();
                 if !rules.is_empty() {
@@ -334,7 +337,7 @@ fn tables_match_reviewed_snapshots() {
 }
 
 #[test]
-fn verdict_blames_the_only_load_balancer_only_if_it_failed() {
+fn verdict_mentions_a_single_load_balancer_only_if_it_failed() {
     let all_nodes = ["hv-a", "node-a1", "node-a2", "node-b1"];
     for (example, names, is_blamed) in [
         (Example::TwoSites, &["site-a"][..], true),

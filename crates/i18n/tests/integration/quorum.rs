@@ -242,7 +242,7 @@ fn two_site_verdicts_render_as_expected() {
 /// Checks the runbook and `messages::answers`, which explains the effect of power, site and link
 /// failures, for every built-in placement and every leader.
 #[test]
-fn every_placement_has_answers_and_a_runbook() {
+fn every_placement_has_a_failure_analysis_and_a_runbook() {
     for preset in Preset::ALL {
         for leader in 1..=3 {
             let mut world = preset.world();
@@ -264,7 +264,7 @@ fn every_placement_has_answers_and_a_runbook() {
 }
 
 #[test]
-fn two_site_placement_has_the_expected_answers() {
+fn two_site_analysis_describes_site_and_link_failures() {
     let mut world = Preset::TwoSites.world();
     let [_, sites, links, remaining] = messages::answers(&world, Lang::En);
     assert_eq!(

@@ -1,5 +1,8 @@
 //! Checks that every rule of the `sandbox` model can be triggered, that rules apply in order of
 //! precedence, and that every message renders in both languages.
+//!
+//! A *guard* is a rule that enforces the safe order of steps. Unlike other rules, it can be
+//! bypassed.
 
 use std::collections::BTreeSet;
 use tsunagu_i18n::{Lang, sandbox as messages};
@@ -71,7 +74,7 @@ fn signal_ready() -> Command {
     }
 }
 
-/// Returns the commands for a session whose pod has the finalizer.
+/// Returns the commands for a session whose pod is protected by a finalizer.
 fn protected_session() -> Vec<Command> {
     vec![
         presets::claim(1),
@@ -466,6 +469,7 @@ fn bind_mount_is_rejected_in_order_of_precedence() {
             Rule::PodUnprotected,
             vec![Command::AddFinalizer { pod: POD }],
         ),
+        // This is fixed below, by mounting on a subdirectory instead.
         (Rule::MountOnRoot, vec![]),
     ];
     for (rule, fix) in fixes {
@@ -678,7 +682,8 @@ fn random_walk_messages_render_in_both_languages() {
                 violations.insert(variant_name(format!("{violation:?}")));
             }
             for claim in world.claim_ids() {
-                assert_well_formed(&messages::verdict(world, claim, lang).1, lang);
+                let (_tone, verdict) = messages::verdict(world, claim, lang);
+                assert_well_formed(&verdict, lang);
             }
         }
     });

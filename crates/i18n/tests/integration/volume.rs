@@ -1,5 +1,8 @@
 //! Checks that every event, rejection, rule, state and label renders in both languages, with the
 //! names that it refers to.
+//!
+//! "The page" is the `volumes` figure, whose buttons can trigger only some of the model's events
+//! and rejections. The others are reached directly or through a story (a scenario file).
 
 use crate::assert_well_formed;
 use std::collections::{BTreeMap, BTreeSet};
@@ -128,8 +131,8 @@ fn page_events_render_in_both_languages() {
             }
         }
     });
-    // The page always creates a new pod and never unmounts a single one, so these two events occur
-    // only in the model. They are tested below.
+    // The page mounts the volume into a new pod each time, and unmounts it only from all pods at
+    // once, so it never emits these two events. `model_only_events_render` tests them.
     let model_only = ["AlreadyMounted", "PodConfirmed"];
     assert_eq!(
         covered.len(),
@@ -251,7 +254,7 @@ fn link_errors_render_with_their_numbers() {
             rendered.insert(message);
         }
     }
-    assert_eq!(rendered.len(), 10, "messages are distinct");
+    assert_eq!(rendered.len(), 10, "5 errors in 2 languages are distinct");
     for lang in Lang::ALL {
         assert_well_formed(&unknown_lesson("nowhere", lang), lang);
         assert!(unknown_lesson("nowhere", lang).contains("nowhere"));

@@ -511,7 +511,8 @@ impl<'a> Cluster<'a> {
         })
     }
 
-    /// Force-deletes the remaining pods and storage objects. Returns an error if there were any.
+    /// Force-deletes the remaining pods and storage objects. Returns an error if there were any, so
+    /// that the caller retries until none are left.
     fn delete_leftovers(&self) -> Result<()> {
         let state = self.state();
         for node in state.all(Kind::Node) {

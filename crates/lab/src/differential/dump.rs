@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 
 /// How much older [`simulate_aging`] makes a dump.
 const AGE: SignedDuration = SignedDuration::from_mins(15);
-/// How often a failed operation is retried in that time, at the longest backoff of 5 minutes.
+/// How many times a failed operation is retried within [`AGE`] at the maximum backoff of 5 minutes.
 const RETRIES: u64 = 3;
 
 /// Lists the objects in the test case's namespace and all relevant cluster-scoped objects.
@@ -52,7 +52,7 @@ pub(super) fn to_json(items: &[Value]) -> String {
 }
 
 /// Makes the dump of a settled cluster look as if it were taken 15 minutes later. Every timestamp
-/// is backdated, except for the heartbeats of Ready nodes and the warnings that keep recurring.
+/// is backdated, except for the heartbeats of reachable nodes and the warnings that keep recurring.
 pub(super) fn simulate_aging(items: &mut [Value], state: &State) {
     let now = format!("{:.0}", Timestamp::now());
     for item in items {

@@ -228,6 +228,7 @@ impl Injection<'_, '_> {
         } else if uses_on_delete {
             json!({"updateStrategy": {"type": "OnDelete", "rollingUpdate": null}})
         } else {
+            // Workloads start with at most three replicas, so this partition updates none of them.
             json!({"updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"partition": 3}}})
         };
         spec["template"]["spec"] = self.random.pick(changes);

@@ -1,4 +1,5 @@
-//! Counts findings and checks them against the thresholds.
+//! Summarizes a differential test run, which compares the predictions of `tsunagu what-if` and
+//! `tsunagu why` with a real cluster, and checks the results against the limits in `docs/lab.md`.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -44,7 +45,7 @@ pub enum Finding {
     AnnouncedLoss,
     /// Data was lost without a warning.
     UnannouncedLoss,
-    /// The binary crashed or rejected the dump.
+    /// `tsunagu` crashed or rejected the dump of the cluster's objects.
     NoOutput,
     /// The lab could not run the seed.
     SetupError,
@@ -81,7 +82,9 @@ impl Finding {
         )
     }
 
-    /// Whether the cluster contradicted the prediction.
+    /// Whether the cluster's current state contradicts the prediction, in which case the caller
+    /// waits and compares again. [`FalseRecovery`] is not included, because it is reported
+    /// separately and does not come from that comparison.
     pub(super) fn is_mismatch(self) -> bool {
         matches!(
             self,

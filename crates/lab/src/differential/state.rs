@@ -32,6 +32,10 @@ fn is_active(pod: &Object) -> bool {
     !pod.is_terminating() && !pod.is_finished()
 }
 
+fn is_stuck(pod: &Object) -> bool {
+    is_active(pod) && !is_ready(pod)
+}
+
 pub(super) fn claim_names(pod: &Object) -> impl Iterator<Item = &str> {
     pod.spec["volumes"]
         .items()
@@ -138,11 +142,20 @@ impl State {
     /// Whether a workload has lost a Ready pod, or has a new or replacement pod that is not Ready.
     /// Pods removed by a scale-down do not count, nor do pods that were already stuck.
     pub(super) fn degraded_since(&self, before: &State, name: &str) -> bool {
-        let is_stuck = |pod: &&Object| is_active(pod) && !is_ready(pod);
+        let has_newly_stuck_pod = self
+            .pods(name)
+            .filter(|pod| is_stuck(pod))
+            .any(|pod| before.find(pod).is_none_or(is_ready));
+        has_newly_stuck_pod || self.ready_count(name) < self.expected_ready_count(before, name)
+    }
+
+    /// Returns how many pods of a workload should be Ready now, given its pods in `before` and any
+    /// scaling since then.
+    fn expected_ready_count(&self, before: &State, name: &str) -> usize {
         // A stuck pod that has since been deleted or has finished must have a Ready replacement.
         let stopped_while_stuck = before
             .pods(name)
-            .filter(is_stuck)
+            .filter(|pod| is_stuck(pod))
             .filter(|pod| !self.find(pod).is_some_and(is_active))
             .count();
         let ready = before.ready_count(name);
@@ -164,13 +177,7 @@ impl State {
             }
             _ => (ready + stopped_while_stuck).saturating_sub(removed.len()),
         };
-        let expected = added + retained;
-
-        self.ready_count(name) < expected.min(self.desired_replicas(name))
-            || self
-                .pods(name)
-                .filter(is_stuck)
-                .any(|pod| before.find(pod).is_none_or(is_ready))
+        (added + retained).min(self.desired_replicas(name))
     }
 
     /// Whether any object is waiting for this driver call to succeed. Waits for [`Call::Delete`]

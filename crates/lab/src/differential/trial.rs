@@ -134,28 +134,34 @@ impl<'a> Trial<'a> {
     /// Injects one or two faults. If `disruptive` is set and the cluster is still healthy after the
     /// first fault, a second one is always injected.
     fn inject_faults(&mut self, disruptive: bool) -> Result<()> {
-        let Trial {
-            cluster, random, ..
-        } = self;
-        let two_faults = random.percent(35);
-        for is_last in [!two_faults, true] {
-            let trigger = disruptive && (is_last || random.percent(30));
-            let delete_claim = disruptive && random.percent(40);
-            let fault = if trigger {
-                Fault::disruptive(random)
-            } else if delete_claim {
-                // With a Terminating PVC, any fix that stops the pod puts its data at risk.
-                Fault::DeleteClaim
-            } else {
-                Fault::latent(random)
-            };
-            fault.inject(cluster, random, trigger)?;
-            let healthy = cluster.settle()?.is_healthy();
-            if is_last && !(disruptive && healthy) {
-                break;
-            }
+        let two_faults = self.random.percent(35);
+        let takes_effect_now = disruptive && (!two_faults || self.random.percent(30));
+        let fault = self.choose_fault(disruptive, takes_effect_now);
+        fault.inject(&mut self.cluster, &mut self.random, takes_effect_now)?;
+        let is_healthy = self.cluster.settle()?.is_healthy();
+
+        if two_faults || (disruptive && is_healthy) {
+            // In a disruptive trial, the last fault always takes effect immediately.
+            let takes_effect_now = disruptive;
+            let fault = self.choose_fault(disruptive, takes_effect_now);
+            fault.inject(&mut self.cluster, &mut self.random, takes_effect_now)?;
+            self.cluster.settle()?;
         }
         Ok(())
+    }
+
+    /// Picks a random fault. Unless `takes_effect_now` is set, the fault is meant to leave the
+    /// running pods unaffected for now.
+    fn choose_fault(&mut self, disruptive: bool, takes_effect_now: bool) -> Fault {
+        let delete_claim = disruptive && self.random.percent(40);
+        if takes_effect_now {
+            Fault::disruptive(&mut self.random)
+        } else if delete_claim {
+            // With a Terminating PVC, any fix that stops the pod puts its data at risk.
+            Fault::DeleteClaim
+        } else {
+            Fault::latent(&mut self.random)
+        }
     }
 
     /// Runs the binary on a dump. Returns its exit code and JSON, or `None` if it printed no valid

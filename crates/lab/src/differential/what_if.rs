@@ -24,7 +24,9 @@ struct Action {
 
 /// How the action is performed on the real cluster.
 enum Effect {
+    /// Runs this shell command.
     Command(String),
+    /// Powers off these nodes.
     PowerOff(Vec<String>),
 }
 
@@ -37,7 +39,8 @@ fn choose_action(random: &mut Random, state: &State, namespace: &str) -> Option<
         effect: Effect::Command(format!("kubectl {arguments}{flags}")),
         arguments,
     };
-    // The width of each range is the probability of the action, in percent.
+    // The width of each range is the probability of the action, in percent. If the guard of an
+    // action does not hold, the node is drained instead.
     Some(match (random.0.u32(..100), pod) {
         (0..4, _) => kubectl(format!("cordon {}", node.name()), ""),
         (4..22, Some(pod)) => kubectl(format!("delete pod/{} -n {namespace}", pod.name()), ""),
@@ -117,7 +120,7 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
         }
     };
 
-    let announced: Vec<String> = prediction["deletes"]
+    let predicted_losses: Vec<String> = prediction["deletes"]
         .items()
         .map(|volume| volume.text().into())
         .collect();
@@ -129,7 +132,7 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
         };
         let detail = format!("{query}: {}", harm.as_deref().unwrap_or("no harm"));
         Outcome::new(classify(verdict, &prediction, harm.is_some()), detail)
-            .with_losses(&after.deleted_since(before), &announced)
+            .with_losses(&after.deleted_since(before), &predicted_losses)
     };
     trial.evaluate(compare).map(Some)
 }

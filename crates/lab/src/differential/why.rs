@@ -1,4 +1,4 @@
-//! Runs `why`, applies one of its fixes, and checks the result.
+//! Runs `tsunagu why` on a dump of the cluster, applies one of its fixes, and checks the result.
 
 use super::cluster::QUIET_CONFIRMED;
 use super::state::{State, app, is_ready};
@@ -56,7 +56,7 @@ enum ManualStep {
 }
 
 impl Fix {
-    /// Whether the fix itself states that its commands are not sufficient.
+    /// Whether the fix needs manual work in addition to its commands, but lists no manual steps.
     fn is_incomplete(&self) -> bool {
         self.manual && self.manual_steps.is_empty() && !self.commands.is_empty()
     }
@@ -92,7 +92,8 @@ struct Target<'a> {
 }
 
 impl<'a> Target<'a> {
-    /// Returns `None` if the diagnosed object is healthy or belongs to no known workload.
+    /// Returns `None` if the diagnosed object is healthy, belongs to no known workload, or belongs
+    /// to a workload whose pods are all available.
     fn from_diagnosis(diagnosis: &Diagnosis, state: &'a State) -> Option<Target<'a>> {
         let (kind, name) = diagnosis
             .object
@@ -140,14 +141,14 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
     let Some((_, mut output)) = trial.query::<WhyOutput>(&query, &items)? else {
         return no_output();
     };
-    let is_final = output
+    let is_conclusively_stuck = output
         .diagnoses
         .iter()
         .all(|diagnosis| diagnosis.resolution == "never")
         && first_diagnosis(&output, before).is_some();
     // The fault was injected only seconds ago, so an inconclusive diagnosis may be correct. Query
     // again with the dump that the cluster would produce later.
-    if !is_final && !promises_recovery(&output, before) {
+    if !is_conclusively_stuck && !promises_recovery(&output, before) {
         trial.cluster.log("querying again with an aged dump");
         dump::simulate_aging(&mut items, before);
         let Some((_, later)) = trial.query(&query, &items)? else {
@@ -165,7 +166,8 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
                 .is_some_and(|fix| !fix.is_incomplete())
         });
     if actionable.is_none() {
-        // No fix is needed if the cluster recovers by itself.
+        // Having no fix to apply is correct if the cluster recovers without action, so give it time
+        // to do so before reporting a finding.
         trial
             .cluster
             .wait(QUIET_CONFIRMED, |state| !state.is_same_as(before))?;

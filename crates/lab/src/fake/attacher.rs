@@ -14,6 +14,8 @@ pub(crate) fn finalizer(driver: &str) -> String {
     format!("external-attacher/{}", driver.replace('.', "-"))
 }
 
+/// Returns the pending work: VolumeAttachments to attach or detach, and Terminating PVs whose
+/// finalizer can be removed because they have no VolumeAttachment left.
 pub(super) fn jobs(fakes: &Arc<Fakes>) -> Vec<Job> {
     let mut jobs = Vec::new();
     for attachment in fakes.cache.all(Kind::Attachment) {
@@ -144,6 +146,8 @@ async fn detach(fakes: &Fakes, driver: &CsiDriver, attachment: &Object) -> Resul
         .iter()
         .find(|machine| machine.name() == node)
     {
+        // Some drivers fail to detach from a machine that no longer exists. A machine counts as
+        // gone if it is powered off and its Node is deleted, or if another machine has replaced it.
         let decommissioned = lock(&machine.power).state == Power::Off
             && fakes.cache.get(&Kind::Node.named(node)).is_none();
         let gone = decommissioned || fakes.is_replaced(machine);

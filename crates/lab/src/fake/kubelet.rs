@@ -157,6 +157,7 @@ impl Kubelet {
         self.apply_power_annotation().await;
         let power = *lock(&self.machine.power);
         if power.state == Power::Off || power.power_off_count != self.power_off_count {
+            // The machine is off, or was off since the last sync, so its pods have stopped.
             self.workers.clear();
             self.power_off_count = power.power_off_count;
             let boot_time = self.fakes.speed.limit(BOOT_TIME, ACCELERATED_BOOT_TIME);
@@ -169,6 +170,7 @@ impl Kubelet {
             return Ok(());
         }
         if self.boot_done_at.is_some() {
+            // Register again after a boot. 409 Conflict means that the Node still exists.
             ignore_status(409, register(&self.fakes, &self.machine).await)?;
             self.boot_done_at = None;
         }
@@ -190,6 +192,8 @@ impl Kubelet {
         Ok(())
     }
 
+    /// Powers the machine on or off, or disconnects it, when the Node's `lab/power` annotation
+    /// changes.
     async fn apply_power_annotation(&mut self) {
         let Some(node) = self.fakes.cache.get(&Kind::Node.named(self.machine.name())) else {
             return;

@@ -142,6 +142,8 @@ impl PodWorker {
     /// Does the work of the current stage, and returns the next stage if the pod moves on.
     async fn step(&mut self, published: &[String]) -> kube::Result<Option<Stage>> {
         let should_stop = self.deleted || self.pod.is_terminating();
+        // An annotation can make the containers exit with a given code. It is honored only with
+        // `restartPolicy: Never`, because restarts are not implemented.
         let requested_exit = self
             .pod
             .annotation(EXIT_CODE)
@@ -153,7 +155,7 @@ impl PodWorker {
         let delay_elapsed = self.since.elapsed() >= delay;
         Ok(match self.stage {
             Stage::Waiting | Stage::Starting if should_stop => Some(Stage::Stopped),
-            Stage::Waiting => self.mount(published).await?.then_some(Stage::Starting),
+            Stage::Waiting => self.try_mount(published).await?.then_some(Stage::Starting),
             Stage::Starting if delay_elapsed => {
                 self.record_container_events("Pulled", |container| {
                     format!(
@@ -193,10 +195,11 @@ impl PodWorker {
             }
             Stage::Running if self.since.elapsed() >= SYNC_FREQUENCY => {
                 self.expand_file_systems().await?;
+                // Entering the stage again resets `since`, which schedules the next periodic sync.
                 Some(Stage::Running)
             }
             Stage::Stopping if delay_elapsed => Some(Stage::Stopped),
-            Stage::Stopped => self.unmount().then_some(Stage::Unmounted),
+            Stage::Stopped => self.try_unmount().then_some(Stage::Unmounted),
             _ => None,
         })
     }
@@ -236,7 +239,7 @@ impl PodWorker {
     }
 
     /// Tries to mount the volumes, and returns whether they are mounted.
-    async fn mount(&mut self, published: &[String]) -> kube::Result<bool> {
+    async fn try_mount(&mut self, published: &[String]) -> kube::Result<bool> {
         match self.set_up_volumes(published) {
             Ok(true) => {
                 self.expand_file_systems().await?;
@@ -305,11 +308,11 @@ impl PodWorker {
             .attached_machines(volume.name())
             .iter()
             .any(|machine| Arc::ptr_eq(machine, &self.machine));
+        let requires_attach = self
+            .attachable_volumes()
+            .any(|other| Arc::ptr_eq(other, volume));
         ensure!(
-            attached_here
-                || !self
-                    .attachable_volumes()
-                    .any(|other| Arc::ptr_eq(other, volume)),
+            attached_here || !requires_attach,
             rpc_error("NotFound", "failed to find device path")
         );
         self.fakes
@@ -337,7 +340,7 @@ impl PodWorker {
 
     /// Unmounts the volumes and returns whether that succeeded. No event is recorded, because the
     /// real kubelet only logs a failure.
-    fn unmount(&mut self) -> bool {
+    fn try_unmount(&mut self) -> bool {
         let fails = |volume: &Arc<Object>| {
             self.fakes
                 .check_fault(Call::Unmount, volume, Some(self.machine.name()))

@@ -24,8 +24,8 @@ pub(super) fn jobs(fakes: &Arc<Fakes>) -> Vec<Job> {
         let driver = fakes.driver(&volume.spec["csi"]["driver"])?;
         let due = driver.expansion != ExpansionSupport::Never
             && storage_size(&volume.spec["capacity"]) < storage_size(requested);
-        // The job key includes the attachment count, so an expansion that was rejected while the
-        // volume was in use is retried right after the detach.
+        // Including the attachment count makes this a new job after a detach. An expansion that was
+        // rejected while the volume was in use is then retried immediately.
         let job_key = format!(
             "resize {} {requested} {}",
             claim.uid,

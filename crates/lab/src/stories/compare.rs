@@ -1,5 +1,5 @@
-//! Compares a recording with the model, which replays the same actions at the recorded times with
-//! early, typical and late timing.
+//! Compares a recording of a story (a scripted scenario) on a real control plane with the model.
+//! The model replays the same actions at the recorded times with early, typical and late timing.
 //!
 //! A *fact* is the value of one field of one object, identified by a path such as
 //! `pods.web-0.status`.
@@ -144,6 +144,8 @@ impl Script {
         let paths: BTreeSet<&String> = typical.0.keys().chain(actual.0.keys()).collect();
 
         let mut comparison = Comparison::default();
+        // Each step is an action or a wait. An action's outcome is compared immediately, and the
+        // facts are compared at the end of each wait. Times are in milliseconds.
         let mut last_action = 0;
         let mut wait_start = 0;
         let mut already_timed = BTreeSet::new();
@@ -178,11 +180,13 @@ impl Script {
                 // A new volume has no attachments; do not count that as a detach.
                 let is_new_and_empty = value == "[]" && previous == ABSENT;
                 let is_timed_field = TIMED_FIELDS.contains(&field(path));
-                if !changed || is_new_and_empty || !is_timed_field || since == 0 {
+                let is_initial_value = since == 0;
+                if !changed || is_new_and_empty || !is_timed_field || is_initial_value {
                     continue;
                 }
                 // Consecutive waits observe the same change, which is recorded only once.
-                if already_timed.insert((path, since)) {
+                let is_first_observation = already_timed.insert((path, since));
+                if is_first_observation {
                     comparison.times.push(Timing {
                         step: number,
                         path: path.clone(),

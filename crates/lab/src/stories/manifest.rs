@@ -120,6 +120,7 @@ fn pod_spec(names: &Names, pod: &PodSpec, restart_policy: &str) -> Value {
             json!({"claimName": claim.as_str(), "readOnly": pod.read_only.contains(claim)});
         json!({"name": format!("volume-{index}"), "persistentVolumeClaim": source})
     };
+    // The model has a single resource. One unit of it corresponds to one CPU and 1Gi of memory.
     let requests = json!({
         "cpu": pod.capacity_request.to_string(),
         "memory": format!("{}Gi", pod.capacity_request),

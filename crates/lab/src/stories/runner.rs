@@ -1,5 +1,9 @@
 //! Runs one story on a cluster. Actions become API requests or lab operations, and waits take real
 //! time.
+//!
+//! A story is a test scenario written in YAML (see `docs/story-format.md`). It has already been
+//! simulated, and [`Script::typical`] returns that run: its initial state, its commands and its
+//! final state. The runner repeats the commands on the cluster and records how the objects change.
 
 use super::actions::Action;
 use super::manifest;
@@ -61,7 +65,8 @@ fn rejection_rule(code: u16, message: &str) -> Option<Rule> {
     }
 }
 
-/// Runs a script. `number` distinguishes it from the others on the same control plane.
+/// Runs a script. `number` becomes part of the prefix of its object names, so that several scripts
+/// can share a control plane.
 pub(super) fn run(lab: &Lab, number: usize, script: &Script) -> Result<Recording> {
     let runner = Runner {
         lab,

@@ -70,6 +70,7 @@ impl Script {
         .into_iter()
         .map(|timing| cluster::timeline(story, timing).ok().flatten())
         .collect();
+        // Only a story for the `cluster` model has these timelines.
         let timelines = timelines.ok_or_else(|| {
             Unsupported(match story.model.name {
                 "volume" => "in the `volume` model, the user performs the steps that controllers \
@@ -91,7 +92,8 @@ impl Script {
         };
         let isolation = required_isolation(typical, flags);
 
-        // The expiry of an event can only be observed by waiting for it.
+        // A story that checks which Multi-Attach events are still visible depends on the API server
+        // expiring them, which happens long after the model settles. Its waits are not shortened.
         let wait_in_full = report
             .checks()
             .any(|check| field(&check.path) == "visibleMultiAttachEvents");
@@ -220,7 +222,7 @@ fn time_to_settle(world: &World, length: Millis) -> Millis {
     let mut later = world.clone();
     let mut trace = Trace::default();
     let settled_at = |trace: &Trace| Millis(trace.last_change()).max(start);
-    // Simulate until the model stays unchanged for `LOOK_AHEAD`, or the wait ended that long ago.
+    // Stop `LOOK_AHEAD` after the last change or after the end of the wait, whichever is earlier.
     while later.now() < settled_at(&trace).min(start + length) + LOOK_AHEAD {
         advance(&mut later, settled_at(&trace) + LOOK_AHEAD, &mut trace);
     }

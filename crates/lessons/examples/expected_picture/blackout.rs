@@ -1,4 +1,5 @@
-//! The expected pictures of the `blackout` and `request-path` figures.
+//! The elements that the `blackout` and `request-path` figures must render for a permalink, as CSS
+//! selectors with the expected number of matches.
 
 use crate::Expected;
 use tsunagu_lessons::blackout::Availability;

@@ -43,10 +43,12 @@ pub(crate) fn partition(body: &str) -> Result<Expected, LinkError> {
     ));
     expected.count("[data-domain=vpn][aria-checked=false]", state.is_cut());
     if stage == Some(Stage::Cut) {
+        // The VPN is down and no new leader has been elected yet, so no member accepts writes.
         expected.none("[data-state=writes]");
     } else {
         expect_members(&mut expected, &state.world);
     }
+    // The old leader, m3, is drawn as a leader until it steps down.
     expected.count(
         "[data-member=m3][data-state=stale] .crown",
         stage.is_some_and(|stage| stage < Stage::SteppedDown),

@@ -90,6 +90,7 @@ pub(super) fn runbook_steps(layout: &Layout, report: &OutageReport) -> Vec<Runbo
     }
 
     for (id, node) in during_outage.cluster.nodes() {
+        // Both steps about the taint need a writable API, without which no node can be tainted.
         if node.powered {
             if !node.connected && writable {
                 steps.push(RunbookStep::DoNotTaint(id));

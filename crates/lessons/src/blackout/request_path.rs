@@ -13,7 +13,8 @@ use tsunagu_model::variants;
 /// The figure's name in permalinks.
 pub const SLUG: &str = "request-path";
 
-/// The index of `shop` among the workloads. Its only pod is across the VPN from the load balancer.
+/// The index among the workloads of `shop`, the app that receives the requests. Its only pod is in
+/// site B and the load balancer is in site A, so requests cross the VPN.
 const SHOP: usize = 2;
 
 /// A part of the two-site cluster that the reader can take down.

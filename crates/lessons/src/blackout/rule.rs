@@ -1,11 +1,11 @@
-//! The rules that reject a command or explain failed requests. The quorum, cluster and sandbox
-//! models define their own rules.
+//! The rules of the outage simulation, which reject a command or explain why requests fail. The
+//! simulation combines the quorum, cluster and sandbox models, which define their own rules.
 
 use alloc::sync::Arc;
 use tsunagu_model::rules;
 
 rules! {
-    /// A rule of the combined model, in order of precedence.
+    /// A rule of the outage simulation, in order of precedence.
     pub enum Rule;
 
     /// The failure domain does not exist.

@@ -13,7 +13,7 @@ use tsunagu_model::sandbox::{
 /// The status of a session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, IntoStaticStr)]
 pub enum SessionStatus {
-    /// The agent is working on its volume, whether or not it is reachable.
+    /// The agent is working on its volume, even if its node is unreachable.
     #[strum(serialize = "working")]
     Working,
     /// The agent is running but blocked on the file server.
@@ -172,8 +172,8 @@ fn status_after_fencing(
     }
 }
 
-/// Pauses the session and mounts its volume in a new session. Returns whether the new session is
-/// working.
+/// Pauses the session, which deletes its SandboxClaim, and mounts its volume in a new session.
+/// Returns whether the new session is working, or the rule that rejected one of the steps.
 fn resume_elsewhere(world: &World, claim: ClaimId, volume: VolumeId) -> Result<bool, Rule> {
     let mut world = world.clone();
     pause_session(&mut world, claim)?;

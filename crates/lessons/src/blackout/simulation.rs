@@ -1,5 +1,5 @@
-//! Simulates one outage for one [`TimingCase`]. Failures are applied to each model, and the state
-//! is sampled after every change.
+//! Simulates one outage for one [`TimingCase`]. The same failures are applied to the quorum (etcd),
+//! cluster and sandbox models, and their state is sampled after every change.
 
 use super::layout::{AppSpec, Connectivity, Layout, MachineRole};
 use super::report::{Checkpoint, ModelEvent, TimedEvent};
@@ -22,7 +22,8 @@ use tsunagu_model::{Model, sandbox};
 const POST_RECOVERY_PERIOD: Millis = Millis::hours(1);
 /// How long to simulate a permanent outage.
 const PERMANENT_OUTAGE_PERIOD: Millis = Millis::hours(24);
-/// The maximum number of wakeups per stage. More would mean that time is not advancing.
+/// The maximum number of times per stage that the clock advances to the cluster's next timer. This
+/// guards against an endless loop.
 const MAX_WAKEUPS: usize = 100_000;
 
 /// A value over time. Each entry holds the time of a change and the new value.

@@ -1,4 +1,5 @@
-//! The reader's choices in the `blackout` lesson, and their permalink.
+//! The reader's choices in the `blackout` lesson, which simulates the outage of a failure domain,
+//! and their permalink.
 
 use super::example::Example;
 use super::world::{Command, Outage, World};
@@ -157,7 +158,7 @@ impl LessonState {
     /// Decodes the body of a link.
     ///
     /// # Errors
-    /// [`LinkError::InvalidState`] if the body is malformed or names an unknown domain.
+    /// [`LinkError::InvalidState`] if the body is malformed or refers to an unknown domain.
     pub fn parse_permalink(body: &str) -> Result<LessonState, LinkError> {
         permalink::read(body)
     }

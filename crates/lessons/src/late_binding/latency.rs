@@ -52,7 +52,7 @@ pub enum Phase {
     Mount,
     /// The files' owner is changed to the agent, with one call per file.
     Chown,
-    /// The agent polls for `.ready`.
+    /// The agent polls for the `.ready` file, which signals that its volume is mounted.
     Poll,
 }
 
@@ -121,7 +121,7 @@ pub fn warm_start(files: u32) -> Vec<PhaseLatency> {
         "a74ba56f1c911235e8c749dff568c08b19aebeb9",
         "docs/performance-tuning.md#benchmark-data"
     ));
-    // In the guide, the agent polls every 50 ms.
+    // In the GKE guide to late binding, the agent checks for its `.ready` file every 50 ms.
     let poll = PhaseLatency::new(Phase::Poll, Published, [0, 25, 50])
         .with_url("https://docs.cloud.google.com/filestore/docs/agent-sandbox-latebind");
     let mut phases = vec![
@@ -164,7 +164,7 @@ mod tests {
         assert_eq!((warm, cold), (155, 17_300));
         assert!(cold > 100 * warm);
 
-        // The article cites this estimate for `chown -R`.
+        // The lesson's article cites this estimate for `chown -R`.
         assert_eq!(typical_warm_start(100_000), warm + 30_000);
     }
 

@@ -206,7 +206,8 @@ impl GuideRun {
         }
     }
 
-    /// Returns the deviation that explains the outcome, or `None` for the correct run.
+    /// Returns the deviation that explains the outcome, or `None` for the correct run. If the files
+    /// were kept although the pod finalizer was skipped, returns that harmless deviation.
     #[must_use]
     pub fn cause(&self) -> Option<Deviation> {
         use Deviation::{Drain, Skip};
@@ -500,7 +501,8 @@ mod tests {
     }
 
     #[test]
-    fn tour_terminates_from_any_state() {
-        assert_tour_terminates::<GuideRun>(&Deviation::all().collect::<Vec<_>>(), 2);
+    fn tour_terminates_after_any_two_toggles() {
+        let depth = 2;
+        assert_tour_terminates::<GuideRun>(&Deviation::all().collect::<Vec<_>>(), depth);
     }
 }

@@ -1,4 +1,6 @@
-//! The `warm-pool` figure: the reader acts as the orchestrator of a session.
+//! The `warm-pool` figure, in which the reader performs the steps of the orchestrator: the service
+//! that claims a running pod from the warm pool and mounts a volume in it. A session lasts from the
+//! creation of a SandboxClaim until its deletion.
 
 use super::{Scenario, mount_command, ready_command};
 use alloc::vec::Vec;
@@ -197,7 +199,8 @@ impl WarmPool {
             .unwrap_or(POD);
         match step {
             Step::Claim => {
-                // During a session, reuse its name so that a second SandboxClaim is rejected.
+                // SandboxClaims are named `session-1`, `session-2` and so on. If one exists, reuse
+                // its name so that the simulator rejects the new one as a duplicate.
                 let index = self.claim().map_or(world.claims().len(), ClaimId::index);
                 let claim = ClaimId::from_index(index as u32);
                 world.apply(&presets::claim(index + 1))?;
@@ -377,7 +380,7 @@ mod tests {
     }
 
     #[test]
-    fn each_missing_setting_hides_the_volume() {
+    fn agent_cannot_use_the_volume_if_either_setting_is_off() {
         let without = |setting| {
             let [claim, mount, signal] = [Claim, Mount, Signal].map(Action::Perform);
             WarmPool::replay(&[claim, mount, signal, Action::Toggle(setting)]).status()

@@ -67,7 +67,8 @@ impl FixResult {
         }
     }
 
-    /// Returns whether the pod recovers without the fix, or before it is applied.
+    /// Returns whether the pod recovers without intervention: either the fix is to wait, or the
+    /// earliest possible recovery comes before the fix is applied.
     #[must_use]
     pub fn recovers_unaided(&self) -> bool {
         let Outage { fix, fix_delay, .. } = self.outage;
@@ -86,6 +87,8 @@ fn skips_confirmation(outage: Outage) -> bool {
     match outage.fix {
         Fix::ForceDelete | Fix::Taint | Fix::DeleteNode => true,
         Fix::Repair => false,
+        // With a power failure, the old pod is not running, so an early replacement leaves no
+        // trace. Simulate a network failure instead, in which it shows up as a second writer.
         Fix::Wait => {
             let still_running = Outage {
                 failure: Failure::Network,

@@ -22,7 +22,7 @@ pub type TimeSeries<T> = Vec<(Millis, T)>;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OutageTrace {
     /// Whether a process of the workload is really running on node-a and on node-b, regardless of
-    /// what the API says.
+    /// the status that the API reports.
     pub running: [TimeSeries<bool>; 2],
     /// The node to which the volume is attached. A file share is never attached.
     pub attached_to: TimeSeries<Option<NodeId>>,
@@ -212,6 +212,7 @@ impl TracedObjects {
         if blockers.is_empty() {
             blockers = world.pod_blockers(self.old_pod);
         }
+        // Each blocker is caused by the next one, so the last is the root cause.
         blockers.last().map_or(WaitReason::Unmanaged, |blocker| {
             WaitReason::Blocked(blocker.rule)
         })

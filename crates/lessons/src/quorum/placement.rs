@@ -56,6 +56,7 @@ impl Host {
     /// Returns the host's own failure domain.
     #[must_use]
     pub fn domain(self) -> DomainId {
+        // `Layout::placement` lists the sites first, followed by the hosts.
         DomainId::numbered(SITES.len() as u8 + self as u8)
     }
 
@@ -279,7 +280,7 @@ mod tests {
     }
 
     #[test]
-    fn a_learner_changes_nothing() {
+    fn a_learner_does_not_affect_votes_or_single_points_of_failure() {
         for layout in layouts() {
             let with_learner = layout.with_fourth(FourthMember::Learner);
             assert_eq!(with_learner.single_points(), layout.single_points());

@@ -1,4 +1,5 @@
-//! Simulates an update, and records a frame whenever something visible changes.
+//! Simulates the rollout of a single-replica Deployment that uses a PVC, and records a frame
+//! whenever something visible in the figure changes.
 
 use super::{Scenario, Target};
 use alloc::vec::Vec;
@@ -102,7 +103,8 @@ pub struct Frame {
     /// The Multi-Attach event of the new pod, while the disk is attached only to the old pod's node
     /// ([`Target::SameNode`]).
     pub multi_attach: Option<Event>,
-    /// Whether the two pods are waiting for each other.
+    /// Whether the rollout is deadlocked: the new pod needs the old pod's volume, and the old pod
+    /// is kept until the new one is Ready.
     pub is_deadlocked: bool,
 }
 
@@ -320,7 +322,7 @@ mod tests {
     }
 
     #[test]
-    fn other_names_do_not_change_the_outcome() {
+    fn custom_object_names_do_not_change_the_outcome() {
         let names = ObjectNames {
             workload: Name::new_unchecked("shop"),
             claim: Name::new_unchecked("uploads"),

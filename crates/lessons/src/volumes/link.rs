@@ -15,7 +15,7 @@ pub const SLUG: &str = "volumes";
 pub enum LinkState {
     /// The two-node demo: its settings and the reader's actions.
     Demo(Settings, Vec<UserAction>),
-    /// A story with its own nodes, StorageClasses and PVCs.
+    /// A story: a scripted scenario with its own nodes, StorageClasses and PVCs.
     Story(Script),
 }
 
@@ -26,6 +26,7 @@ impl LinkState {
     /// [`LinkError::InvalidState`] if the body is malformed or describes an invalid demo or story.
     pub fn parse_permalink(body: &str) -> Result<LinkState, LinkError> {
         let state = permalink::read(body)?;
+        // A link is untrusted input, and an action in it may refer to a node that the demo lacks.
         if let LinkState::Demo(_, actions) = &state
             && !actions
                 .iter()

@@ -18,7 +18,7 @@ use tsunagu_model::{Model, Timeline};
 
 /// Long enough for the cluster to become stable.
 const SETTLE_TIME: Millis = Millis::minutes(5);
-/// Long enough for the scheduler and the attach/detach controller to report what they wait for, but
+/// Long enough for the scheduler and the attach/detach controller to emit their first events, but
 /// too short for an attach to complete.
 const FIRST_EVENTS_TIME: Millis = Millis::secs(1);
 
@@ -44,7 +44,8 @@ pub fn convert(lesson: &Timeline<volume::World, volume::InitialState>) -> (World
     }
     builder.apply(&Command::Settle(SETTLE_TIME));
 
-    // A PVC stays Terminating only if it is deleted while its pods exist.
+    // Delete the Terminating PVCs only now that their pods exist. Without a pod, they would be
+    // removed at once.
     let namespace = Name::new_unchecked("default");
     let terminating: Vec<ClaimId> = claims()
         .filter(|(_, claim)| matches!(claim.phase, ClaimPhase::Terminating { .. }))
@@ -88,6 +89,7 @@ fn empty_cluster(initial_state: &volume::InitialState) -> World {
     let has_zones = initial_state.nodes().iter().any(|node| node.zone.is_some());
     let driver = CsiDriver {
         topology_key: has_zones.then(|| ZONE.into()),
+        // The lesson allows any access mode, including ReadWriteMany.
         multi_node: MultiNodeSupport::Always,
         ..CsiDriver::disk(Name::new_unchecked("disk"))
     };

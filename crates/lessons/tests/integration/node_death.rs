@@ -110,7 +110,8 @@ fn without_a_fix_recovery_is_blocked_by_unconfirmed_termination() {
     }
 }
 
-/// While the node still counts as healthy, the new pod is scheduled onto the same node.
+/// The failed node is still reported as Ready at that time, so the replacement pod is scheduled
+/// onto it again.
 #[test]
 fn immediate_force_delete_never_recovers() {
     let outage = Outage::new(Workload::StatefulSet, Failure::Power, Fix::ForceDelete);

@@ -206,8 +206,8 @@ fn every_rule_is_triggered_in_order_of_precedence() {
     assert!(Rule::ALL.iter().all(has_source));
 }
 
-/// Matches the captured `unstarted-no-quorum-*` outputs: after `member add` on a single member, the
-/// quorum is lost until the second member starts.
+/// After `etcdctl member add`, a single-member cluster has no quorum until the second member
+/// starts. The `unstarted-no-quorum-*` fixtures record the same behavior in a real etcd cluster.
 #[test]
 fn adding_a_second_member_loses_quorum_until_it_starts() {
     let mut fixture = Fixture::new(1, &[]);
@@ -260,6 +260,7 @@ fn failed_member_must_be_removed_before_adding_another() {
         Some(1),
         "two of three members are a quorum"
     );
+    // Member IDs are not reused, so the new m3 is member 4.
     fixture.apply_ok(&Command::StartMember(member(4)));
     fixture.fail(&["m2"]);
     assert_eq!(

@@ -95,6 +95,7 @@ fn lesson_binding_matches_the_cluster_model() {
         );
         match evaluation.outcome {
             Outcome::Bound(position) => assert_eq!(volume, Some(position), "{request:?}"),
+            // A provisioned PV comes after the static PVs.
             Outcome::Provisioned => assert_eq!(volume, Some(VOLUMES.len()), "{request:?}"),
             Outcome::Pending(_) => assert_eq!(volume, None, "{request:?}"),
             Outcome::Invalid(_) | Outcome::InvalidQuantity(_) => {

@@ -85,7 +85,8 @@ fn stalled_attach_blocks_a_recreated_pod() {
     ];
     let operation = Operation::Attach(VOLUME, NodeId::from_index(0));
     let goal = Goal::Pod(PodId::from_index(1));
-    assert_blocks(world, &commands, operation, goal, 300);
+    let backoff_secs = 300;
+    assert_blocks(world, &commands, operation, goal, backoff_secs);
 }
 
 #[test]
@@ -96,7 +97,8 @@ fn stalled_expansion_blocks_the_claim() {
     ];
     let operation = Operation::Expand(CLAIM);
     let goal = Goal::Claim(CLAIM);
-    assert_blocks(running_cluster(), &commands, operation, goal, 300);
+    let backoff_secs = 300;
+    assert_blocks(running_cluster(), &commands, operation, goal, backoff_secs);
 }
 
 #[test]
@@ -114,11 +116,12 @@ fn stalled_teardown_blocks_the_deleted_pod_or_its_volume() {
 #[test]
 fn stalled_finalizer_blocks_claim_or_volume_deletion() {
     let commands = [Command::DeletePod(POD), Command::DeleteClaim(CLAIM)];
+    let backoff_secs = 30;
     for (operation, goal) in [
         (Operation::FinalizeClaim(CLAIM), Goal::Claim(CLAIM)),
         (Operation::FinalizeVolume(VOLUME), Goal::Volume(VOLUME)),
     ] {
-        assert_blocks(running_cluster(), &commands, operation, goal, 30);
+        assert_blocks(running_cluster(), &commands, operation, goal, backoff_secs);
     }
 }
 

@@ -1,7 +1,7 @@
 //! Validates commands and derives their events.
 //!
-//! Commands run on a draft copy of the state, because leadership depends on what has just failed.
-//! Each event is applied to the draft as it is emitted.
+//! Commands run on a draft copy of the state, and each event is applied to the draft as it is
+//! emitted. This lets later events, such as an election, depend on earlier ones, such as a failure.
 
 use super::command::Command;
 use super::election::WritePause;
@@ -30,7 +30,7 @@ impl World {
             world: self.clone(),
             events: Vec::new(),
         };
-        // The write pause describes only the current command.
+        // `write_pause` records how the latest command interrupted writes, so reset it first.
         draft.world.write_pause = WritePause::LeaderKept;
         match command {
             Command::Fail(domains) => draft.fail(*domains)?,
@@ -362,7 +362,8 @@ impl Draft {
             return Err(Rejection::MemberDown { member });
         }
         let snapshot = self.world.snapshot.as_ref().ok_or(Rejection::NoSnapshot)?;
-        // The snapshot may have additional writes that an earlier forced recovery discarded.
+        // Count only the writes that the snapshot shares with the committed log. The snapshot may
+        // also contain writes that an earlier forced recovery discarded.
         let retained = count_writes(common_prefix(snapshot, &self.world.committed));
         self.emit(Event::SnapshotRestored {
             members,

@@ -170,8 +170,8 @@ const fn timing_ms(earliest: u64, typical: u64, latest: u64) -> Timing {
 }
 
 impl Placement {
-    /// Returns the effect on the leader if these domains fail at once, assuming equal logs. `None`
-    /// means that no leader can be elected.
+    /// Returns how writes pause if these domains fail at once, assuming that all members have the
+    /// same log. `None` means that no leader can be elected.
     #[must_use]
     pub fn write_pause(&self, leader: MemberId, failed: Domains) -> Option<WritePause> {
         let reach = self.reachability(failed);
@@ -209,7 +209,8 @@ impl Placement {
             .filter(|&id| id != leader);
         let mut round_trips: Vec<Millis> = others.map(|id| self.round_trip(leader, id)).collect();
         round_trips.sort_unstable();
-        // The leader's own vote needs no round trip, so a quorum of one has no latency.
+        // The leader's own vote needs no round trip, so it waits for `quorum - 1` other members.
+        // The last of them is at index `quorum - 2`. A quorum of one has no latency.
         let Some(index) = quorum(self.voters().len()).checked_sub(2) else {
             return Some(Millis::ZERO);
         };
@@ -217,7 +218,8 @@ impl Placement {
     }
 }
 
-/// Returns the effect on the leader, given the members that can be elected.
+/// Returns how writes pause, or `None` if the leader has lost its quorum and no member is
+/// `electable`.
 pub(super) fn classify_pause(
     reach: &Reachability,
     leader: MemberId,

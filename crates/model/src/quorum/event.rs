@@ -77,7 +77,8 @@ pub enum Event {
         /// The members that have the entry.
         replicas: Members,
     },
-    /// A member was added, and counts toward the cluster size from now on.
+    /// A member was added. Unless it is a learner, it is included in the quorum calculation from
+    /// now on, even before it has started.
     MemberAdded {
         /// The new member.
         member: MemberId,

@@ -32,10 +32,10 @@ pub struct ApiServerStatus {
 }
 
 /// How long an API server that has lost etcd keeps serving reads from its watch cache. etcd ends
-/// the watch after 4 to 5 s, and the cache is used for another 30 s. Do not rely on this.
+/// the watch after 4 to 5 s, and the cache is used for another 30 s.
 ///
-/// The values come from reading the code (apiserver `storage/cacher`, client-go `reflector.go`),
-/// not from measurements.
+/// Kubernetes does not guarantee this behavior. The values come from reading the code (apiserver
+/// `storage/cacher`, client-go `reflector.go`), not from measurements.
 pub const CACHED_READS: Timing = Timing::secs(30, 35, 40);
 
 /// A function that a Kubernetes cluster provides.
@@ -105,6 +105,7 @@ impl World {
         let reaches_leader = self
             .leader
             .is_some_and(|leader| reach.reachable_from(id).contains(leader));
+        // A learner serves only serializable reads.
         let is_voter = role == Role::Voter;
         EndpointStatus {
             up: true,

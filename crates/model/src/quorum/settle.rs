@@ -36,9 +36,9 @@ impl Draft {
         }
 
         let leaders = self.world.split_brain_leaders();
-        let newly_split =
-            self.world.old_cluster.is_some() && before.split_brain_leaders().is_empty();
-        if newly_split && !leaders.is_empty() {
+        let is_split = self.world.old_cluster.is_some() && !leaders.is_empty();
+        let was_split = !before.split_brain_leaders().is_empty();
+        if is_split && !was_split {
             self.emit(Event::SplitBrain { leaders });
         }
     }
@@ -97,8 +97,10 @@ impl Draft {
         self.elect(reach, electable, pause);
     }
 
-    /// Elects the electable member with the lowest ID, or reports why there is no leader. `pause`
-    /// is how writes are interrupted, and is `None` only if no member is electable.
+    /// Elects the electable member with the lowest ID, or reports why there is no leader.
+    ///
+    /// `pause` is the kind of write pause that the election causes. It is `None` only if no member
+    /// is electable.
     fn elect(&mut self, reach: &Reachability, electable: Members, pause: Option<WritePause>) {
         let candidates = reach.possible_leaders();
         if let (Some(leader), Some(pause)) = (electable.lowest(), pause) {

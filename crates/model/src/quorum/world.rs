@@ -76,8 +76,8 @@ pub struct World {
     /// The entries that a quorum has stored.
     pub(super) committed: Vec<LogEntry>,
     pub(super) snapshot: Option<Vec<LogEntry>>,
-    /// The cluster that was left behind by `--force-new-cluster` or a restore, as it was at that
-    /// time.
+    /// The previous cluster, after `--force-new-cluster` or a restore has created a new one. Its
+    /// remaining members keep their data and can still elect a leader.
     pub(super) old_cluster: Option<Placement>,
     /// The write pause caused by the last command.
     pub(super) write_pause: WritePause,
@@ -239,7 +239,8 @@ impl World {
             || others < quorum(voters.len())
     }
 
-    /// Returns the members that could lead the cluster that was left behind.
+    /// Returns the members that could lead the previous cluster after `--force-new-cluster` or a
+    /// restore. If there are any, two clusters can accept writes at once.
     #[must_use]
     pub fn split_brain_leaders(&self) -> Members {
         self.old_cluster

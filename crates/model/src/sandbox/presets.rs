@@ -1,5 +1,6 @@
 //! The example from the guide to late binding in GKE Agent Sandbox: two nodes, a pool of two warm
-//! sandboxes, and a volume outside the pool. A "claim" here is a SandboxClaim, not a PVC.
+//! sandboxes, and a volume outside the pool. A "claim" here is a SandboxClaim, not a PVC. The
+//! orchestrator is the service that starts a session, by claiming a sandbox and mounting a volume.
 
 use super::api::command::Command;
 use super::api::object::{Agent, ContainerState, FileServer, Node, Pool, VolumePhase};
@@ -115,8 +116,7 @@ impl World {
     }
 
     /// Returns the orchestrator's next safe step to pause a session: delete the claim, stop the
-    /// agent, unmount, then remove the finalizers. Returns `None` when only other components have
-    /// work left.
+    /// agent, unmount, then remove the finalizers. Returns `None` once the claim no longer exists.
     #[must_use]
     pub fn next_pause_step(&self, claim: ClaimId) -> Option<Command> {
         let claim_object = self

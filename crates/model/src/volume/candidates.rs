@@ -24,6 +24,7 @@ impl Explorable for World {
                     commands.push(recreate);
                 }
             }
+            // The volume of a deleted PVC can still be attached to a node.
             if exists || self.attached_leftover_volume(claim).is_some() {
                 commands.push(Command::Detach { claim, node: None });
                 commands.push(Command::ForceDetach { claim, node: None });

@@ -12,10 +12,12 @@ use serde::{Deserialize, Serialize};
 /// stopped.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Command {
-    /// Creates a PVC. With an `Immediate` StorageClass, its volume is provisioned right away.
+    /// Creates a PVC. With an `Immediate` StorageClass, it is bound right away, to a matching
+    /// Available PV or else to a newly provisioned one.
     CreateClaim(ClaimSpec),
     /// Attaches the PVC's volume to a node (`ControllerPublishVolume`). If the PVC is waiting for
-    /// its first consumer, the volume is first provisioned in the node's zone.
+    /// its first consumer, it is first bound to an Available PV that the node can access, or else
+    /// to one that is provisioned in the node's zone.
     Attach {
         /// The PVC.
         claim: ClaimId,

@@ -193,6 +193,7 @@ impl World {
             });
         }
 
+        // A mount shows that the node is responding, so this pod is no longer unconfirmed.
         confirm_pod(pv, volume, node, pod, events);
         let other_pods = attachment.pods.len() as u32;
         events.emit(Event::Mounted {

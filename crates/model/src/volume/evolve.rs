@@ -1,4 +1,7 @@
 //! Applies events to the state. Nothing here can fail, because `decide` has accepted the command.
+//!
+//! A pod is *unconfirmed* if its volume was force-detached before its node confirmed that the pod
+//! had stopped, so it may still be writing.
 
 use super::event::Event;
 use super::persistent::{Attachment, PodRef, Volume, VolumeId, VolumePhase};

@@ -7,8 +7,8 @@ use super::world::{DuplicateName, World, check_unique_names};
 use crate::{Model, Start};
 use alloc::vec::Vec;
 
-/// The StorageClasses, nodes and commands that precede the first step. The state can be rebuilt
-/// from them at any time, and undo stops here.
+/// The StorageClasses, nodes and setup commands from which a timeline builds its first [`World`].
+/// The setup commands are not steps of the timeline, so they cannot be undone.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct InitialState {
     pub(crate) classes: Vec<StorageClass>,

@@ -24,7 +24,7 @@ pub struct Volume {
     pub size_gib: u32,
     /// The access mode.
     pub mode: AccessMode,
-    /// The zone in which it was provisioned, or `None` if the cluster has no zones.
+    /// The zone in which it was provisioned, or `None` if it is accessible from every zone.
     pub zone: Option<Zone>,
     /// What happens to the volume when its PVC is deleted.
     pub reclaim: ReclaimPolicy,

@@ -46,7 +46,7 @@ pub(crate) enum Matcher {
     Text(String),
     Bool(bool),
     Number(Unit, u64),
-    /// Inclusive bounds, of which one may be open.
+    /// Inclusive bounds, of which one may be omitted.
     Range(Unit, Option<u64>, Option<u64>),
     Never,
     List(Vec<Matcher>),

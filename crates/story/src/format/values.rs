@@ -170,6 +170,8 @@ impl<const MAX: usize> TryFrom<String> for Text<MAX> {
     }
 }
 
+/// Matches one line without control characters that contains at least one non-whitespace character.
+/// A trailing newline is allowed.
 const TEXT_PATTERN: &str = concat!(
     r"^[^\u0000-\u001f\u007f-\u009f\u2028\u2029]*",
     r"[^\s\u0000-\u001f\u007f-\u009f]",
@@ -270,6 +272,8 @@ named_schema!(Quantity, "Quantity", {
 });
 
 /// A list without duplicates, in which the order is irrelevant.
+///
+/// The deserializer in `yaml/de.rs` recognizes the name `$Set` and rejects duplicate items.
 #[derive(Clone, Deserialize)]
 #[serde(rename = "$Set")]
 pub(crate) struct Set<T>(Vec<Spanned<T>>);

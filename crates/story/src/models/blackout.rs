@@ -1,4 +1,5 @@
-//! The adapter for [`tsunagu_lessons::blackout`].
+//! Runs stories (test scenarios written in YAML) on [`tsunagu_lessons::blackout`], which simulates
+//! the effect of an outage on etcd and on the workloads of a cluster.
 
 mod facts;
 mod input;

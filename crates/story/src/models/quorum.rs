@@ -1,4 +1,4 @@
-//! The adapter for [`tsunagu_model::quorum`].
+//! Runs stories (test scenarios written in YAML) on the etcd simulator, [`tsunagu_model::quorum`].
 
 mod facts;
 mod input;
@@ -253,6 +253,7 @@ fn resolve_member(context: &Context<'_>, name: &NameRef) -> Result<MemberId> {
         .or_else(|| world.member_named(name.as_str()).ok());
     let members = world.placement().members().iter().enumerate();
     let members = members.map(|(index, member)| (id_from_index(index), &*member.name));
+    // An ID that no member has, which makes the model reject the command.
     let nonexistent = id_from_index(usize::MAX);
     context.resolve_latest("member", name, found, members, nonexistent)
 }

@@ -71,7 +71,8 @@ pub(super) fn resolve_domains<'a, M: ModelAdapter>(
             .iter()
             .enumerate()
             .map(|(index, domain)| (id_from_index(index), &*domain.name));
-        // An unknown domain gets the highest ID that still fits in a `Domains` set.
+        // A step may use an unknown domain to test that the simulator rejects it. Such a domain
+        // gets the highest ID that fits in a `Domains` set, which is normally unused.
         let nonexistent = id_from_index(Domains::CAPACITY - 1);
         domains = domains.with(context.resolve_latest("domain", name, None, known, nonexistent)?);
     }

@@ -1,4 +1,4 @@
-//! Laying out a report as a step-by-step explanation.
+//! Formats a report as a step-by-step explanation.
 
 use super::report::{Rejection, Report, StepReport};
 use crate::expect::Check;

@@ -37,6 +37,7 @@ pub(crate) fn model_schema<M: ModelAdapter>() -> Value {
     );
     step_fields.insert("expect".to_owned(), step_expect);
     step_fields.insert("because".to_owned(), because.clone());
+    // A step may have `as` only if its action supports aliases. The schema `false` rejects it.
     let alias_condition = match M::ALIASED_ACTION {
         Some(aliased) => json!({ "required": [aliased.action] }),
         None => json!(false),

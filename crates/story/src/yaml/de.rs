@@ -10,6 +10,7 @@
 //! - An enum variant named `$mapping` receives any mapping, and one named `$value` receives
 //!   anything that matches no other variant.
 //! - A newtype struct named `$Set` is a list that must not contain duplicates.
+//! - A tuple struct named `$Spanned` receives the line, the column and the value (see [`Spanned`]).
 
 use super::node::{ScalarType, Value, YamlNode};
 use crate::error::{self, Location, SourceError, quote, suggestion, unknown};
@@ -184,7 +185,9 @@ impl<'a> Deserializer<'a> {
 
     /// Selects an enum variant and the node that holds its content.
     fn variant(self, variants: &[&str]) -> Result<Variant<'a>, Error> {
-        if !self.siblings.is_empty() {
+        // In a `$flatten` field, the only key of the mapping selects the variant.
+        let is_flattened = !self.siblings.is_empty();
+        if is_flattened {
             self.deny_unknown_keys(variants)?;
             let choices = || suggestion("", variants.iter().copied());
             return match self.mapping()? {

@@ -47,7 +47,7 @@ fn rejects_structural_errors() {
 }
 
 #[test]
-fn accepts_semantic_errors() {
+fn accepts_stories_whose_only_errors_are_semantic() {
     for path in fixtures("invalid/semantics") {
         assert!(
             VALIDATOR.is_valid(&read_as_json(&path)),

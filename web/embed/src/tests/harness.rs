@@ -83,7 +83,7 @@ impl MountedFigure {
         self.find_all(selector).len()
     }
 
-    /// Returns the text of the verdict.
+    /// Returns the text of the verdict, the status message below the diagram.
     pub(super) fn verdict(&self) -> String {
         self.text("[data-role=verdict]")
     }

@@ -29,10 +29,8 @@ fn a_thousand_actions_replay_to_the_same_state_and_undo_to_the_start() {
     while timeline.undo() {
         steps += 1;
     }
-    assert_eq!(
-        (steps, timeline.now()),
-        (1000, &Settings::default().world().0)
-    );
+    let (initial_world, _) = Settings::default().world();
+    assert_eq!((steps, timeline.now()), (1000, &initial_world));
 }
 
 #[wasm_bindgen_test]

@@ -79,6 +79,7 @@ async fn immediate_force_delete_is_too_early() {
     figure.assert_verdict_contains("still does not recover");
     figure.assert_verdict_contains("Too early");
 
+    // A single undo reverts both moves of the slider, back to its default of 10 minutes.
     figure.click_action("undo").await;
     assert_eq!(slider(&figure).value(), "10", "one drag is one undo step");
 }

@@ -3,7 +3,8 @@
 use super::harness::MountedFigure;
 use wasm_bindgen_test::wasm_bindgen_test;
 
-/// Mounts the figure and runs the update with the new pod on `node`.
+/// Mounts the figure, selects the Deployment configuration `setup`, and runs the update with the
+/// new pod on `node`.
 async fn update(setup: &str, node: &str) -> MountedFigure {
     let figure = MountedFigure::new("rollout").await;
     figure.choose("setup", setup).await;

@@ -1,4 +1,4 @@
-//! The behavior of the `rule-book` figure.
+//! Browser tests of the `rule-book` figure, which shows which static PV a PVC binds to, and why.
 
 use super::harness::MountedFigure;
 use wasm_bindgen_test::wasm_bindgen_test;

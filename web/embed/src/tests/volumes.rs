@@ -9,7 +9,7 @@ struct Demo {
     figure: MountedFigure,
 }
 
-/// What the picture shows.
+/// The state of the volume and its pods, as drawn in the demo's diagram.
 #[derive(Debug, PartialEq)]
 struct Picture {
     /// The zone of the volume, or an empty string.
@@ -225,7 +225,7 @@ async fn enabling_zones_restarts_the_demo_and_can_be_undone() {
 }
 
 #[wasm_bindgen_test]
-async fn the_verdict_names_only_the_nodes_that_have_pods() {
+async fn the_verdict_lists_only_the_nodes_that_have_pods() {
     let demo = Demo::new(&[("mode", "ReadWriteMany")]).await;
     demo.run("attach node-a, attach node-b, mount node-a, mount node-a")
         .await;
@@ -295,6 +295,7 @@ async fn undo_and_redo_step_through_the_history_and_stop_at_its_ends() {
         demo.run(action).await;
         snapshots.push(snapshot());
     }
+    // Each loop ends with one extra click, which must leave the state unchanged.
     for expected in snapshots.iter().rev().skip(1).chain(snapshots.first()) {
         demo.run("undo").await;
         assert_eq!(&snapshot(), expected);

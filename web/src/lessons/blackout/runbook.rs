@@ -59,7 +59,7 @@ mod tests {
     use tsunagu_lessons::blackout::state::UserAction;
 
     #[test]
-    fn still_running_warning_names_only_powered_on_nodes() {
+    fn warning_that_a_node_is_still_running_lists_only_powered_on_nodes() {
         let mut warnings = 0;
         for domain in Example::TwoSites.domains() {
             let clicks = [UserAction::ToggleFailure(domain)];

@@ -1,4 +1,5 @@
-//! Connects the lesson's scenarios to the shared reducer and frame.
+//! Adapts the scenarios of the `late-binding` lesson to [`ReplayDemo`], which holds the state of a
+//! figure, and renders the layout that the lesson's figures share.
 
 use crate::figure::{Figure, FigureAction, FigureProps, Frame, Replay, ReplayDemo, verdict_view};
 use tsunagu_i18n::Tone;

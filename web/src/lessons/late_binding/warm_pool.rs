@@ -44,6 +44,7 @@ struct Listing {
 /// The inputs for rendering the picture.
 struct Picture<'a> {
     state: &'a WarmPool,
+    /// The action to highlight as the suggested next click.
     next: Option<Action>,
     on_action: Callback<Action>,
     lang: Lang,

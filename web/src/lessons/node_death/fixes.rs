@@ -15,7 +15,8 @@ pub(super) struct FixesProps {
     pub(super) lang: Lang,
     /// The result of each fix.
     pub(super) simulation: Rc<Simulation>,
-    /// The suggested outage. Its card is highlighted if only the fix differs.
+    /// The scenario that the guided tour suggests next. If it differs from the current scenario
+    /// only in its fix, the card for that fix is highlighted.
     pub(super) next: Option<Outage>,
     /// Called with the new outage when a fix is selected.
     pub(super) onselect: Callback<Outage>,

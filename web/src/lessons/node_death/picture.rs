@@ -96,8 +96,8 @@ fn axis(lang: Lang) -> Html {
     html! { <g class="axis">{ for [0, 5, 10, 15, 20].map(tick) }</g> }
 }
 
-/// Renders a bar with two labels: the full text, and only the legend key. The style sheet shows the
-/// full text if it fits.
+/// Renders a bar with two alternative labels. The style sheet shows the full caption if it fits in
+/// the bar, and otherwise only the short key that refers to the legend.
 fn bar(bar: &Bar) -> Html {
     let x = x_position(bar.from);
     let top = BAR_TOPS[bar.lane];
@@ -207,7 +207,8 @@ fn fix_marker(outage: Outage, lang: Lang) -> Html {
         Fix::Wait => BAR_TOPS[1] + BAR_HEIGHT,
         _ => BAR_TOPS[0] - 4.0,
     };
-    // Put the label on the left for later times, where it would overflow a narrow screen.
+    // For later times, the label goes to the left of the marker. On the right, it would overflow a
+    // narrow screen.
     let (anchor, offset) = if outage.fix_delay < Millis::minutes(9) {
         ("start", "20")
     } else {

@@ -13,7 +13,7 @@ use yew::Reducible;
 pub(super) enum Action {
     /// Answers the opening question.
     Guess(Guess),
-    /// Changes the fix, its time or a setting.
+    /// Selects the outage to simulate, which includes the fix and when it is applied.
     Select(Outage),
     /// Moves through the history. A reset returns to the opening question.
     History(HistoryAction),
@@ -113,7 +113,7 @@ impl Demo {
             return;
         }
 
-        // Consecutive slider movements count as a single undo step.
+        // Consecutive movements of the slider for `fix_delay` count as a single undo step.
         let differs_only_in_delay = |mut other: LessonState| {
             other.outage.fix_delay = self.state.outage.fix_delay;
             other == self.state

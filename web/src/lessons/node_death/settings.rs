@@ -17,13 +17,14 @@ pub(super) struct SettingsProps {
     pub(super) lang: Lang,
     /// The current outage.
     pub(super) outage: Outage,
-    /// The suggested outage. The control that differs is highlighted.
+    /// The outage that the guided tour suggests next. The control that would change the current
+    /// outage into it is highlighted.
     pub(super) next: Option<Outage>,
     /// Called with the new outage.
     pub(super) onselect: Callback<Outage>,
 }
 
-/// The three settings of the outage.
+/// The controls for the kind of failure, the volume's access mode and the kind of workload.
 #[component]
 pub(super) fn SettingsPanel(props: &SettingsProps) -> Html {
     let SettingsProps { lang, outage, .. } = *props;

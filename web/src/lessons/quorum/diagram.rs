@@ -72,6 +72,7 @@ impl Diagram {
 
         let mut unassigned = placement.domain_ids();
         let mut groups = Vec::new();
+        // The final `None` collects the members that are in none of these sites or hosts.
         for site in group_domains.iter().map(Some).chain([None]) {
             let members: Members = members.iter().filter(|&id| group_of(id) == site).collect();
             // A site is drawn even if it has no members.

@@ -53,6 +53,7 @@ impl Reducible for Demo {
     fn reduce(self: Rc<Demo>, action: Action) -> Rc<Demo> {
         let mut demo = Rc::unwrap_or_clone(self);
         match action {
+            // In this figure, a reset keeps the clicks so that the reader can redo them.
             Action::History(HistoryAction::Reset) => demo.history.rewind(),
             action => demo.history.apply(action),
         }
@@ -83,6 +84,7 @@ fn PartitionFigure(props: &FigureProps) -> Html {
         link: Some(&|target| view.vpn(target)),
     };
     let leader = Some(state.leader()).filter(|&id| state.status(id) == MemberStatus::Leader);
+    let is_rejected = state.outcome_slug() != "ok";
     html! {
         <Frame
             figure={FIGURE}
@@ -99,7 +101,7 @@ fn PartitionFigure(props: &FigureProps) -> Html {
                 { view.steps() }
                 { view.button("wait", Click::Wait, Label::Wait) }
             </div>
-            { verdict_view(messages::verdict(state, lang), state.outcome_slug() != "ok") }
+            { verdict_view(messages::verdict(state, lang), is_rejected) }
             <Guide
                 {lang}
                 hint={hint.map(|hint| hint.text(lang))}

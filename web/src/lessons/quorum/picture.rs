@@ -54,7 +54,8 @@ impl Picture<'_> {
 /// How a member is drawn.
 #[derive(Clone, Copy)]
 pub(super) struct Badge {
-    /// The value of `data-state`.
+    /// The value of `data-state`: `writes` if the member accepts writes, `stale` if it is running
+    /// but cannot reach a leader that has quorum, `learner` or `down`.
     pub(super) state: &'static str,
     shape: Shape,
     label: Label,

@@ -37,7 +37,8 @@ enum Action {
     History(HistoryAction),
 }
 
-/// The layouts that the reader has tried, and the progress of the tour.
+/// The layouts that the reader has tried, and the progress of the guided tour, which suggests the
+/// next click.
 #[derive(Clone, PartialEq)]
 struct Demo {
     /// The layout after each change.
@@ -59,7 +60,7 @@ impl Demo {
         demo
     }
 
-    /// Returns m2, the only member that the tour moves.
+    /// Returns m2, the only member that the tour moves. Member IDs start at 0.
     fn default_selection() -> MemberId {
         MemberId::numbered(1)
     }

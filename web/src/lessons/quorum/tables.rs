@@ -66,7 +66,8 @@ fn placements(lang: Lang) -> Html {
     }
 }
 
-/// Renders the answers to the article's four questions for the two-site placement, and its runbook.
+/// Renders the runbook of the two-site placement, below its answers to the article's four questions
+/// about power, site and link failures.
 fn answers(lang: Lang) -> Html {
     let world = Preset::TwoSites.world();
     let answer = |lines: Vec<String>| {

@@ -1,4 +1,4 @@
-//! The table in the article that compares the setups.
+//! The table in the article that compares the configurations of the Deployment and its PVC.
 
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::rollout::{self as messages, Label};
@@ -6,7 +6,8 @@ use tsunagu_lessons::rollout::{Health, Scenario, Setup, Target};
 use tsunagu_model::time::TimingCase;
 use yew::prelude::*;
 
-/// Renders the downtime and the time with two writers, for every setup and node.
+/// Renders how long the app is down during a rollout, and how long two pods can write to the
+/// volume. There is one row for each configuration and each node that the new pod can run on.
 pub(super) fn view(lang: Lang) -> Html {
     let headings = [Label::Scenario, Label::Downtime, Label::TwoWriters]
         .map(|label| html! { <th>{ label.text(lang) }</th> });

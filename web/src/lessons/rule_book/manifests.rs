@@ -120,8 +120,8 @@ fn field_options(request: &Request, field: Field, lang: Lang) -> Vec<(ChoiceOpti
     let mut options = Vec::new();
     for (index, &value) in field.options().iter().enumerate() {
         let click = UserAction::SelectOption(field, index);
-        // Selecting `standard` is equivalent to omitting the class, so it is shown only if a
-        // permalink sets it.
+        // `standard` is the default StorageClass, so selecting it is equivalent to omitting the
+        // class. It is shown only if a permalink sets it.
         if value == "standard" && !request.is_unchanged_by(&click) {
             continue;
         }

@@ -56,7 +56,7 @@ impl Goal {
         Some((Action::Click(click), hint))
     }
 
-    /// Returns the clicks that lead to this result, if no read-only field is changed.
+    /// Returns the clicks that lead to this result, assuming that no read-only field is changed.
     fn required_clicks(self) -> Vec<(UserAction, Hint)> {
         let mode = |mode: AccessMode| UserAction::SetAccessMode(mode as usize);
         let binary = (UserAction::SetSize("10Gi".into()), Hint::BinarySize);
@@ -105,7 +105,7 @@ mod tests {
     use tsunagu_lessons::rule_book::permalink;
     use yew::Reducible;
 
-    /// Follows the suggestions to the takeaway. Returns the outcome of each click.
+    /// Follows the suggestions until the tour ends. Returns the outcome of each click.
     fn follow_tour(mut demo: Rc<Demo>) -> Vec<&'static str> {
         let mut outcomes = Vec::new();
         while let Some((action, _)) = suggest(&demo) {

@@ -70,6 +70,7 @@ fn volume_row(props: &VolumeListProps, index: usize, scale: &Scale) -> Html {
         (props.next.as_ref() == Some(&click)).then_some("suggested"),
         (inspected == Some(index)).then_some("inspected")
     );
+    // The first option of the selector field is "no selector".
     let has_selector = props.request.selected_options[Field::Selector as usize] > 0;
     html! {
         <li key={volume.name} data-volume={volume.name} data-outcome={slug}>

@@ -11,13 +11,13 @@ use yew::prelude::*;
 /// The number of steps that the log shows. Undo is not limited by this.
 const MAX_LOGGED_STEPS: usize = 50;
 
-/// Returns the log lines, newest first, ending with the initial state. Each step is formatted only
-/// once.
+/// Returns the log lines, newest first. The last line describes the initial state, unless older
+/// steps have been omitted. Each step is formatted only once.
 #[hook]
 pub(super) fn use_log(timeline: &Timeline<World, InitialState>, lang: Lang) -> Vec<LogLine> {
     let world = timeline.now();
-    // The first line, and the cache of formatted steps. Both are reset when the settings or the
-    // language change.
+    // The line for the initial state, and the cache of formatted steps. Both are reset when the
+    // initial state or the language changes.
     let memo = use_memo((timeline.start().clone(), lang), |(initial_state, lang)| {
         let line = LogLine {
             step: 0,
@@ -34,11 +34,12 @@ pub(super) fn use_log(timeline: &Timeline<World, InitialState>, lang: Lang) -> V
 
     // Evict the step that has scrolled out of the log, and any that were undone or replaced.
     let past = timeline.past();
-    let first = past.len().saturating_sub(MAX_LOGGED_STEPS);
-    if cache.front().is_some_and(|(_, line)| line.step == first) {
+    let omitted = past.len().saturating_sub(MAX_LOGGED_STEPS);
+    // Steps are numbered from 1, so `omitted` is also the number of the newest omitted step.
+    if cache.front().is_some_and(|(_, line)| line.step == omitted) {
         cache.pop_front();
     }
-    let steps = || past[first..].iter().zip(first + 1..);
+    let steps = || past[omitted..].iter().zip(omitted + 1..);
     let unchanged = steps()
         .zip(&*cache)
         .take_while(|(current, (step, line))| *current == (step, line.step))
@@ -57,7 +58,7 @@ pub(super) fn use_log(timeline: &Timeline<World, InitialState>, lang: Lang) -> V
         .iter()
         .rev()
         .map(|(_, line)| line)
-        .chain((first == 0).then_some(initial_line))
+        .chain((omitted == 0).then_some(initial_line))
         .cloned()
         .collect()
 }

@@ -88,7 +88,10 @@ impl Reducible for Demo {
                 }
             }
         }
-        demo.has_opening_steps &= !demo.timeline.past().is_empty();
+        // Once the timeline has been emptied, all later steps are the reader's own.
+        if demo.timeline.past().is_empty() {
+            demo.has_opening_steps = false;
+        }
         demo.update_goals();
         Rc::new(demo)
     }
@@ -116,9 +119,11 @@ impl Demo {
     /// Undoes the last step. If the timeline is empty because a settings change reset it, restores
     /// the settings and the timeline from before that change.
     fn undo(&mut self) {
-        if !self.timeline.undo()
-            && let Some((settings, timeline)) = self.before_restart.take()
-        {
+        let undid_step = self.timeline.undo();
+        if undid_step {
+            return;
+        }
+        if let Some((settings, timeline)) = self.before_restart.take() {
             self.settings = settings;
             self.timeline = timeline;
             self.has_opening_steps = true;

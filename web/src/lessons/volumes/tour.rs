@@ -61,7 +61,8 @@ impl Goal {
         }
     }
 
-    /// Returns the first setting that must be changed for this goal, if any.
+    /// Returns the settings after the next change that this goal needs, with the hint for that
+    /// change. Returns `None` if the settings already suit the goal.
     fn required_change(self, settings: Settings) -> Option<(Settings, Hint)> {
         let with_mode = |mode| Settings { mode, ..settings };
         let with_zones = |zones| Settings { zones, ..settings };
@@ -79,6 +80,7 @@ impl Goal {
                     Hint::ReadWriteOncePod,
                 ),
             ],
+            // ReadOnlyMany also allows both nodes, so the access mode can stay.
             Goal::BothNodes if settings.mode == AccessMode::ReadOnlyMany => {
                 return settings.zones.then_some(one_zone);
             }
@@ -115,6 +117,7 @@ impl Goal {
             .and_then(|volume| volume.zone.as_ref())
             .is_some_and(|zone| zone.as_str() == "zone-a");
         match (self, attachment, unconfirmed_node) {
+            // A volume cannot move to node-b's zone, so the reader has to start over.
             (Goal::RightZone, ..) if is_in_zone_a => (Action::Reset, Hint::Reset),
             (Goal::WrongZone | Goal::RightZone, ..) => {
                 click(UserAction::Attach(NODE_B), Hint::AttachInZone)

@@ -36,6 +36,7 @@ fn change_view(demo: &Demo, change: &Change, lang: Lang) -> Html {
     let comparison = match &change.effect {
         Effect::Restarted => Comparison::Restarted,
         Effect::Differs(step) => Comparison::Differs(step),
+        // No outcome changed, because both binding modes provisioned the volume in the same zone.
         _ if demo.settings.zones && before.binding != demo.settings.binding => Comparison::SameZone,
         _ => Comparison::Same,
     };

@@ -8,7 +8,8 @@ use yew::prelude::*;
 pub struct GuideProps {
     /// The display language.
     pub lang: Lang,
-    /// The question that the suggested click answers, or `None` at the end of the tour.
+    /// A question that prompts the user to click the highlighted control, or `None` if the user has
+    /// completed all suggested steps.
     pub hint: Option<AttrValue>,
     /// The sentence that sums up the figure.
     pub takeaway: AttrValue,

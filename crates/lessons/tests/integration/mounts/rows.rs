@@ -1,7 +1,11 @@
-//! Replays experiments on real Linux mounts in the model, and compares the results.
+//! Checks the model against experiments that were run on real Linux mounts: it replays each
+//! experiment in the model and compares the results.
 //!
 //! A row is one line of `tests/vectors/mounts.jsonl`. It holds the measurements of one experiment,
 //! and its ID, such as `BUSY-cwd-rslave`, encodes the setup.
+//!
+//! In the experiments, the host mounts a volume into the emptyDir of a running pod. The *agent* is
+//! the process in the container, and the *ready file* (`.ready`) signals that it may start.
 
 use super::harness::{Harness, HostOptions, runc_template};
 use super::storage::{replay_nfs, replay_other};

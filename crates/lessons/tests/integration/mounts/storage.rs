@@ -3,6 +3,9 @@
 //! A [`Row`] holds the results of one experiment on a real Linux host, as recorded in
 //! `tests/vectors/mounts.jsonl`. The `setup` and `action` fields in that file describe the
 //! experiment behind each ID, such as `NFSv3-RM-sub`.
+//!
+//! `row.compare` takes a label, the measured value and the model's value. The number passed to
+//! `create_volume` is the number of files on the volume.
 
 use super::harness::{Harness, HostOptions, runc_template};
 use super::rows::{Row, count_files, lazy_unmount_with_writer};

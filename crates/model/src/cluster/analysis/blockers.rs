@@ -82,6 +82,8 @@ impl World {
 
         let other_pod = refs.other_pod;
         let claim = refs.claim;
+        // The StatefulSet controller does not watch PVCs, so it may still be waiting for one that
+        // has already been deleted.
         let is_claim_gone = claim.is_some_and(|claim| self.claims[claim.index()].removed);
         let rule = if is_claim_gone {
             Rule::ClaimDeletionMissed

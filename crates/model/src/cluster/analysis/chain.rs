@@ -45,14 +45,14 @@ impl Resolution {
     }
 }
 
-/// The maximum number of blockers in a chain.
+/// The chain length at which the analysis stops following causes to further objects.
 const MAX_CHAIN_LENGTH: usize = 8;
 
 /// A chain of blockers under construction.
 #[derive(Default)]
 pub(crate) struct BlockerChain {
     pub(crate) blockers: Vec<Blocker>,
-    /// Whether a blocker was added twice, which means that two things wait for each other.
+    /// Whether the same blocker was pushed twice, which means that objects wait for each other.
     pub(crate) has_cycle: bool,
 }
 

@@ -83,6 +83,8 @@ impl World {
         })
     }
 
+    /// Returns `true` if `loss` applies to this state. `before` is needed only for
+    /// [`LossKind::Replaced`], to look up the PVC to which the PV used to be bound.
     fn has_loss(&self, loss: DataLoss, before: &World) -> bool {
         let Some(volume) = self.volume(loss.volume) else {
             return false;

@@ -157,7 +157,8 @@ impl World {
         for in_flight in &mut world.in_flight_calls {
             let duration =
                 |timing_case| in_flight.call.kind.duration(&self.timings).at(timing_case);
-            // A call with a nonstandard duration keeps its end time too.
+            // Move the end time only if it was derived from `timings`. Some calls have another
+            // duration, such as a detach that fails its safety check.
             if in_flight.ends_at == in_flight.started_at + duration(self.timing_case) {
                 in_flight.ends_at = in_flight.started_at + duration(timing_case);
             }

@@ -13,12 +13,13 @@ use alloc::vec::Vec;
 /// object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Goal {
-    /// The pod is Ready. For a Terminating pod: it is gone and its replacement is Ready.
+    /// The pod is Ready or has finished. A Terminating pod must be gone instead, and its workload,
+    /// if it has one, must have all of its replicas Ready and up to date.
     Pod(PodId),
-    /// The PVC is Bound and has its requested size. For a Terminating PVC: it is gone.
+    /// The PVC is Bound and has its requested size. A Terminating PVC must be gone instead.
     Claim(ClaimId),
-    /// The PV is detached from all nodes where no pod needs it. For a PV that is being deleted: it
-    /// is gone.
+    /// The PV is detached from all nodes where no pod needs it. A PV that is being deleted must be
+    /// gone instead.
     Volume(VolumeId),
 }
 
@@ -80,6 +81,8 @@ impl World {
         let workload = pod.owner.and_then(|owner| self.workload(owner.workload));
         match workload.filter(|workload| !workload.removed) {
             Some(workload) => pod.removed && self.is_rolled_out(workload),
+            // If a bare pod was deleted after the goal was set, the user is still waiting for a
+            // Ready pod with that name.
             None => pod.removed && (was_terminating || is_recreated()),
         }
     }

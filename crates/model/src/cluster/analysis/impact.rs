@@ -54,7 +54,8 @@ pub struct Impact {
 /// What happens to one pod that stops or is added.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PodImpact {
-    /// The final state of the run that is worst for this pod.
+    /// The final state of a run in which the successor is not Ready, or of the first run that
+    /// affects this pod if there is no such run.
     pub end: Arc<World>,
     /// The pod, in that state.
     pub pod: PodId,
@@ -330,7 +331,8 @@ impl World {
     ///
     /// A stopped pod is surplus if its ordinal is beyond the replica count of its StatefulSet or,
     /// for other workloads, if enough active pods are left. If the pod was Ready, only Ready pods
-    /// count. A pod without an owner is surplus only if it was inactive before the disruption.
+    /// count. A pod that has no owner, or that is still active (on an unreachable node), is surplus
+    /// only if it was inactive before the disruption.
     fn is_surplus(&self, pod: &Pod, previous: &Pod) -> bool {
         let Some(owner) = pod.owner.filter(|_| !pod.is_active()) else {
             return !previous.is_active();

@@ -18,7 +18,9 @@ impl World {
             return;
         };
         let refs = ObjectRefs::claim(id).with_volume(Some(volume_id));
-        if self.explain_stall(Operation::Expand(id), None, chain) {
+        // An expansion that keeps failing needs no further explanation.
+        let is_stalled = self.explain_stall(Operation::Expand(id), None, chain);
+        if is_stalled {
             return;
         }
 
@@ -33,6 +35,8 @@ impl World {
                 (None, _) => {}
             }
         } else if let Some(pending_since) = claim.fs_resize_pending_since {
+            // The backing volume is expanded. The kubelet resizes the filesystem only while the
+            // volume is mounted, so the resize waits indefinitely if there is no suitable mount.
             let expandable_since = self
                 .expandable_mounts(claim)
                 .map(|(_, since)| since.max(pending_since))

@@ -38,6 +38,7 @@ pub struct AttachOperation {
     pub verify_safe_to_detach: bool,
     /// For a detach, why the volume is detached although the node may still use it.
     pub forced: Option<ForceDetachReason>,
+    /// Whether the volume's access modes allow it to be attached to several nodes at once.
     pub(crate) multi_attach_allowed: bool,
 }
 

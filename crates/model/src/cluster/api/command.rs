@@ -300,7 +300,7 @@ impl ControllerAction {
             }
             ControllerAction::Evict(_) => Actor::TaintEviction,
             ControllerAction::GarbageCollectPod(_) => Actor::PodGc,
-            // No controller is active until a leader has been elected.
+            // This action runs while there is no leader, so it cannot belong to a controller.
             ControllerAction::AcquireLeadership => Actor::Environment,
         }
     }

@@ -19,8 +19,8 @@ pub struct Node {
     pub spec: NodeSpec,
     /// All labels, including those derived from the name and zone.
     pub labels: Vec<Label>,
-    /// When the Node object was deleted. A controller restart resets this time, because the pod
-    /// garbage collector's timer counts from it.
+    /// When the Node object was deleted, which starts the pod garbage collector's timer. That timer
+    /// is kept in memory, so a controller restart sets this field to the time of the restart.
     pub removed_at: Option<Millis>,
     /// Whether the machine has power.
     pub powered: bool,
@@ -40,8 +40,8 @@ pub struct Node {
     pub not_ready_since: Option<Millis>,
     /// When the node was queued for the `unreachable:NoExecute` taint.
     pub taint_queued_at: Option<Millis>,
-    /// When the `unreachable:NoExecute` taint was added. A controller restart resets this time,
-    /// because the eviction timers count from it.
+    /// When the `unreachable:NoExecute` taint was added, which starts the eviction timers. They are
+    /// kept in memory, so a controller restart sets this field to the time of the restart.
     pub no_execute_since: Option<Millis>,
     /// `spec.unschedulable`: no new pods are scheduled to the node.
     pub cordoned: bool,
@@ -53,8 +53,8 @@ pub struct Node {
     pub volumes_attached: Vec<VolumeId>,
     /// When the set of volumes in use changed, if the kubelet has not reported the change yet.
     pub status_dirty_since: Option<Millis>,
-    /// Since when the attach/detach controller has assumed that a volume is in use although the
-    /// node does not list it.
+    /// Since when the attach/detach controller has assumed that a volume is in use although
+    /// `status.volumesInUse` does not list it. The kubelet's next status report corrects this.
     pub in_use_mismatch_since: Option<Millis>,
     /// The pods that are bound to the node or for which the scheduler has selected it, and the
     /// removed pods that still run or have mounts on its machine.
@@ -251,7 +251,7 @@ pub enum DriverCall {
 pub struct Volume {
     /// The PV's spec.
     pub spec: VolumeSpec,
-    /// The UID in its `claimRef`.
+    /// The PVC that `spec.claimRef.uid` refers to.
     pub claim: Option<ClaimId>,
     /// `deletionTimestamp`
     pub deletion_requested_at: Option<Millis>,
@@ -399,7 +399,8 @@ pub(crate) struct MissedDeletion {
     pub(crate) sync_triggers: SyncTriggers,
 }
 
-/// The state that triggers a sync when it changes. Scaling also triggers one.
+/// The state whose changes make the StatefulSet controller sync a StatefulSet again. Scaling also
+/// triggers a sync, but is not recorded here.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct SyncTriggers {
     pub(crate) controller_start: Millis,

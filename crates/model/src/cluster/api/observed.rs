@@ -100,8 +100,8 @@ pub struct ClusterSnapshot {
     pub timings: Timings,
     /// `--disable-force-detach-on-timeout`
     pub disable_force_detach: bool,
-    /// When the current kube-controller-manager became the leader. Its in-memory timers cannot be
-    /// older.
+    /// When the current kube-controller-manager became the leader. A change of leader resets the
+    /// controllers' in-memory timers, so none of them started before this time.
     pub leader_since: Millis,
     /// When the API server stopped accepting writes.
     pub api_outage_since: Option<Millis>,
@@ -130,8 +130,8 @@ pub struct Node {
     /// The `lastTransitionTime` of the Ready condition.
     pub last_transition_time: Millis,
     /// The last heartbeat, if heartbeats have stopped: `lastHeartbeatTime` or the Lease's
-    /// `renewTime`. A node stays Ready for about 50 s without heartbeats, and can also be NotReady
-    /// while its kubelet is reachable.
+    /// `renewTime`. This is independent of `ready`: a node stays Ready for about 50 s without
+    /// heartbeats, and a NotReady node can still be sending them.
     pub unreachable_since: Option<Millis>,
     /// Whether the machine has power, or `None` if unknown. On an unreachable machine with power,
     /// pods keep running and may write.
@@ -333,7 +333,7 @@ pub struct Workload {
     /// The templates of other revisions, oldest first. A revision that is not listed uses the
     /// current template.
     pub old_templates: Vec<(u32, Arc<PodSpec>)>,
-    /// The number of pods created so far. New pod names continue from it.
+    /// The number of pods created so far, which is used to number the names of new pods.
     pub pods_created: u32,
 }
 

@@ -6,11 +6,12 @@ use crate::names::NodeId;
 /// volume with immediate binding. A real cluster can make any of these choices.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Placement {
-    /// Roughly as the default scheduler scores nodes, which spreads pods.
+    /// Scores the nodes roughly as the default scheduler does, which spreads the pods.
     #[default]
     Scored,
-    /// On this node and in its zone if possible, and otherwise on the node with the most pods.
+    /// Prefers this node for pods, and its zone for volumes. A pod that does not fit there is
+    /// scheduled to the feasible node with the most pods.
     Packed(NodeId),
-    /// In an arbitrary order that is derived from this seed.
+    /// Makes a pseudorandom choice that is determined by this seed.
     Arbitrary(u32),
 }

@@ -290,7 +290,7 @@ pub struct VolumeSpec {
     pub block: bool,
     /// `volumeAttributesClassName`
     pub attributes_class: Option<Name>,
-    /// A `claimRef` without a UID, which reserves the PV for the PVC with that name.
+    /// The namespace and name in `claimRef`. On an unbound PV, this reserves the PV for that PVC.
     pub claim_ref: Option<ClaimRef>,
     /// `nodeAffinity.required`. A node must match one of the terms. `None` matches every node.
     pub node_affinity: Option<Vec<NodeSelectorTerm>>,
@@ -440,9 +440,11 @@ pub struct WorkloadSpec {
     pub template: PodSpec,
     /// The `volumeClaimTemplates` of a StatefulSet, from which each pod gets its own PVCs.
     pub claim_templates: Vec<ClaimSpec>,
-    /// What happens to a pod's PVCs when the StatefulSet is scaled down.
+    /// `persistentVolumeClaimRetentionPolicy.whenScaled`: whether a pod's PVCs are retained or
+    /// deleted when the StatefulSet is scaled down.
     pub when_scaled: ReclaimPolicy,
-    /// What happens to the PVCs when the StatefulSet is deleted.
+    /// `persistentVolumeClaimRetentionPolicy.whenDeleted`: whether the PVCs are retained or deleted
+    /// when the StatefulSet is deleted.
     pub when_deleted: ReclaimPolicy,
     /// How a StatefulSet orders and updates its pods.
     pub stateful_set_policy: StatefulSetPolicy,

@@ -7,7 +7,8 @@
 //! Not modeled:
 //! - The 100 to 200 ms for which a new attachment counts as in use, before the controller reads the
 //!   Node's `volumesInUse` again.
-//! - Failed retries of the external-attacher, in addition to those of the controller.
+//! - The external-attacher's own retries of a call that keeps failing. Only the controller's
+//!   retries are simulated.
 //! - Drivers that fence a node on detach. A process may still write after its volume is detached.
 
 use super::sidecar_backoff::MAX_INTERVAL;
@@ -210,6 +211,7 @@ impl World {
             }
         };
 
+        // The event of a force detach carries its reason as a rule.
         let rule = call.forced.map(|forced| match forced {
             ForceDetachReason::Timeout => Rule::NodeUnreachable,
             ForceDetachReason::OutOfService => Rule::NodeUnavailable,
@@ -284,6 +286,8 @@ impl World {
         self.controller
             .complete_operation(self.now, call, error.is_none());
 
+        // The controller may now consider the volume in use although the Node's `volumesInUse`
+        // does not list it. Record when that mismatch began.
         let node = &mut self.nodes[call.node.index()];
         if self.controller.is_volume_in_use(call.volume, call.node)
             && !node.volumes_in_use.contains(&call.volume)

@@ -124,6 +124,8 @@ impl Rpc {
     /// Returns the states before and after this RPC in the lifecycle diagram. Publishing to another
     /// pod, or unpublishing from one of several, leaves the volume PUBLISHED. Drivers that do not
     /// attach or stage skip those transitions.
+    ///
+    /// Returns `None` for an RPC that does not move a volume between two [`VolumeState`]s.
     #[must_use]
     pub const fn transition(self) -> Option<(VolumeState, VolumeState)> {
         match self {

@@ -60,6 +60,9 @@ impl World {
     }
 
     /// Returns when the kubelet next reports `status.volumesInUse`.
+    ///
+    /// The periodic report is simulated only when it has an effect: when the attach/detach
+    /// controller assumes that a volume is in use although the node does not list it.
     pub(crate) fn volume_report_at(&self, id: NodeId) -> Option<Millis> {
         let node = &self.nodes[id.index()];
         if !node.is_reachable() || node.removed_at.is_some() {
@@ -128,8 +131,10 @@ impl World {
         Some(requested_at + timing.at(self.timing_case))
     }
 
-    /// Returns when the pod's volumes are unmounted. A pod that never ran, or whose node was
-    /// powered off, has nothing to unmount.
+    /// Returns when [`Self::unmount`] is due for a finished or terminating pod.
+    ///
+    /// A terminating pod has no mounted volumes if it never started or its node was powered off.
+    /// The action is then due immediately, because it also removes the Pod object.
     pub(crate) fn unmount_at(&self, id: PodId) -> Option<Millis> {
         let pod = &self.pods[id.index()];
         let duration = self.duration_of(|timings| timings.unmount);
@@ -148,7 +153,8 @@ impl World {
         }
     }
 
-    /// Returns why the volumes of a scheduled pod cannot be mounted now.
+    /// Returns why the volumes of a scheduled pod cannot be mounted now, with the affected volume
+    /// if the reason is specific to one.
     pub(crate) fn mount_blocker(&self, pod: &Pod) -> Option<(Rule, Option<VolumeId>)> {
         let node = &self.nodes[pod.node_id()?.index()];
         if node.removed_at.is_some() {
@@ -289,6 +295,8 @@ impl World {
         self.bump_generation();
     }
 
+    /// Unmounts the pod's volumes, if any are mounted. Then removes the pod if it was force
+    /// deleted, or if it is terminating and the kubelet can reach the API server.
     pub(crate) fn unmount(&mut self, id: PodId, log: &mut EventLog) {
         self.end_writing(id);
         let connected = self.connected_kubelet(&self.pods[id.index()]).is_some();
@@ -323,7 +331,7 @@ impl World {
         }
     }
 
-    /// Returns the volumes that the node's pods need or have mounted.
+    /// Returns the attachable volumes that the node's pods need or have mounted.
     pub(crate) fn volumes_in_use(&self, node: NodeId) -> Vec<VolumeId> {
         let mut volumes = Vec::new();
         for id in &self.nodes[node.index()].pods {

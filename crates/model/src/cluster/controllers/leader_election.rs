@@ -12,9 +12,11 @@
 //! Kubernetes v1.36 `pkg/controller/nodelifecycle/node_lifecycle_controller.go`, which restarts a
 //! node's grace period when a new leader first observes it ("Assuming now as a timestamp").
 //!
-//! Not modeled: reads, which also need an etcd quorum (see `quorum::CACHED_READS`); the backoff of
-//! up to 5 minutes for static pods that crash during the outage. Driver calls complete only when
-//! their result can be written.
+//! Not modeled:
+//! - Reads, which also need an etcd quorum (see `quorum::CACHED_READS`).
+//! - The backoff of up to 5 minutes for static pods that crash during the outage.
+//! - CSI calls that finish during the outage. In the model, a call stays in flight until its result
+//!   can be written to the API server.
 
 use super::work_queue::WorkQueue;
 use crate::cluster::api::command::{Actor, ControllerAction};
@@ -64,6 +66,7 @@ impl World {
         self.api_outage_since = Some(now);
         for node in &mut self.nodes {
             node.api_writable = false;
+            // Heartbeats cannot be recorded, so they count as stopped even on a healthy node.
             node.unreachable_since.get_or_insert(now);
         }
         let refs = ObjectRefs::default();

@@ -96,7 +96,7 @@ impl World {
     }
 
     /// Handles a kubelet that resumes its heartbeats: the node becomes Ready and loses the
-    /// unreachable taint.
+    /// unreachable taint. A Node that was deleted in the meantime is not registered again.
     pub(crate) fn resume_heartbeat(&mut self, id: NodeId, log: &mut EventLog) {
         let now = self.now;
         let node = &mut self.nodes[id.index()];
@@ -114,6 +114,7 @@ impl World {
         }
 
         self.controller.set_node_ready(id, true);
+        // A `NodeReady` event uses its count as a flag: 1 if the node had been marked NotReady.
         let refs = ObjectRefs::node(id).with_count(usize::from(was_unreachable));
         self.record_event(log, Actor::Kubelet, EventKind::NodeReady, refs);
         if tainted {

@@ -44,6 +44,8 @@ impl World {
     /// limit that the quota constrains.
     fn is_rejected_by(&self, tracked: &TrackedQuota, pod: &PodSpec, claims: &[ClaimSpec]) -> bool {
         let quota = &tracked.spec;
+        // Start from the usage of objects that are not simulated. The usage of simulated pods is
+        // tracked separately, in `used_by_pods`.
         let mut used = quota.background.clone();
         // Pods and PVCs count against different quota resources, so the usage of existing PVCs is
         // needed only if new PVCs are created.
@@ -53,12 +55,13 @@ impl World {
         }
 
         let requested = quota.usage([pod], claims);
-        let mut limits = quota.hard.iter().zip(&tracked.used_by_pods);
-        limits.any(|((name, hard), used_by_pods)| {
+        let mut hard_limits = quota.hard.iter().zip(&tracked.used_by_pods);
+        hard_limits.any(|((name, hard), used_by_pods)| {
             let free =
                 u128::from(hard.saturating_sub(used.amount(name))).saturating_sub(*used_by_pods);
-            u128::from(requested.amount(name)) > free
-                || (quota.covers(pod) && pod.quota_usage.unspecified.contains(&name))
+            let exceeds_quota = u128::from(requested.amount(name)) > free;
+            let is_unspecified = quota.covers(pod) && pod.quota_usage.unspecified.contains(&name);
+            exceeds_quota || is_unspecified
         })
     }
 }

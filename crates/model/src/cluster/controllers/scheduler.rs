@@ -144,6 +144,7 @@ impl World {
             return Some(since + self.duration_of(|timings| timings.scheduler_flush));
         }
         let due = match pod.selected_node {
+            // Retry only if the cluster has changed since the last attempt.
             None => pod.last_attempt_generation != self.generation,
             Some(_) => self.pre_bind_status(pod) != PreBindStatus::Waiting,
         };
@@ -232,7 +233,9 @@ impl World {
     fn attempt(&self, id: PodId, cache: &mut SchedulerCache) -> Attempt {
         let mut retry = cache.take_retry(id);
         let mut preemption = None;
-        if retry.changed.as_ref().is_none_or(|nodes| !nodes.is_empty()) {
+        // `changed` is `None` if every node must be examined, as in the pod's first attempt.
+        let has_nodes_to_examine = retry.changed.as_ref().is_none_or(|nodes| !nodes.is_empty());
+        if has_nodes_to_examine {
             let nodes = retry
                 .changed
                 .as_deref()
@@ -253,8 +256,9 @@ impl World {
             preemption = self.best_preemption(&state, nodes, &retry.rejections);
         }
         let reasons = retry.rejections.counts.clone();
-        // A failure of a `one_per_node` pod is not cached. That constraint has no selector, so the
-        // cache cannot tell which pod changes invalidate the failure.
+        // The cache uses a pod's selectors to determine which changes to other pods invalidate its
+        // failure. `one_per_node` is an anti-affinity without a selector, so such a failure is not
+        // cached.
         if preemption.is_none() && !self.pods[id.index()].spec.one_per_node {
             cache.record_failure(id, retry.rejections);
         }
@@ -421,7 +425,8 @@ impl World {
         Ok(())
     }
 
-    /// Returns `true` if any of `others` matters to the topology filters or volumes of `pod`.
+    /// Returns `true` if any of `others` may restrict where `pod` can run, through a shared PVC,
+    /// pod affinity, anti-affinity or topology spread.
     fn constrains(&self, others: &[PodId], pod: &Pod) -> bool {
         others
             .iter()

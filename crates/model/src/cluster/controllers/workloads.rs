@@ -29,7 +29,8 @@ use pvc_retention::template_claim_name;
 /// The next step of a workload's controller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum SyncStep {
-    /// Creates a pod with this ordinal and revision.
+    /// Creates a pod with this ordinal and revision. The pods of a Deployment have no ordinal in
+    /// Kubernetes. Here they are numbered in order of creation, which keeps the pod list sorted.
     CreatePod { ordinal: u32, revision: u32 },
     /// Changes the desired count of a ReplicaSet.
     ScaleReplicaSet(ReplicaSet),
@@ -552,11 +553,14 @@ impl World {
         self.bump_generation();
     }
 
-    /// Removes a Pod object. Its process may keep running.
+    /// Removes a Pod object. Its process may keep running, so the pod stays in the simulation's
+    /// lists of live pods until the process has stopped and its volumes are unmounted. Calling this
+    /// for a pod that is already removed completes that cleanup.
     pub(crate) fn remove_pod(&mut self, id: PodId, actor: Actor, log: &mut EventLog) {
         self.release_quota(id);
         let pod = &mut self.pods[id.index()];
-        let node = pod.node_id().or(pod.selected_node.take());
+        let selected_node = pod.selected_node.take();
+        let node = pod.node_id().or(selected_node);
         if !pod.removed {
             pod.removed = true;
             pod.ready = false;

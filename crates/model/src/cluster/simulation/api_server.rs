@@ -345,6 +345,7 @@ impl World {
             return self.record_no_op(log, ObjectRefs::workload(id));
         }
         spec.replicas = replicas;
+        // The change triggers a sync, in which the controller notices any PVC that was deleted.
         self.workloads[id.index()].missed_deletion = None;
         let refs = ObjectRefs::workload(id).with_count(replicas as usize);
         self.record_event(log, Actor::User, EventKind::Scaled, refs);
@@ -378,6 +379,7 @@ impl World {
             pod.running_since = None;
         }
 
+        // Stop tracking the pods that were deleted from the API but were still running here.
         let pods = &self.pods;
         self.nodes[id.index()]
             .pods

@@ -89,13 +89,14 @@ impl World {
             .min()
     }
 
-    /// Runs the controllers and advances time until `end`, or until the cluster is stable.
+    /// Runs every action that becomes due up to `end`. The clock stops at the last of them, which
+    /// may be before `end`.
     pub(crate) fn run(&mut self, end: Millis, log: &mut EventLog) {
         self.run_with(end, &mut WorkSet::new(self, log), log);
     }
 
-    /// Like [`World::run`], with a work set from earlier calls. Every change since then must be in
-    /// `log`.
+    /// Like [`World::run`], but reuses the [`WorkSet`] (the objects that may need work) of an
+    /// earlier call. `log` must contain an event for every change since that call.
     pub(crate) fn run_with(&mut self, end: Millis, work_set: &mut WorkSet, log: &mut EventLog) {
         work_set.update(self, log);
         loop {
@@ -124,7 +125,8 @@ impl World {
                 wakeup = wakeup.into_iter().chain(queue.next_wakeup).min();
                 for action in queue.due {
                     // An earlier action in this round may have made this one obsolete.
-                    any_ran |= self.run_action(action, work_set, log);
+                    let ran = self.run_action(action, work_set, log);
+                    any_ran |= ran;
                 }
             }
             if !any_ran {
@@ -203,8 +205,8 @@ impl World {
             ControllerAction::GarbageCollectPod(id) => self.garbage_collect_pod(id, log),
             ControllerAction::AcquireLeadership => self.acquire_leadership(log),
         }
-        // When the kubelet of a deleted Node reconnects, the status of its pods changes without any
-        // event that the work set could follow.
+        // The work set is updated from events. When the kubelet of a deleted Node reconnects, the
+        // status of its pods changes without an event, so the work set has to be rebuilt.
         if let ControllerAction::ResumeHeartbeat(_) = action {
             *work_set = WorkSet::new(self, log);
         }

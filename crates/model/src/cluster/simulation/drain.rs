@@ -80,6 +80,7 @@ impl World {
         log: &mut EventLog,
     ) {
         let mut remaining = pods.to_vec();
+        // kubectl evicts the pods concurrently, so their order is not defined.
         remaining.sort_by_key(|id| self.queue_order_hash(*id));
         let mut work_set = WorkSet::new(self, log);
         loop {
@@ -100,6 +101,7 @@ impl World {
             else {
                 return;
             };
+            // A retry can succeed only after the cluster has changed, so skip the earlier retries.
             let retry_at = wakeup.max(self.now + RETRY_INTERVAL);
             self.run_with(retry_at, &mut work_set, log);
             self.now = retry_at;
@@ -124,6 +126,7 @@ impl World {
     /// Checks whether the eviction API admits evicting the pod now.
     fn check_eviction(&self, id: PodId, budgets: &[DisruptionBudget]) -> Result<(), DrainBlocker> {
         let pod = &self.pods[id.index()];
+        // Budgets do not apply to pods that are not Running or are already Terminating.
         if pod.phase != PodPhase::Running || !pod.is_active() {
             return Ok(());
         }

@@ -209,8 +209,9 @@ impl World {
             .in_flight_calls
             .iter()
             .find(|in_flight| (in_flight.call.volume, in_flight.call.node) == (volume, node));
-        // The snapshot does not record the kind of a call. A detach call is exported only if the
-        // VolumeAttachment is being deleted, from which the import infers that it is a detach.
+        // The snapshot does not record the kind of a call. The import treats it as a detach if the
+        // VolumeAttachment is being deleted, and as an attach otherwise. Omit a detach call that
+        // would be imported as an attach.
         let started = in_flight.filter(|in_flight| {
             in_flight.call.kind == OperationKind::Attach || attachment.deleting
         });

@@ -35,7 +35,7 @@ fn invalid<T>((kind, name): KindAndName, problem: SnapshotProblem) -> RestoreRes
     })
 }
 
-/// Returns the referenced object, or an error that names both it and the referrer.
+/// Returns the referenced object, or an error that identifies both it and the referrer.
 fn require_reference<T>(
     found: Option<T>,
     referrer: KindAndName,
@@ -275,6 +275,7 @@ impl World {
         volume.deletion_requested_at = observed.deletion_requested_at;
         volume.claim = claim;
         if let Some(claim) = claim {
+            // `spec.claim_ref` is only for a reference without a UID, and `claim` now replaces it.
             volume.spec.claim_ref = None;
             let claim = &mut self.claims[claim.index()];
             if claim.volume == Some(VolumeId(index as u32)) {
@@ -423,7 +424,7 @@ impl World {
         Ok(())
     }
 
-    /// Restores what the attach/detach controller knows about an attachment, and its pending call.
+    /// Restores the attach/detach controller's state for an attachment, and its pending CSI call.
     fn restore_attachment_operation(
         &mut self,
         observed: &Attachment,
@@ -484,6 +485,8 @@ impl World {
                 insert_sorted(&mut in_use, volume);
             }
         } else {
+            // `volumesInUse` was not observed, so infer it from the node's pods. An unreachable
+            // node cannot report an unmount, so its attached volumes also count as in use.
             in_use = self.volumes_in_use(id);
             if observed.unreachable_since.is_some() {
                 for attachment in self.attachments.iter().filter(|other| other.node == id) {
@@ -499,7 +502,8 @@ impl World {
         node_object.volumes_attached = attached;
         self.mark_node_status_dirty(id);
 
-        // The status became dirty when the first pod with an unreported volume was scheduled.
+        // If the kubelet has not yet reported a volume in `volumesInUse`, that update has been
+        // pending since the first pod with such a volume was scheduled.
         let node_object = &self.nodes[index];
         let has_unreported_volume = |pod: &&object::Pod| {
             let mut volumes = pod.volumes.iter().flatten();
@@ -521,7 +525,7 @@ impl World {
         }
     }
 
-    /// Opens a write session for each volume that a running process can write to.
+    /// Records each running pod as a current writer of the volumes that it can write to.
     fn restore_write_sessions(&mut self) {
         for id in self.live_pods.clone() {
             let pod = &self.pods[id.index()];
@@ -611,7 +615,8 @@ impl World {
         self.request_reconcile();
     }
 
-    /// Restores a waiting pod's Multi-Attach report, selected node or scheduling failure.
+    /// For a scheduled pod, restores whether a Multi-Attach error was already reported. For an
+    /// unscheduled pod, restores the node selected for it or the reasons why it is unschedulable.
     fn restore_pending_pod(&mut self, id: PodId, cache: &mut SchedulerCache) {
         let pod = &self.pods[id.index()];
         if let Some(node) = pod.node_id() {
@@ -633,6 +638,7 @@ impl World {
         match self.find_node(id, cache) {
             // The scheduler is waiting for the pod's volumes to be provisioned on that node.
             Ok(node) if selected == Some(node) => self.restore_selected_node(id, node, cache),
+            // The node that was selected for provisioning has been deleted since.
             Err(_) if let Some(node) = selected.filter(is_deleted) => {
                 self.restore_selected_node(id, node, cache);
             }
@@ -644,6 +650,7 @@ impl World {
     fn restore_selected_node(&mut self, id: PodId, node: NodeId, cache: &mut SchedulerCache) {
         self.pods[id.index()].selected_node = Some(node);
         self.nodes[node.index()].pods.push(id);
+        // The pod now counts against the node, so the cached node summaries are out of date.
         *cache = SchedulerCache::default();
     }
 }

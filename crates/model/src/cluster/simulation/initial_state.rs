@@ -22,8 +22,8 @@ pub struct InitialState {
     pub nodes: Vec<NodeSpec>,
     /// The statically provisioned PVs.
     pub volumes: Vec<VolumeSpec>,
-    /// The PVCs. One that names a PV is bound to it from the start, without the matching checks
-    /// that apply to PVCs created later.
+    /// The PVCs. A PVC with a `volumeName` is bound to that PV from the start, without the matching
+    /// checks that apply to PVCs created later.
     pub claims: Vec<ClaimSpec>,
     /// The VolumeSnapshotClasses.
     pub snapshot_classes: Vec<SnapshotClass>,
@@ -61,8 +61,9 @@ impl World {
     /// Creates a cluster in its initial state.
     ///
     /// # Errors
-    /// Fails if a name is duplicated among the drivers, StorageClasses, nodes, PVs or PVCs, or
-    /// refers to an object that does not exist. A PVC may name a missing PV, which counts as lost.
+    /// Fails if two objects of the same kind have the same name, or if a class, PV or attachment
+    /// refers to an object that does not exist. It is not an error if the `volumeName` of a PVC
+    /// refers to a missing PV: that PVC starts out unbound.
     pub fn new(initial: InitialState) -> Result<World, InvalidInitialState> {
         check_unique(initial.drivers.iter().map(|driver| &driver.name))?;
         check_unique(initial.classes.iter().map(|class| &class.name))?;
@@ -117,7 +118,8 @@ impl World {
         }
     }
 
-    /// Adds a PVC, bound to the PV that it names. It is Lost if an earlier PVC has taken that PV.
+    /// Adds a PVC and binds it to the PV in its `volumeName`, if that PV exists. The PVC is Lost if
+    /// the PV is already bound to an earlier PVC.
     fn add_initial_claim(&mut self, spec: ClaimSpec) -> Result<(), InvalidInitialState> {
         if self.claim_named(&spec.namespace, &spec.name).is_some() {
             return Err(InvalidInitialState::DuplicateName(spec.name));

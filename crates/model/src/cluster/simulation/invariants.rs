@@ -6,12 +6,12 @@ use crate::cluster::state::world::World;
 use alloc::vec::Vec;
 
 impl World {
-    /// Returns the first violated invariant.
+    /// Returns a description of the first violated invariant, or `None` if all of them hold.
     ///
     /// The following are not invariants, and the state space exploration tests find
     /// counterexamples to them:
     /// - A volume has one writer at a time.
-    /// - Every attachment is desired.
+    /// - Every attachment is in the attach/detach controller's desired state.
     /// - A deleted pod has stopped.
     pub(crate) fn check_invariants(&self) -> Option<&'static str> {
         let mut desired = Vec::new();

@@ -51,7 +51,8 @@ pub struct AttachDetachController {
 pub struct ScheduledPod {
     /// The pod.
     pub pod: PodId,
-    /// The pod's namespace, which determines who may see its name in events.
+    /// The pod's namespace. A Multi-Attach event includes the pod's name only if the event is for a
+    /// pod in the same namespace.
     pub namespace: Name,
 }
 
@@ -339,8 +340,8 @@ impl AttachDetachController {
         }
     }
 
-    /// Restores an attachment known to a controller that has been running for a while. `detaching`
-    /// means that the volume has already been removed from the Node's status.
+    /// Adds an attachment from a cluster snapshot to the actual state. `detaching` means that the
+    /// volume has already been removed from the Node's `status.volumesAttached`.
     pub(crate) fn restore_attachment(
         &mut self,
         volume: VolumeId,
@@ -376,8 +377,9 @@ impl AttachDetachController {
         }
     }
 
-    /// Restores the operation for an attachment. `last_failure` is the time of the last failed call
-    /// and the number of consecutive failures.
+    /// Records an attach or detach operation from a cluster snapshot, and returns it. `pending`
+    /// means that a call is in flight. `last_failure` is the time of the last failed call and the
+    /// number of consecutive failures.
     pub(crate) fn restore_operation(
         &mut self,
         volume: VolumeId,
@@ -450,8 +452,8 @@ impl AttachDetachController {
     }
 }
 
-/// Returns the key that serializes operations: per volume, or per volume and node if multi-attach
-/// is allowed.
+/// Returns the node part of an operation's key. Operations with the same key run one at a time. The
+/// key is the volume alone, or the volume and the node if multi-attach is allowed.
 const fn operation_key(multi_attach_allowed: bool, node: NodeId) -> Option<NodeId> {
     if multi_attach_allowed {
         Some(node)

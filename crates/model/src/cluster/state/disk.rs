@@ -12,7 +12,8 @@ use alloc::vec::Vec;
 pub(crate) struct DiskContents {
     pub(crate) driver: Name,
     pub(crate) handle: Arc<str>,
-    /// The writes that have reached the disk, oldest first. A name stands for each write's data.
+    /// The writes that have reached the disk, oldest first. File contents are not modeled, so each
+    /// write is represented only by a name.
     pub(crate) records: Vec<Name>,
     pub(crate) cached: Vec<CachedWrite>,
 }

@@ -53,7 +53,8 @@ impl SelectorTables {
     };
 }
 
-/// An object under one key. The order of the fields keeps the entries of a key adjacent.
+/// Maps the hash of a key to an object ID. Entries are ordered by table and hash first, so all
+/// entries for one key are adjacent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 struct Entry {
     table: Table,
@@ -74,8 +75,8 @@ impl Index {
             .map(|entry| entry.id)
     }
 
-    /// Returns the IDs of the objects that may have this name, in ascending order. The name of a
-    /// namespaced object is preceded by its namespace.
+    /// Returns the IDs of the objects that may have this name, in ascending order. `name` is
+    /// `[namespace, name]` for a namespaced object, and `[name]` for a cluster-scoped one.
     pub(crate) fn named(
         &self,
         table: Table,
@@ -166,7 +167,7 @@ impl World {
         self.index_workload(id);
     }
 
-    /// Indexes a workload under the name in its current template.
+    /// Indexes a workload under its namespace and name, which are stored in its pod template.
     pub(crate) fn index_workload(&mut self, id: WorkloadId) {
         let template = &self.workloads[id.index()].spec.template;
         let name = [&template.namespace, &template.name];

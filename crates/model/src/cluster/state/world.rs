@@ -25,13 +25,14 @@ use alloc::vec::Vec;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct World {
     pub(crate) now: Millis,
+    /// Selects which value of each range in `timings` the simulation uses.
     pub(crate) timing_case: TimingCase,
     pub(crate) timings: Timings,
     pub(crate) drivers: Vec<CsiDriver>,
     pub(crate) classes: Vec<StorageClass>,
     pub(crate) nodes: Vec<Node>,
     pub(crate) pods: Vec<Pod>,
-    /// The pods whose object or process still exists.
+    /// The pods that still exist in the API, or whose process is still running on a node.
     pub(crate) live_pods: Vec<PodId>,
     pub(crate) claims: Vec<Claim>,
     pub(crate) volumes: Vec<Volume>,
@@ -40,14 +41,16 @@ pub struct World {
     pub(crate) snapshot_classes: Vec<SnapshotClass>,
     pub(crate) snapshots: Vec<Snapshot>,
     pub(crate) workloads: Vec<Workload>,
-    /// Finds nodes, pods, PVCs, PVs and workloads. To keep it complete, add these objects only with
-    /// [`World::put_node`], [`World::push_pod`] and the other methods in `index.rs`.
+    /// Lookup tables for nodes, pods, PVCs, PVs and workloads. To keep the tables complete, add
+    /// these objects only with [`World::put_node`], [`World::push_pod`] and the other methods in
+    /// `index.rs`.
     pub(crate) index: Index,
     /// The contents of the backing volumes that have been written to.
     pub(crate) disks: Vec<DiskContents>,
     pub(crate) controller: AttachDetachController,
     /// The attach and detach calls in flight.
     pub(crate) in_flight_calls: Vec<InFlightCall>,
+    /// The operations that keep failing until their cause is fixed.
     pub(crate) stalls: Vec<Stall>,
     /// When the attach/detach controller next needs to reconcile.
     pub(crate) reconcile_requested_at: Option<Millis>,

@@ -1,7 +1,9 @@
 //! The commands of the sandbox model, and the actors that issue them.
 //!
 //! In this module, a *claim* is a SandboxClaim, the *pool* is the SandboxWarmPool, and the *daemon*
-//! is the process on each node that mounts volumes into running pods.
+//! is the process on each node that mounts volumes into running pods. The *agent* is the process in
+//! a sandbox, and a *session* is one agent working on its volume. The *orchestrator* is the
+//! application that starts and ends sessions.
 
 use super::rule::Rule;
 use super::spec::{
@@ -161,7 +163,7 @@ pub enum Command {
     /// Creates a pool member.
     #[strum(serialize = "refill-pool")]
     RefillPool,
-    /// Deletes a pool member that is surplus or stale, or whose pool is gone.
+    /// Deletes a pool member that is surplus or stale.
     #[strum(serialize = "delete-pool-member")]
     DeletePoolMember { sandbox: SandboxId },
     /// Replaces a pool member that has not become ready within five minutes.
@@ -202,7 +204,7 @@ pub enum Command {
 /// The user or component that performs a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Actor {
-    /// Whichever component has work to do.
+    /// No particular component. This is the actor of [`Command::Settle`], which runs all of them.
     Any,
     /// A user with `kubectl`.
     User,

@@ -2,7 +2,9 @@
 //!
 //! A *claim* here is a SandboxClaim, not a PVC. The *agent* is the process that runs in a sandbox,
 //! and it waits for a `.ready` file before it starts working. A *guard* is a rule that enforces the
-//! order of the steps and can be bypassed.
+//! order of the steps and can be bypassed. The *pool* is a SandboxWarmPool, whose *members* are
+//! sandboxes started in advance. The *orchestrator* starts and ends user sessions, and a storage
+//! *daemon* on each node mounts their volumes.
 
 use super::object::{Cwd, Mount, VolumeWrite};
 use super::rule::{ObjectRefs, Rule};
@@ -160,7 +162,7 @@ pub enum Event {
     FilesRemoved { pod: PodId, volume: VolumeId },
     /// The agent replaced or removed the mount point.
     Tampered { pod: PodId, action: TamperAction },
-    /// The node's mount was silently dropped along with the directory.
+    /// The mount point was removed or replaced, which silently dropped the node's mount on it.
     MountLost { pod: PodId, volume: VolumeId },
     /// The agent unmounted the volume in its own mount namespace.
     UnmountedInside { pod: PodId },

@@ -1,8 +1,9 @@
 //! The objects of the sandbox model: nodes, sandboxes, pods and their mounts, claims and volumes.
 //!
-//! The *agent* is the process that runs in a sandbox's pod. The *orchestrator* has a storage
-//! *daemon* on the node mount a volume at `user_data` in the pod's emptyDir, and then writes a
-//! `.ready` file to signal the agent to start. A *claim* is a SandboxClaim, not a PVC.
+//! The *agent* is the process that runs in a sandbox's pod, and the *orchestrator* starts and ends
+//! user sessions. At the orchestrator's request, a storage *daemon* on the node mounts the
+//! session's volume at `user_data` in the pod's emptyDir. The orchestrator then writes a `.ready`
+//! file to signal the agent to start. A *claim* is a SandboxClaim, not a PVC.
 
 use super::spec::{
     Cascade, ClaimId, ClaimSpec, FileOwner, MountMethod, MountMode, MountTarget, PodId, SandboxId,
@@ -70,7 +71,7 @@ pub struct Pool {
     pub name: Name,
     /// The desired number of members.
     pub replicas: u32,
-    /// What happens to stale members.
+    /// How the pool replaces members that were created from an older template.
     pub strategy: UpdateStrategy,
     /// Whether the pool exists.
     pub exists: bool,
@@ -310,8 +311,8 @@ pub enum WipeExtent {
 pub struct Volume {
     /// The volume's spec.
     pub spec: VolumeSpec,
-    /// The sandbox that owns the volume, for a disk from a template. A session's volume has no
-    /// owner, so it outlives every sandbox.
+    /// The sandbox that owns the volume, if the volume was created from that sandbox's template. A
+    /// session's volume has no owner, so it outlives every sandbox.
     pub owner: Option<SandboxId>,
     /// The volume's phase.
     pub phase: VolumePhase,

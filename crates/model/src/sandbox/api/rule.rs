@@ -1,5 +1,8 @@
 //! The rules that reject a command: hard constraints of the system, and guards that can be
 //! bypassed.
+//!
+//! Here, a *claim* is a SandboxClaim, not a PVC, and a *pool* is a SandboxWarmPool. The *daemon*
+//! runs on each node and mounts volumes into running pods. The *agent* is the process in a sandbox.
 
 use super::spec::{ClaimId, PodId, SandboxId, VolumeId};
 pub use crate::Source;

@@ -101,8 +101,11 @@ impl World {
         self.begin_write(id, write, events)
     }
 
-    /// Replaces or removes the mount point. The kernel prevents this if the agent sees the mount.
-    /// Otherwise the directory can be removed, which also drops the node's mount.
+    /// Replaces or removes the mount point from inside the sandbox.
+    ///
+    /// This fails with `EBUSY` if the volume is mounted in the agent's mount namespace. It also
+    /// fails if the agent sees a filesystem internal to gVisor instead of the emptyDir, or if the
+    /// sticky bit protects the directory. Otherwise, it also removes the node's mounts on it.
     pub(super) fn tamper(
         &self,
         id: PodId,
@@ -142,8 +145,9 @@ impl World {
         Ok(())
     }
 
-    /// Unmounts the volume in the agent's mount namespace, and also on the node with Bidirectional
-    /// propagation.
+    /// Unmounts the volume in the agent's mount namespace, which requires a privileged container.
+    /// With Bidirectional propagation, this also unmounts it on the node, unless the container has
+    /// a private copy of the mount.
     pub(super) fn unmount_inside(&self, id: PodId, events: &mut Events) -> CheckResult {
         let pod = self.require_running_agent(id)?;
         let template = &self.sandbox(pod.sandbox).template;

@@ -282,7 +282,11 @@ impl World {
             && !members.any(|member| self.is_sandbox_ready(member))
     }
 
-    /// Picks the oldest available member on the node with the most available members.
+    /// Picks the oldest available pool member on the node with the most available members.
+    ///
+    /// If none is available, the claim waits for a member that is still starting, unless it has
+    /// already `waited`. Otherwise a new sandbox is created (a cold start). A claim that overrides
+    /// the template always gets a new sandbox.
     fn pick_sandbox(&self, claim: ClaimId, object: &Claim, waited: bool, events: &mut Events) {
         let node_of = |sandbox: &Sandbox| sandbox.pod.and_then(|pod| self.pod(pod).node);
         let is_available = |id: &SandboxId| {
@@ -372,14 +376,14 @@ impl World {
         self.emit_pod_deletion(id, events);
     }
 
-    /// Returns `true` if the sandbox needs a pod. A Terminating pod still counts, and a failed pod
-    /// is never replaced.
+    /// Returns `true` if the sandbox needs a new pod. A Terminating or failed pod is not replaced
+    /// while its Pod object still exists.
     fn needs_pod(&self, sandbox: &Sandbox) -> bool {
         sandbox.phase == SandboxPhase::Running
             && sandbox.pod.is_none_or(|pod| self.pod(pod).removed)
     }
 
-    /// Returns the first of the nodes with the fewest pods.
+    /// Returns the schedulable node with the fewest pods, or the first of them in case of a tie.
     fn best_node(&self) -> Option<NodeId> {
         let pod_count = |node: NodeId| {
             self.pods

@@ -131,8 +131,8 @@ impl World {
         }
     }
 
-    /// Rejects a harmful command. If the guard is bypassed, emits an event and allows the command
-    /// instead.
+    /// Rejects the command with `guard` if `harmful` is `true`. If the user has bypassed that
+    /// guard, emits an event and allows the command instead.
     pub(super) fn check_guard(
         &self,
         guard: Rule,
@@ -194,7 +194,7 @@ impl World {
         Ok(pod)
     }
 
-    /// Returns the pod if the daemon on its node is reachable and running.
+    /// Returns the pod if its node is reachable and runs the daemon that mounts volumes into pods.
     pub(super) fn require_daemon(&self, id: PodId) -> Result<&Pod, Rejection> {
         let pod = self.require_reachable_pod(id)?;
         let has_daemon = pod

@@ -1,4 +1,4 @@
-//! Failures of pods, nodes, daemons and the file server.
+//! Failures of pods, nodes, the mount daemon on each node, and the file server.
 
 use super::decide::{CheckResult, Events, reject};
 use crate::names::NodeId;
@@ -9,6 +9,7 @@ use crate::sandbox::api::spec::{MountTarget, PodId};
 use crate::sandbox::state::world::World;
 
 impl World {
+    /// Simulates a node-pressure eviction: the pod fails, but the Pod object is not deleted.
     pub(super) fn evict(&self, id: PodId, events: &mut Events) -> CheckResult {
         let pod = self.require_reachable_pod(id)?;
         let stopped = pod.failed || pod.containers == ContainerState::Stopped;
@@ -41,6 +42,7 @@ impl World {
         Ok(())
     }
 
+    /// Powers off or disconnects a node. `health` is its new state, which must not be `Up`.
     pub(super) fn fail_node(
         &self,
         id: NodeId,

@@ -40,6 +40,8 @@ impl World {
         stopped && can_begin && self.node_health(pod) == NodeHealth::Up
     }
 
+    /// Returns `true` if an emptyDir removal in progress can finish. One that has descended into an
+    /// NFS mount blocks while the file server is down.
     pub(super) fn should_finish_removal(&self, pod: &Pod) -> bool {
         let EmptyDirRemoval::InProgress(mount) = pod.removal else {
             return false;
@@ -70,10 +72,12 @@ impl World {
         mount.mode.is_writable() && !squashed && has_files && volume.phase != VolumePhase::Deleted
     }
 
-    /// Finishes the removal. The kubelet deletes what it finds, continues after errors, and finally
-    /// fails on the mount point. If the volume was unmounted meanwhile, the removal succeeds, but
-    /// the subdirectory that it had already entered is still wiped. For a `nested` volume, that
-    /// subdirectory contains all the files.
+    /// Finishes removing the emptyDir.
+    ///
+    /// If a volume is still mounted inside it, the kubelet deletes every file that it can, and then
+    /// fails to remove the mount point. If the volume was unmounted during the removal, the removal
+    /// succeeds, but the subdirectory of the volume that the kubelet had already entered is still
+    /// wiped. A `nested` volume keeps all its files in one subdirectory, so it loses all of them.
     pub(super) fn finish_empty_dir_removal(&self, id: PodId, pod: &Pod, events: &mut Events) {
         if let EmptyDirRemoval::InProgress(Some(mount)) = pod.removal {
             let volume = mount.volume;

@@ -83,13 +83,15 @@ impl World {
         Ok(())
     }
 
-    /// Deletes a sandbox, along with the disk that it owns and its pod.
+    /// Deletes a sandbox, along with its pod and the volumes that it owns.
     pub(super) fn emit_sandbox_deletion(&self, id: SandboxId, events: &mut Events) {
         events.emit(Event::SandboxDeleted { sandbox: id });
         self.emit_disk_deletion(id, events);
         self.emit_pod_deletion(id, events);
     }
 
+    /// Deletes or releases the volumes that were created from the sandbox's template, according to
+    /// their reclaim policy. A session's volume is not owned by the sandbox and is kept.
     pub(super) fn emit_disk_deletion(&self, id: SandboxId, events: &mut Events) {
         for (volume, object) in self.volume_ids().zip(&self.volumes) {
             if object.owner != Some(id) {
@@ -154,6 +156,7 @@ impl World {
         let unreachable = self.node_health(pod) != NodeHealth::Up;
         let refs = ObjectRefs::for_pod(id).with_node(pod.node);
         if unreachable {
+            // Force-deleting the pod does not stop its containers, which may still be writing.
             let running = pod.containers != ContainerState::Stopped;
             self.check_guard(Rule::NodeNotFenced, force && running, refs, events)?;
         } else {

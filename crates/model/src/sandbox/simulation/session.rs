@@ -1,4 +1,8 @@
 //! The orchestrator's commands, which set up and tear down a session's claim, volume and mount.
+//!
+//! A "claim" here is a SandboxClaim, not a PVC. The orchestrator has a daemon on the node mount the
+//! volume into the emptyDir of a running pod, and then write the file `.ready`, which starts the
+//! agent in that pod. A guard is a safety check that the user can bypass to see what it prevents.
 
 use super::decide::{CheckResult, Events, reject};
 use crate::sandbox::api::event::Event;
@@ -347,6 +351,8 @@ impl World {
         events: &mut Events,
     ) -> CheckResult {
         let claim = self.require_claim(id)?;
+        // Only a foreground deletion is guarded, because it deletes the sandbox and its pod without
+        // waiting for the claim's finalizer to be removed.
         let mounted_pod = self
             .pod_of(id)
             .filter(|&pod| cascade == Cascade::Foreground && self.has_mounts(pod));

@@ -181,6 +181,8 @@ impl World {
             }
             Event::WroteLocally { pod } => {
                 let pod = self.pod_mut(*pod);
+                // A write to the emptyDir counts as misplaced work only if the agent had been
+                // signaled that its volume was ready.
                 pod.has_local_work |= pod.signaled;
             }
             Event::WriteBlocked { pod, write } => self.pod_mut(*pod).blocked_write = Some(*write),
@@ -218,6 +220,7 @@ impl World {
             }
             Event::EmptyDirRemovalStarted { pod, volume } => {
                 let pod = self.pod_mut(*pod);
+                // `volume` is set only if the removal descends into a mount.
                 let mount = volume.and(pod.top_mount_in_empty_dir());
                 pod.removal = EmptyDirRemoval::InProgress(mount);
             }

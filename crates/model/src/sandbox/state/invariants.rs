@@ -32,6 +32,7 @@ pub(crate) fn check_invariants(world: &World) -> Option<&'static str> {
             return Some("a sandbox refers to another sandbox's pod");
         }
     }
+    // A pool may be too large for a while, but then one of its members must be due for deletion.
     if world.pool.exists
         && world.surplus_member().is_none()
         && unclaimed_members(world) > world.pool.replicas as usize

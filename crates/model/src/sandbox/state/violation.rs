@@ -1,4 +1,7 @@
 //! The violations of a session's safety invariants that can be detected from the state.
+//!
+//! A *session* is one user's use of a sandbox and a volume. The *agent* is the process in the
+//! sandbox. It waits for a `.ready` file, which signals that the volume has been mounted.
 
 use super::visibility::MountView;
 use super::world::World;

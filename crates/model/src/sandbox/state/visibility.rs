@@ -16,7 +16,8 @@ pub enum MountView {
     Volume(Mount),
     /// The emptyDir's own directory.
     Directory,
-    /// A filesystem internal to gVisor, which neither mounts nor `.ready` reach.
+    /// A filesystem internal to gVisor. It is not shared with the node, so neither the node's
+    /// mounts nor the `.ready` file appear in it.
     Internal,
 }
 

@@ -14,11 +14,11 @@ use alloc::vec::Vec;
 pub struct Setup {
     /// The nodes.
     pub nodes: Vec<Node>,
-    /// The template.
+    /// The SandboxTemplate from which sandboxes are created.
     pub template: Template,
-    /// The pool.
+    /// The warm pool, which keeps sandboxes running until they are claimed.
     pub pool: Pool,
-    /// The file server.
+    /// The file server that stores the volumes.
     pub storage: FileServer,
 }
 

@@ -1,5 +1,6 @@
-//! Checks that stored data survives every ordering of writes, expansion, snapshots, clones,
-//! deletions and power failures, up to a bounded number of actions.
+//! Checks that data that has reached the disk is kept for as long as its volume exists. The search
+//! covers every ordering of writes, expansion, snapshots, clones, deletions and power failures, up
+//! to a bounded number of actions.
 //!
 //! The search starts with a statically provisioned PV, a PVC bound to it, and a pod that uses it.
 
@@ -191,7 +192,8 @@ fn check_invariants(before: &World, after: &World) {
         if new.removed && !snapshot.removed {
             assert!(
                 snapshot.deletion_requested_at.is_some()
-                    && new.content_deleted == snapshot.content.is_some()
+                    && new.content_deleted == snapshot.content.is_some(),
+                "a snapshot was removed without a deletion request, or without its content"
             );
             let data_source = Some(DataSource::Snapshot(snapshot.spec.name.clone()));
             let is_restoring =

@@ -234,8 +234,9 @@ fn check_step(before: &World, command: &Command, events: &[Event], after: &World
 }
 
 /// Checks that the CSI calls of a step follow the volume lifecycle in the CSI specification, and
-/// lead from the volume's old state to its new one. There are two exceptions: a force detach from a
-/// node where a pod still mounts the volume, and a call that timed out.
+/// lead from the volume's old state to its new one. There are three exceptions: a force detach from
+/// a node where a pod still mounts the volume, a call that timed out, and a power loss, which
+/// removes mounts without a call.
 fn check_csi(before: &World, command: &Command, events: &[Event], after: &World) {
     let calls: Vec<RpcCall> = events
         .iter()

@@ -14,7 +14,8 @@ use tsunagu_model::volume::ReclaimPolicy;
 use tsunagu_tests::fix_search;
 
 /// Columns: workload; failure; fix (applied ten minutes after the failure); earliest and latest
-/// seconds from the failure until a pod is Ready; concurrent writers; damage.
+/// seconds from the failure until a pod is Ready; the maximum number of processes that could write
+/// to the volume at once; damage to the data.
 const TABLE: &str = "\
 Deployment   power    wait            never           0 none
 Deployment   power    force delete    963.1..1000.1   1 none

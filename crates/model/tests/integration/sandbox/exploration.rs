@@ -3,10 +3,10 @@
 //! and one fault, with one volume, two sandboxes and two nodes. A "claim" here is a SandboxClaim,
 //! not a PVC, and a "history" is a sequence of commands.
 //!
-//! With all guards ([`Rule::GUARDS`]) enabled, no reachable state has a [`Violation`], such as
-//! deleted files or concurrent writers. With one guard disabled, the breadth-first search finds the
-//! shortest history that causes one. Each of those histories is also a story in
-//! `tests/stories/sandbox/guards`.
+//! A guard ([`Rule::GUARDS`]) is a safety check that rejects an unsafe command. With all guards
+//! enabled, no reachable state has a [`Violation`], such as deleted files or concurrent writers.
+//! With one guard disabled, the breadth-first search finds the shortest history that causes one.
+//! Each of those histories is also a story in `tests/stories/sandbox/guards`.
 //!
 //! The search is bounded as follows:
 //! - There is one volume, which already has files.
@@ -33,7 +33,7 @@ use tsunagu_model::sandbox::{
 /// A search that exceeds this many states is assumed not to terminate.
 const MAX_STATES: usize = 3_000_000;
 
-/// The number of sessions that use the volume.
+/// The number of sessions that use the volume. A session is the lifetime of one claim.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Sessions {
     /// Every kind of fault can occur, and a deleted pod is recreated once.
@@ -205,6 +205,7 @@ fn orchestrator_commands(world: &World, sessions: Sessions) -> Vec<Command> {
         } else if !state.finalizer {
             commands.push(Command::AddFinalizer { pod });
         }
+        // Two mounts are enough to find a mount that is stacked on another.
         if state.mounts.len() < 2 {
             for target in [MountTarget::Subdirectory, MountTarget::Root] {
                 commands.push(Command::BindMount {
@@ -353,8 +354,11 @@ fn explore_for(
             }
             let mut after = world.clone();
             after.apply(&command).unwrap();
-            if matches!(command, Command::CreateClaim { .. }) && !prepare_new_claim(&mut after) {
-                continue;
+            if matches!(command, Command::CreateClaim { .. }) {
+                let is_prepared = prepare_new_claim(&mut after);
+                if !is_prepared {
+                    continue;
+                }
             }
             if !visited.insert(fingerprint(&after, has_fault)) {
                 continue;

@@ -1,5 +1,8 @@
 //! Tests late binding with the default setup: the normal lifecycle, the warm pool, and pausing a
 //! session by deleting its SandboxClaim or by suspending its Sandbox.
+//!
+//! Late binding mounts the volume of a user's session into a sandbox that is already running. See
+//! `tsunagu_model::sandbox` for an overview.
 
 use tsunagu_model::Model;
 use tsunagu_model::names::Name;

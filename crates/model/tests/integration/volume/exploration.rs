@@ -22,8 +22,8 @@ use tsunagu_tests::is_full_run;
 /// A search that exceeds this many states is assumed not to terminate.
 const MAX_STATES: usize = 200_000;
 
-/// The outcome of a command and the key of the next state, or `None` if that state exceeds the
-/// bound.
+/// The outcome of a command (`ok`, or the slug of the rule that rejected it) and the key of the
+/// next state. The key is `None` if that state has more than [`MAX_VOLUMES`] volumes.
 type Edge = (&'static str, Option<u64>);
 
 struct Exploration {
@@ -65,6 +65,8 @@ fn explore(
         properties::check_state(&world, &commands, &mut result.covered);
         let current_key = key(&world);
         let mut edges = Vec::new();
+        // Most commands leave the state unchanged, so they share this copy. It is replaced with a
+        // new copy of `world` after each command that changes it.
         let mut after = world.clone();
         for command in commands {
             if !allow_force && matches!(command, Command::ForceDetach { .. }) {

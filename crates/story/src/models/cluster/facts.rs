@@ -6,6 +6,8 @@
 //! - `blockedBy`: the root cause.
 //! - `code`: the gRPC status code of the driver's error.
 //! - `recoversIn`: the time until the object recovers without action, or `never`.
+//!
+//! The data on a volume is modeled as a list of *records*: names that pods have written to it.
 
 use super::objects::LabelText;
 use crate::expect::{Count, Fact, List, Literal, Map, Time, facts};

@@ -99,7 +99,7 @@ pub(crate) enum Action {
         reclaim_policy: Option<Keyword<ReclaimPolicy>>,
     },
 
-    /// Creates a pod. Accepts `as`.
+    /// Creates a pod. The step can give it an alias with `as`.
     CreatePod(Pod),
     /// A pod's containers exit.
     FinishPod {

@@ -1,4 +1,7 @@
 //! The Kubernetes objects that `cluster` stories can create, and their conversion to model types.
+//!
+//! A field that is renamed to `$flatten` receives all keys that match no other field. This is the
+//! equivalent of `#[serde(flatten)]` in this crate's deserializer (`yaml/de.rs`).
 
 use crate::error::Result;
 use crate::format::{

@@ -1,4 +1,6 @@
 //! The `given` block and the actions of the `quorum` model.
+//!
+//! The doc comments become descriptions in the story format's schema.
 
 use crate::format::{Duration, Name, NameRef, Set};
 use crate::models::topology::{Domain, DomainGroups};
@@ -93,7 +95,7 @@ pub(crate) enum Action {
         replicate_to: Option<Set<Name>>,
     },
     /// Runs `etcdctl member add`. A voting member counts toward the quorum even before it starts.
-    /// Accepts `as`.
+    /// The step can give the member an alias with `as`.
     AddMember(Member),
     /// Starts a member that was added.
     Start { member: NameRef },

@@ -1,4 +1,7 @@
-//! The facts of the `sandbox` model.
+//! The facts of the `sandbox` model: the values that a story (a YAML test scenario) can assert in
+//! `expect`.
+//!
+//! Here, a claim is a SandboxClaim, not a PVC. See [`tsunagu_model::sandbox`] for the other terms.
 
 use crate::expect::{ClaimName, Count, Fact, List, Literal, Map, NodeName, facts};
 use crate::format::{Keyword, Name, Set, Vocabulary};

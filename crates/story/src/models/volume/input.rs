@@ -61,7 +61,8 @@ pub(crate) struct GivenClaim {
 #[derive(Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum Action {
-    /// Creates a PVC. An `Immediate` StorageClass provisions its volume at once. Accepts `as`.
+    /// Creates a PVC. An `Immediate` StorageClass provisions its volume at once.
+    /// The step can give the PVC an alias with `as`.
     CreateClaim(Claim),
     /// Attaches a PVC's volume to a node. A Pending PVC is provisioned first, in the node's zone.
     Attach { claim: NameRef, node: NameRef },

@@ -115,8 +115,10 @@ impl World {
         }
     }
 
-    /// Returns `true` if the pod mounts the volume read-only. The access mode alone never prevents
-    /// writes.
+    /// Returns `true` if the volume is read-only for the pod, because the PV or the pod sets
+    /// `readOnly`, or because the volume is attached read-only. An access mode does not prevent
+    /// writes by itself: a ReadOnlyMany volume is attached read-only only if the external-attacher
+    /// runs with `--controller-publish-readonly`.
     pub(crate) fn is_read_only(&self, pod: PodId, volume: VolumeId) -> bool {
         let spec = &self.pods[pod.index()].spec;
         let find_claim = |name: &Name| self.claim_named(&spec.namespace, name);
@@ -153,6 +155,9 @@ impl World {
 
     /// Records that a volume was detached from a node. A pod that has it mounted there may or may
     /// not still be able to write, so its write session stays open until the process ends.
+    ///
+    /// If several pods are writing on the node, only one session is marked as interrupted, which is
+    /// enough for [`Volume::damage`] to report the damage.
     pub(crate) fn interrupt_writers(
         &mut self,
         volume_id: VolumeId,

@@ -71,9 +71,9 @@ struct Failure {
 pub(crate) struct Retry {
     /// The nodes to examine, sorted, or `None` for all of them.
     pub(crate) changed: Option<Vec<NodeId>>,
-    /// The results of the last attempt, which still hold for the unchanged nodes. A rejection by a
-    /// topology filter also holds for a changed node, because a change to any pod that affects
-    /// those filters discards the whole cached attempt.
+    /// The results of the last attempt, which still hold for the unchanged nodes. A rejection by
+    /// pod affinity, anti-affinity or topology spread holds even for a changed node: if a pod that
+    /// matters to those filters had changed, the whole attempt would have been discarded.
     pub(crate) rejections: Rejections,
 }
 
@@ -142,8 +142,11 @@ impl SchedulerCache {
         let claims = pod.spec.claims.iter();
         let sharing = claims.flat_map(|name| world.pods_with_claim(&pod.spec.namespace, name));
         for other in world.related_pods(&pod.spec).chain(sharing) {
-            if let Some(failure) = self.failures.get_mut(other.index()) {
-                failure.take_if(|_| world.pods[other.index()].is_constrained_by(pod));
+            if let Some(failure) = self.failures.get_mut(other.index())
+                && failure.is_some()
+                && world.pods[other.index()].is_constrained_by(pod)
+            {
+                *failure = None;
             }
         }
     }

@@ -25,7 +25,8 @@ pub(crate) fn scored_amounts(resources: &ResourceList) -> ScoredAmounts {
 
 /// A summary of the pods that hold resources on a node.
 pub(crate) struct NodeInfo {
-    /// The simulated pods, each with its workload unless it is Terminating.
+    /// The simulated pods, each with the workload that owns it. The workload is `None` for a
+    /// Terminating pod, so that the pod does not count when replicas are spread across nodes.
     pods: Vec<(PodId, Option<WorkloadId>)>,
     /// The allocatable resources minus all requests, or `None` if requests are not checked.
     free: Option<ResourceList>,
@@ -92,8 +93,9 @@ impl PodSpec {
                 .matches_node(node.spec.name.as_str(), &node.labels)
     }
 
-    /// Returns `true` if the pod tolerates a node's own taints and those that follow from its
-    /// state.
+    /// Returns `true` if the pod tolerates the taints in the node's spec, and those of a cordoned,
+    /// NotReady or out-of-service node. Every NotReady node is modeled as having the `unreachable`
+    /// taint.
     #[must_use]
     pub fn tolerates_taints(&self, node: &Node) -> bool {
         let state_taints = [
@@ -212,7 +214,8 @@ impl World {
             .iter()
             .filter(|(_, term)| !term.matches(&node.labels));
 
-        // Default spreading finds the pods of a workload by their labels.
+        // The default topology spread constraints select a workload's pods by label, so pods
+        // without labels are not spread.
         let workload = pod
             .owner
             .filter(|_| !scheduling.labels.is_empty())

@@ -39,6 +39,7 @@ pub(crate) struct NodeVolumes {
 impl NodeVolumes {
     /// Checks whether there is room for the volumes of another pod.
     fn check(&self, volumes: &[VolumeKey], limits: &[VolumeLimit]) -> Result<(), Rule> {
+        // Counting the volumes of all drivers together is cheap, and usually shows that they fit.
         let upper_bound = volumes.len() + self.used.len() + self.attached.len();
         for limit in limits {
             let exceeds = |count| limit.advertised.is_some_and(|max| count > max as usize);
@@ -61,9 +62,10 @@ impl World {
     /// Checks whether a node has room for the pod's volumes, ignoring the preemption victims in
     /// `excluded`.
     ///
-    /// A volume shared with another pod on the node counts once. A volume that is attached to the
-    /// node but not used by any pod there counts twice, as attached and as new. This upstream flaw
-    /// keeps a pod from returning to the full node that it came from.
+    /// A volume shared with another pod on the node counts once. If one of the pod's volumes is
+    /// still attached to the node but no pod there uses it, it counts twice: as attached and as
+    /// new. Kubernetes does the same, so a replacement pod cannot be scheduled to its predecessor's
+    /// node while that node is at its limit.
     ///
     /// # Errors
     /// Fails if a PVC of the pod does not exist, or if the node's limit would be exceeded.
@@ -131,7 +133,7 @@ impl World {
     }
 
     /// Returns the key of a PVC's volume. A PVC without a PV counts as a distinct volume of its
-    /// StorageClass's driver.
+    /// StorageClass's driver. Returns `None` if it has no StorageClass either.
     fn claim_key(&self, id: ClaimId) -> Option<VolumeKey> {
         let claim = &self.claims[id.index()];
         match self.resolve_volume_name(claim) {

@@ -34,6 +34,7 @@ impl<'w> Resident<'w> {
         }
     }
 
+    /// Returns the node's background pods, which are not simulated and never move.
     fn background(node: &'w Node) -> impl Iterator<Item = Resident<'w>> {
         node.spec.background.pods.iter().map(|pod| Resident {
             namespace: pod.namespace.as_str(),
@@ -60,8 +61,10 @@ fn domain<'w>(node: &'w Node, key: &'w str) -> Option<Domain<'w>> {
 }
 
 impl Pod {
-    /// Returns `true` if `other` can affect where this pod may run by more than taking up room on
-    /// its own node.
+    /// Returns `true` if `other` may restrict where this pod can run through a shared PVC, pod
+    /// affinity, anti-affinity or topology spread. Competition for node resources does not count.
+    ///
+    /// The `one_per_node` constraint has no selector, so any other pod is assumed to affect it.
     pub(crate) fn is_constrained_by(&self, other: &Pod) -> bool {
         let (ours, theirs) = (&*self.spec, &*other.spec);
         let selects_other = |selector: &PodSelector| {
@@ -104,8 +107,8 @@ impl World {
         ids.into_iter().map(PodId)
     }
 
-    /// Returns the pods on existing nodes that may matter to `pod`, except for the preemption
-    /// victims in `excluded`.
+    /// Returns the pods on existing nodes that `pod` may select or be selected by, except for the
+    /// preemption victims in `excluded`.
     fn related_residents(&self, pod: &PodSpec, excluded: &[PodId]) -> Vec<(&Node, Resident<'_>)> {
         let mut residents = Vec::new();
         for id in self.related_pods(pod).filter(|id| !excluded.contains(id)) {

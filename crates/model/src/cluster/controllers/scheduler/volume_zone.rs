@@ -12,8 +12,8 @@ use alloc::vec::Vec;
 
 const REGION: &str = "topology.kubernetes.io/region";
 
-/// Each label key, with the key to fall back to on a node. Only the deprecated keys have a
-/// different fallback.
+/// The zone and region label keys of a PV, each paired with its current equivalent. If a PV has a
+/// deprecated key that a node lacks, the node's label with the current key is compared instead.
 const TOPOLOGY_LABELS: [(&str, &str); 4] = [
     ("failure-domain.beta.kubernetes.io/zone", ZONE),
     ("failure-domain.beta.kubernetes.io/region", REGION),

@@ -1,4 +1,5 @@
-//! Assigns the default StorageClass to a PVC that names none, at admission or retroactively.
+//! Assigns the default StorageClass to a PVC without a `storageClassName`, at admission or
+//! retroactively.
 //!
 //! Source: Kubernetes v1.36, `plugin/pkg/admission/storage/storageclass/setdefault`,
 //! `GetDefaultClass` in `pkg/volume/util/storageclass.go`, and `assignDefaultStorageClass` in

@@ -123,7 +123,8 @@ impl World {
         }
     }
 
-    /// Calls `ControllerExpandVolume`, or handles its response.
+    /// Calls `ControllerExpandVolume`, or handles its response. If the driver expands volumes only
+    /// on the node, skips the call and updates the PV's capacity immediately.
     pub(crate) fn controller_expand(&mut self, id: ClaimId, log: &mut EventLog) {
         let claim = &self.claims[id.index()];
         let size = claim.spec.size.clone();
@@ -244,6 +245,7 @@ impl World {
         Some(mounted_at.max(pending_since) + self.duration_of(|timings| timings.node_expand))
     }
 
+    /// Expands the filesystem online, on the node of the first pod that has it mounted read-write.
     pub(crate) fn node_expand(&mut self, id: ClaimId, log: &mut EventLog) {
         let user = self
             .expandable_mounts(&self.claims[id.index()])

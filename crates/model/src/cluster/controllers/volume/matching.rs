@@ -5,8 +5,9 @@
 //! (`FindMatchingVolume`); `pkg/controller/volume/persistentvolume/index.go`
 //! (`findBestMatchForClaim`) and `pv_controller.go` (`checkVolumeSatisfyClaim`).
 //!
-//! Where Kubernetes depends on map iteration order (PVs of equal size, access mode sets of equal
-//! length, or two PVs reserved for one PVC), this model takes the first PV.
+//! Where Kubernetes depends on map iteration order, this model is deterministic. It takes the first
+//! of several PVs that have the same size or are reserved for the same PVC, and it tries access
+//! mode sets of equal length in a fixed order.
 
 use crate::cluster::api::access_modes::AccessModes;
 use crate::cluster::api::id::{ClaimId, VolumeId};

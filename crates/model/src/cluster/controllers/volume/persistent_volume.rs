@@ -88,8 +88,9 @@ impl World {
             return;
         }
 
-        // The controller notices changes to other objects only at its periodic resync, but is
-        // notified when the scheduler updates the PVC itself.
+        // The controller syncs a PVC immediately if the PVC is new, or if the scheduler has just
+        // selected a node for it. A PVC that is Pending for another reason depends on a change to
+        // some other object, which the controller notices only at its periodic resync.
         let notified = claim
             .last_error
             .is_none_or(|rule| rule == Rule::WaitForFirstConsumer);
@@ -106,6 +107,7 @@ impl World {
             sync_at += self.duration_of(|timings| timings.bind_conflict);
         }
 
+        // Postpone the sync once. If `next_sync_at` is set, this call is the postponed sync.
         if claim.next_sync_at.is_none() && sync_at > self.now {
             self.claims[id.index()].next_sync_at = Some(sync_at);
             return;
@@ -209,7 +211,8 @@ impl World {
                 Some(Rule::NoProvisioner)
             }
             (VolumeLookup::Unset, Some(_)) => {
-                // The last provisioning error, if there is one.
+                // Keep the last error if it came from the external-provisioner, or from the driver,
+                // whose errors have a gRPC status code.
                 let error = claim
                     .last_error
                     .filter(|rule| PROVISIONER_ERRORS.contains(rule) || rule.code().is_some());
@@ -307,9 +310,10 @@ impl World {
     ///
     /// Source: external-provisioner `pkg/controller/controller.go`, `checkError`.
     fn reschedule_if_exhausted(&mut self, id: ClaimId, rule: Rule, log: &mut EventLog) {
-        if rule.code() == Some(Code::ResourceExhausted)
-            && let Some(node) = self.claims[id.index()].selected_node.take()
-        {
+        if rule.code() != Some(Code::ResourceExhausted) {
+            return;
+        }
+        if let Some(node) = self.claims[id.index()].selected_node.take() {
             let refs = ObjectRefs::claim(id).with_node(Some(node));
             self.record_event(
                 log,

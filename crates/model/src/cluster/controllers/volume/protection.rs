@@ -103,6 +103,7 @@ impl World {
             return Some(Rule::HasSnapshots);
         }
 
+        // A local volume can be cleaned up only on its own node, so that node must still exist.
         let is_local = volume
             .spec
             .requirements()
@@ -155,6 +156,7 @@ impl World {
                 let refs = refs.with_rule(rule);
                 self.record_event(log, actor, EventKind::VolumeNotDeleted, refs);
             }
+            // The blocker is gone, but the provisioner's next retry is not due yet.
             None if retry_at.is_some_and(|time| time > self.now) => {}
             None => {
                 volume.phase = VolumePhase::Deleted;
@@ -172,7 +174,8 @@ impl World {
 }
 
 impl Rule {
-    /// Returns the finalizer that remains on an object blocked by this rule.
+    /// Returns the finalizer that remains on an object blocked by this rule. For the
+    /// external-attacher, this is only the prefix of `external-attacher/<driver>`.
     #[must_use]
     pub const fn finalizer(self) -> Option<&'static str> {
         Some(match self {

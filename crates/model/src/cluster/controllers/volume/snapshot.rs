@@ -90,11 +90,15 @@ impl World {
             None if snapshot.content.is_some() => None,
             None => {
                 let blocker = self.snapshot_blocker(id);
+                // Sync to start the snapshot, or to report a new reason why it cannot be taken.
                 (blocker.is_none() || blocker != snapshot.last_error).then_some(self.now)
             }
         }
     }
 
+    /// Advances a snapshot by one step. Successive syncs call `CreateSnapshot`, capture the
+    /// volume's contents, and mark the snapshot ready once it is uploaded. A Terminating snapshot
+    /// is removed when it has no call in flight.
     pub(crate) fn sync_snapshot(&mut self, id: SnapshotId, log: &mut EventLog) {
         let snapshot = &self.snapshots[id.index()];
         let volume = snapshot.content.as_ref().map(|content| content.volume);

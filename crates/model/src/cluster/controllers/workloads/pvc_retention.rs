@@ -31,7 +31,8 @@ impl World {
             .filter_map(|template| self.claim_named(namespace, &template_claim_name(template, pod)))
     }
 
-    /// Makes a scaled-down pod the owner of its PVCs if `whenScaled` is Delete.
+    /// Makes a scaled-down pod the owner of its PVCs if `whenScaled` is Delete, so that they are
+    /// garbage-collected with it. The upstream controller calls such a pod "condemned".
     pub(crate) fn condemn_claims(&mut self, id: WorkloadId, pod: PodId) {
         let workload = &self.workloads[id.index()];
         if workload.spec.when_scaled == ReclaimPolicy::Delete {

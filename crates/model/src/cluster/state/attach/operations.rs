@@ -112,8 +112,8 @@ impl PendingOperations {
         operation.pending = false;
     }
 
-    /// Restores an earlier operation. `last_failure` is the time of its last failure and the number
-    /// of consecutive failures.
+    /// Restores an earlier operation, unless one is already tracked for this volume and node.
+    /// `last_failure` is the time of its last failure and the number of consecutive failures.
     pub(crate) fn restore(
         &mut self,
         volume: VolumeId,
@@ -146,7 +146,9 @@ impl PendingOperations {
         }
     }
 
-    /// Returns the time of the last failure and the number of consecutive failures.
+    /// Returns the time of the last failure and the number of consecutive failures, or `None` if
+    /// the operation has not failed. The number is derived from the current delay, so it is at most
+    /// [`FAILURES_TO_MAX_BACKOFF`].
     pub(crate) fn failures(&self, volume: VolumeId, node: Option<NodeId>) -> Option<(Millis, u32)> {
         let operation = self.find(volume, node).ok().map(|index| &self.0[index])?;
         let count = (1..=FAILURES_TO_MAX_BACKOFF)

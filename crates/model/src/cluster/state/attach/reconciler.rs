@@ -122,7 +122,8 @@ impl AttachDetachController {
         let ready = state.ready;
         let out_of_service = state.out_of_service;
         let in_use = state.in_use.binary_search(&volume).is_ok();
-        if in_use && !out_of_service && (ready || !timed_out) {
+        let may_force_detach = out_of_service || (!ready && timed_out);
+        if in_use && !may_force_detach {
             if !ready && !disable_force_detach {
                 let force_at = since + MAX_WAIT_FOR_UNMOUNT + Millis(1);
                 result.requeue_at = result.requeue_at.into_iter().chain([force_at]).min();
@@ -131,11 +132,12 @@ impl AttachDetachController {
         }
 
         // First update the node's status, so that the kubelet no longer mounts the volume.
-        state.status_update_needed |= remove_sorted(&mut state.volumes_attached, &volume);
-        if self
+        let was_listed = remove_sorted(&mut state.volumes_attached, &volume);
+        state.status_update_needed |= was_listed;
+        let started = self
             .operations
-            .start(now, volume, key, OperationKind::Detach)
-        {
+            .start(now, volume, key, OperationKind::Detach);
+        if started {
             let forced = if !in_use {
                 None
             } else if out_of_service {
@@ -188,10 +190,10 @@ impl AttachDetachController {
             return;
         }
 
-        if self
+        let started = self
             .operations
-            .start(now, volume, key, OperationKind::Attach)
-        {
+            .start(now, volume, key, OperationKind::Attach);
+        if started {
             let call = AttachOperation {
                 kind: OperationKind::Attach,
                 volume,

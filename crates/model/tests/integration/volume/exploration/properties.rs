@@ -1,4 +1,5 @@
-//! Independent checks of the invariants of every state and every transition.
+//! Checks the invariants of every explored state and transition, independently of the model's own
+//! checks.
 
 use super::state_space::existing_volumes;
 use std::collections::BTreeSet;
@@ -20,9 +21,6 @@ pub(crate) fn check_state(
             !candidates[..index].contains(candidate),
             "duplicate candidate {candidate:?}"
         );
-        // A candidate mount uses the next pod name on its node, while this search has its own pod
-        // names.
-        let is_mount = matches!(candidate, Command::Mount { .. });
         let is_about_known_object = |rejection: Rejection| {
             !matches!(rejection.rule(), Rule::UnknownClaim | Rule::UnknownNode)
         };
@@ -33,6 +31,8 @@ pub(crate) fn check_state(
                 .is_none_or(is_about_known_object),
             "candidate {candidate:?} refers to an unknown object"
         );
+        // Mounts are exempt, because the model and this search choose different pod names for them.
+        let is_mount = matches!(candidate, Command::Mount { .. });
         assert!(
             is_mount || commands.contains(candidate),
             "candidate {candidate:?} was not explored"
@@ -99,7 +99,8 @@ pub(crate) fn check_transition(
         !events.is_empty(),
         "{command:?} was accepted without an event"
     );
-    // Check this even if the state's key is already known: deleted objects can be invalid too.
+    // Check this on every transition, not once per state. The search treats states that differ only
+    // in deleted objects as equal, but those objects can be invalid too.
     assert_eq!(
         after.violated_invariant(),
         None,
@@ -151,12 +152,12 @@ pub(crate) fn check_transition(
         let reported = events
             .iter()
             .any(|event| matches!(event, Event::ConcurrentWritersPossible { .. }));
-        let repeated = events.iter().any(is_noop);
+        let was_already_mounted = events.iter().any(is_noop);
         let actual = after
             .volume_of(*claim)
             .is_ok_and(|volume| volume.conflicting_pods(*node).next().is_some());
         assert!(
-            reported == actual || repeated,
+            reported == actual || was_already_mounted,
             "{command:?}: two writers reported: {reported}, actual: {actual}"
         );
     }

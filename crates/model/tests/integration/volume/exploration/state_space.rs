@@ -21,6 +21,7 @@ pub(crate) struct Config {
     pub(crate) mode: AccessMode,
     pub(crate) binding: VolumeBindingMode,
     pub(crate) reclaim: ReclaimPolicy,
+    /// Whether the two nodes are in different zones. Otherwise, nothing has a zone.
     pub(crate) zones: bool,
 }
 
@@ -145,7 +146,8 @@ pub(crate) fn name(text: &str) -> Name {
     Name::new(text).unwrap()
 }
 
-/// Returns every command, in an order that does not depend on deleted objects.
+/// Returns every command to try in this state. Their order depends only on the objects that still
+/// exist, so states with the same [`key`] list corresponding commands in the same order.
 pub(crate) fn all_commands(config: Config, world: &World) -> Vec<Command> {
     let nodes: Vec<NodeId> = world.node_ids().collect();
     let targets = || [None, Some(nodes[0]), Some(nodes[1])];
