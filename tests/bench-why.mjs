@@ -72,10 +72,11 @@ const realCases = cases()
   .map(fixture => fixture.text)
   .sort((a, b) => distanceFrom200Lines(a) - distanceFrom200Lines(b))
   .slice(0, 15);
-// The worker's warm-up should have built the catalog's index. If not, the first paste is slow.
 const logLine = index => `2025-01-01T00:00:00Z INFO request ${index} failed: retrying in 5 s`;
 const log = [...Array.from({ length: 199 }, (_, index) => logLine(index)), knownError].join('\n');
 const logs = await paste(Array(10).fill(log));
+// Report the first paste separately. It is slow unless the worker has already indexed the catalog
+// of known errors at startup.
 printRow('200-line log, first paste', logs.times.slice(0, 1), 100);
 printRow('200-line log with a known error', logs.times.slice(1), 100);
 

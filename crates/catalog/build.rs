@@ -87,10 +87,10 @@ fn stem(path: &Path) -> String {
 }
 
 fn parse<T: DeserializeOwned>(path: &Path) -> Result<T, String> {
-    let place = path.display();
+    let file = path.display();
     if path.extension().is_none_or(|extension| extension != "yaml") {
-        return Err(format!("{place}: the file name must end in .yaml"));
+        return Err(format!("{file}: the file name must end in .yaml"));
     }
-    let text = fs::read_to_string(path).map_err(|error| format!("{place}: {error}"))?;
-    serde_saphyr::from_str(&text).map_err(|error| format!("{place}: {error}"))
+    let text = fs::read_to_string(path).map_err(|error| format!("{file}: {error}"))?;
+    serde_saphyr::from_str(&text).map_err(|error| format!("{file}: {error}"))
 }

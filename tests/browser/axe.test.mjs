@@ -25,14 +25,15 @@ const states = {
 };
 
 const combinations = Object.keys(colorModes).flatMap(colorMode =>
-  Object.keys(targets).map(location => ({ colorMode, location })),
+  Object.keys(targets).map(target => ({ colorMode, target })),
 );
 
-// Every fourth combination covers each color mode and each target once. A full run tests all nine.
-for (const { colorMode, location } of sample(combinations, 4)) {
+// Testing every fourth of the nine combinations covers each color mode and each target once. A full
+// run tests all of them.
+for (const { colorMode, target } of sample(combinations, 4)) {
   test(
-    `${location}, ${colorMode}`,
-    { url: targets[location], reducedMotion: 'reduce', ...colorModes[colorMode] },
+    `${target}, ${colorMode}`,
+    { url: targets[target], reducedMotion: 'reduce', ...colorModes[colorMode] },
     async ({ page }) => {
       for (const [state, actions] of Object.entries(states)) {
         await runActions(lesson(page), actions);
@@ -89,10 +90,10 @@ test(
   'the verdict and the log have ARIA roles from the start, and no button is disabled',
   { url: targets.page },
   async ({ page }) => {
-    const demo = lesson(page);
-    assert.equal(await demo.find('[data-role="verdict"]').getAttribute('role'), 'status');
-    assert.equal(await demo.find('[data-role="log"]').getAttribute('role'), 'log');
-    assert.equal(await demo.find('button[disabled]').count(), 0);
-    assert.equal(await demo.find('button:not([type="button"])').count(), 0);
+    const figure = lesson(page);
+    assert.equal(await figure.find('[data-role="verdict"]').getAttribute('role'), 'status');
+    assert.equal(await figure.find('[data-role="log"]').getAttribute('role'), 'log');
+    assert.equal(await figure.find('button[disabled]').count(), 0);
+    assert.equal(await figure.find('button:not([type="button"])').count(), 0);
   },
 );

@@ -79,7 +79,7 @@ test('unrecognized input gets a hint about what to paste', why, async ({ page })
 });
 
 test('accepts a long and a short file by drag and drop', why, async ({ page }) => {
-  const [noise, rest] = [longInput(30_000).replace(nodeNotReady, ''), nodeNotReady];
+  const noise = longInput(30_000).replace(nodeNotReady, '');
   await page.evaluate(
     texts => {
       const dataTransfer = new DataTransfer();
@@ -88,7 +88,7 @@ test('accepts a long and a short file by drag and drop', why, async ({ page }) =
         new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }),
       );
     },
-    [noise, rest],
+    [noise, nodeNotReady],
   );
   await page.locator('[data-cause="node-dead"]').waitFor();
   assert.equal(await field(page).inputValue(), nodeNotReady);
@@ -121,7 +121,7 @@ test('in 10,000 lines, a cause links to its line, which can be edited', why, asy
 });
 
 test(
-  'by keyboard, lines and causes highlight each other and a fix can be simulated',
+  'the keyboard can highlight matching lines and causes, and simulate a fix',
   why,
   async ({ page }) => {
     const tabTo = async selector => {
@@ -229,7 +229,7 @@ test(
     assert.equal(
       await field(page).inputValue(),
       nodeNotReady,
-      'also when the field is not focused',
+      'the example is replaced even if the field is not focused',
     );
   },
 );

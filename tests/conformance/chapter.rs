@@ -169,11 +169,11 @@ fn mount_node(world: &World, claim: ClaimId, pod: &Name) -> NodeId {
     let attachments = world
         .volume_of(claim)
         .map_or(&[][..], |volume| &volume.attachments);
-    let attachment = attachments
+    let node = attachments
         .iter()
         .find(|attachment| attachment.pods.contains(pod))
         .map(|attachment| attachment.node);
-    attachment.or_else(|| world.node_ids().next()).unwrap()
+    node.or_else(|| world.node_ids().next()).unwrap()
 }
 
 /// Returns the volumes that the trace recorded after a step, by name.

@@ -99,14 +99,15 @@ fn simulation_matches_each_case_and_recovers_after_repair() {
         let placement = placement_from_case(&row);
         let failed = domains_named(&placement, &row["fail"]);
         let possible_leaders = numbers(&expect["possible_leaders"]);
-        for start in placement.possible_leaders(Domains::EMPTY).iter() {
-            let world = World::new(placement.clone(), Settings::default(), Some(start)).unwrap();
+        for initial_leader in placement.possible_leaders(Domains::EMPTY).iter() {
+            let world =
+                World::new(placement.clone(), Settings::default(), Some(initial_leader)).unwrap();
             let mut timeline = Timeline::new(world);
             timeline.apply(Command::Fail(failed));
             let world = timeline.now();
             assert_eq!(world.violated_invariant(), None, "{id}");
             let leader = world.leader().map(member_number);
-            let old_leader = member_number(start);
+            let old_leader = member_number(initial_leader);
             let expected = if possible_leaders.contains(&old_leader) {
                 Some(old_leader)
             } else {

@@ -123,9 +123,9 @@ fn placement_analysis_matches_etcd_raft() {
                 &format!("{id}: step-down"),
             );
         }
-        for (start, outcome) in expect["by_start_leader"].as_object().unwrap() {
-            let start = member(start.parse().unwrap());
-            let pause = placement.write_pause(start, failed);
+        for (initial_leader, outcome) in expect["by_start_leader"].as_object().unwrap() {
+            let initial_leader = member(initial_leader.parse().unwrap());
+            let pause = placement.write_pause(initial_leader, failed);
             let class = match pause {
                 None => "never",
                 Some(WritePause::LeaseBlocked) => "lease_blocked",
@@ -134,7 +134,7 @@ fn placement_analysis_matches_etcd_raft() {
             assert_eq!(
                 class,
                 outcome["class"].as_str().unwrap(),
-                "{id}: from {start:?}"
+                "{id}: from {initial_leader:?}"
             );
             let final_leaders = numbers(&outcome["end_leaders"]);
             assert!(final_leaders.is_subset(&member_numbers(possible)), "{id}");
@@ -142,7 +142,7 @@ fn placement_analysis_matches_etcd_raft() {
                 assert_range_within(
                     &outcome["outage_ms"],
                     pause.duration(timers),
-                    &format!("{id}: from {start:?}"),
+                    &format!("{id}: from {initial_leader:?}"),
                 );
             }
         }
@@ -157,20 +157,21 @@ fn simulation_matches_etcd_with_and_without_traffic() {
         let (placement, failed) = parse_scenario(&row);
         let (mut can_stall, mut can_commit) = (false, false);
         let mut electable = BTreeSet::new();
-        for start in placement.voters().iter() {
-            for traffic in [false, true] {
+        for initial_leader in placement.voters().iter() {
+            for continuous_writes in [false, true] {
                 let settings = Settings {
-                    continuous_writes: traffic,
+                    continuous_writes,
                     ..Settings::default()
                 };
-                let mut world = World::new(placement.clone(), settings, Some(start)).unwrap();
+                let mut world =
+                    World::new(placement.clone(), settings, Some(initial_leader)).unwrap();
                 if !failed.is_empty() {
                     world.apply(&Command::Fail(failed)).unwrap();
                 }
                 assert_eq!(world.violated_invariant(), None, "{id}");
-                if traffic {
-                    let candidates = if world.leader() == Some(start) {
-                        Members::singleton(start)
+                if continuous_writes {
+                    let candidates = if world.leader() == Some(initial_leader) {
+                        Members::singleton(initial_leader)
                     } else {
                         world.electable(&world.reachability())
                     };
@@ -182,7 +183,7 @@ fn simulation_matches_etcd_with_and_without_traffic() {
                     assert_eq!(world.leader().is_some(), commits, "{id}");
                     assert_eq!(
                         commits.then(|| world.write_pause()),
-                        placement.write_pause(start, failed),
+                        placement.write_pause(initial_leader, failed),
                         "{id}"
                     );
                 }
@@ -201,10 +202,9 @@ fn simulation_matches_etcd_with_and_without_traffic() {
         let has_unequal_logs = traffic["unequal_logs_at_cut_runs"].as_u64().unwrap() > 0;
         let is_blocked_by_logs = || {
             has_unequal_logs
-                && placement
-                    .voters()
-                    .iter()
-                    .any(|start| in_flight_entry_blocks_election(&placement, start, failed))
+                && placement.voters().iter().any(|initial_leader| {
+                    in_flight_entry_blocks_election(&placement, initial_leader, failed)
+                })
         };
         assert!(
             commits == runs || can_stall || is_blocked_by_logs(),
@@ -222,16 +222,16 @@ fn simulation_matches_etcd_with_and_without_traffic() {
 /// leave no member electable.
 fn in_flight_entry_blocks_election(
     placement: &Placement,
-    start: MemberId,
+    initial_leader: MemberId,
     failed: Domains,
 ) -> bool {
-    let world = World::new(placement.clone(), Settings::default(), Some(start)).unwrap();
+    let world = World::new(placement.clone(), Settings::default(), Some(initial_leader)).unwrap();
     let member_sets: Vec<Members> = subsets(placement.voters().iter());
     member_sets.into_iter().any(|recipients| {
         let mut world = world.clone();
         world
             .apply(&Command::Write {
-                via: start,
+                via: initial_leader,
                 replicate_to: Some(recipients),
             })
             .unwrap();
@@ -248,12 +248,12 @@ fn unequal_logs_explain_both_disagreements() {
     assert_eq!(rows.len(), 2);
     for row in rows {
         let (placement, failed) = parse_scenario(&row["situation"]);
-        let start = member(row["bad_runs"][0]["start"].as_u64().unwrap() as usize);
+        let initial_leader = member(row["bad_runs"][0]["start"].as_u64().unwrap() as usize);
         let settings = Settings {
             continuous_writes: true,
             ..Settings::default()
         };
-        let mut world = World::new(placement.clone(), settings, Some(start)).unwrap();
+        let mut world = World::new(placement.clone(), settings, Some(initial_leader)).unwrap();
         assert_eq!(
             member_numbers(placement.possible_leaders(failed)),
             numbers(&row["rule_leaders"])
@@ -266,7 +266,11 @@ fn unequal_logs_explain_both_disagreements() {
             }
             // The leader failed with an entry in flight that only some members have.
             "R564" => {
-                assert!(in_flight_entry_blocks_election(&placement, start, failed));
+                assert!(in_flight_entry_blocks_election(
+                    &placement,
+                    initial_leader,
+                    failed
+                ));
                 world.apply(&Command::Fail(failed)).unwrap();
                 assert!(
                     world.leader().is_some(),
@@ -315,14 +319,15 @@ fn outdated_log_never_blocks_an_election_with_three_voters() {
     let placement = mesh(3, &BTreeSet::new());
     let member_sets: Vec<Members> = subsets(placement.voters().iter());
     let domain_sets: Vec<Domains> = subsets(placement.domain_ids().iter());
-    for start in placement.voters().iter() {
+    for initial_leader in placement.voters().iter() {
         for &recipients in &member_sets {
             for &failed in &domain_sets {
                 let mut world =
-                    World::new(placement.clone(), Settings::default(), Some(start)).unwrap();
+                    World::new(placement.clone(), Settings::default(), Some(initial_leader))
+                        .unwrap();
                 world
                     .apply(&Command::Write {
-                        via: start,
+                        via: initial_leader,
                         replicate_to: Some(recipients),
                     })
                     .unwrap();
@@ -368,16 +373,16 @@ fn real_etcd_agrees_on_every_failure() {
         let definition = cases.iter().find(|case| case["id"] == row["case"]).unwrap();
         let placement = placement_from_case(definition);
         let failed = domains_named(&placement, &definition["fail"]);
-        let start = member(row["start_leader"].as_u64().unwrap() as usize);
+        let initial_leader = member(row["start_leader"].as_u64().unwrap() as usize);
         let pre_vote = row["pre_vote"].as_bool().unwrap();
         let settings = Settings {
             pre_vote,
             ..Settings::default()
         };
-        let mut world = World::new(placement.clone(), settings, Some(start)).unwrap();
+        let mut world = World::new(placement.clone(), settings, Some(initial_leader)).unwrap();
         let possible = member_numbers(placement.possible_leaders(failed));
         world.apply(&Command::Fail(failed)).unwrap();
-        let kept_leader = world.leader() == Some(start);
+        let kept_leader = world.leader() == Some(initial_leader);
         // The election winner is random, so move the leader to the member that actually won.
         if let Some(winner) = row["new_leader"].as_u64() {
             assert!(!kept_leader && possible.contains(&winner), "{label}");
@@ -463,8 +468,8 @@ fn real_etcd_recovers_as_the_model_predicts() {
             pre_vote: row["pre_vote"].as_bool().unwrap(),
             ..Settings::default()
         };
-        let start = member(row["start_leader"].as_u64().unwrap() as usize);
-        let mut world = World::new(placement, settings, Some(start)).unwrap();
+        let initial_leader = member(row["start_leader"].as_u64().unwrap() as usize);
+        let mut world = World::new(placement, settings, Some(initial_leader)).unwrap();
         world.apply(&Command::Fail(failed)).unwrap();
         let events = world.apply(&Command::Repair(failed)).unwrap();
         let disrupted = events

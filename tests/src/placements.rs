@@ -11,7 +11,7 @@ use tsunagu_model::time::Millis;
 
 /// Builds the placement of a case in `quorum.json` from its `links`, its `learners` and its
 /// `needs`, which lists the failure domains that each member depends on.
-pub fn placement_from_case(row: &Value) -> Placement {
+pub fn placement_from_case(case: &Value) -> Placement {
     let mut domains: Vec<Domain> = Vec::new();
     let mut domain_id = |name: &Value| {
         let name = name.as_str().unwrap();
@@ -25,9 +25,9 @@ pub fn placement_from_case(row: &Value) -> Placement {
         domain(domains.len() - 1)
     };
 
-    let learners = numbers(&row["learners"]);
+    let learners = numbers(&case["learners"]);
     let mut members = BTreeMap::new();
-    for (number, groups) in row["needs"].as_object().unwrap() {
+    for (number, groups) in case["needs"].as_object().unwrap() {
         let number: u64 = number.parse().unwrap();
         let name = format!("m{number}");
         let groups = groups.as_array().unwrap().iter().map(|group| {
@@ -44,7 +44,7 @@ pub fn placement_from_case(row: &Value) -> Placement {
     }
 
     let mut links = Vec::new();
-    for link in row["links"].as_array().unwrap() {
+    for link in case["links"].as_array().unwrap() {
         let end = |key: &str| member(link[key].as_u64().unwrap() as usize);
         let via = link["via"].as_array().unwrap();
         links.push(Link {
@@ -96,10 +96,10 @@ pub fn mesh(voters: usize, learners: &BTreeSet<u64>) -> Placement {
     Placement::new(domains, members, links).unwrap()
 }
 
-/// Returns the failed domains of a mesh, given the row's `down` members and `cut` links.
-pub fn failed_domains(placement: &Placement, row: &Value) -> Domains {
-    let down = numbers(&row["down"]).into_iter().map(|n| format!("m{n}"));
-    let cut = row["cut"]
+/// Returns the failed domains of a mesh, given a test case's `down` members and `cut` links.
+pub fn failed_domains(placement: &Placement, case: &Value) -> Domains {
+    let down = numbers(&case["down"]).into_iter().map(|n| format!("m{n}"));
+    let cut = case["cut"]
         .as_array()
         .unwrap()
         .iter()

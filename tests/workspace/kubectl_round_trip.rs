@@ -272,10 +272,10 @@ fn diagnosis_of_kubectl_output_matches_the_model() {
                 continue;
             }
             for (format, text) in kubectl_outputs(&world, &history) {
-                let location = format!("{name} {index} {format}");
+                let label = format!("{name} {index} {format}");
                 let known = UNOBSERVABLE
                     .iter()
-                    .find(|(step, _)| location.starts_with(step));
+                    .find(|(prefix, _)| label.starts_with(prefix));
                 for (goal, diagnosis) in diagnose_output(&world, &text) {
                     let resolution = diagnosis.resolution;
                     *counts.entry(format!("{resolution:?}")).or_insert(0) += 1;
@@ -290,7 +290,7 @@ fn diagnosis_of_kubectl_output_matches_the_model() {
                     if let Some(known) = known {
                         known_mismatches.insert(known);
                     } else {
-                        mismatches.push(format!("{location} {}: {mismatch}", diagnosis.object));
+                        mismatches.push(format!("{label} {}: {mismatch}", diagnosis.object));
                     }
                 }
             }

@@ -88,7 +88,7 @@ pub(crate) fn run_all(names: &[&str]) -> Result<()> {
         println!("{}", help());
         return Ok(());
     }
-    let is_known = |name: &&&str| BENCHMARKS.iter().any(|known| known.name == **name);
+    let is_known = |name: &str| BENCHMARKS.iter().any(|known| known.name == name);
     if let Some(name) = names.iter().find(|name| !is_known(name)) {
         bail!("unknown benchmark `{name}`\n\n{}", help());
     }

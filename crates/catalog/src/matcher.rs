@@ -85,7 +85,9 @@ impl<'c> Surroundings<'c, '_> {
     fn drivers(&self) -> &[usize] {
         self.drivers.get_or_init(|| {
             let drivers = &self.catalog.drivers;
-            Vec::from_iter((0..drivers.len()).filter(|&at| drivers[at].is_named_in(self.input)))
+            (0..drivers.len())
+                .filter(|&position| drivers[position].is_named_in(self.input))
+                .collect()
         })
     }
 
@@ -95,7 +97,9 @@ impl<'c> Surroundings<'c, '_> {
             let text = self
                 .text
                 .get_or_init(|| normalize(self.input).to_ascii_lowercase());
-            rule.context.iter().position(|cue| cue.find(text).is_some())
+            rule.context
+                .iter()
+                .position(|pattern| pattern.find(text).is_some())
         });
         rule.context.get((*position)?)
     }

@@ -62,7 +62,7 @@ fn wildcard_matches_literals_in_order_within_its_limit() {
     let pattern = Pattern::from("Volume*NOT found".to_owned());
     assert_eq!(pattern.find("a volume é not found"), Some(2..21));
     assert_eq!(pattern.find("not found: volume"), None);
-    // A `*` matches at most 400 bytes. Each `é` takes two, and the spaces exceed the limit.
+    // A `*` matches at most 400 bytes. This gap has 402: 200 two-byte characters and two spaces.
     let far = format!("volume {} not found", "é".repeat(200));
     assert_eq!(pattern.find(&far), None);
     assert!(pattern.find(&format!("{far} volume not found")).is_some());

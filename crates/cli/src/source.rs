@@ -107,13 +107,13 @@ pub(crate) fn from_files(paths: &[PathBuf]) -> Result<Loaded, InputError> {
     let input = Input::read(paths)?;
     let _stage = progress::stage("Parsing the input");
     let last = paths.last().map_or(Path::new(STDIN), PathBuf::as_path);
-    let to_input_error = |error| InputError::new(last.display().to_string(), error);
+    let read_error = |error| InputError::new(last.display().to_string(), error);
     let unread = input.unread.unwrap_or_else(|| Box::new(io::empty()));
     let reader = input.text.as_bytes().chain(unread);
     let mut state = if paths.len() == 1 && Recording::is_recording(&input.text) {
-        parse_recording(last, &io::read_to_string(reader).map_err(to_input_error)?)?.latest()
+        parse_recording(last, &io::read_to_string(reader).map_err(read_error)?)?.latest()
     } else {
-        tsunagu_kubectl::read_from(reader).map_err(to_input_error)?
+        tsunagu_kubectl::read_from(reader).map_err(read_error)?
     };
     state.has_incomplete_document |= input.lacks_objects;
     Ok(Loaded {

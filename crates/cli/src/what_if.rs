@@ -71,7 +71,7 @@ pub(crate) fn what_if(args: &WhatIf) -> Result<Output, InputError> {
 
 /// Returns a "did you mean" hint if the target of an action does not exist.
 fn suggest_target(state: &ObservedState, action: &Action) -> Option<String> {
-    let (wanted, namespace, typed) = match action {
+    let (target_kind, namespace, name) = match action {
         Action::LoseZone(zone) => {
             return similar_name(zone, state.nodes.iter().filter_map(|node| node.zone()));
         }
@@ -89,15 +89,15 @@ fn suggest_target(state: &ObservedState, action: &Action) -> Option<String> {
     let objects = || {
         state
             .objects()
-            .filter(|(kind, _)| *kind == wanted)
+            .filter(|(kind, _)| *kind == target_kind)
             .map(|(_, meta)| meta)
     };
-    if objects().any(|meta| meta.name == *typed && meta.may_be_in(namespace)) {
+    if objects().any(|meta| meta.name == *name && meta.may_be_in(namespace)) {
         return None;
     }
     did_you_mean(
-        typed,
-        objects().map(|meta| (&*meta.name, reference(wanted, meta, namespace))),
+        name,
+        objects().map(|meta| (&*meta.name, reference(target_kind, meta, namespace))),
     )
 }
 
@@ -241,8 +241,9 @@ fn render_pods(out: &mut String, pods: &[PodOutcome], lang: Lang) {
                 let _ = writeln!(out, "      {reason}");
             }
         }
-        if let count @ 1.. = group.len().saturating_sub(MAX_LISTED_PODS) {
-            let _ = writeln!(out, "  {DIM}{}{DIM:#}", more_pods(count, lang));
+        if group.len() > MAX_LISTED_PODS {
+            let omitted = group.len() - MAX_LISTED_PODS;
+            let _ = writeln!(out, "  {DIM}{}{DIM:#}", more_pods(omitted, lang));
         }
     }
 }

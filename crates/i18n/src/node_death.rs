@@ -25,7 +25,7 @@ texts! {
         ActionTime: "対処する時刻", "When you act";
         Fixes: "対処方法", "What you can do";
         Workload: "Pod の所有者", "Pod owner";
-        Volume: "アクセスモード", "Access mode";
+        AccessMode: "アクセスモード", "Access mode";
         Failure: "障害の種類", "Failure";
         Power: "電源断", "Power loss";
         Network: "通信断", "Network loss";

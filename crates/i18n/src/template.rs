@@ -27,13 +27,10 @@ pub(crate) fn fill(template: &str, values: &[(&str, &str)]) -> String {
     for (index, piece) in split(template, |ch| matches!(ch, '{' | '}')).enumerate() {
         // The pieces alternate between literal text and placeholder names.
         let is_placeholder = index % 2 == 1;
-        let mut replacement = piece;
-        for (name, value) in values {
-            if is_placeholder && *name == piece {
-                replacement = value;
-            }
-        }
-        text.push_str(replacement);
+        let entry = values
+            .iter()
+            .rfind(|(name, _)| is_placeholder && *name == piece);
+        text.push_str(entry.map_or(piece, |&(_, value)| value));
     }
     text
 }

@@ -69,7 +69,7 @@ pub fn read<T: Serialize + DeserializeOwned>(body: &str) -> Result<T, LinkError>
 }
 
 fn serialize(state: &impl Serialize) -> Vec<u8> {
-    postcard::to_allocvec(state).unwrap_or_else(|_| panic!("postcard cannot serialize the state"))
+    postcard::to_allocvec(state).expect("postcard can serialize the state")
 }
 
 /// Adds the version, lesson name and checksum to an encoded body.

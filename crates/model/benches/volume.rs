@@ -160,11 +160,11 @@ impl Fixture {
     }
 
     /// Applies each kind of command to the first `width` PVCs before moving on to the next kind.
-    /// Repeats until `claims` lifecycles are complete.
-    fn measure_spread(&mut self, claims: usize, width: usize) -> Costs {
+    /// Repeats until the given number of lifecycles is complete.
+    fn measure_spread(&mut self, lifecycles: usize, width: usize) -> Costs {
         self.shuffle();
         let mut costs = Costs::default();
-        for _ in 0..claims / width {
+        for _ in 0..lifecycles / width {
             for (kind, cost) in COMMAND_KINDS.into_iter().zip(&mut costs) {
                 for batch_start in (0..width).step_by(BATCH_SIZE) {
                     let indices = batch_start..width.min(batch_start + BATCH_SIZE);
@@ -176,28 +176,29 @@ impl Fixture {
                 }
             }
         }
-        costs.map(|cost| cost / claims as f64)
+        costs.map(|cost| cost / lifecycles as f64)
     }
 
     /// Applies all kinds of command to one PVC before moving on to the next. The kinds are not
     /// timed separately, so each gets the mean.
-    fn measure_in_turn(&mut self, claims: usize) -> Costs {
+    fn measure_in_turn(&mut self, lifecycles: usize) -> Costs {
         self.shuffle();
         let width = self.order.len();
         let mut time = Duration::ZERO;
-        for _ in 0..claims / width {
+        for _ in 0..lifecycles / width {
             for batch_start in (0..width).step_by(BATCH_SIZE) {
                 let indices = batch_start..width.min(batch_start + BATCH_SIZE);
                 let lifecycle = |index| COMMAND_KINDS.map(|kind| (kind, index));
-                let commands = indices
+                let commands: Vec<Command> = indices
                     .clone()
                     .flat_map(lifecycle)
-                    .map(|(kind, index)| self.command(kind, index));
-                let commands: Vec<Command> = commands.collect();
+                    .map(|(kind, index)| self.command(kind, index))
+                    .collect();
                 time += self.measure(&commands, indices);
             }
         }
-        [time.as_nanos() as f64 / (claims * COMMAND_KINDS.len()) as f64; COMMAND_KINDS.len()]
+        let mean = time.as_nanos() as f64 / (lifecycles * COMMAND_KINDS.len()) as f64;
+        [mean; COMMAND_KINDS.len()]
     }
 
     /// Times these commands, which apply to the PVCs at these indices in the access order.

@@ -69,7 +69,7 @@ pub use api::object::{
     NodeHealth, Pod, Pool, Sandbox, SandboxOwner, SandboxPhase, Volume, VolumePhase, VolumeWrite,
     WipeExtent, WriteKind,
 };
-pub use api::rule::{ObjectRefs, Rejection, Rule, Source};
+pub use api::rule::{ObjectRefs, Rejection, Rule};
 pub use api::spec::{
     Cascade, ClaimId, ClaimSpec, FileOwner, MountMethod, MountMode, MountPropagation, MountTarget,
     PodId, ReadyLocation, Runtime, SandboxId, ShutdownPolicy, TamperAction, Template,

@@ -15,8 +15,10 @@ impl TestEnv {
     /// Asserts that reading the dependencies of a pod gives the same diagnosis as a full read.
     /// Returns the number of objects in each.
     pub(crate) fn assert_same_as_full_read(&self, pod: &str) -> (usize, usize) {
-        let mut runtime = tokio::runtime::Builder::new_current_thread();
-        let runtime = runtime.enable_all().build().unwrap();
+        let runtime = tokio::runtime::Builder::new_current_thread()
+            .enable_all()
+            .build()
+            .unwrap();
         let diagnose = |state| diagnose_objects(&state, &[&format!("pod/{pod}")], Lang::En).ok();
         let count = |state: &ObservedState| state.objects().count() + state.events.len();
         // The cluster and the ages in the diagnosis can change between the reads.

@@ -49,23 +49,23 @@ impl TestEnv {
     ///
     /// The verdict is inconclusive while another test has a pod that is about to be scheduled, so
     /// this waits for a conclusive one.
-    fn predict(&self, verb: &str) -> (Value, i32) {
+    fn predict(&self, action: &str) -> (Value, i32) {
         eventually(|| {
-            let (predicted, output) = self.tsunagu(LAB.kubeconfig(), &format!("what-if {verb}"));
+            let (predicted, output) = self.tsunagu(LAB.kubeconfig(), &format!("what-if {action}"));
             match support::code(&output) {
-                INCONCLUSIVE => Err(format!("{verb}: {predicted:#}")),
+                INCONCLUSIVE => Err(format!("{action}: {predicted:#}")),
                 code => Ok((predicted, code)),
             }
         })
     }
 
-    /// Asserts that the prediction for `verb` equals `expected`. Then calls `act` to perform the
-    /// action, and asserts that the listed pods behave as predicted and no other pod is affected.
+    /// Asserts that the prediction for `action` equals `expected`. Then calls `perform`, and
+    /// asserts that the listed pods behave as predicted and no other pod is affected.
     ///
     /// Each entry of `expected` is a workload name followed by whether its pod will run, as in
     /// `db yes` or `web never`.
-    fn assert_prediction(&self, verb: &str, expected: &[&str], act: impl FnOnce()) {
-        let (predicted, code) = self.predict(verb);
+    fn assert_prediction(&self, action: &str, expected: &[&str], perform: impl FnOnce()) {
+        let (predicted, code) = self.predict(action);
         let pods = predicted["pods"].as_array().unwrap();
         let summary: Vec<String> = pods
             .iter()
@@ -84,7 +84,7 @@ impl TestEnv {
         let before = self.ready_pods();
         let start = Instant::now();
         let mut seconds_until_ready = BTreeMap::new();
-        act();
+        perform();
         let mut settled_at: Option<Instant> = None;
         let after = eventually(|| {
             let ready = self.ready_pods();
@@ -106,7 +106,7 @@ impl TestEnv {
                 Ok(ready)
             } else {
                 Err(format!(
-                    "{verb}: ready: {seconds_until_ready:?}, predicted: {predicted:#}"
+                    "{action}: ready: {seconds_until_ready:?}, predicted: {predicted:#}"
                 ))
             }
         });
@@ -122,7 +122,7 @@ impl TestEnv {
             assert_eq!(
                 seconds_until_ready.contains_key(&name),
                 pod["runs"] == "yes",
-                "{verb}: {pod}"
+                "{action}: {pod}"
             );
             let predicted = pod["within"].as_array().map_or("never".into(), |span| {
                 format!("{} to {} s", span[0], span[1])
@@ -131,7 +131,7 @@ impl TestEnv {
                 format!("not after {} s", start.elapsed().as_secs()),
                 |seconds| format!("{seconds} s"),
             );
-            println!("| `{verb}` | {name} | {predicted} | {actual} |");
+            println!("| `{action}` | {name} | {predicted} | {actual} |");
         }
     }
 }
@@ -163,17 +163,17 @@ fn a_cordon_and_a_pod_deletion_go_as_predicted() {
     env.on_node_a(|| env.create_workload("StatefulSet", "db", Null, Null));
     env.kubectl("taint node cordon-b dedicated=batch:NoSchedule");
     env.assert_prediction("delete pod/db-0", &["db yes"], || {
-        _ = env.kubectl("delete pod db-0")
+        env.kubectl("delete pod db-0");
     });
     assert_eq!(
         env.predict("cordon cordon-a").0["stranded"][0]["pod"],
         "db-0"
     );
     env.assert_prediction("cordon cordon-a", &[], || {
-        _ = env.kubectl("cordon cordon-a")
+        env.kubectl("cordon cordon-a");
     });
     env.assert_prediction("delete pod/db-0", &["db never"], || {
-        _ = env.kubectl("delete pod db-0")
+        env.kubectl("delete pod db-0");
     });
 }
 
@@ -183,11 +183,13 @@ fn scaling_up_goes_as_predicted() {
     let env = TestEnv::new("scale");
     env.create_workload("Deployment", "web", Null, Null);
     env.create_workload("StatefulSet", "db", Null, Null);
-    for (verb, expected) in [
+    for (action, expected) in [
         ("scale statefulset/db --replicas=2", "db yes"),
         ("scale deployment/web --replicas=2", "web never"),
     ] {
-        env.assert_prediction(verb, &[expected], || _ = env.kubectl(verb));
+        env.assert_prediction(action, &[expected], || {
+            env.kubectl(action);
+        });
     }
 }
 

@@ -21,8 +21,8 @@ impl Rng {
 }
 
 /// Cases in which the object looks healthy and only another object shows the problem. An excerpt
-/// without that other object is identical to an excerpt from a healthy cluster (two cases in
-/// `reported` expect "healthy" for such input), so the diagnostic only has to suggest a next step.
+/// without that other object is identical to an excerpt from a healthy cluster, so it may be
+/// diagnosed as healthy, provided that a next step is suggested.
 const VISIBLE_ONLY_ON_OTHER_OBJECT: [&str; 4] = [
     "node-dead-notready",
     "pv-deleted-while-bound",
@@ -30,8 +30,8 @@ const VISIBLE_ONLY_ON_OTHER_OBJECT: [&str; 4] = [
     "expansion-waits-for-pod",
 ];
 
-/// Returns the number of random cuts per input. `TSUNAGU_CUTS` overrides it.
-fn cuts_per_input() -> usize {
+/// Returns the base number of rounds for a randomized test. `TSUNAGU_CUTS` overrides it.
+fn base_rounds() -> usize {
     let default = if is_full_run() { 100 } else { 2 };
     std::env::var("TSUNAGU_CUTS").map_or(default, |count| {
         count.parse().expect("TSUNAGU_CUTS should be a number")
@@ -50,7 +50,7 @@ fn truncation_never_makes_a_diagnostic_wrong() {
             completeness,
         } in case.inputs()
         {
-            for round in 0..cuts_per_input() {
+            for round in 0..base_rounds() {
                 // Alternate between cutting anywhere, as a full buffer does, and cutting at the end
                 // of a line, as a user does.
                 let mut cut = || {
@@ -224,7 +224,7 @@ fn inconsistent_states_can_be_diagnosed() {
         .flat_map(|case| case.inputs())
         .map(|input| input.text)
         .collect();
-    for round in 0..100 * cuts_per_input() {
+    for round in 0..100 * base_rounds() {
         let mut text = inputs[rng.below(inputs.len())].clone();
         if round % 2 == 0 {
             text += &inputs[rng.below(inputs.len())];

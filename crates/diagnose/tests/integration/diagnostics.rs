@@ -72,7 +72,7 @@ fn stuck_object_cites_lines_and_has_a_usable_fix() {
         name, diagnostics, ..
     } in ENGLISH.iter()
     {
-        // An object that the API server rejected does not exist, so it cannot be simulated.
+        // Skip objects that the API server rejected: they do not exist, so no fix can be simulated.
         let stuck = diagnostics.items.iter().filter(|candidate| {
             candidate.resolution == Resolution::Never && !candidate.headline.contains("API server")
         });
@@ -82,15 +82,13 @@ fn stuck_object_cites_lines_and_has_a_usable_fix() {
                 .fixes
                 .iter()
                 .any(|fix| !fix.manual || !fix.manual_steps.is_empty());
-            // General remarks, such as the explanation of a known error, have no line to cite.
-            // They come after the evidence and name no object.
-            let (evidence, remarks): (Vec<_>, Vec<_>) = diagnostic
-                .reasons
-                .iter()
-                .partition(|reason| !reason.lines.is_empty());
-            let cites_lines = evidence.first() == diagnostic.reasons.first().as_ref()
-                && !evidence.is_empty()
-                && remarks.iter().all(|reason| reason.objects.is_empty());
+            // The first reason must cite input lines, and so must every reason that names an
+            // object. Others, such as the explanation of a known error, may have no line to cite.
+            let reasons = &diagnostic.reasons;
+            let cites_lines = reasons.first().is_some_and(|first| !first.lines.is_empty())
+                && reasons
+                    .iter()
+                    .all(|reason| reason.objects.is_empty() || !reason.lines.is_empty());
             if !has_usable_fix || !cites_lines {
                 violations.push(format!(
                     "{name}, usable fix {has_usable_fix}, lines {cites_lines}: {}",

@@ -178,13 +178,14 @@ fn assert_verdict(prediction: WhatIf, verdict: Verdict, reason: &str) {
     );
 }
 
-/// Like [`assert_verdict`], but `reason` is ignored if the expected verdict is `Safe`.
+/// Like [`assert_verdict`], but if the expected verdict is `Safe`, looks for the "Safe" in the
+/// headline instead of `unsafe_reason`.
 #[track_caller]
-fn assert_safe_or_unsafe(prediction: WhatIf, verdict: Verdict, reason: &str) {
+fn assert_safe_or_unsafe(prediction: WhatIf, verdict: Verdict, unsafe_reason: &str) {
     let reason = if verdict == Verdict::Safe {
         "Safe"
     } else {
-        reason
+        unsafe_reason
     };
     assert_verdict(prediction, verdict, reason);
 }
@@ -249,9 +250,7 @@ fn taints_and_affinities_determine_whether_a_pod_is_rescheduled() {
             ),
             [runs]
         );
-        let affinity = json!({
-            "nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": racks(terms)},
-        });
+        let affinity = json!({"nodeAffinity": {REQUIRED: racks(terms)}});
         assert_eq!(
             runs_after_drain(|items| items[POD]["spec"]["affinity"] = affinity),
             [runs]
@@ -1012,14 +1011,17 @@ fn a_nominated_pod_competes_for_the_remaining_node() {
 
 #[test]
 fn a_missing_kind_does_not_hide_a_pvc_that_is_deleted_with_its_owner() {
+    let make_pod_own_claim = |items: &mut Vec<Value>| {
+        items[POD]["spec"]["volumes"] = json!([]);
+        items[CLAIM]["metadata"]["ownerReferences"] = json!([{"kind": "Pod", "name": "db-0"}]);
+    };
     let without = |kind: &str| {
         drain(|items| {
-            items[POD]["spec"]["volumes"] = json!([]);
-            items[CLAIM]["metadata"]["ownerReferences"] = json!([{"kind": "Pod", "name": "db-0"}]);
+            make_pod_own_claim(items);
             items.retain(|item| item["kind"] != kind);
         })
     };
-    assert_eq!(without("").deletes, ["pv/shop"]);
+    assert_eq!(drain(make_pod_own_claim).deletes, ["pv/shop"]);
     assert_verdict(
         without("PersistentVolume"),
         Verdict::Unknown,

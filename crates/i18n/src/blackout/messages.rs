@@ -180,7 +180,7 @@ texts! {
         TwoSites: "拠点が 2 つしかなかったら？", "What if there are only two sites?";
         ThreeSites: "etcd を 3 拠点に分ければ、アプリも助かる？", "Does spreading etcd over three sites save the apps?";
         Takeaway:
-            "etcd を分散しても、入口とデータは守れない。",
+            "etcd を分散しても、通信とデータは守れない。",
             "Spreading etcd protects etcd, not your traffic or your data.";
     }
 }

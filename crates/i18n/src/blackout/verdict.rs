@@ -67,16 +67,16 @@ fn display_unit(time: Millis) -> Millis {
 }
 
 /// Rounds up to a whole [`display_unit`].
-fn round_up(Millis(time): Millis) -> Millis {
-    let Millis(unit) = display_unit(Millis(time));
-    Millis(time.div_ceil(unit) * unit)
+fn round_up(time: Millis) -> Millis {
+    let Millis(unit) = display_unit(time);
+    Millis(time.0.div_ceil(unit) * unit)
 }
 
 /// Formats a range of durations, rounded to the nearest [`display_unit`] of `to`.
 fn format_range(from: Millis, to: Millis, lang: Lang) -> String {
-    let Millis(unit) = display_unit(to);
-    let in_minutes = Millis(unit) == Millis::minutes(1);
-    let [from, to] = [from, to].map(|Millis(time)| ((time + unit / 2) / unit).max(1));
+    let unit = display_unit(to);
+    let in_minutes = unit == Millis::minutes(1);
+    let [from, to] = [from, to].map(|time| ((time.0 + unit.0 / 2) / unit.0).max(1));
     let template = match (in_minutes, from == to) {
         (false, true) => RecoveryText::Seconds,
         (false, false) => RecoveryText::SecondsRange,
@@ -120,6 +120,10 @@ pub fn verdict(layout: &Layout, report: &OutageReport, lang: Lang) -> Verdict {
     }
 }
 
+fn is_down(availability: Availability) -> bool {
+    matches!(availability, Availability::None(_))
+}
+
 /// Composes the verdict on one outage report.
 struct VerdictBuilder<'a> {
     layout: &'a Layout,
@@ -129,14 +133,16 @@ struct VerdictBuilder<'a> {
 
 impl VerdictBuilder<'_> {
     fn summary(&self, outcome: Outcome) -> String {
-        let mut affected = self.apps(|availability| matches!(availability, Availability::None(_)));
-        let is_any_down = !affected.is_empty();
-        if !is_any_down {
-            affected = self.apps(|availability| availability != Availability::All);
-        }
-        if affected.is_empty() {
-            affected = self.under_replicated();
-        }
+        let down = self.apps(is_down);
+        let degraded = self.apps(|availability| availability != Availability::All);
+        let is_any_down = !down.is_empty();
+        let affected = if is_any_down {
+            down
+        } else if !degraded.is_empty() {
+            degraded
+        } else {
+            self.under_replicated()
+        };
         let summary = match outcome {
             Outcome::QuorumAndService if self.is_unnoticed() => Summary::Unnoticed,
             Outcome::QuorumAndService if !affected.is_empty() => Summary::PodsMissing,
@@ -151,7 +157,7 @@ impl VerdictBuilder<'_> {
         };
         let names = affected
             .into_iter()
-            .map(|(_, app)| workload_name(self.report, app))
+            .map(|app| workload_name(self.report, app))
             .collect::<Vec<_>>();
         fill(
             summary.text(self.lang),
@@ -169,29 +175,26 @@ impl VerdictBuilder<'_> {
                 .all(|app| app.service_recovery == Recovery::Unaffected)
     }
 
-    /// Returns the apps whose availability matches the predicate.
-    fn apps(
-        &self,
-        predicate: impl Fn(Availability) -> bool,
-    ) -> Vec<(Availability, &WorkloadReport)> {
+    /// Returns each app with its availability.
+    fn availabilities(&self) -> impl Iterator<Item = (Availability, &WorkloadReport)> {
         let apps = self.report.workloads.iter().enumerate();
-        apps.map(|(index, app)| (self.report.availability(index), app))
+        apps.map(move |(index, app)| (self.report.availability(index), app))
+    }
+
+    /// Returns the apps whose availability matches the predicate.
+    fn apps(&self, predicate: impl Fn(Availability) -> bool) -> Vec<&WorkloadReport> {
+        self.availabilities()
             .filter(|(availability, _)| predicate(*availability))
+            .map(|(_, app)| app)
             .collect()
     }
 
     /// Returns the apps that are missing pods.
-    fn under_replicated(&self) -> Vec<(Availability, &WorkloadReport)> {
+    fn under_replicated(&self) -> Vec<&WorkloadReport> {
         let workloads = self.layout.workloads().iter().enumerate();
-        let under_replicated = workloads
-            .filter(|(index, workload)| self.report.working_pods(*index) < workload.replicas);
-        under_replicated
-            .filter_map(|(index, _)| {
-                Some((
-                    self.report.availability(index),
-                    self.report.workloads.get(index)?,
-                ))
-            })
+        workloads
+            .filter(|(index, workload)| self.report.working_pods(*index) < workload.replicas)
+            .filter_map(|(index, _)| self.report.workloads.get(index))
             .collect()
     }
 
@@ -218,17 +221,17 @@ impl VerdictBuilder<'_> {
                 _ => with_member_counts(Cause::NoReplacement),
             };
         }
-        let affected = self.apps(|availability| availability != Availability::All);
-        let worst = affected
-            .into_iter()
-            .max_by_key(|(availability, _)| matches!(availability, Availability::None(_)));
+        let worst = self
+            .availabilities()
+            .filter(|(availability, _)| *availability != Availability::All)
+            .max_by_key(|(availability, _)| is_down(*availability));
         if let Some((availability, app)) = worst {
             return self.unavailability_reason(availability, app);
         }
         if let Some(reason) = self
             .under_replicated()
             .first()
-            .and_then(|(_, app)| self.blocked_reason(app))
+            .and_then(|app| self.blocked_reason(app))
         {
             return reason;
         }
@@ -247,9 +250,9 @@ impl VerdictBuilder<'_> {
 
     /// Returns whether the cluster has exactly one load balancer, and it is down.
     fn is_sole_load_balancer_down(&self) -> bool {
-        let is_down =
+        let lacks_balancer =
             |availability: Availability| availability.rule() == Some(Rule::LoadBalancerDown);
-        self.report.balancers.len() == 1 && !self.apps(is_down).is_empty()
+        self.report.balancers.len() == 1 && !self.apps(lacks_balancer).is_empty()
     }
 
     fn failed_domains(&self) -> String {
@@ -259,14 +262,14 @@ impl VerdictBuilder<'_> {
     /// Explains why an app is fully or partly unavailable.
     fn unavailability_reason(&self, availability: Availability, app: &WorkloadReport) -> String {
         let mut seen = BTreeSet::new();
-        let stores: Vec<&str> = self
+        let failed_backends: Vec<&str> = self
             .report
             .volumes
             .iter()
             .filter(|volume| volume.risk.during_outage == Risk::StorageDown)
             .filter_map(|volume| volume.storage_backend)
-            .filter(|&store| seen.insert(store))
-            .map(|store| machine_name(self.layout, store))
+            .filter(|&backend| seen.insert(backend))
+            .map(|backend| machine_name(self.layout, backend))
             .collect();
         match availability.rule() {
             Some(Rule::LoadBalancerDown) => {
@@ -281,8 +284,9 @@ impl VerdictBuilder<'_> {
             }
             Some(Rule::NoRoute) => Cause::NoRoute.text(self.lang).into(),
             Some(Rule::StaleEndpoints) => Cause::StaleEndpoints.text(self.lang).into(),
-            _ if !stores.is_empty() => {
-                self.with_names(Cause::OnlyCopyOfData, &join_names(&stores, self.lang))
+            _ if !failed_backends.is_empty() => {
+                let names = join_names(&failed_backends, self.lang);
+                self.with_names(Cause::OnlyCopyOfData, &names)
             }
             _ => self
                 .blocked_reason(app)

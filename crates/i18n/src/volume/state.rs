@@ -58,34 +58,19 @@ impl<'w> State<'w> {
         };
 
         let usage = VolumeUsage::new(world, volume);
-        let is_detached = usage.nodes.is_empty();
-        let badge = if is_detached {
+        let status = match claim.phase {
+            ClaimPhase::Bound { .. } => usage.bound_status(),
+            ClaimPhase::Terminating { .. } => StatusText::Terminating,
+            _ => usage.leftover_status(),
+        };
+        let badge = if status == StatusText::Deleted {
+            StatusText::VolumeDeleted
+        } else if usage.nodes.is_empty() {
             StatusText::VolumeDetached
         } else {
             StatusText::VolumeOnNodes
         };
-        let (status, badge) = match claim.phase {
-            ClaimPhase::Bound { .. } => (usage.bound_status(), badge),
-            ClaimPhase::Terminating { .. } => (StatusText::Terminating, badge),
-            _ if volume.phase == VolumePhase::Deleted => {
-                (StatusText::Deleted, StatusText::VolumeDeleted)
-            }
-            _ if matches!(volume.phase, VolumePhase::Available { .. }) => {
-                (StatusText::Available, badge)
-            }
-            _ if is_detached => (StatusText::Retained, badge),
-            _ if volume.reclaim == ReclaimPolicy::Retain => (StatusText::RetainedAttached, badge),
-            _ => (StatusText::DeletedAfterDetach, badge),
-        };
-        let tone = match claim.phase {
-            _ if volume.phase == VolumePhase::Deleted => Tone::Plain,
-            _ if !usage.unconfirmed.is_empty() && !volume.mode.is_multi_attach_allowed() => {
-                Tone::Danger
-            }
-            ClaimPhase::Deleted { .. } => Tone::Plain,
-            _ if usage.pods.is_empty() => Tone::Plain,
-            _ => Tone::Success,
-        };
+        let tone = usage.tone(claim.phase);
         State {
             status,
             badge,
@@ -217,6 +202,29 @@ impl<'w> VolumeUsage<'w> {
             (1, _) if !self.volume.mode.is_multi_attach_allowed() => StatusText::Shared,
             (_, 1) => StatusText::UsedMultiNode,
             _ => StatusText::SharedMultiNode,
+        }
+    }
+
+    /// Selects the status message for a volume whose PVC has been deleted.
+    fn leftover_status(&self) -> StatusText {
+        match self.volume.phase {
+            VolumePhase::Deleted => StatusText::Deleted,
+            VolumePhase::Available { .. } => StatusText::Available,
+            _ if self.nodes.is_empty() => StatusText::Retained,
+            _ if self.volume.reclaim == ReclaimPolicy::Retain => StatusText::RetainedAttached,
+            _ => StatusText::DeletedAfterDetach,
+        }
+    }
+
+    fn tone(&self, claim_phase: ClaimPhase) -> Tone {
+        if self.volume.phase == VolumePhase::Deleted {
+            Tone::Plain
+        } else if !self.unconfirmed.is_empty() && !self.volume.mode.is_multi_attach_allowed() {
+            Tone::Danger
+        } else if claim_phase.exists() && !self.pods.is_empty() {
+            Tone::Success
+        } else {
+            Tone::Plain
         }
     }
 }

@@ -1,4 +1,5 @@
-//! The expected picture of the `rollout` figure.
+//! The elements that the `rollout` figure must render for a permalink, as CSS selectors with their
+//! expected number of matches. A count of `true` means one match, and `false` means none.
 
 use crate::Expected;
 use tsunagu_lessons::permalink::LinkError;

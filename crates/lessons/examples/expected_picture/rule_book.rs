@@ -1,4 +1,5 @@
-//! The expected picture of the `rule-book` figure.
+//! The elements that the `rule-book` figure must render for a permalink, as CSS selectors with
+//! their expected number of matches. A count of `true` means one match, and `false` means none.
 
 use crate::Expected;
 use tsunagu_lessons::permalink::LinkError;
@@ -17,7 +18,7 @@ pub(crate) fn expected(body: &str) -> Result<Expected, LinkError> {
         let value = request.value_of(field);
         expected.one(format!("[data-kind={kind}] [data-value={value}]:checked"));
     }
-    // The answer is hidden until the first click.
+    // The figure hides the binding result until the first click.
     if actions.is_empty() {
         expected.none("[data-volume]:not([data-outcome=not-checked])");
         expected.none("[data-phase]");

@@ -1,4 +1,5 @@
-//! The expected picture of the `volumes` figure.
+//! The elements that the `volumes` figure must render for a permalink, as CSS selectors with
+//! their expected number of matches. A count of `true` means one match, and `false` means none.
 
 use crate::Expected;
 use tsunagu_lessons::permalink::LinkError;

@@ -89,30 +89,14 @@ pub(super) fn runbook_steps(layout: &Layout, report: &OutageReport) -> Vec<Runbo
         steps.push(RunbookStep::BypassLoadBalancers);
     }
 
-    for (id, node) in during_outage.cluster.nodes() {
-        // Both steps about the taint need a writable API, without which no node can be tainted.
-        if node.powered {
-            if !node.connected && writable {
+    // A node can be tainted only while the API is writable.
+    if writable {
+        for (id, node) in during_outage.cluster.nodes() {
+            if !node.powered {
+                steps.extend(taint_step(layout, &connectivity, report, id));
+            } else if !node.connected {
                 steps.push(RunbookStep::DoNotTaint(id));
             }
-            continue;
-        }
-        // Do not recommend the taint if the outage is temporary and none of the node's pods has
-        // been evicted yet.
-        let is_evicted = |(_, pod): (_, &cluster::Pod)| {
-            pod.node_id() == Some(id) && pod.deletion_requested_at.is_some()
-        };
-        if report.outage.duration.is_some() && !during_outage.cluster.pods().any(is_evicted) {
-            continue;
-        }
-        let recovered_workloads = workloads_recovered_by_taint(layout, &connectivity, report, id);
-        let sessions = sessions_resumable_after_fencing(report, id);
-        if writable && !(recovered_workloads.is_empty() && sessions.is_empty()) {
-            steps.push(RunbookStep::Taint {
-                node: id,
-                recovered_workloads,
-                sessions,
-            });
         }
     }
 
@@ -127,6 +111,33 @@ pub(super) fn runbook_steps(layout: &Layout, report: &OutageReport) -> Vec<Runbo
         }
     }
     steps
+}
+
+/// Returns the step that taints a node that is shut down, or `None` if the taint would not help.
+fn taint_step(
+    layout: &Layout,
+    connectivity: &Connectivity,
+    report: &OutageReport,
+    node: NodeId,
+) -> Option<RunbookStep> {
+    // Do not recommend the taint if the outage is temporary and none of the node's pods has been
+    // evicted yet.
+    let is_evicted = |(_, pod): (_, &cluster::Pod)| {
+        pod.node_id() == Some(node) && pod.deletion_requested_at.is_some()
+    };
+    if report.outage.duration.is_some() && !report.during_outage.cluster.pods().any(is_evicted) {
+        return None;
+    }
+    let recovered_workloads = workloads_recovered_by_taint(layout, connectivity, report, node);
+    let sessions = sessions_resumable_after_fencing(report, node);
+    if recovered_workloads.is_empty() && sessions.is_empty() {
+        return None;
+    }
+    Some(RunbookStep::Taint {
+        node,
+        recovered_workloads,
+        sessions,
+    })
 }
 
 /// Returns the indices of the node's sessions that can resume once it is fenced.

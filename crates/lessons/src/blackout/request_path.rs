@@ -13,8 +13,8 @@ use tsunagu_model::variants;
 /// The figure's name in permalinks.
 pub const SLUG: &str = "request-path";
 
-/// The index among the workloads of `shop`, the app that receives the requests. Its only pod is in
-/// site B and the load balancer is in site A, so requests cross the VPN.
+/// The index of the `shop` workload, which receives the requests. Its only pod is in site B and the
+/// load balancer is in site A, so requests cross the VPN.
 const SHOP: usize = 2;
 
 /// A part of the two-site cluster that the reader can take down.

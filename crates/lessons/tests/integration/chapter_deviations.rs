@@ -1,5 +1,5 @@
 //! Tests the intentional differences between the `volumes` lesson and the chapter "CSI and volumes"
-//! (see the README). There is one test for each row of the table in DESIGN.md.
+//! (see the README). They are listed in DESIGN.md, under "Deviations from the chapter".
 
 use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings};
 use tsunagu_model::Model;

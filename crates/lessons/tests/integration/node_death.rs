@@ -110,8 +110,8 @@ fn without_a_fix_recovery_is_blocked_by_unconfirmed_termination() {
     }
 }
 
-/// The failed node is still reported as Ready at that time, so the replacement pod is scheduled
-/// onto it again.
+/// Right after the failure, the node is still reported as Ready, so the replacement pod is
+/// scheduled onto the same node.
 #[test]
 fn immediate_force_delete_never_recovers() {
     let outage = Outage::new(Workload::StatefulSet, Failure::Power, Fix::ForceDelete);

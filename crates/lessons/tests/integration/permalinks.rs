@@ -514,7 +514,7 @@ const STORY: &str = "\
 /// Fails if a change to a serialized type would break existing links.
 /// `web/embed/src/tests/model.rs` also checks the first link in a browser.
 #[test]
-fn the_encoding_of_each_lesson_is_stable() {
+fn lesson_encodings_are_stable() {
     let vpn = Domains::singleton(DomainId::numbered(2));
     let outage = vec![blackout::state::UserAction::ToggleFailure("hv-a")];
     let links = [

@@ -5,7 +5,7 @@ use core::fmt;
 use core::marker::PhantomData;
 use serde::{Deserialize, Serialize};
 
-/// An ID that is numbered from 0 and never reused.
+/// An ID that is numbered from 0. In a [`BitSet`], its number must be below [`BitSet::CAPACITY`].
 pub trait Numbered: Copy {
     /// Returns the ID's number.
     fn number(self) -> u8;

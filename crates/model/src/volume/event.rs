@@ -7,8 +7,10 @@ use super::persistent::VolumeId;
 use super::spec::{ClaimId, ClaimSpec, ClassId};
 use crate::names::{Name, NodeId, Zone};
 
-/// Something that happened in the cluster. Look up the names of objects in the state, which also
-/// keeps deleted ones.
+/// Something that happened in the cluster.
+///
+/// Events refer to objects by ID. An ID can be looked up in the [`World`](super::World) even after
+/// its object has been deleted.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Event {
     /// A PVC was created.
@@ -163,7 +165,7 @@ pub enum Event {
         /// The volume.
         volume: VolumeId,
     },
-    /// The PV became Available to another PVC.
+    /// The PV became Available, so another PVC can bind to it.
     MadeAvailable {
         /// The volume.
         volume: VolumeId,

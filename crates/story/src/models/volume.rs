@@ -58,7 +58,8 @@ impl ModelAdapter for Adapter {
     }
 
     fn initial_world(given: &Spanned<Given>, _variant: usize) -> Result<World> {
-        Ok(initial_state(given, Vec::new())?.initial_state())
+        let start = initial_state(given, Vec::new())?;
+        Ok(Start::initial_state(&start))
     }
 
     fn setup(given: &Given) -> Vec<SetupAction<Action>> {

@@ -7,17 +7,22 @@ use tsunagu_story::{Location, Report};
 
 const MUTANT: &str = "mutant.yaml";
 
-/// Whitespace-separated YAML values to substitute for an expected value, grouped by the model whose
-/// stories accept them. The first that differs from the original and is valid there is used.
-const REPLACEMENTS: &str = "
-    [somebody] absent {} ok still-mounted user kubelet true false somewhere 1 1s never
-    member-down no-leader environment client m1 kept
-    container-creating [container-creating] environment NOT_FOUND NODE_READY SINGLE_NODE_WRITER
-        Resizing
-    busy orchestrator fault [empty-dir-stuck] Expired cold Suspended starting exited present
-        Released all root
-    none working taint [taint] on-unreachable-node no-failed-domains
-";
+/// Whitespace-separated YAML values to substitute for an expected value. The first one that differs
+/// from the original and is valid in its place is used.
+const REPLACEMENTS: &[&str] = &[
+    // Generic values, and those of the `volume` model.
+    "[somebody] absent {} ok still-mounted user kubelet true false somewhere 1 1s never",
+    // The `quorum` model.
+    "member-down no-leader environment client m1 kept",
+    // The `cluster` model.
+    "container-creating [container-creating] environment",
+    "NOT_FOUND NODE_READY SINGLE_NODE_WRITER Resizing",
+    // The `sandbox` model.
+    "busy orchestrator fault [empty-dir-stuck] Expired cold Suspended",
+    "starting exited present Released all root",
+    // The `blackout` model.
+    "none working taint [taint] on-unreachable-node no-failed-domains",
+];
 
 /// Returns the byte range of the scalar or flow collection that starts at `location`.
 fn value_range(text: &str, location: Location) -> Range<usize> {
@@ -47,7 +52,8 @@ fn value_range(text: &str, location: Location) -> Range<usize> {
 fn run_mutant(text: &str, location: Location) -> Option<Report> {
     let range = value_range(text, location);
     REPLACEMENTS
-        .split_whitespace()
+        .iter()
+        .flat_map(|values| values.split_whitespace())
         .filter(|value| **value != text[range.clone()])
         .find_map(|value| {
             let mutant = [&text[..range.start], value, &text[range.end..]].concat();

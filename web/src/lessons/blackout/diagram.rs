@@ -126,7 +126,8 @@ impl Diagram<'_> {
         match role {
             MachineRole::Node => self.pods(NodeId::from_index(index as u32)),
             MachineRole::ControlPlane => {
-                let is_serving = self.demo.now().quorum.api_server_status(index).serving;
+                let quorum = &self.demo.checkpoint().quorum;
+                let is_serving = quorum.api_server_status(index).serving;
                 if is_serving || is_down {
                     self.caption(Label::Member)
                 } else {
@@ -150,7 +151,7 @@ impl Diagram<'_> {
                 let nodes = checkpoint.running_nodes(id);
                 nodes.into_iter().filter(|&other| other == node).count()
             };
-            let (before, now) = (count(&self.demo.before), count(self.demo.now()));
+            let (before, now) = (count(&self.demo.before), count(self.demo.checkpoint()));
             let state = match (before, now) {
                 (0, 0) => return None,
                 (_, 0) => "stopped",

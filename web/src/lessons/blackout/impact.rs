@@ -68,7 +68,7 @@ impl Row<'_> {
 }
 
 fn etcd_row(demo: &Demo, lang: Lang) -> Row<'static> {
-    let service = ServiceStatus::of_etcd(&demo.now().quorum);
+    let service = ServiceStatus::of_etcd(&demo.checkpoint().quorum);
     let is_writable = service.health == Health::Healthy;
     let (status, cause) = if is_writable {
         (Label::Writable, None)

@@ -111,7 +111,7 @@ impl Demo {
     /// Returns the state to display: the cluster just before the outage ends, or the healthy
     /// cluster if nothing has failed.
     #[must_use]
-    pub(super) fn now(&self) -> &Checkpoint {
+    pub(super) fn checkpoint(&self) -> &Checkpoint {
         self.report()
             .map_or(&self.before, |report| &report.during_outage)
     }

@@ -14,7 +14,8 @@ pub(super) struct RunbookProps {
     pub(super) lang: Lang,
 }
 
-/// Every 15-minute outage of the two-site cluster, with its impact and the steps to take.
+/// A table with a row for each failure domain of the two-site cluster: the impact of losing it for
+/// 15 minutes, and the steps to take.
 #[component]
 pub(super) fn Runbook(&RunbookProps { lang }: &RunbookProps) -> Html {
     let row = |domain| {
@@ -67,7 +68,8 @@ mod tests {
             let report = world.report().expect("a domain has failed");
             let steps = messages::runbook(&world, report, Lang::En);
             for step in steps.iter().filter(|step| step.contains("still running")) {
-                let named: Vec<_> = (report.during_outage.cluster.nodes())
+                let nodes = report.during_outage.cluster.nodes();
+                let named: Vec<_> = nodes
                     .filter(|(_, node)| step.contains(node.spec.name.as_str()))
                     .collect();
                 assert!(

@@ -56,7 +56,7 @@ pub(super) fn SettingsPanel(props: &SettingsProps) -> Html {
     html! {
         <div class="settings">
             { choices.render("failure", Label::Failure.text(lang), failures.into()) }
-            { choices.render("volume", Label::Volume.text(lang), volumes.into()) }
+            { choices.render("volume", Label::AccessMode.text(lang), volumes.into()) }
             { choices.render("workload", Label::Workload.text(lang), workloads.into()) }
         </div>
     }

@@ -43,7 +43,7 @@ pub(super) struct Diagram {
     /// The groups, from left to right.
     pub(super) groups: Vec<Group>,
     /// Links between groups that are not neighbors, and domains shared by several groups.
-    pub(super) rest: Vec<ClickTarget>,
+    pub(super) ungrouped: Vec<ClickTarget>,
 }
 
 impl Diagram {
@@ -91,7 +91,7 @@ impl Diagram {
 
         Diagram {
             groups,
-            rest: unassigned.iter().map(ClickTarget::standalone).collect(),
+            ungrouped: unassigned.iter().map(ClickTarget::standalone).collect(),
         }
     }
 }
@@ -214,7 +214,7 @@ mod tests {
     use tsunagu_lessons::quorum::Preset;
 
     fn domains(diagram: &Diagram) -> Vec<DomainId> {
-        let mut all: Vec<&ClickTarget> = diagram.rest.iter().collect();
+        let mut all: Vec<&ClickTarget> = diagram.ungrouped.iter().collect();
         for group in &diagram.groups {
             all.extend(group.site.iter().chain(&group.shared).chain(&group.link));
             all.extend(group.slots.iter().filter_map(|slot| slot.machine.as_ref()));

@@ -15,7 +15,8 @@ pub(super) struct Picture<'a> {
     pub(super) world: &'a World,
     /// Renders a site's card and anything below it.
     pub(super) site: &'a dyn Fn(&Group) -> Html,
-    /// Renders the label of a link. If `None`, only the sites are drawn.
+    /// Renders the label of a link, or of a domain that several sites share. If `None`, only the
+    /// sites are drawn.
     pub(super) link: Option<&'a dyn Fn(&ClickTarget) -> Html>,
 }
 
@@ -42,8 +43,8 @@ impl Picture<'_> {
         };
         html! {
             <div class="picture">
-                if let Some(link) = self.link.filter(|_| !diagram.rest.is_empty()) {
-                    <div class="line non-adjacent">{ for diagram.rest.iter().map(link) }</div>
+                if let Some(link) = self.link.filter(|_| !diagram.ungrouped.is_empty()) {
+                    <div class="line non-adjacent">{ for diagram.ungrouped.iter().map(link) }</div>
                 }
                 <div class="sites">{ for diagram.groups.iter().map(group) }</div>
             </div>

@@ -101,7 +101,7 @@ mod tests {
     use tsunagu_model::time::TimingCase;
     use yew::Reducible;
 
-    /// Follows the suggestions to the takeaway, and returns the state after each click.
+    /// Follows the suggestions until the tour ends, and returns the state after each click.
     fn follow(mut demo: Rc<Demo>) -> Vec<Rc<Demo>> {
         let mut states = Vec::new();
         while let Some((action, _)) = suggest(&demo) {

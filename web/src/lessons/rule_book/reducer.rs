@@ -59,23 +59,20 @@ impl State {
     /// Returns `ok`, or the slug of the rule that rejects the selected PV, the PVC or its pod.
     #[must_use]
     pub(super) fn outcome(&self) -> &'static str {
+        if self.last_click.is_none() {
+            return "ok";
+        }
         let MatchResult {
             outcome,
             matches,
             pod,
         } = self.result;
-        match (self.last_click.as_ref(), outcome) {
-            (None, _) => "ok",
-            (_, Outcome::InvalidQuantity(_)) => "invalid-quantity",
-            (Some(&UserAction::CheckVolume(index)), _)
-                if matches[index] != VolumeMatch::NotChecked =>
-            {
-                match matches[index] {
-                    VolumeMatch::Mismatch(rule) => rule.as_str(),
-                    _ => "ok",
-                }
-            }
-            (_, Outcome::Invalid(rule)) => rule.as_str(),
+        let inspected = self.inspected().map(|index| matches[index]);
+        match (outcome, inspected) {
+            (Outcome::InvalidQuantity(_), _) => "invalid-quantity",
+            (_, Some(VolumeMatch::Mismatch(rule))) => rule.as_str(),
+            (_, Some(VolumeMatch::Chosen | VolumeMatch::Outranked(_))) => "ok",
+            (Outcome::Invalid(rule), _) => rule.as_str(),
             _ => pod.map_or_else(|rule| rule.as_str(), |()| "ok"),
         }
     }

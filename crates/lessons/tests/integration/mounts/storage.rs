@@ -133,6 +133,8 @@ fn replay_deleted_export(harness: &mut Harness, row: &mut Row<'_>) {
     harness.bind_mount(volume);
     harness.start_agent(pod);
     harness.apply(Command::DeleteVolume { volume });
+    // Creating a file in the deleted export fails with ENOENT. The model reports every failed
+    // write to a deleted volume as a stale file handle.
     let create = harness.write(pod);
     row.compare(
         "create",
@@ -250,12 +252,12 @@ fn replay_server_down(harness: &mut Harness, row: &mut Row<'_>) {
     let events = harness.apply(Command::Write { pod });
     let hangs = matches!(events[..], [Event::WriteBlocked { pod: blocked, .. }] if blocked == pod);
     row.compare("write", row.result["write"]["rc"] == "hung", hangs);
-    let strict = harness.umount();
+    let umount = harness.umount();
     let hung = row.result["umount_strict_with_blocked_writer"]["rc"] == "hung";
     row.compare(
         "umount_strict_with_blocked_writer",
         hung,
-        strict == "storage-unreachable",
+        umount == "storage-unreachable",
     );
     let mount = harness.try_apply(Command::BindMount {
         pod: harness.second_pod(),
@@ -373,12 +375,8 @@ fn replay_negative_cache(harness: &mut Harness, volume: VolumeId, row: &mut Row<
     for version in ["v3 default", "v4.1 default"] {
         for seconds in row.result[version].as_array().unwrap() {
             let millis = (seconds.as_f64().unwrap() * 1000.0) as u64;
-            let in_range = millis <= NEGATIVE_CACHE_TTL.0;
-            row.compare(
-                "seconds until visible",
-                millis > MIN_CACHE_DELAY.0,
-                delayed && in_range,
-            );
+            row.compare("delayed by the cache", millis > MIN_CACHE_DELAY.0, delayed);
+            row.compare("visible within TTL", millis <= NEGATIVE_CACHE_TTL.0, true);
         }
     }
 }
@@ -454,12 +452,16 @@ fn replay_permissions(row: &mut Row<'_>) {
 
     let mut chowned = running_agent(HostOptions::default());
     row.compare_field("after_chown", chowned.write(chowned.pod));
-    let rename = chowned.tamper(TamperAction::OwnDirectory);
+    // The agent cannot replace the mount point while the volume is mounted.
+    let rename_while_mounted = chowned.tamper(TamperAction::OwnDirectory);
     row.compare(
         "rename while mounted",
         row.result["rename_user_data_by_1000_while_mounted"] == "EBUSY",
-        rename == "busy",
+        rename_while_mounted == "busy",
     );
+
+    // Unmounting uncovers the directory that root created. The agent cannot write to it, but can
+    // replace it, because the emptyDir is world-writable.
     chowned.umount_lazy();
     let pod = chowned.pod;
     chowned.apply(Command::RestartContainer { pod });
@@ -474,11 +476,11 @@ fn replay_permissions(row: &mut Row<'_>) {
         write_result(&row.result["uid1000_in_root_made_dir"]),
         chowned.write(pod),
     );
-    let renamed = chowned.tamper(TamperAction::OwnDirectory);
+    let rename_after_umount = chowned.tamper(TamperAction::OwnDirectory);
     row.compare(
         "rename",
         row.result["rmdir_user_data_by_1000_in_0777"] == "renamed ok",
-        renamed == "ok",
+        rename_after_umount == "ok",
     );
 
     let mut unmounted = Harness::new(runc_template(HostToContainer), MountMethod::Bind);

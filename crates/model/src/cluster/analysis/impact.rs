@@ -47,7 +47,7 @@ pub struct Impact {
     /// The highest priority among the new pods that were unschedulable at some point and eligible
     /// to preempt other pods.
     pub preemptor_priority: Option<i32>,
-    /// Simulated pods that are preempted in at least one run.
+    /// Pods that existed before the action and are preempted in at least one run.
     pub preempted: BTreeSet<PodId>,
 }
 

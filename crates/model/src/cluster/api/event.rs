@@ -47,11 +47,11 @@ pub struct ObjectRefs {
     pub operation: Option<Operation>,
     /// A count whose meaning depends on the event or rule.
     pub count: u32,
-    /// A name that is not the ID of an object, such as one that could not be resolved.
+    /// A name that the message needs in addition to the objects above, such as that of a
+    /// ResourceQuota, or one that could not be resolved.
     pub name: Option<Name>,
 }
 
-/// Constructors and builder methods.
 impl ObjectRefs {
     pub(crate) fn pod(pod: PodId) -> ObjectRefs {
         ObjectRefs {
@@ -303,8 +303,7 @@ pub enum EventKind {
     Disconnected,
     /// A machine reconnected to the API server.
     Connected,
-    /// A node resumed its heartbeats and is Ready. The count is 1 if it had been marked NotReady,
-    /// and 0 otherwise.
+    /// A node resumed its heartbeats and is Ready.
     NodeReady,
     /// A node's Ready condition became Unknown.
     NodeUnreachable,

@@ -6,13 +6,13 @@ use crate::time::{Millis, Timing};
 /// disappears after this time, even if its cause persists.
 pub const EVENT_TTL: Millis = Millis::hours(1);
 
-/// The range of durations for each operation. Those from Kubernetes cite their source. The others
-/// are estimates, and can be overridden.
+/// The range of durations for each operation. Those of Kubernetes components follow their default
+/// settings. Those of drivers and machines are estimates.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Timings {
-    /// From the failure of a node until its Ready condition is Unknown. The 50 s grace period
-    /// starts at the last lease renewal, up to 10 s before the failure, and the controller checks
-    /// it every 5 s. It was 40 s up to v1.31. Source: `pkg/controller/nodelifecycle`.
+    /// From the failure of a node until its Ready condition is Unknown. The 50 s grace period (40 s
+    /// up to v1.31) starts at the last lease renewal, up to 10 s before the failure, and the
+    /// controller checks it every 5 s. Source: `pkg/controller/nodelifecycle`.
     pub node_unreachable: Timing,
     /// While all nodes are unreachable, the node lifecycle controller removes their `NoExecute`
     /// taints. This is the time from the recovery of the first node until the others are tainted

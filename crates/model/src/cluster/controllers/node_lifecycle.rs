@@ -104,7 +104,7 @@ impl World {
         node.unreachable_since = None;
         node.connected_since = now;
 
-        let was_unreachable = node.not_ready_since.take().is_some();
+        node.not_ready_since = None;
         node.taint_queued_at = None;
         let tainted = node.no_execute_since.take().is_some();
         let removed = node.removed_at.is_some();
@@ -114,8 +114,7 @@ impl World {
         }
 
         self.controller.set_node_ready(id, true);
-        // A `NodeReady` event uses its count as a flag: 1 if the node had been marked NotReady.
-        let refs = ObjectRefs::node(id).with_count(usize::from(was_unreachable));
+        let refs = ObjectRefs::node(id);
         self.record_event(log, Actor::Kubelet, EventKind::NodeReady, refs);
         if tainted {
             let refs = ObjectRefs::node(id);

@@ -11,17 +11,17 @@ pub(crate) struct WorkQueue<'w> {
     pub(crate) world: &'w World,
     /// The objects that the controller has to look at.
     pub(crate) work_set: &'w WorkSet,
-    /// The actions that are due now, in a fixed order of controllers and objects.
+    /// The actions that are due now, in the order in which they were added.
     pub(crate) due: Vec<ControllerAction>,
     /// The earliest time at which another action becomes due.
     pub(crate) next_wakeup: Option<Millis>,
-    /// Whether the controllers have no leader, so that only kubelets act.
+    /// Whether there is an API outage or the controllers have no leader, so that only kubelets act.
     pub(crate) is_control_plane_idle: bool,
 }
 
 impl WorkQueue<'_> {
     /// Adds an action that is due at the given time. It is skipped if `due_at` is `None`, if its
-    /// operation is stalled, or if it needs a leader and there is none.
+    /// operation is stalled, or if it belongs to the control plane and that is idle.
     pub(crate) fn add(&mut self, due_at: Option<Millis>, action: ControllerAction) {
         if self.is_control_plane_idle && action.is_control_plane() {
             return;

@@ -405,7 +405,8 @@ impl World {
         }
 
         if observed.on_old_machine {
-            // Restored attachments belong to generation 0, so the current machine is the next one.
+            // Another machine has since registered under this node name. Restored attachments have
+            // generation 0, so a different generation on the node marks them as stale.
             self.nodes[node.index()].machine_generation = 1;
         }
         self.attachments.insert(
@@ -610,14 +611,14 @@ impl World {
 
         let mut cache = SchedulerCache::default();
         for id in self.live_pods.clone() {
-            self.restore_pending_pod(id, &mut cache);
+            self.restore_pod_progress(id, &mut cache);
         }
         self.request_reconcile();
     }
 
     /// For a scheduled pod, restores whether a Multi-Attach error was already reported. For an
     /// unscheduled pod, restores the node selected for it or the reasons why it is unschedulable.
-    fn restore_pending_pod(&mut self, id: PodId, cache: &mut SchedulerCache) {
+    fn restore_pod_progress(&mut self, id: PodId, cache: &mut SchedulerCache) {
         let pod = &self.pods[id.index()];
         if let Some(node) = pod.node_id() {
             if pod.multi_attach_events > 0 {

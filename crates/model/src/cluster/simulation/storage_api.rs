@@ -1,7 +1,7 @@
 //! Handles the API requests that create StorageClasses and create, change or delete PVs.
 //!
-//! Not modeled: changing or deleting a StorageClass. Unlike a real cluster, the model rejects an
-//! object that refers to an unknown driver.
+//! Not modeled: deleting a StorageClass, or changing any field other than `allowVolumeExpansion`.
+//! Unlike a real cluster, the model rejects an object that refers to an unknown driver.
 
 use crate::cluster::api::command::Actor;
 use crate::cluster::api::event::{EventKind, ObjectRefs};

@@ -99,7 +99,7 @@ pub enum SandboxPhase {
     Deleted,
 }
 
-/// A Sandbox. It stays in the list after it is deleted.
+/// A Sandbox. The model keeps it after deletion, so that its ID stays valid.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Sandbox {
     /// The sandbox's name, which its pods share.
@@ -257,11 +257,11 @@ pub struct Pod {
     pub has_local_work: bool,
     /// The progress of removing the pod's emptyDir.
     pub removal: EmptyDirRemoval,
-    /// Whether work was deleted along with the emptyDir.
+    /// Whether files that the agent wrote to the emptyDir were deleted along with it.
     pub work_lost: bool,
 }
 
-/// A SandboxClaim. It stays in the list after it is deleted.
+/// A SandboxClaim. The model keeps it after deletion, so that its ID stays valid.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Claim {
     /// The claim's spec.

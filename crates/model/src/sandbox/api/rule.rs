@@ -5,7 +5,6 @@
 //! runs on each node and mounts volumes into running pods. The *agent* is the process in a sandbox.
 
 use super::spec::{ClaimId, PodId, SandboxId, VolumeId};
-pub use crate::Source;
 use crate::names::{Name, NodeId};
 use crate::rules;
 
@@ -63,14 +62,14 @@ rules! {
     StaleHandle "stale-handle" "Linux" "ESTALE; confirmed by our experiments";
     /// The volume is mounted read-only (`EROFS`).
     ReadOnly "read-only" "Linux" "mount(2), EROFS";
-    /// UID 1000 does not have permission (`EACCES`, `EPERM`).
+    /// The agent, which runs as UID 1000, does not have permission (`EACCES`, `EPERM`).
     PermissionDenied "permission-denied" "Linux" "path_resolution(7); confirmed by our experiments";
     /// The mount is in use (`EBUSY`).
     Busy "busy" "Linux" "umount2(2), EBUSY; confirmed by our experiments";
     /// The volume is not visible inside the sandbox.
     NotVisible "not-visible" "Linux" "mount_namespaces(7); confirmed by our experiments";
     /// A claim must be created with its finalizer, rather than have it added later.
-    ClaimFinalizer "claim-finalizer" "GKE, agent-sandbox-latebind" "step 2; kubernetes, Finalizers: the owner remains, so nothing is garbage-collected";
+    ClaimFinalizer "claim-finalizer" "GKE, agent-sandbox-latebind" "step 2; kubernetes, Finalizers: dependents are kept while their owner exists";
     /// Mount only after the claim owns the sandbox, and only the claim's own volume.
     MountBeforeOwnership "mount-before-ownership" "agent-sandbox" "sandboxclaim_controller.go: the sandbox's ownerReference";
     /// Do not mount into a pod that lacks the finalizer or is terminating.
@@ -88,7 +87,7 @@ rules! {
     /// Write `.ready` only after the volume is mounted.
     SignalBeforeMount "signal-before-mount" "GKE, agent-sandbox-latebind" "step 5: mkdir, mount, chown, and then .ready";
     /// Write `.ready` to the emptyDir, not to the volume.
-    ReadyOnVolume "ready-on-volume" "agent-sandbox" "the daemon's comment on caches; confirmed by our experiments";
+    ReadyOnVolume "ready-on-volume" "agent-sandbox" "a comment on caching in the daemon's source; confirmed by our experiments";
     /// Stop all writers before unmounting the volume.
     StopWritersFirst "stop-writers-first" "Linux" "umount2(2), MNT_DETACH; confirmed by our experiments";
     /// Remove the finalizers only when nothing is mounted.

@@ -21,11 +21,10 @@ pub(crate) fn check_invariants(world: &World) -> Option<&'static str> {
         let SandboxOwner::Claim(claim) = sandbox.owner else {
             continue;
         };
-        let siblings = world.sandbox_ids().filter(|&other| {
-            let other = world.sandbox(other);
+        let owned_by_claim = world.sandboxes.iter().filter(|other| {
             other.owner == SandboxOwner::Claim(claim) && other.phase != SandboxPhase::Deleted
         });
-        if sandbox.phase != SandboxPhase::Deleted && siblings.count() > 1 {
+        if sandbox.phase != SandboxPhase::Deleted && owned_by_claim.count() > 1 {
             return Some("a claim owns two sandboxes");
         }
         if sandbox.pod.is_some_and(|pod| world.pod(pod).sandbox != id) {

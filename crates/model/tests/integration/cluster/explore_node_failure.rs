@@ -1,6 +1,6 @@
 //! Explores every interleaving of the controllers in a small cluster (see `explorer.rs`), with
-//! faults and user actions at every point. The cluster has one single-node volume, two nodes and
-//! one Deployment, so at most two pods exist at a time.
+//! faults and user actions at every point. The cluster has two nodes and a single-replica workload
+//! whose volume can be attached to only one node at a time.
 
 use super::explorer::{Actions, Counts, Exploration, Search, assert_counts, explore};
 use tsunagu_model::Model;
@@ -142,7 +142,7 @@ fn invariants_hold_with_any_two_faults_or_user_actions() {
     // In these states, a volume is detached from a node where it is still mounted, which the CSI
     // specification does not allow. The count is pinned to detect changes in the model.
     assert_eq!(
-        result.outside_csi, 342,
+        result.detached_while_mounted, 342,
         "states outside the CSI state diagram"
     );
 }
@@ -244,7 +244,10 @@ fn single_writer_without_force_detach() {
     assert_counts("force detach disabled, 3 actions", &result, &expected);
     assert_eq!(result.damage, []);
     assert!(!result.event_kinds.contains(&EventKind::ForceDetaching));
-    assert_eq!(result.outside_csi, 0, "calls follow the CSI state diagram");
+    assert_eq!(
+        result.detached_while_mounted, 0,
+        "calls follow the CSI state diagram"
+    );
 }
 
 /// With the six-minute force detach timeout, two faults cause no damage but three can: a node that

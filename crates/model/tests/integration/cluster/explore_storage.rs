@@ -271,7 +271,7 @@ fn stored_data_survives_every_interleaving() {
     }
     assert_eq!(result.damage, []);
     assert_eq!(
-        result.outside_csi, 0,
+        result.detached_while_mounted, 0,
         "a volume was detached from a node that still mounts it"
     );
 }

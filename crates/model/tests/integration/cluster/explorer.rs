@@ -46,7 +46,7 @@ pub(crate) struct Exploration {
     pub(crate) event_kinds: BTreeSet<EventKind>,
     /// The number of states in which a disk was detached from a node where a pod still mounts it.
     /// The CSI state diagram has no such state.
-    pub(crate) outside_csi: usize,
+    pub(crate) detached_while_mounted: usize,
     /// For each kind of damage, the user actions and faults of the first (and thus shortest)
     /// history that caused it.
     pub(crate) damage: Vec<(Damage, Vec<Command>)>,
@@ -90,7 +90,7 @@ pub(crate) fn explore(start: World, search: &Search) -> Exploration {
     {
         result.states += 1;
         assert_eq!(world.violated_invariant(), None);
-        result.outside_csi += usize::from(is_outside_csi_diagram(&world));
+        result.detached_while_mounted += usize::from(is_outside_csi_diagram(&world));
         let due = world.due_actions();
         // Each command with its cost: only user actions and faults count toward the bound.
         let mut commands: Vec<(Command, u32)> = due

@@ -116,8 +116,8 @@ fn forecast_finds_the_four_fixes() {
             let first = DEFAULT_FIX_DELAY + first;
             let last = DEFAULT_FIX_DELAY + last;
 
-            // The forecast also covers the pod moving to the other node, which adds a status
-            // report, a detach and an attach.
+            // After a repair, the pod may be scheduled on either node. The forecast also covers a
+            // move to the other node, which adds a status report, a detach and an attach.
             let to = if fix == Fix::Repair {
                 to + Millis::secs(40)
             } else {

@@ -3,7 +3,8 @@
 //! Source: Kubernetes v1.36 `pkg/controller/volume/persistentvolume`; external-provisioner
 //! `pkg/controller`.
 //!
-//! Not modeled: a volume that is still provisioned after its PVC has bound to another PV.
+//! In a real cluster, a `CreateVolume` call can still complete after its PVC has bound to another
+//! PV. The model drops such a call.
 
 use super::matching::ClaimMatcher;
 use crate::cluster::api::command::{Actor, ControllerAction};
@@ -192,7 +193,8 @@ impl World {
         (!volume.is_reserved_for(self.claim_matcher(id))).then_some(Rule::VolumeAlreadyBound)
     }
 
-    /// Returns why a PVC stays Pending, or `None` while it is being provisioned.
+    /// Returns why a PVC is Pending or Lost. Returns `None` if it is Bound, can bind to the PV in
+    /// its `volumeName`, or is being provisioned.
     pub(crate) fn claim_pending_reason(&self, id: ClaimId) -> Option<Rule> {
         let claim = &self.claims[id.index()];
         if claim.bound {

@@ -42,6 +42,10 @@ impl Rng {
     fn one_in(&mut self, count: u32) -> bool {
         self.below(count) == 0
     }
+
+    fn choose<T: Copy>(&mut self, options: &[T]) -> T {
+        options[self.below(options.len() as u32) as usize]
+    }
 }
 
 fn pod_count(count: u32) -> ResourceList {
@@ -92,13 +96,14 @@ fn crowded_cluster(rng: &mut Rng) -> World {
 fn pod_template(index: u32, rng: &mut Rng) -> PodSpec {
     let label = |index: u32| Label::new("app", &format!("{index}"));
     let mut template = PodSpec::new(Name::numbered("app-", index as usize), Vec::new());
-    let selected = [index, rng.below(WORKLOADS)][rng.below(2) as usize];
+    let any_workload = rng.below(WORKLOADS);
+    let selected_workload = rng.choose(&[index, any_workload]);
     let pods = PodSelector {
         namespaces: vec![template.namespace.clone()],
         namespace_selector: None,
-        labels: Some(vec![Requirement::from_label(label(selected))]),
+        labels: Some(vec![Requirement::from_label(label(selected_workload))]),
     };
-    let topology_key: Arc<str> = [HOSTNAME, ZONE][rng.below(2) as usize].into();
+    let topology_key: Arc<str> = rng.choose(&[HOSTNAME, ZONE]).into();
     let mut scheduling = Scheduling {
         labels: vec![label(index)],
         ..Scheduling::default()
@@ -187,7 +192,8 @@ fn disrupt(world: &World, rng: &mut Rng) -> Command {
         8 => Command::Scale(workload, rng.below(5)),
         9 => Command::DeleteClaim(ClaimId(rng.below(WORKLOADS))),
         10 => Command::ForceDeletePod(pod),
-        // Most of the other commands rebuild the work set, so prefer an incremental update.
+        // Deleting a pod is the most frequent command, because it updates the work set
+        // incrementally. Most of the others cause a full rebuild.
         _ => Command::DeletePod(pod),
     }
 }
