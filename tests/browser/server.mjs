@@ -17,9 +17,12 @@ const contentTypes = {
 };
 
 /**
- * Serves `mounts`, a list of `{ at: '/book/', from: folder or { 'name.html': text }, headers }`.
- * The first match wins. `isolated` turns on cross-origin isolation, which improves the page's
- * timer resolution from 100 µs to 5 µs for the benchmarks.
+ * Serves each request from the first of `mounts` that matches its path. A mount has a path prefix
+ * (`at`), a directory or an object that maps file names to contents (`from`), and optional
+ * response `headers`.
+ *
+ * `isolated` turns on cross-origin isolation, which improves the page's timer resolution from
+ * 100 µs to 5 µs for the benchmarks. `brotli` compresses the responses.
  */
 export async function serve(mounts, { isolated = false, brotli = false } = {}) {
   const requests = [];
@@ -65,11 +68,11 @@ function compress(path, bytes) {
 async function findFile({ from }, rest) {
   const name = normalize(rest === '' || rest.endsWith('/') ? `${rest}index.html` : rest);
   if (name.startsWith('..')) return;
-  for (const attempt of [name, `${name}.html`]) {
+  for (const candidate of [name, `${name}.html`]) {
     const bytes =
       typeof from === 'string'
-        ? await readFile(join(from, attempt)).catch(() => null)
-        : from[attempt];
-    if (bytes != null) return { name: attempt, bytes };
+        ? await readFile(join(from, candidate)).catch(() => null)
+        : from[candidate];
+    if (bytes != null) return { name: candidate, bytes };
   }
 }

@@ -45,7 +45,7 @@ fn scenarios() -> Vec<Value> {
 
 fn parse_scenario(row: &Value) -> (Placement, Domains) {
     let voters = row["voters"].as_u64().unwrap() as usize;
-    let placement = mesh(voters, &numbers(&row["learners"]));
+    let placement = mesh(voters, numbers(&row["learners"]).len());
     let failed = failed_domains(&placement, row);
     (placement, failed)
 }
@@ -286,7 +286,7 @@ fn unequal_logs_explain_both_disagreements() {
 /// Only m2 can still reach a quorum, but m1 will not vote for it because m2 lacks the entry.
 #[test]
 fn outdated_log_can_block_an_election_with_four_voters() {
-    let placement = mesh(4, &BTreeSet::new());
+    let placement = mesh(4, 0);
     let mut timeline =
         Timeline::new(World::new(placement.clone(), Settings::default(), Some(member(4))).unwrap());
     timeline.apply(Command::Write {
@@ -316,7 +316,7 @@ fn outdated_log_can_block_an_election_with_four_voters() {
 
 #[test]
 fn outdated_log_never_blocks_an_election_with_three_voters() {
-    let placement = mesh(3, &BTreeSet::new());
+    let placement = mesh(3, 0);
     let member_sets: Vec<Members> = subsets(placement.voters().iter());
     let domain_sets: Vec<Domains> = subsets(placement.domain_ids().iter());
     for initial_leader in placement.voters().iter() {

@@ -56,17 +56,17 @@ pub fn placement_from_case(case: &Value) -> Placement {
     Placement::new(domains, members.into_values().collect(), links).unwrap()
 }
 
-/// Builds a full mesh of voting members and learners. Each member (`m1`) and each link (`1-2`) has
-/// its own failure domain.
-pub fn mesh(voters: usize, learners: &BTreeSet<u64>) -> Placement {
-    let count = voters + learners.len();
+/// Builds a full mesh of voting members and learners, with the learners numbered last. Each member
+/// (`m1`) and each link (`1-2`) has its own failure domain.
+pub fn mesh(voters: usize, learners: usize) -> Placement {
+    let count = voters + learners;
     let mut domains: Vec<Domain> = (1..=count)
         .map(|n| Domain {
             name: format!("m{n}").into(),
             kind: DomainKind::Host,
         })
         .collect();
-    let members = (0..count).map(|index| {
+    let member_at = |index: usize| {
         let name = format!("m{}", index + 1);
         let dependencies = Dependencies::all([domain(index)]);
         if index < voters {
@@ -74,8 +74,8 @@ pub fn mesh(voters: usize, learners: &BTreeSet<u64>) -> Placement {
         } else {
             Member::learner(&name, dependencies)
         }
-    });
-    let members = members.collect();
+    };
+    let members = (0..count).map(member_at).collect();
 
     let mut links = Vec::new();
     for a in 1..=count {

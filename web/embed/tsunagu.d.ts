@@ -33,7 +33,10 @@ export interface TsunaguAttributes {
 export interface TsunaguEventMap {
   /** The figure has become interactive. */
   'tsunagu:ready': CustomEvent<{ lesson: string }>;
-  /** A step was taken, undone or redone. `outcome` is `ok` or the slug of the rejecting rule. */
+  /**
+   * A step was taken, undone or redone. `outcome` is `ok`, the slug of the rule that rejected the
+   * step, or a figure-specific slug for the current state, such as `warm-start`.
+   */
   'tsunagu:step': CustomEvent<{ lesson: string; step: number; outcome: string }>;
   /** The figure or its permalink could not be loaded, or the figure has stopped. */
   'tsunagu:error': CustomEvent<{ lesson: string; reason: string }>;

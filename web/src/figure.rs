@@ -71,7 +71,8 @@ pub enum FigureEvent {
         lesson: &'static str,
         /// The number of steps taken so far.
         step: usize,
-        /// The outcome of the last step: `ok`, or the slug of the rule that rejected it.
+        /// `ok`, the slug of the rule that rejected the last step, or a figure-specific slug for
+        /// the current state.
         outcome: &'static str,
     },
     /// A link could not be opened, or the figure is unknown.

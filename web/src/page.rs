@@ -133,7 +133,7 @@ impl Route {
     /// Returns the slug of the figure that the route refers to, if it leads to a lesson.
     fn figure(&self) -> Option<&str> {
         match self {
-            // A permalink code has the form `<version>.<slug>.<body>`.
+            // A permalink code has the form `<version>.<slug>.<body>.<checksum>`.
             Route::Lesson { slug, state } => Some(state.split('.').nth(1).unwrap_or(slug)),
             _ => None,
         }

@@ -78,7 +78,7 @@ const NATIVE_BUILD: Lane = &[
 
 const WASM_BUILD: Lane = &[
     Check {
-        // Shares its build with the page and the embed.
+        // The `page` and `embed` checks use the same profile, so they can reuse this build.
         short_args: "--profile web",
         ..Check::tests(
             "wasm",
@@ -104,7 +104,7 @@ const BROWSER: Lane = &[Check::tests("browser", "node tests/run.mjs")
     ])];
 
 /// The tests on a real control plane. They mostly wait, so they use more threads than cores.
-/// Those named `slow_*` wait for the node controller's timers and run only with `--full`.
+/// Those named `slow_*` run only with `--full`.
 const CLUSTER: Lane = &[Check {
     short_args: "--skip slow_",
     ..Check::tests(
@@ -296,10 +296,7 @@ fn skip(check: &Check, earlier: &[Outcome], requested: bool) -> Option<Outcome> 
         .find(|outcome| outcome.counts.failed > 0 && check.depends_on.contains(&outcome.name));
     let (reason, is_failure) = match failed_dependency {
         Some(dependency) => (format!("{} failed", dependency.name), true),
-        None if name == "cluster" => match missing_control_plane() {
-            Some(reason) => (reason, requested),
-            None => return None,
-        },
+        None if name == "cluster" => (missing_control_plane()?, requested),
         None => return None,
     };
     Some(Outcome {

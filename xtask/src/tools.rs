@@ -158,7 +158,7 @@ impl CargoTool {
 /// A browser or browser driver, which comes from the operating system's package manager.
 struct SystemTool {
     name: &'static str,
-    /// The environment variable that overrides the search and passes the result to the tests.
+    /// The environment variable that holds the path of the tool. If set, it overrides the search.
     variable: &'static str,
     /// Names on the `PATH`, and absolute paths on macOS.
     candidates: &'static [&'static str],

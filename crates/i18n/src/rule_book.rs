@@ -33,7 +33,7 @@ texts! {
         OtherNode: "Pod を node-b でしか動かせないとしたら？", "What if the pod has to run on node-b?";
         Immediate: "Pod を待たずにバインドしたら？", "What if binding does not wait for the pod?";
         WaitForFirstConsumer: "Pod のノードが決まるまでバインドを待ったら？", "What if binding waits until the pod has a node?";
-        ManualClass: "クラスを manual にしたら、どれが合う？", "Which PVs match the class manual?";
+        ManualClass: "クラスを manual にしたら、どれが合う？", "Which PVs match the manual class?";
         OmittedClass: "クラスを省略すれば、クラスなしの pv-2 になる？", "Does omitting the class select pv-2, which has none?";
         ReadWriteOnce: "1 つのノードから使えれば十分なら？", "What if access from one node is enough?";
         ReadWriteMany: "ReadWriteMany の PV も作ってもらえる？", "Can a ReadWriteMany PV be provisioned too?";
@@ -117,7 +117,7 @@ texts! {
     /// The reason for each outcome.
     enum Reason {
         Instructions: "PV を押すと、この PVC に合うかどうかがわかる。", "Click a PV to check it against the PVC.";
-        Replayed: "作り直した結果。", "Replayed. ";
+        Recreated: "作り直した結果。", "PVC recreated. ";
         BoundWhole:
             "バインドは 1 対 1。余った容量もほかの PVC は使えない。",
             "Binding is one-to-one: the PVC gets the entire PV.";
@@ -243,8 +243,8 @@ pub fn verdict(
         ("requested", request.size.trim()),
         ("volume", volume.name),
         ("size", volume.size),
-        ("owner", volume.claim),
-        ("volume_node", volume.node),
+        ("owner", volume.claim.unwrap_or_default()),
+        ("volume_node", volume.node.unwrap_or_default()),
         ("node", request.value_of(Field::Node)),
         ("chosen", chosen.map_or("", |index| VOLUMES[index].name)),
         ("size_bytes", &format_bytes(volume.quantity().value())),
@@ -260,7 +260,7 @@ pub fn verdict(
     // A real PVC is never rebound. After the reader changes a field, prefix the reason to make
     // clear that the simulation started over with a new PVC and new PVs.
     if actions.len() > 1 && inspected.is_none() {
-        reason.insert_str(0, Reason::Replayed.text(lang));
+        reason.insert_str(0, Reason::Recreated.text(lang));
     }
     Verdict {
         tone,
@@ -321,7 +321,7 @@ fn claim_verdict(request: &Request, result: &MatchResult) -> VerdictTexts {
             let is_exact = request
                 .quantity()
                 .is_ok_and(|size| size == VOLUMES[index].quantity());
-            let reason = if !VOLUMES[index].claim.is_empty() {
+            let reason = if VOLUMES[index].claim.is_some() {
                 Reason::ReservedForClaim
             } else if request.waits_for_consumer() {
                 Reason::DelayedBinding

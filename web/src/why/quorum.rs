@@ -29,7 +29,7 @@ pub(super) fn quorum_permalink(
         return None;
     }
 
-    let (members, mut failed) = members(observed, count)?;
+    let (members, mut failed) = members(observed, count);
     // If the input has neither a member list nor an `--endpoints` flag, a status table with fewer
     // than three rows probably shows only part of the cluster.
     let is_list_complete = !etcd.members.is_empty() || etcd.requested_endpoints > 0 || count > 2;
@@ -82,7 +82,7 @@ fn member_id(index: usize) -> MemberId {
 }
 
 /// Returns up to `count` members, each on its own host, and the hosts that are down.
-fn members(observed: &ObservedState, count: usize) -> Option<(Vec<Member>, Domains)> {
+fn members(observed: &ObservedState, count: usize) -> (Vec<Member>, Domains) {
     let etcd = &observed.etcd;
     let new_member = |index, name: &str, is_learner: bool| {
         let host = Dependencies::all([domain_id(index)]);
@@ -97,10 +97,10 @@ fn members(observed: &ObservedState, count: usize) -> Option<(Vec<Member>, Domai
     let mut failed = Domains::EMPTY;
     for (index, endpoint) in etcd.endpoints.iter().enumerate() {
         // Name the member after its address, without the scheme and etcd's default client port.
-        let name = endpoint
-            .address
-            .rsplit("//")
-            .next()?
+        let address = endpoint.address.as_str();
+        let name = address
+            .rsplit_once("//")
+            .map_or(address, |(_, authority)| authority)
             .trim_end_matches(":2379");
         members.push(new_member(index, name, endpoint.learner));
         if !endpoint.up {
@@ -125,7 +125,7 @@ fn members(observed: &ObservedState, count: usize) -> Option<(Vec<Member>, Domai
             ..new_member(members.len(), &member.name, member.learner)
         });
     }
-    Some((members, failed))
+    (members, failed)
 }
 
 /// Returns the links of the partitioned members, each of which depends on `network`.

@@ -122,9 +122,12 @@ fn only_a_kind_whose_watch_expired_is_relisted() {
     // Only a new list can reveal this pod, and the page is not live until that has finished.
     server.state().objects.push(pod("unannounced"));
     let mut expired = Some(Fault::Expired);
-    server.inject(move |request| match request {
-        _ if request.is("list", "pods") => Some(Fault::Status(410)),
-        _ => expired.take_if(|_| request.is("watch", "pods")),
+    server.inject(move |request| {
+        if request.is("list", "pods") {
+            Some(Fault::Status(410))
+        } else {
+            expired.take_if(|_| request.is("watch", "pods"))
+        }
     });
     server.finish_requests("pods");
     watch.wait_for(">Syncing<");
@@ -192,13 +195,13 @@ fn catching_up_ends_as_soon_as_the_backlog_is_delivered() {
     create(3..100);
 
     // The CLI requests the full watch duration of 10 seconds only once it has caught up.
-    let long = || {
+    let long_watches = || {
         server.requests(|request| {
             request.is("watch", "pods") && request.param("timeoutSeconds") == "10"
         })
     };
-    wait_until(|| !long().is_empty());
-    assert_eq!(long()[0].param("resourceVersion"), "3");
+    wait_until(|| !long_watches().is_empty());
+    assert_eq!(long_watches()[0].param("resourceVersion"), "3");
 }
 
 #[test]

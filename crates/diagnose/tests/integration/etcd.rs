@@ -1,4 +1,4 @@
-//! etcd members that respond but have no leader.
+//! Tests the diagnosis of etcd clusters whose quorum is lost, at risk or unknown.
 
 use Member::{Down, Follower, Leader, Leaderless};
 use tsunagu_diagnose::{Cause, Resolution, diagnose_all};

@@ -56,7 +56,7 @@ kind: List
     let diagnostics = diagnose_all(&read(&dump), Lang::En).items;
     let web = diagnostics
         .iter()
-        .find(|it| it.object.starts_with("pod/web"));
+        .find(|diagnostic| diagnostic.object.starts_with("pod/web"));
     web.unwrap().resolution
 }
 
@@ -115,7 +115,7 @@ fn diagnose_db(mut db: Value, mut items: Vec<Value>) -> LocalizedDiagnostic {
     let diagnostics = diagnose_all(&read(&format!("{list:#}\n")), Lang::En).items;
     diagnostics
         .into_iter()
-        .find(|it| it.object == "pod/db-0")
+        .find(|diagnostic| diagnostic.object == "pod/db-0")
         .unwrap()
 }
 

@@ -183,7 +183,7 @@ fn a_healthy_neighbor_changes_neither_a_diagnosis_nor_a_verdict() {
     let mut violations = Vec::new();
     let mut compared = 0;
     for path in fixture_files("dumps") {
-        let text = std::fs::read_to_string(&path).expect("the directory should be readable");
+        let text = std::fs::read_to_string(&path).expect("the dump should be readable");
         let drain = |outputs: &[&str]| {
             let action = Action::Drain("node-a".into(), DrainOptions::default());
             what_if(&read(&session(outputs)), &action, Lang::En).ok()

@@ -1,4 +1,5 @@
-//! Renders the outage report line by line, most urgent findings first.
+//! Renders the outage report line by line: API writes, then workloads, volumes, sessions and load
+//! balancers.
 
 use super::messages::{AvailabilityText, Phrase, SessionStatusText};
 use super::{join_names, machine_name, node_list, node_name, recovery_time, workload_name};

@@ -216,15 +216,14 @@ texts! {
 }
 
 texts! {
-    /// Messages that compare two placements under the same failures. `WritesContinue` and
-    /// `WritesStop` are named after the outcome in the current placement. Their text describes the
-    /// opposite outcome in the previous placement, `{name}`.
+    /// Messages that compare two placements under the same failures. `{name}` is the previous
+    /// placement.
     pub(crate) enum ComparisonText {
         Replayed: "{domains} の障害をこの配置で再現した。", "Replayed the failure of {domains}.";
-        WritesContinue:
+        PreviouslyStopped:
             "{name}では止まっていた。",
             "With {name}, writes stopped.";
-        WritesStop:
+        PreviouslyContinued:
             "{name}なら書き込めていた。",
             "With {name}, writes continued.";
         MoreNeeded:

@@ -21,7 +21,7 @@ texts! {
         Voter: "投票メンバー", "voting member";
         Instructions:
             "メンバーを選び、移動先の ＋ を押す。",
-            "Select a member, then a + to move it.";
+            "Select a member, then click + to move it.";
         SinglePoint: "SPOF", "SPOF";
         SinglePointLegend: "失うと書き込みが止まる", "Losing it stops writes";
     }

@@ -108,9 +108,9 @@ pub fn verdict_after_change(before: (Preset, &World), now: &World, lang: Lang) -
     };
     let render = |text: ComparisonText| args.fill(text.text(lang), now, lang);
     let comparison = match (before.leader(), now.leader()) {
-        (None, Some(_)) => render(ComparisonText::WritesContinue),
+        (None, Some(_)) => render(ComparisonText::PreviouslyStopped),
         (Some(_), None) if args.needed > args.needed_before => render(ComparisonText::MoreNeeded),
-        (Some(_), None) => render(ComparisonText::WritesStop),
+        (Some(_), None) => render(ComparisonText::PreviouslyContinued),
         _ => verdict.reason,
     };
     Verdict {

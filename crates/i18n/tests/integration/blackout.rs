@@ -16,8 +16,9 @@
 //!   takes 10 s longer if another node in the zone is tainted first, because the node lifecycle
 //!   controller taints one node per zone every 10 s.
 //! - `db`: The pod does not recover until its node returns or an administrator intervenes.
-//! - `wiki` and `shop`: The pod does not recover. If its zone has another node, the replacement
-//!   gets a Multi-Attach error. Otherwise it has a volume node affinity conflict.
+//! - `wiki` and `shop`: The pod does not recover while its node is down. If its zone has another
+//!   node, the replacement gets a Multi-Attach error. Otherwise it has a volume node affinity
+//!   conflict.
 //! - A one-minute outage evicts no pods, because it is shorter than the grace period (50 s) plus
 //!   the toleration (300 s). The pods restart on the same nodes.
 //! - No pod is evicted while quorum is lost (hv-a, rack-a1, power-a and site-a in the two-site
@@ -253,12 +254,13 @@ impl<'a> Changes<'a> {
 
     fn add_sessions(&mut self) {
         for (index, session) in self.report.sessions.iter().enumerate() {
-            let during = format_session_status(session.status.during_outage);
-            let end = format_session_status(session.status.end);
-            if during != "working" || end != "working" {
-                let label = format!("session-{}", index + 1);
-                self.add_line(&label, &format!("{during}; finally {end}"));
+            let statuses = [session.status.during_outage, session.status.end];
+            if statuses == [SessionStatus::Working; 2] {
+                continue;
             }
+            let [during, end] = statuses.map(format_session_status);
+            let label = format!("session-{}", index + 1);
+            self.add_line(&label, &format!("{during}; finally {end}"));
         }
     }
 

@@ -1,6 +1,5 @@
 //! Operations on the cluster of a differential test: applying changes, waiting for it to settle,
-//! and resetting it for the next test case. Each test case is generated from a random seed, and is
-//! called a "seed" here.
+//! and resetting it for the next test case.
 
 use super::generate::{self, DEDICATED, GPU, HIGH_PRIORITY, Manifest, RACK};
 use super::state::{State, claim_names};
@@ -31,7 +30,7 @@ const QUIET_STUCK: Duration = Duration::from_secs(3);
 pub(super) const QUIET_COMMAND: Duration = Duration::from_secs(10);
 /// The quiet period before a mismatch is reported, and while a slow controller is known to have
 /// work left.
-pub(super) const QUIET_CONFIRMED: Duration = Duration::from_secs(25);
+pub(super) const QUIET_EXTENDED: Duration = Duration::from_secs(25);
 /// The quiet period while the attach/detach controller has work left. It notices a missed pod
 /// deletion at its next resync (60 s), and waits up to `csiTimeout` (120 s) for a VolumeAttachment
 /// that no longer exists.
@@ -44,7 +43,7 @@ const QUIET_SCHEDULER_FLUSH: Duration = Duration::from_secs(50);
 /// How long the cluster may take to settle.
 const TIMEOUT: Duration = Duration::from_secs(360);
 
-/// Kinds that a seed creates in its namespace, owners first.
+/// Kinds that a test case creates in its namespace, owners first.
 pub(super) const NAMESPACED: [Kind; 11] = [
     Kind::Deployment,
     Kind::StatefulSet,
@@ -94,7 +93,7 @@ fn has_no_execute_taint(node: &Object, key: &str) -> bool {
         .any(|taint| taint["key"] == key && taint["effect"] == "NoExecute")
 }
 
-/// The cluster of one seed, with a record of everything that was done to it.
+/// The cluster of one test case, with a record of everything that was done to it.
 pub(super) struct Cluster<'a> {
     lab: &'a Lab,
     api: &'a Api,
@@ -194,7 +193,7 @@ impl<'a> Cluster<'a> {
         Ok(())
     }
 
-    /// Creates the seed's PVCs again, unless they still exist.
+    /// Creates the test case's PVCs again, unless they still exist.
     pub(super) fn recreate_claims(&mut self) -> Result<()> {
         let claims: Vec<Value> = self
             .manifests
@@ -366,7 +365,7 @@ impl<'a> Cluster<'a> {
             || state.has_unprocessed_object()
             || self.is_controller_pending(state)
         {
-            QUIET_CONFIRMED
+            QUIET_EXTENDED
         } else if state.is_healthy() && !any_terminating() {
             QUIET_HEALTHY
         } else {
@@ -491,7 +490,7 @@ impl<'a> Cluster<'a> {
         waited.map(|_| status.success())
     }
 
-    /// Deletes everything but the Namespace and its Events, which no later seed reads.
+    /// Deletes everything but the Namespace and its Events, which no later test case reads.
     pub(super) fn reset(&mut self) -> Result<()> {
         self.clear_driver_errors()?;
         self.lab.fakes().remove_machines();

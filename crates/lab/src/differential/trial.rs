@@ -1,7 +1,7 @@
 //! Runs one trial of the differential test: generates a cluster from a random seed, injects faults,
 //! compares the prediction of `tsunagu` with the real outcome, and saves the artifacts.
 
-use super::cluster::{Cluster, QUIET_CONFIRMED};
+use super::cluster::{Cluster, QUIET_EXTENDED};
 use super::faults::Fault;
 use super::generate::{self, Random};
 use super::state::State;
@@ -210,7 +210,7 @@ impl<'a> Trial<'a> {
         };
         let mut state = self.cluster.settle()?;
         if !agrees(&state) {
-            self.cluster.wait(QUIET_CONFIRMED, agrees)?;
+            self.cluster.wait(QUIET_EXTENDED, agrees)?;
             state = self.cluster.settle()?;
         }
         Ok(compare(&state))

@@ -1,6 +1,6 @@
 //! Runs `what-if`, performs the action, and compares the prediction with the result.
 
-use super::cluster::{QUIET_COMMAND, QUIET_CONFIRMED};
+use super::cluster::{QUIET_COMMAND, QUIET_EXTENDED};
 use super::generate::Random;
 use super::state::{State, app};
 use super::trial::{DUMP, Outcome, Trial};
@@ -102,7 +102,7 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
     // If the action was predicted to be safe, a command that hangs is a mismatch, so wait longer
     // before giving up on it.
     let idle_timeout = if verdict == SAFE {
-        QUIET_CONFIRMED
+        QUIET_EXTENDED
     } else {
         QUIET_COMMAND
     };

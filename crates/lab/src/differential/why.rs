@@ -1,6 +1,6 @@
 //! Runs `tsunagu why` on a dump of the cluster, applies one of its fixes, and checks the result.
 
-use super::cluster::QUIET_CONFIRMED;
+use super::cluster::QUIET_EXTENDED;
 use super::state::{State, app, is_ready};
 use super::trial::{DUMP, Outcome, Trial};
 use super::{Finding, dump};
@@ -10,7 +10,7 @@ use crate::cache::Object;
 use anyhow::Result;
 use serde::Deserialize;
 
-/// The share of seeds that apply a lower-ranked fix, if there is one.
+/// The share of test cases that apply a lower-ranked fix, if there is one.
 const LOWER_RANKED_PERCENT: u32 = 30;
 
 // The parts of `why --json` that are checked.
@@ -170,7 +170,7 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
         // to do so before reporting a finding.
         trial
             .cluster
-            .wait(QUIET_CONFIRMED, |state| !state.is_same_as(before))?;
+            .wait(QUIET_EXTENDED, |state| !state.is_same_as(before))?;
     }
     if !trial.cluster.state().is_same_as(before) {
         return Ok(None);
@@ -322,5 +322,5 @@ fn run(trial: &mut Trial<'_>, script: &str) -> Result<bool> {
     }
     trial
         .cluster
-        .run_shell(script, trial.directory, QUIET_CONFIRMED)
+        .run_shell(script, trial.directory, QUIET_EXTENDED)
 }

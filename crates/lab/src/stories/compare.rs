@@ -10,6 +10,7 @@ use super::script::{Script, advance, wait_duration};
 use anyhow::{Result, ensure};
 use serde::Serialize;
 use std::collections::BTreeSet;
+use std::ops::Range;
 use tsunagu_model::cluster::World;
 use tsunagu_model::time::Millis;
 use tsunagu_model::{Model, Timeline};
@@ -171,29 +172,11 @@ impl Script {
                 let cluster_value = if is_tolerated { value } else { observed };
                 comparison.check_fact(number, path, value, cluster_value);
 
-                let times = || models.iter().map(|model| model.before(path, end).0);
-                let model = [times().min(), times().max()].map(Option::unwrap_or_default);
-                let (_, previous) = typical.before(path, last_action);
-                // Times are comparable if both sides changed to this value since the last action.
-                let changed =
-                    observed == value && since.min(model[0]) >= last_action && previous != value;
-                // A new volume has no attachments; do not count that as a detach.
-                let is_new_and_empty = value == "[]" && previous == ABSENT;
-                let is_timed_field = TIMED_FIELDS.contains(&field(path));
-                let is_initial_value = since == 0;
-                if !changed || is_new_and_empty || !is_timed_field || is_initial_value {
-                    continue;
-                }
                 // Consecutive waits observe the same change, which is recorded only once.
-                let is_first_observation = already_timed.insert((path, since));
-                if is_first_observation {
-                    comparison.times.push(Timing {
-                        step: number,
-                        path: path.clone(),
-                        value: value.into(),
-                        model: model.map(|time| time - last_action),
-                        cluster: since - last_action,
-                    });
+                if let Some(timing) = change_timing(&models, actual, path, number, last_action..end)
+                    && already_timed.insert((path, since))
+                {
+                    comparison.times.push(timing);
                 }
             }
             wait_start = end;
@@ -219,6 +202,42 @@ fn is_comparable(models: &[Trace], actual: &Trace, path: &str, instant: u64) -> 
         .iter()
         .all(|trace| trace.before(&primary, instant).1 != ABSENT);
     models_agree && ever_set && (exists_in_both || primary == path)
+}
+
+/// Returns when `path` changed, relative to the start of `period`. Returns `None` unless it is one
+/// of the [`TIMED_FIELDS`], and both sides changed it to the same value during `period`.
+fn change_timing(
+    models: &[Trace],
+    actual: &Trace,
+    path: &str,
+    step: usize,
+    period: Range<u64>,
+) -> Option<Timing> {
+    if !TIMED_FIELDS.contains(&field(path)) {
+        return None;
+    }
+    let (_, previous) = models[0].before(path, period.start);
+    let (_, value) = models[0].before(path, period.end);
+    let (since, observed) = actual.before(path, period.end);
+    let is_initial_value = since == 0;
+    // A new volume has no attachments; do not count that as a detach.
+    let is_new_and_empty = previous == ABSENT && value == "[]";
+    if value == previous || value != observed || is_initial_value || is_new_and_empty {
+        return None;
+    }
+
+    let model_times = || models.iter().map(|model| model.before(path, period.end).0);
+    let elapsed = |time: u64| time.checked_sub(period.start);
+    Some(Timing {
+        step,
+        path: path.into(),
+        value: value.into(),
+        model: [
+            elapsed(model_times().min()?)?,
+            elapsed(model_times().max()?)?,
+        ],
+        cluster: elapsed(since)?,
+    })
 }
 
 /// Returns the path of the field that is always present while the object exists.

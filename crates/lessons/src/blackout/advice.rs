@@ -154,7 +154,7 @@ fn sessions_resumable_after_fencing(report: &OutageReport, node: NodeId) -> Vec<
 }
 
 /// Returns the step that restores quorum from the first surviving member. Without a survivor only
-/// an etcd snapshot can help, and snapshots are not modeled.
+/// an etcd snapshot can help, which the runbook does not cover.
 fn restore_quorum_step(world: &quorum::World) -> Option<RunbookStep> {
     let survivors = world.voters_up();
     survivors.lowest().map(|from| RunbookStep::RestoreQuorum {
@@ -173,7 +173,7 @@ fn workloads_recovered_by_taint(
 ) -> Vec<WorkloadId> {
     let mut untainted = report.during_outage.cluster.clone();
     let mut tainted = untainted.clone();
-    // While the API is not writable, the taint is rejected and has no effect.
+    // The node exists and the API is writable, so the taint is not rejected.
     let _ = tainted.apply(&Command::TaintOutOfService(node, TaintEffect::NoExecute));
     for world in [&mut untainted, &mut tainted] {
         // Advancing the clock is never rejected.

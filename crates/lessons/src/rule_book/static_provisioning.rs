@@ -24,26 +24,26 @@ pub struct StaticVolume {
     pub name: &'static str,
     /// `capacity.storage`
     pub size: &'static str,
-    /// `storageClassName`, or empty for none.
-    pub class: &'static str,
+    /// `storageClassName`
+    pub class: Option<&'static str>,
     /// `accessModes`
     pub modes: &'static [AccessMode],
-    /// The node in the PV's node affinity, or empty if it is accessible from every node.
-    pub node: &'static str,
-    /// The value of the `disk` label, or empty if the PV has none.
-    pub disk: &'static str,
-    /// The PVC in the `claimRef`, or empty for none.
-    pub claim: &'static str,
+    /// The node in the PV's node affinity, or `None` if it is accessible from every node.
+    pub node: Option<&'static str>,
+    /// The value of the `disk` label.
+    pub disk: Option<&'static str>,
+    /// The PVC in the `claimRef`.
+    pub claim: Option<&'static str>,
 }
 
 const DEFAULT_VOLUME: StaticVolume = StaticVolume {
     name: "",
     size: "",
-    class: "manual",
+    class: Some("manual"),
     modes: &[AccessMode::ReadWriteOnce],
-    node: "",
-    disk: "",
-    claim: "",
+    node: None,
+    disk: None,
+    claim: None,
 };
 
 /// The PVs of the lesson, smallest first.
@@ -51,13 +51,13 @@ pub const VOLUMES: [StaticVolume; 5] = [
     StaticVolume {
         name: "pv-1",
         size: "10G",
-        node: "node-a",
+        node: Some("node-a"),
         ..DEFAULT_VOLUME
     },
     StaticVolume {
         name: "pv-2",
         size: "12Gi",
-        class: "",
+        class: None,
         ..DEFAULT_VOLUME
     },
     StaticVolume {
@@ -69,13 +69,13 @@ pub const VOLUMES: [StaticVolume; 5] = [
     StaticVolume {
         name: "pv-4",
         size: "20Gi",
-        disk: "ssd",
+        disk: Some("ssd"),
         ..DEFAULT_VOLUME
     },
     StaticVolume {
         name: "pv-5",
         size: "30Gi",
-        claim: "db",
+        claim: Some("db"),
         ..DEFAULT_VOLUME
     },
 ];
@@ -385,7 +385,6 @@ impl Request {
             is_default: name == "standard",
             allowed_topologies: Vec::new(),
         };
-        let node = |name| NodeSpec::new(Name::new_unchecked(name));
         // Provisioned volumes are accessible from every node.
         let disk = CsiDriver {
             topology_key: None,
@@ -401,7 +400,7 @@ impl Request {
             nodes: Field::Node
                 .options()
                 .iter()
-                .map(|name| node(name))
+                .map(|&name| NodeSpec::new(Name::new_unchecked(name)))
                 .collect(),
             volumes: VOLUMES.iter().map(StaticVolume::spec).collect(),
             ..InitialState::default()
@@ -448,26 +447,22 @@ impl StaticVolume {
     /// Returns the spec of the PV.
     #[must_use]
     pub fn spec(&self) -> VolumeSpec {
-        let optional_name = |text: &str| (!text.is_empty()).then(|| Name::new_unchecked(text));
-        let optional_label = |key, value: &str| {
-            if value.is_empty() {
-                Vec::new()
-            } else {
-                vec![Label::new(key, value)]
-            }
+        let optional_label = |key, value: Option<&str>| match value {
+            Some(value) => vec![Label::new(key, value)],
+            None => Vec::new(),
         };
         VolumeSpec {
             name: Name::new_unchecked(self.name),
             driver: Name::new_unchecked("disk"),
             handle: self.name.into(),
-            class: optional_name(self.class),
+            class: self.class.map(Name::new_unchecked),
             size: self.quantity(),
             access_modes: AccessModes::from_slice(self.modes),
             block: false,
             attributes_class: None,
-            claim_ref: optional_name(self.claim).map(|name| ClaimRef {
+            claim_ref: self.claim.map(|name| ClaimRef {
                 namespace: Name::new_unchecked("default"),
-                name,
+                name: Name::new_unchecked(name),
             }),
             node_affinity: terms_for_any_label(optional_label(HOSTNAME, self.node)),
             labels: optional_label("disk", self.disk),
@@ -477,8 +472,11 @@ impl StaticVolume {
     }
 
     /// Returns the capacity of the PV.
+    ///
+    /// # Panics
+    /// If `size` is not a valid quantity.
     #[must_use]
     pub fn quantity(&self) -> Quantity {
-        Quantity::parse(self.size).unwrap_or(Quantity::from_bytes(0))
+        Quantity::parse(self.size).expect("the size is a valid quantity")
     }
 }

@@ -20,12 +20,12 @@ struct Fixture {
 }
 
 impl Fixture {
-    fn new(voters: usize, learners: &[u64]) -> Fixture {
+    fn new(voters: usize, learners: usize) -> Fixture {
         Fixture::with_settings(voters, learners, Settings::default())
     }
 
-    fn with_settings(voters: usize, learners: &[u64], settings: Settings) -> Fixture {
-        let placement = mesh(voters, &learners.iter().copied().collect());
+    fn with_settings(voters: usize, learners: usize, settings: Settings) -> Fixture {
+        let placement = mesh(voters, learners);
         Fixture {
             world: World::new(placement, settings, None).unwrap(),
         }
@@ -112,7 +112,7 @@ fn add_learner(name: &str) -> Command {
 /// Returns a scenario that triggers `rule`, and the next rule in precedence. There is no wildcard
 /// arm, so a new rule does not compile until it has a scenario and a position.
 fn scenario(rule: Rule) -> (Fixture, Command, Option<Rule>) {
-    let mut fixture = Fixture::new(3, &[]);
+    let mut fixture = Fixture::new(3, 0);
     let (command, next) = match rule {
         Rule::UnknownDomain => (Command::Fail(Domains::EMPTY), Some(Rule::UnknownMember)),
         Rule::UnknownMember => (write(9), Some(Rule::MemberExists)),
@@ -131,7 +131,7 @@ fn scenario(rule: Rule) -> (Fixture, Command, Option<Rule>) {
             (write(2), Some(Rule::LearnerOnlyReads))
         }
         Rule::LearnerOnlyReads => {
-            fixture = Fixture::new(3, &[4]);
+            fixture = Fixture::new(3, 1);
             (write(4), Some(Rule::NoLeader))
         }
         Rule::NoLeader => {
@@ -144,11 +144,11 @@ fn scenario(rule: Rule) -> (Fixture, Command, Option<Rule>) {
         }
         Rule::NotALearner => (Command::PromoteMember(member(2)), Some(Rule::NotAVoter)),
         Rule::NotAVoter => {
-            fixture = Fixture::new(3, &[4]);
+            fixture = Fixture::new(3, 1);
             (Command::MoveLeader(member(4)), Some(Rule::TooManyLearners))
         }
         Rule::TooManyLearners => {
-            fixture = Fixture::new(3, &[4]);
+            fixture = Fixture::new(3, 1);
             (add_learner("m5"), Some(Rule::LearnerNotReady))
         }
         Rule::LearnerNotReady => {
@@ -161,7 +161,7 @@ fn scenario(rule: Rule) -> (Fixture, Command, Option<Rule>) {
         Rule::NotEnoughStartedMembers => {
             // m3 is added but never started, so only one of the two remaining members would be
             // started.
-            fixture = Fixture::new(2, &[]);
+            fixture = Fixture::new(2, 0);
             fixture.apply_ok(&add_voter("m3"));
             (
                 Command::RemoveMember(member(2)),
@@ -210,7 +210,7 @@ fn every_rule_is_triggered_in_order_of_precedence() {
 /// starts. The `unstarted-no-quorum-*` fixtures record the same behavior in a real etcd cluster.
 #[test]
 fn adding_a_second_member_loses_quorum_until_it_starts() {
-    let mut fixture = Fixture::new(1, &[]);
+    let mut fixture = Fixture::new(1, 0);
     fixture.apply_ok(&write(1));
     let events = fixture.apply_ok(&add_voter("m2"));
     assert!(
@@ -239,7 +239,7 @@ fn adding_a_second_member_loses_quorum_until_it_starts() {
 /// The strict reconfiguration check rejects a new member while another one is down.
 #[test]
 fn failed_member_must_be_removed_before_adding_another() {
-    let mut fixture = Fixture::new(3, &[]);
+    let mut fixture = Fixture::new(3, 0);
     fixture.fail(&["m3"]);
     assert_eq!(fixture.rejected_by(&add_voter("m4")), "unhealthy-cluster");
     assert_eq!(
@@ -274,7 +274,7 @@ fn failed_member_must_be_removed_before_adding_another() {
         strict_reconfig: false,
         ..Settings::default()
     };
-    let mut fixture = Fixture::with_settings(3, &[], settings);
+    let mut fixture = Fixture::with_settings(3, 0, settings);
     fixture.fail(&["m3"]);
     let events = fixture.apply_ok(&add_voter("m4"));
     let no_quorum = Event::NoQuorum { up: 2, quorum: 3 };
@@ -288,7 +288,7 @@ fn failed_member_must_be_removed_before_adding_another() {
 /// kubeadm's procedure: add a learner, start it, promote it.
 #[test]
 fn learner_does_not_affect_quorum_until_promoted() {
-    let mut fixture = Fixture::new(2, &[]);
+    let mut fixture = Fixture::new(2, 0);
     fixture.apply_ok(&add_learner("m3"));
     assert_eq!(
         fixture.leader(),
@@ -314,7 +314,7 @@ fn learner_does_not_affect_quorum_until_promoted() {
 /// Destroying two of three members at once loses quorum, but removing them one at a time does not.
 #[test]
 fn members_must_be_removed_one_at_a_time() {
-    let mut fixture = Fixture::new(3, &[]);
+    let mut fixture = Fixture::new(3, 0);
     fixture.apply_ok(&write(1));
     fixture.apply_ok(&Command::LoseDisk(member(2)));
     fixture.apply_ok(&Command::LoseDisk(member(3)));
@@ -338,7 +338,7 @@ fn members_must_be_removed_one_at_a_time() {
     ));
     fixture.apply_ok(&add_voter("m2"));
 
-    let mut fixture = Fixture::new(3, &[]);
+    let mut fixture = Fixture::new(3, 0);
     fixture.apply_ok(&Command::RemoveMember(member(3)));
     fixture.fail(&["m3"]);
     assert_eq!(fixture.leader(), Some(1));
@@ -355,7 +355,7 @@ fn members_must_be_removed_one_at_a_time() {
 
 #[test]
 fn the_leader_may_remove_itself() {
-    let mut fixture = Fixture::new(4, &[]);
+    let mut fixture = Fixture::new(4, 0);
     let events = fixture.apply_ok(&Command::RemoveMember(member(1)));
     let elected = Event::Elected {
         leader: member(2),
@@ -370,7 +370,7 @@ fn the_leader_may_remove_itself() {
 #[test]
 fn force_new_cluster_loss_depends_on_leader_location() {
     let site_a = ["m1", "m2"];
-    let mut fixture = Fixture::new(3, &[]);
+    let mut fixture = Fixture::new(3, 0);
     fixture.apply_ok(&write(1));
     fixture.apply_ok(&write_replicated_to(1, &[2]));
     fixture.apply_ok(&write_replicated_to(1, &[2]));
@@ -395,7 +395,7 @@ fn force_new_cluster_loss_depends_on_leader_location() {
     };
     assert_eq!(events.last(), Some(&split_brain));
 
-    let mut fixture = Fixture::new(3, &[]);
+    let mut fixture = Fixture::new(3, 0);
     fixture.apply_ok(&Command::MoveLeader(member(3)));
     fixture.apply_ok(&write_replicated_to(3, &[1]));
     assert!(fixture.world.have_all_writes(Members::singleton(member(3))));
@@ -409,7 +409,7 @@ fn force_new_cluster_loss_depends_on_leader_location() {
 
 #[test]
 fn restore_loses_writes_after_the_snapshot() {
-    let mut fixture = Fixture::new(3, &[]);
+    let mut fixture = Fixture::new(3, 0);
     fixture.apply_ok(&write(1));
     let events = fixture.apply_ok(&Command::SaveSnapshot(member(2)));
     assert!(matches!(
@@ -442,7 +442,7 @@ fn restore_loses_writes_after_the_snapshot() {
 
 #[test]
 fn restore_can_recover_writes_lost_by_force_new_cluster() {
-    let mut fixture = Fixture::new(3, &[]);
+    let mut fixture = Fixture::new(3, 0);
     fixture.fail(&["m3"]);
     fixture.apply_ok(&write(1));
     fixture.apply_ok(&Command::SaveSnapshot(member(1)));
@@ -468,7 +468,7 @@ fn rejoining_member_drops_uncommitted_entries() {
         continuous_writes: true,
         ..Settings::default()
     };
-    let mut fixture = Fixture::with_settings(3, &[], settings);
+    let mut fixture = Fixture::with_settings(3, 0, settings);
     let links = ["1-2", "1-3"];
     let events = fixture.fail(&links);
     let replicas = Members::singleton(member(1));
@@ -486,7 +486,7 @@ fn rejoining_member_drops_uncommitted_entries() {
 /// members.
 #[test]
 fn api_server_is_available_if_one_of_its_endpoints_is() {
-    let mut fixture = Fixture::new(3, &[]);
+    let mut fixture = Fixture::new(3, 0);
     fixture.fail(&["1-2"]);
     let serving = |world: &World| {
         (0..3)
@@ -675,8 +675,8 @@ fn random_walks_preserve_invariants() {
             }
         }
     }
-    // These counts detect a change in how many kinds of events and rejections the walks reach. They
-    // do not reach `ElectionBlockedByLogs`, which cannot occur with three voting members.
+    // Check how many kinds of events and rejections the walks cover. No walk reaches
+    // `ElectionBlockedByLogs`, which is tested in `tests/conformance/raft.rs`.
     assert_eq!(event_kinds.len(), 24, "{event_kinds:?}");
     assert_eq!(rejections.len(), 10, "{rejections:?}");
 }

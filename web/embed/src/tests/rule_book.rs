@@ -48,7 +48,7 @@ async fn wait_for_first_consumer_binds_a_pv_that_the_pod_can_use() {
     figure.choose("binding", "WaitForFirstConsumer").await;
     assert_eq!(figure.outcome(), "ok");
     assert_eq!(figure.attribute("[data-volume=pv-3]", "data-outcome"), "ok");
-    figure.assert_verdict_contains("Replayed");
+    figure.assert_verdict_contains("PVC recreated");
 }
 
 #[wasm_bindgen_test]

@@ -13,7 +13,7 @@ use yew::prelude::*;
 pub(super) struct Picture<'a> {
     /// The cluster to draw.
     pub(super) world: &'a World,
-    /// The click to highlight.
+    /// The suggested next action, whose button is highlighted.
     pub(super) next: Option<UserAction>,
     /// Called when a button is clicked.
     pub(super) on_click: Callback<UserAction>,
@@ -145,8 +145,8 @@ impl Picture<'_> {
         }
     }
 
-    fn button(&self, click: UserAction, label: Label) -> Html {
-        let action = match click {
+    fn button(&self, user_action: UserAction, label: Label) -> Html {
+        let action = match user_action {
             UserAction::ToggleClaim => "claim",
             UserAction::TogglePod => "pod",
             UserAction::ClearClaimRef => "clear-claim-ref",
@@ -154,15 +154,15 @@ impl Picture<'_> {
         let root = self.root.clone();
         let onclick = self.on_click.reform(move |()| {
             // This button is about to be removed, so move the keyboard focus to the PVC's button.
-            if click == UserAction::ClearClaimRef
+            if user_action == UserAction::ClearClaimRef
                 && let Some(button) = claim_button(&root)
             {
                 let _ = button.focus();
             }
-            click
+            user_action
         });
         html! {
-            <Button {action} suggested={self.next == Some(click)} {onclick}>
+            <Button {action} suggested={self.next == Some(user_action)} {onclick}>
                 { label.text(self.lang) }
             </Button>
         }

@@ -110,24 +110,20 @@ fn attributes(
         .map(|mode| mode.as_str())
         .collect::<Vec<_>>()
         .join(", ");
-    let storage_class = if volume.class.is_empty() {
-        Label::NoClass.text(lang)
-    } else {
-        volume.class
-    };
-    let claim_ref = format!("claimRef: {}", volume.claim);
+    let storage_class = volume.class.unwrap_or(Label::NoClass.text(lang));
+    let claim_ref = volume.claim.map(|claim| format!("claimRef: {claim}"));
     html! {
         <span class="attributes">
             { attribute(Rule::AccessModesMismatch, violated_rule, &modes) }
             { attribute(Rule::StorageClassMismatch, violated_rule, storage_class) }
-            if !volume.node.is_empty() {
-                { attribute(Rule::VolumeNodeAffinityConflict, violated_rule, volume.node) }
+            if let Some(node) = volume.node {
+                { attribute(Rule::VolumeNodeAffinityConflict, violated_rule, node) }
             }
-            if !volume.claim.is_empty() {
+            if let Some(claim_ref) = claim_ref {
                 { attribute(Rule::VolumeAlreadyBound, violated_rule, &claim_ref) }
             }
-            if has_selector && !volume.disk.is_empty() {
-                <span>{ "disk: " }{ volume.disk }</span>
+            if let Some(disk) = volume.disk.filter(|_| has_selector) {
+                <span>{ "disk: " }{ disk }</span>
             }
         </span>
     }

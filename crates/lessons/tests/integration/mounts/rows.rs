@@ -70,8 +70,12 @@ pub(crate) fn replay(id: &str, measurements: &Value) -> Vec<Comparison> {
         "PROP" => replay_propagation(id, &mut row),
         "BUSY" => replay_busy(id, &mut row),
         "LAZY" => replay_lazy_unmount(id, &mut row),
-        "READY" => replay_ready(id, &mut row),
-        "PRIV" | "SLAVE" => replay_tampering(id, &mut row),
+        "READY" if id.starts_with("READY-hidden-") => replay_hidden_writes(id, &mut row),
+        "READY" if id == "READY-inside-volume" => replay_ready_file_visibility(&mut row),
+        "READY" if id == "READY-inside-volume-2" => replay_stale_ready_file(&mut row),
+        "READY" => replay_ready_file_in_empty_dir(id, &mut row),
+        "PRIV" => replay_rmdir_with_private_propagation(id, &mut row),
+        "SLAVE" => replay_rm_with_slave_propagation(&mut row),
         _ if prefix.starts_with("NFSv") => replay_nfs(id, &mut row),
         _ => replay_other(id, &mut row),
     }
@@ -376,11 +380,8 @@ fn replay_lazy_unmount(id: &str, row: &mut Row<'_>) {
         row.compare_removal("error", harness.remove_empty_dir());
         // The experiment ends with four files, including those that it wrote after the unmount.
         // `files_left` counts only the two that the modeled volume starts with.
-        row.compare(
-            "volume_after",
-            4,
-            row.result["volume_after"].as_array().unwrap().len(),
-        );
+        let measured_files = row.result["volume_after"].as_array().unwrap().len();
+        row.compare("volume_after", measured_files, 4);
         row.compare("files left", 2, harness.files_left(volume));
         return;
     }
@@ -420,136 +421,144 @@ pub(crate) fn lazy_unmount_with_writer(harness: &mut Harness, volume: VolumeId, 
     row.compare("the second pod writes", "ok", harness.write(second));
 }
 
-fn replay_ready(id: &str, row: &mut Row<'_>) {
+/// Replays an experiment in which the ready file is in the emptyDir, next to the mount point.
+fn replay_ready_file_in_empty_dir(id: &str, row: &mut Row<'_>) {
+    let mut harness = Harness::new(runc_template(HostToContainer), MountMethod::Bind);
+    let volume = harness.create_volume("a", 1);
+    harness.signal_ready(ReadyLocation::Directory);
+    harness.bind_mount(volume);
+    match id {
+        "READY-parent" => {
+            row.compare_field("before_visible", harness.sees_ready_file());
+            harness.signal_ready(ReadyLocation::Directory);
+            row.compare_field("after_visible", harness.sees_ready_file());
+        }
+        "READY-after-unbind" => {
+            row.compare_field("before", harness.sees_ready_file());
+            harness.signal_ready(ReadyLocation::Directory);
+            row.compare("umount", "ok", harness.umount());
+            row.compare_field("after", harness.sees_ready_file());
+        }
+        _ => panic!("unknown row: {id}"),
+    }
+    let on_volume = harness.world.volume(volume).has_ready_file;
+    row.compare("on_volume", false, on_volume);
+}
+
+/// Replays an agent that starts too early, and writes to the directory that the mount then hides.
+fn replay_hidden_writes(id: &str, row: &mut Row<'_>) {
     let mut harness = Harness::new(runc_template(HostToContainer), MountMethod::Bind);
     let volume = harness.create_volume("a", 1);
     let pod = harness.pod;
-    match id {
-        "READY-parent" | "READY-after-unbind" => {
-            harness.signal_ready(ReadyLocation::Directory);
-            harness.bind_mount(volume);
-            if id == "READY-parent" {
-                row.compare_field("before_visible", harness.sees_ready_file());
-                harness.signal_ready(ReadyLocation::Directory);
-                row.compare_field("after_visible", harness.sees_ready_file());
-            } else {
-                row.compare_field("before", harness.sees_ready_file());
-                harness.signal_ready(ReadyLocation::Directory);
-                row.compare("umount", "ok", harness.umount());
-                row.compare_field("after", harness.sees_ready_file());
-            }
-            row.compare(
-                "on_volume",
-                false,
-                harness.world.volume(volume).has_ready_file,
-            );
-        }
-        "READY-hidden-writes" | "READY-hidden-teardown" => {
-            row.compare(
-                "the agent creates its own directory",
-                "ok",
-                harness.tamper(TamperAction::OwnDirectory),
-            );
-            harness.start_agent(pod);
-            let early = harness.write(pod);
-            harness.bind_mount(volume);
-            let late = harness.write(pod);
-            if id == "READY-hidden-writes" {
-                row.compare_field("write_before_mount", early);
-                row.compare_field("writer_with_cwd_from_before_creates", late);
-            }
-            let on_volume = row.result["cwd_write_on_volume"].as_bool().unwrap_or(false);
-            row.compare(
-                "cwd_write_on_volume",
-                on_volume,
-                harness.has_written(pod, volume),
-            );
-            row.compare("umount", "ok", harness.umount());
-            row.compare(
-                "the writes went to the local directory",
-                true,
-                harness.pod_state().has_local_work,
-            );
-            if id == "READY-hidden-teardown" {
-                row.compare_removal("error", harness.remove_empty_dir());
-                row.compare("the writes are lost", true, harness.pod_state().work_lost);
-            }
-        }
-        "READY-inside-volume" => {
-            for (propagation, inner_key, root_key) in [
-                (
-                    MountPropagation::None,
-                    "private_sees_inner",
-                    "private_sees_root_ready",
-                ),
-                (HostToContainer, "slave_sees_inner", "slave_sees_root_ready"),
-            ] {
-                let mut harness = Harness::new(runc_template(propagation), MountMethod::Bind);
-                let volume = harness.create_volume("a", 1);
-                harness.bind_mount(volume);
-                harness.signal_ready(ReadyLocation::Volume);
-                row.compare_field(inner_key, harness.sees_ready_file());
-                harness.signal_ready(ReadyLocation::Directory);
-                row.compare_field(root_key, harness.sees_ready_file());
-            }
-        }
-        // `READY-inside-volume-2`: a ready file left in the volume is visible to the next pod.
-        _ => {
-            harness.bind_mount(volume);
-            harness.signal_ready(ReadyLocation::Volume);
-            row.compare("umount", "ok", harness.umount());
-            harness.bind_mount_in_second_pod(volume);
-            let second = harness.world.pod(harness.second_pod());
-            row.compare_field("stale", harness.world.sees_ready_file(second));
-        }
+    row.compare(
+        "the agent creates its own directory",
+        "ok",
+        harness.tamper(TamperAction::OwnDirectory),
+    );
+    harness.start_agent(pod);
+    let early = harness.write(pod);
+    harness.bind_mount(volume);
+    let late = harness.write(pod);
+    if id == "READY-hidden-writes" {
+        row.compare_field("write_before_mount", early);
+        row.compare_field("writer_with_cwd_from_before_creates", late);
+    }
+    let on_volume = row.result["cwd_write_on_volume"].as_bool().unwrap_or(false);
+    row.compare(
+        "cwd_write_on_volume",
+        on_volume,
+        harness.has_written(pod, volume),
+    );
+    row.compare("umount", "ok", harness.umount());
+    row.compare(
+        "the writes went to the local directory",
+        true,
+        harness.pod_state().has_local_work,
+    );
+    if id == "READY-hidden-teardown" {
+        row.compare_removal("error", harness.remove_empty_dir());
+        row.compare("the writes are lost", true, harness.pod_state().work_lost);
     }
 }
 
-fn replay_tampering(id: &str, row: &mut Row<'_>) {
-    let slave = id.starts_with("SLAVE-");
-    let sticky = id.ends_with("-sticky");
-    let propagation = if slave {
-        HostToContainer
-    } else {
-        MountPropagation::None
-    };
+/// Replays whether the agent sees a ready file in the volume, and one in the emptyDir, with and
+/// without mount propagation.
+fn replay_ready_file_visibility(row: &mut Row<'_>) {
+    for (propagation, volume_key, empty_dir_key) in [
+        (
+            MountPropagation::None,
+            "private_sees_inner",
+            "private_sees_root_ready",
+        ),
+        (HostToContainer, "slave_sees_inner", "slave_sees_root_ready"),
+    ] {
+        let mut harness = Harness::new(runc_template(propagation), MountMethod::Bind);
+        let volume = harness.create_volume("a", 1);
+        harness.bind_mount(volume);
+        harness.signal_ready(ReadyLocation::Volume);
+        row.compare_field(volume_key, harness.sees_ready_file());
+        harness.signal_ready(ReadyLocation::Directory);
+        row.compare_field(empty_dir_key, harness.sees_ready_file());
+    }
+}
+
+/// Replays a ready file that is left in the volume, where the next pod sees it.
+fn replay_stale_ready_file(row: &mut Row<'_>) {
+    let mut harness = Harness::new(runc_template(HostToContainer), MountMethod::Bind);
+    let volume = harness.create_volume("a", 1);
+    harness.bind_mount(volume);
+    harness.signal_ready(ReadyLocation::Volume);
+    row.compare("umount", "ok", harness.umount());
+    harness.bind_mount_in_second_pod(volume);
+    let second = harness.world.pod(harness.second_pod());
+    row.compare_field("stale", harness.world.sees_ready_file(second));
+}
+
+/// Replays `rm -rf` of the mount point, in a container that sees the mount.
+fn replay_rm_with_slave_propagation(row: &mut Row<'_>) {
     let template = Template {
-        sticky,
-        ..runc_template(propagation)
+        sticky: false,
+        ..runc_template(HostToContainer)
     };
     let mut harness = Harness::new(template, MountMethod::Bind);
     let volume = harness.create_volume("a", 1);
     harness.bind_mount(volume);
-    if slave {
-        let removed = harness.try_apply(Command::RemoveFiles { pod: harness.pod });
-        row.compare("rm", "ok", removed);
-        row.compare(
-            "the mount point",
-            "busy",
-            harness.tamper(TamperAction::Remove),
-        );
-        row.compare(
-            "volume",
-            count_files(&row.result["volume"], ""),
-            harness.files_left(volume),
-        );
-        row.compare_field("host_mount_left", harness.mount_count());
-        return;
-    }
+    let removed = harness.try_apply(Command::RemoveFiles { pod: harness.pod });
+    row.compare("rm", "ok", removed);
+    row.compare(
+        "the mount point",
+        "busy",
+        harness.tamper(TamperAction::Remove),
+    );
+    row.compare(
+        "volume",
+        count_files(&row.result["volume"], ""),
+        harness.files_left(volume),
+    );
+    row.compare_field("host_mount_left", harness.mount_count());
+}
+
+/// Replays `rmdir` of the mount point, in a container that does not see the mount.
+fn replay_rmdir_with_private_propagation(id: &str, row: &mut Row<'_>) {
+    let template = Template {
+        sticky: id.ends_with("-sticky"),
+        ..runc_template(MountPropagation::None)
+    };
+    let mut harness = Harness::new(template, MountMethod::Bind);
+    let volume = harness.create_volume("a", 1);
+    harness.bind_mount(volume);
     let rmdir = harness.tamper(TamperAction::Remove);
+    // `PRIV-rmdir-mountpoint` records the exit code and the number of mounts under other keys.
     let exit_code = row
         .result
         .get("rmdir_rc")
         .unwrap_or(&row.result["rmdir_in_private_container"][0]);
-    row.compare(
-        "rmdir",
-        if *exit_code == 0 {
-            "ok"
-        } else {
-            "permission-denied"
-        },
-        rmdir,
-    );
+    let measured = if *exit_code == 0 {
+        "ok"
+    } else {
+        "permission-denied"
+    };
+    row.compare("rmdir", measured, rmdir);
     let left = row
         .result
         .get("host_mounts_left")

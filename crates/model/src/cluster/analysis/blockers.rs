@@ -414,7 +414,7 @@ impl World {
     fn explain_attach(&self, volume: VolumeId, node: NodeId, chain: &mut BlockerChain) {
         let refs = || ObjectRefs::volume(volume).with_node(Some(node));
         let multi_attach_allowed = self.access_modes_of(volume).is_multi_attach_allowed();
-        let mut entries = self.controller.entries(volume);
+        let mut entries = self.attach_detach.entries(volume);
         let elsewhere = entries.find(|entry| entry.confirmed && entry.node != node);
         if !multi_attach_allowed && let Some(entry) = elsewhere {
             chain.push(
@@ -476,7 +476,7 @@ impl World {
     /// Appends the reason why a volume is still attached to another node.
     pub(crate) fn explain_detach(&self, entry: &AttachedVolume, chain: &mut BlockerChain) {
         let (volume, node) = (entry.volume, entry.node);
-        if let Some(scheduled_pod) = self.controller.scheduled_pods(node, volume).first() {
+        if let Some(scheduled_pod) = self.attach_detach.scheduled_pods(node, volume).first() {
             self.explain_volume_user(scheduled_pod.pod, Some(volume), chain);
             return;
         }
@@ -514,7 +514,7 @@ impl World {
                 }
             }
         }
-        let resolution = if !self.controller.is_volume_in_use(volume, node_id) {
+        let resolution = if !self.attach_detach.is_volume_in_use(volume, node_id) {
             self.next_reconcile_resolution()
         } else if node.is_ready() && node.unreachable_since.is_none() {
             self.unmount_report_resolution(node)
@@ -543,11 +543,11 @@ impl World {
 
     /// Returns when a volume is force detached from a node that is unreachable or NotReady.
     fn force_detach_resolution(&self, volume: VolumeId, node_id: NodeId) -> Resolution {
-        if self.controller.is_force_detach_disabled() {
+        if self.attach_detach.is_force_detach_disabled() {
             return Resolution::Never;
         }
 
-        let entry = self.controller.entry(volume, node_id);
+        let entry = self.attach_detach.entry(volume, node_id);
         let requested_at = entry.and_then(|entry| entry.detach_requested_at);
         let earliest = requested_at.unwrap_or(self.now) + MAX_WAIT_FOR_UNMOUNT;
 

@@ -109,7 +109,7 @@ impl World {
     /// Returns an attachment of the volume to a node where no pod needs it.
     fn stale_attachment(&self, id: VolumeId) -> Option<&VolumeAttachment> {
         self.attachments_of(id).find(|attachment| {
-            self.controller
+            self.attach_detach
                 .scheduled_pods(attachment.node, id)
                 .is_empty()
         })
@@ -173,7 +173,7 @@ impl World {
             }
         }
 
-        if let Some(entry) = node.and_then(|node| self.controller.entry(id, node)) {
+        if let Some(entry) = node.and_then(|node| self.attach_detach.entry(id, node)) {
             self.explain_detach(entry, &mut chain);
         }
         chain.finish()

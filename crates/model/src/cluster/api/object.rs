@@ -1,5 +1,5 @@
 //! The objects in the cluster: nodes, pods, PVCs, PVs, VolumeAttachments and workloads. Deleted
-//! objects are kept, so that past events can still refer to them.
+//! objects other than VolumeAttachments are kept, so that past events can still refer to them.
 
 use super::id::{ClaimId, ClassId, PodId, VolumeId, WorkloadId};
 use super::quantity::Quantity;

@@ -85,10 +85,10 @@ impl World {
                     pod: id,
                     namespace: namespace.clone(),
                 };
-                self.controller
+                self.attach_detach
                     .add_pod(node, volume, multi_attach_allowed, scheduled_pod);
             } else {
-                self.controller.delete_pod(node, volume, id);
+                self.attach_detach.delete_pod(node, volume, id);
             }
         }
         self.pods[id.index()].in_desired_state = needs_volumes;
@@ -108,7 +108,7 @@ impl World {
                 last_error: None,
             };
             self.attachments.insert(index, attachment);
-            self.controller.mark_volume_attached(
+            self.attach_detach.mark_volume_attached(
                 volume,
                 node,
                 self.access_modes_of(volume).is_multi_attach_allowed(),
@@ -125,7 +125,7 @@ impl World {
             order.reverse();
         }
 
-        let result = self.controller.reconcile(now, order);
+        let result = self.attach_detach.reconcile(now, order);
         self.last_reconcile_at = Some(now);
         self.reconcile_requested_at = result.requeue_at;
         for (node, volumes) in result.status_updates {
@@ -135,7 +135,7 @@ impl World {
                 node_object.in_use_mismatch_since = None;
                 // The status write triggers a Node update event, which carries the node's own
                 // `volumesInUse`.
-                self.controller
+                self.attach_detach
                     .set_volumes_in_use(node, &node_object.volumes_in_use);
             }
         }
@@ -156,7 +156,7 @@ impl World {
             }
         };
         let other_node = self
-            .controller
+            .attach_detach
             .entries(error.volume)
             .find(|entry| entry.confirmed && entry.node != error.node)
             .map(|entry| entry.node);
@@ -283,13 +283,13 @@ impl World {
         if rejection.is_none() {
             self.apply_call_effect(call, error.is_none(), log);
         }
-        self.controller
+        self.attach_detach
             .complete_operation(self.now, call, error.is_none());
 
         // The controller may now consider the volume in use although the Node's `volumesInUse`
         // does not list it. Record when that mismatch began.
         let node = &mut self.nodes[call.node.index()];
-        if self.controller.is_volume_in_use(call.volume, call.node)
+        if self.attach_detach.is_volume_in_use(call.volume, call.node)
             && !node.volumes_in_use.contains(&call.volume)
         {
             node.in_use_mismatch_since.get_or_insert(self.now);

@@ -363,7 +363,7 @@ impl World {
     pub(crate) fn report_volumes_in_use(&mut self, id: NodeId, log: &mut EventLog) {
         let volumes = self.volumes_in_use(id);
         let refs = ObjectRefs::node(id).with_count(volumes.len());
-        self.controller.set_volumes_in_use(id, &volumes);
+        self.attach_detach.set_volumes_in_use(id, &volumes);
         let node = &mut self.nodes[id.index()];
         node.volumes_in_use = volumes;
         node.status_dirty_since = None;

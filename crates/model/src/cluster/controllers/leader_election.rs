@@ -97,7 +97,7 @@ impl World {
     pub(crate) fn restart_controllers(&mut self, log: &mut EventLog) {
         let now = self.now;
         self.leader_since = now;
-        self.controller.restart();
+        self.attach_detach.restart();
         // The eviction and garbage collection timers count from these times, and start again.
         for node in &mut self.nodes {
             node.no_execute_since = node.no_execute_since.map(|_| now);

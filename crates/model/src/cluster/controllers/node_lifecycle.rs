@@ -74,7 +74,7 @@ impl World {
         for pod in node.pods.clone() {
             self.pods[pod.index()].ready = false;
         }
-        self.controller.set_node_ready(id, false);
+        self.attach_detach.set_node_ready(id, false);
         let refs = ObjectRefs::node(id);
         self.record_event(log, Actor::NodeLifecycle, EventKind::NodeUnreachable, refs);
         self.update_zone_states(log);
@@ -113,7 +113,7 @@ impl World {
             return;
         }
 
-        self.controller.set_node_ready(id, true);
+        self.attach_detach.set_node_ready(id, true);
         let refs = ObjectRefs::node(id);
         self.record_event(log, Actor::Kubelet, EventKind::NodeReady, refs);
         if tainted {

@@ -305,7 +305,7 @@ impl World {
             }
             // An earlier rejection by a topology filter still holds (see `Retry::rejections`).
             let result = self
-                .filter_resources(state, node, &[])
+                .filter_node_and_volumes(state, node, &[])
                 .and_then(|bindings| match rejections.get(node) {
                     Some(rule) if is_topology_rule(rule) => Err(rule),
                     _ => self.filter_topology(state, node, &[]).map(|()| bindings),
@@ -369,13 +369,13 @@ impl World {
 
     /// Checks whether the pod fits on a node (Filter), ignoring the pods in `excluded`.
     fn fits<'w>(&'w self, state: &PreFilterState<'w>, id: NodeId, excluded: &[PodId]) -> bool {
-        self.filter_resources(state, id, excluded).is_ok()
+        self.filter_node_and_volumes(state, id, excluded).is_ok()
             && self.filter_topology(state, id, excluded).is_ok()
     }
 
     /// Runs the filters for the node itself, its capacity and the pod's volumes, ignoring the pods
     /// in `excluded`.
-    fn filter_resources(
+    fn filter_node_and_volumes(
         &self,
         state: &PreFilterState,
         id: NodeId,
@@ -438,14 +438,16 @@ impl World {
     fn candidate_volumes(&self, id: ClaimId) -> Vec<VolumeId> {
         let matcher = self.claim_matcher(id);
         let claim = &self.claims[id.index()];
+        if claim.selected_node.is_some() {
+            return Vec::new();
+        }
         let is_candidate = |volume: &Volume| {
             matcher.passes_common_checks(volume) && volume.spec.class == claim.spec.class
         };
-        let node_selected = claim.selected_node.is_some();
-        let volumes = self
-            .volumes()
-            .filter(|(_, volume)| !node_selected && is_candidate(volume));
-        volumes.map(|(id, _)| id).collect()
+        self.volumes()
+            .filter(|(_, volume)| is_candidate(volume))
+            .map(|(id, _)| id)
+            .collect()
     }
 
     /// Runs the VolumeBinding filter for a node.

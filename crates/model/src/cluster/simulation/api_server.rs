@@ -170,14 +170,14 @@ impl World {
         let Some(claim) = self.claim(id).filter(|claim| !claim.removed) else {
             return reject(Rule::ClaimNotFound, ObjectRefs::claim(id));
         };
-        let user_count = self
+        let pod_count = self
             .pods_protecting_claim(&claim.spec.namespace, &claim.spec.name)
             .count();
         let now = self.now;
         self.claims[id.index()]
             .deletion_requested_at
             .get_or_insert(now);
-        let refs = ObjectRefs::claim(id).with_count(user_count);
+        let refs = ObjectRefs::claim(id).with_count(pod_count);
         self.record_event(log, Actor::User, EventKind::ClaimTerminating, refs);
         self.bump_generation();
         Ok(())
@@ -446,7 +446,7 @@ impl World {
         }
 
         node.out_of_service = effect.map(|effect| (effect, now));
-        self.controller
+        self.attach_detach
             .set_node_out_of_service(id, effect.is_some());
         let kind = if effect.is_some() {
             EventKind::OutOfServiceTaintAdded
@@ -509,7 +509,7 @@ impl World {
         for pod in node.pods.clone() {
             self.pods[pod.index()].ready = false;
         }
-        self.controller.delete_node(id);
+        self.attach_detach.delete_node(id);
 
         let refs = ObjectRefs::node(id);
         self.record_event(log, Actor::User, EventKind::NodeDeleted, refs);
@@ -521,36 +521,36 @@ impl World {
 
     /// Registers a node. Pods that are still bound to its name start on the new machine.
     fn register_node(&mut self, spec: &NodeSpec, log: &mut EventLog) -> ApiResult {
-        let old = self.node_named(&spec.name);
-        let id = old.unwrap_or(NodeId(self.nodes.len() as u32));
-        match old {
-            Some(_) if self.nodes[id.index()].removed_at.is_none() => {
+        let new_node = Node {
+            connected_since: self.now,
+            ..Node::new(spec.clone())
+        };
+        let id = match self.node_named(&spec.name) {
+            Some(id) if self.nodes[id.index()].removed_at.is_none() => {
                 let refs = ObjectRefs::node(id).with_name(&spec.name);
                 return reject(Rule::AlreadyExists, refs);
             }
-            Some(_) => {
+            Some(id) => {
                 self.discard_page_cache(id, log);
                 self.halt_machine(id);
                 let old = &self.nodes[id.index()];
-                let node = Node {
+                let replacement = Node {
                     machine_generation: old.machine_generation + 1,
                     pods: old.pods.clone(),
-                    connected_since: self.now,
-                    ..Node::new(spec.clone())
+                    ..new_node
                 };
-                self.put_node(id, node);
+                self.put_node(id, replacement);
                 self.resync_pod_statuses(id);
+                id
             }
-            None => self.put_node(
-                id,
-                Node {
-                    connected_since: self.now,
-                    ..Node::new(spec.clone())
-                },
-            ),
-        }
+            None => {
+                let id = NodeId(self.nodes.len() as u32);
+                self.put_node(id, new_node);
+                id
+            }
+        };
 
-        self.controller.add_node(id);
+        self.attach_detach.add_node(id);
         let refs = ObjectRefs::node(id);
         self.record_event(log, Actor::User, EventKind::NodeRegistered, refs);
         self.update_zone_states(log);
@@ -573,7 +573,7 @@ impl World {
         self.attachments.remove(index);
         self.interrupt_writers(volume, node, log);
         // Any operation that the controller has in flight for the attachment becomes a no-op.
-        self.controller.mark_volume_detached(volume, node);
+        self.attach_detach.mark_volume_detached(volume, node);
         self.record_event(log, Actor::User, EventKind::AttachmentRemoved, refs);
         self.request_reconcile();
         self.bump_generation();

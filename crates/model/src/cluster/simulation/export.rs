@@ -63,7 +63,7 @@ impl World {
             quotas: self.quotas.iter().map(|quota| quota.spec.clone()).collect(),
             timing_case: self.timing_case,
             timings: self.timings.clone(),
-            disable_force_detach: self.controller.is_force_detach_disabled(),
+            disable_force_detach: self.attach_detach.is_force_detach_disabled(),
             leader_since: self.next_leader_at.unwrap_or(self.leader_since),
             api_outage_since: self.api_outage_since,
         }
@@ -196,7 +196,9 @@ impl World {
     fn observe_attachment(&self, attachment: &object::VolumeAttachment) -> Attachment {
         let &object::VolumeAttachment { volume, node, .. } = attachment;
         let multi_attach_allowed = self.access_modes_of(volume).is_multi_attach_allowed();
-        let failures = self.controller.failures(volume, node, multi_attach_allowed);
+        let failures = self
+            .attach_detach
+            .failures(volume, node, multi_attach_allowed);
         let error = attachment.last_error.map(|rule| {
             let (failed_at, count) = failures.unwrap_or((self.now, 1));
             CallError {
@@ -223,7 +225,7 @@ impl World {
             call_started_at: started.map(|in_flight| in_flight.started_at),
             error,
             detach_requested_at: self
-                .controller
+                .attach_detach
                 .entry(volume, node)
                 .and_then(|entry| entry.detach_requested_at),
             on_old_machine: attachment.machine_generation

@@ -171,11 +171,11 @@ impl World {
         };
         self.put_node(id, node);
         if exists {
-            self.controller.set_node_ready(id, observed.ready);
-            self.controller
+            self.attach_detach.set_node_ready(id, observed.ready);
+            self.attach_detach
                 .set_node_out_of_service(id, observed.out_of_service.is_some());
         } else {
-            self.controller.delete_node(id);
+            self.attach_detach.delete_node(id);
         }
     }
 
@@ -275,7 +275,8 @@ impl World {
         volume.deletion_requested_at = observed.deletion_requested_at;
         volume.claim = claim;
         if let Some(claim) = claim {
-            // `spec.claim_ref` is only for a reference without a UID, and `claim` now replaces it.
+            // The model uses `spec.claim_ref` only to reserve an unbound PV for a PVC by name. The
+            // PVC that a PV is or was bound to is stored in `volume.claim` instead.
             volume.spec.claim_ref = None;
             let claim = &mut self.claims[claim.index()];
             if claim.volume == Some(VolumeId(index as u32)) {
@@ -443,20 +444,20 @@ impl World {
         let is_first_attach = kind == OperationKind::Attach && observed.error.is_none();
         if !is_first_attach {
             let confirmed = observed.attached && observed.error.is_none();
-            self.controller.restore_attachment(
+            self.attach_detach.restore_attachment(
                 volume,
                 node,
                 multi_attach_allowed,
                 confirmed,
                 observed.deleting,
             );
-            self.controller
+            self.attach_detach
                 .set_detach_requested_at(volume, node, observed.detach_requested_at);
         }
 
         let last_failure = observed.error.map(|error| (error.at, error.count.max(1)));
         if observed.call_started_at.is_some() || last_failure.is_some() {
-            let call = self.controller.restore_operation(
+            let call = self.attach_detach.restore_operation(
                 volume,
                 node,
                 multi_attach_allowed,
@@ -496,8 +497,8 @@ impl World {
             }
         }
 
-        self.controller.set_volumes_in_use(id, &in_use);
-        let attached = self.controller.volumes_attached(id).to_vec();
+        self.attach_detach.set_volumes_in_use(id, &in_use);
+        let attached = self.attach_detach.volumes_attached(id).to_vec();
         let node_object = &mut self.nodes[index];
         node_object.volumes_in_use = in_use;
         node_object.volumes_attached = attached;
@@ -623,7 +624,7 @@ impl World {
         if let Some(node) = pod.node_id() {
             if pod.multi_attach_events > 0 {
                 for &volume in pod.volumes.iter().flatten() {
-                    self.controller.mark_multi_attach_reported(volume, node);
+                    self.attach_detach.mark_multi_attach_reported(volume, node);
                 }
             }
             return;

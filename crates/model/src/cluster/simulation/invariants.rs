@@ -33,12 +33,12 @@ impl World {
             }
         }
 
-        if !self.controller.desired_state().eq(desired) {
+        if !self.attach_detach.desired_state().eq(desired) {
             return Some("the attach/detach controller's desired state does not match the pods");
         }
         for (id, volume) in self.volumes() {
             let confirmed = self
-                .controller
+                .attach_detach
                 .entries(id)
                 .filter(|entry| entry.confirmed)
                 .count();

@@ -118,7 +118,7 @@ impl World {
             // The controller gives up on the attach once no pod on the node needs the volume.
             (Operation::Attach(volume, node), ControllerAction::CompleteCall(call)) => {
                 (call.kind, call.volume, call.node) == (OperationKind::Attach, volume, node)
-                    && !self.controller.scheduled_pods(node, volume).is_empty()
+                    && !self.attach_detach.scheduled_pods(node, volume).is_empty()
             }
             _ => false,
         }

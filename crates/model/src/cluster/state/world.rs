@@ -47,7 +47,7 @@ pub struct World {
     pub(crate) index: Index,
     /// The contents of the backing volumes that have been written to.
     pub(crate) disks: Vec<DiskContents>,
-    pub(crate) controller: AttachDetachController,
+    pub(crate) attach_detach: AttachDetachController,
     /// The attach and detach calls in flight.
     pub(crate) in_flight_calls: Vec<InFlightCall>,
     /// The operations that keep failing until their cause is fixed.
@@ -120,7 +120,7 @@ impl World {
             workloads: Vec::new(),
             index: Index::default(),
             disks: Vec::new(),
-            controller: AttachDetachController::new(disable_force_detach),
+            attach_detach: AttachDetachController::new(disable_force_detach),
             in_flight_calls: Vec::new(),
             stalls: Vec::new(),
             reconcile_requested_at: None,
@@ -150,7 +150,7 @@ impl World {
     /// Returns the attach/detach controller.
     #[must_use]
     pub fn attach_detach(&self) -> &AttachDetachController {
-        &self.controller
+        &self.attach_detach
     }
 
     /// Returns the state of each zone.

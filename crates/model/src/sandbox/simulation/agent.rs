@@ -103,9 +103,11 @@ impl World {
 
     /// Replaces or removes the mount point from inside the sandbox.
     ///
+    /// Any volume that is mounted there in the node's mount namespace is unmounted as a result.
+    ///
     /// This fails with `EBUSY` if the volume is mounted in the agent's mount namespace. It also
     /// fails if the agent sees a filesystem internal to gVisor instead of the emptyDir, or if the
-    /// sticky bit protects the directory. Otherwise, it also removes the node's mounts on it.
+    /// sticky bit protects the directory.
     pub(super) fn tamper(
         &self,
         id: PodId,

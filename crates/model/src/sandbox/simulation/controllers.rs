@@ -372,7 +372,7 @@ impl World {
 
     fn delete_pool_member(&self, id: SandboxId, events: &mut Events) {
         events.emit(Event::PoolMemberDeleted { sandbox: id });
-        self.emit_disk_deletion(id, events);
+        self.emit_volume_reclaim(id, events);
         self.emit_pod_deletion(id, events);
     }
 

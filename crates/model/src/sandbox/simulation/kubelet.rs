@@ -13,10 +13,10 @@ use crate::sandbox::state::world::World;
 
 impl World {
     pub(super) fn should_start(&self, pod: &Pod) -> bool {
-        let terminating = pod.terminating || pod.removed || pod.failed;
+        let is_active = !(pod.terminating || pod.removed || pod.failed);
         pod.containers == ContainerState::Starting
             && self.node_health(pod) == NodeHealth::Up
-            && !terminating
+            && is_active
     }
 
     /// Returns `true` if the pod's containers should be stopped. Finalizers do not delay this.
@@ -60,11 +60,10 @@ impl World {
     /// if the mount is read-only, the NFS export has `root_squash`, or the volume is empty or
     /// already deleted.
     ///
-    /// With `root_squash`, the kubelet acts as `nobody`, which cannot write to a directory with
-    /// mode 0755, regardless of its owner. The `NFS*-ROOT_SQUASH` experiments in
-    /// `tests/vectors/mounts.jsonl` confirm that the removal fails for the agent's files. It was
-    /// not tested in a root-owned directory, but creating a file there fails with `EACCES`, and
-    /// deleting one requires the same permission.
+    /// With `root_squash`, the kubelet acts as `nobody`, which cannot delete files from another
+    /// user's directory with mode 0755. The `NFS*-ROOT_SQUASH` experiments in
+    /// `tests/vectors/mounts.jsonl` confirm this for a directory that a non-root user owns. In a
+    /// root-owned directory, they only test creating a file, which requires the same permission.
     pub(super) fn would_wipe(&self, mount: Mount) -> bool {
         let volume = self.volume(mount.volume);
         let squashed = self.storage.root_squash;

@@ -86,23 +86,23 @@ impl World {
     /// Deletes a sandbox, along with its pod and the volumes that it owns.
     pub(super) fn emit_sandbox_deletion(&self, id: SandboxId, events: &mut Events) {
         events.emit(Event::SandboxDeleted { sandbox: id });
-        self.emit_disk_deletion(id, events);
+        self.emit_volume_reclaim(id, events);
         self.emit_pod_deletion(id, events);
     }
 
     /// Deletes or releases the volumes that were created from the sandbox's template, according to
     /// their reclaim policy. A session's volume is not owned by the sandbox and is kept.
-    pub(super) fn emit_disk_deletion(&self, id: SandboxId, events: &mut Events) {
-        for (volume, object) in self.volume_ids().zip(&self.volumes) {
-            if object.owner != Some(id) {
+    pub(super) fn emit_volume_reclaim(&self, id: SandboxId, events: &mut Events) {
+        for (volume_id, volume) in self.volume_ids().zip(&self.volumes) {
+            if volume.owner != Some(id) {
                 continue;
             }
-            events.emit(match object.spec.reclaim {
+            events.emit(match volume.spec.reclaim {
                 ReclaimPolicy::Delete => Event::VolumeDeleted {
-                    volume,
+                    volume: volume_id,
                     mounted: false,
                 },
-                ReclaimPolicy::Retain => Event::VolumeReleased { volume },
+                ReclaimPolicy::Retain => Event::VolumeReleased { volume: volume_id },
             });
         }
     }
@@ -176,13 +176,13 @@ impl World {
 
     pub(super) fn drain(&self, id: NodeId, events: &mut Events) -> CheckResult {
         self.require_node(id)?;
-        let is_on_node = |&pod: &PodId| {
+        let needs_eviction = |&pod: &PodId| {
             let pod = self.pod(pod);
             pod.node == Some(id) && !pod.removed && !pod.terminating
         };
         let mounted_pod = self
             .pod_ids()
-            .filter(is_on_node)
+            .filter(needs_eviction)
             .find(|&pod| self.has_mounts(pod));
         let refs = ObjectRefs {
             pod: mounted_pod,
@@ -190,7 +190,7 @@ impl World {
         };
         self.check_guard(Rule::UnmountFirst, mounted_pod.is_some(), refs, events)?;
         events.emit(Event::NodeCordoned { node: id });
-        for pod in self.pod_ids().filter(is_on_node) {
+        for pod in self.pod_ids().filter(needs_eviction) {
             events.emit(Event::PodTerminating { pod });
         }
         Ok(())

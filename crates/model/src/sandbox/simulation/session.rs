@@ -165,7 +165,7 @@ impl World {
         let foreign = !self.owns_volume(pod, volume);
         self.check_guard(Rule::MountBeforeOwnership, foreign, refs(), events)?;
 
-        let unprotected = !pod.finalizer || self.is_terminating(pod);
+        let unprotected = !pod.finalizer || self.is_shutting_down(pod);
         self.check_guard(Rule::PodUnprotected, unprotected, refs(), events)?;
 
         let on_root = target == MountTarget::Root;
@@ -205,7 +205,7 @@ impl World {
 
     /// Returns `true` if the pod is terminating, has failed or has stopped, if its sandbox is not
     /// running, or if its claim has expired or been marked for deletion.
-    fn is_terminating(&self, pod: &Pod) -> bool {
+    fn is_shutting_down(&self, pod: &Pod) -> bool {
         let sandbox = self.sandbox(pod.sandbox);
         let owner_terminating = match sandbox.owner {
             SandboxOwner::Claim(claim) => {
@@ -303,8 +303,8 @@ impl World {
     pub(super) fn stop_agent(&self, id: PodId, events: &mut Events) -> CheckResult {
         let pod = self.require_reachable_pod(id)?;
         // If `.ready` was written after the agent exited, emit the event again to reset `signaled`.
-        let exited = pod.agent == Agent::Exited && !pod.signaled;
-        events.emit(if exited {
+        let unchanged = pod.agent == Agent::Exited && !pod.signaled;
+        events.emit(if unchanged {
             Event::NothingToDo
         } else {
             Event::AgentExited { pod: id }

@@ -302,8 +302,9 @@ fn history_to_two_writers(result: &Exploration) -> Option<&Vec<Command>> {
     entry.map(|(_, history)| history)
 }
 
-/// "At most one writer" is not an invariant. These are the shortest counterexamples, each with one
-/// fault and one user action. They also exist as stories in `tests/stories/cluster`.
+/// "At most one writer" is not an invariant. Once the cluster has settled, the shortest
+/// counterexamples have one fault and one user action. These three also exist as stories in
+/// `tests/stories/cluster`.
 #[test]
 fn disconnect_and_one_forced_action_allow_two_writers() {
     const DISCONNECT: Command = Command::Disconnect(NODE_A);

@@ -208,7 +208,8 @@ fn check_invariants(before: &World, after: &World) {
     }
 }
 
-/// Checks that a newly bound PVC has at least the requested size and the size of its source.
+/// Checks that a newly bound PVC has at least the requested size and, if it was restored from a
+/// snapshot, at least the size of that snapshot.
 fn check_new_binding(before: &World, claim: &Claim) {
     assert!(
         claim.capacity.as_ref() >= Some(&claim.spec.size),

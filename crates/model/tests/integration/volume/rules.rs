@@ -6,86 +6,56 @@ use tsunagu_model::names::NodeId;
 use tsunagu_model::volume::{Command, Rejection, Rule};
 use tsunagu_tests::volume_fixture::{Fixture, Topology, name};
 
-/// Returns a scenario that triggers `rule`, and the next rule in precedence. There is no wildcard
-/// arm, so adding a rule without a scenario is a compile error.
-fn scenario(rule: Rule) -> (Fixture, Command, Option<Rule>) {
-    let scenario = |setup: &[&str], line: &str, next| {
+/// Returns a cluster and a command that `rule` rejects in it. There is no wildcard arm, so adding a
+/// rule without a scenario is a compile error.
+fn scenario(rule: Rule) -> (Fixture, Command) {
+    let prepare = |setup: &[&str], line: &str| {
         let fixture = Fixture::with_commands(Topology::Zonal, setup);
         let command = fixture.command(line).unwrap();
-        (fixture, command, next)
+        (fixture, command)
     };
-    let data = "create-claim data wffc";
-    let mounted = [data, "attach data node-a", "mount data node-a web-1"];
-    let rwop_mounted = [
-        "create-claim data wffc ReadWriteOncePod",
-        mounted[1],
-        mounted[2],
-    ];
     match rule {
-        Rule::UnknownStorageClass => {
-            scenario(&[], "create-claim data gold", Some(Rule::InvalidSize))
-        }
-        Rule::InvalidSize => scenario(
-            &[],
-            "create-claim data immediate ReadWriteOnce 0",
-            Some(Rule::ClaimExists),
-        ),
-        Rule::ClaimExists => scenario(
-            &[data],
-            "create-claim data immediate",
-            Some(Rule::UnknownClaim),
-        ),
+        Rule::UnknownStorageClass => prepare(&[], "create-claim data gold"),
+        Rule::InvalidSize => prepare(&[], "create-claim data immediate ReadWriteOnce 0"),
+        Rule::ClaimExists => prepare(PENDING, "create-claim data immediate"),
         Rule::UnknownClaim => {
-            let (mut fixture, command, next) =
-                scenario(&[data], "attach data node-a", Some(Rule::UnknownNode));
+            let (mut fixture, command) = prepare(PENDING, "attach data node-a");
             fixture.apply_ok("delete-claim data");
-            (fixture, command, next)
+            (fixture, command)
         }
         Rule::UnknownNode => {
-            let fixture = Fixture::with_commands(Topology::Zonal, &[data]);
+            let fixture = Fixture::with_commands(Topology::Zonal, PENDING);
             let command = Command::Attach {
                 claim: fixture.claim("data"),
                 node: unknown_node(),
             };
-            (fixture, command, Some(Rule::UnknownVolume))
+            (fixture, command)
         }
-        Rule::UnknownVolume => scenario(
+        Rule::UnknownVolume => prepare(
             &["create-claim data immediate", "delete-claim data"],
             "clear-claim-ref pv-1",
-            Some(Rule::ClaimTerminating),
         ),
-        Rule::ClaimTerminating => {
-            let setup = [&mounted[..], &["delete-claim data"]].concat();
-            scenario(
-                &setup,
-                "mount data node-a web-2",
-                Some(Rule::NotProvisioned),
-            )
-        }
-        Rule::NotProvisioned => {
-            scenario(&[data], "mount data node-a web-1", Some(Rule::ZoneMismatch))
-        }
-        Rule::ZoneMismatch => scenario(
+        Rule::ClaimTerminating => prepare(TERMINATING_WFFC, "mount data node-a web-2"),
+        Rule::NotProvisioned => prepare(PENDING, "mount data node-a web-1"),
+        Rule::ZoneMismatch => prepare(
             &["create-claim data immediate ReadWriteOnce 20 zone-a"],
             "attach data node-b",
-            Some(Rule::AttachedElsewhere),
         ),
-        Rule::AttachedElsewhere => {
-            let setup = ["create-claim data immediate", "attach data node-a"];
-            scenario(&setup, "attach data node-b", Some(Rule::NotAttachedToNode))
-        }
-        Rule::NotAttachedToNode => scenario(
-            &mounted,
-            "mount data node-b web-1",
-            Some(Rule::ReadWriteOncePodConflict),
+        Rule::AttachedElsewhere => prepare(
+            &["create-claim data immediate", "attach data node-a"],
+            "attach data node-b",
         ),
-        Rule::ReadWriteOncePodConflict => scenario(
-            &rwop_mounted,
+        Rule::NotAttachedToNode => prepare(MOUNTED_WFFC, "mount data node-b web-1"),
+        Rule::ReadWriteOncePodConflict => prepare(
+            &[
+                "create-claim data wffc ReadWriteOncePod",
+                "attach data node-a",
+                "mount data node-a web-1",
+            ],
             "mount data node-a web-2",
-            Some(Rule::StillMounted),
         ),
-        Rule::StillMounted => scenario(&mounted, "detach data", Some(Rule::NotReleased)),
-        Rule::NotReleased => scenario(&mounted, "clear-claim-ref pv-1", None),
+        Rule::StillMounted => prepare(MOUNTED_WFFC, "detach data"),
+        Rule::NotReleased => prepare(MOUNTED_WFFC, "clear-claim-ref pv-1"),
     }
 }
 
@@ -123,16 +93,28 @@ fn assert_rejected(fixture: &mut Fixture, command: &Command, rule: Rule) {
 
 #[test]
 fn every_rule_is_triggered_in_order_of_precedence() {
-    let mut triggered = Vec::new();
-    let mut next = Some(Rule::UnknownStorageClass);
-    while let Some(rule) = next {
-        let (mut fixture, command, successor) = scenario(rule);
+    let precedence = [
+        Rule::UnknownStorageClass,
+        Rule::InvalidSize,
+        Rule::ClaimExists,
+        Rule::UnknownClaim,
+        Rule::UnknownNode,
+        Rule::UnknownVolume,
+        Rule::ClaimTerminating,
+        Rule::NotProvisioned,
+        Rule::ZoneMismatch,
+        Rule::AttachedElsewhere,
+        Rule::NotAttachedToNode,
+        Rule::ReadWriteOncePodConflict,
+        Rule::StillMounted,
+        Rule::NotReleased,
+    ];
+    for rule in precedence {
+        let (mut fixture, command) = scenario(rule);
         assert_rejected(&mut fixture, &command, rule);
-        triggered.push(rule);
-        next = successor;
     }
     assert_eq!(
-        triggered,
+        precedence,
         Rule::ALL,
         "Rule::ALL lists every rule in order of precedence"
     );
@@ -335,17 +317,9 @@ fn earlier_of_two_violated_rules_is_reported() {
     } in pairs
     {
         assert!(earlier < later);
-        for (
-            rule,
-            Case {
-                topology,
-                setup,
-                line,
-            },
-        ) in [(earlier, both), (later, later_only)]
-        {
-            let mut fixture = Fixture::with_commands(topology, setup);
-            let command = fixture.command(line).unwrap();
+        for (rule, case) in [(earlier, both), (later, later_only)] {
+            let mut fixture = Fixture::with_commands(case.topology, case.setup);
+            let command = fixture.command(case.line).unwrap();
             assert_rejected(&mut fixture, &command, rule);
         }
     }

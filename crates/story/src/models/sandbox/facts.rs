@@ -29,7 +29,7 @@ facts! {
 
     struct ClaimFacts {
         phase: Literal<ClaimPhase>,
-        /// The sandbox that the claim adopted.
+        /// The sandbox that the claim adopted from the pool, or that was created for it.
         sandbox: Name,
         /// The volume that is assigned to the claim.
         volume: Name,
@@ -43,14 +43,14 @@ facts! {
         /// Whether the claim took the sandbox from the pool or started a new one.
         launch_type: Literal<LaunchType>,
         operating_mode: Literal<OperatingMode>,
-        /// Whether the template has changed since the sandbox was created.
+        /// Whether the template changed, ignoring annotations, while the sandbox was in the pool.
         stale: bool,
     }
 
     struct PodFacts {
         node: NodeName,
         containers: Literal<ContainerStateFact>,
-        /// Whether the pod has failed and has not been deleted.
+        /// Whether the pod is in the Failed phase.
         failed: bool,
         terminating: bool,
         /// Whether the pod has the orchestrator's finalizer.

@@ -61,10 +61,11 @@ pub(crate) struct GivenClaim {
 #[derive(Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum Action {
-    /// Creates a PVC. An `Immediate` StorageClass provisions its volume at once.
+    /// Creates a PVC. With an `Immediate` StorageClass, it is bound at once.
     /// The step can give the PVC an alias with `as`.
     CreateClaim(Claim),
-    /// Attaches a PVC's volume to a node. A Pending PVC is provisioned first, in the node's zone.
+    /// Attaches a PVC's volume to a node. A Pending PVC is first bound to an Available PV that the
+    /// node can access, or else to one that is provisioned in the node's zone.
     Attach { claim: NameRef, node: NameRef },
     /// Mounts the volume into a pod.
     Mount {
@@ -78,7 +79,7 @@ pub(crate) enum Action {
         node: NameRef,
         pod: Name,
     },
-    /// Unmounts the volume from all pods.
+    /// Unmounts the volume from all pods, except those that a force detach left `unconfirmed`.
     UnmountAll { claim: NameRef },
     /// Detaches the volume from a node, or from all nodes if `node` is omitted.
     Detach {

@@ -283,7 +283,7 @@ impl World {
             Some(DriverCall::Backoff(_, failures))
                 if self.is_provisioning_error_resolved(claim) =>
             {
-                self.retry_provision(id, failures);
+                self.schedule_provisioning_retry(id, failures);
                 return;
             }
             Some(DriverCall::Backoff(_, failures)) => failures,
@@ -332,8 +332,8 @@ impl World {
         claim.last_error.is_some() && self.provisioning_error(claim).is_none()
     }
 
-    /// Returns `true` if the PVC was rescheduled (see [`is_rescheduled`]), but no pod is waiting
-    /// for it on the selected node any longer.
+    /// Returns `true` if the PVC was rescheduled (see [`is_rescheduled`]), but no pod that uses it
+    /// has a selected node any longer.
     fn is_selection_abandoned(&self, id: ClaimId) -> bool {
         let mut waiting = self
             .live_pods
@@ -345,7 +345,7 @@ impl World {
     }
 
     /// Schedules the next retry, after the cause of the last provisioning failure has been removed.
-    fn retry_provision(&mut self, id: ClaimId, failures: u32) {
+    fn schedule_provisioning_retry(&mut self, id: ClaimId, failures: u32) {
         let claim = &self.claims[id.index()];
         let time = if is_rescheduled(claim) {
             self.now
