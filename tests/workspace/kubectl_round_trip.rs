@@ -106,7 +106,7 @@ fn parse_command(world: &World, namespace: &Name, line: &str) -> Option<Command>
     })
 }
 
-/// Returns the causes that a diagnosis may name if the model's last blocker has this rule.
+/// Returns the causes that a diagnosis may report if `rule` is the root cause in the model.
 fn allowed_causes(rule: Rule) -> &'static [Cause] {
     use Cause::*;
     match rule {
@@ -156,7 +156,7 @@ fn overlaps(eta: Eta, [earliest, latest]: [u64; 2]) -> bool {
 }
 
 /// Describes how a conclusive diagnosis differs from the full model in resolution, time, cause or
-/// fixes.
+/// fixes. Returns `None` if they agree. Increments `fixes_checked` for each fix that it simulates.
 fn find_mismatch(
     world: &World,
     goal: Goal,
@@ -272,10 +272,10 @@ fn diagnosis_of_kubectl_output_matches_the_model() {
                 continue;
             }
             for (format, text) in kubectl_outputs(&world, &history) {
-                let location = format!("{name} {index} {format}");
+                let label = format!("{name} {index} {format}");
                 let known = UNOBSERVABLE
                     .iter()
-                    .find(|(step, _)| location.starts_with(step));
+                    .find(|(prefix, _)| label.starts_with(prefix));
                 for (goal, diagnosis) in diagnose_output(&world, &text) {
                     let resolution = diagnosis.resolution;
                     *counts.entry(format!("{resolution:?}")).or_insert(0) += 1;
@@ -290,7 +290,7 @@ fn diagnosis_of_kubectl_output_matches_the_model() {
                     if let Some(known) = known {
                         known_mismatches.insert(known);
                     } else {
-                        mismatches.push(format!("{location} {}: {mismatch}", diagnosis.object));
+                        mismatches.push(format!("{label} {}: {mismatch}", diagnosis.object));
                     }
                 }
             }

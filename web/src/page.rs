@@ -133,7 +133,7 @@ impl Route {
     /// Returns the slug of the figure that the route refers to, if it leads to a lesson.
     fn figure(&self) -> Option<&str> {
         match self {
-            // A permalink code has the form `<version>.<slug>.<body>`.
+            // A permalink code has the form `<version>.<slug>.<body>.<checksum>`.
             Route::Lesson { slug, state } => Some(state.split('.').nth(1).unwrap_or(slug)),
             _ => None,
         }
@@ -241,6 +241,9 @@ pub(crate) fn reference_path(name: &str, lang: Lang) -> String {
 }
 
 /// Renders the part of the page that has figures: the top of the front page, or a lesson.
+///
+/// While the diagnosis page shows the terminal output of a figure, this renders the previous route
+/// (`navigation.background`). The caller hides it, and its figures keep their state.
 fn figures_view(navigation: &Navigation, lang: Lang) -> Html {
     match navigation.background.as_ref().unwrap_or(&navigation.route) {
         Route::Front => html! {

@@ -78,7 +78,7 @@ const NATIVE_BUILD: Lane = &[
 
 const WASM_BUILD: Lane = &[
     Check {
-        // Shares its build with the page and the embed.
+        // The `page` and `embed` checks use the same profile, so they can reuse this build.
         short_args: "--profile web",
         ..Check::tests(
             "wasm",
@@ -104,7 +104,7 @@ const BROWSER: Lane = &[Check::tests("browser", "node tests/run.mjs")
     ])];
 
 /// The tests on a real control plane. They mostly wait, so they use more threads than cores.
-/// Those named `slow_*` wait for the node controller's timers and run only with `--full`.
+/// Those named `slow_*` run only with `--full`.
 const CLUSTER: Lane = &[Check {
     short_args: "--skip slow_",
     ..Check::tests(
@@ -175,7 +175,8 @@ const STAGES: [&[Lane]; 4] = [
     &[DIST],
 ];
 
-/// The numbers of passed and failed tests. A check that runs no tests counts as one test.
+/// The numbers of passed and failed tests. A check that is not a test suite, such as `clippy`,
+/// counts as one test.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Counts {
     passed: u32,

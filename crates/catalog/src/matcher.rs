@@ -85,7 +85,9 @@ impl<'c> Surroundings<'c, '_> {
     fn drivers(&self) -> &[usize] {
         self.drivers.get_or_init(|| {
             let drivers = &self.catalog.drivers;
-            Vec::from_iter((0..drivers.len()).filter(|&at| drivers[at].is_named_in(self.input)))
+            (0..drivers.len())
+                .filter(|&position| drivers[position].is_named_in(self.input))
+                .collect()
         })
     }
 
@@ -95,7 +97,9 @@ impl<'c> Surroundings<'c, '_> {
             let text = self
                 .text
                 .get_or_init(|| normalize(self.input).to_ascii_lowercase());
-            rule.context.iter().position(|cue| cue.find(text).is_some())
+            rule.context
+                .iter()
+                .position(|pattern| pattern.find(text).is_some())
         });
         rule.context.get((*position)?)
     }
@@ -261,6 +265,7 @@ impl Catalog {
         if let Some(provisioner) = context.provisioner {
             let mut names = provisioner.to_ascii_lowercase();
             if driver.is_named_in(provisioner) {
+                // A driver can have several provisioner names, and the rule may list any of them.
                 names = format!("{names} {}", driver.provisioners.join(" "));
             } else if !driver.provisioners.is_empty() {
                 // The volume belongs to another driver, so the rest of the input is not searched.
@@ -271,6 +276,8 @@ impl Catalog {
             }
         }
         let surroundings = context.surroundings?;
+        // If the volume's driver is unknown and the input mentions several drivers, a match in the
+        // rest of the input may belong to another volume.
         let is_ambiguous = context.provisioner.is_none()
             && !driver.provisioners.is_empty()
             && surroundings.drivers().len() > 1;

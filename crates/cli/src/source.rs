@@ -18,7 +18,8 @@ pub(crate) const READING: &str = "Reading the cluster";
 pub(crate) fn block_on<T>(
     future: impl Future<Output = Result<T, InputError>>,
 ) -> Result<T, InputError> {
-    // Limit the threads: each one that has diagnosed a large cluster retains the memory it used.
+    // Keep the blocking pool small to limit memory use. A thread that has diagnosed a large cluster
+    // retains the memory that it allocated.
     let runtime = tokio::runtime::Builder::new_current_thread()
         .max_blocking_threads(3)
         .enable_all()
@@ -52,7 +53,8 @@ pub(crate) async fn connect(
 /// Connects to the cluster and reads its current state in all namespaces.
 pub(crate) async fn read_all(args: &ClusterArgs) -> Result<(Cluster, Reading), InputError> {
     let _stage = progress::stage(READING);
-    let (cluster, _) = connect(args, true).await?;
+    let all_namespaces = true;
+    let (cluster, _) = connect(args, all_namespaces).await?;
     let reading = cluster.read(None).await.map_err(to_input_error)?;
     Ok((cluster, reading))
 }
@@ -105,13 +107,13 @@ pub(crate) fn from_files(paths: &[PathBuf]) -> Result<Loaded, InputError> {
     let input = Input::read(paths)?;
     let _stage = progress::stage("Parsing the input");
     let last = paths.last().map_or(Path::new(STDIN), PathBuf::as_path);
-    let to_input_error = |error| InputError::new(last.display().to_string(), error);
+    let read_error = |error| InputError::new(last.display().to_string(), error);
     let unread = input.unread.unwrap_or_else(|| Box::new(io::empty()));
     let reader = input.text.as_bytes().chain(unread);
     let mut state = if paths.len() == 1 && Recording::is_recording(&input.text) {
-        parse_recording(last, &io::read_to_string(reader).map_err(to_input_error)?)?.latest()
+        parse_recording(last, &io::read_to_string(reader).map_err(read_error)?)?.latest()
     } else {
-        tsunagu_kubectl::read_from(reader).map_err(to_input_error)?
+        tsunagu_kubectl::read_from(reader).map_err(read_error)?
     };
     state.has_incomplete_document |= input.lacks_objects;
     Ok(Loaded {

@@ -20,7 +20,8 @@ const MAX_LISTED_PODS: usize = 20;
 /// Runs the command. The exit code reflects the verdict.
 pub(crate) fn what_if(args: &WhatIf) -> Result<Output, InputError> {
     let lang = args.language.lang();
-    // Report usage errors before contacting the cluster.
+    // Report usage errors before contacting the cluster. The action is parsed again below, once
+    // the default namespace is known.
     parse_action(&args.verb, "")?;
     let stderr;
     let (state, default_namespace) = match &args.from {
@@ -68,9 +69,9 @@ pub(crate) fn what_if(args: &WhatIf) -> Result<Output, InputError> {
     })
 }
 
-/// Suggests what was meant if the target of an action does not exist.
+/// Returns a "did you mean" hint if the target of an action does not exist.
 fn suggest_target(state: &ObservedState, action: &Action) -> Option<String> {
-    let (wanted, namespace, typed) = match action {
+    let (target_kind, namespace, name) = match action {
         Action::LoseZone(zone) => {
             return similar_name(zone, state.nodes.iter().filter_map(|node| node.zone()));
         }
@@ -88,15 +89,15 @@ fn suggest_target(state: &ObservedState, action: &Action) -> Option<String> {
     let objects = || {
         state
             .objects()
-            .filter(|(kind, _)| *kind == wanted)
+            .filter(|(kind, _)| *kind == target_kind)
             .map(|(_, meta)| meta)
     };
-    if objects().any(|meta| meta.name == *typed && meta.may_be_in(namespace)) {
+    if objects().any(|meta| meta.name == *name && meta.may_be_in(namespace)) {
         return None;
     }
     did_you_mean(
-        typed,
-        objects().map(|meta| (&*meta.name, reference(wanted, meta, namespace))),
+        name,
+        objects().map(|meta| (&*meta.name, reference(target_kind, meta, namespace))),
     )
 }
 
@@ -115,6 +116,7 @@ fn parse_action(verb: &Verb, namespace: &str) -> Result<Action, InputError> {
     let name = name.to_owned();
     let namespace = namespace.to_owned();
 
+    // The kind may be omitted, as in `kubectl drain worker-1`.
     let is_kind = |default_kind| kind_name.is_empty() || kind == default_kind;
     let usage_error = |expected: &str| {
         Err(InputError::new(
@@ -239,8 +241,9 @@ fn render_pods(out: &mut String, pods: &[PodOutcome], lang: Lang) {
                 let _ = writeln!(out, "      {reason}");
             }
         }
-        if let count @ 1.. = group.len().saturating_sub(MAX_LISTED_PODS) {
-            let _ = writeln!(out, "  {DIM}{}{DIM:#}", more_pods(count, lang));
+        if group.len() > MAX_LISTED_PODS {
+            let omitted = group.len() - MAX_LISTED_PODS;
+            let _ = writeln!(out, "  {DIM}{}{DIM:#}", more_pods(omitted, lang));
         }
     }
 }

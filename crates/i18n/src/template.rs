@@ -27,13 +27,10 @@ pub(crate) fn fill(template: &str, values: &[(&str, &str)]) -> String {
     for (index, piece) in split(template, |ch| matches!(ch, '{' | '}')).enumerate() {
         // The pieces alternate between literal text and placeholder names.
         let is_placeholder = index % 2 == 1;
-        let mut replacement = piece;
-        for (name, value) in values {
-            if is_placeholder && *name == piece {
-                replacement = value;
-            }
-        }
-        text.push_str(replacement);
+        let entry = values
+            .iter()
+            .rfind(|(name, _)| is_placeholder && *name == piece);
+        text.push_str(entry.map_or(piece, |&(_, value)| value));
     }
     text
 }
@@ -49,8 +46,8 @@ pub(crate) fn split(text: &str, is_separator: fn(char) -> bool) -> impl Iterator
 /// The maximum number of events listed for one command.
 const MAX_LISTED_EVENTS: usize = 6;
 
-/// Joins the events of one command into a line. Events beyond the limit are summarized as a count,
-/// using the template `more`.
+/// Joins `count` events into one line. `describe` returns the text of the event at an index. Events
+/// beyond [`MAX_LISTED_EVENTS`] are summarized as a count, using the template `more`.
 pub(crate) fn join_events(
     count: usize,
     more: &str,

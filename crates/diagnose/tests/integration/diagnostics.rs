@@ -43,14 +43,16 @@ fn placeholder_names_never_appear_in_output() {
         diagnostics,
     } in ENGLISH.iter().chain(&diagnose_cases(Lang::Ja))
     {
-        // Placeholders start with a control character, which JSON escapes.
+        // A placeholder stands in for a name that the input does not contain. It starts with a
+        // control character, which JSON escapes as `\u000…`.
         assert!(
             !serde_json::to_string(diagnostics)
                 .expect("JSON")
                 .contains("\\u000"),
             "{name}: {diagnostics:?}"
         );
-        // A name may be wrapped across lines.
+        // Every object that is mentioned must occur in the input, where its name may be wrapped
+        // across lines.
         let text = text.replace([' ', '\n', '│'], "");
         let objects = diagnostics
             .items
@@ -70,7 +72,7 @@ fn stuck_object_cites_lines_and_has_a_usable_fix() {
         name, diagnostics, ..
     } in ENGLISH.iter()
     {
-        // An object that the API server rejected does not exist, so it cannot be simulated.
+        // Skip objects that the API server rejected: they do not exist, so no fix can be simulated.
         let stuck = diagnostics.items.iter().filter(|candidate| {
             candidate.resolution == Resolution::Never && !candidate.headline.contains("API server")
         });
@@ -80,15 +82,13 @@ fn stuck_object_cites_lines_and_has_a_usable_fix() {
                 .fixes
                 .iter()
                 .any(|fix| !fix.manual || !fix.manual_steps.is_empty());
-            // General remarks, such as the explanation of a known error, have no line to cite.
-            // They come after the evidence and name no object.
-            let (evidence, remarks): (Vec<_>, Vec<_>) = diagnostic
-                .reasons
-                .iter()
-                .partition(|reason| !reason.lines.is_empty());
-            let cites_lines = evidence.first() == diagnostic.reasons.first().as_ref()
-                && !evidence.is_empty()
-                && remarks.iter().all(|reason| reason.objects.is_empty());
+            // The first reason must cite input lines, and so must every reason that names an
+            // object. Others, such as the explanation of a known error, may have no line to cite.
+            let reasons = &diagnostic.reasons;
+            let cites_lines = reasons.first().is_some_and(|first| !first.lines.is_empty())
+                && reasons
+                    .iter()
+                    .all(|reason| reason.objects.is_empty() || !reason.lines.is_empty());
             if !has_usable_fix || !cites_lines {
                 violations.push(format!(
                     "{name}, usable fix {has_usable_fix}, lines {cites_lines}: {}",
@@ -100,8 +100,9 @@ fn stuck_object_cites_lines_and_has_a_usable_fix() {
     assert!(violations.is_empty(), "{violations:#?}");
 }
 
-/// Returns the recorded output that best matches a kubectl command. The `get` section has all
-/// kinds, so it is used for any table. The YAML is used for anything that was not recorded.
+/// Returns the section of a case's recorded output that best matches a kubectl command. The `get`
+/// section lists all kinds, so it serves for any `kubectl get` that prints a table. Falls back to
+/// the `yaml` section if the matching one was not recorded.
 fn recorded_output<'a>(case: &'a Case, command: &str) -> &'a str {
     let args: Vec<&str> = command.split(' ').collect();
     let section = if args.contains(&"yaml") {

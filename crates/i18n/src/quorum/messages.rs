@@ -216,13 +216,14 @@ texts! {
 }
 
 texts! {
-    /// Messages that compare two placements under the same failures.
+    /// Messages that compare two placements under the same failures. `{name}` is the previous
+    /// placement.
     pub(crate) enum ComparisonText {
         Replayed: "{domains} の障害をこの配置で再現した。", "Replayed the failure of {domains}.";
-        WritesContinue:
+        PreviouslyStopped:
             "{name}では止まっていた。",
             "With {name}, writes stopped.";
-        WritesStop:
+        PreviouslyContinued:
             "{name}なら書き込めていた。",
             "With {name}, writes continued.";
         MoreNeeded:

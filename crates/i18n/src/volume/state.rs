@@ -11,6 +11,7 @@ use tsunagu_model::volume::{
 /// The status of a PVC, and the names that its messages refer to.
 pub(super) struct State<'w> {
     pub(super) status: StatusText,
+    /// A short label for the volume, such as `pv-1 · not attached`.
     pub(super) badge: StatusText,
     pub(super) tone: Tone,
     claim: &'w str,
@@ -57,34 +58,19 @@ impl<'w> State<'w> {
         };
 
         let usage = VolumeUsage::new(world, volume);
-        let is_detached = usage.nodes.is_empty();
-        let badge = if is_detached {
+        let status = match claim.phase {
+            ClaimPhase::Bound { .. } => usage.bound_status(),
+            ClaimPhase::Terminating { .. } => StatusText::Terminating,
+            _ => usage.leftover_status(),
+        };
+        let badge = if status == StatusText::Deleted {
+            StatusText::VolumeDeleted
+        } else if usage.nodes.is_empty() {
             StatusText::VolumeDetached
         } else {
             StatusText::VolumeOnNodes
         };
-        let (status, badge) = match claim.phase {
-            ClaimPhase::Bound { .. } => (usage.bound_status(), badge),
-            ClaimPhase::Terminating { .. } => (StatusText::Terminating, badge),
-            _ if volume.phase == VolumePhase::Deleted => {
-                (StatusText::Deleted, StatusText::VolumeDeleted)
-            }
-            _ if matches!(volume.phase, VolumePhase::Available { .. }) => {
-                (StatusText::Available, badge)
-            }
-            _ if is_detached => (StatusText::Retained, badge),
-            _ if volume.reclaim == ReclaimPolicy::Retain => (StatusText::RetainedAttached, badge),
-            _ => (StatusText::DeletedAfterDetach, badge),
-        };
-        let tone = match claim.phase {
-            _ if volume.phase == VolumePhase::Deleted => Tone::Plain,
-            _ if !usage.unconfirmed.is_empty() && !volume.mode.is_multi_attach_allowed() => {
-                Tone::Danger
-            }
-            ClaimPhase::Deleted { .. } => Tone::Plain,
-            _ if usage.pods.is_empty() => Tone::Plain,
-            _ => Tone::Success,
-        };
+        let tone = usage.tone(claim.phase);
         State {
             status,
             badge,
@@ -133,9 +119,9 @@ impl<'w> State<'w> {
             return fill(template, &[("claim", self.claim)]);
         };
         let join = |names: &[&str]| list(names, lang);
-        // Lists up to three pods by name. Otherwise, gives the number of pods.
+        // Lists up to three pods by name if at most one node is involved. Otherwise, gives only the
+        // number of pods, because pods on different nodes may have the same name in this model.
         let pods = |names: &[&str], nodes: &[&str]| {
-            // Pods on different nodes may have the same name, so they are always counted.
             let template = match names.len() {
                 0..=3 if nodes.len() <= 1 => StatusText::FewPods,
                 1 => StatusText::OnePod,
@@ -216,6 +202,29 @@ impl<'w> VolumeUsage<'w> {
             (1, _) if !self.volume.mode.is_multi_attach_allowed() => StatusText::Shared,
             (_, 1) => StatusText::UsedMultiNode,
             _ => StatusText::SharedMultiNode,
+        }
+    }
+
+    /// Selects the status message for a volume whose PVC has been deleted.
+    fn leftover_status(&self) -> StatusText {
+        match self.volume.phase {
+            VolumePhase::Deleted => StatusText::Deleted,
+            VolumePhase::Available { .. } => StatusText::Available,
+            _ if self.nodes.is_empty() => StatusText::Retained,
+            _ if self.volume.reclaim == ReclaimPolicy::Retain => StatusText::RetainedAttached,
+            _ => StatusText::DeletedAfterDetach,
+        }
+    }
+
+    fn tone(&self, claim_phase: ClaimPhase) -> Tone {
+        if self.volume.phase == VolumePhase::Deleted {
+            Tone::Plain
+        } else if !self.unconfirmed.is_empty() && !self.volume.mode.is_multi_attach_allowed() {
+            Tone::Danger
+        } else if claim_phase.exists() && !self.pods.is_empty() {
+            Tone::Success
+        } else {
+            Tone::Plain
         }
     }
 }

@@ -13,10 +13,12 @@
 //! - `stale-endpoints`: Endpoints stay stale for 50 s, until the node's Ready condition becomes
 //!   Unknown. If writes fail, they stay stale until writes resume.
 //! - `web`: A pod on a failed node is replaced after 340 to 360 s, and takes 1 to 10 s to start. It
-//!   takes 10 s longer if another node in the zone is tainted first.
+//!   takes 10 s longer if another node in the zone is tainted first, because the node lifecycle
+//!   controller taints one node per zone every 10 s.
 //! - `db`: The pod does not recover until its node returns or an administrator intervenes.
-//! - `wiki` and `shop`: The pod does not recover. If its zone has another node, the replacement
-//!   gets a Multi-Attach error. Otherwise it has a volume node affinity conflict.
+//! - `wiki` and `shop`: The pod does not recover while its node is down. If its zone has another
+//!   node, the replacement gets a Multi-Attach error. Otherwise it has a volume node affinity
+//!   conflict.
 //! - A one-minute outage evicts no pods, because it is shorter than the grace period (50 s) plus
 //!   the toleration (300 s). The pods restart on the same nodes.
 //! - No pod is evicted while quorum is lost (hv-a, rack-a1, power-a and site-a in the two-site
@@ -221,8 +223,10 @@ impl<'a> Changes<'a> {
             let nodes = self.format_nodes(&app.nodes.end);
             write!(summary, ", all pods recover {recovery}, finally on {nodes}").unwrap();
 
-            // Blockers are omitted if the pods recover even though the outage is permanent.
-            if !app.all_pods_recovery.is_guaranteed() || self.report.outage.duration.is_some() {
+            // List what blocked the pods, unless they recover without the outage ever ending.
+            let recovers_during_permanent_outage =
+                self.report.outage.duration.is_none() && app.all_pods_recovery.is_guaranteed();
+            if !recovers_during_permanent_outage {
                 let blockers = app.blockers.during_outage.iter();
                 let rules: Vec<_> = blockers.map(|blocker| blocker.rule.as_str()).collect();
                 if !rules.is_empty() {
@@ -250,12 +254,13 @@ impl<'a> Changes<'a> {
 
     fn add_sessions(&mut self) {
         for (index, session) in self.report.sessions.iter().enumerate() {
-            let during = format_session_status(session.status.during_outage);
-            let end = format_session_status(session.status.end);
-            if during != "working" || end != "working" {
-                let label = format!("session-{}", index + 1);
-                self.add_line(&label, &format!("{during}; finally {end}"));
+            let statuses = [session.status.during_outage, session.status.end];
+            if statuses == [SessionStatus::Working; 2] {
+                continue;
             }
+            let [during, end] = statuses.map(format_session_status);
+            let label = format!("session-{}", index + 1);
+            self.add_line(&label, &format!("{during}; finally {end}"));
         }
     }
 
@@ -334,7 +339,7 @@ fn tables_match_reviewed_snapshots() {
 }
 
 #[test]
-fn verdict_blames_the_only_load_balancer_only_if_it_failed() {
+fn verdict_mentions_a_single_load_balancer_only_if_it_failed() {
     let all_nodes = ["hv-a", "node-a1", "node-a2", "node-b1"];
     for (example, names, is_blamed) in [
         (Example::TwoSites, &["site-a"][..], true),

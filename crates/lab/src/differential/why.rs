@@ -1,6 +1,6 @@
-//! Runs `why`, applies one of its fixes, and checks the result.
+//! Runs `tsunagu why` on a dump of the cluster, applies one of its fixes, and checks the result.
 
-use super::cluster::QUIET_CONFIRMED;
+use super::cluster::QUIET_EXTENDED;
 use super::state::{State, app, is_ready};
 use super::trial::{DUMP, Outcome, Trial};
 use super::{Finding, dump};
@@ -10,7 +10,7 @@ use crate::cache::Object;
 use anyhow::Result;
 use serde::Deserialize;
 
-/// The share of seeds that apply a lower-ranked fix, if there is one.
+/// The share of test cases that apply a lower-ranked fix, if there is one.
 const LOWER_RANKED_PERCENT: u32 = 30;
 
 // The parts of `why --json` that are checked.
@@ -56,7 +56,7 @@ enum ManualStep {
 }
 
 impl Fix {
-    /// Whether the fix itself states that its commands are not sufficient.
+    /// Whether the fix needs manual work in addition to its commands, but lists no manual steps.
     fn is_incomplete(&self) -> bool {
         self.manual && self.manual_steps.is_empty() && !self.commands.is_empty()
     }
@@ -92,7 +92,8 @@ struct Target<'a> {
 }
 
 impl<'a> Target<'a> {
-    /// Returns `None` if the diagnosed object is healthy or belongs to no known workload.
+    /// Returns `None` if the diagnosed object is healthy, belongs to no known workload, or belongs
+    /// to a workload whose pods are all available.
     fn from_diagnosis(diagnosis: &Diagnosis, state: &'a State) -> Option<Target<'a>> {
         let (kind, name) = diagnosis
             .object
@@ -140,14 +141,14 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
     let Some((_, mut output)) = trial.query::<WhyOutput>(&query, &items)? else {
         return no_output();
     };
-    let is_final = output
+    let is_conclusively_stuck = output
         .diagnoses
         .iter()
         .all(|diagnosis| diagnosis.resolution == "never")
         && first_diagnosis(&output, before).is_some();
     // The fault was injected only seconds ago, so an inconclusive diagnosis may be correct. Query
     // again with the dump that the cluster would produce later.
-    if !is_final && !promises_recovery(&output, before) {
+    if !is_conclusively_stuck && !promises_recovery(&output, before) {
         trial.cluster.log("querying again with an aged dump");
         dump::simulate_aging(&mut items, before);
         let Some((_, later)) = trial.query(&query, &items)? else {
@@ -165,10 +166,11 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
                 .is_some_and(|fix| !fix.is_incomplete())
         });
     if actionable.is_none() {
-        // No fix is needed if the cluster recovers by itself.
+        // Having no fix to apply is correct if the cluster recovers without action, so give it time
+        // to do so before reporting a finding.
         trial
             .cluster
-            .wait(QUIET_CONFIRMED, |state| !state.is_same_as(before))?;
+            .wait(QUIET_EXTENDED, |state| !state.is_same_as(before))?;
     }
     if !trial.cluster.state().is_same_as(before) {
         return Ok(None);
@@ -320,5 +322,5 @@ fn run(trial: &mut Trial<'_>, script: &str) -> Result<bool> {
     }
     trial
         .cluster
-        .run_shell(script, trial.directory, QUIET_CONFIRMED)
+        .run_shell(script, trial.directory, QUIET_EXTENDED)
 }

@@ -89,29 +89,14 @@ pub(super) fn runbook_steps(layout: &Layout, report: &OutageReport) -> Vec<Runbo
         steps.push(RunbookStep::BypassLoadBalancers);
     }
 
-    for (id, node) in during_outage.cluster.nodes() {
-        if node.powered {
-            if !node.connected && writable {
+    // A node can be tainted only while the API is writable.
+    if writable {
+        for (id, node) in during_outage.cluster.nodes() {
+            if !node.powered {
+                steps.extend(taint_step(layout, &connectivity, report, id));
+            } else if !node.connected {
                 steps.push(RunbookStep::DoNotTaint(id));
             }
-            continue;
-        }
-        // Do not recommend the taint if the outage is temporary and none of the node's pods has
-        // been evicted yet.
-        let is_evicted = |(_, pod): (_, &cluster::Pod)| {
-            pod.node_id() == Some(id) && pod.deletion_requested_at.is_some()
-        };
-        if report.outage.duration.is_some() && !during_outage.cluster.pods().any(is_evicted) {
-            continue;
-        }
-        let recovered_workloads = workloads_recovered_by_taint(layout, &connectivity, report, id);
-        let sessions = sessions_resumable_after_fencing(report, id);
-        if writable && !(recovered_workloads.is_empty() && sessions.is_empty()) {
-            steps.push(RunbookStep::Taint {
-                node: id,
-                recovered_workloads,
-                sessions,
-            });
         }
     }
 
@@ -128,6 +113,33 @@ pub(super) fn runbook_steps(layout: &Layout, report: &OutageReport) -> Vec<Runbo
     steps
 }
 
+/// Returns the step that taints a node that is shut down, or `None` if the taint would not help.
+fn taint_step(
+    layout: &Layout,
+    connectivity: &Connectivity,
+    report: &OutageReport,
+    node: NodeId,
+) -> Option<RunbookStep> {
+    // Do not recommend the taint if the outage is temporary and none of the node's pods has been
+    // evicted yet.
+    let is_evicted = |(_, pod): (_, &cluster::Pod)| {
+        pod.node_id() == Some(node) && pod.deletion_requested_at.is_some()
+    };
+    if report.outage.duration.is_some() && !report.during_outage.cluster.pods().any(is_evicted) {
+        return None;
+    }
+    let recovered_workloads = workloads_recovered_by_taint(layout, connectivity, report, node);
+    let sessions = sessions_resumable_after_fencing(report, node);
+    if recovered_workloads.is_empty() && sessions.is_empty() {
+        return None;
+    }
+    Some(RunbookStep::Taint {
+        node,
+        recovered_workloads,
+        sessions,
+    })
+}
+
 /// Returns the indices of the node's sessions that can resume once it is fenced.
 fn sessions_resumable_after_fencing(report: &OutageReport, node: NodeId) -> Vec<usize> {
     let mut indices = Vec::new();
@@ -142,7 +154,7 @@ fn sessions_resumable_after_fencing(report: &OutageReport, node: NodeId) -> Vec<
 }
 
 /// Returns the step that restores quorum from the first surviving member. Without a survivor only
-/// an etcd snapshot can help, and snapshots are not modeled.
+/// an etcd snapshot can help, which the runbook does not cover.
 fn restore_quorum_step(world: &quorum::World) -> Option<RunbookStep> {
     let survivors = world.voters_up();
     survivors.lowest().map(|from| RunbookStep::RestoreQuorum {
@@ -161,7 +173,7 @@ fn workloads_recovered_by_taint(
 ) -> Vec<WorkloadId> {
     let mut untainted = report.during_outage.cluster.clone();
     let mut tainted = untainted.clone();
-    // While the API is not writable, the taint is rejected and has no effect.
+    // The node exists and the API is writable, so the taint is not rejected.
     let _ = tainted.apply(&Command::TaintOutOfService(node, TaintEffect::NoExecute));
     for world in [&mut untainted, &mut tainted] {
         // Advancing the clock is never rejected.

@@ -1,4 +1,4 @@
-//! The behavior of the `rule-book` figure.
+//! Browser tests of the `rule-book` figure, which shows which static PV a PVC binds to, and why.
 
 use super::harness::MountedFigure;
 use wasm_bindgen_test::wasm_bindgen_test;
@@ -48,7 +48,7 @@ async fn wait_for_first_consumer_binds_a_pv_that_the_pod_can_use() {
     figure.choose("binding", "WaitForFirstConsumer").await;
     assert_eq!(figure.outcome(), "ok");
     assert_eq!(figure.attribute("[data-volume=pv-3]", "data-outcome"), "ok");
-    figure.assert_verdict_contains("Replayed");
+    figure.assert_verdict_contains("PVC recreated");
 }
 
 #[wasm_bindgen_test]

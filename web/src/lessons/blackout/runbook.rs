@@ -14,7 +14,8 @@ pub(super) struct RunbookProps {
     pub(super) lang: Lang,
 }
 
-/// Every 15-minute outage of the two-site cluster, with its impact and the steps to take.
+/// A table with a row for each failure domain of the two-site cluster: the impact of losing it for
+/// 15 minutes, and the steps to take.
 #[component]
 pub(super) fn Runbook(&RunbookProps { lang }: &RunbookProps) -> Html {
     let row = |domain| {
@@ -59,7 +60,7 @@ mod tests {
     use tsunagu_lessons::blackout::state::UserAction;
 
     #[test]
-    fn still_running_warning_names_only_powered_on_nodes() {
+    fn warning_that_a_node_is_still_running_lists_only_powered_on_nodes() {
         let mut warnings = 0;
         for domain in Example::TwoSites.domains() {
             let clicks = [UserAction::ToggleFailure(domain)];
@@ -67,7 +68,8 @@ mod tests {
             let report = world.report().expect("a domain has failed");
             let steps = messages::runbook(&world, report, Lang::En);
             for step in steps.iter().filter(|step| step.contains("still running")) {
-                let named: Vec<_> = (report.during_outage.cluster.nodes())
+                let nodes = report.during_outage.cluster.nodes();
+                let named: Vec<_> = nodes
                     .filter(|(_, node)| step.contains(node.spec.name.as_str()))
                     .collect();
                 assert!(

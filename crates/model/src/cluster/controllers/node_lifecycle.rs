@@ -74,7 +74,7 @@ impl World {
         for pod in node.pods.clone() {
             self.pods[pod.index()].ready = false;
         }
-        self.controller.set_node_ready(id, false);
+        self.attach_detach.set_node_ready(id, false);
         let refs = ObjectRefs::node(id);
         self.record_event(log, Actor::NodeLifecycle, EventKind::NodeUnreachable, refs);
         self.update_zone_states(log);
@@ -96,7 +96,7 @@ impl World {
     }
 
     /// Handles a kubelet that resumes its heartbeats: the node becomes Ready and loses the
-    /// unreachable taint.
+    /// unreachable taint. A Node that was deleted in the meantime is not registered again.
     pub(crate) fn resume_heartbeat(&mut self, id: NodeId, log: &mut EventLog) {
         let now = self.now;
         let node = &mut self.nodes[id.index()];
@@ -104,7 +104,7 @@ impl World {
         node.unreachable_since = None;
         node.connected_since = now;
 
-        let was_unreachable = node.not_ready_since.take().is_some();
+        node.not_ready_since = None;
         node.taint_queued_at = None;
         let tainted = node.no_execute_since.take().is_some();
         let removed = node.removed_at.is_some();
@@ -113,8 +113,8 @@ impl World {
             return;
         }
 
-        self.controller.set_node_ready(id, true);
-        let refs = ObjectRefs::node(id).with_count(usize::from(was_unreachable));
+        self.attach_detach.set_node_ready(id, true);
+        let refs = ObjectRefs::node(id);
         self.record_event(log, Actor::Kubelet, EventKind::NodeReady, refs);
         if tainted {
             let refs = ObjectRefs::node(id);

@@ -144,6 +144,7 @@ impl World {
             return Some(since + self.duration_of(|timings| timings.scheduler_flush));
         }
         let due = match pod.selected_node {
+            // Retry only if the cluster has changed since the last attempt.
             None => pod.last_attempt_generation != self.generation,
             Some(_) => self.pre_bind_status(pod) != PreBindStatus::Waiting,
         };
@@ -232,7 +233,9 @@ impl World {
     fn attempt(&self, id: PodId, cache: &mut SchedulerCache) -> Attempt {
         let mut retry = cache.take_retry(id);
         let mut preemption = None;
-        if retry.changed.as_ref().is_none_or(|nodes| !nodes.is_empty()) {
+        // `changed` is `None` if every node must be examined, as in the pod's first attempt.
+        let has_nodes_to_examine = retry.changed.as_ref().is_none_or(|nodes| !nodes.is_empty());
+        if has_nodes_to_examine {
             let nodes = retry
                 .changed
                 .as_deref()
@@ -253,8 +256,9 @@ impl World {
             preemption = self.best_preemption(&state, nodes, &retry.rejections);
         }
         let reasons = retry.rejections.counts.clone();
-        // A failure of a `one_per_node` pod is not cached. That constraint has no selector, so the
-        // cache cannot tell which pod changes invalidate the failure.
+        // The cache uses a pod's selectors to determine which changes to other pods invalidate its
+        // failure. `one_per_node` is an anti-affinity without a selector, so such a failure is not
+        // cached.
         if preemption.is_none() && !self.pods[id.index()].spec.one_per_node {
             cache.record_failure(id, retry.rejections);
         }
@@ -301,7 +305,7 @@ impl World {
             }
             // An earlier rejection by a topology filter still holds (see `Retry::rejections`).
             let result = self
-                .filter_resources(state, node, &[])
+                .filter_node_and_volumes(state, node, &[])
                 .and_then(|bindings| match rejections.get(node) {
                     Some(rule) if is_topology_rule(rule) => Err(rule),
                     _ => self.filter_topology(state, node, &[]).map(|()| bindings),
@@ -365,13 +369,13 @@ impl World {
 
     /// Checks whether the pod fits on a node (Filter), ignoring the pods in `excluded`.
     fn fits<'w>(&'w self, state: &PreFilterState<'w>, id: NodeId, excluded: &[PodId]) -> bool {
-        self.filter_resources(state, id, excluded).is_ok()
+        self.filter_node_and_volumes(state, id, excluded).is_ok()
             && self.filter_topology(state, id, excluded).is_ok()
     }
 
     /// Runs the filters for the node itself, its capacity and the pod's volumes, ignoring the pods
     /// in `excluded`.
-    fn filter_resources(
+    fn filter_node_and_volumes(
         &self,
         state: &PreFilterState,
         id: NodeId,
@@ -421,7 +425,8 @@ impl World {
         Ok(())
     }
 
-    /// Returns `true` if any of `others` matters to the topology filters or volumes of `pod`.
+    /// Returns `true` if any of `others` may restrict where `pod` can run, through a shared PVC,
+    /// pod affinity, anti-affinity or topology spread.
     fn constrains(&self, others: &[PodId], pod: &Pod) -> bool {
         others
             .iter()
@@ -433,14 +438,16 @@ impl World {
     fn candidate_volumes(&self, id: ClaimId) -> Vec<VolumeId> {
         let matcher = self.claim_matcher(id);
         let claim = &self.claims[id.index()];
+        if claim.selected_node.is_some() {
+            return Vec::new();
+        }
         let is_candidate = |volume: &Volume| {
             matcher.passes_common_checks(volume) && volume.spec.class == claim.spec.class
         };
-        let node_selected = claim.selected_node.is_some();
-        let volumes = self
-            .volumes()
-            .filter(|(_, volume)| !node_selected && is_candidate(volume));
-        volumes.map(|(id, _)| id).collect()
+        self.volumes()
+            .filter(|(_, volume)| is_candidate(volume))
+            .map(|(id, _)| id)
+            .collect()
     }
 
     /// Runs the VolumeBinding filter for a node.

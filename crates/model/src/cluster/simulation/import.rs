@@ -35,7 +35,7 @@ fn invalid<T>((kind, name): KindAndName, problem: SnapshotProblem) -> RestoreRes
     })
 }
 
-/// Returns the referenced object, or an error that names both it and the referrer.
+/// Returns the referenced object, or an error that identifies both it and the referrer.
 fn require_reference<T>(
     found: Option<T>,
     referrer: KindAndName,
@@ -171,11 +171,11 @@ impl World {
         };
         self.put_node(id, node);
         if exists {
-            self.controller.set_node_ready(id, observed.ready);
-            self.controller
+            self.attach_detach.set_node_ready(id, observed.ready);
+            self.attach_detach
                 .set_node_out_of_service(id, observed.out_of_service.is_some());
         } else {
-            self.controller.delete_node(id);
+            self.attach_detach.delete_node(id);
         }
     }
 
@@ -275,6 +275,8 @@ impl World {
         volume.deletion_requested_at = observed.deletion_requested_at;
         volume.claim = claim;
         if let Some(claim) = claim {
+            // The model uses `spec.claim_ref` only to reserve an unbound PV for a PVC by name. The
+            // PVC that a PV is or was bound to is stored in `volume.claim` instead.
             volume.spec.claim_ref = None;
             let claim = &mut self.claims[claim.index()];
             if claim.volume == Some(VolumeId(index as u32)) {
@@ -404,7 +406,8 @@ impl World {
         }
 
         if observed.on_old_machine {
-            // Restored attachments belong to generation 0, so the current machine is the next one.
+            // Another machine has since registered under this node name. Restored attachments have
+            // generation 0, so a different generation on the node marks them as stale.
             self.nodes[node.index()].machine_generation = 1;
         }
         self.attachments.insert(
@@ -423,7 +426,7 @@ impl World {
         Ok(())
     }
 
-    /// Restores what the attach/detach controller knows about an attachment, and its pending call.
+    /// Restores the attach/detach controller's state for an attachment, and its pending CSI call.
     fn restore_attachment_operation(
         &mut self,
         observed: &Attachment,
@@ -441,20 +444,20 @@ impl World {
         let is_first_attach = kind == OperationKind::Attach && observed.error.is_none();
         if !is_first_attach {
             let confirmed = observed.attached && observed.error.is_none();
-            self.controller.restore_attachment(
+            self.attach_detach.restore_attachment(
                 volume,
                 node,
                 multi_attach_allowed,
                 confirmed,
                 observed.deleting,
             );
-            self.controller
+            self.attach_detach
                 .set_detach_requested_at(volume, node, observed.detach_requested_at);
         }
 
         let last_failure = observed.error.map(|error| (error.at, error.count.max(1)));
         if observed.call_started_at.is_some() || last_failure.is_some() {
-            let call = self.controller.restore_operation(
+            let call = self.attach_detach.restore_operation(
                 volume,
                 node,
                 multi_attach_allowed,
@@ -484,6 +487,8 @@ impl World {
                 insert_sorted(&mut in_use, volume);
             }
         } else {
+            // `volumesInUse` was not observed, so infer it from the node's pods. An unreachable
+            // node cannot report an unmount, so its attached volumes also count as in use.
             in_use = self.volumes_in_use(id);
             if observed.unreachable_since.is_some() {
                 for attachment in self.attachments.iter().filter(|other| other.node == id) {
@@ -492,14 +497,15 @@ impl World {
             }
         }
 
-        self.controller.set_volumes_in_use(id, &in_use);
-        let attached = self.controller.volumes_attached(id).to_vec();
+        self.attach_detach.set_volumes_in_use(id, &in_use);
+        let attached = self.attach_detach.volumes_attached(id).to_vec();
         let node_object = &mut self.nodes[index];
         node_object.volumes_in_use = in_use;
         node_object.volumes_attached = attached;
         self.mark_node_status_dirty(id);
 
-        // The status became dirty when the first pod with an unreported volume was scheduled.
+        // If the kubelet has not yet reported a volume in `volumesInUse`, that update has been
+        // pending since the first pod with such a volume was scheduled.
         let node_object = &self.nodes[index];
         let has_unreported_volume = |pod: &&object::Pod| {
             let mut volumes = pod.volumes.iter().flatten();
@@ -521,7 +527,7 @@ impl World {
         }
     }
 
-    /// Opens a write session for each volume that a running process can write to.
+    /// Records each running pod as a current writer of the volumes that it can write to.
     fn restore_write_sessions(&mut self) {
         for id in self.live_pods.clone() {
             let pod = &self.pods[id.index()];
@@ -606,18 +612,19 @@ impl World {
 
         let mut cache = SchedulerCache::default();
         for id in self.live_pods.clone() {
-            self.restore_pending_pod(id, &mut cache);
+            self.restore_pod_progress(id, &mut cache);
         }
         self.request_reconcile();
     }
 
-    /// Restores a waiting pod's Multi-Attach report, selected node or scheduling failure.
-    fn restore_pending_pod(&mut self, id: PodId, cache: &mut SchedulerCache) {
+    /// For a scheduled pod, restores whether a Multi-Attach error was already reported. For an
+    /// unscheduled pod, restores the node selected for it or the reasons why it is unschedulable.
+    fn restore_pod_progress(&mut self, id: PodId, cache: &mut SchedulerCache) {
         let pod = &self.pods[id.index()];
         if let Some(node) = pod.node_id() {
             if pod.multi_attach_events > 0 {
                 for &volume in pod.volumes.iter().flatten() {
-                    self.controller.mark_multi_attach_reported(volume, node);
+                    self.attach_detach.mark_multi_attach_reported(volume, node);
                 }
             }
             return;
@@ -633,6 +640,7 @@ impl World {
         match self.find_node(id, cache) {
             // The scheduler is waiting for the pod's volumes to be provisioned on that node.
             Ok(node) if selected == Some(node) => self.restore_selected_node(id, node, cache),
+            // The node that was selected for provisioning has been deleted since.
             Err(_) if let Some(node) = selected.filter(is_deleted) => {
                 self.restore_selected_node(id, node, cache);
             }
@@ -644,6 +652,7 @@ impl World {
     fn restore_selected_node(&mut self, id: PodId, node: NodeId, cache: &mut SchedulerCache) {
         self.pods[id.index()].selected_node = Some(node);
         self.nodes[node.index()].pods.push(id);
+        // The pod now counts against the node, so the cached node summaries are out of date.
         *cache = SchedulerCache::default();
     }
 }

@@ -25,13 +25,14 @@ use alloc::vec::Vec;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct World {
     pub(crate) now: Millis,
+    /// Selects which value of each range in `timings` the simulation uses.
     pub(crate) timing_case: TimingCase,
     pub(crate) timings: Timings,
     pub(crate) drivers: Vec<CsiDriver>,
     pub(crate) classes: Vec<StorageClass>,
     pub(crate) nodes: Vec<Node>,
     pub(crate) pods: Vec<Pod>,
-    /// The pods whose object or process still exists.
+    /// The pods that still exist in the API, or whose process is still running on a node.
     pub(crate) live_pods: Vec<PodId>,
     pub(crate) claims: Vec<Claim>,
     pub(crate) volumes: Vec<Volume>,
@@ -40,14 +41,16 @@ pub struct World {
     pub(crate) snapshot_classes: Vec<SnapshotClass>,
     pub(crate) snapshots: Vec<Snapshot>,
     pub(crate) workloads: Vec<Workload>,
-    /// Finds nodes, pods, PVCs, PVs and workloads. To keep it complete, add these objects only with
-    /// [`World::put_node`], [`World::push_pod`] and the other methods in `index.rs`.
+    /// Lookup tables for nodes, pods, PVCs, PVs and workloads. To keep the tables complete, add
+    /// these objects only with [`World::put_node`], [`World::push_pod`] and the other methods in
+    /// `index.rs`.
     pub(crate) index: Index,
     /// The contents of the backing volumes that have been written to.
     pub(crate) disks: Vec<DiskContents>,
-    pub(crate) controller: AttachDetachController,
+    pub(crate) attach_detach: AttachDetachController,
     /// The attach and detach calls in flight.
     pub(crate) in_flight_calls: Vec<InFlightCall>,
+    /// The operations that keep failing until their cause is fixed.
     pub(crate) stalls: Vec<Stall>,
     /// When the attach/detach controller next needs to reconcile.
     pub(crate) reconcile_requested_at: Option<Millis>,
@@ -117,7 +120,7 @@ impl World {
             workloads: Vec::new(),
             index: Index::default(),
             disks: Vec::new(),
-            controller: AttachDetachController::new(disable_force_detach),
+            attach_detach: AttachDetachController::new(disable_force_detach),
             in_flight_calls: Vec::new(),
             stalls: Vec::new(),
             reconcile_requested_at: None,
@@ -147,7 +150,7 @@ impl World {
     /// Returns the attach/detach controller.
     #[must_use]
     pub fn attach_detach(&self) -> &AttachDetachController {
-        &self.controller
+        &self.attach_detach
     }
 
     /// Returns the state of each zone.

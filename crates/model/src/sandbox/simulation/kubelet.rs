@@ -13,10 +13,10 @@ use crate::sandbox::state::world::World;
 
 impl World {
     pub(super) fn should_start(&self, pod: &Pod) -> bool {
-        let terminating = pod.terminating || pod.removed || pod.failed;
+        let is_active = !(pod.terminating || pod.removed || pod.failed);
         pod.containers == ContainerState::Starting
             && self.node_health(pod) == NodeHealth::Up
-            && !terminating
+            && is_active
     }
 
     /// Returns `true` if the pod's containers should be stopped. Finalizers do not delay this.
@@ -40,6 +40,8 @@ impl World {
         stopped && can_begin && self.node_health(pod) == NodeHealth::Up
     }
 
+    /// Returns `true` if an emptyDir removal in progress can finish. One that has descended into an
+    /// NFS mount blocks while the file server is down.
     pub(super) fn should_finish_removal(&self, pod: &Pod) -> bool {
         let EmptyDirRemoval::InProgress(mount) = pod.removal else {
             return false;
@@ -58,11 +60,10 @@ impl World {
     /// if the mount is read-only, the NFS export has `root_squash`, or the volume is empty or
     /// already deleted.
     ///
-    /// With `root_squash`, the kubelet acts as `nobody`, which cannot write to a directory with
-    /// mode 0755, regardless of its owner. The `NFS*-ROOT_SQUASH` experiments in
-    /// `tests/vectors/mounts.jsonl` confirm that the removal fails for the agent's files. It was
-    /// not tested in a root-owned directory, but creating a file there fails with `EACCES`, and
-    /// deleting one requires the same permission.
+    /// With `root_squash`, the kubelet acts as `nobody`, which cannot delete files from another
+    /// user's directory with mode 0755. The `NFS*-ROOT_SQUASH` experiments in
+    /// `tests/vectors/mounts.jsonl` confirm this for a directory that a non-root user owns. In a
+    /// root-owned directory, they only test creating a file, which requires the same permission.
     pub(super) fn would_wipe(&self, mount: Mount) -> bool {
         let volume = self.volume(mount.volume);
         let squashed = self.storage.root_squash;
@@ -70,10 +71,12 @@ impl World {
         mount.mode.is_writable() && !squashed && has_files && volume.phase != VolumePhase::Deleted
     }
 
-    /// Finishes the removal. The kubelet deletes what it finds, continues after errors, and finally
-    /// fails on the mount point. If the volume was unmounted meanwhile, the removal succeeds, but
-    /// the subdirectory that it had already entered is still wiped. For a `nested` volume, that
-    /// subdirectory contains all the files.
+    /// Finishes removing the emptyDir.
+    ///
+    /// If a volume is still mounted inside it, the kubelet deletes every file that it can, and then
+    /// fails to remove the mount point. If the volume was unmounted during the removal, the removal
+    /// succeeds, but the subdirectory of the volume that the kubelet had already entered is still
+    /// wiped. A `nested` volume keeps all its files in one subdirectory, so it loses all of them.
     pub(super) fn finish_empty_dir_removal(&self, id: PodId, pod: &Pod, events: &mut Events) {
         if let EmptyDirRemoval::InProgress(Some(mount)) = pod.removal {
             let volume = mount.volume;

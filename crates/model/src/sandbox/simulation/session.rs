@@ -1,4 +1,8 @@
 //! The orchestrator's commands, which set up and tear down a session's claim, volume and mount.
+//!
+//! A "claim" here is a SandboxClaim, not a PVC. The orchestrator has a daemon on the node mount the
+//! volume into the emptyDir of a running pod, and then write the file `.ready`, which starts the
+//! agent in that pod. A guard is a safety check that the user can bypass to see what it prevents.
 
 use super::decide::{CheckResult, Events, reject};
 use crate::sandbox::api::event::Event;
@@ -161,7 +165,7 @@ impl World {
         let foreign = !self.owns_volume(pod, volume);
         self.check_guard(Rule::MountBeforeOwnership, foreign, refs(), events)?;
 
-        let unprotected = !pod.finalizer || self.is_terminating(pod);
+        let unprotected = !pod.finalizer || self.is_shutting_down(pod);
         self.check_guard(Rule::PodUnprotected, unprotected, refs(), events)?;
 
         let on_root = target == MountTarget::Root;
@@ -201,7 +205,7 @@ impl World {
 
     /// Returns `true` if the pod is terminating, has failed or has stopped, if its sandbox is not
     /// running, or if its claim has expired or been marked for deletion.
-    fn is_terminating(&self, pod: &Pod) -> bool {
+    fn is_shutting_down(&self, pod: &Pod) -> bool {
         let sandbox = self.sandbox(pod.sandbox);
         let owner_terminating = match sandbox.owner {
             SandboxOwner::Claim(claim) => {
@@ -299,8 +303,8 @@ impl World {
     pub(super) fn stop_agent(&self, id: PodId, events: &mut Events) -> CheckResult {
         let pod = self.require_reachable_pod(id)?;
         // If `.ready` was written after the agent exited, emit the event again to reset `signaled`.
-        let exited = pod.agent == Agent::Exited && !pod.signaled;
-        events.emit(if exited {
+        let unchanged = pod.agent == Agent::Exited && !pod.signaled;
+        events.emit(if unchanged {
             Event::NothingToDo
         } else {
             Event::AgentExited { pod: id }
@@ -347,6 +351,8 @@ impl World {
         events: &mut Events,
     ) -> CheckResult {
         let claim = self.require_claim(id)?;
+        // Only a foreground deletion is guarded, because it deletes the sandbox and its pod without
+        // waiting for the claim's finalizer to be removed.
         let mounted_pod = self
             .pod_of(id)
             .filter(|&pod| cascade == Cascade::Foreground && self.has_mounts(pod));

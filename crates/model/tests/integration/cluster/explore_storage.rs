@@ -1,5 +1,6 @@
-//! Checks that stored data survives every ordering of writes, expansion, snapshots, clones,
-//! deletions and power failures, up to a bounded number of actions.
+//! Checks that data that has reached the disk is kept for as long as its volume exists. The search
+//! covers every ordering of writes, expansion, snapshots, clones, deletions and power failures, up
+//! to a bounded number of actions.
 //!
 //! The search starts with a statically provisioned PV, a PVC bound to it, and a pod that uses it.
 
@@ -191,7 +192,8 @@ fn check_invariants(before: &World, after: &World) {
         if new.removed && !snapshot.removed {
             assert!(
                 snapshot.deletion_requested_at.is_some()
-                    && new.content_deleted == snapshot.content.is_some()
+                    && new.content_deleted == snapshot.content.is_some(),
+                "a snapshot was removed without a deletion request, or without its content"
             );
             let data_source = Some(DataSource::Snapshot(snapshot.spec.name.clone()));
             let is_restoring =
@@ -206,7 +208,8 @@ fn check_invariants(before: &World, after: &World) {
     }
 }
 
-/// Checks that a newly bound PVC has at least the requested size and the size of its source.
+/// Checks that a newly bound PVC has at least the requested size and, if it was restored from a
+/// snapshot, at least the size of that snapshot.
 fn check_new_binding(before: &World, claim: &Claim) {
     assert!(
         claim.capacity.as_ref() >= Some(&claim.spec.size),
@@ -269,7 +272,7 @@ fn stored_data_survives_every_interleaving() {
     }
     assert_eq!(result.damage, []);
     assert_eq!(
-        result.outside_csi, 0,
+        result.detached_while_mounted, 0,
         "a volume was detached from a node that still mounts it"
     );
 }

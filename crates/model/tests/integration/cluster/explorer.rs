@@ -46,7 +46,7 @@ pub(crate) struct Exploration {
     pub(crate) event_kinds: BTreeSet<EventKind>,
     /// The number of states in which a disk was detached from a node where a pod still mounts it.
     /// The CSI state diagram has no such state.
-    pub(crate) outside_csi: usize,
+    pub(crate) detached_while_mounted: usize,
     /// For each kind of damage, the user actions and faults of the first (and thus shortest)
     /// history that caused it.
     pub(crate) damage: Vec<(Damage, Vec<Command>)>,
@@ -90,7 +90,7 @@ pub(crate) fn explore(start: World, search: &Search) -> Exploration {
     {
         result.states += 1;
         assert_eq!(world.violated_invariant(), None);
-        result.outside_csi += usize::from(is_outside_csi_diagram(&world));
+        result.detached_while_mounted += usize::from(is_outside_csi_diagram(&world));
         let due = world.due_actions();
         // Each command with its cost: only user actions and faults count toward the bound.
         let mut commands: Vec<(Command, u32)> = due
@@ -234,8 +234,9 @@ fn check_step(before: &World, command: &Command, events: &[Event], after: &World
 }
 
 /// Checks that the CSI calls of a step follow the volume lifecycle in the CSI specification, and
-/// lead from the volume's old state to its new one. There are two exceptions: a force detach from a
-/// node where a pod still mounts the volume, and a call that timed out.
+/// lead from the volume's old state to its new one. There are three exceptions: a force detach from
+/// a node where a pod still mounts the volume, a call that timed out, and a power loss, which
+/// removes mounts without a call.
 fn check_csi(before: &World, command: &Command, events: &[Event], after: &World) {
     let calls: Vec<RpcCall> = events
         .iter()

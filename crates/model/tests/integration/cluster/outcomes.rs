@@ -16,7 +16,8 @@ use tsunagu_model::volume::ReclaimPolicy;
 use tsunagu_tests::fix_search;
 
 /// Columns: workload; failure; fix (applied ten minutes after the failure); earliest and latest
-/// seconds from the failure until a pod is Ready; concurrent writers; damage.
+/// seconds from the failure until a pod is Ready; the maximum number of processes that could write
+/// to the volume at once; damage to the data.
 const TABLE: &str = "\
 Deployment   power    wait            never           0 none
 Deployment   power    force delete    963.1..1000.1   1 none
@@ -117,8 +118,8 @@ fn forecast_finds_the_four_fixes() {
             let first = DEFAULT_FIX_DELAY + first;
             let last = DEFAULT_FIX_DELAY + last;
 
-            // The forecast also covers the pod moving to the other node, which adds a status
-            // report, a detach and an attach.
+            // After a repair, the pod may be scheduled on either node. The forecast also covers a
+            // move to the other node, which adds a status report, a detach and an attach.
             let to = if fix == Fix::Repair {
                 to + Millis::secs(40)
             } else {

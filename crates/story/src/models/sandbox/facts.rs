@@ -1,4 +1,7 @@
-//! The facts of the `sandbox` model.
+//! The facts of the `sandbox` model: the values that a story (a YAML test scenario) can assert in
+//! `expect`.
+//!
+//! Here, a claim is a SandboxClaim, not a PVC. See [`tsunagu_model::sandbox`] for the other terms.
 
 use crate::expect::{ClaimName, Count, Fact, List, Literal, Map, NodeName, facts};
 use crate::format::{Keyword, Name, Set, Vocabulary};
@@ -26,7 +29,7 @@ facts! {
 
     struct ClaimFacts {
         phase: Literal<ClaimPhase>,
-        /// The sandbox that the claim adopted.
+        /// The sandbox that the claim adopted from the pool, or that was created for it.
         sandbox: Name,
         /// The volume that is assigned to the claim.
         volume: Name,
@@ -40,14 +43,14 @@ facts! {
         /// Whether the claim took the sandbox from the pool or started a new one.
         launch_type: Literal<LaunchType>,
         operating_mode: Literal<OperatingMode>,
-        /// Whether the template has changed since the sandbox was created.
+        /// Whether the template changed, ignoring annotations, while the sandbox was in the pool.
         stale: bool,
     }
 
     struct PodFacts {
         node: NodeName,
         containers: Literal<ContainerStateFact>,
-        /// Whether the pod has failed and has not been deleted.
+        /// Whether the pod is in the Failed phase.
         failed: bool,
         terminating: bool,
         /// Whether the pod has the orchestrator's finalizer.

@@ -3,7 +3,8 @@
 //! Source: Kubernetes v1.36 `pkg/controller/volume/persistentvolume`; external-provisioner
 //! `pkg/controller`.
 //!
-//! Not modeled: a volume that is still provisioned after its PVC has bound to another PV.
+//! In a real cluster, a `CreateVolume` call can still complete after its PVC has bound to another
+//! PV. The model drops such a call.
 
 use super::matching::ClaimMatcher;
 use crate::cluster::api::command::{Actor, ControllerAction};
@@ -88,8 +89,9 @@ impl World {
             return;
         }
 
-        // The controller notices changes to other objects only at its periodic resync, but is
-        // notified when the scheduler updates the PVC itself.
+        // The controller syncs a PVC immediately if the PVC is new, or if the scheduler has just
+        // selected a node for it. A PVC that is Pending for another reason depends on a change to
+        // some other object, which the controller notices only at its periodic resync.
         let notified = claim
             .last_error
             .is_none_or(|rule| rule == Rule::WaitForFirstConsumer);
@@ -106,6 +108,7 @@ impl World {
             sync_at += self.duration_of(|timings| timings.bind_conflict);
         }
 
+        // Postpone the sync once. If `next_sync_at` is set, this call is the postponed sync.
         if claim.next_sync_at.is_none() && sync_at > self.now {
             self.claims[id.index()].next_sync_at = Some(sync_at);
             return;
@@ -190,7 +193,8 @@ impl World {
         (!volume.is_reserved_for(self.claim_matcher(id))).then_some(Rule::VolumeAlreadyBound)
     }
 
-    /// Returns why a PVC stays Pending, or `None` while it is being provisioned.
+    /// Returns why a PVC is Pending or Lost. Returns `None` if it is Bound, can bind to the PV in
+    /// its `volumeName`, or is being provisioned.
     pub(crate) fn claim_pending_reason(&self, id: ClaimId) -> Option<Rule> {
         let claim = &self.claims[id.index()];
         if claim.bound {
@@ -209,7 +213,8 @@ impl World {
                 Some(Rule::NoProvisioner)
             }
             (VolumeLookup::Unset, Some(_)) => {
-                // The last provisioning error, if there is one.
+                // Keep the last error if it came from the external-provisioner, or from the driver,
+                // whose errors have a gRPC status code.
                 let error = claim
                     .last_error
                     .filter(|rule| PROVISIONER_ERRORS.contains(rule) || rule.code().is_some());
@@ -278,7 +283,7 @@ impl World {
             Some(DriverCall::Backoff(_, failures))
                 if self.is_provisioning_error_resolved(claim) =>
             {
-                self.retry_provision(id, failures);
+                self.schedule_provisioning_retry(id, failures);
                 return;
             }
             Some(DriverCall::Backoff(_, failures)) => failures,
@@ -307,9 +312,10 @@ impl World {
     ///
     /// Source: external-provisioner `pkg/controller/controller.go`, `checkError`.
     fn reschedule_if_exhausted(&mut self, id: ClaimId, rule: Rule, log: &mut EventLog) {
-        if rule.code() == Some(Code::ResourceExhausted)
-            && let Some(node) = self.claims[id.index()].selected_node.take()
-        {
+        if rule.code() != Some(Code::ResourceExhausted) {
+            return;
+        }
+        if let Some(node) = self.claims[id.index()].selected_node.take() {
             let refs = ObjectRefs::claim(id).with_node(Some(node));
             self.record_event(
                 log,
@@ -326,8 +332,8 @@ impl World {
         claim.last_error.is_some() && self.provisioning_error(claim).is_none()
     }
 
-    /// Returns `true` if the PVC was rescheduled (see [`is_rescheduled`]), but no pod is waiting
-    /// for it on the selected node any longer.
+    /// Returns `true` if the PVC was rescheduled (see [`is_rescheduled`]), but no pod that uses it
+    /// has a selected node any longer.
     fn is_selection_abandoned(&self, id: ClaimId) -> bool {
         let mut waiting = self
             .live_pods
@@ -339,7 +345,7 @@ impl World {
     }
 
     /// Schedules the next retry, after the cause of the last provisioning failure has been removed.
-    fn retry_provision(&mut self, id: ClaimId, failures: u32) {
+    fn schedule_provisioning_retry(&mut self, id: ClaimId, failures: u32) {
         let claim = &self.claims[id.index()];
         let time = if is_rescheduled(claim) {
             self.now
