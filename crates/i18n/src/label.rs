@@ -29,7 +29,7 @@ texts! {
             "ReadWriteOnce は「Pod 1 つだけ」ではない。",
             "ReadWriteOnce does not mean one pod.";
         Lead:
-            "ボリュームが Pod にマウントされるまでを、Kubernetes のルールで再現する。破線で囲んだボタンから試そう。",
+            "Kubernetes がボリュームをアタッチしてマウントするまでと、その途中で起こりうる問題を見てみよう。",
             "See how Kubernetes attaches and mounts a volume, and what can go wrong.";
         Lessons: "レッスン", "Lessons";
         Language: "日本語", "English";

@@ -101,14 +101,6 @@ impl<T: Numbered> BitSet<T> {
         BitSet::singleton(item).is_subset(self)
     }
 
-    /// Returns the set without the item, with all higher numbers shifted down by one.
-    #[must_use]
-    pub fn remove_and_renumber(self, removed: T) -> BitSet<T> {
-        let lower = BitSet::first_n(usize::from(removed.number()));
-        let shifted = BitSet::from_bits(self.bits >> 1).difference(lower);
-        self.intersection(lower).union(shifted)
-    }
-
     /// Returns the item with the lowest number.
     #[must_use]
     pub fn lowest(self) -> Option<T> {
@@ -170,9 +162,5 @@ mod tests {
         let difference = BitSet::<u8>::first_n(3).difference(BitSet::singleton(1));
         assert_eq!(difference.iter().collect::<Vec<_>>(), [0, 2]);
         assert_eq!(BitSet::<u8>::EMPTY.iter().next(), None);
-        assert_eq!(set.remove_and_renumber(0).iter().collect::<Vec<_>>(), [62]);
-        assert_eq!(set.remove_and_renumber(63).iter().collect::<Vec<_>>(), [0]);
-        let renumbered = BitSet::<u8>::first_n(4).remove_and_renumber(1);
-        assert_eq!(renumbered.iter().collect::<Vec<_>>(), [0, 1, 2]);
     }
 }
