@@ -99,15 +99,15 @@ impl<'s> Index<'s> {
             // `provisioned` is set only if the input shows the PV in detail. If such a PV has no
             // CSI driver and no VolumeAttachment, assume a volume type that needs no attach
             // operation, such as NFS or a local volume.
-            let is_non_csi =
-                volume.provisioned.is_some() && self.attachments(&volume.meta.name).is_empty();
-            let default_driver = if is_non_csi {
-                NON_CSI_DRIVER
-            } else {
-                placeholder::DRIVER
+            let is_detailed = volume.provisioned.is_some();
+            let driver = match text(&volume.driver) {
+                Some(driver) => driver,
+                None if is_detailed && self.attachments(&volume.meta.name).is_empty() => {
+                    NON_CSI_DRIVER
+                }
+                None => placeholder::DRIVER,
             };
-            let driver =
-                self.add_driver(text(&volume.driver).unwrap_or(default_driver), snapshot)?;
+            let driver = self.add_driver(driver, snapshot)?;
             snapshot.volumes.push(objects::volume(volume, driver)?);
         }
 
@@ -119,8 +119,13 @@ impl<'s> Index<'s> {
         }
         keep_newest_default(&mut snapshot.classes, self.observed);
 
-        let addresses = slice.pods.iter().map(|pod| ptr::from_ref(*pod));
-        let positions: HashMap<_, usize> = addresses.zip(0..).collect();
+        // The position of each pod in the slice. Pods are compared by identity.
+        let positions: HashMap<_, usize> = slice
+            .pods
+            .iter()
+            .enumerate()
+            .map(|(position, pod)| (ptr::from_ref(*pod), position))
+            .collect();
         for claim in &slice.claims {
             let volume = self
                 .volume_of(claim)

@@ -26,7 +26,7 @@ use tsunagu_kubectl::observed::{
 };
 use tsunagu_kubectl::placeholder;
 
-/// The maximum number of events of one message kind that are considered per object.
+/// How many of the newest events of each message kind are kept per object.
 const MAX_SIMILAR_EVENTS: usize = 16;
 
 /// The object that a diagnostic is about.
@@ -199,6 +199,7 @@ impl<'s> Evidence<'s> {
         let Meta {
             namespace, name, ..
         } = object.meta();
+        // The events of an object whose name is not in the input are stored under an empty name.
         let name = if [placeholder::POD, placeholder::CLAIM].contains(&name.as_str()) {
             ""
         } else {
@@ -242,7 +243,8 @@ impl<'s> Evidence<'s> {
     }
 
     /// Returns an event and its other occurrences on the same object. Messages that differ only in
-    /// a request ID are separate events, and one event may appear in several outputs.
+    /// a request ID are separate events, and one event may appear in several outputs. The result
+    /// may contain `event` twice.
     pub(crate) fn occurrences<'a>(&'a self, event: &'a Event) -> Vec<&'a Event> {
         let Event {
             namespace,

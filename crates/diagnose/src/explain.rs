@@ -75,9 +75,10 @@ pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagn
     diagnostic
 }
 
-/// Returns whether an object may no longer exist. Events outlive their object, so an object that
-/// appears only in events may have been deleted. This check applies only if the input has a
-/// truncated or malformed document, because the object may then be missing for either reason.
+/// Returns whether a truncated or malformed document leaves it unclear if an object still exists.
+///
+/// Events outlive their object. An object that appears only in events may have been deleted, or
+/// its manifest may be in the part of the document that could not be read.
 fn may_no_longer_exist(evidence: &Evidence<'_>, subject: Subject<'_>) -> bool {
     let observed = evidence.observed;
     let meta = subject.meta();
@@ -139,9 +140,9 @@ fn explain_inconclusive<'d>(
         }
     }
 
-    let waited = waiting_since(evidence, subject);
+    let wait_start = waiting_since(evidence, subject);
     if diagnostic.cause == Cause::SlowButNormal
-        && waited.and_then(|since| since.min_age_secs) > Some(PERSISTENT_ERROR_SECS)
+        && wait_start.and_then(|time| time.min_age_secs) > Some(PERSISTENT_ERROR_SECS)
     {
         diagnostic.cause = Cause::Unknown;
     }
@@ -149,7 +150,7 @@ fn explain_inconclusive<'d>(
     if let Some(question) = questions.first() {
         diagnostic.outlook = match diagnostic.rule() {
             Some(rule) => uncertain_outlook(rule),
-            None => conditional_outlook(subject, diagnosis, question, waited),
+            None => conditional_outlook(subject, diagnosis, question, wait_start),
         };
     } else {
         if most_likely.resolution == Resolution::Unknown
@@ -172,12 +173,13 @@ fn explain_inconclusive<'d>(
     (diagnostic, questions)
 }
 
-/// Returns when an object started to wait for the step that it is blocked on, if the input shows it.
+/// Returns when an object started to wait for the step that blocks it, if the input shows that.
 fn waiting_since(evidence: &Evidence<'_>, subject: Subject<'_>) -> Option<ObservedTime> {
     use MessageKind::{ExternalProvisioning, MountTimeout, Provisioning, WaitForFirstConsumer};
     let since = evidence.blocked_since(subject)?;
     match subject {
-        // A timeout proves that the wait began before the earliest time in the input.
+        // A pod that has timed out has waited for at least `MOUNT_TIMEOUT_SECS`. If `since` is more
+        // recent than that, the input does not show when the wait began.
         Subject::Pod(pod) if evidence.latest_event(pod, &[MountTimeout]).is_some() => {
             (since.min_age_secs >= Some(MOUNT_TIMEOUT_SECS)).then_some(since)
         }
@@ -215,14 +217,9 @@ fn with_worst_case(
             ..worst_case
         };
     }
-    // If another pod is using the volume, the last reason of the worst case explains why that pod
-    // keeps running. It is new information only if it comes after the reasons in `certain` and
-    // after the one that follows them, which restates the assumption in the outlook.
-    let further_reason = worst_case
-        .reasons
-        .iter()
-        .skip(certain.reasons.len() + 1)
-        .last();
+    // The worst case starts with the reasons in `certain`, followed by the assumption that the
+    // outlook already states. Only the reasons after those are new.
+    let new_reasons = worst_case.reasons.iter().skip(certain.reasons.len() + 1);
     let repeats_outlook = match (question, worst_case.cause) {
         (Some(Question::NodeReachable(node)), Cause::NodeUnreachable) => {
             node != placeholder::LOST_NODE
@@ -243,7 +240,10 @@ fn with_worst_case(
         Cause::NodeUnreachable if is_most_likely && certain.cause == Cause::HeldByRunningPod => {
             worst_case.root_cause.as_ref()
         }
-        Cause::HeldByRunningPod if is_most_likely => further_reason.map(|reason| &reason.message),
+        // The last reason explains why the pod that uses the volume keeps running.
+        Cause::HeldByRunningPod if is_most_likely => {
+            new_reasons.last().map(|reason| &reason.message)
+        }
         _ => None,
     };
     let reason = cause.map(|Text { ja, en }| {
@@ -343,16 +343,16 @@ fn conditional_outlook(
     subject: Subject<'_>,
     diagnosis: &Diagnosis,
     question: &Question,
-    waited: Option<ObservedTime>,
+    wait_start: Option<ObservedTime>,
 ) -> Text {
     if let (Question::Blocked(..), (_, Some([_, latest]))) =
         (question, consensus(&diagnosis.outcomes))
     {
         let [ja, en] = [Lang::Ja, Lang::En].map(|lang| format_time_range(0, latest, lang));
-        return match waited.and_then(|waited| waited.min_age_secs) {
-            Some(waited) if waited > latest => {
-                let age = age(Millis::secs(waited));
-                if waited < MIN_OVERDUE_SECS {
+        return match wait_start.and_then(|time| time.min_age_secs) {
+            Some(waited_secs) if waited_secs > latest => {
+                let age = age(Millis::secs(waited_secs));
+                if waited_secs < MIN_OVERDUE_SECS {
                     localized!(
                         "待ち時間はまだ {age} です。問題があるかどうかは、入力からは分かりません。",
                         "It has been waiting for only {age}. The input does not show whether anything is wrong."
@@ -368,7 +368,7 @@ fn conditional_outlook(
                 "削除は通常{ja}完了します。止まっているかどうかは、入力からは分かりません。",
                 "The deletion usually completes {en}. The input does not show whether it is stuck."
             ),
-            Some(_) if waited.and_then(ObservedTime::max_age_secs).is_some() => localized!(
+            Some(_) if wait_start.and_then(ObservedTime::max_age_secs).is_some() => localized!(
                 "通常は{ja}自動的に解消します。問題があるかどうかは、入力からは分かりません。",
                 "This usually resolves on its own {en}. The input does not show whether anything is wrong."
             ),
@@ -385,21 +385,22 @@ fn conditional_outlook(
         let most_likely = diagnosis.assuming(question, answer).next();
         most_likely.is_some_and(|outcome| outcome.resolution == Resolution::Never)
     };
-    let waited_secs = waited.and_then(|since| since.min_age_secs).unwrap_or(0);
+    let waited_secs = wait_start.and_then(|time| time.min_age_secs).unwrap_or(0);
     let has_deadline = |answer| {
         let (_, within) = consensus(diagnosis.assuming(question, answer));
         within.is_some_and(|[_, latest]| {
             latest > 0 && waited_secs <= PERSISTENT_ERROR_SECS.max(latest)
         })
     };
-    // Present an answer as likely only if it explains the wait: under that answer, the object is
-    // either stuck or still within the expected recovery time. The input gives no basis for
-    // preferring an answer to `KeepsFailing` or `Blocked`, or for expecting an overdue node.
+    // The input favors neither answer to `KeepsFailing` or `Blocked`. The same applies to
+    // `NodeJoins` once the autoscaler has taken longer than expected.
     let is_guess = match question {
         Question::KeepsFailing(..) | Question::Blocked(..) => true,
         Question::NodeJoins => waited_secs > SCALE_UP_SECS,
         _ => false,
     };
+    // Present an answer as likely only if it explains the wait: under that answer, the object is
+    // either stuck or still within the expected recovery time.
     let likely = likely.filter(|&answer| !is_guess && (is_stuck(answer) || has_deadline(answer)));
     let answer = likely.unwrap_or_else(|| is_stuck(true));
 
@@ -407,9 +408,9 @@ fn conditional_outlook(
     let outlook = if likely.is_some() {
         let condition = match question {
             Question::PodFinishes(_) => "If it does",
-            Question::DetachFails => "If so",
-            // "If so" would be ambiguous after a negative sentence.
-            _ if !answer => "In that case",
+            // "If so" would be ambiguous after a negative sentence. Both answers to `DetachFails`
+            // are phrased positively.
+            _ if !answer && *question != Question::DetachFails => "In that case",
             _ => "If so",
         };
         let consequence = localized!("その場合、{ja}。", "{condition}, {en}.");
@@ -888,7 +889,8 @@ impl DiagnosticBuilder<'_> {
         (cause, verdict)
     }
 
-    /// Sets the cause without the symptom. Call this after `set_cause` if the headline states both.
+    /// Records the part of the headline that describes the cause. Call this after `set_cause` if
+    /// the headline also describes the symptom.
     fn set_root_cause(&mut self, root_cause: Text) {
         self.diagnostic.root_cause = Some(root_cause);
     }

@@ -31,12 +31,12 @@ use script::Script;
 use simulation::{Trial, mounts};
 use std::collections::BTreeSet;
 use tsunagu_kubectl::observed::{
-    Claim, ClaimStatus, Kind, Observation, ObservedState, Pod, VolumeStatus, lines,
+    Claim, ClaimStatus, Kind, Observation, ObservedState, VolumeStatus, lines,
 };
 use tsunagu_model::cluster::{Command, Eta, Goal, LossKind, PodId};
 
 /// The maximum number of causes that one fix may address.
-const MAX_STEPS: usize = 3;
+const MAX_CAUSES: usize = 3;
 
 /// How well the input establishes the cause that a fix addresses.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -57,11 +57,10 @@ fn simulated_fixes(index: &Index<'_>, outcome: &Outcome, confidence: Confidence)
         return Vec::new();
     }
     // Prefer the outcome that is based on the full manifests, if it yields any proposals.
-    let observed = outcome.with_manifests(index);
-    let observed = observed
+    let from_manifests = outcome.with_manifests(index);
+    let context = from_manifests
         .as_ref()
-        .map(|outcome| Context { outcome, ..assumed });
-    let context = observed
+        .map(|outcome| Context { outcome, ..assumed })
         .filter(|context| !context.proposals().is_empty())
         .unwrap_or(assumed);
     let mut fixes = context.fixes(confidence);
@@ -219,7 +218,7 @@ pub(crate) fn note_released_volume(
 /// Returns the command that keeps a PV from being deleted, or `None` if the loss is of another
 /// kind.
 pub(crate) fn retain_command(input: &ObservedState, loss: &Loss) -> Option<String> {
-    // The PVC is needed only to look up an unnamed PV, so an empty one is enough.
+    // The PVC is left empty, because the command uses it only if the PV's name is unknown.
     let claim = ObjectRef::from_object(&Claim::default());
     let retain = Action::RetainVolume(VolumeRef {
         name: loss.volume.clone(),
@@ -325,9 +324,9 @@ impl Plan {
         self.notes.extend(dry_run);
         if script.text.is_some() && !script.deferred.is_empty() {
             self.notes.push(localized!(
-                    "手作業に依存するコマンドは省いています。作業のあとにもう一度診断すると表示されます。",
-                    "The commands that depend on the manual steps are not shown. To get them, run the diagnosis again after those steps."
-                ));
+                "手作業に依存するコマンドは省いています。作業のあとにもう一度診断すると表示されます。",
+                "The commands that depend on the manual steps are not shown. To get them, run the diagnosis again after those steps."
+            ));
         }
         if script.namespace_unknown {
             let warning = localized!(
@@ -365,15 +364,16 @@ impl Plan {
     fn includes(&self, other: &Plan) -> bool {
         // Ignore the pod deletions that follow a template change. Which pods have to be deleted
         // depends on the earlier steps, so they can differ between equivalent plans.
-        let until_rollout = other
-            .actions
-            .split_inclusive(|action| action.rollout_target().is_some())
-            .next();
-        let non_deletions = other
+        let first_rollout = other
             .actions
             .iter()
+            .position(|action| action.rollout_target().is_some())
+            .unwrap_or(other.actions.len());
+        let (before, after) = other.actions.split_at(first_rollout);
+        let non_deletions = after
+            .iter()
             .filter(|action| !matches!(action, Action::DeletePod(_)));
-        let mut required = until_rollout.into_iter().flatten().chain(non_deletions);
+        let mut required = before.iter().chain(non_deletions);
         self.intent >= other.intent && required.all(|action| self.actions.contains(action))
     }
 
@@ -491,7 +491,7 @@ impl Context<'_> {
                 .map(|candidate| candidate.proposed.clone())
                 .collect();
             for candidate in &mut candidates {
-                if let Some(extended) = self.extend(candidate, &sufficient, MAX_STEPS - 1) {
+                if let Some(extended) = self.extend(candidate, &sufficient, MAX_CAUSES - 1) {
                     *candidate = extended;
                 }
             }
@@ -596,14 +596,14 @@ impl Context<'_> {
             .is_none_or(|[_, without_action]| latest.as_secs_ceil() < without_action)
     }
 
-    /// Appends up to `steps` plans for the remaining causes to `start`, until the workload
+    /// Appends up to `limit` plans for the remaining causes to `start`, until the workload
     /// recovers. Skips the plans in `sufficient`, which already recover it on their own.
     ///
     /// Returns `None` if `start` already recovers the workload, only completes a deletion, or
     /// cannot be improved. If one of the further plans works without `start`, it may be returned
     /// on its own.
-    fn extend(&self, start: &Candidate, sufficient: &[Plan], steps: usize) -> Option<Candidate> {
-        if steps == 0 || start.proposed.intent == Intent::FinishDeletion {
+    fn extend(&self, start: &Candidate, sufficient: &[Plan], limit: usize) -> Option<Candidate> {
+        if limit == 0 || start.proposed.intent == Intent::FinishDeletion {
             return None;
         }
         let (world, goal) = start.trial.stuck.as_ref()?;
@@ -643,7 +643,7 @@ impl Context<'_> {
         let best = extended.into_iter().next()?;
         let is_improvement =
             best.recovers() || (self.speeds_up_recovery(&best) && !self.speeds_up_recovery(start));
-        self.extend(&best, sufficient, steps - 1)
+        self.extend(&best, sufficient, limit - 1)
             .or(is_improvement.then_some(best))
     }
 
@@ -693,23 +693,22 @@ impl Context<'_> {
 
     /// Returns warnings about the pods that a fix stops or restarts.
     fn disruptions(&self, trial: &Trial) -> impl Iterator<Item = Text> {
-        let names = |pods: &BTreeSet<PodId>| {
-            let name = |pod: &Pod| self.qualified_name(&pod.meta, pod.name());
+        let list_pods = |pods: &BTreeSet<PodId>| {
             let names: Vec<_> = pods
                 .iter()
                 .filter_map(|id| self.pod(*id))
-                .map(name)
+                .map(|pod| self.qualified_name(&pod.meta, pod.name()))
                 .collect();
             let names: Vec<&str> = names.iter().map(String::as_str).collect();
             (!names.is_empty()).then(|| (format_list(&names), format_pods(&names)))
         };
-        let stopped = names(&trial.stopped).map(|(ja, en)| {
+        let stopped = list_pods(&trial.stopped).map(|(ja, en)| {
             localized!(
                 "この対処により、{ja} は停止します。",
                 "This fix stops {en}."
             )
         });
-        let restarted = names(&(&trial.restarted - &trial.stopped)).map(|(ja, en)| {
+        let restarted = list_pods(&(&trial.restarted - &trial.stopped)).map(|(ja, en)| {
             localized!(
                 "この対処により、{ja} は再起動します。",
                 "This fix restarts {en}."
@@ -721,7 +720,7 @@ impl Context<'_> {
             .and_then(|pod| {
                 let (_, job) = pod.controller()?;
                 Some(localized!(
-                    "Job {job} は再試行が残っていない(backoffLimit)ため、失敗します。",
+                    "Job {job} は再試行が残っていない（backoffLimit）ため、失敗します。",
                     "Job {job} then fails because it has no retries left (backoffLimit)."
                 ))
             });

@@ -1,7 +1,7 @@
 //! Diagnoses pods, PVCs and PVs that are stuck on storage, and predicts the effect of an action.
 //!
-//! The input is the observed state that `tsunagu_kubectl` parses. Each stage uses only the ones
-//! before it:
+//! The input is the observed state that `tsunagu_kubectl` parses. A diagnosis goes through these
+//! stages:
 //!
 //! 1. `evidence` derives the current state of each object from its fields and events, and matches
 //!    error messages against `tsunagu_catalog`.

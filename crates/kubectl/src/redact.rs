@@ -8,10 +8,28 @@ use std::ops::Range;
 
 const REDACTED: &str = "[REDACTED]";
 /// Suffixes of parameter names whose value is a credential, in lowercase and without punctuation.
-const CREDENTIAL_SUFFIXES: &str = "\
-    password passwordin passwd passphrase pwd token signature credential clientsecret chapsecret \
-    keysecret secretkey accesskey accesskeyid accountkey apikey privatekey userkey adminkey \
-    encryptionkey";
+const CREDENTIAL_SUFFIXES: &[&str] = &[
+    "password",
+    "passwordin",
+    "passwd",
+    "passphrase",
+    "pwd",
+    "token",
+    "signature",
+    "credential",
+    "clientsecret",
+    "chapsecret",
+    "keysecret",
+    "secretkey",
+    "accesskey",
+    "accesskeyid",
+    "accountkey",
+    "apikey",
+    "privatekey",
+    "userkey",
+    "adminkey",
+    "encryptionkey",
+];
 /// The length of a Ceph key in base64.
 const CEPH_KEY_LEN: usize = 40;
 const AWS_ACCESS_KEY_ID_LEN: usize = 20;
@@ -192,14 +210,16 @@ fn named_credential(scanner: &Scanner<'_>, name_range: Range<usize>) -> Option<R
         // A colon is weaker evidence than `=`, because it also follows object names, image names
         // and the clauses of a Go error. Unless the value is quoted, require that the name looks
         // like a field and that the value does not look like the rest of a sentence.
-        let in_map = separator == ":"
+        let in_go_map = separator == ":"
             && scanner
                 .last(Mark::Bracket, 0..start)
                 .is_some_and(|offset| before[..=offset].ends_with("map["));
-        let may_be_field = !name.contains('-')
-            || name.starts_with("X-")
-            || in_map
-            || (["password", "token"].contains(&last_part) && separator != ":" && !is_prose(value));
+        let is_http_header = name.starts_with("X-");
+        // This matches `db-password: Hunter2`, but not the image `auth-token:1.2.3`.
+        let is_password_or_token =
+            ["password", "token"].contains(&last_part) && separator != ":" && !is_prose(value);
+        let may_be_field =
+            !name.contains('-') || is_http_header || in_go_map || is_password_or_token;
         let may_be_value = normalized == "password" || separator == ":" || !is_prose(value);
         is_credential_name && (is_quoted || (may_be_field && may_be_value))
     } else {
@@ -222,7 +242,7 @@ fn named_credential(scanner: &Scanner<'_>, name_range: Range<usize>) -> Option<R
 fn is_credential_name(normalized: &str, last_part: &str) -> bool {
     let unnumbered = normalized.trim_end_matches(|c: char| c.is_ascii_digit());
     CREDENTIAL_SUFFIXES
-        .split(' ')
+        .iter()
         .any(|suffix| unnumbered.ends_with(suffix))
         || last_part.eq_ignore_ascii_case("pass")
         || last_part.eq_ignore_ascii_case("sig")

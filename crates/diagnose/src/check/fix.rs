@@ -320,20 +320,22 @@ fn same_node<'m>(contention: &Contention<'m>, release: &Release<'m>) -> Option<C
 
     let mut edits = Vec::new();
     for (manifest, controller, workload) in group::workloads(&consumers) {
+        if affinity_target.is_some_and(|target| std::ptr::eq(target, manifest)) {
+            continue;
+        }
         let template = controller.template_path();
         let field = template.join("spec.affinity.podAffinity");
-        match affinity_target {
-            Some(target) if std::ptr::eq(target, manifest) => continue,
-            // The edit would replace the existing affinity.
-            _ if !manifest.leaves(&field).is_empty() => return None,
-            Some(_) => {}
-            // The common label requires scaling to zero, which would delete the workload's PVCs.
-            None if workload.when_scaled.is(ReclaimPolicy::Delete) => return None,
-            None => edits.push(set(
-                manifest,
-                template.join("metadata.labels").key(SHARED_VOLUME_LABEL),
-                &value,
-            )),
+        // The edit would replace the existing affinity.
+        if !manifest.leaves(&field).is_empty() {
+            return None;
+        }
+        if affinity_target.is_none() {
+            // Adding the label requires scaling to zero, which would delete the workload's PVCs.
+            if workload.when_scaled.is(ReclaimPolicy::Delete) {
+                return None;
+            }
+            let label = template.join("metadata.labels").key(SHARED_VOLUME_LABEL);
+            edits.push(set(manifest, label, &value));
         }
         edits.push(set(manifest, field, &affinity));
     }

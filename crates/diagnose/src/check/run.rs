@@ -50,16 +50,16 @@ impl<'m> Run<'m> {
 
     /// Returns the manifest that a pod comes from.
     pub(super) fn owner(&self, id: PodId) -> Option<&'m Manifest> {
-        let manifest = match self.world.pod(id)?.owner {
-            Some(owner) => {
-                self.workloads
-                    .iter()
-                    .find(|(id, _)| *id == owner.workload)?
-                    .1
-            }
-            None => self.pods.iter().find(|(other, _)| *other == id)?.1,
-        };
-        Some(manifest)
+        match self.world.pod(id)?.owner {
+            Some(owner) => self
+                .workloads
+                .iter()
+                .find_map(|&(workload, manifest)| (workload == owner.workload).then_some(manifest)),
+            None => self
+                .pods
+                .iter()
+                .find_map(|&(pod, manifest)| (pod == id).then_some(manifest)),
+        }
     }
 
     /// Returns the ID that the model gave a Deployment, ReplicaSet or StatefulSet.
@@ -234,7 +234,8 @@ impl<'m> Run<'m> {
     }
 
     /// Runs a temporary pod for each PVC that no pod has used, to find out whether it can be bound.
-    /// The model has no generic ephemeral volumes, so each is tested as such a PVC too.
+    /// The model has no generic ephemeral volumes, so their PVCs are created here and tested in the
+    /// same way.
     fn bind_unused_claims(&mut self, release: &Release<'m>) {
         for (manifest, spec) in &release.ephemeral_claims {
             self.apply_claim(manifest, spec);
@@ -277,12 +278,15 @@ impl<'m> Run<'m> {
             Resource::Claim(spec) => self.apply_claim(manifest, spec),
             Resource::Workload(spec) => match installed {
                 Some(installed) => self.update_workload(manifest, spec, installed.manifest),
-                None => _ = self.create_workload(manifest, spec.clone()),
+                None => {
+                    self.create_workload(manifest, spec.clone());
+                }
             },
+            // An upgrade leaves the pods of an installed Job, Pod or DaemonSet as they are.
             Resource::Pods(Controller::Job | Controller::Pod | Controller::DaemonSet, ..)
                 if installed.is_some() => {}
             Resource::Pods(Controller::Pod, template, _) => {
-                _ = self.create_pod(manifest, template.clone())
+                self.create_pod(manifest, template.clone());
             }
             Resource::Pods(Controller::DaemonSet, template, _) => {
                 self.create_daemon_pods(manifest, template)

@@ -56,9 +56,11 @@ impl<'s> Index<'s> {
                 .or_insert_with(|| self.revisions(key).len() > 1)
     }
 
-    /// Returns whether a pod's controller replaces it independently of its other pods. This is true
-    /// of Jobs, DaemonSets, operators, and ReplicaSets that no Deployment is resizing. Each such
-    /// pod is simulated as a workload with one replica.
+    /// Returns whether a pod is simulated on its own, as a workload with one replica.
+    ///
+    /// This applies if its controller replaces each pod independently: a Job, a DaemonSet, an
+    /// operator, or a ReplicaSet that is standalone or part of a paused rollout. It also applies if
+    /// the simulation includes only some of the pods of its workload.
     fn is_independent(&self, pod: &'s Pod) -> bool {
         let Some(key) = workload_key(pod) else {
             return pod.controller().is_some();
@@ -283,8 +285,9 @@ impl<'s> Index<'s> {
     }
 }
 
-/// Appends the workloads of a slice, the scaled one first, and returns the owner of each of its
-/// pods.
+/// Appends the workloads of a slice to `workloads`, starting with the one that is being scaled, if
+/// any. Returns the owner of each pod in the slice, or `None` if a Deployment or StatefulSet cannot
+/// be converted.
 pub(super) fn add_workloads<'s>(
     index: &Index<'s>,
     slice: &Slice<'s>,

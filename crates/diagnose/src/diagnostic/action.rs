@@ -252,7 +252,8 @@ impl Action {
         matches!(self.inner(), Action::Create(manifest) if manifest.object() == object)
     }
 
-    /// Returns the PVC whose deletion this step waits for.
+    /// Returns the PVC that this step deletes or recreates. The fix cannot complete until the
+    /// original PVC is gone.
     pub(crate) fn awaited_claim(&self) -> Option<&ObjectRef> {
         match self.inner() {
             Action::DeleteClaim(claim)
@@ -270,8 +271,8 @@ impl Action {
         }
     }
 
-    /// Returns whether this step taints, restarts or powers off a node, or requires the node to be
-    /// powered off.
+    /// Returns whether this step taints or restarts a node, powers it on or off, or requires it to
+    /// be powered off.
     pub(crate) fn affects_whole_node(&self) -> bool {
         let action = self.inner();
         action.stops_all_pods_on_node()
@@ -280,7 +281,7 @@ impl Action {
     }
 
     /// Returns whether this step itself can terminate every pod on a node, in all namespaces.
-    /// Unlike [`Action::affects_whole_node`], this excludes a force deletion.
+    /// Unlike [`Action::affects_whole_node`], this excludes force deletion and powering a node on.
     pub(crate) fn stops_all_pods_on_node(&self) -> bool {
         let action = self.inner();
         action.cleared_node().is_some()

@@ -58,7 +58,8 @@ impl Diagnostic {
         }
         let rule = error.rule();
         let summary = Text::from(&rule.summary);
-        let (object, Text { ja, en }) = (&self.object, &summary);
+        let object = &self.object;
+        let Text { ja, en } = &summary;
         // An object whose name is not in the input appears as `pod/?`.
         let is_named = object.contains('/') && !object.ends_with('?');
         let headline = if is_named {
@@ -92,25 +93,27 @@ impl Diagnostic {
         let node = objects
             .iter()
             .find_map(|object| object.strip_prefix("node/"))
-            // Skip a name that was redacted with punctuation.
+            // Ignore a name that the user has masked, such as `***`.
             .filter(|node| node.contains(char::is_alphanumeric));
         let volume = error
             .volume
             .as_ref()
             .filter(|name| !quote.contains(&format!("\"{name}\"")));
-        let message = match (volume, node) {
-            _ if let Some(pod) = &error.logged_by => {
+        let message = match (&error.logged_by, volume, node) {
+            (Some(pod), _, _) => {
                 localized!("Pod {pod} のログ: {quote}", "Log of Pod {pod}: {quote}")
             }
-            (Some(volume), Some(node)) => localized!(
+            (None, Some(volume), Some(node)) => localized!(
                 "{node} のボリューム {volume}: {quote}",
                 "Volume {volume} on {node}: {quote}"
             ),
-            (Some(volume), None) => {
+            (None, Some(volume), None) => {
                 localized!("ボリューム {volume}: {quote}", "Volume {volume}: {quote}")
             }
-            (None, Some(node)) => localized!("{node} でのエラー: {quote}", "On {node}: {quote}"),
-            (None, None) => localized!("メッセージ: {quote}", "Message: {quote}"),
+            (None, None, Some(node)) => {
+                localized!("{node} でのエラー: {quote}", "On {node}: {quote}")
+            }
+            (None, None, None) => localized!("メッセージ: {quote}", "Message: {quote}"),
         };
         self.reasons.push(Reason {
             message,
@@ -198,60 +201,18 @@ pub(super) fn confirmation(
     observed: &ObservedState,
     lang: Lang,
 ) -> LocalizedConfirmation {
-    let namespace = diagnostic.namespace.as_str();
-    let cited = |kind: Kind| {
-        let others = diagnostic
-            .reasons
-            .iter()
-            .rev()
-            .flat_map(|reason| &reason.objects);
-        let mut objects = [&diagnostic.object].into_iter().chain(others);
-        objects.find_map(|object| {
-            let (other_kind, name) = object.split_once('/')?;
-            (other_kind == kind.short_name() && name != "?").then_some(name)
-        })
-    };
-    let pod = cited(Kind::Pod).and_then(|name| observed.pods.get(namespace, name));
-    let only_claim = pod.and_then(|pod| {
-        let mut claims = pod.claim_names();
-        claims.next().filter(|_| claims.next().is_none())
-    });
-    let claim_name = cited(Kind::Pvc).or(only_claim);
-    let claim = claim_name.and_then(|name| observed.claims.get(namespace, name));
-    // The volume name in a kubelet message may be that of an inline volume rather than a PV.
-    let is_pv = |name: &&str| name.starts_with("pvc-") || observed.volumes.get("", name).is_some();
-    let values = [
-        ("POD_NAME", cited(Kind::Pod)),
-        ("PVC_NAME", claim_name),
-        (
-            "PV_NAME",
-            cited(Kind::Pv)
-                .or_else(|| diagnostic.known_error.as_ref()?.volume.as_deref())
-                .filter(is_pv)
-                .or_else(|| non_empty(&claim?.volume)),
-        ),
-        (
-            "NODE_NAME",
-            cited(Kind::Node).or_else(|| pod?.node.value().map(String::as_str)),
-        ),
-        (
-            "STORAGE_CLASS",
-            cited(Kind::StorageClass).or_else(|| non_empty(&claim?.class)),
-        ),
-        ("NAMESPACE", Some(namespace)),
-    ];
-
+    let values = placeholder_values(diagnostic, observed);
     // The input is untrusted, so only valid object names are inserted into the shell command.
     let value_of = |word: &str| {
         let (_, value) = values.iter().find(|(name, _)| *name == word)?;
         value.filter(|value| is_object_name(value))
     };
-    let is_name = |c: char| c.is_ascii_alphanumeric() || c == '_';
+    let is_word_char = |c: char| c.is_ascii_alphanumeric() || c == '_';
     let instruction = rule.confirm.instruction(lang);
     let mut command = String::new();
     let mut unfilled = Vec::new();
-    for piece in rule.confirm.command.split_inclusive(|c| !is_name(c)) {
-        let (word, separator) = piece.split_at(piece.trim_end_matches(|c| !is_name(c)).len());
+    for piece in rule.confirm.command.split_inclusive(|c| !is_word_char(c)) {
+        let (word, separator) = piece.split_at(piece.trim_end_matches(|c| !is_word_char(c)).len());
         let value = value_of(word);
         let is_placeholder = values.iter().any(|(name, _)| *name == word);
         let is_explained = instruction.contains(word) || unfilled.contains(&word);
@@ -264,6 +225,55 @@ pub(super) fn confirmation(
         command: with_cluster_options(&command, observed),
         instruction: format!("{instruction}{}", replacement_hint(&unfilled).get(lang)),
     }
+}
+
+/// Returns each placeholder that a rule's command can contain, with its value if the input has one.
+fn placeholder_values<'a>(
+    diagnostic: &'a Diagnostic,
+    observed: &'a ObservedState,
+) -> [(&'static str, Option<&'a str>); 6] {
+    let namespace = diagnostic.namespace.as_str();
+    let cited_name = |kind: Kind| {
+        let others = diagnostic
+            .reasons
+            .iter()
+            .rev()
+            .flat_map(|reason| &reason.objects);
+        let mut objects = [&diagnostic.object].into_iter().chain(others);
+        objects.find_map(|object| {
+            let (other_kind, name) = object.split_once('/')?;
+            (other_kind == kind.short_name() && name != "?").then_some(name)
+        })
+    };
+    let pod = cited_name(Kind::Pod).and_then(|name| observed.pods.get(namespace, name));
+    let only_claim = pod.and_then(|pod| {
+        let mut claims = pod.claim_names();
+        claims.next().filter(|_| claims.next().is_none())
+    });
+    let claim_name = cited_name(Kind::Pvc).or(only_claim);
+    let claim = claim_name.and_then(|name| observed.claims.get(namespace, name));
+    // The volume name in a kubelet message may be that of an inline volume rather than a PV.
+    let is_pv = |name: &&str| name.starts_with("pvc-") || observed.volumes.get("", name).is_some();
+    [
+        ("POD_NAME", cited_name(Kind::Pod)),
+        ("PVC_NAME", claim_name),
+        (
+            "PV_NAME",
+            cited_name(Kind::Pv)
+                .or_else(|| diagnostic.known_error.as_ref()?.volume.as_deref())
+                .filter(is_pv)
+                .or_else(|| non_empty(&claim?.volume)),
+        ),
+        (
+            "NODE_NAME",
+            cited_name(Kind::Node).or_else(|| pod?.node.value().map(String::as_str)),
+        ),
+        (
+            "STORAGE_CLASS",
+            cited_name(Kind::StorageClass).or_else(|| non_empty(&claim?.class)),
+        ),
+        ("NAMESPACE", Some(namespace)),
+    ]
 }
 
 /// Returns a sentence that asks the user to fill in `placeholders`, ready to be appended to another

@@ -57,12 +57,14 @@ impl KnownError {
     pub(crate) fn in_free_text(found: Match<'static>, entry: &FreeText) -> KnownError {
         // Redact the whole entry, because a credential can be on the line after its key.
         let redacted = redact_near(&entry.unredacted, found.pattern);
-        // A log that was read from a cluster has no line numbers.
-        let unnumbered = std::iter::repeat(0).take_while(|_| entry.log_source.is_some());
-        let numbers = (entry.lines.0..=entry.lines.1).chain(unnumbered);
         let lines = entry.unredacted.lines().map(normalize);
-        let lines: Vec<(String, u32)> = lines.zip(numbers).collect();
-        let is_safe = |line: &str| redacted.contains(line);
+        let lines: Vec<(String, u32)> = if entry.log_source.is_some() {
+            // A log that was read from a cluster has no line numbers.
+            lines.map(|line| (line, 0)).collect()
+        } else {
+            lines.zip(entry.lines.0..=entry.lines.1).collect()
+        };
+        let survives_redaction = |line: &str| redacted.contains(line);
         let index = lines
             .iter()
             .position(|(line, _)| found.pattern.locate(line).is_some());
@@ -72,13 +74,13 @@ impl KnownError {
                 if error.contains(": ")
                     && !hint.contains(':')
                     && hint.starts_with(char::is_uppercase)
-                    && is_safe(error)
-                    && is_safe(hint) =>
+                    && survives_redaction(error)
+                    && survives_redaction(hint) =>
             {
                 let text = format!("{}. {hint}", error.trim_end_matches('.'));
                 KnownError::new(found, &text, (*first, *last))
             }
-            Some([.., (line, number)]) if is_safe(line) => {
+            Some([.., (line, number)]) if survives_redaction(line) => {
                 KnownError::new(found, line, (*number, *number))
             }
             _ => KnownError::new(found, &redacted, entry.lines),
@@ -221,14 +223,14 @@ impl<'s> Evidence<'s> {
     /// symptom, such as a timeout, so the other recent failures of the same operation count too.
     pub(crate) fn root_error(&self, event: &Event) -> Option<KnownError> {
         let key = (event.kind, event.name.as_str(), event.namespace.as_str());
-        let is_same_operation = |other: &&&Event| {
+        let is_same_operation = |other: &Event| {
             other.message.kind == event.message.kind
                 && other.message.get("volume") == event.message.get("volume")
                 && (event.is_outdated() || !other.is_outdated())
         };
         let others = self.events.get(&key).into_iter().flatten();
         let mut others = others
-            .filter(is_same_operation)
+            .filter(|other| is_same_operation(other))
             .filter_map(|other| self.match_event(other));
         match self.match_event(event) {
             Some(latest) => others

@@ -218,7 +218,8 @@ impl<'s> Evidence<'s> {
                 .and_then(|(volume, node)| self.attachment(volume, node));
             let is_resolved = event.message.kind.is_multi_attach()
                 && attachment.is_some_and(|attachment| {
-                    // The controller starts to attach a volume only after it has been detached.
+                    // If the volume's only VolumeAttachment is for this node, the volume has been
+                    // detached from the other node, even if this attach has not finished yet.
                     let is_only_attachment = self.observed.lists(Kind::VolumeAttachment)
                         && volume.is_some_and(|volume| self.index.attachments(volume).len() == 1);
                     (attachment.is_attached() || is_only_attachment)

@@ -134,7 +134,7 @@ impl DiagnosticBuilder<'_> {
         let other = objects.pod.name();
         let node = objects.node.meta.name.as_str();
         let involved = [(Kind::Pod, other), (Kind::Node, node)];
-        if other == name {
+        let reason = if other == name {
             self.set_cause(
                 Cause::SlowButNormal,
                 localized!(
@@ -142,8 +142,6 @@ impl DiagnosticBuilder<'_> {
                     "{subject} is terminating on {node}."
                 ),
             );
-        }
-        let reason = if other == name {
             localized!(
                 "削除された Pod は、kubelet が終了を確認するまで残ります。",
                 "A deleted pod remains until the kubelet confirms that it has terminated."
@@ -353,7 +351,7 @@ impl DiagnosticBuilder<'_> {
                     "{subject} is waiting for a volume that was in use by Pod {holder}."
                 ),
             ),
-            Some((MessageKind::UsedByOthers, _)) => self.set_cause(
+            Some((MessageKind::UsedInOtherNamespaces, _)) => self.set_cause(
                 Cause::HeldByRunningPod,
                 localized!(
                     "{name} は、別の Namespace の Pod が使用していたボリュームを待っています。",
@@ -527,57 +525,51 @@ impl DiagnosticBuilder<'_> {
         let other = objects.pod.name();
         let node = objects.node.meta.name.as_str();
         let involved = [(Kind::Node, node), (Kind::Pod, other)];
-        let status = lines(&objects.node.status);
-        match objects.node.out_of_service_taint() {
-            _ if objects.node.status.is_none() => {
-                let source_lines = [
-                    lines(&objects.pod.node),
-                    self.attachment_lines(&objects.volume.meta.name, node),
-                ];
-                self.add_reason(
-                    localized!(
-                        "{node} はすでに存在しません。ボリュームは、そのノードの Pod が削除されてから 6 分後に強制デタッチされます。残っている Pod は、1 分ほどでガベージコレクションされます。",
-                        "{node} no longer exists. Any pods that remain on it are garbage-collected within about a minute. The volume is force-detached 6 minutes after its pod is deleted."
-                    ),
-                    &involved,
-                    &source_lines,
-                );
-            }
-            Some(taint) if self.diagnostic.resolution != Resolution::Never => {
-                self.add_reason(
-                    localized!(
-                        "{node} には out-of-service taint があるため、ボリュームは 6 分待たずにデタッチされます。",
-                        "{node} has the out-of-service taint, so the volume is detached without the 6-minute wait."
-                    ),
-                    &involved,
-                    &[(taint.line, taint.line)],
-                );
-            }
-            _ if blocker.refs.pod.is_none() => self.add_reason(
+        if objects.node.status.is_none() {
+            let source_lines = [
+                lines(&objects.pod.node),
+                self.attachment_lines(&objects.volume.meta.name, node),
+            ];
+            self.add_reason(
                 localized!(
-                    "{node} は NotReady です。attach/detach コントローラーは 6 分待ってから強制デタッチします。",
-                    "{node} is NotReady. The attach/detach controller waits 6 minutes and then force-detaches the volume."
+                    "{node} はすでに存在しません。ボリュームは、そのノードの Pod が削除されてから 6 分後に強制デタッチされます。残っている Pod は、1 分ほどでガベージコレクションされます。",
+                    "{node} no longer exists. Any pods that remain on it are garbage-collected within about a minute. The volume is force-detached 6 minutes after its pod is deleted."
                 ),
                 &involved,
-                &[status],
-            ),
-            _ if objects.pod.meta.deletion_requested_at.is_none() => self.add_reason(
-                localized!(
-                    "{node} に到達できないため、{other} が退避されても、kubelet はその終了を確認できません。",
-                    "{node} is unreachable, so even if Pod {other} is evicted, the kubelet cannot confirm that it has terminated."
-                ),
-                &involved,
-                &[status],
-            ),
-            _ => self.add_reason(
-                localized!(
-                    "{node} に到達できないため、kubelet は {other} の終了を確認できません。",
-                    "{node} is unreachable, so its kubelet cannot confirm that Pod {other} has terminated."
-                ),
-                &involved,
-                &[status],
-            ),
+                &source_lines,
+            );
+            return;
         }
+        if let Some(taint) = objects.node.out_of_service_taint()
+            && self.diagnostic.resolution != Resolution::Never
+        {
+            self.add_reason(
+                localized!(
+                    "{node} には out-of-service taint があるため、ボリュームは 6 分待たずにデタッチされます。",
+                    "{node} has the out-of-service taint, so the volume is detached without the 6-minute wait."
+                ),
+                &involved,
+                &[(taint.line, taint.line)],
+            );
+            return;
+        }
+        let reason = if blocker.refs.pod.is_none() {
+            localized!(
+                "{node} は NotReady です。attach/detach コントローラーは 6 分待ってから強制デタッチします。",
+                "{node} is NotReady. The attach/detach controller waits 6 minutes and then force-detaches the volume."
+            )
+        } else if objects.pod.meta.deletion_requested_at.is_none() {
+            localized!(
+                "{node} に到達できないため、{other} が退避されても、kubelet はその終了を確認できません。",
+                "{node} is unreachable, so even if Pod {other} is evicted, the kubelet cannot confirm that it has terminated."
+            )
+        } else {
+            localized!(
+                "{node} に到達できないため、kubelet は {other} の終了を確認できません。",
+                "{node} is unreachable, so its kubelet cannot confirm that Pod {other} has terminated."
+            )
+        };
+        self.add_reason(reason, &involved, &[lines(&objects.node.status)]);
     }
 }
 

@@ -349,7 +349,7 @@ impl DiagnosticBuilder<'_> {
         };
         self.set_claim_cause(cause, headline);
 
-        // An earlier reason already states that the PVC is unbound, so only add the lines to it.
+        // If there is an earlier reason, it already explains the symptom, so add the lines to it.
         let has_earlier_reason = self.cite(source_lines);
         if !has_earlier_reason {
             self.add_reason(
@@ -404,11 +404,11 @@ impl DiagnosticBuilder<'_> {
                 None => Text { ja, en },
             }
         };
-        let names_claim = volume
+        let refers_to_claim = volume
             .claim_ref()
             .is_some_and(|(namespace, name)| name == claim.name() && namespace == self.namespace);
         match rule {
-            Rule::VolumeAlreadyBound if released && names_claim => localized!(
+            Rule::VolumeAlreadyBound if released && refers_to_claim => localized!(
                 "同じ名前の以前の PVC を claimRef で参照したままです",
                 "still has a claimRef to an earlier PVC with the same name"
             ),
@@ -482,31 +482,30 @@ impl DiagnosticBuilder<'_> {
             .iter()
             .find(|pod| pod.mounts(name));
         if let Some((pod, node)) = consumer.and_then(|pod| Some((pod, pod.node_name()?))) {
-            let claim_name = name;
-            let name = pod.name();
-            let event_lines = self.message_lines(Kind::Pod, name);
+            let pod_name = pod.name();
+            let event_lines = self.message_lines(Kind::Pod, pod_name);
             let source_lines = &[source_lines, &[event_lines]].concat();
             self.set_cause(
                 Cause::NodeNameSet,
                 localized!(
-                    "{name} は PVC {claim_name} を待っていますが、スケジューラーを経由しないため、WaitForFirstConsumer の PVC はバインドされません。",
-                    "Pod {name} is waiting for PVC {claim_name}, which uses WaitForFirstConsumer and never binds because the pod bypasses the scheduler."
+                    "{pod_name} は PVC {name} を待っていますが、スケジューラーを経由しないため、WaitForFirstConsumer の PVC はバインドされません。",
+                    "Pod {pod_name} is waiting for PVC {name}, which uses WaitForFirstConsumer and never binds because the pod bypasses the scheduler."
                 ),
             );
             self.add_reason(
                 localized!(
-                    "{name} は spec.nodeName で {node} に直接割り当てられています。",
-                    "Pod {name} is assigned directly to {node} by spec.nodeName."
+                    "{pod_name} は spec.nodeName で {node} に直接割り当てられています。",
+                    "Pod {pod_name} is assigned directly to {node} by spec.nodeName."
                 ),
                 &[(Kind::Node, node)],
                 &[lines(&pod.node), event_lines],
             );
             self.add_reason(
                 localized!(
-                    "PVC {claim_name} のノードを選択できるのはスケジューラーだけです。",
-                    "Only the scheduler can select a node for PVC {claim_name}."
+                    "PVC {name} のノードを選択できるのはスケジューラーだけです。",
+                    "Only the scheduler can select a node for PVC {name}."
                 ),
-                &[(Kind::Pvc, claim_name)],
+                &[(Kind::Pvc, name)],
                 source_lines,
             );
             return;
@@ -582,7 +581,8 @@ impl DiagnosticBuilder<'_> {
                 .filter(|pod| pod.mounts(name))
         };
         let names: Vec<_> = consumers().map(Pod::name).collect();
-        let (names, pods) = (format_list(&names), format_pods(&names));
+        let pods = format_pods(&names);
+        let names = format_list(&names);
         let (objects, pod_lines): (Vec<_>, Vec<_>) = consumers()
             .map(|pod| ((Kind::Pod, pod.name()), pod.lines()))
             .unzip();
@@ -616,14 +616,13 @@ impl DiagnosticBuilder<'_> {
         );
         if let Some(pod) = finished {
             let finished_name = pod.name();
-            let source_lines = pod.lines();
             self.add_reason(
                 localized!(
                     "{finished_name} は終了済みですが、終了した Pod も PVC を使用中とみなされます。",
                     "Pod {finished_name} has terminated, but a terminated pod still counts as using the PVC."
                 ),
                 &[],
-                &[source_lines],
+                &[pod.lines()],
             );
         }
     }

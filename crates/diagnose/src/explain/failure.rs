@@ -77,11 +77,14 @@ impl DiagnosticBuilder<'_> {
     }
 
     /// Replaces the last reason, which quotes the error, with the explanation from the catalog. If
-    /// the error is not in the catalog, adds a reason that reports it as unrecognized.
+    /// the error is not in the catalog, adds a reason that reports it as unrecognized. Does nothing
+    /// if the problem resolves on its own.
     fn explain_root_cause(&mut self, failure: &Failure, message: &Message) {
         let diagnostic = &mut self.diagnostic;
+        if diagnostic.resolution == Resolution::Automatic {
+            return;
+        }
         match &failure.known_error {
-            _ if diagnostic.resolution == Resolution::Automatic => {}
             Some(error) => {
                 let cause = Cause::of_rule(error.rule());
                 if matches!(diagnostic.cause, Cause::NotStorage | Cause::Unknown)
@@ -94,8 +97,8 @@ impl DiagnosticBuilder<'_> {
                 }
                 // Keep the reason for `ExternalProvisioning`, which does not quote the message.
                 let is_quoted = message.kind != MessageKind::ExternalProvisioning;
-                let repeated = diagnostic.reasons.pop_if(|_| is_quoted);
-                let objects = repeated.map(|reason| reason.objects).unwrap_or_default();
+                let replaced = diagnostic.reasons.pop_if(|_| is_quoted);
+                let objects = replaced.map(|reason| reason.objects).unwrap_or_default();
                 diagnostic.set_known_error(error.clone(), objects);
             }
             None if is_unknown_error(message) => diagnostic.add_unknown_error(
@@ -209,10 +212,9 @@ impl DiagnosticBuilder<'_> {
         );
     }
 
-    /// Returns why a pod needs a new node. The cause comes from the scheduler's latest message,
-    /// because the autoscaler's scale-up event does not include one. If the cause is a volume node
-    /// affinity conflict, also adds it to the diagnostic's reasons.
-    fn explain_scale_up(&mut self, pod: &Pod) -> Cause {
+    /// Sets the cause for a pod that is waiting for a new node. It comes from the scheduler's
+    /// latest message, because the autoscaler's scale-up event does not include one.
+    fn explain_scale_up(&mut self, pod: &Pod) {
         let observed_pod = self
             .evidence
             .observed
@@ -222,13 +224,14 @@ impl DiagnosticBuilder<'_> {
             self.evidence
                 .latest_event(pod, &[MessageKind::Unschedulable])
         }) else {
-            return Cause::Unknown;
+            self.diagnostic.cause = Cause::Unknown;
+            return;
         };
         let message = &event.message.text;
-        if reasons(message)
+        let has_affinity_conflict = reasons(message)
             .iter()
-            .any(|reason| reason.kind == FilterReason::VolumeAffinity)
-        {
+            .any(|reason| reason.kind == FilterReason::VolumeAffinity);
+        self.diagnostic.cause = if has_affinity_conflict {
             self.add_reason(
                 localized!(
                     "PV のノードアフィニティと競合しています。新しいノードは PV と同じゾーンに追加する必要があります。",
@@ -237,13 +240,12 @@ impl DiagnosticBuilder<'_> {
                 &[],
                 &[event.lines],
             );
-            return Cause::ZoneConflict;
-        }
-        if rules_out_storage(message) {
+            Cause::ZoneConflict
+        } else if rules_out_storage(message) {
             Cause::NotStorage
         } else {
             Cause::Unknown
-        }
+        };
     }
 
     /// Explains a failing operation from the error message that reported it.
@@ -288,12 +290,12 @@ impl DiagnosticBuilder<'_> {
             &[source_lines],
         );
         if message.kind == MessageKind::ScaleUp {
-            self.diagnostic.cause = self.explain_scale_up(&objects.pod);
+            self.explain_scale_up(&objects.pod);
         }
     }
 
     /// Describes a message about the startup of a pod, other than a failed volume operation.
-    /// Returns `None` for any other message.
+    /// Returns `None` for any other message. For an ownership change, also sets the outlook.
     fn describe_startup_error(
         &mut self,
         operation: Operation,
@@ -405,7 +407,7 @@ impl DiagnosticBuilder<'_> {
     }
 
     /// Describes a failed attach, a missing CSI driver or a VolumeAttachment that is stuck in
-    /// deletion. Returns `None` for any other error.
+    /// deletion. Returns `None` for any other error. For the last two, also sets the next step.
     fn describe_attach_error(
         &mut self,
         operation: Operation,

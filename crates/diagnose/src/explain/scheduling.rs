@@ -679,8 +679,9 @@ fn format_topology(topologies: &Topology) -> String {
     values.join(", ")
 }
 
-/// Returns whether one name contains the other, they are one typo apart, or they share a prefix of
-/// at least three characters and differ only in their last one or two.
+/// Returns whether one name contains the other, `name` has at least five characters and is one typo
+/// away from `other`, or they share a prefix of at least three characters and differ only in their
+/// last one or two.
 fn is_similar(name: &str, other: &str) -> bool {
     let common_prefix = name
         .bytes()

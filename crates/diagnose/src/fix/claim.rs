@@ -24,28 +24,27 @@ const MAX_TYPO_DISTANCE: usize = 2;
 
 impl<'a> Context<'a> {
     /// Appends fixes to `plans` if `blocker` involves a PVC that is missing, unbound, Lost,
-    /// Terminating or waiting for a file system resize, or a bound PV that is being deleted. The
-    /// `Option` only serves to return early, and the caller ignores it.
-    pub(super) fn propose_for_claim(&self, blocker: &Blocker, plans: &mut Vec<Plan>) -> Option<()> {
+    /// Terminating or waiting for a file system resize, or a bound PV that is being deleted.
+    pub(super) fn propose_for_claim(&self, blocker: &Blocker, plans: &mut Vec<Plan>) {
         let world = &self.outcome.world;
         if blocker.rule == Rule::ClaimMissing {
             plans.extend(self.create_missing_claim(blocker));
-            return Some(());
+            return;
         }
-        let is_blocked =
-            |claim: &cluster::Claim| !claim.bound || claim.deletion_requested_at.is_some();
-        let mut claims = self.outcome.claims(blocker);
-        let id = blocker.refs.claim.or_else(|| {
-            claims.find(|id| world.is_claim_lost(*id) || world.claim(*id).is_some_and(is_blocked))
-        })?;
+        let Some(id) = self.claim_to_fix(blocker) else {
+            return;
+        };
         if blocker.rule == Rule::VolumeBound {
-            plans.push(self.migrate_data(blocker, id)?);
-            return Some(());
+            plans.extend(self.migrate_data(blocker, id));
+            return;
         }
-        let spec = &world.claim(id)?.spec;
-        let claim = self.claim(id)?;
+        let (Some(claim), Some(simulated)) = (self.claim(id), world.claim(id)) else {
+            return;
+        };
+        let spec = &simulated.spec;
         if let Some((volume, observed_volume, _)) = self.outcome.volume_mismatch(blocker) {
-            return self.propose_for_volume_mismatch(id, volume, observed_volume, plans);
+            self.propose_for_volume_mismatch(claim, spec, volume, observed_volume, plans);
+            return;
         }
         let class = text(&claim.class).unwrap_or_default();
         let is_static = self
@@ -76,9 +75,10 @@ impl<'a> Context<'a> {
                         "Create a StorageClass named {class}."
                     ),
                 };
-                let new_class = working_class(spec.class.clone()?)?;
-                let create = Action::manual(Command::CreateStorageClass(new_class));
-                plans.push(Plan::new(description, [create]));
+                if let Some(new_class) = spec.class.clone().and_then(working_class) {
+                    let create = Action::manual(Command::CreateStorageClass(new_class));
+                    plans.push(Plan::new(description, [create]));
+                }
             }
             Rule::NoStorageClass if has_no_classes && !claim.classless => {
                 plans.extend(install_provisioner())
@@ -110,7 +110,7 @@ impl<'a> Context<'a> {
                 plans.extend(self.reprovision(claim, None, wanted));
             }
             Rule::VolumeLost if world.is_claim_lost(id) => {
-                self.propose_for_lost_claim(claim, spec, plans)?
+                self.propose_for_lost_claim(claim, spec, plans)
             }
             Rule::NoVolumeToBind | Rule::NoProvisioner | Rule::VolumeLost => {
                 plans.extend(create_volume(spec))
@@ -122,10 +122,10 @@ impl<'a> Context<'a> {
             )),
             Rule::WaitForFirstConsumer | Rule::FileSystemResizePending => {
                 let plan = match self.consumers(claim).next() {
-                    Some(pod) if pod.node_name().is_none() => return None,
-                    Some(pod) => {
-                        self.remove_node_name(ObjectRef::from_object(pod).find_pod(world)?)
-                    }
+                    Some(pod) if pod.node_name().is_none() => None,
+                    Some(pod) => ObjectRef::from_object(pod)
+                        .find_pod(world)
+                        .and_then(|id| self.remove_node_name(id)),
                     None => start_consumer(claim, spec),
                 };
                 plans.extend(plan);
@@ -135,7 +135,19 @@ impl<'a> Context<'a> {
             }
             _ => {}
         }
-        Some(())
+    }
+
+    /// Returns the PVC that `blocker` refers to, or else the first PVC of its pod that is Lost,
+    /// unbound or Terminating.
+    fn claim_to_fix(&self, blocker: &Blocker) -> Option<ClaimId> {
+        let world = &self.outcome.world;
+        let is_blocked =
+            |claim: &cluster::Claim| !claim.bound || claim.deletion_requested_at.is_some();
+        blocker.refs.claim.or_else(|| {
+            self.outcome
+                .claims(blocker)
+                .find(|id| world.is_claim_lost(*id) || world.claim(*id).is_some_and(is_blocked))
+        })
     }
 
     /// Returns the best StorageClass for a PVC, among those that can provision it and for which
@@ -395,25 +407,23 @@ impl<'a> Context<'a> {
     }
 
     /// Proposes to restore the PV of a Lost PVC, or to start over with an empty volume.
-    fn propose_for_lost_claim(
-        &self,
-        claim: &'a Claim,
-        spec: &ClaimSpec,
-        plans: &mut Vec<Plan>,
-    ) -> Option<()> {
+    fn propose_for_lost_claim(&self, claim: &'a Claim, spec: &ClaimSpec, plans: &mut Vec<Plan>) {
+        let Some(restore) = create_volume(spec) else {
+            return;
+        };
         let description = localized!(
             "ストレージ側にボリュームが残っていれば、同じ名前で PV を再作成する。",
             "If the backing volume still exists, recreate its PV with the same name."
         );
         plans.push(Plan {
             description,
-            ..create_volume(spec)?
+            ..restore
         });
-        let mut plan = self.reprovision(
-            claim,
-            None,
-            localized!("空の volumeName", "volumeName unset"),
-        )?;
+
+        let wanted = localized!("空の volumeName", "volumeName unset");
+        let Some(mut plan) = self.reprovision(claim, None, wanted) else {
+            return;
+        };
         let holders = self
             .consumers(claim)
             .filter(|pod| pod.node_name().is_some());
@@ -429,7 +439,6 @@ impl<'a> Context<'a> {
             intent: Intent::AbandonVolume,
             ..plan
         });
-        Some(())
     }
 
     /// Handles a Terminating PVC. A deletion cannot be canceled, so the plans complete it. The
@@ -621,14 +630,15 @@ impl<'a> Context<'a> {
     /// Handles a PV that nearly matches the PVC.
     fn propose_for_volume_mismatch(
         &self,
-        id: ClaimId,
+        claim: &'a Claim,
+        spec: &ClaimSpec,
         volume_id: VolumeId,
         observed_volume: &observed::Volume,
         plans: &mut Vec<Plan>,
-    ) -> Option<()> {
-        let spec = &self.outcome.world.claim(id)?.spec;
-        let volume = self.outcome.world.volume(volume_id)?;
-        let claim = self.claim(id)?;
+    ) {
+        let Some(volume) = self.outcome.world.volume(volume_id) else {
+            return;
+        };
         let name = &observed_volume.meta.name;
         if spec.volume_name.is_none() {
             plans.extend(create_volume(spec));
@@ -692,7 +702,6 @@ impl<'a> Context<'a> {
                 localized!("別の volumeName", "a different volumeName"),
             ));
         }
-        Some(())
     }
 }
 

@@ -61,7 +61,7 @@ impl Context<'_> {
             }
             Rule::MaxVolumeCount => {
                 self.restore_nodes(blocker, plans);
-                plans.push(self.free_attachment(blocker)?);
+                plans.push(self.make_room_for_volume(blocker)?);
             }
             Rule::NodeUnavailable
             | Rule::NodeAffinityMismatch
@@ -406,9 +406,9 @@ impl Context<'_> {
                 .insert(0, Action::Save(Manifest::Pod(object, PodEdit::Reschedule)));
             if !placeholder::is_placeholder(name) {
                 plan.notes.push(localized!(
-                        "ボリュームが解放されたら、kubectl create -f {file} で {name} を再作成できます。",
-                        "Once the volume is no longer in use, recreate Pod {name} by running \"kubectl create -f {file}\"."
-                    ));
+                    "ボリュームが解放されたら、kubectl create -f {file} で {name} を再作成できます。",
+                    "Once the volume is no longer in use, recreate Pod {name} by running \"kubectl create -f {file}\"."
+                ));
             }
         }
         let may_have_owner = self.input_owner(holder) != Some(None);
@@ -639,7 +639,7 @@ impl Context<'_> {
             .chain(affinity)
             .filter(|requirement| matches!(requirement.operator, Operator::In | Operator::Exists));
         let mut labels: Vec<Label> = required.map(satisfying_label).collect();
-        // A node that is really new cannot reuse the hostname of an existing node.
+        // Only a stand-in for the selected host may reuse the hostname of an existing node.
         let reuses_hostname = fit == NodeFit::SelectedHost;
         labels.extend(
             pod.node_selector
@@ -681,7 +681,7 @@ impl Context<'_> {
 
     /// Makes room for a pod whose eligible nodes have all reached their volume limit. A node with
     /// room is simulated as a new node.
-    fn free_attachment(&self, blocker: &Blocker) -> Option<Plan> {
+    fn make_room_for_volume(&self, blocker: &Blocker) -> Option<Plan> {
         let pod = &self.outcome.world.pod(blocker.refs.pod?)?.spec;
         let (description, fit) = match Label::find(&pod.node_selector, HOSTNAME) {
             Some(host) => (
@@ -746,7 +746,8 @@ impl Context<'_> {
         let relaxed = self
             .relax_selector(blocker)
             .or_else(|| self.relax_affinity(blocker));
-        plans.extend(relaxed.clone());
+        let can_relax = relaxed.is_some();
+        plans.extend(relaxed);
 
         // A suitable node does not help while another pod holds the volume.
         let is_active = |id: &PodId| {
@@ -758,8 +759,9 @@ impl Context<'_> {
         if let Some(holder) = self.holders(blocker).find(is_active) {
             self.propose_for_holder(holder, plans);
         }
-        // During a rolling update, the old pod may be occupying the only suitable node.
-        if relaxed.is_none() && !has_unavailable_node && self.roll_back().is_some() {
+        // If a rollback is possible, a pod of an older revision is still running. That pod may be
+        // occupying the only suitable node.
+        if !can_relax && !has_unavailable_node && self.roll_back().is_some() {
             let workload = self
                 .workload(self.representative_pod(pod)?)
                 .filter(|workload| workload.object.kind == Kind::Deployment);
@@ -785,11 +787,11 @@ impl Context<'_> {
                 description,
                 [self.add_node(blocker, NodeFit::VolumesAndPod)?],
             ));
-            if relaxed.is_none() {
+            if !can_relax {
                 plans.extend(self.relax_constraints(pod));
             }
         } else if !has_unavailable_node {
-            self.propose_for_topology_conflict(blocker, relaxed.as_ref(), plans)?;
+            self.propose_for_topology_conflict(blocker, can_relax, plans)?;
         } else if !self.has_local_volume() {
             let description = localized!(
                 "ボリュームがノードローカルではなくゾーン単位の場合は、そのゾーンにノードを追加する。",
@@ -803,19 +805,19 @@ impl Context<'_> {
         Some(())
     }
 
-    /// Proposes fixes for a pod that cannot run where its volumes are. `relaxed` is the plan that
-    /// relaxes the pod's node selector or node affinity, if one of them causes the conflict.
+    /// Proposes fixes for a pod that cannot run where its volumes are. `can_relax` is whether a
+    /// plan to relax the pod's node selector or node affinity has been proposed.
     fn propose_for_topology_conflict(
         &self,
         blocker: &Blocker,
-        relaxed: Option<&Plan>,
+        can_relax: bool,
         plans: &mut Vec<Plan>,
     ) -> Option<()> {
         if !self.has_disjoint_volumes(blocker) {
-            self.propose_node_for_volumes(blocker, relaxed, plans)?;
+            self.propose_node_for_volumes(blocker, can_relax, plans)?;
         }
         // Do not suggest replacing a volume if its node is merely full or tainted.
-        if relaxed.is_some() || self.outcome.accessible_nodes(blocker).is_empty() {
+        if can_relax || self.outcome.accessible_nodes(blocker).is_empty() {
             let consequence = localized!(
                 "既存のデータは新しいボリュームにコピーされないため、必要であればスナップショットやバックアップから復元します。",
                 "The existing data is not copied to the new volume, so restore it from a snapshot or a backup if the pod needs it."
@@ -833,11 +835,11 @@ impl Context<'_> {
     fn propose_node_for_volumes(
         &self,
         blocker: &Blocker,
-        relaxed: Option<&Plan>,
+        can_relax: bool,
         plans: &mut Vec<Plan>,
     ) -> Option<()> {
         let is_local = self.has_local_volume();
-        if relaxed.is_none() && !is_local {
+        if !can_relax && !is_local {
             let description = localized!(
                 "ボリュームのあるゾーンに、Pod の要件を満たすノードを追加する。",
                 "In the same zone as the volume, add a node that meets the pod's requirements."

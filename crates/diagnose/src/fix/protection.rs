@@ -21,7 +21,7 @@ impl Context<'_> {
         if plan.intent == Intent::FinishDeletion {
             return Some(plan);
         }
-        self.check_paused(&mut plan);
+        self.omit_commands_if_paused(&mut plan);
         self.save_before_stopping(&mut plan);
         plan.drop_repeated_deletions();
         let before = self.outcome.forecast.world();
@@ -36,8 +36,8 @@ impl Context<'_> {
         };
         self.restore_claims(&mut plan, &after);
         self.restore_pods(&mut plan, &after);
-        self.check_operators(&mut plan);
-        self.check_finalizers(&mut plan);
+        self.omit_commands_if_operator_managed(&mut plan);
+        self.omit_commands_if_finalizer_blocks(&mut plan);
 
         let terminating = self.terminating_claim_warnings(&plan.actions, &after);
         plan.warn_about(Topic::Aftermath, terminating);
@@ -252,24 +252,25 @@ impl Context<'_> {
         let is_node_wide = plan.actions.iter().any(Action::stops_all_pods_on_node);
         // Computed lazily, because few inputs have a PVC that needs it.
         let stopped = LazyCell::new(|| input.pods.iter().filter(is_stopped).collect::<Vec<_>>());
-        let at_risk = |claim: &Claim| {
+        let may_stop_consumer = |claim: &Claim| {
             let may_mount = |pod: &&Pod| {
                 pod.meta.may_be_in(&claim.meta.namespace)
                     && (pod.claims.is_none() || pod.mounts(claim.name()))
             };
-            // Without a list of pods, any replica of a workload may be missing from the input.
-            let mut workloads = plan.actions.iter().filter_map(Action::workload);
-            // If the input lacks the pods of a namespace, any of them may be on the node.
-            let shows_pods = || {
+            if stopped.iter().any(may_mount) {
+                return true;
+            }
+            if input.lists(Kind::Pod) {
+                // If the list omits the PVC's namespace, its pods may still be on the node.
                 let mut pods = input.pods.iter();
-                input.lists(Kind::Pod) && pods.any(|pod| pod.meta.namespace == claim.meta.namespace)
-            };
-            stopped.iter().any(may_mount)
-                || (is_node_wide && !shows_pods())
-                || (!input.lists(Kind::Pod)
-                    && workloads.any(|workload| claim.meta.may_be_in(&workload.namespace)))
+                is_node_wide && !pods.any(|pod| pod.meta.namespace == claim.meta.namespace)
+            } else {
+                // Without a list, the plan may stop pods that the input does not show.
+                let mut workloads = plan.actions.iter().filter_map(Action::workload);
+                is_node_wide || workloads.any(|workload| claim.meta.may_be_in(&workload.namespace))
+            }
         };
-        let fails_with_job = |claim: &Claim| {
+        let is_deleted_with_job = |claim: &Claim| {
             claim.is_owned_by_job()
                 && stopped.iter().any(|pod| {
                     pod.meta.namespace == claim.meta.namespace
@@ -283,7 +284,8 @@ impl Context<'_> {
             let name = non_empty(&claim.volume)?;
             let terminating = claim.status.is(ClaimStatus::Terminating)
                 && self.cluster().volumes.get("", name).is_none();
-            let may_be_deleted = (terminating && at_risk(claim)) || fails_with_job(claim);
+            let may_be_deleted =
+                (terminating && may_stop_consumer(claim)) || is_deleted_with_job(claim);
             if !may_be_deleted || self.is_retained(name, deleted) {
                 return None;
             }
@@ -310,7 +312,7 @@ impl Context<'_> {
 
     /// Omits rollout commands for a paused Deployment. Resuming it would also roll out pending
     /// changes, which the user has to review first.
-    fn check_paused(&self, plan: &mut Plan) {
+    fn omit_commands_if_paused(&self, plan: &mut Plan) {
         for action in &mut plan.actions {
             let Some(ObjectRef {
                 kind,
@@ -336,7 +338,7 @@ impl Context<'_> {
 
     /// Omits commands that change a workload owned by an operator, which would revert them. The
     /// change belongs in the custom resource.
-    fn check_operators(&self, plan: &mut Plan) {
+    fn omit_commands_if_operator_managed(&self, plan: &mut Plan) {
         let owned = plan
             .actions
             .iter()
@@ -367,7 +369,7 @@ impl Context<'_> {
 
     /// Omits commands that depend on the deletion of a PVC with another controller's finalizer,
     /// because that deletion may never finish.
-    fn check_finalizers(&self, plan: &mut Plan) {
+    fn omit_commands_if_finalizer_blocks(&self, plan: &mut Plan) {
         let blocked = plan
             .actions
             .iter()
@@ -438,16 +440,17 @@ impl Context<'_> {
             let disappears = old.bound
                 && !before.is_claim_lost(id)
                 && after.claim(id).is_some_and(|claim| claim.removed);
-            // A pod that has exited but is still Terminating is replaced, unless it belongs to a
-            // Job.
-            let replaced = |pod: &Pod| {
+            // A Terminating pod is replaced even if it has exited, provided that it has a
+            // controller other than a Job.
+            let will_be_replaced = |pod: &Pod| {
                 pod.meta.deletion_requested_at.is_some()
                     && self
                         .input_owner(pod)
                         .is_some_and(|owner| owner.is_some_and(|owner| owner.kind != Kind::Job))
             };
             let needed = self.consumers(claim).any(|pod| {
-                (!pod.is_finished() || replaced(pod)) && !pod.ephemeral.contains(&object.name)
+                (!pod.is_finished() || will_be_replaced(pod))
+                    && !pod.ephemeral.contains(&object.name)
             });
             // A PVC that a Job owns is not deleted until some time after the Job has failed.
             let owned_by_job =

@@ -120,10 +120,10 @@ fn awaits_first_consumer(world: &World, before: &World, goal: Goal) -> bool {
         let current = before
             .claim(id)
             .and_then(|claim| world.claim_named(&claim.spec.namespace, &claim.spec.name));
-        let chain = current
+        let blockers = current
             .map(|id| world.goal_blockers(Goal::Claim(id)))
             .unwrap_or_default();
-        let [blocker] = &chain[..] else {
+        let [blocker] = &blockers[..] else {
             return false;
         };
         blocker.rule == Rule::WaitForFirstConsumer && blocker.refs.pod.is_none()
@@ -258,7 +258,7 @@ impl<'a> Simulation<'a> {
                 return self.rebind_released(pv);
             }
             Action::SetDefaultClass(class) => {
-                // The simulator cannot change a StorageClass, so a copy becomes the default.
+                // No command marks an existing StorageClass as the default, so create a copy.
                 let class = self.ensure_class(class)?;
                 Command::CreateStorageClass(StorageClass {
                     name: name(&placeholder::numbered(placeholder::CLASS, 2))?,

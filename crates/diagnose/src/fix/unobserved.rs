@@ -24,8 +24,9 @@ fn has_all_bound_claims(observed: &ObservedState) -> bool {
 }
 
 impl Context<'_> {
-    /// Adds a check for Terminating PVCs and PVs, if the plan stops pods that may have one.
-    /// `after` is the state in which the plan ends.
+    /// Adds a warning if the plan stops pods that may use a PVC or PV that is not in the input. If
+    /// its commands taint a node, this can also insert a check that aborts them. `after` is the
+    /// state in which the plan ends.
     pub(super) fn check_unobserved_storage(&self, plan: &mut Plan, after: &World) {
         let warning = if plan.actions.iter().any(Action::stops_all_pods_on_node)
             && !has_all_bound_claims(self.input)
@@ -67,20 +68,25 @@ impl Context<'_> {
             );
         }
 
-        let protected = plan.actions.iter().filter_map(|action| match action {
-            Action::RetainVolume(volume) | Action::ReserveVolume(volume) => {
-                Some(volume.name.clone())
-            }
-            _ => None,
-        });
-        let mut protected: Vec<String> = protected.collect();
+        let mut protected: Vec<String> = plan
+            .actions
+            .iter()
+            .filter_map(|action| match action {
+                Action::RetainVolume(volume) | Action::ReserveVolume(volume) => {
+                    Some(volume.name.clone())
+                }
+                _ => None,
+            })
+            .collect();
         protected.sort_unstable();
         protected.dedup();
         // Insert the check after the leading `RetainVolume` actions, so that the PVs that are known
         // to be at risk are set to Retain even if the check aborts the commands.
-        let retains = plan.actions.iter();
-        let retains = retains.take_while(|action| matches!(action, Action::RetainVolume(_)));
-        let position = retains.count();
+        let position = plan
+            .actions
+            .iter()
+            .take_while(|action| matches!(action, Action::RetainVolume(_)))
+            .count();
         plan.actions
             .insert(position, Action::CheckNoPendingDeletion { protected });
         localized!(

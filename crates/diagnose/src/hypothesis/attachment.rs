@@ -33,7 +33,7 @@ impl HeldVolume<'_> {
         self.event.is_some_and(|event| {
             matches!(
                 event.message.kind,
-                MessageKind::UsedByPods | MessageKind::UsedByOthers
+                MessageKind::UsedByPods | MessageKind::UsedInOtherNamespaces
             )
         })
     }
@@ -153,6 +153,43 @@ impl HypothesisBuilder<'_> {
         // Ignore the waiting pod's own name. A StatefulSet reuses names, so looking it up would
         // find the waiting pod rather than the old one.
         pod_names.retain(|name| *name != pod.meta.name);
+
+        if let Some((holder, state)) = self.confirmed_holder(pod, claim, node, &pod_names) {
+            // The pod list includes the pod that used the volume, but no pod that is waiting for
+            // it, so the event and the list may have been captured at different times.
+            let no_pod_is_starting = pod.meta.name.is_empty()
+                && observed.lists(Kind::Pod)
+                && !observed.pods.iter().any(|other| {
+                    other.status.is_some() && evidence.lifecycle(other) == PodLifecycle::Scheduled
+                });
+            let may_be_gone = state == PodLifecycle::Terminating && no_pod_is_starting;
+            let still_exists = if may_be_gone {
+                self.assume_likely(Question::PodRuns(holder.name().into()))
+            } else {
+                true
+            };
+            return still_exists.then_some((holder, state));
+        }
+
+        let name = self.possible_holder(pod, node, event, &pod_names)?;
+        if !self.assume_likely(Question::PodRuns(name.clone())) {
+            return None;
+        }
+        let holder = observed_or_default(&observed.pods, self.namespace, &name);
+        Some((holder, PodLifecycle::Running))
+    }
+
+    /// Returns the holder and its state if the input confirms them, preferring a running pod.
+    /// `pod_names` are the other pods that the Multi-Attach message names.
+    fn confirmed_holder(
+        &self,
+        pod: &Pod,
+        claim: &str,
+        node: Option<&str>,
+        pod_names: &[&str],
+    ) -> Option<(Pod, PodLifecycle)> {
+        let evidence = self.evidence;
+        let observed = self.observed;
         let is_on_node = |other: &&Pod| {
             other
                 .node_name()
@@ -175,31 +212,26 @@ impl HypothesisBuilder<'_> {
                     && infer_owner(other.name()).as_ref() == Some(&replica_set)
             })
         });
-        let candidate = named_pods
+        let holder = named_pods
             .chain(evidence.consumer_on_other_node(pod, claim))
             .chain(replacement)
             .filter(is_on_node)
-            .min_by_key(|other| evidence.lifecycle(other) != PodLifecycle::Running);
+            .min_by_key(|other| evidence.lifecycle(other) != PodLifecycle::Running)?;
+        let state = evidence.confirmed_lifecycle(holder)?;
+        Some((holder.clone(), state))
+    }
 
-        if let Some(holder) = candidate
-            && let Some(state) = evidence.confirmed_lifecycle(holder)
-        {
-            // The pod list includes the pod that used the volume, but no pod that is waiting for
-            // it, so the event and the list may have been captured at different times.
-            let no_pod_is_starting = pod.meta.name.is_empty()
-                && observed.lists(Kind::Pod)
-                && !observed.pods.iter().any(|other| {
-                    other.status.is_some() && evidence.lifecycle(other) == PodLifecycle::Scheduled
-                });
-            let may_be_gone = state == PodLifecycle::Terminating && no_pod_is_starting;
-            let still_exists = if may_be_gone {
-                self.assume_likely(Question::PodRuns(holder.name().into()))
-            } else {
-                true
-            };
-            return still_exists.then(|| (holder.clone(), state));
-        }
-
+    /// Returns the name of a pod that may be the holder although the input does not confirm it, or
+    /// a placeholder if the name is unknown.
+    fn possible_holder(
+        &self,
+        pod: &Pod,
+        node: Option<&str>,
+        event: Option<&Event>,
+        pod_names: &[&str],
+    ) -> Option<String> {
+        let evidence = self.evidence;
+        let observed = self.observed;
         // If the input does not show which PVCs a pod on that node mounts, that pod may be the one
         // that uses the volume.
         let pod_with_unknown_claims = || {
@@ -223,19 +255,15 @@ impl HypothesisBuilder<'_> {
         };
         let name = match (event.map(|event| event.message.kind), pod_names.first()) {
             (Some(MessageKind::AttachedElsewhere), _) => None,
-            (Some(MessageKind::UsedByOthers), _) => Some(placeholder::OTHER_POD),
+            (Some(MessageKind::UsedInOtherNamespaces), _) => Some(placeholder::OTHER_POD),
             (_, Some(name)) => {
                 (!observed.would_list(Kind::Pod, name) || may_be_truncated(name)).then_some(*name)
             }
             (_, None) => pod_with_unknown_claims()
                 .map(Pod::name)
                 .or((!observed.lists(Kind::Pod)).then_some(placeholder::OTHER_POD)),
-        }?;
-        if !self.assume_likely(Question::PodRuns(name.into())) {
-            return None;
-        }
-        let holder = observed_or_default(&observed.pods, self.namespace, name);
-        Some((holder, PodLifecycle::Running))
+        };
+        name.map(str::to_owned)
     }
 
     /// Handles a volume that no pod on the other node needs anymore, or whose pod there is
@@ -324,52 +352,26 @@ impl HypothesisBuilder<'_> {
             holder.filter(|(holder, _)| evidence.lifecycle(holder) == PodLifecycle::Terminating);
         let terminating_pod = terminating.map(|(pod, _)| pod);
 
-        // `kubectl get` table output does not show whether a detach was requested. After `limit`
-        // seconds, assume that it was; most drivers have also completed it by then.
-        let limit =
+        // `kubectl get` table output does not show whether a detach was requested. After
+        // `expected_secs`, assume that it was; most drivers have also completed it by then.
+        let expected_secs =
             terminating_pod.map_or(0, |pod| self.allow_grace_period(pod)) + self.release_secs();
 
-        // Estimate when the wait for the volume began, from the first of the following times that
-        // the input shows.
-        let deleted_at =
-            terminating_pod.and_then(|pod| Some(pod.meta.deletion_requested_at.as_ref()?.value));
-        let first_error_at = evidence
-            .events_of(held.pod)
-            .filter(|event| {
-                event.message.kind == MessageKind::AttachedElsewhere
-                    || evidence.is_in_use_elsewhere(event)
-            })
-            .map(|event| event.first_seen)
-            .max_by_key(|first| first.min_age_secs);
-        let killed_at = holder
-            .and_then(|(holder, _)| evidence.latest_event(holder, &[MessageKind::Killing]))
-            .map(|event| event.last_seen);
-        let created_at = Some(held.pod.meta.creation_timestamp)
-            .filter(|created| !held.was_in_use() || created.min_age_secs <= Some(limit));
-        let since = [
-            deleted_at,
-            released_at,
-            first_error_at,
-            killed_at,
-            created_at,
-        ]
-        .into_iter()
-        .flatten()
-        .find(|since| since.min_age_secs.is_some())
-        .unwrap_or_default();
-
+        let holder_pod = holder.map(|(pod, _)| pod);
+        let since = self.waiting_since(held, holder_pod, released_at, expected_secs);
         let waited_secs = since.min_age_secs.unwrap_or(0);
         let unmounting_secs = terminating_pod
             .and_then(|pod| unmounting_since(pod)?.min_age_secs)
             .unwrap_or(0);
         let overdue_secs = waited_secs
-            .saturating_sub(limit)
+            .saturating_sub(expected_secs)
             .max(unmounting_secs.saturating_sub(self.release_secs()));
 
         // Choose the operation that may be failing, and how long to allow for it. An unmount times
         // out after two minutes, whereas some cloud disks take several minutes to detach.
         let (operation, timeout_secs, question) = match terminating {
             Some((pod, id)) => {
+                // Assume that the containers have exited, so that only the unmount remains.
                 self.pod(id).finished_at.get_or_insert_default();
                 let question = Question::UnmountFails(pod.name().into());
                 (Operation::Unmount(id), SLOW_CALL_SECS, question)
@@ -400,7 +402,7 @@ impl HypothesisBuilder<'_> {
             if is_failing {
                 self.add_persistent_failure(operation, Symptom::State);
             }
-        } else if !confirmed || since.max_age_secs().is_none_or(|max_age| max_age > limit) {
+        } else if !confirmed || since.max_age_secs().is_none_or(|age| age > expected_secs) {
             self.add_possible_failure(operation, Question::DetachFails);
         }
 
@@ -409,6 +411,46 @@ impl HypothesisBuilder<'_> {
             let timings = &mut self.hypothesis.timings;
             timings.detach.latest += timings.unmount.latest + timings.node_status_update.latest;
         }
+    }
+
+    /// Estimates when the wait for the volume began. `expected_secs` is how long the holder
+    /// normally takes to stop and release the volume.
+    fn waiting_since(
+        &self,
+        held: &HeldVolume<'_>,
+        holder: Option<&Pod>,
+        released_at: Option<ObservedTime>,
+        expected_secs: u64,
+    ) -> ObservedTime {
+        let evidence = self.evidence;
+        let deleted_at = holder
+            .filter(|holder| evidence.lifecycle(holder) == PodLifecycle::Terminating)
+            .and_then(|holder| Some(holder.meta.deletion_requested_at.as_ref()?.value));
+        let first_error_at = evidence
+            .events_of(held.pod)
+            .filter(|event| {
+                event.message.kind == MessageKind::AttachedElsewhere
+                    || evidence.is_in_use_elsewhere(event)
+            })
+            .map(|event| event.first_seen)
+            .max_by_key(|first| first.min_age_secs);
+        let killed_at = holder
+            .and_then(|holder| evidence.latest_event(holder, &[MessageKind::Killing]))
+            .map(|event| event.last_seen);
+        let created_at = Some(held.pod.meta.creation_timestamp)
+            .filter(|created| !held.was_in_use() || created.min_age_secs <= Some(expected_secs));
+        // Use the first of these times that the input shows.
+        [
+            deleted_at,
+            released_at,
+            first_error_at,
+            killed_at,
+            created_at,
+        ]
+        .into_iter()
+        .flatten()
+        .find(|since| since.min_age_secs.is_some())
+        .unwrap_or_default()
     }
 
     /// Adds the PV that is being diagnosed, which cannot be detached or deleted.
@@ -428,6 +470,7 @@ impl HypothesisBuilder<'_> {
             let released = self.volume(id);
             assume(&mut released.status, VolumeStatus::Released);
             if released.claim.is_none() {
+                // The format is `namespace/name`, and the namespace is unknown.
                 released.claim = assumed(format!("/{}", placeholder::CLAIM));
             }
             released.meta.deletion_requested_at = assumed(ObservedTime::default());

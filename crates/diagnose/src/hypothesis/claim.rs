@@ -1,16 +1,14 @@
 //! Builds hypotheses for a PVC that is Pending, Terminating, Lost or being expanded, and for the
 //! pods that use it.
-//!
-//! A fact with line number 0 is assumed, rather than read from the input.
 
-use super::objects::{assume, observed_or_default, symptom_from_status};
+use super::objects::{assume, assumed, observed_or_default, symptom_from_status};
 use super::question::Question;
 use super::{HypothesisBuilder, SLOW_CALL_SECS, Symptom};
 use crate::evidence::{ClaimState, Expansion, PodLifecycle};
 use tsunagu_kubectl::message::{Fault, MessageKind};
 use tsunagu_kubectl::observed::{Claim, ClaimStatus, Fact, Kind, Pod, fact, non_empty};
 use tsunagu_kubectl::placeholder;
-use tsunagu_model::cluster::{ClaimId, Operation, ResizeCondition};
+use tsunagu_model::cluster::{ClaimId, Operation, ResizeCondition, VolumeId};
 
 impl HypothesisBuilder<'_> {
     /// Adds the PVC that is being diagnosed.
@@ -94,7 +92,7 @@ impl HypothesisBuilder<'_> {
 
         if let Some(mut consumer) = consumer {
             if consumer.claims.is_none() {
-                consumer.claims = Some(fact(name, 0).into_iter().collect());
+                consumer.claims = Some(assumed(name.to_owned()).into_iter().collect());
             }
             let bypasses_scheduler = self.evidence.lifecycle(&consumer) == PodLifecycle::Scheduled
                 && self
@@ -115,7 +113,7 @@ impl HypothesisBuilder<'_> {
         let id = self.add_claim(name, ClaimStatus::Lost);
         let claim = self.claim(id);
         if non_empty(&claim.volume).is_none() {
-            claim.volume = fact(volume.unwrap_or(placeholder::VOLUME), 0);
+            claim.volume = assumed(volume.unwrap_or(placeholder::VOLUME).to_owned());
         }
         id
     }
@@ -168,10 +166,8 @@ impl HypothesisBuilder<'_> {
         id
     }
 
-    fn add_expanding_claim(&mut self, claim: &Claim, expansion: &Expansion<'_>) -> ClaimId {
-        let name = claim.name();
-        let (id, volume) = self.add_bound_claim(name, None);
-
+    /// Sets the sizes of a PVC and its PV, and the PVC's conditions, to match `expansion`.
+    fn assume_expansion(&mut self, id: ClaimId, volume: VolumeId, expansion: &Expansion<'_>) {
         // The real sizes may be unknown. Use arbitrary ones, because the simulation only needs the
         // request to exceed the capacity.
         let (small, large) = ("1Gi", "2Gi");
@@ -187,16 +183,22 @@ impl HypothesisBuilder<'_> {
         volume.topology = None;
 
         let expanding = self.claim(id);
-        expanding.capacity = Some(Fact::new(small.into(), 0));
+        expanding.capacity = assumed(small.into());
         expanding.request = Some(Fact::new(large.into(), expansion.line));
         expanding.conditions.clear();
         if expansion.controller_expanded {
             let condition = ResizeCondition::FileSystemResizePending.as_str();
             expanding.conditions.extend(fact(condition, expansion.line));
         }
+    }
+
+    fn add_expanding_claim(&mut self, claim: &Claim, expansion: &Expansion<'_>) -> ClaimId {
+        let name = claim.name();
+        let (id, volume) = self.add_bound_claim(name, None);
+        self.assume_expansion(id, volume, expansion);
 
         let mut consumers = self.consumers(name);
-        let terminating = consumers
+        let any_terminating = consumers
             .iter()
             .any(|consumer| self.evidence.lifecycle(consumer) == PodLifecycle::Terminating);
         consumers.retain(|consumer| {
@@ -216,7 +218,7 @@ impl HypothesisBuilder<'_> {
         {
             // Some drivers reject expansion only while the volume is in use, so the error may clear
             // if all pods that still use it are terminating.
-            let is_being_released = terminating && consumers.is_empty();
+            let is_being_released = any_terminating && consumers.is_empty();
             let may_clear = expansion.failed.is_some_and(|event| {
                 let known_error = self.evidence.match_event(event);
                 (known_error.is_some() || event.message.fault != Fault::Other)
@@ -228,6 +230,7 @@ impl HypothesisBuilder<'_> {
                 true
             };
             self.add_failure(Operation::Expand(id), symptom, persistent);
+            // Simulate a running pod, which the filesystem resize needs once the error clears.
             consumers = vec![self.unknown_consumer()];
         } else if consumers.is_empty()
             && expansion.controller_expanded

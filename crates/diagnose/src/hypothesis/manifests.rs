@@ -161,13 +161,15 @@ impl Hypothesis {
             return None;
         }
 
+        // If a pod's PVC is missing or Pending, include the PV that it used to be bound to.
         let released = pods.iter().flat_map(|pod| {
             pod.claim_names()
                 .filter_map(|claim| input.former_volume(&pod.meta.namespace, claim))
         });
+        put_first(released.take(1).collect(), &mut slice.volumes);
+
         // IDs are positions in these lists. The objects of the hypothesis are moved to the front,
         // so that they keep their IDs.
-        put_first(released.take(1).collect(), &mut slice.volumes);
         put_first(pods, &mut slice.pods);
         // Drop the PVCs without a status. They may be known only from events and no longer exist.
         slice.claims.retain(|claim| claim.status.is_some());

@@ -156,12 +156,18 @@ impl HypothesisBuilder<'_> {
             .as_ref()
             .and_then(|deleted| deleted.value.max_age_secs());
         let max_termination_secs = self.allow_grace_period(pod) + self.release_secs();
+        let may_be_overdue = deletion_age.is_none_or(|age| age > max_termination_secs);
+        let unmount_start = unmounting_since(pod);
+        // Ages in a manifest are measured from the latest timestamp in the input. That may be this
+        // pod's own, so the unmount may have started much earlier than it appears.
+        let is_unmount_age_uncertain =
+            unmount_start.is_some_and(|since| since.max_age_secs() != since.min_age_secs);
         if let Some(event) = self
             .evidence
             .latest_event(pod, &[MessageKind::UnmountFailed])
         {
             self.add_persistent_failure(Operation::Unmount(id), event.into());
-        } else if let Some(since) = unmounting_since(pod)
+        } else if let Some(since) = unmount_start
             && since.min_age_secs > Some(self.hypothesis.timings.unmount.latest.as_secs_ceil())
         {
             if since.min_age_secs > Some(self.release_secs() + SLOW_CALL_SECS)
@@ -169,11 +175,7 @@ impl HypothesisBuilder<'_> {
             {
                 self.add_persistent_failure(Operation::Unmount(id), Symptom::State);
             }
-        } else if deletion_age.is_none_or(|age| age > max_termination_secs)
-            // Ages in a manifest are measured from the latest timestamp in the input. That may be
-            // this pod's own, so the unmount may have started much earlier than it appears.
-            || unmounting_since(pod).is_some_and(|since| since.max_age_secs() != since.min_age_secs)
-        {
+        } else if may_be_overdue || is_unmount_age_uncertain {
             self.add_possible_failure(
                 Operation::Unmount(id),
                 Question::Blocked(Kind::Pod, pod.name().into()),
@@ -341,7 +343,7 @@ impl HypothesisBuilder<'_> {
                 }
                 self.handle_no_volume_errors(pod, id, node);
             }
-            (_, Fault::SinglePod) => {
+            (_, Fault::ReadWriteOncePodInUse) => {
                 self.add_single_pod_claim(pod, id);
                 self.assume_attached(id);
             }
@@ -441,9 +443,9 @@ impl HypothesisBuilder<'_> {
         let warning = evidence.latest_event_matching(pod, |event| {
             event.is_unrecognized_failure() && event.reason != "FailedScheduling"
         });
-        let is_recent =
+        let is_on_track =
             timeout.or(warning).is_none() && age.is_some_and(|age| age < slow_after_secs);
-        if let Some(event) = scheduled.filter(|_| is_recent) {
+        if let Some(event) = scheduled.filter(|_| is_on_track) {
             self.cite(Kind::Pod, pod.name(), &event.message, event.lines);
         }
 
@@ -462,7 +464,7 @@ impl HypothesisBuilder<'_> {
                 .index
                 .volume_of(claim)
                 .is_none_or(|volume| evidence.is_attachable(volume))
-            && !(is_recent || attached || self.observed.lists(Kind::VolumeAttachment))
+            && !(is_on_track || attached || self.observed.lists(Kind::VolumeAttachment))
             && attachments.is_empty()
             && pod.node_name().is_some()
             && evidence.consumer_on_other_node(pod, claim.name()).is_some()
@@ -486,7 +488,7 @@ impl HypothesisBuilder<'_> {
         // If the pod bypassed the scheduler, nothing has checked that the volumes are accessible
         // from the node.
         let topology_checked = scheduled.is_some() || !self.node(node).labels.is_empty();
-        if !(is_recent && has_all_events && topology_checked) {
+        if !(is_on_track && has_all_events && topology_checked) {
             self.add_possible_failure(
                 Operation::Start(id),
                 Question::Blocked(Kind::Pod, pod.name().into()),

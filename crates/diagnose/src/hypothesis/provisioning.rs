@@ -300,7 +300,7 @@ impl HypothesisBuilder<'_> {
                     AccessMode::ReadWriteOncePod,
                 ]))
             }
-            Fault::OtherClass if text(&self.volume(volume_id).class) == class.as_deref() => {
+            Fault::ClassMismatch if text(&self.volume(volume_id).class) == class.as_deref() => {
                 self.volume(volume_id).class = fact(placeholder::CLASS, 0)
             }
             Fault::VolumeDeleted => {
@@ -437,39 +437,40 @@ impl HypothesisBuilder<'_> {
         let repeated = requested.last_seen.min_age_secs.is_none_or(|last| {
             requested.first_seen.min_age_secs > Some(last.saturating_add(REPEATED_EVENT_SECS))
         });
+        let is_recent = elapsed_secs.is_some_and(|secs| secs <= SLOW_CALL_SECS);
         // Whether the provisioner works, or `None` if the input does not show it.
-        let is_working = match elapsed_secs {
-            _ if started.is_some() => (has_all_events
-                && elapsed_secs.is_some_and(|secs| secs <= SLOW_CALL_SECS))
-            .then_some(true),
-            // Every dynamically provisioned PVC gets an `ExternalProvisioning` event, so without
-            // its age the event does not show whether the provisioner works.
-            None => None,
-            // The provisioner may have reported that it started, in an event that the input omits.
-            Some(_) if !has_all_events && !repeated => None,
-            Some(secs) if secs < PROMPT_RESPONSE_SECS => claim
-                .meta
-                .creation_timestamp
-                .max_age_secs()
-                .is_some_and(|age| age < PROMPT_RESPONSE_SECS)
-                .then_some(true),
-            _ => Some(false),
+        let is_working = if started.is_some() {
+            (has_all_events && is_recent).then_some(true)
+        } else {
+            match elapsed_secs {
+                // Every dynamically provisioned PVC gets an `ExternalProvisioning` event, so
+                // without its age the event does not show whether the provisioner works.
+                None => None,
+                // The input may omit the event in which the provisioner reported that it started.
+                Some(_) if !has_all_events && !repeated => None,
+                Some(secs) if secs < PROMPT_RESPONSE_SECS => claim
+                    .meta
+                    .creation_timestamp
+                    .max_age_secs()
+                    .is_some_and(|age| age < PROMPT_RESPONSE_SECS)
+                    .then_some(true),
+                Some(_) => Some(false),
+            }
         };
 
-        if is_working == Some(true) {
-            self.hypothesis.timings.provision.latest = Millis::secs(SLOW_CALL_SECS);
-        } else {
-            let persistent = match is_working {
-                Some(is_working) => !is_working,
-                None => self.assume_unlikely(Question::Blocked(Kind::Pvc, claim.name().into())),
-            };
-            let event = started.unwrap_or(requested);
-            // Healthy provisioning begins with the same event, so do not guess a cause too early.
-            let is_early =
-                is_working.is_none() && elapsed_secs.is_some_and(|secs| secs <= SLOW_CALL_SECS);
-            let known_error = evidence.match_event(event).filter(|_| !is_early);
-            self.add_classified_failure(operation, event.into(), persistent, known_error);
-        }
+        let persistent = match is_working {
+            Some(true) => {
+                self.hypothesis.timings.provision.latest = Millis::secs(SLOW_CALL_SECS);
+                return;
+            }
+            Some(false) => true,
+            None => self.assume_unlikely(Question::Blocked(Kind::Pvc, claim.name().into())),
+        };
+        let event = started.unwrap_or(requested);
+        // Healthy provisioning begins with the same event, so do not guess a cause too early.
+        let is_early = is_working.is_none() && is_recent;
+        let known_error = evidence.match_event(event).filter(|_| !is_early);
+        self.add_classified_failure(operation, event.into(), persistent, known_error);
     }
 
     /// Returns the minimum number of seconds since the provisioning of a PVC was requested.

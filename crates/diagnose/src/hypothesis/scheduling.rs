@@ -40,7 +40,7 @@ impl HypothesisBuilder<'_> {
             self.interpret_filter_reasons(id, &message, source_lines);
         let has_pending_claim =
             self.add_claims_from_message(pod, id, &message, source_lines, &reasons);
-        let holder_terminating = if reasons.contains(&FilterReason::SinglePod) {
+        let holder_leaves = if reasons.contains(&FilterReason::ReadWriteOncePodInUse) {
             self.add_single_pod_claim(pod, id)
         } else {
             false
@@ -75,7 +75,7 @@ impl HypothesisBuilder<'_> {
         } else if !has_message && !node_selected && self.is_ignored_by_scheduler(pod) {
             self.add_persistent_failure(schedule, Symptom::State);
         } else if !(node_selected
-            || holder_terminating
+            || holder_leaves
             || (has_pending_claim && reasons.contains(&FilterReason::Unbound)))
         {
             // Even if the model finds a node, the real scheduler may reject it for a reason that is
@@ -369,10 +369,12 @@ impl HypothesisBuilder<'_> {
                 return true;
             }
         }
-        let holder = match self.pod(id).node_name().map(String::from) {
-            _ if terminating => self.add_blocked_pod(&holder),
-            Some(node) => self.add_pod(&holder, PodLifecycle::Running, &node),
-            None => self.add_neighbor(&holder),
+        let holder = if terminating {
+            self.add_blocked_pod(&holder)
+        } else if let Some(node) = self.pod(id).node_name().map(String::from) {
+            self.add_pod(&holder, PodLifecycle::Running, &node)
+        } else {
+            self.add_neighbor(&holder)
         };
         self.mount(holder, &name);
         terminating
@@ -419,19 +421,21 @@ impl HypothesisBuilder<'_> {
         self.override_node_limits(has(FilterReason::VolumeLimit) && !capacity_freed);
         self.filter_out_nodes(&volumes, reasons, pod_does_not_fit);
 
-        // The scheduler checks volumes only on nodes that pass the pod's node selector and
-        // affinity. Drop those constraints if the message does not mention them, or if no node
-        // labels are known to check them against.
         let labels_known = self
             .hypothesis
             .cluster
             .nodes
             .iter()
             .any(|node| !node.labels.is_empty());
-        if !labels_known || !pod_does_not_fit {
-            let pod = self.pod(id);
-            pod.selector
-                .retain(|label| pod_does_not_fit && label.value.0 != HOSTNAME);
+        let pod = self.pod(id);
+        if !pod_does_not_fit {
+            // The scheduler checks volumes only on nodes that pass the pod's node selector and
+            // affinity, so these are not what blocks the pod.
+            pod.selector.clear();
+            pod.constraints.clear_node_affinity();
+        } else if !labels_known {
+            // The node affinity and a hostname selector cannot be checked without node labels.
+            pod.selector.retain(|label| label.value.0 != HOSTNAME);
             pod.constraints.clear_node_affinity();
         }
 
@@ -525,7 +529,7 @@ impl HypothesisBuilder<'_> {
                 })
             } else {
                 !(has(FilterReason::VolumeLimit)
-                    || has(FilterReason::SinglePod)
+                    || has(FilterReason::ReadWriteOncePodInUse)
                     || has(FilterReason::InsufficientCapacity))
             };
             let ruled_out = pod_does_not_fit

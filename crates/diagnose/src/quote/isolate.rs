@@ -86,17 +86,18 @@ fn join_fields(text: &str, matched: Option<Range<usize>>) -> Option<String> {
             .is_none_or(|matched| field.value.contains(&matched.start))
     })?;
     let value = |field: &Field| text[field.value.clone()].trim();
-    let mut neighbors = fields[index.saturating_sub(1)..].windows(2).take(2);
-    let pair = neighbors.find(|pair| {
-        let has_field = pair.iter().any(|field| field.value == fields[index].value);
-        has_field && !pair[0].is_error && pair[1].is_error
-    });
-    Some(match pair {
-        Some([message, error]) if !value(message).contains(value(error)) => {
-            format!("{}: {}", value(message).trim_end_matches('.'), value(error))
-        }
-        Some([message, _]) => value(message).into(),
-        _ => value(&fields[index]).into(),
+    // An error field belongs to the message field directly before it.
+    let field = &fields[index];
+    let (message, error) = match (fields[..index].last(), fields.get(index + 1)) {
+        (Some(previous), _) if field.is_error && !previous.is_error => (previous, field),
+        (_, Some(next)) if !field.is_error && next.is_error => (field, next),
+        _ => return Some(value(field).into()),
+    };
+    let (message, error) = (value(message), value(error));
+    Some(if message.contains(error) {
+        message.into()
+    } else {
+        format!("{}: {error}", message.trim_end_matches('.'))
     })
 }
 

@@ -55,7 +55,7 @@ pub fn minimize(
     // Drop everything that does not affect the diagnostic, so that it is not shared.
     for index in (0..items.len()).rev() {
         let item = items.remove(index);
-        if item.is_cited || diagnose(&items, trailing_prompt).as_ref() != Some(&expected) {
+        if item.is_required || diagnose(&items, trailing_prompt).as_ref() != Some(&expected) {
             items.insert(index, item);
         }
     }

@@ -75,9 +75,10 @@ pub(super) fn diagnose_failed_creations<'s>(
         Kind::ReplicaSet,
         Kind::Job,
         Kind::DaemonSet,
+        // The parser attributes an event to a pod if the input does not show its object.
         Kind::Pod,
     ];
-    let is_creation = |event: &&Event| {
+    let is_creation_attempt = |event: &&Event| {
         matches!(
             event.message.kind,
             MessageKind::CreateFailed | MessageKind::PodCreated
@@ -89,7 +90,8 @@ pub(super) fn diagnose_failed_creations<'s>(
         .filter(move |(object, _)| controllers.contains(&object.0) && is_selected(**object));
     objects.filter_map(move |(_, events)| {
         let is_failure = |event: &&Event| event.message.kind == MessageKind::CreateFailed;
-        let latest = newest(events.iter().copied().filter(is_creation)).filter(is_failure)?;
+        let attempts = events.iter().copied().filter(is_creation_attempt);
+        let latest = newest(attempts).filter(is_failure)?;
         // Each retry by a ReplicaSet uses a new pod name, so it creates a new event instead of
         // increasing the count of the previous one.
         let recent_failures = events

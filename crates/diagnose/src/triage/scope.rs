@@ -101,7 +101,7 @@ impl<'s> Scope<'s> {
                 subjects: [
                     finder.pods(|_| true),
                     finder.claims(|_| true),
-                    finder.claimed_volumes(),
+                    finder.volumes(),
                 ]
                 .concat(),
                 workloads: finder.workloads(|_, _| true),
@@ -181,7 +181,8 @@ impl<'s> Finder<'s, '_> {
             .collect()
     }
 
-    fn claimed_volumes(&self) -> Vec<Subject<'s>> {
+    /// Returns the PVs whose `claimRef` is in the namespace, or all PVs if `namespace` is empty.
+    fn volumes(&self) -> Vec<Subject<'s>> {
         let is_selected = |volume: &&Volume| {
             self.namespace.is_empty()
                 || volume

@@ -182,10 +182,15 @@ fn diagnose_group(
     ));
 
     let mentioned: HashSet<&String> = diagnostics.iter().flat_map(mentioned_objects).collect();
-    let mut nodes: Vec<_> = group.nodes.iter().map(|node| diagnose_node(node)).collect();
-    nodes
-        .retain(|node| node.resolution == Resolution::Healthy || !mentioned.contains(&node.object));
-    diagnostics.extend(nodes);
+    let node_diagnostics: Vec<_> = group
+        .nodes
+        .iter()
+        .map(|node| diagnose_node(node))
+        .filter(|diagnostic| {
+            diagnostic.resolution == Resolution::Healthy || !mentioned.contains(&diagnostic.object)
+        })
+        .collect();
+    diagnostics.extend(node_diagnostics);
 
     let mut diagnostics = known_errors.add_to(diagnostics);
     diagnostics.retain(|diagnostic| diagnostic.resolution != Resolution::Healthy);
@@ -193,7 +198,8 @@ fn diagnose_group(
     let workloads = group.workloads.iter().copied();
     let incomplete = inconclusive::diagnose_workloads(evidence, workloads, &diagnostics);
     diagnostics.extend(incomplete);
-    if diagnostics.is_empty() && candidates.len() <= MAX_DIAGNOSTICS {
+    let diagnosed_all_candidates = candidates.len() <= MAX_DIAGNOSTICS;
+    if diagnostics.is_empty() && diagnosed_all_candidates {
         return vec![summarize(evidence, known_errors, namespace, group)];
     }
 
@@ -275,8 +281,8 @@ fn pods_that_may_wait_for<'s>(
     pods
 }
 
-/// Diagnoses the `candidates`, PVCs and PVs that are blocked because of these nodes. If there are
-/// none, diagnoses the overdue attachments of the nodes.
+/// Diagnoses the pods in `candidates`, and any PVCs and PVs, that are blocked because of `nodes`.
+/// If there are none, diagnoses the overdue attachments of the nodes.
 fn diagnose_blocked_by_nodes<'s>(
     evidence: &Evidence<'s>,
     candidates: &[&'s Pod],
@@ -311,11 +317,12 @@ fn mentioned_objects(diagnostic: &Diagnostic) -> impl Iterator<Item = &String> {
 
 /// Reports the state of a node itself.
 fn diagnose_node(node: &Node) -> Diagnostic {
+    if node.status.is_none() {
+        return inconclusive::report_missing_status(Kind::Node, &node.meta);
+    }
     let name = &node.meta.name;
     let mut taints = node.taints.iter().flatten();
-    let (summary, source_lines) = if node.status.is_none() {
-        return inconclusive::report_missing_status(Kind::Node, &node.meta);
-    } else if !node.is_ready() {
+    let (summary, source_lines) = if !node.is_ready() {
         let summary = localized!(
             "ノード {name} は NotReady です。",
             "Node {name} is NotReady."

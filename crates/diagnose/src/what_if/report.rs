@@ -126,16 +126,14 @@ impl Report<'_, '_> {
     /// Returns the affected pods that are expected to run again. For a cordon, this excludes pods
     /// without a controller. For an outage, it excludes DaemonSet pods and static pods.
     fn relevant_pods<'i>(&self, impact: &'i Impact) -> impl Iterator<Item = &'i PodImpact> {
-        let is_expected_to_stop = |pod: &Pod| match self.action {
+        let is_excluded = |pod: &Pod| match self.action {
             Action::Cordon(_) => pod.controller().is_none(),
             action => action.is_outage() && belongs_to_node(pod),
         };
-        impact.pods.iter().filter(move |affected| {
-            !self
-                .simulation
-                .pod(affected.pod)
-                .is_some_and(is_expected_to_stop)
-        })
+        impact
+            .pods
+            .iter()
+            .filter(move |affected| !self.simulation.pod(affected.pod).is_some_and(is_excluded))
     }
 
     /// Returns whether the action does not complete, or leaves a pod that may not become Ready.
@@ -528,10 +526,10 @@ impl Report<'_, '_> {
         let latest = pods
             .iter()
             .try_fold(0, |latest, pod| Some(pod.within?[1].max(latest)));
-        let ja = latest
+        let within_ja = latest
             .map(|latest| format_time_range(0, latest, Lang::Ja))
             .unwrap_or_default();
-        let en = latest
+        let within_en = latest
             .map(|latest| format!(" {}", format_time_range(0, latest, Lang::En)))
             .unwrap_or_default();
         let count = pods.len();
@@ -542,23 +540,20 @@ impl Report<'_, '_> {
             ),
             [PodOutcome { pod, .. }] if self.target.scaled.is_none() => {
                 localized!(
-                    "安全: {pod} は停止し、代わりの Pod が{ja}起動します。",
-                    "Safe: {pod} would stop, and its replacement would run{en}."
+                    "安全: {pod} は停止し、代わりの Pod が{within_ja}起動します。",
+                    "Safe: {pod} would stop, and its replacement would run{within_en}."
                 )
             }
             [pod] => {
-                let Text {
-                    ja: pod_ja,
-                    en: pod_en,
-                } = subject(pod);
+                let Text { ja, en } = subject(pod);
                 localized!(
-                    "安全: {pod_ja} は{ja}起動します。",
-                    "Safe: {pod_en} would run{en}."
+                    "安全: {ja} は{within_ja}起動します。",
+                    "Safe: {en} would run{within_en}."
                 )
             }
             _ => localized!(
-                "安全: 影響を受ける {count} 個の Pod はすべて{ja}起動します。",
-                "Safe: all {count} affected pods would run{en}."
+                "安全: 影響を受ける {count} 個の Pod はすべて{within_ja}起動します。",
+                "Safe: all {count} affected pods would run{within_en}."
             ),
         }
     }

@@ -10,7 +10,7 @@ pub enum MessageKind {
     /// The volume is attached to another node, where the named pods use it.
     UsedByPods,
     /// The volume is attached to another node, where pods of other namespaces use it.
-    UsedByOthers,
+    UsedInOtherNamespaces,
     /// The volume is attached to another node, where no pod uses it any more.
     AttachedElsewhere,
     /// The volume is attached to another node, and the rest of the message is truncated.
@@ -111,7 +111,7 @@ impl MessageKind {
         matches!(
             self,
             MessageKind::UsedByPods
-                | MessageKind::UsedByOthers
+                | MessageKind::UsedInOtherNamespaces
                 | MessageKind::AttachedElsewhere
                 | MessageKind::MultiAttachTruncated
         )
@@ -149,7 +149,7 @@ pub enum Fault {
     /// The PV in the PVC's `volumeName` is too small.
     TooSmall,
     /// The requested PV has a different StorageClass.
-    OtherClass,
+    ClassMismatch,
     /// The requested PV has a different `volumeMode`.
     VolumeMode,
     /// The requested PV lacks a requested access mode.
@@ -173,7 +173,7 @@ pub enum Fault {
     /// A directory or file is missing on the node.
     PathMissing,
     /// Another pod is using the ReadWriteOncePod volume.
-    SinglePod,
+    ReadWriteOncePodInUse,
     /// The account's quota or the storage capacity is exhausted.
     InsufficientCapacity,
     /// The volume is not accessible from the node.
@@ -192,7 +192,7 @@ pub enum FilterReason {
     /// The node has reached its volume limit.
     VolumeLimit,
     /// Another pod is using the ReadWriteOncePod PVC.
-    SinglePod,
+    ReadWriteOncePodInUse,
     /// The node does not have enough free storage.
     InsufficientCapacity,
     /// The PVC is bound to a PV that does not exist.

@@ -43,8 +43,8 @@ pub(super) const MESSAGES: &[Pattern<MessageKind>] = table! { MessageKind:
     UsedByPods, r#"multi-attach error for volume "{volume}"{_}volume is already used by pods {pods} on node {node}"#, "attach/detach controller", "1.10–1.23", "pkg/controller/volume/attachdetach/reconciler/reconciler.go";
     UsedByPods, r#"multi-attach error for volume "{volume}"{_}volume is already used by pod(s) {pods}"#, "attach/detach controller", "1.10–1.36", "pkg/controller/volume/attachdetach/reconciler/reconciler.go";
     UsedByPods, r#"waiting for detach for volume "{volume}"{_}volume is already used by pod(s) {pods}"#, "attach/detach controller", "after 1.36", "kubernetes/kubernetes#138837";
-    UsedByOthers, r#"multi-attach error for volume "{volume}"{_}volume is already used by {count} pod(s) in different namespaces"#, "attach/detach controller", "1.10–1.36", "pkg/controller/volume/attachdetach/reconciler/reconciler.go";
-    UsedByOthers, r#"waiting for detach for volume "{volume}"{_}volume is already used by {count} pod(s) in different namespaces"#, "attach/detach controller", "after 1.36", "kubernetes/kubernetes#138837";
+    UsedInOtherNamespaces, r#"multi-attach error for volume "{volume}"{_}volume is already used by {count} pod(s) in different namespaces"#, "attach/detach controller", "1.10–1.36", "pkg/controller/volume/attachdetach/reconciler/reconciler.go";
+    UsedInOtherNamespaces, r#"waiting for detach for volume "{volume}"{_}volume is already used by {count} pod(s) in different namespaces"#, "attach/detach controller", "after 1.36", "kubernetes/kubernetes#138837";
     AttachedElsewhere, r#"multi-attach error for volume "{volume}"{_}already exclusively attached to {node} and can't"#, "attach/detach controller", "1.7–1.36", "pkg/controller/volume/attachdetach/reconciler/reconciler.go";
     AttachedElsewhere, r#"waiting for detach for volume "{volume}"{_}already exclusively attached to one node"#, "attach/detach controller", "after 1.36", "kubernetes/kubernetes#138837";
     AttachedElsewhere, "already exclusively attached to one node and can't be attached to another", "attach/detach controller", "1.7–1.36", "pkg/controller/volume/attachdetach/reconciler/reconciler.go";
@@ -192,7 +192,7 @@ pub(super) const EVENT_REASONS: &[Pattern<MessageKind>] = table! { MessageKind:
 /// Patterns for the errors inside messages, most specific first.
 pub(super) const FAULTS: &[Pattern<Fault>] = table! { Fault:
     TooSmall, "requested pv is too small", "PV controller", "1.10–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
-    OtherClass, "storageclassname does not match", "PV controller", "1.13–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
+    ClassMismatch, "storageclassname does not match", "PV controller", "1.13–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
     VolumeMode, "incompatible volumemode", "PV controller", "1.13–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
     AccessMode, "incompatible accessmode", "PV controller", "1.10–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
     VolumeDeleted, "the volume is marked for deletion", "PV controller", "1.10–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
@@ -209,7 +209,7 @@ pub(super) const FAULTS: &[Pattern<Fault>] = table! { Fault:
     DriverMissing, "driver name {driver} not found in the list of registered csi drivers", "kubelet", "1.13–1.36", "pkg/volume/csi/csi_client.go";
     DriverMissing, "csinode {node} does not contain driver {driver}", "external-attacher", "1.1–4.12", "pkg/controller/csi_handler.go";
     DriverMissing, "no volume plugin matched", "kubelet", "1.6–1.36", "pkg/volume/plugins.go";
-    SinglePod, "readwriteoncepod access mode and is already in use", "kubelet", "1.23–1.36", "pkg/volume/util/operationexecutor/operation_generator.go";
+    ReadWriteOncePodInUse, "readwriteoncepod access mode and is already in use", "kubelet", "1.23–1.36", "pkg/volume/util/operationexecutor/operation_generator.go";
     // These precede `InUseElsewhere` and `InsufficientCapacity`, because they also contain "already
     // attached" and "ResourceExhausted".
     VolumeLimit, "node has reached its volume attachment limit", "kubelet", "1.34–1.36", "pkg/kubelet/volumemanager/volume_manager.go";
@@ -260,7 +260,7 @@ pub(super) const REASONS: &[Pattern<FilterReason>] = table! { FilterReason:
     NotOwner, "(pod is not owner)", "scheduler", "1.23–1.36", "k8s.io/component-helpers/storage/ephemeral/ephemeral.go";
     VolumeLimit, "exceed max volume count", "scheduler", "1.10–1.36", "pkg/scheduler/framework/plugins/nodevolumelimits/csi.go";
     VolumeLimit, "maxvolumecount", "scheduler", "1.6–1.17", "pkg/scheduler/algorithm/predicates/error.go";
-    SinglePod, "readwriteoncepod access mode", "scheduler", "1.23–1.36", "pkg/scheduler/framework/plugins/volumerestrictions/volume_restrictions.go";
+    ReadWriteOncePodInUse, "readwriteoncepod access mode", "scheduler", "1.23–1.36", "pkg/scheduler/framework/plugins/volumerestrictions/volume_restrictions.go";
     InsufficientCapacity, "did not have enough free storage", "scheduler", "1.19–1.36", "pkg/scheduler/framework/plugins/volumebinding/binder.go";
     VolumeMissing, "bound to non-existent pv", "scheduler", "1.20–1.36", "pkg/scheduler/framework/plugins/volumebinding/binder.go";
     Unbound, "unbound immediate persistentvolumeclaims", "scheduler", "1.13–1.36", "pkg/scheduler/framework/plugins/volumebinding/volume_binding.go";

@@ -32,7 +32,7 @@ impl ObservedState {
     /// Converts timestamps to ages and adds the facts that only events show, once all input is
     /// parsed. `uncertainty` is how many seconds later than `now` the input may have been captured.
     pub(crate) fn finalize(&mut self, uncertainty: u64) {
-        self.record_heartbeat(self.infer_now_from_ages());
+        self.record_recent_timestamp(self.infer_now_from_ages());
         self.resolve_ages(self.now, self.has_clock.then_some(uncertainty));
         self.etcd.finalize();
         self.assign_unnamed_events();

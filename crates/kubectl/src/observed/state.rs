@@ -142,13 +142,13 @@ impl ObservedState {
         if status.is_some_and(|status| *status != ClaimStatus::Pending) {
             return None;
         }
-        let retained = self.volumes.iter().filter(|volume| {
+        let candidates = self.volumes.iter().filter(|volume| {
             matches!(
                 volume.status.value(),
                 Some(VolumeStatus::Released | VolumeStatus::Available)
             ) && volume.claim_ref() == Some((namespace, claim))
         });
-        retained.min_by_key(|volume| {
+        candidates.min_by_key(|volume| {
             (
                 !volume.reclaim.is(ReclaimPolicy::Retain),
                 volume.meta.creation_timestamp.min_age_secs,
@@ -277,7 +277,7 @@ impl ObservedState {
 
     /// Advances `now` to a timestamp that is likely to be recent, such as a node heartbeat or the
     /// last occurrence of an event, and sets `has_clock`. Does nothing for `None`.
-    pub(crate) fn record_heartbeat(&mut self, timestamp: Option<i64>) {
+    pub(crate) fn record_recent_timestamp(&mut self, timestamp: Option<i64>) {
         self.record_timestamp(timestamp);
         self.has_clock |= timestamp.is_some();
     }

@@ -1,7 +1,7 @@
 //! The typed values of object fields.
 //!
-//! Parsing never fails. Text that is not recognized is kept, so that it can be shown to the user,
-//! and it compares unequal to every known value.
+//! Parsing is lenient. For example, [`Parsed`] keeps text that it does not recognize, so that it
+//! can be shown to the user.
 
 mod fact;
 mod kind;

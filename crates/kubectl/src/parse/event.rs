@@ -22,7 +22,7 @@ pub(crate) fn new_event(kind: Kind, namespace: &str, name: &str, lines: Lines) -
 }
 
 /// Parses an event row in the column layout of any kubectl version, with or without a header.
-/// Returns the event and its unparsed message, which is the text after the reason.
+/// Returns the event and its unparsed message.
 pub(crate) fn parse_row(line: &str, number: u32) -> Option<(Event, &str)> {
     let words: Vec<&str> = line
         .split_ascii_whitespace()
@@ -39,7 +39,7 @@ pub(crate) fn parse_row(line: &str, number: u32) -> Option<(Event, &str)> {
     }
     let mut event = new_event(Kind::Other, "", "", (number, number));
     event.reason = reason.into();
-    let mut ages = parse_leading_columns(&words[..=type_index], &mut event);
+    let mut ages = parse_leading_columns(&words[..type_index], &mut event);
 
     let mut rest = after(line, words[type_index])
         .and_then(|rest| after(rest, reason))
@@ -106,18 +106,17 @@ fn involved_name(name: &str) -> &str {
         .map_or(name, |(object, _)| object)
 }
 
-/// Parses the columns up to and including the event type into `event`. Returns the ages among them,
-/// in seconds.
+/// Parses the columns before the event type into `event`. Returns the ages among them, in seconds.
 fn parse_leading_columns(words: &[&str], event: &mut Event) -> Vec<u64> {
     let mut ages = Vec::new();
-    for (index, word) in words[..words.len() - 1].iter().enumerate() {
+    for (index, word) in words.iter().enumerate() {
         // A row may have been pasted as part of a Markdown table or list.
         let word = word.trim_matches(['|', '-', '*', ')']);
         if let Some(age) = parse_age(word) {
             ages.push(age);
         } else if index == 0 {
             // With `--all-namespaces`, the namespace precedes the LAST SEEN column.
-            if parse_age(words[1]).is_some() {
+            if words.get(1).copied().and_then(parse_age).is_some() {
                 event.namespace = word.into();
             }
         } else if let Some((kind, name)) = word.split_once('/') {

@@ -63,7 +63,7 @@ fn lacks_required_fields(manifest: &YamlNode<'_>, kind: Kind) -> bool {
 
 fn add_object(manifest: &YamlNode<'_>, kind: Kind, observed: &mut ObservedState) {
     // Leases are not stored, but their `renewTime` approximates the current time.
-    observed.record_heartbeat(timestamp(manifest, &["spec", "renewTime"]));
+    observed.record_recent_timestamp(timestamp(manifest, &["spec", "renewTime"]));
     observed.record_timestamp(timestamp(manifest, &["metadata", "creationTimestamp"]));
     if kind == Kind::Event {
         event::add_event(manifest, observed);
@@ -95,7 +95,7 @@ fn add_object(manifest: &YamlNode<'_>, kind: Kind, observed: &mut ObservedState)
         Kind::VolumeAttachment => {
             storage::read_attachment(manifest, observed.attachments.entry("", name, line));
             for error in ["attachError", "detachError"] {
-                observed.record_heartbeat(timestamp(manifest, &["status", error, "time"]));
+                observed.record_recent_timestamp(timestamp(manifest, &["status", error, "time"]));
             }
         }
         Kind::CsiDriver => {
@@ -106,7 +106,7 @@ fn add_object(manifest: &YamlNode<'_>, kind: Kind, observed: &mut ObservedState)
         Kind::Node => {
             node::read_node(manifest, observed.nodes.entry("", name, line));
             for condition in manifest.list_at(&["status", "conditions"]) {
-                observed.record_heartbeat(timestamp(condition, &["lastHeartbeatTime"]));
+                observed.record_recent_timestamp(timestamp(condition, &["lastHeartbeatTime"]));
             }
         }
         Kind::CsiNode => node::read_csi_node(manifest, observed.nodes.entry("", name, line)),

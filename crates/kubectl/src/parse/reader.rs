@@ -286,7 +286,7 @@ impl<'t> Reader<'t> {
             if !line.text.is_empty() && !line.text.starts_with(pod_logs::END) {
                 free_text::add_line(&mut self.observed.free_text, line, &source);
             }
-            // The marker follows on the same line if the log does not end with a line break.
+            // If the log does not end with a newline, the end marker is on its last line.
             if line.text.contains(pod_logs::END) {
                 break;
             }
@@ -465,12 +465,12 @@ impl<'t> Reader<'t> {
         }
 
         // If the start of the output is missing, an event may still name the object.
-        let context = object_in_message(&events, MessageKind::Scheduled, "pod")
+        let named_in_events = object_in_message(&events, MessageKind::Scheduled, "pod")
             .or_else(|| object_in_message(&events, MessageKind::Provisioning, "claim"));
         let object = describe::parse(
             &entries,
             &self.namespace,
-            context.as_ref(),
+            named_in_events.as_ref(),
             &mut self.observed,
         );
         let mut status = FreeText {
@@ -626,7 +626,7 @@ impl<'t> Reader<'t> {
                 }
             }
         }
-        self.assign_group_object(first_event);
+        self.infer_involved_object(first_event);
     }
 
     /// Records the lines from index `start` up to the current one as free text.
@@ -645,7 +645,8 @@ impl<'t> Reader<'t> {
         }
     }
 
-    /// Reads a standalone message. `message` is its first line, `text`, in parsed form.
+    /// Reads a standalone message whose first line is `text`. `message` is the result of parsing
+    /// that line, and `number` is its line number.
     ///
     /// Returns the message as an event, or `None` if it is not recognized or only reports that an
     /// object is missing or that access is forbidden.
@@ -716,7 +717,7 @@ impl<'t> Reader<'t> {
 
     /// Fills in the involved object of adjacent events that lack one. They are about the same
     /// object, and one of their messages may name it.
-    fn assign_group_object(&mut self, first_event: usize) {
+    fn infer_involved_object(&mut self, first_event: usize) {
         let group = &mut self.observed.events[first_event..];
         for (kind, message_kind, key) in [
             (Kind::Pod, MessageKind::Scheduled, "pod"),

@@ -19,7 +19,8 @@ pub(crate) fn kubeconfig_variable(text: &str) -> Option<&str> {
     words.find_map(|word| word.strip_prefix("KUBECONFIG="))
 }
 
-/// Returns the position of the [`command`] on a line.
+/// Returns the byte offset of the [`command`] on a line. For the alias `k`, the command includes
+/// the preceding space, if any.
 fn command_start(text: &str) -> Option<usize> {
     let starts_word = |start: &usize| {
         let previous = text[..*start].chars().next_back();
@@ -34,10 +35,10 @@ fn command_start(text: &str) -> Option<usize> {
         })
         .min();
     let find_alias = || {
-        let is_alias =
+        let precedes_command =
             |before: &str| before.ends_with(['$', '#', '%', '❯']) || before.contains("KUBECONFIG=");
         text.find(" k ")
-            .filter(|start| is_alias(&text[..*start]))
+            .filter(|start| precedes_command(&text[..*start]))
             .or_else(|| text.starts_with("k ").then_some(0))
     };
     let start = start.or_else(find_alias)?;
@@ -46,9 +47,10 @@ fn command_start(text: &str) -> Option<usize> {
     let prompt = before
         .split_whitespace()
         .rfind(|word| !is_command_prefix(word));
-    let follows_prompt = prompt.is_none_or(|prompt| prompt.ends_with(PROMPT_ENDS))
-        || before.ends_with("ETCDCTL_API=3");
-    follows_prompt.then_some(start)
+    let follows_prompt = prompt.is_none_or(|prompt| prompt.ends_with(PROMPT_ENDS));
+    // This assignment identifies a command even if the prompt is not recognized.
+    let sets_etcdctl_api = before.ends_with("ETCDCTL_API=3");
+    (follows_prompt || sets_etcdctl_api).then_some(start)
 }
 
 /// Returns whether a word is `sudo`, `env` or a complete assignment to an environment variable.

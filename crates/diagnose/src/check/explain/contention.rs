@@ -79,11 +79,9 @@ impl Explainer<'_, '_> {
             "{old} is not stopped until {new} is Ready, so the update never finishes."
         ));
 
-        let (workload, claim, (ja, en)) = (
-            describe(workload),
-            &contention.claim.spec.name,
-            self.modality(),
-        );
+        let workload = describe(workload);
+        let claim = &contention.claim.spec.name;
+        let (ja, en) = self.modality();
         localized!(
             "{workload} のローリングアップデートは PVC {claim} でデッドロック{ja}",
             "A rolling update of {workload} {en} deadlock on PVC {claim}"
@@ -98,17 +96,16 @@ impl Explainer<'_, '_> {
             ..
         } = contention;
         let name = &claim.spec.name;
+        let workload = describe(waiter.owner);
+        let other = describe(holder.owner);
         let is_same_workload = std::ptr::eq(waiter.owner, holder.owner);
         let replicas = FieldPath::from("spec.replicas");
         let every_replica = localized!(
             "すべての Pod が PVC {name} をマウントします",
             "every pod mounts PVC {name}"
         );
-        match self
-            .release
-            .autoscaler(waiter.owner)
-            .filter(|_| is_same_workload)
-        {
+        let autoscaler = self.release.autoscaler(waiter.owner);
+        match autoscaler.filter(|_| is_same_workload) {
             Some((autoscaler, _)) if self.failure.step == Step::Scale => {
                 self.point_at(autoscaler, &"spec.maxReplicas".into(), &every_replica)
             }
@@ -125,7 +122,6 @@ impl Explainer<'_, '_> {
                     name,
                     &localized!("この PVC を待ちます", "waits for this PVC"),
                 );
-                let other = describe(holder.owner);
                 self.point_at_mount(
                     holder.owner,
                     name,
@@ -135,11 +131,6 @@ impl Explainer<'_, '_> {
         }
         self.point_at_access_mode(claim);
 
-        let (workload, other, (ja, en)) = (
-            describe(waiter.owner),
-            describe(holder.owner),
-            self.modality(),
-        );
         self.add_holder_step(contention);
         self.steps.extend(match self.failure.step {
             Step::Install => None,
@@ -170,6 +161,7 @@ impl Explainer<'_, '_> {
         if !claim.is_single_pod() {
             self.note = Some(file_share_note());
         }
+        let (ja, en) = self.modality();
         if is_same_workload {
             localized!(
                 "{workload} の Pod が PVC {name} で競合し、起動に失敗{ja}",

@@ -18,7 +18,8 @@ impl Explainer<'_, '_> {
         node: &Name,
         is_local: bool,
     ) -> Text {
-        let (name, topology) = (&claim.spec.name, claim.topology.join(", "));
+        let name = &claim.spec.name;
+        let topology = claim.topology.join(", ");
         if is_local {
             let label = localized!(
                 "ボリュームは 1 台のノードにあります",
@@ -57,7 +58,9 @@ impl Explainer<'_, '_> {
             ));
             self.add_parameters_caveat(claim);
         }
-        let (replacement, workload, (ja, en)) = (&pod.name, describe(pod.owner), self.modality());
+        let replacement = &pod.name;
+        let workload = describe(pod.owner);
+        let (ja, en) = self.modality();
         self.steps.extend([
             localized!(
                 "PVC {name} のボリュームには {topology} からしかアクセスできません。",
@@ -86,7 +89,9 @@ impl Explainer<'_, '_> {
         budget: &Manifest,
         cause: &BudgetCause<'_>,
     ) -> Text {
-        let (name, workload, pod_name) = (budget.name(), describe(pod.owner), &pod.name);
+        let name = budget.name();
+        let workload = describe(pod.owner);
+        let pod_name = &pod.name;
         let node = pod.node.as_ref().map_or("", Name::as_str);
         let limit = ["spec.minAvailable", "spec.maxUnavailable"]
             .map(FieldPath::from)

@@ -1,5 +1,5 @@
-//! Draws problems in which no volume moves between nodes, such as a driver error or a missing
-//! StorageClass. The pictures show only the current and final states that the diagnostic describes.
+//! Draws a problem that has no simulated pictures, such as a driver error or a missing
+//! StorageClass. A sketch shows only the current and final states that the diagnostic describes.
 
 use super::{Frame, NodePicture, NodeState, Picture, Pictures, PodPicture, PodState};
 use crate::diagnostic::{Cause, LocalizedDiagnostic};

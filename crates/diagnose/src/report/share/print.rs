@@ -20,10 +20,11 @@ const MAX_EVENTS: usize = 60;
 /// The name of a column or field, and its value if that is known.
 type Cell = (&'static str, Option<String>);
 
-/// A piece of output that can be dropped independently.
+/// A table row or block of text that [`minimize`](super::minimize) keeps or drops as a whole.
 pub(super) struct Item {
-    /// Whether the diagnostic mentions the object, in which case the item is never dropped.
-    pub(super) is_cited: bool,
+    /// Whether the item is kept even if the diagnosis is the same without it. This applies to the
+    /// table rows of the objects that the diagnostic mentions, and to the etcd members.
+    pub(super) is_required: bool,
     output: Output,
 }
 
@@ -88,7 +89,7 @@ pub(super) fn items(
     let logged_error = logged_error(&evidence, diagnostic, anonymizer);
     if diagnostic.object == "etcd" {
         let members = Item {
-            is_cited: true,
+            is_required: true,
             output: Output::Text(format_etcd(&observed.etcd, anonymizer)),
         };
         return [members].into_iter().chain(logged_error).collect();
@@ -164,7 +165,7 @@ fn logged_error(
         ),
     };
     Some(Item {
-        is_cited: false,
+        is_required: false,
         output: Output::Text(text),
     })
 }
@@ -210,14 +211,14 @@ struct Printer<'s> {
 
 impl Printer<'_> {
     /// Adds up to [`MAX_OBJECTS`] objects of one kind, starting with the related ones.
-    fn add_objects<T: Object>(&mut self, table: &Table<T>, print: fn(&mut Self, &T)) {
+    fn add_objects<T: Object>(&mut self, table: &Table<T>, add: fn(&mut Self, &T)) {
         let mut objects: Vec<&T> = table
             .iter()
             .filter(|object| !object.meta().name.is_empty())
             .collect();
         objects.sort_by_key(|object| !self.related.contains(&object.meta().name.as_str()));
         for object in objects.into_iter().take(MAX_OBJECTS) {
-            print(self, object);
+            add(self, object);
         }
     }
 
@@ -242,7 +243,7 @@ impl Printer<'_> {
 
     fn add_text(&mut self, text: String) {
         self.items.push(Item {
-            is_cited: false,
+            is_required: false,
             output: Output::Text(text),
         });
     }
@@ -269,9 +270,9 @@ impl Printer<'_> {
         let (header, cells) = all_cells
             .filter_map(|(column, cell)| Some((column, cell?)))
             .unzip();
-        let is_cited = self.cited.contains(&(kind.short_name(), &meta.name));
+        let is_required = self.cited.contains(&(kind.short_name(), &meta.name));
         self.items.push(Item {
-            is_cited,
+            is_required,
             output: Output::Row {
                 kind,
                 name,
@@ -568,7 +569,7 @@ impl Printer<'_> {
                 cells,
             };
             self.items.push(Item {
-                is_cited: false,
+                is_required: false,
                 output,
             });
         }

@@ -55,6 +55,6 @@ pub(super) fn add_event(manifest: &YamlNode<'_>, observed: &mut ObservedState) {
     event.last_seen = ObservedTime::from_timestamp(last_seen);
     event.count = COUNT.iter().find_map(|path| manifest.parsed_at(path));
 
-    observed.record_heartbeat(last_seen);
+    observed.record_recent_timestamp(last_seen);
     observed.events.push(event);
 }

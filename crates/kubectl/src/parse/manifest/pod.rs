@@ -94,8 +94,8 @@ pub(super) fn read_status(manifest: &YamlNode<'_>, pod: &mut Pod) {
     pod.terminal = phase
         .value()
         .map(|phase| matches!(phase, PodStatus::Succeeded | PodStatus::Failed));
-    // Compute the STATUS column as kubectl does, with one difference: a deleted pod is Terminating
-    // here even in the Succeeded or Failed phase, where kubectl does not show it as Terminating.
+    // Approximate the STATUS column of `kubectl get pods`. Unlike kubectl, treat a deleted pod as
+    // Terminating even in the Succeeded or Failed phase.
     pod.status = if let Some(deleted) = &pod.meta.deletion_requested_at {
         Some(Fact::new(PodStatus::Terminating, deleted.line))
     } else if let Some((reason, message)) = container_statuses(manifest).find_map(stop_reason) {

@@ -213,9 +213,9 @@ fn is_flow_object(first: &str, rest: &[Line<'_>]) -> bool {
     if !first.starts_with(['{', '[']) {
         return false;
     }
-    let is_bracket = |c| matches!(c, '{' | '[' | ' ');
+    let is_opener_or_space = |c| matches!(c, '{' | '[' | ' ');
     let starts_with_known_key = |text: &str| {
-        let text = text.trim_start_matches(is_bracket);
+        let text = text.trim_start_matches(is_opener_or_space);
         let explicit_key = text.strip_prefix("? ").map(content);
         let text = explicit_key.unwrap_or(text).trim_start_matches(['"', '\'']);
         ["apiVersion", "kind", "items", "metadata"]
@@ -236,7 +236,7 @@ fn is_flow_object(first: &str, rest: &[Line<'_>]) -> bool {
         .iter()
         .take(MAX_LOOKAHEAD_LINES)
         // After anything but a lone bracket, a blank line more likely separates two outputs.
-        .take_while(|line| !line.text.is_empty() || first.chars().all(is_bracket));
+        .take_while(|line| !line.text.is_empty() || first.chars().all(is_opener_or_space));
     let is_opening = first.starts_with('{') || without_comment(first).ends_with(['{', '[']);
     starts_with_known_key(first)
         || (is_opening && inner.map(Line::trimmed).any(starts_with_known_key))
@@ -442,17 +442,16 @@ fn flow_length(lines: &[Line<'_>]) -> usize {
     for (index, line) in lines.iter().enumerate() {
         let text = line.trimmed();
         if index > 0 && line.indent() <= indent {
-            let is_other_output =
-                if is_blank(text) || text.starts_with(['"', ',', '}', ']', '.', '…', '/']) {
-                    false
-                } else if is_indented || text == "---" {
-                    true
-                } else {
-                    let expects_value =
-                        previous.ends_with([',', ':', '[']) && text.starts_with(['{', '[']);
-                    lines[index - 1].text.is_empty() && !expects_value
-                };
-            if is_other_output || command(text).is_some() {
+            let may_be_content =
+                is_blank(text) || text.starts_with(['"', ',', '}', ']', '.', '…', '/']);
+            let is_expected_value =
+                previous.ends_with([',', ':', '[']) && text.starts_with(['{', '[']);
+            let follows_empty_line = lines[index - 1].text.is_empty();
+            // If the contents are indented, the lack of indentation ends the document. Otherwise,
+            // that takes a `---` or an empty line.
+            let is_past_end =
+                is_indented || text == "---" || (follows_empty_line && !is_expected_value);
+            if (is_past_end && !may_be_content) || command(text).is_some() {
                 return index;
             }
         }

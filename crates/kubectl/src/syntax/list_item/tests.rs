@@ -16,18 +16,84 @@ const YAML_ITEM: &str = "\
   j:
 ";
 
-/// Lines to insert into [`YAML_ITEM`], separated by `¦`.
-const YAML_LINES: &str = r#"¦# note¦x: 1¦x:¦x¦- x¦- x: 1¦- x:¦-¦- - x¦-x: 1¦? x¦?¦: x¦a: 2¦x:y¦
-    x: y: z¦x: y # note¦x: "y¦y"¦x: "y\n"¦"x": 1¦x: >-¦x: |2¦x: [y,¦{x: 1}¦[x]¦!tag¦!tag x: 1¦
-    x: !!str¦&x¦x: &x 1¦x: *x¦<<: {x: 1}¦? <<¦: {x: 1}¦null: 1¦x: null¦x: ~¦x: ...¦...¦---"#;
+/// Lines to insert into [`YAML_ITEM`].
+const YAML_LINES: &[&str] = &[
+    "",
+    "# note",
+    "x: 1",
+    "x:",
+    "x",
+    "- x",
+    "- x: 1",
+    "- x:",
+    "-",
+    "- - x",
+    "-x: 1",
+    "? x",
+    "?",
+    ": x",
+    "a: 2",
+    "x:y",
+    "x: y: z",
+    "x: y # note",
+    r#"x: "y"#,
+    r#"y""#,
+    r#"x: "y\n""#,
+    r#""x": 1"#,
+    "x: >-",
+    "x: |2",
+    "x: [y,",
+    "{x: 1}",
+    "[x]",
+    "!tag",
+    "!tag x: 1",
+    "x: !!str",
+    "&x",
+    "x: &x 1",
+    "x: *x",
+    "<<: {x: 1}",
+    "? <<",
+    ": {x: 1}",
+    "null: 1",
+    "x: null",
+    "x: ~",
+    "x: ...",
+    "...",
+    "---",
+];
 
-/// Values to put into a JSON item, separated by `¦`.
-const JSON_VALUES: &str = r#"1¦-1.5e3¦01¦1 2¦nan¦true¦null¦x¦""¦"x¦"\u00e9\/"¦"\n"¦"\x"¦"\ud83d"¦
-    "..."¦...¦'x'¦[]¦[1,]¦[,]¦[1 2]¦{}¦{"x":1,"x":2}¦{"x"}¦{"x":}¦{x:1}¦{"<<":{"x":1}}¦{"":1}¦"#;
-
-fn split(alternatives: &str) -> impl Iterator<Item = &str> {
-    alternatives.split('¦').map(str::trim)
-}
+/// Values to put into a JSON item.
+const JSON_VALUES: &[&str] = &[
+    "1",
+    "-1.5e3",
+    "01",
+    "1 2",
+    "nan",
+    "true",
+    "null",
+    "x",
+    r#""""#,
+    r#""x"#,
+    r#""\u00e9\/""#,
+    r#""\n""#,
+    r#""\x""#,
+    r#""\ud83d""#,
+    r#""...""#,
+    "...",
+    "'x'",
+    "[]",
+    "[1,]",
+    "[,]",
+    "[1 2]",
+    "{}",
+    r#"{"x":1,"x":2}"#,
+    r#"{"x"}"#,
+    r#"{"x":}"#,
+    "{x:1}",
+    r#"{"<<":{"x":1}}"#,
+    r#"{"":1}"#,
+    "",
+];
 
 /// Asserts that the fast path declined the item, or built the same tree as the complete parser does
 /// for the first item of `list`.
@@ -57,7 +123,7 @@ fn yaml_with_any_added_line_is_declined_or_parsed_correctly() {
     assert!(parse_yaml(YAML_ITEM, 1).is_some());
     for (line_break, _) in YAML_ITEM.match_indices('\n') {
         let (before, after) = YAML_ITEM.split_at(line_break + 1);
-        for line in split(YAML_LINES) {
+        for line in YAML_LINES {
             for indent in 1..=8 {
                 let line = " ".repeat(indent) + line;
                 compare_yaml(&format!("{before}{}\n{after}", line.trim_end()));
@@ -69,7 +135,9 @@ fn yaml_with_any_added_line_is_declined_or_parsed_correctly() {
 #[test]
 fn json_with_any_value_is_declined_or_parsed_correctly() {
     assert!(parse_json("{\"a\": [1]},\n", 1).is_some());
-    split(JSON_VALUES).for_each(compare_json);
+    for value in JSON_VALUES {
+        compare_json(value);
+    }
 }
 
 #[test]
