@@ -268,9 +268,10 @@ fn separator<'t>(name: &str, rest: &'t str) -> Option<&'t str> {
     }
 
     // The value of a flag is the next argument, on a command line or in a list of quoted strings.
+    let is_quoted = unquoted.len() < rest.len();
     let argument = unquoted
         .strip_prefix(' ')
-        .or(unquoted.strip_prefix(',').filter(|_| unquoted != rest))?;
+        .or(unquoted.strip_prefix(',').filter(|_| is_quoted))?;
     let is_flag = argument
         .trim_start()
         .trim_start_matches(['\\', '"'])

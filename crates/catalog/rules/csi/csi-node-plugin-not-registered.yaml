@@ -10,11 +10,11 @@ summary:
   ja: マウントに失敗しました。Pod のノードで CSI ドライバーのノードプラグインが動いていない可能性があります。
 explanation:
   en: >-
-    The driver's DaemonSet pod must run on the node and register with the kubelet, normally within
-    two minutes after the node starts. If it does not register, the driver may not be installed, or
-    its pod may be crashing or using the wrong kubelet directory. A taint, a nodeSelector or Pod
-    Security can also keep the pod off the node.
-  ja: ドライバーの DaemonSet の Pod がノードで動き、kubelet に登録される必要があります。通常はノードの起動から 2 分以内に登録されます。登録されない場合は、未インストール、Pod のクラッシュ、kubelet のディレクトリの誤りが考えられます。taint や nodeSelector、Pod Security のために Pod がノードに配置されないこともあります。
+    The driver's DaemonSet pod must run on the node and register with the kubelet. On a new or
+    rebooted node, this can take two minutes. If the error lasts longer, the driver may not be
+    installed, or its pod may be crashing or using the wrong kubelet directory. A taint, a
+    nodeSelector or Pod Security can also keep the pod off the node.
+  ja: ドライバーの DaemonSet の Pod がノードで動き、kubelet に登録される必要があります。新しいノードや再起動したノードでは、登録に 2 分ほどかかることがあります。それ以上続く場合は、未インストール、Pod のクラッシュ、kubelet のディレクトリの誤りが考えられます。taint や nodeSelector、Pod Security のために Pod がノードに配置されないこともあります。
 confirm:
   command: kubectl describe csinode NODE_NAME
   en: >-

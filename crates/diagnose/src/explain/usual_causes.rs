@@ -8,7 +8,7 @@ use crate::simulation::{Outcome, Resolution};
 use crate::text::{Text, localized};
 use tsunagu_kubectl::message::{FilterReason, MessageKind, reasons};
 use tsunagu_kubectl::observed::{
-    Claim, ClaimStatus, Kind, Observation, ObservedState, VolumeStatus, non_empty, text,
+    Claim, ClaimStatus, Kind, Meta, Observation, ObservedState, VolumeStatus, non_empty, text,
 };
 use tsunagu_kubectl::placeholder;
 
@@ -45,7 +45,7 @@ pub(super) fn usual_causes(
         Cause::Unknown if is_uncertain && let Some(claim) = pending_claim => {
             let name = placeholder::observed_name(claim.name());
             let observed_claim = observed.claims.get(&subject.meta().namespace, name);
-            unbindable_volume(observed, claim)
+            unbindable_volume(observed, claim, subject.meta())
                 .unwrap_or_else(|| pending_claim_causes(evidence, observed_claim))
         }
         // For a pod that lists a PVC twice, see kubernetes/kubernetes#99453.
@@ -123,14 +123,15 @@ fn zone_conflict_causes(message: &str) -> Text {
     ))
 }
 
-/// If a PV seems to be meant for a Pending PVC, explains why it cannot bind.
-fn unbindable_volume(observed: &ObservedState, claim: &Claim) -> Option<Text> {
+/// If a PV seems to be meant for a Pending PVC, explains why it cannot bind. `subject` is the
+/// diagnosed object, which is in the same namespace as the PVC.
+fn unbindable_volume(observed: &ObservedState, claim: &Claim, subject: &Meta) -> Option<Text> {
     let class = text(&claim.class).filter(|class| !placeholder::is_placeholder(class));
     for volume in observed.volumes.iter() {
         let name = &volume.meta.name;
         let is_reserved = volume
             .claim_ref()
-            .is_some_and(|(_, name)| name == claim.name());
+            .is_some_and(|(namespace, name)| name == claim.name() && subject.may_be_in(namespace));
         if is_reserved && volume.status.is(VolumeStatus::Released) {
             return Some(localized!(
                 "PV {name} は Released で、claimRef が以前の同名の PVC を指したままです。claimRef の uid を削除するまで、この PV にはバインドされません。",

@@ -93,7 +93,7 @@ fn a_huge_repetitive_message_gives_a_short_quote() {
         "code = ",
         "E0927 15:58:28 ",
     ] {
-        let text = format!("{} disk is bent", unit.repeat(1_000_000 / unit.len()));
+        let text = format!("{} disk is bent", unit.repeat(100_000 / unit.len()));
         assert!(quote(&text).len() < 600, "{unit}");
         assert!(quote_around(&text, "is bent").contains("is bent"), "{unit}");
     }

@@ -659,15 +659,15 @@ fn diagnose_stale_member(evidence: &Evidence<'_>, etcd: &Etcd) -> Option<Diagnos
     }
 
     let name = &stale.name;
-    let count = etcd.members.len();
+    let count = etcd.members.iter().filter(|member| !member.learner).count();
     let needed = quorum(count);
     let summary = localized!(
         "etcd のメンバーリストに {name} が残っていますが、そのノードはすでに存在しません。",
         "The etcd member list still includes {name}, whose node no longer exists."
     );
     let reason = localized!(
-        "ノードがなくなったメンバーも計算に含まれるため、クォーラムは {count} のうち {needed} です。",
-        "A stale member still counts toward the cluster size, so quorum is {needed} of {count}."
+        "クォーラムは、ノードの有無に関係なくリスト内の投票メンバーから計算されるため、{count} のうち {needed} です。",
+        "Every voting member in the list counts, even if its node is gone, so quorum is {needed} of {count}."
     );
     let fix = localized!(
         "member remove で {name} を削除する(ID は member list の最初の列)。",
