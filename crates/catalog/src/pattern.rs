@@ -37,7 +37,8 @@ pub fn normalize(text: &str) -> String {
         };
         normalized += part;
     }
-    if normalized.contains("**") {
+    // A longer run of asterisks masks a value, and is not Markdown.
+    if normalized.contains("**") && !normalized.contains("****") {
         normalized = normalized.replace("**", "");
     }
     let words: Vec<&str> = normalized.split_ascii_whitespace().collect();

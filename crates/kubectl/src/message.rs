@@ -62,7 +62,12 @@ impl Message {
     /// Parses a message. All free text in a diagnostic or a share link passes through here, so
     /// credentials are redacted first.
     pub fn parse(text: &str) -> Message {
-        let text = redact(&normalize(text));
+        // An escaped quotation mark inside a credential would end it once the text is unescaped.
+        let text = if text.contains('\\') {
+            redact(&normalize(&redact(text)))
+        } else {
+            redact(&normalize(text))
+        };
         let (kind, mut captures) = classify(MESSAGES, &MESSAGE_INDEX, &text).unwrap_or_default();
         let (fault, fault_captures) = classify(FAULTS, &FAULT_INDEX, &text).unwrap_or_default();
         captures.extend(fault_captures);

@@ -115,6 +115,8 @@ fn unnamed_credential(scanner: &Scanner<'_>, word_range: Range<usize>) -> Option
     };
     match word {
         _ if rest.starts_with("://") => user_info_range(scanner, end + "://".len()),
+        // JSON may escape the slashes of a URL.
+        _ if rest.starts_with(r":\/\/") => user_info_range(scanner, end + r":\/\/".len()),
         "Bearer" | "bearer" | "Basic" if rest.starts_with(' ') => {
             Some(value(1)).filter(|range| !is_prose(&text[range.clone()]))
         }
@@ -441,6 +443,7 @@ mod tests {
             ),
             ("open root:§@tcp(mysql:3306)/jfs", "p@ss"),
             ("//józef:§@files/share", "hunter2"),
+            (r"https:\/\/§@files", "bob:hunter2"),
             ("USER=bob%§ smbclient", "hunter2"),
             ("username: bob%§", "hunter2"),
             ("password=§,vers=3.0", "{x7}Kp9zzQ"),

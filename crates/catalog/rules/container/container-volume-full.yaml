@@ -76,8 +76,8 @@ summary:
 explanation:
   en: >-
     Volumes often fill up because data is retained too long or, for PostgreSQL, because write-ahead
-    log (WAL) files accumulate after archiving or a replica fails. Elasticsearch, RabbitMQ and MinIO
-    stop writing before usage reaches 100%. CephFS, ZFS and NFS can report a full volume as an
+    log (WAL) files accumulate when archiving or replication fails. Elasticsearch, RabbitMQ and
+    MinIO stop writing before usage reaches 100%. CephFS, ZFS and NFS can report a full volume as an
     exceeded quota. If the path is on a hostPath volume or outside any PVC, the node's disk is full.
   ja: 保持期間が長すぎる場合や、アーカイブやレプリカの障害で PostgreSQL の WAL がたまった場合によく起こります。Elasticsearch、RabbitMQ、MinIO は 100% になる前に書き込みを止めます。CephFS、ZFS、NFS は、満杯をクォータ超過として報告することがあります。hostPath や PVC 外のパスでは、ノードのディスクが満杯です。
 confirm:

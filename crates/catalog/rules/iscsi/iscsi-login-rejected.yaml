@@ -6,8 +6,8 @@ patterns:
   - 'non-retryable iSCSI login failure'
 summary:
   en: >-
-    The iSCSI target rejected the login, likely because the target is missing or does not accept
-    this node or another session.
+    The iSCSI login failed, likely because the target is missing, does not allow this node, or has
+    reached its session limit.
   ja: iSCSI ターゲットがログインを拒否しました。ターゲットが存在しないか、このノードや追加のセッションを受け付けていない可能性があります。
 explanation:
   en: >-

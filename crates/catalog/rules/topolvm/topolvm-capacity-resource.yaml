@@ -18,8 +18,8 @@ explanation:
 confirm:
   command: kubectl get pods -n kube-system -l component=kube-scheduler -o yaml | grep -e --config
   en: >-
-    Check whether kube-scheduler has a --config flag. No output suggests that it has no extender
-    configuration. Managed control planes do not show the kube-scheduler pod.
+    Check whether kube-scheduler has a --config flag. If there is no output, it likely has no
+    extender configuration. Managed control planes do not show the kube-scheduler pod.
   ja: 何も出力されなければ、拡張は設定されていないと考えられます。マネージドのコントロールプレーンでは、この Pod は表示されません。
 fix:
   en: >-

@@ -32,8 +32,9 @@ impl Context<'_> {
 
     /// Returns whether a PVC is relevant to a fix with these actions.
     ///
-    /// A PVC that pods use is relevant only if an action waits for its deletion, or if it is linked
-    /// to a pod that is involved in the diagnosis or the fix. Any other PVC is always relevant.
+    /// A PVC that pods use is relevant only if an action waits for its deletion, or if a pod in
+    /// its namespace is involved in the diagnosis or the fix. For a Terminating PVC, that pod must
+    /// also be related to one of its users. A PVC that no pod uses is always relevant.
     pub(super) fn concerns_claim(&self, actions: &[Action], id: ClaimId) -> bool {
         let before = self.outcome.forecast.world();
         let Some(claim) = before.claim(id) else {
@@ -49,19 +50,20 @@ impl Context<'_> {
             return true;
         }
 
-        let is_involved = |(id, pod): &(PodId, &Pod)| {
-            self.outcome.goal == Goal::Pod(*id)
-                || self
-                    .goal_claim()
-                    .and_then(|id| before.claim(id))
-                    .is_some_and(|claim| mounts(pod, claim))
-                || actions.iter().any(|action| self.may_affect(action, *id))
+        let goal_claim = self.goal_claim().and_then(|goal| before.claim(goal));
+        let is_involved = |(pod_id, pod): &(PodId, &Pod)| {
+            self.outcome.goal == Goal::Pod(*pod_id)
+                || goal_claim.is_some_and(|goal| mounts(pod, goal))
+                || actions
+                    .iter()
+                    .any(|action| self.may_affect(action, *pod_id))
         };
         let pods_in_namespace = before
             .pods()
             .filter(|(_, pod)| pod.spec.namespace == claim.spec.namespace);
         pods_in_namespace.filter(is_involved).any(|(_, pod)| {
-            // A PVC that is not Terminating yet can be owned by any pod in its namespace.
+            // Any pod in the namespace may own a PVC that is not Terminating yet. Removing that pod
+            // would then delete the PVC.
             claim.deletion_requested_at.is_none()
                 || consumers.iter().any(|consumer| {
                     let mut claims = consumer.spec.claims.iter();

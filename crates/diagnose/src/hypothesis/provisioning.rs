@@ -170,8 +170,9 @@ impl HypothesisBuilder<'_> {
         let only_candidate = candidates.next().filter(|_| candidates.next().is_none());
 
         // The default StorageClass is set when a PVC is created, and a matching PV is bound soon
-        // after. So an empty `storageClassName` means that the PVC has no StorageClass only if the
-        // PVC has been Pending for a while, or if it can be compared with a list of the PVs.
+        // after. If the input shows no StorageClass, blame that only once the PVC has been Pending
+        // for a while, or if it can be compared with a list of the PVs. A status that was inferred
+        // instead of read from the input has the line number 0.
         let is_status_in_input = claim.status.as_ref().is_some_and(|status| status.line > 0);
         let is_settled = is_status_in_input
             && (claim.meta.creation_timestamp.min_age_secs >= Some(PROMPT_RESPONSE_SECS)
@@ -181,8 +182,8 @@ impl HypothesisBuilder<'_> {
             assume(&mut self.claim(id).class, "");
             return;
         }
-        // A PVC with a selector cannot be provisioned dynamically, so the result depends on its
-        // StorageClass. If that is unknown, report the diagnosis as unknown.
+        // A PVC with a selector can bind only to an existing PV of its own StorageClass. If that
+        // class is unknown, so is the diagnosis.
         if name.is_none()
             && claim
                 .selector
@@ -344,7 +345,8 @@ impl HypothesisBuilder<'_> {
         let request = claim.request.value().and_then(Size::quantity);
         volumes.sort_by_key(|volume| {
             let capacity = volume.capacity.value().and_then(Size::quantity);
-            (non_empty(&volume.claim).is_some(), capacity < request)
+            let is_too_small = capacity.is_some() && capacity < request;
+            (non_empty(&volume.claim).is_some(), is_too_small)
         });
 
         // A new PVC may be about to bind to one of the PVs that are not simulated.
@@ -434,6 +436,7 @@ impl HypothesisBuilder<'_> {
                 .observed
                 .has_all_events(Kind::Pvc, placeholder::observed_name(claim.name()));
         let started = evidence.latest_event(claim, &[MessageKind::Provisioning]);
+        // An event of unknown age is assumed to have repeated.
         let repeated = requested.last_seen.min_age_secs.is_none_or(|last| {
             requested.first_seen.min_age_secs > Some(last.saturating_add(REPEATED_EVENT_SECS))
         });

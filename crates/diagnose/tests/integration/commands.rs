@@ -88,6 +88,8 @@ fn a_kubeconfig_variable_is_treated_like_the_option() {
     for command in [
         "KUBECONFIG=/etc/adhoc kubectl",
         "$ KUBECONFIG=/etc/adhoc k",
+        "$ KUBECONFIG=/etc/other KUBECONFIG=/etc/adhoc kubectl",
+        "$ KUBECONFIG=/etc/other kubectl --context staging get ns\n$ KUBECONFIG=/etc/adhoc kubectl",
         "root@edge-3:~# KUBECONFIG='/etc/adhoc' AWS_PROFILE=prod kubectl",
         "$ sudo env KUBECONFIG=/etc/adhoc kubectl",
         "$ KUBECONFIG=/etc/other kubectl --kubeconfig /etc/adhoc",

@@ -151,6 +151,16 @@ fn pods_with_the_same_root_cause_share_one_diagnostic() {
 }
 
 #[test]
+fn a_credential_with_an_escaped_quotation_mark_is_redacted_whole() {
+    let input = NFS_ERROR.replace("bad option;", r#"bad option password="ab\"hunter2" ;"#);
+    let diagnostic = format!("{:?}", diagnose_one(&input));
+    assert!(
+        diagnostic.contains("[REDACTED]") && !diagnostic.contains("hunter2"),
+        "{diagnostic}"
+    );
+}
+
+#[test]
 fn only_the_relevant_part_of_a_long_message_is_quoted_without_credentials() {
     let padding = "--description=transient ".repeat(40);
     let input = NFS_ERROR

@@ -299,12 +299,17 @@ impl<'t> Reader<'t> {
         let args = KubectlArgs::parse(command);
         self.observed.etcd.read_command(command);
         self.namespace = args.namespace.into();
-        if !args.context.is_empty() {
-            self.observed.context = Some(args.context.trim_matches(['"', '\'']).into());
-        }
         let kubeconfigs = [args.kubeconfig, kubeconfig_variable.unwrap_or_default()];
         if let Some(path) = kubeconfigs.into_iter().find(|path| !path.is_empty()) {
-            self.observed.kubeconfig = Some(path.trim_matches(['"', '\'']).into());
+            let path = path.trim_matches(['"', '\'']);
+            let previous = self.observed.kubeconfig.replace(path.into());
+            // A context belongs to the kubeconfig with which it was used.
+            if previous.is_some_and(|previous| previous != path) {
+                self.observed.context = None;
+            }
+        }
+        if !args.context.is_empty() {
+            self.observed.context = Some(args.context.trim_matches(['"', '\'']).into());
         }
         self.filtered = args.filtered;
         self.described = match args.kinds[..] {

@@ -15,7 +15,8 @@ pub(crate) fn command(text: &str) -> Option<&str> {
 
 /// Returns the value of a `KUBECONFIG=` prefix of the [`command`] on a line.
 pub(crate) fn kubeconfig_variable(text: &str) -> Option<&str> {
-    let mut words = text[..command_start(text)?].split_whitespace();
+    // As in a shell, the last assignment wins.
+    let mut words = text[..command_start(text)?].split_whitespace().rev();
     words.find_map(|word| word.strip_prefix("KUBECONFIG="))
 }
 

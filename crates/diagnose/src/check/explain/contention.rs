@@ -81,10 +81,10 @@ impl Explainer<'_, '_> {
 
         let workload = describe(workload);
         let claim = &contention.claim.spec.name;
-        let (ja, en) = self.modality();
+        let (ending, will_or_can) = self.modality();
         localized!(
-            "{workload} のローリングアップデートは PVC {claim} でデッドロック{ja}",
-            "A rolling update of {workload} {en} deadlock on PVC {claim}"
+            "{workload} のローリングアップデートは PVC {claim} でデッドロック{ending}",
+            "A rolling update of {workload} {will_or_can} deadlock on PVC {claim}"
         )
     }
 
@@ -161,16 +161,16 @@ impl Explainer<'_, '_> {
         if !claim.is_single_pod() {
             self.note = Some(file_share_note());
         }
-        let (ja, en) = self.modality();
+        let (ending, will_or_can) = self.modality();
         if is_same_workload {
             localized!(
-                "{workload} の Pod が PVC {name} で競合し、起動に失敗{ja}",
-                "Pods of {workload} {en} get stuck competing for PVC {name}"
+                "{workload} の Pod が PVC {name} で競合し、起動に失敗{ending}",
+                "Pods of {workload} {will_or_can} get stuck competing for PVC {name}"
             )
         } else {
             localized!(
-                "{workload} は {other} が使用中の PVC {name} を待ち、起動に失敗{ja}",
-                "{workload} {en} get stuck waiting for PVC {name}, which {other} uses"
+                "{workload} は {other} が使用中の PVC {name} を待ち、起動に失敗{ending}",
+                "{workload} {will_or_can} get stuck waiting for PVC {name}, which {other} uses"
             )
         }
     }
