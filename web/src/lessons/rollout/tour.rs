@@ -121,7 +121,9 @@ mod tests {
     #[test]
     fn reset_repeats_a_tour_that_covers_only_the_fixes() {
         let start = Rc::new(Demo::from_deadlock(ObjectNames::default()));
-        let finished = follow(start.clone()).pop().unwrap();
+        let finished = follow(start.clone())
+            .pop()
+            .expect("the tour should have steps");
         let restarted = finished.reduce(Action::History(HistoryAction::Reset));
         assert_eq!(restarted.remaining_goals, start.remaining_goals);
     }
