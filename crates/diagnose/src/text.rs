@@ -89,24 +89,27 @@ impl Text {
 
 /// Joins sentences, omitting duplicates.
 pub(crate) fn join(sentences: impl IntoIterator<Item = Text>) -> Option<Text> {
-    sentences.into_iter().reduce(|joined, next| {
-        if joined.en.contains(&next.en) {
-            joined
-        } else {
-            joined.and(&next)
-        }
-    })
+    join_distinct(sentences, Text::and)
 }
 
 /// Joins the warnings of a fix, one per line, omitting duplicates.
 pub(crate) fn join_lines(warnings: impl IntoIterator<Item = Text>) -> Option<Text> {
-    warnings.into_iter().reduce(|joined, Text { ja, en }| {
-        if joined.en.contains(&en) {
-            return joined;
-        }
-        Text {
-            ja: format!("{}\n{ja}", joined.ja),
-            en: format!("{}\n{en}", joined.en),
+    join_distinct(warnings, |joined, next| Text {
+        ja: format!("{}\n{}", joined.ja, next.ja),
+        en: format!("{}\n{}", joined.en, next.en),
+    })
+}
+
+/// Combines texts with `append`, skipping each one that the result already contains.
+fn join_distinct(
+    texts: impl IntoIterator<Item = Text>,
+    append: impl Fn(Text, &Text) -> Text,
+) -> Option<Text> {
+    texts.into_iter().reduce(|joined, next| {
+        if joined.en.contains(&next.en) {
+            joined
+        } else {
+            append(joined, &next)
         }
     })
 }
