@@ -5,8 +5,9 @@ mod operands;
 mod text;
 
 use crate::args::Why;
-use crate::files::{InputError, Locations, STDIN};
+use crate::files::{InputError, STDIN};
 use crate::output::{FAILED, Output, to_json};
+use crate::source::Loaded;
 use crate::suggest::{similar_name, with_hint};
 use crate::{progress, source, wrap};
 use operands::{Operands, not_found};
@@ -186,7 +187,7 @@ fn diagnose_files(args: &Why, operands: Operands, lang: Lang) -> Result<Output, 
 
     let diagnoses = diagnose(state, &selection, &place, lang)?;
     Ok(Output {
-        stdout: format_output(args, &diagnoses, Some(&loaded.locations), lang)?,
+        stdout: format_output(args, &diagnoses, Some(&loaded), lang)?,
         stderr: loaded.notice + &directory_hint,
         code: if diagnoses.items.is_empty() {
             FAILED
@@ -222,13 +223,13 @@ fn is_conclusive(diagnoses: &Diagnostics) -> bool {
 fn format_output(
     args: &Why,
     diagnoses: &Diagnostics,
-    locations: Option<&Locations>,
+    input: Option<&Loaded>,
     lang: Lang,
 ) -> Result<String, InputError> {
     if args.output.is_json() {
         to_json(diagnoses)
     } else {
-        let text = text::render(diagnoses, locations, args.program, lang);
+        let text = text::render(diagnoses, input, args.program, lang);
         Ok(wrap::for_stdout(&text))
     }
 }

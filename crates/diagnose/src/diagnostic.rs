@@ -302,6 +302,10 @@ pub struct LocalizedReason {
     pub objects: Vec<String>,
     /// The input lines that support it.
     pub lines: Vec<Lines>,
+    /// Whether this is the catalog's general explanation of the error, as opposed to a statement
+    /// about the input. Only the last reason can be one.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub background: bool,
 }
 
 /// A fix in one language.
@@ -421,6 +425,13 @@ impl Diagnostic {
                 // Line numbers start at 1. A value that has no input line has 0.
                 .filter(|(first, _)| *first > 0)
                 .collect(),
+            background: false,
+        });
+        let background = self.rule().map(|rule| LocalizedReason {
+            message: rule.explanation.get(lang).into(),
+            objects: Vec::new(),
+            lines: Vec::new(),
+            background: true,
         });
         let fixes = self.fixes.iter().map(|fix| LocalizedFix {
             description: fix.description.get(lang).into(),
@@ -442,7 +453,7 @@ impl Diagnostic {
             cause: self.cause,
             headline: self.headline.get(lang).into(),
             outlook: self.outlook.get(lang).into(),
-            reasons: reasons.collect(),
+            reasons: reasons.chain(background).collect(),
             deletes: self.deletes.clone(),
             fixes: fixes.collect(),
             rule: self.rule().map(|rule| rule.id.clone()),

@@ -45,5 +45,6 @@ pub use report::{
     overview, pictures, storage_diagnostics,
 };
 pub use selection::{LabelSelector, ResourceType, Selection, Target};
+pub use shell::cluster_options;
 pub use simulation::Resolution;
 pub use what_if::{Action, DrainOptions, PodOutcome, RunOutcome, Verdict, WhatIf, what_if};

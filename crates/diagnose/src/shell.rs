@@ -50,7 +50,8 @@ pub(crate) fn namespace_option(namespace: &str) -> String {
 
 /// Returns the options that direct kubectl to the cluster that the input came from, such as
 /// ` --context prod`.
-pub(crate) fn cluster_options(input: &ObservedState) -> String {
+#[must_use]
+pub fn cluster_options(input: &ObservedState) -> String {
     let options = [
         ("kubeconfig", input.kubeconfig.as_deref().map(quoted_path)),
         ("context", input.context.as_deref().map(quoted)),

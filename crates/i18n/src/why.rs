@@ -44,6 +44,7 @@ texts! {
         WillFail: "必ず失敗", "Will fail";
         CanFail: "配置によっては失敗", "Can fail";
         Evidence: "根拠となる行", "Evidence";
+        Background: "このエラーについて", "About this error";
         Confirm: "原因の確認", "Confirm";
         Fix: "対処", "Fix";
         Fixes: "対処（安全な順）", "Fixes, safest first";

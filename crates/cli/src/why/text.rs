@@ -3,12 +3,13 @@
 use super::is_conclusive;
 use crate::args::Program;
 use crate::files::Locations;
+use crate::source::Loaded;
 use crate::style::{BAD, BOLD, DIM, GOOD, VERBATIM};
 use std::collections::HashSet;
 use std::fmt::Write;
 use textwrap::indent;
 use tsunagu_diagnose::{
-    Diagnostics, LocalizedDiagnostic, LocalizedFix, LocalizedReason, Resolution,
+    Diagnostics, LocalizedDiagnostic, LocalizedFix, LocalizedReason, Resolution, cluster_options,
 };
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::reference::explain_hint;
@@ -18,14 +19,15 @@ fn localize(lang: Lang, ja: &'static str, en: &'static str) -> &'static str {
     if lang == Lang::Ja { ja } else { en }
 }
 
-/// Renders diagnoses. `locations` is `None` if they come from a cluster.
+/// Renders diagnoses. `input` is `None` if they come from a cluster.
 pub(super) fn render(
     diagnoses: &Diagnostics,
-    locations: Option<&Locations>,
+    input: Option<&Loaded>,
     program: Program,
     lang: Lang,
 ) -> String {
     let why = program.why_command();
+    let locations = input.map(|input| &input.locations);
     let mut text = String::new();
     if diagnoses.items.is_empty() {
         let message = localize(
@@ -56,15 +58,17 @@ pub(super) fn render(
                 let _ = writeln!(text, "    {VERBATIM}{}{VERBATIM:#}", step.command);
             }
         }
-        if locations.is_some() && !is_conclusive(diagnoses) {
+        if let Some(input) = input.filter(|_| !is_conclusive(diagnoses)) {
             let hint = localize(
                 lang,
-                "その出力を入力に追加して再実行してください。クラスターに直接問い合わせる場合:",
-                "Add the output to your input and run the diagnosis again, or query the cluster directly:",
+                "その出力も含めて再実行すると、より正確に診断できます。クラスターを直接診断する場合:",
+                "For a more precise diagnosis, include that output next time, or diagnose the cluster directly:",
             );
-            let namespace = inconclusive_namespace(diagnoses).unwrap_or("NAMESPACE");
+            let scope = inconclusive_namespace(diagnoses)
+                .map_or("--all-namespaces".into(), |name| format!("-n {name}"));
+            let options = cluster_options(&input.state);
             let _ = writeln!(text, "  {hint}");
-            let _ = writeln!(text, "    {VERBATIM}{why} -n {namespace}{VERBATIM:#}");
+            let _ = writeln!(text, "    {VERBATIM}{why} {scope}{options}{VERBATIM:#}");
         }
     }
     if program == Program::Tsunagu
@@ -116,15 +120,23 @@ fn render_diagnosis(
         let _ = writeln!(text, "  {style}{}{style:#}", diagnosis.outlook);
     }
 
-    if !diagnosis.reasons.is_empty() {
+    let (background, evidence): (Vec<_>, Vec<_>) = diagnosis
+        .reasons
+        .iter()
+        .partition(|reason| reason.background);
+    if !evidence.is_empty() {
         text.push('\n');
     }
-    for reason in &diagnosis.reasons {
+    for reason in evidence {
         let _ = write!(text, "  - {}", reason.message);
         if let Some(citation) = locations.and_then(|locations| citation(reason, locations, lang)) {
             let _ = write!(text, " {DIM}({citation}){DIM:#}");
         }
         text.push('\n');
+    }
+    for reason in background {
+        let _ = writeln!(text, "\n{BOLD}{}{BOLD:#}", Label::Background.text(lang));
+        let _ = writeln!(text, "  {}", reason.message);
     }
 
     if let Some(confirm) = &diagnosis.confirm {

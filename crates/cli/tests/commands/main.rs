@@ -197,7 +197,10 @@ fn why_exit_code_reflects_whether_input_was_diagnosed() {
 
 #[test]
 fn the_hint_to_query_the_cluster_names_the_namespace_if_there_is_only_one() {
-    for (namespaces, expected) in [(["shop", "shop"], "shop"), (["shop", "blog"], "NAMESPACE")] {
+    for (namespaces, expected) in [
+        (["shop", "shop"], "-n shop"),
+        (["shop", "blog"], "--all-namespaces"),
+    ] {
         let [first, second] = namespaces;
         let input = format!(
             "NAMESPACE   NAME   READY   STATUS    RESTARTS   AGE\n\
@@ -205,7 +208,7 @@ fn the_hint_to_query_the_cluster_names_the_namespace_if_there_is_only_one() {
              {second}        db     0/1     Pending   0          5m\n"
         );
         let output = run_with_stdin(&mut cli(&["why", "--lang", "en"]), &input);
-        let hint = format!("tsunagu why -n {expected}\n");
+        let hint = format!("tsunagu why {expected}\n");
         assert!(out(&output).ends_with(&hint), "{}", out(&output));
     }
 }

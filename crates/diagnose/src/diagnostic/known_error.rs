@@ -46,13 +46,10 @@ impl Cause {
 }
 
 impl Diagnostic {
-    /// Makes a known error the root cause: sets the headline, and adds the quoted message and its
-    /// explanation to the causal chain. The explanation and fix of any previous known error are
-    /// removed.
+    /// Makes a known error the root cause: sets the headline, and adds the quoted message to the
+    /// causal chain. The fix of any previous known error is removed.
     pub(crate) fn set_known_error(&mut self, error: KnownError, objects: Vec<String>) {
         if let Some(previous) = &self.known_error {
-            let explanation = Text::from(&previous.rule().explanation);
-            self.reasons.retain(|reason| reason.message != explanation);
             let fix = Text::from(&previous.rule().fix);
             self.fixes.retain(|other| other.description != fix);
         }
@@ -88,7 +85,6 @@ impl Diagnostic {
 
     /// Adds a known error to the causal chain, but leaves the headline as it is.
     pub(crate) fn cite_known_error(&mut self, error: KnownError, objects: Vec<String>) {
-        let rule = error.rule();
         let quote = &error.quote;
         let node = objects
             .iter()
@@ -119,11 +115,6 @@ impl Diagnostic {
             message,
             objects,
             lines: vec![error.lines],
-        });
-        self.reasons.push(Reason {
-            message: Text::from(&rule.explanation),
-            objects: Vec::new(),
-            lines: Vec::new(),
         });
         self.known_error = Some(error);
     }

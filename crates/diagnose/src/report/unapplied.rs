@@ -127,6 +127,7 @@ fn reason(message: String, line: Option<u32>) -> LocalizedReason {
         message,
         objects: Vec::new(),
         lines: Vec::from_iter(line.map(|line| (line, line))),
+        background: false,
     }
 }
 
