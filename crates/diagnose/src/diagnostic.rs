@@ -217,8 +217,8 @@ pub(crate) struct Diagnostic {
 /// All diagnostics in one language, in the format of `tsunagu why --json`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Diagnostics {
-    /// One diagnostic per blocked object, most certain first, or a single healthy one if nothing is
-    /// blocked.
+    /// The diagnostics of the blocked objects, most severe first. If nothing is blocked, they
+    /// report what is healthy.
     #[serde(rename = "answers")]
     pub items: Vec<LocalizedDiagnostic>,
     /// The commands that would supply the missing information.

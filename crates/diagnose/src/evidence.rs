@@ -242,9 +242,11 @@ impl<'s> Evidence<'s> {
         self.latest_event_matching(object, |event| kinds.contains(&event.message.kind))
     }
 
-    /// Returns an event and its other occurrences on the same object. Messages that differ only in
-    /// a request ID are separate events, and one event may appear in several outputs. The result
-    /// may contain `event` twice.
+    /// Returns `event` and the events that report the same error for the same pod or PVC during the
+    /// current incident.
+    ///
+    /// Kubernetes records a repeated error as separate events if its message changes, for example
+    /// because it contains a request ID. The result is not deduplicated.
     pub(crate) fn occurrences<'a>(&'a self, event: &'a Event) -> Vec<&'a Event> {
         let Event {
             namespace,

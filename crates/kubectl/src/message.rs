@@ -62,7 +62,8 @@ impl Message {
     /// Parses a message. All free text in a diagnostic or a share link passes through here, so
     /// credentials are redacted first.
     pub fn parse(text: &str) -> Message {
-        // An escaped quotation mark inside a credential would end it once the text is unescaped.
+        // Redact before unescaping too. Afterwards, a `\"` inside a quoted credential looks like
+        // the closing quotation mark, and the rest of the credential would be left in the text.
         let text = if text.contains('\\') {
             redact(&normalize(&redact(text)))
         } else {

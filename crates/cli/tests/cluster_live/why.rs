@@ -4,60 +4,64 @@
 use crate::{LAB, TestEnv, eventually, merged, on_node, shared_claim, support};
 use serde_json::Value::Null;
 use serde_json::{Value, json};
+use std::path::Path;
+use tsunagu_diagnose::Resolution::{Automatic, Healthy, Never};
+use tsunagu_diagnose::{Cause, Diagnostics, Resolution};
 use tsunagu_lab::{Call, Power};
 
 impl TestEnv {
-    /// Asserts the diagnosis of `object`, or the first diagnosis in the namespace if `object` is
-    /// empty. `expected` is the resolution (`ends` in the JSON output) and the cause, separated by
-    /// a space. The resolution `itself` means that the problem resolves without action, and `never`
-    /// means that it does not.
-    fn assert_diagnosis(&self, object: &str, expected: &str) {
-        let summary = |json: &Value| {
-            ["ends", "cause"]
-                .map(|key| json["answers"][0][key].as_str().unwrap_or("none"))
-                .join(" ")
-        };
-        let command = format!("why {object}");
+    /// Runs `tsunagu why` on `target`, and returns its diagnostics and its standard error.
+    fn why(&self, kubeconfig: &Path, target: &str) -> (Diagnostics, String) {
+        let (json, output) = self.tsunagu(kubeconfig, &format!("why {target}"));
+        let diagnostics = serde_json::from_value(json).unwrap();
+        (diagnostics, support::err(&output).to_owned())
+    }
+
+    /// Waits until `object` is diagnosed with `resolution` and `cause` for an admin, and asserts
+    /// that the diagnosis with namespace permissions does not contradict it. If `object` is empty,
+    /// checks the first diagnostic in the namespace.
+    fn assert_diagnosis(&self, object: &str, resolution: Resolution, cause: Cause) {
+        let expected = (resolution, cause);
         let namespaced_kubeconfig = LAB.namespaced_kubeconfig(&self.name).unwrap();
-        let admin = eventually(|| {
-            let (json, _) = self.tsunagu(LAB.kubeconfig(), &command);
-            if summary(&json) == expected {
-                Ok(json)
-            } else {
-                Err(format!("{command}: expected {expected}, got {json:#}"))
-            }
+        let diagnosed_object = eventually(|| {
+            let (admin, _) = self.why(LAB.kubeconfig(), object);
+            admin
+                .items
+                .first()
+                .filter(|first| (first.resolution, first.cause) == expected)
+                .map(|first| first.object.clone())
+                .ok_or_else(|| format!("why {object}: expected {expected:?}, got {admin:#?}"))
         });
-        if let Some(pod) = admin["answers"][0]["object"].as_str()
-            && let Some(pod) = pod.strip_prefix("pod/")
-        {
+        if let Some(pod) = diagnosed_object.strip_prefix("pod/") {
             self.assert_same_as_full_read(pod);
         }
-        // With fewer permissions the result may be unknown, with a suggested next step (`ask`), but
-        // it must never contradict the admin's result.
-        let (json, output) = self.tsunagu(&namespaced_kubeconfig, &command);
-        let resolution = &json["answers"][0]["ends"];
+
+        // With fewer permissions the resolution may be unknown, provided that a next step is given.
+        let (namespaced, stderr) = self.why(&namespaced_kubeconfig, object);
+        let first = &namespaced.items[0];
         assert!(
-            *resolution == admin["answers"][0]["ends"]
-                || resolution == "unknown" && json["ask"][0].is_object(),
-            "{command}: expected {expected}, got {json:#}"
+            first.resolution == resolution
+                || (first.resolution == Resolution::Unknown && !namespaced.next_steps.is_empty()),
+            "why {object}: expected {expected:?}, got {namespaced:#?}"
         );
-        assert!(support::err(&output).contains(
+        assert!(stderr.contains(
             "You do not have permission to list: nodes, persistentvolumes, volumeattachments"
         ));
         println!(
-            "{}: {command}: {expected}; with namespace permissions: {}",
+            "{}: why {object}: {expected:?}; with namespace permissions: {:?}",
             self.name,
-            summary(&json)
+            (first.resolution, first.cause)
         );
     }
 
-    fn assert_first_cause(&self, command: &str, cause: &str) {
-        let (json, _) = self.tsunagu(LAB.kubeconfig(), command);
-        assert_eq!(json["answers"][0]["cause"], cause, "{command}: {json:#}");
+    fn assert_first_cause(&self, target: &str, cause: Cause) {
+        let (diagnostics, _) = self.why(LAB.kubeconfig(), target);
+        let first_cause = diagnostics.items.first().map(|first| first.cause);
+        assert_eq!(first_cause, Some(cause), "why {target}: {diagnostics:#?}");
     }
 
     /// Asserts the cause that is found in each form of `kubectl cluster-info dump`.
-    fn assert_cluster_info_dumps(&self, cause: &str) {
+    fn assert_cluster_info_dumps(&self, cause: Cause) {
         let directory = tempfile::tempdir().unwrap();
         for format in ["json", "yaml"] {
             let dump = format!("cluster-info dump -o {format}");
@@ -66,7 +70,7 @@ impl TestEnv {
             let tree = directory.path().join(format);
             self.kubectl(&format!("{dump} --output-directory {}", tree.display()));
             for path in [file, tree] {
-                self.assert_first_cause(&format!("why {}", path.display()), cause);
+                self.assert_first_cause(path.to_str().unwrap(), cause);
             }
         }
     }
@@ -92,51 +96,55 @@ impl TestEnv {
 fn a_rollout_deadlock_is_diagnosed_and_its_fix_works() {
     let env = TestEnv::new("held");
     env.create_workload("Deployment", "web", Null, Null);
-    env.assert_diagnosis("", "healthy healthy");
+    env.assert_diagnosis("", Healthy, Cause::Healthy);
     env.kubectl("set image deployment/web app=app:2");
     env.wait_for_event("Multi-Attach");
-    env.assert_diagnosis("", "never held-by-running-pod");
+    env.assert_diagnosis("", Never, Cause::HeldByRunningPod);
     for target in [
         "deploy/web",
         "pods",
         "-l app=web",
         &format!("node/{}", env.node_a),
     ] {
-        env.assert_first_cause(&format!("why {target}"), "held-by-running-pod");
+        env.assert_first_cause(target, Cause::HeldByRunningPod);
     }
-    env.assert_cluster_info_dumps("held-by-running-pod");
+    env.assert_cluster_info_dumps(Cause::HeldByRunningPod);
     // Simulate the expiry of events after an hour.
     env.kubectl("delete events --all");
-    env.assert_diagnosis("", "never held-by-running-pod");
-    // Run the command of the second suggested fix (`ways`), which must work exactly as printed.
-    let (json, _) = env.tsunagu(LAB.kubeconfig(), "why");
-    let command = json["answers"][0]["ways"][1]["commands"][0]
-        .as_str()
-        .unwrap();
+    env.assert_diagnosis("", Never, Cause::HeldByRunningPod);
+    // Run the command of the second suggested fix, which must work exactly as printed.
+    let (diagnostics, _) = env.why(LAB.kubeconfig(), "");
+    let command = &diagnostics.items[0].fixes[1].commands[0];
     LAB.kubectl(&command.replace("kubectl ", "").replace('\'', ""))
         .unwrap();
     env.kubectl("rollout status deployment/web --timeout 200s");
-    env.assert_diagnosis("", "healthy healthy");
+    env.assert_diagnosis("", Healthy, Cause::Healthy);
 }
 
 #[test]
 #[ignore = "needs a control plane"]
 fn the_access_mode_determines_whether_a_second_pod_is_stuck() {
     let env = TestEnv::new("modes");
-    let once_pod = json!({"accessModes": ["ReadWriteOncePod"]});
-    // The name, the PVC overrides, the node of the second pod, and the diagnosis of that pod.
+    let single_pod_claim = json!({"accessModes": ["ReadWriteOncePod"]});
+    // The name, the PVC overrides, the node of the second pod, and its resolution and cause.
     let cases = [
-        ("rwo", Null, &env.node_a, "healthy healthy"),
-        ("rwx", shared_claim(), &env.node_b, "healthy healthy"),
-        ("rwop", once_pod, &env.node_a, "never rwop"),
+        ("rwo", Null, &env.node_a, Healthy, Cause::Healthy),
+        ("rwx", shared_claim(), &env.node_b, Healthy, Cause::Healthy),
+        (
+            "rwop",
+            single_pod_claim,
+            &env.node_a,
+            Never,
+            Cause::ReadWriteOncePodInUse,
+        ),
     ];
     for (name, claim, ..) in &cases {
         env.create_pod_with_claim(name, claim.clone(), on_node(&env.node_a));
     }
-    for (name, _, node, expected) in cases {
+    for (name, _, node, resolution, cause) in cases {
         env.wait_until_running(name);
         env.create_pod(&format!("{name}-second"), name, on_node(node));
-        env.assert_diagnosis(&format!("pod/{name}-second"), expected);
+        env.assert_diagnosis(&format!("pod/{name}-second"), resolution, cause);
     }
 }
 
@@ -147,15 +155,15 @@ fn slow_each_stage_of_a_node_shutdown_is_diagnosed() {
     env.on_node_a(|| env.create_workload("StatefulSet", "db", Null, Null));
     LAB.set_power(&env.node_a, Power::Off).unwrap();
     env.wait_for("get pod db-0", "Terminating");
-    env.assert_diagnosis("pod/db-0", "never node-dead");
+    env.assert_diagnosis("pod/db-0", Never, Cause::NodeUnreachable);
     env.kubectl("delete pod db-0 --force --grace-period=0");
     env.wait_for_event("Multi-Attach");
-    env.assert_diagnosis("pod/db-0", "itself force-detach-wait");
+    env.assert_diagnosis("pod/db-0", Automatic, Cause::ForceDetachWait);
     env.kubectl(&format!(
         "taint node {} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute",
         env.node_a
     ));
-    env.assert_diagnosis("pod/db-0", "healthy healthy");
+    env.assert_diagnosis("pod/db-0", Healthy, Cause::Healthy);
 }
 
 #[test]
@@ -166,7 +174,7 @@ fn slow_a_deleted_node_leads_to_a_force_detach() {
     LAB.set_power(&env.node_a, Power::Off).unwrap();
     env.kubectl(&format!("delete node {}", env.node_a));
     env.wait_for_event("Multi-Attach");
-    env.assert_diagnosis("", "itself force-detach-wait");
+    env.assert_diagnosis("", Automatic, Cause::ForceDetachWait);
 }
 
 #[test]
@@ -174,39 +182,39 @@ fn slow_a_deleted_node_leads_to_a_force_detach() {
 fn each_reason_for_an_unbound_claim_is_diagnosed() {
     let env = TestEnv::new("pending");
     let class = |name: Value| json!({"storageClassName": name});
-    // The name, the PVC overrides, the pod overrides, and the expected diagnosis.
+    // The name, the PVC overrides, the pod overrides, and the expected cause.
     let cases = [
-        ("classless", class(Null), Null, "never no-class"),
-        ("typo", class("dsik".into()), Null, "never class-unknown"),
+        ("classless", class(Null), Null, Cause::NoStorageClass),
         (
-            "no-such-node",
+            "typo",
+            class("dsik".into()),
             Null,
-            on_node("nowhere"),
-            "never not-storage",
+            Cause::StorageClassNotFound,
         ),
+        ("no-such-node", Null, on_node("nowhere"), Cause::NotStorage),
         (
             "gated",
             Null,
             json!({"schedulingGates": [{"name": "example.com/gate"}]}),
-            "never not-storage",
+            Cause::NotStorage,
         ),
         (
             "node-name",
             Null,
             json!({"nodeName": env.node_a}),
-            "never node-name-set",
+            Cause::NodeNameSet,
         ),
         (
             "other-scheduler",
             Null,
             json!({"schedulerName": "nobody"}),
-            "never not-storage",
+            Cause::NotStorage,
         ),
         (
             "no-provisioner",
             class("old-nfs".into()),
             Null,
-            "never provisioner-silent",
+            Cause::ProvisionerUnresponsive,
         ),
     ];
     for (name, claim, pod, _) in &cases {
@@ -214,10 +222,10 @@ fn each_reason_for_an_unbound_claim_is_diagnosed() {
     }
     env.create_pod("missing", "nothing", Null);
     env.apply_claim("idle", Null);
-    env.assert_diagnosis("pod/missing", "never claim-missing");
-    env.assert_diagnosis("pvc/idle", "healthy waits-for-first-consumer");
-    for (name, .., expected) in &cases {
-        env.assert_diagnosis(&format!("pod/{name}"), expected);
+    env.assert_diagnosis("pod/missing", Never, Cause::ClaimMissing);
+    env.assert_diagnosis("pvc/idle", Healthy, Cause::WaitsForFirstConsumer);
+    for (name, .., cause) in cases {
+        env.assert_diagnosis(&format!("pod/{name}"), Never, cause);
     }
 
     let static_claim = |size: &str| {
@@ -235,15 +243,15 @@ fn each_reason_for_an_unbound_claim_is_diagnosed() {
     });
     env.apply("v1", "PersistentVolume", "archive", volume);
     env.apply_claim("large", static_claim("10Gi"));
-    env.assert_diagnosis("pvc/large", "never no-matching-volume");
+    env.assert_diagnosis("pvc/large", Never, Cause::NoMatchingVolume);
     env.apply_claim("small", static_claim("1Gi"));
-    env.assert_diagnosis("pvc/small", "healthy healthy");
+    env.assert_diagnosis("pvc/small", Healthy, Cause::Healthy);
     env.kubectl("delete pvc small");
     env.apply_claim(
         "small",
         merged(static_claim("1Gi"), json!({"volumeName": "archive"})),
     );
-    env.assert_diagnosis("pvc/small", "never released-pv");
+    env.assert_diagnosis("pvc/small", Never, Cause::ReleasedPv);
 }
 
 #[test]
@@ -255,25 +263,25 @@ fn each_failing_driver_call_is_diagnosed() {
             "provision",
             Call::Provision,
             "ResourceExhausted: the quota is used up",
-            "never provisioning-failed",
+            Cause::ProvisioningFailed,
         ),
         (
             "attach",
             Call::Attach,
             "PermissionDenied: the account may not attach",
-            "never attach-failed",
+            Cause::AttachFailed,
         ),
         (
             "stage",
             Call::Stage,
             "Internal: wrong fs type, bad superblock",
-            "never mount-failed",
+            Cause::MountFailed,
         ),
         (
             "mount",
             Call::Mount,
             "Internal: permission denied by the server",
-            "never mount-failed",
+            Cause::MountFailed,
         ),
     ];
     for (name, call, error, _) in cases {
@@ -281,8 +289,8 @@ fn each_failing_driver_call_is_diagnosed() {
         env.inject_failure(call, name, error);
         env.create_pod(name, name, Null);
     }
-    for (name, .., expected) in &cases {
-        env.assert_diagnosis(&format!("pod/{name}"), expected);
+    for (name, .., cause) in cases {
+        env.assert_diagnosis(&format!("pod/{name}"), Never, cause);
     }
 }
 
@@ -301,7 +309,7 @@ fn slow_detach_and_unmount_failures_block_the_next_pod() {
         env.create_pod(&format!("{name}-next"), name, on_node(&env.node_b));
     }
     for (name, _) in &cases {
-        env.assert_diagnosis(&format!("pod/{name}-next"), "never detach-failed");
+        env.assert_diagnosis(&format!("pod/{name}-next"), Never, Cause::DetachFailed);
     }
 }
 
@@ -320,27 +328,27 @@ fn the_problems_of_bound_claims_are_diagnosed() {
         env.wait_until_running(name);
     }
     env.create_pod_with_claim("over-limit", low_limit(), on_node(&env.node_a));
-    env.assert_diagnosis("pod/over-limit", "never too-many-volumes");
+    env.assert_diagnosis("pod/over-limit", Never, Cause::TooManyVolumes);
     env.create_pod("wrong-zone", "two", on_node("node-c"));
-    env.assert_diagnosis("pod/wrong-zone", "never zone-conflict");
+    env.assert_diagnosis("pod/wrong-zone", Never, Cause::ZoneConflict);
     env.kubectl("delete pvc one --wait=false");
-    env.assert_diagnosis("pvc/one", "never in-use-protection");
+    env.assert_diagnosis("pvc/one", Never, Cause::InUseProtection);
 
     env.kubectl("delete pod three four");
     env.apply_claim(
         "three",
         json!({"resources": {"requests": {"storage": "20Gi"}}}),
     );
-    env.assert_diagnosis("pvc/three", "never resize");
+    env.assert_diagnosis("pvc/three", Never, Cause::Resize);
     let volume = env.kubectl("get pvc four -o jsonpath={.spec.volumeName}");
     env.kubectl(&format!("delete pv {volume} --wait=false"));
     env.kubectl(&format!(
         r#"patch pv {volume} -p {{"metadata":{{"finalizers":null}}}}"#
     ));
-    env.assert_diagnosis("pvc/four", "never claim-lost");
+    env.assert_diagnosis("pvc/four", Never, Cause::ClaimLost);
     env.kubectl(r#"patch pvc four -p {"metadata":{"finalizers":["example.com/backup"]}}"#);
     env.kubectl("delete pvc four --wait=false");
-    env.assert_diagnosis("pvc/four", "never finalizer");
+    env.assert_diagnosis("pvc/four", Never, Cause::Finalizer);
 }
 
 #[test]

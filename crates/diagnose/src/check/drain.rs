@@ -26,11 +26,11 @@ impl<'m> Run<'m> {
     /// Cordons and drains a node, and returns the problems that occur while it stays cordoned.
     pub(super) fn drain(&mut self, node: NodeId, budgets: &Budgets<'m>) -> Vec<Symptom<'m>> {
         self.execute(&Command::Cordon(node));
-        let models: Vec<DisruptionBudget> =
+        let specs: Vec<DisruptionBudget> =
             budgets.iter().map(|(_, budget)| budget.clone()).collect();
         let blocked = self
             .world
-            .drain(&self.evictable_pods(node), &models, SETTLE_TIME);
+            .drain(&self.evictable_pods(node), &specs, SETTLE_TIME);
         let blocked = blocked
             .iter()
             .filter_map(|(pod, blocker)| self.blocked_eviction(*pod, blocker, budgets));
@@ -40,9 +40,10 @@ impl<'m> Run<'m> {
         blocked.chain(stranded).collect()
     }
 
-    /// Explains why a pod is never evicted. Returns `None` if the pod is stuck Terminating, or if
-    /// its PodDisruptionBudget blocks the eviction only because another pod is not Ready, unless
-    /// pod affinity is what keeps that other pod Pending.
+    /// Explains why a PodDisruptionBudget blocks the eviction of a pod.
+    ///
+    /// Returns `None` if the budget is not at fault: either the pod is stuck Terminating, or a pod
+    /// that the budget covers is not Ready for a reason other than pod affinity.
     fn blocked_eviction(
         &self,
         id: PodId,

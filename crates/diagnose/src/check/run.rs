@@ -201,8 +201,11 @@ impl<'m> Run<'m> {
 
     /// Runs the hooks of an event, one after another. Returns `false` if one never finishes.
     fn run_hooks(&mut self, release: &Release<'m>, event: &str) -> bool {
-        let mut hooks = Vec::from_iter(release.objects.iter());
-        hooks.retain(|object| helm::runs_at(object.manifest, &[event]));
+        let mut hooks: Vec<_> = release
+            .objects
+            .iter()
+            .filter(|object| helm::runs_at(object.manifest, &[event]))
+            .collect();
         hooks.sort_by_key(|object| helm::hook_order(object.manifest));
         for hook in &hooks {
             let unfinished_before_hook = self.jobs.len();
@@ -314,13 +317,17 @@ impl<'m> Run<'m> {
             _ => {}
         }
         for &(workload, manifest) in &self.workloads {
-            commands.extend(is_object(manifest).then_some(Command::DeleteWorkload {
-                workload,
-                orphan: false,
-            }));
+            if is_object(manifest) {
+                commands.push(Command::DeleteWorkload {
+                    workload,
+                    orphan: false,
+                });
+            }
         }
         for &(pod, manifest) in &self.pods {
-            commands.extend(is_object(manifest).then_some(Command::DeletePod(pod)));
+            if is_object(manifest) {
+                commands.push(Command::DeletePod(pod));
+            }
         }
         for command in commands {
             self.execute(&command);

@@ -57,8 +57,10 @@ impl Evidence<'_> {
         }
     }
 
-    /// Returns whether a PVC is unbound, according to its status or else its events. If the input
-    /// has neither, the PVC is assumed to be unbound.
+    /// Returns whether a PVC has any status other than Bound, including Lost and Terminating.
+    ///
+    /// If the input does not show the status, it is inferred from the PVC's events. If there are
+    /// none, the PVC is assumed to be Pending.
     pub(crate) fn is_pending(&self, claim: &Claim) -> bool {
         use MessageKind::*;
         if let Some(status) = claim.status.value() {
@@ -181,16 +183,15 @@ impl Evidence<'_> {
                 .all(|pod| pod.claims.is_some() || !pod.meta.may_be_in(namespace))
     }
 
-    /// Returns whether the input proves that no pod uses a PVC. Call this only if no pod in the
-    /// input uses it. The proof is either the PVC's `Used By` field from `kubectl describe`, or a
-    /// complete list of pods.
-    pub(crate) fn is_known_unused(&self, claim: &Claim) -> bool {
+    /// Returns whether the input names every pod that uses a PVC, either in the `Used By` field of
+    /// `kubectl describe` or in a complete list of pods.
+    pub(crate) fn knows_consumers_of(&self, claim: &Claim) -> bool {
         claim.used_by.is_some() || self.all_consumers_known(&claim.meta.namespace)
     }
 
-    /// Returns whether the input proves that no running pod uses a PVC: `is_known_unused` holds, or
-    /// no node lists the volume in `status.volumesInUse`.
-    pub(crate) fn is_known_idle(&self, claim: &Claim) -> bool {
+    /// Returns whether the nodes in the input all report a `status.volumesInUse` that does not
+    /// include the volume of a PVC. Returns `false` if the input has no nodes or no volume handle.
+    pub(crate) fn is_volume_idle(&self, claim: &Claim) -> bool {
         // Each entry has the form `kubernetes.io/csi/DRIVER^HANDLE`.
         let may_use = |handle: &str, node: &Node| {
             node.volumes_in_use.as_ref().is_none_or(|in_use| {
@@ -203,10 +204,9 @@ impl Evidence<'_> {
             .index
             .volume_of(claim)
             .and_then(|volume| text(&volume.handle));
-        self.is_known_unused(claim)
-            || handle.is_some_and(|handle| {
-                !self.observed.nodes.is_empty()
-                    && !self.observed.nodes.iter().any(|node| may_use(handle, node))
-            })
+        handle.is_some_and(|handle| {
+            !self.observed.nodes.is_empty()
+                && !self.observed.nodes.iter().any(|node| may_use(handle, node))
+        })
     }
 }

@@ -131,10 +131,10 @@ impl DiagnosticBuilder<'_> {
     fn explain_terminating_pod(&mut self, objects: &Objects) {
         let subject = self.subject();
         let name = self.name;
-        let other = objects.pod.name();
+        let pod = objects.pod.name();
         let node = objects.node.meta.name.as_str();
-        let involved = [(Kind::Pod, other), (Kind::Node, node)];
-        let reason = if other == name {
+        let involved = [(Kind::Pod, pod), (Kind::Node, node)];
+        let reason = if pod == name {
             self.set_cause(
                 Cause::SlowButNormal,
                 localized!(
@@ -148,8 +148,8 @@ impl DiagnosticBuilder<'_> {
             )
         } else {
             localized!(
-                "{other} は削除され、{node} で終了処理中です。",
-                "Pod {other} was deleted and is terminating on {node}."
+                "{pod} は削除され、{node} で終了処理中です。",
+                "Pod {pod} was deleted and is terminating on {node}."
             )
         };
         self.add_reason(reason, &involved, &[objects.pod.lines()]);
@@ -344,11 +344,11 @@ impl DiagnosticBuilder<'_> {
                     "{subject} is waiting for a volume that is in use by Pod {other}."
                 ),
             ),
-            Some((_, Some(holder))) => self.set_cause(
+            Some((_, Some(other))) => self.set_cause(
                 Cause::HeldByRunningPod,
                 localized!(
-                    "{name} は、{holder} が使用していたボリュームを待っています。",
-                    "{subject} is waiting for a volume that was in use by Pod {holder}."
+                    "{name} は、{other} が使用していたボリュームを待っています。",
+                    "{subject} is waiting for a volume that was in use by Pod {other}."
                 ),
             ),
             Some((MessageKind::UsedInOtherNamespaces, _)) => self.set_cause(
@@ -376,13 +376,13 @@ impl DiagnosticBuilder<'_> {
     }
 
     fn add_terminating_reason(&mut self, objects: &Objects) {
-        let other = objects.pod.name();
+        let pod = objects.pod.name();
         self.add_reason(
             localized!(
-                "{other} が Terminating のままなので、ボリュームは引き続き使用中とみなされます。",
-                "Pod {other} is still Terminating, so Kubernetes considers its volume to be in use."
+                "{pod} が Terminating のままなので、ボリュームは引き続き使用中とみなされます。",
+                "Pod {pod} is still Terminating, so Kubernetes considers its volume to be in use."
             ),
-            &[(Kind::Pod, other)],
+            &[(Kind::Pod, pod)],
             &[objects.pod.lines()],
         );
     }
@@ -400,9 +400,8 @@ impl DiagnosticBuilder<'_> {
 
         let subject = self.subject();
         let name = self.name;
-        let other = objects.pod.name();
         let node = objects.node.meta.name.as_str();
-        let is_subject = other == name;
+        let is_subject = objects.pod.name() == name;
         let terminating = objects.pod.meta.deletion_requested_at.is_some();
         let has_no_claims = is_subject && objects.pod.claim_names().next().is_none();
         let are_volumes_shareable = self
@@ -418,33 +417,10 @@ impl DiagnosticBuilder<'_> {
         if terminating && holds_volume && self.kind == Kind::Pod {
             self.add_terminating_reason(objects);
         }
-        if self.diagnostic.resolution == Resolution::Automatic && has_no_claims {
-            self.set_cause(
-                Cause::NodeUnreachable,
-                localized!(
-                    "{name} は、{node} から削除されるのを待っています。",
-                    "{subject} is waiting to be removed from {node}."
-                ),
-            );
-        } else if self.diagnostic.resolution == Resolution::Automatic && terminating && is_subject {
-            self.set_cause(
-                Cause::ForceDetachWait,
-                localized!(
-                    "{name} は {node} で Terminating のままで、ボリュームはまだ強制デタッチされていません。",
-                    "{subject} is Terminating on {node}, and its volume has not been force-detached yet."
-                ),
-            );
-        } else if self.diagnostic.resolution == Resolution::Automatic && is_subject {
-            self.set_cause(
-                Cause::ForceDetachWait,
-                localized!(
-                    "{name} は、利用できない {node} 上にあります。代わりの Pod は、ボリュームが強制デタッチされた後に起動できます。",
-                    "{subject} is on {node}, which is unavailable. Its replacement can start after the volume is force-detached."
-                ),
-            );
-        } else if self.diagnostic.resolution == Resolution::Automatic
-            || blocker.rule == Rule::StillInUse
-        {
+        let is_automatic = self.diagnostic.resolution == Resolution::Automatic;
+        if is_automatic && is_subject {
+            self.set_awaiting_removal_cause(objects);
+        } else if is_automatic || blocker.rule == Rule::StillInUse {
             self.set_cause(
                 Cause::ForceDetachWait,
                 localized!(
@@ -477,6 +453,35 @@ impl DiagnosticBuilder<'_> {
             self.set_stuck_outlook(outlook);
         }
         true
+    }
+
+    /// Sets the cause for a pod that will be removed from an unavailable node without any action.
+    fn set_awaiting_removal_cause(&mut self, objects: &Objects) {
+        let subject = self.subject();
+        let name = self.name;
+        let node = objects.node.meta.name.as_str();
+        if objects.pod.claim_names().next().is_none() {
+            self.set_cause(
+                Cause::NodeUnreachable,
+                localized!(
+                    "{name} は、{node} から削除されるのを待っています。",
+                    "{subject} is waiting to be removed from {node}."
+                ),
+            );
+            return;
+        }
+        let headline = if objects.pod.meta.deletion_requested_at.is_some() {
+            localized!(
+                "{name} は {node} で Terminating のままで、ボリュームはまだ強制デタッチされていません。",
+                "{subject} is Terminating on {node}, and its volume has not been force-detached yet."
+            )
+        } else {
+            localized!(
+                "{name} は、利用できない {node} 上にあります。代わりの Pod は、ボリュームが強制デタッチされた後に起動できます。",
+                "{subject} is on {node}, which is unavailable. Its replacement can start after the volume is force-detached."
+            )
+        };
+        self.set_cause(Cause::ForceDetachWait, headline);
     }
 
     /// Sets the cause for a pod that is on an unavailable node, or whose volume is attached to one.
@@ -522,9 +527,9 @@ impl DiagnosticBuilder<'_> {
 
     /// Adds the reason why an unavailable node has not released a pod or its volume yet.
     fn add_node_reason(&mut self, blocker: &Blocker, objects: &Objects) {
-        let other = objects.pod.name();
+        let pod = objects.pod.name();
         let node = objects.node.meta.name.as_str();
-        let involved = [(Kind::Node, node), (Kind::Pod, other)];
+        let involved = [(Kind::Node, node), (Kind::Pod, pod)];
         if objects.node.status.is_none() {
             let source_lines = [
                 lines(&objects.pod.node),
@@ -560,13 +565,13 @@ impl DiagnosticBuilder<'_> {
             )
         } else if objects.pod.meta.deletion_requested_at.is_none() {
             localized!(
-                "{node} に到達できないため、{other} が退避されても、kubelet はその終了を確認できません。",
-                "{node} is unreachable, so even if Pod {other} is evicted, the kubelet cannot confirm that it has terminated."
+                "{node} に到達できないため、{pod} が退避されても、kubelet はその終了を確認できません。",
+                "{node} is unreachable, so even if Pod {pod} is evicted, the kubelet cannot confirm that it has terminated."
             )
         } else {
             localized!(
-                "{node} に到達できないため、kubelet は {other} の終了を確認できません。",
-                "{node} is unreachable, so its kubelet cannot confirm that Pod {other} has terminated."
+                "{node} に到達できないため、kubelet は {pod} の終了を確認できません。",
+                "{node} is unreachable, so its kubelet cannot confirm that Pod {pod} has terminated."
             )
         };
         self.add_reason(reason, &involved, &[lines(&objects.node.status)]);

@@ -539,7 +539,7 @@ impl DiagnosticBuilder<'_> {
             ));
             // Report an unused PVC as healthy, because it does not block any pod.
             if self.diagnostic.resolution == Resolution::Never
-                && self.evidence.is_known_unused(claim)
+                && self.evidence.knows_consumers_of(claim)
             {
                 self.diagnostic.resolution = Resolution::Healthy;
                 let note = localized!("これは正常な動作です。", "This is expected.");

@@ -679,9 +679,11 @@ fn format_topology(topologies: &Topology) -> String {
     values.join(", ")
 }
 
-/// Returns whether one name contains the other, `name` has at least five characters and is one typo
-/// away from `other`, or they share a prefix of at least three characters and differ only in their
-/// last one or two.
+/// Returns whether two names are easily confused, which is the case if any of these is true:
+///
+/// - One contains the other.
+/// - They are one typo apart, and `name` has at least five characters.
+/// - They share a prefix of at least three characters, and at most two characters follow it.
 fn is_similar(name: &str, other: &str) -> bool {
     let common_prefix = name
         .bytes()

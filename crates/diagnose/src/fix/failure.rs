@@ -27,29 +27,23 @@ impl Context<'_> {
         let Some(root_cause) = self.outcome.world.pod_blockers(pod).pop() else {
             return false;
         };
-        if root_cause.refs.operation != Some(Operation::Unmount(pod)) {
-            return false;
-        }
-        self.propose_for_failure(&root_cause, plans).is_some()
+        root_cause.refs.operation == Some(Operation::Unmount(pod))
+            && self.propose_for_failure(&root_cause, plans)
     }
 
-    /// Appends the fixes for a persistently failing operation to `plans`.
-    ///
-    /// Returns `None` if `blocker` does not refer to such an operation, or if the pod or node that
-    /// a workaround needs is unknown.
-    pub(super) fn propose_for_failure(
-        &self,
-        blocker: &Blocker,
-        plans: &mut Vec<Plan>,
-    ) -> Option<()> {
+    /// Appends the fixes for a persistently failing operation to `plans`. Returns `false` if
+    /// `blocker` does not refer to such an operation.
+    pub(super) fn propose_for_failure(&self, blocker: &Blocker, plans: &mut Vec<Plan>) -> bool {
+        let Some(failure) = blocker
+            .refs
+            .operation
+            .and_then(|operation| self.outcome.hypothesis.failure(operation))
+            .filter(|failure| failure.persistent)
+        else {
+            return false;
+        };
         let objects = self.outcome.objects(&blocker.refs);
-        let failure = self
-            .outcome
-            .hypothesis
-            .failure(blocker.refs.operation?)
-            .filter(|failure| failure.persistent)?;
         let operation = failure.operation;
-        let node = &objects.node.meta.name;
         let empty = Message::default();
         let message = if let Symptom::Message(message, _) = &failure.symptom {
             message
@@ -60,7 +54,7 @@ impl Context<'_> {
             && let Some(plan) = self.replace_unsupported_class(claim, &message.text)
         {
             plans.push(plan);
-            return Some(());
+            return true;
         }
 
         let rule = failure.known_error.as_ref().map(KnownError::rule);
@@ -84,20 +78,27 @@ impl Context<'_> {
         if let Some(risk) = rule.and_then(|rule| rule.risk.as_ref()) {
             repair.warn(Text::from(risk));
         }
+        plans.extend(self.failure_workaround(blocker, message.fault, &objects.node.meta.name));
+        true
+    }
 
+    /// Returns a plan that works around a failing operation, by moving the pod off a node that has
+    /// reached its volume limit or by rebooting a node that cannot unmount a volume.
+    fn failure_workaround(&self, blocker: &Blocker, fault: Fault, node: &str) -> Option<Plan> {
+        let operation = blocker.refs.operation?;
         match (operation, self.outcome.goal) {
-            (Operation::Attach(..), Goal::Pod(pod)) if message.fault == Fault::VolumeLimit => {
+            (Operation::Attach(..), Goal::Pod(pod)) if fault == Fault::VolumeLimit => {
                 let description = localized!(
                     "{node} を cordon してから Pod を削除し、別のノードにスケジュールさせる。Pod が起動したら uncordon します。",
                     "Cordon {node} and delete the pod so that it is scheduled on another node. Uncordon the node once the pod is running."
                 );
-                plans.push(Plan::new(
+                Some(Plan::new(
                     description,
                     [
-                        Action::Cordon(node.clone()),
+                        Action::Cordon(node.into()),
                         Action::DeletePod(ObjectRef::from_object(self.pod(pod)?)),
                     ],
-                ));
+                ))
             }
             // Suggest no command: `kubectl drain` would hang on the pod whose unmount is failing.
             (Operation::Unmount(_), _) => {
@@ -111,16 +112,15 @@ impl Context<'_> {
                     Command::Repair(operation),
                     Command::PowerOn(id),
                 ];
-                plans
-                    .push_mut(Plan::new(description, reboot.map(Action::manual)))
-                    .warn(localized!(
-                        "Pod を強制削除しても、ボリュームはデタッチされません。",
-                        "Force deleting the pod does not detach the volume."
-                    ));
+                let mut plan = Plan::new(description, reboot.map(Action::manual));
+                plan.warn(localized!(
+                    "Pod を強制削除しても、ボリュームはデタッチされません。",
+                    "Force deleting the pod does not detach the volume."
+                ));
+                Some(plan)
             }
-            _ => {}
+            _ => None,
         }
-        Some(())
     }
 }
 

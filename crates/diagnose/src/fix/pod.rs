@@ -1,8 +1,7 @@
 //! Proposes fixes for a pod that is on an unreachable node, waits for a volume that another pod
 //! uses, or cannot be scheduled.
 //!
-//! The `propose_*` methods append to `plans`. They return an `Option<()>` only so that `?` can stop
-//! them early.
+//! The `propose_*` methods append their fixes to `plans`.
 
 use super::simulation::satisfying_label;
 use super::{Context, Intent, Plan, Topic, script};
@@ -36,9 +35,10 @@ enum NodeFit {
 
 impl Context<'_> {
     /// Proposes fixes if `blocker` involves a pod's node, its scheduling or another pod.
-    pub(super) fn propose_for_pod(&self, blocker: &Blocker, plans: &mut Vec<Plan>) -> Option<()> {
+    pub(super) fn propose_for_pod(&self, blocker: &Blocker, plans: &mut Vec<Plan>) {
         if let Some(node) = self.outcome.unavailable_node(blocker) {
-            return self.propose_for_unavailable_node(node, blocker, plans);
+            self.propose_for_unavailable_node(node, blocker, plans);
+            return;
         }
         // A rollback does not fix a failing volume operation, which affects every revision.
         let template_matters = matches!(
@@ -51,17 +51,19 @@ impl Context<'_> {
         }
 
         match blocker.rule {
-            Rule::StillDesired => self.propose_for_holder(blocker.refs.pod?, plans)?,
-            Rule::ReadWriteOncePodInUse => {
-                self.propose_for_holder(blocker.refs.other_pod?, plans)?
+            Rule::StillDesired if let Some(holder) = blocker.refs.pod => {
+                self.propose_for_holder(holder, plans);
+            }
+            Rule::ReadWriteOncePodInUse if let Some(holder) = blocker.refs.other_pod => {
+                self.propose_for_holder(holder, plans);
             }
             Rule::QuotaExceeded => plans.extend(self.raise_quotas()),
-            Rule::MountNodeAffinityMismatch => {
-                plans.extend(self.remove_node_name(blocker.refs.pod?))
+            Rule::MountNodeAffinityMismatch if let Some(pod) = blocker.refs.pod => {
+                plans.extend(self.remove_node_name(pod));
             }
             Rule::MaxVolumeCount => {
                 self.restore_nodes(blocker, plans);
-                plans.push(self.make_room_for_volume(blocker)?);
+                plans.extend(self.make_room_for_volume(blocker));
             }
             Rule::NodeUnavailable
             | Rule::NodeAffinityMismatch
@@ -71,10 +73,9 @@ impl Context<'_> {
             | Rule::HostPortConflict
             | Rule::InsufficientResources
             | Rule::VolumeNodeAffinityConflict
-            | Rule::VolumeZoneConflict => self.propose_for_unschedulable(blocker, plans)?,
+            | Rule::VolumeZoneConflict => self.propose_for_unschedulable(blocker, plans),
             _ => {}
         }
-        Some(())
     }
 
     /// Returns the blocked pod: the one being diagnosed, or its replacement.
@@ -300,32 +301,33 @@ impl Context<'_> {
     }
 
     /// Proposes to restart or fence a node, or to force delete the pod that is stuck on it.
-    fn propose_for_unavailable_node(
-        &self,
-        id: NodeId,
-        blocker: &Blocker,
-        plans: &mut Vec<Plan>,
-    ) -> Option<()> {
+    fn propose_for_unavailable_node(&self, id: NodeId, blocker: &Blocker, plans: &mut Vec<Plan>) {
         let observed_node = self.outcome.node(id);
         let node = &observed_node.meta.name;
         // A node without a status has been deleted.
         if observed_node.status.is_none() {
             plans.extend(self.recreate_after_deletion());
-            return Some(());
+            return;
         }
         plans.extend(self.recover_node(node));
         // Suggest a force deletion only if the problem does not resolve on its own.
-        if self.outcome.within.is_some() {
-            return None;
+        if self.outcome.within.is_none()
+            && let Some(pod) = blocker.refs.pod
+        {
+            plans.extend(self.force_delete_pod(pod, id));
         }
+    }
 
-        let pod = self.pod(blocker.refs.pod?)?;
+    /// Force deletes a pod that is stuck on an unreachable node.
+    fn force_delete_pod(&self, pod_id: PodId, node_id: NodeId) -> Option<Plan> {
+        let pod = self.pod(pod_id)?;
         let name = pod.name();
+        let node = self.outcome.node(node_id).meta.name;
         let mut description = localized!("{name} を強制削除する。", "Force delete Pod {name}.");
         let world = &self.outcome.world;
-        let volumes = world.pod(blocker.refs.pod?)?.volumes.iter().flatten();
+        let volumes = world.pod(pod_id)?.volumes.iter().flatten();
         let mut attachments = volumes.flat_map(|volume| world.attachments_of(*volume));
-        if attachments.any(|attachment| attachment.node == id) {
+        if attachments.any(|attachment| attachment.node == node_id) {
             description = description.and(&localized!(
                 "ボリュームは 6 分後に強制デタッチされます。",
                 "Its volume is force-detached 6 minutes later."
@@ -342,30 +344,41 @@ impl Context<'_> {
                 "Make sure that {node} is powered off before you force delete a pod on it."
             )],
         );
-        plans.push(plan);
-        Some(())
+        Some(plan)
     }
 
     /// Proposes fixes for a pod that holds the volume that another pod is waiting for.
-    fn propose_for_holder(&self, id: PodId, plans: &mut Vec<Plan>) -> Option<()> {
+    fn propose_for_holder(&self, id: PodId, plans: &mut Vec<Plan>) {
         if self.propose_for_stuck_unmount(id, plans) {
-            return Some(());
+            return;
         }
-        let waiting = self.waiting_pod()?;
-        let holder = self.representative_pod(id)?;
-        let pod = self.representative_pod(waiting)?;
-        let workload = self.workload(holder);
-        let is_same_workload = match workload.as_ref().zip(self.workload(pod)) {
-            Some((holding, blocked)) => holding.object == blocked.object,
-            None => self
-                .input_owner(pod)
-                .is_some_and(|owner| owner.is_some() && Some(owner) == self.input_owner(holder)),
-        };
-        if !is_same_workload && self.outcome.world.pod(waiting)?.node_id().is_some() {
-            plans.extend(self.colocate(waiting, id));
+        if let Some(waiting) = self.waiting_pod()
+            && let Some(state) = self.outcome.world.pod(waiting)
+            && let Some(pod) = self.representative_pod(waiting)
+            && let Some(holder) = self.representative_pod(id)
+        {
+            if state.node_id().is_some() && !self.share_workload(pod, holder) {
+                plans.extend(self.colocate(waiting, id));
+            }
+            plans.extend(self.release_held_volume(waiting, id));
         }
+    }
 
-        let plan = match (holder.controller(), workload) {
+    /// Returns whether two pods are known to belong to the same workload, or to have the same
+    /// owner.
+    fn share_workload(&self, a: &Pod, b: &Pod) -> bool {
+        if let (Some(a), Some(b)) = (self.workload(a), self.workload(b)) {
+            return a.object == b.object;
+        }
+        let owner = self.input_owner(a).flatten();
+        owner.is_some() && owner == self.input_owner(b).flatten()
+    }
+
+    /// Makes the pod `id` release the volume that the pod `waiting` needs.
+    fn release_held_volume(&self, waiting: PodId, id: PodId) -> Option<Plan> {
+        let holder = self.representative_pod(id)?;
+        let is_same_workload = self.share_workload(self.representative_pod(waiting)?, holder);
+        let plan = match (holder.controller(), self.workload(holder)) {
             (Some((Kind::DaemonSet, set)), _) => Plan::new(
                 localized!(
                     "この PVC を DaemonSet {set} から削除する。すべてのノードで共有するボリュームには ReadWriteMany が必要です。",
@@ -387,8 +400,7 @@ impl Context<'_> {
             }
             (_, None) => self.delete_holder(holder),
         };
-        plans.push(plan);
-        Some(())
+        Some(plan)
     }
 
     /// Deletes the pod that holds the volume. If it has no controller, its manifest is saved first.
@@ -740,8 +752,10 @@ impl Context<'_> {
     }
 
     /// Proposes fixes for a pod for which the scheduler filters out every node.
-    fn propose_for_unschedulable(&self, blocker: &Blocker, plans: &mut Vec<Plan>) -> Option<()> {
-        let pod = blocker.refs.pod?;
+    fn propose_for_unschedulable(&self, blocker: &Blocker, plans: &mut Vec<Plan>) {
+        let Some(pod) = blocker.refs.pod else {
+            return;
+        };
         let has_unavailable_node = self.restore_nodes(blocker, plans);
         let relaxed = self
             .relax_selector(blocker)
@@ -762,8 +776,11 @@ impl Context<'_> {
         // If a rollback is possible, a pod of an older revision is still running. That pod may be
         // occupying the only suitable node.
         if !can_relax && !has_unavailable_node && self.roll_back().is_some() {
+            let Some(representative) = self.representative_pod(pod) else {
+                return;
+            };
             let workload = self
-                .workload(self.representative_pod(pod)?)
+                .workload(representative)
                 .filter(|workload| workload.object.kind == Kind::Deployment);
             plans.extend(workload.map(use_recreate_strategy));
         }
@@ -783,26 +800,25 @@ impl Context<'_> {
                 "Pod の要件を満たすノードを追加するか、既存のノードに合うように Pod の要件(リソース要求、toleration、アフィニティなど)を変更する。",
                 "Add a node that meets the pod's requirements, or change the pod's resource requests, tolerations or affinity to fit an existing node."
             );
-            plans.push(Plan::new(
-                description,
-                [self.add_node(blocker, NodeFit::VolumesAndPod)?],
-            ));
+            plans.extend(self.add_matching_node(blocker, description));
             if !can_relax {
                 plans.extend(self.relax_constraints(pod));
             }
         } else if !has_unavailable_node {
-            self.propose_for_topology_conflict(blocker, can_relax, plans)?;
+            self.propose_for_topology_conflict(blocker, can_relax, plans);
         } else if !self.has_local_volume() {
             let description = localized!(
                 "ボリュームがノードローカルではなくゾーン単位の場合は、そのゾーンにノードを追加する。",
                 "If the volume is zonal rather than node-local, add a node in the same zone."
             );
-            plans.push(Plan::new(
-                description,
-                [self.add_node(blocker, NodeFit::VolumesAndPod)?],
-            ));
+            plans.extend(self.add_matching_node(blocker, description));
         }
-        Some(())
+    }
+
+    /// Adds a node that meets the requirements of both the blocked pod and its volumes.
+    fn add_matching_node(&self, blocker: &Blocker, description: Text) -> Option<Plan> {
+        let action = self.add_node(blocker, NodeFit::VolumesAndPod)?;
+        Some(Plan::new(description, [action]))
     }
 
     /// Proposes fixes for a pod that cannot run where its volumes are. `can_relax` is whether a
@@ -812,9 +828,19 @@ impl Context<'_> {
         blocker: &Blocker,
         can_relax: bool,
         plans: &mut Vec<Plan>,
-    ) -> Option<()> {
+    ) {
         if !self.has_disjoint_volumes(blocker) {
-            self.propose_node_for_volumes(blocker, can_relax, plans)?;
+            if !can_relax && !self.has_local_volume() {
+                let description = localized!(
+                    "ボリュームのあるゾーンに、Pod の要件を満たすノードを追加する。",
+                    "In the same zone as the volume, add a node that meets the pod's requirements."
+                );
+                plans.extend(self.add_matching_node(blocker, description));
+            }
+            let Some(plan) = self.provide_node_for_volumes(blocker) else {
+                return;
+            };
+            plans.push(plan);
         }
         // Do not suggest replacing a volume if its node is merely full or tainted.
         if can_relax || self.outcome.accessible_nodes(blocker).is_empty() {
@@ -828,27 +854,11 @@ impl Context<'_> {
                 ..plan
             }));
         }
-        Some(())
     }
 
-    /// Proposes to provide a node on which the pod can run and access its volumes.
-    fn propose_node_for_volumes(
-        &self,
-        blocker: &Blocker,
-        can_relax: bool,
-        plans: &mut Vec<Plan>,
-    ) -> Option<()> {
+    /// Provides a node that can access the pod's volumes, and allows the pod to run on it.
+    fn provide_node_for_volumes(&self, blocker: &Blocker) -> Option<Plan> {
         let is_local = self.has_local_volume();
-        if !can_relax && !is_local {
-            let description = localized!(
-                "ボリュームのあるゾーンに、Pod の要件を満たすノードを追加する。",
-                "In the same zone as the volume, add a node that meets the pod's requirements."
-            );
-            plans.push(Plan::new(
-                description,
-                [self.add_node(blocker, NodeFit::VolumesAndPod)?],
-            ));
-        }
         let description = if is_local && self.outcome.accessible_nodes(blocker).is_empty() {
             localized!(
                 "ボリュームのあるノードが、PV の nodeAffinity にあるホスト名でクラスターに参加しており、Pod を実行できるようにする。",
@@ -861,13 +871,8 @@ impl Context<'_> {
             )
         };
         let (_, edit) = self.edit_pod(blocker.refs.pod?, PodEdit::Unconstrain)?;
-        plans.push(Plan::new(
-            description,
-            [self.add_node(blocker, NodeFit::VolumesOnly)?]
-                .into_iter()
-                .chain(edit),
-        ));
-        Some(())
+        let add_node = self.add_node(blocker, NodeFit::VolumesOnly)?;
+        Some(Plan::new(description, [add_node].into_iter().chain(edit)))
     }
 
     /// Returns whether the pod's volumes require different values of one node label, so that not

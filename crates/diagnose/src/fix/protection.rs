@@ -57,14 +57,16 @@ impl Context<'_> {
                 .sort_by_key(|action| matches!(action.inner(), Action::Create(Manifest::Pod(..))));
         }
 
-        let released =
+        // A PV has to be rebound manually if it loses its PVC and is not reserved for a new one, or
+        // if the plan switches to another volume.
+        let releases_volume =
             !changes_retention && deleted.iter().any(|(_, loss)| !plan.reserves(&loss.volume));
-        let abandoned =
+        let abandons_volume =
             plan.intent != Intent::KeepData && !self.losses(&plan.actions, &after).is_empty();
         // If the diagnosed object is a Terminating PV, it is removed along with its PVC and cannot
         // be rebound.
         let is_volume_terminating = matches!(self.outcome.goal, Goal::Volume(_));
-        if (released || abandoned) && !is_volume_terminating {
+        if (releases_volume || abandons_volume) && !is_volume_terminating {
             plan.notes.push(super::rebind_instructions());
         }
         let retain = [
@@ -132,20 +134,11 @@ impl Context<'_> {
             }
         };
         let retain = |(id, loss): &(VolumeId, Loss)| {
-            let claim = self
-                .outcome
-                .forecast
-                .world()
-                .volume(*id)
-                .and_then(|volume| volume.claim);
-            let claim = ObjectRef::from_object(
-                claim
-                    .and_then(|id| self.claim(id))
-                    .unwrap_or(&Claim::default()),
-            );
+            let volume = self.outcome.forecast.world().volume(*id);
+            let claim = volume.and_then(|volume| self.claim(volume.claim?));
             Action::RetainVolume(VolumeRef {
                 name: loss.volume.clone(),
-                claim,
+                claim: ObjectRef::from_object(claim.unwrap_or(&Claim::default())),
             })
         };
         let mut plan = Plan::new(

@@ -15,7 +15,7 @@ use tsunagu_model::cluster::World;
 
 /// Returns whether the input is known to have the PVCs of all namespaces. Pasted output never is,
 /// because nothing shows whether a list was filtered by name, by label or with `grep`.
-fn has_all_bound_claims(observed: &ObservedState) -> bool {
+fn has_all_claims(observed: &ObservedState) -> bool {
     observed.is_from_api
         && observed.scope.is_none()
         && [Kind::Pod, Kind::Pvc, Kind::Pv]
@@ -29,7 +29,7 @@ impl Context<'_> {
     /// state in which the plan ends.
     pub(super) fn check_unobserved_storage(&self, plan: &mut Plan, after: &World) {
         let warning = if plan.actions.iter().any(Action::stops_all_pods_on_node)
-            && !has_all_bound_claims(self.input)
+            && !has_all_claims(self.input)
         {
             Some(self.guard_node_wide_step(plan))
         } else {
@@ -136,14 +136,14 @@ impl Context<'_> {
     /// running. That pod keeps the PVC from being deleted.
     fn stays_in_use(&self, pod: &Pod, claim_name: &str, after: &World) -> bool {
         let before = self.outcome.forecast.world();
-        let mut others = before.pods().zip(self.cluster().pods.iter());
-        others.any(|((id, _), other)| {
+        let ids = before.pods().map(|(id, _)| id);
+        ids.zip(self.cluster().pods.iter()).any(|(id, other)| {
             let observed = self.input.pods.get(&other.meta.namespace, &other.meta.name);
             other.meta.namespace == pod.meta.namespace
-                && observed.is_some_and(|other| other.mounts(claim_name))
+                && observed.is_some_and(|observed| observed.mounts(claim_name))
                 && after
                     .pod(id)
-                    .is_some_and(|other| other.ready && other.is_active())
+                    .is_some_and(|simulated| simulated.ready && simulated.is_active())
         })
     }
 

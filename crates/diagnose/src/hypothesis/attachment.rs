@@ -163,12 +163,10 @@ impl HypothesisBuilder<'_> {
                     other.status.is_some() && evidence.lifecycle(other) == PodLifecycle::Scheduled
                 });
             let may_be_gone = state == PodLifecycle::Terminating && no_pod_is_starting;
-            let still_exists = if may_be_gone {
-                self.assume_likely(Question::PodRuns(holder.name().into()))
-            } else {
-                true
-            };
-            return still_exists.then_some((holder, state));
+            if may_be_gone && !self.assume_likely(Question::PodRuns(holder.name().into())) {
+                return None;
+            }
+            return Some((holder, state));
         }
 
         let name = self.possible_holder(pod, node, event, &pod_names)?;
@@ -274,8 +272,8 @@ impl HypothesisBuilder<'_> {
         let key = (volume_name.clone(), held.node.clone());
         let released_at = self.observed.released.get(&key).copied();
 
-        // A VolumeAttachment to the new node while the old one remains means that the detach
-        // failed: otherwise the controller would not have tried to attach the volume there.
+        // The controller attaches the volume to the new node only after it has tried to detach it
+        // from the old one. If it is still attached there long afterward, the detach is failing.
         let new_attachment = held
             .pod
             .node_name()
@@ -308,17 +306,19 @@ impl HypothesisBuilder<'_> {
     /// known only if the cluster was being watched.
     fn add_force_detach(&mut self, held: &HeldVolume<'_>, released_at: Option<ObservedTime>) {
         let timeout_secs = MAX_WAIT_FOR_UNMOUNT.as_secs_ceil();
+        let max_wait_secs = held
+            .event
+            .and_then(|event| event.last_seen.max_age_secs())
+            .or(held.pod.meta.creation_timestamp.max_age_secs());
+        if released_at.is_none() {
+            // The controller's timer may have been running for as long as the pod has been waiting.
+            self.hypothesis.head_start_secs +=
+                max_wait_secs.unwrap_or(timeout_secs).min(timeout_secs);
+        }
         let waited_secs = match released_at {
             Some(released_at) => released_at.min_age_secs,
-            None => {
-                let max_age = held
-                    .event
-                    .and_then(|event| event.last_seen.max_age_secs())
-                    .or(held.pod.meta.creation_timestamp.max_age_secs());
-                self.hypothesis.head_start_secs +=
-                    max_age.unwrap_or(timeout_secs).min(timeout_secs);
-                max_age.filter(|_| !held.was_in_use())
-            }
+            None if held.was_in_use() => None,
+            None => max_wait_secs,
         };
         if waited_secs.is_some_and(|secs| secs > timeout_secs + SLOW_CALL_SECS) {
             self.add_possible_failure(Operation::Detach(held.volume), Question::DetachFails);
@@ -393,13 +393,9 @@ impl HypothesisBuilder<'_> {
         if let Some(event) = unmount_error {
             self.add_persistent_failure(operation, event.into());
         } else if confirmed && overdue_secs > 0 {
-            let is_failing = if overdue_secs > timeout_secs || attach_attempted {
-                true
-            } else {
-                // The operation may only be slow, so explore both possibilities.
-                self.assume_likely(question)
-            };
-            if is_failing {
+            // Without proof of a failure, the operation may only be slow, so explore both cases.
+            let has_failed = overdue_secs > timeout_secs || attach_attempted;
+            if has_failed || self.assume_likely(question) {
                 self.add_persistent_failure(operation, Symptom::State);
             }
         } else if !confirmed || since.max_age_secs().is_none_or(|age| age > expected_secs) {

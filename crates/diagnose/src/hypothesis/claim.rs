@@ -67,7 +67,8 @@ impl HypothesisBuilder<'_> {
             ],
         );
         // Every PVC with delayed binding gets one `WaitForFirstConsumer` event when it is created,
-        // so a single event does not prove that the PVC is still waiting for a pod.
+        // so a single event does not prove that the PVC is still waiting for a pod. If the PVC has
+        // no name, the message was pasted on its own and is taken to be current.
         let reported_once = event
             .is_some_and(|event| event.first_seen.min_age_secs <= event.last_seen.min_age_secs);
         let event_may_be_outdated = claim.status.is_none()
@@ -135,11 +136,8 @@ impl HypothesisBuilder<'_> {
             if claim.meta.foreign_finalizers().is_some() {
                 self.add_finalizer_failure(Operation::FinalizeClaim(id), claim);
             } else {
-                let has_unknown_consumer = if self.evidence.is_known_unused(claim) {
-                    false
-                } else {
-                    self.assume_likely(Question::ClaimUsed(name.into()))
-                };
+                let has_unknown_consumer = !self.evidence.knows_consumers_of(claim)
+                    && self.assume_likely(Question::ClaimUsed(name.into()));
                 if has_unknown_consumer {
                     consumers.push(self.unknown_consumer());
                 } else {
@@ -219,31 +217,26 @@ impl HypothesisBuilder<'_> {
             // Some drivers reject expansion only while the volume is in use, so the error may clear
             // if all pods that still use it are terminating.
             let is_being_released = any_terminating && consumers.is_empty();
-            let may_clear = expansion.failed.is_some_and(|event| {
+            let may_be_transient = expansion.failed.is_some_and(|event| {
                 let known_error = self.evidence.match_event(event);
                 (known_error.is_some() || event.message.fault != Fault::Other)
                     && self.may_be_transient(Operation::Expand(id), event, known_error.as_ref())
             });
-            let persistent = if is_being_released || may_clear {
-                self.assume_likely(Question::KeepsFailing(Kind::Pvc, name.into()))
-            } else {
-                true
-            };
+            let may_clear = is_being_released || may_be_transient;
+            let persistent =
+                !may_clear || self.assume_likely(Question::KeepsFailing(Kind::Pvc, name.into()));
             self.add_failure(Operation::Expand(id), symptom, persistent);
             // Simulate a running pod, which the filesystem resize needs once the error clears.
             consumers = vec![self.unknown_consumer()];
         } else if consumers.is_empty()
             && expansion.controller_expanded
-            && self.evidence.is_known_idle(claim)
+            && (self.evidence.knows_consumers_of(claim) || self.evidence.is_volume_idle(claim))
         {
             // Nothing has failed. The filesystem resize is waiting for a pod to mount the volume.
             return id;
         } else {
-            let has_unknown_consumer = if consumers.is_empty() {
-                self.assume_likely(Question::ClaimUsed(name.into()))
-            } else {
-                false
-            };
+            let has_unknown_consumer =
+                consumers.is_empty() && self.assume_likely(Question::ClaimUsed(name.into()));
             let may_have_failed = !any_running
                 || expansion.age_secs.is_none_or(|age| age > SLOW_CALL_SECS)
                 || !self.observed.has_all_events(Kind::Pvc, &claim.meta.name);

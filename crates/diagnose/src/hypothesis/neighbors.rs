@@ -12,7 +12,7 @@ use tsunagu_kubectl::observed::{
     Kind, Node, Observation, Owner, Pod, Volume, Workload, is_multi_node, text,
 };
 use tsunagu_kubectl::placeholder;
-use tsunagu_model::cluster::{HOSTNAME, Operator, PodId, WorkloadKind};
+use tsunagu_model::cluster::{HOSTNAME, Operator, PodId, VolumeId, WorkloadKind};
 
 /// The size of the sample of nodes that the pod fits on, and of the sample of unschedulable nodes.
 const MAX_NODES: usize = 3;
@@ -24,7 +24,8 @@ impl HypothesisBuilder<'_> {
             self.add_workload(pod);
         }
         for pod in self.pod_ids() {
-            self.attach_used_volumes(pod);
+            let volumes = self.add_volumes_of(pod);
+            self.attach_used_volumes(pod, volumes);
         }
         if let Some(first) = self.pod_ids().next() {
             // The nodes for an unscheduled pod were already added from the scheduler's message.
@@ -187,14 +188,14 @@ impl HypothesisBuilder<'_> {
     /// the StatefulSet is treated independently.
     fn add_stateful_set(&mut self, pod: &Pod, name: &str, ordered: bool) {
         let node_down = self.is_node_down(pod);
-        let last = ordinal(pod).filter(|last| {
+        let predecessor_count = ordinal(pod).filter(|&count| {
             ordered
                 && node_down
-                && *last as usize <= MAX_NEIGHBORS
+                && count as usize <= MAX_NEIGHBORS
                 && pod.claim_names().all(|claim| claim.ends_with(pod.name()))
         });
-        let predecessors = last.and_then(|last| {
-            (0..last)
+        let predecessors = predecessor_count.and_then(|count| {
+            (0..count)
                 .map(|index| {
                     self.observed
                         .pods
@@ -234,8 +235,7 @@ impl HypothesisBuilder<'_> {
     /// Adds a VolumeAttachment for each attachable single-node volume of a running pod that has
     /// none. Does nothing if the input lists all VolumeAttachments, because the volume is then
     /// known not to be attached.
-    fn attach_used_volumes(&mut self, id: PodId) {
-        let volumes = self.add_volumes_of(id);
+    fn attach_used_volumes(&mut self, id: PodId, volumes: Vec<VolumeId>) {
         let pod = self.pod(id);
         let Some(node) = pod
             .node_name()
@@ -291,7 +291,7 @@ impl HypothesisBuilder<'_> {
         self.add_topology_nodes(&next_pod, replicas, accessible);
 
         let schedulable = || observed.nodes.iter().filter(|node| node.is_schedulable());
-        let unavailable = observed
+        let unschedulable = observed
             .nodes
             .iter()
             .filter(|node| node.status.is_some() && !node.is_schedulable());
@@ -299,19 +299,14 @@ impl HypothesisBuilder<'_> {
             .filter(|node| !accessible(node))
             .find(fits)
             .or_else(|| schedulable().find(|node| !accessible(node)));
-        let nodes = schedulable()
-            .filter(accessible)
-            .filter(fits)
-            .take(MAX_NODES)
-            .chain(
-                schedulable()
-                    .filter(accessible)
-                    .filter(fits)
-                    .find(can_attach),
-            )
-            .chain(schedulable().find(accessible))
-            .chain(inaccessible);
-        for node in nodes.chain(unavailable.filter(accessible).take(MAX_NODES)) {
+        let feasible = || schedulable().filter(accessible).filter(fits);
+
+        let mut sample: Vec<&Node> = feasible().take(MAX_NODES).collect();
+        sample.extend(feasible().find(can_attach));
+        sample.extend(schedulable().find(accessible));
+        sample.extend(inaccessible);
+        sample.extend(unschedulable.filter(accessible).take(MAX_NODES));
+        for node in sample {
             self.add_node(&node.meta.name);
         }
 
@@ -432,6 +427,11 @@ impl HypothesisBuilder<'_> {
         wanted.retain(|(_, value)| !placeholder::is_placeholder(value));
 
         let cluster = &mut self.hypothesis.cluster;
+        if cluster.nodes.iter().any(|node| node.labels.is_empty()) {
+            for pod in cluster.pods.iter_mut() {
+                pod.constraints.clear_label_constraints();
+            }
+        }
         for node in cluster
             .nodes
             .iter_mut()
@@ -443,9 +443,6 @@ impl HypothesisBuilder<'_> {
                 .filter(|(key, _)| hosts_pod || key != HOSTNAME)
                 .cloned()
                 .collect();
-            for pod in cluster.pods.iter_mut() {
-                pod.constraints.clear_label_constraints();
-            }
             if !hosts_pod {
                 continue;
             }

@@ -8,7 +8,7 @@ use crate::evidence::{NodeHealth, PodLifecycle};
 use std::cmp;
 use tsunagu_kubectl::message::{Fault, Message, MessageKind};
 use tsunagu_kubectl::observed::{
-    AccessModeList, ClaimStatus, Event, Fact, Kind, NodeStatus, NodeTaint, OUT_OF_SERVICE,
+    AccessModeList, Claim, ClaimStatus, Event, Fact, Kind, NodeStatus, NodeTaint, OUT_OF_SERVICE,
     Observation, ObservedEffect, ObservedTime, Pod, PodStatus, is_multi_node, lines, non_empty,
     text,
 };
@@ -92,7 +92,7 @@ impl HypothesisBuilder<'_> {
         };
         let node_lost_lines = pod.and_then(|pod| self.evidence.node_lost_evidence(pod));
         let pod_implies_not_ready =
-            pod.is_some_and(|pod| self.evidence.node_of(pod).1 == NodeHealth::NotReady);
+            pod.is_some_and(|pod| matches!(self.evidence.node_of(pod), (_, NodeHealth::NotReady)));
         let reachable = match self.evidence.node_health(name) {
             NodeHealth::Unknown if pod_implies_not_ready => false,
             NodeHealth::Unknown if may_be_unreachable => {
@@ -106,10 +106,8 @@ impl HypothesisBuilder<'_> {
             let node = self.node(id);
             // Replace the Ready status only if it was assumed, in which case its line number is 0.
             if node.status.as_ref().is_some_and(|status| status.line == 0) && node.is_ready() {
-                node.status = Some(Fact::new(
-                    NodeStatus::NOT_READY,
-                    node_lost_lines.unwrap_or_default().0,
-                ));
+                let (line, _) = node_lost_lines.unwrap_or_default();
+                node.status = Some(Fact::new(NodeStatus::NOT_READY, line));
             }
             // If it is unknown when the node became NotReady, assume that it just did, so that its
             // pods are not treated as already evicted.
@@ -456,18 +454,14 @@ impl HypothesisBuilder<'_> {
             .latest_event(pod, &[MessageKind::Attached])
             .or(evidence.mount_evidence(pod))
             .is_some();
+        let is_attachment_known =
+            attached || !attachments.is_empty() || self.observed.lists(Kind::VolumeAttachment);
         // The volume may be attached to another node even without a Multi-Attach event, because
         // that event is emitted only once and expires after an hour.
-        if let [claim] = claims[..]
-            && claim.modes.is(AccessMode::ReadWriteOnce)
-            && evidence
-                .index
-                .volume_of(claim)
-                .is_none_or(|volume| evidence.is_attachable(volume))
-            && !(is_on_track || attached || self.observed.lists(Kind::VolumeAttachment))
-            && attachments.is_empty()
-            && pod.node_name().is_some()
-            && evidence.consumer_on_other_node(pod, claim.name()).is_some()
+        if !is_on_track
+            && !is_attachment_known
+            && let [claim] = claims[..]
+            && self.has_competing_consumer(pod, claim)
             && (has_all_events || self.assume_likely(Question::AttachedElsewhere))
         {
             self.add_volume_on_other_node(pod, id, non_empty(&claim.volume), None);
@@ -494,6 +488,17 @@ impl HypothesisBuilder<'_> {
                 Question::Blocked(Kind::Pod, pod.name().into()),
             );
         }
+    }
+
+    /// Returns whether `claim` is a ReadWriteOnce PVC that may have to be attached, and that a pod
+    /// on a different node than `pod` also uses.
+    fn has_competing_consumer(&self, pod: &Pod, claim: &Claim) -> bool {
+        let evidence = self.evidence;
+        let volume = evidence.index.volume_of(claim);
+        claim.modes.is(AccessMode::ReadWriteOnce)
+            && volume.is_none_or(|volume| evidence.is_attachable(volume))
+            && pod.node_name().is_some()
+            && evidence.consumer_on_other_node(pod, claim.name()).is_some()
     }
 }
 

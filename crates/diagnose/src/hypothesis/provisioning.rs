@@ -169,11 +169,11 @@ impl HypothesisBuilder<'_> {
         let mut candidates = observed.classes.iter().filter(is_candidate);
         let only_candidate = candidates.next().filter(|_| candidates.next().is_none());
 
-        // The default StorageClass is set when a PVC is created, and a matching PV is bound soon
-        // after. If the input shows no StorageClass, blame that only once the PVC has been Pending
-        // for a while, or if it can be compared with a list of the PVs. A status that was inferred
-        // instead of read from the input has the line number 0.
+        // A status that was inferred instead of read from the input has the line number 0.
         let is_status_in_input = claim.status.as_ref().is_some_and(|status| status.line > 0);
+        // A new PVC with an empty `storageClassName` may be about to bind to an existing PV. Treat
+        // the empty name as the cause only if the PVC has been Pending for a while, or if its
+        // request can be compared with a list of the PVs.
         let is_settled = is_status_in_input
             && (claim.meta.creation_timestamp.min_age_secs >= Some(PROMPT_RESPONSE_SECS)
                 || (observed.lists(Kind::Pv) && claim.request.is_some()));
@@ -422,7 +422,7 @@ impl HypothesisBuilder<'_> {
 
     /// Handles a PVC whose provisioning was requested. The provisioner's events and the elapsed
     /// time show whether it works.
-    fn handle_provisioning(&mut self, claim: &Claim, id: ClaimId, requested: &Event) {
+    fn handle_provisioning(&mut self, claim: &Claim, id: ClaimId, request: &Event) {
         let evidence = self.evidence;
         let operation = Operation::Provision(id);
         if let Some(failed) = evidence.latest_event(claim, &[MessageKind::ProvisioningFailed]) {
@@ -437,8 +437,8 @@ impl HypothesisBuilder<'_> {
                 .has_all_events(Kind::Pvc, placeholder::observed_name(claim.name()));
         let started = evidence.latest_event(claim, &[MessageKind::Provisioning]);
         // An event of unknown age is assumed to have repeated.
-        let repeated = requested.last_seen.min_age_secs.is_none_or(|last| {
-            requested.first_seen.min_age_secs > Some(last.saturating_add(REPEATED_EVENT_SECS))
+        let repeated = request.last_seen.min_age_secs.is_none_or(|last| {
+            request.first_seen.min_age_secs > Some(last.saturating_add(REPEATED_EVENT_SECS))
         });
         let is_recent = elapsed_secs.is_some_and(|secs| secs <= SLOW_CALL_SECS);
         // Whether the provisioner works, or `None` if the input does not show it.
@@ -469,7 +469,7 @@ impl HypothesisBuilder<'_> {
             Some(false) => true,
             None => self.assume_unlikely(Question::Blocked(Kind::Pvc, claim.name().into())),
         };
-        let event = started.unwrap_or(requested);
+        let event = started.unwrap_or(request);
         // Healthy provisioning begins with the same event, so do not guess a cause too early.
         let is_early = is_working.is_none() && is_recent;
         let known_error = evidence.match_event(event).filter(|_| !is_early);

@@ -40,11 +40,8 @@ impl HypothesisBuilder<'_> {
             self.interpret_filter_reasons(id, &message, source_lines);
         let has_pending_claim =
             self.add_claims_from_message(pod, id, &message, source_lines, &reasons);
-        let holder_leaves = if reasons.contains(&FilterReason::ReadWriteOncePodInUse) {
-            self.add_single_pod_claim(pod, id)
-        } else {
-            false
-        };
+        let holder_leaves = reasons.contains(&FilterReason::ReadWriteOncePodInUse)
+            && self.add_single_pod_claim(pod, id);
         self.add_nodes_from_reasons(id, &reasons, caused_by_other_pods);
 
         let schedule = Operation::Schedule(id);
@@ -198,6 +195,7 @@ impl HypothesisBuilder<'_> {
         let has = |reason| reasons.contains(&reason);
         let status = |name: &str| observed.claims.get(namespace, name)?.status.value();
         if let Some(name) = message.get("claim") {
+            // If the input does not list the pod's PVCs, replace the inferred ones with this one.
             if pod.claims.is_none() {
                 self.pod(id).claims = None;
             }
@@ -269,6 +267,7 @@ impl HypothesisBuilder<'_> {
             return false;
         };
         if has(FilterReason::InsufficientCapacity) {
+            // The message gives the cause, so drop the failures that were only assumed.
             self.hypothesis
                 .failures
                 .retain(|failure| !matches!(failure.symptom, Symptom::Unobserved));
@@ -577,17 +576,17 @@ impl HypothesisBuilder<'_> {
             .claim_names()
             .filter_map(|name| cluster.claims.get("", name))
             .find_map(|claim| non_empty(&claim.selected_node));
-        let hint = matching_node
+        let candidate = matching_node
             .or(attached_node)
             .or(selected_node)
             .map(String::from);
 
         let has = |reason| reasons.contains(&reason);
-        let hint_not_ready = hint
+        let is_not_ready = candidate
             .as_ref()
             .is_some_and(|node| evidence.node_health(node) == NodeHealth::NotReady);
         let is_topology_conflict = has(FilterReason::VolumeAffinity)
-            || (hint_not_ready && (has(FilterReason::Unreachable) || has(FilterReason::Taint)));
+            || (is_not_ready && (has(FilterReason::Unreachable) || has(FilterReason::Taint)));
         if !is_topology_conflict {
             return;
         }
@@ -598,8 +597,8 @@ impl HypothesisBuilder<'_> {
             .filter(|node| !node.is_schedulable())
             .map(|node| node.meta.name.clone())
             .collect();
-        let known_hint = hint.filter(|node| evidence.node_health(node) != NodeHealth::Unknown);
-        let volume_node = match known_hint {
+        let known_node = candidate.filter(|node| evidence.node_health(node) != NodeHealth::Unknown);
+        let volume_node = match known_node {
             Some(node) => {
                 let added = self.add_node(&node);
                 // If the PV were accessible from a schedulable node, there would be no conflict.

@@ -13,7 +13,7 @@ const ERROR_KEYS: [&str; 4] = ["err", "error", "error.message", "stderr"];
 /// The separators of Markdown table cells and inline code, and the text that glog prints before
 /// the header of a record.
 const SEPARATORS: [&str; 4] = [" | ", " -- |", "`", "ERROR: logging before flag.Parse:"];
-/// The first and last text of each header that can precede a message.
+/// The headers that can precede a message, each as the strings that it starts and ends with.
 const HEADERS: [(&str, &str); 12] = [
     // A log level in brackets.
     ("[ERROR", "] "),
@@ -124,8 +124,9 @@ fn fields(text: &str) -> Vec<Field> {
     fields
 }
 
-/// Returns the length of the quoted value that `text` starts in. The value ends at the first
-/// unpaired quotation mark that is followed by another field or by the end of the record.
+/// Returns the length of a quoted field value, given the text after its opening quotation mark. The
+/// value ends at the first unpaired quotation mark that is followed by another field or by the end
+/// of the record.
 fn value_len(text: &str) -> usize {
     let ends_value = |rest: &str| {
         let next_word = rest.strip_prefix(' ').map(|rest| {
@@ -175,14 +176,14 @@ fn record(text: &str, matched: Option<Range<usize>>) -> &str {
 
 /// Returns the ranges of the klog headers, such as `E0927 15:58:28.337564 1 controller.go:957] `.
 fn klog_headers(text: &str) -> Vec<Range<usize>> {
-    let has_shape = |start: usize| {
+    let is_followed_by_timestamp = |start: usize| {
         let shape = b"0000 00:00:00";
         let bytes = text.as_bytes()[start + 1..].iter();
         let digits = bytes.map(|&byte| if byte.is_ascii_digit() { b'0' } else { byte });
         digits.take(shape.len()).eq(*shape)
     };
     text.match_indices(['I', 'W', 'E', 'F'])
-        .filter(|&(start, _)| has_shape(start))
+        .filter(|&(start, _)| is_followed_by_timestamp(start))
         .filter_map(|(start, _)| Some(start..end_of(text, start, "] ")?))
         .collect()
 }
@@ -218,7 +219,8 @@ fn strip_prefixes(text: &str) -> &str {
     text
 }
 
-/// Removes the quotation marks around a text, and whatever follows the value that it starts in.
+/// Removes the quotation marks around a message, and any fields after the closing one. The opening
+/// quotation mark may already have been removed.
 fn strip_quotes(text: &str) -> &str {
     let text = text.trim_end();
     // The next quotation mark must end the value or open a nested quote. Otherwise, the text only

@@ -69,7 +69,8 @@ pub enum PodState {
     Using,
     /// The pod is waiting for the volume.
     Waiting,
-    /// The pod's node is unreachable, so whether it still uses the volume is unknown.
+    /// Whether the pod still uses the volume is unknown, because its node is unreachable or
+    /// deleted, or because the input does not show that it is running.
     Unconfirmed,
 }
 
@@ -285,25 +286,29 @@ impl Scene<'_> {
     /// Draws a simulated pod under the name that it has, or would have, in the real cluster.
     fn draw_pod(&self, world: &World, id: PodId, node: NodeState) -> Option<PodPicture> {
         let pod = world.pod(id)?;
-        let observed = &self.outcome.hypothesis.cluster.pods;
-        // A StatefulSet recreates a pod under the same name.
+        let initial_pods = &self.outcome.hypothesis.cluster.pods;
+        // A StatefulSet recreates a pod under the same name. If the pod is simulated on its own,
+        // its workload in the model has that name.
         let stateful_set_pod = || {
-            observed
+            initial_pods
                 .get("", world.workload(pod.owner?.workload)?.name().as_str())
                 .filter(|pod| matches!(pod.controller(), Some((Kind::StatefulSet, _))))
         };
-        let original = observed
+        let original = initial_pods
             .iter()
             .nth(id.index())
-            .or(observed.get("", pod.name.as_str()))
+            .or(initial_pods.get("", pod.name.as_str()))
             .or_else(stateful_set_pod);
         let name = match original {
-            Some(observed) => placeholder::observed_name(observed.name()).into(),
+            Some(original) => placeholder::observed_name(original.name()).into(),
             // The pod is created during the simulation, and its real name would have a random
             // suffix. Show the prefix only if a known pod has it too.
             None => {
                 let prefix = format!("{}-", world.workload(pod.owner?.workload)?.name());
-                if observed.iter().any(|pod| pod.name().starts_with(&prefix)) {
+                if initial_pods
+                    .iter()
+                    .any(|pod| pod.name().starts_with(&prefix))
+                {
                     prefix + "…"
                 } else {
                     String::new()

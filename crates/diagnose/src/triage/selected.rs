@@ -216,7 +216,8 @@ fn subjects_to_diagnose<'s>(evidence: &Evidence<'s>, group: &Group<'s>) -> Vec<S
     let mut pods: Vec<&Pod> = group.pods().collect();
     // A pod that is known only from old events may no longer exist.
     pods.retain(|pod| pod.status.is_some() || evidence.is_blocked(Subject::Pod(pod)));
-    // Evicted and completed pods stay in the list long after they have been replaced.
+    // Evicted and completed pods stay in the list long after they have been replaced. Keep them
+    // only if the group has no other pods and no nodes to report on.
     let is_current = |pod: &&Pod| {
         !inconclusive::is_ignorable(evidence, pod) || evidence.is_blocked(Subject::Pod(pod))
     };
@@ -227,28 +228,32 @@ fn subjects_to_diagnose<'s>(evidence: &Evidence<'s>, group: &Group<'s>) -> Vec<S
     let blocked_pods = pods
         .iter()
         .filter(|pod| evidence.is_blocked(Subject::Pod(pod)));
-    let key = |subject: Subject<'s>| std::ptr::from_ref(subject.meta());
+    let identity = |subject: Subject<'s>| std::ptr::from_ref(subject.meta());
     // The diagnostic of a blocked pod covers its PVCs, unless they are Terminating or Lost.
     let mut covered: HashSet<_> = blocked_pods
         .flat_map(|pod| evidence.claims_of(pod))
         .filter(|claim| !super::is_terminating_or_lost(claim))
-        .map(|claim| key(Subject::Claim(claim)))
+        .map(|claim| identity(Subject::Claim(claim)))
         .collect();
-    // The diagnostic of a running pod already reports PVCs that are missing from the input.
-    let claims = pods.iter().flat_map(|pod| evidence.claims_of(pod));
-    let claims = claims
+    // Skip a PVC whose status is unknown, which the diagnostic of its pod already reports.
+    let mounted_claims = pods
+        .iter()
+        .flat_map(|pod| evidence.claims_of(pod))
         .filter(|claim| claim.status.is_some())
         .map(Subject::Claim);
-    let others = group.subjects.iter().copied();
-    let storage = others
-        .filter(|subject| subject.kind() != Kind::Pod)
-        .chain(claims)
-        .filter(|subject| covered.insert(key(*subject)));
-    pods.iter()
+    let selected_storage = group
+        .subjects
+        .iter()
         .copied()
-        .map(Subject::Pod)
-        .chain(storage)
-        .collect()
+        .filter(|subject| subject.kind() != Kind::Pod);
+
+    let mut subjects: Vec<_> = pods.iter().copied().map(Subject::Pod).collect();
+    for subject in selected_storage.chain(mounted_claims) {
+        if covered.insert(identity(subject)) {
+            subjects.push(subject);
+        }
+    }
+    subjects
 }
 
 /// Returns the blocked pods that may be waiting for a volume on one of `nodes`. Pods with a volume

@@ -211,7 +211,7 @@ pub enum FilterReason {
     Cordoned,
     /// The node has an untolerated taint.
     Taint,
-    /// A reason unrelated to storage, such as CPU, memory, selectors or other pods.
+    /// Any other reason, such as CPU, memory or a node selector, or one that is not recognized.
     Other,
 }
 

@@ -8,9 +8,10 @@ use crate::observed::{
 };
 use crate::syntax::time::parse_age;
 
-/// The names and start offsets of the columns.
+/// The header line of a table.
 #[derive(Clone, Debug)]
 pub(crate) struct Header {
+    /// The offset and name of each column. Spaces and hyphens are removed from the names.
     columns: Vec<(usize, String)>,
     /// Whether the padding between columns was collapsed to single spaces.
     collapsed: bool,
@@ -27,6 +28,16 @@ const TWO_WORD_COLUMNS: &[&str] = &[
     "NOMINATED NODE",
     "READINESS GATES",
     "OS IMAGE",
+];
+
+/// The columns whose cells can be empty, starting with the one that is empty most often.
+const OPTIONAL_COLUMNS: &[&str] = &[
+    "REASON",
+    "VOLUME",
+    "CAPACITY",
+    "ACCESSMODES",
+    "CLAIM",
+    "STORAGECLASS",
 ];
 
 impl Header {
@@ -80,21 +91,12 @@ impl Header {
                 .collect();
         }
         if self.collapsed {
-            // Empty cells have disappeared, so drop the columns that are most often empty. A PV
-            // always has a capacity.
+            // Empty cells have disappeared, so drop optional columns until the rest line up.
             let mut names: Vec<&str> = self.columns.iter().map(|(_, name)| name.as_str()).collect();
-            for optional in [
-                "REASON",
-                "VOLUME",
-                "CAPACITY",
-                "ACCESSMODES",
-                "CLAIM",
-                "STORAGECLASS",
-            ] {
-                if names.len() > cells.len() {
-                    names.retain(|name| {
-                        *name != optional || (self.kind == Kind::Pv && optional == "CAPACITY")
-                    });
+            for &optional in OPTIONAL_COLUMNS {
+                let is_always_set = self.kind == Kind::Pv && optional == "CAPACITY";
+                if names.len() > cells.len() && !is_always_set {
+                    names.retain(|name| *name != optional);
                 }
             }
             return names
@@ -172,21 +174,21 @@ fn infer_kind(columns: &[(usize, String)]) -> Kind {
 /// `collapsed`.
 fn split_cells(line: &str, collapsed: bool) -> Vec<(usize, String)> {
     let mut cells: Vec<(usize, String)> = Vec::new();
-    let mut end = usize::MAX;
+    let mut previous_end = 0;
     for word in line.split_ascii_whitespace() {
         let offset = word.as_ptr() as usize - line.as_ptr() as usize;
         match cells.last_mut() {
             // A word after a single space continues the previous cell. In a collapsed table, this
             // applies only to the parentheses of a restart count, such as "3 (5m ago)".
             Some((_, cell))
-                if end + 1 == offset
+                if previous_end + 1 == offset
                     && (!collapsed || word.starts_with('(') || word.ends_with("ago)")) =>
             {
                 *cell = format!("{cell} {word}");
             }
             _ => cells.push((offset, word.into())),
         }
-        end = offset + word.len();
+        previous_end = offset + word.len();
     }
     cells
 }
@@ -425,6 +427,7 @@ pub(crate) fn infer_header(line: &str) -> Option<Header> {
         [name, "Pending", class, age]
             if is_valid_name(name) && is_valid_name(class) && parse_age(age).is_some() =>
         {
+            // The row has no VOLUME cell, but that column identifies the table as one of PVCs.
             "NAME STATUS VOLUME STORAGECLASS AGE"
         }
         _ => return None,

@@ -172,19 +172,18 @@ impl OpenList {
                 item_type.add_to(&mut item);
             }
             if !is_stored_object(&item) {
-                return None;
+                return false;
             }
             if let Some(text) = before.take() {
                 visitor.visit_text(text, rest.first_line);
             }
             visitor.visit_item(&item);
-            Some(())
+            true
         };
         let mut count = 0;
         while let [start, end, ..] = self.items[count..] {
             let text = decode(&rest.bytes[start.offset..end.offset]);
-            let visited = self.parse_item(&text, start.line, &mut visit);
-            if visited.is_none() {
+            if !self.try_visit_item(&text, start.line, &mut visit) {
                 break;
             }
             count += 1;
@@ -210,20 +209,20 @@ impl OpenList {
         })
     }
 
-    /// Parses an item, cleaned like any other text, and passes it to `visit`. Returns `None` if
-    /// either step declines it.
-    fn parse_item(
+    /// Parses an item, cleaned like any other text, and passes it to `visit`. Returns `false` if
+    /// it cannot be parsed or if `visit` returns `false`.
+    fn try_visit_item(
         &self,
         text: &str,
         line: u32,
-        visit: impl FnOnce(YamlNode<'_>) -> Option<()>,
-    ) -> Option<()> {
+        visit: impl FnOnce(YamlNode<'_>) -> bool,
+    ) -> bool {
         let parse = match self.format {
             Format::Json => list_item::parse_json,
             Format::Yaml => list_item::parse_yaml,
         };
         if is_clean(text) {
-            return visit(parse(text, line)?);
+            return parse(text, line).is_some_and(visit);
         }
         let lines = normalize_lines(text.trim_end_matches('\n'), line);
         let cleaned: String = lines.iter().flat_map(|line| [&*line.text, "\n"]).collect();
@@ -232,7 +231,7 @@ impl OpenList {
         }
         // Cleaning replaces typographic quotes, which breaks a string that really contains them.
         let raw: String = lines.iter().flat_map(|line| [line.raw, "\n"]).collect();
-        visit(parse(&yaml::replace_unsupported(&raw), line)?)
+        parse(&yaml::replace_unsupported(&raw), line).is_some_and(visit)
     }
 }
 

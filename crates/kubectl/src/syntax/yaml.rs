@@ -210,7 +210,7 @@ struct TreeBuilder<'l, 't> {
     anchors: HashMap<usize, (YamlNode<'t>, Size)>,
     alias_bytes: &'l mut usize,
     error: Option<SyntaxError>,
-    /// The first value that is valid YAML but has no equivalent in JSON.
+    /// The first alias that cannot be expanded, or key that is a mapping or sequence.
     unrepresentable: Option<SyntaxError>,
     skipped_lines: Vec<u32>,
     scalar_lines: Vec<Range<u32>>,

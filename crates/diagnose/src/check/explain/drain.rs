@@ -60,7 +60,7 @@ impl Explainer<'_, '_> {
         }
         let replacement = &pod.name;
         let workload = describe(pod.owner);
-        let (ja, en) = self.modality();
+        let (ending, will_or_can) = self.modality();
         self.steps.extend([
             localized!(
                 "PVC {name} のボリュームには {topology} からしかアクセスできません。",
@@ -76,8 +76,8 @@ impl Explainer<'_, '_> {
             ),
         ]);
         localized!(
-            "{workload} の Pod は PVC {name} のため、ドレイン後の再スケジュールに失敗{ja}",
-            "PVC {name} {en} prevent a pod of {workload} from being rescheduled after a drain"
+            "{workload} の Pod は PVC {name} のため、ドレイン後の再スケジュールに失敗{ending}",
+            "PVC {name} {will_or_can} prevent a pod of {workload} from being rescheduled after a drain"
         )
     }
 
@@ -161,10 +161,10 @@ impl Explainer<'_, '_> {
                 "This assumes that the HorizontalPodAutoscaler is at minReplicas."
             ));
         }
-        let (ja, en) = self.modality();
+        let (ending, will_or_can) = self.modality();
         localized!(
-            "PodDisruptionBudget {name} は {workload} の Pod が動作するノードのドレインをブロック{ja}",
-            "PodDisruptionBudget {name} {en} block the drain of a node that runs a pod of {workload}"
+            "PodDisruptionBudget {name} は {workload} の Pod が動作するノードのドレインをブロック{ending}",
+            "PodDisruptionBudget {name} {will_or_can} block the drain of a node that runs a pod of {workload}"
         )
     }
 }

@@ -185,15 +185,15 @@ impl Explainer<'_, '_> {
         } else {
             ("PVCs", "them")
         };
-        let (ja, en) = self.modality();
+        let (ending, will_or_can) = self.modality();
         if claims.iter().all(|claim| claim.is_retained) {
             self.steps.push(localized!(
                 "PV は Retain のため残りますが Released になり、自動では再利用されません。",
                 "The PV has the reclaim policy Retain, so it keeps its data. It becomes Released, and no PVC binds to it automatically."
             ));
             localized!(
-                "アップグレードで PVC {names} を削除{ja}",
-                "The upgrade {en} delete {kind} {names}"
+                "アップグレードで PVC {names} を削除{ending}",
+                "The upgrade {will_or_can} delete {kind} {names}"
             )
         } else {
             self.steps.push(localized!(
@@ -201,8 +201,8 @@ impl Explainer<'_, '_> {
                 "With the reclaim policy Delete, the volume is deleted as soon as no pod uses the PVC."
             ));
             localized!(
-                "アップグレードで PVC {names} とそのデータを削除{ja}",
-                "The upgrade {en} delete {kind} {names} and everything stored on {pronoun}"
+                "アップグレードで PVC {names} とそのデータを削除{ending}",
+                "The upgrade {will_or_can} delete {kind} {names} and everything stored on {pronoun}"
             )
         }
     }

@@ -46,8 +46,8 @@ impl Extent {
         let body = count_separators(lines);
         let (preamble, rest) = lines.split_at(body);
         let first = rest.first()?;
-        // Input that starts in the middle of an object is a series of fragments with less and less
-        // indentation.
+        // After a block document, any field or item starts another one. If the input begins in the
+        // middle of an object, each drop in indentation splits off such a fragment.
         let is_field = field(first).is_some_and(|(key, _)| !key.contains(' '));
         let continues_stream =
             previous == Some(Style::Block) && (is_item(first.trimmed()) || is_field);
@@ -242,6 +242,47 @@ fn is_flow_object(first: &str, rest: &[Line<'_>]) -> bool {
         || (is_opening && inner.map(Line::trimmed).any(starts_with_known_key))
 }
 
+/// The role of a line relative to the root of a block document.
+enum BlockLine<'l> {
+    /// A part of an entry: a nested or wrapped line, a closing bracket, or explicit key syntax.
+    Content,
+    /// An empty line or a top-level comment.
+    Blank,
+    /// An item at the indentation of the root.
+    Item,
+    /// A field at the indentation of the root.
+    Field { key: &'l str, value: &'l str },
+    /// A line that cannot belong to the document.
+    Outside,
+}
+
+impl<'l> BlockLine<'l> {
+    /// Classifies `lines[index]` in the document that starts at `lines[0]`.
+    fn classify(lines: &'l [Line<'_>], index: usize) -> BlockLine<'l> {
+        let indent = lines[0].indent();
+        let line = &lines[index];
+        let text = line.trimmed();
+        if line.indent() > indent
+            || text.starts_with(['}', ']'])
+            || is_wrapped_remainder(lines, index)
+        {
+            BlockLine::Content
+        } else if is_blank(text) {
+            BlockLine::Blank
+        } else if line.indent() < indent || text.starts_with("---") {
+            BlockLine::Outside
+        } else if is_item(text) {
+            BlockLine::Item
+        } else if let Some((key, value)) = field(line) {
+            BlockLine::Field { key, value }
+        } else if matches!(text.split(' ').next(), Some("?" | ":")) {
+            BlockLine::Content
+        } else {
+            BlockLine::Outside
+        }
+    }
+}
+
 /// The number of lines of a block mapping or sequence. A repeated key starts the next object, since
 /// the `---` is missing when several outputs are concatenated.
 fn block_length(lines: &[Line<'_>]) -> usize {
@@ -254,44 +295,31 @@ fn block_length(lines: &[Line<'_>]) -> usize {
     let mut length_before_class_keys = None;
     let mut nested = NestedLines::default();
     for (index, line) in lines.iter().enumerate() {
-        let text = line.trimmed();
         if line.indent() > indent && nested.starts_object(&lines[index..]) {
             break;
         }
-        let is_in_document = if line.indent() > indent
-            || text.starts_with(['}', ']'])
-            || is_wrapped_remainder(lines, index)
-        {
-            true
-        } else if is_blank(text) {
-            continue;
-        } else if line.indent() < indent || text.starts_with("---") {
-            false
-        } else if is_item(text) {
+        match BlockLine::classify(lines, index) {
+            BlockLine::Content => {}
+            BlockLine::Blank => continue,
             // kubectl does not indent the items of a sequence.
-            expects_items
-        } else if let Some((key, value)) = field(line) {
-            expects_items = is_blank(value);
-            if !keys.insert(key) {
-                // The next object has started. If it is a StorageClass, its first keys have
-                // already been counted as part of this object, so exclude them.
-                length = length_before_class_keys
-                    .filter(|&length| !may_continue_class(lines, length))
-                    .unwrap_or(length);
-                break;
+            BlockLine::Item if expects_items => {}
+            BlockLine::Field { key, value } if !is_sequence => {
+                if !keys.insert(key) {
+                    // The next object has started. If it is a StorageClass, its first keys have
+                    // already been counted as part of this object, so exclude them.
+                    length = length_before_class_keys
+                        .filter(|&length| !may_continue_class(lines, length))
+                        .unwrap_or(length);
+                    break;
+                }
+                expects_items = is_blank(value);
+                if keys.contains("kind") && LEADING_CLASS_KEYS.contains(&key) {
+                    length_before_class_keys.get_or_insert(length);
+                } else {
+                    length_before_class_keys = None;
+                }
             }
-            if keys.contains("kind") && LEADING_CLASS_KEYS.contains(&key) {
-                length_before_class_keys.get_or_insert(length);
-            } else {
-                length_before_class_keys = None;
-            }
-            !is_sequence
-        } else {
-            // An explicit key or its value.
-            matches!(text.split(' ').next(), Some("?" | ":"))
-        };
-        if !is_in_document {
-            break;
+            BlockLine::Item | BlockLine::Field { .. } | BlockLine::Outside => break,
         }
         nested.scan(lines, index, length);
         length = index + 1;
