@@ -7,7 +7,6 @@ patterns:
   - 'volumes[*].name: Duplicate value'
   - 'may not specify more than 1 volume type'
   - 'must specify a volume type'
-  - 'volumes[*].name: Invalid value'
   - 'persistentVolumeClaim.claimName: Required value'
   - 'secret.secretName: Required value'
   - 'volumeMounts[*].mountPath: Required value'
@@ -28,10 +27,9 @@ summary:
 explanation:
   en: >-
     Each volumeMount needs a unique mountPath and must name a volume that has exactly one source. A
-    patch that changes a volume's type can leave it with two sources. Volume names allow at most 63
-    lowercase letters, digits and hyphens. If a volume is invalid, the mounts that refer to it are
-    also reported as "Not found".
-  ja: 各 volumeMount には一意の mountPath が必要で、ソースを 1 つだけ持つボリュームを指定する必要があります。ボリュームの種類を変えるパッチでは、ソースが 2 つ残ることがあります。ボリューム名に使えるのは、63 文字以内の小文字、数字、ハイフンです。ボリュームが不正な場合、それを参照するマウントも「Not found」と報告されます。
+    patch that changes a volume's type can leave it with two sources. If a volume is invalid, the
+    mounts that refer to it are also reported as "Not found".
+  ja: 各 volumeMount には一意の mountPath が必要で、ソースを 1 つだけ持つボリュームを指定する必要があります。ボリュームの種類を変えるパッチでは、ソースが 2 つ残ることがあります。ボリュームが不正な場合、それを参照するマウントも「Not found」と報告されます。
 confirm:
   command: kubectl describe deployment,statefulset,daemonset -n NAMESPACE
   en: >-
@@ -40,15 +38,14 @@ confirm:
   ja: エラーが示すフィールドをマニフェストで探します。ワークロードがすでに存在する場合は、出力の Mounts および Volumes と比べます。
 fix:
   en: >-
-    Define each mounted volume once, with a valid name and one complete source, and remove duplicate
-    mounts. Use a relative subPath and a defaultMode no greater than 0777 (octal). When changing a
-    volume's type, set the old source to null. In Helm values, add a matching volume for each extra
-    mount.
-  ja: マウントする各ボリュームを、有効な名前と完全なソース 1 つで 1 回だけ定義し、重複したマウントを取り除く。subPath は相対パスに、defaultMode は 8 進数の 0777 以下にします。種類を変えるときは、古いソースを null にします。Helm の値では、追加するマウントごとに対応するボリュームも追加します。
+    Correct the field that the error names. Define each mounted volume once, with a name and one
+    complete source, and remove duplicate mounts. Use a relative subPath and a defaultMode no
+    greater than 0777 (octal). When changing a volume's type, set the old source to null.
+  ja: エラーが示すフィールドを修正する。マウントする各ボリュームを、名前と完全なソース 1 つで 1 回だけ定義し、重複したマウントを取り除きます。subPath は相対パスに、defaultMode は 8 進数の 0777 以下にします。種類を変えるときは、古いソースを null にします。
 risk:
   en: >-
-    Changing a volume's source restarts the pods and does not move the data. Copy anything you need
-    from an emptyDir first.
+    If you change a volume's source, the pods restart and the data is not moved. Copy anything you
+    need from an emptyDir first.
   ja: ソースを変更すると Pod が再起動し、データは移行されません。emptyDir 内の必要なデータは先にコピーしてください。
 sources:
   - https://github.com/ceph/ceph-csi/blob/52fcb7b00c3d586c12c05593b1c73ad2c42b171f/vendor/k8s.io/kubernetes/pkg/apis/core/validation/validation.go
@@ -57,9 +54,6 @@ sources:
   - https://github.com/kelseyhightower/kubernetes-cluster-federation/issues/13
   - https://github.com/tektoncd/pipeline/issues/5537
 examples:
-  - >-
-    Deployment.apps "web" is invalid: spec.template.spec.containers[0].volumeMounts[0].name: Not
-    found: "data"
   - >-
     Deployment.apps "web" is invalid: spec.template.spec.volumes[0].persistentVolumeClaim:
     Forbidden: may not specify more than 1 volume type

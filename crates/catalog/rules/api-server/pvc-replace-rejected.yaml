@@ -25,15 +25,15 @@ confirm:
   ja: PVC には、マニフェストにない volumeName があります。他のフィールドも異なっていないか確認します。
 fix:
   en: >-
-    Apply the change without Helm's force option or Argo CD's Replace=true option, so that the PVC
-    is patched instead of replaced. Alternatively, set volumeName and storageClassName in the
-    manifest to their current values. Any other immutable field must also match.
+    Apply the change as a patch instead of a replacement: turn off Helm's force option or Argo CD's
+    Replace=true option. Alternatively, set volumeName and storageClassName in the manifest to the
+    PVC's current values. In both cases, the manifest must not change any other immutable field.
   ja: Helm の force オプションや Argo CD の Replace を使わずにアップグレードし、PVC にパッチが適用されるようにする。または、マニフェストの volumeName と storageClassName を現在の値にします。他の変更できないフィールドも一致させる必要があります。
 risk:
   en: >-
-    Do not delete the PVC to get past this error, because that can destroy its data. Helm also
-    deletes a PVC that you remove from a release, for example by setting a chart's existingClaim
-    value, unless the PVC has the annotation helm.sh/resource-policy=keep.
+    Do not delete the PVC to get past this error, because that can destroy its data. If you remove
+    the PVC from a Helm release, for example by setting the chart's existingClaim value, Helm
+    deletes it unless it has the annotation helm.sh/resource-policy=keep.
   ja: データが失われることがあるため、このエラーを回避するために PVC を削除しないでください。チャートの existingClaim を設定するなどして PVC をリリースから外した場合も、helm.sh/resource-policy=keep アノテーションがなければ Helm が PVC を削除します。
 sources:
   - https://github.com/owncloud-docker/helm-charts/pull/69

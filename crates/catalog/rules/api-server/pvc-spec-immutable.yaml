@@ -22,11 +22,11 @@ confirm:
   ja: storageClassName、volumeName、accessModes をマニフェストと比べます。エラーに差分が含まれる場合は、- と + の行が変更されたフィールドを示します。
 fix:
   en: >-
-    In the manifest or chart values, set the changed field (often storageClassName, or
-    persistence.storageClass in a chart) to the PVC's current value, even if that value was a
-    default. Apply the change without Helm's force option or Argo CD's Replace=true option. To use
-    another StorageClass or access mode, create a new PVC and copy the data.
-  ja: マニフェストまたはチャートの値(多くは persistence.storageClass)で、storageClassName など異なっているフィールドを PVC の現在の値に戻す。デフォルトの StorageClass から設定された値でも同様です。force や Replace を使わずに適用します。別の StorageClass やアクセスモードが必要な場合は、新しい PVC を作成してデータをコピーします。
+    In the manifest or chart values, set the changed field back to the PVC's current value, even if
+    Kubernetes filled in that value as a default. The field is often storageClassName
+    (persistence.storageClass in many charts). Then apply the change as a patch, without forcing a
+    replacement. To use another StorageClass or access mode, create a new PVC and copy the data.
+  ja: マニフェストまたはチャートの値で、変更されたフィールドを PVC の現在の値に戻す。Kubernetes がデフォルトとして設定した値でも同様です。多くの場合は storageClassName (多くのチャートでは persistence.storageClass) です。その後、強制的な置き換えではなくパッチとして適用します。別の StorageClass やアクセスモードが必要な場合は、新しい PVC を作成してデータをコピーします。
 risk:
   en: >-
     Do not delete a Bound PVC to get past this error. With the Delete reclaim policy, that destroys

@@ -10,10 +10,11 @@ summary:
   ja: StatefulSet の更新が拒否されました。変更できない volumeClaimTemplates を変更している可能性があります。
 explanation:
   en: >-
-    A new size, StorageClass or label in volumeClaimTemplates causes this, including a chart version
-    label. So does a change to selector, serviceName or podManagementPolicy. The template never
-    affects existing PVCs.
-  ja: volumeClaimTemplates の容量、StorageClass、ラベル(チャートのバージョンのラベルを含む)を変更すると発生します。selector、serviceName、podManagementPolicy の変更でも同じです。テンプレートは既存の PVC には影響しません。
+    The API server rejects any change to volumeClaimTemplates, such as a new size, StorageClass or
+    label (including a chart version label). It also rejects changes to selector, serviceName and
+    podManagementPolicy. The templates apply only to new PVCs, so existing PVCs must be expanded
+    separately.
+  ja: API サーバーは、容量、StorageClass、ラベル(チャートのバージョンのラベルを含む)など、volumeClaimTemplates の変更をすべて拒否します。selector、serviceName、podManagementPolicy の変更も同様です。テンプレートは新しい PVC にだけ適用されるため、既存の PVC は別途拡張する必要があります。
 confirm:
   command: kubectl get statefulset -n NAMESPACE -o yaml
   en: >-
@@ -22,16 +23,15 @@ confirm:
   ja: volumeClaimTemplates、selector、serviceName、podManagementPolicy を新しいマニフェストと比べます。
 fix:
   en: >-
-    Revert the change if it was not intended. To increase the size, expand each PVC, delete only the
-    StatefulSet object with --cascade=orphan so that its pods and PVCs remain, and apply the new
-    manifest.
-  ja: 意図しない変更であれば元に戻す。容量を増やす場合は、各 PVC を拡張し、--cascade=orphan で Pod と PVC を残したまま StatefulSet オブジェクトだけを削除してから、新しいマニフェストを適用します。
+    If the change was not intended, revert it. If it increases the size, first expand each existing
+    PVC. Then, for any intended change, delete the StatefulSet with --cascade=orphan, so that its
+    pods and PVCs remain, and apply the new manifest.
+  ja: 意図しない変更であれば元に戻す。容量を増やす場合は、先に既存の各 PVC を拡張します。意図した変更を適用するには、--cascade=orphan で Pod と PVC を残したまま StatefulSet を削除してから、新しいマニフェストを適用します。
 risk:
   en: >-
-    Back up the data before you recreate a StatefulSet, and keep its selector and
-    volumeClaimTemplates names unchanged. Unless you pass --cascade=orphan to kubectl delete,
-    deleting a StatefulSet also deletes its pods and, if
-    persistentVolumeClaimRetentionPolicy.whenDeleted is Delete, its PVCs.
+    If you recreate the StatefulSet, back up its data first, and keep its selector and the names of
+    its volumeClaimTemplates. Without the --cascade=orphan option, deleting a StatefulSet also
+    deletes its pods and, if persistentVolumeClaimRetentionPolicy.whenDeleted is Delete, its PVCs.
   ja: StatefulSet を再作成する前にデータをバックアップし、selector と volumeClaimTemplates の名前は変えないでください。kubectl delete に --cascade=orphan を付けずに StatefulSet を削除すると Pod も削除され、persistentVolumeClaimRetentionPolicy.whenDeleted が Delete なら PVC も削除されます。
 sources:
   - https://github.com/bitnami/charts/issues/21787

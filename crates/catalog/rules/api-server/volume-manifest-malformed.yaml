@@ -31,11 +31,11 @@ summary:
   ja: ボリュームのフィールドに誤記、インデントの誤り、型の誤りがあるため、マニフェストが拒否された可能性があります。
 explanation:
   en: >-
-    The error gives the field's path. volumes belongs in the pod spec, volumeMounts in a container,
-    and volumeClaimTemplates in a StatefulSet spec. These three fields and accessModes are lists.
-    fsGroup belongs in the pod's securityContext, not a container's. A chart may render values at
-    the wrong level, or an older API may lack the field.
-  ja: エラーにフィールドのパスが示されます。volumes は Pod の spec、volumeMounts はコンテナ、volumeClaimTemplates は StatefulSet の spec に書きます。これらと accessModes はリストです。チャートが値を誤った階層に出力している場合や、古い API にそのフィールドがない場合もあります。fsGroup は、コンテナではなく Pod の securityContext に書きます。
+    The API accepts each field only at one level and with one type. For example, volumes is a list
+    in the pod spec, volumeMounts is a list in a container, and fsGroup belongs in the pod's
+    securityContext. A chart may render values at the wrong level, or an older API may lack the
+    field.
+  ja: API は、各フィールドを決まった階層と型でのみ受け付けます。たとえば volumes は Pod の spec のリスト、volumeMounts はコンテナのリストで、fsGroup は Pod の securityContext に書きます。チャートが値を誤った階層に出力している場合や、古い API にそのフィールドがない場合もあります。
 confirm:
   command: grep -n -i -A6 -E 'volume|accessModes' MANIFEST_FILE
   en: >-
@@ -44,10 +44,11 @@ confirm:
   ja: MANIFEST_FILE は、適用したファイルか、helm template の出力を保存したファイルに置き換えます。
 fix:
   en: >-
-    Correct the field's name, indentation or type as kubectl explain shows it, and quote
-    StorageClass parameter values. If a chart's template is at fault, upgrade the chart. Do not turn
-    off validation, which can silently drop the field.
-  ja: kubectl explain の表示に合わせてフィールドの名前、インデント、型を修正し、StorageClass のパラメーターの値は引用符で囲む。チャートのテンプレートが原因の場合は、チャートをアップグレードします。フィールドが黙って無視されることがあるため、検証は無効にしないでください。
+    Correct the name, indentation or type of the field in the error. kubectl explain lists the valid
+    fields at each level, and shows which values must be lists or quoted strings. If a chart's
+    template is at fault, upgrade the chart. Do not turn off validation, because the field can then
+    be dropped silently.
+  ja: エラーが示すフィールドの名前、インデント、型を修正する。各階層の有効なフィールドや、リストや引用符付きの文字列にすべき値は、kubectl explain で確認できます。チャートのテンプレートが原因の場合は、チャートをアップグレードします。フィールドが黙って無視されることがあるため、検証は無効にしないでください。
 sources:
   - https://github.com/drupalwxt/helm-drupal/issues/14
   - https://github.com/StackStorm/stackstorm-k8s/pull/369

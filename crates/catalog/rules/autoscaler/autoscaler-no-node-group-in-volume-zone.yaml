@@ -17,10 +17,10 @@ summary:
   ja: Cluster Autoscaler が Pod 用のノードを追加しません。拡張できるノードグループのうち、ボリュームのゾーンにあると認識されたものがない可能性があります。
 explanation:
   en: >-
-    The Cluster Autoscaler found no node group that can add a node in the volume's zone. It treats a
-    multi-zone group as if it were in only one zone, and it may not know the CSI topology label of a
-    group that has no nodes. The matching group may also be at its maximum size. A new node never
-    helps a local PV.
+    The Cluster Autoscaler found no node group that can add a node in the volume's zone. The group
+    in that zone may be at its maximum size. The autoscaler can also overlook a group that spans
+    several zones, or an empty group whose CSI topology label it does not know. Adding nodes does
+    not help if the PV is a local volume.
   ja: Cluster Autoscaler は、ボリュームのゾーンにノードを追加できるノードグループを見つけられませんでした。複数ゾーンのグループは 1 つのゾーンにあるものとして扱われ、ノード数 0 のグループでは CSI のトポロジーラベルを認識できないことがあります。該当グループが最大サイズの場合もあります。ローカル PV は新しいノードでは使えません。
 confirm:
   command: kubectl describe pv PV_NAME

@@ -11,17 +11,17 @@ summary:
   ja: EBS ボリュームがプロビジョニングされていません。EBS CSI ドライバーが未インストールか、動作していない可能性があります。
 explanation:
   en: >-
-    Since Kubernetes 1.23, even the gp2 StorageClass needs this driver, which EKS does not install
-    by default. If the driver is installed, its controller may lack IAM credentials. EKS Auto Mode
-    uses a different provisioner name. A working driver usually provisions a volume within seconds
-    of the request.
-  ja: Kubernetes 1.23 以降は gp2 StorageClass にもこのドライバーが必要ですが、EKS は既定ではインストールしません。インストール済みの場合は、コントローラーに IAM 認証情報がない可能性があります。EKS Auto Mode ではプロビジョナー名が異なります。ドライバーが正常なら、通常は要求から数秒でプロビジョニングされます。
+    A working driver usually provisions a volume within seconds. Since Kubernetes 1.23, even the gp2
+    StorageClass needs the EBS CSI driver, which EKS does not install by default. An installed
+    driver can also fail to start if its controller has no IAM credentials. EKS Auto Mode has its
+    own driver, which ignores requests for ebs.csi.aws.com.
+  ja: ドライバーが正常なら、通常は数秒でプロビジョニングされます。Kubernetes 1.23 以降は gp2 StorageClass にも EBS CSI ドライバーが必要ですが、EKS は既定ではインストールしません。インストール済みでも、コントローラーに IAM 認証情報がないと起動できないことがあります。EKS Auto Mode には独自のドライバーがあり、ebs.csi.aws.com への要求は処理しません。
 confirm:
   command: kubectl get pods -A -l app=ebs-csi-controller
   en: >-
-    Check whether the controller pods exist. If there are none, the standard driver is not
-    installed. Otherwise, read the log of the ebs-plugin container.
-  ja: Pod がなければ、標準のドライバーはインストールされていません。Pod があれば ebs-plugin のログを確認します。
+    Check whether the driver's controller pods are running. If there are none, the driver is not
+    installed. If they are failing, read the log of their ebs-plugin container.
+  ja: ドライバーのコントローラーの Pod が実行中か確認します。Pod がなければ、ドライバーはインストールされていません。Pod が失敗している場合は、ebs-plugin コンテナのログを確認します。
 fix:
   en: >-
     Install the aws-ebs-csi-driver EKS add-on or Helm chart, and give ebs-csi-controller-sa an IAM

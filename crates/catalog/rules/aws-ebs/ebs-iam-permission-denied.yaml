@@ -43,33 +43,31 @@ summary:
   ja: EBS ドライバーが使う IAM ロールに権限がないため、EC2 が EBS ボリュームの操作を拒否しました。
 explanation:
   en: >-
-    Usually the controller has no role of its own and uses the node role. An outdated policy, a
-    permissions boundary or a service control policy can also deny the request.
-    AmazonEBSCSIDriverPolicyV2 denies imported volumes that lack the tag
-    ebs.csi.aws.com/cluster=true.
-  ja: 多くの場合、コントローラーに専用のロールがなく、ノードのロールを使っています。古いポリシー、アクセス許可の境界、サービスコントロールポリシーが拒否することもあります。AmazonEBSCSIDriverPolicyV2 は、ebs.csi.aws.com/cluster=true タグのないインポート済みボリュームを拒否します。
+    Usually the driver's controller has no role of its own and uses the node role. An outdated
+    policy, a permissions boundary or a service control policy can also deny the request.
+    AmazonEBSCSIDriverPolicyV2 covers an imported volume only if it has the tag
+    ebs.csi.aws.com/cluster=true. With the in-tree plugin or EKS Auto Mode, the control plane's role
+    needs the permissions instead.
+  ja: 多くの場合、ドライバーのコントローラーに専用のロールがなく、ノードのロールを使っています。古いポリシー、アクセス許可の境界、サービスコントロールポリシーが拒否することもあります。AmazonEBSCSIDriverPolicyV2 がインポート済みボリュームを許可するのは、ebs.csi.aws.com/cluster=true タグがある場合だけです。in-tree プラグインと EKS Auto Mode では、代わりにコントロールプレーンのロールに権限が必要です。
 confirm:
   command: kubectl describe pods -n kube-system -l app=ebs-csi-controller | grep -e AWS_ROLE_ARN -e AWS_CONTAINER_CREDENTIALS_FULL_URI
   en: >-
-    Check whether the controller has its own role. If the command prints nothing, the controller
-    uses the node role or static keys. Error messages from recent versions also name the role and
-    the action.
-  ja: AWS_ROLE_ARN も AWS_CONTAINER_CREDENTIALS_FULL_URI もなければ、ノードのロールか静的なキーを使っています。最近のエラーメッセージにはロールとアクションも表示されます。
+    Check whether the driver's controller has its own IAM role. If the command prints nothing, the
+    controller uses the node role or static keys.
+  ja: ドライバーのコントローラーに専用の IAM ロールがあるか確認します。何も出力されなければ、ノードのロールか静的なキーを使っています。
 fix:
   en: >-
-    Attach AmazonEBSCSIDriverPolicy or AmazonEBSCSIDriverPolicyV2 to a role, assign the role to
-    ebs-csi-controller-sa through Pod Identity or IRSA, and restart the ebs-csi-controller
-    Deployment. With AmazonEBSCSIDriverPolicyV2, also tag imported volumes with
-    ebs.csi.aws.com/cluster=true. The in-tree plugin and EKS Auto Mode use the control plane's role
-    instead. If the message reports an explicit deny, meet the conditions of the policy that denies
-    the request.
-  ja: AmazonEBSCSIDriverPolicy(または V2)を付けたロールを Pod Identity か IRSA で ebs-csi-controller-sa に割り当て、ebs-csi-controller Deployment を再起動する。V2 では、インポート済みボリュームに ebs.csi.aws.com/cluster=true タグも付けます。in-tree プラグインと EKS Auto Mode はコントロールプレーンのロールを使います。明示的な拒否と表示される場合は、そのポリシーの条件を満たしてください。
+    Attach AmazonEBSCSIDriverPolicy or AmazonEBSCSIDriverPolicyV2 to a dedicated IAM role, and
+    assign the role to the ebs-csi-controller-sa ServiceAccount through Pod Identity or IRSA. Then
+    restart the ebs-csi-controller Deployment. If you choose the V2 policy, also tag any volumes
+    that the driver did not create with ebs.csi.aws.com/cluster=true.
+  ja: 専用の IAM ロールに AmazonEBSCSIDriverPolicy か AmazonEBSCSIDriverPolicyV2 を付け、Pod Identity か IRSA で ebs-csi-controller-sa ServiceAccount に割り当てます。その後、ebs-csi-controller Deployment を再起動します。V2 を選ぶ場合は、ドライバー以外が作成したボリュームに ebs.csi.aws.com/cluster=true タグも付けます。
 risk:
   en: >-
-    Use a dedicated role, because other pods can also use the node role's permissions. If you tag an
-    imported volume with ebs.csi.aws.com/cluster=true, the driver can delete that volume, so first
-    set its PV's reclaim policy to Retain.
-  ja: ノードのロールの権限は他の Pod も利用できるため、専用のロールを使ってください。ボリュームに ebs.csi.aws.com/cluster タグを付けるとドライバーが削除できるようになるため、PV の回収ポリシーは Retain にしてください。
+    Do not add permissions to the node role, because other pods can use that role. If you tag an
+    existing volume for the driver to manage, the driver can delete it, so first set its PV's
+    reclaim policy to Retain.
+  ja: ノードのロールは他の Pod も利用できるため、権限を追加しないでください。ドライバーに管理させるタグを既存のボリュームに付けると、ドライバーがそれを削除できるようになるため、先に PV の回収ポリシーを Retain にしてください。
 lesson: volumes
 sources:
   - https://github.com/kubernetes-sigs/aws-ebs-csi-driver/issues/1449

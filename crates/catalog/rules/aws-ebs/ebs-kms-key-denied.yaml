@@ -13,15 +13,15 @@ overrides:
   - ebs-volume-not-found
 summary:
   en: >-
-    The encrypted EBS volume cannot be created or attached, likely because the driver cannot use its
-    KMS key.
+    The EBS volume cannot be created or attached, likely because the driver cannot use the KMS key
+    that encrypts it.
   ja: 暗号化された EBS ボリュームを作成またはアタッチできません。ドライバーがその KMS キーを使えない可能性があります。
 explanation:
   en: >-
-    The driver may lack permission to use the key, or the key may be mistyped or disabled. In that
-    case, EC2 deletes the volume just after creating it, so the driver reports that the volume does
-    not exist, or reports IdempotentParameterMismatch on a retry. IdempotentParameterMismatch alone
-    can also mean that the request was retried in another zone.
+    The driver may lack permission to use the key, or the key may be mistyped or disabled. EC2 then
+    deletes a new volume just after creating it, so the driver reports that the volume does not
+    exist. Retries can fail with IdempotentParameterMismatch, an error that also occurs when a
+    request is retried in another zone.
   ja: ドライバーに権限がないか、キーの指定が誤っているか、キーが無効になっていることが考えられます。この場合 EC2 は新しいボリュームを削除するため、再試行では NotFound や冪等性パラメーターの不一致が報告されます。冪等性のエラーだけなら、別のゾーンでの再試行でも起こります。
 confirm:
   command: aws kms describe-key --key-id KEY_ID
@@ -31,14 +31,15 @@ confirm:
   ja: StorageClass の kmsKeyId か、aws ec2 get-ebs-default-kms-key-id で得たキーを指定します。KeyState が Enabled なら、キーポリシーとドライバーのロールを確認します。
 fix:
   en: >-
-    Grant the driver's role kms:CreateGrant, kms:Decrypt and kms:GenerateDataKeyWithoutPlaintext on
-    the key, in both IAM and the key policy. Use the full ARN of an enabled key. If the PVC stays
-    Pending afterward, recreate it.
-  ja: IAM とキーポリシーの両方で、ドライバーのロールにそのキーの kms:CreateGrant、kms:Decrypt、kms:GenerateDataKeyWithoutPlaintext を許可する。有効なキーの完全な ARN を使います。その後も PVC が Pending のままなら、再作成します。
+    Grant the driver's IAM role kms:CreateGrant, kms:Decrypt and kms:GenerateDataKeyWithoutPlaintext
+    on the key, in both IAM and the key policy. If the StorageClass sets kmsKeyId, it must be the
+    full ARN of an enabled key. If the PVC stays Pending afterward, recreate it.
+  ja: IAM とキーポリシーの両方で、ドライバーの IAM ロールにそのキーの kms:CreateGrant、kms:Decrypt、kms:GenerateDataKeyWithoutPlaintext を許可します。StorageClass に kmsKeyId を指定する場合は、有効なキーの完全な ARN を使います。その後も PVC が Pending のままなら、再作成します。
 risk:
   en: >-
-    Recreate only a PVC that is still Pending. Deleting a Bound PVC can delete its data. If the KMS
-    key is pending deletion, cancel the deletion, or the data becomes unrecoverable.
+    If you recreate the PVC, first check that it is still Pending, because deleting a Bound PVC can
+    delete its data. If the KMS key is scheduled for deletion, cancel the deletion, or all data
+    encrypted with that key becomes unrecoverable.
   ja: 再作成するのは Pending のままの PVC だけにしてください。Bound の PVC を削除すると、データも削除されることがあります。キーが削除保留中なら取り消してください。削除されるとデータは復元できません。
 lesson: volumes
 sources:

@@ -1,5 +1,5 @@
 operation: expand
-persistence: transient
+persistence: unknown
 confidence: certain
 patterns:
   - 'VolumeModificationRateExceeded'
@@ -7,13 +7,14 @@ patterns:
   - 'cannot be modified in modification state'
   - 'in OPTIMIZING state, cannot currently modify'
 summary:
-  en: The EBS volume cannot be modified yet because it was modified recently or is still optimizing.
+  en: >-
+    The EBS volume cannot be modified yet because it was modified recently or is still optimizing.
   ja: EBS ボリュームは最近変更されたか最適化中のため、まだ変更できません。
 explanation:
   en: >-
     EBS limits how often a volume's size, type or performance can change, and the previous change
-    must finish first. The message states the waiting period, such as 6 hours.
-  ja: EBS ではサイズ、タイプ、性能を変更できる頻度に制限があり、前回の変更が完了している必要もあります。待ち時間(6 時間など)はメッセージに表示されます。
+    must finish first. The wait can last several hours.
+  ja: EBS ではサイズ、タイプ、性能を変更できる頻度に制限があり、前回の変更が完了している必要もあります。待ち時間は数時間になることがあります。
 confirm:
   command: aws ec2 describe-volumes-modifications --volume-ids VOLUME_ID
   en: >-
@@ -22,8 +23,10 @@ confirm:
   ja: メッセージの vol- で始まる ID を指定します。StartTime と ModificationState が前回の変更を示します。
 fix:
   en: >-
-    Wait for the resizer to retry automatically. Next time, request enough space in one step.
-  ja: 自動的に再試行されるので待つ。次回からは、十分な容量を一度に要求します。
+    The request is retried automatically, and can succeed once the previous modification has
+    finished and any waiting period in the message has passed. If it still fails after that, check
+    whether another tool keeps modifying the volume. Next time, request enough space in one step.
+  ja: 要求は自動的に再試行され、前回の変更が完了し、メッセージに待ち時間があればそれが過ぎると成功します。その後も失敗する場合は、別のツールがボリュームを繰り返し変更していないか確認します。次回からは、十分な容量を一度に要求します。
 sources:
   - https://github.com/kubernetes/kubernetes/issues/131397
   - https://github.com/kubernetes/kubernetes/issues/69434

@@ -46,12 +46,14 @@ confirm:
   ja: コントローラーのログで、DNS、接続、認証情報のエラーを探します。
 fix:
   en: >-
-    Let the controller pods resolve and reach the regional ec2 and sts endpoints on port 443,
-    through NAT, a proxy or VPC endpoints. Check CoreDNS, security groups and NetworkPolicies, and
-    assign an IAM role to ebs-csi-controller-sa.
-  ja: NAT、プロキシ、VPC エンドポイントのいずれかで、コントローラーの Pod がリージョンの ec2 と sts のエンドポイントを名前解決し、ポート 443 で接続できるようにする。CoreDNS、セキュリティグループ、NetworkPolicy を確認し、ebs-csi-controller-sa に IAM ロールを割り当てます。
+    If the controller's log shows credential errors, assign an IAM role to the ebs-csi-controller-sa
+    ServiceAccount. If it shows DNS errors, check CoreDNS. Otherwise, give the controller pods
+    access to the regional EC2 and STS endpoints on port 443 through a NAT gateway, a proxy or VPC
+    endpoints, and check security groups and NetworkPolicies.
+  ja: コントローラーのログに認証情報のエラーがあれば、ebs-csi-controller-sa ServiceAccount に IAM ロールを割り当てます。DNS のエラーがあれば、CoreDNS を確認します。それ以外の場合は、NAT ゲートウェイ、プロキシ、VPC エンドポイントのいずれかで、コントローラーの Pod がリージョンの EC2 と STS のエンドポイントにポート 443 で接続できるようにし、セキュリティグループと NetworkPolicy を確認します。
 risk:
-  en: NAT gateways and VPC endpoints incur charges.
+  en: >-
+    If you add a NAT gateway or VPC endpoints, AWS charges for them.
   ja: NAT ゲートウェイと VPC エンドポイントには料金がかかります。
 lesson: volumes
 sources:

@@ -19,9 +19,9 @@ confirm:
   ja: メッセージの vol- で始まる ID を指定し、State を確認します。
 fix:
   en: >-
-    Wait for the retry. If the volume is in the error or deleting state, restore a snapshot or
-    backup to a new PVC.
-  ja: 再試行を待つ。ボリュームが error または deleting の状態なら、スナップショットやバックアップを新しい PVC に復元します。
+    If the volume is in the creating state, Kubernetes attaches it automatically once it is
+    available. If it is in the error or deleting state, restore a snapshot or backup to a new PVC.
+  ja: ボリュームが creating の状態なら、available になり次第、自動的にアタッチされます。error または deleting の状態なら、スナップショットやバックアップを新しい PVC に復元します。
 risk:
   en: >-
     Restoring a snapshot or backup loses any data written after it was taken. Keep the old PV and

@@ -27,8 +27,8 @@ explanation:
     The name resolves only through the VPC's Amazon DNS server, in a zone that has a mount target.
     Other causes are a wrong file system ID, disabled VPC DNS attributes and a mount target created
     minutes ago. When DNS fails, the mount helper can look up the address through the AWS API
-    instead. If the message mentions botocore, that fallback lookup also failed.
-  ja: この名前は、マウントターゲットのあるゾーンで VPC の Amazon DNS サーバーを使う場合にだけ解決できます。ファイルシステム ID の誤り、VPC の DNS 属性が無効であること、マウントターゲットの作成直後であることも原因になります。DNS で解決できない場合、マウントヘルパーは代わりに AWS API でアドレスを検索できます。メッセージに botocore とあれば、この代替の検索も失敗しています。
+    instead, if it has botocore and the required permissions.
+  ja: この名前は、マウントターゲットのあるゾーンで VPC の Amazon DNS サーバーを使う場合にだけ解決できます。ファイルシステム ID の誤り、VPC の DNS 属性が無効であること、マウントターゲットの作成直後であることも原因になります。DNS で解決できない場合、botocore と必要な権限があれば、マウントヘルパーは代わりに AWS API でアドレスを検索できます。
 confirm:
   command: aws efs describe-mount-targets --file-system-id FILE_SYSTEM_ID
   en: >-
@@ -37,11 +37,11 @@ confirm:
   ja: メッセージの fs- で始まる ID を指定し、ノードの VPC とゾーンに available のマウントターゲットがあるか確認します。
 fix:
   en: >-
-    Create a mount target in every zone that has nodes, check the file system ID, and enable DNS
-    resolution and DNS hostnames on the VPC. If you use another VPC or custom DNS, set the
-    mounttargetip mount option, or grant elasticfilesystem:DescribeMountTargets and
-    ec2:DescribeAvailabilityZones to efs-csi-node-sa for the fallback lookup.
-  ja: ノードがあるすべてのゾーンにマウントターゲットを作成し、ファイルシステム ID を確認して、VPC の DNS 解決と DNS ホスト名を有効にする。別の VPC や独自の DNS では、mounttargetip マウントオプションを使うか、代替の検索のために efs-csi-node-sa に elasticfilesystem:DescribeMountTargets と ec2:DescribeAvailabilityZones を許可します。
+    Create a mount target in every zone that has nodes. If the mount targets exist, check the file
+    system ID and enable DNS resolution and DNS hostnames on the VPC. If you use another VPC or
+    custom DNS, set the mounttargetip mount option, or grant elasticfilesystem:DescribeMountTargets
+    and ec2:DescribeAvailabilityZones to efs-csi-node-sa so that the driver can look up the address.
+  ja: ノードがあるすべてのゾーンにマウントターゲットを作成します。すでにある場合は、ファイルシステム ID を確認し、VPC の DNS 解決と DNS ホスト名を有効にします。別の VPC や独自の DNS では、mounttargetip マウントオプションを使うか、ドライバーがアドレスを検索できるよう efs-csi-node-sa に elasticfilesystem:DescribeMountTargets と ec2:DescribeAvailabilityZones を許可します。
 lesson: volumes
 sources:
   - https://github.com/aws/efs-utils/blob/def6e74fbbe891d07212b5bcd82109d5e5b59be7/src/mount_efs/dns_resolver.py

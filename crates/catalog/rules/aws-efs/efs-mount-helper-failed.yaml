@@ -18,27 +18,28 @@ context:
   - 'Could not mount "" at "*efs'
 summary:
   en: >-
-    The EFS mount helper failed, likely because of a bug or a broken efs-utils.conf in this version
-    of the driver's image.
-  ja: EFS のマウントヘルパーが失敗しました。このバージョンのドライバーのイメージに、不具合か壊れた efs-utils.conf がある可能性があります。
+    The EFS mount helper failed, likely because the driver's node plugin ran out of memory or its
+    image is faulty.
+  ja: EFS のマウントヘルパーが失敗しました。ドライバーのノードプラグインのメモリが不足したか、イメージに不具合がある可能性があります。
 explanation:
   en: >-
-    The driver runs the mount helper, mount.efs, which starts a TLS tunnel. The helper can fail with
-    a "No section" error if an image with the latest tag is used with older manifests. Old driver
-    versions can also fail when mounting an access point or many volumes at once. Another possible
-    cause is that the node plugin is short of memory.
-  ja: ドライバーは mount.efs を実行し、mount.efs が TLS トンネルを起動します。latest タグのイメージが古いマニフェストと合わず、「No section」エラーになった例があります。古いバージョンは、アクセスポイントや多数の同時マウントでも失敗します。ノードプラグインのメモリ不足も考えられます。
+    The node plugin, efs-csi-node, runs the mount helper, mount.efs, which starts a TLS tunnel. The
+    helper can fail if the plugin is short of memory, or if efs-utils.conf is broken because the
+    image does not match the manifests. Old driver versions can also fail when mounting an access
+    point or many volumes at once.
+  ja: ノードプラグイン(efs-csi-node)はマウントヘルパー mount.efs を実行し、mount.efs が TLS トンネルを起動します。プラグインのメモリが不足している場合や、イメージがマニフェストと合わず efs-utils.conf が壊れている場合に失敗します。古いバージョンは、アクセスポイントや多数の同時マウントでも失敗します。
 confirm:
   command: kubectl describe pods -n kube-system -l app=efs-csi-node
   en: >-
-    Check the image tag, and look for restarts and OOMKilled.
-  ja: イメージのタグと、再起動や OOMKilled の有無を確認します。
+    Check whether the efs-csi-node pods have restarted or were OOMKilled, and note the driver's
+    image tag.
+  ja: efs-csi-node Pod の再起動や OOMKilled の有無と、ドライバーのイメージのタグを確認します。
 fix:
   en: >-
-    Upgrade to a current release, with the image pinned to the version of its chart or manifests. If
-    only one node fails, restart the efs-csi-node pod on that node. If the pod was OOMKilled, raise
-    its memory limit.
-  ja: 現行のリリースにアップグレードし、イメージをチャートやマニフェストと同じバージョンに固定する。1 つのノードだけで失敗する場合はその efs-csi-node Pod を再起動し、強制終了されていればメモリの limit を引き上げます。
+    If an efs-csi-node pod was OOMKilled, raise its memory limit. Otherwise, upgrade the driver to a
+    current release, and pin the image to the version of its chart or manifests. If only one node is
+    affected, try restarting the efs-csi-node pod on that node.
+  ja: efs-csi-node Pod が OOMKilled になっていれば、メモリの limit を引き上げます。それ以外の場合は、ドライバーを現行のリリースにアップグレードし、イメージをチャートやマニフェストと同じバージョンに固定します。1 つのノードだけで失敗する場合は、その efs-csi-node Pod の再起動を試します。
 risk:
   en: >-
     Restarting or upgrading efs-csi-node can hang the EFS mounts on that node. Update one node at a

@@ -32,9 +32,9 @@ summary:
 explanation:
   en: >-
     The node, not the pod, connects to the mount target. A network ACL or a missing route can also
-    block the connection. If only some mounts fail and you use the EFS CSI driver, its efs-csi-node
-    pod may be short of memory, or an old version may be hanging on concurrent mounts. If you see a
-    warning about amazon-efs-mount-watchdog, you can ignore it.
+    block the connection. With the EFS CSI driver, mounts can also time out if its efs-csi-node pod
+    is short of memory, or if an old version hangs on concurrent mounts. The driver's warning about
+    amazon-efs-mount-watchdog is unrelated.
   ja: マウントターゲットに接続するのは Pod ではなくノードです。ネットワーク ACL や経路の不足でも接続が遮断されます。EFS CSI ドライバーを使っていて一部のマウントだけが失敗する場合は、efs-csi-node Pod のメモリ不足や、古いバージョンでの同時マウントによるハングも考えられます。amazon-efs-mount-watchdog の警告が出ていても、無視してかまいません。
 confirm:
   command: nc -vz -w 5 MOUNT_TARGET_IP 2049
@@ -51,9 +51,9 @@ fix:
   ja: すべてのマウントターゲットでノードのセキュリティグループからの TCP 2049 を許可し、ノードのアウトバウンドルール、ネットワーク ACL、ルートを確認する。ポートに到達でき、EFS CSI ドライバーを使っている場合は、efs-csi-node の再起動の有無を確認してメモリ上限を引き上げ、ドライバーが古ければアップグレードします。
 risk:
   en: >-
-    Without a file system policy, opening port 2049 lets any client that reaches it mount the file
-    system, so allow only the nodes. Restarting or upgrading efs-csi-node can hang the node's EFS
-    mounts, so drain the node first.
+    Allow port 2049 only from the nodes, because without a file system policy, any client that
+    reaches it can mount the file system. If you update the EFS CSI driver, drain each node first,
+    because restarting the driver can hang existing mounts.
   ja: ファイルシステムポリシーがない場合、ポート 2049 に到達できるクライアントはどれでもマウントできます。許可はノードだけに限定してください。efs-csi-node の再起動やアップグレードでノードの EFS マウントがハングすることがあるため、先にノードを drain してください。
 lesson: volumes
 sources:

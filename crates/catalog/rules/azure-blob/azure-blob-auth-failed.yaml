@@ -5,7 +5,6 @@ patterns:
   - 'failed to authenticate credentials for azstorage'
   - 'Unable to start blobfuse due to a lack of credentials'
   - 'Unable to start blobfuse due to authentication or connectivity issues'
-  - 'no key for storage account(*) under resource group'
   - 'Unable to start blobfuse. Failed to connect to the storage container'
   - 'failed to initialize new pipeline [failed to get credential]'
   - 'config error in azstorage [account name not provided]'
@@ -21,17 +20,15 @@ summary:
 explanation:
   en: >-
     BlobFuse tests its access before mounting. The test fails with a rotated key, an expired SAS
-    token, an identity without a blob data role, a blocked subnet or a missing container. "No key
-    for storage account" means that the driver found no key in a Secret and could not get one from
-    Azure, so BlobFuse never started.
-  ja: BlobFuse はマウントの前にアクセスを確認します。キーのローテーション、SAS トークンの期限切れ、BLOB データのロールがない ID、遮断されたサブネット、存在しないコンテナーが原因で失敗します。"no key for storage account" は、ドライバーが Secret からも Azure からもキーを取得できず、BlobFuse が起動していないことを示します。
+    token, an identity without a blob data role, a blocked subnet or a missing container.
+  ja: BlobFuse はマウントの前にアクセスを確認します。キーのローテーション、SAS トークンの期限切れ、BLOB データのロールがない ID、遮断されたサブネット、存在しないコンテナーが原因で失敗します。
 confirm:
   command: 'grep -o -e ''RESPONSE [0-9][0-9]*'' -e ''RESPONSE Status: [0-9]*'' /var/log/blobfuse2.log'
   en: >-
-    If BlobFuse started, check the response status in its log on the pod's node. Status 403 means
-    wrong credentials or a firewall rule, and 404 means a missing container. Otherwise, check the
+    On the pod's node, check the response status in the BlobFuse log. Status 403 means wrong
+    credentials or a firewall rule, and 404 means a missing container. If none is logged, check the
     volume's Secret.
-  ja: BlobFuse が起動している場合は、Pod のノードでログの応答ステータスを確認します。403 なら認証情報の誤りかファイアウォール、404 ならコンテナーが存在しません。起動していない場合は、ボリュームの Secret を確認します。
+  ja: Pod のノードで、BlobFuse のログの応答ステータスを確認します。403 なら認証情報の誤りかファイアウォール、404 ならコンテナーが存在しません。記録がない場合は、ボリュームの Secret を確認します。
 fix:
   en: >-
     Make sure that the volume references a Secret with the correct account name and key or SAS

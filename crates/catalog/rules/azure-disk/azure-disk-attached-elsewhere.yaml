@@ -5,8 +5,6 @@ fault: in-use-elsewhere
 patterns:
   - 'already attached to node('
   - 'cannot be attached as the disk is already owned by VM'
-  - 'AcquireDiskLeaseFailed'
-  - 'Failed to acquire lease while creating disk'
 unless:
   - 'could not be deleted'
 summary:
@@ -14,10 +12,10 @@ summary:
   ja: Azure Disk をアタッチできません。別の VM にアタッチされたままです。
 explanation:
   en: >-
-    A disk that is not shared attaches to one VM at a time; for a VHD, that VM holds the blob's
-    lease. After a pod moves, this clears once the old node detaches the disk. It persists if that
-    detach failed, or if another PV or cluster uses the disk.
-  ja: 共有ディスク以外は、同時に 1 台の VM にしかアタッチできません。VHD の場合は、その VM が BLOB のリースを保持します。Pod の移動後は、以前のノードがデタッチすれば解消します。デタッチに失敗した場合や、別の PV やクラスターが同じディスクを使っている場合は解消しません。
+    A disk that is not shared attaches to one VM at a time. After a pod moves, the error clears once
+    the old node detaches the disk. It persists if that detach failed, or if another PV or cluster
+    uses the disk.
+  ja: 共有ディスク以外は、同時に 1 台の VM にしかアタッチできません。Pod の移動後は、以前のノードがデタッチすれば解消します。デタッチに失敗した場合や、別の PV やクラスターが同じディスクを使っている場合は解消しません。
 confirm:
   command: az disk show --ids DISK_ID --query managedBy
   en: >-
@@ -30,8 +28,8 @@ fix:
   ja: 別の VM でそのディスクを使っている Pod を停止し、デタッチされるまで数分待つ。何も使っていないのにアタッチされたままの場合は、Azure でその VM からデタッチします。
 risk:
   en: >-
-    Detaching a disk that is still mounted can corrupt its data. First make sure that the old VM is
-    stopped or has unmounted it, and take a snapshot.
+    If you detach the disk manually while it is still mounted, its data can be corrupted. First make
+    sure that the other VM is stopped or has unmounted it, and take a snapshot.
   ja: マウント中のディスクをデタッチするとデータが破損することがあります。先に、元の VM が停止しているかアンマウント済みであることを確認し、スナップショットを取ってください。
 lesson: node-death
 sources:
@@ -43,10 +41,6 @@ examples:
     AttachVolume.Attach failed for volume "pvc-1f0c" :
     disk(/subscriptions/0000/resourceGroups/rg/providers/Microsoft.Compute/disks/pvc-1f0c) already
     attached to node(aks-pool-1-vmss_0), could not be attached to node(aks-pool-1-vmss000001)
-  - >-
-    Failed to attach volume "pvc-1f0c" on node "agent-0": Code="AcquireDiskLeaseFailed"
-    Message="Failed to acquire lease while creating disk 'pvc-1f0c.vhd' using blob with URI
-    https://acct.blob.core.windows.net/vhds/pvc-1f0c.vhd. Blob is already in use."
 near_misses:
   - >-
     Attach operation is successful. volume pvc-1f0c is already attached to node aks-pool-1 at lun 0.

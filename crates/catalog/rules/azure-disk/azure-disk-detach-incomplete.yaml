@@ -25,10 +25,11 @@ confirm:
   ja: VM の ProvisioningState が Failed または Updating かを確認します。ノードリソースグループと、VM のスケールセットを指定します。スケールセットに属さない VM では、代わりに az vm show を使います。
 fix:
   en: >-
-    If the error has lasted more than a few minutes, update the VM so that Azure reapplies its disk
-    list. Run az vmss update-instances for a scale set instance, or az vm update for a standalone
-    VM. If the cluster uses the old in-tree plugin, upgrade to the CSI driver.
-  ja: エラーが数分以上続いている場合は、VM を更新してディスクの一覧を再適用させる。スケールセットのインスタンスには az vmss update-instances、単独の VM には az vm update を実行します。古い in-tree プラグインを使っている場合は、CSI ドライバーにアップグレードします。
+    If the VM is in the Failed state, or has been Updating for more than a few minutes, update it so
+    that Azure reapplies its disk list. Run az vmss update-instances for a scale set instance, or az
+    vm update for a standalone VM. If the cluster uses the old in-tree plugin, upgrade to the CSI
+    driver.
+  ja: VM が Failed 状態か、数分以上 Updating のままの場合は、VM を更新してディスクの一覧を再適用させる。スケールセットのインスタンスには az vmss update-instances、単独の VM には az vm update を実行します。古い in-tree プラグインを使っている場合は、CSI ドライバーにアップグレードします。
 risk:
   en: >-
     Updating the node's VM in Azure can restart or reimage it, and reimaging erases node-local data.

@@ -27,20 +27,22 @@ summary:
   ja: Azure Disk の操作に失敗しました。PV のディスク URI がマネージドディスクの正しいリソース ID ではありません。
 explanation:
   en: >-
-    volumeHandle or diskURI must have the form
-    /subscriptions/ID/resourceGroups/GROUP/providers/Microsoft.Compute/disks/NAME. A bare name or
-    the URL of an unmanaged VHD does not work, and old versions also reject a lowercase
-    resourcegroups.
+    The PV's volumeHandle or diskURI must have the form
+    /subscriptions/ID/resourceGroups/GROUP/providers/Microsoft.Compute/disks/NAME. A disk name alone
+    or the URL of an unmanaged VHD does not work. Old driver versions also require the capital G in
+    resourceGroups.
   ja: volumeHandle や diskURI は /subscriptions/ID/resourceGroups/GROUP/providers/Microsoft.Compute/disks/NAME の形式にする必要があります。名前だけの指定やアンマネージド VHD の URL は使えません。古いバージョンでは小文字の resourcegroups も拒否されます。
 confirm:
   command: kubectl describe pv PV_NAME
-  en: Compare VolumeHandle or DiskURI with the id that az disk show prints.
-  ja: VolumeHandle または DiskURI を、az disk show が出力する id と比較します。
+  en: >-
+    Check VolumeHandle or DiskURI. A URL that ends in .vhd is an unmanaged disk. Any other value
+    must exactly match the managed disk's resource ID.
+  ja: VolumeHandle または DiskURI を確認します。.vhd で終わる URL はアンマネージドディスクです。それ以外の値は、マネージドディスクのリソース ID と完全に一致する必要があります。
 fix:
   en: >-
-    Create the PV with the managed disk's full resource ID, as az disk show prints it, with
-    resourceGroups in that exact case. Convert an unmanaged VHD to a managed disk first.
-  ja: az disk show が表示するマネージドディスクの完全なリソース ID で PV を作成する。resourceGroups は大文字と小文字もこのとおりに書きます。アンマネージドの VHD は、先にマネージドディスクに変換します。
+    If the disk is an unmanaged VHD, first convert it to a managed disk. Recreate the PV with the
+    managed disk's full resource ID, exactly as az disk show prints it.
+  ja: アンマネージドの VHD であれば、先にマネージドディスクに変換する。az disk show が表示するとおりの完全なリソース ID で、PV を再作成します。
 risk:
   en: >-
     A PV's volume source cannot be edited. Before you recreate the PV or its PVC, set

@@ -24,14 +24,14 @@ confirm:
   ja: disk.csi.azure.com の Count を、メッセージの上限および Azure 上の VM のデータディスク数と比較します。
 fix:
   en: >-
-    If every node has reached its disk limit, add nodes or a node pool with a larger VM size. To
-    move the pod to a node with a free slot, cordon its current node and delete the pod.
-  ja: すべてのノードがディスク数の上限に達している場合は、ノードを増やすか、より大きい VM サイズのノードプールを追加する。空きスロットのあるノードに Pod を移すには、現在のノードを cordon してから Pod を削除します。
+    If no node has a free disk slot, add nodes or a node pool with a larger VM size. Once a slot is
+    available, cordon the full node, delete the pod so that it is rescheduled, and then uncordon the
+    node.
+  ja: 空きスロットのあるノードがなければ、ノードを増やすか、より大きい VM サイズのノードプールを追加する。空きがあれば、上限に達したノードを cordon し、Pod を削除して再スケジュールさせてから、ノードを uncordon します。
 risk:
   en: >-
-    Adding nodes or using larger ones increases cost. If you cordon the node to move the pod,
-    uncordon it afterward.
-  ja: ノードの追加や大型化には費用がかかります。Pod を移動するためにノードを cordon した場合は、作業後に uncordon してください。
+    Adding nodes or using larger ones increases cost.
+  ja: ノードの追加や大型化には費用がかかります。
 lesson: volumes
 sources:
   - https://github.com/MicrosoftDocs/SupportArticles-docs/blob/051c368bc34a352ef8041b35156c0ed7fc3c020a/support/azure/azure-kubernetes/storage/fail-to-mount-azure-disk-volume.md

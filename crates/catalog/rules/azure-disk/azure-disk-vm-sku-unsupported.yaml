@@ -5,7 +5,6 @@ patterns:
   - 'does not support the storage account type'
   - 'only when additionalCapabilities.ultraSSDEnabled is set'
   - 'storage account type*is not supported for VM size'
-  - 'Storage account type*is supported by Microsoft.Compute API version'
 context:
   - 'disk.csi.azure.com'
   - 'kubernetes.io/azure-disk'
@@ -23,39 +22,35 @@ context:
   - 'azureDisk - Error checking if volumes'
 summary:
   en: >-
-    The Azure Disk could not be attached because the node's VM, or the Compute API version in use,
-    does not support its disk type.
-  ja: Azure Disk をアタッチできません。ノードの VM、または使用中の Compute API のバージョンが、そのディスクの種類に対応していません。
+    The Azure Disk could not be attached because the node's VM does not support its disk type.
+  ja: Azure Disk をアタッチできません。ノードの VM が、そのディスクの種類に対応していません。
 explanation:
   en: >-
     Premium disks need a VM size with premium storage, usually marked by an s, as in
     Standard_D4s_v5. Ultra disks need a node pool that has Ultra SSD enabled. The scheduler checks
-    neither requirement. If the message names an API version, the driver uses an older version than
-    that.
-  ja: Premium ディスクには、Standard_D4s_v5 のように通常 s が付く、Premium Storage 対応の VM サイズが必要です。Ultra ディスクには Ultra SSD を有効にしたノードプールが必要です。スケジューラーはどちらも確認しません。メッセージに API バージョンがある場合は、ドライバーがそれより古いバージョンを呼び出しています。
+    neither requirement.
+  ja: Premium ディスクには、Standard_D4s_v5 のように通常 s が付く、Premium Storage 対応の VM サイズが必要です。Ultra ディスクには Ultra SSD を有効にしたノードプールが必要です。スケジューラーはどちらも確認しません。
 confirm:
   command: kubectl get nodes -L node.kubernetes.io/instance-type
   en: >-
-    Check whether the VM size of the pod's node supports the disk type in the message. This does not
-    apply to an API version error.
-  ja: Pod のノードの VM サイズが、メッセージのディスクの種類に対応しているかを確認します。API バージョンのエラーでは、この確認は不要です。
+    Check whether the VM size of the pod's node supports the disk type in the message.
+  ja: Pod のノードの VM サイズが、メッセージのディスクの種類に対応しているかを確認します。
 fix:
   en: >-
-    If the message names an API version, upgrade the driver or cluster. Otherwise, add a node pool
-    with a premium-capable VM size, with --enable-ultra-ssd for Ultra disks, and select it with a
-    nodeSelector. For new volumes, you can instead use a supported skuName such as Standard_LRS.
-  ja: メッセージに API バージョンがある場合は、ドライバーかクラスターをアップグレードする。それ以外では、Premium Storage 対応の VM サイズでノードプールを追加し、nodeSelector で指定します。Ultra ディスクの場合は --enable-ultra-ssd を付けます。新しいボリュームでは、代わりに Standard_LRS など対応している skuName を使う方法もあります。
+    Add a node pool whose VM size supports premium storage, and select it with a nodeSelector. For
+    Ultra disks, create the pool with --enable-ultra-ssd. For new volumes, you can instead use a
+    supported skuName such as Standard_LRS.
+  ja: Premium Storage 対応の VM サイズでノードプールを追加し、nodeSelector で指定する。Ultra ディスクの場合は --enable-ultra-ssd を付けます。新しいボリュームでは、代わりに Standard_LRS など対応している skuName を使う方法もあります。
 risk:
   en: >-
-    Adding a node pool increases cost, and upgrading the cluster restarts pods. Do not delete a
-    Bound PVC to change its disk type, because that can delete its data.
-  ja: ノードプールの追加には費用がかかり、クラスターをアップグレードすると Pod が再起動します。データが削除されることがあるため、ディスクの種類を変える目的で Bound の PVC を削除しないでください。
+    Adding a node pool increases cost. Do not delete a Bound PVC to change its disk type, because
+    that can delete its data.
+  ja: ノードプールの追加には費用がかかります。データが削除されることがあるため、ディスクの種類を変える目的で Bound の PVC を削除しないでください。
 lesson: volumes
 sources:
   - https://github.com/MicrosoftDocs/SupportArticles-docs/blob/051c368bc34a352ef8041b35156c0ed7fc3c020a/support/azure/azure-kubernetes/storage/fail-to-mount-azure-disk-volume.md
   - https://github.com/microsoft/lisa/pull/689
   - https://github.com/Azure/azure-xplat-cli/issues/3008
-  - https://github.com/Azure/AKS/issues/2148
 examples:
   - >-
     AttachVolume.Attach failed for volume "pvc-1f0c" : rpc error: code = Internal desc = Attach
@@ -67,9 +62,6 @@ examples:
     volume /subscriptions/0000/resourceGroups/rg/providers/Microsoft.Compute/disks/pvc-1f0c to
     instance aks-pool-1-vmss000000 failed with StorageAccountType UltraSSD_LRS can be used only when
     additionalCapabilities.ultraSSDEnabled is set.
-  - >-
-    AttachVolume.Attach failed for volume "pvc-1f0c" : "message": "Storage account type
-    'StandardSSD_LRS' is supported by Microsoft.Compute API version 2018-04-01 and above"
 near_misses:
   - >-
     az vm create: Storage account type 'Premium_LRS' is not supported for VM size Standard_D1_v2.

@@ -16,9 +16,9 @@ summary:
   ja: ストレージアカウントのファイルエンドポイントを名前解決できません。ファイルサービスがないか、アカウントがないか、プライベート DNS が未設定の可能性があります。
 explanation:
   en: >-
-    A Premium account has a file endpoint only if its kind is FileStorage, and old in-tree plugins
-    create another kind for Premium_LRS. With a private endpoint, the
-    privatelink.file.core.windows.net zone needs a record for the account.
+    A Premium account has a file endpoint only if its kind is FileStorage, but old in-tree plugins
+    create a different kind of account for Premium_LRS. If the account uses a private endpoint, the
+    privatelink.file.core.windows.net DNS zone needs a record for it.
   ja: Premium のアカウントにファイルエンドポイントがあるのは、種類が FileStorage の場合だけです。古い in-tree プラグインは、Premium_LRS で別の種類を作成します。プライベートエンドポイントでは、privatelink.file.core.windows.net ゾーンにアカウントのレコードが必要です。
 confirm:
   command: az storage account show -n ACCOUNT_NAME
@@ -28,10 +28,10 @@ confirm:
   ja: ACCOUNT_NAME はホスト名の先頭部分です。kind、sku、primaryEndpoints.file を確認します。
 fix:
   en: >-
-    Use a StorageClass with Standard_LRS or an existing FileStorage account, or upgrade to the CSI
-    driver. If the endpoint exists, add its record to the private DNS zone that the cluster's
-    network uses.
-  ja: Standard_LRS か既存の FileStorage アカウントを指定した StorageClass を使うか、CSI ドライバーにアップグレードする。エンドポイントが存在する場合は、クラスターのネットワークが使うプライベート DNS ゾーンにそのレコードを追加します。
+    If the account has no file endpoint, use a StorageClass that specifies Standard_LRS or an
+    existing FileStorage account, or upgrade to the CSI driver. If it has one, add the endpoint's
+    record to the private DNS zone that the cluster's network uses.
+  ja: アカウントにファイルエンドポイントがなければ、Standard_LRS か既存の FileStorage アカウントを指定した StorageClass を使うか、CSI ドライバーにアップグレードする。エンドポイントがある場合は、クラスターのネットワークが使うプライベート DNS ゾーンにそのレコードを追加します。
 risk:
   en: >-
     If you recreate the PVC to change its StorageClass, do so only while it is Pending. Deleting a

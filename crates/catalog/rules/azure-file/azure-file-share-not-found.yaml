@@ -21,22 +21,24 @@ summary:
   ja: Azure Files のマウントに失敗しました。共有が存在しないか、ノードからストレージアカウントへの接続が許可されていない可能性があります。
 explanation:
   en: >-
-    The share was deleted, or shareName is wrong; share names are lowercase. The same error occurs
-    when the account's firewall or a network security group blocks the nodes' subnet, and on
-    FIPS-enabled nodes.
+    The share may have been deleted, or the volume's shareName may be wrong (share names are always
+    lowercase). The same error occurs when the account's firewall or a network security group blocks
+    the nodes' subnet, and on FIPS-enabled nodes, which cannot mount SMB shares.
   ja: 共有が削除されたか、shareName が誤っています。共有名は小文字です。アカウントのファイアウォールやネットワークセキュリティグループがノードのサブネットを遮断している場合や、FIPS が有効なノードでも同じエラーになります。
 confirm:
   command: az storage share-rm list --storage-account STORAGE_ACCOUNT --include-deleted -o table
   en: >-
-    Check whether the share is missing or soft-deleted. Replace STORAGE_ACCOUNT with the account in
-    the message.
-  ja: メッセージのアカウントを指定します。共有が存在しないか、論理削除されていないかを確認します。
+    Check whether the share is missing or soft-deleted. Replace STORAGE_ACCOUNT with the account
+    name from the mount source, which has the form //STORAGE_ACCOUNT.file.core.windows.net/SHARE.
+  ja: 共有が存在しないか、論理削除されていないかを確認します。STORAGE_ACCOUNT は、マウント元(//STORAGE_ACCOUNT.file.core.windows.net/SHARE の形式)にあるアカウント名です。
 fix:
   en: >-
-    Correct shareName or undelete the share. Create a new share only if there is no data to recover.
-    If the share exists, allow the subnet with a Microsoft.Storage service endpoint and open TCP
-    port 445. On FIPS nodes, use a share with protocol: nfs.
-  ja: 'shareName を修正するか、削除した共有を復元する。新しい共有を作成するのは、復旧するデータがない場合に限ります。共有が存在する場合は、Microsoft.Storage サービスエンドポイントでサブネットを許可し、TCP 445 を開きます。FIPS ノードでは、protocol: nfs の共有を使います。'
+    If the share is missing, correct the volume's shareName or undelete the share. Create a new
+    share only if there is no data to recover. If the share exists, allow the nodes' subnet in the
+    account's firewall with a Microsoft.Storage service endpoint, and open TCP port 445. On
+    FIPS-enabled nodes, use an NFS share (protocol: nfs) instead.
+  ja: >-
+    共有がなければ、ボリュームの shareName を修正するか、削除した共有を復元する。新しい共有を作成するのは、復旧するデータがない場合に限ります。共有が存在する場合は、Microsoft.Storage サービスエンドポイントを使ってアカウントのファイアウォールでノードのサブネットを許可し、TCP 445 を開きます。FIPS が有効なノードでは、NFS の共有(protocol: nfs)を使います。
 risk:
   en: >-
     Correcting the share name in a PV requires recreating the PV. Before you delete the PV or its

@@ -7,7 +7,6 @@ patterns:
   - 'AADSTS700016'
   - 'AADSTS50012: Invalid client secret'
   - 'adal: Refresh request failed. Status Code = ''401'''
-  - '"error_description":"Identity not found"'
 context:
   - 'disk.csi.azure.com'
   - 'file.csi.azure.com'
@@ -49,24 +48,21 @@ summary:
   ja: Azure のボリューム操作に失敗しました。クラスターの Azure 認証情報が期限切れか無効です。
 explanation:
   en: >-
-    Microsoft Entra ID did not issue a token to the driver. "Identity not found" means that the
-    managed identity was deleted or is not assigned to the VM. Other errors usually mean that the
-    client secret of the cluster's service principal has expired, which by default happens after one
-    year. The secret may also be wrong, or the service principal may have been deleted.
-  ja: Microsoft Entra ID がドライバーにトークンを発行しませんでした。"Identity not found" は、マネージド ID が削除されたか、VM に割り当てられていないことを示します。それ以外のエラーでは多くの場合、クラスターのサービスプリンシパルのクライアントシークレットが期限切れです(既定は 1 年)。シークレットの誤りや、サービスプリンシパルの削除も考えられます。
+    Microsoft Entra ID did not issue a token to the driver. Usually, the client secret of the
+    cluster's service principal has expired, which by default happens after one year. The secret may
+    also be wrong, or the service principal may have been deleted.
+  ja: Microsoft Entra ID がドライバーにトークンを発行しませんでした。多くの場合、クラスターのサービスプリンシパルのクライアントシークレットが期限切れです(既定は 1 年)。シークレットの誤りや、サービスプリンシパルの削除も考えられます。
 confirm:
   command: az ad app credential list --id CLIENT_ID -o table
   en: >-
-    For a managed identity, check the VM's assigned identities. For a service principal, run this
-    command and check whether endDateTime has passed. Replace CLIENT_ID with
+    Check whether the client secret's endDateTime has passed. Replace CLIENT_ID with
     servicePrincipalProfile.clientId from az aks show, or aadClientId from azure.json.
-  ja: マネージド ID の場合は、VM に割り当てられた ID を確認します。サービスプリンシパルの場合は、このコマンドで endDateTime が過ぎていないかを確認します。CLIENT_ID は az aks show の servicePrincipalProfile.clientId、または azure.json の aadClientId です。
+  ja: クライアントシークレットの endDateTime が過ぎていないかを確認します。CLIENT_ID は az aks show の servicePrincipalProfile.clientId、または azure.json の aadClientId です。
 fix:
   en: >-
-    For a managed identity, correct userAssignedIdentityID in azure.json and assign the identity to
-    the VMs. For a service principal, create a new client secret. On AKS, apply the secret with az
-    aks update-credentials --reset-service-principal. Elsewhere, set aadClientSecret in azure.json.
-  ja: マネージド ID の場合は、azure.json の userAssignedIdentityID を修正し、その ID を VM に割り当てる。サービスプリンシパルの場合は、新しいクライアントシークレットを作成します。AKS では az aks update-credentials --reset-service-principal で適用し、それ以外では azure.json の aadClientSecret を更新します。
+    Create a new client secret for the service principal. On AKS, apply the secret with az aks
+    update-credentials --reset-service-principal. Elsewhere, set aadClientSecret in azure.json.
+  ja: サービスプリンシパルの新しいクライアントシークレットを作成する。AKS では az aks update-credentials --reset-service-principal で適用し、それ以外では azure.json の aadClientSecret を更新します。
 risk:
   en: >-
     Updating the credentials on AKS reimages the nodes, which restarts pods and erases node-local

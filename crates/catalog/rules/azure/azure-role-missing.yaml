@@ -4,6 +4,7 @@ confidence: certain
 patterns:
   - 'does not have authorization to perform action'
   - 'does not have permission to perform action*linked scope'
+  - 'with object id*does not have permission to perform action*linked scope'
   - 'LinkedAuthorizationFailed'
   - 'ERROR CODE: AuthorizationFailed'
 context:
@@ -46,9 +47,9 @@ summary:
   ja: Azure のボリューム操作に失敗しました。クラスターの ID に必要な Azure のロールが割り当てられていません。
 explanation:
   en: >-
-    On AKS, the cluster's identity covers only the node resource group by default. A disk, snapshot,
-    storage account, subnet or disk encryption set elsewhere needs its own role assignment. A
-    mistyped resource group or subscription gives the same error.
+    On AKS, the cluster's identity has access only to the node resource group by default. It needs
+    an additional role assignment for any resource outside that group, such as a disk, snapshot or
+    subnet. A mistyped resource group or subscription causes the same error.
   ja: AKS の既定では、クラスターの ID はノードリソースグループにしか権限がありません。それ以外の場所にあるディスク、スナップショット、ストレージアカウント、サブネット、ディスク暗号化セットには、個別のロール割り当てが必要です。リソースグループやサブスクリプションの誤記でも同じエラーになります。
 confirm:
   command: az role assignment list --all --assignee OBJECT_ID -o table

@@ -7,9 +7,6 @@ patterns:
   - 'rbd: ret=-1, Operation not permitted'
   - 'RADOS permission error'
   - 'RADOS permission denied'
-  - 'librados: client.*authentication error (1)'
-  - 'librados: client.*authentication error (13)'
-  - 'libceph: auth protocol*authentication failed'
   - 'ceph mount failed with (1) Operation not permitted'
   - 'rbd: map failed: (1) Operation not permitted'
   - 'rbd: map failed: (13) Permission denied'
@@ -17,7 +14,6 @@ patterns:
   - 'rados: ret=-13, Permission denied'
   - 'rados: ret=13, Permission denied'
   - '-t ceph*mount error 13 = Permission denied'
-  - '[errno 22] error connecting to the cluster'
   - '(exit status 13) occurred while running ceph args'
 overrides:
   - ceph-cephfs-no-mds
@@ -67,16 +63,8 @@ sources:
   - https://github.com/eip-work/kuboard-press/issues/273
 examples:
   - >-
-    failed to provision volume with StorageClass "csi-cephfs-sc": rpc error: code = InvalidArgument
-    desc = failed to get connection: connecting failed: rados: ret=-13, Permission denied
-  - >-
     failed to provision volume with StorageClass "csi-cephfs-sc": rpc error: code = Internal desc =
     rados: ret=-1, Operation not permitted
-  - >-
-    libceph: auth protocol 'cephx' mauth authentication failed: -13
-  - >-
-    an error occurred while running (17) ceph [-m 192.0.2.1:6789 --id YWRtaW4= fs get cephfs
-    --format=json]: exit status 1: [errno 22] error connecting to the cluster
   - >-
     rpc error: code = InvalidArgument desc = an error (exit status 13) occurred while running ceph
     args: [-m 10.0.0.1:6789 --id admin fs get cephfs]

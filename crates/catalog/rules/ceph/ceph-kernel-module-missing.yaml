@@ -17,11 +17,10 @@ summary:
   ja: rbd または ceph カーネルモジュールをロードできません。ノードのカーネルに含まれていないか、プラグインが読み取れない可能性があります。
 explanation:
   en: >-
-    Ceph volumes use the node's kernel client. If the message says "not found", the kernel ships
-    without the module, as on Container-Optimized OS and some single-board computers. If it says
-    "Exec format error", the modprobe in the plugin's container probably cannot read the host's
-    compressed modules.
-  ja: Ceph のボリュームはノードのカーネルクライアントを使います。"not found" は、Container-Optimized OS や一部のシングルボードコンピューターのように、カーネルにモジュールがないことを示します。"Exec format error" は通常、プラグインのコンテナの modprobe がホストの圧縮されたモジュールを読めないことを示します。
+    Ceph volumes use the node's kernel client. Some kernels ship without the module, as on
+    Container-Optimized OS and some single-board computers. If the node does have the module, the
+    modprobe in the plugin's container may be unable to read it because it is compressed.
+  ja: Ceph のボリュームはノードのカーネルクライアントを使います。Container-Optimized OS や一部のシングルボードコンピューターのように、モジュールを含まないカーネルがあります。ノードにモジュールがある場合は、圧縮されているためにプラグインのコンテナの modprobe が読めない可能性があります。
 confirm:
   command: lsmod | grep -E 'rbd|ceph'
   en: >-
@@ -30,10 +29,11 @@ confirm:
   ja: Pod のノードで実行します。メッセージにあるモジュールが表示されません。
 fix:
   en: >-
-    Run modprobe rbd (modprobe ceph for CephFS) on every node, and list the module in
-    /etc/modules-load.d. If it is not found, install the kernel's extra modules package or use a
-    node image that includes it. For "Exec format error", upgrading Ceph CSI can also help.
-  ja: すべてのノードで modprobe rbd(CephFS では modprobe ceph)を実行し、/etc/modules-load.d に登録する。見つからない場合は、カーネルの追加モジュールのパッケージをインストールするか、モジュールを含むノードイメージを使います。"Exec format error" は Ceph CSI の更新で解消することもあります。
+    On every node, run modprobe rbd for RBD or modprobe ceph for CephFS, and list the module in
+    /etc/modules-load.d. If the module is not found, install the kernel's extra modules package or
+    use a node image that includes it. If it loads on the node but not from the plugin, upgrading
+    Ceph CSI can also help.
+  ja: すべてのノードで modprobe rbd(CephFS では modprobe ceph)を実行し、/etc/modules-load.d に登録する。見つからない場合は、カーネルの追加モジュールのパッケージをインストールするか、モジュールを含むノードイメージを使います。ノードではロードできてプラグインからはできない場合は、Ceph CSI の更新で解消することもあります。
 lesson: volumes
 sources:
   - https://github.com/rook/rook/blob/d0c3b9ce6d64ff0c47074437aab7314b7adf7f2c/Documentation/Getting-Started/Prerequisites/prerequisites.md

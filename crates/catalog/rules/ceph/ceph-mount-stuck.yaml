@@ -34,26 +34,28 @@ summary:
   ja: Ceph のマウントなどのボリューム操作が終わりません。ドライバーがモニターや OSD に接続できないか、Ceph が正常でない可能性があります。
 explanation:
   en: >-
-    While a mount hangs, retries report that an operation already exists. Firewalls, changed monitor
-    addresses, inactive placement groups, slow ops, an unavailable MDS and an old kernel can all
-    block a mount. A long filesystem check also delays it, but finishes on its own.
-  ja: マウントが応答しない間、再試行では操作がすでに存在すると報告されます。ファイアウォール、モニターのアドレスの変更、inactive なプレイスメントグループ、slow ops、MDS の停止、古いカーネルが原因になります。時間のかかるファイルシステムチェックであれば、待つと終わります。
+    A mount hangs when the node cannot reach Ceph, for example because of a firewall, changed
+    monitor addresses or an old kernel. It also hangs when Ceph has inactive placement groups, slow
+    operations or no available metadata server, or during a long filesystem check. The attempt then
+    times out, or retries report that an operation already exists.
+  ja: ファイアウォール、モニターのアドレスの変更、古いカーネルなどでノードが Ceph に接続できないと、マウントは応答しません。inactive なプレイスメントグループ、slow ops、メタデータサーバーの停止、時間のかかるファイルシステムチェックも原因になります。その結果、タイムアウトするか、再試行で操作がすでに存在すると報告されます。
 confirm:
   command: dmesg -T | grep -iE 'ceph|rbd'
   en: >-
-    As root on the pod's node, check the kernel log. Socket errors identify the unreachable monitor
-    or OSD. "feature set mismatch" means that the kernel needs upgrading. Also check ceph status.
-  ja: Pod のノードで root として実行します。ソケットエラーには、接続できないモニターや OSD が表示されます。"feature set mismatch" ならカーネルの更新が必要です。ceph status も確認してください。
+    As root on the pod's node, check the kernel log. Socket errors identify an unreachable monitor
+    or OSD. A "feature set mismatch" error means that the kernel needs upgrading.
+  ja: Pod のノードで root として実行します。ソケットエラーには、接続できないモニターや OSD が表示されます。"feature set mismatch" ならカーネルの更新が必要です。
 fix:
   en: >-
-    Restore Ceph's health, and allow TCP 3300, 6789 and 6800-7568 from the node to Ceph. If the
-    mount is still stuck, restart the RBD or CephFS node plugin pod on that node. If a kernel mount
-    stays hung, drain and reboot the node.
-  ja: Ceph を正常な状態に戻し、ノードから Ceph への TCP 3300、6789、6800-7568 を許可する。それでも進まなければ、そのノードの RBD または CephFS のノードプラグイン Pod を再起動します。カーネルのマウントが応答しないままなら、ノードを drain して再起動します。
+    Fix any problem that ceph status reports, and allow TCP ports 3300, 6789 and 6800-7568 from the
+    node to Ceph. If the mount is still stuck, restart the Ceph CSI node plugin pod on that node. As
+    a last resort, drain and reboot the node.
+  ja: ceph status が報告する問題を解消し、ノードから Ceph への TCP 3300、6789、6800-7568 を許可する。それでも進まなければ、そのノードの Ceph CSI ノードプラグイン Pod を再起動します。最後の手段として、ノードを drain して再起動します。
 risk:
   en: >-
-    Restarting the node plugin breaks the node's ceph-fuse and rbd-nbd mounts and interrupts a
-    running fsck or mkfs, so check for those first. Rebooting the node stops its pods and OSDs.
+    If you restart the Ceph CSI node plugin, the node's ceph-fuse and rbd-nbd mounts break and any
+    running fsck or mkfs is interrupted, so check for those first. If you reboot the node, its pods
+    and OSDs stop.
   ja: プラグインを再起動すると、ノードの ceph-fuse と rbd-nbd のマウントが切れ、実行中の fsck や mkfs も中断されるため、先に確認してください。ノードを再起動すると、その Pod と OSD が停止します。
 lesson: volumes
 sources:

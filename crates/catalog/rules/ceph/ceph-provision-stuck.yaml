@@ -5,7 +5,6 @@ patterns:
   - 'failed to provision volume*deadline exceeded'
   - 'failed to provision volume*DeadlineExceeded'
   - 'an operation with the given Volume ID pvc-*already exists'
-  - 'waiting for a volume to be created*csi.ceph.com'
   - 'Slow GRPC call /csi.v1.Controller/CreateVolume'
   - 'CreateVolume failed*DeadlineExceeded'
 context:
@@ -22,31 +21,31 @@ context:
 unless:
   - 'MountVolume.'
   - 'MapVolume.'
+overrides:
+  - ceph-provisioner-waiting
 summary:
   en: >-
-    Ceph CSI has not created the volume, likely because it cannot reach Ceph, too few OSDs are up,
-    or its provisioner is stuck or down.
-  ja: Ceph CSI がボリュームを作成していません。Ceph に接続できないか、稼働中の OSD が足りないか、provisioner が応答しないか停止している可能性があります。
+    Ceph CSI has not created the volume, likely because it cannot reach Ceph or too few OSDs are up.
+  ja: Ceph CSI がボリュームを作成していません。Ceph に接続できないか、稼働中の OSD が足りない可能性があります。
 explanation:
   en: >-
-    Requests hang if monitors or OSDs are unreachable, placement groups (PGs) are inactive, or no
-    CephFS metadata server is active. Retries then report that an operation already exists. If the
-    PVC has no Provisioning event after a minute, the provisioner is down or its name differs from
-    the one in the StorageClass. Rook prefixes that name with the operator's namespace.
-  ja: モニターや OSD に接続できない場合、プレイスメントグループ(PG)が inactive の場合、active な CephFS メタデータサーバーがない場合はリクエストが応答せず、再試行では操作がすでに存在すると報告されます。1 分たっても PVC に Provisioning イベントがなければ、provisioner が停止しているか、名前が StorageClass の指定と異なります。Rook は名前の先頭に operator の Namespace を付けます。
+    A request to create a volume hangs if the monitors or OSDs are unreachable, placement groups
+    (PGs) are inactive, or no CephFS metadata server is active. The request times out, and retries
+    report that an operation already exists.
+  ja: モニターや OSD に接続できない場合、プレイスメントグループ(PG)が inactive の場合、active な CephFS メタデータサーバーがない場合は、ボリュームの作成リクエストが応答しません。リクエストはタイムアウトし、再試行では操作がすでに存在すると報告されます。
 confirm:
   command: ceph status
   en: >-
-    In the Rook toolbox or on a Ceph host, look for missing OSDs, inactive PGs and slow ops. If Ceph
-    is healthy, check the provisioner pods and the network.
-  ja: Rook の toolbox か Ceph のホストで実行し、OSD の不足、inactive な PG、slow ops を探します。Ceph が正常なら、provisioner Pod とネットワークを確認します。
+    In the Rook toolbox or on a Ceph host, check whether Ceph is healthy. Look for missing OSDs,
+    inactive PGs and slow operations.
+  ja: Rook の toolbox か Ceph のホストで、Ceph が正常かを確認します。OSD の不足、inactive な PG、slow ops を探します。
 fix:
   en: >-
-    Make sure that the provisioner pods are running and can reach Ceph: check the monitor addresses
-    in the CSI ConfigMap, and allow TCP ports 3300, 6789 and 6800-7568. If fewer hosts have OSDs
-    than the pool's replicated.size, add OSDs. If you created an RBD pool manually, initialize it
-    with rbd pool init. Then restart the provisioner pods.
-  ja: provisioner Pod が動作し、Ceph に接続できるようにする。CSI の ConfigMap にあるモニターのアドレスを確認し、TCP 3300、6789、6800-7568 を許可します。OSD のあるホストがプールの replicated.size より少なければ、OSD を追加します。手動で作成した RBD プールは rbd pool init で初期化します。その後、provisioner Pod を再起動します。
+    If Ceph is unhealthy, fix that first. For example, add OSDs if fewer hosts have them than the
+    pool's replicated.size. If Ceph is healthy, check the monitor addresses in the CSI ConfigMap,
+    and allow TCP ports 3300, 6789 and 6800-7568 from the provisioner pods. A manually created RBD
+    pool also needs rbd pool init. Finally, restart the provisioner pods.
+  ja: Ceph が正常でなければ、先にそれを解消する。たとえば、OSD のあるホストがプールの replicated.size より少なければ OSD を追加します。正常であれば、CSI の ConfigMap にあるモニターのアドレスを確認し、provisioner Pod からの TCP 3300、6789、6800-7568 を許可します。手動で作成した RBD プールには rbd pool init も必要です。最後に provisioner Pod を再起動します。
 risk:
   en: >-
     If you add OSDs with Rook, it formats every empty device that matches the CephCluster's storage
@@ -68,9 +67,6 @@ examples:
   - >-
     failed to provision volume with StorageClass "rook-ceph-block": rpc error: code =
     DeadlineExceeded desc = context deadline exceeded
-  - >-
-    waiting for a volume to be created, either by external provisioner "rook-ceph.rbd.csi.ceph.com"
-    or manually created by system administrator
   - >-
     ID: 21 Req-ID: pvc-4541 GRPC error: rpc error: code = Aborted desc = an operation with the given
     Volume ID pvc-4541 already exists

@@ -12,14 +12,16 @@ patterns:
   - 'image has watchers - not removing'
 summary:
   en: >-
-    The RBD image cannot be mapped or deleted because a Ceph client, usually the pod's previous
-    node, still has it open.
+    The RBD image is unavailable because another Ceph client, usually the node where the pod last
+    ran, still has it open.
   ja: Ceph クライアント(通常は Pod が以前動作していたノード)が RBD イメージを開いたままのため、マップや削除ができません。
 explanation:
   en: >-
-    The old pod may still be running, or its node may have failed to unmap the image or lost contact
-    with Kubernetes but not with Ceph. A crashed client's watch expires after about 30 seconds.
-  ja: 古い Pod がまだ動作しているか、そのノードがアンマップに失敗したか、Kubernetes とは切断されたまま Ceph には接続している可能性があります。クラッシュしたクライアントの watch は約 30 秒で失効します。
+    An image that is open cannot be mapped on another node or deleted. The old pod may still be
+    running, or its node may have failed to unmap the image. That node may also have lost contact
+    with Kubernetes while staying connected to Ceph, which releases the image only about 30 seconds
+    after a client disconnects.
+  ja: 開かれているイメージは、別のノードでマップすることも削除することもできません。古い Pod がまだ動作しているか、そのノードがアンマップに失敗したか、Kubernetes とは切断されたまま Ceph には接続している可能性があります。Ceph がイメージを解放するのは、クライアントの切断から約 30 秒後です。
 confirm:
   command: rbd status POOL/IMAGE
   en: >-
@@ -34,9 +36,9 @@ fix:
   ja: 古い Pod を停止し、そのノードがボリュームをアンマウントするのを待つ。マッピングが残る場合は、そのノードでアンマウントして rbd unmap を実行するか、ノードを drain して再起動します。ノードが応答しない場合は、電源を切ってから node.kubernetes.io/out-of-service taint を付けます。
 risk:
   en: >-
-    Verify that a node is powered off before you mark it out of service, or the filesystem can be
-    corrupted. Rebooting a node stops its pods and OSDs. If the volume is being deleted, copy its
-    data first, because deletion completes once it is unmapped.
+    If you apply the out-of-service taint to a node that is still running, the filesystem can be
+    corrupted. If you reboot a node, its pods and OSDs stop. If the PV is being deleted, back it up
+    first, because unmapping the image completes the deletion.
   ja: ノードを out-of-service にする前に電源オフを確認してください。そうしないとファイルシステムが破損するおそれがあります。再起動するとそのノードの Pod と OSD も停止します。ボリュームが削除中の場合は、アンマップすると削除が完了するため、データを先にコピーしてください。
 lesson: node-death
 sources:

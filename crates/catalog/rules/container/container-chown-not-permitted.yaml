@@ -59,31 +59,30 @@ summary:
   ja: ファイルの所有者や権限の変更に失敗しました。コンテナのユーザーがボリュームの所有者でないか、ファイルサーバーが変更を禁じている可能性があります。
 explanation:
   en: >-
-    Only root can change a file's owner (chown), and only the owner or root can change its
-    permissions (chmod). Setting fsGroup does not change the owner. NFS exports with root squashing,
-    EFS access points and SMB shares can refuse even root. Without the DAC_OVERRIDE capability, root
-    cannot enter other users' private directories. Some containers log this error and continue to
-    run.
-  ja: chown には root、chmod には所有者であることが必要です。fsGroup が変更するのはグループだけです。ユーザーを squash する NFS、EFS アクセスポイント、SMB 共有は、root でも拒否することがあります。DAC_OVERRIDE ケーパビリティのない root は、ほかのユーザー専用のディレクトリに入れません。このエラーを出力して処理を続けるエントリポイントもあります。
+    Only root can change a file's owner, and only root or the owner can change its permissions.
+    Setting fsGroup does not change the owner. Even root can be refused if the container drops
+    capabilities, or if the volume is an NFS export with root squashing, an EFS access point or an
+    SMB share. Some containers log this error and continue to run.
+  ja: ファイルの所有者を変更できるのは root だけで、権限を変更できるのは root か所有者だけです。fsGroup は所有者を変更しません。コンテナがケーパビリティを削除している場合や、ボリュームが root squash の NFS、EFS アクセスポイント、SMB 共有の場合は、root でも拒否されることがあります。このエラーを出力して処理を続けるコンテナもあります。
 confirm:
   command: kubectl get pod POD_NAME -n NAMESPACE -o jsonpath='{..securityContext}'
   en: >-
-    Check the failing container's runAsUser and capabilities.drop. If it runs as root with the CHOWN
-    and FOWNER capabilities, the storage is refusing the change.
-  ja: 失敗したコンテナの runAsUser と capabilities.drop を確認します。root で CHOWN と FOWNER もあるなら、拒否しているのはストレージです。
+    Check the failing container's runAsUser and capabilities.drop. If it runs as root and keeps the
+    CHOWN, FOWNER and DAC_OVERRIDE capabilities, the storage is refusing the change.
+  ja: 失敗したコンテナの runAsUser と capabilities.drop を確認します。root で CHOWN、FOWNER、DAC_OVERRIDE もあるなら、拒否しているのはストレージです。
 fix:
   en: >-
-    Set runAsUser to the directory's owner (unless that is root) and disable any init container that
-    runs chown. Alternatively, change the owner on the storage server, or point a new database at a
-    subdirectory (PGDATA for PostgreSQL). On SMB, set uid, gid, dir_mode and file_mode in
-    mountOptions. On NFS, export the share with no_root_squash only as a last resort.
-  ja: runAsUser をディレクトリの所有者(root を除く)に合わせて chown を行う Init コンテナを無効にするか、ストレージ側で所有者を変更する。新規のデータベースならサブディレクトリ(PGDATA)も使える。SMB では mountOptions に uid、gid、dir_mode、file_mode を設定する。NFS の no_root_squash は最後の手段とする。
+    Set runAsUser to the directory's owner (unless that is root), or change the owner on the storage
+    server. On SMB, use the uid, gid, dir_mode and file_mode mount options. Then disable any init
+    container that runs chown. If the error persists, have the application create its own
+    subdirectory for its data or, as a last resort on NFS, export the share with no_root_squash.
+  ja: runAsUser をディレクトリの所有者(root を除く)に合わせるか、ストレージサーバー側で所有者を変更する。SMB では、マウントオプションの uid、gid、dir_mode、file_mode を使います。次に、chown を行う Init コンテナを無効にします。解消しない場合は、アプリケーション自身が作成するサブディレクトリにデータを置くか、NFS では最後の手段として no_root_squash でエクスポートします。
 risk:
   en: >-
-    Pointing an existing database at a subdirectory makes it start empty unless you move its files.
-    Exporting an NFS share with no_root_squash gives root on every permitted client full access to
-    the share.
-  ja: 既存のデータベースでファイルを移さずにパスを変えると、空の状態で起動します。no_root_squash を指定すると、許可されたすべてのクライアントの root がエクスポート全体を操作できます。
+    If you point an application at a subdirectory, it starts empty unless you first move its files
+    there. If you export an NFS share with no_root_squash, root on every permitted client gets full
+    access to the share.
+  ja: データの場所をサブディレクトリに変える場合、先にファイルを移さないと空の状態で起動します。NFS で no_root_squash を指定すると、許可されたすべてのクライアントの root がエクスポート全体を操作できます。
 sources:
   - https://github.com/docker-library/postgres/issues/361
   - https://github.com/kubernetes-retired/nfs-provisioner/issues/39

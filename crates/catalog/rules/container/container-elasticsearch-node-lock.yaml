@@ -27,10 +27,10 @@ fix:
   ja: fsGroup を 1000(Bitnami は 1001)にするか、ノードや NFS サーバーでディレクトリの所有者をその UID にする。複数の Pod がディレクトリを共有している場合は、StatefulSet でそれぞれに専用のボリュームを割り当てる。
 risk:
   en: >-
-    Setting fsGroup restarts the pod. Do not delete node.lock while another pod may be running,
-    because two writers can corrupt the indices. If you give each pod its own volume, the new
-    volumes start empty, so keep the old PVC.
-  ja: fsGroup を設定すると Pod が再起動します。別の Pod が動作している可能性がある間は node.lock を削除しないでください。2 つのプロセスが書き込むとインデックスが破損します。新しいボリュームは空のため、古い PVC は残してください。
+    Setting fsGroup restarts the pod. If you give each pod its own volume, the new volumes start
+    empty, so keep the old PVC. Do not work around the error by deleting node.lock, because two
+    writers can corrupt the indices.
+  ja: fsGroup を設定すると Pod が再起動します。Pod ごとにボリュームを分ける場合、新しいボリュームは空なので古い PVC を残してください。2 つのプロセスが書き込むとインデックスが破損するおそれがあるため、node.lock を削除して回避しないでください。
 sources:
   - https://github.com/elastic/cloud-on-k8s/issues/7082
   - https://github.com/elastic/helm-charts/issues/359

@@ -4,8 +4,6 @@ confidence: likely
 patterns:
   - 'WiredTiger.wt: handle-open: open: Operation not permitted'
   - 'WiredTiger.wt: handle-open: open: File exists'
-  - 'could not link file*Operation not supported'
-  - 'could not link file*Operation not permitted'
   - 'Please ensure your disk supports O_DIRECT'
   - 'Please ensure your drive supports O_DIRECT'
   - 'does not support O_DIRECT flags'
@@ -28,10 +26,10 @@ summary:
 explanation:
   en: >-
     SMB shares such as Azure Files, FUSE mounts and VM shared folders can lack features that
-    databases need: hard links (PostgreSQL), locks (Prometheus), mmap (Vault, Consul) or O_DIRECT
-    (MinIO, SQL Server). MongoDB cannot open its files on SMB. Elasticsearch and Solr stop if the
-    share or another process changes a lock file's timestamp.
-  ja: MongoDB は、Azure Files などの SMB 共有ではファイルを開けません。PostgreSQL はハードリンクを必要とすることがあり、Prometheus にはロック、Vault と Consul には mmap、MinIO と SQL Server には O_DIRECT が必要です。Elasticsearch と Solr は、ロックファイルのタイムスタンプが変わると停止します(ほかのプロセスが触れた場合も同じです)。FUSE のマウントや、VM に共有したフォルダーにも同様の制限があります。
+    databases need: locks (Prometheus), mmap (Vault, Consul) or O_DIRECT (MinIO, SQL Server).
+    MongoDB cannot open its files on SMB. Elasticsearch and Solr stop if the share or another
+    process changes a lock file's timestamp.
+  ja: MongoDB は、Azure Files などの SMB 共有ではファイルを開けません。Prometheus にはロック、Vault と Consul には mmap、MinIO と SQL Server には O_DIRECT が必要です。Elasticsearch と Solr は、ロックファイルのタイムスタンプが変わると停止します(ほかのプロセスが触れた場合も同じです)。FUSE のマウントや、VM に共有したフォルダーにも同様の制限があります。
 confirm:
   command: kubectl describe pv PV_NAME
   en: >-

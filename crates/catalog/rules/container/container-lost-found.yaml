@@ -32,10 +32,10 @@ summary:
   ja: アプリケーションがデータディレクトリを拒否しました。ext4 ボリュームのルートを使っており、lost+found がある可能性があります。
 explanation:
   en: >-
-    A new ext4 volume contains a lost+found directory that belongs to root. PostgreSQL and MySQL
-    initialize only an empty directory, and Kafka treats lost+found as an invalid topic. Files from
-    a failed initialization or an existing database also block initialization.
-  ja: 新しい ext4 ボリュームには、root が所有する lost+found ディレクトリがあります。PostgreSQL と MySQL は空のディレクトリしか初期化せず、Kafka はこれを不正なトピックとして扱います。失敗した初期化の残りや既存のデータベースも、初期化を妨げます。
+    A new ext4 volume contains a lost+found directory that belongs to root. Applications such as
+    databases expect their data directory to be empty at first, or to hold only their own files.
+    Files from a failed initialization or an existing database can also block initialization.
+  ja: 新しい ext4 ボリュームには、root が所有する lost+found ディレクトリがあります。データベースなどのアプリケーションは、データディレクトリが最初は空であるか、自身のファイルだけを含むことを前提とします。失敗した初期化の残りや既存のデータベースも、初期化を妨げます。
 confirm:
   command: ls -la DATA_DIRECTORY
   en: >-
@@ -44,15 +44,16 @@ confirm:
   ja: ボリュームをマウントした Pod で、アプリケーションのデータディレクトリを指定して実行します。lost+found 以外のものはデータベースかもしれません。
 fix:
   en: >-
-    Keep the data in a subdirectory of the volume. Add a subPath to the volumeMount, or point the
-    application at a subdirectory: PGDATA=/var/lib/postgresql/data/pgdata for PostgreSQL, or
-    log.dirs for Kafka.
-  ja: データをボリュームのサブディレクトリに置く。volumeMount に subPath を追加するか、アプリケーション側で指定する(PostgreSQL は PGDATA=/var/lib/postgresql/data/pgdata、Kafka は log.dirs)。
+    Add a subPath, such as subPath: data, to the container's volumeMount so that the application
+    uses a subdirectory of the volume. Alternatively, set the application's own data directory
+    option (for example, PGDATA or log.dirs) to a subdirectory of the mount path.
+  ja: >-
+    コンテナの volumeMount に subPath: data などを追加し、アプリケーションがボリュームのサブディレクトリを使うようにする。または、アプリケーションのデータディレクトリの設定(PGDATA や log.dirs など)に、マウントパスのサブディレクトリを指定します。
 risk:
   en: >-
-    Switching to a subdirectory makes the application start without its existing data. If the volume
-    holds data, first stop the application and move the data there. Do not empty the directory
-    without a backup.
+    The fix below switches the application to a new, empty subdirectory. If the volume already holds
+    data, first stop the application and move the data there. Do not delete existing files without a
+    backup.
   ja: ボリュームにデータがある場合は、先にアプリケーションを停止してデータをサブディレクトリに移してください。移さないと空の状態で起動します。バックアップなしでディレクトリを空にしないでください。
 sources:
   - https://github.com/reactive-tech/kubegres/issues/11

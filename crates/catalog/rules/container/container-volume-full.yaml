@@ -5,19 +5,12 @@ patterns:
   - 'no space left on device'
   - 'has reached its minimum free drive threshold'
   - 'has reached its minimum free disk threshold'
-  - 'no free disk space for WALs'
-  - 'Detected low-disk space condition'
   - 'database or disk is full'
   - 'disk quota exceeded'
-  - 'disk usage exceeded flood-stage watermark'
-  - 'flood stage disk watermark [*] exceeded on'
-  - 'flood-stage watermark [*] exceeded on'
-  - 'high disk watermark [*] exceeded on'
   - '(Errcode: 28)'
   - 'Operating system error number 28 in a file'
   - 'disk resource limit alarm set'
   - 'Free disk space is insufficient'
-  - 'index read-only / allow delete (api)'
   - 'Got error 28 from storage engine'
   - 'The table ''*'' is full'
   - 'waiting for someone to free some space'
@@ -27,7 +20,6 @@ patterns:
   - 'read-only mode; check -storage.minFreeDiskSpaceBytes'
   - 'since it has less than -storage.minFreeDiskSpaceBytes'
   - 'Cannot reserve *iB, not enough space'
-  - 'Insufficient disk space detected in one or more pods'
   - 'drive path full'
 unless:
   - 'MountVolume.'
@@ -75,11 +67,11 @@ summary:
   ja: 書き込みが失敗しているか、制限されています。ボリュームが満杯か、クォータに達した可能性があります。
 explanation:
   en: >-
-    Volumes often fill up because data is retained too long or, for PostgreSQL, because write-ahead
-    log (WAL) files accumulate when archiving or replication fails. Elasticsearch, RabbitMQ and
-    MinIO stop writing before usage reaches 100%. CephFS, ZFS and NFS can report a full volume as an
-    exceeded quota. If the path is on a hostPath volume or outside any PVC, the node's disk is full.
-  ja: 保持期間が長すぎる場合や、アーカイブやレプリカの障害で PostgreSQL の WAL がたまった場合によく起こります。Elasticsearch、RabbitMQ、MinIO は 100% になる前に書き込みを止めます。CephFS、ZFS、NFS は、満杯をクォータ超過として報告することがあります。hostPath や PVC 外のパスでは、ノードのディスクが満杯です。
+    Volumes often fill up because data or logs are retained too long. Some applications stop writing
+    before usage reaches 100%, and some storage systems report a full volume as an exceeded quota.
+    If the application writes to a hostPath volume or outside any PVC, it is the node's disk that is
+    full.
+  ja: データやログの保持期間が長すぎる場合によく起こります。使用率が 100% になる前に書き込みを止めるアプリケーションや、満杯をクォータ超過として報告するストレージもあります。書き込み先が hostPath や PVC 外のパスであれば、満杯なのはノードのディスクです。
 confirm:
   command: df -h
   en: >-
@@ -90,29 +82,22 @@ fix:
   en: >-
     Expand the PVC by raising spec.resources.requests.storage; its StorageClass needs
     allowVolumeExpansion set to true. For hostPath or local-path volumes, free up space on the
-    node's disk or enlarge it. Then shorten the application's retention period or, for PostgreSQL,
-    fix WAL archiving and stalled replicas. On old Elasticsearch versions, also reset
-    index.blocks.read_only_allow_delete.
-  ja: spec.resources.requests.storage を増やして PVC を拡張する。StorageClass の allowVolumeExpansion が true である必要がある。hostPath や local-path では、代わりにノードのディスクを空けるか拡張する。その後、保持期間の短縮や、WAL アーカイブと停止したレプリカの修正で増加を抑える。古い Elasticsearch では index.blocks.read_only_allow_delete もリセットする。
+    node's disk or enlarge it instead. To keep the volume from filling up again, shorten the time
+    for which the application retains data.
+  ja: spec.resources.requests.storage を増やして PVC を拡張する。StorageClass の allowVolumeExpansion が true である必要があります。hostPath や local-path では、代わりにノードのディスクを空けるか拡張します。再発を防ぐには、アプリケーションのデータ保持期間を短くします。
 risk:
   en: >-
-    An expanded volume costs more and cannot be shrunk. Shortening the application's retention
-    period discards old data. Never delete database files, including WAL files, to free space.
+    An expanded volume costs more and cannot be shrunk. If you shorten the application's data
+    retention, old data is discarded. Never delete a database's files, including its transaction
+    logs, to free space.
   ja: ボリュームを拡張すると費用が増え、縮小はできません。保持期間を短くすると古いデータは失われます。WAL などのデータベースのファイルを手動で削除しないでください。
 sources:
   - https://github.com/holos-run/holos/issues/97
-  - https://github.com/zalando/postgres-operator/issues/1491
-  - https://github.com/cloudnative-pg/cloudnative-pg/issues/7150
   - https://github.com/kyma-project/kyma/issues/6094
   - https://github.com/milvus-io/milvus/issues/35791
   - https://github.com/zacheryph/k8s-gitops/pull/3455
-  - https://github.com/CrunchyData/postgres-operator/issues/3271
-  - https://github.com/elastic/elasticsearch/issues/77906
-  - https://github.com/elastic/docs-content/pull/4521
-  - https://github.com/elastic/elasticsearch/pull/25541
   - https://github.com/rabbitmq/rabbitmq-server/blob/5b09e556da53b8473f26843a2493d8460ced8c8e/deps/rabbit/src/rabbit_disk_monitor.erl
   - https://github.com/rabbitmq/rabbitmq-server/blob/5b09e556da53b8473f26843a2493d8460ced8c8e/deps/rabbit/src/rabbit_alarm.erl
-  - https://github.com/crate/crate/blob/023a7ccf7f1e2b7bfb2dfafc8bcc7705cf6e1bd8/server/src/main/java/org/elasticsearch/cluster/metadata/IndexMetadata.java
   - https://github.com/pingcap/parser/blob/659821e4c1769842b21502b1835e02cb536d6585/mysql/errname.go
   - https://github.com/scylladb/scylla-tools-java/blob/4f1353ba4cbf1bee35dd5109730e3db02359f2e4/src/java/org/apache/cassandra/db/Directories.java
   - https://github.com/scylladb/scylla-tools-java/blob/4f1353ba4cbf1bee35dd5109730e3db02359f2e4/src/java/org/apache/cassandra/db/compaction/CompactionTask.java
@@ -122,22 +107,16 @@ sources:
   - https://github.com/minio/minio/issues/20353
 examples:
   - >-
-    FATAL: could not write lock file "postmaster.pid": No space left on device
+    java.io.IOException: No space left on device
+  - >-
+    OSError: [Errno 122] Disk quota exceeded
   - >-
     Storage backend has reached its minimum free drive threshold. Please delete a few objects to
     proceed.
   - >-
-    FATAL: could not write lock file "postmaster.pid": Disk quota exceeded
-  - >-
-    index [logs] blocked by: [TOO_MANY_REQUESTS/12/disk usage exceeded flood-stage watermark, index
-    has read-only-allow-delete block]
-  - >-
     Free disk space is insufficient. Free bytes: 40960. Limit: 50000000
   - >-
     DB::Exception: Cannot reserve 1.00 MiB, not enough space.
-  - >-
-    Status: Not enough disk space Insufficient disk space detected in one or more pods is preventing
-    PostgreSQL from running.
   - >-
     Error: srcVolume: .minio.sys/tmp, dstVolume: chunks - error drive path full
     (*errors.errorString)
@@ -150,9 +129,6 @@ near_misses:
     mkdir /sys/fs/cgroup/memory/kubepods/pod1f0c: no space left on device
   - >-
     unable to join session keyring: unable to create session key: disk quota exceeded
-  - >-
-    high disk watermark [90%] no longer exceeded on [Df6x][es-0], but low disk watermark [85%] is
-    still exceeded
   - >-
     request failed, errcode: 28001
   - >-

@@ -201,24 +201,24 @@ summary:
   ja: アプリケーションがボリュームにアクセスできません。コンテナが、所有者ではない非 root ユーザーで動作している可能性があります。
 explanation:
   en: >-
-    A new volume usually belongs to root. fsGroup makes it group-writable, except on hostPath,
-    in-tree NFS and some CSI volumes, depending on the CSIDriver's fsGroupPolicy. Other causes are
-    files left by another UID, NFS root squashing, SMB mount options, SELinux, or a path outside the
-    volume.
+    A new volume usually belongs to root. Setting fsGroup makes it writable for the pod, but has no
+    effect on hostPath or in-tree NFS volumes, or if the CSIDriver's fsGroupPolicy excludes the
+    volume. Other causes are files left by another user, NFS root squashing, SMB mount options,
+    SELinux, or a path outside the volume.
   ja: 新しいボリュームの所有者は通常 root です。fsGroup でグループの書き込みを許可できますが、hostPath、in-tree の NFS、CSIDriver の fsGroupPolicy によっては CSI ボリュームにも効きません。別の UID が残したファイル、NFS の root squash、SMB のマウントオプション、SELinux、パスがボリューム外にあることも原因になります。
 confirm:
   command: ls -ldn DIRECTORY
   en: >-
-    In the container, compare the directory's owner with the output of id. Replace DIRECTORY with
-    the directory in the error, or its parent.
-  ja: コンテナ内で、エラーのディレクトリかその親を指定して実行します。所有者を id の出力と比べます。
+    In a pod that mounts the volume, compare the directory's owner with the application's UID.
+    Replace DIRECTORY with the directory in the error, or its parent.
+  ja: ボリュームをマウントした Pod で、エラーのディレクトリかその親を指定して実行します。所有者をアプリケーションの UID と比べます。
 fix:
   en: >-
-    Set the pod's securityContext.fsGroup to the image's group ID (Bitnami 1001, Grafana 472,
-    Prometheus 65534, Jenkins and Elasticsearch 1000). For hostPath and NFS, change the directory's
-    owner to the container's UID on the node or server, or in a root init container
-    (volumePermissions.enabled=true in Bitnami charts).
-  ja: Pod の securityContext.fsGroup にイメージのグループ ID(Bitnami は 1001、Grafana は 472、Prometheus は 65534、Jenkins と Elasticsearch は 1000)を設定する。hostPath と NFS では、ノードやサーバー上、または root の Init コンテナ(Bitnami のチャートでは volumePermissions.enabled=true)で、ディレクトリの所有者をコンテナの UID に変更する。
+    Set the pod's securityContext.fsGroup to the group ID that the application runs as. If the
+    volume ignores fsGroup, as hostPath and NFS volumes do, change the directory's owner to the
+    application's UID. You can do that on the node or file server, or in an init container that runs
+    as root, which some Helm charts add if you set volumePermissions.enabled=true.
+  ja: Pod の securityContext.fsGroup に、アプリケーションのグループ ID を設定する。hostPath や NFS など fsGroup が効かないボリュームでは、ディレクトリの所有者をアプリケーションの UID に変更します。変更はノードやファイルサーバー上、または root の Init コンテナで行います。一部の Helm チャートでは、volumePermissions.enabled=true でこの Init コンテナが追加されます。
 risk:
   en: >-
     Changing the securityContext restarts the pod. Changing ownership is slow on large volumes and

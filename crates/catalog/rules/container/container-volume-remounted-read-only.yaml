@@ -63,9 +63,10 @@ fix:
   ja: まずストレージとその接続を復旧する。次に、ボリュームを使うすべてのワークロードを 0 にスケールし、アンマウントを待ってから元に戻す。コンテナの再起動だけでは読み取り専用のままになる。再発する場合は、スナップショットを取り、アンマウントした状態でファイルシステムを修復する。
 risk:
   en: >-
-    Scaling to zero stops the workload, and recent writes may be lost. It also deletes a
-    StatefulSet's PVCs if persistentVolumeClaimRetentionPolicy.whenScaled is Delete. Repairing the
-    filesystem can discard data, so take a snapshot first.
+    The fix below involves scaling to zero, which stops the workload and can lose recent writes. If
+    a StatefulSet's persistentVolumeClaimRetentionPolicy.whenScaled is Delete, scaling down also
+    deletes its PVCs. If you repair the filesystem, take a snapshot first, because a repair can
+    discard data.
   ja: レプリカ数を 0 にするとワークロードは停止し、直前の書き込みは失われていることがあります。ファイルシステムの修復でデータが失われることがあるため、先にスナップショットを取ってください。whenScaled が Delete の StatefulSet は、スケールダウンすると PVC を失います。
 sources:
   - https://github.com/democratic-csi/democratic-csi/issues/193

@@ -9,8 +9,9 @@ summary:
   ja: PV が削除されて Terminating になっているため、ボリュームをアタッチできません。
 explanation:
   en: >-
-    A finalizer keeps a deleted PV while it is bound, so running pods continue to work. The CSI
-    attacher refuses any new attach, and the deletion cannot be undone.
+    A finalizer keeps a deleted PV in place while it is bound, so running pods continue to work.
+    However, the volume cannot be attached to a node again, and the PV's deletion cannot be
+    canceled.
   ja: 削除された PV は、バインドされている間はファイナライザーによって残るため、実行中の Pod は動き続けます。しかし CSI attacher は新しいアタッチを拒否し、削除は取り消せません。
 confirm:
   command: kubectl get pv PV_NAME -o yaml
@@ -25,8 +26,9 @@ fix:
   ja: まず PV の回収ポリシーを Retain にし、ボリュームをバックアップして、PV と PVC のマニフェストを保存する。次にワークロードを停止し、PVC を削除して PV の削除を完了させます。古い UID、claimRef、バインドのアノテーションを除き、同じ volumeHandle で両方を再作成します。
 risk:
   en: >-
-    Deleting the PVC while the reclaim policy is Delete destroys the data. First verify that the
-    policy is Retain and that you have a backup. Recreating the PV and PVC requires downtime.
+    The fix below requires downtime and involves deleting the PVC. Do not delete it until you have
+    verified that the PV's reclaim policy is Retain and that you have a backup. With the Delete
+    policy, the data is destroyed.
   ja: 回収ポリシーが Delete のまま PVC を削除すると、データが失われます。先に Retain とバックアップを確認してください。PV と PVC を再作成する間、ワークロードは停止します。
 lesson: volumes
 sources:

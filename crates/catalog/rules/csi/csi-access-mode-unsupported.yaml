@@ -31,12 +31,14 @@ confirm:
   ja: accessModes に ReadWriteMany や ReadOnlyMany があるかどうかと、volumeMode を確認します。
 fix:
   en: >-
-    Use a new PVC with an access mode that the driver supports, which for disks is ReadWriteOnce. If
-    pods on several nodes must share the data, use a StorageClass for a shared filesystem such as
-    NFS.
+    Replace the PVC with one that requests an access mode that the driver supports, which for disks
+    is ReadWriteOnce. If pods on several nodes must share the data, use a StorageClass for a shared
+    filesystem such as NFS.
   ja: ドライバーが対応するアクセスモード(ディスクなら ReadWriteOnce)の新しい PVC を使う。複数のノードの Pod でデータを共有する必要がある場合は、NFS などの共有ファイルシステムの StorageClass を使います。
 risk:
-  en: Delete the PVC only if it is still Pending. Deleting a Bound PVC can destroy its data.
+  en: >-
+    The fix below involves replacing the PVC. Delete the old PVC only if it is still Pending,
+    because deleting a Bound PVC can destroy its data.
   ja: PVC を削除するのは Pending の場合だけにしてください。Bound の PVC を削除すると、データを失うおそれがあります。
 lesson: volumes
 sources:

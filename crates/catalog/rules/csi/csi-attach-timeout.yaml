@@ -23,20 +23,21 @@ explanation:
 confirm:
   command: kubectl describe volumeattachment
   en: >-
-    Check Attach Error for the driver's reason. If it is empty, read the csi-attacher container's
-    log.
-  ja: Attach Error にドライバーの理由が表示されます。空の場合は、csi-attacher コンテナのログを読みます。
+    Check the Attach Error or Detach Error field for the reason that the driver reported. If neither
+    is set, the csi-attacher sidecar has probably not processed the request.
+  ja: Attach Error または Detach Error で、ドライバーが報告した理由を確認します。どちらもない場合は、csi-attacher サイドカーが要求を処理していない可能性があります。
 fix:
   en: >-
-    Get the driver's controller pod running, and fix the error in its csi-attacher log. If the
-    driver does not require attachment, apply the CSIDriver object that comes with it, which has
-    attachRequired: false.
+    Make sure that the driver's controller pod is running, and fix any error in the log of its
+    csi-attacher container. If the driver does not require attachment, apply the CSIDriver object
+    that comes with the driver, which sets attachRequired: false.
   ja: 'ドライバーのコントローラー Pod を動かし、csi-attacher のログに出ているエラーを解消する。アタッチが不要なドライバーでは、付属の CSIDriver オブジェクト(attachRequired: false)を適用します。'
 risk:
   en: >-
-    Do not set attachRequired: false in the CSIDriver object of a driver that attaches disks,
-    because new mounts would fail.
-  ja: 'ディスクをアタッチするドライバーに attachRequired: false を設定すると、新しいマウントが失敗します。'
+    If you apply a CSIDriver object, use the one that comes with the driver. For a driver that
+    attaches disks, setting attachRequired: false makes new mounts fail.
+  ja: >-
+    CSIDriver オブジェクトを適用する場合は、ドライバーに付属のものを使ってください。ディスクをアタッチするドライバーに attachRequired: false を設定すると、新しいマウントが失敗します。
 lesson: volumes
 sources:
   - https://github.com/scaleway/scaleway-csi/issues/39

@@ -8,6 +8,7 @@ patterns:
   - 'Attach failed*published to another'
   - 'failed to attach: rpc error*already attached'
   - 'failed to attach: rpc error*attached to another'
+  - 'Node to be attached * is different from previous spec'
 unless:
   - 'Multi-Attach'
   - 'attached to this volume'
@@ -48,10 +49,14 @@ sources:
   - https://github.com/scaleway/scaleway-csi/blob/e2edd7abbd893c0fd53880851e4c1843d73d3d13/pkg/driver/controller.go
   - https://github.com/hetznercloud/csi-driver/issues/41
   - https://github.com/kubernetes-csi/external-attacher/blob/e61060241a7b7315ce2bffbcdfad0a2bf5010d44/pkg/controller/csi_handler.go
+  - https://github.com/longhorn/longhorn/issues/569
 examples:
   - >-
     AttachVolume.Attach failed for volume "pvc-3f1a" : rpc error: code = FailedPrecondition desc =
     volume 7c1d already attached to another node 52be
+  - >-
+    AttachVolume.Attach failed for volume "pvc-3f1a" : rpc error: code = Internal desc = Status [500
+    Internal Server Error]. Node to be attached worker-2 is different from previous spec worker-1
 near_misses:
   - >-
     Multi-Attach error for volume "pvc-3f1a" Volume is already exclusively attached to one node

@@ -53,20 +53,20 @@ explanation:
 confirm:
   command: kubectl describe storageclass STORAGE_CLASS
   en: >-
-    Check that each resource named in the StorageClass parameters exists in the storage system,
-    using the driver's account and region.
+    Note the resources that the parameters name, such as a volume type, zone or pool. Each must
+    exist in the account and region that the driver uses.
   ja: ドライバーのアカウントとリージョンで、各パラメーターの値がストレージシステムにあるか確認します。
 fix:
   en: >-
-    Create the missing resource in the storage system, or recreate the StorageClass with the correct
-    parameters, such as the volume type, availability zone or pool. Check the endpoint, API version,
-    region and project in the driver's configuration.
-  ja: 足りないものを作成するか、正しいタイプ、アベイラビリティゾーン、プールで StorageClass を再作成する。ドライバーの設定にあるエンドポイント、API バージョン、リージョン、プロジェクトも確認します。
+    If a StorageClass parameter names a resource that does not exist, create that resource in the
+    storage system, or recreate the StorageClass with the correct value. If the parameters are
+    correct, check the endpoint, API version, region and project in the driver's configuration.
+  ja: StorageClass のパラメーターが存在しないリソースを指している場合は、ストレージシステムでそのリソースを作成するか、正しい値で StorageClass を再作成してください。パラメーターが正しい場合は、ドライバーの設定にあるエンドポイント、API バージョン、リージョン、プロジェクトを確認します。
 risk:
   en: >-
-    Changing the driver's region or project can make its existing volumes inaccessible. Recreating a
-    deleted volume or bucket does not restore its data. While you recreate the StorageClass,
-    provisioning and expansion fail.
+    If you recreate the StorageClass, provisioning and expansion fail until it exists again. If you
+    change the driver's region or project, existing volumes can become inaccessible. Creating a
+    resource to replace a deleted one does not restore its data.
   ja: ドライバーのリージョンやプロジェクトを変更すると、既存のボリュームを使えなくなることがあります。作成し直したボリュームやバケットは空です。StorageClass がない間はプロビジョニングと拡張に失敗します。
 sources:
   - https://github.com/rancher/rancher/issues/14461

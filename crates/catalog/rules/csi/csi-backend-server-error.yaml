@@ -33,9 +33,9 @@ explanation:
 confirm:
   command: kubectl logs DRIVER_POD -n DRIVER_NAMESPACE --all-containers --tail=200
   en: >-
-    Check the driver's log for the full response and any request ID. Replace DRIVER_POD and
-    DRIVER_NAMESPACE with the node plugin pod and its namespace for a mount error, or otherwise the
-    controller pod.
+    Look for the full response and any request ID. Replace DRIVER_POD and DRIVER_NAMESPACE with the
+    name and namespace of the driver's controller pod. For a mount error, use the node plugin pod
+    instead.
   ja: マウントならドライバーのノードの Pod、それ以外ならコントローラーの Pod を指定します。応答の全文とリクエスト ID を控えます。
 fix:
   en: >-

@@ -25,8 +25,9 @@ fix:
   ja: volumeMode が Filesystem の新しい PVC を作成し、volumeDevices ではなく volumeMounts で使用する。アプリケーションにデバイスが必要な場合は、raw ブロックボリュームに対応したドライバーを使用します。
 risk:
   en: >-
-    Do not bind a PVC with volumeMode Filesystem to a disk that holds raw data. The disk can be
-    formatted when it is first mounted, which destroys that data.
+    The fix below involves a new PVC with volumeMode Filesystem. Do not bind that PVC to a disk that
+    holds raw data, because the disk can be formatted when it is first mounted, which destroys the
+    data.
   ja: raw データが入ったディスクを新しい PVC に使用しないでください。ファイルシステムとしてマウントするとフォーマットされます。
 sources:
   - https://github.com/kubernetes-sigs/aws-efs-csi-driver/pull/164

@@ -3,14 +3,8 @@ persistence: permanent
 confidence: generic
 patterns:
   - 'failed to provision volume*code = ResourceExhausted'
-  - 'failed to provision volume*quota exceeded'
-  - 'failed to provision volume*exceeded for quota'
-  - 'failed to provision volume*Code: LimitExceeded'
-  - 'failed to provision volume*error:LimitExceeded'
   - 'failed to provision volume*not enough free space'
-  - 'Failed to allocate new volume: No space'
-  - 'Not enough nodes fulfilling the following auto-place criteria'
-  - 'Autoplacer could not find diskful stor pool'
+  - 'failed to allocate local storage for pvc*Insufficient'
 unless:
   - 'rate limit'
   - 'ratelimit'
@@ -25,46 +19,42 @@ overrides:
   - csi-backend-not-found
   - csi-backend-server-error
   - csi-operation-unsupported
+  - csi-provision-invalid-parameter
 summary:
   en: >-
-    Provisioning failed, likely because the storage system is out of capacity or a quota has been
-    reached.
-  ja: プロビジョニングに失敗しました。ストレージの容量が不足しているか、クォータに達している可能性があります。
+    Provisioning failed, likely because the storage system does not have enough capacity available
+    for the volume.
+  ja: プロビジョニングに失敗しました。ストレージシステムに、ボリュームに使える容量が足りない可能性があります。
 explanation:
   en: >-
-    The pool, node or zone does not have room for the volume, or the account has reached its quota.
-    If the storage is replicated, as with GlusterFS or LINSTOR, each replica needs an online node
-    with free space. If the StorageClass uses WaitForFirstConsumer, the scheduler may try another
-    node, which helps only if that node has access to free capacity.
-  ja: プール、ノード、ゾーンにボリュームが収まらないか、アカウントがクォータに達しています。GlusterFS や LINSTOR などのレプリケーションを行うストレージでは、レプリカごとに空き容量のあるオンラインのノードが必要です。WaitForFirstConsumer ではスケジューラーが別のノードを試すことがありますが、解消するのはそのノードから空き容量を使える場合だけです。
+    The pool, node or zone has no room for the volume. Some drivers report an exhausted quota in the
+    same way. If the StorageClass uses WaitForFirstConsumer, the scheduler may try another node,
+    which helps only if that node has access to free capacity.
+  ja: プール、ノード、ゾーンにボリュームが収まりません。クォータの超過を同じように報告するドライバーもあります。WaitForFirstConsumer ではスケジューラーが別のノードを試すことがありますが、解消するのはそのノードから空き容量を使える場合だけです。
 confirm:
   command: kubectl describe pvc PVC_NAME -n NAMESPACE
   en: >-
-    Check the PVC's events. The end of the error names the limit.
-  ja: エラーの末尾に、どの上限かが示されます。
+    Check the PVC's recent ProvisioningFailed events. If they all report a lack of capacity, the
+    retries are not finding free space elsewhere.
+  ja: PVC の最近の ProvisioningFailed イベントを確認します。すべてが容量の不足を示していれば、再試行してもほかの場所に空きが見つかっていません。
 fix:
   en: >-
-    Add capacity or nodes, raise the quota in the storage system, or request a smaller volume. Check
-    that the StorageClass names an existing pool and has no more replicas than there are storage
-    nodes.
-  ja: 容量やノードを追加するか、ストレージシステムのクォータを引き上げるか、より小さいボリュームを要求する。StorageClass が存在するプールを指定していること、レプリカ数がストレージノードの数以下であることも確認します。
+    Add capacity to the storage system, or raise the quota if one applies. Provisioning is retried
+    automatically. If you cannot add capacity, use a new PVC that requests a smaller volume, or a
+    StorageClass for another pool, zone or disk type.
+  ja: ストレージシステムに容量を追加するか、クォータがある場合は引き上げてください。プロビジョニングは自動的に再試行されます。容量を追加できない場合は、より小さいボリュームを要求する新しい PVC か、別のプール、ゾーン、ディスクタイプの StorageClass を使います。
 lesson: volumes
 sources:
   - https://github.com/kubernetes-csi/external-provisioner/pull/675
   - https://github.com/kubernetes-csi/csi-driver-host-path/pull/331
-  - https://github.com/heketi/heketi/issues/1643
-  - https://github.com/LINBIT/linstor-server/issues/457
-  - https://github.com/oracle/terraform-provider-oci/issues/204
-  - https://github.com/piraeusdatastore/linstor-csi/issues/193
+  - https://github.com/alibaba/open-local/issues/81
 examples:
   - >-
     failed to provision volume with StorageClass "fast": rpc error: code = ResourceExhausted desc =
     requested capacity 53687091200 exceeds remaining capacity
   - >-
-    Error: Failed to allocate new volume: No space
-  - >-
-    Error message: Autoplacer could not find diskful stor pool on node ubuntu matching
-    resource-groups autoplace-settings
+    failed to provision volume with StorageClass "local": rpc error: code = InvalidArgument desc =
+    failed to allocate local storage for pvc app/data: Insufficient LVM storage on node worker-1
 near_misses:
   - >-
     rpc error: code = ResourceExhausted desc = grpc: received message larger than max

@@ -18,12 +18,13 @@ confirm:
   ja: セレクターのラベルと PVC の StorageClass を持つ Available の PV があるか確認します。
 fix:
   en: >-
-    For a new volume, recreate the Pending PVC without spec.selector. For an existing PV, make its
-    labels and storageClassName match the PVC.
+    To provision a new volume, recreate the PVC without spec.selector. To use an existing PV
+    instead, make the PV's labels and storageClassName match the PVC.
   ja: 新しいボリュームが必要なら、spec.selector を外して Pending の PVC を再作成する。既存の PV を使うなら、そのラベルと storageClassName を PVC に合わせます。
 risk:
   en: >-
-    Recreate the PVC only if it is still Pending. Deleting a Bound PVC can destroy its data.
+    If you recreate the PVC, first check that it is still Pending. Deleting a Bound PVC can destroy
+    its data.
   ja: PVC の再作成は Pending の間だけにしてください。Bound の PVC を削除すると、データが失われることがあります。
 lesson: volumes
 sources:

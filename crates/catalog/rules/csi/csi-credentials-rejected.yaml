@@ -68,6 +68,7 @@ overrides:
   - csi-backend-server-error
   - csi-operation-unsupported
   - ceph-provision-stuck
+  - ceph-provisioner-waiting
   - nfs-provision-timeout
   - topolvm-not-running
 summary:
@@ -85,19 +86,21 @@ explanation:
 confirm:
   command: kubectl logs DRIVER_POD -n DRIVER_NAMESPACE --all-containers --tail=200
   en: >-
-    Check the driver's log for the rejected identity and action. Replace DRIVER_POD and
-    DRIVER_NAMESPACE with the node plugin pod and its namespace for a mount error, or otherwise the
-    controller pod.
+    Look for the identity and the action that were rejected. Replace DRIVER_POD and DRIVER_NAMESPACE
+    with the name and namespace of the driver's controller pod. For a mount error, use the node
+    plugin pod instead.
   ja: マウントならドライバーのノードの Pod、それ以外ならコントローラーの Pod を指定します。拒否された ID と操作を確認します。
 fix:
   en: >-
-    Test the credentials with the storage system's own client. Correct the Secret that the driver,
-    StorageClass or PV names, or grant the identity the missing IAM role or permission. Restart the
-    controller pod if it reads credentials only at startup.
-  ja: 認証情報をストレージシステムのクライアントで試す。ドライバー、StorageClass、PV が参照する Secret を修正するか、不足している IAM ロールや権限を ID に付与します。起動時にしか認証情報を読み込まない場合は、コントローラーの Pod を再起動します。
+    Test the driver's credentials with the storage system's own client. If they are invalid, update
+    the Secret that holds them, which the driver, StorageClass or PV refers to. If they are valid,
+    grant the missing IAM role or permission. After updating the Secret, restart the controller pod
+    if it reads credentials only at startup.
+  ja: ドライバーの認証情報を、ストレージシステムのクライアントで試してください。無効な場合は、ドライバー、StorageClass、PV が参照する Secret を更新します。有効な場合は、不足している IAM ロールや権限を付与します。コントローラーの Pod が起動時にしか認証情報を読み込まない場合は、Secret の更新後に再起動します。
 risk:
   en: >-
-    Grant only the permissions that the driver documents, not an administrator role.
+    If you grant the driver more permissions, grant only those that its documentation lists, not an
+    administrator role.
   ja: 管理者のロールではなく、ドライバーのドキュメントにある権限だけを付与してください。
 sources:
   - https://github.com/container-storage-interface/spec/blob/e981e2a057ca10f4a7f81289c97a4e829fd69152/spec.md

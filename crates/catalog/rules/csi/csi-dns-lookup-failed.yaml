@@ -24,6 +24,7 @@ overrides:
   - csi-backend-server-error
   - csi-operation-unsupported
   - ceph-provision-stuck
+  - ceph-provisioner-waiting
   - nfs-provision-timeout
   - topolvm-not-running
 summary:
@@ -33,11 +34,11 @@ summary:
   ja: ドライバーがホスト名を解決できません。DNS サーバーに到達できないか、名前が誤っている可能性があります。
 explanation:
   en: >-
-    The name may belong to the storage service or the Kubernetes API server. "No such host" means a
-    wrong name, or a Service name used from the host network, where node plugins and in-tree
-    provisioners run. A timeout or refusal on port 53 means that DNS is down or blocked. If the
-    message shows [::1]:53, resolv.conf lists no usable server.
-  ja: 対象は、ストレージサービスや Kubernetes の API サーバーの名前です。no such host は、名前の誤りか、ノードプラグインや in-tree プロビジョナーのようにホストネットワークから Service 名を使っていることを示します。ポート 53 のタイムアウトや拒否は DNS の停止か遮断を、[::1]:53 は resolv.conf に使えるサーバーがないことを示します。
+    The name may belong to the storage service or the Kubernetes API server. "No such host" means
+    that the name is wrong, or that a Service name was used from the host network, where node
+    plugins and in-tree provisioners run. A timeout or refusal on port 53 means that DNS is down or
+    blocked.
+  ja: 対象は、ストレージサービスや Kubernetes の API サーバーの名前です。no such host は、名前の誤りか、ノードプラグインや in-tree プロビジョナーのようにホストネットワークから Service 名を使っていることを示します。ポート 53 のタイムアウトや拒否は、DNS の停止か遮断を示します。
 confirm:
   command: nslookup HOST_NAME
   en: >-
@@ -46,28 +47,25 @@ confirm:
   ja: エラーにある名前を指定して、ドライバーの Pod のノードで実行します。解決できる場合は、CoreDNS と Pod の dnsPolicy を確認します。
 fix:
   en: >-
-    Correct the name, get CoreDNS running, or allow port 53. After fixing the node's resolv.conf,
-    restart the driver's pod. For a Service name, use its IP address or set dnsPolicy:
-    ClusterFirstWithHostNet on a hostNetwork pod.
-  ja: '名前を修正するか、CoreDNS を動かすか、ポート 53 を許可する。ノードの resolv.conf を修正した後は、ドライバーの Pod を再起動します。Service 名の場合は、IP アドレスを使うか、hostNetwork の Pod に dnsPolicy: ClusterFirstWithHostNet を設定します。'
+    First check the name for typos. If it is a Service name, use the Service's IP address, or set
+    dnsPolicy: ClusterFirstWithHostNet on the driver's hostNetwork pod. If the DNS server does not
+    respond, check CoreDNS, the firewall rules for port 53 and the node's resolv.conf. After
+    changing resolv.conf, restart the driver's pod.
+  ja: >-
+    まず名前に誤記がないか確認してください。Service 名の場合は、その IP アドレスを使うか、ドライバーの hostNetwork の Pod に dnsPolicy: ClusterFirstWithHostNet を設定します。DNS サーバーが応答しない場合は、CoreDNS、ポート 53 のファイアウォールルール、ノードの resolv.conf を確認します。resolv.conf を変更した後は、ドライバーの Pod を再起動します。
 risk:
   en: >-
-    Restarting the driver's node plugin pod, or changing its dnsPolicy, breaks the existing mounts
-    on that node if the driver uses FUSE.
+    If you restart the driver's node plugin pod or change its dnsPolicy, and the driver uses FUSE,
+    the existing mounts on that node break.
   ja: FUSE を使うドライバーでは、ノードプラグインの Pod を再起動したり dnsPolicy を変更したりすると、そのノードの既存のマウントが切断されます。
 sources:
   - https://github.com/kubernetes/kubernetes/issues/42306
-  - https://github.com/kubernetes-sigs/blob-csi-driver/issues/745
   - https://github.com/golang/go/blob/01340f00f05968d6ddcf76b458d167eaae81f564/src/net/dnsclient_unix.go
 examples:
   - >-
     failed to provision volume with StorageClass "fast": create volume error: error creating volume
     Post http://heketi.storage.svc.cluster.local:8080/volumes: dial tcp: lookup
     heketi.storage.svc.cluster.local: no such host
-  - >-
-    MountVolume.SetUp failed for volume "pvc-3f1a" : rpc error: code = Internal desc = could not get
-    secret(creds): dial tcp: lookup api.example.com on [::1]:53: read udp [::1]:54781->[::1]:53:
-    read: connection refused
 near_misses:
   - >-
     Failed to pull image "app:1": dial tcp: lookup registry.example.com: no such host

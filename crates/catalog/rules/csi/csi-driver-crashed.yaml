@@ -19,6 +19,7 @@ overrides:
   - csi-backend-unreachable
   - csi-backend-server-error
   - ceph-provision-stuck
+  - ceph-provisioner-waiting
   - nfs-provision-timeout
   - topolvm-not-running
 summary:

@@ -21,15 +21,15 @@ confirm:
   ja: spec.resources.requests.storage を、status.capacity およびストレージシステムの上限と比べます。
 fix:
   en: >-
-    Add capacity, or lower the request to a valid size that is still above status.capacity, which
-    Kubernetes 1.32 and later allow by default. On an older cluster, keep using the volume at its
-    current size, or copy the data to a new PVC while the application is stopped.
-  ja: >-
-    容量を追加するか、要求を status.capacity より大きい有効なサイズに下げる。Kubernetes 1.32 以降ではデフォルトで引き下げられます。それより古いクラスターでは、現在のサイズのまま使い続けるか、アプリケーションを停止して新しい PVC にデータをコピーします。
+    Lower the request to a size that the storage system supports and that is still above
+    status.capacity. Kubernetes 1.32 and later allow this by default. On an older cluster, keep
+    using the volume at its current size, or stop the application and copy the data to a new PVC. If
+    the storage system only lacks free space, add capacity instead.
+  ja: 要求を、ストレージシステムが対応し、かつ status.capacity より大きいサイズに下げてください。Kubernetes 1.32 以降ではデフォルトで引き下げられます。それより古いクラスターでは、現在のサイズのまま使い続けるか、アプリケーションを停止して新しい PVC にデータをコピーします。ストレージシステムの空き容量が足りないだけの場合は、代わりに容量を追加します。
 risk:
   en: >-
-    Do not delete the PVC to undo the request, because that can destroy its data. Copying the data
-    to a new PVC requires downtime. Keep the old PVC until you have verified the copy.
+    Do not delete the PVC to cancel the expansion, because that can destroy its data. If you copy
+    the data to a new PVC, plan for downtime, and keep the old PVC until you have verified the copy.
   ja: データが失われるおそれがあるため、要求を取り消す目的で PVC を削除しないでください。新しい PVC へのコピーには停止時間が必要です。コピーを検証するまで古い PVC を残してください。
 lesson: volumes
 sources:

@@ -25,15 +25,19 @@ explanation:
     check or an ownership change on many files.
   ja: kubelet から CSI ノードプラグインへの呼び出しがタイムアウトしました。その処理が終わるまで、再試行は operation already exists で拒否されることがあります。通信の遮断のほか、ファイルシステムの検査や大量のファイルの所有権の変更に時間がかかっている場合もあります。
 confirm:
-  command: kubectl get pods -A -o wide --field-selector spec.nodeName=NODE_NAME
-  en: Find the driver's node plugin pod, and look in its log for the last step on this volume.
-  ja: ドライバーのノードプラグインの Pod を探し、このボリュームの最後の処理をログで確認します。
+  command: kubectl logs DRIVER_POD -n DRIVER_NAMESPACE --all-containers --tail=200
+  en: >-
+    Look for the last step that was logged for this volume. Replace DRIVER_POD and DRIVER_NAMESPACE
+    with the name and namespace of the driver's node plugin pod on the affected node.
+  ja: このボリュームについて最後に記録された処理を確認します。DRIVER_POD と DRIVER_NAMESPACE は、該当ノードで動くドライバーのノードプラグインの Pod の名前と Namespace に置き換えてください。
 fix:
   en: >-
-    If the plugin is still working on the volume, let it finish. Otherwise, check DNS, routes and
-    firewall rules from the node to the storage server. For volumes with many files, set
-    fsGroupChangePolicy: OnRootMismatch.
-  ja: 'プラグインがボリュームを処理中であれば、完了を待つ。そうでなければ、ノードからストレージサーバーへの DNS、経路、ファイアウォールを確認します。ファイルの多いボリュームでは、fsGroupChangePolicy: OnRootMismatch を設定します。'
+    Check DNS, routes and firewall rules from the node to the storage server. If the log shows that
+    the plugin is formatting or checking the filesystem, do not interrupt it. If the delay comes
+    from changing the ownership of many files, set fsGroupChangePolicy: OnRootMismatch in the pod's
+    securityContext.
+  ja: >-
+    ノードからストレージサーバーへの DNS、経路、ファイアウォールを確認してください。プラグインがファイルシステムのフォーマットや検査を行っているとログにある場合は、中断しないでください。大量のファイルの所有権の変更で遅れている場合は、Pod の securityContext に fsGroupChangePolicy: OnRootMismatch を設定します。
 lesson: volumes
 sources:
   - https://github.com/kubernetes-sigs/blob-csi-driver/issues/1989

@@ -22,6 +22,7 @@ overrides:
   - csi-backend-server-error
   - csi-operation-unsupported
   - ceph-provision-stuck
+  - ceph-provisioner-waiting
   - nfs-provision-timeout
   - topolvm-not-running
 summary:

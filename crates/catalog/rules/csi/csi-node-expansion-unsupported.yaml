@@ -10,24 +10,24 @@ summary:
   ja: kubelet が、ドライバーにないノード側の拡張を試みました。ファイル共有であれば、すでに拡張されている可能性があります。
 explanation:
   en: >-
-    File shares such as Azure Files are expanded by the controller and need no step on the node, so
-    the warning is harmless if the pod runs and sees the new size. A block volume does need that
-    step to expand its filesystem.
-  ja: Azure Files などのファイル共有はコントローラーが拡張し、ノード側の処理は不要です。Pod が動作していて新しい容量が見えていれば、この警告に害はありません。ブロックボリュームでは、ファイルシステムの拡張にノード側の処理が必要です。
+    A file share needs no expansion step on the node, so the warning is harmless if the pod runs and
+    sees the new size. A block volume does need that step to expand its filesystem.
+  ja: ファイル共有ではノード側の拡張処理は不要なため、Pod が動作していて新しい容量が見えていれば、この警告に害はありません。ブロックボリュームでは、ファイルシステムの拡張にノード側の処理が必要です。
 confirm:
   command: kubectl get pv PV_NAME
   en: >-
-    Compare the PV's capacity with the PVC's request, and with df -h inside the pod.
-  ja: PV の容量を、PVC の要求量および Pod 内の df -h と比べます。
+    Check whether the CAPACITY column shows the size that the PVC requests.
+  ja: CAPACITY 列が PVC の要求サイズになっているか確認します。
 fix:
   en: >-
-    If the pod sees the new size, ignore the warning. If the pod sees the old size or cannot start,
-    check the resizer's log and upgrade the driver and its csi-resizer sidecar.
-  ja: Pod から新しい容量が見えていれば、警告を無視する。見えない場合や Pod が起動しない場合は、リサイザーのログを確認し、ドライバーと csi-resizer サイドカーをアップグレードします。
+    Run df -h in the pod. If the volume has at least the requested size, ignore the warning. If it
+    still has the old size, or the pod cannot start, check the log of the csi-resizer sidecar, and
+    upgrade the driver and that sidecar.
+  ja: Pod 内で df -h を実行してください。ボリュームが要求サイズ以上であれば、警告は無視できます。元のサイズのままの場合や Pod が起動しない場合は、csi-resizer サイドカーのログを確認し、ドライバーとそのサイドカーをアップグレードします。
 risk:
   en: >-
-    Upgrading the driver restarts its node plugin. If the driver uses FUSE, the restart breaks
-    existing mounts.
+    If you upgrade the driver, its node plugin restarts. For a driver that uses FUSE, the restart
+    breaks existing mounts.
   ja: FUSE を使うノードプラグインを再起動すると、そのノードのマウントが切断されます。
 sources:
   - https://github.com/kubernetes-sigs/azurefile-csi-driver/issues/1470

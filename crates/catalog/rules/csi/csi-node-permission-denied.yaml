@@ -26,9 +26,9 @@ overrides:
   - nfs-provision-timeout
 summary:
   en: >-
-    The driver was denied access to a file or mount, likely because it is unprivileged, or SELinux
-    or the share's permissions block it.
-  ja: ドライバーがファイルやマウントへのアクセスを拒否されました。特権がないか、SELinux や共有の権限で拒否されている可能性があります。
+    The driver was denied access to a path, likely because it is not privileged, or because SELinux
+    or file permissions block it.
+  ja: ドライバーがパスへのアクセスを拒否されました。特権がないか、SELinux やファイルの権限で拒否されている可能性があります。
 explanation:
   en: >-
     A node plugin must run as root in a privileged container to mount volumes. SELinux or AppArmor
@@ -39,22 +39,22 @@ explanation:
 confirm:
   command: grep denied /var/log/audit/audit.log
   en: >-
-    As root on the node, check the audit log for denials. If there are none, check the plugin's
-    securityContext and the path's owner.
-  ja: ノードで root として実行します。拒否の記録がなければ、プラグインの securityContext とパスの所有者を確認します。
+    As root on the node, check the audit log for denials. An entry for the driver means that SELinux
+    or AppArmor is blocking it.
+  ja: ノードで root として実行し、監査ログに拒否の記録があるか確認します。ドライバーの記録があれば、SELinux か AppArmor に拒否されています。
 fix:
   en: >-
-    If the node plugin is not privileged, set privileged: true in its securityContext, and allow
-    privileged mode in Pod Security or the OpenShift SCC. If SELinux denies access, correct the
-    path's label or the policy. If the share or storage server denies access, give the driver's user
-    write access there.
+    If the audit log shows a denial, correct the path's SELinux label or the policy. Otherwise, make
+    sure that the node plugin has privileged: true in its securityContext, and that Pod Security or
+    the OpenShift SCC allows this. If the plugin is already privileged, check the path's owner, and
+    give the driver's user write access on the storage server.
   ja: >-
-    ノードプラグインに特権がない場合は、securityContext に privileged: true を設定し、Pod Security や OpenShift の SCC で特権モードを許可する。SELinux に拒否されている場合は、パスのラベルかポリシーを修正します。共有やストレージサーバーに拒否されている場合は、ドライバーのユーザーに書き込み権限を与えます。
+    監査ログに拒否の記録がある場合は、パスの SELinux ラベルかポリシーを修正してください。ない場合は、ノードプラグインの securityContext に privileged: true があり、Pod Security や OpenShift の SCC で許可されていることを確認します。すでに特権がある場合は、パスの所有者を確認し、ストレージサーバーでドライバーのユーザーに書き込み権限を与えます。
 risk:
   en: >-
-    A privileged container has full access to the node, so allow privileged mode only for the
-    driver. Editing the node plugin's DaemonSet restarts its pods, which breaks existing mounts if
-    the driver uses FUSE.
+    If you make the node plugin privileged, it gains full access to the node, so allow privileged
+    mode only for the driver. The change also restarts the plugin's pods, which breaks existing
+    mounts if the driver uses FUSE.
   ja: 特権コンテナはノードのすべてにアクセスできるため、ドライバーだけに許可してください。FUSE を使うノードプラグインを再起動すると、そのノードのマウントが切断されます。
 sources:
   - https://github.com/kubernetes/kubernetes/issues/9051

@@ -2,18 +2,12 @@ operation: provision
 persistence: permanent
 confidence: generic
 patterns:
-  - 'found unknown parameter key*with reserved namespace'
-  - 'failed to get name and namespace template from params'
-  - 'secrets specified in parameters'
   - 'fstype specified in parameters with both'
   - 'invalid option "*" for volume plugin'
   - 'failed to provision volume*InvalidArgument'
   - 'failed to provision volume*InvalidParameter'
   - 'failed to provision volume*invalid parameter'
   - 'failed to provision volume*parameter is missing'
-  - 'failed to provision volume*invalid tokens:'
-  - 'failed to provision volume*is not a valid secret name'
-  - 'failed to provision volume*is not a valid namespace name'
   - 'of option ''*'' for volume plugin'
   - 'failed to create a * GB volume: Invalid request due to incorrect syntax'
 unless:
@@ -26,11 +20,10 @@ summary:
   ja: 要求が不正として拒否され、プロビジョニングに失敗しました。StorageClass のパラメーターに誤記、不足、不正な値がある可能性があります。
 explanation:
   en: >-
-    StorageClass parameters are not validated until a volume is provisioned. A key may be mistyped
-    or meant for another driver or version. Only predefined keys may start with csi.storage.k8s.io/,
-    and each secret-name key needs its secret-namespace key. Some drivers also report an unsupported
-    size or access mode, or a lack of capacity, as an invalid request.
-  ja: StorageClass のパラメーターはプロビジョニング時に初めて検証されます。キーに誤記があるか、別のドライバーやバージョン向けのキーである可能性があります。csi.storage.k8s.io/ で始められるのは定義済みのキーだけで、secret-name のキーには対になる secret-namespace のキーが必要です。対応していないサイズやアクセスモード、容量の不足を、不正な要求として報告するドライバーもあります。
+    StorageClass parameters are not validated until a volume is provisioned. A parameter may be
+    mistyped, or meant for another driver or version. Some drivers also report an unsupported size
+    or access mode, or a lack of capacity, as an invalid request.
+  ja: StorageClass のパラメーターはプロビジョニング時に初めて検証されます。パラメーターに誤記があるか、別のドライバーやバージョン向けのものである可能性があります。対応していないサイズやアクセスモード、容量の不足を、不正な要求として報告するドライバーもあります。
 confirm:
   command: kubectl describe storageclass STORAGE_CLASS
   en: >-
@@ -45,8 +38,8 @@ fix:
   ja: パラメーターに誤りや不足がある場合は、StorageClass のマニフェストを保存して修正し、同じ名前で再作成する(パラメーターは変更できません)。エラーに別の原因が示されている場合は、その原因を解消します。Pending の PVC のプロビジョニングは自動的に再試行されます。
 risk:
   en: >-
-    Recreating the StorageClass does not affect existing volumes, but provisioning and expansion
-    fail while it is absent.
+    If you recreate the StorageClass, provisioning and expansion fail until it exists again.
+    Existing volumes are not affected.
   ja: 既存のボリュームには影響しませんが、StorageClass がない間はプロビジョニングと拡張に失敗します。
 lesson: volumes
 sources:
@@ -58,10 +51,6 @@ sources:
   - https://github.com/kubenow/KubeNow/issues/308
   - https://github.com/openshift/origin/issues/21460
 examples:
-  - >-
-    failed to provision volume with StorageClass "fast": failed to strip CSI Parameters of prefixed
-    keys: found unknown parameter key "csi.storage.k8s.io/fs-type" with reserved namespace
-    csi.storage.k8s.io/
   - >-
     failed to provision volume with StorageClass "fast": rpc error: code = InvalidArgument desc =
     StorageType parameter is missing

@@ -23,17 +23,17 @@ explanation:
     eventually succeeds, but a call blocked by DNS, a firewall or a proxy does not.
   ja: プロビジョナーはタイムアウトするたびに再試行します。最初の呼び出しが終わるまで、ドライバーは再試行を operation already exists で拒否することがあります。大きな復元やクローンなどの遅い処理はいずれ成功しますが、DNS、ファイアウォール、プロキシで遮断されている場合は成功しません。
 confirm:
-  command: kubectl describe pvc PVC_NAME -n NAMESPACE
+  command: kubectl logs DRIVER_POD -n DRIVER_NAMESPACE --all-containers --tail=200
   en: >-
-    Check the log of the driver container in the controller pod. The source of the PVC's event names
-    that pod.
-  ja: イベントの送信元にコントローラーの Pod 名が示されます。そのドライバーのコンテナのログを読みます。
+    Look for the storage API call that is slow or failing. Replace DRIVER_POD and DRIVER_NAMESPACE
+    with the name and namespace of the driver's controller pod.
+  ja: 遅い、または失敗しているストレージ API の呼び出しを探します。DRIVER_POD と DRIVER_NAMESPACE は、ドライバーのコントローラーの Pod の名前と Namespace に置き換えてください。
 fix:
   en: >-
-    If the error lasts more than a few minutes, check that the storage system is healthy and that
-    the controller plugin can reach the storage API. If the operation is only slow, raise --timeout
-    on csi-provisioner.
-  ja: エラーが数分以上続く場合は、ストレージの状態と、コントローラープラグインからその API への接続を確認する。単に遅い場合は、csi-provisioner の --timeout を延ばします。
+    Check that the storage system is healthy and that the controller plugin can reach the storage
+    API. If the API responds but provisioning is slow, increase the --timeout flag of the
+    csi-provisioner sidecar.
+  ja: ストレージシステムが正常で、コントローラープラグインからストレージ API に到達できることを確認してください。API は応答するもののプロビジョニングが遅い場合は、csi-provisioner サイドカーの --timeout を延ばします。
 lesson: volumes
 sources:
   - https://github.com/kubernetes-csi/external-provisioner/blob/0688604faa43ae14273cf71fbfde4f3534ec6b8c/pkg/controller/controller.go

@@ -7,7 +7,7 @@ patterns:
   - 'failed to find the secret*in the namespace*not found'
 summary:
   en: >-
-    The CSI driver cannot be called because the Secret that the StorageClass or volume names does
+    The CSI driver cannot be called because the StorageClass or volume refers to a Secret that does
     not exist.
   ja: StorageClass またはボリュームに指定された Secret が存在しないため、CSI ドライバーを呼び出せません。
 explanation:

@@ -38,13 +38,15 @@ confirm:
   ja: SERVICE_ACCOUNT_USER をエラー中のユーザーに置き換えます。エラーに示された操作とリソースが一覧にないことを確認します。
 fix:
   en: >-
-    Apply the RBAC manifests of the installed version, or add the verb and resource in the error to
-    the role. Check the binding's service account name and namespace.
+    Apply the RBAC manifests for the installed version of the controller, or add the verb and
+    resource from the error to its role. Make sure that the role binding names the correct service
+    account and namespace.
   ja: インストール済みのバージョンの RBAC マニフェストを適用するか、エラーに示された操作とリソースをロールに追加する。バインディングのサービスアカウント名と Namespace も確認します。
 risk:
   en: >-
-    Grant only the missing permission, and only to a controller that should have it. An account that
-    can create PVs can reach any node's files through hostPath.
+    The fix below involves granting RBAC permissions. Grant only what is missing, and only to a
+    controller that should have it. For example, permission to create PVs gives access to any node's
+    files through hostPath.
   ja: 不足している権限だけを、それを持つべきコントローラーにだけ付与してください。PV を作成できるアカウントは、hostPath で任意のノードのファイルにアクセスできます。
 sources:
   - https://github.com/scaleway/scaleway-csi/issues/39

@@ -31,8 +31,9 @@ fix:
   ja: サイドカーと RBAC のマニフェストを含めて、ドライバーをこの Kubernetes のバージョンに対応するリリースにアップグレードする。該当するリリースがなければ、新しい csi-provisioner と csi-attacher のイメージを使い、マニフェストを storage.k8s.io/v1 に変更します。
 risk:
   en: >-
-    Upgrade the driver without uninstalling it, because removing its CRDs can destroy its volumes.
-    The upgrade restarts the node plugin, which breaks existing mounts if the driver uses FUSE.
+    The fix below involves upgrading the driver. Do not uninstall it first, because removing its
+    CRDs can destroy its volumes. The upgrade restarts the node plugin, which breaks existing mounts
+    if the driver uses FUSE.
   ja: ドライバーの CRD を削除するとボリュームを失うことがあるため、アンインストールせずにアップグレードしてください。FUSE を使うノードプラグインを再起動すると、そのマウントが切断されます。
 sources:
   - https://github.com/kubernetes-sigs/vsphere-csi-driver/issues/1479

@@ -15,15 +15,16 @@ overrides:
   - csi-provision-invalid-parameter
 summary:
   en: >-
-    Provisioning failed, likely because the requested size is below the storage type's minimum or
-    above its maximum.
-  ja: 要求したサイズがストレージの種類の最小値を下回るか最大値を超えるため、プロビジョニングに失敗した可能性があります。
+    Provisioning failed, likely because the requested size is outside the range that the storage
+    system allows.
+  ja: プロビジョニングに失敗しました。要求したサイズが、ストレージシステムの許容範囲の外にある可能性があります。
 explanation:
   en: >-
-    Many providers have a minimum disk size, such as 10, 20 or 50 GB, that is larger than a Helm
-    chart's default. A missing or wrong unit also causes this: 10 means 10 bytes. Some drivers
-    require a clone to be the same size as its source.
-  ja: 多くのプロバイダーには 10、20、50 GB などの最小サイズがあり、Helm チャートのデフォルト値を上回ることがあります。単位の不足や誤りも原因になり、10 は 10 バイトを意味します。クローンに元と同じサイズを要求するドライバーもあります。
+    Storage systems have a minimum and a maximum volume size, and the default size in a Helm chart
+    is often below the minimum. A missing or wrong unit also causes this error. For example, a
+    request of 10 without a unit means 10 bytes. Some drivers require a clone to be the same size as
+    its source.
+  ja: ストレージシステムにはボリュームの最小サイズと最大サイズがあり、Helm チャートのデフォルト値が最小サイズを下回ることがよくあります。単位の不足や誤りも原因になります。たとえば、単位のない 10 は 10 バイトを意味します。クローンに元と同じサイズを要求するドライバーもあります。
 confirm:
   command: kubectl get pvc PVC_NAME -n NAMESPACE -o yaml
   en: >-
@@ -36,7 +37,8 @@ fix:
   ja: マニフェストまたはチャートの値で制限内のサイズを指定し、Pending の PVC を再作成する。
 risk:
   en: >-
-    Recreate only a PVC that is still Pending. Deleting a Bound PVC can destroy its data.
+    The fix below involves recreating the PVC. Do this only if the PVC is still Pending, because
+    deleting a Bound PVC can destroy its data.
   ja: 再作成するのは Pending のままの PVC だけにしてください。Bound の PVC を削除すると、データが失われることがあります。
 lesson: volumes
 sources:

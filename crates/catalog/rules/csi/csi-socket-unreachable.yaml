@@ -36,8 +36,8 @@ fix:
   ja: ドライバーのコンテナの現在または前回のログにあるエラーを解消する。OOMKilled ならメモリの limit を引き上げます。正常な場合は、--csi-address、--kubelet-registration-path、プラグインの hostPath がドライバーのソケットを指すようにします。
 risk:
   en: >-
-    Editing the node plugin's DaemonSet restarts its pods, which breaks existing mounts if the
-    driver uses FUSE.
+    If you change the node plugin's memory limit or socket paths, its pods restart. For a driver
+    that uses FUSE, the restart breaks existing mounts.
   ja: FUSE を使うノードプラグインを再起動すると、そのノードのマウントが切断されます。
 lesson: volumes
 sources:

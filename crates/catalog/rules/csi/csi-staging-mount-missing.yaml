@@ -23,8 +23,8 @@ explanation:
 confirm:
   command: findmnt -l | grep globalmount
   en: >-
-    On the pod's node, check whether the path in the message is mounted. If it is not listed, the
-    staging mount is gone.
+    On the pod's node, check whether the globalmount path from the message is listed. If it is not,
+    the staging mount is gone.
   ja: Pod のノードで実行します。メッセージにあるパスが表示されないことを確認します。
 fix:
   en: >-
@@ -35,9 +35,10 @@ fix:
   ja: ワークロードを 0 にスケールし、ノードがボリュームを解放してから元に戻して、ステージングをやり直す。直らなければ、Pod を別のノードに移すか kubelet を再起動します。2 つの静的な PV の volumeHandle が同じ場合は、一方を一意の volumeHandle で再作成します。
 risk:
   en: >-
-    Scaling to zero stops the workload, and deletes the PVCs of a StatefulSet that has whenScaled:
-    Delete. Before you recreate a PV, set its reclaim policy to Retain. Do not create the missing
-    path manually, because pods would write to the node's disk.
+    Scaling to zero, as described below, stops the workload and deletes a StatefulSet's PVCs if
+    persistentVolumeClaimRetentionPolicy.whenScaled is Delete. If you recreate a PV, first set its
+    reclaim policy to Retain. Do not create the missing path manually, because pods would write to
+    the node's disk.
   ja: 'スケールダウン中はワークロードが停止します。PV を再作成する前に回収ポリシーを Retain にしてください。Pod がノードのディスクに書き込んでしまうため、パスを手動で作成しないでください。whenScaled: Delete の StatefulSet は、スケールダウンすると PVC が削除されます。'
 lesson: volumes
 sources:

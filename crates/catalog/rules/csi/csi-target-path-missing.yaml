@@ -33,10 +33,11 @@ summary:
   ja: ドライバーがマウント先のパスを見つけられません。kubelet ディレクトリの設定が誤っているか、ドライバーが古くパスを作成しない可能性があります。
 explanation:
   en: >-
-    The node plugin must mount the kubelet's directory at the same path as on the node, and most
-    driver manifests assume /var/lib/kubelet. If the directory is correct, the driver may be too
-    old: since Kubernetes 1.20, the kubelet no longer creates the target directory for the driver.
-  ja: ノードプラグインは kubelet のディレクトリを同じパスにマウントする必要がありますが、マニフェストは /var/lib/kubelet を前提としています。ディレクトリが一致している場合は、古いドライバーを疑います。Kubernetes 1.20 以降、kubelet はマウント先のディレクトリを作成しません。
+    The node plugin must mount the kubelet's directory at the same path as on the node. Most driver
+    manifests assume /var/lib/kubelet, but MicroK8s, k0s and some RKE nodes use another directory.
+    If the directory is correct, the driver may be too old: since Kubernetes 1.20, the kubelet no
+    longer creates the target directory for the driver.
+  ja: ノードプラグインは、kubelet のディレクトリをノードと同じパスにマウントする必要があります。多くのマニフェストは /var/lib/kubelet を前提としていますが、MicroK8s、k0s、一部の RKE のノードは別のディレクトリを使います。ディレクトリが一致している場合は、ドライバーが古い可能性があります。Kubernetes 1.20 以降、kubelet はマウント先のディレクトリを作成しません。
 confirm:
   command: findmnt -l -t tmpfs -o TARGET | grep /pods/
   en: >-
@@ -45,16 +46,15 @@ confirm:
   ja: ノードで実行します。/pods/ より前の部分を、ドライバーの DaemonSet の hostPath と比べます。
 fix:
   en: >-
-    If the driver uses a different kubelet directory than the node, correct the driver's setting
-    (often the Helm value kubeletDir). The directory is /var/snap/microk8s/common/var/lib/kubelet on
-    MicroK8s, /var/lib/k0s/kubelet on k0s, and /opt/rke/var/lib/kubelet on some RKE nodes.
-    Otherwise, upgrade the driver.
-  ja: 異なる場合は、ドライバーの kubelet ディレクトリ(多くは Helm の値 kubeletDir)を設定する。MicroK8s では /var/snap/microk8s/common/var/lib/kubelet、k0s では /var/lib/k0s/kubelet、一部の RKE のノードでは /opt/rke/var/lib/kubelet です。一致している場合は、ドライバーをアップグレードします。
+    If the driver's DaemonSet uses a different kubelet directory than the node, set the driver's
+    kubelet directory (often the Helm value kubeletDir) to the node's directory. If the two already
+    match, upgrade the driver.
+  ja: ドライバーの DaemonSet がノードと異なる kubelet ディレクトリを使っている場合は、ドライバーの設定(多くは Helm の値 kubeletDir)をノードのディレクトリに合わせてください。一致している場合は、ドライバーをアップグレードします。
 risk:
   en: >-
-    If the driver used the wrong kubelet directory, pods may have written to the node's disk. Copy
-    that data before those pods restart. Reconfiguring or upgrading the driver restarts its node
-    plugin, which breaks existing mounts if the driver uses FUSE.
+    The fix below restarts the driver's node plugin, which breaks existing mounts if the driver uses
+    FUSE. If the kubelet directory was wrong, running pods may have written to the node's disk
+    instead of their volumes. Copy that data before those pods restart.
   ja: ディレクトリが誤っていた場合、Pod がノードのディスクに書き込んでいることがあります。再起動の前にそのデータをコピーしてください。FUSE を使うノードプラグインを再起動すると、そのノードのマウントが切断されます。
 sources:
   - https://github.com/quobyte/quobyte-csi-driver/issues/28

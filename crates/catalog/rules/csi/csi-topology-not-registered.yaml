@@ -15,13 +15,13 @@ summary:
 explanation:
   en: >-
     The provisioner reads topology keys from CSINode objects, which are filled in when the node
-    plugin registers. The plugin may be crashing, lack a toleration, or use the wrong kubelet
-    directory. On a new node, the error clears in a minute or two.
+    plugin registers. On a new node, registration takes a minute or two. If it does not happen, the
+    plugin may be crashing, lack a toleration, or use the wrong kubelet directory.
   ja: プロビジョナーは、ノードプラグインの登録時に書き込まれる CSINode のトポロジーキーを読み取ります。プラグインのクラッシュ、toleration の不足、kubelet のディレクトリの誤りが考えられます。新しいノードでは、1〜2 分で解消します。
 confirm:
   command: kubectl describe csinode
   en: >-
-    Check whether the driver is missing from the node's entry or has no Topology Keys.
+    For each node, check whether the driver is listed under Drivers and has Topology Keys.
   ja: ノードの項目にドライバーがないか、Topology Keys がないことを確認します。
 fix:
   en: >-
@@ -32,8 +32,8 @@ fix:
   ja: ログ、toleration、kubelet のディレクトリを確認してノードプラグインを動かすか、対応していないノードにワークロードを配置しないようにする。ドライバーが仕様としてトポロジーを報告しない場合は、csi-provisioner に --feature-gates=Topology=false を指定します。
 risk:
   en: >-
-    Do not turn off csi-provisioner's Topology feature gate for a zonal or node-local driver,
-    because volumes would be created where pods cannot use them.
+    The last option below turns off the Topology feature gate of csi-provisioner. Do not use it for
+    a zonal or node-local driver, because volumes would be created where pods cannot use them.
   ja: ゾーンやノードに依存するドライバーで Topology を無効にすると、Pod が使えない場所にボリュームが作成されます。
 lesson: volumes
 sources:

@@ -26,19 +26,21 @@ explanation:
 confirm:
   command: kubectl describe pvc PVC_NAME -n NAMESPACE
   en: >-
-    Read the first ProvisioningFailed event, and look up the volume in the storage system.
-  ja: 最初の ProvisioningFailed イベントを読み、ストレージシステムでそのボリュームを調べます。
+    Read the earliest ProvisioningFailed event. If it shows a different error, that error is likely
+    the real cause.
+  ja: 最初の ProvisioningFailed イベントを読みます。別のエラーが示されていれば、それが本当の原因の可能性があります。
 fix:
   en: >-
-    If the StorageClass sets a fixed shareName or bucket, use one that does not, or request the
-    existing volume's size. Otherwise, fix the error in the first ProvisioningFailed event, and
-    check that the driver supports the storage system's version. Then recreate the Pending PVC to
-    get a new volume name.
-  ja: shareName や bucket を固定しない StorageClass を使うか、既存のサイズを要求する。それ以外の場合は、最初のエラーを解消し、ストレージシステムのリリースに対応するドライバーを使い、Pending の PVC を再作成して新しいボリューム名にします。
+    Fix any error in the earliest ProvisioningFailed event, and check that the driver supports the
+    storage system's version. Then recreate the PVC so that the volume gets a new name. If the
+    StorageClass sets a fixed shareName or bucket, either use a StorageClass without that parameter
+    or request the size of the existing volume.
+  ja: 最初の ProvisioningFailed イベントのエラーを解消し、ドライバーがストレージシステムのバージョンに対応していることを確認してください。その後、PVC を再作成して新しいボリューム名にします。StorageClass で shareName や bucket を固定している場合は、そのパラメーターのない StorageClass を使うか、既存のボリュームと同じサイズを要求します。
 risk:
   en: >-
-    Recreate the PVC only if it is still Pending. Do not delete the existing volume from the storage
-    system without checking its contents, because it may hold another PVC's data.
+    The fix below involves recreating the PVC. Do this only if the PVC is still Pending. If you
+    delete the conflicting volume from the storage system, check its contents first, because it may
+    hold another PVC's data.
   ja: 再作成してよいのは Pending の PVC だけです。既存のボリュームには別の PVC のデータがあるかもしれないため、削除する前に確認してください。
 sources:
   - https://github.com/container-storage-interface/spec/blob/e981e2a057ca10f4a7f81289c97a4e829fd69152/spec.md

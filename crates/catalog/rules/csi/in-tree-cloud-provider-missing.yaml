@@ -14,10 +14,10 @@ summary:
 explanation:
   en: >-
     In-tree cloud volume plugins need kube-controller-manager and the kubelet to run with
-    --cloud-provider, and Cinder also needs --cloud-config. Self-managed clusters often lack these
-    flags, and an external cloud controller manager does not handle volumes. The error also appears
-    when cloud manifests are applied to a local cluster such as minikube.
-  ja: これらのプラグインには、kube-controller-manager と kubelet の --cloud-provider が必要で、Cinder には --cloud-config も必要です。自分で構築したクラスターでは未設定のことがよくあり、外部のクラウドコントローラーマネージャーはボリュームを扱いません。クラウド向けのマニフェストを minikube などのローカルクラスターに適用した場合にも発生します。
+    --cloud-provider, and sometimes --cloud-config. Self-managed clusters often lack these flags,
+    and an external cloud controller manager does not handle volumes. The error also appears when
+    cloud manifests are applied to a local cluster such as minikube.
+  ja: これらのプラグインには、kube-controller-manager と kubelet の --cloud-provider が必要で、--cloud-config も必要な場合があります。自分で構築したクラスターでは未設定のことがよくあり、外部のクラウドコントローラーマネージャーはボリュームを扱いません。クラウド向けのマニフェストを minikube などのローカルクラスターに適用した場合にも発生します。
 confirm:
   command: kubectl get storageclass
   en: >-
@@ -26,11 +26,14 @@ confirm:
   ja: PVC のプロビジョナーが kubernetes.io/gce-pd、kubernetes.io/azure-disk、kubernetes.io/cinder などの in-tree のものか確認します。
 fix:
   en: >-
-    Install the cloud's CSI driver and use it in the StorageClass or PV. Outside that cloud, use one
-    of the cluster's own StorageClasses. Then recreate the Pending PVC.
+    Install your cloud provider's CSI driver, and create a StorageClass or PV that uses it. If the
+    cluster does not run in that cloud, choose another of the cluster's StorageClasses. Then
+    recreate the Pending PVC so that it uses the new StorageClass or PV.
   ja: そのクラウドの CSI ドライバーをインストールし、StorageClass や PV で使う。そのクラウド以外では、クラスターにある StorageClass を使います。その後、Pending の PVC を再作成します。
 risk:
-  en: Recreate only a PVC that is still Pending. Deleting a Bound PVC can delete its data.
+  en: >-
+    The fix below involves recreating the PVC. Do so only while it is Pending, because deleting a
+    Bound PVC can delete its data.
   ja: 再作成するのは Pending のままの PVC だけにしてください。Bound の PVC を削除すると、データも削除されることがあります。
 lesson: volumes
 sources:

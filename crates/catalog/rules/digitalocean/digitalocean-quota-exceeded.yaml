@@ -12,8 +12,9 @@ summary:
   ja: アカウントのボリューム数または容量の上限に達したため、DigitalOcean が要求を拒否しました。
 explanation:
   en: >-
-    The limits cover the whole team, including volumes left over from deleted clusters. Snapshots
-    count toward the capacity limit, which also blocks expansion.
+    The limits apply to all volumes in the DigitalOcean account, including those left over from
+    deleted clusters. Snapshots also count toward the capacity limit. When that limit is reached,
+    volumes cannot be expanded either.
   ja: 上限はチーム全体に適用され、削除済みクラスターの残ったボリュームも含みます。容量の上限にはスナップショットも計上され、拡張も妨げられます。
 confirm:
   command: doctl compute volume list
@@ -26,8 +27,8 @@ fix:
   ja: DigitalOcean のサポートに上限の引き上げを依頼するか、不要なボリュームとスナップショットを削除する。
 risk:
   en: >-
-    More storage costs more. Deleting a volume destroys its data, and an unattached volume may still
-    belong to a PV, so check and back it up first.
+    If you remove a volume, its data is destroyed. An unattached volume may still belong to a PV, so
+    check that it is unused and back it up first. Additional volumes increase your bill.
   ja: ストレージを増やすと料金も増えます。ボリュームを削除するとデータは失われます。アタッチされていないボリュームも PV が使っていることがあるため、先に確認してバックアップしてください。
 lesson: volumes
 sources:

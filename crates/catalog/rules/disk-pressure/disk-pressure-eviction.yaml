@@ -40,8 +40,8 @@ fix:
   ja: 大きなデータを別のディスク上の PVC に移すか、ログの出力と保持期間を減らすか、未使用のイメージを解放するか、ノードのディスクを大きくする。ephemeral-storage の要求と制限を設定し、スケジューラーがディスク使用量を考慮できるようにして、1 つの Pod がノードを埋めるのを防ぐ。
 risk:
   en: >-
-    Larger disks cost more. If you set an ephemeral-storage limit, a pod that exceeds it is evicted
-    and loses its emptyDir data.
+    If you set an ephemeral-storage limit, a pod that exceeds it is evicted and loses its emptyDir
+    data. If you enlarge the nodes' disks, your costs may increase.
   ja: ディスクを大きくすると費用が増えます。新しい制限を超えた Pod は退避され、emptyDir のデータを失います。
 sources:
   - https://github.com/kubernetes/website/blob/000467288703108f29268f8221eb193b705d9547/content/en/docs/concepts/scheduling-eviction/node-pressure-eviction.md

@@ -38,15 +38,15 @@ confirm:
   ja: kubectl describe pv に表示されるパスを指定してノードで実行し、結果を PVC の容量と比べます。
 fix:
   en: >-
-    Limit the application's retention, enlarge the node's disk, or move the volume to a dedicated
-    disk or to storage that enforces its size, such as LVM. To free space now, remove unused images
-    with crictl rmi --prune.
+    Shorten the period for which the application retains data, enlarge the node's disk, or move the
+    volume to a dedicated disk or to storage that enforces its size, such as LVM. To free space now,
+    remove unused images with crictl rmi --prune.
   ja: アプリケーションの保持期間を制限するか、ノードのディスクを拡張するか、ボリュームを専用のディスクや LVM などサイズを制限できるストレージに移す。すぐに空きを作るには、crictl rmi --prune で未使用のイメージを削除する。
 risk:
   en: >-
-    Shortening retention discards old data. Prune images only if every image, including the pause
-    image, can be pulled again. Stop the workload before moving its data. Do not delete volume
-    directories manually.
+    If you shorten the application's retention period, old data is discarded. If you move the
+    volume, stop the workload first. Before you remove unused images, check that every image,
+    including the pause image, can be pulled again. Never delete a volume's directory manually.
   ja: 保持期間を短くすると古いデータは失われます。イメージの削除は、pause を含むすべてのイメージを再取得できる場合に限ってください。データを移す前にワークロードを停止してください。ボリュームのディレクトリを手動で削除しないでください。
 sources:
   - https://github.com/SREGym/SREGym/issues/537

@@ -20,11 +20,11 @@ explanation:
     kind, k3d and minikube, these thresholds apply to the disk of the host or its VM.
   ja: デフォルトでは、空き容量が 10%(イメージ用のファイルシステムでは 15%)、または空き inode が 5% を下回ると、kubelet が DiskPressure を報告します。サイズが制限されない hostPath や local-path のデータは、kubelet には解放できません。kind、k3d、minikube では、ホストやその VM のディスクで判定されます。
 confirm:
-  command: df -h /var/lib/kubelet
+  command: df -h
   en: >-
-    On the node, check the free space for the kubelet's directory, and then for the container
-    runtime's directory. If both have free space, check inodes with df -i.
-  ja: ノードで実行し、コンテナランタイムのディレクトリについても確認します。空きがあれば、df -i で inode を確認します。
+    On the node, check the free space on the filesystems that hold /var/lib/kubelet and the
+    container runtime's data. If they have enough space, the node may have run out of inodes.
+  ja: ノードで、/var/lib/kubelet とコンテナランタイムのデータがあるファイルシステムの空き容量を確認します。空きがある場合は、inode が枯渇している可能性があります。
 fix:
   en: >-
     Enlarge the node's disk, or free space by removing unused images (crictl rmi --prune), old logs
@@ -34,9 +34,10 @@ fix:
   ja: ノードのディスクを拡張するか、未使用のイメージ(crictl rmi --prune)、古いログ、不要と確認できたファイルを整理して空きを作る。大きなディスクでは、kubelet の evictionHard に絶対値のしきい値を設定する。使用量が下がると、約 5 分後に taint は外れる。taint の削除や toleration の追加では解決しない。
 risk:
   en: >-
-    Prune images only if every image, including the pause image, can be pulled again. Do not delete
-    files under /var/lib/kubelet, where volumes are mounted. If you change the kubelet's eviction
-    thresholds (evictionHard), list every threshold, because any that you omit is disabled.
+    If you remove images, first check that every image, including the pause image, can be pulled
+    again. When freeing space, do not delete files under /var/lib/kubelet, where volumes are
+    mounted. If you set the kubelet's evictionHard thresholds, list them all, because omitted ones
+    are disabled.
   ja: イメージの削除は、pause を含むすべてのイメージを再取得できる場合に限ってください。/var/lib/kubelet 以下にはボリュームがマウントされているため、ファイルを削除しないでください。独自の evictionHard に書かなかったシグナルは無効になります。
 sources:
   - https://github.com/kubernetes/website/blob/000467288703108f29268f8221eb193b705d9547/content/en/docs/concepts/scheduling-eviction/node-pressure-eviction.md

@@ -16,8 +16,6 @@ patterns:
   - 'hostPath type check failed: *kubelet/plugins/ is not'
   - 'mkdir /var/snap/microk8s/common/var/lib/kubelet/*kubernetes.io*csi/*: no such file or directory'
   - 'mkdir /var/lib/k0s/kubelet/*kubernetes.io*csi/*: no such file or directory'
-  - 'failed to mount objects, error: failed to write file*no such file or directory'
-  - 'secrets-store csi driver failed to write*no such file or directory'
   - 'Error: stat /*/pods/*/volumes/kubernetes.io~csi/*/mount: no such file'
 overrides:
   - hostpath-type-check-failed
@@ -43,11 +41,10 @@ confirm:
   ja: ノードで実行します。/pods/ より前の部分が kubelet ディレクトリです。ドライバーの DaemonSet の hostPath と比べます。
 fix:
   en: >-
-    Set the driver's kubelet directory (often the Helm value kubeletDir) to
-    /var/snap/microk8s/common/var/lib/kubelet on MicroK8s, /var/lib/k0s/kubelet on k0s, or the
-    kubelet's --root-dir elsewhere. A Secrets Store provider that writes files must mount the pods
-    directory at the same path as on the node.
-  ja: ドライバーの kubelet ディレクトリ(多くは Helm の値 kubeletDir)を、MicroK8s では /var/snap/microk8s/common/var/lib/kubelet、k0s では /var/lib/k0s/kubelet、それ以外では kubelet の --root-dir に設定する。ファイルを書き込む Secrets Store のプロバイダーには、pods ディレクトリをノードと同じパスでマウントします。
+    Set the driver's kubelet directory (often the Helm value kubeletDir) to the directory that the
+    kubelet uses (its --root-dir). This is /var/snap/microk8s/common/var/lib/kubelet on MicroK8s and
+    /var/lib/k0s/kubelet on k0s.
+  ja: ドライバーの kubelet ディレクトリ(多くは Helm の値 kubeletDir)を、kubelet が使っているディレクトリ(--root-dir)に設定する。MicroK8s では /var/snap/microk8s/common/var/lib/kubelet、k0s では /var/lib/k0s/kubelet です。
 risk:
   en: >-
     Pods that started while the driver used the wrong kubelet directory may have written to the
@@ -63,8 +60,6 @@ sources:
   - https://github.com/hpe-storage/csi-driver/issues/247
   - https://github.com/democratic-csi/democratic-csi/issues/257
   - https://github.com/kubernetes-csi/csi-driver-host-path/issues/527
-  - https://github.com/kubernetes-sigs/secrets-store-csi-driver/blob/0aad886f/docs/book/src/troubleshooting.md
-  - https://github.com/hashicorp/vault-helm/pull/628
   - https://github.com/cert-manager/csi-driver/issues/136
 examples:
   - >-
@@ -81,10 +76,6 @@ examples:
     rpc error: code = Unknown desc = create target path: mkdir
     /var/snap/microk8s/common/var/lib/kubelet/pods/1f0c/volumes/kubernetes.io~csi/data/mount: no
     such file or directory
-  - >-
-    error making mount request: secrets-store csi driver failed to write db at
-    /data/kubelet/pods/a949/volumes/kubernetes.io~csi/vault/mount: open
-    /data/kubelet/pods/a949/volumes/kubernetes.io~csi/vault/mount/db: no such file or directory
   - >-
     Error: stat /data/kubelet/pods/71ac/volumes/kubernetes.io~csi/tls/mount: no such file or
     directory

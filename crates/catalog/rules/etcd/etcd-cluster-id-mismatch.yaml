@@ -31,16 +31,17 @@ confirm:
   ja: etcd のクライアント証明書を指定して各メンバーで実行し、cluster_id と revision を比べます。
 fix:
   en: >-
-    Determine which cluster holds the data to keep. Stop the member that is not part of it, and move
-    that member's data directory aside. If the member should belong to the cluster, remove any old
-    entry for it, run etcdctl member add, and start it with --initial-cluster-state=existing. Stop
-    any leftover member of an old cluster.
-  ja: 残すべきデータを持つクラスターを見極める。もう一方のメンバーを停止し、データディレクトリを別の場所に移す。クラスターに参加させる場合は、古い登録があれば削除し、etcdctl member add を実行して --initial-cluster-state=existing で起動する。古いクラスターのメンバーが残っていれば停止します。
+    Determine which of the two clusters holds the data to keep. Stop each member of the other
+    cluster, and move its data directory aside. To join such a member to the cluster that you keep,
+    remove any old entry for it with etcdctl member remove, run etcdctl member add, and start it
+    with --initial-cluster-state=existing.
+  ja: 2 つのクラスターのうち、残すべきデータを持つ方を見極めます。もう一方のクラスターの各メンバーを停止し、データディレクトリを別の場所に移します。そのメンバーを残す側のクラスターに参加させる場合は、古い登録があれば etcdctl member remove で削除し、etcdctl member add を実行して --initial-cluster-state=existing で起動します。
 risk:
   en: >-
-    Discarding one cluster's data loses the writes that it accepted, so back up both clusters first.
-    Adding a voting member to a one-member cluster stops writes until the new member starts.
-  ja: 一方のクラスターのデータを破棄すると、そのクラスターが受け付けた書き込みは失われます。先に両方をバックアップしてください。単一メンバーのクラスターに投票メンバーを追加すると、それが起動するまで書き込みが止まります。
+    The members have formed two separate clusters, and the fix below discards the data of one, so
+    back up both first. If you add a voting member to a one-member cluster, writes stop until the
+    new member starts.
+  ja: メンバーは 2 つの別々のクラスターに分かれており、以下の対処では一方のデータを破棄します。先に両方をバックアップしてください。単一メンバーのクラスターに投票メンバーを追加すると、それが起動するまで書き込みが止まります。
 lesson: quorum
 sources:
   - https://github.com/etcd-io/website/blob/824597935df6e95992ef61c07e3222f4f796ca6c/content/en/docs/v3.6/faq.md

@@ -52,9 +52,9 @@ summary:
   ja: etcd メンバーが起動できません。電源断やディスク障害で、データベースファイルか先行書き込みログ(WAL)が破損した可能性があります。
 explanation:
   en: >-
-    A file in member/snap or member/wal is damaged, missing or out of date. Storage that loses
-    acknowledged writes, deleted WAL files and a copy of a running member's directory also cause
-    this.
+    A file under member/snap or member/wal in etcd's data directory is damaged, missing or out of
+    date. This can also happen if the storage loses acknowledged writes, WAL files are deleted, or
+    the directory was copied from a running member.
   ja: member/snap か member/wal のファイルが破損しているか、欠落しているか、古くなっています。完了した書き込みを失うストレージ、WAL ファイルの削除、稼働中のメンバーのディレクトリのコピーも原因になります。
 confirm:
   command: etcdctl endpoint health --cluster
@@ -64,16 +64,17 @@ confirm:
   ja: etcd のクライアント証明書を指定して別のメンバーに対して実行し、過半数が正常かどうかを確認します。
 fix:
   en: >-
-    Stop the member and back up its data directory. If a majority is healthy, remove the member with
-    etcdctl member remove and add it again with an empty data directory. Only if no majority can be
-    started, stop all members and API servers and run etcdutl snapshot restore with --bump-revision
-    and --mark-compacted (k3s and RKE2: --cluster-reset with --cluster-reset-restore-path).
+    Stop the member and back up its data directory. If most members are healthy, run etcdctl member
+    remove and add the member again with an empty data directory. Only if no majority can start,
+    stop all members and API servers and run etcdutl snapshot restore with --bump-revision and
+    --mark-compacted. On k3s and RKE2, restore with --cluster-reset and --cluster-reset-restore-path
+    instead.
   ja: メンバーを停止し、データディレクトリをバックアップする。過半数が正常なら、etcdctl member remove で削除し、空のデータディレクトリで追加し直す。過半数を起動できない場合に限り、全メンバーと API サーバーを停止し、--bump-revision と --mark-compacted を付けて etcdutl snapshot restore を実行する(k3s と RKE2 では --cluster-reset と --cluster-reset-restore-path)。
 risk:
   en: >-
-    Restoring a snapshot loses changes made after it was taken. Restore every member from the same
-    snapshot. In a single-member cluster, emptying the data directory erases every object in the
-    cluster, so keep a backup of the directory.
+    If you restore a snapshot, you lose the changes made after it was taken, and every member must
+    use the same snapshot. In a single-member cluster, emptying the data directory erases all data,
+    so keep a backup of the directory.
   ja: 復元すると、スナップショット以降の変更は失われます。単一メンバーでデータディレクトリを空にするとクラスターの全オブジェクトが消えるため、バックアップは必ず残してください。全メンバーを同じスナップショットから復元してください。
 lesson: quorum
 sources:

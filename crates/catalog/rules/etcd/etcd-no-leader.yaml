@@ -37,10 +37,10 @@ fix:
   ja: 停止したメンバーを既存のデータのまま起動し、ポート 2380 の通信を復旧する。これでクラスターは自動的に回復します。過半数が完全に失われた場合に限り、全メンバーと API サーバーを停止し、全メンバーで同じスナップショットを使って、--bump-revision と --mark-compacted を付けた etcdutl snapshot restore を実行します。k3s と RKE2 では、代わりに 1 台のサーバーを --cluster-reset 付きで起動し、ほかのサーバーを参加させ直します。
 risk:
   en: >-
-    Restoring a snapshot loses changes made after it was taken. On k3s and RKE2, resetting etcd to
-    one member while other members are still running causes a split brain. Back up every data
-    directory first.
-  ja: スナップショットを復元すると、それ以降の変更は失われます。k3s と RKE2 で、ほかのメンバーの稼働中に etcd を 1 メンバーにリセットすると、スプリットブレインになります。先にすべてのデータディレクトリをバックアップしてください。
+    Back up every data directory first. If you restore a snapshot, you lose the changes made after
+    it was taken. If you reset etcd on a k3s or RKE2 server, stop the other servers first to avoid a
+    split brain.
+  ja: 先にすべてのデータディレクトリをバックアップしてください。スナップショットを復元すると、それ以降の変更は失われます。k3s や RKE2 のサーバーで etcd をリセットする場合は、スプリットブレインを避けるため、先にほかのサーバーを停止してください。
 lesson: quorum
 sources:
   - https://github.com/etcd-io/website/blob/824597935df6e95992ef61c07e3222f4f796ca6c/content/en/docs/v3.6/op-guide/recovery.md

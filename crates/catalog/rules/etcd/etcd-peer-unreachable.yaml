@@ -18,8 +18,8 @@ confirm:
   command: nc -vz PEER_ADDRESS 2380
   en: >-
     Test the connection from the member's host. A refusal usually means that the peer's etcd is
-    stopped, and a timeout suggests a network or host problem. Replace PEER_ADDRESS with the address
-    in the message.
+    stopped. A timeout suggests a network or host problem. Replace PEER_ADDRESS with the peer's IP
+    address or hostname.
   ja: メンバーのホストで、メッセージのアドレスを指定して実行します。拒否されれば通常は相手の etcd が停止しており、タイムアウトならネットワークかホストの問題です。
 fix:
   en: >-

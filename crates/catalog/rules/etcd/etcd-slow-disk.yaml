@@ -14,14 +14,15 @@ explanation:
   en: >-
     etcd syncs every write to disk, so slow syncs delay heartbeats and cause timeouts and leader
     elections. Hard disks, SD cards, network storage and throttled cloud disks are typical causes,
-    followed by CPU starvation. An isolated warning needs no action.
-  ja: etcd は書き込みのたびにディスクへ同期するため、同期が遅いとハートビートが遅れ、タイムアウトやリーダー選出が起こります。HDD、SD カード、ネットワークストレージ、性能を制限されたクラウドディスクが主な原因で、次に多いのが CPU 不足です。単発の警告であれば対処は不要です。
+    followed by CPU starvation. The 99th percentile of the etcd_disk_wal_fsync_duration_seconds
+    metric should be below 10 ms. An isolated warning needs no action.
+  ja: etcd は書き込みのたびにディスクへ同期するため、同期が遅いとハートビートが遅れ、タイムアウトやリーダー選出が起こります。HDD、SD カード、ネットワークストレージ、性能を制限されたクラウドディスクが主な原因で、次に多いのが CPU 不足です。メトリクス etcd_disk_wal_fsync_duration_seconds の 99 パーセンタイルは 10 ms 未満が目安です。単発の警告であれば対処は不要です。
 confirm:
   command: kubectl logs -n kube-system -l component=etcd --tail=5000 | grep -c -e fdatasync -e 'heartbeat on time'
   en: >-
-    Count the warnings in etcd's log (the journal on k3s). A high count indicates a persistent
-    problem. The 99th percentile of etcd_disk_wal_fsync_duration_seconds should be below 10 ms.
-  ja: 件数が多ければ継続的な問題です。k3s では代わりに journal を検索します。etcd_disk_wal_fsync_duration_seconds の 99 パーセンタイルは 10 ms 未満が目安です。
+    Count the slow disk warnings in etcd's log. A high count indicates a persistent problem. On k3s,
+    search the output of journalctl -u k3s instead.
+  ja: etcd のログにあるディスク遅延の警告を数えます。件数が多ければ継続的な問題です。k3s では、代わりに journalctl -u k3s の出力を検索します。
 fix:
   en: >-
     Put etcd's data directory on a dedicated SSD, or raise the disk's IOPS. Move I/O-heavy workloads

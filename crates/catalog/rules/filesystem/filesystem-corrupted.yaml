@@ -6,19 +6,15 @@ patterns:
   - 'UNEXPECTED INCONSISTENCY; RUN fsck MANUALLY'
   - 'mount*failed: Structure needs cleaning'
   - 'Unmount and run xfs_repair'
-  - 'Permission denied to resize filesystem'
-  - 'There are errors in the filesystem, so online resizing is not allowed'
 summary:
   en: >-
-    The volume cannot be mounted or expanded, likely because its filesystem is corrupted.
-  ja: ボリュームをマウントまたは拡張できません。ファイルシステムが破損している可能性があります。
+    The volume cannot be mounted, likely because its filesystem is corrupted.
+  ja: ボリュームをマウントできません。ファイルシステムが破損している可能性があります。
 explanation:
   en: >-
     Corruption usually follows a node crash, a lost storage connection, or two nodes writing to one
-    disk. The check at mount time fixes only minor damage. Errors in an ext4 filesystem also make
-    volume expansion fail with "Permission denied", although a node plugin without CAP_SYS_RESOURCE
-    occasionally causes the same message.
-  ja: 破損の多くは、ノードのクラッシュ、ストレージとの切断、2 つのノードからの同時書き込みの後に起きます。マウント時の検査で直せるのは軽微な破損だけです。ext4 にエラーがあると、ボリュームの拡張も Permission denied で失敗します。ただし、まれにノードプラグインに CAP_SYS_RESOURCE がない場合にも同じメッセージが出ます。
+    disk. The automatic check at mount time repairs only minor damage.
+  ja: 破損の多くは、ノードのクラッシュ、ストレージとの切断、2 つのノードからの同時書き込みの後に起きます。マウント時の自動検査で直せるのは軽微な破損だけです。
 confirm:
   command: dmesg -T | grep -iE 'ext4|xfs|I/O error'
   en: >-
@@ -52,9 +48,6 @@ examples:
   - >-
     mount: /var/lib/kubelet/plugins/kubernetes.io/csi/pv/data/globalmount: mount(2) system call
     failed: Structure needs cleaning.
-  - >-
-    NodeExpandVolume.NodeExpandVolume failed for volume "data" : resize of device /dev/sdb failed:
-    exit status 1. resize2fs output: resize2fs: Permission denied to resize filesystem
 near_misses:
   - >-
     Device /dev/sdb has errors which were corrected by fsck.

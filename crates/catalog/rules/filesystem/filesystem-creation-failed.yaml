@@ -4,7 +4,6 @@ confidence: generic
 patterns:
   - 'format of disk "*" failed'
   - 'failed to run mkfs error:'
-  - 'failed to mount volume /dev/*executable file not found'
   - 'Input/output error while writing out and closing file system'
 unless:
   - 'is apparently in use by the system'
@@ -45,16 +44,8 @@ sources:
   - https://github.com/openebs/openebs/issues/3423
 examples:
   - >-
-    format of disk "/dev/sdb" failed: type:("xfs")
-    target:("/var/lib/kubelet/plugins/kubernetes.io/csi/pv/data/globalmount") options:("defaults")
-    errcode:(executable file not found in $PATH) output:()
-  - >-
     failed to run mkfs error: exit status 1, output: mke2fs 1.45.6 (20-Mar-2020) The file /dev/rbd2
     does not exist and no size was specified.
-  - >-
-    failed to mount volume /dev/rbd1 [xfs] to
-    /var/lib/kubelet/plugins/ceph.rook.io/rook-ceph-system/mounts/pvc-33b4, error executable file
-    not found in $PATH
   - >-
     mkfs.ext4: Input/output error while writing out and closing file system
 near_misses:

@@ -8,6 +8,7 @@ patterns:
   - 'Superblock has unknown incompatible features'
 overrides:
   - filesystem-corrupted
+  - filesystem-errors-block-resize
 summary:
   en: >-
     The volume cannot be mounted because its filesystem has features that are too new for the node's

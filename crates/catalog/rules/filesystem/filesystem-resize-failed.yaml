@@ -26,9 +26,9 @@ explanation:
 confirm:
   command: kubectl describe pod POD_NAME -n NAMESPACE
   en: >-
-    Read the resize tool's output at the end of the error. If the error shows only an exit status,
-    read the log of the CSI node plugin.
-  ja: エラーの末尾にあるリサイズ用のツールの出力を読みます。終了ステータスしかない場合は、CSI ノードプラグインのログを読みます。
+    In the events, read the resize tool's output at the end of the error. If there is only an exit
+    status, look for the output in the CSI node plugin's log.
+  ja: イベントで、エラーの末尾にあるリサイズ用のツールの出力を読みます。終了ステータスしかない場合は、CSI ノードプラグインのログで出力を探します。
 fix:
   en: >-
     Upgrade the CSI driver if the resize tool is missing or too old. Otherwise, recreate the pod

@@ -26,16 +26,16 @@ confirm:
   ja: マウントの失敗直後に Pod のノードで実行し、EXT4-fs または XFS の行を読みます。
 fix:
   en: >-
-    Run blkid on the node to find the disk's filesystem type. If the PV's fsType differs, recreate
-    the PV with that type. Remove any rejected mount option. For a cloned XFS volume, add the mount
-    option nouuid to disable the duplicate UUID check. If the kernel log reports unknown features,
-    use a newer kernel. If it reports corruption, take a snapshot before any repair.
-  ja: ノードで blkid を実行し、ディスクのファイルシステムの種類を調べる。PV の fsType と異なる場合は、その種類で PV を再作成します。拒否されたマウントオプションは外します。XFS のクローンには、マウントオプション nouuid を追加して UUID の重複チェックを無効にします。カーネルログに未知の機能とあれば新しいカーネルを使い、破損とあれば修復の前にスナップショットを取ります。
+    First run blkid on the node. If the disk's filesystem type differs from the PV's fsType,
+    recreate the PV with that type. Otherwise, follow the kernel log. If it reports an invalid mount
+    option, remove the option. For a duplicate XFS UUID, add the nouuid mount option. For unknown
+    features, use a newer kernel. For corruption, take a snapshot before repairing the filesystem.
+  ja: まずノードで blkid を実行します。ディスクのファイルシステムの種類が PV の fsType と異なる場合は、その種類で PV を再作成します。それ以外の場合は、カーネルログに従います。不正なマウントオプションがあれば外します。XFS の UUID が重複していれば、マウントオプション nouuid を追加します。未知の機能とあれば新しいカーネルを使い、破損とあれば修復の前にスナップショットを取ります。
 risk:
   en: >-
-    Do not reformat the disk, because its data is often intact. Before replacing a PV to change its
-    fsType, set its reclaim policy to Retain. Mounting one disk twice with the XFS duplicate UUID
-    check disabled corrupts the filesystem.
+    Do not reformat the disk, because its data is often intact. If you recreate the PV, first set
+    its reclaim policy to Retain. If you disable XFS's duplicate UUID check, never mount the same
+    disk twice, because that corrupts the filesystem.
   ja: データは無事なことが多いため、ディスクを再フォーマットしないでください。fsType を変更するために PV を置き換える前に、回収ポリシーを Retain にしてください。XFS の UUID の重複チェックを無効にして同じディスクを二重にマウントすると、ファイルシステムが破損します。
 lesson: volumes
 sources:

@@ -27,8 +27,8 @@ fix:
   ja: Pod をディスクの少ないノードに移動するか、より大きいマシンタイプを使う。正しい上限が報告されるよう、GKE またはドライバーをアップグレードします。
 risk:
   en: >-
-    Moving a pod to another node restarts it, and adding nodes increases costs.
-  ja: Pod を移動すると再起動が発生します。ノードを追加すると料金が増えます。
+    Moving the pod to another node restarts it, and a larger machine type costs more.
+  ja: Pod を別のノードに移動すると再起動が発生します。マシンタイプを大きくすると料金が増えます。
 lesson: volumes
 sources:
   - https://github.com/kubernetes-sigs/gcp-compute-persistent-disk-csi-driver/issues/1819

@@ -7,7 +7,6 @@ patterns:
   - 'attach*Error 404: The resource ''projects/*/disks/*was not found'
   - 'error querying GCE PD volume*disk is not found'
   - 'GCE persistent disk "*" not found in managed zones'
-  - 'failed to get id components. Expected projects/{project}/zones/{zone}/disks/{name}'
 unless:
   - 'CreateSnapshot'
 summary:
@@ -52,9 +51,6 @@ examples:
     'projects/demo/zones/us-east1-c/disks/pvc-1f0c' was not found, notFound
   - >-
     persistentvolumes "data" is forbidden: error querying GCE PD volume data: disk is not found
-  - >-
-    ControllerPublishVolume volume ID is invalid: failed to get id components. Expected
-    projects/{project}/zones/{zone}/disks/{name}. Got: my-disk
 near_misses:
   - >-
     googleapi: Error 404: The resource 'projects/demo/global/networks/vpc' was not found, notFound

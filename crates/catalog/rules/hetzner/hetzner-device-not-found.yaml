@@ -9,15 +9,15 @@ patterns:
   - 'special device /dev/disk/by-id/scsi-0HC_Volume_*does not exist'
 summary:
   en: >-
-    The Hetzner Cloud volume's device is not visible on the node, likely because the attachment is
-    stale or the node lacks the host's /dev.
-  ja: Hetzner Cloud のボリュームのデバイスがノードから見えません。アタッチの記録が古いか、ノードにホストの /dev がない可能性があります。
+    The Hetzner Cloud volume's device is missing on the node, likely because the attachment is stale
+    or the node runs in a container.
+  ja: Hetzner Cloud のボリュームのデバイスがノードにありません。アタッチの記録が古いか、ノードがコンテナ内で動いている可能性があります。
 explanation:
   en: >-
-    Kubernetes considers the volume attached, but the device is absent. The attachment may be stale,
-    or the VolumeAttachment may lack the device path, in which case the message names no device. On
-    kind, the device can exist on the host but not inside the node.
-  ja: Kubernetes はアタッチ済みとみなしていますが、デバイスがありません。アタッチの記録が古いか、VolumeAttachment にデバイスのパスがない可能性があります。後者の場合、メッセージにデバイス名がありません。kind では、ホストにあるデバイスがノードの中から見えないことがあります。
+    Kubernetes considers the volume attached, but the driver cannot find its device. The
+    VolumeAttachment may be stale or lack the device path. In a kind cluster, each node is a
+    container, which does not see devices that are attached to the host after the node starts.
+  ja: Kubernetes はアタッチ済みとみなしていますが、ドライバーがデバイスを見つけられません。VolumeAttachment が古いか、デバイスのパスを含んでいない可能性があります。kind のクラスターでは各ノードがコンテナであり、ノードの起動後にホストにアタッチされたデバイスは見えません。
 confirm:
   command: ls -l /dev/disk/by-id
   en: >-
@@ -25,18 +25,18 @@ confirm:
   ja: Pod のノードで実行します。scsi-0HC_Volume_ にボリューム ID が続く名前を探します。
 fix:
   en: >-
-    Scale the workload to zero, wait until its VolumeAttachment disappears, and scale it up so that
-    the volume is attached again. Upgrade the driver if it is old. On kind, mount the host's /dev
-    into every node with extraMounts in the cluster configuration.
-  ja: ワークロードを 0 にスケールし、VolumeAttachment がなくなるのを待ってから元に戻して、アタッチをやり直す。ドライバーが古い場合はアップグレードします。kind では、extraMounts でホストの /dev をすべてのノードにマウントします。
+    In a kind cluster, recreate the cluster with an extraMounts entry that mounts the host's /dev
+    into every node. In other clusters, scale the workload to zero, wait until its VolumeAttachment
+    disappears, and scale it up so that the volume is attached again. If the error returns, upgrade
+    the driver.
+  ja: kind のクラスターでは、ホストの /dev をすべてのノードにマウントする extraMounts を指定して、クラスターを再作成します。それ以外のクラスターでは、ワークロードを 0 にスケールし、VolumeAttachment がなくなるのを待ってから元に戻して、アタッチをやり直します。再発する場合は、ドライバーをアップグレードします。
 risk:
   en: >-
-    Scaling to zero stops the workload, and deletes a StatefulSet's PVCs if its
-    persistentVolumeClaimRetentionPolicy has whenScaled: Delete. Formatting the volume yourself
-    erases its data. Changing a kind node's mounts requires recreating the cluster, so back up the
-    cluster first.
+    If you recreate a kind cluster, back it up first. Scaling a workload to zero stops it, and
+    deletes a StatefulSet's PVCs if its persistentVolumeClaimRetentionPolicy has whenScaled: Delete.
+    Do not format the volume yourself, because that erases its data.
   ja: >-
-    レプリカ数を 0 にするとワークロードが停止し、persistentVolumeClaimRetentionPolicy が whenScaled: Delete の StatefulSet では PVC が削除されます。ボリュームを手動でフォーマットすると、データが消えます。kind のノードのマウントを変更するにはクラスターの再作成が必要なため、先にバックアップしてください。
+    kind のクラスターを再作成する場合は、先にバックアップしてください。レプリカ数を 0 にするとワークロードが停止し、persistentVolumeClaimRetentionPolicy が whenScaled: Delete の StatefulSet では PVC が削除されます。データが消えるため、ボリュームを手動でフォーマットしないでください。
 lesson: volumes
 sources:
   - https://github.com/hetznercloud/csi-driver/issues/278

@@ -17,9 +17,9 @@ summary:
 explanation:
   en: >-
     Every iSCSI login goes through iscsid. The daemon may be disabled, or may fail to start without
-    /etc/iscsi/initiatorname.iscsi. If iscsid is running, the caller may lack host networking, or
-    use an iscsiadm whose version differs from the host's iscsid.
-  ja: iSCSI のログインはすべて iscsid を経由します。iscsid が無効になっているか、/etc/iscsi/initiatorname.iscsi がなくて起動できないことがあります。動作している場合は、呼び出し側がホストネットワークを使っていないか、iscsiadm のバージョンがホストの iscsid と異なる可能性があります。
+    /etc/iscsi/initiatorname.iscsi. Even if iscsid is running, a CSI node plugin cannot reach it
+    without host networking, or with an iscsiadm of an incompatible version.
+  ja: iSCSI のログインはすべて iscsid を経由します。iscsid が無効になっているか、/etc/iscsi/initiatorname.iscsi がなくて起動できないことがあります。iscsid が動作していても、CSI ノードプラグインがホストネットワークを使っていない場合や、iscsiadm のバージョンに互換性がない場合は通信できません。
 confirm:
   command: systemctl status iscsid
   en: >-

@@ -11,28 +11,30 @@ summary:
   ja: iSCSI ターゲットがログインを拒否しました。ターゲットが存在しないか、このノードや追加のセッションを受け付けていない可能性があります。
 explanation:
   en: >-
-    The target IQN may not exist or not be loaded, or its portal group or initiator group may
-    exclude the node. TrueNAS SCALE does not load an extent whose name is longer than 64 characters.
-    A target that allows one session, as on Synology, refuses a second node while the old session
-    remains.
-  ja: ターゲットの IQN が存在しないかロードされていない、あるいはポータルグループやイニシエーターグループがノードを除外している可能性があります。TrueNAS SCALE は、名前が 64 文字を超えるエクステントをロードしません。Synology のようにセッションを 1 つだけ許可するターゲットは、古いセッションが残っている間、2 台目のノードを拒否します。
+    The storage system was reachable but refused the login. It may not have loaded the target (on
+    TrueNAS SCALE, an extent name over 64 characters causes this), or the target's portal group or
+    initiator group may exclude the node. A target that allows only one session also refuses the
+    login while another node is logged in.
+  ja: ストレージには到達できましたが、ログインを拒否されました。ターゲットがロードされていない(TrueNAS SCALE では、エクステント名が 64 文字を超えると発生します)か、ターゲットのポータルグループやイニシエーターグループがノードを除外している可能性があります。セッションを 1 つだけ許可するターゲットは、別のノードがログインしている間もログインを拒否します。
 confirm:
   command: journalctl -u iscsid -n 50
   en: >-
     On the pod's node, read the iscsid log, which usually gives the target's reason, such as "target
-    not found". Also read the storage system's log.
-  ja: Pod のノードで実行します。通常は "target not found" など、ターゲットが返した理由が表示されます。ストレージ側のログも確認してください。
+    not found".
+  ja: Pod のノードで実行します。通常は "target not found" など、ターゲットが返した理由が表示されます。
 fix:
   en: >-
-    On the storage system, check that the target exists, has a LUN and allows this node, and that
-    the driver's portal and initiator group IDs are right. If another node is still logged in, stop
-    its pod and let it log out. Give each node a unique IQN.
-  ja: ストレージ側で、ターゲットが存在し、LUN があり、このノードを許可していることと、ドライバーのポータルグループとイニシエーターグループの ID が正しいことを確認する。別のノードがログインしたままなら、その Pod を停止してログアウトさせます。IQN はノードごとに一意にします。
+    On the storage system, check that the target exists, has a LUN and allows this node's initiator
+    name, which must be unique. If a CSI driver creates the targets, check the portal group and
+    initiator group IDs in its configuration. If another node is still logged in, stop the pod that
+    uses the volume there so that the node logs out.
+  ja: ストレージ側で、ターゲットが存在し、LUN があり、このノードのイニシエーター名(一意である必要があります)を許可していることを確認する。CSI ドライバーがターゲットを作成する場合は、その設定のポータルグループとイニシエーターグループの ID を確認します。別のノードがログインしたままなら、そこでボリュームを使っている Pod を停止してログアウトさせます。
 risk:
   en: >-
-    Mounting the same ext4 or XFS LUN on two nodes corrupts the filesystem. Before allowing another
-    session on the target, check that the old node has unmounted the LUN or is powered off.
-  ja: 同じ ext4 や XFS の LUN を 2 台のノードがマウントすると、ファイルシステムが破損します。追加のセッションを許可する前に、元のノードがアンマウント済みか電源オフであることを確認してください。
+    If another node has used this volume, check that it has unmounted the volume or is powered off
+    before you let this node log in. Mounting the same ext4 or XFS filesystem on two nodes corrupts
+    it.
+  ja: 別のノードがこのボリュームを使っていた場合は、このノードのログインを許可する前に、元のノードがアンマウント済みか電源オフであることを確認してください。同じ ext4 や XFS のファイルシステムを 2 台のノードがマウントすると破損します。
 lesson: volumes
 sources:
   - https://github.com/open-iscsi/open-iscsi/blob/bc236140ff0f0b66c18c0064fdebe5916c32c5da/usr/iscsi_err.c

@@ -55,9 +55,6 @@ examples:
     /var/lib/kubelet/pods/656f/volumes/kubernetes.io~csi/data/mount: transport endpoint is not
     connected
   - >-
-    error while creating mount source path '/var/lib/kubelet/pods/22f4/volumes/kubernetes.io~nfs/data':
-    mkdir /var/lib/kubelet/pods/22f4/volumes/kubernetes.io~nfs/data: file exists
-  - >-
     the sidecar container failed with error: gcsfuse exited with error: signal: terminated
 near_misses:
   - >-

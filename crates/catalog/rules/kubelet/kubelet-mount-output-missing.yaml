@@ -44,9 +44,10 @@ confirm:
   ja: FailedMount イベントを最後まで読みます。「Output:」の後に理由が表示されます。
 fix:
   en: >-
-    Diagnose the whole message, including Output, before changing anything. If the event is cut off
-    too, read the log of the kubelet or the CSI node plugin. For a share, check that the node can
-    reach the server through any firewall (TCP 2049 for NFS, 445 for SMB).
+    Before changing anything, run the diagnosis again with the whole message, including the Output
+    line. If the event is cut off too, take the message from the log of the kubelet or the CSI node
+    plugin. For a network share, also check that no firewall blocks the node from reaching the
+    server (TCP 2049 for NFS, 445 for SMB).
   ja: 何かを変更する前に、Output を含むメッセージ全体を診断する。イベントも途中で切れている場合は、kubelet か CSI ノードプラグインのログを読みます。共有では、ノードからファイアウォールを通ってサーバーに到達できるか確認します(NFS は TCP 2049、SMB は 445)。
 lesson: volumes
 sources:

@@ -5,9 +5,6 @@ patterns:
   - 'orphaned pod*found, but volume'
   - 'orphaned pod*found, but error'
   - 'orphaned pod*found, but failed to'
-  - 'failed to open volume data file'
-  - 'failed to parse volume data file'
-  - 'vol_data.json: no such file or directory'
   - 'found, but error*occurred during checking mounted volumes from disk'
 unless:
   - 'but volumes are not cleaned up'
@@ -18,22 +15,21 @@ summary:
   ja: 削除済みの Pod のボリュームを kubelet が後片付けできません。クラッシュやアンマウントの中断で、ディレクトリが不整合になった可能性があります。
 explanation:
   en: >-
-    A mount or a file such as vol_data.json may remain, and the kubelet leaves it in place to avoid
-    destroying data. Alternatively, vol_data.json, which the kubelet needs for unmounting, may be
-    missing or empty. Running pods are normally unaffected.
-  ja: マウントや vol_data.json などのファイルが残っていて、kubelet がデータを壊さないように放置しているか、アンマウントに必要な vol_data.json がないか空です。通常、実行中の Pod には影響しません。
+    A mount or a file such as vol_data.json remains in the pod's directory, or the kubelet cannot
+    inspect it. The kubelet leaves the directory in place to avoid destroying data. Running pods are
+    normally unaffected.
+  ja: Pod のディレクトリにマウントや vol_data.json などのファイルが残っているか、kubelet がその中を確認できません。kubelet はデータを壊さないように、ディレクトリをそのままにします。通常、実行中の Pod には影響しません。
 confirm:
   command: findmnt -l | grep POD_UID
   en: >-
     On the node, check whether the pod still has mounts. Any output means that a volume is still
-    mounted. Replace POD_UID with the pod UID in the message.
-  ja: POD_UID をメッセージ中の Pod の UID に置き換えてノードで実行します。出力があれば、ボリュームがまだマウントされています。
+    mounted. Replace POD_UID with the pod UID in the original log line.
+  ja: POD_UID を元のログの行にある Pod の UID に置き換えてノードで実行します。出力があれば、ボリュームがまだマウントされています。
 fix:
   en: >-
     Unmount anything that is still mounted under the pod's directory. Only then move leftover files
-    out of the directory, and the kubelet removes the rest. If vol_data.json is missing, restart the
-    kubelet. Upgrade Kubernetes if the error recurs.
-  ja: Pod のディレクトリ以下に残っているマウントをアンマウントする。その後で残ったファイルを別の場所に移動すると、残りは kubelet が削除します。vol_data.json がない場合は kubelet を再起動します。再発する場合は Kubernetes をアップグレードします。
+    out of the directory, and the kubelet removes the rest. Upgrade Kubernetes if the error recurs.
+  ja: Pod のディレクトリ以下に残っているマウントをアンマウントする。その後で残ったファイルを別の場所に移動すると、残りは kubelet が削除します。再発する場合は Kubernetes をアップグレードします。
 risk:
   en: >-
     Never delete the pod's directory recursively. If a volume is still mounted there, deleting the
@@ -53,10 +49,6 @@ examples:
     directory
   - >-
     Orphaned pod "5da3387d" found, but volume paths are still present on disk
-  - >-
-    UnmountVolume.NewUnmounter failed for volume "data" : kubernetes.io/csi: failed to open volume
-    data file [/var/lib/kubelet/pods/f8c8/volumes/kubernetes.io~csi/data/vol_data.json]: no such
-    file or directory
   - >-
     pod "662f" found, but error stat /var/lib/kubelet/pods/662f/volumes/ceph.rook.io~rook/store:
     permission denied occurred during checking mounted volumes from disk

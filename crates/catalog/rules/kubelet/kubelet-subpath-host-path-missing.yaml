@@ -35,11 +35,11 @@ summary:
   ja: kubelet が subPath を準備できません。hostPath ボリュームのディレクトリが Pod のノードに存在しない可能性があります。
 explanation:
   en: >-
-    With a subPath, the kubelet needs the volume's directory before the runtime can create it. On
-    minikube and k3d, the node is a VM or container, not your computer. A hostpath provisioner may
-    have created the directory on another node. A containerized kubelet (RKE) sees only the paths
-    mounted into it.
-  ja: subPath を使うと、ランタイムが作成する前に、kubelet がボリュームのディレクトリを必要とします。minikube や k3d のノードは手元のコンピューターではなく、VM やコンテナです。hostpath のプロビジョナーが別のノードにディレクトリを作成した場合もあります。コンテナ化された kubelet (RKE)には、マウントされたパスしか見えません。
+    The container runtime normally creates a missing hostPath directory, but with a subPath, the
+    directory must already exist. It may exist only on another node, or on the computer that hosts a
+    local cluster such as minikube. A kubelet that runs in a container sees only the paths mounted
+    into it.
+  ja: 通常、存在しない hostPath のディレクトリはコンテナランタイムが作成しますが、subPath を使う場合は事前に存在している必要があります。ディレクトリが別のノードや、minikube などのローカルクラスターを動かすコンピューターにしかないことがあります。コンテナ内で動く kubelet には、そこにマウントされたパスしか見えません。
 confirm:
   command: ls -ld DIRECTORY
   en: >-
@@ -49,8 +49,9 @@ confirm:
 fix:
   en: >-
     Create the directory on the node, or set hostPath.type to DirectoryOrCreate. If the data is on
-    another node, schedule the pod there. On RKE, add the path to the kubelet's extra_binds.
-  ja: ノードにディレクトリを作成するか、hostPath.type を DirectoryOrCreate にする。データが別のノードにあるなら、Pod をそのノードにスケジュールします。RKE では、kubelet の extra_binds にパスを追加します。
+    another node, schedule the pod there. If the kubelet runs in a container, mount the path into
+    that container (extra_binds on RKE).
+  ja: ノードにディレクトリを作成するか、hostPath.type を DirectoryOrCreate にする。データが別のノードにあるなら、Pod をそのノードにスケジュールします。kubelet がコンテナ内で動いている場合は、そのコンテナにパスをマウントします(RKE では extra_binds)。
 risk:
   en: >-
     Creating the directory gives the pod an empty volume. If you expect existing data, first look

@@ -19,9 +19,9 @@ explanation:
 confirm:
   command: kubectl describe volumeattachment
   en: >-
-    Check Attached, Attach Error and Node Name in the PV's VolumeAttachment. Attached: false with no
-    error usually means that no attacher is running.
-  ja: '対象の PV の Attached、Attach Error、Node Name を読みます。エラーなしで Attached: false の場合、多くは attacher が動いていません。'
+    Find the PV's VolumeAttachment, and check its Attached and Attach Error fields. If Attached is
+    false and there is no error, the driver's csi-attacher is probably not running.
+  ja: PV の VolumeAttachment を探し、Attached と Attach Error を確認します。Attached が false でエラーがなければ、ドライバーの csi-attacher がおそらく動いていません。
 fix:
   en: >-
     Install the driver or restore its controller pod, then fix any attach error. If the driver does
@@ -30,9 +30,8 @@ fix:
   ja: 'ドライバーをインストールするかコントローラーの Pod を復旧し、アタッチのエラーを解消する。アタッチが不要なドライバーでは、attachRequired: false の CSIDriver オブジェクトを適用します。VolumeAttachment がないか、アタッチ済みの場合は、kube-controller-manager のログを確認します。'
 risk:
   en: >-
-    Disabling attachment in a CSIDriver object (attachRequired: false) stops Kubernetes from
-    attaching any of that driver's volumes. Do so only if the driver's own manifest has this
-    setting.
+    If you set attachRequired: false in a CSIDriver object, Kubernetes stops attaching all of that
+    driver's volumes. Do so only if the driver's own manifest has this setting.
   ja: >-
     CSIDriver オブジェクトでアタッチを無効にする(attachRequired: false)と、そのドライバーのボリュームは一切アタッチされなくなります。ドライバー自身のマニフェストがそうなっている場合だけ設定してください。
 lesson: volumes

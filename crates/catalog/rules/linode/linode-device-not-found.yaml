@@ -25,14 +25,14 @@ confirm:
   ja: Pod のノードで実行します。メッセージにある scsi-0Linode_Volume_ で始まる名前を探します。
 fix:
   en: >-
-    Wait a few minutes. If the error persists, scale the workload to zero, wait until the
-    VolumeAttachment disappears, and scale it up again so that the volume is attached again. Drain
-    nodes before rebooting them.
-  ja: 数分待つ。続く場合は、ワークロードを 0 にスケールし、VolumeAttachment がなくなるのを待ってから元に戻して、アタッチをやり直します。ノードは再起動の前に drain します。
+    If the device has been missing for more than a few minutes, scale the workload to zero, wait
+    until the VolumeAttachment disappears, and scale the workload back up to reattach the volume. To
+    prevent a repeat, drain nodes before rebooting them.
+  ja: デバイスがない状態が数分を超えて続いている場合は、ワークロードを 0 にスケールし、VolumeAttachment がなくなるのを待ってから元に戻して、アタッチをやり直す。再発を防ぐには、再起動の前にノードを drain します。
 risk:
   en: >-
-    Scaling to zero stops the workload, and deletes a StatefulSet's PVCs if its
-    persistentVolumeClaimRetentionPolicy has whenScaled: Delete.
+    The fix below involves scaling the workload to zero, which stops it. This also deletes a
+    StatefulSet's PVCs if its persistentVolumeClaimRetentionPolicy has whenScaled: Delete.
   ja: >-
     レプリカ数を 0 にするとワークロードが停止し、persistentVolumeClaimRetentionPolicy が whenScaled: Delete の StatefulSet では PVC が削除されます。
 lesson: volumes

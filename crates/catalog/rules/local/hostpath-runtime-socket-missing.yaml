@@ -9,6 +9,7 @@ patterns:
   - 'hostPath type check failed: /var/lib/docker is not'
 overrides:
   - hostpath-type-check-failed
+  - hostpath-socket-missing
 summary:
   en: >-
     The pod mounts a container runtime path that does not exist on the node, likely because the node
@@ -17,8 +18,8 @@ summary:
 explanation:
   en: >-
     Most nodes run containerd or CRI-O and have no Docker socket. k3s, RKE2, k0s and MicroK8s keep
-    the containerd socket in their own directories. For Docker-in-Docker, the daemon's pod may not
-    be running.
+    the containerd socket in their own directories. If a Docker-in-Docker pod is meant to provide
+    the socket, that pod may not be running.
   ja: 多くのノードは containerd か CRI-O を使っており、Docker のソケットはありません。k3s、RKE2、k0s、MicroK8s は containerd のソケットを独自のディレクトリに置きます。Docker-in-Docker では、デーモンの Pod が動いていない場合もあります。
 confirm:
   command: kubectl get nodes -o wide
@@ -26,9 +27,11 @@ confirm:
   ja: CONTAINER-RUNTIME 列をエラーのパスと比べます。
 fix:
   en: >-
-    Configure the application for the node's runtime and socket path, such as
-    /run/k3s/containerd/containerd.sock on k3s, or use a mode that does not need Docker.
-  ja: ノードのランタイムとソケットのパス(k3s では /run/k3s/containerd/containerd.sock など)に合わせてアプリケーションを設定するか、Docker を必要としないモードを使う。
+    Point the hostPath volume and the application at the socket of the container runtime that the
+    node uses, such as /run/containerd/containerd.sock for containerd or /var/run/docker.sock for
+    Docker. On k3s, the socket is /run/k3s/containerd/containerd.sock. If the application expects
+    Docker and the node does not run it, use a mode that does not need Docker.
+  ja: hostPath ボリュームとアプリケーションに、ノードのコンテナランタイムのパス(containerd では /run/containerd/containerd.sock、Docker では /var/run/docker.sock など)を設定します。k3s のソケットは /run/k3s/containerd/containerd.sock です。アプリケーションが Docker を前提としていて、ノードに Docker がない場合は、Docker を必要としないモードを使います。
 risk:
   en: >-
     Giving a pod access to the runtime's socket is equivalent to giving it root access to the node.

@@ -9,10 +9,11 @@ summary:
   ja: hostPath が Pod のノードに存在しないか、ボリュームで宣言したタイプと異なります。
 explanation:
   en: >-
-    The kubelet checks the path before mounting it. The path often exists only on another node, or
-    on the computer that hosts minikube, kind or Docker Desktop. An earlier mount may also have
-    created a directory where a file is expected.
-  ja: kubelet はマウントの前にパスを検査します。パスが別のノードや、minikube、kind、Docker Desktop を動かすコンピューターにしか存在しないことがよくあります。以前のマウントで、ファイルがあるべき場所にディレクトリが作られた場合もあります。
+    The kubelet checks the path on the node before mounting it. The path often exists only on
+    another node. If the node is a VM or container, as in most local clusters, it sees only the
+    folders that your computer shares with it. An earlier mount may also have created a directory
+    where a file is expected.
+  ja: kubelet はマウントの前に、ノード上のパスを検査します。パスが別のノードにしか存在しないことがよくあります。多くのローカルクラスターのようにノードが VM やコンテナの場合、ノードから見えるのは手元のコンピューターが共有したフォルダーだけです。以前のマウントで、ファイルがあるべき場所にディレクトリが作られた場合もあります。
 confirm:
   command: ls -ld HOST_PATH
   en: >-
@@ -22,9 +23,9 @@ confirm:
 fix:
   en: >-
     Create the path on the node, correct hostPath.path or hostPath.type, or schedule the pod on a
-    node that has the path. To share a host folder, use minikube mount or kind's extraMounts. On
-    Docker Desktop with WSL 2, the C drive is at /run/desktop/mnt/host/c. Use DirectoryOrCreate only
-    if an empty directory is acceptable.
+    node that has the path. Set the type to DirectoryOrCreate only if an empty directory is
+    acceptable. In a local cluster, share the folder with the node (minikube mount, kind's
+    extraMounts, or /run/desktop/mnt/host/c on Docker Desktop with WSL 2).
   ja: ノードにパスを作成するか、hostPath.path や hostPath.type を修正するか、そのパスがあるノードに Pod をスケジュールする。ホストのフォルダーは、minikube mount や kind の extraMounts で共有します。WSL 2 の Docker Desktop では、C ドライブは /run/desktop/mnt/host/c にあります。DirectoryOrCreate は、空のディレクトリでよい場合にだけ使います。
 risk:
   en: >-
@@ -40,9 +41,6 @@ examples:
   - >-
     MountVolume.SetUp failed for volume "data" : hostPath type check failed: /mnt/data is not a
     directory
-  - >-
-    MountVolume.SetUp failed for volume "data" : hostPath type check failed: /var/run/docker.sock is
-    not a file
 near_misses:
   - >-
     Type: HostPath (bare host directory volume) HostPathType: Directory

@@ -15,6 +15,7 @@ overrides:
   - nfs-connection-refused
   - nfs-name-not-resolved
   - container-volume-permission-denied
+  - nfs-operation-not-permitted
 summary:
   en: >-
     Longhorn cannot use its NFS backup target, likely because the address or path is wrong or the

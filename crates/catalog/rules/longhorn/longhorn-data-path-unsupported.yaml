@@ -12,8 +12,8 @@ overrides:
   - longhorn-attach-timeout
 summary:
   en: >-
-    A Longhorn or Jiva replica fails, likely because its data directory is on ZFS or another
-    unsupported filesystem.
+    A Longhorn or OpenEBS Jiva replica failed, likely because its data directory is on ZFS or
+    another unsupported filesystem.
   ja: Longhorn か Jiva のレプリカが失敗しています。データディレクトリが ZFS などの対応していないファイルシステム上にある可能性があります。
 explanation:
   en: >-
@@ -24,17 +24,18 @@ explanation:
 confirm:
   command: df -T /var/lib/longhorn /var/openebs
   en: >-
-    On the replica's node, check the filesystem type of the data path.
-  ja: レプリカのノードで実行し、使用中のデータパスの種類を確認します。
+    On the replica's node, check the filesystem type of the data directory. The default is
+    /var/lib/longhorn for Longhorn and /var/openebs for Jiva.
+  ja: レプリカのノードで、データディレクトリのファイルシステムの種類を確認します。デフォルトは、Longhorn では /var/lib/longhorn、Jiva では /var/openebs です。
 fix:
   en: >-
-    Put the Longhorn disk or Jiva storage pool on ext4 or XFS. On a ZFS host, use a new zvol with
-    ext4 on it.
+    Put the data directory (the Longhorn disk or Jiva storage pool) on ext4 or XFS. On a ZFS host,
+    use a new zvol with ext4 on it.
   ja: Longhorn のディスクや Jiva のストレージプールを ext4 か XFS 上に置く。ZFS のホストでは、ext4 の新しい zvol を使います。
 risk:
   en: >-
-    When you move the data path, keep the old directory until every volume has healthy replicas
-    elsewhere.
+    The fix below involves moving the data directory. Keep the old directory until every volume has
+    healthy replicas elsewhere.
   ja: データパスを移す場合は、すべてのボリュームの正常なレプリカが他の場所にできるまで、古いディレクトリを残してください。
 lesson: volumes
 sources:

@@ -34,8 +34,8 @@ fix:
   ja: すべてのノードで /etc/multipath.conf の blacklist セクションに、vendor が "IET"、product が "VIRTUAL-DISK" の device を追加し、multipathd を再起動する。マルチパスが必要なディスクのないノードでは、Longhorn のドキュメントにある devnode "^sd[a-z0-9]+" も使えます。
 risk:
   en: >-
-    Excluding all SCSI disks from multipathd, rather than only Longhorn's devices, can cut off the
-    node's SAN volumes or SAN boot disk.
+    The fix below involves excluding devices from multipathd. If you exclude all SCSI disks rather
+    than only Longhorn's devices, the node can lose access to its SAN volumes or SAN boot disk.
   ja: Longhorn のデバイスだけでなく、すべての SCSI ディスクを multipathd の対象から除外すると、ノードの SAN ボリュームや SAN のブートディスクに接続できなくなることがあります。
 lesson: volumes
 sources:

@@ -23,12 +23,13 @@ confirm:
   ja: spec.frontend が blockdev で、spec.disableFrontend が false であることを確認します。
 fix:
   en: >-
-    If the pod starts, no action is needed. If the volume is attached in maintenance mode, detach it
-    in the Longhorn UI. Otherwise, use a volume with the Block Device frontend.
-  ja: Pod が起動すれば対処は不要。起動しなければ、メンテナンスモードのボリュームを Longhorn UI でデタッチするか、Block Device フロントエンドのボリュームを使います。
+    If spec.disableFrontend is true, the volume is in maintenance mode, so detach it in the Longhorn
+    UI. If spec.frontend is not blockdev, use a volume with the Block Device frontend. If both
+    values are correct, check whether the pod has started since the error.
+  ja: spec.disableFrontend が true ならメンテナンスモードなので、Longhorn UI でボリュームをデタッチする。spec.frontend が blockdev でなければ、Block Device フロントエンドのボリュームを使います。どちらも正しければ、エラーの後に Pod が起動したか確認します。
 risk:
   en: >-
-    Before you detach the volume, let any maintenance, such as a snapshot revert, finish. If you
+    If you detach the volume, first let any maintenance, such as a snapshot revert, finish. If you
     create a new volume, it is empty, so keep the old one.
   ja: スナップショットの復元などのメンテナンスが終わってからデタッチしてください。新しいボリュームは空なので、元のボリュームは残してください。
 lesson: volumes

@@ -42,9 +42,9 @@ fix:
   ja: ディスクやノードを追加するか、容量を空けるか、タグを修正する。ストレージノードが 3 台未満なら、Longhorn UI でレプリカ数を減らし、numberOfReplicas の小さい StorageClass を使います。ディスクは空いているのに割り当てが上限に達している場合は、storage-over-provisioning-percentage を上げます。
 risk:
   en: >-
-    Lowering the replica count reduces fault tolerance. With over-provisioning, a disk can fill up,
-    causing its replicas to fail. Do not free space by removing files from the replicas directory,
-    which holds the volumes' data.
+    If you lower the replica count, the volume tolerates fewer failures. If you allow more
+    over-provisioning, a disk can fill up and its replicas can fail. Do not free space by removing
+    files from Longhorn's replicas directory, which holds the volumes' data.
   ja: レプリカを減らすと耐障害性が下がります。オーバープロビジョニングでは、ディスクが満杯になってレプリカが故障することがあります。replicas ディレクトリにはボリュームのデータがあるため、その中のファイルを消して容量を空けないでください。
 lesson: volumes
 sources:

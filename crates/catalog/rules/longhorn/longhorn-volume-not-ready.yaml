@@ -12,9 +12,8 @@ explanation:
   en: >-
     For a new volume, the usual cause is too little schedulable disk space or too few storage nodes
     for numberOfReplicas. A volume that worked before is often faulted after a node or disk failure.
-    The message also appears temporarily while a volume is detaching, being cloned or being
-    restored.
-  ja: 新しいボリュームでは、割り当て可能なディスク容量の不足か、numberOfReplicas に対するストレージノードの不足が主な原因です。以前は使えていたボリュームでは、ノードやディスクの障害で faulted になっていることがよくあります。デタッチ、クローン、リストアの途中にも一時的に表示されます。
+    Longhorn also refuses to attach a volume that has not finished detaching, cloning or restoring.
+  ja: 新しいボリュームでは、割り当て可能なディスク容量の不足か、numberOfReplicas に対するストレージノードの不足が主な原因です。以前は使えていたボリュームでは、ノードやディスクの障害で faulted になっていることがよくあります。デタッチ、クローン、リストアが終わっていないボリュームも、アタッチを拒否されます。
 confirm:
   command: kubectl get volumes.longhorn.io -n longhorn-system
   en: >-
@@ -25,13 +24,13 @@ fix:
   en: >-
     If the volume is not scheduled, add or free disk space, enable scheduling on the nodes and
     disks, or request a smaller volume or fewer replicas. If it is faulted, bring the replicas'
-    nodes and disks back so that Longhorn can salvage it. If a clone or restore is in progress, wait
-    for it to finish.
-  ja: 配置できない場合は、ディスク容量を確保するか、ノードとディスクのスケジューリングを有効にするか、サイズやレプリカ数を減らす。faulted の場合は、Longhorn がサルベージできるようにレプリカのノードとディスクを復旧します。クローンやリストアの途中なら完了を待ちます。
+    nodes and disks back so that Longhorn can salvage it. Otherwise, check in the Longhorn UI
+    whether a clone or restore is making progress.
+  ja: 配置できない場合は、ディスク容量を確保するか、ノードとディスクのスケジューリングを有効にするか、サイズやレプリカ数を減らす。faulted の場合は、Longhorn がサルベージできるようにレプリカのノードとディスクを復旧します。どちらでもなければ、クローンやリストアが進んでいるかを Longhorn UI で確認します。
 risk:
   en: >-
-    Lowering the replica count reduces fault tolerance. Keep the replicas of a faulted volume,
-    because they may hold the only copy of the data.
+    If you lower the replica count, the volume tolerates fewer failures. Do not delete failed
+    replicas, because they may hold the only copy of the data.
   ja: レプリカを減らすと耐障害性が下がります。faulted のボリュームのレプリカはデータの唯一のコピーかもしれないため、残してください。
 lesson: volumes
 sources:

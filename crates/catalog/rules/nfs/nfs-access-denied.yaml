@@ -7,8 +7,6 @@ patterns:
   - 'mount.nfs4: access denied by server'
   - 'mount.nfs: mounting * reason given by server: Permission denied'
   - 'mount.nfs4: mounting * reason given by server: Permission denied'
-  - 'mount.nfs: Operation not permitted'
-  - 'mount.nfs4: Operation not permitted'
 summary:
   en: >-
     The NFS server refused the mount, likely because the export does not allow the node's IP
@@ -17,29 +15,27 @@ summary:
 explanation:
   en: >-
     The server checks the address of the node, not of the pod. It also refuses paths that are not
-    exported, and source ports above 1023, which NAT (minikube, Docker Desktop) can cause. If the
-    message says "Operation not permitted", mount may instead be running in an unprivileged
-    container.
-  ja: サーバーが確認するのは Pod ではなくノードのアドレスです。エクスポートされていないパスや、NAT(minikube、Docker Desktop)で 1024 以上に変わった送信元ポートも拒否されます。「Operation not permitted」は、非特権コンテナで mount を実行した場合にも発生します。
+    exported and, by default, connections from unprivileged source ports (above 1023). A node uses
+    such ports if it is behind NAT or mounts with the noresvport option.
+  ja: サーバーが確認するのは Pod ではなくノードのアドレスです。エクスポートされていないパスも拒否され、デフォルトでは非特権の送信元ポート(1024 以上)からの接続も拒否されます。ノードが NAT の内側にある場合や、noresvport オプションでマウントする場合は、このようなポートが使われます。
 confirm:
   command: exportfs -v
   en: >-
-    On the NFS server or in the NAS's share settings, check that the path is exported and that its
-    allowed clients include every node.
+    On the NFS server, check that the path is exported and that its allowed clients include every
+    node. On a NAS, check the share settings instead.
   ja: NFS サーバーで実行するか、NAS の共有設定を開きます。パスが表示され、許可するクライアントにすべてのノードが含まれているか確認します。
 fix:
   en: >-
     Export the path to the node subnet in /etc/exports and run exportfs -ra, or correct the volume's
-    path. If the nodes are behind NAT, add the export option insecure, which accepts unprivileged
-    source ports. Without that option, remove noresvport from the mount options. If a container runs
-    mount itself, use an nfs volume instead, or make the container privileged.
+    path. If the mount is still refused, remove noresvport from the mount options if it is set. For
+    nodes behind NAT, add the export option insecure, which allows unprivileged source ports.
   ja: >-
-    /etc/exports でノードのサブネットにパスをエクスポートして exportfs -ra を実行するか、ボリュームのパスを修正する。ノードが NAT の内側にある場合は、非特権の送信元ポートを許可するエクスポートオプション insecure を追加します。このオプションがない場合は、マウントオプションの noresvport を外します。コンテナが自分で mount を実行している場合は、代わりに nfs ボリュームを使うか、コンテナに特権を与えます。
+    /etc/exports でノードのサブネットにパスをエクスポートして exportfs -ra を実行するか、ボリュームのパスを修正する。それでも拒否される場合は、マウントオプションに noresvport があれば外します。ノードが NAT の内側にある場合は、非特権の送信元ポートを許可するエクスポートオプション insecure を追加します。
 risk:
   en: >-
-    Exporting a path gives every allowed host access to its files. If the export also accepts
-    unprivileged source ports, any process on those hosts can access the files as any user. Limit
-    the export to the node subnet.
+    Exporting a path gives every allowed host access to its files, so limit the export to the node
+    subnet. If you also allow unprivileged source ports, any process on those hosts can access the
+    files as any user.
   ja: パスをエクスポートすると、許可したすべてのホストがファイルにアクセスできます。非特権の送信元ポートも許可すると、そのホストのどのプロセスも任意のユーザーとしてアクセスできます。エクスポートはノードのサブネットに限定してください。
 lesson: volumes
 sources:
@@ -60,11 +56,6 @@ examples:
     to mount nfs server: rpc error: code = Internal desc = mount failed: exit status 32 Mounting
     command: mount Mounting arguments: -t nfs 10.0.0.5:/export /tmp/pvc-1f0c Output: mount.nfs:
     access denied by server while mounting 10.0.0.5:/export
-  - >-
-    MountVolume.SetUp failed for volume "data" : mount failed: exit status 32 Mounting command:
-    mount Mounting arguments: -t nfs 10.0.0.5:/export
-    /var/lib/kubelet/pods/1f0c/volumes/kubernetes.io~nfs/data Output: mount.nfs: Operation not
-    permitted
 near_misses:
   - >-
     mount error(13): Permission denied

@@ -28,9 +28,9 @@ summary:
 explanation:
   en: >-
     This message comes from BusyBox, which k3s, k3d and Alpine nodes use. Without mount.nfs, BusyBox
-    does not negotiate the NFS version, so it cannot mount from servers that offer only NFSv4. A
-    stopped NFS server can also refuse the connection.
-  ja: このメッセージは、k3s、k3d、Alpine のノードが使う BusyBox のものです。mount.nfs がないと NFS のバージョンをネゴシエートしないため、NFSv4 専用のサーバーでは失敗します。NFS サーバーが停止している場合も接続は拒否されます。
+    does not negotiate the NFS version, so it cannot mount from servers that offer only NFSv4. The
+    mount also fails if the NFS server is stopped.
+  ja: このメッセージは、k3s、k3d、Alpine のノードが使う BusyBox のものです。mount.nfs がないと NFS のバージョンをネゴシエートしないため、NFSv4 専用のサーバーでは失敗します。NFS サーバーが停止している場合もマウントは失敗します。
 confirm:
   command: command -v mount.nfs
   en: >-

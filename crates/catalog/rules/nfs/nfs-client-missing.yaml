@@ -7,8 +7,6 @@ patterns:
   - 'wrong fs type, bad option, bad superblock on *:/'
   - 'unknown filesystem type ''nfs'
   - 'mount program didn''t pass remote address'
-  - 'mount.nfs: No such device'
-  - 'mount.nfs4: No such device'
 context:
   - '-t nfs'
   - 'kubernetes.io~nfs'
@@ -40,10 +38,10 @@ summary:
 explanation:
   en: >-
     The kubelet mounts an NFS volume with the node's own mount.nfs helper, which minimal node images
-    do not include. Installing the helper in the application's image has no effect. A strictly
-    confined MicroK8s snap cannot use the helper even if it is installed. If the message says "No
-    such device", the node's kernel cannot load the nfs module.
-  ja: kubelet はノードの mount.nfs を使って NFS ボリュームをマウントしますが、最小構成のノードイメージには含まれていません。アプリケーションのイメージにインストールしても効果はありません。strict confinement の MicroK8s snap は、インストール済みでもこれを使えません。「No such device」は、ノードのカーネルが nfs モジュールを読み込めないことを示します。
+    do not include. Installing the helper in the application's image has no effect. A kubelet that
+    runs in a container or a strictly confined snap cannot use the node's helper even if it is
+    installed.
+  ja: kubelet はノードの mount.nfs を使って NFS ボリュームをマウントしますが、最小構成のノードイメージには含まれていません。アプリケーションのイメージにインストールしても効果はありません。コンテナや strict confinement の snap で動く kubelet は、ノードにインストール済みでもこれを使えません。
 confirm:
   command: command -v mount.nfs
   en: >-
@@ -53,9 +51,8 @@ confirm:
 fix:
   en: >-
     Install nfs-common (Debian, Ubuntu) or nfs-utils (RHEL) on every node. If the kubelet runs in a
-    container, that container needs the package. If the message says "No such device", run modprobe
-    nfs, or use a kernel that has the module.
-  ja: すべてのノードに nfs-common(Debian、Ubuntu)または nfs-utils(RHEL)をインストールする。kubelet がコンテナ内で動いている場合は、そのコンテナにパッケージが必要です。「No such device」の場合は、modprobe nfs を実行するか、このモジュールがあるカーネルを使います。
+    container, install the package in that container.
+  ja: すべてのノードに nfs-common(Debian、Ubuntu)または nfs-utils(RHEL)をインストールする。kubelet がコンテナ内で動いている場合は、そのコンテナにパッケージをインストールします。
 lesson: volumes
 sources:
   - https://github.com/longhorn/longhorn/issues/1799

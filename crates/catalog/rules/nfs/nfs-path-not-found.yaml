@@ -17,15 +17,16 @@ explanation:
 confirm:
   command: exportfs -v
   en: >-
-    On the NFS server, compare the exports with the path in the error, look for fsid=0, and check
-    that the directory exists.
-  ja: NFS サーバーで実行します。エクスポートをエラーのパスと比べ、fsid=0 の有無とディレクトリの存在を確認します。
+    On the NFS server, check that the path in the error is under one of the exports, and whether an
+    export has the option fsid=0.
+  ja: NFS サーバーで、エラーのパスがいずれかのエクスポートの配下にあるか、また fsid=0 オプションのあるエクスポートがあるかを確認します。
 fix:
   en: >-
-    Create and export the directory on the server, or correct the path. If the export has fsid=0,
-    mount it as / with NFSv4. For nfs-subdir-external-provisioner, NFS_PATH must equal the path
-    mounted at /persistentvolumes.
-  ja: サーバーでディレクトリを作成してエクスポートするか、パスを修正する。fsid=0 のエクスポートは、NFSv4 では / としてマウントします。nfs-subdir-external-provisioner では、NFS_PATH を /persistentvolumes にマウントしたパスと一致させます。
+    Check that the directory exists on the server. If it does not, create and export it, or correct
+    the volume's path. If an export has fsid=0, write the NFSv4 path relative to that export. If
+    nfs-subdir-external-provisioner created the volume, check that its NFS_PATH variable names the
+    export that its own pod mounts.
+  ja: ディレクトリがサーバーに存在するか確認する。なければ、作成してエクスポートするか、ボリュームのパスを修正します。fsid=0 のエクスポートがある場合、NFSv4 のパスはそこからの相対パスで指定します。nfs-subdir-external-provisioner が作成したボリュームでは、その NFS_PATH 変数が、プロビジョナー自身の Pod がマウントするエクスポートと一致しているか確認します。
 risk:
   en: >-
     If you create a new directory, the application starts with no data. If the volume held data,

@@ -14,20 +14,22 @@ summary:
   ja: プロビジョナーがこのクラスターには古すぎます。Kubernetes 1.20 から設定されなくなった selfLink フィールドに依存しています。
 explanation:
   en: >-
-    Old provisioners, most often nfs-client-provisioner, cannot reference a
-    PVC without selfLink, so new PVCs stay Pending. Old OpenEBS and hostpath provisioners fail in
-    the same way.
-  ja: 古いプロビジョナー(多くは nfs-client-provisioner)は selfLink がないと PVC を参照できず、新しい PVC は Pending のままになります。古い OpenEBS や hostpath のプロビジョナーも同様に失敗します。
+    Provisioners built with old Kubernetes client libraries use selfLink to refer to a PVC. Without
+    it, they cannot provision volumes, so new PVCs stay Pending. The most common example is
+    nfs-client-provisioner v3 and earlier.
+  ja: 古い Kubernetes クライアントライブラリでビルドされたプロビジョナーは、selfLink で PVC を参照します。これがないとボリュームをプロビジョニングできず、新しい PVC は Pending のままになります。最も多い例は、v3 以前の nfs-client-provisioner です。
 confirm:
   command: kubectl get deployments -A -o wide | grep -i provisioner
-  en: Check the provisioner's image. nfs-client-provisioner v3 and earlier are affected.
-  ja: プロビジョナーのイメージを確認します。nfs-client-provisioner は v3 以前が該当します。
+  en: >-
+    Find the provisioner's version in the IMAGES column.
+  ja: IMAGES 列でプロビジョナーのバージョンを確認します。
 fix:
   en: >-
-    Upgrade the provisioner. For NFS, use nfs-subdir-external-provisioner v4.0.2 or later with the
-    same PROVISIONER_NAME. Avoid the old workaround of disabling the RemoveSelfLink feature gate,
-    because the API server does not start with that setting in Kubernetes 1.24 and later.
-  ja: プロビジョナーをアップグレードする。NFS では、同じ PROVISIONER_NAME で nfs-subdir-external-provisioner v4.0.2 以降を使います。RemoveSelfLink フィーチャーゲートを無効にする以前の回避策は使わないでください。Kubernetes 1.24 以降では API サーバーが起動しなくなります。
+    Upgrade the provisioner to a release that supports Kubernetes 1.20 and later. If it is
+    nfs-client-provisioner, replace it with nfs-subdir-external-provisioner v4.0.2 or later, and
+    keep the same PROVISIONER_NAME. Avoid the old workaround of disabling the RemoveSelfLink feature
+    gate, because the API server does not start with that setting in Kubernetes 1.24 and later.
+  ja: プロビジョナーを Kubernetes 1.20 以降に対応したリリースにアップグレードする。nfs-client-provisioner の場合は、同じ PROVISIONER_NAME のまま nfs-subdir-external-provisioner v4.0.2 以降に置き換えます。RemoveSelfLink フィーチャーゲートを無効にする以前の回避策は使わないでください。Kubernetes 1.24 以降では API サーバーが起動しなくなります。
 lesson: volumes
 sources:
   - https://github.com/kubernetes-sigs/nfs-subdir-external-provisioner/issues/25

@@ -5,7 +5,6 @@ patterns:
   - 'stale NFS file handle'
   - 'Stale file handle'
   - 'NFS: server * error: fileid changed'
-  - 'mkdir /persistentvolumes: file exists'
 unless:
   - '/overlay2/'
   - 'overlayfs'
@@ -22,15 +21,13 @@ explanation:
   en: >-
     An NFS client refers to files by handles. The handles become invalid if the directory is deleted
     or replaced on the server, or if the server restarts with a different filesystem ID, as NFS
-    server pods often do. If the path in the error is /persistentvolumes, the stale mount is in the
-    provisioner's pod.
-  ja: NFS クライアントはファイルをハンドルで参照します。サーバーでディレクトリが削除または置換された場合や、NFS サーバーの Pod でよくあるように再起動でファイルシステム ID が変わった場合、ハンドルは無効になります。/persistentvolumes の場合、無効なマウントはプロビジョナーの Pod にあります。
+    server pods often do. A stale SMB mount can report the same error.
+  ja: NFS クライアントはファイルをハンドルで参照します。サーバーでディレクトリが削除または置換された場合や、NFS サーバーの Pod でよくあるように再起動でファイルシステム ID が変わった場合、ハンドルは無効になります。無効になった SMB のマウントでも同じエラーになることがあります。
 confirm:
-  command: findmnt -t nfs,nfs4
+  command: findmnt -t nfs,nfs4,cifs
   en: >-
-    On the pod's node, find the mount and its server path. Running ls on a stale mount reports the
-    same error.
-  ja: Pod のノードで実行し、マウントとサーバー側のパスを確認します。無効になったマウントに ls を実行すると同じエラーになります。
+    On the pod's node, find the volume's mount. The SOURCE column shows its server and directory.
+  ja: Pod のノードで、ボリュームのマウントを探します。SOURCE 列にサーバーとディレクトリが表示されます。
 fix:
   en: >-
     Check that the directory still exists on the server, then recreate the pods that use the volume.
@@ -39,8 +36,8 @@ fix:
   ja: ディレクトリがサーバーに残っていることを確認し、ボリュームを使う Pod を再作成する。Pod が Terminating のままであれば、ノードで無効なマウントポイントに umount を実行します。再発を防ぐには、エクスポートに固定の fsid を設定します。
 risk:
   en: >-
-    Recreating pods interrupts them and loses unsent writes. Changing an NFS export's filesystem ID
-    (fsid) makes other clients' mounts stale. Do not delete the PVC, the PV or a pod's directory
+    Recreating pods interrupts them and loses unsent writes. If you change the export's filesystem
+    ID (fsid), other clients' mounts go stale. Do not delete the PVC, the PV or a pod's directory
     under /var/lib/kubelet, because that can delete the files on the server.
   ja: Pod を再作成すると処理が中断し、未送信の書き込みは失われます。NFS エクスポートのファイルシステム ID (fsid) を変更すると、他のクライアントのマウントも無効になります。サーバー上のファイルが消えることがあるため、PVC、PV、/var/lib/kubelet 配下の Pod のディレクトリは削除しないでください。
 sources:
@@ -60,9 +57,6 @@ examples:
     error cleaning subPath mounts for volume "data": error reading
     /var/lib/kubelet/pods/1f0c/volume-subpaths/data/app: lstat
     /var/lib/kubelet/pods/1f0c/volume-subpaths/data/app/2: stale NFS file handle
-  - >-
-    failed to provision volume with StorageClass "nfs": unable to create directory to provision new
-    pv: mkdir /persistentvolumes: file exists
 near_misses:
   - >-
     failed to register layer: open /var/lib/docker/overlay2/1f0c/merged: stale file handle

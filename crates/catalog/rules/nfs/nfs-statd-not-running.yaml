@@ -8,6 +8,7 @@ overrides:
   - nfs-bad-mount-option
   - nfs-access-denied
   - nfs-version-unsupported
+  - nfs-operation-not-permitted
 summary:
   en: >-
     The NFSv3 mount failed because rpc.statd, which file locking needs, is not running on the
@@ -21,8 +22,8 @@ explanation:
 confirm:
   command: systemctl status rpc-statd
   en: >-
-    Check whether the rpc-statd unit is inactive or missing on the pod's node, or on
-    csi-nfs-controller's node if provisioning fails.
+    On the node where the mount failed, check whether the rpc-statd unit is inactive or missing. For
+    a provisioning error, this is the node that runs the NFS CSI controller.
   ja: Pod のノード(プロビジョニングの失敗では csi-nfs-controller のノード)で実行します。ユニットが inactive か、存在しないことを確認します。
 fix:
   en: >-
@@ -31,8 +32,8 @@ fix:
   ja: サーバーが NFSv4 に対応していれば、mountOptions に nfsvers=4.1 を追加する。対応していなければ、すべてのノードで rpcbind と rpc-statd を起動します。nolock オプションは、複数のノードが同じファイルに書き込まない場合にだけ使います。
 risk:
   en: >-
-    With the nolock mount option, locks do not apply across nodes, so concurrent writers can corrupt
-    data.
+    If you use the nolock mount option, locks do not apply across nodes, so concurrent writers can
+    corrupt data.
   ja: nolock ではロックがノード間で効かないため、同時に書き込むとデータが破損することがあります。
 lesson: volumes
 sources:

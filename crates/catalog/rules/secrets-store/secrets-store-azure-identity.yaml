@@ -5,7 +5,6 @@ patterns:
   - 'Identity not found'
   - 'Multiple user assigned identities exist'
   - 'requested identity isn''t assigned to this resource'
-  - 'nodePublishSecretRef secret is not set'
   - 'could not find clientid in secrets'
   - 'could not find clientsecret in secrets'
   - 'AADSTS7000215'
@@ -68,9 +67,6 @@ examples:
     secrets store objects for pod default/web, err: failed to mount objects, error: failed to get
     objectType:secret, objectName:db, objectVersion:: adal: Refresh request failed. Status Code =
     '400'. Response body: {"error":"invalid_request","error_description":"Identity not found"}
-  - >-
-    failed to create auth config, error: failed to get credentials, nodePublishSecretRef secret is
-    not set
 near_misses:
   - >-
     ManagedIdentityCredential authentication failed: Identity not found

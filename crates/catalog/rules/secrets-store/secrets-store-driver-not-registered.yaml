@@ -4,8 +4,6 @@ confidence: likely
 fault: driver-missing
 patterns:
   - 'driver name secrets-store.csi.k8s.io not found in the list of registered CSI drivers'
-  - 'not supported by driver secrets-store.csi.k8s.io'
-  - 'no matches for kind "SecretProviderClass"'
 summary:
   en: >-
     Secrets volumes are unavailable, likely because the Secrets Store CSI Driver is not installed or
@@ -15,9 +13,8 @@ explanation:
   en: >-
     On a new node, this error clears once the driver registers. If it persists, only a provider is
     installed, a taint or node selector keeps the driver off the node, or the kubelet uses a
-    nonstandard root directory. The driver cannot run on Fargate. If the message says "no matches
-    for kind", the driver's CRDs are missing or too old for that apiVersion.
-  ja: 追加直後のノードでは、ドライバーが登録されると解消します。それ以外では、プロバイダーしかインストールされていないか、taint やノードセレクターでドライバーが配置されていないか、kubelet のルートディレクトリが標準と異なります。Fargate ではこのドライバーは動作しません。"no matches for kind" は、CRD がないか、その apiVersion に対して古すぎることを示します。
+    nonstandard root directory. The driver cannot run on Fargate.
+  ja: 追加直後のノードでは、ドライバーが登録されると解消します。それ以外では、プロバイダーしかインストールされていないか、taint やノードセレクターでドライバーが配置されていないか、kubelet のルートディレクトリが標準と異なります。Fargate ではこのドライバーは動作しません。
 confirm:
   command: kubectl get pods -A -o wide | grep secrets-store
   en: Look for a Running driver pod, not only a provider pod, on the affected pod's node.
@@ -39,8 +36,6 @@ examples:
   - >-
     MountVolume.SetUp failed for volume "secrets" : kubernetes.io/csi: mounter.SetUpAt failed to get
     CSI client: driver name secrets-store.csi.k8s.io not found in the list of registered CSI drivers
-  - >-
-    no matches for kind "SecretProviderClass" in version "secrets-store.csi.x-k8s.io/v1"
 near_misses:
   - >-
     driver name ebs.csi.aws.com not found in the list of registered CSI drivers

@@ -4,8 +4,6 @@ confidence: likely
 patterns:
   - 'provider not found: provider'
   - 'error connecting to provider "'
-  - 'failed to find provider binary'
-  - 'stat /etc/kubernetes/secrets-store-csi-providers/*/provider-*no such file or directory'
 context:
   - 'secrets store object'
   - 'secretproviderclass'
@@ -21,27 +19,24 @@ context:
   - 'secrets-store-csi-providers'
 summary:
   en: >-
-    The secrets volume could not be mounted, likely because its provider is not running on the node
-    or is incompatible with the CSI driver.
-  ja: シークレットのボリュームをマウントできません。プロバイダーがノードで動作していないか、CSI ドライバーと互換性がない可能性があります。
+    The secrets volume could not be mounted, likely because the provider that its
+    SecretProviderClass names is not running on the node.
+  ja: シークレットのボリュームをマウントできません。SecretProviderClass が指定するプロバイダーがノードで動作していない可能性があります。
 explanation:
   en: >-
     The Secrets Store CSI Driver calls a provider, which runs as a separate DaemonSet, through a
     socket on the node. The provider may be missing, not ready or blocked by a taint, or its socket
-    may be in the wrong directory. Early driver versions look for a provider binary by default, so
-    they fail with a gRPC-only provider even if it is running.
-  ja: Secrets Store CSI Driver は、独立した DaemonSet として動作するプロバイダーを、ノード上のソケット経由で呼び出します。プロバイダーが未インストール、準備未完了、taint により未配置であるか、ソケットのディレクトリが誤っていることが考えられます。初期のドライバーはデフォルトでプロバイダーのバイナリを探すため、gRPC 専用のプロバイダーは動作中でも使えません。
+    may be in the wrong directory.
+  ja: Secrets Store CSI Driver は、独立した DaemonSet として動作するプロバイダーを、ノード上のソケット経由で呼び出します。プロバイダーが未インストール、準備未完了、taint により未配置であるか、ソケットのディレクトリが誤っていることが考えられます。
 confirm:
   command: kubectl get pods -A -o wide | grep provider
   en: Look for a Running provider pod on the affected pod's node.
   ja: 該当する Pod のノードに Running のプロバイダーの Pod があるかを確認します。
 fix:
   en: >-
-    If the provider named in the SecretProviderClass is not running on the node, install it with
-    tolerations for the node's taints. Check that its socket directory matches the driver's
-    providersDir setting. If the error names a missing provider binary or file, upgrade the driver
-    or add the provider's name to the driver's --grpc-supported-providers flag.
-  ja: SecretProviderClass が指定するプロバイダーがノードで動作していない場合は、ノードの taint に対する toleration を付けてインストールする。そのソケットのディレクトリをドライバーの providersDir に合わせます。プロバイダーのバイナリやファイルがないというエラーの場合は、ドライバーをアップグレードするか、--grpc-supported-providers フラグにプロバイダー名を追加します。
+    If the provider is not running on the node, install it with tolerations for the node's taints.
+    If it is running, make its socket directory match the driver's providersDir setting.
+  ja: プロバイダーがノードで動作していない場合は、ノードの taint に対する toleration を付けてインストールする。動作している場合は、そのソケットのディレクトリをドライバーの providersDir に合わせます。
 lesson: volumes
 sources:
   - https://github.com/aws/secrets-store-csi-driver-provider-aws/issues/91
@@ -53,10 +48,6 @@ examples:
     MountVolume.SetUp failed for volume "secrets" : rpc error: code = Unknown desc = failed to mount
     secrets store objects for pod default/web, err: error connecting to provider "aws": provider not
     found: provider "aws"
-  - >-
-    failed to mount secrets store objects for pod default/app, err: failed to find provider binary
-    azure, err: stat /etc/kubernetes/secrets-store-csi-providers/azure/provider-azure: no such file
-    or directory
 near_misses:
   - >-
     "Using grpc client" provider="azure" pod="busybox-secrets-store-inline"

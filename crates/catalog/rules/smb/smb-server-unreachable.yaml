@@ -27,8 +27,9 @@ confirm:
   command: nc -vz SMB_SERVER 445
   en: >-
     On the pod's node, check whether port 445 is reachable. A timeout or a refused connection
-    confirms the cause. Replace SMB_SERVER with the server in the message.
-  ja: メッセージのサーバーを指定し、Pod のノードで実行します。タイムアウトするか拒否されれば、これが原因です。
+    confirms the cause. Replace SMB_SERVER with the host name in the share's address
+    (//server/share).
+  ja: 共有のアドレス(//server/share)のホスト名を指定し、Pod のノードで実行します。タイムアウトするか拒否されれば、これが原因です。
 fix:
   en: >-
     Allow TCP port 445 from every node to the server, and check that the server is running at that

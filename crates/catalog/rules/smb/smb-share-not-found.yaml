@@ -21,16 +21,16 @@ explanation:
 confirm:
   command: dmesg -T | grep -i cifs
   en: >-
-    On the pod's node, check the kernel log. BAD_NETWORK_NAME means that the share name is wrong.
-    Other errors can point to DFS or a missing algorithm.
+    On the pod's node, check the kernel log. BAD_NETWORK_NAME means that the share name is wrong. If
+    the log mentions DFS or a missing algorithm, the node's setup is the cause instead.
   ja: Pod のノードで実行します。BAD_NETWORK_NAME なら共有名が誤っています。ほかの行に DFS やアルゴリズムの不足が示されることもあります。
 fix:
   en: >-
     Correct the share address (source) and subdirectory (subDir) in the volume's definition. Create
-    the share or subdirectory only if there is no data to recover. For DFS, install keyutils and
-    cifs-utils on the nodes, or mount the target server directly. FIPS mode blocks NTLM, so use
-    Kerberos or a node that is not in FIPS mode.
-  ja: source と subDir を修正する。共有やサブディレクトリを作成するのは、復旧するデータがない場合に限ります。DFS の場合は、ノードに keyutils と cifs-utils をインストールするか、参照先のサーバーを直接マウントします。FIPS モードでは NTLM を使えないため、Kerberos か FIPS モードでないノードを使います。
+    a missing share or subdirectory only if there is no data to recover. If the address is already
+    correct, follow the kernel log: for a DFS error, install keyutils and cifs-utils on the nodes;
+    for a missing algorithm, use Kerberos or a node that is not in FIPS mode.
+  ja: ボリュームの定義の source と subDir を修正する。共有やサブディレクトリを作成するのは、復旧するデータがない場合に限ります。アドレスが正しい場合は、カーネルログに従います。DFS のエラーならノードに keyutils と cifs-utils をインストールし、アルゴリズムの不足なら Kerberos か FIPS モードでないノードを使います。
 risk:
   en: >-
     Changing a PV's volume source requires recreating the PV. Before you recreate the PV or its PVC,

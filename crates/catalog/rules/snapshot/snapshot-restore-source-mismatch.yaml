@@ -5,32 +5,27 @@ patterns:
   - 'is not handled by CSI driver of StorageClass'
   - 'must have the same volume mode for cloning'
   - 'modifies the mode of the source volume but does not have permission'
-  - 'is less than the size*for the source snapshot'
-  - 'new PVC request must be greater than or equal in size to the specified PVC data source'
-  - 'target resources requests storage size is smaller than the source'
 summary:
   en: >-
-    The restore or clone failed because the new PVC is smaller than its source, or uses a different
-    CSI driver or volumeMode.
-  ja: 新しい PVC がソースより小さいか、CSI ドライバーまたは volumeMode がソースと異なるため、復元またはクローンに失敗しました。
+    The restore or clone failed because the new PVC uses a different CSI driver or volumeMode than
+    its source.
+  ja: 新しい PVC の CSI ドライバーまたは volumeMode がソースと異なるため、復元またはクローンに失敗しました。
 explanation:
   en: >-
-    The PVC must request at least the snapshot's restoreSize or the source PVC's size, however
-    little data it holds. Only the driver that took a snapshot can restore it, and volumeMode must
-    normally stay the same.
-  ja: 実際のデータ量にかかわらず、PVC にはスナップショットの restoreSize またはソース PVC 以上の容量が必要です。スナップショットを復元できるのは作成したドライバーだけで、volumeMode も通常は変更できません。
+    Only the driver that took a snapshot can restore it. The new PVC must normally have the same
+    volumeMode, Filesystem or Block, as the source volume.
+  ja: スナップショットを復元できるのは、作成したドライバーだけです。新しい PVC の volumeMode (Filesystem または Block) は、通常ソースのボリュームと同じにする必要があります。
 confirm:
   command: kubectl get pvc,volumesnapshot -n NAMESPACE -o wide
   en: >-
-    Compare the new PVC's manifest with the source's RESTORESIZE or CAPACITY, STORAGECLASS and
-    VOLUMEMODE.
-  ja: 新しい PVC のマニフェストを、ソースの RESTORESIZE または CAPACITY、STORAGECLASS、VOLUMEMODE と比べます。
+    Compare the STORAGECLASS and VOLUMEMODE of the new PVC with those of the source PVC.
+  ja: 新しい PVC の STORAGECLASS と VOLUMEMODE を、ソースの PVC と比べます。
 fix:
   en: >-
-    Recreate the Pending PVC with at least the source's size, and the same StorageClass and
-    volumeMode. For an intended mode change on restore, annotate the VolumeSnapshotContent with
+    Recreate the Pending PVC with the same StorageClass and volumeMode as the source. To restore a
+    snapshot with a different volumeMode on purpose, annotate the VolumeSnapshotContent with
     snapshot.storage.kubernetes.io/allow-volume-mode-change=true.
-  ja: ソース以上の容量と、ソースと同じ StorageClass と volumeMode で、Pending の PVC を再作成する。復元時に意図してモードを変える場合は、VolumeSnapshotContent に snapshot.storage.kubernetes.io/allow-volume-mode-change=true アノテーションを付けます。
+  ja: ソースと同じ StorageClass と volumeMode で、Pending の PVC を再作成する。復元時に意図してモードを変える場合は、VolumeSnapshotContent に snapshot.storage.kubernetes.io/allow-volume-mode-change=true アノテーションを付けます。
 risk:
   en: >-
     When you recreate the Pending PVC, do not delete the source snapshot or source PVC. Restore a
@@ -46,12 +41,6 @@ examples:
     error getting handle for DataSource Type PersistentVolumeClaim by Name data: the source PVC and
     destination PVCs must have the same volume mode for cloning. Source is Block, but new PVC
     requested Filesystem
-  - >-
-    error getting handle for DataSource Type VolumeSnapshot by Name snap1: requested volume size
-    1073741824 is less than the size 2147483648 for the source snapshot snap1
-  - >-
-    admission webhook "datavolume-validate.cdi.kubevirt.io" denied the request: target resources
-    requests storage size is smaller than the source
 near_misses:
   - >-
     Successfully provisioned volume pvc-3f1a

@@ -11,26 +11,25 @@ patterns:
   - 'DataSource Type VolumeSnapshot*from api server: the server could not find'
 summary:
   en: >-
-    The PVC cannot be restored, likely because its source VolumeSnapshot is not ready yet or is
-    missing from the namespace.
-  ja: PVC を復元できません。ソースの VolumeSnapshot がまだ準備できていないか、同じ Namespace にない可能性があります。
+    The PVC cannot be restored, likely because its source VolumeSnapshot is not ready to use.
+  ja: PVC を復元できません。ソースの VolumeSnapshot が使用可能な状態でない可能性があります。
 explanation:
   en: >-
-    The provisioner retries until the VolumeSnapshot in dataSource exists in the PVC's namespace and
-    is ready to use. A large snapshot can take a long time to become ready. If a snapshot never gets
-    a status, usually no snapshot controller is running. The lookup also fails if the snapshot CRDs
-    are not installed.
-  ja: プロビジョナーは、dataSource の VolumeSnapshot が PVC と同じ Namespace に存在し、使用可能になるまで再試行します。大きなスナップショットには時間がかかります。status がいつまでも付かない場合は、多くはスナップショットコントローラーが動いていません。スナップショットの CRD がない場合も、取得に失敗します。
+    The provisioner retries until the VolumeSnapshot in dataSource is ready to use, which can take a
+    long time for a large snapshot. A snapshot never becomes ready if the snapshot controller or its
+    CRDs are not installed.
+  ja: プロビジョナーは、dataSource の VolumeSnapshot が使用可能になるまで再試行します。大きなスナップショットには時間がかかります。スナップショットコントローラーやその CRD がインストールされていない場合は、いつまでも使用可能になりません。
 confirm:
   command: kubectl describe volumesnapshot -n NAMESPACE
-  en: Check that the snapshot exists, then read Ready To Use and Error.
-  ja: スナップショットが存在することを確認し、Ready To Use と Error を読みます。
+  en: >-
+    Find the snapshot that the message names, and read Ready To Use and Error in its status.
+  ja: メッセージにあるスナップショットを探し、status の Ready To Use と Error を読みます。
 fix:
   en: >-
-    If the snapshot is not found, create a new PVC in the namespace of an existing snapshot, and
-    name that snapshot in dataSource. If the snapshot exists, fix any error in its status, or let it
-    finish if it is still in progress. If it has no status, install the snapshot controller.
-  ja: スナップショットが見つからない場合は、既存のスナップショットと同じ Namespace に、それを dataSource に指定した PVC を新しく作成する。存在する場合は、status のエラーを解消するか、作成中であれば完了を待ちます。status がない場合は、スナップショットコントローラーをインストールします。
+    Fix any error in the snapshot's status. If the snapshot has no status, install the snapshot
+    controller and its CRDs. Provisioning resumes automatically once the snapshot is ready. If the
+    snapshot is Terminating or gone, create a new PVC from another snapshot.
+  ja: スナップショットの status にエラーがあれば解消する。status がない場合は、スナップショットコントローラーとその CRD をインストールします。スナップショットが使用可能になると、プロビジョニングは自動で再開します。スナップショットが削除中か、すでにない場合は、別のスナップショットから PVC を新しく作成します。
 lesson: volumes
 sources:
   - https://github.com/kubernetes-csi/external-provisioner/blob/0688604faa43ae14273cf71fbfde4f3534ec6b8c/pkg/controller/controller.go

@@ -32,9 +32,9 @@ fix:
     ストレージ容量の追跡に切り替える。TopoLVM の Helm チャートで controller.storageCapacityTracking.enabled=true、scheduler.enabled=false、webhook.podMutatingWebhook.enabled=false を設定し、Pending の Pod を再作成します。または、capacity リソースに ignoredByScheduler: true を指定して、kube-scheduler の設定に拡張を追加します。
 risk:
   en: >-
-    A mistake in the kube-scheduler configuration stops all scheduling. Save a copy before you edit
-    it.
-  ja: kube-scheduler の設定を誤ると、すべてのスケジューリングが止まります。設定のコピーを残してください。
+    If you edit the kube-scheduler configuration, save a copy first, because a mistake in it stops
+    all scheduling.
+  ja: kube-scheduler の設定を誤ると、すべてのスケジューリングが止まります。編集する場合は、先にコピーを残してください。
 sources:
   - https://github.com/topolvm/topolvm/issues/235
   - https://github.com/topolvm/topolvm/blob/83e3dcee2fd750e3c3f40f74faa90ced8e9676c7/docs/topolvm-scheduler.md

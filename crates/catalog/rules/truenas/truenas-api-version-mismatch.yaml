@@ -13,15 +13,14 @@ summary:
   ja: TrueNAS がリクエストを拒否しました。democratic-csi のバージョンやドライバーの種類が、TrueNAS のリリースに合っていない可能性があります。
 explanation:
   en: >-
-    The request has fields that this release's API does not accept. Older democratic-csi images send
-    them to TrueNAS 25.04 and later. The freenas-api drivers work only with TrueNAS SCALE, so
-    TrueNAS CORE rejects their create_ancestors field.
-  ja: このリリースの API が受け付けないフィールドがリクエストに含まれています。古い democratic-csi のイメージは、TrueNAS 25.04 以降にそのようなフィールドを送ります。freenas-api 系のドライバーは SCALE 専用のため、CORE は create_ancestors を拒否します。
+    Each TrueNAS release accepts different API fields. Older democratic-csi images send fields that
+    TrueNAS 25.04 and later reject. The freenas-api drivers work only with TrueNAS SCALE.
+  ja: API が受け付けるフィールドは TrueNAS のリリースごとに異なります。古い democratic-csi のイメージは、TrueNAS 25.04 以降が拒否するフィールドを送ります。freenas-api 系のドライバーは SCALE 専用です。
 confirm:
   command: kubectl get pods -A -o yaml | grep 'image:.*democratic-csi'
   en: >-
-    Compare the image tag and the driver setting with the TrueNAS edition and version.
-  ja: イメージのタグと driver の設定を、TrueNAS のエディションやバージョンと比べます。
+    Find the democratic-csi image tag, and check whether that version supports your TrueNAS release.
+  ja: democratic-csi のイメージのタグを調べ、そのバージョンが使用中の TrueNAS のリリースに対応しているかを確認します。
 fix:
   en: >-
     After a TrueNAS upgrade, update the democratic-csi image. At first, only the image tagged "next"
@@ -30,8 +29,9 @@ fix:
   ja: TrueNAS のアップグレード後は、democratic-csi のイメージを更新する。新しいリリースへの対応は、当初 next タグにしかないことがあります。CORE では、freenas-api 系ではなく SSH を使う freenas-nfs や freenas-iscsi ドライバーを使います。
 risk:
   en: >-
-    The democratic-csi image tagged "next" is a development build, so test it first. Do not change
-    the CSI driver name or datasetParentName, because existing PVs depend on them.
+    If you use the democratic-csi image tagged "next", test it first, because it is a development
+    build. Do not change the CSI driver name or datasetParentName, because existing PVs depend on
+    them.
   ja: next タグは開発版です。先にテストしてください。既存の PV が依存するため、CSI ドライバー名と datasetParentName は変更しないでください。
 sources:
   - https://github.com/democratic-csi/democratic-csi/issues/522
@@ -40,9 +40,6 @@ sources:
   - https://github.com/democratic-csi/democratic-csi/blob/8a4a28a87f496359876655dfb0bb63715d5f2657/src/driver/freenas/api.js
   - https://github.com/democratic-csi/democratic-csi/pull/537
 examples:
-  - >-
-    failed to provision volume with StorageClass "fast": rpc error: code = Internal desc = Error:
-    {"create_ancestors":[{"message":"Field was not expected","errno":22}]}
   - >-
     received error creating nfs share - code: 422 body: {"data.paths":[{"message":"Extra inputs are
     not permitted","errno":22}]}

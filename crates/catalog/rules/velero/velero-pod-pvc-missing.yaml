@@ -19,8 +19,8 @@ confirm:
   command: velero restore describe RESTORE_NAME --details
   en: >-
     Check the restore's Resources and Label selector, and look for an error about the PVC. Replace
-    RESTORE_NAME with the restore in the message.
-  ja: メッセージにある復元を指定します。Resources と Label selector を確認し、PVC に関するエラーを探します。
+    RESTORE_NAME with the restore's name, which velero restore get lists.
+  ja: velero restore get で確認できる復元の名前を指定します。Resources と Label selector を確認し、PVC に関するエラーを探します。
 fix:
   en: >-
     Restore again with pods, persistentvolumeclaims and persistentvolumes included. Velero skips

@@ -2,7 +2,6 @@ operation: snapshot
 persistence: permanent
 confidence: likely
 patterns:
-  - 'missing region in aws configuration'
   - 'Error getting volume snapshotter for volume snapshot location*config has invalid keys'
   - 'unable to locate VolumeSnapshotter plugin named'
 context:
@@ -11,9 +10,9 @@ context:
   - 'VolumeSnapshotter plugin'
 summary:
   en: >-
-    Velero cannot take volume snapshots, likely because its VolumeSnapshotLocation lacks a region or
-    plugin, or has an unsupported key.
-  ja: Velero がボリュームのスナップショットを取れません。VolumeSnapshotLocation にリージョンがないか、未対応のキーがあるか、対応するプラグインがない可能性があります。
+    Velero cannot take volume snapshots, likely because its VolumeSnapshotLocation names a missing
+    plugin or has an unsupported key.
+  ja: Velero がボリュームのスナップショットを取れません。VolumeSnapshotLocation に対応するプラグインがないか、未対応のキーがある可能性があります。
 explanation:
   en: >-
     The VolumeSnapshotLocation is configured separately from the BackupStorageLocation.
@@ -23,16 +22,16 @@ explanation:
 confirm:
   command: kubectl describe volumesnapshotlocations.velero.io -n velero
   en: >-
-    Check whether Config lacks a region or contains the rejected key, and whether Provider specifies
-    a plugin that is not installed.
-  ja: Config に region がないか、拒否されたキーがあるか、Provider のプラグインがインストールされていません。
+    Check whether Provider names a plugin that is not installed, or Config contains a key that the
+    message rejects.
+  ja: Provider のプラグインがインストールされているか、メッセージで拒否されたキーが Config にないかを確認します。
 fix:
   en: >-
-    For EBS volumes, set spec.config.region in the VolumeSnapshotLocation to their region. Remove
-    any rejected key. Install a missing plugin with velero plugin add, or correct spec.provider. If
-    the provider cannot snapshot your volumes, turn off snapshots (--snapshot-volumes=false) and use
-    File System Backup (--default-volumes-to-fs-backup), which needs the node-agent.
-  ja: EBS ボリュームの場合は、spec.config.region にそのリージョンを設定する。拒否されたキーは取り除きます。プラグインがなければ velero plugin add で追加するか、spec.provider を修正します。プロバイダーがスナップショットを取れないボリュームは、--snapshot-volumes=false と --default-volumes-to-fs-backup でバックアップします。これには node-agent が必要です。
+    Remove any rejected key from spec.config. Install a missing plugin with velero plugin add, or
+    correct spec.provider. If the provider cannot snapshot your volumes, turn off snapshots
+    (--snapshot-volumes=false) and use File System Backup (--default-volumes-to-fs-backup), which
+    needs the node-agent.
+  ja: 拒否されたキーを spec.config から取り除く。プラグインがなければ velero plugin add で追加するか、spec.provider を修正します。プロバイダーがスナップショットを取れないボリュームは、--snapshot-volumes=false と --default-volumes-to-fs-backup でバックアップします。これには node-agent が必要です。
 risk:
   en: >-
     Affected backups may contain no volume data, so take a new backup and test a restore. Turning
@@ -47,9 +46,6 @@ sources:
   - https://github.com/velero-io/velero/issues/1279
   - https://github.com/vmware-tanzu/velero/blob/d30d389b/pkg/plugin/clientmgmt/process/registry.go
 examples:
-  - >-
-    level=error msg="Error getting volume snapshotter for volume snapshot location"
-    backup=velero/daily error="rpc error: code = Unknown desc = missing region in aws configuration"
   - >-
     level=error msg="Error getting volume snapshotter for volume snapshot location"
     backup=velero/daily error="rpc error: code = Unknown desc = config has invalid keys

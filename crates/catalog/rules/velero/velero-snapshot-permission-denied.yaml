@@ -11,6 +11,7 @@ patterns:
 overrides:
   - gce-pd-permission-denied
   - ebs-iam-permission-denied
+  - ebs-iam-explicit-deny
 summary:
   en: >-
     Velero cannot snapshot or restore the volume because its cloud identity lacks an IAM permission

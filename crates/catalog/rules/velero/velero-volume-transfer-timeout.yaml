@@ -2,7 +2,6 @@ operation: snapshot
 persistence: unknown
 confidence: generic
 patterns:
-  - 'timed out waiting for all PodVolumeBackups to complete'
   - 'timed out waiting for all PodVolumeRestores to complete'
   - 'timeout on preparing data upload'
   - 'timeout on preparing data download'
@@ -49,9 +48,6 @@ sources:
   - https://github.com/vmware-tanzu/velero/blob/v1.14.0/pkg/controller/data_upload_controller.go
   - https://github.com/vmware-tanzu/velero/blob/v1.14.0/pkg/util/kube/pod.go
 examples:
-  - >-
-    level=error msg="Error backing up item" error="timed out waiting for all PodVolumeBackups to
-    complete"
   - >-
     found a dataupload velero/daily-x7k with expose error: Pod is unschedulable: 0/3 nodes are
     available. mark it as cancel

@@ -6,7 +6,6 @@ patterns:
   - 'provision volume*No VM found'
   - 'shared datastores*virtual machine wasn''t found'
   - 'shared datastores*node wasn''t found'
-  - 'shared datastores*has already been deleted or has not been completely created'
   - 'failed to find VirtualMachine for node'
   - 'attach failed*No VM found'
   - 'Unable to find VM by UUID. VM UUID:'
@@ -30,17 +29,17 @@ confirm:
   ja: すべてのノードに、vsphere:// と実在する VM の UUID が設定されている必要があります。
 fix:
   en: >-
-    Check that the driver's datacenters setting covers every node VM. Set each empty providerID to
-    vsphere:// followed by the VM's UUID. With the CSI driver, run the external vSphere cloud
-    provider (--cloud-provider=external on the kubelet), which sets providerID on new nodes. Delete
-    Node objects whose VMs are gone, and restart vsphere-csi-controller (kube-controller-manager for
-    the in-tree plugin).
-  ja: ドライバーの設定の datacenters がすべてのノードの VM を含むことを確認する。空の providerID に vsphere:// と VM の UUID を設定します。CSI ドライバーの場合は、新しいノードに providerID を設定する外部の vSphere クラウドプロバイダーを使います(kubelet に --cloud-provider=external を指定)。VM がなくなった Node オブジェクトを削除し、vsphere-csi-controller (in-tree プラグインでは kube-controller-manager) を再起動します。
+    Set each empty providerID to vsphere:// followed by the VM's UUID, and delete any Node whose VM
+    is gone. Check that the driver's datacenters setting covers every node VM. Then restart
+    vsphere-csi-controller, or kube-controller-manager if you use the in-tree plugin. With the CSI
+    driver, also run the external vSphere cloud provider (--cloud-provider=external on the kubelet),
+    so that new nodes get a providerID.
+  ja: 空の providerID に vsphere:// と VM の UUID を設定し、VM がなくなった Node を削除する。ドライバーの設定の datacenters がすべてのノードの VM を含むことを確認します。その後、vsphere-csi-controller (in-tree プラグインでは kube-controller-manager) を再起動します。CSI ドライバーの場合は、新しいノードに providerID が設定されるよう、外部の vSphere クラウドプロバイダーも使います(kubelet に --cloud-provider=external を指定)。
 risk:
   en: >-
-    A providerID cannot be changed once set. Deleting a Node also deletes its pods, so first check
-    in vCenter that its VM is gone. Moving a cluster to the external vSphere cloud provider breaks
-    in-tree volumes that are not migrated to CSI.
+    A providerID cannot be changed once set. If you delete a Node, its pods are deleted too, so
+    first check in vCenter that its VM is gone. If you switch to the external cloud provider,
+    in-tree volumes that are not migrated to CSI stop working.
   ja: providerID は一度設定すると変更できません。Node を削除するとその Pod も削除されるため、先に vCenter で VM がないことを確認してください。クラスターを外部の vSphere クラウドプロバイダーに切り替えると、CSI に移行していない in-tree のボリュームが使えなくなります。
 lesson: volumes
 sources:

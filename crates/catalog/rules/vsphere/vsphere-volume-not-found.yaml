@@ -21,15 +21,17 @@ explanation:
 confirm:
   command: govc disk.ls -ds DATASTORE VOLUME_ID
   en: >-
-    Check which datastore has the disk. Replace VOLUME_ID with the ID in the message, and DATASTORE
-    with the original datastore, then with any that the node VMs moved to.
+    Check which datastore has the disk. Replace VOLUME_ID with the disk ID in the message. For
+    DATASTORE, try the original datastore first, then each datastore that the node VMs were moved
+    to.
   ja: メッセージのボリューム ID を指定します。元のデータストアと、ノードの VM の移動先のデータストアで試します。
 fix:
   en: >-
-    Turn off Storage DRS for the node VMs. Locate the VMDK and ask VMware support to repair the
-    volume's record. If the disk is gone, restore a backup to a new PVC. For a static PV, check
-    volumePath or volumeHandle first.
-  ja: ノードの VM の Storage DRS を無効にする。VMDK の場所を確認し、VMware のサポートにボリュームの記録の修復を依頼します。ディスクが失われている場合は、バックアップを新しい PVC に復元します。静的な PV では、先に volumePath または volumeHandle を確認します。
+    Locate the volume's disk (VMDK file). If a static PV has the wrong volumePath or volumeHandle,
+    create a new PV with the correct value. If the disk was moved, ask VMware support to repair the
+    volume's record, and turn off Storage DRS for the node VMs. If the disk is gone, restore a
+    backup to a new PVC.
+  ja: ボリュームのディスク(VMDK ファイル)の場所を確認する。静的な PV の volumePath や volumeHandle が誤っている場合は、正しい値で PV を新しく作成します。ディスクが移動されていた場合は、VMware のサポートにボリュームの記録の修復を依頼し、ノードの VM の Storage DRS を無効にします。ディスクが失われている場合は、バックアップを新しい PVC に復元します。
 risk:
   en: >-
     Keep the PV, PVC and old node VMs until the data is recovered. Deleting them can delete the

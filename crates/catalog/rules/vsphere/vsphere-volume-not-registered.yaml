@@ -10,9 +10,9 @@ overrides:
   - vsphere-disk-uuid-disabled
 summary:
   en: >-
-    The vSphere volume cannot be attached or detached, likely because vCenter lost its CNS record
-    and the VolumeAttachment is stale.
-  ja: vSphere のボリュームをアタッチまたはデタッチできません。vCenter の CNS の記録が失われ、VolumeAttachment が古いままになっている可能性があります。
+    The vSphere volume cannot be attached or detached, likely because vCenter lost its record of the
+    volume and the VolumeAttachment is stale.
+  ja: vSphere のボリュームをアタッチまたはデタッチできません。vCenter のボリュームの記録が失われ、VolumeAttachment が古いままになっている可能性があります。
 explanation:
   en: >-
     vCenter tracks volumes in Cloud Native Storage (CNS). When a CNS record is lost, the disk
@@ -28,15 +28,16 @@ confirm:
   ja: ノードと状態を、vCenter 上のその VM のディスクと比較します。
 fix:
   en: >-
-    If the error outlasts a full sync (every 30 minutes by default) and no VM has the disk attached,
-    delete the stale VolumeAttachment so that it is recreated. Upgrade the driver if it is old. If
-    clusters share a cluster-id, ask VMware support how to make it unique.
+    If the error is more than 30 minutes old (the default interval of the driver's full sync) and no
+    VM has the disk attached, delete the stale VolumeAttachment so that it is recreated. Upgrade the
+    driver if it is old. If several clusters have the same cluster-id in their driver configuration,
+    ask VMware support how to make it unique.
   ja: フル同期(デフォルトでは 30 分ごと)の後もエラーが続き、どの VM にもディスクがアタッチされていない場合は、古い VolumeAttachment を削除して再作成させる。ドライバーが古い場合はアップグレードします。複数のクラスターで cluster-id が同じ場合は、一意にする方法を VMware のサポートに相談します。
 risk:
   en: >-
     Deleting a VolumeAttachment while its disk is mounted can corrupt the data, so first check in
-    vCenter that no VM has the disk attached. Keep the PV and PVC. Changing the driver's cluster-id
-    setting can make operations on existing volumes fail.
+    vCenter that no VM has the disk attached. Keep the PV and PVC. If you change the driver's
+    cluster-id setting, operations on existing volumes can fail.
   ja: ディスクのマウント中に VolumeAttachment を削除するとデータが破損することがあるため、どの VM にもアタッチされていないことを先に vCenter で確認してください。PV と PVC は残してください。ドライバーの cluster-id を変更すると、既存のボリュームの操作に失敗することがあります。
 lesson: volumes
 sources:

@@ -1,0 +1,45 @@
+operation: mount
+persistence: permanent
+confidence: likely
+patterns:
+  - 'hostPath type check failed: *.sock is not a directory'
+  - 'hostPath type check failed: *.sock is not a file'
+overrides:
+  - hostpath-type-check-failed
+summary:
+  en: >-
+    The hostPath volume cannot be mounted, likely because the path is a Unix socket but
+    hostPath.type is not Socket.
+  ja: hostPath ボリュームをマウントできません。パスは Unix ソケットなのに、hostPath.type が Socket になっていない可能性があります。
+explanation:
+  en: >-
+    The kubelet checks that the path has the declared type before mounting it, and a socket counts
+    as neither a directory nor a file. The check also fails if the path does not exist on the node.
+  ja: kubelet はマウントの前に、パスが宣言されたタイプかどうかを検査します。ソケットはディレクトリにもファイルにも該当しません。パスがノードに存在しない場合も検査は失敗します。
+confirm:
+  command: ls -ld HOST_PATH
+  en: >-
+    On the pod's node, check whether the path exists. A socket's mode starts with s. Replace
+    HOST_PATH with the path in the error.
+  ja: Pod のノードで、HOST_PATH をエラーにあるパスに置き換えて実行します。ソケットであれば、モードが s で始まります。
+fix:
+  en: >-
+    Set the volume's hostPath.type to Socket in the workload's manifest. If the socket does not
+    exist on the node, also correct hostPath.path or start the service that provides the socket.
+  ja: ワークロードのマニフェストで、ボリュームの hostPath.type を Socket にする。ソケットがノードに存在しない場合は、hostPath.path も修正するか、ソケットを提供するサービスを起動します。
+risk:
+  en: >-
+    If you give a pod access to a socket on the node, it can control the service behind that socket,
+    which can amount to root access to the node.
+  ja: ノードのソケットへのアクセスを Pod に与えると、Pod はそのサービスを操作できます。これはノードの root 権限に相当することがあります。
+lesson: volumes
+sources:
+  - https://github.com/madhuakula/kubernetes-goat/issues/186
+  - https://github.com/kubernetes-sigs/kind/issues/1002
+examples:
+  - >-
+    MountVolume.SetUp failed for volume "data" : hostPath type check failed: /var/run/docker.sock is
+    not a file
+near_misses:
+  - >-
+    hostPath type check failed: /mnt/data is not a directory
