@@ -9,7 +9,7 @@ use tsunagu_kubectl::print::Kubectl;
 use tsunagu_kubectl::read;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
-    Command, Eta, Event, Forecast, Goal, Rule, TaintEffect, WorkloadKind, World,
+    ClaimRef, Command, Eta, Event, Forecast, Goal, Rule, TaintEffect, WorkloadKind, World,
 };
 use tsunagu_model::names::Name;
 use tsunagu_model::time::{Millis, TimingCase};
@@ -97,10 +97,14 @@ fn parse_command(world: &World, namespace: &Name, line: &str) -> Option<Command>
         ["patch", "deployment", target, ..] if line.contains("Recreate") => {
             Command::SetStrategy(workload(target), WorkloadKind::Recreate)
         }
-        ["patch", "pv", target, ..] => Command::ClearClaimRef {
-            volume: world.volume_named(&name(target)).unwrap(),
-            uid_only: false,
-        },
+        ["patch", "pv", target, ..] => {
+            let (_, rest) = line.split_once(r#""name":""#)?;
+            let claim = ClaimRef {
+                namespace: namespace.clone(),
+                name: name(rest.split_once('"')?.0),
+            };
+            Command::SetClaimRef(world.volume_named(&name(target)).unwrap(), claim)
+        }
         // The other commands need input that the user has to write.
         _ => return None,
     })
@@ -304,4 +308,19 @@ fn diagnosis_of_kubectl_output_matches_the_model() {
     assert!(counts["Never"] + counts["Automatic"] > 420, "{counts:?}");
     assert!(counts["Unknown"] < 135, "{counts:?}");
     assert!(fixes_checked > 100, "only {fixes_checked} fixes checked");
+}
+
+#[test]
+fn the_scheduler_event_names_a_lost_pvc_and_its_pv() {
+    let mut stories = cluster_stories(TimingCase::Typical).into_iter();
+    let (_, timeline) = stories.find(|(name, _)| name == "lost-pvc").unwrap();
+    let mut world = timeline.start().clone();
+    let mut history = Vec::new();
+    let mut events = String::new();
+    for step in timeline.past() {
+        history.extend(world.apply(&step.command).unwrap_or_default());
+        events += &Kubectl::new(&world, &history).events();
+    }
+    assert!(events.contains(r#""robbed" bound to non-existent persistentvolume "pv-b""#));
+    assert!(!events.contains(r#""""#), "{events}");
 }

@@ -20,7 +20,7 @@ pub(crate) use workloads::{ordinal, workload_key};
 use objects::{NOW, model_time};
 use std::collections::{HashMap, HashSet};
 use std::ptr;
-use tsunagu_kubectl::observed::{self, NO_PROVISIONER, ObservedState, text};
+use tsunagu_kubectl::observed::{self, NO_PROVISIONER, Observation, ObservedState, text};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::observed::{Attachment, Claim, ClaimOwner, ClusterSnapshot, Node, Pod};
 use tsunagu_model::cluster::{
@@ -209,17 +209,17 @@ impl<'s> Index<'s> {
         }
 
         let mut attachments = Vec::new();
-        let mut attached = HashSet::new();
         for volume in &slice.volumes {
+            let is_single_node = !objects::modes(volume.modes.value()).is_multi_attach_allowed();
+            let mut is_attached = false;
             for observed in self.attachments(&volume.meta.name) {
                 let mut converted = convert_attachment(observed)?;
                 // After a failed detach, a single-node volume can have two VolumeAttachments with
                 // `attached: true`. Treat only the first as attached in the storage backend.
-                if attached.contains(&converted.volume) {
+                if is_single_node && is_attached {
                     converted.attached_in_backend = Some(false);
-                } else if converted.attached {
-                    attached.insert(converted.volume.clone());
                 }
+                is_attached |= converted.attached;
                 converted.detach_requested_at = claims.get(&converted.volume).and_then(|claim| {
                     let pods = consumers.get(&(&converted.node, &claim.namespace, &claim.name));
                     let released = self.released_at(observed).map(model_time);
@@ -271,5 +271,29 @@ pub(crate) fn keep_newest_default(classes: &mut [StorageClass], observed: &Obser
         .map(|class| class.meta.name.as_str());
     for class in classes {
         class.is_default &= Some(class.name.as_str()) == newest;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn only_a_single_node_volume_is_limited_to_one_attachment_in_the_backend() {
+        for (modes, expected) in [("RWO", Some(false)), ("RWX", None), ("ROX", None)] {
+            let observed = tsunagu_kubectl::read(&format!(
+                "\
+NAME   ACCESS MODES   RECLAIM POLICY   STATUS
+pv-1   {modes}            Retain           Available
+
+NAME    ATTACHER   PV     NODE     ATTACHED   AGE
+csi-1   disk       pv-1   node-a   true       1h
+csi-2   disk       pv-1   node-b   true       1h
+"
+            ));
+            let snapshot = super::snapshot(&observed).expect("all objects have names");
+            assert_eq!(
+                snapshot.attachments[1].attached_in_backend, expected,
+                "{modes}"
+            );
+        }
     }
 }

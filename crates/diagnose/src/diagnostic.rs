@@ -6,9 +6,9 @@ pub(crate) mod known_error;
 
 use crate::check::Finding;
 use crate::evidence::KnownError;
-use crate::shell::is_safe;
+use crate::shell::{cluster_warning, is_safe};
 use crate::simulation::Resolution;
-use crate::text::{Text, localized};
+use crate::text::{Text, join_lines, localized};
 use action::Action;
 use serde::{Deserialize, Serialize};
 use tsunagu_i18n::Lang;
@@ -442,7 +442,12 @@ impl Diagnostic {
             manual: fix.manual,
             manual_steps: fix.manual_steps.clone(),
             affects_whole_node: fix.affects_whole_node,
-            risk: fix.risk.as_ref().map(|risk| risk.get(lang).into()),
+            risk: join_lines(
+                cluster_warning(observed)
+                    .into_iter()
+                    .chain(fix.risk.clone()),
+            )
+            .map(|risk| risk.get(lang).into()),
             notes: fix.notes.iter().map(|note| note.get(lang).into()).collect(),
         });
         LocalizedDiagnostic {

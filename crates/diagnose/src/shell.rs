@@ -1,6 +1,7 @@
 //! Builds suggested commands and checks that they are safe to paste into a shell.
 
-use tsunagu_kubectl::observed::ObservedState;
+use crate::text::{Text, localized};
+use tsunagu_kubectl::observed::{ClusterAmbiguity, ObservedState};
 
 /// The options of the commands that [`is_safe`] accepts.
 const OPTIONS: &[&str] = &[
@@ -62,10 +63,23 @@ pub fn cluster_options(input: &ObservedState) -> String {
         .collect()
 }
 
+/// Returns a warning if the [`cluster_options`] might not select the cluster of the input.
+pub(crate) fn cluster_warning(input: &ObservedState) -> Option<Text> {
+    Some(match input.cluster_ambiguity? {
+        ClusterAmbiguity::Mixed => localized!(
+            "入力の途中で kubeconfig またはコンテキストが変わっているため、複数のクラスターの出力が混在している可能性があります。変更を加える前に、kubectl の接続先が正しいクラスターであることを確認してください。",
+            "The input switches to another kubeconfig or context, so it may mix output from different clusters. Before you change anything, make sure that kubectl targets the right cluster."
+        ),
+        ClusterAmbiguity::Unrepeatable => localized!(
+            "入力では、変数や複数の kubeconfig ファイルなど、ここでは再現できない方法でクラスターが選択されています。変更を加える前に、kubectl の接続先が同じクラスターであることを確認してください。",
+            "The input selects its cluster in a way that cannot be repeated here, such as with a variable or several kubeconfig files. Before you change anything, make sure that kubectl targets the same cluster."
+        ),
+    })
+}
+
 /// Quotes a path as a single shell word, in which the shell expands only a leading home directory.
 fn quoted_path(path: &str) -> String {
-    let homes = ["~/", "$HOME/", "${HOME}/"];
-    match homes.iter().find_map(|home| path.strip_prefix(home)) {
+    match path.strip_prefix("~/") {
         Some(relative) => format!("~/{}", quoted(relative)),
         None => quoted(path),
     }

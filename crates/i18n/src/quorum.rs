@@ -244,6 +244,21 @@ pub fn kind(kind: DomainKind, lang: Lang) -> &'static str {
     name.text(lang)
 }
 
+/// Returns the plural form of [`kind`].
+fn plural_kind(kind: DomainKind, lang: Lang) -> &'static str {
+    let name = match kind {
+        DomainKind::Site => Name::Sites,
+        DomainKind::Host => Name::Hosts,
+        DomainKind::Rack => Name::Racks,
+        DomainKind::Power => Name::PowerSources,
+        DomainKind::Switch => Name::Switches,
+        DomainKind::Storage => Name::StorageSystems,
+        DomainKind::Link => Name::Links,
+        DomainKind::Software => Name::SoftwareComponents,
+    };
+    name.text(lang)
+}
+
 /// Returns the name of an example placement.
 #[must_use]
 pub fn placement_name(preset: Preset, lang: Lang) -> &'static str {
@@ -320,6 +335,7 @@ pub fn describe_change(
     lang: Lang,
 ) -> String {
     let kind = kind(domain_kind, lang);
+    let kinds = plural_kind(domain_kind, lang);
     let Some(change) = change else {
         return fill(Advice::Survives.text(lang), &[("kind", kind)]);
     };
@@ -338,7 +354,11 @@ pub fn describe_change(
         };
         lines.push(fill(
             advice.text(lang),
-            &[("kind", kind), ("count", &count.to_string())],
+            &[
+                ("kind", kind),
+                ("kinds", kinds),
+                ("count", &count.to_string()),
+            ],
         ));
     }
     if !change.transit_domains.is_empty() {

@@ -10,5 +10,5 @@ pub(crate) mod unapplied;
 mod values;
 
 pub use objects::*;
-pub use state::ObservedState;
+pub use state::{ClusterAmbiguity, ObservedState};
 pub use values::*;

@@ -1,5 +1,6 @@
 //! Parsers that turn kubectl output and API objects into the [observed state](crate::observed).
 
+mod cluster;
 mod command;
 mod describe;
 mod edit;

@@ -93,3 +93,36 @@ pub(crate) fn withhold_node_wide_fixes(
     }
     must_withhold
 }
+
+#[cfg(test)]
+mod tests {
+    use super::withhold_node_wide_fixes;
+    use tsunagu_diagnose::{Resolution, storage_diagnostics};
+    use tsunagu_i18n::Lang;
+
+    #[test]
+    fn the_restart_of_a_node_that_has_probably_failed_needs_all_namespaces() {
+        let mut state = tsunagu_kubectl::read(
+            "\
+Name:           db-0
+Namespace:      shop
+Node:           node-a/10.0.0.1
+Status:         Terminating (lasts 20m)
+Controlled By:  StatefulSet/db
+Volumes:
+  data:
+    ClaimName:  data
+Events:
+  Warning  NodeNotReady  25m  node-controller  Node is not ready
+",
+        );
+        let mut diagnosis = storage_diagnostics(&state, Lang::En).remove(0);
+        assert_eq!(diagnosis.resolution, Resolution::Unknown);
+        assert!(!withhold_node_wide_fixes(&mut diagnosis, &state));
+        assert!(diagnosis.fixes[0].description.contains("Restart node-a"));
+
+        state.scope = Some("shop".into());
+        assert!(withhold_node_wide_fixes(&mut diagnosis, &state));
+        assert_eq!(diagnosis.fixes, []);
+    }
+}

@@ -55,7 +55,7 @@ pub(crate) fn driver_name(text: &str) -> Option<Name> {
     name(&text.to_ascii_lowercase().replace(['/', '_'], "."))
 }
 
-fn modes(modes: Option<&AccessModeList>) -> AccessModes {
+pub(super) fn modes(modes: Option<&AccessModeList>) -> AccessModes {
     modes.map_or(AccessMode::ReadWriteOnce.into(), AccessModeList::to_model)
 }
 

@@ -50,18 +50,23 @@ impl Evidence<'_> {
             {
                 ClaimState::Lost
             }
-            _ if self.is_pending(claim) => ClaimState::Pending,
+            _ if self.is_unbound(claim) => ClaimState::Pending,
             _ => self
                 .expansion(claim)
                 .map_or(ClaimState::Bound, ClaimState::Expanding),
         }
     }
 
+    /// Returns whether a PVC is waiting to be bound, as opposed to Bound, Lost or Terminating.
+    pub(crate) fn is_pending(&self, claim: &Claim) -> bool {
+        matches!(self.claim_state(claim), ClaimState::Pending)
+    }
+
     /// Returns whether a PVC has any status other than Bound, including Lost and Terminating.
     ///
     /// If the input does not show the status, it is inferred from the PVC's events. If there are
     /// none, the PVC is assumed to be Pending.
-    pub(crate) fn is_pending(&self, claim: &Claim) -> bool {
+    fn is_unbound(&self, claim: &Claim) -> bool {
         use MessageKind::*;
         if let Some(status) = claim.status.value() {
             return *status != ClaimStatus::Bound;
@@ -208,5 +213,31 @@ impl Evidence<'_> {
             !self.observed.nodes.is_empty()
                 && !self.observed.nodes.iter().any(|node| may_use(handle, node))
         })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Evidence;
+
+    #[test]
+    fn only_a_pending_pvc_is_guessed_to_be_the_unbound_pvc_of_a_pod() {
+        let observed = tsunagu_kubectl::read(
+            "\
+NAME   READY   STATUS    RESTARTS   AGE
+new    0/1     Pending   0          5m
+old    1/1     Running   0          1h
+
+NAME   STATUS        VOLUME   AGE
+a      Lost          pv-a     1h
+b      Terminating   pv-b     1h
+c      Pending                5m
+
+5m  Warning  FailedScheduling  pod/new  0/1 nodes are available: pod has unbound immediate PersistentVolumeClaims.
+",
+        );
+        let claims = Evidence::new(&observed).claims_of(&observed.pods[0]);
+        let names: Vec<_> = claims.iter().map(|claim| &claim.meta.name).collect();
+        assert_eq!(names, ["c"]);
     }
 }

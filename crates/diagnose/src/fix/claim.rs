@@ -660,7 +660,11 @@ impl<'a> Context<'a> {
                     "Reusing PV {name} lets the pods that use PVC {claim_name} read and overwrite the previous owner's data."
                 ));
         }
-        if volume.is_unclaimed() {
+        let claim_ref = volume.spec.claim_ref.as_ref();
+        let is_reserved = volume.claim.is_none()
+            && claim_ref
+                .is_some_and(|other| other.namespace == spec.namespace && other.name == spec.name);
+        if volume.is_unclaimed() || is_reserved {
             let VolumeSpec {
                 class,
                 size,

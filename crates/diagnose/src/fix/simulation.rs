@@ -11,9 +11,9 @@ use std::sync::Arc;
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
-    Claim, ClaimSpec, Command, DataLoss, Eta, Goal, HOSTNAME, Label, LossKind, Pod, PodId, PodSpec,
-    Requirement, Rule, StorageClass, Taint, TaintEffect, VolumeSpec, WorkloadId, WorkloadKind,
-    WorkloadSpec, World, observed,
+    Claim, ClaimRef, ClaimSpec, Command, DataLoss, Eta, Goal, HOSTNAME, Label, LossKind, Pod,
+    PodId, PodSpec, Requirement, Rule, StorageClass, Taint, TaintEffect, VolumeSpec, WorkloadId,
+    WorkloadKind, WorkloadSpec, World, observed,
 };
 use tsunagu_model::names::Name;
 use tsunagu_model::time::Millis;
@@ -250,10 +250,10 @@ impl<'a> Simulation<'a> {
                 volume: volume(&pv.name)?,
                 uid_only: true,
             },
-            Action::AssignReleased(pv) => Command::ClearClaimRef {
-                volume: volume(&pv.name)?,
-                uid_only: false,
-            },
+            Action::AssignReleased(pv) => {
+                let (namespace, name) = pv.claim.model_name()?;
+                Command::SetClaimRef(volume(&pv.name)?, ClaimRef { namespace, name })
+            }
             Action::RebindReleased(pv) => {
                 return self.rebind_released(pv);
             }

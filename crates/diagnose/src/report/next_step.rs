@@ -82,7 +82,7 @@ fn has_output(observed: &ObservedState, command: &str) -> bool {
 }
 
 /// Returns whether the input contains a command whose output includes that of `wanted` for `kind`.
-fn was_run(observed: &ObservedState, wanted: &KubectlArgs<'_>, kind: Kind) -> bool {
+fn was_run(observed: &ObservedState, wanted: &KubectlArgs, kind: Kind) -> bool {
     let namespaced = matches!(kind, Kind::Pod | Kind::Pvc | Kind::Event);
     observed
         .commands
@@ -94,8 +94,7 @@ fn was_run(observed: &ObservedState, wanted: &KubectlArgs<'_>, kind: Kind) -> bo
             let covers_scope = !namespaced
                 || run.all_namespaces
                 || (!wanted.all_namespaces
-                    && (run.namespace.is_empty()
-                        || namespace_option(run.namespace) == namespace_option(wanted.namespace)));
+                    && (run.namespace.is_empty() || run.namespace == wanted.namespace));
             let covers_objects = if run.name.is_empty() {
                 !run.filtered
             } else {
@@ -103,7 +102,7 @@ fn was_run(observed: &ObservedState, wanted: &KubectlArgs<'_>, kind: Kind) -> bo
             };
             let covers_format = run.output == wanted.output
                 || matches!(
-                    (run.output, wanted.output),
+                    (&*run.output, &*wanted.output),
                     ("yaml" | "json", _) | ("wide", "")
                 );
             run.verb == wanted.verb
@@ -117,7 +116,7 @@ fn was_run(observed: &ObservedState, wanted: &KubectlArgs<'_>, kind: Kind) -> bo
 
 /// Returns whether the input shows the requested objects in enough detail, or `None` if it has no
 /// objects of this kind.
-fn has_objects(observed: &ObservedState, wanted: &KubectlArgs<'_>, kind: Kind) -> Option<bool> {
+fn has_objects(observed: &ObservedState, wanted: &KubectlArgs, kind: Kind) -> Option<bool> {
     match kind {
         _ if wanted.verb == "logs" || wanted.all_namespaces => Some(false),
         Kind::Pod => has_table_objects(observed, wanted, &observed.pods, |pod| {
@@ -148,7 +147,7 @@ fn has_objects(observed: &ObservedState, wanted: &KubectlArgs<'_>, kind: Kind) -
 /// fields that `kubectl get` would print for an object.
 fn has_table_objects<T: Object>(
     observed: &ObservedState,
-    wanted: &KubectlArgs<'_>,
+    wanted: &KubectlArgs,
     table: &Table<T>,
     has_row: impl Fn(&T) -> bool,
 ) -> Option<bool> {
@@ -156,7 +155,7 @@ fn has_table_objects<T: Object>(
         !matches!(T::KIND, Kind::Pod | Kind::Pvc)
             || observed.has_all_events(T::KIND, &object.meta().name)
     };
-    let is_shown = |object: &T| match (wanted.verb, wanted.output) {
+    let is_shown = |object: &T| match (&*wanted.verb, &*wanted.output) {
         ("describe", _) => {
             object.meta().described || (object.meta().has_manifest && has_events(object))
         }
@@ -166,7 +165,7 @@ fn has_table_objects<T: Object>(
     if !wanted.name.is_empty() {
         return Some(
             table
-                .get(wanted.namespace, wanted.name)
+                .get(&wanted.namespace, &wanted.name)
                 .is_some_and(is_shown),
         );
     }

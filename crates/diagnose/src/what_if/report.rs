@@ -9,6 +9,7 @@ use super::target::{Target, belongs_to_node};
 use super::{Action, PodOutcome, RunOutcome, Verdict, WhatIf, gaps};
 use crate::convert::Index;
 use crate::fix;
+use crate::shell::cluster_warning;
 use crate::simulation::coverage::Gap;
 use crate::simulation::data_loss::Loss;
 use crate::simulation::describe_blocker;
@@ -561,7 +562,7 @@ impl Report<'_, '_> {
     /// Returns what the prediction assumes but the input cannot confirm.
     fn assumptions(&self, pods: &[PodOutcome]) -> Vec<Text> {
         let observed = self.index.observed;
-        let mut assumptions = Vec::new();
+        let mut assumptions = Vec::from_iter(cluster_warning(observed));
         if !pods.is_empty() || self.target.scaled.is_some() {
             assumptions.push(localized!(
                 "オートスケーラーは動作しないものとします。",

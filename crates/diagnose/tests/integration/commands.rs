@@ -1,6 +1,6 @@
 //! Tests that suggested commands are safe to paste into a terminal that has access to a cluster.
 
-use tsunagu_diagnose::{NameStyle, diagnose_all, minimize};
+use tsunagu_diagnose::{LocalizedFix, NameStyle, diagnose_all, minimize};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
 
@@ -40,7 +40,70 @@ fn names_from_the_input_cannot_inject_shell_syntax() {
             "Multi-Attach error for volume \"v\" Volume is already used by pod(s) {name}\n"
         ));
         assert!(!suggested.contains("evil"), "{suggested}");
-        assert!(!commands(&format!("$ kubectl get no,po -n {name}\n{STUCK}")).contains("evil"));
+        assert!(!commands(&format!("$ kubectl get no,po -n \"{name}\"\n{STUCK}")).contains("evil"));
+    }
+}
+
+/// Returns whether the first diagnostic has fixes, all of which warn about the cluster.
+fn warns_about_cluster(text: &str, reason: &str) -> bool {
+    let fixes = diagnose_all(&read(text), Lang::En).items.remove(0).fixes;
+    let warns = |fix: &LocalizedFix| fix.warnings().iter().any(|text| text.contains(reason));
+    !fixes.is_empty() && fixes.iter().all(warns)
+}
+
+#[test]
+fn one_selected_cluster_is_repeated_without_a_warning() {
+    for command in [
+        "$ kubectl --context 'my prod'",
+        "$ kubectl config get-contexts\n$ kubectl --context=\"my prod\"",
+        "$ kubectl config use-context 'my prod'\nSwitched to context \"my prod\".\n$ kubectl",
+        "$ kubectl --context 'my prod' get ns\n$ etcdctl version\n$ kubectl --context 'my prod'",
+    ] {
+        let text = format!("{command} get no,po\n{STUCK}");
+        assert!(
+            commands(&text).contains(" --context 'my prod'"),
+            "{command}"
+        );
+        assert_eq!(read(&text).cluster_ambiguity, None, "{command}");
+    }
+}
+
+#[test]
+fn fixes_warn_if_the_input_switches_clusters() {
+    for (before, after) in [
+        ("$ kubectl --context prod get no,po\n", "$ kubectl get pvc"),
+        ("$ KUBECONFIG=/a kubectl get no,po\n", "$ kubectl get pvc"),
+        ("$ kubectl get no,po\n", "$ kubectl config use-context dev"),
+        ("$ kubectl get no,po\n", "export KUBECONFIG=/a"),
+        ("", "$ kubectl --context prod get pvc"),
+    ] {
+        let text = format!("{before}{STUCK}{after}\n");
+        assert!(warns_about_cluster(&text, "different clusters"), "{text}");
+    }
+}
+
+#[test]
+fn fixes_warn_if_the_selection_of_the_cluster_cannot_be_repeated() {
+    for command in [
+        "$ KUBECONFIG=/a:/b kubectl get no,po",
+        "$ export KUBECONFIG=$DIR/prod\n$ kubectl get no,po",
+        "$ export KUBECONFIG=/a && kubectl get no,po",
+        "$ kubectl --kubeconfig ~/$(evil) get no,po",
+        "$ kubectl --kubeconfig=x';evil get no,po",
+        "$ kubectl --context $CONTEXT get no,po",
+        "$ kubectl --server https://prod get no,po",
+        "$ kubectl get no,po \\\n    --context prod",
+        "$ sudo kubectl get no,po",
+        "$ ssh bastion kubectl --context prod get no,po",
+        "➜  infra kubectl --context prod get no,po",
+    ] {
+        let text = format!("{command}\n{STUCK}");
+        assert!(warns_about_cluster(&text, "same cluster"), "{command}");
+        let suggested = commands(&text);
+        assert!(
+            !suggested.contains("--kubeconfig") && !suggested.contains("--context"),
+            "{suggested}"
+        );
     }
 }
 
@@ -63,8 +126,9 @@ fn commands_use_the_kubeconfig_of_the_input() {
         ("/etc/prod.conf", "/etc/prod.conf"),
         ("~/.kube/prod", "~/.kube/prod"),
         ("\"$HOME/.kube/prod\"", "~/.kube/prod"),
-        ("~/$(evil)", "~/'$(evil)'"),
-        ("x';evil", r"'x'\'';evil'"),
+        ("'/etc/my cluster'", "'/etc/my cluster'"),
+        ("~/(evil)", "~/'(evil)'"),
+        ("x'>evil", r"'x'\''>evil'"),
     ] {
         let suggested = commands(&format!(
             "$ kubectl --kubeconfig={pasted} get no,po\n{STUCK}"
@@ -91,6 +155,11 @@ fn a_kubeconfig_variable_is_treated_like_the_option() {
         "$ KUBECONFIG=/etc/other KUBECONFIG=/etc/adhoc kubectl",
         "$ KUBECONFIG=/etc/other kubectl --context staging get ns\n$ KUBECONFIG=/etc/adhoc kubectl",
         "root@edge-3:~# KUBECONFIG='/etc/adhoc' AWS_PROFILE=prod kubectl",
+        "# KUBECONFIG=/etc/adhoc kubectl",
+        "$ KUBECONFIG=/etc/adhoc NOTE='two words' kubectl",
+        "export KUBECONFIG=/etc/adhoc\nkubectl",
+        "$ export KUBECONFIG=/etc/other\n$ KUBECONFIG=/etc/adhoc kubectl",
+        "$ kubectl config use-context staging\n$ export KUBECONFIG=/etc/adhoc\n$ kubectl",
         "$ sudo env KUBECONFIG=/etc/adhoc kubectl",
         "$ KUBECONFIG=/etc/other kubectl --kubeconfig /etc/adhoc",
     ] {
@@ -98,6 +167,9 @@ fn a_kubeconfig_variable_is_treated_like_the_option() {
     }
     for command in [
         "$ kubectl exec old -- env KUBECONFIG=/etc/adhoc kubectl",
+        "$ KUBECONFIG=/etc/adhoc kubectl get ns\n$ kubectl",
+        "$ kubectl --kubeconfig /etc/adhoc --context adhoc get ns\n$ kubectl",
+        "$ export KUBECONFIG=/etc/adhoc\n$ unset KUBECONFIG\n$ kubectl",
         "$ OLD_KUBECONFIG=/etc/adhoc kubectl",
     ] {
         assert!(!suggested(command).contains("adhoc"), "{command}");

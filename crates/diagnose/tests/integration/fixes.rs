@@ -838,10 +838,12 @@ fn a_released_pv_is_assigned_to_the_diagnosed_pvc() {
     let input = recorded_dump("two-pvcs-one-released-pv");
     for claim in ["data", "aaa"] {
         let diagnostic = diagnose_object(&input, &format!("pvc/{claim}"));
-        fix_with(
+        let fix = fix_with(
             &diagnostic,
             &format!(r#""namespace":"static-released","name":"{claim}","uid":null"#),
         );
+        // In the simulation too, the other PVC must not take the PV.
+        assert!(!fix.manual && fix.recovery_secs.is_some(), "{fix:#?}");
     }
 }
 

@@ -239,13 +239,21 @@ texts! {
         Client: "クライアント", "Client";
         Operator: "運用者", "Operator";
         Site: "拠点", "site";
+        Sites: "拠点", "sites";
         Host: "ホスト", "host";
+        Hosts: "ホスト", "hosts";
         Rack: "ラック", "rack";
-        Power: "電源", "power";
+        Racks: "ラック", "racks";
+        Power: "電源", "power source";
+        PowerSources: "電源", "power sources";
         Switch: "スイッチ", "switch";
-        Storage: "ストレージ", "storage";
+        Switches: "スイッチ", "switches";
+        Storage: "ストレージ", "storage system";
+        StorageSystems: "ストレージ", "storage systems";
         Link: "回線", "link";
-        Software: "共通のソフトウェア", "shared software";
+        Links: "回線", "links";
+        Software: "共通のソフトウェア", "software component";
+        SoftwareComponents: "共通のソフトウェア", "software components";
         TwoSites: "2 拠点", "two sites";
         SharedHypervisor: "2 拠点、ホスト共有", "two sites, shared host";
         OneHypervisor: "1 ホスト", "one host";
@@ -283,13 +291,13 @@ texts! {
             "{kind}を 1 つ失うだけで、書き込みが止まるおそれがある。",
             "Losing a single {kind} can stop writes.";
         AddDomain: "{kind}を 1 つ追加する。", "Add a {kind}.";
-        AddDomains: "{kind}を {count} つ追加する。", "Add {count} {kind}s.";
+        AddDomains: "{kinds}を {count} つ追加する。", "Add {count} {kinds}.";
         MoveMember:
             "投票メンバーを 1 台、別の{kind}に移す。",
             "Move one voting member to a different {kind}.";
         MoveMembers:
-            "投票メンバーを {count} 台、別の{kind}に移す。",
-            "Move {count} voting members to different {kind}s.";
+            "投票メンバーを {count} 台、別の{kinds}に移す。",
+            "Move {count} voting members to different {kinds}.";
         AddMember: "投票メンバーを 1 台追加する。", "Add one voting member.";
         AddMembers: "投票メンバーを {count} 台追加する。", "Add {count} voting members.";
         RemoveMember: "投票メンバーを 1 台削除する。", "Remove one voting member.";

@@ -8,8 +8,8 @@ use tsunagu_i18n::{Lang, Tone};
 use tsunagu_lessons::quorum::Preset;
 use tsunagu_model::Model;
 use tsunagu_model::quorum::{
-    Actor, ClusterFunction, Command, Dependencies, DomainKind, Domains, Event, Members, Rejection,
-    Rule, World, WritePause,
+    Actor, ClusterFunction, Command, Dependencies, DomainKind, Domains, Event, Members,
+    PlacementChange, Rejection, Rule, World, WritePause,
 };
 use tsunagu_tests::placements::{domain, member};
 
@@ -237,6 +237,12 @@ fn two_site_verdicts_render_as_expected() {
         messages::describe_change(&world, DomainKind::Site, site, Lang::En),
         "Losing a single site can stop writes. Add a site. Move one voting member to a different site."
     );
+    let two_more = site.map(|change| PlacementChange {
+        new_domains: 2,
+        ..change
+    });
+    let advice = messages::describe_change(&world, DomainKind::Switch, two_more, Lang::En);
+    assert!(advice.contains("Add 2 switches."), "{advice}");
 }
 
 /// Checks the runbook and `messages::answers`, which explains the effect of power, site and link

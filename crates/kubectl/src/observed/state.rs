@@ -12,6 +12,15 @@ use std::cmp::Reverse;
 use std::collections::{HashMap, HashSet};
 use tsunagu_model::volume::ReclaimPolicy;
 
+/// Why suggested commands might not target the cluster that the input came from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ClusterAmbiguity {
+    /// The input switches to another kubeconfig or context after some of its output.
+    Mixed,
+    /// The input selects its cluster in a way that `--kubeconfig` and `--context` cannot repeat.
+    Unrepeatable,
+}
+
 /// Everything that was parsed from the input.
 #[derive(Clone, Debug, Default)]
 pub struct ObservedState {
@@ -76,11 +85,14 @@ pub struct ObservedState {
     /// The kinds for which the input has a complete list. An object that is not in such a list does
     /// not exist.
     pub listed: Vec<Kind>,
-    /// The `--context` of the input. Suggested commands repeat it, so that they target the same
-    /// cluster.
+    /// The context that the last command in the input used, unless it is the default. Suggested
+    /// commands repeat it, so that they target the same cluster.
     pub context: Option<String>,
-    /// The `--kubeconfig` or `KUBECONFIG` of the input. Suggested commands repeat it too.
+    /// The path of that command's kubeconfig, unless it is the default. Suggested commands repeat
+    /// it too. A leading `~/` stands for the home directory.
     pub kubeconfig: Option<String>,
+    /// Set if `context` and `kubeconfig` may not identify the cluster of all the output.
+    pub cluster_ambiguity: Option<ClusterAmbiguity>,
     /// The single namespace that the input covers, if that is known.
     pub scope: Option<String>,
     /// The kind and name of the object in the last row, if the input ends with a table. The rows

@@ -4,6 +4,7 @@
 #[cfg(test)]
 mod tests;
 
+use super::cluster::ClusterTracker;
 use super::command::KubectlArgs;
 use super::describe::{self, Entry};
 use super::event::{self, implied_kind};
@@ -16,7 +17,7 @@ use crate::phrases::Phrases;
 use crate::syntax::document::{self, Document, starts_document};
 use crate::syntax::large_list;
 use crate::syntax::lines::{Line, clean, normalize_lines, ranges};
-use crate::syntax::prompt::{PROMPTS, command, is_shell_command, kubeconfig_variable};
+use crate::syntax::prompt::{PROMPTS, command, is_shell_command};
 use crate::syntax::tree::YamlNode;
 use crate::syntax::yaml::Loader;
 use std::collections::{BTreeMap, HashSet};
@@ -82,8 +83,10 @@ fn read_in_batches(input: &mut dyn BufRead, batch_bytes: usize) -> io::Result<Ob
     let Reader {
         mut observed,
         unparsed,
+        cluster,
         ..
     } = reader.read_lines(&lines);
+    cluster.finish(&mut observed);
 
     let last_line = lines.last().map_or(0, |line| line.number);
     let ends_in_partial_event = observed.events.last().is_some_and(|event| {
@@ -129,6 +132,7 @@ struct Reader<'t> {
     described: Option<(Kind, String)>,
     /// The names in the last complete table of each kind and namespace.
     tables: BTreeMap<(Kind, String), HashSet<String>>,
+    cluster: ClusterTracker,
     observed: ObservedState,
     /// The numbers of the lines that were not recognized.
     unparsed: Vec<u32>,
@@ -143,6 +147,7 @@ impl large_list::Visitor for Reader<'_> {
 
     fn visit_item(&mut self, item: &YamlNode<'_>) {
         self.add_object(item);
+        self.cluster.record_output();
     }
 }
 
@@ -152,6 +157,9 @@ impl<'t> Reader<'t> {
         let first_unparsed = self.unparsed.len();
         self.lines = lines;
         self.read_all();
+        for line in lines {
+            self.cluster.check_unrecognized(&line.text);
+        }
         self.observed.has_incomplete_document |= self.unparsed[first_unparsed..]
             .iter()
             .filter_map(|number| lines.get(number.checked_sub(lines.first()?.number)? as usize))
@@ -163,6 +171,7 @@ impl<'t> Reader<'t> {
             log_source: self.log_source,
             described: self.described,
             tables: self.tables,
+            cluster: self.cluster,
             observed: self.observed,
             unparsed: self.unparsed,
             loader: self.loader,
@@ -179,14 +188,18 @@ impl<'t> Reader<'t> {
             } else if let Some(pod) = pod_logs::parse_start(text) {
                 self.read_pod_logs(pod);
             } else if let Some(command) = command(text) {
-                self.read_command(command, kubeconfig_variable(text));
+                self.read_command(text, command);
                 self.position += 1;
             } else if PROMPTS.contains(&text.trim()) || is_shell_command(text) {
+                self.cluster.read_shell_command(text);
                 self.log_source = FreeText::default();
                 self.described = None;
                 self.position += 1;
             } else {
                 self.read_command_output(line);
+            }
+            if !self.observed.is_empty() {
+                self.cluster.record_output();
             }
             // Always advance, even if no parser consumed the line.
             self.position = self.position.max(before + 1);
@@ -293,35 +306,25 @@ impl<'t> Reader<'t> {
         }
     }
 
-    /// Records a command line, which determines how its output is interpreted. As in kubectl,
-    /// `--kubeconfig` takes precedence over `kubeconfig_variable`, the value of `KUBECONFIG`.
-    fn read_command(&mut self, command: &str, kubeconfig_variable: Option<&str>) {
+    /// Records the `command` on a line, which determines how its output is interpreted.
+    fn read_command(&mut self, line: &str, command: &str) {
         let args = KubectlArgs::parse(command);
         self.observed.etcd.read_command(command);
-        self.namespace = args.namespace.into();
-        let kubeconfigs = [args.kubeconfig, kubeconfig_variable.unwrap_or_default()];
-        if let Some(path) = kubeconfigs.into_iter().find(|path| !path.is_empty()) {
-            let path = path.trim_matches(['"', '\'']);
-            let previous = self.observed.kubeconfig.replace(path.into());
-            // A context belongs to the kubeconfig with which it was used.
-            if previous.is_some_and(|previous| previous != path) {
-                self.observed.context = None;
-            }
+        if !command.starts_with("etcdctl ") {
+            self.cluster.read_kubectl(line, &args);
         }
-        if !args.context.is_empty() {
-            self.observed.context = Some(args.context.trim_matches(['"', '\'']).into());
-        }
+        self.namespace.clone_from(&args.namespace);
         self.filtered = args.filtered;
         self.described = match args.kinds[..] {
             [kind] if args.verb == "describe" && args.name_count == 1 => {
-                Some((kind, args.name.into()))
+                Some((kind, args.name.clone()))
             }
             _ => None,
         };
         self.log_source = FreeText::default();
         if args.verb == "logs" {
-            let (kind, name) = args.name.split_once('/').unwrap_or(("pod", args.name));
-            self.log_source.namespace = args.namespace.into();
+            let (kind, name) = args.name.split_once('/').unwrap_or(("pod", &args.name));
+            self.log_source.namespace.clone_from(&args.namespace);
             if !name.is_empty() {
                 self.log_source.kind = Kind::from_name(kind);
                 self.log_source.name = name.into();
@@ -342,7 +345,7 @@ impl<'t> Reader<'t> {
         let mut last_row = None;
         while let Some(line) = self.lines.get(self.position)
             && !line.text.is_empty()
-            && command(&line.text).is_none()
+            && !is_shell_command(&line.text)
         {
             // The last cell of an unterminated line may be truncated.
             let unterminated =
@@ -586,11 +589,13 @@ impl<'t> Reader<'t> {
     /// messages.
     fn read_unstructured(&mut self) {
         let first_event = self.observed.events.len();
+        let first_position = self.position;
         while let Some(line) = self.lines.get(self.position)
             && !line.text.is_empty()
         {
             let text: &'t str = &line.text;
-            if self.position > 0
+            // The first line is known not to start other output, even if it looks like it.
+            if self.position > first_position
                 && (starts_output(text)
                     || self.is_at_document()
                     || Header::parse(text).is_some()

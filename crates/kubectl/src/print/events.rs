@@ -6,7 +6,7 @@
 use super::fields::{CLAIM_KIND, POD_KIND, VOLUME_KIND, name_or_empty};
 use std::collections::BTreeMap;
 use tsunagu_model::cluster::{Actor, Claim, ClaimSpec, Event, EventKind, Pod, Rule, World};
-use tsunagu_model::names::NodeId;
+use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::time::Millis;
 
 // The types of events.
@@ -459,12 +459,29 @@ fn prefilter_message(world: &World, pod: &Pod, rule: Rule) -> Option<String> {
             format!("persistentvolumeclaim \"{name}\" is being deleted")
         }
         Rule::VolumeLost => {
-            let name = find_claim(|claim| claim.is_some_and(|claim| claim.bound));
-            format!("persistentvolumeclaim \"{name}\" bound to non-existent persistentvolume \"\"")
+            let (name, volume) = lost_claim(world, pod)?;
+            format!(
+                "persistentvolumeclaim \"{name}\" bound to non-existent persistentvolume \"{volume}\""
+            )
         }
         Rule::UnboundImmediateClaim => "pod has unbound immediate PersistentVolumeClaims".into(),
         _ => return None,
     })
+}
+
+/// Returns the names of a pod's PVC that has lost its PV, and of that PV. If the loss has been
+/// repaired since the event, the first PVC that has a PV is used.
+fn lost_claim<'w>(world: &'w World, pod: &Pod) -> Option<(&'w Name, &'w Name)> {
+    let claims = pod.spec.claims.iter().filter_map(|name| {
+        let id = world.claim_named(&pod.spec.namespace, name)?;
+        let Claim { spec, volume, .. } = world.claim(id)?;
+        let bound = volume.and_then(|id| Some(&world.volume(id)?.spec.name));
+        let volume = bound.or(spec.volume_name.as_ref())?;
+        let is_lost = world.is_claim_lost(id) || world.volume_named(volume).is_none();
+        Some((is_lost, (&spec.name, volume)))
+    });
+    let (_, names) = claims.min_by_key(|(is_lost, _)| !is_lost)?;
+    Some(names)
 }
 
 /// Returns the message for a reason that is reported with a node count.

@@ -13,11 +13,16 @@ pub(crate) fn command(text: &str) -> Option<&str> {
     Some(text[command_start(text)?..].trim_end_matches('`'))
 }
 
-/// Returns the value of a `KUBECONFIG=` prefix of the [`command`] on a line.
-pub(crate) fn kubeconfig_variable(text: &str) -> Option<&str> {
-    // As in a shell, the last assignment wins.
-    let mut words = text[..command_start(text)?].split_whitespace().rev();
-    words.find_map(|word| word.strip_prefix("KUBECONFIG="))
+/// Returns the words before the [`command`] on a line: the prompt and any environment variables.
+pub(crate) fn command_prefix(text: &str) -> Vec<String> {
+    split_words(&text[..command_start(text).unwrap_or(0)])
+}
+
+/// Splits text into words as a POSIX shell does, or at whitespace if a quote is not closed.
+pub(crate) fn split_words(text: &str) -> Vec<String> {
+    // A `#` is more often a root prompt than the start of a comment, so treat it as the prompt `$`.
+    shlex::split(&text.replace('#', "$"))
+        .unwrap_or_else(|| text.split_whitespace().map(String::from).collect())
 }
 
 /// Returns the byte offset of the [`command`] on a line. For the alias `k`, the command includes
@@ -45,8 +50,8 @@ fn command_start(text: &str) -> Option<usize> {
     let start = start.or_else(find_alias)?;
 
     let before = text[..start].trim_end();
-    let prompt = before
-        .split_whitespace()
+    let prompt = split_words(before)
+        .into_iter()
         .rfind(|word| !is_command_prefix(word));
     let follows_prompt = prompt.is_none_or(|prompt| prompt.ends_with(PROMPT_ENDS));
     // This assignment identifies a command even if the prompt is not recognized.
@@ -66,7 +71,8 @@ fn is_command_prefix(word: &str) -> bool {
     is_assignment || matches!(word, "sudo" | "env")
 }
 
-/// Returns whether a line is a prompt followed by any command, such as `root@node-a:~# dmesg`.
+/// Returns whether a line is a prompt followed by any command, such as `root@node-a:~# dmesg`, or
+/// a command that is recognized without a prompt.
 pub(crate) fn is_shell_command(text: &str) -> bool {
     // `user@host:~/dir$ ` or `[user@host dir]# `.
     let has_user_prompt = || {
@@ -77,5 +83,8 @@ pub(crate) fn is_shell_command(text: &str) -> bool {
             !prompt.contains(' ') || (prompt.starts_with('[') && prompt.ends_with(']'));
         prompt.contains('@') && is_one_word && rest.starts_with(' ')
     };
-    text.starts_with("$ ") || text.starts_with("❯ ") || has_user_prompt() || command(text).is_some()
+    let starts = ["$ ", "❯ ", "export KUBECONFIG=", "unset KUBECONFIG"];
+    starts.iter().any(|start| text.starts_with(start))
+        || has_user_prompt()
+        || command(text).is_some()
 }

@@ -539,6 +539,11 @@ fn lesson_encodings_are_stable() {
             actions: outage,
         }
         .permalink(1),
+        rollout::LessonState {
+            scenario: rollout::Scenario::new(rollout::Setup::NoSurge, rollout::Target::OtherNode),
+            frame: 3,
+        }
+        .permalink(),
     ];
     let expected = [
         "v1.volumes.AAAAAAACAAABAA.280c0b",
@@ -548,6 +553,7 @@ fn lesson_encodings_are_stable() {
         "v1.late-binding.AQAF.b6a2ee",
         "v1.quorum.AAABAQABZOgHAAEABA.7e5869",
         "v1.blackout.AQEBBGh2LWE.c37e38",
+        "v1.rollout.AgEBAw.259158",
     ];
     assert_eq!(links, expected);
 }

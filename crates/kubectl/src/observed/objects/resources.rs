@@ -77,23 +77,40 @@ impl PodResources {
     /// The effective requests and limits of the whole pod.
     pub(crate) fn total(&self) -> Requirements {
         Requirements {
-            requests: self.sum(|resources| &resources.requests),
-            limits: self.sum(|resources| &resources.limits),
+            requests: self.requests(),
+            limits: self.limits(),
         }
     }
 
     /// The requests that count against a node's `allocatable`.
     pub fn node_requests(&self) -> ResourceList {
-        let mut requests = self.sum(|resources| &resources.requests);
+        let mut requests = self.requests();
         requests.set("pods", ResourceList::UNIT);
         requests
     }
 
-    /// Returns the pod's effective requests or limits, depending on `select`.
+    fn requests(&self) -> ResourceList {
+        let mut requests = self.sum(|resources| &resources.requests);
+        requests.add(&self.overhead);
+        requests
+    }
+
+    /// The overhead is added only to the limits that are set, so that the others stay unlimited.
+    fn limits(&self) -> ResourceList {
+        let mut limits = self.sum(|resources| &resources.limits);
+        let overhead = self.overhead.iter();
+        let overhead = overhead
+            .filter(|(name, _)| limits.amount(name) > 0)
+            .collect();
+        limits.add(&overhead);
+        limits
+    }
+
+    /// Returns the pod's requests or limits, depending on `select`, without the overhead.
     ///
     /// Each amount is the pod-level value if there is one, or else the highest total of the
-    /// containers that run at the same time, plus the overhead in either case. An init container
-    /// runs alongside only the sidecars that started before it.
+    /// containers that run at the same time. An init container runs alongside only the sidecars
+    /// that started before it.
     fn sum(&self, select: fn(&Requirements) -> &ResourceList) -> ResourceList {
         let mut running = ResourceList::default();
         let mut peak = ResourceList::default();
@@ -109,7 +126,6 @@ impl PodResources {
         total.default_to(&peak);
         // The request defaults to the pod-level limit only if no container sets a request.
         total.default_to(&self.pod_level.limits);
-        total.add(&self.overhead);
         total
     }
 
@@ -142,5 +158,25 @@ impl PodResources {
             .chain([&self.pod_level])
             .flat_map(Requirements::cpu_and_memory)
             .all(|(_, amount)| amount.unwrap_or(0) == 0)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{PodResources, ResourceList};
+
+    #[test]
+    fn overhead_is_added_to_every_request_but_only_to_limits_that_are_set() {
+        let mut pod = PodResources {
+            overhead: ResourceList::from_iter([("cpu", 1), ("memory", 2)]),
+            ..PodResources::default()
+        };
+        pod.pod_level.limits.set("cpu", 10);
+        let total = pod.total();
+        assert_eq!(
+            total.requests,
+            ResourceList::from_iter([("cpu", 11), ("memory", 2)])
+        );
+        assert_eq!(total.limits, ResourceList::from_iter([("cpu", 11)]));
     }
 }

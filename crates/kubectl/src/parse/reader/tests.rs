@@ -1,6 +1,7 @@
-//! Checks that reading a list item by item gives the same result as reading it as a whole.
+//! Tests the top-level parser, mainly that reading a list item by item gives the same result as
+//! reading it as a whole.
 
-use super::read_in_batches;
+use super::{read, read_in_batches};
 use crate::syntax::large_list::{self, Visitor};
 use crate::syntax::tree::YamlNode;
 use crate::syntax::yaml::{Loader, replace_unsupported};
@@ -176,4 +177,11 @@ fn a_list_with_a_damaged_line_is_read_the_same_with_and_without_streaming() {
             }
         }
     }
+}
+
+#[test]
+fn a_line_that_only_resembles_etcdctl_output_is_kept() {
+    let state = read("$ cat notes\n+-- disk failed\n");
+    assert_eq!(state.unparsed_lines, [(2, 2)]);
+    assert_eq!(state.free_text.len(), 1);
 }

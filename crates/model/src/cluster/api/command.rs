@@ -7,7 +7,7 @@ use super::operation::Operation;
 use super::quantity::Quantity;
 use super::snapshot::SnapshotSpec;
 use super::spec::{
-    ClaimSpec, NodeSpec, PodSpec, StorageClass, VolumeSpec, WorkloadKind, WorkloadSpec,
+    ClaimRef, ClaimSpec, NodeSpec, PodSpec, StorageClass, VolumeSpec, WorkloadKind, WorkloadSpec,
 };
 use crate::names::{Name, NodeId};
 use crate::time::Millis;
@@ -48,6 +48,8 @@ pub enum Command {
         /// Removes only the UID, which reserves the PV for the next PVC with the same name.
         uid_only: bool,
     },
+    /// Reserves a PV for a PVC, by replacing its `claimRef` with one that has no UID.
+    SetClaimRef(VolumeId, ClaimRef),
     /// Changes the `persistentVolumeReclaimPolicy` of a PV.
     SetReclaimPolicy(VolumeId, ReclaimPolicy),
     /// A pod's process exits on its own.

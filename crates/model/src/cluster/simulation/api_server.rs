@@ -38,6 +38,7 @@ impl World {
             Command::ClearClaimRef { volume, uid_only } => {
                 self.clear_claim_ref(*volume, *uid_only, log)
             }
+            Command::SetClaimRef(id, claim) => self.set_claim_ref(*id, Some(claim.clone()), log),
             Command::SetReclaimPolicy(id, policy) => self.set_reclaim_policy(*id, *policy, log),
             Command::FinishPod { pod, succeeded } => {
                 self.require_pod(*pod)?;

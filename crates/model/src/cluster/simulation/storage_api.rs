@@ -117,17 +117,29 @@ impl World {
         let remaining_ref = bound_ref
             .or_else(|| volume.spec.claim_ref.clone())
             .filter(|_| uid_only);
-        let unchanged = volume.claim.is_none() && volume.spec.claim_ref == remaining_ref;
+        self.set_claim_ref(id, remaining_ref, log)
+    }
+
+    /// Replaces the `claimRef` with one that has no UID, or removes it.
+    pub(crate) fn set_claim_ref(
+        &mut self,
+        id: VolumeId,
+        claim_ref: Option<ClaimRef>,
+        log: &mut EventLog,
+    ) -> ApiResult {
+        self.require_volume(id)?;
+        let volume = &self.volumes[id.index()];
+        let unchanged = volume.claim.is_none() && volume.spec.claim_ref == claim_ref;
         if let Some(claim) = volume.claim {
             self.claims[claim.index()].claim_ref_mismatch = true;
         }
 
         let volume = &mut self.volumes[id.index()];
         volume.claim = None;
-        volume.spec.claim_ref = remaining_ref;
+        volume.spec.claim_ref = claim_ref;
         let kind = if unchanged {
             EventKind::NothingToDo
-        } else if uid_only {
+        } else if volume.spec.claim_ref.is_some() {
             EventKind::ClaimUidCleared
         } else {
             EventKind::ClaimRefCleared
