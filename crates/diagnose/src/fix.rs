@@ -74,8 +74,8 @@ fn simulated_fixes(index: &Index<'_>, outcome: &Outcome, confidence: Confidence)
 /// leave out anything that would do harm if the guess is wrong.
 pub(crate) fn tentative_fixes(index: &Index<'_>, outcome: &Outcome) -> Vec<Fix> {
     let caution = localized!(
-        "この対処は、最も可能性が高い原因を前提にしています。先に原因を確認してください。",
-        "This fix assumes the most likely cause. Confirm the cause first."
+        "この診断は確定していません。対処する前に、診断が正しいことを確認してください。",
+        "This diagnosis is not certain. Confirm it before you apply this fix."
     );
     // A proposal that is not risky can still gain risky steps when it is simulated.
     simulated_fixes(index, outcome, Confidence::Tentative)
@@ -232,8 +232,8 @@ pub(crate) fn retain_command(input: &ObservedState, loss: &Loss) -> Option<Strin
 /// Returns the instructions for using a retained PV again.
 pub(crate) fn rebind_instructions() -> Text {
     localized!(
-        "保持した PV を再バインドするには、その spec.claimRef を削除し、spec.volumeName にその PV を指定した PVC を作成します。",
-        "To rebind a retained PV, remove its spec.claimRef and create a PVC that names it in spec.volumeName."
+        "PVC が削除された PV を再バインドするには、その spec.claimRef を削除し、spec.volumeName にその PV を指定した PVC を作成します。",
+        "To rebind a PV after its PVC is deleted, remove the PV's spec.claimRef and create a PVC that names the PV in spec.volumeName."
     )
 }
 
@@ -303,12 +303,19 @@ impl Plan {
 
     /// Adds the warnings and notes about running the commands of `script`.
     fn explain_commands(&mut self, script: &Script) {
-        if script.waits_for_node {
-            let warning = localized!(
-                "下のコマンドは、ノードを再起動する前に実行してください。コマンドは、ノードが Ready になるまで待ってから続行します。",
-                "Start the commands below before the node is restarted. They wait until the node is Ready, and then continue."
-            );
-            self.warn_about(Topic::Commands, [warning]);
+        match script.steps_before_restart {
+            None => {}
+            Some(0) => self.notes.push(localized!(
+                "コマンドは、ノードが Ready になるまで待ってから続行します。",
+                "The commands wait for the node to become Ready before they continue."
+            )),
+            Some(_) => {
+                let warning = localized!(
+                    "先にコマンドを実行し、コマンドがノードの Ready を待っている間にノードを再起動してください。",
+                    "Run the commands first, and restart the node while they are waiting for it to become Ready."
+                );
+                self.warn_about(Topic::Commands, [warning]);
+            }
         }
         let dry_run = match script.saved_kinds[..] {
             [] => None,
@@ -321,17 +328,18 @@ impl Plan {
                 "Before recreating an object, the commands save its manifest to a file and validate it with a server-side dry run. If that reports an unexpected error, they stop without deleting the original."
             )),
         };
-        self.notes.extend(dry_run);
+        // Other notes may refer to the saved files.
+        self.notes.splice(..0, dry_run);
         if script.text.is_some() && !script.deferred.is_empty() {
             self.notes.push(localized!(
-                "手作業に依存するコマンドは省いています。作業のあとにもう一度診断すると表示されます。",
-                "The commands that depend on the manual steps are not shown. To get them, run the diagnosis again after those steps."
+                "コマンドで行えるのは、この対処の一部だけです。ほかの手順を手作業で行ってから、もう一度診断してください。",
+                "The commands cover only part of this fix. Do the other steps manually, and then run the diagnosis again."
             ));
         }
         if script.namespace_unknown {
             let warning = localized!(
-                "Namespace が入力にありません。現在の Namespace と違う場合は -n を付けてください。",
-                "The input does not show the namespace. If it is not your current namespace, add -n to the commands."
+                "コマンドは現在の Namespace を対象にします。オブジェクトが別の Namespace にある場合は、-n を付けてください。",
+                "The commands use your current namespace. If the objects are in another one, add -n."
             );
             self.warn_about(Topic::Commands, [warning]);
         }
@@ -444,6 +452,18 @@ impl Candidate {
             restarts_pods: !self.trial.restarted.is_empty(),
         }
     }
+}
+
+/// Describes a loss as the consequence of a fix. The warning may be shown before the fix itself.
+fn loss_warning(loss: &Loss) -> Text {
+    if loss.kind != LossKind::Replaced {
+        return loss.description();
+    }
+    let Text { ja, en } = loss.subject();
+    localized!(
+        "この対処により、{ja} は新しい空のボリュームに置き換わります。",
+        "This fix replaces {en} with a new, empty volume."
+    )
 }
 
 /// Returns a warning if the workload may not recover after a fix.
@@ -658,12 +678,9 @@ impl Context<'_> {
         let (writers, other_losses): (Vec<_>, Vec<_>) = losses
             .iter()
             .partition(|loss| loss.kind == LossKind::ConcurrentWriters);
-        plan.warn_about(
-            Topic::DataLoss,
-            other_losses.into_iter().map(Loss::description),
-        )
-        .warn_about(Topic::Disruption, self.disruptions(&trial))
-        .warn_about(Topic::Fencing, writers.into_iter().map(Loss::description));
+        plan.warn_about(Topic::DataLoss, other_losses.into_iter().map(loss_warning))
+            .warn_about(Topic::Disruption, self.disruptions(&trial))
+            .warn_about(Topic::Fencing, writers.into_iter().map(Loss::description));
         // A user who deletes the PVC on purpose does not expect its pods to recover.
         if plan.intent != Intent::FinishDeletion {
             plan.warn_about(Topic::Aftermath, incomplete_recovery(&trial));

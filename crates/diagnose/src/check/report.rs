@@ -136,7 +136,7 @@ impl Suggestion {
         };
         let reveals = localized!(
             "変更後にもう一度チェックしてください。別の問題（{rules}）が検出されます。",
-            " This change exposes {problems} ({rules}), so run the check again afterward."
+            " This change exposes {problems} ({rules}), so check the manifests again after you make it."
         );
         self.cost.clone() + reveals.get(lang)
     }

@@ -3,7 +3,7 @@
 use super::Evidence;
 use tsunagu_kubectl::message::MessageKind;
 use tsunagu_kubectl::observed::{
-    Claim, ClaimStatus, Event, Fact, Kind, Node, Observation, Size, text,
+    Claim, ClaimStatus, Event, Fact, Kind, Node, Observation, ObservedState, Size, text,
 };
 use tsunagu_model::cluster::ResizeCondition;
 
@@ -214,6 +214,38 @@ impl Evidence<'_> {
                 && !self.observed.nodes.iter().any(|node| may_use(handle, node))
         })
     }
+}
+
+/// Returns a PVC in `namespace` whose name is easily confused with `name`.
+pub(crate) fn similar_claim<'s>(
+    observed: &'s ObservedState,
+    namespace: &str,
+    name: &str,
+) -> Option<&'s Claim> {
+    observed.claims.iter().find(|claim| {
+        let other = &claim.meta.name;
+        claim.meta.may_be_in(namespace)
+            && other != name
+            && !other.is_empty()
+            && is_similar(other, name)
+    })
+}
+
+/// Returns whether two names are easily confused, which is the case if any of these is true:
+///
+/// - One contains the other.
+/// - They are one typo apart, and `name` has at least five characters.
+/// - They share a prefix of at least three characters, and at most two characters follow it.
+fn is_similar(name: &str, other: &str) -> bool {
+    let common_prefix = name
+        .bytes()
+        .zip(other.bytes())
+        .take_while(|(a, b)| a == b)
+        .count();
+    name.contains(other)
+        || other.contains(name)
+        || (name.len() >= 5 && strsim::osa_distance(name, other) == 1)
+        || (common_prefix >= 3 && common_prefix + 2 >= name.len().max(other.len()))
 }
 
 #[cfg(test)]

@@ -2,6 +2,7 @@
 
 use super::DiagnosticBuilder;
 use crate::diagnostic::Cause;
+use crate::evidence::similar_claim;
 use crate::hypothesis::Question;
 use crate::simulation::Objects;
 use crate::text::localized;
@@ -635,13 +636,7 @@ impl<'a> DiagnosticBuilder<'a> {
                     && !other.namespace.is_empty()
                     && other.namespace != pod.meta.namespace
             });
-        let similar = observed
-            .claims
-            .iter()
-            .map(|other| &other.meta)
-            .find(|other| {
-                other.name != claim && !other.name.is_empty() && is_similar(&other.name, claim)
-            });
+        let similar = similar_claim(observed, &pod.meta.namespace, claim).map(|other| &other.meta);
         if let Some(other) = in_other_namespace {
             let namespace = &other.namespace;
             let source_lines = (other.line, other.line);
@@ -677,21 +672,4 @@ fn format_topology(topologies: &Topology) -> String {
         .collect();
     values.dedup();
     values.join(", ")
-}
-
-/// Returns whether two names are easily confused, which is the case if any of these is true:
-///
-/// - One contains the other.
-/// - They are one typo apart, and `name` has at least five characters.
-/// - They share a prefix of at least three characters, and at most two characters follow it.
-fn is_similar(name: &str, other: &str) -> bool {
-    let common_prefix = name
-        .bytes()
-        .zip(other.bytes())
-        .take_while(|(a, b)| a == b)
-        .count();
-    name.contains(other)
-        || other.contains(name)
-        || (name.len() >= 5 && strsim::osa_distance(name, other) == 1)
-        || (common_prefix >= 3 && common_prefix + 2 >= name.len().max(other.len()))
 }

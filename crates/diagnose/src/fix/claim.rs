@@ -5,9 +5,11 @@ use super::simulation::{satisfying_label, working_class};
 use super::{Context, Intent, Plan, Topic};
 use crate::convert::name;
 use crate::diagnostic::action::{Action, ClaimEdit, Manifest, ObjectRef, VolumeRef};
+use crate::evidence::similar_claim;
 use crate::text::{Text, format_list, format_pods, localized};
+use std::fmt::Display;
 use tsunagu_kubectl::observed::{
-    self, Claim, ClaimStatus, Observation, Pod, StorageClass, VolumeMode, VolumeStatus,
+    self, Claim, ClaimStatus, Fact, Observation, Pod, StorageClass, VolumeMode, VolumeStatus,
     is_multi_node, non_empty, text,
 };
 use tsunagu_kubectl::placeholder;
@@ -42,8 +44,8 @@ impl<'a> Context<'a> {
             return;
         };
         let spec = &simulated.spec;
-        if let Some((volume, observed_volume, _)) = self.outcome.volume_mismatch(blocker) {
-            self.propose_for_volume_mismatch(claim, spec, volume, observed_volume, plans);
+        if let Some(mismatch) = self.outcome.volume_mismatch(blocker) {
+            self.propose_for_volume_mismatch(claim, spec, mismatch, plans);
             return;
         }
         let class = text(&claim.class).unwrap_or_default();
@@ -242,9 +244,13 @@ impl<'a> Context<'a> {
             plan.omit_commands();
             // A Lost PVC needs only a new volume, which the unchanged template provides.
             if !claim.status.is(ClaimStatus::Lost) {
-                plan.warn(localized!(
-                    "StatefulSet やオペレーターが作成した PVC は元の設定で再作成されるため、先にテンプレートを修正してください。StatefulSet の volumeClaimTemplates を変更するには、--cascade=orphan で Pod を残したまま StatefulSet を削除し、再作成します。",
-                    "If a StatefulSet or an operator created the PVC, it recreates the PVC with the old settings, so update its template first. To change a StatefulSet's volumeClaimTemplates, delete the StatefulSet with --cascade=orphan, which keeps its pods running, and create it again."
+                plan.description = plan.description.and(&localized!(
+                    "StatefulSet やオペレーターが PVC を管理している場合は、先に PVC のテンプレートに同じ変更を加えます。そうしないと、PVC は元の設定で再作成されます。",
+                    "If a StatefulSet or an operator manages the PVC, make the same change in its PVC template first, or the PVC will be recreated unchanged."
+                ));
+                plan.notes.push(localized!(
+                    "StatefulSet の volumeClaimTemplates を変更するには、--cascade=orphan で Pod を残したまま StatefulSet を削除し、再作成します。",
+                    "To change a StatefulSet's volumeClaimTemplates, delete the StatefulSet with --cascade=orphan, which keeps its pods running, and create it again."
                 ));
             }
         }
@@ -420,7 +426,10 @@ impl<'a> Context<'a> {
             ..restore
         });
 
-        let wanted = localized!("空の volumeName", "volumeName unset");
+        let wanted = localized!(
+            "空の spec.volumeName",
+            "spec.volumeName removed, so that it can bind to a new volume"
+        );
         let Some(mut plan) = self.reprovision(claim, None, wanted) else {
             return;
         };
@@ -432,8 +441,8 @@ impl<'a> Context<'a> {
             holders.map(|pod| Action::DeletePod(ObjectRef::from_object(pod)).without_command()),
         );
         plan.warn(localized!(
-            "PVC を再作成すると空のボリュームになります。データはバックアップから復元してください。",
-            "Recreating the PVC gives it an empty volume, so restore the data from a backup."
+            "PVC を再作成しても、データは戻りません。空のボリュームにバックアップから復元する必要があります。",
+            "Recreating the PVC does not bring back its data. You have to start with an empty volume and restore a backup."
         ));
         plans.push(Plan {
             intent: Intent::AbandonVolume,
@@ -523,8 +532,8 @@ impl<'a> Context<'a> {
         let claim = text(&volume.claim)?.trim_start_matches('/');
         let mut plan = Plan::new(
             localized!(
-                "必要なデータを別の PVC にコピーしてから、PVC {claim} を削除する。",
-                "Copy the data to another PVC and delete PVC {claim}."
+                "PVC {claim} のデータを新しい PVC にコピーし、コピーが完了したら元の PVC を削除する。",
+                "Copy the data from PVC {claim} to a new PVC, and delete the original PVC when the copy is complete."
             ),
             [Action::manual(Command::DeleteClaim(id))],
         );
@@ -576,14 +585,22 @@ impl<'a> Context<'a> {
             .input
             .former_volume(pod.namespace.as_str(), missing.as_str())
         else {
-            let description = localized!(
-                "Pod と同じ Namespace に PVC を作成するか、Pod の claimName を修正する。",
-                "Create the PVC in the pod's namespace, or correct the pod's claimName."
-            );
+            let similar = observed_pod
+                .and_then(|pod| similar_claim(self.input, &pod.meta.namespace, &claim.name));
+            let description = match similar.map(Claim::name) {
+                Some(similar) => localized!(
+                    "Pod が使うべき PVC が {similar} であれば、Pod の claimName を修正する。そうでなければ、Pod と同じ Namespace に PVC {missing} を作成する。",
+                    "If the pod is meant to use PVC {similar}, correct the pod's claimName. Otherwise, create PVC {missing} in the pod's namespace."
+                ),
+                None => localized!(
+                    "Pod と同じ Namespace に PVC {missing} を作成するか、Pod の claimName を修正する。",
+                    "Create PVC {missing} in the pod's namespace, or correct the pod's claimName."
+                ),
+            };
             let mut plan = Plan::new(description, create);
             plan.warn(localized!(
-                "PVC を新しく作成すると、空のボリュームが割り当てられます。Pod に既存のデータが必要な場合は、そのデータがある PVC を使用してください。",
-                "A newly created PVC gets an empty volume. If the pod needs existing data, use the PVC that holds that data."
+                "見つからない PVC を新しく作成すると、Pod には空のボリュームが割り当てられます。Pod に既存のデータが必要な場合は、そのデータがある PVC を使用してください。",
+                "Creating the missing PVC gives the pod an empty volume. If the pod needs existing data, use the PVC that holds that data."
             ));
             return Some(plan);
         };
@@ -632,19 +649,28 @@ impl<'a> Context<'a> {
         &self,
         claim: &'a Claim,
         spec: &ClaimSpec,
-        volume_id: VolumeId,
-        observed_volume: &observed::Volume,
+        (volume_id, observed_volume, rule): (VolumeId, &observed::Volume, Rule),
         plans: &mut Vec<Plan>,
     ) {
         let Some(volume) = self.outcome.world.volume(volume_id) else {
             return;
         };
         let name = &observed_volume.meta.name;
-        if spec.volume_name.is_none() {
-            plans.extend(create_volume(spec));
+        let claim_name = claim.name();
+        let is_released = observed_volume.status.is(VolumeStatus::Released);
+        if spec.volume_name.is_none()
+            && let Some(mut plan) = create_volume(spec)
+        {
+            if is_released {
+                let Text { ja, en } = plan.description.uncapitalized();
+                plan.description = localized!(
+                    "PV {name} のデータが不要であれば、{ja}",
+                    "If you do not need the data on PV {name}, {en}"
+                );
+            }
+            plans.push(plan);
         }
-        if observed_volume.status.is(VolumeStatus::Released) {
-            let claim_name = claim.name();
+        if is_released {
             let description = localized!(
                 "PV {name} の古い claimRef を、PVC {claim_name} に書き換える。データは残ります。",
                 "Update the stale claimRef of PV {name} to refer to PVC {claim_name}. The data on the PV is preserved."
@@ -681,15 +707,16 @@ impl<'a> Context<'a> {
                 ..spec.clone()
             };
             // For a Released PV, this plan follows the one above, which may be sufficient.
-            let description = if observed_volume.status.is(VolumeStatus::Released) {
+            let description = if is_released {
                 localized!(
-                    "PVC が Pending のままであれば、PV {name} に一致するように再作成する。",
-                    "If the PVC stays Pending, recreate it so that it matches PV {name}."
+                    "PVC が Pending のままであれば、PV {name} と同じ StorageClass、サイズ、アクセスモード、volumeMode で再作成する。",
+                    "If the PVC stays Pending, recreate it with the same StorageClass, size, access modes and volume mode as the PV."
                 )
             } else {
+                let Text { ja, en } = matching_setting(claim, observed_volume, rule);
                 localized!(
-                    "PV {name} に一致するように PVC を再作成する。",
-                    "Recreate the PVC so that it matches PV {name}."
+                    "{ja} を指定して PVC {claim_name} を再作成する。",
+                    "Recreate PVC {claim_name} with {en}."
                 )
             };
             plans.push(Plan::new(
@@ -703,7 +730,10 @@ impl<'a> Context<'a> {
             plans.extend(self.reprovision(
                 claim,
                 None,
-                localized!("別の volumeName", "a different volumeName"),
+                localized!(
+                    "空または別の PV の spec.volumeName",
+                    "spec.volumeName removed or set to an available PV"
+                ),
             ));
         }
     }
@@ -785,13 +815,82 @@ fn start_consumer(claim: &Claim, spec: &ClaimSpec) -> Option<Plan> {
 }
 
 fn create_volume(claim: &ClaimSpec) -> Option<Plan> {
+    let mut description = localized!(
+        "PVC の StorageClass、サイズ、アクセスモード、volumeMode に一致する PV を作成する。",
+        "Create a PV that matches the PVC's StorageClass, size, access modes and volume mode."
+    );
+    if claim.volume_name.is_some() {
+        description = description.and(&localized!(
+            "PV の名前は、PVC の spec.volumeName と同じにします。",
+            "Give it the name in the PVC's spec.volumeName."
+        ));
+    } else if !claim.selector.is_empty() {
+        description = description.and(&localized!(
+            "PV には、PVC の selector に一致するラベルを付けます。",
+            "Give it the labels that the PVC's selector requires."
+        ));
+    }
     Some(Plan::new(
-        localized!(
-            "PVC に一致する PV を作成する。",
-            "Create a PV that matches the PVC."
-        ),
+        description,
         [Action::manual(matching_volume(claim)?)],
     ))
+}
+
+/// Describes the setting that a PVC needs so that `rule` no longer keeps it from binding to
+/// `volume`. The text completes "Recreate the PVC with …".
+fn matching_setting(claim: &Claim, volume: &observed::Volume, rule: Rule) -> Text {
+    let name = &volume.meta.name;
+    match rule {
+        Rule::VolumeTooSmall => {
+            let value = value_suffix(&volume.capacity);
+            localized!(
+                "PV {name} の容量{value}以下の requests.storage",
+                "a storage request no larger than the capacity of PV {name}{value}"
+            )
+        }
+        Rule::StorageClassMismatch => {
+            let value = value_suffix(&volume.class);
+            localized!(
+                "PV {name} と同じ storageClassName{value}",
+                "the same storageClassName as PV {name}{value}"
+            )
+        }
+        Rule::VolumeModeMismatch => {
+            let value = value_suffix(&volume.volume_mode);
+            localized!(
+                "PV {name} と同じ volumeMode{value}",
+                "the same volumeMode as PV {name}{value}"
+            )
+        }
+        Rule::AccessModesMismatch => {
+            let value = value_suffix(&volume.modes);
+            localized!(
+                "PV {name} が対応している accessModes{value}",
+                "access modes that PV {name} supports{value}"
+            )
+        }
+        Rule::LabelsMismatch if claim.selector.as_ref().is_some_and(|fact| fact.line > 0) => {
+            localized!(
+                "PV {name} のラベルに一致する selector",
+                "a selector that matches the labels of PV {name}"
+            )
+        }
+        _ => localized!(
+            "PV {name} に一致するサイズ、アクセスモード、selector",
+            "a size, access modes and selector that match PV {name}"
+        ),
+    }
+}
+
+/// Formats the value of a field as ` (VALUE)`. Returns an empty string if the value does not come
+/// from the input.
+fn value_suffix(field: &Option<Fact<impl Display>>) -> String {
+    let fact = field.as_ref().filter(|fact| fact.line > 0);
+    match fact.map(|fact| fact.value.to_string()).as_deref() {
+        None => String::new(),
+        Some("") => r#" ("")"#.into(),
+        Some(value) => format!(" ({value})"),
+    }
 }
 
 /// Returns a placeholder name for an object that the user has to create.

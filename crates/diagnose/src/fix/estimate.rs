@@ -8,21 +8,24 @@ use crate::simulation::coverage::{Coverage, Gap};
 use crate::simulation::{Outcome, Resolution};
 use crate::text::{Text, localized};
 
-/// Removes the recovery time of a fix that depends on unmodeled behavior, and adds a note.
+/// Removes the recovery time of a fix if the simulation does not cover the pods that start after
+/// it. Adds a note unless the only reason is incomplete input, which is normal for pasted output.
 pub(super) fn qualify_fix(index: &Index<'_>, outcome: &Outcome, fix: &mut Fix) {
     if fix.recovery_secs.is_none() {
         return;
     }
-    let Some(gap) = gaps(index, outcome, &fix.actions).into_iter().next() else {
-        return;
-    };
-    let Text { ja, en } = reason(&gap);
-    let caveat = localized!(
-        "この対処だけで復旧するかどうかは分かりません。理由: {ja}",
-        "It is not known whether this fix is sufficient, because {en}"
-    );
-    fix.recovery_secs = None;
-    fix.notes.push(caveat);
+    let gaps = gaps(index, outcome, &fix.actions);
+    if !gaps.is_empty() {
+        fix.recovery_secs = None;
+    }
+    let is_obstacle = |gap: &&Gap| !gap.is_omission() && !matches!(gap, Gap::OutdatedStatus(_));
+    if let Some(gap) = gaps.iter().find(is_obstacle) {
+        let Text { ja, en } = reason(gap);
+        fix.notes.push(localized!(
+            "この対処のあとに Pod が起動するかどうかは判定できません。理由: {ja}",
+            "Whether the pod will start after this fix is unknown because {en}"
+        ));
+    }
 }
 
 /// Changes the resolution from `Automatic` to `Unknown` if a manifest has an unmodeled field that

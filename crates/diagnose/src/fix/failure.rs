@@ -8,6 +8,7 @@ use crate::simulation::Objects;
 use crate::text::{Text, localized};
 use tsunagu_kubectl::message::{Fault, FilterReason, Message, MessageKind, reasons};
 use tsunagu_kubectl::observed::{Observation, PodStatus};
+use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{Blocker, Command, Goal, Operation, PodId};
 
 /// Terms in an expansion error that suggest that the driver cannot expand an attached volume.
@@ -78,7 +79,15 @@ impl Context<'_> {
         if let Some(risk) = rule.and_then(|rule| rule.risk.as_ref()) {
             repair.warn(Text::from(risk));
         }
-        plans.extend(self.failure_workaround(blocker, message.fault, &objects.node.meta.name));
+        // The rules for a volume limit already suggest moving the pod. The workaround would only
+        // add the commands, which need the name of the node.
+        let node = &objects.node.meta.name;
+        let repeats_rule = rule.is_some()
+            && message.fault == Fault::VolumeLimit
+            && placeholder::is_placeholder(node);
+        if !repeats_rule {
+            plans.extend(self.failure_workaround(blocker, message.fault, node));
+        }
         true
     }
 
@@ -157,8 +166,8 @@ fn repair_instruction(operation: Operation, message: &Message, objects: &Objects
             "Create {kind} {object_name} in the pod's namespace, or fix its contents."
         ),
         (Operation::Mount(_), _, Fault::ClaimDeleted) => localized!(
-            "データが必要であれば PV の再クレームポリシーを Retain にし、PVC の削除が完了してから再作成して、その PV に再バインドする。",
-            "If you need the data, set the reclaim policy of the PV to Retain. Once the PVC has been deleted, recreate it and rebind it to that PV."
+            "データが必要であれば、まず PVC にバインドされている PV の再クレームポリシーを Retain にする。PVC の削除は、それを使う Pod がなくなると完了します。その後、PVC を再作成して、同じ PV に再バインドする。",
+            "If you need the data, first set the reclaim policy of the PV that is bound to the PVC to Retain. The PVC's deletion completes when no pod uses it. After that, recreate the PVC and rebind it to the same PV."
         ),
         (Operation::Mount(_), _, Fault::ClaimMissing) => localized!(
             "Pod と同じ Namespace に PVC を作成するか、Pod の claimName を修正する。",
@@ -184,8 +193,8 @@ fn repair_instruction(operation: Operation, message: &Message, objects: &Objects
         }
         (Operation::Start(_), MessageKind::Other, _) => {
             localized!(
-                "コンテナのログか Pod のイベントでエラーを調べて修正する。",
-                "Find the error in the container's logs or the pod's events, and fix it."
+                "コンテナのログと Pod のイベントでエラーを調べる。対処は、その内容によって異なります。",
+                "Check the container's logs and the pod's events for the error. The fix depends on what they show."
             )
         }
         (Operation::Schedule(_), ..)
@@ -197,8 +206,8 @@ fn repair_instruction(operation: Operation, message: &Message, objects: &Objects
             )
         }
         (Operation::Schedule(_), ..) => localized!(
-            "そのスケジューラーを起動するか、schedulerName を削除して Pod を再作成する。",
-            "Start the scheduler that is named in spec.schedulerName, or recreate the pod without that field."
+            "Pod のスケジューラーが実行されていることを確認する。spec.schedulerName のスケジューラーがインストールされていない場合は、このフィールドを削除して Pod を再作成する。",
+            "Make sure that the pod's scheduler is running. If spec.schedulerName names a scheduler that is not installed, recreate the pod without that field."
         ),
         _ if let Some(provisioner) = message.get("provisioner") => localized!(
             "{provisioner} の外部プロビジョナーをインストールまたは修復し、名前が StorageClass の provisioner と一致していることを確認する。",

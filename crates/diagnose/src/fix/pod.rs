@@ -9,6 +9,7 @@ use crate::convert::name;
 use crate::diagnostic::action::{Action, Manifest, ObjectRef, PodEdit, WorkloadRef};
 use crate::text::{Text, format_object, localized};
 use std::collections::BTreeSet;
+use tsunagu_kubectl::message::{FilterReason, reasons};
 use tsunagu_kubectl::observed::{Kind, Pod};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::observed::Node;
@@ -21,6 +22,27 @@ use tsunagu_model::volume::AccessMode;
 
 /// The maximum number of unavailable nodes for which a plan is proposed.
 const MAX_NODES: usize = 4;
+
+/// The settings of a pod that can rule out a node. Each entry is a term in the scheduler's reason,
+/// followed by the name of the setting in Japanese and English.
+const POD_REQUIREMENTS: [(&str, &str, &str); 8] = [
+    ("Insufficient", "リソース要求", "resource requests"),
+    ("taint", "toleration", "tolerations"),
+    ("selector", "nodeSelector", "nodeSelector"),
+    ("node affinity", "ノードアフィニティ", "node affinity"),
+    ("pod affinity", "Pod アフィニティ", "pod affinity"),
+    (
+        "anti-affinity",
+        "Pod アンチアフィニティ",
+        "pod anti-affinity",
+    ),
+    (
+        "topology spread",
+        "トポロジー分散制約",
+        "topology spread constraints",
+    ),
+    ("free ports", "hostPort", "host ports"),
+];
 
 /// The requirements that the labels of a new node satisfy.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -329,8 +351,8 @@ impl Context<'_> {
         let mut attachments = volumes.flat_map(|volume| world.attachments_of(*volume));
         if attachments.any(|attachment| attachment.node == node_id) {
             description = description.and(&localized!(
-                "ボリュームは 6 分後に強制デタッチされます。",
-                "Its volume is force-detached 6 minutes later."
+                "アタッチされているボリュームは、6 分後に強制デタッチされます。",
+                "Any attached volumes are force-detached 6 minutes later."
             ));
         }
         let mut plan = Plan::new(
@@ -393,8 +415,8 @@ impl Context<'_> {
             (_, Some(workload)) => {
                 let name = format_object(workload.object.kind, &workload.object.name);
                 let description = localized!(
-                    "{name} を 0 にスケールして、ボリュームを解放する。",
-                    "Scale {name} to zero to release the volume."
+                    "{name} を 0 にスケールして Pod をすべて停止し、ボリュームを解放する。",
+                    "Scale {name} to zero, which stops all of its pods and releases the volume."
                 );
                 Plan::new(description, [Action::Scale(workload, 0)])
             }
@@ -418,8 +440,8 @@ impl Context<'_> {
                 .insert(0, Action::Save(Manifest::Pod(object, PodEdit::Reschedule)));
             if !placeholder::is_placeholder(name) {
                 plan.notes.push(localized!(
-                    "ボリュームが解放されたら、kubectl create -f {file} で {name} を再作成できます。",
-                    "Once the volume is no longer in use, recreate Pod {name} by running \"kubectl create -f {file}\"."
+                    "{name} を元に戻すには、ほかの Pod がボリュームを使い終わってから、kubectl create -f {file} を実行します。",
+                    "To restore Pod {name} later, wait until no other pod needs the volume, and then run \"kubectl create -f {file}\"."
                 ));
             }
         }
@@ -695,23 +717,25 @@ impl Context<'_> {
     /// room is simulated as a new node.
     fn make_room_for_volume(&self, blocker: &Blocker) -> Option<Plan> {
         let pod = &self.outcome.world.pod(blocker.refs.pod?)?.spec;
-        let (description, fit) = match Label::find(&pod.node_selector, HOSTNAME) {
+        let (description, action) = match Label::find(&pod.node_selector, HOSTNAME) {
             Some(host) => (
                 localized!(
                     "ボリュームを使うほかの Pod を別のノードに移して、{host} のアタッチ数を減らす。",
-                    "Make room on {host} by moving one of the pods that have a volume attached there."
+                    "Make room on {host} by moving another pod that uses a volume to a different node."
                 ),
-                NodeFit::SelectedHost,
+                // The new node is only a stand-in, so do not report this step as adding a node.
+                self.add_node(blocker, NodeFit::SelectedHost)?
+                    .without_command(),
             ),
             None => (
                 localized!(
                     "ノードを追加するか、ボリュームを使うほかの Pod を別のノードに移して、既存のノードのアタッチ数を減らす。",
-                    "Add a node, or make room on an existing node by moving one of the pods that have a volume attached there."
+                    "Add a node, or make room on an existing one by moving a pod that uses a volume to a different node."
                 ),
-                NodeFit::VolumesAndPod,
+                self.add_node(blocker, NodeFit::VolumesAndPod)?,
             ),
         };
-        Some(Plan::new(description, [self.add_node(blocker, fit)?]))
+        Some(Plan::new(description, [action]))
     }
 
     /// Proposes to restore each unavailable node that can access the pod's volumes. Returns whether
@@ -796,9 +820,10 @@ impl Context<'_> {
         ) || (has_unavailable_node && has_affinity);
 
         if !is_volume_conflict {
+            let Text { ja, en } = self.unmet_requirements(pod);
             let description = localized!(
-                "Pod の要件を満たすノードを追加するか、既存のノードに合うように Pod の要件(リソース要求、toleration、アフィニティなど)を変更する。",
-                "Add a node that meets the pod's requirements, or change the pod's resource requests, tolerations or affinity to fit an existing node."
+                "Pod の要件を満たすノードを追加するか、既存のノードに合うように Pod の要件({ja})を変更する。",
+                "Add a node that meets the pod's requirements, or change the pod's {en} to fit an existing node."
             );
             plans.extend(self.add_matching_node(blocker, description));
             if !can_relax {
@@ -807,12 +832,51 @@ impl Context<'_> {
         } else if !has_unavailable_node {
             self.propose_for_topology_conflict(blocker, can_relax, plans);
         } else if !self.has_local_volume() {
-            let description = localized!(
-                "ボリュームがノードローカルではなくゾーン単位の場合は、そのゾーンにノードを追加する。",
-                "If the volume is zonal rather than node-local, add a node in the same zone."
-            );
+            let description = if self.has_zonal_volume() {
+                localized!(
+                    "ボリュームと同じゾーンにノードを追加する。",
+                    "Add a node in the same zone as the volume."
+                )
+            } else {
+                localized!(
+                    "ボリュームがノードローカルではなくゾーン単位の場合は、そのゾーンにノードを追加する。",
+                    "If the volume is zonal rather than node-local, add a node in the same zone."
+                )
+            };
             plans.extend(self.add_matching_node(blocker, description));
         }
+    }
+
+    /// Lists the settings of a pod because of which the scheduler has rejected nodes, as in
+    /// "resource requests or tolerations".
+    fn unmet_requirements(&self, id: PodId) -> Text {
+        let reported = self
+            .representative_pod(id)
+            .and_then(|pod| self.outcome.hypothesis.message(Kind::Pod, pod.name()))
+            .map(|(message, _)| reasons(&message.text))
+            .unwrap_or_default();
+        let is_reported = |term: &str| {
+            reported.iter().any(|reason| {
+                matches!(reason.kind, FilterReason::Taint | FilterReason::Other)
+                    && reason.wording.contains(term)
+            })
+        };
+        let (ja, en): (Vec<_>, Vec<_>) = POD_REQUIREMENTS
+            .into_iter()
+            .filter(|(term, ..)| is_reported(term))
+            .map(|(_, ja, en)| (ja, en))
+            .unzip();
+        let en = match &en[..] {
+            [] => {
+                return localized!(
+                    "リソース要求やスケジューリングの制約",
+                    "resource requests or scheduling constraints"
+                );
+            }
+            [only] => (*only).to_owned(),
+            [others @ .., last] => format!("{} or {last}", others.join(", ")),
+        };
+        Text::new(ja.join("、"), en)
     }
 
     /// Adds a node that meets the requirements of both the blocked pod and its volumes.
@@ -832,8 +896,8 @@ impl Context<'_> {
         if !self.has_disjoint_volumes(blocker) {
             if !can_relax && !self.has_local_volume() {
                 let description = localized!(
-                    "ボリュームのあるゾーンに、Pod の要件を満たすノードを追加する。",
-                    "In the same zone as the volume, add a node that meets the pod's requirements."
+                    "Pod のストレージがあるゾーンに、Pod の要件を満たすノードを追加する。",
+                    "Add a node that is in the same zone as the pod's storage and meets the pod's other requirements."
                 );
                 plans.extend(self.add_matching_node(blocker, description));
             }
@@ -845,8 +909,8 @@ impl Context<'_> {
         // Do not suggest replacing a volume if its node is merely full or tainted.
         if can_relax || self.outcome.accessible_nodes(blocker).is_empty() {
             let consequence = localized!(
-                "既存のデータは新しいボリュームにコピーされないため、必要であればスナップショットやバックアップから復元します。",
-                "The existing data is not copied to the new volume, so restore it from a snapshot or a backup if the pod needs it."
+                "既存のデータが必要であれば、元の PV からコピーするか、バックアップから復元します。",
+                "If the pod needs the existing data, copy it from the old PV or restore it from a backup."
             );
             plans.extend(self.replace_volumes(blocker).map(|plan| Plan {
                 description: plan.description.and(&consequence),
@@ -903,6 +967,16 @@ impl Context<'_> {
             .flat_map(|volume| &volume.topology)
             .flat_map(|topology| &topology.value)
             .any(|(key, _)| key == HOSTNAME)
+    }
+
+    /// Returns whether the input shows that one of the simulated PVs is restricted to a zone.
+    fn has_zonal_volume(&self) -> bool {
+        let volumes = self.cluster().volumes.iter();
+        volumes
+            .filter_map(|volume| self.input.volumes.get("", &volume.meta.name))
+            .flat_map(|volume| &volume.topology)
+            .flat_map(|topology| &topology.value)
+            .any(|(key, _)| key.ends_with("/zone"))
     }
 }
 

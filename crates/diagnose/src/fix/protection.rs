@@ -148,10 +148,8 @@ impl Context<'_> {
             ),
             volumes.iter().map(retain),
         );
-        plan.warn_about(
-            Topic::Caution,
-            volumes.iter().flat_map(|(_, loss)| loss.assumptions()),
-        );
+        plan.notes
+            .extend(volumes.iter().flat_map(|(_, loss)| loss.assumptions()));
         Some(plan)
     }
 
@@ -195,7 +193,7 @@ impl Context<'_> {
             .flat_map(|pod| pod.claim_names().map(move |name| (pod, name)));
         let description = localized!(
             "Pod が所有する PVC は Pod とともに削除されるため、念のため、Pod が使う各 PV の再クレームポリシーを Retain にする。",
-            "As a precaution, set the reclaim policy of each PV that the pod uses to Retain, because a PVC that the pod owns is deleted along with it."
+            "Set the reclaim policy of the pod's PVs to Retain, in case the pod owns its PVCs and they are deleted along with it."
         );
         let plan = Plan::new(description, claims.filter_map(retain));
         (!plan.actions.is_empty()).then_some(plan)
@@ -405,18 +403,18 @@ impl Context<'_> {
                 continue;
             };
             let set = self.input.stateful_sets.get(namespace, name);
-            let warning = match set.and_then(|set| set.when_scaled.value()) {
+            let instruction = match set.and_then(|set| set.when_scaled.value()) {
                 Some(Parsed::Known(ReclaimPolicy::Retain)) => continue,
                 Some(_) => localized!(
-                    "{name} は whenScaled: Delete なので、スケールダウンすると PVC が削除されます。PVC を残すため、先に Retain に変更します。",
-                    "The whenScaled retention policy of StatefulSet {name} is Delete, so scaling down would delete its PVCs. To keep them, the policy is changed to Retain first."
+                    "スケールダウンで PVC が削除されないよう、StatefulSet {name} の whenScaled を Delete から Retain に変更する。",
+                    "Change the whenScaled retention policy of StatefulSet {name} from Delete to Retain, so that scaling down does not delete its PVCs."
                 ),
                 None => localized!(
-                    "{name} が whenScaled: Delete の場合、スケールダウンすると PVC が削除されます。念のため、先に Retain に変更します。",
-                    "If the whenScaled retention policy of StatefulSet {name} is Delete, scaling down would delete its PVCs. As a precaution, the policy is set to Retain first."
+                    "スケールダウンで PVC が削除されないよう、念のため StatefulSet {name} の whenScaled を Retain にする。",
+                    "Make sure that the whenScaled retention policy of StatefulSet {name} is Retain, so that scaling down does not delete its PVCs."
                 ),
             };
-            plan.warn(warning);
+            plan.prepend_instruction(instruction);
             plan.actions
                 .insert(0, Action::RetainClaims(workload.clone()));
             added_step = true;
@@ -548,25 +546,26 @@ impl Context<'_> {
             names.push(self.qualified_name(&pod.meta, pod.name()));
         }
         let names: Vec<&str> = names.iter().map(String::as_str).collect();
-        if !names.is_empty() {
-            let pods = format_pods(&names);
-            let (manifests, them) = if names.len() == 1 {
-                ("its manifest", "it")
-            } else {
-                ("their manifests", "them")
-            };
-            let names = format_list(&names);
-            plan.append_instruction(if may_have_controller {
-                localized!(
-                    "{names} がコントローラーで管理されていない場合は、マニフェストを保存しておいて再作成する。",
-                    "Unless a controller manages {pods}, also save {manifests} beforehand and recreate {them} afterwards."
-                )
-            } else {
-                localized!(
-                    "コントローラーのない Pod ({names}) は、マニフェストを保存しておいて再作成する。",
-                    "No controller manages {pods}, so also save {manifests} beforehand and recreate {them} afterwards."
-                )
-            });
+        let (manifests, them) = match names[..] {
+            [] => return,
+            [_] => ("manifest", "it"),
+            _ => ("manifests", "them"),
+        };
+        let (names, pods) = (format_list(&names), format_pods(&names));
+        if may_have_controller {
+            plan.prepend_instruction(localized!(
+                "{names} がコントローラーで管理されていない場合は、あとで再作成できるようマニフェストを保存する。",
+                "If no controller manages {pods}, save the {manifests} so that you can recreate {them} afterwards."
+            ));
+        } else {
+            plan.prepend_instruction(localized!(
+                "コントローラーのない Pod ({names}) のマニフェストを保存する。",
+                "Save the {manifests} of {pods}, because no controller will recreate {them}."
+            ));
+            plan.append_instruction(localized!(
+                "最後に、{names} を再作成する。",
+                "Finally, recreate {pods}."
+            ));
         }
     }
 

@@ -31,8 +31,9 @@ pub(super) struct Script {
     pub(super) namespace_unknown: bool,
     /// The kind of each object whose manifest the commands save and validate with a dry run.
     pub(super) saved_kinds: Vec<Kind>,
-    /// Whether the commands pause until the user has restarted a node.
-    pub(super) waits_for_node: bool,
+    /// If the commands pause until the user has restarted a node, the number of actions that they
+    /// perform before that.
+    pub(super) steps_before_restart: Option<usize>,
     /// Whether the commands add the out-of-service taint.
     pub(super) taints_node: bool,
     /// The steps whose commands are omitted because they depend on manual steps.
@@ -92,7 +93,7 @@ impl Script {
             taints_node: printed
                 .iter()
                 .any(|action| matches!(action, Action::TaintOutOfService(_))),
-            waits_for_node: printed.into_iter().any(is_restart),
+            steps_before_restart: printed.into_iter().position(is_restart),
         }
     }
 }

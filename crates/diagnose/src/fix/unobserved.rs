@@ -7,10 +7,11 @@
 
 use super::script::{LIST_OWNERS, Script};
 use super::{Context, Plan, Topic};
-use crate::diagnostic::action::Action;
+use crate::diagnostic::action::{Action, VolumeRef};
 use crate::shell::{cluster_options, is_plain, namespace_option};
 use crate::text::{Text, localized};
 use tsunagu_kubectl::observed::{ClaimStatus, Kind, Observation, ObservedState, Pod, text};
+use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::World;
 
 /// Returns whether the input is known to have the PVCs of all namespaces. Pasted output never is,
@@ -33,9 +34,11 @@ impl Context<'_> {
         {
             Some(self.guard_node_wide_step(plan))
         } else {
-            let mut pods = self.terminated_pods(after);
-            pods.find(|pod| self.may_release_unobserved_storage(pod, plan, after))
-                .map(|pod| self.pod_warning(pod))
+            let pods: Vec<&Pod> = self
+                .terminated_pods(after)
+                .filter(|pod| self.may_release_unobserved_storage(pod, plan, after))
+                .collect();
+            self.pod_warning(&pods, plan)
         };
         plan.warn_about(Topic::UnobservedStorage, warning);
     }
@@ -46,52 +49,48 @@ impl Context<'_> {
     /// them if the taint could delete a PVC. If the user performs the step manually, the warning
     /// describes how to check by hand.
     fn guard_node_wide_step(&self, plan: &mut Plan) -> Text {
-        if !Script::new(self.input, &plan.actions).taints_node {
-            let options = cluster_options(self.input);
-            let is_taint = |action: &Action| matches!(action.inner(), Action::TaintOutOfService(_));
-            let Text { ja, en } = if plan.actions.iter().any(is_taint) {
-                localized!(
-                    "out-of-service taint の追加",
-                    "Adding the out-of-service taint"
-                )
-            } else {
-                localized!(
-                    "ノードや kubelet の再起動",
-                    "Restarting a node or its kubelet"
-                )
-            };
-            return localized!(
-                "{ja}により、どの Namespace の Pod も削除される可能性があります。その Pod が Terminating の PVC や PV を使っていると、ボリュームのデータが削除されるおそれがあります。先に「kubectl get pvc,pv -A{options}」を実行し、Terminating のものがあれば、その PV の再クレームポリシーを Retain にしてください。\n\
-                Pod が所有する PVC は、その Pod とともに削除されます。「kubectl {LIST_OWNERS}{options}」を実行し、OWNER が Pod の PVC があれば、その PV の再クレームポリシーも Retain にしてください。",
-                "{en} can remove pods from any namespace. If one of them uses a Terminating PVC or PV, the data on that volume can be deleted. First run \"kubectl get pvc,pv -A{options}\". If a PVC or PV is Terminating, set the PV's reclaim policy to Retain.\n\
-                A PVC that is owned by a pod is deleted along with that pod. To find such PVCs, run \"kubectl {LIST_OWNERS}{options}\". If the OWNER column shows Pod, set the reclaim policy of the PV in that row to Retain."
-            );
+        let is_taint = |action: &Action| matches!(action.inner(), Action::TaintOutOfService(_));
+        let effect = if plan.actions.iter().any(is_taint) {
+            localized!(
+                "out-of-service taint は、すべての Namespace の Pod を削除します。",
+                "The out-of-service taint deletes pods in all namespaces."
+            )
+        } else {
+            localized!(
+                "ノードや kubelet を再起動すると、すべての Namespace で、そのノードから退避済みの Pod の削除が完了します。",
+                "Restarting a node or its kubelet completes the deletion of its evicted pods, in all namespaces."
+            )
+        };
+        let Text { ja, en } = effect.and(&localized!(
+            "PVC か PV が Terminating の場合や、Pod が PVC を所有している場合は、データも削除されるおそれがあります。",
+            "A pod's data can be deleted with it if its PVC or PV is Terminating, or if the pod owns the PVC."
+        ));
+        if Script::new(self.input, &plan.actions).taints_node {
+            let position = insert_check(plan);
+            return Text { ja, en }.and(&self.resume_instructions(&plan.actions, position));
         }
-
-        let mut protected: Vec<String> = plan
-            .actions
-            .iter()
-            .filter_map(|action| match action {
-                Action::RetainVolume(volume) | Action::ReserveVolume(volume) => {
-                    Some(volume.name.clone())
-                }
-                _ => None,
-            })
-            .collect();
-        protected.sort_unstable();
-        protected.dedup();
-        // Insert the check after the leading `RetainVolume` actions, so that the PVs that are known
-        // to be at risk are set to Retain even if the check aborts the commands.
-        let position = plan
-            .actions
-            .iter()
-            .take_while(|action| matches!(action, Action::RetainVolume(_)))
-            .count();
-        plan.actions
-            .insert(position, Action::CheckNoPendingDeletion { protected });
+        let options = cluster_options(self.input);
         localized!(
-            "ノードの Pod を退避させると、PVC や PV が Terminating のボリュームや、PVC を Pod が所有しているボリュームのデータが削除されるおそれがあります。該当するボリュームがあれば、コマンドは一覧を表示して停止します。その場合は、各 PV の再クレームポリシーを Retain にしてから、「grep -Ew」を含む行より後のコマンドを実行してください。",
-            "Evicting the pods can delete the data on a volume whose PVC or PV is Terminating, or whose PVC is owned by a pod. If the commands below find such volumes, they list them and stop. In that case, set the reclaim policy of each affected PV to Retain, and then run the commands after the line that contains \"grep -Ew\"."
+            "{ja}\n\
+            該当する PV の再クレームポリシーを、先に Retain にしてください。「kubectl get pvc,pv -A{options}」で Terminating のものと、「kubectl {LIST_OWNERS}{options}」で OWNER が Pod のものが該当します。",
+            "{en}\n\
+            Set the reclaim policy of those PVs to Retain first. To find them, look for Terminating in \"kubectl get pvc,pv -A{options}\", and for an OWNER of Pod in \"kubectl {LIST_OWNERS}{options}\"."
+        )
+    }
+
+    /// Explains how to continue if the check at index `check` of `actions` aborts the commands.
+    fn resume_instructions(&self, actions: &[Action], check: usize) -> Text {
+        let (done, remaining) = actions.split_at(check + 1);
+        let Text { ja, en } = if let [Action::TaintOutOfService(_), ..] = remaining {
+            localized!("「kubectl taint」", "\"kubectl taint\"")
+        } else {
+            let commands = Script::new(self.input, done).text.unwrap_or_default();
+            let line = commands.lines().count() + 1;
+            localized!("コマンドの {line} 行目", "line {line} of the commands")
+        };
+        localized!(
+            "該当するボリュームがあれば、コマンドはそれを表示して停止します。その場合は、各 PV の再クレームポリシーを Retain にしてから、{ja}以降を実行してください。",
+            "The commands stop if they find such volumes. In that case, set the reclaim policy of each listed PV to Retain, and then continue from {en}."
         )
     }
 
@@ -100,7 +99,8 @@ impl Context<'_> {
         let input = self.input;
         match input.pods.get(&pod.meta.namespace, &pod.meta.name) {
             Some(observed) if observed.claims.is_some() => observed.claim_names().any(|name| {
-                !self.is_storage_observed(observed, name, plan)
+                !plan.retains_volume_of(pod, name)
+                    && !self.is_storage_observed(observed, name)
                     && !self.stays_in_use(pod, name, after)
             }),
             _ => !input.lists(Kind::Pvc) || !input.lists(Kind::Pv),
@@ -108,8 +108,8 @@ impl Context<'_> {
     }
 
     /// Returns whether the input has enough information about a pod's PVC and its PV for the
-    /// simulation to detect a loss of data. The PV is not needed if the plan sets it to Retain.
-    fn is_storage_observed(&self, pod: &Pod, claim_name: &str, plan: &Plan) -> bool {
+    /// simulation to detect a loss of data.
+    fn is_storage_observed(&self, pod: &Pod, claim_name: &str) -> bool {
         let input = self.input;
         let Some(claim) = input.claims.get(&pod.meta.namespace, claim_name) else {
             return false;
@@ -125,11 +125,8 @@ impl Context<'_> {
         let volume = input.volumes.get("", volume_name);
         let is_volume_known =
             volume.is_some_and(|volume| volume.status.is_some()) || input.lists(Kind::Pv);
-        let is_retained = plan.actions.iter().any(
-            |action| matches!(action, Action::RetainVolume(volume) if volume.name == volume_name),
-        );
         let has_no_volume = self.is_unbound(claim) || claim.status.is(ClaimStatus::Lost);
-        has_no_volume || (is_claim_known && (is_volume_known || is_retained))
+        has_no_volume || (is_claim_known && is_volume_known)
     }
 
     /// Returns whether the input shows another pod that uses a PVC of `pod` and that the fix leaves
@@ -147,8 +144,10 @@ impl Context<'_> {
         })
     }
 
-    fn pod_warning(&self, pod: &Pod) -> Text {
-        let namespace = &pod.meta.namespace;
+    /// Returns the warning for a plan that removes `pods`, or `None` if there are none.
+    fn pod_warning(&self, pods: &[&Pod], plan: &Plan) -> Option<Text> {
+        let first = pods.first()?;
+        let namespace = &first.meta.namespace;
         let namespace_flag = if is_plain(namespace) {
             namespace_option(namespace)
         } else {
@@ -158,9 +157,66 @@ impl Context<'_> {
             "kubectl get pvc,pv{namespace_flag}{}",
             cluster_options(self.input)
         );
-        localized!(
-            "この対処では Pod が削除されます。その Pod が Terminating の PVC や PV を使っていると、ボリュームのデータが削除されるおそれがあります。先に「{command}」を実行し、その Pod の PVC か PV が Terminating であれば、PV の再クレームポリシーを Retain にしてください。",
-            "This fix removes a pod. If that pod uses a Terminating PVC or PV, the data on the volume can be deleted. First run \"{command}\". If the pod's PVC or PV is Terminating, set the PV's reclaim policy to Retain."
-        )
+        let Text { ja, en } = match first.name() {
+            name if pods.len() == 1 && !placeholder::is_placeholder(name) => {
+                localized!("Pod {name}", "Pod {name}")
+            }
+            _ => localized!("Pod", "a pod"),
+        };
+        let retains_a_volume = first
+            .claim_names()
+            .any(|name| plan.retains_volume_of(first, name));
+        let risk = if retains_a_volume {
+            localized!(
+                "{ja} がほかにも Terminating の PVC や PV を使っていると、この対処で Pod が削除されたときに、そのデータも削除されるおそれがあります。",
+                "If {en} uses any other PVC or PV that is Terminating, the data on it can be deleted when this fix removes the pod."
+            )
+        } else {
+            localized!(
+                "{ja} が Terminating の PVC や PV を使っていると、この対処で Pod が削除されたときに、そのデータも削除されるおそれがあります。",
+                "If {en} uses a PVC or PV that is Terminating, the data on it can be deleted when this fix removes the pod."
+            )
+        };
+        Some(risk.and(&localized!(
+            "先に「{command}」で確認し、該当する PV の再クレームポリシーを Retain にしてください。",
+            "Check with \"{command}\" first, and set the reclaim policy of any affected PV to Retain."
+        )))
     }
+}
+
+impl Plan {
+    /// Returns whether the plan sets the PV behind one of a pod's PVCs to `Retain`.
+    fn retains_volume_of(&self, pod: &Pod, claim_name: &str) -> bool {
+        self.actions.iter().any(|action| {
+            matches!(action, Action::RetainVolume(VolumeRef { claim, .. })
+                if claim.name == claim_name && claim.namespace == pod.meta.namespace)
+        })
+    }
+}
+
+/// Inserts the check for pending deletions into a plan, and returns its index.
+///
+/// The check follows the leading `RetainVolume` actions, so that the PVs that are known to be at
+/// risk are set to `Retain` even if it aborts the commands.
+fn insert_check(plan: &mut Plan) -> usize {
+    let mut protected: Vec<String> = plan
+        .actions
+        .iter()
+        .filter_map(|action| match action {
+            Action::RetainVolume(volume) | Action::ReserveVolume(volume) => {
+                Some(volume.name.clone())
+            }
+            _ => None,
+        })
+        .collect();
+    protected.sort_unstable();
+    protected.dedup();
+    let position = plan
+        .actions
+        .iter()
+        .take_while(|action| matches!(action, Action::RetainVolume(_)))
+        .count();
+    plan.actions
+        .insert(position, Action::CheckNoPendingDeletion { protected });
+    position
 }

@@ -149,14 +149,14 @@ impl Loss {
     pub(crate) fn assumptions(&self) -> impl Iterator<Item = Text> {
         let reclaim = self.reclaim_assumed.then(|| {
             localized!(
-                "入力からは PV の再クレームポリシーが分かりません。Delete の場合、データは PVC とともに削除されます。",
-                "The input does not show the PV's reclaim policy. If the policy is Delete, the data is deleted along with the PVC."
+                "入力からは PV の再クレームポリシーが分からないため、念のため Retain にします。",
+                "The input does not show the PV's reclaim policy, so this fix sets it to Retain as a precaution."
             )
         });
         let retention = self.retention_assumed.then(|| {
             localized!(
-                "入力からは StatefulSet の persistentVolumeClaimRetentionPolicy が分かりません。Delete の場合、PVC とそのデータが削除されるおそれがあります。",
-                "The input does not show the StatefulSet's persistentVolumeClaimRetentionPolicy. If the policy is Delete, the PVC and its data can be deleted."
+                "入力からは StatefulSet が PVC を削除するかどうか(persistentVolumeClaimRetentionPolicy)が分からないため、念のため PV を保持します。",
+                "The input does not show whether the StatefulSet deletes its PVCs (persistentVolumeClaimRetentionPolicy), so this fix retains their PVs as a precaution."
             )
         });
         reclaim

@@ -5,7 +5,7 @@
 //! To remove something from a dump, the tests rename it to something that the parser ignores:
 //! `kind: Hidden` for an object, and `other: field` or `unrelated:` for a field.
 
-use crate::support::{all_cases, fixture_files, recorded_dump};
+use crate::support::{all_cases, case, fixture_files, recorded_dump};
 use tsunagu_diagnose::{
     LocalizedDiagnostic, LocalizedFix, ManualStep, diagnose_all, diagnose_objects,
 };
@@ -267,7 +267,11 @@ fn scaling_to_zero_protects_the_volumes_of_every_replica() {
             &fix,
             &[RETAIN, RETAIN, RETAIN, r#""whenScaled":"Retain""#, "scale"],
         );
-        assert_eq!(warns(&fix, "As a precaution"), policy == "other: field");
+        assert_eq!(
+            fix.description.contains("from Delete to Retain"),
+            policy == "whenScaled: Delete"
+        );
+        assert!(fix.description.contains("whenScaled"), "{fix:#?}");
         assert!(fix.deletes.is_empty() && warns(&fix, "This fix stops Pods db-"));
     }
     assert_commands(&scale("whenScaled: Retain"), &["scale"]);
@@ -661,6 +665,14 @@ fn a_new_node_can_satisfy_a_negated_node_affinity() {
             && !warns(fix, "not enough for the workload to recover"),
         "{fix:#?}"
     );
+}
+
+#[test]
+fn making_room_on_a_node_is_not_reported_as_adding_one() {
+    let case = case("recorded/too-many-volumes-on-node");
+    let fix = &diagnose(case.section("yaml").unwrap()).fixes[0];
+    assert!(fix.description.starts_with("Make room on"), "{fix:#?}");
+    assert_eq!(fix.manual_steps, [ManualStep::Other]);
 }
 
 #[test]

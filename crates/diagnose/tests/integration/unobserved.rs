@@ -1,5 +1,6 @@
 //! Tests that fixes guard against the loss of volumes that the input does not show.
 
+use crate::support::recorded_dump;
 use tsunagu_diagnose::{LocalizedFix, diagnose_objects};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
@@ -92,10 +93,34 @@ fn a_terminating_pvc_does_not_abort_a_fix_that_retains_its_pv() {
 }
 
 #[test]
+fn an_aborted_fix_resumes_at_the_command_after_the_check() {
+    let risk = fix(ONE_NAMESPACE, "out-of-service").risk.unwrap();
+    assert!(risk.contains(r#"continue from "kubectl taint""#), "{risk}");
+
+    // This fix reserves the PV between the check and the taint. That step must not be skipped.
+    let taint = fix(
+        &recorded_dump("dead-node-and-deleted-pvc"),
+        "out-of-service",
+    );
+    let commands = taint.commands.concat();
+    let check = commands
+        .lines()
+        .position(|line| line.contains("Terminating|Pod"));
+    let next_line = check.unwrap() + 2;
+    let risk = taint.risk.unwrap();
+    assert!(
+        risk.contains(&format!("continue from line {next_line} ")),
+        "{risk}"
+    );
+}
+
+#[test]
 fn the_risk_of_a_manual_restart_includes_a_command_to_run_first() {
     let risk = fix(ONE_NAMESPACE, "its kubelet").risk.unwrap();
     assert!(
-        risk.contains(r#"First run "kubectl get pvc,pv -A""#) && risk.contains("OWNER:"),
+        risk.contains("to Retain first")
+            && risk.contains(r#""kubectl get pvc,pv -A""#)
+            && risk.contains("OWNER:"),
         "{risk}"
     );
 }
