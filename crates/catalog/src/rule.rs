@@ -187,8 +187,10 @@ impl Operation {
 pub enum Persistence {
     /// No retry can succeed until someone acts.
     Permanent,
-    /// A retry normally succeeds.
+    /// A retry normally succeeds within minutes.
     Transient,
+    /// A retry normally succeeds, but only after a wait that can last hours.
+    Delayed,
     /// The message does not indicate whether a retry can succeed.
     Unknown,
 }

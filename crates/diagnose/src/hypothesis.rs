@@ -337,6 +337,7 @@ impl HypothesisBuilder<'_> {
             }
             _ if let Some(error) = known_error => match error.rule().persistence {
                 Persistence::Permanent => false,
+                Persistence::Delayed => true,
                 Persistence::Unknown if is_non_retryable => is_first_attempt,
                 Persistence::Unknown | Persistence::Transient => is_brief,
             },

@@ -15,7 +15,8 @@ use tsunagu_kubectl::redact;
 
 /// Quotes the message in `text`, without credentials.
 pub(crate) fn quote(text: &str) -> String {
-    // Unescaping can reveal a credential that was not recognized before.
+    // Redact even a text that `Message::parse` has redacted. `normalize` removes more escapes than
+    // the parser does, and some credentials are recognized only before that, others only after it.
     let text = redact(&normalize(&redact(text)));
     shorten(&isolate(&text, None), None)
 }

@@ -73,6 +73,10 @@ pub fn persistence(name: &str, lang: Lang) -> &'static str {
     let [ja, en] = match name {
         "permanent" => ["対処するまで失敗する", "Fail until the cause is fixed"],
         "transient" => ["通常は成功する", "Normally succeed"],
+        "delayed" => [
+            "通常は成功するが、数時間かかることがある",
+            "Normally succeed, but the wait can last hours",
+        ],
         _ => [
             "成功するかは原因による",
             "May succeed, depending on the cause",

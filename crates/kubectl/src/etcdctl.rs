@@ -75,6 +75,8 @@ pub enum Symptom {
     MemberListMismatch,
     /// A membership change was rejected because it would lose quorum.
     ReconfigurationRejected,
+    /// A leader election has started, and the log shows no winner.
+    OpenElection,
     /// There is no leader, or requests time out.
     Unavailable,
 }
@@ -148,8 +150,10 @@ pub struct Etcd {
     pub requested_endpoints: usize,
     /// Each symptom, with the line of its first occurrence.
     pub symptoms: Vec<(Symptom, u32)>,
-    /// The member names and IDs that appear in the logs, and the addresses of competing leaders.
+    /// The member names and IDs that appear in the logs.
     pub mentioned_members: Vec<String>,
+    /// The addresses of the leaders, if one `endpoint status` output shows more than one.
+    pub competing_leaders: Vec<String>,
     /// The term of the latest election that has produced no leader, at the line where the
     /// unsuccessful elections began.
     open_election: Option<Fact<u64>>,
@@ -162,11 +166,11 @@ impl Etcd {
         self.members.is_empty() && self.endpoints.is_empty() && self.symptoms.is_empty()
     }
 
-    /// Reports an election that never ended as [`Symptom::Unavailable`], and marks the endpoints of
-    /// learners. Call this after the whole input has been read.
+    /// Reports an election that never ended as [`Symptom::OpenElection`], and marks the endpoints
+    /// of learners. Call this after the whole input has been read.
     pub(crate) fn finalize(&mut self) {
         if let Some(election) = self.open_election.take() {
-            self.add_symptom(Symptom::Unavailable, election.line);
+            self.add_symptom(Symptom::OpenElection, election.line);
         }
         // `endpoint health` does not identify learners, so look them up in the member list.
         for endpoint in &mut self.endpoints {
@@ -323,9 +327,7 @@ impl Etcd {
         // A cluster has only one leader, so different leaders indicate different clusters.
         if leaders.iter().any(|leader| leader.id != leaders[0].id) {
             self.add_symptom(Symptom::ClusterIdMismatch, first_line);
-            for leader in leaders {
-                self.add_mentioned_member(redact(&leader.endpoint));
-            }
+            self.competing_leaders = leaders.iter().map(|row| redact(&row.endpoint)).collect();
         }
         for row in rows {
             self.add_endpoint(Endpoint {
@@ -369,14 +371,10 @@ impl Etcd {
                 .chars()
                 .take_while(|c| c.is_ascii_alphanumeric() || matches!(c, '-' | '.' | '_'))
                 .collect();
-            self.add_mentioned_member(name);
-        }
-    }
-
-    fn add_mentioned_member(&mut self, name: String) {
-        let known = &mut self.mentioned_members;
-        if !name.is_empty() && !known.contains(&name) && known.len() < MAX_MENTIONED_MEMBERS {
-            known.push(name);
+            let known = &mut self.mentioned_members;
+            if !name.is_empty() && !known.contains(&name) && known.len() < MAX_MENTIONED_MEMBERS {
+                known.push(name);
+            }
         }
     }
 }

@@ -16,7 +16,7 @@ explanation:
     separately.
   ja: API サーバーは、容量、StorageClass、ラベル(チャートのバージョンのラベルを含む)など、volumeClaimTemplates の変更をすべて拒否します。selector、serviceName、podManagementPolicy の変更も同様です。テンプレートは新しい PVC にだけ適用されるため、既存の PVC は別途拡張する必要があります。
 confirm:
-  command: kubectl get statefulset -n NAMESPACE -o yaml
+  command: kubectl get statefulset STATEFULSET_NAME -n NAMESPACE -o yaml
   en: >-
     Compare volumeClaimTemplates, selector, serviceName and podManagementPolicy with the new
     manifest.

@@ -1,5 +1,5 @@
 operation: expand
-persistence: unknown
+persistence: delayed
 confidence: certain
 patterns:
   - 'VolumeModificationRateExceeded'
@@ -13,8 +13,8 @@ summary:
 explanation:
   en: >-
     EBS limits how often a volume's size, type or performance can change, and the previous change
-    must finish first. The wait can last several hours.
-  ja: EBS ではサイズ、タイプ、性能を変更できる頻度に制限があり、前回の変更が完了している必要もあります。待ち時間は数時間になることがあります。
+    must finish first.
+  ja: EBS ではサイズ、タイプ、性能を変更できる頻度に制限があり、前回の変更が完了している必要もあります。
 confirm:
   command: aws ec2 describe-volumes-modifications --volume-ids VOLUME_ID
   en: >-

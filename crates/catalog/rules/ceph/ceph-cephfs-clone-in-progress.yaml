@@ -1,5 +1,5 @@
 operation: restore
-persistence: transient
+persistence: delayed
 confidence: certain
 patterns:
   - 'clone from snapshot is already in progress'

@@ -129,7 +129,7 @@ impl Diagnostic {
     }
 
     /// Returns the fix of a rule. It has no commands, and the model cannot simulate it.
-    pub(crate) fn fix_of_rule(&self, rule: &Rule) -> Fix {
+    fn fix_of_rule(&self, rule: &Rule) -> Fix {
         let risks = self
             .caution
             .clone()
@@ -175,6 +175,10 @@ pub(crate) fn uncertain_outlook(rule: &Rule) -> Text {
         Persistence::Transient => localized!(
             "通常は再試行で解消します。10 分以上続く場合に対処してください。",
             "A retry usually succeeds. Take action if this continues for over 10 minutes."
+        ),
+        Persistence::Delayed => localized!(
+            "通常は再試行で解消しますが、数時間かかることがあります。",
+            "A retry usually succeeds, but the wait can last several hours."
         ),
         Persistence::Permanent => localized!(
             "このエラーが現在も続いている場合、対処しない限り復旧しません。",
@@ -222,8 +226,9 @@ pub(super) fn confirmation(
 fn placeholder_values<'a>(
     diagnostic: &'a Diagnostic,
     observed: &'a ObservedState,
-) -> [(&'static str, Option<&'a str>); 6] {
+) -> [(&'static str, Option<&'a str>); 7] {
     let namespace = diagnostic.namespace.as_str();
+    let error = diagnostic.known_error.as_ref();
     let cited_name = |kind: Kind| {
         let others = diagnostic
             .reasons
@@ -251,7 +256,7 @@ fn placeholder_values<'a>(
         (
             "PV_NAME",
             cited_name(Kind::Pv)
-                .or_else(|| diagnostic.known_error.as_ref()?.volume.as_deref())
+                .or_else(|| error?.volume.as_deref())
                 .filter(is_pv)
                 .or_else(|| non_empty(&claim?.volume)),
         ),
@@ -263,7 +268,13 @@ fn placeholder_values<'a>(
             "STORAGE_CLASS",
             cited_name(Kind::StorageClass).or_else(|| non_empty(&claim?.class)),
         ),
-        ("NAMESPACE", Some(namespace)),
+        ("STATEFULSET_NAME", cited_name(Kind::StatefulSet)),
+        (
+            "NAMESPACE",
+            Some(namespace)
+                .filter(|name| !name.is_empty())
+                .or_else(|| error?.namespace.as_deref()),
+        ),
     ]
 }
 

@@ -2,6 +2,7 @@
 
 use super::Evidence;
 use crate::quote::quote_match;
+use crate::shell::is_object_name;
 use std::ops::Range;
 use tsunagu_catalog::{
     Confidence, Context, Driver, Match, Operation, Pattern, Rule, catalog, normalize,
@@ -12,6 +13,9 @@ use tsunagu_kubectl::{Lines, redact};
 
 /// How many bytes on each side of the matching phrase are searched for credentials.
 const REDACTION_MARGIN: usize = 8192;
+
+/// The phrases that are followed by the `NAMESPACE/NAME` of the pod or PVC that an error is about.
+const OBJECT_PREFIXES: [&str; 3] = ["for pod ", "for claim \"", "syncing claim \""];
 
 /// Substrings of the pod names of common storage drivers.
 const DRIVER_NAMES: [&str; 10] = [
@@ -36,6 +40,8 @@ pub(crate) struct KnownError {
     pub(crate) lines: Lines,
     /// The volume that the message refers to: a PV, or an inline volume of a pod.
     pub(crate) volume: Option<String>,
+    /// The namespace of the pod or PVC that the message refers to.
+    pub(crate) namespace: Option<String>,
     /// The pod that logged the message, if its log was read from a cluster.
     pub(crate) logged_by: Option<String>,
 }
@@ -48,6 +54,7 @@ impl KnownError {
             found,
             lines,
             volume: None,
+            namespace: namespace_in(redacted).map(String::from),
             logged_by: None,
         }
     }
@@ -68,7 +75,13 @@ impl KnownError {
         let index = lines
             .iter()
             .position(|(line, _)| found.pattern.locate(line).is_some());
+        let with_diff = index.and_then(|index| join_with_diff(&lines[index..]));
         let error = match index.map(|index| &lines[..=index]) {
+            _ if let Some((text, lines)) = with_diff
+                && survives_redaction(&text) =>
+            {
+                KnownError::new(found, &text, lines)
+            }
             // A plain sentence below an error, such as a hint, makes sense only with that error.
             Some([.., (error, first), (hint, last)])
                 if error.contains(": ")
@@ -288,6 +301,23 @@ impl<'s> Evidence<'s> {
 /// Returns whether the name of a pod or Secret suggests that it belongs to a storage driver.
 pub(crate) fn is_driver_name(name: &str) -> bool {
     DRIVER_NAMES.iter().any(|part| name.contains(part))
+}
+
+/// Returns the namespace of the pod or PVC that a message names.
+fn namespace_in(message: &str) -> Option<&str> {
+    OBJECT_PREFIXES.iter().find_map(|prefix| {
+        let (namespace, _) = message.split_once(prefix)?.1.split_once('/')?;
+        is_object_name(namespace).then_some(namespace)
+    })
+}
+
+/// Joins the first of the numbered `lines` with the diff of a spec that the API server prints below
+/// a validation error. Returns `None` if no complete diff follows that line.
+fn join_with_diff(lines: &[(String, u32)]) -> Option<(String, Lines)> {
+    lines.get(1).filter(|(line, _)| line.ends_with("Spec{"))?;
+    let last = lines.iter().position(|(line, _)| line == "}")?;
+    let texts = Vec::from_iter(lines[..=last].iter().map(|(line, _)| line.as_str()));
+    Some((texts.join(" "), (lines[0].1, lines[last].1)))
 }
 
 fn claim_of(event: &Event) -> Option<(&str, &str)> {

@@ -14,7 +14,7 @@ const ERROR_KEYS: [&str; 4] = ["err", "error", "error.message", "stderr"];
 /// the header of a record.
 const SEPARATORS: [&str; 4] = [" | ", " -- |", "`", "ERROR: logging before flag.Parse:"];
 /// The headers that can precede a message, each as the strings that it starts and ends with.
-const HEADERS: [(&str, &str); 12] = [
+const HEADERS: [(&str, &str); 17] = [
     // A log level in brackets.
     ("[ERROR", "] "),
     ("[FATAL", "] "),
@@ -27,6 +27,13 @@ const HEADERS: [(&str, &str); 12] = [
     ("(durationBeforeRetry ", "Error: "),
     ("(UID: \"", "\") : "),
     ("error syncing claim \"", "\": "),
+    // The request ID in the logs of Ceph CSI.
+    ("Req-ID: ", " "),
+    // Helm, `helm history` and `velero backup describe`.
+    ("INSTALLATION FAILED", ": "),
+    ("UPGRADE FAILED", ": "),
+    ("Upgrade \"", "\" failed: "),
+    ("Velero: ", "message: /"),
     // A gRPC status.
     ("code = ", " desc = "),
     // The output of a mount command, which systemd-run may have started.
@@ -35,9 +42,31 @@ const HEADERS: [(&str, &str); 12] = [
 ];
 /// The maximum length in bytes of a header.
 const MAX_HEADER_LEN: usize = 160;
-/// The words that only label a message or state its severity.
-const LABELS: [&str; 10] = [
-    "Output:", "LOG:", "Message:", "message:", "Error:", "ERROR", "WARN", "INFO", "FATAL", "UTC",
+/// The starts of the boilerplate that can follow a message.
+const TRAILERS: [&str; 4] = [
+    // Pointers to the documentation.
+    " Refer to the mount.cifs(8)",
+    " Please refer to http",
+    // The byte offset in an error of the API server's JSON decoder.
+    ", error found in #",
+    // MongoDB logs each error a second time.
+    " Raw: [",
+];
+/// The words that only label a message, or state its severity or its source.
+const LABELS: [&str; 13] = [
+    "...",
+    "Output:",
+    "LOG:",
+    "Message:",
+    "message:",
+    "Error:",
+    "ERROR",
+    "WARN",
+    "INFO",
+    "FATAL",
+    "UTC",
+    "attachdetach-controller",
+    "persistentvolume-controller",
 ];
 
 /// Returns the message in `text` that contains the match of `pattern`. Without a pattern, returns
@@ -62,7 +91,16 @@ pub(super) fn isolate(text: &str, pattern: Option<&Pattern>) -> String {
             .find(|rest| is_message(rest))
             .unwrap_or(text);
     }
-    for step in [strip_prefixes, strip_quotes] {
+    // Only a match can tell a literal that holds the message from one that holds a value.
+    if let Some(content) = bytes_literal(text).filter(|content| matched(content).is_some()) {
+        text = content;
+    }
+    for step in [
+        strip_syslog_header,
+        strip_prefixes,
+        strip_trailers,
+        strip_quotes,
+    ] {
         text = Some(step(text))
             .filter(|part| is_message(part))
             .unwrap_or(text);
@@ -200,6 +238,28 @@ fn end_of(text: &str, start: usize, marker: &str) -> Option<usize> {
     Some(start + header.find(marker)? + marker.len())
 }
 
+/// Returns the content of the first Python bytes literal, such as `b'access denied'`. Mount helpers
+/// that are written in Python print the output of `mount` in this form.
+fn bytes_literal(text: &str) -> Option<&str> {
+    let rest = text
+        .strip_prefix("b'")
+        .or_else(|| Some(text.split_once(" b'")?.1))?;
+    let content = rest.split_once("' ").map(|(content, _)| content);
+    content.or(rest.strip_suffix('\''))
+}
+
+/// Removes a header such as `Nov 14 16:41:09 node-a kubelet:` from the start of a text.
+fn strip_syslog_header(text: &str) -> &str {
+    match Vec::from_iter(text.splitn(6, ' '))[..] {
+        [_month, day, time, _host, tag, message]
+            if day.parse::<u8>().is_ok() && time.split(':').count() == 3 && tag.ends_with(':') =>
+        {
+            message
+        }
+        _ => text,
+    }
+}
+
 /// Removes the timestamps, tags, source locations and labels at the start of a text.
 fn strip_prefixes(text: &str) -> &str {
     let is_prefix = |word: &str| {
@@ -217,6 +277,12 @@ fn strip_prefixes(text: &str) -> &str {
         text = rest;
     }
     text
+}
+
+/// Cuts a text at the first of the [`TRAILERS`], and removes any final comma.
+fn strip_trailers(text: &str) -> &str {
+    let starts = TRAILERS.iter().filter_map(|trailer| text.find(trailer));
+    text[..starts.min().unwrap_or(text.len())].trim_end_matches(',')
 }
 
 /// Removes the quotation marks around a message, and any fields after the closing one. The opening

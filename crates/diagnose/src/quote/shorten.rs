@@ -17,7 +17,9 @@ const MIN_CLAUSE_WORDS: usize = 3;
 /// Keeps the clauses around the match of `pattern`, or the first clause if there is none. Also
 /// keeps the root cause at the end of a wrapped error, if it fits.
 pub(super) fn shorten(message: &str, pattern: Option<&Pattern>) -> String {
-    let mut text = shorten_diff(message).unwrap_or_else(|| message.into());
+    let mut text = shorten_diff(message)
+        .or_else(|| omit_mount_command(message, pattern))
+        .unwrap_or_else(|| message.into());
     if text.len() > MAX_LEN {
         let tokens = text.split_inclusive([' ', '"', ',']);
         text = tokens.map(abbreviate).collect();
@@ -46,11 +48,23 @@ pub(super) fn shorten(message: &str, pattern: Option<&Pattern>) -> String {
 /// error. Returns `None` if the message contains no such diff.
 fn shorten_diff(message: &str) -> Option<String> {
     let (before, diff) = message.split_once("Spec{ ")?;
+    // The sign is not the first word if the field follows an opening brace or a comment.
     let changes: Vec<&str> = diff
         .split_inclusive(", ")
-        .filter(|field| field.starts_with("- ") || field.starts_with("+ "))
+        .filter(|field| field.split(' ').any(|word| word == "-" || word == "+"))
         .collect();
     (!changes.is_empty()).then(|| format!("{before}Spec{{ … {}… }}", changes.concat()))
+}
+
+/// Omits the command line between a mount error and the output of the command. Returns `None` if
+/// there is none, if the match ends in it, or if the message would still be too long.
+fn omit_mount_command(message: &str, pattern: Option<&Pattern>) -> Option<String> {
+    let start = message.find(" Mounting command:")?;
+    let end = start + message[start..].find(" Output:")?;
+    let matched = pattern.and_then(|pattern| pattern.locate(message));
+    let is_relevant = matched.is_some_and(|matched| start < matched.end && matched.end <= end);
+    let text = format!("{} …{}", &message[..start], &message[end..]);
+    (!is_relevant && text.len() <= MAX_LEN).then_some(text)
 }
 
 /// Omits the middle of a very long token. A path keeps whole components at both ends.

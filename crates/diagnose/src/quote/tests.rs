@@ -16,6 +16,10 @@ fn a_message_is_taken_out_of_its_log_or_table() {
         "Error: `mount: disk is bent`",
         "Message: rpc error: code = Internal desc = mount: disk is bent",
         "exit status 32 Output: Running scope as unit run-8.scope. mount: disk is bent",
+        "Nov 14 16:41:09 node-a kubelet: mount: disk is bent",
+        "ID: 112 Req-ID: 0001-0009-rook-ceph mount: disk is bent",
+        "Step #7: Error: UPGRADE FAILED: mount: disk is bent",
+        "mount: disk is bent Refer to the mount.cifs(8) manual page (e.g. man mount.cifs)",
     ] {
         assert_eq!(quote(text), "mount: disk is bent", "{text}");
         assert_eq!(quote_around(text, "is bent"), "mount: disk is bent");
@@ -39,6 +43,24 @@ fn a_short_message_is_quoted_whole() {
 fn a_wrapper_is_kept_if_the_match_includes_it() {
     let text = "failed to provision: rpc error: code = Aborted desc = busy";
     assert_eq!(quote_around(text, "provision*code = Aborted"), text);
+}
+
+#[test]
+fn a_bytes_literal_is_unwrapped_only_if_it_contains_the_match() {
+    let text = "no watchdog b'mount: disk is bent' Warning: old config";
+    assert_eq!(quote_around(text, "is bent"), "mount: disk is bent");
+    assert_eq!(quote_around(text, "no watchdog"), text);
+    assert_eq!(quote(text), text);
+}
+
+#[test]
+fn a_mount_command_is_omitted_unless_the_match_ends_in_it() {
+    let text = "status 32 Mounting command: mount Mounting arguments: -t nfs /a /b Output: bent";
+    assert_eq!(
+        quote_around(text, "-t nfs*bent"),
+        "status 32 … Output: bent"
+    );
+    assert_eq!(quote_around(text, "status 32*-t nfs"), text);
 }
 
 #[test]
@@ -69,6 +91,10 @@ fn a_diff_keeps_only_the_changed_fields() {
     assert_eq!(
         quote("immutable PodSpec{ Selector: nil, - Size: 1, + Size: 2, Mode: nil, }"),
         "immutable PodSpec{ … - Size: 1, + Size: 2, … }"
+    );
+    assert_eq!(
+        quote("immutable PodSpec{ Modes: { - RWO, + RWX, }, Size: 1, }"),
+        "immutable PodSpec{ … Modes: { - RWO, + RWX, … }"
     );
 }
 

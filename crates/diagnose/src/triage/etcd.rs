@@ -24,6 +24,7 @@ pub(super) fn diagnose(evidence: &Evidence<'_>) -> Option<Diagnostic> {
         .or_else(|| Some(cite_learner(etcd, diagnose_quorum(etcd, &voters)?)))
         .or_else(|| diagnose_rejected_reconfiguration(etcd))
         .or_else(|| diagnose_unstarted_member(etcd, voters.listed))
+        .or_else(|| diagnose_open_election(etcd))
         .or_else(|| diagnose_timeout(etcd))
         .or_else(|| diagnose_unknown_health(&voters))
 }
@@ -147,8 +148,8 @@ fn diagnose_member_mismatch(etcd: &Etcd) -> Option<Diagnostic> {
                 "The etcd members have a cluster ID mismatch."
             ),
             localized!(
-                "既存のクラスターに参加せず、新しいクラスターとして起動したメンバーがあります。",
-                "One member was bootstrapped as a new cluster instead of joining the existing one."
+                "既存のクラスターに参加せず、別のクラスターとして初期化または復元されたメンバーがある可能性があります。",
+                "A member was probably bootstrapped or restored as a separate cluster instead of joining the existing one."
             ),
         ),
         (
@@ -165,8 +166,8 @@ fn diagnose_member_mismatch(etcd: &Etcd) -> Option<Diagnostic> {
         (
             Symptom::RaftLogLost,
             localized!(
-                "etcd のメンバーが、書き込み済みとして応答したデータを失っています。",
-                "An etcd member has lost data that it had acknowledged."
+                "データが失われているか古いため、etcd のメンバーがクラスターに再参加できません。",
+                "An etcd member cannot rejoin the cluster because its data is missing or out of date."
             ),
             localized!(
                 "データディレクトリを失ったメンバーは、同じメンバー ID では再参加できません。",
@@ -193,14 +194,14 @@ fn diagnose_member_mismatch(etcd: &Etcd) -> Option<Diagnostic> {
                 Some((find_symptom(etcd, symptom)?, summary, reason))
             })?;
     let fix = localized!(
-        "下のコマンドで、どのメンバーが正しいデータを持っているかを確認する。データが正しくないメンバーを停止し、そのデータディレクトリを退避する。正しい側のクラスターに対して member remove と member add を実行してから、そのメンバーを --initial-cluster-state=existing で起動する。",
-        "Use the commands below to determine which members have the correct data. Stop the member with the incorrect data, and move its data directory aside. Run \"etcdctl member remove\" and \"etcdctl member add\" against the correct cluster, then start that member with --initial-cluster-state=existing."
+        "まず下のコマンドで各メンバーのクラスター ID とリビジョンを比べ、どのメンバーが正しいデータを持っているかを確認する。次に、データが正しくないメンバーを停止し、そのデータディレクトリを退避する。正しい側のクラスターに対して member remove と member add を実行してから、そのメンバーを --initial-cluster-state=existing で起動する。",
+        "First, run the commands below, and compare the cluster ID and revision of each member to determine which members have the correct data. Then stop the member with the incorrect data, and move its data directory aside. Run \"etcdctl member remove\" and \"etcdctl member add\" against the correct cluster, and start that member with --initial-cluster-state=existing."
     );
     let warning = localized!(
         "この対処では、メンバー 1 つのデータを破棄します。メンバーを間違えると必要なデータが失われるため、先に各メンバーのスナップショットを取得してください。",
         "This fix discards the data of one member. If you choose the wrong member, you lose data that you need, so take a snapshot of each member first."
     );
-    let diagnostic = Diagnostic::new(
+    let mut diagnostic = Diagnostic::new(
         OBJECT.into(),
         Resolution::Never,
         Cause::MemberMismatch,
@@ -211,26 +212,27 @@ fn diagnose_member_mismatch(etcd: &Etcd) -> Option<Diagnostic> {
         fix,
         &[
             "etcdctl member list".into(),
-            "etcdctl endpoint status --cluster -w table".into(),
+            "etcdctl endpoint status --cluster -w json".into(),
         ],
         Some(warning),
-    )
-    .with_next_step(
-        "etcdctl endpoint status --cluster -w json".into(),
-        localized!(
-            "各メンバーのクラスター ID とリビジョン",
-            "the cluster ID and revision of each member"
-        ),
     );
-    if etcd.mentioned_members.is_empty() {
-        return Some(diagnostic);
+    if !etcd.competing_leaders.is_empty() {
+        let leaders = etcd.competing_leaders.join(", ");
+        let reason = localized!(
+            "複数のメンバーが、自身がリーダーであると報告しています: {leaders}",
+            "More than one member reports that it is the leader: {leaders}."
+        );
+        diagnostic = diagnostic.with_reason(reason, &[], &[]);
     }
-    let members = etcd.mentioned_members.join(", ");
-    let reason = localized!(
-        "入力にあるメンバーの名前、ID、アドレス: {members}",
-        "Member names, IDs or addresses in the input: {members}"
-    );
-    Some(diagnostic.with_reason(reason, &[], &[]))
+    if !etcd.mentioned_members.is_empty() {
+        let members = etcd.mentioned_members.join(", ");
+        let reason = localized!(
+            "ログにあるメンバーの名前または ID: {members}",
+            "Member names or IDs in the log: {members}."
+        );
+        diagnostic = diagnostic.with_reason(reason, &[], &[]);
+    }
+    Some(diagnostic)
 }
 
 /// Diagnoses whether etcd has quorum. Returns `None` if the endpoints in the input are not enough
@@ -486,7 +488,7 @@ fn report_quorum_at_risk(voters: &Voters<'_>) -> Diagnostic {
     }
     voters
         .cite_unreachable(diagnostic)
-        .with_manual_fix(fix, &["etcdctl member list".into()], None)
+        .with_manual_fix(fix, &[], None)
 }
 
 /// Diagnoses a membership change that etcd rejected to protect its quorum.
@@ -568,6 +570,27 @@ fn diagnose_unstarted_member(etcd: &Etcd, total: usize) -> Option<Diagnostic> {
             ),
         );
     Some(diagnostic)
+}
+
+/// Diagnoses a log that ends during a leader election.
+fn diagnose_open_election(etcd: &Etcd) -> Option<Diagnostic> {
+    let source_lines = find_symptom(etcd, Symptom::OpenElection)?;
+    let summary = localized!(
+        "etcd にリーダーがいない可能性があります。",
+        "etcd may have no leader."
+    );
+    let reason = localized!(
+        "メンバーがリーダー選出を開始しましたが、リーダーが選出されたことを示すログがありません。",
+        "A member started a leader election, but the log does not show that a leader was elected."
+    );
+    let diagnostic = Diagnostic::new(
+        OBJECT.into(),
+        Resolution::Unknown,
+        Cause::QuorumLost,
+        summary,
+    )
+    .with_reason(reason, &[], &[source_lines]);
+    Some(with_health_check(diagnostic))
 }
 
 /// Diagnoses requests that time out.

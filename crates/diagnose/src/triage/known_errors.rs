@@ -10,12 +10,12 @@ mod placement;
 use super::MAX_DIAGNOSTICS;
 use super::rejected::rejection_outlook;
 use crate::diagnostic::known_error::uncertain_outlook;
-use crate::diagnostic::{Cause, Diagnostic};
+use crate::diagnostic::{Cause, Diagnostic, ManualStep};
 use crate::evidence::Evidence;
 use crate::simulation::Resolution;
 use crate::text::Text;
 use finding::Finding;
-use placement::{Placement, failing_operation, place};
+use placement::{Placement, failing_operation, place, supersedes};
 use tsunagu_catalog::{Operation, Persistence};
 
 /// Adds each finding to the diagnostic that it explains. Returns new diagnostics for the findings
@@ -31,7 +31,8 @@ pub(super) fn explain(
             Placement::Explains(index) => set_root_cause(&mut diagnostics[index], finding),
             Placement::Confirms(index) => cite(&mut diagnostics[index], finding),
             Placement::Separate if separate.len() < MAX_DIAGNOSTICS => {
-                separate.push(report(evidence, finding))
+                separate.retain(|other| !supersedes(finding, other));
+                separate.push(report(evidence, finding));
             }
             Placement::Separate | Placement::Covered => {}
         }
@@ -100,12 +101,24 @@ fn set_root_cause(diagnostic: &mut Diagnostic, finding: &Finding<'_>) {
 
 /// Adds a finding and its rule to a diagnostic that has already found the same problem.
 fn cite(diagnostic: &mut Diagnostic, finding: &Finding<'_>) {
-    diagnostic.cite_known_error(finding.error.clone(), Vec::new());
-    let known_fix = diagnostic.fix_of_rule(finding.error.rule());
-    if diagnostic.cause == Cause::MemberMismatch {
-        // The rule's fix is specific to the message, unlike the general advice to replace a member.
-        diagnostic.fixes = vec![known_fix];
-    } else {
-        diagnostic.fixes.push(known_fix);
+    let error = finding.error.clone();
+    match (diagnostic.cause, error.rule().operation) {
+        // The rule is specific to the message, so it replaces the general interpretation of that
+        // line and the general advice to replace a member.
+        (Cause::MemberMismatch, _) => {
+            diagnostic.reasons.retain(|reason| reason.lines.is_empty());
+            diagnostic.fixes.clear();
+            diagnostic.cite_known_error(error, Vec::new());
+        }
+        // The PVC is missing because the API server rejects it, so the rule's fix replaces the
+        // advice to create it, unless that advice has a warning.
+        (Cause::ClaimMissing, Operation::Apply) => {
+            diagnostic
+                .fixes
+                .retain(|fix| fix.risk.is_some() || fix.manual_steps != [ManualStep::CreateClaim]);
+            diagnostic.set_known_error(error, Vec::new());
+        }
+        _ => diagnostic.cite_known_error(error, Vec::new()),
     }
+    diagnostic.add_known_fix();
 }

@@ -92,7 +92,7 @@ https://m2:2379, 2, 3.5.21, 20 kB, true, false, 2, 4, 4,
     let etcd = read(&status.repeat(2)).etcd;
     assert_eq!(etcd.symptoms.len(), 1);
     assert_eq!(
-        etcd.mentioned_members,
+        etcd.competing_leaders,
         ["https://m1:2379", "https://m2:2379"]
     );
 }

@@ -288,6 +288,35 @@ fn confirm_command_takes_safe_names_and_the_context_from_the_input() {
 }
 
 #[test]
+fn confirm_command_takes_the_namespace_from_the_message() {
+    let input = "error syncing claim \"shop/data\": failed to provision volume with StorageClass \
+        \"fast\": rpc error: code = ResourceExhausted desc = the pool is full\n";
+    let command = diagnose_one(input).confirm.unwrap().command;
+    assert!(command.ends_with(" -n shop"), "{command}");
+}
+
+#[test]
+fn error_with_a_long_waiting_period_is_not_permanent_after_an_hour() {
+    let input = "1m (x20 over 1h)  Warning  ProvisioningFailed  pvc/data  failed to provision \
+        volume with StorageClass \"cephfs\": rpc error: code = Aborted desc = clone from snapshot \
+        is pending\n";
+    let diagnostic = diagnose_one(input);
+    assert_eq!(diagnostic.resolution, Resolution::Unknown);
+    assert!(diagnostic.outlook.contains("hours"), "{diagnostic:#?}");
+}
+
+#[test]
+fn overridden_rule_is_not_reported_whichever_event_comes_first() {
+    let cause = "Warning  EvictionThresholdMet  4m  kubelet  Attempting to reclaim \
+        ephemeral-storage\n";
+    let effect = "Normal  NodeHasDiskPressure  4m  kubelet  Node a status is now: \
+        NodeHasDiskPressure\n";
+    for events in [[cause, effect], [effect, cause]] {
+        assert_eq!(rules(&events.concat()), ["disk-pressure-eviction"]);
+    }
+}
+
+#[test]
 fn share_link_triggers_the_same_rule_but_omits_addresses_and_paths() {
     for input in [NFS_ERROR, LOST_AND_FOUND] {
         let observed = read(input);

@@ -142,11 +142,13 @@ fn running_workloads<'s>(evidence: &Evidence<'s>) -> HashSet<WorkloadKey<'s>> {
 }
 
 /// Returns the object named in an API server error, such as `StatefulSet.apps "db" is invalid`.
+/// The quotation marks may be escaped.
 fn rejected_object(text: &str) -> Option<(Kind, &str)> {
     let (before, _) = ["\" is invalid", "\" is forbidden"]
         .iter()
         .find_map(|suffix| text.split_once(suffix))?;
-    let (before, name) = before.rsplit_once(" \"")?;
+    let (before, name) = before.trim_end_matches('\\').rsplit_once('"')?;
+    let before = before.trim_end_matches('\\').strip_suffix(' ')?;
     let kind = Kind::from_name(before.rsplit(' ').next()?);
     (kind != Kind::Other && !name.contains(char::is_whitespace)).then_some((kind, name))
 }

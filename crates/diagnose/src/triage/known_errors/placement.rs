@@ -200,6 +200,15 @@ fn awaited_operations(evidence: &Evidence<'_>, diagnostic: &Diagnostic) -> &'sta
     }
 }
 
+/// Returns whether a finding is the cause of the known error that a diagnostic reports for the same
+/// object.
+pub(super) fn supersedes(finding: &Finding<'_>, diagnostic: &Diagnostic) -> bool {
+    let current = diagnostic.known_error.as_ref();
+    diagnostic.object == finding.object()
+        && may_share_namespace(finding, diagnostic)
+        && current.is_some_and(|current| finding.error.explains(current))
+}
+
 /// Returns whether a diagnostic already reports a finding, or its cause.
 fn is_covered_by(finding: &Finding<'_>, diagnostic: &Diagnostic) -> bool {
     let error = &finding.error;
