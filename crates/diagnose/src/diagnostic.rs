@@ -94,7 +94,7 @@ pub enum Cause {
     FailsInContainer,
     /// A volume snapshot cannot be created or deleted.
     SnapshotFailed,
-    /// A call to a storage driver failed, and the input does not show which.
+    /// A call to a storage driver failed, and no more specific cause applies.
     DriverError,
     /// The API server rejected a request.
     ChangeRefused,

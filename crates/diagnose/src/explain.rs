@@ -22,7 +22,7 @@ use question::next_step;
 use std::fmt::Display;
 use tsunagu_i18n::{Lang, cluster as messages};
 use tsunagu_kubectl::message::MessageKind;
-use tsunagu_kubectl::observed::{Fact, Kind, ObservedTime, TextFact, lines};
+use tsunagu_kubectl::observed::{Claim, Fact, Kind, ObservedTime, TextFact, lines};
 use tsunagu_kubectl::print::age;
 use tsunagu_kubectl::{Lines, placeholder};
 use tsunagu_model::cluster::{Blocker, Rule};
@@ -43,9 +43,11 @@ const MIN_OVERDUE_SECS: u64 = 60;
 /// Builds the diagnostic for a blocked object.
 pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagnostic {
     let blocked = Question::Blocked(subject.kind(), name(subject).into());
+    let namespace = &subject.meta().namespace;
     if may_no_longer_exist(evidence, subject) {
         let mut diagnostic = status_diagnostic(evidence, subject, Resolution::Unknown);
-        diagnostic.next_steps = Vec::from_iter(next_step(&[&blocked], &subject.meta().namespace));
+        diagnostic.next_steps =
+            Vec::from_iter(next_step(&[&blocked], namespace, evidence.observed));
         return diagnostic;
     }
     let diagnosis = Diagnosis::new(evidence, subject);
@@ -69,7 +71,7 @@ pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagn
         fix::note_released_volume(&evidence.index, most_likely, &mut diagnostic);
         fix::announce_data_loss(&evidence.index, most_likely, &mut diagnostic);
     }
-    if let Some(step) = next_step(&questions, &subject.meta().namespace) {
+    if let Some(step) = next_step(&questions, namespace, evidence.observed) {
         diagnostic.next_steps = vec![step];
     }
     diagnostic
@@ -231,6 +233,16 @@ fn with_worst_case(
     };
     let cause = match worst_case.cause {
         _ if is_most_likely && repeats_outlook => None,
+        // In the most likely case the PVC binds, so do not state that no PV matches it.
+        Cause::NoMatchingVolume | Cause::NoStorageClass
+            if !is_most_likely
+                && matches!(
+                    question,
+                    Some(Question::Blocked(..) | Question::VolumeExists(_))
+                ) =>
+        {
+            None
+        }
         _ if certain.cause == Cause::Unknown => Some(
             worst_case
                 .root_cause
@@ -385,17 +397,21 @@ fn conditional_outlook(
         let most_likely = diagnosis.assuming(question, answer).next();
         most_likely.is_some_and(|outcome| outcome.resolution == Resolution::Never)
     };
-    let waited_secs = wait_start.and_then(|time| time.min_age_secs).unwrap_or(0);
+    let known_wait_secs = wait_start.and_then(|time| time.min_age_secs);
+    let waited_secs = known_wait_secs.unwrap_or(0);
     let has_deadline = |answer| {
         let (_, within) = consensus(diagnosis.assuming(question, answer));
         within.is_some_and(|[_, latest]| {
             latest > 0 && waited_secs <= PERSISTENT_ERROR_SECS.max(latest)
         })
     };
-    // The input favors neither answer to `KeepsFailing` or `Blocked`. The same applies to
-    // `NodeJoins` once the autoscaler has taken longer than expected.
+    // Whether the input favors neither answer.
     let is_guess = match question {
-        Question::KeepsFailing(..) | Question::Blocked(..) => true,
+        Question::KeepsFailing(..)
+        | Question::Blocked(..)
+        | Question::FreesCapacity(_)
+        | Question::VolumeExists(_) => true,
+        Question::DetachFails => known_wait_secs.is_none(),
         Question::NodeJoins => waited_secs > SCALE_UP_SECS,
         _ => false,
     };
@@ -599,6 +615,14 @@ fn status_headline(evidence: &Evidence<'_>, subject: Subject<'_>, resolution: Re
             _ if resolution == Resolution::Automatic => {
                 localized!("{name} は起動中です。", "{object} is starting.")
             }
+            _ if newest(evidence.events_of(pod))
+                .is_some_and(|event| event.message.kind == MessageKind::MountFailed) =>
+            {
+                localized!(
+                    "{name} のボリュームのマウントに失敗しました。",
+                    "A volume for {object} failed to mount."
+                )
+            }
             _ => localized!(
                 "{name} はまだ起動していません。",
                 "{object} has not started yet."
@@ -613,6 +637,14 @@ fn status_headline(evidence: &Evidence<'_>, subject: Subject<'_>, resolution: Re
             ClaimState::Expanding(_) => {
                 localized!("PVC {name} は拡張中です。", "PVC {name} is being expanded.")
             }
+            _ if resolution != Resolution::Automatic
+                && has_provisioning_failed(evidence, claim) =>
+            {
+                localized!(
+                    "PVC {name} のボリュームのプロビジョニングに失敗しました。",
+                    "Provisioning failed for PVC {name}."
+                )
+            }
             _ if claim.status.is_none() => localized!(
                 "PVC {name} は、まだ PV にバインドされていない可能性があります。",
                 "PVC {name} might not be bound to a PV yet."
@@ -626,6 +658,14 @@ fn status_headline(evidence: &Evidence<'_>, subject: Subject<'_>, resolution: Re
         },
         Subject::Volume(volume) => terminating(volume.status.is_some()),
     }
+}
+
+/// Returns whether the latest event of a PVC is an error from its provisioner.
+fn has_provisioning_failed(evidence: &Evidence<'_>, claim: &Claim) -> bool {
+    newest(evidence.events_of(claim)).is_some_and(|event| match event.message.kind {
+        MessageKind::Other => event.reason == "ProvisioningFailed",
+        kind => kind == MessageKind::ProvisioningFailed,
+    })
 }
 
 /// Builds a diagnostic from a chain of blockers.
@@ -776,10 +816,9 @@ impl DiagnosticBuilder<'_> {
         match subject {
             Subject::Pod(pod)
                 if evidence.lifecycle(pod) == PodLifecycle::Scheduled
-                    && let Some(event) = evidence.mount_evidence(pod)
-                    && !evidence
-                        .events_of(pod)
-                        .any(|other| event.is_older_than(other)) =>
+                    && let Some(mounted) = evidence.mount_evidence(pod)
+                    && let Some(event) = newest(evidence.events_of(pod))
+                    && !mounted.is_older_than(event) =>
             {
                 let text = quote(&event.message.text);
                 let reason = localized!(

@@ -183,21 +183,24 @@ pub(crate) fn status_sentence(kind: Kind, name: &str, status: impl Display) -> T
     )
 }
 
-/// Formats the first three names and counts the rest: `a, b, c (+7)`.
+/// The number of names that a list shows before it counts the rest.
+pub(crate) const MAX_LISTED_NAMES: usize = 3;
+
+/// Formats the first few names and counts the rest: `a, b, c (+7)`.
 pub(crate) fn format_list(names: &[&str]) -> String {
-    match names.split_at_checked(3) {
-        Some((first, rest)) if !rest.is_empty() => {
-            format!("{} (+{})", first.join(", "), rest.len())
-        }
-        _ => names.join(", "),
-    }
+    abbreviate_list(names, |count| format!("(+{count})"))
 }
 
 /// Like [`format_list`], for an English sentence: `a, b, c and 7 more`.
 pub(crate) fn format_english_list(names: &[&str]) -> String {
-    match names.split_at_checked(3) {
+    abbreviate_list(names, |count| format!("and {count} more"))
+}
+
+/// Joins up to [`MAX_LISTED_NAMES`] names. `format_rest` formats the number of omitted names.
+fn abbreviate_list(names: &[&str], format_rest: fn(usize) -> String) -> String {
+    match names.split_at_checked(MAX_LISTED_NAMES) {
         Some((first, rest)) if !rest.is_empty() => {
-            format!("{} and {} more", first.join(", "), rest.len())
+            format!("{} {}", first.join(", "), format_rest(rest.len()))
         }
         _ => names.join(", "),
     }

@@ -59,7 +59,7 @@ pub(crate) fn diagnostics(observed: &ObservedState) -> Vec<Diagnostic> {
         diagnostics = healthy::diagnostics(&evidence);
     }
     sort_by_severity(&mut diagnostics);
-    grouping::group_by_root_cause(diagnostics)
+    grouping::group_by_root_cause(&evidence, diagnostics)
 }
 
 /// Returns whether a diagnostic has neither a cause nor a known error.

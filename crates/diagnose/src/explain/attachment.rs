@@ -276,8 +276,8 @@ impl DiagnosticBuilder<'_> {
         let reason = match (known_name(node), known_name(&attached_node)) {
             (None, None) => {
                 localized!(
-                    "ボリュームは同時に 1 つのノードにしかアタッチできず、すでに別のノードにアタッチされています。",
-                    "The volume can be attached to only one node at a time, and is already attached to another node."
+                    "ボリュームは同時に 1 つのノードにしかアタッチできないため、Pod が起動するには、先にデタッチされる必要があります。",
+                    "The volume can be attached to only one node at a time, so it must be detached before the pod can start."
                 )
             }
             (None, Some(attached_node)) => {
@@ -347,15 +347,15 @@ impl DiagnosticBuilder<'_> {
             Some((_, Some(other))) => self.set_cause(
                 Cause::HeldByRunningPod,
                 localized!(
-                    "{name} は、{other} が使用していたボリュームを待っています。",
-                    "{subject} is waiting for a volume that was in use by Pod {other}."
+                    "{name} は、{other} が使用中と報告されているボリュームを待っています。",
+                    "{subject} is waiting for a volume that is reported to be in use by Pod {other}."
                 ),
             ),
             Some((MessageKind::UsedInOtherNamespaces, _)) => self.set_cause(
                 Cause::HeldByRunningPod,
                 localized!(
-                    "{name} は、別の Namespace の Pod が使用していたボリュームを待っています。",
-                    "{subject} is waiting for a volume that was in use by a pod in another namespace."
+                    "{name} は、別の Namespace の Pod が使用中と報告されているボリュームを待っています。",
+                    "{subject} is waiting for a volume that is reported to be in use by a pod in another namespace."
                 ),
             ),
             _ if !placeholder::is_placeholder(attached_node) => self.set_cause(
@@ -375,16 +375,22 @@ impl DiagnosticBuilder<'_> {
         }
     }
 
+    /// Adds a reason that says whether a Terminating pod keeps its volumes attached.
     fn add_terminating_reason(&mut self, objects: &Objects) {
         let pod = objects.pod.name();
-        self.add_reason(
+        // The attach/detach controller treats a deleted pod without running containers as terminated.
+        let reason = if objects.pod.running == Some(false) {
             localized!(
-                "{pod} が Terminating のままなので、ボリュームは引き続き使用中とみなされます。",
-                "Pod {pod} is still Terminating, so Kubernetes considers its volume to be in use."
-            ),
-            &[(Kind::Pod, pod)],
-            &[objects.pod.lines()],
-        );
+                "{pod} には実行中のコンテナがないため、この Pod がボリュームのデタッチを妨げることはありません。",
+                "Pod {pod} has no running containers, so it does not prevent its volumes from being detached."
+            )
+        } else {
+            localized!(
+                "{pod} が Terminating の間、そのボリュームは使用中とみなされます。",
+                "While Pod {pod} is Terminating, Kubernetes considers any volumes that it mounts to be in use."
+            )
+        };
+        self.add_reason(reason, &[(Kind::Pod, pod)], &[objects.pod.lines()]);
     }
 
     /// Appends the explanation of a blocker whose node is NotReady, out of service or deleted.
@@ -550,8 +556,8 @@ impl DiagnosticBuilder<'_> {
         {
             self.add_reason(
                 localized!(
-                    "{node} には out-of-service taint があるため、ボリュームは 6 分待たずにデタッチされます。",
-                    "{node} has the out-of-service taint, so the volume is detached without the 6-minute wait."
+                    "{node} には out-of-service taint があるため、Kubernetes は通常の 6 分のタイムアウトを待たずにボリュームを強制デタッチします。",
+                    "{node} has the out-of-service taint, so Kubernetes will force-detach the volume without waiting for the usual 6-minute timeout."
                 ),
                 &involved,
                 &[(taint.line, taint.line)],

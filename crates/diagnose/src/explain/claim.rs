@@ -2,8 +2,10 @@
 
 use super::{DiagnosticBuilder, field_as_text, is_in_input};
 use crate::diagnostic::Cause;
+use crate::hypothesis::Question;
 use crate::simulation::{Objects, Resolution};
 use crate::text::{Text, format_list, format_pods, localized};
+use tsunagu_kubectl::message::MessageKind;
 use tsunagu_kubectl::observed::{
     Claim, ClaimStatus, Kind, Observation, Pod, TextFact, Volume, VolumeStatus, lines, non_empty,
     text,
@@ -52,13 +54,20 @@ impl DiagnosticBuilder<'_> {
                 );
             }
             Rule::SelectorUnsupported => {
-                self.set_claim_cause(
-                    Cause::ProvisioningFailed,
+                let assumes_default_class = !claim.classless
+                    && self.outcome.hypothesis.unexplored == Some(Question::DefaultClass);
+                let headline = if assumes_default_class {
+                    localized!(
+                        "PVC {name} には selector がありますが、storageClassName がありません。デフォルトの StorageClass が適用されると、StorageClass のない PV にはバインドできません。",
+                        "PVC {name} has a selector but no storageClassName. If it is assigned the default StorageClass, it cannot bind to a PV that has no StorageClass."
+                    )
+                } else {
                     localized!(
                         "PVC {name} には selector がありますが、動的プロビジョニングは selector に対応していません。",
                         "PVC {name} has a selector, which dynamic provisioning does not support."
-                    ),
-                );
+                    )
+                };
+                self.set_claim_cause(Cause::ProvisioningFailed, headline);
                 self.add_reason(
                     localized!(
                         "selector を指定した PVC は、ラベルが一致する既存の PV にしかバインドできません。",
@@ -158,16 +167,16 @@ impl DiagnosticBuilder<'_> {
         ));
         self.add_reason(
             localized!(
-                "PV は削除されましたが、PVC {claim} がまだ存在します。",
-                "The PV is marked for deletion, but PVC {claim} still exists."
+                "PV は削除が要求されていますが、PVC {claim} が削除されるまで pv-protection ファイナライザーにより残ります。",
+                "The PV is marked for deletion, but the pv-protection finalizer keeps it until PVC {claim} is deleted."
             ),
             &[(Kind::Pvc, claim)],
             &[lines(&objects.volume.claim)],
         );
         self.add_reason(
             localized!(
-                "PVC にバインドされている PV は、pv-protection ファイナライザーにより削除されません。実行中の Pod は動き続けます。",
-                "The pv-protection finalizer prevents a PV from being removed while it is bound to a PVC. Pods that are already running continue to run."
+                "すでにボリュームを使用している Pod は動き続けます。",
+                "Pods that already use the volume continue to run."
             ),
             &[],
             &[lines(&objects.volume.status)],
@@ -192,8 +201,8 @@ impl DiagnosticBuilder<'_> {
                 );
                 self.add_reason(
                     localized!(
-                        "StorageClass {class} が見つからないため、ボリュームをプロビジョニングできません。",
-                        "Without StorageClass {class}, no volume can be provisioned."
+                        "StorageClass {class} が見つからないため、ボリュームを動的にプロビジョニングできません。",
+                        "Without StorageClass {class}, no volume can be dynamically provisioned."
                     ),
                     &involved,
                     source_lines,
@@ -203,8 +212,8 @@ impl DiagnosticBuilder<'_> {
             Rule::NoStorageClass => {
                 let headline = match observed.default_class() {
                     _ if claim.classless => localized!(
-                        "PVC {name} は StorageClass のない PV を要求していますが、一致する PV がありません。",
-                        "PVC {name} can bind only to a PV with no StorageClass, and none matches."
+                        "PVC {name} は storageClassName が \"\" のため、StorageClass のない既存の PV にしかバインドできません。",
+                        "PVC {name} sets storageClassName to \"\", so it can bind only to an existing PV with no StorageClass."
                     ),
                     Some(_) => localized!(
                         "PVC {name} には storageClassName がなく、デフォルトの StorageClass はこの PVC に適用されていません。",
@@ -212,7 +221,7 @@ impl DiagnosticBuilder<'_> {
                     ),
                     None if !observed.lists(Kind::StorageClass) => localized!(
                         "PVC {name} には storageClassName がありません。クラスターにデフォルトの StorageClass がないようです。",
-                        "PVC {name} has no storageClassName, likely because the cluster has no default StorageClass."
+                        "PVC {name} has no storageClassName, and the cluster likely has no default StorageClass."
                     ),
                     None => localized!(
                         "PVC {name} には storageClassName がなく、デフォルトの StorageClass もありません。",
@@ -367,13 +376,18 @@ impl DiagnosticBuilder<'_> {
             )
         } else if released {
             localized!(
-                "PV {volume_name} は Released です。同じ名前で再作成した PVC も、UID が異なるためバインドされません。",
-                "PV {volume_name} is Released. Even a PVC recreated with the same name cannot bind to it, because its UID differs."
+                "PV {volume_name} は Released です。claimRef に削除済みの PVC の UID が残っているため、新しい PVC はバインドできません。",
+                "PV {volume_name} is Released. Its claimRef holds the UID of the deleted PVC, so no new PVC can bind to it."
+            )
+        } else if rule == Rule::VolumeAlreadyBound {
+            localized!(
+                "PV にバインドできるのは、その claimRef が指す PVC だけです。",
+                "Only the PVC that is named in a PV's claimRef can bind to that PV."
             )
         } else {
             localized!(
                 "PVC は、要求をすべて満たす PV にしかバインドされません。",
-                "A PVC binds only to an unclaimed PV that meets all of its requirements."
+                "A PVC can bind only to a PV that satisfies all of the PVC's requirements."
             )
         };
         let status_lines = lines(&volume.status);
@@ -383,6 +397,20 @@ impl DiagnosticBuilder<'_> {
             source_lines[0]
         };
         self.add_reason(reason, &[(Kind::Pv, volume_name)], &[reason_lines]);
+
+        if let Some((message, event_lines)) = self.outcome.hypothesis.message(Kind::Pvc, name)
+            && message.kind == MessageKind::ClassMissing
+            && let Some(class) = message.get("class")
+        {
+            self.add_reason(
+                localized!(
+                    "イベントには StorageClass {class} が見つからないとありますが、既存の PV へのバインドに StorageClass オブジェクトは必要ありません。",
+                    "An event reports that StorageClass {class} was not found, but a PVC does not need that object to bind to an existing PV."
+                ),
+                &[],
+                &[event_lines],
+            );
+        }
     }
 
     /// Returns a phrase such as "is too small" that says why `volume` does not match `claim`. If
@@ -462,8 +490,8 @@ impl DiagnosticBuilder<'_> {
                     localized!("どの条件が一致しないか", "which requirement does not match"),
                 );
                 localized!(
-                    "容量、アクセスモード、ラベルのいずれかが一致しません",
-                    "does not match the requested capacity, access modes or labels"
+                    "容量、アクセスモード、ラベルのいずれかが一致しないようです",
+                    "appears to differ from the request in capacity, access modes or labels"
                 )
             }
         }

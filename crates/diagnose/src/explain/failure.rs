@@ -11,7 +11,9 @@ use crate::text::{Text, format_object, localized, status_sentence};
 use tsunagu_kubectl::message::{
     Fault, FilterReason, Message, MessageKind, reasons, rules_out_storage,
 };
-use tsunagu_kubectl::observed::{Fact, Kind, Meta, Observation, Pod, PodStatus, lines, text};
+use tsunagu_kubectl::observed::{
+    Event, Fact, Kind, Meta, Observation, Pod, PodStatus, lines, text,
+};
 use tsunagu_kubectl::{Lines, placeholder};
 use tsunagu_model::cluster::{Blocker, Operation};
 
@@ -33,7 +35,7 @@ fn is_unknown_error(message: &Message) -> bool {
     is_failed_operation && has_no_cause && !message.is_truncated()
 }
 
-impl DiagnosticBuilder<'_> {
+impl<'a> DiagnosticBuilder<'a> {
     /// Appends the explanation of a failed operation. Returns `false` if `blocker` is not one.
     pub(super) fn explain_failure(&mut self, blocker: &Blocker, objects: &Objects) -> bool {
         let Some(failure) = blocker
@@ -256,6 +258,11 @@ impl DiagnosticBuilder<'_> {
         source_lines: Lines,
         objects: &Objects,
     ) {
+        let (message, source_lines) = self
+            .image_pull_error(message, &objects.pod)
+            .map_or((message, source_lines), |event| {
+                (&event.message, event.lines)
+            });
         let volume = objects.volume.meta.name.as_str();
         let node = message
             .get("node")
@@ -292,6 +299,20 @@ impl DiagnosticBuilder<'_> {
         if message.kind == MessageKind::ScaleUp {
             self.explain_scale_up(&objects.pod);
         }
+    }
+
+    /// If `message` is about an image that cannot be pulled, returns the latest event that says why.
+    /// The kubelet's back-off events do not include the error.
+    fn image_pull_error(&self, message: &Message, pod: &Pod) -> Option<&'a Event> {
+        if message.kind != MessageKind::ImageFailed {
+            return None;
+        }
+        let image = message.get("image");
+        self.evidence.latest_event_matching(pod, |event| {
+            event.message.kind == MessageKind::ImageFailed
+                && event.message.get("error").is_some()
+                && (image.is_none() || event.message.get("image") == image)
+        })
     }
 
     /// Describes a message about the startup of a pod, other than a failed volume operation.
@@ -370,7 +391,11 @@ impl DiagnosticBuilder<'_> {
                         "{name} はイメージ {image} を待っています。",
                         "{subject} is waiting for image {image}."
                     ),
-                    reason: localized!("イメージを取得できません。", "The image cannot be pulled."),
+                    reason: if message.get("error").is_some() && !error.is_empty() {
+                        kubelet_error
+                    } else {
+                        localized!("イメージを取得できません。", "The image cannot be pulled.")
+                    },
                 }
             }
             (_, MessageKind::ScaleUp, _) => Explanation {
@@ -482,8 +507,8 @@ impl DiagnosticBuilder<'_> {
                         "{subject} is waiting for PV {volume}, which is stuck detaching."
                     ),
                     reason: localized!(
-                        "VolumeAttachment が削除中のまま残っています。削除が完了するまで、ボリュームは再アタッチできません。",
-                        "Its VolumeAttachment is marked for deletion but still exists. The volume cannot be reattached until the VolumeAttachment is removed."
+                        "PV の VolumeAttachment が削除中のまま残っています。削除が完了するまで、ボリュームは再アタッチできません。",
+                        "The PV's VolumeAttachment is marked for deletion but still exists. The volume cannot be reattached until the VolumeAttachment is removed."
                     ),
                 }
             }
@@ -576,6 +601,10 @@ impl DiagnosticBuilder<'_> {
             "PVC {name} のボリュームのプロビジョニングに失敗しています。",
             "Provisioning failed for PVC {name}."
         );
+        let no_response = localized!(
+            "プロビジョニングは要求済みですが、入力には {provisioner} からのイベントがありません。",
+            "Provisioning was requested, but the input shows no events from {provisioner}."
+        );
         let explanation = match message.kind {
             MessageKind::Provisioning => Explanation {
                 cause: Cause::SlowButNormal,
@@ -584,8 +613,8 @@ impl DiagnosticBuilder<'_> {
                     "The volume for PVC {name} is being provisioned."
                 ),
                 reason: localized!(
-                    "プロビジョナーは、ボリュームの作成を開始しています。",
-                    "The provisioner has started to create the volume."
+                    "プロビジョナーは、ボリュームの作成要求を受け取っています。",
+                    "The provisioner has received the request for a volume."
                 ),
             },
             MessageKind::ExternalProvisioning
@@ -604,10 +633,7 @@ impl DiagnosticBuilder<'_> {
                         "PVC {name} は {provisioner} によるプロビジョニングを待っていますが、外部プロビジョナーが応答していません。",
                         "PVC {name} is Pending because the external provisioner for {provisioner} is not responding."
                     ),
-                    reason: localized!(
-                        "プロビジョニングは要求済みですが、入力には {provisioner} からのイベントがありません。",
-                        "Provisioning was requested, but the input shows no events from {provisioner}."
-                    ),
+                    reason: no_response,
                 }
             }
             MessageKind::ExternalProvisioning => Explanation {
@@ -616,10 +642,7 @@ impl DiagnosticBuilder<'_> {
                     "PVC {name} は、{provisioner} がボリュームをプロビジョニングするのを待っています。",
                     "PVC {name} is Pending until {provisioner} provisions its volume."
                 ),
-                reason: localized!(
-                    "入力には {provisioner} からのイベントがありません。",
-                    "The input shows no events from {provisioner}."
-                ),
+                reason: no_response,
             },
             MessageKind::Unschedulable => Explanation {
                 cause: Cause::ProvisioningFailed,
@@ -743,10 +766,7 @@ impl DiagnosticBuilder<'_> {
                     "{name} は、スケジューリングゲートが削除されるのを待っています。",
                     "Pod {name} is waiting for a scheduling gate to be removed."
                 ),
-                localized!(
-                    "ステータスは SchedulingGated です。",
-                    "Its status is SchedulingGated."
-                ),
+                status_sentence(Kind::Pod, name, PodStatus::SchedulingGated),
                 pod.lines(),
             )
         } else if let Some(scheduler) = pod.custom_scheduler() {
@@ -790,6 +810,10 @@ impl DiagnosticBuilder<'_> {
         let name = &meta.name;
         let subject = format_object(kind, name);
         let headline = match meta.foreign_finalizers() {
+            Some(finalizers) if self.diagnostic.resolution != Resolution::Never => localized!(
+                "{name} の削除は、ファイナライザー {finalizers} が取り除かれるのを待っています。",
+                "Deletion of {subject} is waiting for finalizer {finalizers} to be removed."
+            ),
             Some(finalizers) => localized!(
                 "{name} の削除は、ファイナライザー {finalizers} によってブロックされています。",
                 "Deletion of {subject} is blocked by finalizer {finalizers}."

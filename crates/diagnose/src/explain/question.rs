@@ -5,7 +5,7 @@ use crate::diagnostic::NextStep;
 use crate::hypothesis::Question;
 use crate::shell::{is_safe, namespace_option};
 use crate::text::{Text, format_object, localized};
-use tsunagu_kubectl::observed::Kind;
+use tsunagu_kubectl::observed::{Kind, ObservedState};
 use tsunagu_kubectl::placeholder;
 
 /// The maximum number of questions that are listed in [`NextStep::topic`].
@@ -44,13 +44,33 @@ impl Question {
         localized!("{ja}か", "whether {en}")
     }
 
+    /// Returns what the command for this question checks, as a phrase that completes "To check …".
+    fn to_topic(&self) -> Text {
+        match self {
+            Self::Blocked(_, name) if name.is_empty() => {
+                localized!(
+                    "現在のステータスとイベント",
+                    "the current status and events"
+                )
+            }
+            Self::Blocked(kind, name) => {
+                let subject = format_object(*kind, name);
+                localized!(
+                    "{subject} のステータスとイベント",
+                    "the status and events of {subject}"
+                )
+            }
+            _ => self.to_clause(),
+        }
+    }
+
     /// Returns an answer to the question as a clause, such as "node-a is NotReady".
     pub(crate) fn to_statement(&self, answer: bool) -> Text {
         let [yes, no] = match self {
             Self::NodeReachable(node) if node == placeholder::LOST_NODE => [
                 localized!(
-                    "Pod に必要なノードが現在 Ready である",
-                    "the nodes that the pod needs are currently Ready"
+                    "Pod に必要なノードが Ready で、toleration のない taint を持っていない",
+                    "the nodes that the pod needs are Ready and have no untolerated taints"
                 ),
                 localized!(
                     "Pod に必要なノードが Ready でないか、toleration のない taint を持っている",
@@ -103,7 +123,7 @@ impl Question {
                 ),
                 localized!(
                     "{pod} が終了しても空きが足りない",
-                    "too little capacity is freed when Pod {pod} terminates"
+                    "the node still lacks capacity after Pod {pod} terminates"
                 ),
             ],
             Self::AttachedElsewhere => [
@@ -193,11 +213,11 @@ impl Question {
             Self::VolumeExists(volume) => [
                 localized!(
                     "volumeName で指定された PV {volume} が存在する",
-                    "PV {volume}, which is named in volumeName, exists"
+                    "the requested PV {volume} exists"
                 ),
                 localized!(
                     "volumeName で指定された PV {volume} が存在しない",
-                    "PV {volume}, which is named in volumeName, does not exist"
+                    "PV {volume}, which the PVC requests in spec.volumeName, does not exist"
                 ),
             ],
             Self::VolumeReleased(volume) => [
@@ -240,9 +260,6 @@ impl Question {
             (Self::PodRuns(pod), true) => format!("Pod {pod} is probably still running."),
             (Self::PodFinishes(pod), true) => format!("Pod {pod} will probably run to completion."),
             (Self::PodFinishes(pod), false) => format!("Pod {pod} will probably keep running."),
-            (Self::FreesCapacity(pod), false) => {
-                format!("The termination of Pod {pod} is unlikely to free enough capacity.")
-            }
             (Self::DetachFails, true) => "The detach operation is probably failing.".into(),
             (Self::DetachFails, false) => "The detach operation is probably in progress.".into(),
             (Self::ClaimPending(claim), true) => format!("PVC {claim} is probably still Pending."),
@@ -254,9 +271,6 @@ impl Question {
                 format!("{node} probably does not have the out-of-service taint.")
             }
             (Self::ClaimUsed(claim), true) => format!("A pod is probably using PVC {claim}."),
-            (Self::VolumeExists(volume), true) => {
-                format!("PV {volume}, which is named in volumeName, probably exists.")
-            }
             _ => format!("It is likely that {en}."),
         };
         Text::new(format!("{ja}可能性が高いです。"), en)
@@ -265,6 +279,10 @@ impl Question {
     /// Returns the kubectl query that answers the question.
     fn kubectl_query(&self) -> Query<'_> {
         match self {
+            // `kubectl get` does not show taints.
+            Self::NodeReachable(node) if node == placeholder::LOST_NODE => {
+                Query::describe(Kind::Node, "")
+            }
             Self::NodeReachable(node) => Query::get(Kind::Node, node),
             Self::NodeJoins => Query::get(Kind::Node, ""),
             Self::PodRuns(pod) | Self::PodOnNode(pod, _) => Query::get(Kind::Pod, pod),
@@ -290,8 +308,18 @@ impl Question {
 }
 
 /// Returns one command that answers the first question, and as many of the others as it can.
-pub(crate) fn next_step(questions: &[&Question], namespace: &str) -> Option<NextStep> {
-    let Query { verb, name, .. } = questions.first()?.kubectl_query();
+/// `namespace` is that of the diagnosed object, or empty if the input does not show it.
+pub(crate) fn next_step(
+    questions: &[&Question],
+    namespace: &str,
+    observed: &ObservedState,
+) -> Option<NextStep> {
+    let Query { verb, kind, name } = questions.first()?.kubectl_query();
+    // A pod is in the same namespace as its PVC.
+    let namespace = match observed.claims.get(namespace, name) {
+        Some(claim) if kind == Kind::Pvc && namespace.is_empty() => &claim.meta.namespace,
+        _ => namespace,
+    };
 
     // One command can only answer questions that use the same verb. `Blocked` is kept only if it
     // is the first question, because it adds nothing to a more specific one.
@@ -335,7 +363,7 @@ pub(crate) fn next_step(questions: &[&Question], namespace: &str) -> Option<Next
     let (ja, en): (Vec<_>, Vec<_>) = answered
         .iter()
         .take(MAX_TOPICS)
-        .map(|question| question.to_clause())
+        .map(|question| question.to_topic())
         .map(|text| (text.ja, text.en))
         .unzip();
     is_safe(&command).then(|| NextStep {

@@ -14,7 +14,7 @@ use tsunagu_kubectl::observed::{
     Claim, ClaimStatus, Kind, Node, Observation, Pod, Topology, lines, non_empty, text,
 };
 use tsunagu_kubectl::{Lines, placeholder};
-use tsunagu_model::cluster::{Blocker, Rule};
+use tsunagu_model::cluster::{Blocker, HOSTNAME, Rule};
 use tsunagu_model::volume::AccessMode;
 
 impl<'a> DiagnosticBuilder<'a> {
@@ -36,22 +36,7 @@ impl<'a> DiagnosticBuilder<'a> {
             | Rule::VolumeNodeAffinityConflict
             | Rule::VolumeZoneConflict => self.explain_unschedulable(blocker, pod),
             Rule::UnboundImmediateClaim | Rule::VolumesPending | Rule::ClaimUnbound => {
-                let claim = self.find_claim(pod, |claim| claim.status.is(ClaimStatus::Pending));
-                let claim_name = claim.name();
-                self.diagnostic.headline = localized!(
-                    "{name} は、PVC {claim_name} がバインドされるのを待っています。",
-                    "Pod {name} is waiting for PVC {claim_name}, which is not bound yet."
-                );
-                if blocker.rule != Rule::ClaimUnbound {
-                    self.add_reason(
-                        localized!(
-                            "PVC {claim_name} がバインドされていないため、{name} はスケジュールできません。",
-                            "Pod {name} cannot be scheduled because PVC {claim_name} is unbound."
-                        ),
-                        &[(Kind::Pvc, claim_name)],
-                        &[source_lines, lines(&claim.status), pod.lines()],
-                    );
-                }
+                self.explain_unbound_claim(blocker.rule, pod)
             }
             Rule::ClaimMissing => self.explain_missing_claim(pod),
             Rule::ClaimTerminating => self.explain_terminating_claim(pod),
@@ -78,6 +63,47 @@ impl<'a> DiagnosticBuilder<'a> {
             _ => return false,
         }
         true
+    }
+
+    /// Explains a pod that is waiting for one of its PVCs to be bound.
+    fn explain_unbound_claim(&mut self, rule: Rule, pod: &Pod) {
+        let name = pod.name();
+        let claim = self.find_claim(pod, |claim| claim.status.is(ClaimStatus::Pending));
+        let claim_name = claim.name();
+        let is_unnamed = placeholder::is_placeholder(claim_name);
+        self.diagnostic.headline = if is_unnamed {
+            localized!(
+                "{name} は、使用する PVC がバインドされるのを待っています。",
+                "Pod {name} is waiting for its PVC to be bound."
+            )
+        } else {
+            localized!(
+                "{name} は、PVC {claim_name} がバインドされるのを待っています。",
+                "Pod {name} is waiting for PVC {claim_name}, which is not bound yet."
+            )
+        };
+        if rule == Rule::ClaimUnbound {
+            return;
+        }
+        let is_reported = self
+            .scheduler_message(name)
+            .is_some_and(|(message, _)| message.kind == MessageKind::Unschedulable);
+        if is_unnamed && is_reported {
+            self.add_scheduler_reasons(name);
+            return;
+        }
+        self.add_reason(
+            localized!(
+                "PVC {claim_name} がバインドされていないため、{name} はスケジュールできません。",
+                "Pod {name} cannot be scheduled because PVC {claim_name} is unbound."
+            ),
+            &[(Kind::Pvc, claim_name)],
+            &[
+                self.message_lines(Kind::Pod, name),
+                lines(&claim.status),
+                pod.lines(),
+            ],
+        );
     }
 
     /// Explains a pod that cannot be scheduled because one of its PVCs is Terminating.
@@ -431,6 +457,7 @@ impl<'a> DiagnosticBuilder<'a> {
                         &[(Kind::Pvc, claim)],
                         &[(affinity.line, affinity.line)],
                     );
+                    self.add_missing_node_reason(affinity);
                     topologies.push(topology);
                 }
                 None => self.add_reason(
@@ -471,6 +498,34 @@ impl<'a> DiagnosticBuilder<'a> {
         }
     }
 
+    /// Adds a reason if a PV's node affinity requires a hostname that no listed node has.
+    fn add_missing_node_reason(&mut self, affinity: &Topology) {
+        let observed = self.evidence.observed;
+        let has_hostname = |node: &Node, hostname: &String| {
+            let mut labels = node.labels.iter();
+            node.meta.name == *hostname
+                || labels.any(|(key, value)| key == HOSTNAME && value == hostname)
+        };
+        if let [(key, values)] = &affinity.value[..]
+            && key == HOSTNAME
+            && let [hostname] = &values[..]
+            && observed.would_list(Kind::Node, hostname)
+            && !observed
+                .nodes
+                .iter()
+                .any(|node| has_hostname(node, hostname))
+        {
+            self.add_reason(
+                localized!(
+                    "入力のノードの一覧に、{hostname} という名前のノードはありません。",
+                    "The input lists no node named {hostname}."
+                ),
+                &[],
+                &[],
+            );
+        }
+    }
+
     /// Explains a pod whose PVC can be neither bound nor provisioned on any node.
     fn explain_no_volume_to_bind(&mut self, pod: &Pod) {
         let claim = self.find_claim(pod, |claim| claim.status.is(ClaimStatus::Pending));
@@ -480,8 +535,8 @@ impl<'a> DiagnosticBuilder<'a> {
         let source_lines = [self.message_lines(Kind::Pod, name), lines(&claim.status)];
         self.add_reason(
             localized!(
-                "どのノードでも、PVC {claim_name} にバインドできる PV が見つからず、プロビジョニングもできません。",
-                "No PV can be bound or provisioned for PVC {claim_name} on any node."
+                "スケジューラーは、PVC {claim_name} 用の PV を利用できるノードを見つけられませんでした。",
+                "The scheduler found no node where a PV is available for PVC {claim_name}."
             ),
             &[(Kind::Pvc, claim_name)],
             &source_lines,
@@ -611,13 +666,18 @@ impl<'a> DiagnosticBuilder<'a> {
             .flatten()
             .find(|mount| mount.value == claim)
             .cloned();
-        self.set_cause(
-            Cause::ClaimMissing,
+        let headline = if pod.ephemeral.iter().any(|ephemeral| ephemeral == claim) {
+            localized!(
+                "エフェメラルボリュームの PVC {claim} が作成されていないため、{name} を起動できません。",
+                "Pod {name} cannot start because Kubernetes has not created PVC {claim} for its ephemeral volume."
+            )
+        } else {
             localized!(
                 "{name} は、存在しない PVC {claim} を参照しています。",
                 "Pod {name} references PVC {claim}, which does not exist."
-            ),
-        );
+            )
+        };
+        self.set_cause(Cause::ClaimMissing, headline);
         self.add_reason(
             localized!(
                 "Pod の Namespace に PVC {claim} が見つかりません。",

@@ -15,8 +15,8 @@ impl Diagnostic {
         driver: Option<&Driver>,
     ) {
         let mut reason = localized!(
-            "このエラーは既知のエラーの一覧にないため、詳しい原因は不明です。",
-            "This error is not in the catalog of known errors, so its exact cause is unknown."
+            "このエラーは既知のエラーの一覧にありません。",
+            "This error is not in the catalog of known errors."
         );
         if let Some(meaning) = code.and_then(|code| explain_code(code, operation)) {
             reason = reason.and(&meaning);
@@ -56,8 +56,8 @@ fn log_step(
         command: "kubectl get deployment,daemonset -A".into(),
         reads_logs: false,
         topic: localized!(
-            "ログを読むべき CSI ドライバーのワークロード",
-            "which workloads run the CSI driver, so that you can read their logs"
+            "CSI ドライバーのコントローラーとノードプラグインの名前と Namespace",
+            "the name and namespace of the CSI driver's controller and node plugin"
         ),
     }))
 }
@@ -66,14 +66,14 @@ fn log_step(
 fn explain_code(code: &str, operation: Option<Operation>) -> Option<Text> {
     if let Some(Text { ja, en }) = csi_meaning(code, operation) {
         return Some(localized!(
-            "CSI の仕様では、コード {code} は{ja}ことを意味します。",
-            "In the CSI specification, code {code} means that {en}."
+            "CSI の仕様では、このエラーのステータスコード {code} は{ja}ことを意味します。",
+            "In the CSI specification, its status code, {code}, means that {en}."
         ));
     }
     let Text { ja, en } = grpc_meaning(code)?;
     Some(localized!(
-        "gRPC では、コード {code} は{ja}ことを意味します。",
-        "In gRPC, code {code} means that {en}."
+        "gRPC では、このエラーのステータスコード {code} は{ja}ことを意味します。",
+        "In gRPC, its status code, {code}, means that {en}."
     ))
 }
 

@@ -1,6 +1,7 @@
 //! Lists the usual causes of a symptom when the input lacks the objects that are needed to
 //! determine the actual cause.
 
+use super::has_provisioning_failed;
 use crate::diagnostic::{Cause, Diagnostic};
 use crate::evidence::{Evidence, Subject};
 use crate::hypothesis::Question;
@@ -8,7 +9,8 @@ use crate::simulation::{Outcome, Resolution};
 use crate::text::{Text, localized};
 use tsunagu_kubectl::message::{FilterReason, MessageKind, reasons};
 use tsunagu_kubectl::observed::{
-    Claim, ClaimStatus, Kind, Meta, Observation, ObservedState, VolumeStatus, non_empty, text,
+    Claim, ClaimStatus, Event, Kind, Meta, Observation, ObservedState, VolumeStatus, non_empty,
+    text,
 };
 use tsunagu_kubectl::placeholder;
 
@@ -43,10 +45,15 @@ pub(super) fn usual_causes(
             "The scheduler selected a node, but no volume was provisioned. Usually the CSI driver of the StorageClass is not installed, or is failing, for example because of missing permissions or quota. See the PVC's events."
         ),
         Cause::Unknown if is_uncertain && let Some(claim) = pending_claim => {
+            let has_error = matches!(subject, Subject::Claim(claim) if has_provisioning_failed(evidence, claim));
             let name = placeholder::observed_name(claim.name());
             let observed_claim = observed.claims.get(&subject.meta().namespace, name);
-            unbindable_volume(observed, claim, subject.meta())
-                .unwrap_or_else(|| pending_claim_causes(evidence, observed_claim))
+            match unbindable_volume(observed, claim, subject.meta()) {
+                Some(note) => note,
+                // The PVC's event already states the actual cause.
+                None if has_error => return None,
+                None => pending_claim_causes(evidence, observed_claim),
+            }
         }
         // For a pod that lists a PVC twice, see kubernetes/kubernetes#99453.
         Cause::Unknown if has_event(MessageKind::MountTimeout) => localized!(
@@ -63,8 +70,8 @@ pub(super) fn usual_causes(
             "The volume has been expanded, but its filesystem has not. If that does not change within a few minutes, start or restart a pod that uses the PVC."
         ),
         Cause::InUseProtection if is_uncertain && subject.kind() == Kind::Pvc => localized!(
-            "pvc-protection ファイナライザーは、PVC を使う Pod がなくなるまで削除を保留します。ファイナライザーは削除しないでください。データが不要であれば、PVC を使う Pod を削除します。",
-            "The pvc-protection finalizer delays the deletion until no pod uses the PVC. Do not remove the finalizer. If you no longer need the data, delete the pods that use the PVC."
+            "pvc-protection ファイナライザーは、PVC を使う Pod がなくなるまで削除を保留します。ファイナライザーは削除しないでください。",
+            "The pvc-protection finalizer delays the deletion until no pod uses the PVC. Do not remove the finalizer."
         ),
         Cause::WaitsForFirstConsumer
             if observed.pods.is_empty() && has_event(MessageKind::WaitForPodScheduled) =>
@@ -84,8 +91,8 @@ pub(super) fn usual_causes(
         }
         Cause::StorageClassNotFound if !observed.lists(Kind::Pv) && observed.volumes.is_empty() => {
             localized!(
-                "静的な PV にバインドするつもりの PVC であれば、StorageClass は存在しなくても構いませんが、クラス名、サイズ、アクセスモードが一致する Available の PV が必要です。",
-                "If the PVC is meant for a static PV, the StorageClass does not have to exist, but an Available PV has to match the PVC's class name, size and access modes."
+                "storageClassName が同じで、要求されたサイズとアクセスモードを満たす静的な PV があれば、PVC はその PV にバインドできます。",
+                "The PVC can still bind to a statically provisioned PV that has the same storageClassName and satisfies the requested size and access modes."
             )
         }
         Cause::ZoneConflict
@@ -109,7 +116,7 @@ fn zone_conflict_causes(message: &str) -> Text {
     let zonal = if has_other_reason {
         localized!(
             "ボリュームのゾーンにノードがないか、そのゾーンのノードがスケジューラーのメッセージにあるほかの理由で除外されています。",
-            "Either the volume's zone has no nodes, or the scheduler rejected the nodes in that zone for another reason in its message."
+            "Either the volume's zone has no nodes, or its nodes were rejected for one of the other reasons that the scheduler reports."
         )
     } else {
         localized!(
@@ -158,8 +165,8 @@ fn pending_claim_causes(evidence: &Evidence<'_>, claim: Option<&Claim>) -> Text 
     let observed = evidence.observed;
     let Some(name) = claim.and_then(|claim| non_empty(&claim.class)) else {
         return localized!(
-            "PVC が Pending のままになる主な原因は、デフォルトの StorageClass がない、指定された StorageClass が存在しない、そのプロビジョナーがインストールされていないか失敗している、一致する PV がない、のいずれかです。",
-            "A PVC usually stays Pending because there is no default StorageClass, the StorageClass that it names does not exist, its provisioner is not installed or is failing, or no static PV matches it."
+            "PVC が Pending のままの場合、主な原因は、デフォルトの StorageClass がない、指定された StorageClass が存在しない、そのプロビジョナーがインストールされていないか失敗している、一致する PV がない、のいずれかです。",
+            "If the PVC stays Pending, the usual causes are a missing StorageClass (or no default StorageClass), a provisioner that is not installed or is failing, or the lack of a matching static PV."
         );
     };
     // A provisioning event on any PVC of the StorageClass shows that the class exists.
@@ -171,12 +178,17 @@ fn pending_claim_causes(evidence: &Evidence<'_>, claim: Option<&Claim>) -> Text 
         ];
         text(&other.class) == Some(name) && evidence.latest_event(other, &kinds).is_some()
     };
+    // So does a provisioning error that names the class, even if it does not name a PVC.
+    let class_exists = observed.claims.iter().any(is_being_provisioned)
+        || observed.events.iter().any(|Event { message, .. }| {
+            message.kind == MessageKind::ProvisioningFailed && message.get("class") == Some(name)
+        });
     match observed.classes.get("", name) {
         Some(class) if class.is_static() => localized!(
             "主な原因は、PVC に一致する Available の PV がないことです。",
             "The usual cause is that no Available PV matches the PVC."
         ),
-        None if !observed.claims.iter().any(is_being_provisioned) => localized!(
+        None if !class_exists => localized!(
             "主な原因は、StorageClass {name} が存在しない、そのプロビジョナーがインストールされていないか失敗している、一致する PV がない、のいずれかです。",
             "The usual causes are that StorageClass {name} does not exist, that its provisioner is not installed or is failing, or that no static PV matches the PVC."
         ),

@@ -133,18 +133,22 @@ fn reason(message: String, line: Option<u32>) -> LocalizedReason {
 
 fn diagnostic(finding: &Finding, report: &CheckReport, lang: Lang) -> LocalizedDiagnostic {
     let is_certain = finding.certainty == Certainty::WillFail && !finding.assumes_cluster;
+    let prediction = localized!(
+        "マニフェストからの予測です。",
+        "This is a prediction from the manifests."
+    );
+    let prediction = prediction.get(lang);
     let outlook = match report.assumptions.first() {
-        Some(assumption) if finding.assumes_cluster => assumption.clone(),
-        _ => localized!(
-            "マニフェストからの予測です。",
-            "This is a prediction from the manifests."
-        )
-        .get(lang)
-        .into(),
+        Some(assumption) if finding.assumes_cluster => {
+            let separator = localized!("", " ");
+            [prediction, assumption].join(separator.get(lang))
+        }
+        _ => prediction.into(),
     };
     let locations = std::iter::once(&finding.location).chain(&finding.related);
     let fields = locations.map(|at| reason(format!("{}: {}", at.field, at.label), Some(at.line)));
-    let steps = finding.steps.iter().map(|step| reason(step.clone(), None));
+    let steps = finding.steps.iter().chain(&finding.note);
+    let steps = steps.map(|step| reason(step.clone(), None));
     LocalizedDiagnostic {
         object: finding.object.replace("persistentvolumeclaim/", "pvc/"),
         namespace: finding.namespace.clone(),
@@ -155,7 +159,7 @@ fn diagnostic(finding: &Finding, report: &CheckReport, lang: Lang) -> LocalizedD
         },
         cause: cause(finding.rule),
         headline: finding.message.clone() + localized!("。", ".").get(lang),
-        outlook: Vec::from_iter(finding.note.iter().cloned().chain([outlook])).join(" "),
+        outlook,
         reasons: fields.chain(steps).collect(),
         fixes: finding
             .fixes

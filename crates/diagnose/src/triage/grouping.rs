@@ -1,53 +1,108 @@
 //! Merges the diagnostics of objects that are blocked by the same cause.
 
-use crate::diagnostic::{Cause, Diagnostic};
+use super::has_no_cause;
+use crate::diagnostic::{Cause, Diagnostic, Reason};
+use crate::evidence::{Evidence, Subject};
 use crate::simulation::Resolution;
-use crate::text::{format_english_list, format_list, format_pods, localized};
+use crate::text::{MAX_LISTED_NAMES, format_english_list, format_list, format_pods, localized};
 use std::collections::HashMap;
 use tsunagu_catalog::Operation;
+use tsunagu_kubectl::observed::{ClaimStatus, Observation, non_empty};
 
 /// The maximum number of input messages that a merged diagnostic cites.
 const MAX_CITED_MESSAGES: usize = 5;
 
-/// Merges diagnostics that have the same root cause. The first one is kept, and the objects of the
-/// others are added to its `also_affected`.
-pub(super) fn group_by_root_cause(diagnostics: Vec<Diagnostic>) -> Vec<Diagnostic> {
+/// Merges diagnostics that have the same root cause. The first one is kept, and names the objects
+/// of the others. `diagnostics` must be sorted by severity.
+pub(super) fn group_by_root_cause(
+    evidence: &Evidence<'_>,
+    diagnostics: Vec<Diagnostic>,
+) -> Vec<Diagnostic> {
     let mut groups: Vec<Diagnostic> = Vec::new();
     let mut positions: HashMap<Vec<String>, usize> = HashMap::new();
     let default_namespace = only_namespace(&diagnostics).unwrap_or_default();
     for diagnostic in diagnostics {
-        let Some(key) = group_key(&diagnostic, &default_namespace) else {
-            groups.push(diagnostic);
-            continue;
-        };
-        if let Some(&position) = positions.get(&key) {
+        let keys = group_keys(&diagnostic, &default_namespace);
+        let position = keys
+            .iter()
+            .find_map(|key| positions.get(key).copied())
+            .or_else(|| find_unresponsive_provisioner(evidence, &diagnostic, &groups));
+        if let Some(position) = position {
             add_member(&mut groups[position], diagnostic);
         } else {
-            positions.insert(key, groups.len());
+            positions.extend(keys.into_iter().map(|key| (key, groups.len())));
             groups.push(diagnostic);
         }
     }
-    for group in &mut groups {
-        let objects: Vec<&str> = group.also_affected.iter().map(String::as_str).collect();
-        if !objects.is_empty() {
-            let ja = format_list(&objects);
-            let pods: Option<Vec<&str>> = objects
-                .iter()
-                .map(|object| object.strip_prefix("pod/"))
-                .collect();
-            let en = pods.map_or_else(|| format_english_list(&objects), |pods| format_pods(&pods));
-            let others = if group.resolution == Resolution::Automatic {
-                localized!("{ja} も同じ状態です。", "The same applies to {en}.")
-            } else {
-                localized!(
-                    "{ja} でも同じ問題が起きています。",
-                    "The same problem affects {en}."
-                )
-            };
-            group.outlook = group.outlook.clone().and(&others);
-        }
-    }
+    groups.iter_mut().for_each(name_members);
     groups
+}
+
+/// Names the other objects of a group in its outlook. Those that do not fit there are listed in a
+/// reason, so that every blocked object appears in the answer.
+fn name_members(group: &mut Diagnostic) {
+    let objects: Vec<&str> = group.also_affected.iter().map(String::as_str).collect();
+    if objects.is_empty() {
+        return;
+    }
+    let ja = format_list(&objects);
+    let pods: Option<Vec<&str>> = objects
+        .iter()
+        .map(|object| object.strip_prefix("pod/"))
+        .collect();
+    let en = pods.map_or_else(|| format_english_list(&objects), |pods| format_pods(&pods));
+    let others = if group.resolution == Resolution::Automatic || has_no_cause(group) {
+        localized!("{ja} も同じ状態です。", "The same applies to {en}.")
+    } else {
+        localized!(
+            "{ja} でも同じ問題が起きています。",
+            "The same problem affects {en}."
+        )
+    };
+    group.outlook = group.outlook.clone().and(&others);
+
+    if objects.len() > MAX_LISTED_NAMES {
+        let rest = objects[MAX_LISTED_NAMES..].join(", ");
+        group.reasons.push(Reason {
+            message: localized!(
+                "ほかに影響を受けているオブジェクト: {rest}",
+                "Also affected: {rest}"
+            ),
+            objects: Vec::new(),
+            lines: Vec::new(),
+        });
+    }
+}
+
+/// If `diagnostic` is about a Pending PVC that has no events, returns the index of the group that
+/// reports a known error for the unresponsive provisioner of its StorageClass.
+fn find_unresponsive_provisioner(
+    evidence: &Evidence<'_>,
+    diagnostic: &Diagnostic,
+    groups: &[Diagnostic],
+) -> Option<usize> {
+    let claim_of = |diagnostic: &Diagnostic| match Subject::find(
+        evidence.observed,
+        &diagnostic.namespace,
+        &diagnostic.object,
+    )? {
+        Subject::Claim(claim) => Some(claim),
+        _ => None,
+    };
+    let claim = claim_of(diagnostic)?;
+    let class = non_empty(&claim.class)?;
+    let is_unexplained = has_no_cause(diagnostic)
+        && claim.status.is(ClaimStatus::Pending)
+        && evidence.events_of(claim).next().is_none();
+    if !is_unexplained {
+        return None;
+    }
+    groups.iter().position(|group| {
+        group.cause == Cause::ProvisionerUnresponsive
+            && group.known_error.is_some()
+            && group.namespace == diagnostic.namespace
+            && claim_of(group).is_some_and(|other| non_empty(&other.class) == Some(class))
+    })
 }
 
 /// Returns the namespace of the diagnostics, if those that have one all have the same.
@@ -62,67 +117,81 @@ fn only_namespace(diagnostics: &[Diagnostic]) -> Option<String> {
         .then(|| first.clone())
 }
 
-/// Returns a key that is equal for diagnostics that can be merged, because they have the same
-/// cause, outcome and fixes. Returns `None` for a diagnostic that is never merged, such as one for
-/// a healthy object or one that warns of the deletion of a PV. `default_namespace` stands in for a
-/// namespace that the input does not show.
-fn group_key(diagnostic: &Diagnostic, default_namespace: &str) -> Option<Vec<String>> {
+/// Returns the keys of a diagnostic. Diagnostics that share a key can be merged, because they have
+/// the same cause, outcome and fixes.
+///
+/// A diagnostic that is never merged, such as one for a healthy object or one that warns of the
+/// deletion of a PV, has no keys. `default_namespace` stands in for a namespace that the input does
+/// not show.
+fn group_keys(diagnostic: &Diagnostic, default_namespace: &str) -> Vec<Vec<String>> {
     let Diagnostic {
         resolution,
         cause,
         namespace,
         ..
     } = diagnostic;
+    let Some((_, name)) = diagnostic.object.split_once('/') else {
+        return Vec::new();
+    };
     if *resolution == Resolution::Healthy || !diagnostic.deletes.is_empty() {
-        return None;
+        return Vec::new();
     }
-    let (_, name) = diagnostic.object.split_once('/')?;
     let namespace = if namespace.is_empty() {
         default_namespace
     } else {
         namespace
     };
-    let mut key = vec![format!("{resolution:?}"), namespace.into()];
+    let mut common = vec![format!("{resolution:?}"), namespace.into()];
     for fix in &diagnostic.fixes {
-        key.extend(fix.commands.iter().cloned());
-        key.extend(fix.risk.iter().map(|risk| risk.en.clone()));
-        key.extend(fix.notes.iter().map(|note| note.en.clone()));
+        common.extend(fix.commands.iter().cloned());
+        common.extend(fix.risk.iter().map(|risk| risk.en.clone()));
+        common.extend(fix.notes.iter().map(|note| note.en.clone()));
     }
+    let key = |parts: &[String]| [&common, parts].concat();
 
     match (diagnostic.rule(), &diagnostic.root_cause) {
-        (Some(rule), _) => {
-            key.push(rule.id.clone());
-            // An error such as a full volume is specific to one application, so merge only pods
-            // whose names differ in just the last segment.
-            if rule.operation == Operation::UseVolume {
-                key.push(
-                    name.rsplit_once('-')
-                        .map_or(name, |(owner, _)| owner)
-                        .into(),
-                );
-            }
+        // An error such as a full volume is specific to one application, so merge only pods whose
+        // names differ in just the last segment.
+        (Some(rule), _) if rule.operation == Operation::UseVolume => {
+            let owner = name.rsplit_once('-').map_or(name, |(owner, _)| owner);
+            vec![key(&[rule.id.clone(), owner.into()])]
         }
+        (Some(rule), _) => vec![key(std::slice::from_ref(&rule.id))],
         (None, Some(root_cause))
             if *resolution == Resolution::Never && *cause != Cause::Unknown =>
         {
-            key.push(root_cause.en.clone());
+            vec![
+                key(std::slice::from_ref(&root_cause.en)),
+                key(&text_without_name(diagnostic, name)),
+            ]
         }
-        // Without a certain cause, merge only diagnostics that read the same apart from the name of
-        // their object, such as those of the pods on a node that may be down.
-        (None, _) => {
-            let reasons = diagnostic.reasons.iter().map(|reason| &reason.message);
-            let texts = [&diagnostic.headline].into_iter().chain(reasons);
-            key.extend(texts.map(|text| text.en.replace(name, "")));
-            key.push(diagnostic.outlook.en.clone());
-            key.extend(
-                diagnostic
-                    .next_steps
-                    .iter()
-                    .map(|step| step.command.clone()),
-            );
-        }
+        (None, _) => vec![key(&text_without_name(diagnostic, name))],
     }
-    Some(key)
+}
+
+/// Returns the sentences and next steps of a diagnostic without the `name` of its object. The result
+/// is equal for diagnostics that otherwise read the same, such as those of a workload's replicas.
+fn text_without_name(diagnostic: &Diagnostic, name: &str) -> Vec<String> {
+    let reasons = diagnostic.reasons.iter().map(|reason| &reason.message);
+    let fixes = diagnostic.fixes.iter().map(|fix| &fix.description);
+    let sentences = [&diagnostic.headline, &diagnostic.outlook]
+        .into_iter()
+        .chain(reasons)
+        .chain(fixes);
+    let commands = diagnostic.next_steps.iter().map(|step| &step.command);
+    // Remove only whole words. PVC `data-db-0` is another object than Pod `db-0`, and merging must
+    // not hide it.
+    let remove_name = |text: &String| {
+        text.split([' ', '/'])
+            .filter(|word| word.trim_end_matches(['.', ',']) != name)
+            .collect::<Vec<_>>()
+            .join(" ")
+    };
+    sentences
+        .map(|text| &text.en)
+        .chain(commands)
+        .map(remove_name)
+        .collect()
 }
 
 /// Lists the object of `member` in the diagnostic of its group.

@@ -10,7 +10,7 @@ use crate::text::{Text, format_object, localized};
 use std::collections::HashSet;
 use tsunagu_kubectl::message::MessageKind;
 use tsunagu_kubectl::observed::{
-    Claim, ClaimStatus, Event, Kind, Node, Observation, Pod, VolumeStatus, lines,
+    Claim, ClaimStatus, Event, Kind, Node, Observation, Pod, PodStatus, VolumeStatus, lines,
 };
 
 /// The number of seconds after a Multi-Attach error during which the volume may still be attached
@@ -214,12 +214,12 @@ fn report_claims_without_status(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
             continue;
         }
         let summary = localized!(
-            "PVC {name} の現在のステータスは入力に含まれていません。",
-            "The current status of PVC {name} is not in the input."
+            "PVC {name} が正常かどうかは、入力からは分かりません。",
+            "The input does not show whether PVC {name} is healthy."
         );
         let reason = localized!(
-            "入力には名前しかありません。",
-            "Only its name appears in the input."
+            "入力にはこの PVC の名前がありますが、ステータスは含まれていません。",
+            "The PVC is mentioned, but its status is not included."
         );
         let object = Kind::Pvc.format_object(name);
         let mut diagnostic = Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, summary)
@@ -251,12 +251,20 @@ pub(super) fn diagnose_pod(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
             "The state of Pod {name} cannot be determined from the input."
         );
         let command = format!("kubectl describe pod {name}{namespace_flag}");
-        return Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, summary)
+        let diagnostic = Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, summary)
             .with_outlook(Text::default())
             .with_next_step(
                 command,
                 localized!("最新のイベント", "the pod's latest events"),
             );
+        let Some(PodStatus::Other(status)) = pod.status.value() else {
+            return diagnostic;
+        };
+        let reason = localized!(
+            "ステータス「{status}」は、途中で切れているか、認識できない値です。",
+            "Its status, \"{status}\", is truncated or not recognized."
+        );
+        return diagnostic.with_reason(reason, &[], &[lines(&pod.status)]);
     }
 
     let warning = evidence.latest_event_matching(pod, |event| {

@@ -3,7 +3,7 @@
 use super::{MAX_DIAGNOSTICS, with_namespace};
 use crate::diagnostic::known_error::uncertain_outlook;
 use crate::diagnostic::{Cause, Diagnostic};
-use crate::evidence::{Evidence, PodLifecycle, Subject, workload_of};
+use crate::evidence::{Evidence, PodLifecycle, Subject, is_driver_name, workload_of};
 use crate::hypothesis::SLOW_CALL_SECS;
 use crate::shell::namespace_option;
 use crate::simulation::Resolution;
@@ -310,6 +310,14 @@ fn diagnose_workload(kind: Kind, workload: &Workload) -> Option<Diagnostic> {
     }
     let desired = workload.replicas;
     let ready = workload.ready_replicas.as_ref()?.value;
+    let outlook = if ready == 0 && is_driver_name(&workload.meta.name) {
+        localized!(
+            "ストレージドライバーの一部のようです。Ready になるまで、そのドライバーのボリューム操作は完了しない可能性があります。",
+            "It appears to be part of a storage driver, so that driver's volume operations may not complete until it is ready."
+        )
+    } else {
+        Text::default()
+    };
     (ready < desired).then(|| {
         inconclusive(
             kind,
@@ -324,6 +332,7 @@ fn diagnose_workload(kind: Kind, workload: &Workload) -> Option<Diagnostic> {
             ),
             lines(&workload.ready_replicas),
         )
+        .with_outlook(outlook)
     })
 }
 
@@ -369,22 +378,29 @@ fn diagnose_volume_warning<T: Object>(evidence: &Evidence<'_>, object: &T) -> Op
         diagnostic.outlook = uncertain_outlook(error.rule());
         diagnostic.replace_with_known_error(error);
     }
+    if let Some(started) = started.filter(|_| may_still_fail(event)) {
+        let reason = localized!(
+            "Pod のコンテナは起動もしているため、このエラーはすでに解消している可能性があります。",
+            "A container in the pod has also started, so this error may already be resolved."
+        );
+        diagnostic = diagnostic.with_reason(reason, &[], &[started.lines]);
+    }
     Some(diagnostic)
 }
 
 /// Reports an object whose name appears in the input, but whose status does not.
 pub(super) fn report_missing_status(kind: Kind, meta: &Meta) -> Diagnostic {
-    let object = kind.format_object(&meta.name);
+    let object = format_object(kind, &meta.name);
     inconclusive(
         kind,
         meta,
         localized!(
-            "{object} のステータスは入力に含まれていません。",
-            "The input does not show the status of {object}."
+            "{object} が正常かどうかは、入力からは分かりません。",
+            "The input does not show whether {object} is healthy."
         ),
         localized!(
-            "入力には名前しかありません。",
-            "Only its name appears in the input."
+            "入力には名前がありますが、ステータスは含まれていません。",
+            "It is mentioned, but its status is not included."
         ),
         (meta.line, meta.line),
     )

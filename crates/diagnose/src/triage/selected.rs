@@ -207,7 +207,7 @@ fn diagnose_group(
     let count = diagnostics.len() + blocked.len().saturating_sub(MAX_DIAGNOSTICS);
     diagnostics.truncate(MAX_DIAGNOSTICS);
     diagnostics.extend(report_limit(count.max(candidates.len())));
-    grouping::group_by_root_cause(diagnostics)
+    grouping::group_by_root_cause(evidence, diagnostics)
 }
 
 /// Returns the subjects of a group and the PVCs of its pods, without those that would only repeat

@@ -52,6 +52,9 @@ const STORAGE_TERMS: &[&str] = &[
     "cephfs",
     "lustre",
 ];
+/// The reason of the event that reports a failure to apply a VolumeAttributesClass, in lowercase.
+/// There is no [`Operation`] for this call alone.
+const MODIFY_FAILED: &str = "volumemodifyfailed";
 /// The reasons of the events that report a failed volume operation, in lowercase.
 const FAILURE_REASONS: [(&str, Operation); 8] = [
     ("provisioningfailed", Operation::Provision),
@@ -60,7 +63,7 @@ const FAILURE_REASONS: [(&str, Operation); 8] = [
     ("failedmapvolume", Operation::Mount),
     ("volumeresizefailed", Operation::Expand),
     ("filesystemresizefailed", Operation::Expand),
-    ("volumemodifyfailed", Operation::Expand),
+    (MODIFY_FAILED, Operation::AnyDriverCall),
     ("volumefaileddelete", Operation::Delete),
 ];
 /// The CSI calls and phrases that identify an operation. They match only whole words, and the first
@@ -160,7 +163,7 @@ pub(super) fn diagnose(evidence: &Evidence<'_>, existing: &[Diagnostic]) -> Opti
     let in_event = events.find_map(|event| {
         let text = format!("{} {}", event.reason, event.message.text);
         is_storage_error(&text).then(|| {
-            let mut diagnostic = report(evidence, &event.message, operation(&text), event.lines);
+            let mut diagnostic = report(evidence, &event.message, &text, event.lines);
             if !event.name.is_empty() {
                 diagnostic.object = event.kind.format_object(&event.name);
                 diagnostic.namespace.clone_from(&event.namespace);
@@ -176,12 +179,7 @@ pub(super) fn diagnose(evidence: &Evidence<'_>, existing: &[Diagnostic]) -> Opti
             .find_map(|entry| {
                 let text = &entry.unredacted;
                 let line = text.lines().find(|line| is_storage_error(line))?;
-                Some(report(
-                    evidence,
-                    &Message::parse(text),
-                    operation(line),
-                    entry.lines,
-                ))
+                Some(report(evidence, &Message::parse(text), line, entry.lines))
             })
     })
 }
@@ -245,10 +243,17 @@ fn is_storage_error(line: &str) -> bool {
     is_error && !is_routine && (mentions_storage(line) || words(line).iter().any(is_term))
 }
 
-/// Returns the kind of object that a failed operation blocks, and a headline.
-fn describe(operation: Option<Operation>) -> (Kind, Text) {
+/// Returns the kind of object that the error in `line` blocks, and a headline.
+fn describe(line: &str) -> (Kind, Text) {
     use Operation::*;
-    match operation {
+    match operation(line) {
+        _ if words(line).iter().any(|word| word == MODIFY_FAILED) => (
+            Kind::Pvc,
+            localized!(
+                "ボリュームの属性の変更に失敗しました。",
+                "Modification of a volume's attributes failed."
+            ),
+        ),
         Some(Provision) => (
             Kind::Pvc,
             localized!(
@@ -315,33 +320,40 @@ fn describe(operation: Option<Operation>) -> (Kind, Text) {
     }
 }
 
-/// Builds the diagnostic for an unknown error whose object is not known.
-fn report(
-    evidence: &Evidence<'_>,
-    message: &Message,
-    operation: Option<Operation>,
-    lines: Lines,
-) -> Diagnostic {
+/// Builds the diagnostic for an unknown error whose object is not known. `line` is the text that
+/// identifies the failed operation.
+fn report(evidence: &Evidence<'_>, message: &Message, line: &str, lines: Lines) -> Diagnostic {
     // An unrecognized message may be a whole log entry, which `Message::error` would cut apart.
     let error = match message.kind {
         MessageKind::Other => quote(&message.text),
         _ => quote(message.error()),
     };
-    let (kind, headline) = describe(operation);
+    let operation = operation(line);
+    let (kind, headline) = describe(line);
     let cause = operation.map_or(Cause::Unknown, |operation| {
         Cause::of_failure(operation, None)
     });
     let reason = localized!("メッセージ: {error}", "Message: {error}");
+    let (command, topic) = match operation {
+        Some(Operation::Snapshot) => (
+            "kubectl get volumesnapshot,volumesnapshotcontent -A",
+            localized!(
+                "スナップショットのステータス",
+                "the status of the snapshots"
+            ),
+        ),
+        _ => (
+            "kubectl get pod,pvc,event",
+            localized!(
+                "どの Pod と PVC が影響を受けているか",
+                "which pods and PVCs are affected"
+            ),
+        ),
+    };
     let mut diagnostic =
         Diagnostic::new(kind.format_object(""), Resolution::Unknown, cause, headline)
             .with_reason(reason, &[], &[lines])
-            .with_next_step(
-                "kubectl get pod,pvc,event".into(),
-                localized!(
-                    "どの Pod と PVC が影響を受けているか",
-                    "which pods and PVCs are affected"
-                ),
-            );
+            .with_next_step(command.into(), topic);
     diagnostic.add_unknown_error(
         operation,
         message.grpc_code(),

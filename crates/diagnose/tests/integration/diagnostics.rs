@@ -2,7 +2,7 @@
 
 use crate::support::{Case, Completeness, Grade, Input, all_cases, case, cases};
 use std::sync::LazyLock;
-use tsunagu_diagnose::{Diagnostics, Resolution, diagnose_all};
+use tsunagu_diagnose::{Cause, Diagnostics, Resolution, diagnose_all};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
 
@@ -199,4 +199,44 @@ fn a_problem_is_reported_once() {
         let items = diagnose_all(&read(&case(name).text()), Lang::En).items;
         assert_eq!(items.len(), 1, "{name}: {items:#?}");
     }
+}
+
+#[test]
+fn merged_diagnostics_name_every_object() {
+    let mut input = String::from("NAME    READY   STATUS             RESTARTS   AGE\n");
+    for index in 0..6 {
+        input += &format!("web-{index}   0/1     CrashLoopBackOff   9          25m\n");
+    }
+    for lang in [Lang::En, Lang::Ja] {
+        let items = diagnose_all(&read(&input), lang).items;
+        let [item] = &items[..] else {
+            panic!("{items:#?}");
+        };
+        let mut text = format!("{} {}", item.headline, item.outlook);
+        text.extend(item.reasons.iter().map(|reason| reason.message.as_str()));
+        for index in 0..6 {
+            assert!(text.contains(&format!("web-{index}")), "{text}");
+        }
+    }
+}
+
+#[test]
+fn a_pending_pvc_is_merged_only_with_a_pvc_of_the_same_storage_class() {
+    let input = case("field/C01").text();
+    let items = diagnose_all(&read(&input), Lang::En).items;
+    assert_eq!(items.len(), 1, "{items:#?}");
+    assert_eq!(items[0].also_affected, ["pvc/meter-store-history"]);
+
+    let (before, after) = input.rsplit_once("gp2").unwrap();
+    let items = diagnose_all(&read(&format!("{before}nfs{after}")), Lang::En).items;
+    assert_eq!(items.len(), 2, "{items:#?}");
+}
+
+#[test]
+fn a_failed_modification_is_not_reported_as_an_expansion() {
+    let input = "Warning  VolumeModifyFailed  5s  external-resizer disk.csi.example  \
+                 rpc error: code = Internal desc = the tier is locked\n";
+    let items = diagnose_all(&read(input), Lang::En).items;
+    assert_eq!(items[0].cause, Cause::DriverError);
+    assert!(items[0].headline.starts_with("Modification"), "{items:#?}");
 }

@@ -44,7 +44,11 @@ fn diagnoses(outputs: &[&str]) -> Vec<LocalizedDiagnostic> {
             .remove(0);
     }
     // The note that a PVC is missing from the input is not a diagnosis.
-    diagnostics.retain(|diagnostic| !diagnostic.headline.ends_with("is not in the input."));
+    diagnostics.retain(|diagnostic| {
+        !diagnostic
+            .headline
+            .starts_with("The input does not show whether PVC ")
+    });
     diagnostics
 }
 
