@@ -46,6 +46,13 @@ enum Confidence {
     Tentative,
 }
 
+impl Confidence {
+    /// Returns whether a fix with these steps may be suggested.
+    fn allows(self, actions: &[Action]) -> bool {
+        self == Confidence::Certain || !actions.iter().any(is_risky)
+    }
+}
+
 /// Returns the fixes that resolve a problem or speed up its recovery, least harmful first.
 pub(crate) fn fixes(index: &Index<'_>, outcome: &Outcome) -> Vec<Fix> {
     simulated_fixes(index, outcome, Confidence::Certain)
@@ -80,7 +87,8 @@ pub(crate) fn tentative_fixes(index: &Index<'_>, outcome: &Outcome) -> Vec<Fix> 
     // A proposal that is not risky can still gain risky steps when it is simulated.
     simulated_fixes(index, outcome, Confidence::Tentative)
         .into_iter()
-        .filter(|fix| !fix.harmful && fix.deletes.is_empty() && !fix.actions.iter().any(is_risky))
+        .filter(|fix| Confidence::Tentative.allows(&fix.actions))
+        .filter(|fix| !fix.harmful && fix.deletes.is_empty())
         .map(|fix| Fix {
             description: fix.description,
             // Repairing a failing operation is harmless, so it needs no warning.
@@ -501,7 +509,7 @@ impl Context<'_> {
         let mut candidates: Vec<_> = self
             .proposals()
             .into_iter()
-            .filter(|plan| confidence == Confidence::Certain || !plan.actions.iter().any(is_risky))
+            .filter(|plan| confidence.allows(&plan.actions))
             .filter_map(|plan| self.simulate(plan))
             .collect();
         if self.outcome.resolution == Resolution::Never {
@@ -545,8 +553,6 @@ impl Context<'_> {
     /// Simulates a plan. If it fails only because of a ResourceQuota, prepends a step that raises
     /// the quota, so that no pod is deleted while its replacement would be rejected.
     fn simulate(&self, proposed: Plan) -> Option<Candidate> {
-        #[cfg(test)]
-        tests::SIMULATED.with_borrow_mut(|actions| actions.extend(proposed.actions.clone()));
         let as_proposed = self.simulate_as_is(proposed.clone());
         if as_proposed.as_ref().is_some_and(Candidate::recovers) {
             return as_proposed;
@@ -773,29 +779,16 @@ impl Context<'_> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Action, Resolution};
-    use crate::LocalizedDiagnostic;
-    use std::cell::RefCell;
-    use tsunagu_i18n::Lang;
-
-    thread_local! {
-        /// The actions of every plan that this thread has simulated.
-        pub(super) static SIMULATED: RefCell<Vec<Action>> = RefCell::default();
-    }
+    use super::{Action, Confidence};
 
     #[test]
-    fn an_uncertain_diagnosis_does_not_simulate_fixes_that_it_cannot_show() {
-        let case = include_str!("../tests/fixtures/recorded/node-dead-deployment-16-min.txt");
-        let mut sections = case.split("\n%% ");
-        let events = sections.find_map(|section| section.strip_prefix("events\n"));
-        let observed = tsunagu_kubectl::read(events.expect("the case should have events"));
-
-        let diagnostics = crate::diagnose_all(&observed, Lang::En).items;
-        let is_uncertain = |item: &LocalizedDiagnostic| item.resolution == Resolution::Unknown;
-        assert!(diagnostics.iter().all(is_uncertain));
-        assert!(diagnostics.iter().any(|item| !item.fixes.is_empty()));
-        let simulated = SIMULATED.take();
-        assert!(!simulated.is_empty());
-        assert!(!simulated.iter().any(Action::needs_fencing));
+    fn only_a_certain_diagnosis_allows_a_step_that_needs_fencing() {
+        let steps = [
+            Action::Uncordon("node-a".into()),
+            Action::TaintOutOfService("node-b".into()),
+        ];
+        assert!(Confidence::Certain.allows(&steps));
+        assert!(Confidence::Tentative.allows(&steps[..1]));
+        assert!(!Confidence::Tentative.allows(&steps));
     }
 }
