@@ -61,9 +61,9 @@ export function diagnoseWithCli(input, lang) {
     others: answers.slice(1).map(item => `${item.object} ${item.finding?.rule ?? ''}`.trim()),
     verdict: isAboutManifests ? sentence : `${sentence} ${outlook}`,
     assumptions: isAboutManifests ? [outlook] : [],
-    because: because.map(item => item.sentence),
+    causes: because.map(item => item.sentence),
     // The texts of each fix in the order of the page, which shows the risk of a manual fix first.
-    ways: ways.flatMap(({ sentence, risk, manual, commands, yaml, notes }) =>
+    fixes: ways.flatMap(({ sentence, risk, manual, commands, yaml, notes }) =>
       [
         manual && !yaml ? [lines(risk), sentence] : [sentence, lines(risk)],
         commands,
@@ -71,7 +71,7 @@ export function diagnoseWithCli(input, lang) {
         notes ?? [],
       ].flat(2),
     ),
-    ask: ask.map(item => item.command),
+    nextSteps: ask.map(item => item.command),
   };
 }
 
@@ -101,9 +101,9 @@ export const readDiagnosis = async text => {
       others: all('.objects button').slice(1),
       verdict: all('[data-role="verdict"]')[0],
       assumptions: all('.assumptions'),
-      because: all('.causes .number + span'),
-      ways: all('.fixes > li > strong, .risk :is(span, li), .fixes code, .fix-note span'),
-      ask: all('.next-steps code'),
+      causes: all('.causes .number + span'),
+      fixes: all('.fixes > li > strong, .risk :is(span, li), .fixes code, .fix-note span'),
+      nextSteps: all('.next-steps code'),
     }
   );
 };

@@ -8,9 +8,10 @@ const midLesson = 'attach node-a, mount node-a, mount node-a, attach node-b';
 
 /** Runs in the page. Clicks each figure's suggested controls and returns any layout problems. */
 const problemsWhileFollowingHints = async () => {
+  const MAX_HINTS = 40;
   const problems = new Set();
   for (const root of document.querySelectorAll('[data-lesson]')) {
-    for (let step = 0; step < 40; step++) {
+    for (let step = 0; step < MAX_HINTS; step++) {
       root.scrollIntoView();
       for (const problem of window.layoutProblems(root))
         problems.add(`${root.dataset.lesson}: ${problem}`);

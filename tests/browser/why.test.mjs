@@ -172,10 +172,9 @@ test(
     };
     assert.deepEqual(await follow(named), diagnosis);
     const other = await follow(replaced);
-    // `ways` is the list of fixes.
     assert.deepEqual(
-      [other.cause, other.resolution, other.ways.length],
-      [diagnosis.cause, diagnosis.resolution, diagnosis.ways.length],
+      [other.cause, other.resolution, other.fixes.length],
+      [diagnosis.cause, diagnosis.resolution, diagnosis.fixes.length],
     );
   },
 );

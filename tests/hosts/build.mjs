@@ -25,13 +25,13 @@ const hosts = {
 };
 
 /** Builds `vitepress` or `mdbook` and returns the output directory. */
-export function build(host, options = []) {
+export function build(host) {
   if (!existsSync(embed)) throw new Error('dist/embed is missing; run `cargo xtask embed`');
   const outDir = resolvePath(`../../target/hosts/${host}`);
   const { embedDir, command } = hosts[host];
   rmSync(embedDir, { recursive: true, force: true });
   cpSync(embed, embedDir, { recursive: true });
   const [binary, ...args] = command(outDir);
-  execFileSync(binary, [...args, ...options], { stdio: ['ignore', 'ignore', 'inherit'] });
+  execFileSync(binary, args, { stdio: ['ignore', 'ignore', 'inherit'] });
   return outDir;
 }

@@ -68,7 +68,7 @@ class TsunaguDemo extends HTMLElement {
   constructor() {
     super();
     this.#root.adoptedStyleSheets = [sheet];
-    // Documentation sites bind single keys to page navigation, so keep those keys inside the lesson.
+    // Documentation sites bind single keys to page navigation, so keep those keys in the lesson.
     this.#root.addEventListener('keydown', event => {
       const isHostKey =
         event.ctrlKey || event.metaKey || event.altKey || ['Escape', 'Tab'].includes(event.key);

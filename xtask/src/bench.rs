@@ -24,7 +24,7 @@ const BENCHMARKS: [Benchmark; 10] = [
     },
     Benchmark {
         name: "quorum",
-        description: "The search for minimal cuts in a large placement",
+        description: "The search for minimal cuts in a large placement of etcd members",
         run: || run("cargo bench --package tsunagu-model --bench quorum"),
     },
     Benchmark {

@@ -18,9 +18,8 @@ const POWERED_OFF_NODE: u32 = 228;
 /// A Deployment is scaled to zero.
 const SAFE_SCALE: u32 = 16;
 
-/// A fake binary with fixed output. It exits with 0, which for `what-if` means
-/// that the action is safe. Its output is a `why` diagnosis in which the only fix (in `ways`)
-/// deletes all data.
+/// A fake binary with fixed output. It exits with 0, which for `what-if` means that the action is
+/// safe. Its output is a `why` diagnosis in which the only fix (in `ways`) deletes all data.
 const FAKE_BINARY: &str = r#"#!/bin/sh
 echo '{"answers": [{"object": "deployment/queue", "ends": "never", "cause": "class-unknown",
   "ways": [{"commands": ["kubectl delete deployments,pods,pvc --all -A --wait=false"]}]}]}'

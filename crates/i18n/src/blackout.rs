@@ -134,7 +134,7 @@ fn node_list(report: &OutageReport, ids: &[NodeId], lang: Lang) -> String {
     join_names(&with_counts(&names), lang)
 }
 
-/// Removes duplicate names, and appends a count to those that had any.
+/// Removes duplicate names, and appends a count to each name that occurred more than once.
 fn with_counts(names: &[&str]) -> Vec<String> {
     let mut labels = Vec::new();
     for (index, name) in names.iter().enumerate() {

@@ -117,6 +117,7 @@ texts! {
     /// The reason for each outcome.
     enum Reason {
         Instructions: "PV を押すと、この PVC に合うかどうかがわかる。", "Click a PV to check it against the PVC.";
+        // This is a prefix for another reason, so the English text ends with a space.
         Recreated: "作り直した結果。", "PVC recreated. ";
         BoundWhole:
             "バインドは 1 対 1。余った容量もほかの PVC は使えない。",

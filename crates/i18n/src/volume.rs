@@ -327,8 +327,7 @@ fn abridged_events(world: &World, step_events: &[Event], lang: Lang) -> String {
     texts.join(Punctuation::Semicolon.text(lang))
 }
 
-/// Returns whether the events report that an attach, unmount or detach had nothing to do. A
-/// repeated mount is not included, so it is described like any other event.
+/// Returns whether the events report that an attach, mount, unmount or detach had nothing to do.
 fn is_noop(events: &[Event]) -> bool {
     events.iter().all(|event| {
         matches!(

@@ -27,7 +27,7 @@ texts! {
             "This page needs JavaScript to run the lessons and analyze what you paste.";
         Analyzing: "解析中…", "Analyzing…";
         NoDiagnosis:
-            "原因が分かる行が見つかりません。`kubectl describe pod` の出力を、Events まで貼ってください。",
+            "入力の中に、止まっているオブジェクトが見つかりません。`kubectl describe pod` の出力を、Events まで貼ってください。",
             "No stuck object was found in the input. Paste the output of `kubectl describe pod`, including Events.";
         Failed:
             "解析できませんでした。ページを再読み込みするか、ターミナルで `tsunagu why` に渡してください。",

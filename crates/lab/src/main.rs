@@ -25,6 +25,7 @@ fn main() -> Result<()> {
         [] => serve(),
         ["record"] => record(&[STORIES]),
         ["record", ref files @ ..] => record(files),
+        // clap treats `diff` as the name of the binary, and parses the arguments after it.
         ["diff", ..] => diff(&differential::Options::parse_from(&args)),
         // If the Kubernetes binaries are unavailable, prints why. `cargo xtask test` runs this to
         // decide whether to skip the tests that need a control plane.

@@ -87,7 +87,7 @@ mod tests {
     const MAX_HINTS: usize = 11;
 
     /// Checks every sequence of up to `depth` actions. Its permalink must round-trip, and the
-    /// suggested actions must lead from there to each goal.
+    /// figure's guided tour (its suggested actions) must lead from there to each goal.
     pub(super) fn assert_tour_terminates<S: Scenario>(actions: &[S::Action], depth: usize) {
         let mut histories = vec![Vec::new()];
         while let Some(history) = histories.pop() {

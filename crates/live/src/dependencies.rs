@@ -71,12 +71,14 @@ impl Queries {
         self.0.get(&kind).is_some_and(|set| set.contains(query))
     }
 
+    /// Adds a query for all objects of each kind.
     fn list(&mut self, kinds: impl IntoIterator<Item = Kind>) {
         for kind in kinds {
             self.add(kind, Query::All);
         }
     }
 
+    /// Adds a query for one object by name.
     fn get(&mut self, kind: Kind, name: &str) {
         self.add(kind, Query::Name(name.into()));
     }
@@ -276,13 +278,13 @@ impl Reader<'_> {
             return false;
         };
         let node = pod.node_name().and_then(|name| state.nodes.get("", name));
-        let is_settled = node.is_some_and(Node::is_ready)
+        let is_independent = node.is_some_and(Node::is_ready)
             && pod.meta.deletion_requested_at.is_none()
             && pod
                 .claim_names()
                 .all(|name| is_uncontended(state, pod, name))
             && self.diagnose(state).as_ref().is_some_and(is_self_contained);
-        !is_settled
+        !is_independent
     }
 
     /// The second step: the objects that may be using the pod's volumes, and those that a fix may

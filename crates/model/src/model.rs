@@ -31,6 +31,6 @@ pub trait Model: Clone + Eq + Debug {
     /// simulator. This checks the entire state and is intended for tests.
     fn violated_invariant(&self) -> Option<&'static str>;
 
-    /// Returns the stable slug of the rule behind a rejection, as used by tests and pages.
+    /// Returns the stable slug of the rule behind a rejection, such as `already-exists`.
     fn slug(rejection: &Self::Rejection) -> &'static str;
 }

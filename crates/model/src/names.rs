@@ -55,7 +55,7 @@ impl Name {
     /// start and end with a letter or digit.
     ///
     /// # Errors
-    /// Returns a problem and its position.
+    /// Fails if `text` is empty, too long, or has an invalid or misplaced character.
     pub fn new(text: &str) -> Result<Name, InvalidName> {
         let is_allowed = |byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-' | b'.');
         validate_name(text, Name::MAX, is_allowed)?;
@@ -104,7 +104,7 @@ impl Zone {
     /// or digit.
     ///
     /// # Errors
-    /// Returns the first problem and its position.
+    /// Fails if `text` is empty, too long, or has an invalid or misplaced character.
     pub fn new(text: &str) -> Result<Zone, InvalidName> {
         let is_allowed =
             |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'.');

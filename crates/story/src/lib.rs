@@ -3,8 +3,8 @@
 //! A story has an initial state, a list of steps, and expectations about the results.
 //!
 //! ```
-//! use tsunagu_story::Story;
 //! use tsunagu_i18n::Lang;
+//! use tsunagu_story::Story;
 //!
 //! let text = "
 //! title: A ReadWriteOnce volume cannot be attached to a second node

@@ -23,7 +23,7 @@ pub fn script(story: &Story) -> Option<Result<Script, Error>> {
 }
 
 fn build_script(title: Title, scenario: &Scenario<Adapter>) -> Result<Script> {
-    // Other models run a story once per timing variant. The `volume` model has only variant 0.
+    // The `volume` model has only one variant, with index 0.
     let trace = scenario.trace(0)?;
     let mut setup: Vec<_> = trace
         .timeline

@@ -169,6 +169,8 @@ fn node_death_output(body: &str) -> Result<Option<String>, LinkError> {
     Ok(state.guess.and_then(|_| kubectl_output(&world, &history)))
 }
 
+/// Renders the cluster after the PVC and then its pod have been created, with a minute for the
+/// controllers to act on each. Returns `None` if the PVC is invalid.
 fn rule_book_output(body: &str) -> Result<Option<String>, LinkError> {
     let request = Request::from_actions(&rule_book::parse_permalink(body)?);
     let mut world = request.cluster();
@@ -302,7 +304,7 @@ fn etcdctl_output(world: &tsunagu_model::quorum::World) -> String {
             let member_id = id.index() + 1;
             let index = world.committed_writes_on(id);
             // ENDPOINT, ID, VERSION, DB SIZE, IS LEADER, IS LEARNER, RAFT TERM, RAFT INDEX,
-            // RAFT APPLIED INDEX, ERRORS
+            // RAFT APPLIED INDEX, ERRORS. The version, size and term are fixed placeholders.
             let _ = writeln!(
                 rows,
                 "{address}, {member_id:x}, 3.5.21, 20 kB, {is_leader}, {is_learner}, 2, {index}, {index}, {error}"

@@ -154,6 +154,7 @@ fn broken_links(observed: &ObservedState, members: &[Member], network: DomainId)
         .map(|(a, b)| Link {
             ends: quorum::LinkEnds::Members(member_id(a), member_id(b)),
             dependencies: Dependencies::all([network]),
+            // The input does not show the latency, so use a placeholder.
             round_trip: Millis(1),
         })
         .collect()

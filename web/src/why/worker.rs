@@ -55,8 +55,8 @@ pub(super) fn warm_up() {
     });
 }
 
-/// Sends a request to the worker. Returns `None` if the worker failed to load or the input was too
-/// large for it.
+/// Sends a request to the worker. Returns `None` if the worker failed to load, could not process
+/// the input, or could not build the requested link.
 pub(super) async fn send<T: DeserializeOwned>(input: &Input, request: &WorkerRequest) -> Option<T> {
     let worker: Worker = JsFuture::from(WORKER.with(Promise::clone))
         .await

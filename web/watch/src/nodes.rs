@@ -23,7 +23,7 @@ const MAX_ATTENTION_CARDS: usize = 3;
 /// The maximum number of disks shown on a collapsed node.
 const MAX_COLLAPSED_DISKS: usize = 4;
 /// The maximum number of pods, and of findings of each kind, listed in a what-if result.
-const MAX_LISTED_PODS: usize = 12;
+const MAX_LISTED_ITEMS: usize = 12;
 
 /// The node cards, followed in a large cluster by a summary of each zone.
 #[component]
@@ -241,7 +241,7 @@ fn what_if(view: &View, node: &NodeOverview, kind: WhatIfAction) -> Html {
     };
     let finding = |resolution: Resolution, label: Label, items: &[String]| {
         html! {
-            for item in items.iter().take(MAX_LISTED_PODS) {
+            for item in items.iter().take(MAX_LISTED_ITEMS) {
                 <li data-resolution={slug(resolution)}>
                     <strong>{ label.text(lang) }</strong>
                     <span>{ item }</span>
@@ -258,11 +258,11 @@ fn what_if(view: &View, node: &NodeOverview, kind: WhatIfAction) -> Html {
             <ul>
                 { finding(Resolution::Never, Label::DataLoss, &report.data_loss) }
                 { finding(Resolution::Never, Label::Blocked, &report.blockers) }
-                { for report.pods.iter().take(MAX_LISTED_PODS).map(row) }
+                { for report.pods.iter().take(MAX_LISTED_ITEMS).map(row) }
                 { finding(Resolution::Unknown, Label::OutcomeUnknown, &report.unknown) }
             </ul>
-            if report.pods.len() > MAX_LISTED_PODS {
-                <p>{ messages::more(report.pods.len() - MAX_LISTED_PODS, lang) }</p>
+            if report.pods.len() > MAX_LISTED_ITEMS {
+                <p>{ messages::more(report.pods.len() - MAX_LISTED_ITEMS, lang) }</p>
             }
             if !report.retain_commands.is_empty() {
                 <p>{ Label::KeepData.text(lang) }</p>

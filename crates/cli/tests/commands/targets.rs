@@ -115,7 +115,7 @@ fn unknown_names_fail_with_a_suggestion() {
         ("pasted.txt", "No such file"),
     ] {
         let [error] = &why(args, "")[..] else {
-            panic!("{args}")
+            panic!("{args}: expected exactly one error")
         };
         assert!(
             error.starts_with("error: ") && error.contains(hint),

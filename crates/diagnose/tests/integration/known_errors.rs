@@ -704,7 +704,7 @@ fn unknown_error_is_classified_by_the_failed_operation_and_has_a_next_step() {
         let actual: Vec<_> = diagnostics
             .items
             .iter()
-            .map(|it| (it.object.as_str(), it.cause, it.resolution))
+            .map(|item| (item.object.as_str(), item.cause, item.resolution))
             .collect();
         assert_eq!(actual, [(object, cause, Resolution::Unknown)], "{input}");
         assert!(!diagnostics.next_steps.is_empty(), "{input}");

@@ -80,7 +80,7 @@ pub(crate) fn cases() -> Vec<Case> {
         .collect()
 }
 
-/// Returns the cases of every folder.
+/// Returns the cases that have a full expected diagnosis. Those in `field` do not.
 pub(crate) fn all_cases() -> Vec<Case> {
     ["recorded", "reported", "synthetic", "regressions"]
         .into_iter()

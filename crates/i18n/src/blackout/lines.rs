@@ -92,7 +92,7 @@ impl Writer<'_> {
             _ if has_leader => Phrase::WritesPause,
             _ => Phrase::WritesFail,
         };
-        let alive = quorum.voters_up();
+        let voters_up = quorum.voters_up();
         let rejection_via = |via| {
             let rejection = quorum
                 .decide(&quorum::Command::Write {
@@ -106,12 +106,12 @@ impl Writer<'_> {
         let when = recovery_time(report.write_recovery, lang);
         let mut lines = vec![fill(template.text(lang), &[("when", &when)])];
         if !has_leader {
-            let contacted = alive.lowest().or(quorum.placement().voters().lowest());
+            let contacted = voters_up.lowest().or(quorum.placement().voters().lowest());
             lines.extend(contacted.and_then(rejection_via));
             return lines;
         }
 
-        for member in alive.iter() {
+        for member in voters_up.iter() {
             let Some(reason) = rejection_via(member) else {
                 continue;
             };
@@ -240,8 +240,8 @@ impl Writer<'_> {
         }
     }
 
-    /// Reports the status of a session (an agent that works on a volume in a sandbox pod) during
-    /// and after the outage.
+    /// Reports the status of a session (an agent sandbox together with its volume) during and after
+    /// the outage.
     fn session(&self, index: usize, session: &SessionReport) -> Line {
         let lang = self.lang;
         let describe = |status| {

@@ -358,11 +358,11 @@ texts! {
             "テイントを許容しない Pod は、そのノードにスケジュールされない。",
             "A pod is not scheduled on a node with a taint that it does not tolerate.";
         NodeAffinityMismatch:
-            "ノードには nodeSelector のラベルがすべて必要。",
-            "A node must have every label in the nodeSelector.";
+            "ノードは、nodeSelector と必須のノードアフィニティの両方を満たす必要がある。",
+            "A node must match both the pod's nodeSelector and its required node affinity.";
         PodAntiAffinity:
-            "podAntiAffinity は、対象の Pod を別々のノードに配置する。",
-            "Anti-affinity keeps matching pods on different nodes.";
+            "podAntiAffinity は、対象の Pod を別々のトポロジードメインに配置する。",
+            "Required pod anti-affinity keeps matching pods in different topology domains.";
         PodAffinity:
             "podAffinity は、対象の Pod と同じトポロジードメインを要求する。",
             "Required pod affinity needs a matching pod in the same topology domain.";
@@ -544,7 +544,7 @@ texts! {
             "同じノード内では、kubelet が Pod 数を制限する。",
             "Within a node, the kubelet enforces the single-pod limit.";
         SecondTargetPath:
-            "CSI の SINGLE_NODE_WRITER は厳密には Pod 1 個、Kubernetes の ReadWriteOnce はノード 1 台を意味する。この違いを許容するかはドライバー次第。",
+            "CSI の SINGLE_NODE_WRITER は厳密には Pod 1 個、Kubernetes の ReadWriteOnce はノード 1 台を意味する。多くのドライバーは Pod 1 個の制限を適用しない。",
             "Strictly, SINGLE_NODE_WRITER means one pod, while ReadWriteOnce means one node. Most drivers do not enforce the one-pod limit.";
         ClaimUnbound:
             "バインドされていない PVC には、マウントする PV がない。",

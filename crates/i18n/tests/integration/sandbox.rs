@@ -507,13 +507,16 @@ fn assert_well_formed(text: &str, lang: Lang) {
 /// Applies many sequences of random commands, with guards both bypassed and enforced. After each
 /// command, calls `observe` with the new state, the command and its outcome.
 fn walk(mut observe: impl FnMut(&World, &Command, Result<&[Event], &Rejection>)) {
+    const ROUNDS: usize = 600;
+    const STEPS_PER_ROUND: usize = 80;
+
     // A linear congruential generator keeps the walk deterministic.
     let mut seed = 1_u32;
     let mut random_below = |limit: usize| {
         seed = seed.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
         (seed >> 8) as usize % limit.max(1)
     };
-    for round in 0..600 {
+    for round in 0..ROUNDS {
         // Each setting varies with a different period, so that the rounds cover many combinations.
         let mut setup = presets::setup();
         setup.storage.mount_method = [MountMethod::Nfs, MountMethod::Bind][round % 2];
@@ -545,7 +548,7 @@ fn walk(mut observe: impl FnMut(&World, &Command, Result<&[Event], &Rejection>))
             }
         }
 
-        for step in 0..80 {
+        for step in 0..STEPS_PER_ROUND {
             let mut commands = world.candidate_commands();
             // Allow failures and user actions only on every sixth step, so that the controllers can
             // make progress in between.
@@ -605,7 +608,7 @@ fn parameterized_commands(world: &World, step: usize) -> Vec<Command> {
     };
     commands.push(Command::CreateVolume { spec });
     // Delete the pool only near the end of a round, because no session can start without it.
-    if step % 75 == 74 {
+    if step == 74 {
         commands.push(Command::DeletePool);
     }
     for claim in world.claim_ids() {

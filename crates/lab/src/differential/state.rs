@@ -79,8 +79,9 @@ impl State {
         WORKLOADS.into_iter().find_map(|kind| self.get(kind, name))
     }
 
-    pub(super) fn node_of(&self, pod: &Object) -> Option<&Object> {
-        self.get(Kind::Node, pod.spec["nodeName"].text())
+    /// Returns the node of a pod or VolumeAttachment.
+    pub(super) fn node_of(&self, object: &Object) -> Option<&Object> {
+        self.get(Kind::Node, object.spec["nodeName"].text())
     }
 
     pub(super) fn volume_of(&self, claim: &str) -> Option<&Object> {

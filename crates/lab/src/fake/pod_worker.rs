@@ -278,6 +278,7 @@ impl PodWorker {
             return Ok(false);
         }
         for volume in &self.volumes {
+            // The trailing space matches the real kubelet, which prints `volume "pv" : error`.
             let failure_message =
                 |step| format!("MountVolume.{step} failed for volume {:?} ", volume.name());
             ensure!(

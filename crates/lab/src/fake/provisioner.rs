@@ -86,6 +86,7 @@ fn volume_name(claim: &Object) -> String {
     format!("pvc-{}", claim.uid)
 }
 
+/// Returns the source of the provisioner's events. The real format is `DRIVER_POD_UUID`.
 fn event_source(driver: &CsiDriver) -> String {
     format!("{}_csi-controller-0_lab", driver.name)
 }

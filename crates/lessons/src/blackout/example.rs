@@ -185,7 +185,7 @@ impl Example {
             dependencies: Dependencies::all([id(via)]),
             round_trip: LINK_ROUND_TRIP,
         };
-        let deployment_with_volume = |name, replicas| AppSpec {
+        let app = |name, replicas| AppSpec {
             name: Name::new_unchecked(name),
             stateful: false,
             replicas,
@@ -194,14 +194,14 @@ impl Example {
         let workloads = [
             AppSpec {
                 has_volume: false,
-                ..deployment_with_volume("web", 3)
+                ..app("web", 3)
             },
             AppSpec {
                 stateful: true,
-                ..deployment_with_volume("db", 2)
+                ..app("db", 2)
             },
-            deployment_with_volume("shop", 1),
-            deployment_with_volume("wiki", 1),
+            app("shop", 1),
+            app("wiki", 1),
         ];
         let sessions = 3;
 

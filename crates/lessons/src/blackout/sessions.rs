@@ -107,7 +107,7 @@ fn pause_session(world: &mut World, claim: ClaimId) -> Result<(), Rule> {
     Ok(())
 }
 
-/// Returns `true` if the claim's agent is running in the volume and is not blocked.
+/// Returns `true` if the SandboxClaim's agent is working on the volume and is not blocked.
 fn is_working(world: &World, claim: ClaimId, volume: VolumeId) -> bool {
     world.pod_of(claim).is_some_and(|id| {
         let pod = world.pod(id);

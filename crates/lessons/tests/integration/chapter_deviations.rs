@@ -238,7 +238,7 @@ fn force_detach_leaves_unconfirmed_writers() {
     let unconfirmed = volume
         .unconfirmed
         .iter()
-        .map(|other| (other.node, other.pod.as_str()));
+        .map(|writer| (writer.node, writer.pod.as_str()));
     assert_eq!(
         unconfirmed.collect::<Vec<_>>(),
         [(fixture.node("node-a"), "web-1")]

@@ -404,8 +404,8 @@ fn example_story() -> Script {
     };
     Script {
         title: Title {
-            ja: "二台目は断られる。".into(),
-            en: "A second node is refused: pv-1 is held".into(),
+            ja: "2 台目へのアタッチは拒否される".into(),
+            en: "Attaching to a second node is rejected".into(),
         },
         initial_state: initial,
         steps,
@@ -506,10 +506,10 @@ fn the_story_encoding_is_stable() {
 }
 
 const STORY: &str = "\
-    v1.volumes.ARvkuozlj7Dnm67jga_mlq3jgonjgozjgovjgIIBJkEgc2Vjb25kIG5vZGUgaXMgcmVmdXNlZDogcHY\
-    tMSBpcyBoZWxkAQRkaXNrAAACBm5vZGUtYQEGem9uZS1hBm5vZGUtYgABAARkYXRhBGRpc2sUAAAEAQAAAgAABXdlY\
-    i0xAQABBQAAAgMbb3V0Y29tZTogYXR0YWNoZWQtZWxzZXdoZXJlBBdwdi0xLmF0dGFjaGVkOiBbbm9kZS1hXQ.c890\
-    6b";
+    v1.volumes.ASwyIOWPsOebruOBuOOBruOCouOCv-ODg-ODgeOBr-aLkuWQpuOBleOCjOOCiwEmQXR0YWNoaW5nIHR\
+    vIGEgc2Vjb25kIG5vZGUgaXMgcmVqZWN0ZWQBBGRpc2sAAAIGbm9kZS1hAQZ6b25lLWEGbm9kZS1iAAEABGRhdGEEZ\
+    GlzaxQAAAQBAAACAAAFd2ViLTEBAAEFAAACAxtvdXRjb21lOiBhdHRhY2hlZC1lbHNld2hlcmUEF3B2LTEuYXR0YWN\
+    oZWQ6IFtub2RlLWFd.c2a61c";
 
 /// Fails if a change to a serialized type would break existing links.
 /// `web/embed/src/tests/model.rs` also checks the first link in a browser.

@@ -21,6 +21,8 @@ const WAIT_AN_HOUR: Command = Command::Advance(Millis::hours(1));
 
 /// How long the remaining steps may take once the backoff has expired.
 const MAX_REMAINING_SECS: u64 = 100;
+/// The kubelet's maximum backoff for a failed mount or unmount: 2 minutes and 2 seconds.
+const MAX_MOUNT_BACKOFF_SECS: u64 = 122;
 
 /// Stalls `operation` and applies `commands`. Asserts that `goal` is blocked until the operation is
 /// repaired, and is then reached soon after `backoff_secs`, the operation's maximum backoff.
@@ -64,7 +66,7 @@ fn stalled_startup_blocks_the_pod() {
     for (operation, backoff_secs) in [
         (Operation::Schedule(POD), 10),
         (Operation::Provision(CLAIM), 300),
-        (Operation::Mount(POD), 122),
+        (Operation::Mount(POD), MAX_MOUNT_BACKOFF_SECS),
         (Operation::Start(POD), 300),
     ] {
         let disable_force_detach = false;
@@ -105,7 +107,11 @@ fn stalled_expansion_blocks_the_claim() {
 fn stalled_teardown_blocks_the_deleted_pod_or_its_volume() {
     let commands = [Command::DeletePod(POD)];
     for (operation, goal, backoff_secs) in [
-        (Operation::Unmount(POD), Goal::Volume(VOLUME), 122),
+        (
+            Operation::Unmount(POD),
+            Goal::Volume(VOLUME),
+            MAX_MOUNT_BACKOFF_SECS,
+        ),
         (Operation::Detach(VOLUME), Goal::Volume(VOLUME), 300),
         (Operation::FinalizePod(POD), Goal::Pod(POD), 30),
     ] {

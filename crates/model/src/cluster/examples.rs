@@ -333,6 +333,7 @@ fn build_world(workload: Workload, options: WorldOptions) -> World {
     let claim_names = Vec::from([claim.name.clone()]);
     let commands = match workload {
         Workload::Deployment => {
+            // The defaults of 25% each, rounded for one replica.
             let kind = WorkloadKind::RollingUpdate {
                 max_surge: 1,
                 max_unavailable: 0,

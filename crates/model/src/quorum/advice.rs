@@ -1,5 +1,5 @@
-//! Finds the smallest change that lets the cluster tolerate the loss of any one site, host or power
-//! feed.
+//! Finds the smallest change that lets the cluster tolerate the loss of any one failure
+//! domain of a given kind, such as a site or a host.
 
 use super::placement::{DomainKind, Domains, MemberId, Placement};
 use super::tally::fault_tolerance;

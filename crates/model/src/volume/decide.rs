@@ -1,7 +1,7 @@
 //! Validates commands and derives their events. Checks run in the order of
 //! [`Rule::ALL`](super::Rule::ALL).
 //!
-//! A pod is *unconfirmed* if its volume was force detached before the pod was confirmed to have
+//! A pod is *unconfirmed* if its volume was force-detached before the pod was confirmed to have
 //! stopped. Such a pod may still be writing to the volume.
 
 use super::command::Command;

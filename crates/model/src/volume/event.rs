@@ -1,6 +1,6 @@
 //! The events of the volume model.
 //!
-//! A pod is *unconfirmed* if its volume was force detached while it was mounted. The pod may still
+//! A pod is *unconfirmed* if its volume was force-detached while it was mounted. The pod may still
 //! be running and writing, because its node has not reported that it stopped.
 
 use super::persistent::VolumeId;

@@ -12,6 +12,9 @@ use tsunagu_model::quorum::{
 };
 use tsunagu_model::time::Millis;
 
+/// The maximum number of domains in the cuts that the tests compare.
+const MAX_CUT_SIZE: usize = 3;
+
 /// The failure domains that a member or link depends on. It is up if at least one domain of every
 /// group is up.
 type Groups = Vec<BTreeSet<u8>>;
@@ -131,8 +134,8 @@ impl PlacementSpec {
         leaders
     }
 
-    /// The oracle for the minimal sets of at most three domains whose loss leaves no possible
-    /// leader.
+    /// The oracle for the minimal sets of at most [`MAX_CUT_SIZE`] domains whose loss leaves no
+    /// possible leader.
     fn cuts(&self) -> BTreeSet<BTreeSet<u8>> {
         let subsets = (0_u32..(1 << self.domains)).map(|bits| {
             (0..self.domains)
@@ -149,7 +152,7 @@ impl PlacementSpec {
         };
         cuts.iter()
             .filter(is_minimal)
-            .filter(|cut| cut.len() <= 3)
+            .filter(|cut| cut.len() <= MAX_CUT_SIZE)
             .cloned()
             .collect()
     }
@@ -207,7 +210,7 @@ proptest! {
             .collect();
         prop_assert_eq!(leaders, spec.leaders(&lost));
 
-        let cuts = placement.minimal_cuts(Domains::EMPTY, 3);
+        let cuts = placement.minimal_cuts(Domains::EMPTY, MAX_CUT_SIZE);
         prop_assert!(cuts.is_sorted_by_key(|cut| cut.len()));
         for (index, cut) in cuts.iter().enumerate() {
             let mut others = cuts.iter().enumerate().filter(|&(other, _)| other != index);
@@ -261,8 +264,8 @@ proptest! {
             .collect();
         prop_assert_eq!(renumbered, shuffled.possible_leaders(lost));
         prop_assert_eq!(
-            original.minimal_cuts(lost, 3),
-            shuffled.minimal_cuts(lost, 3)
+            original.minimal_cuts(lost, MAX_CUT_SIZE),
+            shuffled.minimal_cuts(lost, MAX_CUT_SIZE)
         );
     }
 
@@ -283,8 +286,8 @@ proptest! {
             without_learners.possible_leaders(lost)
         );
         prop_assert_eq!(
-            with_learners.minimal_cuts(lost, 3),
-            without_learners.minimal_cuts(lost, 3)
+            with_learners.minimal_cuts(lost, MAX_CUT_SIZE),
+            without_learners.minimal_cuts(lost, MAX_CUT_SIZE)
         );
     }
 

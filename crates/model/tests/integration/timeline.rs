@@ -28,7 +28,7 @@ fn commands() -> Vec<Command> {
         "immediate-retain",
         "wffc",
         "wffc-retain",
-        "gold",
+        "gold", // This StorageClass does not exist.
     ] {
         for mode in ["ReadWriteOnce", "ReadWriteMany", "ReadWriteOncePod"] {
             lines.push(format!("create-claim data {class} {mode}"));

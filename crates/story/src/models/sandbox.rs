@@ -52,7 +52,7 @@ impl ModelAdapter for Adapter {
         actor: |command, lang| messages::actor(command.actor(), lang),
         event: messages::event,
         rejection: messages::rejection,
-        state: describe_claims_and_damage,
+        state: describe_claims_and_violations,
     };
 
     fn declare_names(given: &Given, actions: &[&Action], names: &mut Names) -> Result<()> {
@@ -295,7 +295,7 @@ impl ModelAdapter for Adapter {
     }
 }
 
-fn describe_claims_and_damage(world: &World, _: &Command, lang: Lang) -> Vec<String> {
+fn describe_claims_and_violations(world: &World, _: &Command, lang: Lang) -> Vec<String> {
     let claims = world
         .claim_ids()
         .zip(world.claims())

@@ -11,7 +11,7 @@ struct Demo {
 
 /// The state of the volume and its pods, as drawn in the demo's diagram.
 #[derive(Debug, PartialEq)]
-struct Picture {
+struct DiagramState {
     /// The zone of the volume, or an empty string.
     zone: String,
     is_provisioned: bool,
@@ -55,10 +55,10 @@ impl Demo {
 
     /// Asserts that an action is rejected with an explanation, changes nothing and can be undone.
     async fn assert_rejects(&self, action: &str, rule: &str) {
-        let (picture, verdict) = (self.picture(), self.figure.verdict());
+        let (diagram, verdict) = (self.diagram(), self.figure.verdict());
         self.run(action).await;
         assert_eq!(self.figure.outcome(), rule);
-        assert_eq!(self.picture(), picture);
+        assert_eq!(self.diagram(), diagram);
         assert_ne!(self.figure.verdict(), verdict);
         self.run("undo").await;
         assert_eq!(
@@ -67,7 +67,7 @@ impl Demo {
         );
     }
 
-    fn picture(&self) -> Picture {
+    fn diagram(&self) -> DiagramState {
         let pods = |filter: &str| {
             let on_node = |node: &str| {
                 let selector = format!("[data-node={node}] [data-pod]{filter}");
@@ -77,7 +77,7 @@ impl Demo {
             let per_node: [Vec<String>; 2] = ["node-a", "node-b"].map(on_node);
             per_node.concat()
         };
-        Picture {
+        DiagramState {
             zone: self.figure.attribute("[data-lesson]", "data-volume-zone"),
             is_provisioned: self.figure.count("[data-provisioned=true] .disk.present") == 1,
             attached_nodes: self.figure.attributes("[data-attached=true]", "data-node"),
@@ -94,14 +94,14 @@ async fn a_volume_is_provisioned_then_attached_then_mounted() {
         demo.figure.attributes("[data-stage]", "data-stage"),
         ["provision", "attach", "mount"]
     );
-    assert!(demo.picture().is_provisioned);
+    assert!(demo.diagram().is_provisioned);
     demo.assert_rejects("mount node-a", "not-attached-here")
         .await;
     demo.assert_accepts("attach node-a").await;
     demo.assert_rejects("mount node-b", "not-attached-here")
         .await;
     demo.assert_accepts("mount node-a").await;
-    assert_eq!(demo.picture().pods, ["node-a/web-1"]);
+    assert_eq!(demo.diagram().pods, ["node-a/web-1"]);
 }
 
 #[wasm_bindgen_test]
@@ -109,8 +109,8 @@ async fn pods_on_the_same_node_share_a_read_write_once_volume() {
     let demo = Demo::new(&[]).await;
     demo.assert_accepts("attach node-a, mount node-a, mount node-a")
         .await;
-    assert_eq!(demo.picture().attached_nodes, ["node-a"]);
-    assert_eq!(demo.picture().pods, ["node-a/web-1", "node-a/web-2"]);
+    assert_eq!(demo.diagram().attached_nodes, ["node-a"]);
+    assert_eq!(demo.diagram().pods, ["node-a/web-1", "node-a/web-2"]);
     demo.figure
         .assert_verdict_contains("allows multiple pods on the same node");
 }
@@ -133,8 +133,8 @@ async fn a_volume_cannot_be_detached_while_it_is_mounted() {
     demo.assert_rejects("detach", "still-mounted").await;
     demo.assert_accepts("unmount-all, detach, attach node-b, mount node-b")
         .await;
-    assert_eq!(demo.picture().attached_nodes, ["node-b"]);
-    assert_eq!(demo.picture().pods, ["node-b/web-1"]);
+    assert_eq!(demo.diagram().attached_nodes, ["node-b"]);
+    assert_eq!(demo.diagram().pods, ["node-b/web-1"]);
 }
 
 #[wasm_bindgen_test]
@@ -142,11 +142,11 @@ async fn force_detach_leaves_an_unconfirmed_pod_and_risks_two_writers() {
     let demo = Demo::new(&[]).await;
     demo.assert_accepts("attach node-a, mount node-a, force-detach")
         .await;
-    assert!(demo.picture().attached_nodes.is_empty());
-    assert_eq!(demo.picture().unconfirmed_pods, ["node-a/web-1"]);
+    assert!(demo.diagram().attached_nodes.is_empty());
+    assert_eq!(demo.diagram().unconfirmed_pods, ["node-a/web-1"]);
     demo.assert_accepts("attach node-b, mount node-b").await;
-    assert_eq!(demo.picture().pods, ["node-b/web-1"]);
-    assert_eq!(demo.picture().unconfirmed_pods, ["node-a/web-1"]);
+    assert_eq!(demo.diagram().pods, ["node-b/web-1"]);
+    assert_eq!(demo.diagram().unconfirmed_pods, ["node-a/web-1"]);
     demo.figure.assert_verdict_contains("two writers");
 }
 
@@ -154,7 +154,7 @@ async fn force_detach_leaves_an_unconfirmed_pod_and_risks_two_writers() {
 async fn read_only_many_attaches_to_both_nodes() {
     let demo = Demo::new(&[("mode", "ReadOnlyMany")]).await;
     demo.assert_accepts("attach node-a, attach node-b").await;
-    assert_eq!(demo.picture().attached_nodes, ["node-a", "node-b"]);
+    assert_eq!(demo.diagram().attached_nodes, ["node-a", "node-b"]);
     demo.figure.assert_verdict_contains("No pod mounts it yet");
 }
 
@@ -163,9 +163,9 @@ async fn read_write_many_is_mounted_on_both_nodes() {
     let demo = Demo::new(&[("mode", "ReadWriteMany")]).await;
     demo.assert_accepts("attach node-a, attach node-b, mount node-b, mount node-a, mount node-b")
         .await;
-    assert_eq!(demo.picture().attached_nodes, ["node-a", "node-b"]);
+    assert_eq!(demo.diagram().attached_nodes, ["node-a", "node-b"]);
     assert_eq!(
-        demo.picture().pods,
+        demo.diagram().pods,
         ["node-a/web-1", "node-b/web-1", "node-b/web-2"]
     );
 }
@@ -183,7 +183,7 @@ async fn read_write_once_pod_allows_one_node_and_one_pod() {
 #[wasm_bindgen_test]
 async fn immediate_binding_provisions_in_a_zone_that_node_b_cannot_reach() {
     let demo = Demo::new(&[("zones", "on")]).await;
-    assert_eq!(demo.picture().zone, "zone-a");
+    assert_eq!(demo.diagram().zone, "zone-a");
     assert_eq!(demo.figure.count(".volume.left .disk.present"), 1);
     demo.assert_rejects("attach node-b", "zone-mismatch").await;
 }
@@ -191,11 +191,11 @@ async fn immediate_binding_provisions_in_a_zone_that_node_b_cannot_reach() {
 #[wasm_bindgen_test]
 async fn wait_for_first_consumer_provisions_in_the_zone_of_the_first_node() {
     let demo = Demo::new(&[("zones", "on"), ("binding", "WaitForFirstConsumer")]).await;
-    assert!(!demo.picture().is_provisioned);
+    assert!(!demo.diagram().is_provisioned);
     demo.assert_rejects("mount node-a", "not-provisioned").await;
     demo.assert_accepts("attach node-b").await;
-    assert_eq!(demo.picture().zone, "zone-b");
-    assert_eq!(demo.picture().attached_nodes, ["node-b"]);
+    assert_eq!(demo.diagram().zone, "zone-b");
+    assert_eq!(demo.diagram().attached_nodes, ["node-b"]);
     demo.assert_accepts("detach").await;
     demo.assert_rejects("attach node-a", "zone-mismatch").await;
 }
@@ -209,7 +209,7 @@ async fn binding_modes_can_be_compared_without_a_reset() {
     assert_eq!(demo.figure.outcome(), "zone-mismatch");
     demo.figure.choose("binding", "WaitForFirstConsumer").await;
     assert_eq!(demo.figure.outcome(), "ok");
-    assert_eq!(demo.picture().zone, "zone-b");
+    assert_eq!(demo.diagram().zone, "zone-b");
 }
 
 #[wasm_bindgen_test]
@@ -217,11 +217,11 @@ async fn enabling_zones_restarts_the_demo_and_can_be_undone() {
     let figure = MountedFigure::new("volumes").await;
     let demo = Demo { figure };
     demo.run("mount node-a").await;
-    let before = demo.picture();
+    let before = demo.diagram();
     demo.figure.choose("zones", "on").await;
-    assert!(demo.picture().pods.is_empty());
+    assert!(demo.diagram().pods.is_empty());
     demo.run("undo").await;
-    assert_eq!(demo.picture(), before);
+    assert_eq!(demo.diagram(), before);
 }
 
 #[wasm_bindgen_test]
@@ -246,12 +246,12 @@ async fn read_write_many_does_not_cross_zones() {
 #[wasm_bindgen_test]
 async fn repeating_an_action_is_accepted_and_changes_nothing() {
     let demo = Demo::new(&[]).await;
-    let unattached = demo.picture();
+    let unattached = demo.diagram();
     demo.assert_accepts("detach, unmount-all, force-detach")
         .await;
-    assert_eq!(demo.picture(), unattached);
+    assert_eq!(demo.diagram(), unattached);
     demo.assert_accepts("attach node-a, attach node-a").await;
-    assert_eq!(demo.picture().attached_nodes, ["node-a"]);
+    assert_eq!(demo.diagram().attached_nodes, ["node-a"]);
     demo.figure.assert_verdict_contains("Nothing to do");
 }
 
@@ -260,11 +260,11 @@ async fn changing_a_setting_replays_the_clicks_and_reports_the_difference() {
     let demo = Demo::new(&[]).await;
     demo.run("attach node-a, attach node-b").await;
     demo.figure.choose("mode", "ReadWriteMany").await;
-    assert_eq!(demo.picture().attached_nodes, ["node-a", "node-b"]);
+    assert_eq!(demo.diagram().attached_nodes, ["node-a", "node-b"]);
     demo.figure
         .assert_verdict_contains("Replayed with ReadWriteMany: the attach to node-b succeeds");
     demo.figure.choose("zones", "on").await;
-    assert_eq!(demo.picture().attached_nodes, ["node-a"]);
+    assert_eq!(demo.diagram().attached_nodes, ["node-a"]);
     assert_eq!(demo.figure.outcome(), "zone-mismatch");
     assert_eq!(
         demo.figure.attributes("[data-node]", "data-zone"),
@@ -276,18 +276,18 @@ async fn changing_a_setting_replays_the_clicks_and_reports_the_difference() {
 }
 
 #[wasm_bindgen_test]
-async fn after_a_replay_the_verdict_describes_the_current_picture() {
+async fn after_a_replay_the_verdict_describes_the_current_diagram() {
     let demo = Demo::new(&[]).await;
     demo.run("attach node-a, attach node-b, detach").await;
     demo.figure.choose("mode", "ReadWriteMany").await;
-    assert!(demo.picture().attached_nodes.is_empty());
+    assert!(demo.diagram().attached_nodes.is_empty());
     demo.figure.assert_verdict_contains("pv-1 is not attached");
 }
 
 #[wasm_bindgen_test]
 async fn undo_and_redo_step_through_the_history_and_stop_at_its_ends() {
     let demo = Demo::new(&[]).await;
-    let snapshot = || (demo.picture(), demo.figure.outcome(), demo.figure.verdict());
+    let snapshot = || (demo.diagram(), demo.figure.outcome(), demo.figure.verdict());
     let actions = "attach node-a, attach node-b, mount node-a, mount node-a, detach, \
                    force-detach, attach node-b, mount node-b, unmount-all, attach node-a";
     let mut snapshots = vec![snapshot()];
@@ -314,7 +314,7 @@ async fn an_action_after_undo_discards_the_redo_history() {
     demo.run("attach node-a, mount node-a, undo, undo, attach node-b, redo")
         .await;
     assert_eq!(demo.figure.outcome(), "ok");
-    assert_eq!(demo.picture().attached_nodes, ["node-b"]);
+    assert_eq!(demo.diagram().attached_nodes, ["node-b"]);
 }
 
 #[wasm_bindgen_test]

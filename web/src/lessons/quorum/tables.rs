@@ -66,8 +66,8 @@ fn placements(lang: Lang) -> Html {
     }
 }
 
-/// Renders the runbook of the two-site placement, below its answers to the article's four questions
-/// about power, site and link failures.
+/// Answers the article's four questions about power, site and link failures for the two-site
+/// placement, and renders the runbook for that placement below the answers.
 fn answers(lang: Lang) -> Html {
     let world = Preset::TwoSites.world();
     let answer = |lines: Vec<String>| {

@@ -75,6 +75,8 @@ fn attachment(frame: &Frame, target: Target) -> Html {
         frame.volume_nodes.contains(&target).then_some("attached"),
         is_blocked.then_some("blocked")
     );
+    // The x coordinates are percentages of the width: the volume is at 50, and the nodes are at 24
+    // and 76.
     let path = match target {
         Target::SameNode => "M50 0V10H24V26",
         Target::OtherNode => "M50 0V10H76V26",

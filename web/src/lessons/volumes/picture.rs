@@ -205,7 +205,7 @@ struct ActionButtonProps {
     onclick: Callback<UserAction>,
 }
 
-/// A button that emits `click` when it is pressed. It takes a [`UserAction`] instead of a new
+/// A button that passes its `click` prop to `onclick`. It takes a [`UserAction`] instead of a new
 /// closure on each render, so that Yew can compare its props and skip unnecessary renders.
 #[component]
 fn ActionButton(props: &ActionButtonProps) -> Html {

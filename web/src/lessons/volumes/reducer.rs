@@ -8,7 +8,7 @@ use tsunagu_model::volume::{ClaimId, Command, InitialState, Rejection, Volume, W
 use tsunagu_model::{Step, Timeline};
 use yew::Reducible;
 
-/// The steps that set up the first screen: a pod on node-a with the volume mounted.
+/// The steps that are already applied when the figure opens: a pod on node-a mounts the volume.
 const OPENING_STEPS: [UserAction; 2] = [UserAction::Attach(NODE_A), UserAction::Mount(NODE_A)];
 
 /// An action that the reader can take.
@@ -98,7 +98,8 @@ impl Reducible for Demo {
 }
 
 impl Demo {
-    /// Restores the state from a permalink body. An invalid body gives the first screen.
+    /// Restores the state from a permalink body. An invalid body gives the state after
+    /// [`OPENING_STEPS`].
     #[must_use]
     pub(super) fn from_permalink(body: &str) -> Demo {
         let link = Settings::parse_permalink(body).ok();

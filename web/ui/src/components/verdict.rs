@@ -7,7 +7,7 @@ use yew::prelude::*;
 /// Properties for [`Verdict`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct VerdictProps {
-    /// Whether the last action was rejected.
+    /// Whether to style the verdict as a failure, such as a rejected action. Overrides `tone`.
     pub rejected: bool,
     /// The emphasis with which the verdict is displayed.
     pub tone: Tone,

@@ -161,7 +161,7 @@ pub enum Command {
 pub enum ControllerAction {
     /// Creates or deletes the pods of a workload.
     SyncWorkload(WorkloadId),
-    /// Binds a PVC, or reports why it is still Pending.
+    /// Binds a PVC, reports why it is still Pending, or removes it if it is Terminating and unused.
     SyncClaim(ClaimId),
     /// Calls the driver to provision a volume, or handles its response.
     Provision(ClaimId),
@@ -171,7 +171,7 @@ pub enum ControllerAction {
     NodeExpand(ClaimId),
     /// Takes, completes or deletes a snapshot.
     SyncSnapshot(SnapshotId),
-    /// Deletes a Released PV, or reports why it cannot be deleted.
+    /// Deletes a Released or Terminating PV, or reports why it cannot be deleted.
     Reclaim(VolumeId),
     /// Selects a node for a pod.
     Schedule(PodId),

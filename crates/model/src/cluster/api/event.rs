@@ -279,11 +279,11 @@ pub enum EventKind {
     ClaimDeleted,
     /// A PV became Released, because its PVC was removed.
     Released,
-    /// A PVC became Lost, because its PV is gone.
+    /// A PVC became Lost, because its PV is gone or refers to another PVC.
     ClaimLost,
     /// The `claimRef` of a PV was removed.
     ClaimRefCleared,
-    /// The UID in the `claimRef` of a PV was removed.
+    /// The `claimRef` of a PV was replaced with one that has no UID, which reserves the PV by name.
     ClaimUidCleared,
     /// The reclaim policy of a PV was changed.
     ReclaimPolicyChanged,
@@ -291,7 +291,7 @@ pub enum EventKind {
     VolumeTerminating,
     /// A PV was removed, but its backing volume still exists.
     VolumeObjectDeleted,
-    /// A volume is not being deleted. Reported once, with the reason.
+    /// The deletion of a PV is blocked. Reported once for each reason.
     VolumeNotDeleted,
     /// A PV was deleted, along with its backing volume and data.
     VolumeDeleted,

@@ -1,4 +1,4 @@
-//! Label selectors, used by a PVC to select PVs and by a PV to select nodes.
+//! Label selector requirements and node selector terms.
 //!
 //! Source: Kubernetes v1.36 apimachinery `pkg/labels`; component-helpers
 //! `scheduling/corev1/nodeaffinity` and `storage/volume/helpers.go` (`CheckNodeAffinity`).

@@ -431,8 +431,8 @@ impl World {
             Arc::make_mut(&mut spec).claims.extend(claim_names);
         }
 
-        // Add the StatefulSet labels only if the template has labels. This avoids cloning the spec
-        // for the unlabeled pods of lessons and stories.
+        // Add the StatefulSet labels only if the template has labels. Pods of an unlabeled template
+        // stay unlabeled, which avoids cloning their scheduling constraints.
         if is_stateful_set && !spec.scheduling.labels.is_empty() {
             let labels = &mut Arc::make_mut(&mut Arc::make_mut(&mut spec).scheduling).labels;
             labels.retain(|label| ![POD_NAME_LABEL, POD_INDEX_LABEL].contains(&&*label.key));

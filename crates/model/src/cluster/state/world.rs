@@ -32,7 +32,7 @@ pub struct World {
     pub(crate) classes: Vec<StorageClass>,
     pub(crate) nodes: Vec<Node>,
     pub(crate) pods: Vec<Pod>,
-    /// The pods that still exist in the API, or whose process is still running on a node.
+    /// The pods that still exist in the API, or that still have a process or mounts on a node.
     pub(crate) live_pods: Vec<PodId>,
     pub(crate) claims: Vec<Claim>,
     pub(crate) volumes: Vec<Volume>,

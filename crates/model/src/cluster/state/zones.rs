@@ -12,7 +12,8 @@ use strum::IntoStaticStr;
 /// Kubernetes, so that an exact 55% (11 of 20 nodes) rounds the same way.
 const UNHEALTHY_ZONE_THRESHOLD: f32 = 0.55;
 
-/// A zone with more nodes than this counts as large.
+/// `--large-cluster-size-threshold`: in a partially disrupted zone with at most this many nodes,
+/// tainting stops instead of slowing down.
 const LARGE_CLUSTER_THRESHOLD: u32 = 50;
 
 /// The disruption state of a zone.

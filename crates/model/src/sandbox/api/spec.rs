@@ -21,7 +21,7 @@ ids! {
     VolumeId;
 }
 
-/// The workspace's `mountPropagation`: which mounts propagate between the node and the container.
+/// The emptyDir's `mountPropagation`: which mounts propagate between the node and the container.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
 pub enum MountPropagation {
     /// No mounts propagate (`rprivate`).
@@ -50,7 +50,7 @@ impl MountPropagation {
 /// The container runtime.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
 pub enum Runtime {
-    /// gVisor. Its file proxy (the Gofer) opens the workspace when the sandbox starts.
+    /// gVisor. Its file proxy (the Gofer) opens the emptyDir when the sandbox starts.
     #[strum(serialize = "gvisor")]
     Gvisor,
     /// Plain Linux containers.

@@ -255,8 +255,10 @@ impl World {
 
     /// Returns `true` if the sandbox is a pool member that a claim may take.
     fn is_candidate(&self, sandbox: &Sandbox) -> bool {
-        let is_current = !sandbox.stale || self.pool.strategy == UpdateStrategy::OnReplenish;
-        sandbox.owner == SandboxOwner::Pool && sandbox.phase == SandboxPhase::Running && is_current
+        let will_be_kept = !sandbox.stale || self.pool.strategy == UpdateStrategy::OnReplenish;
+        let is_member =
+            sandbox.owner == SandboxOwner::Pool && sandbox.phase == SandboxPhase::Running;
+        is_member && will_be_kept
     }
 
     /// Returns `true` if the sandbox's pod is running and not Terminating.
@@ -332,7 +334,7 @@ impl World {
     }
 
     /// Returns the number of unclaimed members, including deleted ones whose pods still exist.
-    pub(super) fn pool_population(&self) -> usize {
+    pub(super) fn pool_member_count(&self) -> usize {
         let is_counted = |sandbox: &&Sandbox| {
             let has_pod = sandbox.pod.is_some_and(|pod| !self.pod(pod).removed);
             sandbox.owner == SandboxOwner::Pool
@@ -342,7 +344,7 @@ impl World {
     }
 
     fn needs_pool_member(&self) -> bool {
-        self.pool.exists && self.pool_population() < self.pool.replicas as usize
+        self.pool.exists && self.pool_member_count() < self.pool.replicas as usize
     }
 
     /// Returns the next pool member to delete. With the `Recreate` strategy, stale members come

@@ -1,8 +1,9 @@
 //! The orchestrator's commands, which set up and tear down a session's claim, volume and mount.
 //!
-//! A "claim" here is a SandboxClaim, not a PVC. The orchestrator has a daemon on the node mount the
-//! volume into the emptyDir of a running pod, and then write the file `.ready`, which starts the
-//! agent in that pod. A guard is a safety check that the user can bypass to see what it prevents.
+//! A "claim" here is a SandboxClaim, not a PVC. At the orchestrator's request, a daemon on the node
+//! mounts the volume into the emptyDir of a running pod. It then writes the file `.ready`, which
+//! signals the agent in that pod to start. A guard is a safety check that the user can bypass to
+//! see what it prevents.
 
 use super::decide::{CheckResult, Events, reject};
 use crate::sandbox::api::event::Event;
@@ -162,7 +163,7 @@ impl World {
             self.check_guard(Rule::ClaimFinalizer, unprotected, refs, events)?;
         }
 
-        let foreign = !self.owns_volume(pod, volume);
+        let foreign = !self.is_selected_volume(pod, volume);
         self.check_guard(Rule::MountBeforeOwnership, foreign, refs(), events)?;
 
         let unprotected = !pod.finalizer || self.is_shutting_down(pod);
@@ -196,7 +197,7 @@ impl World {
     }
 
     /// Returns `true` if the pod's sandbox belongs to a claim for which `volume` was selected.
-    fn owns_volume(&self, pod: &Pod, volume: VolumeId) -> bool {
+    fn is_selected_volume(&self, pod: &Pod, volume: VolumeId) -> bool {
         match self.sandbox(pod.sandbox).owner {
             SandboxOwner::Claim(claim) => self.claims[claim.index()].volume == Some(volume),
             SandboxOwner::Pool => false,

@@ -127,6 +127,7 @@ fn error_codes_match_rule_sources() {
 fn every_transition_has_an_inverse() {
     let transitions: Vec<(VolumeState, VolumeState)> =
         Rpc::ALL.iter().filter_map(|rpc| rpc.transition()).collect();
+    // Attach, stage and mount, and their inverses.
     assert_eq!(transitions.len(), 6);
     for (from, to) in &transitions {
         assert!(

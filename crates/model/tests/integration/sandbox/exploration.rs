@@ -1,4 +1,4 @@
-//! Model checks late binding, in which a volume is mounted into a sandbox pod that is already
+//! Model-checks late binding, in which a volume is mounted into a sandbox pod that is already
 //! running. The search covers every interleaving of the orchestrator, controllers, kubelet, agent
 //! and one fault, with one volume, two sandboxes and two nodes. A "claim" here is a SandboxClaim,
 //! not a PVC, and a "history" is a sequence of commands.
@@ -297,6 +297,8 @@ impl Hasher for FastHasher {
     }
 
     fn write_u64(&mut self, word: u64) {
+        // The multiplier is 2^64 divided by the golden ratio, as in Fibonacci hashing. The rotation
+        // and the shift mix the high bits of the product back into the low ones.
         self.0 = (self.0.rotate_left(23) ^ word).wrapping_mul(0x9E37_79B9_7F4A_7C15);
         self.0 ^= self.0 >> 29;
     }

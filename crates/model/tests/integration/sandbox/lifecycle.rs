@@ -306,7 +306,7 @@ fn resumed_sandbox_gets_a_new_pod_and_needs_a_new_mount() {
     world.run_until_stable();
     assert!(
         !world.pods()[first.index()].removed,
-        "its finalizer keeps the object"
+        "the finalizer keeps the Pod object from being removed"
     );
     apply_ok(&mut world, Command::RemovePodFinalizer { pod: first });
     apply_ok(&mut world, Command::Resume { sandbox });

@@ -11,7 +11,7 @@ use serde::Deserialize;
 use std::collections::BTreeMap;
 use tsunagu_model::names::{self, NodeId};
 use tsunagu_model::volume::{
-    AccessMode, ClaimId, ClaimPhase, ReclaimPolicy, Volume, VolumePhase, World,
+    AccessMode, ClaimId, ClaimPhase, PodRef, ReclaimPolicy, Volume, VolumePhase, World,
 };
 
 facts! {
@@ -121,8 +121,8 @@ fn observe_volume(world: &World, volume: &Volume) -> Fact {
         .iter()
         .map(|attachment| (node_name(attachment.node), Fact::texts(&attachment.pods)));
     let mut unconfirmed: BTreeMap<NodeId, Vec<&names::Name>> = BTreeMap::new();
-    for mount in &volume.unconfirmed {
-        unconfirmed.entry(mount.node).or_default().push(&mount.pod);
+    for PodRef { node, pod } in &volume.unconfirmed {
+        unconfirmed.entry(*node).or_default().push(pod);
     }
     let unconfirmed = unconfirmed
         .into_iter()

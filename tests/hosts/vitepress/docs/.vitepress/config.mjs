@@ -1,7 +1,7 @@
 // An ordinary VitePress configuration with nothing specific to Tsunagu.
 export default {
   lang: 'ja',
-  title: '保存の本',
+  title: 'ストレージ入門',
   base: '/book/',
   themeConfig: {
     sidebar: [

@@ -10,12 +10,13 @@ use tsunagu_model::quorum::MemberId;
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Goal {
     finding: Finding,
-    route: Route,
+    change: LayoutChange,
     hint: Hint,
 }
 
+/// The change to the layout that reaches a goal.
 #[derive(Clone, Copy, Debug, PartialEq)]
-enum Route {
+enum LayoutChange {
     /// Put exactly three members on these hosts.
     Arrange([Host; 3]),
     /// Give the fourth member this role.
@@ -28,13 +29,13 @@ pub(super) struct Tour(Vec<Goal>);
 
 impl Default for Tour {
     fn default() -> Tour {
-        let goal = |finding, route, hint| Goal {
+        let goal = |finding, change, hint| Goal {
             finding,
-            route,
+            change,
             hint,
         };
         // The first and third members stay on their hosts; only the second, m2, moves.
-        let m2_on = |host| Route::Arrange([Host::A1, host, Host::B1]);
+        let m2_on = |host| LayoutChange::Arrange([Host::A1, host, Host::B1]);
         let majority_with = |host: Host| Finding::MajoritySite(host.site());
         Tour(vec![
             goal(
@@ -45,12 +46,12 @@ impl Default for Tour {
             goal(majority_with(Host::B2), m2_on(Host::B2), Hint::OtherSite),
             goal(
                 Finding::Learner,
-                Route::SetFourth(FourthMember::Learner),
+                LayoutChange::SetFourth(FourthMember::Learner),
                 Hint::Learner,
             ),
             goal(
                 Finding::FourVoters,
-                Route::SetFourth(FourthMember::Voter),
+                LayoutChange::SetFourth(FourthMember::Voter),
                 Hint::Voter,
             ),
             goal(Finding::NoSinglePoint, m2_on(Host::C1), Hint::ThreeSites),
@@ -68,12 +69,12 @@ impl Tour {
     /// Returns the next click toward the first remaining goal, with its hint.
     pub(super) fn suggest(&self, layout: Layout, selected: MemberId) -> Option<(Action, Hint)> {
         let goal = self.0.first()?;
-        let hosts = match goal.route {
-            Route::SetFourth(fourth) => return Some((Action::SetFourth(fourth), goal.hint)),
-            Route::Arrange(_) if layout.fourth() != FourthMember::Absent => {
+        let hosts = match goal.change {
+            LayoutChange::SetFourth(fourth) => return Some((Action::SetFourth(fourth), goal.hint)),
+            LayoutChange::Arrange(_) if layout.fourth() != FourthMember::Absent => {
                 return Some((Action::SetFourth(FourthMember::Absent), Hint::RemoveFourth));
             }
-            Route::Arrange(hosts) => hosts,
+            LayoutChange::Arrange(hosts) => hosts,
         };
         let (member, _) = layout
             .members()

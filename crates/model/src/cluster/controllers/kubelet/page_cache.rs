@@ -3,8 +3,7 @@
 //! Each write is one record. A disk holds its records in the order in which they reached it.
 //!
 //! Source: Linux `Documentation/admin-guide/sysctl/vm.rst` (`dirty_expire_centisecs`), `fsync(2)`
-//! and `umount(2)`; the CSI driver and snapshot contracts cited in `volume/snapshot.rs` and
-//! `volume/data_source.rs`.
+//! and `umount(2)`.
 //!
 //! Not modeled: filesystem corruption by concurrent writers, which is reported separately as
 //! damage; files and offsets within a disk; the caches of network filesystems, which are treated

@@ -156,9 +156,6 @@ impl World {
 
     /// Records that a volume was detached from a node. A pod that has it mounted there may or may
     /// not still be able to write, so its write session stays open until the process ends.
-    ///
-    /// If several pods are writing on the node, only one session is marked as interrupted, which is
-    /// enough for [`Volume::damage`] to report the damage.
     pub(crate) fn interrupt_writers(
         &mut self,
         volume_id: VolumeId,
