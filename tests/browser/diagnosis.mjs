@@ -101,7 +101,7 @@ export const readDiagnosis = async text => {
       others: all('.objects button').slice(1),
       verdict: all('[data-role="verdict"]')[0],
       assumptions: all('.assumptions'),
-      causes: all('.causes .number + span'),
+      causes: all('.causes .number + span, .about-error'),
       fixes: all('.fixes > li > strong, .risk :is(span, li), .fixes code, .fix-note span'),
       nextSteps: all('.next-steps code'),
     }

@@ -321,6 +321,7 @@ fn the_scheduler_event_names_a_lost_pvc_and_its_pv() {
         history.extend(world.apply(&step.command).unwrap_or_default());
         events += &Kubectl::new(&world, &history).events();
     }
-    assert!(events.contains(r#""robbed" bound to non-existent persistentvolume "pv-b""#));
+    let expected = r#""robbed" bound to non-existent persistentvolume "pv-b""#;
+    assert!(events.contains(expected), "{events}");
     assert!(!events.contains(r#""""#), "{events}");
 }

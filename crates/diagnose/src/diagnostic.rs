@@ -274,6 +274,18 @@ pub struct LocalizedDiagnostic {
 }
 
 impl LocalizedDiagnostic {
+    /// Returns the reasons that are drawn from the input, in order.
+    pub fn evidence(&self) -> impl Iterator<Item = &LocalizedReason> {
+        self.reasons.iter().filter(|reason| !reason.background)
+    }
+
+    /// Returns the catalog's general explanation of the error, if the error is a known one.
+    #[must_use]
+    pub fn background(&self) -> Option<&str> {
+        let reason = self.reasons.iter().find(|reason| reason.background)?;
+        Some(&reason.message)
+    }
+
     /// Returns whether this is the result of checking manifests that have not been applied: a
     /// finding, or the statement that there is none.
     #[must_use]

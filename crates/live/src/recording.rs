@@ -351,7 +351,7 @@ mod tests {
         tsunagu_diagnose::diagnose_all(&recording.state_at(at), Lang::En)
             .items
             .into_iter()
-            .map(|diagnosis| diagnosis.object)
+            .flat_map(|diagnosis| [vec![diagnosis.object], diagnosis.also_affected].concat())
             .collect()
     }
 

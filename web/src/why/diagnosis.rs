@@ -10,7 +10,8 @@ use tsunagu_i18n::why::Label;
 use tsunagu_ui::clipboard;
 use tsunagu_ui::components::{Command, Icon, Shape};
 use tsunagu_ui::diagnosis::{
-    TimelineView, assumptions, confirmation, finding_rule, headline, instructions, rule_id, slug,
+    TimelineView, assumptions, background, confirmation, finding_rule, headline, instructions,
+    rule_id, slug,
 };
 use yew::platform::spawn_local;
 use yew::prelude::*;
@@ -72,7 +73,8 @@ pub(crate) fn DiagnosisView(props: &DiagnosisViewProps) -> Html {
                 { rule_id(id, Some(reference_path(id, lang)), lang) }
             }
             { finding.map(|finding| finding_rule(finding, lang)) }
-            { cause_list(&diagnostic.reasons, *highlighted, onhighlight) }
+            { cause_list(diagnostic, *highlighted, onhighlight) }
+            { background(diagnostic, lang) }
             { confirmation(diagnostic, lang) }
             if let Some(pictures) = pictures {
                 <TimelineView
@@ -118,7 +120,7 @@ fn longest_timeline(pictures: &Pictures) -> u64 {
 
 /// Renders the chain of causes. Pointing at a cause, or focusing it, highlights it.
 fn cause_list(
-    reasons: &[LocalizedReason],
+    diagnostic: &LocalizedDiagnostic,
     highlighted: Option<usize>,
     onhighlight: &Callback<Option<usize>>,
 ) -> Html {
@@ -137,7 +139,7 @@ fn cause_list(
             </li>
         }
     };
-    html! { <ol class="causes">{ for reasons.iter().enumerate().map(cause) }</ol> }
+    html! { <ol class="causes">{ for diagnostic.evidence().enumerate().map(cause) }</ol> }
 }
 
 /// Renders the fixes, each with a preview if `pictures` has one. `span` is the number of seconds

@@ -28,7 +28,7 @@ pub(super) struct Marks(Vec<Mark>);
 impl Marks {
     pub(super) fn new(diagnostic: &LocalizedDiagnostic) -> Marks {
         let mut marks = Vec::new();
-        for (cause, reason) in diagnostic.reasons.iter().enumerate() {
+        for (cause, reason) in diagnostic.evidence().enumerate() {
             for &(first, last) in &reason.lines {
                 marks.push(Mark {
                     cause,

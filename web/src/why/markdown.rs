@@ -26,8 +26,11 @@ pub(super) fn render(
         let _ = write!(text, " (`{rule}`)");
     }
     text += "\n\n";
-    for (index, reason) in diagnostic.reasons.iter().enumerate() {
+    for (index, reason) in diagnostic.evidence().enumerate() {
         let _ = writeln!(text, "{}. {}", index + 1, reason.message);
+    }
+    if let Some(background) = diagnostic.background() {
+        let _ = writeln!(text, "\n{}: {background}", Label::Background.text(lang));
     }
     if let Some(confirm) = &diagnostic.confirm {
         let label = Label::Confirm.text(lang);

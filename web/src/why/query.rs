@@ -104,7 +104,7 @@ fn quotes(text: &str, diagnostic: &LocalizedDiagnostic) -> Vec<Vec<String>> {
             quote
         })
     };
-    let causes = diagnostic.reasons.iter().map(|reason| {
+    let causes = diagnostic.evidence().map(|reason| {
         let mut numbers: Vec<u32> = reason
             .lines
             .iter()

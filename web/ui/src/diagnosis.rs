@@ -85,6 +85,16 @@ pub fn rule_id(id: &str, url: Option<String>, lang: Lang) -> Html {
     }
 }
 
+/// Renders the catalog's explanation of a known error, if there is one.
+pub fn background(diagnostic: &LocalizedDiagnostic, lang: Lang) -> Html {
+    html! {
+        if let Some(background) = diagnostic.background() {
+            <h3>{ Label::Background.text(lang) }</h3>
+            <p class="about-error">{ background }</p>
+        }
+    }
+}
+
 /// Renders the command that confirms the root cause, if there is one.
 pub fn confirmation(diagnostic: &LocalizedDiagnostic, lang: Lang) -> Html {
     html! {

@@ -6,7 +6,7 @@ use tsunagu_i18n::watch::{self as messages, Label};
 use tsunagu_i18n::{Lang, why};
 use tsunagu_ui::components::{Icon, Shape};
 use tsunagu_ui::diagnosis::{
-    TimelineView, confirmation, headline, instructions, resolution_icon, rule_id, slug,
+    TimelineView, background, confirmation, headline, instructions, resolution_icon, rule_id, slug,
 };
 use yew::prelude::*;
 
@@ -95,8 +95,7 @@ fn diagnosis(view: &View, diagnostic: &LocalizedDiagnostic) -> Html {
     let lang = view.lang;
     let pictures = tsunagu_diagnose::pictures(&view.snapshot.state, diagnostic);
     let causes = diagnostic
-        .reasons
-        .iter()
+        .evidence()
         .map(|reason| html! { <li>{ &reason.message }</li> });
     let fixes = diagnostic
         .fixes
@@ -115,6 +114,7 @@ fn diagnosis(view: &View, diagnostic: &LocalizedDiagnostic) -> Html {
             if let Some(pictures) = &pictures {
                 <TimelineView {lang} now={pictures.now.clone()} />
             }
+            { background(diagnostic, lang) }
             { confirmation(diagnostic, lang) }
             if !diagnostic.fixes.is_empty() {
                 <h3>{ why::Label::for_fixes(diagnostic.fixes.len()).text(lang) }</h3>

@@ -23,11 +23,11 @@ confirm:
   ja: エラーに示されたドライバーが Drivers にないことを確認します。
 fix:
   en: >-
-    Make sure that the driver is installed and that its DaemonSet has a pod on the node. If there is
-    no pod, check the node's taints and the DaemonSet's tolerations and nodeSelector. If the pod is
-    crashing, read its logs. If it has been running for several minutes without registering, set the
+    On a new node, wait two minutes. Otherwise, make sure that the driver is installed. If its
+    DaemonSet has no pod on the node, check the node's taints and the DaemonSet's tolerations and
+    nodeSelector. If the pod is crashing, read its logs. If it runs but does not register, set the
     driver's kubelet directory to match the kubelet's --root-dir.
-  ja: ドライバーがインストールされ、その DaemonSet の Pod がノードにあることを確認してください。Pod がない場合は、ノードの taint と、DaemonSet の toleration、nodeSelector を確認します。Pod がクラッシュしている場合は、ログを読みます。数分間動いていても登録されない場合は、ドライバーの kubelet ディレクトリを kubelet の --root-dir に合わせます。
+  ja: 新しいノードでは、ドライバーが登録されるまで 2 分待ちます。それ以外の場合は、ドライバーがインストールされ、その DaemonSet の Pod がノードにあることを確認してください。Pod がない場合は、ノードの taint と、DaemonSet の toleration、nodeSelector を確認します。Pod がクラッシュしている場合は、ログを読みます。動いていても登録されない場合は、ドライバーの kubelet ディレクトリを kubelet の --root-dir に合わせます。
 lesson: volumes
 sources:
   - https://github.com/democratic-csi/democratic-csi/issues/270

@@ -1,11 +1,10 @@
 //! Prints diagnoses as text.
 
-use super::is_conclusive;
 use crate::args::Program;
 use crate::files::Locations;
 use crate::source::Loaded;
 use crate::style::{BAD, BOLD, DIM, GOOD, VERBATIM};
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
 use std::fmt::Write;
 use textwrap::indent;
 use tsunagu_diagnose::{
@@ -58,7 +57,7 @@ pub(super) fn render(
                 let _ = writeln!(text, "    {VERBATIM}{}{VERBATIM:#}", step.command);
             }
         }
-        if let Some(input) = input.filter(|_| !is_conclusive(diagnoses)) {
+        if let Some(input) = input.filter(|_| diagnoses.items.iter().any(needs_more_input)) {
             let hint = localize(
                 lang,
                 "その出力も含めて再実行すると、より正確に診断できます。クラスターを直接診断する場合:",
@@ -80,6 +79,11 @@ pub(super) fn render(
         let _ = writeln!(text, "{DIM}{}{DIM:#}", explain_hint(rule, lang));
     }
     text
+}
+
+/// Returns whether a diagnosis is inconclusive and does not identify a known error either.
+fn needs_more_input(diagnosis: &LocalizedDiagnostic) -> bool {
+    diagnosis.resolution == Resolution::Unknown && diagnosis.rule.is_none()
 }
 
 /// Returns the namespace of the inconclusive diagnoses, if the input shows exactly one. The name
@@ -120,23 +124,19 @@ fn render_diagnosis(
         let _ = writeln!(text, "  {style}{}{style:#}", diagnosis.outlook);
     }
 
-    let (background, evidence): (Vec<_>, Vec<_>) = diagnosis
-        .reasons
-        .iter()
-        .partition(|reason| reason.background);
-    if !evidence.is_empty() {
+    if diagnosis.evidence().next().is_some() {
         text.push('\n');
     }
-    for reason in evidence {
+    for reason in diagnosis.evidence() {
         let _ = write!(text, "  - {}", reason.message);
         if let Some(citation) = locations.and_then(|locations| citation(reason, locations, lang)) {
             let _ = write!(text, " {DIM}({citation}){DIM:#}");
         }
         text.push('\n');
     }
-    for reason in background {
+    if let Some(background) = diagnosis.background() {
         let _ = writeln!(text, "\n{BOLD}{}{BOLD:#}", Label::Background.text(lang));
-        let _ = writeln!(text, "  {}", reason.message);
+        let _ = writeln!(text, "  {background}");
     }
 
     if let Some(confirm) = &diagnosis.confirm {
@@ -171,9 +171,8 @@ fn citation(reason: &LocalizedReason, locations: &Locations, lang: Lang) -> Opti
         [(first, last)] if first == last => localize(lang, "行 ", "line "),
         _ => localize(lang, "行 ", "lines "),
     };
-    let ranges: Vec<String> = reason
-        .lines
-        .iter()
+    let ranges: Vec<String> = BTreeSet::from_iter(&reason.lines)
+        .into_iter()
         .map(|lines| locations.format(*lines))
         .collect();
     Some(format!("{prefix}{}", ranges.join(", ")))

@@ -570,7 +570,7 @@ fn controller_message_pasted_alone_is_diagnosed_with_its_usual_cause() {
         ),
         (
             "storageclass.storage.k8s.io \"manual\" not found",
-            "static PV",
+            "statically provisioned PV",
         ),
         (
             "Unable to attach or mount volumes: unmounted volumes=[data], unattached volumes=[data]: timed out waiting for the condition",
