@@ -13,9 +13,11 @@
   const browserLang = navigator.languages
     .map(tag => tag.slice(0, 2))
     .find(tag => ['ja', 'en'].includes(tag));
+  const tag = params.get('lang') ?? saved('lang') ?? browserLang ?? 'en';
+  // As in `Lang::from_tag`, any primary subtag other than `en` selects Japanese.
+  const lang = /^en(-|$)/i.test(tag) ? 'en' : 'ja';
   // The error reference has a separate page for each language, so those pages keep their `lang`.
-  if (!('fixedLang' in root.dataset))
-    root.lang = params.get('lang') ?? saved('lang') ?? browserLang ?? 'en';
+  if (!('fixedLang' in root.dataset)) root.lang = lang;
   root.dataset.theme = params.get('theme') ?? saved('theme') ?? 'auto';
   // If the URL selects another route, set a flag so that the CSS hides the prerendered front page.
   if (location.hash || params.has('lesson')) root.dataset.deepLink = '';

@@ -52,6 +52,21 @@ test(
   },
 );
 
+for (const [tag, lang] of [
+  ['en-US', 'en'],
+  ['fr', 'ja'],
+]) {
+  test(`?lang=${tag} shows only one language before the wasm has loaded`, {}, async ({ page }) => {
+    const release = await delayRequests(page, /tsunagu-web.*\.wasm$/);
+    await page.goto(`${site().url}/page/?lang=${tag}`, { waitUntil: 'commit' });
+    const verdicts = page.locator('[data-role="verdict"]');
+    await verdicts.nth(1).waitFor({ state: 'attached' });
+    assert.equal(await page.locator('html').getAttribute('lang'), lang);
+    assert.equal(await page.locator('[data-role="verdict"]:visible').count(), 1);
+    release();
+  });
+}
+
 test(
   'clicks before the wasm has loaded are marked and then replayed in order',
   {},

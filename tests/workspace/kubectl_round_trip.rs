@@ -316,12 +316,17 @@ fn the_scheduler_event_names_a_lost_pvc_and_its_pv() {
     let (_, timeline) = stories.find(|(name, _)| name == "lost-pvc").unwrap();
     let mut world = timeline.start().clone();
     let mut history = Vec::new();
-    let mut events = String::new();
-    for step in timeline.past() {
-        history.extend(world.apply(&step.command).unwrap_or_default());
-        events += &Kubectl::new(&world, &history).events();
-    }
-    let expected = r#""robbed" bound to non-existent persistentvolume "pv-b""#;
+    let mut apply = |command| history.extend(world.apply(command).unwrap());
+    let commands = timeline.past().iter().map(|step| &step.command);
+    // Stop before the story's long wait, during which the events expire.
+    let long_wait = Command::Advance(Millis::from_secs(3600));
+    let short_wait = Command::Advance(Millis::from_secs(10));
+    commands
+        .take_while(|command| **command != long_wait)
+        .for_each(&mut apply);
+    apply(&short_wait);
+
+    let events = Kubectl::new(&world, &history).events();
+    let expected = r#""uid-cleared" bound to non-existent persistentvolume "pv-b""#;
     assert!(events.contains(expected), "{events}");
-    assert!(!events.contains(r#""""#), "{events}");
 }

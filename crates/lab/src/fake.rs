@@ -27,6 +27,7 @@ use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 use tsunagu_model::cluster::{CsiDriver, NodeSpec, Quantity};
+use tsunagu_model::names::Name;
 
 /// The latency of a call to a driver's controller plugin.
 const CALL_LATENCY: Duration = Duration::from_secs(2);
@@ -48,12 +49,18 @@ pub(crate) struct Fakes {
 struct Backend {
     drivers: HashMap<String, CsiDriver>,
     machines: HashMap<String, Arc<Machine>>,
-    /// The attached volumes, each with the machine it is attached to.
-    disks: Vec<(String, Arc<Machine>)>,
+    disks: Vec<AttachedDisk>,
     /// The first timestamp and the count of each event, by event name.
     events: HashMap<String, (String, u32)>,
     /// The retry backoff of each sidecar job, or `None` while the job is running.
     jobs: HashMap<String, Option<Backoff>>,
+}
+
+/// A volume that a driver has attached to a machine.
+struct AttachedDisk {
+    volume: String,
+    driver: Name,
+    machine: Arc<Machine>,
 }
 
 /// The machine behind a Node. It keeps running if the Node is deleted.
@@ -151,7 +158,7 @@ impl Fakes {
     pub(crate) fn detach_disk(&self, volume: &str, node: &str) {
         self.backend()
             .disks
-            .retain(|(disk, machine)| disk != volume || machine.name() != node);
+            .retain(|disk| disk.volume != volume || disk.machine.name() != node);
     }
 
     /// The power state of a node, or `None` if there is no such machine.
@@ -193,8 +200,8 @@ impl Fakes {
         self.backend()
             .disks
             .iter()
-            .filter(|(disk, _)| disk == volume)
-            .map(|(_, machine)| machine.clone())
+            .filter(|disk| disk.volume == volume)
+            .map(|disk| disk.machine.clone())
             .collect()
     }
 

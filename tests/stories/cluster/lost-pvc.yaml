@@ -13,8 +13,8 @@ given:
     - {name: pv-c, driver: block, storage: 10Gi, accessModes: [ReadWriteOnce], reclaimPolicy: Retain}
   claims:
     - {name: again, storage: 10Gi, accessModes: [ReadWriteOnce], volumeName: pv-a}
-    - {name: robbed, storage: 10Gi, accessModes: [ReadWriteOnce], volumeName: pv-b}
-    - {name: bereft, storage: 10Gi, accessModes: [ReadWriteOnce], volumeName: pv-c}
+    - {name: uid-cleared, storage: 10Gi, accessModes: [ReadWriteOnce], volumeName: pv-b}
+    - {name: pv-deleted, storage: 10Gi, accessModes: [ReadWriteOnce], volumeName: pv-c}
 steps:
   - advance: {by: 20s}
   # The PVC binds to its PV again.
@@ -25,17 +25,17 @@ steps:
   - clear-claim-ref: {volume: pv-c, uidOnly: true}
   # In a real cluster, a PVC becomes Lost only at the PV controller's next resync.
   - advance: {by: 20s}
-  - create-pod: {name: web, claims: [robbed]}
+  - create-pod: {name: web, claims: [uid-cleared]}
   - advance: {by: 1h}
     expect:
       claims:
         again: {phase: Bound, volume: pv-a, blockedBy: absent}
-        robbed: {phase: Lost, blockedBy: volume-lost, recoversIn: never}
-        bereft: {phase: Lost}
+        uid-cleared: {phase: Lost, blockedBy: volume-lost, recoversIn: never}
+        pv-deleted: {phase: Lost}
       volumes: {pv-a: {phase: Bound}, pv-b: {phase: Available}, pv-c: absent}
       pods: {web: {status: Pending, unschedulable: {volume-lost: 1}}}
   - clear-claim-ref: {volume: pv-b}
   - advance: {by: 5m}
 expect:
-  claims: {robbed: {phase: Bound, volume: pv-b}}
+  claims: {uid-cleared: {phase: Bound, volume: pv-b}}
   pods: {web: {status: Running}}

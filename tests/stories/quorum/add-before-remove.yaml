@@ -25,5 +25,6 @@ steps:
     as: m3-again
     expect: {outcome: ok, members: {m3-again: {role: voter, up: false}}, failureTolerance: 0}
   - start: {member: m3-again}
-    expect: {failureTolerance: 1}
+    # A reused name refers to the newest member.
+    expect: {failureTolerance: 1, members: {m3: {role: voter, up: true}}}
 because: unhealthy-cluster

@@ -182,9 +182,9 @@ texts! {
         ClaimRefCleared:
             "{volume} の claimRef が削除された。",
             "The claimRef of {volume} was cleared.";
-        ClaimUidCleared:
-            "{volume} の claimRef から uid が削除された。同名の次の PVC 用に予約されている。",
-            "The uid was removed from the claimRef of {volume}, reserving it for the next PVC with that name.";
+        VolumeReserved:
+            "{volume} の claimRef は uid なしで PVC を指定している。その名前の次の PVC 用に予約されている。",
+            "The claimRef of {volume} now has a name but no uid, reserving it for the next PVC with that name.";
         ReclaimPolicyChanged:
             "{volume} の reclaimPolicy が変更された。",
             "The reclaim policy of {volume} changed.";

@@ -254,7 +254,9 @@ texts! {
         SnapshotInUse:
             "スナップショット {snapshot} から PVC {claim} を復元中。",
             "{claim} is still being restored from snapshot {snapshot}.";
-        ClaimIsSource: "PVC {claim} はクローン元として使用中。", "PVC {claim} is being cloned.";
+        ClaimIsSource:
+            "PVC {claim} はクローンまたはスナップショットのソースとして使用中。",
+            "PVC {claim} is being cloned or snapshotted.";
         NodeMissing:
             "{volume} をクリーンアップできるノードがもう存在しない。",
             "The only node that could clean up {volume} no longer exists.";
@@ -319,7 +321,7 @@ texts! {
             "Names are unique per kind within a namespace.";
         InvalidAccessModes:
             "ReadWriteOncePod はほかのモードと併用できない。モードは 1 つ以上必要。",
-            "A PVC needs at least one access mode, and ReadWriteOncePod cannot be combined with others.";
+            "A PV or PVC needs at least one access mode, and ReadWriteOncePod cannot be combined with others.";
         InvalidSize:
             "PVC の要求サイズは 0 より大きくする。",
             "A PVC must request more than 0 bytes.";
@@ -565,8 +567,8 @@ texts! {
             "復元元のスナップショットは、完了まで削除されない。",
             "A snapshot is not deleted while it is being restored.";
         ClaimIsSource:
-            "クローン元は完了まで削除されない。完了後は、元を削除してもクローンは残る。",
-            "A PVC is not deleted while it is being cloned. Afterwards, the clone is independent of it.";
+            "クローンやスナップショットのソースの PVC は、完了まで削除されない。完了後は、PVC を削除してもコピーは残る。",
+            "A PVC is not deleted while it is being cloned or snapshotted. Afterwards, the copy outlives it.";
         NodeMissing:
             "ローカルボリュームは、そのノードでしかクリーンアップできない。",
             "A local volume can be cleaned up only on its own node.";

@@ -115,25 +115,46 @@ impl Report {
     /// Whether every limit in `docs/lab.md` is met.
     #[must_use]
     pub fn passes(&self) -> bool {
+        let fatal = self.seeds(&[UnannouncedLoss, FalseSafe, FalseRecovery, NoOutput]);
+        let within_limits = self
+            .rates()
+            .into_iter()
+            .all(|(_, percent, limit)| percent.is_none_or(|percent| limit.allows(percent)));
+        !self.0.is_empty() && fatal.is_empty() && within_limits
+    }
+
+    /// Each limited rate: its label, its percentage if any seed counts toward it, and its limit.
+    fn rates(&self) -> [(&'static str, Option<f64>, Limit); 5] {
         let diagnoses = self
             .seeds(&[FirstFixWorked, FirstFixFailed, NoFix, FirstFixManual])
             .len();
-        let manual_fixes = self.percent(FirstFixManual, diagnoses);
-        let setup_errors = self.percent(SetupError, self.0.len());
-        let fatal = self.seeds(&[UnannouncedLoss, FalseSafe, FalseRecovery, NoOutput]);
-        let at_most = |percent: Option<f64>, limit| percent.is_none_or(|percent| percent <= limit);
-        let at_least = |percent: Option<f64>, limit| percent.is_none_or(|percent| percent >= limit);
-
-        !self.0.is_empty()
-            && fatal.is_empty()
-            && at_most(
+        [
+            (
+                "inconclusive",
                 self.share_of_verdicts(Inconclusive),
-                MAX_INCONCLUSIVE_PERCENT,
-            )
-            && at_most(self.share_of_verdicts(FalseAlarm), MAX_FALSE_ALARM_PERCENT)
-            && at_most(manual_fixes, MAX_MANUAL_FIXES_PERCENT)
-            && at_most(setup_errors, MAX_SETUP_ERROR_PERCENT)
-            && at_least(self.share_of_working_fixes(), MIN_WORKING_FIXES_PERCENT)
+                Limit::AtMost(MAX_INCONCLUSIVE_PERCENT),
+            ),
+            (
+                "false alarms",
+                self.share_of_verdicts(FalseAlarm),
+                Limit::AtMost(MAX_FALSE_ALARM_PERCENT),
+            ),
+            (
+                "first-ranked fixes that are manual",
+                self.percent(FirstFixManual, diagnoses),
+                Limit::AtMost(MAX_MANUAL_FIXES_PERCENT),
+            ),
+            (
+                "first-ranked fixes that work",
+                self.share_of_working_fixes(),
+                Limit::AtLeast(MIN_WORKING_FIXES_PERCENT),
+            ),
+            (
+                "setup errors",
+                self.percent(SetupError, self.0.len()),
+                Limit::AtMost(MAX_SETUP_ERROR_PERCENT),
+            ),
+        ]
     }
 
     fn share_of_verdicts(&self, finding: Finding) -> Option<f64> {
@@ -169,16 +190,35 @@ impl fmt::Display for Report {
             }
             writeln!(f)?;
         }
-        let inconclusive = format_percent(self.share_of_verdicts(Inconclusive));
-        let working = format_percent(self.share_of_working_fixes());
-        writeln!(
-            f,
-            "\ninconclusive: {inconclusive} (at most {MAX_INCONCLUSIVE_PERCENT}%)"
-        )?;
-        write!(
-            f,
-            "first-ranked fixes that work: {working} (at least {MIN_WORKING_FIXES_PERCENT}%)"
-        )
+        for (label, percent, limit) in self.rates() {
+            write!(f, "\n{label}: {} ({limit})", format_percent(percent))?;
+        }
+        Ok(())
+    }
+}
+
+/// A limit on a percentage.
+#[derive(Clone, Copy)]
+enum Limit {
+    AtMost(f64),
+    AtLeast(f64),
+}
+
+impl Limit {
+    fn allows(self, percent: f64) -> bool {
+        match self {
+            Limit::AtMost(max) => percent <= max,
+            Limit::AtLeast(min) => percent >= min,
+        }
+    }
+}
+
+impl fmt::Display for Limit {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Limit::AtMost(max) => write!(f, "at most {max}%"),
+            Limit::AtLeast(min) => write!(f, "at least {min}%"),
+        }
     }
 }
 
@@ -222,5 +262,22 @@ mod tests {
         for fatal in [FalseSafe, FalseRecovery, UnannouncedLoss, NoOutput] {
             assert!(!passes(&[(Safe, 1000), (fatal, 1)]), "{fatal:?}");
         }
+    }
+
+    #[test]
+    fn summary_shows_every_limit() {
+        let mut report = Report::default();
+        report.add(0, &[FalseAlarm, FirstFixManual]);
+        report.add(1, &[SetupError]);
+        let text = report.to_string();
+        let (_, summary) = text.split_once("\n\n").unwrap();
+        assert_eq!(
+            summary,
+            "inconclusive: 0.0% (at most 10%)\n\
+             false alarms: 100.0% (at most 5%)\n\
+             first-ranked fixes that are manual: 100.0% (at most 15%)\n\
+             first-ranked fixes that work: n/a (at least 95%)\n\
+             setup errors: 50.0% (at most 2%)"
+        );
     }
 }

@@ -1,6 +1,6 @@
 //! A fake external-attacher (`pkg/controller/csi_handler.go`), including the driver's responses.
 
-use super::{Call, Fakes, Job, Power, has_access_mode, lock, rpc_error};
+use super::{AttachedDisk, Call, Fakes, Job, Power, has_access_mode, lock, rpc_error};
 use crate::api::{JsonExt, Kind, now};
 use crate::cache::Object;
 use anyhow::{Context, Result, ensure};
@@ -106,14 +106,14 @@ async fn attach(fakes: &Fakes, driver: &CsiDriver, attachment: &Object) -> Resul
     {
         let disks = &mut fakes.backend().disks;
         // Attaching is idempotent, so an existing attachment to this node is replaced.
-        disks.retain(|(disk, holder)| disk != volume.name() || holder.name() != node);
+        disks.retain(|disk| disk.volume != volume.name() || disk.machine.name() != node);
         let is_multi_node = rox || rwx;
         if !is_multi_node
-            && let Some((_, other)) = disks.iter().find(|(disk, _)| disk == volume.name())
+            && let Some(other) = disks.iter().find(|disk| disk.volume == volume.name())
         {
             return Err(rpc_error(
                 "FailedPrecondition",
-                &format!("volume is already attached to {}", other.name()),
+                &format!("volume is already attached to {}", other.machine.name()),
             ));
         }
         let max_volumes = machine
@@ -124,13 +124,17 @@ async fn attach(fakes: &Fakes, driver: &CsiDriver, attachment: &Object) -> Resul
             .and_then(|limit| limit.actual);
         let attached = disks
             .iter()
-            .filter(|(_, holder)| Arc::ptr_eq(holder, &machine))
+            .filter(|disk| disk.driver == driver.name && Arc::ptr_eq(&disk.machine, &machine))
             .count();
         ensure!(
             max_volumes.is_none_or(|max_volumes| attached < max_volumes as usize),
             rpc_error("ResourceExhausted", "attachment limit exceeded")
         );
-        disks.push((volume.name().to_owned(), machine));
+        disks.push(AttachedDisk {
+            volume: volume.name().to_owned(),
+            driver: driver.name.clone(),
+            machine,
+        });
     }
     let status = json!({"status": {"attached": true, "attachError": null}});
     Ok(fakes.api.patch_status(&attachment.key, status).await?)

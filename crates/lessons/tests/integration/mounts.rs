@@ -66,8 +66,8 @@ fn every_row_matches_or_is_skipped_with_a_reason() {
         let skip = SKIPPED
             .iter()
             .find(|(prefix, _)| id.starts_with(prefix) && id != NOT_SKIPPED);
-        if let Some((_, reason)) = skip {
-            *skipped.entry(*reason).or_insert(0) += 1;
+        if let Some((prefix, _)) = skip {
+            *skipped.entry(*prefix).or_insert(0) += 1;
             continue;
         }
         let comparisons = rows::replay(id, &row["result"]);
@@ -92,11 +92,11 @@ fn every_row_matches_or_is_skipped_with_a_reason() {
     assert!(mismatches.is_empty(), "{}", mismatches.join("\n"));
     let unused = SKIPPED
         .iter()
-        .filter(|(_, reason)| !skipped.contains_key(reason))
+        .filter(|(prefix, _)| !skipped.contains_key(prefix))
         .count();
     assert_eq!(
         (replayed, skipped.values().sum::<i32>(), unused),
         (172, 30, 0),
-        "replayed rows, skipped rows, unused reasons"
+        "replayed rows, skipped rows, unused prefixes"
     );
 }

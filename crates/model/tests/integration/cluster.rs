@@ -1,5 +1,6 @@
 //! Tests of the cluster simulator.
 
+mod commands;
 mod csi;
 mod explore_node_failure;
 mod explore_static_provisioning;

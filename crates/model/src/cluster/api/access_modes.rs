@@ -26,6 +26,13 @@ impl AccessModes {
         self.0 == 0
     }
 
+    /// Returns `true` if the API server accepts the set on a PV or PVC: it has at least one mode,
+    /// and does not combine ReadWriteOncePod with another.
+    pub(crate) fn is_valid(self) -> bool {
+        let rwop = AccessMode::ReadWriteOncePod;
+        !self.is_empty() && (!self.contains(rwop) || self == AccessModes::from(rwop))
+    }
+
     /// Returns the modes in the order of the Kubernetes documentation.
     pub fn iter(self) -> impl Iterator<Item = AccessMode> {
         AccessMode::ALL

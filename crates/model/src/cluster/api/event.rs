@@ -283,8 +283,8 @@ pub enum EventKind {
     ClaimLost,
     /// The `claimRef` of a PV was removed.
     ClaimRefCleared,
-    /// The `claimRef` of a PV was replaced with one that has no UID, which reserves the PV by name.
-    ClaimUidCleared,
+    /// The `claimRef` of a PV was set to a name without a UID, which reserves the PV for that PVC.
+    VolumeReserved,
     /// The reclaim policy of a PV was changed.
     ReclaimPolicyChanged,
     /// A PV was marked for deletion.

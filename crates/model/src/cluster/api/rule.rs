@@ -42,7 +42,7 @@ rules! {
     AttachmentNotFound "unknown-attachment" "kubernetes API conventions" "404 NotFound";
     /// An object with this name already exists in the namespace.
     AlreadyExists "already-exists" "kubernetes API conventions" "409 AlreadyExists";
-    /// A PVC needs at least one access mode, and ReadWriteOncePod cannot be combined with others.
+    /// A PV or PVC needs at least one access mode, and ReadWriteOncePod must be the only one.
     InvalidAccessModes "invalid-access-modes" "kubernetes" "pkg/apis/core/validation/validation.go, access modes";
     /// The requested size must be greater than zero.
     InvalidSize "invalid-size" "kubernetes" "pkg/apis/core/validation/validation.go, storage request";

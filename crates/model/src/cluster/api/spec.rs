@@ -345,10 +345,7 @@ impl ClaimSpec {
     /// # Errors
     /// Returns the rule that the PVC violates.
     pub fn validate(&self) -> Result<(), Rule> {
-        let has_rwop = self.access_modes.contains(AccessMode::ReadWriteOncePod);
-        if self.access_modes.is_empty()
-            || (has_rwop && self.access_modes != AccessMode::ReadWriteOncePod.into())
-        {
+        if !self.access_modes.is_valid() {
             return Err(Rule::InvalidAccessModes);
         }
         if self.size.sign() <= 0 {

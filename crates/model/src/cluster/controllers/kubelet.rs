@@ -320,13 +320,19 @@ impl World {
         }
     }
 
-    /// Flushes cached writes for the volumes that no other pod on the node has mounted.
+    /// Flushes cached writes for the volumes that no other pod on the node has mounted. The writes
+    /// are lost if the volume is no longer attached.
     fn flush_on_last_unmount(&mut self, id: PodId, log: &mut EventLog) {
         let pod = &self.pods[id.index()];
         let Some(node) = pod.node_id() else { return };
         for volume in pod.volumes.clone().unwrap_or_default() {
-            if !self.is_published(volume, node, Some(id)) {
+            if self.is_published(volume, node, Some(id)) {
+                continue;
+            }
+            if self.is_disk_reachable(volume, node) {
                 self.flush_volume(volume, node, log);
+            } else {
+                self.discard_cached_writes(volume, node, log);
             }
         }
     }

@@ -249,7 +249,10 @@ impl World {
 
     fn rollout(&mut self, id: WorkloadId, log: &mut EventLog) -> ApiResult {
         self.require_workload(id)?;
-        self.workloads[id.index()].revision = self.latest_revision(id) + 1;
+        let revision = self.latest_revision(id) + 1;
+        let workload = &mut self.workloads[id.index()];
+        let template = workload.template.clone();
+        workload.switch_to(revision, template);
         let refs = ObjectRefs::workload(id);
         self.record_event(log, Actor::User, EventKind::TemplateChanged, refs);
         Ok(())

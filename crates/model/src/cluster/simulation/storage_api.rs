@@ -59,7 +59,7 @@ impl World {
             let refs = ObjectRefs::volume(old).with_name(&spec.name);
             return reject(Rule::AlreadyExists, refs);
         }
-        if spec.access_modes.is_empty() {
+        if !spec.access_modes.is_valid() {
             let refs = ObjectRefs::default().with_name(&spec.name);
             return reject(Rule::InvalidAccessModes, refs);
         }
@@ -140,7 +140,7 @@ impl World {
         let kind = if unchanged {
             EventKind::NothingToDo
         } else if volume.spec.claim_ref.is_some() {
-            EventKind::ClaimUidCleared
+            EventKind::VolumeReserved
         } else {
             EventKind::ClaimRefCleared
         };

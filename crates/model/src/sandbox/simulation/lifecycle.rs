@@ -45,7 +45,8 @@ impl World {
     }
 
     pub(super) fn suspend(&self, id: SandboxId, events: &mut Events) -> CheckResult {
-        if self.require_sandbox(id)?.phase == SandboxPhase::Suspended {
+        let phase = self.require_sandbox(id)?.phase;
+        if matches!(phase, SandboxPhase::Suspended | SandboxPhase::Expired) {
             events.emit(Event::NothingToDo);
             return Ok(());
         }

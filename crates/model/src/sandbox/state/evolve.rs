@@ -105,8 +105,7 @@ impl World {
                 let volume = self.volume_mut(*volume);
                 volume.phase = VolumePhase::Deleted;
                 volume.deleted_while_mounted = *mounted;
-                volume.initial_files = 0;
-                volume.written_by.clear();
+                volume.clear_files();
             }
             Event::PodCreated { pod, sandbox } => {
                 self.sandbox_mut(*sandbox).pod = Some(*pod);
@@ -189,9 +188,7 @@ impl World {
             Event::WriteFailed { pod, .. } => self.pod_mut(*pod).blocked_write = None,
             Event::FilesRemoved { pod, volume } => {
                 self.pod_mut(*pod).blocked_write = None;
-                let volume = self.volume_mut(*volume);
-                volume.initial_files = 0;
-                volume.written_by.clear();
+                self.volume_mut(*volume).clear_files();
             }
             Event::Tampered { pod, action } => {
                 self.pod_mut(*pod).mount_point = match action {
@@ -227,8 +224,7 @@ impl World {
             Event::VolumeWiped { volume, .. } => {
                 let volume = self.volume_mut(*volume);
                 volume.wiped = WipeExtent::Full;
-                volume.initial_files = 0;
-                volume.written_by.clear();
+                volume.clear_files();
             }
             Event::VolumePartlyWiped { volume, .. } => {
                 self.volume_mut(*volume).wiped = WipeExtent::Partial
@@ -347,6 +343,14 @@ impl World {
 
     fn node_mut(&mut self, id: NodeId) -> &mut Node {
         &mut self.nodes[id.index()]
+    }
+}
+
+impl Volume {
+    fn clear_files(&mut self) {
+        self.initial_files = 0;
+        self.written_by.clear();
+        self.has_ready_file = false;
     }
 }
 

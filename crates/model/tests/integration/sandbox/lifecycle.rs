@@ -7,9 +7,9 @@
 use tsunagu_model::Model;
 use tsunagu_model::names::Name;
 use tsunagu_model::sandbox::{
-    Cascade, ClaimId, ClaimSpec, Command, ContainerState, Event, PodId, Rule, Sandbox,
-    SandboxOwner, SandboxPhase, ShutdownPolicy, Template, UpdateStrategy, VolumeId, VolumePhase,
-    WipeExtent, World, presets,
+    Cascade, ClaimId, ClaimSpec, Command, ContainerState, Event, PodId, ReadyLocation, Rule,
+    Sandbox, SandboxOwner, SandboxPhase, ShutdownPolicy, Template, UpdateStrategy, VolumeId,
+    VolumePhase, WipeExtent, World, presets,
 };
 use tsunagu_model::volume::ReclaimPolicy;
 
@@ -341,6 +341,59 @@ fn failed_pod_is_replaced_only_after_suspend_and_resume() {
     apply_ok(&mut world, Command::Resume { sandbox });
     world.run_until_stable();
     assert_ne!(world.pod_of(claim), Some(pod));
+}
+
+#[test]
+fn expired_sandbox_stays_expired_after_suspend_and_resume() {
+    let mut world = presets::warm_world();
+    apply_ok(&mut world, presets::claim(1));
+    world.run_until_stable();
+    let sandbox = world.claims()[0].sandbox.unwrap();
+    apply_ok(&mut world, Command::ExpireSandbox { sandbox });
+    for command in [Command::Suspend { sandbox }, Command::Resume { sandbox }] {
+        assert_eq!(apply_ok(&mut world, command), [Event::NothingToDo]);
+    }
+    assert_eq!(
+        world.sandboxes()[sandbox.index()].phase,
+        SandboxPhase::Expired
+    );
+}
+
+#[test]
+fn ready_file_on_a_volume_is_removed_with_the_other_files() {
+    let Session {
+        mut world,
+        volume,
+        pod,
+        ..
+    } = running_session();
+    for guard in [Rule::ReadyOnVolume, Rule::VolumeInUse, Rule::UnmountFirst] {
+        apply_ok(
+            &mut world,
+            Command::BypassGuard {
+                guard,
+                bypass: true,
+            },
+        );
+    }
+    let location = ReadyLocation::Volume;
+    apply_ok(&mut world, Command::SignalReady { pod, location });
+    assert!(world.volumes()[volume.index()].has_ready_file);
+
+    for command in [
+        Command::RemoveFiles { pod },
+        Command::DeleteVolume { volume },
+        // The kubelet wipes the volume when it removes the emptyDir.
+        Command::DeletePod { pod, force: false },
+    ] {
+        let mut world = world.clone();
+        world.apply(&command).unwrap();
+        world.run_until_stable();
+        assert!(
+            !world.volumes()[volume.index()].has_ready_file,
+            "{command:?}"
+        );
+    }
 }
 
 #[test]

@@ -207,7 +207,7 @@ fn observe_members(world: &World, aliases: &Aliases<MemberId>) -> Fact {
     let members = by_name
         .chain(by_alias)
         .map(|(name, id)| (name, observe_member(world, id)));
-    Fact::record(members)
+    Fact::by_name(members)
 }
 
 fn observe_member(world: &World, id: MemberId) -> Fact {

@@ -173,24 +173,6 @@ impl World {
     }
 }
 
-impl Rule {
-    /// Returns the finalizer that remains on an object blocked by this rule. For the
-    /// external-attacher, this is only the prefix of `external-attacher/<driver>`.
-    #[must_use]
-    pub const fn finalizer(self) -> Option<&'static str> {
-        Some(match self {
-            Rule::ClaimInUse => "kubernetes.io/pvc-protection",
-            Rule::ClaimIsSource => "snapshot.storage.kubernetes.io/pvc-as-source-protection",
-            Rule::VolumeBound => "kubernetes.io/pv-protection",
-            Rule::StillAttached => "external-attacher",
-            Rule::HasSnapshots | Rule::NodeMissing => {
-                "external-provisioner.volume.kubernetes.io/finalizer"
-            }
-            _ => return None,
-        })
-    }
-}
-
 impl Volume {
     /// Returns `true` if the PV is Released and its reclaim policy is Delete.
     pub(crate) fn should_delete_backing_volume(&self) -> bool {
