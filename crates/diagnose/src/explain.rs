@@ -171,6 +171,13 @@ fn explain_inconclusive<'d>(
                 .unwrap_or(fallback),
         );
     }
+    // The outlook of a known error does not mention the taint, so a question about it would seem
+    // unrelated to the error.
+    if diagnostic.known_error.is_some()
+        && matches!(questions.first(), Some(Question::OutOfService(_)))
+    {
+        questions = vec![fallback];
+    }
     diagnostic.add_known_fix();
     (diagnostic, questions)
 }
@@ -410,7 +417,13 @@ fn conditional_outlook(
         Question::KeepsFailing(..)
         | Question::Blocked(..)
         | Question::FreesCapacity(_)
+        | Question::PodFinishes(_)
         | Question::VolumeExists(_) => true,
+        // A pod on an unavailable node may have stopped with it.
+        Question::PodRuns(_) => diagnosis.outcomes.first().is_some_and(|outcome| {
+            let mut blockers = outcome.chain.iter();
+            blockers.any(|blocker| outcome.unavailable_node(blocker).is_some())
+        }),
         Question::DetachFails => known_wait_secs.is_none(),
         Question::NodeJoins => waited_secs > SCALE_UP_SECS,
         _ => false,
@@ -422,13 +435,10 @@ fn conditional_outlook(
 
     let Text { ja, en } = outlook_assuming(diagnosis, question, answer);
     let outlook = if likely.is_some() {
-        let condition = match question {
-            Question::PodFinishes(_) => "If it does",
-            // "If so" would be ambiguous after a negative sentence. Both answers to `DetachFails`
-            // are phrased positively.
-            _ if !answer && *question != Question::DetachFails => "In that case",
-            _ => "If so",
-        };
+        // "If so" would be ambiguous after a negative sentence. Both answers to `DetachFails` are
+        // phrased positively.
+        let is_negative = !answer && *question != Question::DetachFails;
+        let condition = if is_negative { "In that case" } else { "If so" };
         let consequence = localized!("その場合、{ja}。", "{condition}, {en}.");
         question.to_likely_sentence(answer).and(&consequence)
     } else {

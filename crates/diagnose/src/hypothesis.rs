@@ -372,7 +372,14 @@ impl HypothesisBuilder<'_> {
     /// Records the error in an event as a failure of `operation`. If the error may be transient, it
     /// persists in one hypothesis and clears in another.
     fn add_error(&mut self, operation: Operation, event: &Event) {
+        // An in-tree plugin creates no VolumeAttachment, so check the pod's events unless the input
+        // shows that a CSI driver is handling the attach.
+        let is_csi = event.message.text.contains("rpc error")
+            || !self.evidence.observed.attachments.is_empty();
         let question = match operation {
+            Operation::Attach(..) if event.kind == Kind::Pod && !is_csi => {
+                Question::KeepsFailing(Kind::Pod, event.name.clone())
+            }
             Operation::Attach(..) | Operation::Detach(_) => {
                 Question::KeepsFailing(Kind::VolumeAttachment, String::new())
             }

@@ -191,9 +191,14 @@ pub(crate) fn format_list(names: &[&str]) -> String {
     abbreviate_list(names, |count| format!("(+{count})"))
 }
 
-/// Like [`format_list`], for an English sentence: `a, b, c and 7 more`.
+/// Like [`format_list`], for an English sentence: `a, b and c`, or `a, b, c and 7 more`.
 pub(crate) fn format_english_list(names: &[&str]) -> String {
-    abbreviate_list(names, |count| format!("and {count} more"))
+    match names {
+        [others @ .., last] if (2..=MAX_LISTED_NAMES).contains(&names.len()) => {
+            format!("{} and {last}", others.join(", "))
+        }
+        _ => abbreviate_list(names, |count| format!("and {count} more")),
+    }
 }
 
 /// Joins up to [`MAX_LISTED_NAMES`] names. `format_rest` formats the number of omitted names.
@@ -206,7 +211,7 @@ fn abbreviate_list(names: &[&str], format_rest: fn(usize) -> String) -> String {
     }
 }
 
-/// Formats pods for use in an English sentence: `Pod a` or `Pods a, b`.
+/// Formats pods for use in an English sentence: `Pod a` or `Pods a and b`.
 pub(crate) fn format_pods(names: &[&str]) -> String {
     let kind = if names.len() == 1 { "Pod" } else { "Pods" };
     format!("{kind} {}", format_english_list(names))

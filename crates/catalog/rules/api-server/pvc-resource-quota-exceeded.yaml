@@ -19,8 +19,10 @@ confirm:
     Check whether the Used value plus the new request exceeds the Hard limit.
   ja: Used に新しい要求を足すと Hard を超えることを確認します。
 fix:
-  en: Request less storage, or ask the cluster administrator to raise the limit named in the error.
-  ja: 要求容量を減らすか、エラーに示された上限の引き上げをクラスター管理者に依頼する。
+  en: >-
+    Ask the cluster administrator to raise the limit named in the error. If it is a limit on size
+    (requests.storage), you can request less storage instead.
+  ja: エラーに示された上限の引き上げをクラスター管理者に依頼する。容量の上限(requests.storage)であれば、要求容量を減らす方法もあります。
 sources:
   - https://github.com/redhat-developer/rh-che/pull/425
   - https://github.com/kubernetes/kubernetes/pull/34554

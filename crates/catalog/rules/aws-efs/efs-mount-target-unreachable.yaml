@@ -33,7 +33,7 @@ explanation:
   en: >-
     The node, not the pod, connects to the mount target. A network ACL or a missing route can also
     block the connection. With the EFS CSI driver, mounts can also time out if its efs-csi-node pod
-    is short of memory, or if an old version hangs on concurrent mounts. The driver's warning about
+    is short of memory, or if an old version hangs on concurrent mounts. Any warning about
     amazon-efs-mount-watchdog is unrelated.
   ja: マウントターゲットに接続するのは Pod ではなくノードです。ネットワーク ACL や経路の不足でも接続が遮断されます。EFS CSI ドライバーを使っていて一部のマウントだけが失敗する場合は、efs-csi-node Pod のメモリ不足や、古いバージョンでの同時マウントによるハングも考えられます。amazon-efs-mount-watchdog の警告が出ていても、無視してかまいません。
 confirm:

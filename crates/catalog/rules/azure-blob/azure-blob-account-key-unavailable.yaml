@@ -9,9 +9,9 @@ unless:
   - 'ContainerNotFound'
 summary:
   en: >-
-    The Azure Blob Storage driver has no storage account key, likely because the volume does not
-    reference a Secret that contains one.
-  ja: Azure Blob Storage のドライバーがストレージアカウントのキーを取得できません。キーを含む Secret をボリュームが参照していない可能性があります。
+    The Azure Blob Storage driver has no storage account key, likely because no Secret provides one
+    and the key request to Azure failed.
+  ja: Azure Blob Storage のドライバーがストレージアカウントのキーを取得できません。キーを含む Secret がなく、Azure への要求も失敗した可能性があります。
 explanation:
   en: >-
     The driver first looks for the account key in a Secret. If it finds none, it asks Azure for the

@@ -26,14 +26,14 @@ explanation:
 confirm:
   command: kubectl describe storageclass STORAGE_CLASS
   en: >-
-    Find the Secret's name in the parameters (a static PV names its own Secret). Then have a Ceph
-    administrator verify the user ID and key in that Secret.
+    Find the Secret's name in the StorageClass parameters, or in the PV if it was created manually.
+    Then have a Ceph administrator verify the user ID and key in that Secret.
   ja: パラメーターから Secret の名前を調べます(静的な PV では PV 自体に指定があります)。その Secret のユーザー ID とキーを、Ceph の管理者に確認してもらいます。
 fix:
   en: >-
-    In the Secret, set the user ID without the "client." prefix, and the key that ceph auth get-key
-    prints for that user. Put the values under stringData, or base64-encode them exactly once under
-    data.
+    In the Secret, set the user ID without the "client." prefix. Set the key to the value that ceph
+    auth get-key prints for that user. Put the values under stringData, or base64-encode them
+    exactly once under data.
   ja: Secret に、"client." を付けないユーザー ID と、ceph auth get-key が出力するそのユーザーのキーを設定する。値は stringData に書くか、1 回だけ base64 エンコードして data に書きます。
 lesson: volumes
 sources:

@@ -19,8 +19,8 @@ explanation:
   en: >-
     An image that is open cannot be mapped on another node or deleted. The old pod may still be
     running, or its node may have failed to unmap the image. That node may also have lost contact
-    with Kubernetes while staying connected to Ceph, which releases the image only about 30 seconds
-    after a client disconnects.
+    with Kubernetes while staying connected to Ceph. Ceph does not release the image until about 30
+    seconds after the client disconnects.
   ja: 開かれているイメージは、別のノードでマップすることも削除することもできません。古い Pod がまだ動作しているか、そのノードがアンマップに失敗したか、Kubernetes とは切断されたまま Ceph には接続している可能性があります。Ceph がイメージを解放するのは、クライアントの切断から約 30 秒後です。
 confirm:
   command: rbd status POOL/IMAGE

@@ -8,7 +8,7 @@ overrides:
   - container-chown-not-permitted
 summary:
   en: >-
-    PostgreSQL cannot create a hard link on its volume, likely because the volume is a shared
+    PostgreSQL cannot create hard links on its volume, likely because the volume is a shared
     filesystem that does not support them.
   ja: PostgreSQL がボリューム上にハードリンクを作成できません。ハードリンクに対応していない共有ファイルシステムである可能性があります。
 explanation:

@@ -215,7 +215,7 @@ confirm:
 fix:
   en: >-
     Set the pod's securityContext.fsGroup to the group ID that the application runs as. If the
-    volume ignores fsGroup, as hostPath and NFS volumes do, change the directory's owner to the
+    volume ignores fsGroup, as hostPath and many NFS volumes do, change the directory's owner to the
     application's UID. You can do that on the node or file server, or in an init container that runs
     as root, which some Helm charts add if you set volumePermissions.enabled=true.
   ja: Pod の securityContext.fsGroup に、アプリケーションのグループ ID を設定する。hostPath や NFS など fsGroup が効かないボリュームでは、ディレクトリの所有者をアプリケーションの UID に変更します。変更はノードやファイルサーバー上、または root の Init コンテナで行います。一部の Helm チャートでは、volumePermissions.enabled=true でこの Init コンテナが追加されます。

@@ -28,8 +28,8 @@ overrides:
   - nfs-provision-timeout
 summary:
   en: >-
-    The driver cannot find the mount path, likely because it is set to the wrong kubelet directory
-    or is too old to create the path.
+    The mount path was not found, likely because the driver uses the wrong kubelet directory or is
+    too old to create the path.
   ja: ドライバーがマウント先のパスを見つけられません。kubelet ディレクトリの設定が誤っているか、ドライバーが古くパスを作成しない可能性があります。
 explanation:
   en: >-

@@ -9,8 +9,8 @@ patterns:
   - 'topologyKeys*were not found on any nodes'
 summary:
   en: >-
-    Provisioning failed because the driver's topology is not registered, likely because its node
-    plugin is not running on one or more nodes.
+    Provisioning failed because the driver's topology is not registered. Its node plugin is likely
+    not running on one or more nodes.
   ja: ドライバーのトポロジーが登録されていないため、プロビジョニングに失敗しました。一部またはすべてのノードでノードプラグインが動いていない可能性があります。
 explanation:
   en: >-

@@ -10,9 +10,10 @@ summary:
   ja: gVisor がコンテナのコマンドを見つけられません。イメージボリュームなど、サンドボックスから見えないボリュームにコマンドがある可能性があります。
 explanation:
   en: >-
-    A gVisor sandbox sees only the host paths that its runtime, runsc, shares with it. OCI image
-    volumes (volumes[].image) have been reported not to be shared. If the path is not in a volume,
-    the error is not about storage: the command or its interpreter is missing from the image.
+    A gVisor sandbox sees only the host paths that its runtime, runsc, shares with it. Users have
+    reported that runsc does not share image volumes (volumes[].image). If the path is not in a
+    volume, the error is not about storage: the command or its interpreter is missing from the
+    image.
   ja: サンドボックスに見えるのは、runsc の gofer が提供するホストのパスだけです。gVisor の issue では、OCI イメージボリューム(volumes[].image)が渡されないと報告されています。パスがボリューム内でなければストレージの問題ではなく、コマンドかそのインタープリターがイメージにありません。
 confirm:
   command: kubectl get pod POD_NAME -n NAMESPACE -o yaml
@@ -22,9 +23,9 @@ confirm:
   ja: エラーのパスが mountPath の配下にあるか、そのボリュームに image フィールドがあるかを確認します。
 fix:
   en: >-
-    Build the program into the container's image, or copy it to an emptyDir with an init container
-    instead of using an image volume. Otherwise, correct the command or the mountPath.
-  ja: イメージボリュームの代わりに、プログラムをコンテナのイメージに含めるか、Init コンテナで emptyDir にコピーする。それ以外の場合は、コマンドか mountPath を修正します。
+    If the command is in an image volume, build it into the container's image instead, or copy it to
+    an emptyDir with an init container. Otherwise, correct the command or the mountPath.
+  ja: コマンドがイメージボリュームにある場合は、代わりにコンテナのイメージに含めるか、Init コンテナで emptyDir にコピーする。それ以外の場合は、コマンドか mountPath を修正します。
 lesson: late-binding
 sources:
   - https://github.com/google/gvisor/issues/14471

@@ -40,7 +40,7 @@ explanation:
   ja: 終了ステータス 32 は、mount が失敗したことだけを示します。共有でよくある原因は、サーバーの停止やファイアウォールによる遮断、ノードの NFS や SMB のクライアントの不足、パスの誤り、アクセスの拒否です。ディスクでは、fsType やマウントオプションの誤り、使用中のデバイス、ファイルシステムの破損です。
 confirm:
   command: kubectl describe pod POD_NAME -n NAMESPACE
-  en: Read the FailedMount event to its end. The text after "Output:" gives the reason.
+  en: Read the full FailedMount event. The text after "Output:" gives the reason.
   ja: FailedMount イベントを最後まで読みます。「Output:」の後に理由が表示されます。
 fix:
   en: >-

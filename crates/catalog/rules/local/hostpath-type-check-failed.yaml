@@ -24,8 +24,8 @@ fix:
   en: >-
     Create the path on the node, correct hostPath.path or hostPath.type, or schedule the pod on a
     node that has the path. Set the type to DirectoryOrCreate only if an empty directory is
-    acceptable. In a local cluster, share the folder with the node (minikube mount, kind's
-    extraMounts, or /run/desktop/mnt/host/c on Docker Desktop with WSL 2).
+    acceptable. In a local cluster, share the folder using minikube mount or kind's extraMounts.
+    On Docker Desktop with WSL 2, the C: drive is at /run/desktop/mnt/host/c.
   ja: ノードにパスを作成するか、hostPath.path や hostPath.type を修正するか、そのパスがあるノードに Pod をスケジュールする。ホストのフォルダーは、minikube mount や kind の extraMounts で共有します。WSL 2 の Docker Desktop では、C ドライブは /run/desktop/mnt/host/c にあります。DirectoryOrCreate は、空のディレクトリでよい場合にだけ使います。
 risk:
   en: >-

@@ -24,7 +24,8 @@ fix:
   en: >-
     Mount the disk or create the directory on the node that the PV's nodeAffinity names. If the path
     exists, expose it to the kubelet with extra_binds (RKE) or machine.kubelet.extraMounts (Talos).
-  ja: PV の nodeAffinity が指すノードで、ディスクをマウントするかディレクトリを作成する。パスが存在する場合は、extra_binds(RKE)または machine.kubelet.extraMounts(Talos)で kubelet に公開します。
+    On Docker Desktop with WSL 2, use /run/desktop/mnt/host/c as the path of the C: drive.
+  ja: PV の nodeAffinity が指すノードで、ディスクをマウントするかディレクトリを作成する。パスが存在する場合は、extra_binds(RKE)または machine.kubelet.extraMounts(Talos)で kubelet に公開します。WSL 2 の Docker Desktop では、C ドライブのパスとして /run/desktop/mnt/host/c を使います。
 risk:
   en: >-
     If you create a new directory, the application starts with no data. If the path held data, find

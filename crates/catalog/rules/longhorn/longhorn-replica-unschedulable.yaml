@@ -35,9 +35,9 @@ confirm:
   ja: Scheduled の Condition に、"insufficient storage"、"disks are unavailable"、"tags not fulfilled" などの理由が表示されます。
 fix:
   en: >-
-    Add disks or nodes, free space, or correct the tags. On a cluster with fewer than three storage
-    nodes, lower the volume's replica count in the Longhorn UI and use a StorageClass with a lower
-    numberOfReplicas. If the disks are mostly empty but fully allocated, raise
+    Add disks or nodes, free up space, or correct the tags. On a cluster with fewer than three
+    storage nodes, lower the volume's replica count in the Longhorn UI and use a StorageClass with a
+    lower numberOfReplicas. If the disks are mostly empty but fully allocated, raise
     storage-over-provisioning-percentage.
   ja: ディスクやノードを追加するか、容量を空けるか、タグを修正する。ストレージノードが 3 台未満なら、Longhorn UI でレプリカ数を減らし、numberOfReplicas の小さい StorageClass を使います。ディスクは空いているのに割り当てが上限に達している場合は、storage-over-provisioning-percentage を上げます。
 risk:

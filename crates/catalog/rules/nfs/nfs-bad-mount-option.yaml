@@ -12,7 +12,7 @@ summary:
   ja: NFS のマウントに失敗しました。ノードが対応していないオプションが mountOptions にある可能性があります。
 explanation:
   en: >-
-    Kubernetes does not validate mountOptions. A typo, an option of another filesystem, or an NFS
+    Kubernetes does not validate mountOptions. A typo, an option for another filesystem, or an NFS
     version that the node's kernel lacks fails only at mount time. Options copied from an SMB
     example are a typical case.
   ja: Kubernetes は mountOptions を検証しません。入力ミス、別のファイルシステム用のオプション、ノードのカーネルが対応していない NFS バージョンは、マウント時に初めて失敗します。SMB の例からコピーしたオプションが典型例です。

@@ -22,8 +22,8 @@ unless:
   - 'mount.nfs'
 summary:
   en: >-
-    The NFS mount failed, likely because the node has no NFS client and used the mount command of
-    BusyBox.
+    The NFS mount failed, likely because the node has no NFS client and fell back to the BusyBox
+    mount command.
   ja: NFS のマウントに失敗しました。ノードに NFS クライアントがなく、BusyBox の mount が使われた可能性があります。
 explanation:
   en: >-

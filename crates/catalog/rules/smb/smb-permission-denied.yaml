@@ -20,9 +20,9 @@ summary:
   ja: SMB サーバーがマウントを拒否しました。Secret のユーザー名、パスワード、またはドメインが誤っている可能性があります。
 explanation:
   en: >-
-    Typical mistakes are a trailing newline from echo and base64, a changed password and a missing
-    domain. The account may also be locked or lack access to the share, or the server may require
-    Kerberos or encryption. Quotes around the domain are passed on literally.
+    Common causes are an outdated password, a missing domain, and a trailing newline that echo added
+    before base64 encoding. Quotes around the domain are treated as part of its name. The account
+    may also be locked or lack access to the share, or the server may require Kerberos or encryption.
   ja: echo と base64 による末尾の改行、パスワードの変更、ドメインの指定漏れがよくある原因です。アカウントのロックや共有へのアクセス権の不足、サーバーが Kerberos や暗号化を要求していることも考えられます。ドメインを引用符で囲むと、引用符もそのまま渡されます。
 confirm:
   command: dmesg -T | grep -i cifs
@@ -32,7 +32,7 @@ confirm:
   ja: Pod の Linux ノードで実行します。STATUS_LOGON_FAILURE は認証情報の誤り、STATUS_ACCESS_DENIED は共有のアクセス権かサーバーのポリシーを示します。
 fix:
   en: >-
-    Correct username, password and domain in the volume's node-stage Secret, and in the provisioner
+    Correct the username, password and domain in the volume's node-stage Secret, and in the provisioner
     Secret if there is one. Omit quotes and trailing newlines. On Windows nodes, use DOMAIN\user
     even for a local account. Give the account access to the share, and unlock it if necessary. If
     the server requires encryption or Kerberos, add the mount option seal or sec=krb5.

@@ -5,7 +5,7 @@ use crate::diagnostic::Cause;
 use crate::hypothesis::Question;
 use crate::simulation::{Objects, Resolution};
 use crate::text::{Text, format_list, format_pods, localized};
-use tsunagu_kubectl::message::MessageKind;
+use tsunagu_kubectl::message::{Fault, MessageKind};
 use tsunagu_kubectl::observed::{
     Claim, ClaimStatus, Kind, Observation, Pod, TextFact, Volume, VolumeStatus, lines, non_empty,
     text,
@@ -497,6 +497,41 @@ impl DiagnosticBuilder<'_> {
         }
     }
 
+    /// Explains the kubelet's "PVC is not bound" error for a PVC that is not in the input. Both the
+    /// binding mode and `spec.nodeName` are inferred, so the cause is reported as likely.
+    fn explain_inferred_node_name(&mut self, pod: &str, claim: &str, event_lines: Lines) {
+        self.set_cause(
+            Cause::NodeNameSet,
+            localized!(
+                "{pod} は PVC {claim} を待っています。Pod が spec.nodeName でスケジューラーを経由しないため、PVC がバインドされていない可能性があります。",
+                "Pod {pod} is waiting for PVC {claim}, which is not bound, likely because the pod bypasses the scheduler with spec.nodeName."
+            ),
+        );
+        self.add_reason(
+            localized!(
+                "kubelet が PVC {claim} は未バインドだと報告しています。スケジューラーは、PVC がバインドされるまで Pod をノードに割り当てません。",
+                "The kubelet reports that PVC {claim} is not bound. The scheduler does not assign a pod to a node until its PVCs are bound."
+            ),
+            &[(Kind::Pvc, claim)],
+            &[event_lines],
+        );
+        self.add_reason(
+            localized!(
+                "WaitForFirstConsumer の PVC は、スケジューラーがノードを選択するまでバインドされません。",
+                "If the PVC uses WaitForFirstConsumer, it cannot bind until the scheduler selects a node for it."
+            ),
+            &[(Kind::Pvc, claim)],
+            &[],
+        );
+        self.set_next_step(
+            format!("kubectl describe pvc {claim}{}", self.namespace_flag),
+            localized!(
+                "PVC に WaitForFirstConsumer のイベントがあるか",
+                "whether the PVC has a WaitForFirstConsumer event"
+            ),
+        );
+    }
+
     /// Explains a PVC whose StorageClass uses `WaitForFirstConsumer`. If its pod bypasses the
     /// scheduler with `spec.nodeName`, reports that as the cause.
     fn explain_first_consumer(&mut self, claim: &Claim, source_lines: &[Lines]) {
@@ -512,6 +547,13 @@ impl DiagnosticBuilder<'_> {
         if let Some((pod, node)) = consumer.and_then(|pod| Some((pod, pod.node_name()?))) {
             let pod_name = pod.name();
             let event_lines = self.message_lines(Kind::Pod, pod_name);
+            let message = self.outcome.hypothesis.message(Kind::Pod, pod_name);
+            if message.is_some_and(|(message, _)| message.fault == Fault::ClaimUnbound)
+                && !is_in_input((claim.meta.line, claim.meta.line))
+            {
+                self.explain_inferred_node_name(pod_name, name, event_lines);
+                return;
+            }
             let source_lines = &[source_lines, &[event_lines]].concat();
             self.set_cause(
                 Cause::NodeNameSet,

@@ -378,8 +378,8 @@ impl<'a> DiagnosticBuilder<'a> {
             (_, MessageKind::SandboxFailed, _) => Explanation {
                 cause: Cause::NotStorage,
                 headline: localized!(
-                    "{name} の Pod サンドボックス(ネットワークなど)を作成できません。",
-                    "The kubelet cannot create the sandbox for {subject}, which includes setting up its network."
+                    "{name} の Pod サンドボックスを作成できません。",
+                    "The kubelet cannot create the sandbox for {subject}."
                 ),
                 reason: kubelet_error,
             },

@@ -258,8 +258,6 @@ impl Question {
             }
             (Self::NodeJoins, true) => "A new node will probably join the cluster.".into(),
             (Self::PodRuns(pod), true) => format!("Pod {pod} is probably still running."),
-            (Self::PodFinishes(pod), true) => format!("Pod {pod} will probably run to completion."),
-            (Self::PodFinishes(pod), false) => format!("Pod {pod} will probably keep running."),
             (Self::DetachFails, true) => "The detach operation is probably failing.".into(),
             (Self::DetachFails, false) => "The detach operation is probably in progress.".into(),
             (Self::ClaimPending(claim), true) => format!("PVC {claim} is probably still Pending."),

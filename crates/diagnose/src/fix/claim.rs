@@ -814,6 +814,13 @@ fn start_consumer(claim: &Claim, spec: &ClaimSpec) -> Option<Plan> {
     ))
 }
 
+/// Returns whether the selector of a simulated PVC only stands in for a requirement that the input
+/// does not show.
+fn has_assumed_selector(claim: &ClaimSpec) -> bool {
+    let mut values = claim.selector.iter().flat_map(|required| &required.values);
+    values.any(|value| &**value == placeholder::NOWHERE)
+}
+
 fn create_volume(claim: &ClaimSpec) -> Option<Plan> {
     let mut description = localized!(
         "PVC の StorageClass、サイズ、アクセスモード、volumeMode に一致する PV を作成する。",
@@ -823,6 +830,11 @@ fn create_volume(claim: &ClaimSpec) -> Option<Plan> {
         description = description.and(&localized!(
             "PV の名前は、PVC の spec.volumeName と同じにします。",
             "Give it the name in the PVC's spec.volumeName."
+        ));
+    } else if has_assumed_selector(claim) {
+        description = description.and(&localized!(
+            "PVC に selector がある場合は、それに一致するラベルを PV に付けます。",
+            "If the PVC has a selector, give the PV matching labels."
         ));
     } else if !claim.selector.is_empty() {
         description = description.and(&localized!(

@@ -729,8 +729,8 @@ impl Context<'_> {
             ),
             None => (
                 localized!(
-                    "ノードを追加するか、ボリュームを使うほかの Pod を別のノードに移して、既存のノードのアタッチ数を減らす。",
-                    "Add a node, or make room on an existing one by moving a pod that uses a volume to a different node."
+                    "ノードを追加する。ボリュームを使うほかの Pod を上限に達していないノードで実行できる場合は、代わりにその Pod を移して空きを作ることもできます。",
+                    "Add a node. Alternatively, if another pod that uses a volume can run on a node that is below its limit, move that pod to make room."
                 ),
                 self.add_node(blocker, NodeFit::VolumesAndPod)?,
             ),

@@ -74,7 +74,7 @@ impl Context<'_> {
             "{ja}\n\
             該当する PV の再クレームポリシーを、先に Retain にしてください。「kubectl get pvc,pv -A{options}」で Terminating のものと、「kubectl {LIST_OWNERS}{options}」で OWNER が Pod のものが該当します。",
             "{en}\n\
-            Set the reclaim policy of those PVs to Retain first. To find them, look for Terminating in \"kubectl get pvc,pv -A{options}\", and for an OWNER of Pod in \"kubectl {LIST_OWNERS}{options}\"."
+            Set the reclaim policy of those PVs to Retain first. To find the Terminating ones, run \"kubectl get pvc,pv -A{options}\". To find the PVCs that a pod owns, run \"kubectl {LIST_OWNERS}{options}\" and look for Pod in the OWNER column."
         )
     }
 

@@ -279,9 +279,17 @@ fn strip_prefixes(text: &str) -> &str {
     text
 }
 
-/// Cuts a text at the first of the [`TRAILERS`], and removes any final comma.
+/// Cuts a text at the first of the [`TRAILERS`], and removes any final comma. A trailer in square
+/// brackets is kept, because the message continues after it.
 fn strip_trailers(text: &str) -> &str {
-    let starts = TRAILERS.iter().filter_map(|trailer| text.find(trailer));
+    let is_in_brackets = |start: usize| {
+        let (before, after) = text.split_at(start);
+        before.rfind('[') > before.rfind(']') && after.matches(['[', ']']).next() == Some("]")
+    };
+    let starts = TRAILERS
+        .iter()
+        .filter_map(|trailer| text.find(trailer))
+        .filter(|&start| !is_in_brackets(start));
     text[..starts.min().unwrap_or(text.len())].trim_end_matches(',')
 }
 

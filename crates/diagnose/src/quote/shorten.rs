@@ -41,6 +41,12 @@ pub(super) fn shorten(message: &str, pattern: Option<&Pattern>) -> String {
             quote += " … ";
         }
     }
+    // Restore an opening quotation mark that was omitted with the start of the message.
+    let has_unpaired_mark = |text: &str| text.matches('"').count() % 2 == 1;
+    let first_kept = kept.iter().take_while(|&&is_kept| !is_kept).count();
+    if has_unpaired_mark(&clauses[..first_kept].concat()) && has_unpaired_mark(&quote) {
+        quote.insert(0, '"');
+    }
     quote.trim_end().into()
 }
 
@@ -63,7 +69,11 @@ fn omit_mount_command(message: &str, pattern: Option<&Pattern>) -> Option<String
     let end = start + message[start..].find(" Output:")?;
     let matched = pattern.and_then(|pattern| pattern.locate(message));
     let is_relevant = matched.is_some_and(|matched| start < matched.end && matched.end <= end);
-    let text = format!("{} …{}", &message[..start], &message[end..]);
+    let text = match &message[end..] {
+        // The command printed nothing, so omit the label too.
+        " Output:" => message[..start].to_owned(),
+        output => format!("{} …{output}", &message[..start]),
+    };
     (!is_relevant && text.len() <= MAX_LEN).then_some(text)
 }
 

@@ -64,6 +64,12 @@ fn a_mount_command_is_omitted_unless_the_match_ends_in_it() {
 }
 
 #[test]
+fn the_label_of_an_empty_mount_output_is_omitted() {
+    let text = "status 255 Mounting command: mount Mounting arguments: -t efs /a /b Output:";
+    assert_eq!(quote_around(text, "status 255"), "status 255");
+}
+
+#[test]
 fn a_long_path_is_abbreviated_before_a_clause_is_omitted() {
     let path = format!("/var/lib/kubelet/pods/{}/mount", "1f0c".repeat(120));
     assert_eq!(
@@ -83,6 +89,22 @@ fn a_long_message_keeps_the_match_and_the_root_cause() {
     assert_eq!(
         quote(&format!("cannot attach the disk: {filler}out of space")),
         "cannot attach the disk … out of space"
+    );
+}
+
+#[test]
+fn a_trailer_in_brackets_is_kept() {
+    let text = "failed [output=disk is bent Refer to the mount.cifs(8) manual page ]: status 32";
+    assert_eq!(quote(text), text);
+}
+
+#[test]
+fn an_omitted_opening_quotation_mark_is_restored() {
+    let filler = "the call failed again ".repeat(19);
+    let text = format!(r#"update: "{filler}today: the spare disk is bent and cracked". Retrying"#);
+    assert_eq!(
+        quote_around(&text, "is bent"),
+        r#""… the spare disk is bent and cracked". Retrying"#
     );
 }
 

@@ -45,10 +45,18 @@ fn missing_output(diagnostic: &Diagnostic, observed: &ObservedState) -> Vec<Next
         return Vec::new();
     };
 
-    let namespace = namespace_option(&diagnostic.namespace);
+    // The input may show the namespace only for a related object, such as the pod's PVC.
+    let namespace = if diagnostic.namespace.is_empty() {
+        namespace_option(&KubectlArgs::parse(&first.command).namespace)
+    } else {
+        namespace_option(&diagnostic.namespace)
+    };
     let dump = NextStep::new(
         &format!("kubectl get pod,pvc,pv,node,volumeattachment,event{namespace} -o yaml"),
-        first.topic.clone(),
+        localized!(
+            "関連するオブジェクトの詳細",
+            "the related objects in more detail"
+        ),
     );
     let watch = NextStep::new(
         &format!("kubectl get event{namespace} -w"),

@@ -46,11 +46,20 @@ fn name_members(group: &mut Diagnostic) {
         return;
     }
     let ja = format_list(&objects);
-    let pods: Option<Vec<&str>> = objects
-        .iter()
-        .map(|object| object.strip_prefix("pod/"))
-        .collect();
-    let en = pods.map_or_else(|| format_english_list(&objects), |pods| format_pods(&pods));
+    let names = |prefix: &str| -> Option<Vec<&str>> {
+        objects
+            .iter()
+            .map(|&object| object.strip_prefix(prefix))
+            .collect()
+    };
+    let en = if let Some(pods) = names("pod/") {
+        format_pods(&pods)
+    } else if let Some(claims) = names("pvc/") {
+        let kind = if claims.len() == 1 { "PVC" } else { "PVCs" };
+        format!("{kind} {}", format_english_list(&claims))
+    } else {
+        format_english_list(&objects)
+    };
     let others = if group.resolution == Resolution::Automatic || has_no_cause(group) {
         localized!("{ja} も同じ状態です。", "The same applies to {en}.")
     } else {

@@ -136,8 +136,8 @@ pub(super) fn qualify(evidence: &Evidence<'_>, diagnostics: &mut [Diagnostic]) {
         diagnostic.next_steps.extend(NextStep::new(
             "kubectl get node,pv,volumeattachment",
             localized!(
-                "ノードと PV にも問題がないか",
-                "whether the nodes and PVs are also healthy"
+                "ノードやボリュームに、入力には現れていない問題がないか",
+                "whether a node or volume has a problem that the input does not show"
             ),
         ));
     }

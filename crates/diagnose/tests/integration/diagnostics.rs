@@ -240,3 +240,21 @@ fn a_failed_modification_is_not_reported_as_an_expansion() {
     assert_eq!(items[0].cause, Cause::DriverError);
     assert!(items[0].headline.starts_with("Modification"), "{items:#?}");
 }
+
+#[test]
+fn a_job_pod_or_a_pod_on_a_not_ready_node_is_not_presumed_to_keep_running() {
+    for name in [
+        "synthetic/volume-held-by-running-job",
+        "synthetic/multi-attach-old-pod-hidden-by-grep",
+    ] {
+        let items = diagnose_all(&read(&case(name).text()), Lang::En).items;
+        assert!(items[0].outlook.starts_with("If Pod"), "{items:#?}");
+    }
+}
+
+#[test]
+fn a_suggested_dump_uses_the_namespace_of_the_pvc() {
+    let diagnostics = diagnose_all(&read(&case("field/D14").text()), Lang::En);
+    let command = &diagnostics.next_steps[0].command;
+    assert!(command.contains(" -n vault"), "{command}");
+}

@@ -1036,3 +1036,23 @@ fn a_pv_at_risk_on_a_dead_node_appears_only_in_the_fixes_that_affect_it() {
         }
     }
 }
+
+#[test]
+fn a_new_pv_needs_labels_only_if_the_pvc_has_a_selector() {
+    let input = case("recorded/static-pv-too-small").text();
+    let fix = &diagnose(&input).fixes[0];
+    assert!(
+        fix.description.contains("If the PVC has a selector"),
+        "{fix:#?}"
+    );
+}
+
+#[test]
+fn the_logs_of_a_crashing_init_container_are_requested() {
+    let fixture = case("synthetic/init-container-crash-loop-after-attach");
+    let diagnostics = diagnose_all(&read(&fixture.text()), Lang::En);
+    assert!(
+        format!("{diagnostics:?}").contains("kubectl logs crm-0 -n biz --all-containers"),
+        "{diagnostics:#?}"
+    );
+}

@@ -147,7 +147,7 @@ fn pods_with_the_same_root_cause_share_one_diagnostic() {
     let diagnostic = diagnose_one(&input);
     assert_eq!(diagnostic.object, "pod/web-0");
     assert_eq!(diagnostic.also_affected, ["pod/web-1", "pod/web-2"]);
-    assert!(diagnostic.outlook.contains("Pods web-1, web-2"));
+    assert!(diagnostic.outlook.contains("Pods web-1 and web-2"));
 }
 
 #[test]
@@ -661,6 +661,17 @@ fn error_next_to_a_message_about_progress_is_not_lost() {
 }
 
 #[test]
+fn known_unmount_error_asks_about_the_pod_instead_of_the_taint() {
+    let input = "E0604 10:50:32.083973 1468 reconciler.go:193] UnmountVolume.NewUnmounter failed \
+        for volume \"data\" : kubernetes.io/csi: unmounter failed to load volume data file \
+        [/pods/c9ae/mount]: kubernetes.io/csi: failed to open volume data file \
+        [/pods/c9ae/vol_data.json]: open /pods/c9ae/vol_data.json: no such file or directory";
+    assert_eq!(rules(input), ["kubelet-volume-data-file-missing"]);
+    let output = serde_json::to_value(diagnose_all(&read(input), Lang::En)).unwrap();
+    assert_eq!(output["ask"][0]["command"], "kubectl describe pod");
+}
+
+#[test]
 fn unknown_error_is_classified_by_the_failed_operation_and_has_a_next_step() {
     use Cause::*;
     for (input, object, cause) in [
@@ -749,6 +760,41 @@ fn rules_for_a_mount_apply_while_the_kubelet_waits_for_a_device() {
     let error = "MountVolume.WaitForAttach failed for volume \"pvc-1\" : \
         failed to get any path for iscsi disk, last err seen: timeout\n";
     assert_eq!(rules(error), ["iscsi-device-not-found"]);
+}
+
+#[test]
+fn provisioning_error_belongs_to_the_only_manifest_with_its_storage_class() {
+    let diagnostic = diagnose_one(
+        "apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata:\n  name: data\n\
+         spec:\n  storageClassName: disk\n  accessModes: [ReadWriteMany]\n\n\
+         failed to provision volume with StorageClass \"disk\": rpc error: \
+         code = InvalidArgument desc = capability at index 0 is not supported\n",
+    );
+    assert_eq!(diagnostic.object, "pvc/data");
+}
+
+#[test]
+fn next_step_for_an_in_tree_attach_error_describes_the_pod() {
+    let error = "AttachVolume.Attach failed for volume \"pvc-1\" : \
+        Code=\"AttachDiskWhileBeingDetached\" Message=\"Cannot attach data disk 'a' to VM 'b' \
+        because the disk is currently being detached or the last detach operation failed.\"\n";
+    let diagnostics = diagnose_all(&read(error), Lang::En);
+    assert_eq!(diagnostics.next_steps[0].command, "kubectl describe pod");
+}
+
+#[test]
+fn names_that_were_split_by_line_wrapping_are_rejoined() {
+    let observed = read(
+        "Normal Scheduled 2m default-scheduler Successfully assigned shop/db-0 to aks\n\
+         -pool1-0\n\
+         Warning FailedMount 1m kubelet MountVolume.MountDevice failed for volume \"data\" : \
+         rbd image pool/csi-vol-454349e4-22f0-42\n\
+         97-991e-ad13e21d3db5 is still being used\n",
+    );
+    let pod = observed.pods.iter().next().unwrap();
+    assert_eq!(pod.node_name(), Some("aks-pool1-0"));
+    let message = &observed.events.last().unwrap().message.text;
+    assert!(message.contains("22f0-4297-991e"), "{message}");
 }
 
 #[test]

@@ -153,3 +153,14 @@ fn a_terminating_pvc_whose_pods_are_not_shown_is_retained_before_a_node_wide_fix
         );
     }
 }
+
+#[test]
+fn a_bypassed_scheduler_is_only_likely_if_the_input_does_not_show_the_pvc() {
+    let event = "Warning  FailedMount  9s (x40 over 9m)  kubelet  Unable to attach or mount \
+        volumes: unmounted volumes=[d], unattached volumes=[], failed to process volumes=[d]: \
+        error processing PVC shop/data: PVC is not bound";
+    let diagnostics = tsunagu_diagnose::diagnose_all(&read(event), Lang::En);
+    let text = format!("{:?}", diagnostics.items[0]);
+    assert!(text.contains("likely because the pod bypasses"), "{text}");
+    assert!(text.contains("kubectl describe pvc data"), "{text}");
+}

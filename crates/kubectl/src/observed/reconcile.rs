@@ -107,7 +107,8 @@ impl ObservedState {
 
     /// Fills in the object name of events that lack one, such as a message pasted on its own. Such
     /// an event is assigned to the only starting pod or the only Pending PVC. A scheduling failure
-    /// falls back to the only unscheduled pod.
+    /// falls back to the only unscheduled pod, and an event that names a StorageClass to the only
+    /// PVC that may be waiting for it.
     fn assign_unnamed_events(&mut self) {
         let starting_pod = only_match(&self.pods, |pod| {
             pod.status
@@ -140,7 +141,13 @@ impl ObservedState {
             let meta = match (event.kind, event.message.kind) {
                 (Kind::Pod, MessageKind::Unschedulable) => starting_pod.or(unscheduled_pod),
                 (Kind::Pod, _) => starting_pod,
-                (Kind::Pvc, _) => pending_claim,
+                (Kind::Pvc, _) => pending_claim.or_else(|| {
+                    let class = event.message.get("class")?;
+                    only_match(&self.claims, |claim| {
+                        (claim.status.is_none() || claim.status.is(ClaimStatus::Pending))
+                            && non_empty(&claim.class) == Some(class)
+                    })
+                }),
                 _ => None,
             };
             if let Some(meta) = meta {
@@ -191,7 +198,14 @@ impl ObservedState {
                         .map_or(event.namespace.as_str(), |(namespace, _)| namespace)
                         .into();
                 }
-                let node = node.split(' ').next().unwrap_or(node);
+                // Line wrapping may have split the name before a hyphen.
+                let node = match node.split_once(" -") {
+                    Some((start, rest)) if rest.starts_with(char::is_alphanumeric) => {
+                        format!("{start}-{rest}")
+                    }
+                    _ => node.to_owned(),
+                };
+                let node = node.split(' ').next().unwrap_or(&node);
                 // A name that is only a prefix of a known node's name was cut off in the input.
                 let is_truncated = self.nodes.get("", node).is_none()
                     && self

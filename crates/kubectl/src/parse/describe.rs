@@ -568,8 +568,21 @@ impl<'e, 't> Description<'e, 't> {
         self.entries.array_windows().find_map(|[state, reason]| {
             let is_stopped =
                 state.key == "State" && matches!(state.value, "Waiting" | "Terminated");
-            (is_stopped && reason.key == "Reason")
-                .then(|| Fact::new(reason.value.into(), reason.line))
+            (is_stopped && reason.key == "Reason").then(|| {
+                let status = match PodStatus::from(reason.value) {
+                    PodStatus::CrashLoopBackOff if self.is_in_init_containers(reason.line) => {
+                        PodStatus::InitCrashLoopBackOff
+                    }
+                    status => status,
+                };
+                Fact::new(status, reason.line)
+            })
         })
+    }
+
+    /// Whether `line` is in the `Init Containers` section, which precedes `Containers`.
+    fn is_in_init_containers(&self, line: u32) -> bool {
+        let follows = |key: &str| self.get(key).is_some_and(|section| section.line < line);
+        follows("Init Containers") && !follows("Containers")
     }
 }

@@ -542,7 +542,9 @@ impl<'t> Reader<'t> {
             if ends_message {
                 break;
             }
-            text.push(' ');
+            if !splits_uuid(&text, line.trimmed()) {
+                text.push(' ');
+            }
             text += line.trimmed();
             last_line = Some(line.number);
             self.position += 1;
@@ -752,6 +754,23 @@ impl<'t> Reader<'t> {
 fn starts_description(line: &Line<'_>) -> bool {
     describe::is_start(&line.text, line.number)
         && Message::parse(&line.text).kind == MessageKind::Other
+}
+
+/// Returns whether a UUID starts at the end of `before` and continues at the start of `after`.
+fn splits_uuid(before: &str, after: &str) -> bool {
+    const UUID_FORMAT: &[u8] = b"xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
+    let fits = |(expected, byte): (&u8, &u8)| match expected {
+        b'x' => byte.is_ascii_hexdigit(),
+        _ => byte == expected,
+    };
+    let (before, after) = (before.as_bytes(), after.as_bytes());
+    (1..UUID_FORMAT.len()).any(|split| {
+        let (head, tail) = UUID_FORMAT.split_at(split);
+        before.len() >= head.len()
+            && after.len() >= tail.len()
+            && head.iter().rev().zip(before.iter().rev()).all(fits)
+            && tail.iter().zip(after).all(fits)
+    })
 }
 
 /// Returns whether `line` is a message of its own rather than the rest of `current`. One error can
