@@ -319,8 +319,8 @@ fn the_scheduler_event_names_a_lost_pvc_and_its_pv() {
     let mut apply = |command| history.extend(world.apply(command).unwrap());
     let commands = timeline.past().iter().map(|step| &step.command);
     // Stop before the story's long wait, during which the events expire.
-    let long_wait = Command::Advance(Millis::from_secs(3600));
-    let short_wait = Command::Advance(Millis::from_secs(10));
+    let long_wait = Command::Advance(Millis::hours(1));
+    let short_wait = Command::Advance(Millis::secs(10));
     commands
         .take_while(|command| **command != long_wait)
         .for_each(&mut apply);
