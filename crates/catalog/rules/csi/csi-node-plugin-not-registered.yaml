@@ -23,11 +23,11 @@ confirm:
   ja: エラーに示されたドライバーが Drivers にないことを確認します。
 fix:
   en: >-
-    If the error has lasted over two minutes, make sure that the driver is installed. If its
-    DaemonSet has no pod on the node, check the node's taints and the DaemonSet's tolerations and
-    nodeSelector. If the pod is crashing, read its logs. If it runs but does not register, set the
-    driver's kubelet directory to match the kubelet's --root-dir.
-  ja: エラーが 2 分以上続いている場合は、ドライバーがインストールされ、その DaemonSet の Pod がノードにあることを確認してください。Pod がない場合は、ノードの taint と、DaemonSet の toleration、nodeSelector を確認します。Pod がクラッシュしている場合は、ログを読みます。動いていても登録されない場合は、ドライバーの kubelet ディレクトリを kubelet の --root-dir に合わせます。
+    On a new node, the error usually clears within two minutes. If it persists, install the driver
+    if it is missing. If its DaemonSet pod is not running on the node, check the node's taints and
+    the pod's tolerations, nodeSelector and logs. If that pod is running, make sure that the
+    driver's kubelet directory matches the kubelet's --root-dir.
+  ja: 新しいノードでは、このエラーは通常 2 分以内に解消します。続く場合は、ドライバーがなければインストールします。DaemonSet の Pod がノードで動いていない場合は、ノードの taint と、Pod の toleration、nodeSelector、ログを確認します。Pod が動いている場合は、ドライバーの kubelet ディレクトリを kubelet の --root-dir に合わせます。
 lesson: volumes
 sources:
   - https://github.com/democratic-csi/democratic-csi/issues/270

@@ -520,7 +520,7 @@ impl DiagnosticBuilder<'_> {
                 "WaitForFirstConsumer の PVC は、スケジューラーがノードを選択するまでバインドされません。",
                 "If the PVC uses WaitForFirstConsumer, it cannot bind until the scheduler selects a node for it."
             ),
-            &[(Kind::Pvc, claim)],
+            &[],
             &[],
         );
         self.set_next_step(

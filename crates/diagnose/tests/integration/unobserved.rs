@@ -160,7 +160,7 @@ fn a_bypassed_scheduler_is_only_likely_if_the_input_does_not_show_the_pvc() {
         volumes: unmounted volumes=[d], unattached volumes=[], failed to process volumes=[d]: \
         error processing PVC shop/data: PVC is not bound";
     let diagnostics = tsunagu_diagnose::diagnose_all(&read(event), Lang::En);
-    let text = format!("{:?}", diagnostics.items[0]);
+    let text = format!("{diagnostics:?}");
     assert!(text.contains("likely because the pod bypasses"), "{text}");
     assert!(text.contains("kubectl describe pvc data"), "{text}");
 }
