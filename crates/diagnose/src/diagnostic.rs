@@ -12,6 +12,7 @@ use crate::text::{Text, join_lines, localized};
 use action::Action;
 use serde::{Deserialize, Serialize};
 use tsunagu_i18n::Lang;
+use tsunagu_i18n::why::Label;
 use tsunagu_kubectl::{Lines, ObservedState, placeholder};
 
 /// The `object` of a diagnostic about unapplied manifests as a whole.
@@ -284,6 +285,23 @@ impl LocalizedDiagnostic {
     pub fn background(&self) -> Option<&str> {
         let reason = self.reasons.iter().find(|reason| reason.background)?;
         Some(&reason.message)
+    }
+
+    /// Returns the heading for the fixes. They are optional if they only shorten a wait that is
+    /// normal or that ends on its own.
+    #[must_use]
+    pub fn fixes_label(&self) -> Label {
+        let is_optional = match self.resolution {
+            Resolution::Automatic => self.deletes.is_empty(),
+            Resolution::Healthy => self.cause == Cause::WaitsForFirstConsumer,
+            Resolution::Never | Resolution::Unknown => false,
+        };
+        match (is_optional, self.fixes.len()) {
+            (true, 1) => Label::OptionalAction,
+            (true, _) => Label::OptionalActions,
+            (false, 1) => Label::Fix,
+            (false, _) => Label::Fixes,
+        }
     }
 
     /// Returns whether this is the result of checking manifests that have not been applied: a

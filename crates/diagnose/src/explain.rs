@@ -9,11 +9,11 @@ mod scheduling;
 mod unknown_error;
 mod usual_causes;
 
-use crate::diagnostic::known_error::uncertain_outlook;
+use crate::diagnostic::known_error::{persistent_error_outlook, uncertain_outlook};
 use crate::diagnostic::{Cause, Diagnostic, NextStep, Reason};
 use crate::evidence::{ClaimState, Evidence, PodLifecycle, Subject, is_driver_name, newest};
 use crate::fix;
-use crate::hypothesis::{PERSISTENT_ERROR_SECS, Question};
+use crate::hypothesis::{PERSISTENT_ERROR_SECS, Question, Symptom};
 use crate::quote::quote;
 use crate::shell::namespace_option;
 use crate::simulation::{Diagnosis, Objects, Outcome, Resolution, consensus};
@@ -25,7 +25,7 @@ use tsunagu_kubectl::message::MessageKind;
 use tsunagu_kubectl::observed::{Claim, Fact, Kind, ObservedTime, TextFact, lines};
 use tsunagu_kubectl::print::age;
 use tsunagu_kubectl::{Lines, placeholder};
-use tsunagu_model::cluster::{Blocker, Rule};
+use tsunagu_model::cluster::{Blocker, Operation, Rule};
 use tsunagu_model::time::Millis;
 
 /// The line range of a value that does not come from the input.
@@ -162,6 +162,13 @@ fn explain_inconclusive<'d>(
                 "ほかの Pod と競合しています。先に確保できれば解消しますが、できなければ対処しない限り復旧しません。",
                 "It is competing with another pod for the same resource, and will recover only if it gets that resource first."
             );
+        } else if most_likely.resolution == Resolution::Unknown
+            && is_held_on_out_of_service_node(subject, most_likely)
+        {
+            diagnostic.outlook = localized!(
+                "ボリュームがデタッチされると解消します。ただし、退避された Pod の代わりの Pod などが先にボリュームを確保した場合は、対処が必要です。",
+                "This will resolve when the volume is detached, unless another pod, such as the replacement for the evicted pod, gets the volume first."
+            );
         }
         questions.push(
             most_likely
@@ -171,15 +178,39 @@ fn explain_inconclusive<'d>(
                 .unwrap_or(fallback),
         );
     }
-    // The outlook of a known error does not mention the taint, so a question about it would seem
-    // unrelated to the error.
-    if diagnostic.known_error.is_some()
-        && matches!(questions.first(), Some(Question::OutOfService(_)))
-    {
-        questions = vec![fallback];
+    // The out-of-service taint would end the wait, but it is unrelated to an error that the input
+    // reports. Explain the error instead of asking about the taint.
+    if matches!(questions.first(), Some(Question::OutOfService(_))) {
+        if diagnostic.known_error.is_some() {
+            questions = vec![fallback];
+        } else if diagnostic.cause == Cause::DetachFailed && has_unmount_error(most_likely) {
+            let explained = build(most_likely, &most_likely.chain, Resolution::Never);
+            diagnostic.reasons = explained.reasons;
+            diagnostic.log_step = explained.log_step;
+            diagnostic.outlook = persistent_error_outlook();
+            questions = vec![fallback];
+        }
     }
     diagnostic.add_known_fix();
     (diagnostic, questions)
+}
+
+/// Returns whether a pod is waiting for another pod's volume on a node that has the out-of-service
+/// taint.
+fn is_held_on_out_of_service_node(subject: Subject<'_>, outcome: &Outcome) -> bool {
+    subject.kind() == Kind::Pod
+        && outcome.chain.iter().any(|blocker| {
+            let Objects { pod, node, .. } = outcome.objects(&blocker.refs);
+            node.out_of_service_taint().is_some() && pod.name() != name(subject)
+        })
+}
+
+/// Returns whether an outcome includes a failing unmount whose error message is in the input.
+fn has_unmount_error(outcome: &Outcome) -> bool {
+    outcome.hypothesis.failures.iter().any(|failure| {
+        matches!(failure.operation, Operation::Unmount(_))
+            && matches!(failure.symptom, Symptom::Message(..))
+    })
 }
 
 /// Returns when an object started to wait for the step that blocks it, if the input shows that.

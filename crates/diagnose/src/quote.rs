@@ -30,3 +30,22 @@ pub(crate) fn quote_match(text: &str, pattern: &Pattern) -> String {
     }
     shorten(&isolate(text, Some(pattern)), Some(pattern))
 }
+
+/// Returns whether `line` is a plain sentence, such as a hint, that belongs to the `error` above it.
+pub(crate) fn is_hint(error: &str, line: &str) -> bool {
+    error.contains(": ") && !line.contains(':') && line.starts_with(char::is_uppercase)
+}
+
+/// Adds a period to `quote` where only a line break separates an error in `entry` from its hint.
+/// `entry` may contain credentials, because none of its text is added.
+pub(crate) fn separate_hints(mut quote: String, entry: &str) -> String {
+    let lines: Vec<String> = entry.lines().map(normalize).collect();
+    for [error, hint] in lines.array_windows() {
+        if is_hint(error, hint)
+            && let Some(end) = error.chars().next_back().filter(|c| c.is_alphanumeric())
+        {
+            quote = quote.replacen(&format!("{end} {hint}"), &format!("{end}. {hint}"), 1);
+        }
+    }
+    quote
+}

@@ -48,6 +48,8 @@ texts! {
         Confirm: "原因の確認", "Confirm";
         Fix: "対処", "Fix";
         Fixes: "対処（安全な順）", "Fixes, safest first";
+        OptionalAction: "任意の対処", "Optional action";
+        OptionalActions: "任意の対処（安全な順）", "Optional actions, safest first";
         ManifestFixes: "修正案", "Suggested changes";
         Cost: "影響", "Cost";
         Simulation: "シミュレーション", "Simulation";
@@ -98,14 +100,6 @@ texts! {
         SiteDown: "拠点が 1 つ停止", "A whole site is down";
         Etcd: "etcd にリーダーがいない", "etcd has no leader";
         Manifests: "適用前のマニフェスト", "Manifests before they are applied";
-    }
-}
-
-impl Label {
-    /// Returns the heading for a list of `count` fixes that is ordered by safety.
-    #[must_use]
-    pub fn for_fixes(count: usize) -> Label {
-        if count == 1 { Label::Fix } else { Label::Fixes }
     }
 }
 

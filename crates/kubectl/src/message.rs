@@ -110,6 +110,11 @@ impl Message {
             .map(|(_, value)| value.as_str())
     }
 
+    /// Returns whether both messages report the same failure, whatever text precedes it.
+    pub(crate) fn has_same_error(&self, other: &Message) -> bool {
+        self.kind == other.kind && self.get("error").is_some() && self.captures == other.captures
+    }
+
     /// Returns the names of the pods listed in a Multi-Attach error, without the `namespace/`
     /// prefix that they have in logs.
     pub fn pods(&self) -> Vec<&str> {
@@ -231,14 +236,27 @@ impl Message {
     }
 }
 
-/// Collapses whitespace, and removes the backslashes with which logs escape quotation marks.
+/// Collapses whitespace, and restores the quotation marks that were escaped or replaced.
 fn normalize(text: &str) -> String {
-    if text.contains('\\') {
+    let text = if text.contains('\\') {
         let text = text.replace("\\n\"", "\"").replace("\\\"", "\"");
         collapse_whitespace(&text.replace("\\n", " "))
     } else {
         collapse_whitespace(text)
+    };
+    restore_double_quotes(&text).unwrap_or(text)
+}
+
+/// Replaces the single quotation marks in the first clause of a message with double ones, if the
+/// message is recognized only in that form. Some tools convert them when they export text.
+fn restore_double_quotes(text: &str) -> Option<String> {
+    let (clause, rest) = text.split_at(text.find(": ").unwrap_or(text.len()));
+    if !clause.contains('\'') || clause.contains('"') {
+        return None;
     }
+    let restored = clause.replace('\'', "\"") + rest;
+    let is_known = |text: &str| classify(MESSAGES, &MESSAGE_INDEX, text).is_some();
+    (is_known(&restored) && !is_known(text)).then_some(restored)
 }
 
 /// Returns the description in `rpc error: code = … desc = …`. Any other error is returned

@@ -187,7 +187,7 @@ fn next_step_list(steps: &[LocalizedNextStep], lang: Lang) -> Html {
 pub(super) fn fixes_label(diagnostic: &LocalizedDiagnostic) -> Label {
     match diagnostic.finding {
         Some(_) => Label::ManifestFixes,
-        None => Label::for_fixes(diagnostic.fixes.len()),
+        None => diagnostic.fixes_label(),
     }
 }
 

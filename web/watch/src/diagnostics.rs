@@ -117,7 +117,7 @@ fn diagnosis(view: &View, diagnostic: &LocalizedDiagnostic) -> Html {
             { background(diagnostic, lang) }
             { confirmation(diagnostic, lang) }
             if !diagnostic.fixes.is_empty() {
-                <h3>{ why::Label::for_fixes(diagnostic.fixes.len()).text(lang) }</h3>
+                <h3>{ diagnostic.fixes_label().text(lang) }</h3>
                 <ul class="fixes">
                     { for fixes }
                 </ul>

@@ -52,6 +52,22 @@ pub(super) fn render(
     if !diagnoses.next_steps.is_empty() {
         let _ = writeln!(text, "{BOLD}{}{BOLD:#}", Label::NextStep.text(lang));
         for steps in diagnoses.next_steps.chunk_by(|a, b| a.topic == b.topic) {
+            if let [step] = steps
+                && repeats_confirmation(diagnoses, &step.command)
+            {
+                let topic = &step.topic;
+                let label = Label::Confirm.text(lang);
+                let _ = match lang {
+                    Lang::Ja => writeln!(
+                        text,
+                        "  {topic}を確認するには、「{label}」のコマンドを実行します。"
+                    ),
+                    Lang::En => {
+                        writeln!(text, "  To check {topic}, run the command under {label}.")
+                    }
+                };
+                continue;
+            }
             let _ = writeln!(text, "  {}", steps[0].instruction(lang));
             for step in steps {
                 let _ = writeln!(text, "    {VERBATIM}{}{VERBATIM:#}", step.command);
@@ -79,6 +95,27 @@ pub(super) fn render(
         let _ = writeln!(text, "{DIM}{}{DIM:#}", explain_hint(rule, lang));
     }
     text
+}
+
+/// Returns whether there is exactly one Confirm section, and it has the same command. Placeholders
+/// such as `POD_NAME` and the table format of etcdctl are ignored.
+fn repeats_confirmation(diagnoses: &Diagnostics, command: &str) -> bool {
+    let items = diagnoses.items.iter();
+    let confirmations: Vec<_> = items.filter_map(|item| item.confirm.as_ref()).collect();
+    let [confirm] = confirmations[..] else {
+        return false;
+    };
+    let is_placeholder = |word: &str| word.chars().all(|c| c.is_ascii_uppercase() || c == '_');
+    let essential_words = |command: &str| -> Vec<String> {
+        command
+            .replace(" -n NAMESPACE", "")
+            .replace(" -w table", "")
+            .split(' ')
+            .filter(|word| !is_placeholder(word))
+            .map(String::from)
+            .collect()
+    };
+    essential_words(&confirm.command) == essential_words(command)
 }
 
 /// Returns whether a diagnosis is inconclusive and does not identify a known error either.
@@ -147,7 +184,7 @@ fn render_diagnosis(
         }
     }
     if !diagnosis.fixes.is_empty() {
-        let label = Label::for_fixes(diagnosis.fixes.len());
+        let label = diagnosis.fixes_label();
         let _ = writeln!(text, "\n{BOLD}{}{BOLD:#}", label.text(lang));
     }
     if let [only] = &diagnosis.fixes[..] {

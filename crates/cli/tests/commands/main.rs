@@ -212,3 +212,16 @@ fn the_hint_to_query_the_cluster_names_the_namespace_if_there_is_only_one() {
         assert!(out(&output).ends_with(&hint), "{}", out(&output));
     }
 }
+
+#[test]
+fn the_next_step_does_not_repeat_the_command_under_confirm() {
+    let input = "MountVolume.SetUp failed for volume \"data\" : mount failed: exit status 32 \
+                 Mounting command: mount Mounting arguments: -t\n";
+    let output = run_with_stdin(&mut cli(&["why", "--lang", "en"]), input);
+    let text = out(&output);
+    assert_eq!(text.matches("kubectl describe pod").count(), 1, "{text}");
+    assert!(text.contains("run the command under Confirm."), "{text}");
+
+    let json = as_json(&run_with_stdin(&mut cli(&["why", "--json"]), input));
+    assert_eq!(json["ask"][0]["command"], "kubectl describe pod");
+}

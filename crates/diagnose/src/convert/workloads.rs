@@ -73,6 +73,14 @@ impl<'s> Index<'s> {
             })
     }
 
+    /// Returns whether a StatefulSet numbers its pods from an ordinal other than 0.
+    fn has_start_ordinal(&self, key: WorkloadKey<'_>) -> bool {
+        self.workload(key).is_some_and(|workload| {
+            let mut fields = workload.meta.unmodeled.iter();
+            fields.any(|field| field == "spec.ordinals.start")
+        })
+    }
+
     /// Builds the single-replica workload that replaces an independent pod.
     fn independent_workload(&self, pod: &Pod) -> Option<Workload> {
         let waits_for_termination = match pod.controller()?.0 {
@@ -294,11 +302,18 @@ pub(super) fn add_workloads<'s>(
     workloads: &mut Vec<Workload>,
 ) -> Option<Vec<Option<Owner>>> {
     let mut added = HashMap::new();
+    let scaled = slice.scaled.map(observed::Workload::key);
+    // The model numbers the pods of a StatefulSet from 0. If the real one starts elsewhere, the
+    // model would create pods that should not exist, and delete pods that should.
+    let is_independent = |pod: &'s Pod| {
+        index.is_independent(pod)
+            || workload_key(pod)
+                .is_some_and(|key| Some(key) != scaled && index.has_start_ordinal(key))
+    };
     let managed = slice
         .pods
         .iter()
-        .filter(|pod| !index.is_independent(pod) && !pod.is_finished());
-    let scaled = slice.scaled.map(observed::Workload::key);
+        .filter(|&&pod| !is_independent(pod) && !pod.is_finished());
     for key in scaled
         .into_iter()
         .chain(managed.filter_map(|pod| workload_key(pod)))
@@ -325,7 +340,7 @@ pub(super) fn add_workloads<'s>(
         if pod.is_finished() || index.observed.job_without_retries(pod).is_some() {
             return None;
         }
-        if index.is_independent(pod) {
+        if is_independent(pod) {
             let workload = workloads.push_mut(index.independent_workload(pod)?);
             return Some(Owner {
                 workload: workload.spec.template.name.clone(),

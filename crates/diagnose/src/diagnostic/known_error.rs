@@ -180,12 +180,17 @@ pub(crate) fn uncertain_outlook(rule: &Rule) -> Text {
             "通常は再試行で解消しますが、数時間かかることがあります。",
             "A retry usually succeeds, but the wait can last several hours."
         ),
-        Persistence::Permanent => localized!(
-            "このエラーが現在も続いている場合、対処しない限り復旧しません。",
-            "If the error is still occurring, this will not recover without action."
-        ),
+        Persistence::Permanent => persistent_error_outlook(),
         Persistence::Unknown => Diagnostic::default_outlook(Resolution::Unknown),
     }
+}
+
+/// Returns the outlook for an error that needs action unless it has already stopped.
+pub(crate) fn persistent_error_outlook() -> Text {
+    localized!(
+        "このエラーが現在も続いている場合、対処しない限り復旧しません。",
+        "If the error is still occurring, this will not recover without action."
+    )
 }
 
 /// Returns the command that confirms a rule, with its instruction. Placeholders such as `POD_NAME`

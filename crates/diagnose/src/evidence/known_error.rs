@@ -1,7 +1,7 @@
 //! Matches the messages in the input against the catalog of known errors.
 
 use super::Evidence;
-use crate::quote::quote_match;
+use crate::quote::{is_hint, quote_match};
 use crate::shell::is_object_name;
 use std::ops::Range;
 use tsunagu_catalog::{
@@ -82,11 +82,9 @@ impl KnownError {
             {
                 KnownError::new(found, &text, lines)
             }
-            // A plain sentence below an error, such as a hint, makes sense only with that error.
+            // A hint makes sense only with the error above it.
             Some([.., (error, first), (hint, last)])
-                if error.contains(": ")
-                    && !hint.contains(':')
-                    && hint.starts_with(char::is_uppercase)
+                if is_hint(error, hint)
                     && survives_redaction(error)
                     && survives_redaction(hint) =>
             {
@@ -199,8 +197,18 @@ impl<'s> Evidence<'s> {
 
     /// Returns the known error that an event reports, in its reason or its message.
     pub(crate) fn match_event(&self, event: &Event) -> Option<KnownError> {
-        let text = format!("{} {}", event.reason, event.message.text);
-        self.match_text(&text, &event.message, event.lines, claim_of(event))
+        let (reason, message) = (&event.reason, &event.message);
+        let text = format!("{reason} {}", message.text);
+        let mut error = self.match_text(&text, message, event.lines, claim_of(event))?;
+        // If the match includes the reason, so does the quote. Separate it from the message.
+        let pattern = error.found.pattern;
+        if let Some((first_word, rest)) = error.quote.split_once(' ')
+            && first_word == reason
+            && pattern.locate(&normalize(&message.text)).is_none()
+        {
+            error.quote = format!("{reason}: {rest}");
+        }
+        Some(error)
     }
 
     /// Returns the rules that a log entry or a status message matches, at most one per line.
@@ -262,17 +270,26 @@ impl<'s> Evidence<'s> {
         known.unwrap_or(event.message.fault) == Fault::InUseElsewhere
     }
 
-    /// Returns the catalog's entry for the driver that a message comes from.
+    /// Returns the catalog's entry for the driver that a message comes from. Returns `None` for an
+    /// in-tree plugin, which does not run in the driver's pods.
     pub(crate) fn driver(
         &self,
         message: &Message,
         claim: Option<(&str, &str)>,
     ) -> Option<&'static Driver> {
-        let named_in = |text| catalog().driver_named_in(text);
-        match self.provisioner(message, claim) {
-            Some(provisioner) => named_in(provisioner),
-            None => named_in(&message.text).or_else(|| self.surroundings.only_driver()),
-        }
+        let provisioner = self.provisioner(message, claim);
+        let text = provisioner.unwrap_or(message.text.as_str());
+        let Some(driver) = catalog().driver_named_in(text) else {
+            return match provisioner {
+                Some(_) => None,
+                None => self.surroundings.only_driver(),
+            };
+        };
+        let mut names = driver.provisioners.iter();
+        let is_in_tree =
+            names.any(|name| name.starts_with("kubernetes.io/") && text.contains(name));
+        // A gRPC status shows that CSI migration has redirected the call to the CSI driver.
+        (!is_in_tree || message.grpc_code().is_some()).then_some(driver)
     }
 
     /// Returns the CSI driver or provisioner of the volume that a message is about.

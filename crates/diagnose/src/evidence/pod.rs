@@ -173,6 +173,21 @@ impl<'s> Evidence<'s> {
             .or(event.map(from_event))
     }
 
+    /// Returns whether the scheduler is waiting for the PVC of a pod's generic ephemeral volume to
+    /// be created. A Pending PVC in the input takes precedence over the scheduler's message.
+    pub(crate) fn awaits_ephemeral_claim(&self, pod: &Pod) -> bool {
+        let is_reported = self.scheduler_message(pod).is_some_and(|(message, _)| {
+            message
+                .text
+                .contains("waiting for ephemeral volume controller")
+        });
+        is_reported
+            && !self
+                .claims_of(pod)
+                .into_iter()
+                .any(|claim| self.is_pending(claim))
+    }
+
     /// Returns an event that shows that a pod's volumes are mounted. The sandbox is created and
     /// images are pulled only after that.
     pub(crate) fn mount_evidence(&self, pod: &Pod) -> Option<&'s Event> {

@@ -281,16 +281,16 @@ impl DiagnosticBuilder<'_> {
             self.set_next_step(
                 format!("kubectl get pvc,pv{}", self.namespace_flag),
                 localized!(
-                    "PVC 用に静的にプロビジョニングされた PV があるか",
-                    "whether there is a statically provisioned PV for the PVC"
+                    "この PVC 用の PV が作成済みか(作成済みなら対処が異なります)",
+                    "whether a PV was already created for the PVC (if so, the fix is different)"
                 ),
             );
         } else {
             self.set_next_step(
                 format!("kubectl get pvc,pv,storageclass{}", self.namespace_flag),
                 localized!(
-                    "どの StorageClass があるか、静的にプロビジョニングされた PV があるか",
-                    "which StorageClasses exist, and whether there is a statically provisioned PV"
+                    "どの StorageClass があるか、この PVC 用の PV が作成済みか(作成済みなら対処が異なります)",
+                    "which StorageClasses exist, and whether a PV was already created for the PVC (if so, the fix is different)"
                 ),
             );
         }

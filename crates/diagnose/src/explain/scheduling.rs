@@ -65,9 +65,19 @@ impl<'a> DiagnosticBuilder<'a> {
         true
     }
 
-    /// Explains a pod that is waiting for one of its PVCs to be bound.
+    /// Explains a pod that is waiting for one of its PVCs to be created or bound.
     fn explain_unbound_claim(&mut self, rule: Rule, pod: &Pod) {
         let name = pod.name();
+        let pods = &self.evidence.observed.pods;
+        let observed_pod = pods.get(self.namespace, placeholder::observed_name(name));
+        if observed_pod.is_some_and(|pod| self.evidence.awaits_ephemeral_claim(pod)) {
+            self.diagnostic.headline = localized!(
+                "{name} は、エフェメラルボリュームの PVC が作成されるのを待っています。",
+                "Pod {name} is waiting for the PVC of its ephemeral volume to be created."
+            );
+            self.add_scheduler_reasons(name);
+            return;
+        }
         let claim = self.find_claim(pod, |claim| claim.status.is(ClaimStatus::Pending));
         let claim_name = claim.name();
         let is_unnamed = placeholder::is_placeholder(claim_name);

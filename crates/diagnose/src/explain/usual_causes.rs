@@ -32,6 +32,8 @@ pub(super) fn usual_causes(
     let is_waiting_for_detach = matches!(subject, Subject::Pod(pod) if evidence
         .latest_event(pod, &[MessageKind::AttachedElsewhere, MessageKind::Attached])
         .is_some_and(|event| event.message.kind == MessageKind::AttachedElsewhere));
+    let awaits_ephemeral_claim =
+        matches!(subject, Subject::Pod(pod) if evidence.awaits_ephemeral_claim(pod));
     let mut claims = most_likely.hypothesis.cluster.claims.iter();
     let pending_claim = claims.find(|claim| claim.status.is(ClaimStatus::Pending));
     let mut assumptions = most_likely.hypothesis.assumptions.iter();
@@ -43,6 +45,10 @@ pub(super) fn usual_causes(
         Cause::Unknown if is_uncertain && has_event(MessageKind::BindingFailed) => localized!(
             "スケジューラーはノードを選びましたが、ボリュームがプロビジョニングされませんでした。主な原因は、StorageClass の CSI ドライバーがインストールされていないか、権限やクォータの不足などで失敗していることです。理由は PVC のイベントにあります。",
             "The scheduler selected a node, but no volume was provisioned. Usually the CSI driver of the StorageClass is not installed, or is failing, for example because of missing permissions or quota. See the PVC's events."
+        ),
+        Cause::Unknown if is_uncertain && awaits_ephemeral_claim => localized!(
+            "PVC が作成されない場合、主な原因は、ResourceQuota やアドミッション Webhook による拒否です。理由は Pod の FailedBinding イベントにあります。",
+            "If the PVC is not created, the usual cause is that a ResourceQuota or an admission webhook rejects it. See the pod's FailedBinding event."
         ),
         Cause::Unknown if is_uncertain && let Some(claim) = pending_claim => {
             let has_error = matches!(subject, Subject::Claim(claim) if has_provisioning_failed(evidence, claim));

@@ -12,7 +12,7 @@ use tsunagu_kubectl::observed::{
     Kind, Node, Observation, Owner, Pod, Volume, Workload, is_multi_node, text,
 };
 use tsunagu_kubectl::placeholder;
-use tsunagu_model::cluster::{HOSTNAME, Operator, PodId, VolumeId, WorkloadKind};
+use tsunagu_model::cluster::{HOSTNAME, Operator, PodId, Requirement, VolumeId, WorkloadKind};
 
 /// The size of the sample of nodes that the pod fits on, and of the sample of unschedulable nodes.
 const MAX_NODES: usize = 3;
@@ -402,6 +402,34 @@ impl HypothesisBuilder<'_> {
         }
     }
 
+    /// Returns a topology label, such as the zone, on which two of the PVs disagree, once with a
+    /// value that each of them allows. No node can access both PVs.
+    pub(super) fn conflicting_topologies(
+        &self,
+        volumes: &[VolumeId],
+    ) -> Option<[(String, String); 2]> {
+        // Several terms are alternatives, so a requirement is mandatory only if there is one term.
+        let required: Vec<Requirement> = volumes
+            .iter()
+            .filter_map(|id| affinity(&self.hypothesis.cluster.volumes[id.index()]))
+            .filter(|terms| terms.len() == 1)
+            .flatten()
+            .flat_map(|term| term.expressions)
+            .filter(|required| required.operator == Operator::In && *required.key != *HOSTNAME)
+            .collect();
+        let label = |required: &Requirement| {
+            let value = required.values.first()?;
+            Some((required.key.to_string(), value.to_string()))
+        };
+        required.iter().find_map(|first| {
+            let second = required.iter().find(|other| {
+                let mut values = other.values.iter();
+                other.key == first.key && !values.any(|value| first.values.contains(value))
+            })?;
+            Some([label(first)?, label(second)?])
+        })
+    }
+
     /// Labels each node whose labels are unknown so that it satisfies the pod's node selector and
     /// the node affinity of its PVs. If there is such a node, also drops the affinity and topology
     /// spread constraints of all pods, because they cannot be evaluated without the real labels.
@@ -412,8 +440,16 @@ impl HypothesisBuilder<'_> {
             .iter()
             .map(|label| label.value.clone())
             .collect();
-        let terms = self
-            .add_volumes_of(id)
+        let volumes = self.add_volumes_of(id);
+        let is_unscheduled = self.pod(id).node_name().is_none();
+        // If no node can access all of the PVs, alternate between their topologies.
+        let mut alternating = self
+            .conflicting_topologies(&volumes)
+            .filter(|_| is_unscheduled)
+            .into_iter()
+            .flatten()
+            .cycle();
+        let terms = volumes
             .into_iter()
             .filter_map(|volume_id| affinity(self.volume(volume_id))?.into_iter().next());
         let required = terms
@@ -443,6 +479,10 @@ impl HypothesisBuilder<'_> {
                 .filter(|(key, _)| hosts_pod || key != HOSTNAME)
                 .cloned()
                 .collect();
+            if let Some(label) = alternating.next() {
+                node.labels.retain(|(key, _)| *key != label.0);
+                node.labels.push(label);
+            }
             if !hosts_pod {
                 continue;
             }

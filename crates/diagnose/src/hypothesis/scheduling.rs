@@ -590,6 +590,14 @@ impl HypothesisBuilder<'_> {
         if !is_topology_conflict {
             return;
         }
+        // PVs in different zones conflict wherever the nodes are, so the message does not imply
+        // that either zone lacks a node. `label_nodes` spreads the nodes over both.
+        if self.conflicting_topologies(volumes).is_some() {
+            if !self.observed.lists(Kind::Node) {
+                self.add_node(placeholder::OTHER_NODE);
+            }
+            return;
+        }
 
         let unavailable: Vec<String> = cluster
             .nodes

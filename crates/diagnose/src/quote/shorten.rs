@@ -47,7 +47,25 @@ pub(super) fn shorten(message: &str, pattern: Option<&Pattern>) -> String {
     if has_unpaired_mark(&clauses[..first_kept].concat()) && has_unpaired_mark(&quote) {
         quote.insert(0, '"');
     }
-    quote.trim_end().into()
+    remove_unopened_marks(quote.trim_end())
+}
+
+/// Removes the quotation marks that follow a closing one and have no opening mark. They end nested
+/// quotes whose starts were omitted.
+fn remove_unopened_marks(text: &str) -> String {
+    let mut result = String::new();
+    let mut depth = 0_usize;
+    for c in text.chars() {
+        if c == '"' {
+            match result.chars().next_back() {
+                Some('"') if depth == 0 => continue,
+                None | Some(' ' | '=' | ':' | ',' | '&' | '(' | '[' | '{') => depth += 1,
+                Some(_) => depth = depth.saturating_sub(1),
+            }
+        }
+        result.push(c);
+    }
+    result
 }
 
 /// Omits the unchanged fields from the diff of a spec that the API server appends to a validation

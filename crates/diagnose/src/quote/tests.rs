@@ -1,4 +1,4 @@
-use super::{quote, quote_match};
+use super::{quote, quote_match, separate_hints};
 
 fn quote_around(text: &str, pattern: &str) -> String {
     quote_match(text, &pattern.to_owned().into())
@@ -106,6 +106,25 @@ fn an_omitted_opening_quotation_mark_is_restored() {
         quote_around(&text, "is bent"),
         r#""… the spare disk is bent and cracked". Retrying"#
     );
+}
+
+#[test]
+fn the_closing_marks_of_omitted_quotes_are_removed() {
+    let filler = "the call failed again ".repeat(18);
+    let cause = r#"open "" caused "stat: no such file or directory"#;
+    let text = format!(r#"cannot start: run caused "init caused "{filler}today: {cause}""": bad"#);
+    assert_eq!(quote(&text), format!(r#"cannot start … {cause}": bad"#));
+}
+
+#[test]
+fn a_hint_is_separated_from_the_error_above_it() {
+    for (entry, expected) in [
+        ("mount: bad disk\nCheck it.", "mount: bad disk. Check it."),
+        ("mount: bad disk.\nCheck it.", "mount: bad disk. Check it."),
+        ("mount: bad\ndisk", "mount: bad disk"),
+    ] {
+        assert_eq!(separate_hints(quote(entry), entry), expected);
+    }
 }
 
 #[test]

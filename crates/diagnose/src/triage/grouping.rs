@@ -205,8 +205,10 @@ fn text_without_name(diagnostic: &Diagnostic, name: &str) -> Vec<String> {
 
 /// Lists the object of `member` in the diagnostic of its group.
 fn add_member(group: &mut Diagnostic, member: Diagnostic) {
-    // Also cite the member's error message, because its details may differ.
+    // Also cite the member's error message, if it is the one that the group quotes.
     if let Some((first, other)) = group.known_error.as_ref().zip(member.known_error)
+        && first.quote.eq_ignore_ascii_case(&other.quote)
+        && first.volume == other.volume
         && let Some(quote) = group
             .reasons
             .iter_mut()

@@ -3,7 +3,7 @@
 
 use crate::diagnostic::{Cause, Diagnostic};
 use crate::evidence::{Evidence, PodLifecycle, mentions_storage};
-use crate::quote::quote;
+use crate::quote::{quote, separate_hints};
 use crate::simulation::Resolution;
 use crate::text::{Text, localized};
 use tsunagu_catalog::Operation;
@@ -163,7 +163,8 @@ pub(super) fn diagnose(evidence: &Evidence<'_>, existing: &[Diagnostic]) -> Opti
     let in_event = events.find_map(|event| {
         let text = format!("{} {}", event.reason, event.message.text);
         is_storage_error(&text).then(|| {
-            let mut diagnostic = report(evidence, &event.message, &text, event.lines);
+            let error = quote_error(&event.message);
+            let mut diagnostic = report(evidence, &event.message, &error, &text, event.lines);
             if !event.name.is_empty() {
                 diagnostic.object = event.kind.format_object(&event.name);
                 diagnostic.namespace.clone_from(&event.namespace);
@@ -179,7 +180,9 @@ pub(super) fn diagnose(evidence: &Evidence<'_>, existing: &[Diagnostic]) -> Opti
             .find_map(|entry| {
                 let text = &entry.unredacted;
                 let line = text.lines().find(|line| is_storage_error(line))?;
-                Some(report(evidence, &Message::parse(text), line, entry.lines))
+                let message = Message::parse(text);
+                let error = separate_hints(quote_error(&message), text);
+                Some(report(evidence, &message, &error, line, entry.lines))
             })
     })
 }
@@ -320,14 +323,24 @@ fn describe(line: &str) -> (Kind, Text) {
     }
 }
 
-/// Builds the diagnostic for an unknown error whose object is not known. `line` is the text that
-/// identifies the failed operation.
-fn report(evidence: &Evidence<'_>, message: &Message, line: &str, lines: Lines) -> Diagnostic {
+/// Quotes the error in a message.
+fn quote_error(message: &Message) -> String {
     // An unrecognized message may be a whole log entry, which `Message::error` would cut apart.
-    let error = match message.kind {
+    match message.kind {
         MessageKind::Other => quote(&message.text),
         _ => quote(message.error()),
-    };
+    }
+}
+
+/// Builds the diagnostic for an unknown error whose object is not known. `error` is the quote of
+/// the message, and `line` is the text that identifies the failed operation.
+fn report(
+    evidence: &Evidence<'_>,
+    message: &Message,
+    error: &str,
+    line: &str,
+    lines: Lines,
+) -> Diagnostic {
     let operation = operation(line);
     let (kind, headline) = describe(line);
     let cause = operation.map_or(Cause::Unknown, |operation| {

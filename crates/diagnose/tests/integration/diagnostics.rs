@@ -2,7 +2,7 @@
 
 use crate::support::{Case, Completeness, Grade, Input, all_cases, case, cases};
 use std::sync::LazyLock;
-use tsunagu_diagnose::{Cause, Diagnostics, Resolution, diagnose_all};
+use tsunagu_diagnose::{Cause, Diagnostics, LocalizedDiagnostic, Resolution, diagnose_all};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
 
@@ -257,4 +257,74 @@ fn a_suggested_dump_uses_the_namespace_of_the_pvc() {
     let diagnostics = diagnose_all(&read(&case("field/D14").text()), Lang::En);
     let command = &diagnostics.next_steps[0].command;
     assert!(command.contains(" -n vault"), "{command}");
+}
+
+/// Returns the first English diagnostic of a case.
+fn first_diagnostic(name: &str) -> LocalizedDiagnostic {
+    let mut items = diagnose_all(&read(&case(name).text()), Lang::En).items;
+    items.remove(0)
+}
+
+#[test]
+fn a_volume_on_an_out_of_service_node_may_go_to_the_replacement_of_its_pod() {
+    let item = first_diagnostic("synthetic/out-of-service-taint-just-added-describe");
+    assert_eq!(item.resolution, Resolution::Unknown);
+    assert!(item.outlook.contains("gets the volume first"), "{item:#?}");
+}
+
+#[test]
+fn an_ephemeral_pvc_that_does_not_exist_yet_is_not_called_pending() {
+    let item = first_diagnostic("synthetic/ephemeral-pvc-about-to-be-created");
+    assert!(item.headline.ends_with("to be created."), "{item:#?}");
+    assert!(!format!("{item:?}").contains("Pending"), "{item:#?}");
+}
+
+#[test]
+fn fixes_are_optional_only_if_no_action_is_needed() {
+    for (name, expected) in [
+        ("reported/pvc-waits-for-first-consumer", "Optional action"),
+        (
+            "synthetic/old-pod-force-deleted-on-dead-node",
+            "Optional actions, safest first",
+        ),
+        ("synthetic/etcd-two-of-three-healthy", "Fix"),
+        ("field/C07", "Fixes, safest first"),
+    ] {
+        let label = first_diagnostic(name).fixes_label();
+        assert_eq!(label.text(Lang::En), expected, "{name}");
+    }
+}
+
+#[test]
+fn an_unknown_unmount_error_is_quoted_without_a_question_about_taints() {
+    let input = "UnmountVolume.TearDown failed for volume \"data\" : the widget is bent\n";
+    let diagnostics = diagnose_all(&read(input), Lang::En);
+    assert_eq!(diagnostics.items[0].resolution, Resolution::Unknown);
+    assert!(!diagnostics.next_steps.is_empty());
+    let text = format!("{diagnostics:#?}");
+    assert!(text.contains("the widget is bent"), "{text}");
+    assert!(!text.contains("taint"), "{text}");
+}
+
+#[test]
+fn a_stateful_set_with_a_start_ordinal_recovers_without_pod_zero() {
+    let item = first_diagnostic("regressions/statefulset-ordinals-start-at-one");
+    assert_eq!(item.fixes[0].risk, None, "{item:#?}");
+}
+
+#[test]
+fn pvs_in_two_zones_do_not_imply_that_a_zone_has_no_nodes() {
+    let item = first_diagnostic("synthetic/pvs-in-two-zones-describe");
+    assert_eq!(item.fixes.len(), 2, "{item:#?}");
+    for fix in &item.fixes {
+        assert!(!fix.description.contains("add a node"), "{fix:#?}");
+    }
+}
+
+#[test]
+fn the_next_step_says_why_an_existing_pv_matters() {
+    for name in ["field/A28", "field/C07"] {
+        let steps = diagnose_all(&read(&case(name).text()), Lang::En).next_steps;
+        assert!(steps[0].topic.contains("the fix is different"), "{name}");
+    }
 }

@@ -815,3 +815,37 @@ fn recovery_message_clears_an_error_even_if_it_repeats_the_error_text() {
     assert_eq!(rules(failed), ["ceph-mon-down"]);
     assert_eq!(rules(&format!("{failed}{cleared}")), [""; 0]);
 }
+
+#[test]
+fn a_merged_diagnostic_cites_only_the_lines_that_it_quotes() {
+    let event = |pod: &str, path: &str| {
+        format!(
+            "58s  Warning  FailedMount  pod/{pod}  MountVolume.SetUp failed for volume \"docker\" : \
+             hostPath type check failed: {path} is not a socket file\n"
+        )
+    };
+    for (path, expected) in [("/var/run/docker.sock", 2), ("/run/docker.sock", 1)] {
+        let input = event("a", "/var/run/docker.sock") + &event("b", path);
+        let diagnostic = diagnose_one(&input);
+        assert_eq!(diagnostic.reasons[0].lines.len(), expected, "{input}");
+    }
+}
+
+#[test]
+fn a_quoted_event_reason_is_separated_from_the_message() {
+    let event = "Normal  NodeHasDiskPressure  5m  kubelet  Node a is under pressure\n";
+    let text = format!("{:?}", diagnose_one(event));
+    assert!(text.contains("NodeHasDiskPressure: Node a is"), "{text}");
+}
+
+#[test]
+fn the_logs_of_a_csi_driver_are_not_suggested_for_an_in_tree_plugin() {
+    for (status, expected) in [("", false), ("rpc error: code = Internal desc = ", true)] {
+        let input = format!(
+            "Warning  VolumeResizeFailed  26s  volume_expand  error expanding volume \"shop/data\" \
+             of plugin \"kubernetes.io/aws-ebs\": {status}the widget is bent\n"
+        );
+        let text = format!("{:?}", diagnose_all(&read(&input), Lang::En));
+        assert_eq!(text.contains("ebs-csi-controller"), expected, "{text}");
+    }
+}

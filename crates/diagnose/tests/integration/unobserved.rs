@@ -162,5 +162,5 @@ fn a_bypassed_scheduler_is_only_likely_if_the_input_does_not_show_the_pvc() {
     let diagnostics = tsunagu_diagnose::diagnose_all(&read(event), Lang::En);
     let text = format!("{diagnostics:?}");
     assert!(text.contains("likely because the pod bypasses"), "{text}");
-    assert!(text.contains("kubectl describe pvc data"), "{text}");
+    assert!(text.contains("kubectl describe pvc data -n shop"), "{text}");
 }

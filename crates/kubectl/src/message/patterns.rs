@@ -77,7 +77,7 @@ pub(super) const MESSAGES: &[Pattern<MessageKind>] = table! { MessageKind:
     ChangingOwnership, "setting volume ownership {_}could be slow", "kubelet", "1.17–1.36", "pkg/volume/volume_linux.go";
     ChangingOwnership, "setting volume ownership for {_} is taking longer than expected", "kubelet", "1.33–1.36", "pkg/volume/volume_linux.go";
     ChangingOwnership, "setting volume ownership for {_}, processed {count} files", "kubelet", "1.33–1.36", "pkg/volume/volume_linux.go";
-    MountFailed, "error processing pvc {_}/{claim}: {error}", "kubelet", "1.16–1.36", "pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go";
+    MountFailed, "error processing pvc {namespace}/{claim}: {error}", "kubelet", "1.16–1.36", "pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go";
     MountFailed, "has volumemode {_}, but is specified in volume{_}", "kubelet", "1.16–1.36", "pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go";
     MountTimeout, "unable to attach or mount volumes: unmounted volumes=[{mounts}]{error}", "kubelet", "1.16–1.36", "pkg/kubelet/kubelet.go";
     MountTimeout, r#"unable to mount volumes for pod "{pod}"{error}"#, "kubelet", "1.6–1.15", "pkg/kubelet/kubelet.go";

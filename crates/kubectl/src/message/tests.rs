@@ -82,3 +82,13 @@ fn bare_rpc_error_is_classified_by_event_reason() {
         MessageKind::ProvisioningFailed
     );
 }
+
+#[test]
+fn a_name_in_single_quotation_marks_is_recognized() {
+    let message = Message::parse("MountVolume.SetUp failed for volume 'data' : can't open 'a'");
+    assert_eq!(message.kind, MessageKind::MountFailed);
+    assert_eq!(message.get("volume"), Some("data"));
+    assert_eq!(message.error(), "can't open 'a'");
+    let unknown = "the disk 'data' is bent";
+    assert_eq!(Message::parse(unknown).text, unknown);
+}

@@ -180,7 +180,7 @@ impl ObservedState {
         }
     }
 
-    /// Infers the node or the owner of a pod from an event.
+    /// Infers the node, the namespace or the owner of a pod from an event.
     fn infer_from_event(&mut self, index: usize) {
         let event = &self.events[index];
         let line = event.lines.0;
@@ -214,6 +214,15 @@ impl ObservedState {
                         .any(|other| other.meta.name.starts_with(node));
                 if pod.node.is_none() && !is_truncated {
                     pod.node = fact(node, line);
+                }
+            }
+            // A pod is in the same namespace as its PVCs.
+            MessageKind::MountFailed if event.kind == Kind::Pod => {
+                if let Some(namespace) = event.message.get("namespace")
+                    && let Some(pod) = self.pods.get_mut(&event.namespace, &event.name)
+                    && pod.meta.namespace.is_empty()
+                {
+                    pod.meta.namespace = namespace.into();
                 }
             }
             MessageKind::PodCreated => {

@@ -12,6 +12,8 @@ const MAX_ENTRY_LINES: u32 = 15;
 const ENTRY_PREFIXES: [&str; 10] = [
     "{\"", "[", "time=", "ts=", "t=", "level=", "DEBUG", "INFO", "WARN", "ERROR",
 ];
+/// The text that glog prints before a header if the program has not parsed its flags.
+const GLOG_PREFIX: &str = "ERROR: logging before flag.Parse: ";
 /// The keys under `status` whose values are messages.
 const MESSAGE_KEYS: [&str; 4] = ["message", "error", "errorMessage", "failureReason"];
 
@@ -39,7 +41,8 @@ pub(super) fn add_line(entries: &mut Vec<FreeText>, line: &Line<'_>, template: &
 /// Returns the severity letter of a line that starts with a klog header, such as
 /// `E1210 14:42:01.500487`.
 pub fn klog_severity(line: &str) -> Option<char> {
-    let (header, _) = line.trim_start().split_once(' ')?;
+    let line = line.trim_start().trim_start_matches(GLOG_PREFIX);
+    let (header, _) = line.split_once(' ')?;
     let date = header.strip_prefix(['I', 'W', 'E', 'F'])?;
     let is_date = date.len() == "MMDD".len() && date.bytes().all(|byte| byte.is_ascii_digit());
     header.chars().next().filter(|_| is_date)

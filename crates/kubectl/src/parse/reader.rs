@@ -529,8 +529,13 @@ impl<'t> Reader<'t> {
     fn read_continuation(&mut self, start: &str) -> (String, Option<u32>) {
         let mut text = start.to_owned();
         let mut last_line = None;
+        // A klog header starts the next record of a log. In an event, it can be part of the output
+        // of a command that the message quotes.
+        let is_log = free_text::klog_severity(start).is_some();
         while let Some(line) = self.lines.get(self.position) {
             let ends_message = line.text.is_empty()
+                || (is_log && free_text::klog_severity(&line.text).is_some())
+                || is_delimiter_row(&line.text)
                 || event::parse_row(&line.text, line.number).is_some()
                 || Header::parse(&line.text).is_some()
                 || describe::is_start(&line.text, line.number)
@@ -731,6 +736,7 @@ impl<'t> Reader<'t> {
     /// object, and one of their messages may name it.
     fn infer_involved_object(&mut self, first_event: usize) {
         let group = &mut self.observed.events[first_event..];
+        name_repeated_errors(group);
         for (kind, message_kind, key) in [
             (Kind::Pod, MessageKind::Scheduled, "pod"),
             (Kind::Pvc, MessageKind::Provisioning, "claim"),
@@ -754,6 +760,11 @@ impl<'t> Reader<'t> {
 fn starts_description(line: &Line<'_>) -> bool {
     describe::is_start(&line.text, line.number)
         && Message::parse(&line.text).kind == MessageKind::Other
+}
+
+/// Returns whether a line is the delimiter row of a Markdown table, such as `-- | --`.
+fn is_delimiter_row(line: &str) -> bool {
+    line.bytes().all(|byte| b"-|: ".contains(&byte)) && line.contains('|') && line.contains('-')
 }
 
 /// Returns whether a UUID starts at the end of `before` and continues at the start of `after`.
@@ -783,6 +794,23 @@ fn starts_next_message(current: &str, line: &str) -> bool {
     current.kind.is_progress()
         || next.kind.is_progress()
         || (current.get("volume").is_some() && next.get("volume").is_some())
+}
+
+/// Gives an error without an object name the name from an adjacent event with the same error. A
+/// controller logs both the error and the event that it records for it, in either order.
+fn name_repeated_errors(events: &mut [Event]) {
+    for index in 1..events.len() {
+        for (from, to) in [(index - 1, index), (index, index - 1)] {
+            if events[to].name.is_empty()
+                && !events[from].name.is_empty()
+                && events[to].kind == events[from].kind
+                && events[to].message.has_same_error(&events[from].message)
+            {
+                events[to].namespace = events[from].namespace.clone();
+                events[to].name = events[from].name.clone();
+            }
+        }
+    }
 }
 
 /// Finds an event of `message_kind` that has no involved object, and returns the namespace and name

@@ -98,7 +98,7 @@ pub(super) fn read_status(manifest: &YamlNode<'_>, pod: &mut Pod) {
     // Terminating even in the Succeeded or Failed phase.
     pod.status = if let Some(deleted) = &pod.meta.deletion_requested_at {
         Some(Fact::new(PodStatus::Terminating, deleted.line))
-    } else if let Some((reason, message)) = container_statuses(manifest).find_map(stop_reason) {
+    } else if let Some((reason, message)) = first_stop_reason(manifest) {
         pod.message = message.or(pod.message.take());
         Some(reason)
     } else if phase.is(PodStatus::Succeeded) {
@@ -127,6 +127,18 @@ fn read_conditions(manifest: &YamlNode<'_>, pod: &mut Pod) {
             pod.node_unreachable = Some(Fact::new(true, ready.line));
         }
     }
+}
+
+/// The reason and message of the first container that is waiting or has failed.
+fn first_stop_reason(pod: &YamlNode<'_>) -> Option<(Fact<PodStatus>, TextFact)> {
+    let first_in = |key: &str| pod.list_at(&["status", key]).iter().find_map(stop_reason);
+    let Some((mut reason, message)) = first_in("initContainerStatuses") else {
+        return first_in("containerStatuses");
+    };
+    if reason.value == PodStatus::CrashLoopBackOff {
+        reason.value = PodStatus::InitCrashLoopBackOff;
+    }
+    Some((reason, message))
 }
 
 /// The reason and message of a container that is waiting or has failed. A completed container, such

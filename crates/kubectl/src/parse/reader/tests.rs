@@ -2,6 +2,7 @@
 //! reading it as a whole.
 
 use super::{read, read_in_batches};
+use crate::observed::{Observation, PodStatus};
 use crate::syntax::large_list::{self, Visitor};
 use crate::syntax::tree::YamlNode;
 use crate::syntax::yaml::{Loader, replace_unsupported};
@@ -184,4 +185,50 @@ fn a_line_that_only_resembles_etcdctl_output_is_kept() {
     let state = read("$ cat notes\n+-- disk failed\n");
     assert_eq!(state.unparsed_lines, [(2, 2)]);
     assert_eq!(state.free_text.len(), 1);
+}
+
+#[test]
+fn a_crashing_init_container_in_a_manifest_has_the_init_prefix() {
+    for (key, expected) in [
+        ("initContainerStatuses", PodStatus::InitCrashLoopBackOff),
+        ("containerStatuses", PodStatus::CrashLoopBackOff),
+    ] {
+        let state = read(&format!(
+            "apiVersion: v1\nkind: Pod\nmetadata:\n  name: web-0\nstatus:\n  {key}:\n  \
+             - state:\n      waiting:\n        reason: CrashLoopBackOff\n"
+        ));
+        let pod = state.pods.get("", "web-0").expect("the pod should parse");
+        assert_eq!(pod.status.value(), Some(&expected));
+    }
+}
+
+#[test]
+fn a_message_ends_at_the_next_log_record_or_table_delimiter() {
+    let error = "MountVolume.SetUp failed for volume \"data\" : the disk is bent";
+    let header = "E0812 14:37:48.767489 1 main.go:7]";
+    let glog = format!("ERROR: logging before flag.Parse: {header}");
+    for (text, last_line) in [
+        (format!("{header} {error}\n{header} retrying\n"), 1),
+        (format!("{glog} {error}\n{glog} retrying\n"), 1),
+        (format!("Warning | FailedMount | {error}\n-- | --\n"), 1),
+        (format!("{header} {error}\nand cracked\n"), 2),
+        (format!("{error}\n{header} helper failed\n"), 2),
+    ] {
+        assert_eq!(read(&text).events[0].lines, (1, last_line), "{text}");
+    }
+}
+
+#[test]
+fn a_logged_error_belongs_to_the_object_of_the_event_that_repeats_it() {
+    let failure = "failed to provision volume with StorageClass \"fast\"";
+    for (error, name) in [("the disk is bent", "data"), ("the pool is full", "")] {
+        let state = read(&format!(
+            "E0326 09:06:06.820968 1 controller.go:957] error syncing claim: {failure}: {error}\n\
+             I0326 09:06:06.820994 1 event.go:298] Event(v1.ObjectReference{{\
+             Kind:\"PersistentVolumeClaim\", Namespace:\"shop\", Name:\"data\"}}): \
+             type: 'Warning' reason: 'ProvisioningFailed' {failure}: the disk is bent\n"
+        ));
+        let names = Vec::from_iter(state.events.iter().map(|event| event.name.as_str()));
+        assert_eq!(names, [name, "data"]);
+    }
 }
