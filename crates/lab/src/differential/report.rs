@@ -270,7 +270,9 @@ mod tests {
         report.add(0, &[FalseAlarm, FirstFixManual]);
         report.add(1, &[SetupError]);
         let text = report.to_string();
-        let (_, summary) = text.split_once("\n\n").unwrap();
+        let (_, summary) = text
+            .split_once("\n\n")
+            .expect("a summary follows the table");
         assert_eq!(
             summary,
             "inconclusive: 0.0% (at most 10%)\n\
