@@ -50,9 +50,13 @@ pub(crate) fn namespace_option(namespace: &str) -> String {
 }
 
 /// Returns the options that direct kubectl to the cluster that the input came from, such as
-/// ` --context prod`.
+/// ` --context prod`. If the input mixes clusters, the context is a placeholder, so that a command
+/// fails until the user has chosen one.
 #[must_use]
 pub fn cluster_options(input: &ObservedState) -> String {
+    if input.cluster_ambiguity == Some(ClusterAmbiguity::Mixed) {
+        return " --context CONTEXT".into();
+    }
     let options = [
         ("kubeconfig", input.kubeconfig.as_deref().map(quoted_path)),
         ("context", input.context.as_deref().map(quoted)),
@@ -67,12 +71,12 @@ pub fn cluster_options(input: &ObservedState) -> String {
 pub(crate) fn cluster_warning(input: &ObservedState) -> Option<Text> {
     Some(match input.cluster_ambiguity? {
         ClusterAmbiguity::Mixed => localized!(
-            "入力の途中で kubeconfig またはコンテキストが変わっているため、複数のクラスターの出力が混在している可能性があります。変更を加える前に、kubectl の接続先が正しいクラスターであることを確認してください。",
-            "The input switches to another kubeconfig or context, so it may mix output from different clusters. Before you change anything, make sure that kubectl targets the right cluster."
+            "入力の途中で kubeconfig またはコンテキストが変わっているため、複数のクラスターの出力が混在している可能性があります。クラスターごとに診断し直すか、CONTEXT を問題のあるクラスターのコンテキストに置き換えてください。",
+            "The input switches to another kubeconfig or context, so it may mix output from different clusters. Diagnose each cluster separately, or replace CONTEXT with the context of the affected cluster."
         ),
         ClusterAmbiguity::Unrepeatable => localized!(
-            "入力では、変数や複数の kubeconfig ファイルなど、ここでは再現できない方法でクラスターが選択されています。変更を加える前に、kubectl の接続先が同じクラスターであることを確認してください。",
-            "The input selects its cluster in a way that cannot be repeated here, such as with a variable or several kubeconfig files. Before you change anything, make sure that kubectl targets the same cluster."
+            "入力では、環境変数やコンテキストの切り替えなど、これらのコマンドには反映されない方法でクラスターが選択されています。変更を加える前に、kubectl の接続先が同じクラスターであることを確認してください。",
+            "The input selects its cluster in a way that these commands do not repeat, such as with an environment variable or by switching contexts. Before you change anything, make sure that kubectl targets the same cluster."
         ),
     })
 }

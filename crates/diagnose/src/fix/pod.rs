@@ -7,6 +7,7 @@ use super::simulation::satisfying_label;
 use super::{Context, Intent, Plan, Topic, script};
 use crate::convert::name;
 use crate::diagnostic::action::{Action, Manifest, ObjectRef, PodEdit, WorkloadRef};
+use crate::shell::cluster_options;
 use crate::text::{Text, format_object, localized};
 use std::collections::BTreeSet;
 use tsunagu_kubectl::message::{FilterReason, reasons};
@@ -439,9 +440,10 @@ impl Context<'_> {
             plan.actions
                 .insert(0, Action::Save(Manifest::Pod(object, PodEdit::Reschedule)));
             if !placeholder::is_placeholder(name) {
+                let options = cluster_options(self.input);
                 plan.notes.push(localized!(
-                    "{name} を元に戻すには、ほかの Pod がボリュームを使い終わってから、kubectl create -f {file} を実行します。",
-                    "To restore Pod {name} later, wait until no other pod needs the volume, and then run \"kubectl create -f {file}\"."
+                    "{name} を元に戻すには、ほかの Pod がボリュームを使い終わってから、kubectl create -f {file}{options} を実行します。",
+                    "To restore Pod {name} later, wait until no other pod needs the volume, and then run \"kubectl create -f {file}{options}\"."
                 ));
             }
         }

@@ -112,8 +112,13 @@ fn an_omitted_opening_quotation_mark_is_restored() {
 fn the_closing_marks_of_omitted_quotes_are_removed() {
     let filler = "the call failed again ".repeat(18);
     let cause = r#"open "" caused "stat: no such file or directory"#;
-    let text = format!(r#"cannot start the container: run caused "init caused "{filler}today: {cause}""": bad"#);
-    assert_eq!(quote(&text), format!(r#"cannot start the container … {cause}": bad"#));
+    let text = format!(
+        r#"cannot start the container: run caused "init caused "{filler}today: {cause}""": bad"#
+    );
+    assert_eq!(
+        quote(&text),
+        format!(r#"cannot start the container … {cause}": bad"#)
+    );
 }
 
 #[test]

@@ -24,6 +24,8 @@ pub(crate) enum Gap {
     LimitedScope(String),
     /// A List is truncated.
     Truncated,
+    /// The input switches to another cluster after some of its output.
+    MixedClusters,
     /// The pods come from `kubectl get` tables or `kubectl describe` output.
     NoManifests,
     /// The state of this object contradicts the rest of the input.
@@ -80,6 +82,7 @@ impl Gap {
                 | Gap::MissingObject(_)
                 | Gap::LimitedScope(_)
                 | Gap::Truncated
+                | Gap::MixedClusters
                 | Gap::NoManifests
         )
     }
@@ -107,6 +110,10 @@ impl Gap {
             Gap::Truncated => localized!(
                 "入力の YAML または JSON が途中で切れているか、不正な形式です。",
                 "A YAML or JSON document in the input is truncated or malformed."
+            ),
+            Gap::MixedClusters => localized!(
+                "入力に複数のクラスターの出力が混在している可能性があります。",
+                "The input may mix output from different clusters."
             ),
             Gap::NoManifests => localized!(
                 "入力に Pod の spec がありません。含めるには、kubectl get に -o yaml を付けてください。",

@@ -10,7 +10,8 @@ use crate::text::{Text, format_object, localized};
 use std::collections::HashSet;
 use tsunagu_kubectl::message::MessageKind;
 use tsunagu_kubectl::observed::{
-    Claim, ClaimStatus, Event, Kind, Node, Observation, Pod, PodStatus, VolumeStatus, lines,
+    Claim, ClaimStatus, ClusterAmbiguity, Event, Kind, Node, Observation, ObservedState, Pod,
+    PodStatus, VolumeStatus, lines,
 };
 
 /// The number of seconds after a Multi-Attach error during which the volume may still be attached
@@ -125,7 +126,7 @@ fn summarize(mut pods: Vec<Diagnostic>, claims: Vec<Diagnostic>) -> Option<Diagn
 }
 
 /// Adds caveats to healthy diagnostics if the input is incomplete. Suggests what else to check, and
-/// marks them as inconclusive if a YAML or JSON document is truncated or malformed.
+/// marks them as inconclusive if the input is damaged or mixes clusters.
 pub(super) fn qualify(evidence: &Evidence<'_>, diagnostics: &mut [Diagnostic]) {
     // Suggest checking the nodes and PVs if the input omits them. A pod stays Running for a while
     // after its node fails, and a PVC stays Bound after the deletion of its PV is requested.
@@ -142,18 +143,32 @@ pub(super) fn qualify(evidence: &Evidence<'_>, diagnostics: &mut [Diagnostic]) {
         ));
     }
 
-    if evidence.observed.has_incomplete_document {
+    if let Some(caveat) = unreliable_input(evidence.observed) {
         let healthy = diagnostics
             .iter_mut()
             .filter(|diagnostic| diagnostic.resolution == Resolution::Healthy);
         for diagnostic in healthy {
             diagnostic.resolution = Resolution::Unknown;
             diagnostic.cause = Cause::Unknown;
-            diagnostic.outlook = localized!(
-                "ただし、入力の YAML または JSON が途中で切れているか壊れているため、問題を見落としている可能性があります。",
-                "However, YAML or JSON in the input is truncated or malformed, so a problem may have been missed."
-            );
+            diagnostic.outlook = caveat.clone();
         }
+    }
+}
+
+/// Returns why the input cannot show that an object is healthy, if there is such a reason.
+fn unreliable_input(observed: &ObservedState) -> Option<Text> {
+    if observed.has_incomplete_document {
+        Some(localized!(
+            "ただし、入力の YAML または JSON が途中で切れているか壊れているため、問題を見落としている可能性があります。",
+            "However, YAML or JSON in the input is truncated or malformed, so a problem may have been missed."
+        ))
+    } else if observed.cluster_ambiguity == Some(ClusterAmbiguity::Mixed) {
+        Some(localized!(
+            "ただし、入力に複数のクラスターの出力が混在している可能性があるため、問題を見落としているかもしれません。クラスターごとに診断してください。",
+            "However, the input may mix output from different clusters, so a problem may have been missed. Diagnose each cluster separately."
+        ))
+    } else {
+        None
     }
 }
 

@@ -7,7 +7,8 @@ use super::target::Target;
 use crate::convert::{Index, workload_key};
 use crate::simulation::coverage::{Coverage, Gap};
 use tsunagu_kubectl::observed::{
-    Kind, Node, Observation, ObservedState, Pod, ResourceQuota, VolumeStatus, Workload, fact,
+    ClusterAmbiguity, Kind, Node, Observation, ObservedState, Pod, ResourceQuota, VolumeStatus,
+    Workload, fact,
 };
 use tsunagu_kubectl::parse::KubectlArgs;
 use tsunagu_model::cluster::PodImpact;
@@ -56,6 +57,9 @@ pub(super) fn input_gaps(observed: &ObservedState, action: &Action) -> Vec<Gap> 
         .collect();
     if observed.has_incomplete_document {
         gaps.push(Gap::Truncated);
+    }
+    if observed.cluster_ambiguity == Some(ClusterAmbiguity::Mixed) {
+        gaps.push(Gap::MixedClusters);
     }
     if observed
         .pods

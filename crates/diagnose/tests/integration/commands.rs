@@ -1,6 +1,6 @@
 //! Tests that suggested commands are safe to paste into a terminal that has access to a cluster.
 
-use tsunagu_diagnose::{LocalizedFix, NameStyle, diagnose_all, minimize};
+use tsunagu_diagnose::{LocalizedFix, NameStyle, Resolution, diagnose_all, minimize};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
 
@@ -56,7 +56,7 @@ fn one_selected_cluster_is_repeated_without_a_warning() {
     for command in [
         "$ kubectl --context 'my prod'",
         "$ kubectl config get-contexts\n$ kubectl --context=\"my prod\"",
-        "$ kubectl config use-context 'my prod'\nSwitched to context \"my prod\".\n$ kubectl",
+        "$ kubectl --context typo get ns\nerror: context \"typo\" does not exist\n$ kubectl --context 'my prod'",
         "$ kubectl --context 'my prod' get ns\n$ etcdctl version\n$ kubectl --context 'my prod'",
     ] {
         let text = format!("{command} get no,po\n{STUCK}");
@@ -69,16 +69,68 @@ fn one_selected_cluster_is_repeated_without_a_warning() {
 }
 
 #[test]
-fn fixes_warn_if_the_input_switches_clusters() {
+fn comments_and_commands_without_cluster_output_do_not_change_the_cluster() {
+    for (comment, after) in [
+        (" # not --context dev", ""),
+        ("", "$ kubectl version --client\nClient Version: v1.34.3"),
+        (
+            "",
+            "$ kubectl get ns --context dev\nerror: context \"dev\" does not exist",
+        ),
+        (
+            "",
+            "$ cat pvc.yaml\napiVersion: v1\nkind: PersistentVolumeClaim\nmetadata:\n  name: a",
+        ),
+    ] {
+        let observed = read(&format!(
+            "$ kubectl get no,po --context prod{comment}\n{STUCK}{after}\n"
+        ));
+        assert_eq!(
+            observed.context.as_deref(),
+            Some("prod"),
+            "{comment}{after}"
+        );
+        assert_eq!(observed.cluster_ambiguity, None, "{comment}{after}");
+    }
+}
+
+#[test]
+fn commands_need_a_context_if_the_input_switches_clusters() {
     for (before, after) in [
         ("$ kubectl --context prod get no,po\n", "$ kubectl get pvc"),
+        ("$ kubectl --context prod get no,po\n", "$ kc get pvc"),
         ("$ KUBECONFIG=/a kubectl get no,po\n", "$ kubectl get pvc"),
         ("$ kubectl get no,po\n", "$ kubectl config use-context dev"),
         ("$ kubectl get no,po\n", "export KUBECONFIG=/a"),
+        ("$ kubectl get no,po\n", "% unset KUBECONFIG"),
         ("", "$ kubectl --context prod get pvc"),
     ] {
-        let text = format!("{before}{STUCK}{after}\n");
+        let text = format!("{before}{STUCK}{after}\nNo resources found\n");
         assert!(warns_about_cluster(&text, "different clusters"), "{text}");
+        let suggested = commands(&text);
+        assert_eq!(
+            suggested.matches("kubectl ").count(),
+            suggested.matches(" --context CONTEXT").count(),
+            "{suggested}"
+        );
+    }
+}
+
+#[test]
+fn a_healthy_object_in_another_cluster_does_not_hide_a_problem() {
+    let output = |context: &str, status: &str| {
+        format!(
+            "$ kubectl get pvc --context {context}\n\
+             NAME   STATUS   VOLUME   CAPACITY   ACCESS MODES   STORAGECLASS   AGE\n\
+             data   {status:8} pv-a     1Gi        RWO            gp3            9d\n"
+        )
+    };
+    for (context, expected) in [("prod", Resolution::Healthy), ("dev", Resolution::Unknown)] {
+        let observed = read(&(output("prod", "Lost") + &output(context, "Bound")));
+        assert_eq!(
+            diagnose_all(&observed, Lang::En).items[0].resolution,
+            expected
+        );
     }
 }
 
@@ -90,7 +142,17 @@ fn fixes_warn_if_the_selection_of_the_cluster_cannot_be_repeated() {
         "$ export KUBECONFIG=/a && kubectl get no,po",
         "$ kubectl --kubeconfig ~/$(evil) get no,po",
         "$ kubectl --kubeconfig=x';evil get no,po",
+        "$ kubectl --kubeconfig=x'>evil get no,po",
+        r"$ kubectl --kubeconfig .\prod.yaml get no,po",
+        "$ kubectl get no,po --context prod>out.txt",
         "$ kubectl --context $CONTEXT get no,po",
+        "export KUBECONFIG=/a\nkubectl get no,po",
+        "    $ export KUBECONFIG=/a\n$ kubectl get no,po",
+        "set -x KUBECONFIG /a\n$ kubectl get no,po",
+        "$ kubectl config use-context dev\n$ kubectl get no,po",
+        "$ kubectl config use-context dev\n$ switch-to-prod\n$ kubectl get no,po",
+        "$ aws eks update-kubeconfig --name prod\n$ kubectl get no,po",
+        "$ kc get no,po --context prod",
         "$ kubectl --server https://prod get no,po",
         "$ kubectl get no,po \\\n    --context prod",
         "$ sudo kubectl get no,po",
@@ -128,7 +190,6 @@ fn commands_use_the_kubeconfig_of_the_input() {
         ("\"$HOME/.kube/prod\"", "~/.kube/prod"),
         ("'/etc/my cluster'", "'/etc/my cluster'"),
         ("~/(evil)", "~/'(evil)'"),
-        ("x'>evil", r"'x'\''>evil'"),
     ] {
         let suggested = commands(&format!(
             "$ kubectl --kubeconfig={pasted} get no,po\n{STUCK}"
@@ -157,9 +218,7 @@ fn a_kubeconfig_variable_is_treated_like_the_option() {
         "root@edge-3:~# KUBECONFIG='/etc/adhoc' AWS_PROFILE=prod kubectl",
         "# KUBECONFIG=/etc/adhoc kubectl",
         "$ KUBECONFIG=/etc/adhoc NOTE='two words' kubectl",
-        "export KUBECONFIG=/etc/adhoc\nkubectl",
         "$ export KUBECONFIG=/etc/other\n$ KUBECONFIG=/etc/adhoc kubectl",
-        "$ kubectl config use-context staging\n$ export KUBECONFIG=/etc/adhoc\n$ kubectl",
         "$ sudo env KUBECONFIG=/etc/adhoc kubectl",
         "$ KUBECONFIG=/etc/other kubectl --kubeconfig /etc/adhoc",
     ] {

@@ -1064,6 +1064,17 @@ fn a_failed_job_that_is_cleaned_up_deletes_its_pvc() {
 }
 
 #[test]
+fn a_dump_that_mixes_clusters_is_inconclusive() {
+    let tail = "$ kubectl get pdb -A --context dev\nNo resources found\n";
+    let input = read(&(dump(&objects(|_| ())) + tail));
+    assert_verdict(
+        what_if(&input, &drain_action("a"), Lang::En).unwrap(),
+        Verdict::Unknown,
+        "different clusters",
+    );
+}
+
+#[test]
 fn a_forbidden_or_truncated_list_is_not_treated_as_empty() {
     for (tail, reason) in [
         (

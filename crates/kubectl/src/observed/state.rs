@@ -17,7 +17,7 @@ use tsunagu_model::volume::ReclaimPolicy;
 pub enum ClusterAmbiguity {
     /// The input switches to another kubeconfig or context after some of its output.
     Mixed,
-    /// The input selects its cluster in a way that `--kubeconfig` and `--context` cannot repeat.
+    /// The input selects its cluster in a way that is not repeated, such as an exported variable.
     Unrepeatable,
 }
 
@@ -85,11 +85,11 @@ pub struct ObservedState {
     /// The kinds for which the input has a complete list. An object that is not in such a list does
     /// not exist.
     pub listed: Vec<Kind>,
-    /// The context that the last command in the input used, unless it is the default. Suggested
-    /// commands repeat it, so that they target the same cluster.
+    /// The context that the command lines in the input name, if any. Suggested commands repeat it,
+    /// so that they target the same cluster.
     pub context: Option<String>,
-    /// The path of that command's kubeconfig, unless it is the default. Suggested commands repeat
-    /// it too. A leading `~/` stands for the home directory.
+    /// The path of the kubeconfig that the command lines name, if any. Suggested commands repeat it
+    /// too. A leading `~/` stands for the home directory.
     pub kubeconfig: Option<String>,
     /// Set if `context` and `kubeconfig` may not identify the cluster of all the output.
     pub cluster_ambiguity: Option<ClusterAmbiguity>,

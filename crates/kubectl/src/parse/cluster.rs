@@ -1,137 +1,144 @@
-//! Tracks which cluster the commands in the input were run against, so that suggested commands can
+//! Determines which cluster the output in the input came from, so that suggested commands can
 //! target the same one.
+//!
+//! Only what is written on a kubectl command line is repeated. The state of the user's shell is not
+//! tracked, because any alias or tool can change it, and repeating an outdated context would
+//! redirect a destructive command to the wrong cluster.
 
 use super::command::KubectlArgs;
 use crate::observed::{ClusterAmbiguity, ObservedState};
-use crate::syntax::prompt::{command_prefix, is_shell_command, split_words};
-use std::collections::HashMap;
+use crate::syntax::prompt::{command, command_prefix};
 
 /// The characters that show that a word was not passed to kubectl as written.
-const SHELL_SYNTAX: [char; 6] = ['$', '`', '*', ';', '&', '<'];
+const SHELL_SYNTAX: [char; 10] = ['$', '`', '*', ';', '&', '<', '>', '%', '\'', '"'];
 
-/// A kubeconfig and a context in it, as written in the input. `None` stands for the default.
+/// Fragments of the commands that change the default cluster of a shell, and of their output.
+const SWITCHES: [&str; 9] = [
+    "export KUBECONFIG",
+    "config use-context",
+    "config use ",
+    "kubectl ctx",
+    "kubectx",
+    "Switched to context",
+    "eks update-kubeconfig",
+    " get-credentials ",
+    "oc login",
+];
+
+/// A kubeconfig and a context in it, as written on a command line. `None` stands for the default.
 #[derive(Clone, Default, PartialEq)]
 struct Selection {
     kubeconfig: Option<String>,
     context: Option<String>,
 }
 
-/// The state of the user's shell that determines which cluster kubectl connects to.
+/// Attributes each piece of output to the cluster that the command before it selected.
 #[derive(Default)]
 pub(super) struct ClusterTracker {
-    /// The exported value of `KUBECONFIG`.
-    exported: Option<String>,
-    /// The context that `kubectl config use-context` has set in each kubeconfig.
-    current_contexts: HashMap<Option<String>, String>,
-    /// The selection that produced the latest output.
-    latest: Option<Selection>,
+    /// The selection of the latest kubectl command.
+    current: Selection,
+    /// Whether the latest command does not query a cluster, such as `cat` or `kubectl config view`.
+    is_local_command: bool,
+    /// The line number and the selection of the first output from a cluster.
+    first_output: Option<(u32, Selection)>,
     ambiguity: Option<ClusterAmbiguity>,
 }
 
 impl ClusterTracker {
-    /// Records that the input has output. Unless a command preceded it, it is attributed to the
-    /// current selection of the shell.
-    pub(super) fn record_output(&mut self) {
-        if self.latest.is_none() {
-            self.latest = Some(self.select(None, None));
+    /// Records that the latest command printed objects, events or logs, starting at `line_number`.
+    pub(super) fn record_output(&mut self, line_number: u32) {
+        if self.is_local_command {
+            return;
+        }
+        let (_, first) = self
+            .first_output
+            .get_or_insert_with(|| (line_number, self.current.clone()));
+        if *first != self.current {
+            self.ambiguity = Some(ClusterAmbiguity::Mixed);
         }
     }
 
     /// Reads a line that runs kubectl with `args`.
     pub(super) fn read_kubectl(&mut self, line: &str, args: &KubectlArgs) {
+        self.is_local_command = args.verb == "config";
+        if self.is_local_command {
+            return;
+        }
         let prefix = command_prefix(line);
         // As in a shell, the last assignment wins.
-        let variable = prefix.iter().rev().find_map(|word| assigned_path(word));
+        let mut assignments = prefix.iter().rev();
+        let variable = assignments.find_map(|word| word.strip_prefix("KUBECONFIG="));
         let kubeconfig = args.kubeconfig.as_deref().or(variable);
-        let selection = self.select(kubeconfig, args.context.as_deref());
+        // Splitting the line into words has removed the separators of a Windows path.
+        let is_mangled = line.contains('\\');
+        self.current = Selection {
+            kubeconfig: kubeconfig.filter(|_| !is_mangled).map(String::from),
+            context: args.context.clone(),
+        };
 
         let uses_root_kubeconfig = kubeconfig.is_none() && prefix.contains(&"sudo".into());
         let has_several_commands = line.matches("kubectl ").count() > 1;
         if args.may_override_cluster
             || uses_root_kubeconfig
-            || (has_several_commands && mentions_selection(line))
+            || (is_mangled && kubeconfig.is_some())
+            || (has_several_commands && (has_cluster_option(line) || line.contains("KUBECONFIG")))
         {
             self.ambiguity.get_or_insert(ClusterAmbiguity::Unrepeatable);
         }
+    }
 
-        if args.verb != "config" {
-            self.switch_to(&selection);
-            self.latest = Some(selection);
-        } else if !args.name.is_empty() {
-            self.switch_to(&self.select(kubeconfig, Some(&args.name)));
-            self.current_contexts
-                .insert(selection.kubeconfig, args.name.clone());
+    /// Reads a line that runs any other command, which may be an alias of kubectl.
+    pub(super) fn read_other_command(&mut self, line: &str) {
+        self.is_local_command = !resembles_kubectl(line);
+        if !self.is_local_command {
+            self.current = Selection::default();
         }
     }
 
-    /// Reads a line that runs any other command.
-    pub(super) fn read_shell_command(&mut self, line: &str) {
-        let words = split_words(line);
-        let words: Vec<&str> = words.iter().map(String::as_str).collect();
-        self.exported = match words[..] {
-            [.., "export", word] if let Some(path) = assigned_path(word) => Some(path.into()),
-            [.., "unset", "KUBECONFIG"] => None,
-            _ => {
-                if mentions_selection(line) {
-                    self.ambiguity.get_or_insert(ClusterAmbiguity::Unrepeatable);
-                }
-                return;
-            }
-        };
-        self.switch_to(&self.select(None, None));
-    }
-
-    /// Checks whether a line selects a cluster although it is not recognized as a command, for
-    /// example because of an unusual prompt. Indented lines are skipped, because they may be part
-    /// of a script in a manifest.
-    pub(super) fn check_unrecognized(&mut self, line: &str) {
-        if !line.starts_with(' ') && mentions_selection(line) && !is_shell_command(line) {
+    /// Checks whether a line selects a cluster in a way that is not repeated. Indented lines without
+    /// a prompt are skipped, because they may be part of a script in a manifest.
+    pub(super) fn check_line(&mut self, line_number: u32, line: &str) {
+        if line.starts_with(' ') && !line.trim_start().starts_with("$ ") {
+            return;
+        }
+        let is_unrecognized = || command(line).is_none();
+        let switches = SWITCHES.iter().any(|fragment| line.contains(fragment))
+            || (line.contains("KUBECONFIG") && is_unrecognized());
+        let follows_output = matches!(self.first_output, Some((first, _)) if first < line_number);
+        if switches && follows_output {
+            self.ambiguity = Some(ClusterAmbiguity::Mixed);
+        } else if switches
+            || (has_cluster_option(line) && resembles_kubectl(line) && is_unrecognized())
+        {
             self.ambiguity.get_or_insert(ClusterAmbiguity::Unrepeatable);
         }
     }
 
-    /// Stores the latest selection in `observed`, without the parts that an option cannot repeat.
-    pub(super) fn finish(mut self, observed: &mut ObservedState) {
-        let latest = self.latest.take();
-        let latest = latest.unwrap_or_else(|| self.select(None, None));
-        observed.kubeconfig = latest.kubeconfig.as_deref().and_then(literal_path);
-        observed.context = latest.context.clone().filter(|name| is_literal(name));
-
-        let is_incomplete = observed.kubeconfig.is_some() != latest.kubeconfig.is_some()
-            || observed.context != latest.context;
-        observed.cluster_ambiguity = self
-            .ambiguity
-            .or(is_incomplete.then_some(ClusterAmbiguity::Unrepeatable));
-    }
-
-    /// Returns the selection of a command with these options, in the current state of the shell.
-    fn select(&self, kubeconfig: Option<&str>, context: Option<&str>) -> Selection {
-        let kubeconfig = kubeconfig.or(self.exported.as_deref()).map(String::from);
-        let current = self.current_contexts.get(&kubeconfig).map(String::as_str);
-        Selection {
-            context: context.or(current).map(String::from),
-            kubeconfig,
+    /// Stores the selection in `observed`, without the parts that an option cannot repeat.
+    pub(super) fn finish(self, observed: &mut ObservedState) {
+        observed.cluster_ambiguity = self.ambiguity;
+        if self.ambiguity == Some(ClusterAmbiguity::Mixed) {
+            return;
         }
-    }
-
-    /// Marks the input as mixed if it has output from a selection other than `next`.
-    fn switch_to(&mut self, next: &Selection) {
-        if self.latest.as_ref().is_some_and(|latest| latest != next) {
-            self.ambiguity = Some(ClusterAmbiguity::Mixed);
+        let selection = self.first_output.map_or(self.current, |(_, first)| first);
+        observed.kubeconfig = selection.kubeconfig.as_deref().and_then(literal_path);
+        observed.context = selection.context.clone().filter(|name| is_literal(name));
+        if observed.kubeconfig.is_some() != selection.kubeconfig.is_some()
+            || observed.context != selection.context
+        {
+            observed.cluster_ambiguity = Some(ClusterAmbiguity::Unrepeatable);
         }
     }
 }
 
-/// Returns the value of a word that assigns to `KUBECONFIG`.
-fn assigned_path(word: &str) -> Option<&str> {
-    word.strip_prefix("KUBECONFIG=")
+fn resembles_kubectl(line: &str) -> bool {
+    ["kubectl ", " get ", " describe ", " logs "]
+        .iter()
+        .any(|word| line.contains(word))
 }
 
-/// Returns whether a line appears to select a kubeconfig or a context.
-fn mentions_selection(line: &str) -> bool {
-    let has_any = |fragments: &[&str]| fragments.iter().any(|fragment| line.contains(fragment));
-    has_any(&["KUBECONFIG=", "kubectx "])
-        || (line.contains("kubectl ") && has_any(&["--kubeconfig", "--context", "use-context"]))
+fn has_cluster_option(line: &str) -> bool {
+    line.contains("--kubeconfig") || line.contains("--context")
 }
 
 fn is_literal(word: &str) -> bool {

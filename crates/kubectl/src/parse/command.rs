@@ -8,8 +8,7 @@ use crate::syntax::prompt::split_words;
 pub struct KubectlArgs {
     /// The verb, such as `get`, `describe` or `logs`.
     pub verb: String,
-    /// The name of the first requested object, or of the context in `config use-context`. Empty if
-    /// there is none.
+    /// The name of the first requested object, or empty.
     pub name: String,
     /// The number of object names on the command line.
     pub name_count: usize,
@@ -83,7 +82,6 @@ impl KubectlArgs {
         let (verb, kinds, names) = match &positional[..] {
             ["logs", names @ ..] => ("logs", "pod", names),
             [verb @ ("get" | "describe"), kinds, names @ ..] => (*verb, *kinds, names),
-            ["config", "use-context" | "use", names @ ..] => ("config", "", names),
             ["config", ..] => ("config", "", &[][..]),
             _ => return args,
         };

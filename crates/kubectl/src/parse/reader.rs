@@ -147,7 +147,7 @@ impl large_list::Visitor for Reader<'_> {
 
     fn visit_item(&mut self, item: &YamlNode<'_>) {
         self.add_object(item);
-        self.cluster.record_output();
+        self.cluster.record_output(item.line);
     }
 }
 
@@ -158,7 +158,7 @@ impl<'t> Reader<'t> {
         self.lines = lines;
         self.read_all();
         for line in lines {
-            self.cluster.check_unrecognized(&line.text);
+            self.cluster.check_line(line.number, &line.text);
         }
         self.observed.has_incomplete_document |= self.unparsed[first_unparsed..]
             .iter()
@@ -186,20 +186,18 @@ impl<'t> Reader<'t> {
             if text.is_empty() {
                 self.position += 1;
             } else if let Some(pod) = pod_logs::parse_start(text) {
+                self.cluster.record_output(line.number);
                 self.read_pod_logs(pod);
             } else if let Some(command) = command(text) {
                 self.read_command(text, command);
                 self.position += 1;
             } else if PROMPTS.contains(&text.trim()) || is_shell_command(text) {
-                self.cluster.read_shell_command(text);
+                self.cluster.read_other_command(text);
                 self.log_source = FreeText::default();
                 self.described = None;
                 self.position += 1;
             } else {
                 self.read_command_output(line);
-            }
-            if !self.observed.is_empty() {
-                self.cluster.record_output();
             }
             // Always advance, even if no parser consumed the line.
             self.position = self.position.max(before + 1);
@@ -227,8 +225,14 @@ impl<'t> Reader<'t> {
         } else if starts_description(line) {
             self.read_description();
         } else {
+            let event_count = self.observed.events.len();
             self.read_unstructured();
+            // Other text, such as an error from kubectl, says nothing about the cluster.
+            if self.observed.events.len() == event_count && self.log_source.name.is_empty() {
+                return;
+            }
         }
+        self.cluster.record_output(line.number);
     }
 
     /// Whether a YAML or JSON document starts at the current line.
@@ -310,7 +314,9 @@ impl<'t> Reader<'t> {
     fn read_command(&mut self, line: &str, command: &str) {
         let args = KubectlArgs::parse(command);
         self.observed.etcd.read_command(command);
-        if !command.starts_with("etcdctl ") {
+        if command.starts_with("etcdctl ") {
+            self.cluster.read_other_command(line);
+        } else {
             self.cluster.read_kubectl(line, &args);
         }
         self.namespace.clone_from(&args.namespace);

@@ -15,14 +15,17 @@ pub(crate) fn command(text: &str) -> Option<&str> {
 
 /// Returns the words before the [`command`] on a line: the prompt and any environment variables.
 pub(crate) fn command_prefix(text: &str) -> Vec<String> {
-    split_words(&text[..command_start(text).unwrap_or(0)])
+    split_prompt(&text[..command_start(text).unwrap_or(0)])
+}
+
+/// Splits the text before a command into words. There, `#` is a root prompt and not a comment.
+fn split_prompt(text: &str) -> Vec<String> {
+    split_words(&text.replace('#', "$"))
 }
 
 /// Splits text into words as a POSIX shell does, or at whitespace if a quote is not closed.
 pub(crate) fn split_words(text: &str) -> Vec<String> {
-    // A `#` is more often a root prompt than the start of a comment, so treat it as the prompt `$`.
-    shlex::split(&text.replace('#', "$"))
-        .unwrap_or_else(|| text.split_whitespace().map(String::from).collect())
+    shlex::split(text).unwrap_or_else(|| text.split_whitespace().map(String::from).collect())
 }
 
 /// Returns the byte offset of the [`command`] on a line. For the alias `k`, the command includes
@@ -50,7 +53,7 @@ fn command_start(text: &str) -> Option<usize> {
     let start = start.or_else(find_alias)?;
 
     let before = text[..start].trim_end();
-    let prompt = split_words(before)
+    let prompt = split_prompt(before)
         .into_iter()
         .rfind(|word| !is_command_prefix(word));
     let follows_prompt = prompt.is_none_or(|prompt| prompt.ends_with(PROMPT_ENDS));
