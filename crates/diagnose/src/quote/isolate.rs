@@ -1,7 +1,8 @@
 //! Removes the fields, headers, table cells and other records that surround a message.
 //!
 //! The text has already lost its line breaks and escapes, so it cannot be parsed exactly. A step
-//! is therefore skipped if it would remove the match of the catalog's pattern.
+//! is therefore skipped if it would remove the match of the catalog's pattern. Without a pattern,
+//! nothing shows where the root cause is, so text that may be part of the message is kept.
 
 use std::ops::Range;
 use tsunagu_catalog::Pattern;
@@ -10,9 +11,16 @@ use tsunagu_catalog::Pattern;
 const MESSAGE_KEYS: [&str; 3] = ["msg", "message", "log"];
 /// The keys of the fields that hold the underlying error, in lowercase.
 const ERROR_KEYS: [&str; 4] = ["err", "error", "error.message", "stderr"];
-/// The separators of Markdown table cells and inline code, and the text that glog prints before
-/// the header of a record.
-const SEPARATORS: [&str; 4] = [" | ", " -- |", "`", "ERROR: logging before flag.Parse:"];
+/// The text that glog prints before the header of a record.
+const GLOG_NOTICE: &str = "ERROR: logging before flag.Parse:";
+/// The separators of Markdown table cells, inline code and glog records.
+const SEPARATORS: [&str; 4] = [" | ", " -- |", "`", GLOG_NOTICE];
+/// The label of a command's output.
+const OUTPUT_LABEL: &str = " Output:";
+/// The maximum number of words in a table cell that holds a time, an event type or a reason.
+const MAX_CELL_WORDS: usize = 4;
+/// The number of lowercase words from which the text before a log is a message, not a log prefix.
+const MIN_MESSAGE_WORDS: usize = 3;
 /// The headers that can precede a message, each as the strings that it starts and ends with.
 const HEADERS: [(&str, &str); 17] = [
     // A log level in brackets.
@@ -37,7 +45,7 @@ const HEADERS: [(&str, &str); 17] = [
     // A gRPC status.
     ("code = ", " desc = "),
     // The output of a mount command, which systemd-run may have started.
-    (" Output:", " "),
+    (OUTPUT_LABEL, " "),
     ("Running scope as unit", ".scope"),
 ];
 /// The maximum length in bytes of a header.
@@ -79,9 +87,20 @@ pub(super) fn isolate(text: &str, pattern: Option<&Pattern>) -> String {
     let matched = |text: &str| pattern.and_then(|pattern| pattern.locate(text));
 
     let fields = join_fields(text, matched(text)).filter(|fields| is_message(fields));
-    let mut text = fields.as_deref().unwrap_or(text);
-    text = record(text, matched(text));
+    let text = fields.as_deref().unwrap_or(text);
+    let records = match matched(text) {
+        Some(matched) => record(text, matched).to_owned(),
+        None => error_records(strip_cells(text)),
+    };
+    let mut text = records.as_str();
     for (first, last) in HEADERS {
+        // Only the output of a mount command is known to hold the root cause.
+        if first == OUTPUT_LABEL && pattern.is_none() {
+            text = mount_output(text)
+                .filter(|output| is_message(output))
+                .unwrap_or(text);
+            continue;
+        }
         // Try the last header, and then the last one before the match.
         let limits = [Some(text.len()), matched(text).map(|found| found.start)];
         text = limits
@@ -98,6 +117,7 @@ pub(super) fn isolate(text: &str, pattern: Option<&Pattern>) -> String {
     for step in [
         strip_syslog_header,
         strip_prefixes,
+        strip_backticks,
         strip_trailers,
         strip_quotes,
     ] {
@@ -181,8 +201,8 @@ fn value_len(text: &str) -> usize {
         .unwrap_or(text.len())
 }
 
-/// Returns the log record or table cell that contains the match, or else the longest one.
-fn record(text: &str, matched: Option<Range<usize>>) -> &str {
+/// Returns the log record or table cell that contains the match.
+fn record(text: &str, matched: Range<usize>) -> &str {
     let mut separators = klog_headers(text);
     for separator in SEPARATORS {
         // A separator between quotation marks is part of the message, as in `try "dmesg | tail"`.
@@ -203,13 +223,77 @@ fn record(text: &str, matched: Option<Range<usize>>) -> &str {
         records.push(start.min(separator.start)..separator.start);
         start = start.max(separator.end);
     }
-    let record = match matched {
-        Some(matched) => records
-            .into_iter()
-            .find(|record| record.start <= matched.start && matched.end <= record.end),
-        None => records.into_iter().max_by_key(Range::len),
+    records
+        .into_iter()
+        .find(|record| record.start <= matched.start && matched.end <= record.end)
+        .map_or(text, |record| &text[record])
+}
+
+/// Joins the error and fatal klog records with ellipses, or all records if there are none. A
+/// message before the first record is kept too.
+fn error_records(text: &str) -> String {
+    let headers = klog_headers(text);
+    let is_error = |header: &Range<usize>| text[header.start..].starts_with(['E', 'F']);
+    let has_error = headers.iter().any(is_error);
+    let mut records = Vec::new();
+    if let Some(first) = headers.first() {
+        let before = &text[..first.start];
+        let words = before
+            .split(' ')
+            .map(|word| word.trim_end_matches([':', ',', '.']));
+        let is_plain = |word: &&str| !word.is_empty() && word.chars().all(char::is_lowercase);
+        if words.filter(is_plain).count() >= MIN_MESSAGE_WORDS {
+            records.push(before);
+        }
+    }
+    for (index, header) in headers.iter().enumerate() {
+        if is_error(header) || !has_error {
+            let end = headers.get(index + 1).map_or(text.len(), |next| next.start);
+            records.push(&text[header.end.min(end)..end]);
+        }
+    }
+    let records: Vec<&str> = records
+        .into_iter()
+        .map(|record| record.trim_end().trim_end_matches(GLOG_NOTICE).trim())
+        .filter(|record| !record.is_empty())
+        .collect();
+    if records.is_empty() {
+        text.into()
+    } else {
+        records.join(" … ")
+    }
+}
+
+/// Removes the table cells around a message that hold a time, an event type or a reason. Any other
+/// vertical bar may be a pipe in a command.
+fn strip_cells(mut text: &str) -> &str {
+    let is_short = |cell: &str| cell.split_whitespace().count() <= MAX_CELL_WORDS;
+    let is_label = |word: &str| {
+        word.starts_with(|c: char| c.is_ascii_uppercase() || c.is_ascii_digit())
+            && !word.ends_with(':')
     };
-    record.map_or(text, |record| &text[record])
+    while let Some((cell, rest)) = text.split_once("| ")
+        && is_short(cell)
+        && cell.split_whitespace().all(is_label)
+    {
+        text = rest;
+    }
+    while let Some((rest, cell)) = text.rsplit_once(" |") {
+        // Dashes are the rule below the first row of a Markdown table.
+        let cell = cell.trim_matches([' ', '-']);
+        let is_age = is_short(cell) && cell.ends_with(" ago");
+        if !cell.is_empty() && !is_age {
+            break;
+        }
+        text = rest;
+    }
+    text
+}
+
+/// Returns the output of the last mount command in `text`.
+fn mount_output(text: &str) -> Option<&str> {
+    let (_, command) = text.rsplit_once("Mounting command:")?;
+    Some(command.split_once(OUTPUT_LABEL)?.1.trim_start())
 }
 
 /// Returns the ranges of the klog headers, such as `E0927 15:58:28.337564 1 controller.go:957] `.
@@ -277,6 +361,19 @@ fn strip_prefixes(text: &str) -> &str {
         text = rest;
     }
     text
+}
+
+/// Removes the backticks around a message, but not those around code within it. The opening
+/// backtick may already have been removed.
+fn strip_backticks(text: &str) -> &str {
+    let Some(rest) = text.trim_end().strip_suffix('`') else {
+        return text;
+    };
+    match rest.strip_prefix('`') {
+        Some(code) if !code.contains('`') => code,
+        _ if rest.matches('`').count() % 2 == 1 => text,
+        _ => rest,
+    }
 }
 
 /// Cuts a text at the first of the [`TRAILERS`], and removes any final comma. A trailer in square

@@ -11,6 +11,8 @@ const MAX_TOKEN_LEN: usize = 100;
 const TOKEN_END_LEN: usize = 48;
 /// A clause with fewer words is the label of the value after its colon, as in `RetryAfter: 0s`.
 const MIN_CLAUSE_WORDS: usize = 3;
+/// The maximum length in bytes of the words that are kept from a first clause that is too long.
+const MAX_LEAD_LEN: usize = 60;
 
 /// Shortens a message to about [`MAX_LEN`] bytes, and marks each omission with an ellipsis.
 ///
@@ -161,6 +163,23 @@ fn ends_clause(word: &str, words: usize, rest: &str) -> bool {
     word.ends_with([':', '.', ',', ';']) && !is_label && rest.starts_with(char::is_alphabetic)
 }
 
+/// Returns how many of `pieces` to keep if the first clause was split into words, because its first
+/// word alone says nothing.
+fn leading_words(pieces: &[&str]) -> usize {
+    let (mut count, mut len) = (0, 0);
+    for (index, piece) in pieces.iter().enumerate() {
+        len += piece.len();
+        if len > MAX_LEAD_LEN || piece.trim_end().contains(' ') {
+            break;
+        }
+        // A piece may also end at an opening quotation mark.
+        if piece.ends_with(' ') {
+            count = index + 1;
+        }
+    }
+    count
+}
+
 /// Returns which of `clauses` to keep. `matched` is a byte range in their concatenation.
 fn select(clauses: &[&str], matched: Option<Range<usize>>) -> Vec<bool> {
     let last = clauses.len() - 1;
@@ -171,16 +190,22 @@ fn select(clauses: &[&str], matched: Option<Range<usize>>) -> Vec<bool> {
         });
         ends.take_while(|&end| end <= offset).count()
     };
+    let lead = if matched.is_none() {
+        leading_words(clauses)
+    } else {
+        0
+    };
     // The quote grows outward from the end of the match, or else from the root cause.
     let (first, center) = matched.map_or((0, last), |matched| {
         (index_at(matched.start), index_at(matched.end - 1))
     });
     let mut kept = vec![false; clauses.len()];
     (kept[first], kept[center]) = (true, true);
-    let mut len = clauses[first].len();
-    if center != first {
-        len += clauses[center].len();
-    }
+    kept[..lead].fill(true);
+    let mut len: usize = (0..=last)
+        .filter(|&index| kept[index])
+        .map(|index| clauses[index].len())
+        .sum();
     let mut keep_while_fitting = |indices: &mut dyn Iterator<Item = usize>| {
         for index in indices {
             if kept[index] {

@@ -34,9 +34,65 @@ fn a_short_message_is_quoted_whole() {
         r#""fsck" failed for volumes ["a","b"]"#,
         r#""fsck" failed for volume "a""#,
         "10.0.0.5:2049 is unreachable",
+        "failed to execute the volume helper command `zfs mount tank/a`: I/O is suspended",
+        "`zfs mount tank/a` failed, so run `zpool clear`",
+        "command lsblk --noheadings --output NAME,SERIAL | grep abc failed: pool is suspended",
+        "lsblk | grep failed",
+        "pool tank is suspended after I/O failures. Output: none",
     ] {
         assert_eq!(quote(text), text);
     }
+}
+
+#[test]
+fn an_unknown_error_keeps_its_root_cause() {
+    let [info, warning, error, fatal] =
+        ['I', 'W', 'E', 'F'].map(|level| format!("{level}0927 15:58:28.337564 1 main.go:9]"));
+    for (text, expected) in [
+        (
+            format!("helper failed: {info} starting with the default options {error} frozen"),
+            "frozen",
+        ),
+        (
+            format!("{error} frozen {info} cleaning up {fatal} exiting"),
+            "frozen … exiting",
+        ),
+        (
+            format!("{info} starting the helper {warning} frozen"),
+            "starting the helper … frozen",
+        ),
+        (
+            format!("the pool is frozen {error} exiting"),
+            "the pool is frozen … exiting",
+        ),
+        (
+            "Warning | lsblk --all | grep a: frozen | a minute ago".into(),
+            "lsblk --all | grep a: frozen",
+        ),
+        (
+            "`rpc error: code = Internal desc = frozen`".into(),
+            "frozen",
+        ),
+        (
+            "status 32 Mounting command: mount Output: frozen. Output: none".into(),
+            "frozen. Output: none",
+        ),
+    ] {
+        assert_eq!(quote(&text), expected, "{text}");
+    }
+}
+
+#[test]
+fn a_long_first_clause_keeps_its_leading_words() {
+    let filler = "the call failed again ".repeat(30);
+    let quote = quote(&format!(
+        "cannot attach the disk because {filler}today: out of space"
+    ));
+    assert!(
+        quote.starts_with("cannot attach the disk because the call failed again the … ")
+            && quote.ends_with("today: out of space"),
+        "{quote}"
+    );
 }
 
 #[test]

@@ -27,3 +27,19 @@ fn diagnostics_and_share_links_contain_no_credentials() {
         }
     }
 }
+
+#[test]
+fn an_unrecognized_status_is_redacted() {
+    for input in [
+        "NAME   READY   STATUS             RESTARTS   AGE\n\
+         web    0/1     password=hunter2   0          5m\n",
+        "NAME   STATUS             VOLUME   CAPACITY   ACCESS MODES   STORAGECLASS   AGE\n\
+         data   password=hunter2   pv1      1Gi        RWO            fast           5m\n",
+    ] {
+        let output = format!("{:?}", diagnose_all(&read(input), Lang::En));
+        assert!(
+            !output.contains("hunter2") && output.contains("password=[REDACTED]"),
+            "{output}"
+        );
+    }
+}

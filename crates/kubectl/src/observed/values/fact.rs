@@ -1,5 +1,6 @@
 //! Observed values with the input line that they came from, and observed points in time.
 
+use crate::redact::redact;
 use crate::syntax::lines::Lines;
 use std::fmt::Display;
 
@@ -49,7 +50,8 @@ impl<T> Observation<T> for Option<Fact<T>> {
 
 /// Converts observed text to the type of its field.
 pub(crate) fn parsed<T: for<'t> From<&'t str>>(text: TextFact) -> Option<Fact<T>> {
-    text.map(|text| Fact::new(text.value.as_str().into(), text.line))
+    // An unrecognized value is shown as it is, and a damaged row can put any text in a column.
+    text.map(|text| Fact::new(redact(&text.value).as_str().into(), text.line))
 }
 
 /// A string fact that may be unknown.
