@@ -58,8 +58,11 @@ fn claim_name(workload: &Manifest, volume: &str) -> Option<String> {
     let text = |path: &FieldPath, key| workload.text(&path.join(key));
     // A StatefulSet's template takes precedence over a volume with the same name.
     let mut templates = workload.items("spec.volumeClaimTemplates".into());
-    if templates.any(|template| text(&template, "metadata.name") == Some(volume)) {
-        return Some(format!("{volume}-{}-0", workload.name()));
+    if let Spec::Workload(_, set) = &workload.spec
+        && templates.any(|template| text(&template, "metadata.name") == Some(volume))
+    {
+        let start = set.stateful.start_ordinal;
+        return Some(format!("{volume}-{}-{start}", workload.name()));
     }
     let source = group::pod_volumes(workload).find(|path| text(path, "name") == Some(volume))?;
     if workload.has(&source.join("ephemeral")) {

@@ -395,7 +395,8 @@ impl<'m> Run<'m> {
     ) -> Option<WorkloadId> {
         for template in &spec.claim_templates {
             if let Err(reason) = template.validate() {
-                let name = format!("{}-{}-0", template.name, manifest.name());
+                let start = spec.stateful_set_policy.start_ordinal;
+                let name = format!("{}-{}-{start}", template.name, manifest.name());
                 let name = crate::convert::name(&name)?;
                 self.reject_claim(
                     manifest,

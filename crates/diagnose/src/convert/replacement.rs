@@ -15,7 +15,8 @@ impl Index<'_> {
     pub(crate) fn replacement(&self, pod: &Pod) -> Pod {
         // A StatefulSet recreates pods below its partition from their current revision.
         let is_below_partition = |owner: &&Workload| {
-            super::ordinal(pod).is_some_and(|ordinal| ordinal < owner.stateful.partition)
+            super::ordinal(pod)
+                .is_some_and(|ordinal| ordinal < owner.stateful.first_updated_ordinal())
         };
         let Some(owner) = self
             .observed

@@ -73,14 +73,6 @@ impl<'s> Index<'s> {
             })
     }
 
-    /// Returns whether a StatefulSet numbers its pods from an ordinal other than 0.
-    fn has_start_ordinal(&self, key: WorkloadKey<'_>) -> bool {
-        self.workload(key).is_some_and(|workload| {
-            let mut fields = workload.meta.unmodeled.iter();
-            fields.any(|field| field == "spec.ordinals.start")
-        })
-    }
-
     /// Builds the single-replica workload that replaces an independent pod.
     fn independent_workload(&self, pod: &Pod) -> Option<Workload> {
         let waits_for_termination = match pod.controller()?.0 {
@@ -303,17 +295,10 @@ pub(super) fn add_workloads<'s>(
 ) -> Option<Vec<Option<Owner>>> {
     let mut added = HashMap::new();
     let scaled = slice.scaled.map(observed::Workload::key);
-    // The model numbers the pods of a StatefulSet from 0. If the real one starts elsewhere, the
-    // model would create pods that should not exist, and delete pods that should.
-    let is_independent = |pod: &'s Pod| {
-        index.is_independent(pod)
-            || workload_key(pod)
-                .is_some_and(|key| Some(key) != scaled && index.has_start_ordinal(key))
-    };
     let managed = slice
         .pods
         .iter()
-        .filter(|&&pod| !is_independent(pod) && !pod.is_finished());
+        .filter(|&&pod| !index.is_independent(pod) && !pod.is_finished());
     for key in scaled
         .into_iter()
         .chain(managed.filter_map(|pod| workload_key(pod)))
@@ -340,7 +325,7 @@ pub(super) fn add_workloads<'s>(
         if pod.is_finished() || index.observed.job_without_retries(pod).is_some() {
             return None;
         }
-        if is_independent(pod) {
+        if index.is_independent(pod) {
             let workload = workloads.push_mut(index.independent_workload(pod)?);
             return Some(Owner {
                 workload: workload.spec.template.name.clone(),
@@ -389,9 +374,8 @@ fn new_workload(
     }
 }
 
-/// Returns the ordinal at the end of a pod's name. Numbers above `u16::MAX` do not count as
-/// ordinals.
+/// Returns the ordinal at the end of a pod's name. As in Kubernetes, it must fit in an `i32`.
 pub(crate) fn ordinal(pod: &Pod) -> Option<u32> {
     let suffix = pod.meta.name.rsplit('-').next()?;
-    suffix.parse::<u16>().ok().map(u32::from)
+    u32::try_from(suffix.parse::<i32>().ok()?).ok()
 }

@@ -188,14 +188,22 @@ impl HypothesisBuilder<'_> {
     /// the StatefulSet is treated independently.
     fn add_stateful_set(&mut self, pod: &Pod, name: &str, ordered: bool) {
         let node_down = self.is_node_down(pod);
-        let predecessor_count = ordinal(pod).filter(|&count| {
+        let manifest = self
+            .observed
+            .manifest(Kind::StatefulSet, self.namespace, name)
+            .cloned();
+        let start = manifest
+            .as_ref()
+            .map_or(0, |set| set.stateful.start_ordinal);
+        let position = ordinal(pod).and_then(|ordinal| ordinal.checked_sub(start));
+        let predecessor_count = position.filter(|&count| {
             ordered
                 && node_down
                 && count as usize <= MAX_NEIGHBORS
                 && pod.claim_names().all(|claim| claim.ends_with(pod.name()))
         });
         let predecessors = predecessor_count.and_then(|count| {
-            (0..count)
+            (start..start + count)
                 .map(|index| {
                     self.observed
                         .pods
@@ -203,10 +211,6 @@ impl HypothesisBuilder<'_> {
                 })
                 .collect::<Option<Vec<_>>>()
         });
-        let manifest = self
-            .observed
-            .manifest(Kind::StatefulSet, self.namespace, name)
-            .cloned();
 
         let sets = &mut self.hypothesis.cluster.stateful_sets;
         let Some(predecessors) = predecessors else {

@@ -275,6 +275,22 @@ fn scaling_to_zero_protects_the_volumes_of_every_replica() {
         assert!(fix.deletes.is_empty() && warns(&fix, "This fix stops Pods db-"));
     }
     assert_commands(&scale("whenScaled: Retain"), &["scale"]);
+
+    let from_one = input
+        .replace("db-2", "db-3")
+        .replace("db-1", "db-2")
+        .replace("db-0", "db-1")
+        .replace(
+            "podManagementPolicy:",
+            "ordinals: {start: 1}\n    podManagementPolicy:",
+        );
+    let diagnostic = diagnose(&from_one);
+    let fix = fix_with(&diagnostic, "--replicas=0");
+    assert_commands(
+        fix,
+        &[RETAIN, RETAIN, RETAIN, r#""whenScaled":"Retain""#, "scale"],
+    );
+    assert!(warns(fix, "This fix stops Pods db-"), "{fix:#?}");
 }
 
 #[test]

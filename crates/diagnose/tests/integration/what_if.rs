@@ -1209,6 +1209,34 @@ fn a_scale_up_is_inconclusive_if_allowed_topologies_has_several_keys() {
 }
 
 #[test]
+fn scaling_counts_the_replicas_from_the_start_ordinal() {
+    for start in [1, 100_000] {
+        let name = |position: u32| format!("db-{}", start + position);
+        let input = recorded_dump("what-if-scale-down-deletes-pvc")
+            .replace("db-1", &name(1))
+            .replace("db-0", &name(0))
+            .replace(
+                "podManagementPolicy:",
+                &format!("ordinals: {{start: {start}}}\n    podManagementPolicy:"),
+            );
+        let scale_to = |count| what_if(&read(&input), &scale("shop24", count), Lang::En).unwrap();
+
+        let down = scale_to(1);
+        // The PV of the second replica.
+        assert_eq!(
+            down.deletes,
+            ["pv/pvc-7d922eee-1a37-4ec2-81bf-8aa19ac3512e"]
+        );
+        assert!(down.pods.is_empty() && down.unknown.is_empty(), "{down:#?}");
+        assert_verdict(
+            scale_to(3),
+            Verdict::Safe,
+            &format!("{} would run", name(2)),
+        );
+    }
+}
+
+#[test]
 fn a_pod_that_a_deployment_would_add_is_named_after_the_deployment() {
     let observed = read(&recorded_dump("what-if-safe-lose-share"));
     let action = Action::Scale {

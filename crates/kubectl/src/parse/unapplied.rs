@@ -381,6 +381,7 @@ impl Fields<'_> {
             }
         }
         self.count(&"spec.replicas".into())?;
+        self.count(&"spec.ordinals.start".into())?;
         self.one_of(&"spec.strategy.type".into(), &["RollingUpdate", "Recreate"])?;
         self.int_or_percent(&"spec.strategy.rollingUpdate.maxSurge".into())?;
         self.int_or_percent(&"spec.strategy.rollingUpdate.maxUnavailable".into())?;

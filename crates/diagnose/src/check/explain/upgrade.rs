@@ -145,7 +145,8 @@ impl Explainer<'_, '_> {
                     "Helm deletes the objects that the new release no longer has."
                 ),
             ),
-            // The remaining cases are a StatefulSet that is removed, and one that is scaled down.
+            // The remaining cases are a StatefulSet that is removed, and one that is scaled down
+            // or gets a different start ordinal.
             _ if is_removed => (
                 "spec.persistentVolumeClaimRetentionPolicy.whenDeleted".into(),
                 localized!(
@@ -164,8 +165,8 @@ impl Explainer<'_, '_> {
                     "deletes the PVCs of removed replicas"
                 ),
                 localized!(
-                    "アップグレードで {object} がスケールダウンします。spec.replicas を削除した場合も、いったん 1 になります。",
-                    "The upgrade scales {object} down. Removing spec.replicas also resets the count to 1."
+                    "アップグレードで {object} のレプリカが削除されます。spec.replicas を削除した場合も、いったん 1 になります。",
+                    "The upgrade removes replicas of {object}. Removing spec.replicas also resets the count to 1."
                 ),
             ),
         };

@@ -67,7 +67,7 @@ const WORKLOAD: &[Rule] = &[
          progressDeadlineSeconds replicas revisionHistoryLimit selector serviceName strategy \
          template updateStrategy volumeClaimTemplates",
     ),
-    ("spec.ordinals", "start=0"),
+    ("spec.ordinals", "start"),
     ("spec.strategy", "rollingUpdate type=RollingUpdate|Recreate"),
     (
         "spec.updateStrategy",

@@ -114,6 +114,9 @@ fn lacks_pods(manifest: &YamlNode<'_>, kind: Kind, replicas: u32) -> bool {
 fn read_replacement_policy(manifest: &YamlNode<'_>, kind: Kind, workload: &mut Workload) {
     let partition = manifest.parsed_at(&["spec", "updateStrategy", "rollingUpdate", "partition"]);
     workload.stateful = StatefulSetPolicy {
+        start_ordinal: manifest
+            .parsed_at(&["spec", "ordinals", "start"])
+            .unwrap_or(0),
         parallel: manifest.text_at(&["spec", "podManagementPolicy"]) == Some("Parallel"),
         on_delete: manifest.text_at(&["spec", "updateStrategy", "type"]) == Some("OnDelete"),
         partition: partition.unwrap_or(0),

@@ -73,7 +73,7 @@ impl World {
             return;
         }
         let is_missing = |ordinal: &u32| self.replica(workload, *ordinal).is_none();
-        let Some(next) = (0..workload.spec.replicas).find(is_missing) else {
+        let Some(next) = workload.spec.ordinals().find(is_missing) else {
             return;
         };
         let Some((rule, refs)) = self.replica_creation_blocker(workload, next) else {

@@ -95,7 +95,7 @@ impl World {
             pod.owner.is_some_and(|owner| {
                 owner.revision == workload.revision
                     || policy.on_delete
-                    || owner.ordinal < policy.partition
+                    || owner.ordinal < policy.first_updated_ordinal()
             })
         };
         let pods = workload

@@ -329,8 +329,8 @@ impl World {
     /// Returns `true` if a pod needs no replacement. `previous` is the same pod before the
     /// disruption.
     ///
-    /// A stopped pod is surplus if its ordinal is beyond the replica count of its StatefulSet or,
-    /// for other workloads, if enough active pods are left. If the pod was Ready, only Ready pods
+    /// A stopped pod is surplus if its ordinal is outside the range of its StatefulSet or, for
+    /// other workloads, if enough active pods are left. If the pod was Ready, only Ready pods
     /// count. A pod that has no owner, or that is still active (on an unreachable node), is surplus
     /// only if it was inactive before the disruption.
     fn is_surplus(&self, pod: &Pod, previous: &Pod) -> bool {
@@ -340,7 +340,7 @@ impl World {
         let can_replace = |other: &Pod| other.is_active() && (other.ready || !previous.ready);
         let workload = &self.workloads[owner.workload.index()];
         if workload.spec.kind == WorkloadKind::StatefulSet {
-            return owner.ordinal >= workload.spec.replicas;
+            return !workload.spec.ordinals().contains(&owner.ordinal);
         }
         let remaining = workload
             .pods

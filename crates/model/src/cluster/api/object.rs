@@ -359,8 +359,9 @@ impl Workload {
 
     /// Returns the revision at which a StatefulSet creates the pod with this ordinal.
     pub(crate) fn revision_for(&self, ordinal: u32) -> u32 {
+        let policy = self.spec.stateful_set_policy;
         match self.old_templates.first() {
-            Some((revision, _)) if ordinal < self.spec.stateful_set_policy.partition => *revision,
+            Some((revision, _)) if ordinal < policy.first_updated_ordinal() => *revision,
             _ => self.revision,
         }
     }

@@ -12,6 +12,7 @@ use crate::time::Millis;
 use crate::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
+use core::ops::Range;
 
 /// A Kubernetes label.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -447,16 +448,35 @@ pub struct WorkloadSpec {
     pub stateful_set_policy: StatefulSetPolicy,
 }
 
-/// `podManagementPolicy` and `updateStrategy` of a StatefulSet. The default is `OrderedReady` with
-/// `RollingUpdate`.
+impl WorkloadSpec {
+    /// Returns the ordinals of the pods that a StatefulSet should have (`podInOrdinalRange`).
+    pub(crate) fn ordinals(&self) -> Range<u32> {
+        let start = self.stateful_set_policy.start_ordinal;
+        start..start.saturating_add(self.replicas)
+    }
+}
+
+/// `ordinals`, `podManagementPolicy` and `updateStrategy` of a StatefulSet. The default is to start
+/// at 0, and `OrderedReady` with `RollingUpdate`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct StatefulSetPolicy {
+    /// `ordinals.start`: the ordinal of the first pod.
+    pub start_ordinal: u32,
     /// `Parallel`: pods are created and scaled down without waiting for each other.
     pub parallel: bool,
     /// `OnDelete`: outdated pods are replaced only when someone deletes them.
     pub on_delete: bool,
-    /// `rollingUpdate.partition`: lower ordinals keep the previous template.
+    /// `rollingUpdate.partition`: how many pods, from the first one, keep the previous template.
     pub partition: u32,
+}
+
+impl StatefulSetPolicy {
+    /// Returns the lowest ordinal that a rolling update replaces. The partition counts from the
+    /// start ordinal (`newVersionedStatefulSetPod`).
+    #[must_use]
+    pub fn first_updated_ordinal(self) -> u32 {
+        self.start_ordinal.saturating_add(self.partition)
+    }
 }
 
 /// The kind of a workload, and how it replaces its pods.

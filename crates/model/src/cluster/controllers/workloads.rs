@@ -306,9 +306,8 @@ impl World {
     /// ordinals are Ready. A Terminating pod is not replaced until it is gone.
     fn stateful_set_step(&self, workload: &Workload) -> Option<SyncStep> {
         let policy = workload.spec.stateful_set_policy;
-        let replicas = workload.spec.replicas;
         let is_healthy = |pod: &Pod| pod.ready && pod.is_active();
-        for ordinal in 0..replicas {
+        for ordinal in workload.spec.ordinals() {
             let step = match self.replica(workload, ordinal) {
                 Some((_, pod)) if is_healthy(pod) => continue,
                 Some((id, pod)) => (pod.node.is_none() && self.has_missing_claims(pod))
@@ -338,7 +337,7 @@ impl World {
             return None;
         }
 
-        for ordinal in (policy.partition..replicas).rev() {
+        for ordinal in (policy.first_updated_ordinal()..workload.spec.ordinals().end).rev() {
             let (id, pod) = self.replica(workload, ordinal)?;
             if pod.is_active() && !World::is_current_revision(workload, pod) {
                 return Some(SyncStep::DeletePod(id));
@@ -362,12 +361,12 @@ impl World {
         Some(SyncStep::CreatePod { ordinal, revision })
     }
 
-    /// Returns `true` if the pod's ordinal is beyond its StatefulSet's replica count.
+    /// Returns `true` if the pod's ordinal is outside its StatefulSet's range.
     fn is_condemned(&self, pod: PodId) -> bool {
         let owner = self.pods[pod.index()].owner;
         owner.is_some_and(|owner| {
             let spec = &self.workloads[owner.workload.index()].spec;
-            spec.kind == WorkloadKind::StatefulSet && owner.ordinal >= spec.replicas
+            spec.kind == WorkloadKind::StatefulSet && !spec.ordinals().contains(&owner.ordinal)
         })
     }
 

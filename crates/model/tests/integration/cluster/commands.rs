@@ -84,6 +84,33 @@ fn pod_below_the_partition_is_recreated_at_the_old_revision() {
 }
 
 #[test]
+fn the_replicas_and_the_partition_count_from_the_start_ordinal() {
+    let mut world = examples::world(Workload::StatefulSet, TimingCase::Typical);
+    let ordinals_and_revisions = |world: &World| -> Vec<(u32, u32)> {
+        let pods = world.workload(WORKLOAD).unwrap().pods.iter();
+        pods.map(|&pod| world.pod(pod).unwrap().owner.unwrap())
+            .map(|owner| (owner.ordinal, owner.revision))
+            .collect()
+    };
+    let mut spec = world.workload(WORKLOAD).unwrap().spec.clone();
+    spec.replicas = 2;
+    spec.stateful_set_policy.start_ordinal = 5;
+    spec.stateful_set_policy.partition = 1;
+    let set_start = Command::ReplaceWorkload {
+        workload: WORKLOAD,
+        spec: Box::new(spec),
+        revision: 0,
+    };
+    apply_all(&mut world, &[set_start, WAIT]);
+    assert_eq!(ordinals_and_revisions(&world), [(5, 0), (6, 0)]);
+
+    apply_all(&mut world, &[Command::Rollout(WORKLOAD), WAIT]);
+    let first = world.workload(WORKLOAD).unwrap().pods[0];
+    apply_all(&mut world, &[Command::DeletePod(first), WAIT]);
+    assert_eq!(ordinals_and_revisions(&world), [(5, 0), (6, 1)]);
+}
+
+#[test]
 fn pv_cannot_combine_read_write_once_pod_with_another_mode() {
     let mut world = examples::world(Workload::Pod, TimingCase::Typical);
     let modes = [AccessMode::ReadWriteOncePod, AccessMode::ReadWriteOnce];

@@ -73,7 +73,7 @@ impl World {
         };
 
         let workload = &self.workloads[owner.workload.index()];
-        if owner.ordinal < workload.spec.replicas {
+        if workload.spec.ordinals().contains(&owner.ordinal) {
             let missed = MissedDeletion {
                 claim: id,
                 sync_triggers: self.sync_triggers(workload),
