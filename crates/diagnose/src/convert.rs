@@ -12,7 +12,8 @@ mod workloads;
 
 pub(crate) use index::{Index, Slice};
 pub(crate) use objects::{
-    affinity, claim, class, driver_name, is_accessible, name, namespace, node, policy, volume,
+    affinity, claim, class, driver_name, is_accessible, is_same_topology, is_zone_key, name,
+    namespace, node, policy, volume,
 };
 pub(crate) use placement::AffinityScope;
 pub(crate) use workloads::{ordinal, workload_key};

@@ -1,8 +1,8 @@
 //! Drains a node, and finds the pods that cannot be evicted or cannot move.
 
-use super::nodes::is_zone_key;
 use super::problem::{BudgetCause, Problem, Pvc, Symptom};
 use super::run::{Run, SETTLE_TIME};
+use crate::convert::is_zone_key;
 use tsunagu_kubectl::unapplied::Manifest;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{

@@ -3,8 +3,8 @@
 use super::drivers::{DriverFamily, REGIONAL_DISK, ZONE_REDUNDANT_DISK, is_in_tree_disk};
 use super::gap::Gap;
 use super::group::{self, referenced_claims};
-use super::nodes::{self, NodeConstraints, is_zone_key};
-use crate::convert::{self, Index, Slice};
+use super::nodes::{self, NodeConstraints};
+use crate::convert::{self, Index, Slice, is_zone_key};
 use crate::text::localized;
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::observed::{

@@ -1,7 +1,7 @@
 //! Chooses the nodes on which a group of related manifests is simulated. They come from a real
 //! cluster if the input includes one, and otherwise from a small default ("assumed") cluster.
 
-use crate::convert::{self, affinity, is_accessible};
+use crate::convert::{self, affinity, is_accessible, is_zone_key};
 use std::collections::HashMap;
 use std::sync::Arc;
 use tsunagu_kubectl::observed::{self, ObservedState, Pod, StorageClass, Volume};
@@ -24,11 +24,6 @@ pub(super) struct NodeConstraints<'a> {
     pub(super) pods: Vec<&'a Pod>,
     pub(super) volumes: Vec<&'a Volume>,
     pub(super) classes: Vec<&'a StorageClass>,
-}
-
-/// Returns whether a node label holds the zone. Many drivers have their own key for it.
-pub(super) fn is_zone_key(key: &str) -> bool {
-    key.ends_with("/zone")
 }
 
 /// Returns the schedulable nodes of a real cluster. Nodes are interchangeable if they are in the

@@ -139,6 +139,16 @@ pub(crate) fn affinity(volume: &observed::Volume) -> Option<Vec<NodeSelectorTerm
     })
 }
 
+/// Returns whether a node label holds the zone. Many drivers have their own key for it.
+pub(crate) fn is_zone_key(key: &str) -> bool {
+    key.ends_with("/zone")
+}
+
+/// Returns whether two label keys have the same value on any node, as all zone keys do.
+pub(crate) fn is_same_topology(key: &str, other: &str) -> bool {
+    key == other || (is_zone_key(key) && is_zone_key(other))
+}
+
 /// Returns whether a PV is accessible from a node.
 pub(crate) fn is_accessible(volume: &observed::Volume, node: &observed::Node) -> bool {
     affinity(volume).is_none_or(|terms| terms.iter().any(|term| term.matches(&node.model_labels())))

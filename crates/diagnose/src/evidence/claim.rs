@@ -216,19 +216,37 @@ impl Evidence<'_> {
     }
 }
 
-/// Returns a PVC in `namespace` whose name is easily confused with `name`.
+/// Returns a PVC in `namespace` whose name is easily confused with `name`. A PVC that a pod uses
+/// or that belongs to another replica is skipped, because two pods would then share its volume.
 pub(crate) fn similar_claim<'s>(
     observed: &'s ObservedState,
     namespace: &str,
     name: &str,
 ) -> Option<&'s Claim> {
+    let is_used = |claim: &Claim| {
+        let mut pods = observed.pods.iter();
+        claim
+            .used_by
+            .as_ref()
+            .is_some_and(|used_by| !used_by.value.is_empty())
+            || pods.any(|pod| pod.meta.may_be_in(namespace) && pod.mounts(&claim.meta.name))
+    };
+    let prefix = without_ordinal(name);
     observed.claims.iter().find(|claim| {
         let other = &claim.meta.name;
         claim.meta.may_be_in(namespace)
             && other != name
             && !other.is_empty()
             && is_similar(other, name)
+            && (prefix.is_none() || without_ordinal(other) != prefix)
+            && !is_used(claim)
     })
+}
+
+/// Returns `data-db` for `data-db-0`, or `None` if the name does not end in an ordinal.
+fn without_ordinal(name: &str) -> Option<&str> {
+    let (prefix, ordinal) = name.rsplit_once('-')?;
+    ordinal.parse::<u32>().is_ok().then_some(prefix)
 }
 
 /// Returns whether two names are easily confused, which is the case if any of these is true:
@@ -250,7 +268,30 @@ fn is_similar(name: &str, other: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::Evidence;
+    use super::{Evidence, similar_claim};
+
+    #[test]
+    fn a_pvc_of_another_replica_or_pod_is_not_suggested() {
+        let observed = tsunagu_kubectl::read(
+            "\
+apiVersion: v1
+kind: List
+items:
+- {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data-db-0, namespace: shop}, status: {phase: Bound}}
+- {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: upload, namespace: shop}, status: {phase: Bound}}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: web, namespace: shop}
+  spec: {volumes: [{name: files, persistentVolumeClaim: {claimName: upload}}]}
+  status: {phase: Running}
+",
+        );
+        let similar =
+            |name| similar_claim(&observed, "shop", name).map(|claim| claim.meta.name.as_str());
+        assert_eq!(similar("data-db-1"), None);
+        assert_eq!(similar("uploads"), None);
+        assert_eq!(similar("data-bd-0"), Some("data-db-0"));
+    }
 
     #[test]
     fn only_a_pending_pvc_is_guessed_to_be_the_unbound_pvc_of_a_pod() {

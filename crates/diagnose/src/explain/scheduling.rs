@@ -1,6 +1,7 @@
 //! Explains why a pod cannot be scheduled.
 
 use super::DiagnosticBuilder;
+use crate::convert::is_same_topology;
 use crate::diagnostic::Cause;
 use crate::evidence::similar_claim;
 use crate::hypothesis::Question;
@@ -448,7 +449,7 @@ impl<'a> DiagnosticBuilder<'a> {
     /// Explains a volume node affinity conflict, with the topology of each of the pod's PVs.
     fn explain_affinity_conflict(&mut self, pod: &Pod) {
         let name = pod.name();
-        let mut topologies: Vec<String> = Vec::new();
+        let mut topologies: Vec<&Topology> = Vec::new();
         let bound_claims = self
             .claims_of(pod)
             .into_iter()
@@ -468,7 +469,7 @@ impl<'a> DiagnosticBuilder<'a> {
                         &[(affinity.line, affinity.line)],
                     );
                     self.add_missing_node_reason(affinity);
-                    topologies.push(topology);
+                    topologies.push(affinity);
                 }
                 None => self.add_reason(
                     localized!(
@@ -480,18 +481,23 @@ impl<'a> DiagnosticBuilder<'a> {
                 ),
             }
         }
-        topologies.dedup();
+        let mut places: Vec<String> = topologies.iter().copied().map(format_topology).collect();
+        places.dedup();
 
-        let headline = match &topologies[..] {
-            [] => localized!(
+        let headline = match (&places[..], common_topology(&topologies)) {
+            ([], _) => localized!(
                 "ボリュームのノードアフィニティまたはゾーンが競合しています。{name} の PV は、Pod を実行できるどのノードからも利用できません。",
                 "Pod {name} has a volume node affinity or zone conflict: its PV is not accessible from any node where the pod can run."
             ),
-            [topology] => localized!(
+            ([topology], _) => localized!(
                 "ボリュームのノードアフィニティが競合しています。{name} の PV は {topology} にありますが、Pod はそこでは実行できません。",
                 "Pod {name} has a volume node affinity conflict: its PV is restricted to {topology}, where the pod cannot run."
             ),
-            [first, other, ..] => localized!(
+            (_, Some(common)) => localized!(
+                "ボリュームのノードアフィニティが競合しています。{name} の PV をすべて利用できるのは {common} だけですが、Pod はそこでは実行できません。",
+                "Pod {name} has a volume node affinity conflict: its PVs can be used together only in {common}, where the pod cannot run."
+            ),
+            ([first, other, ..], None) => localized!(
                 "ボリュームのノードアフィニティが競合しています。{name} の PV は {first} と {other} にあり、両方を利用できて Pod を実行できるノードがありません。",
                 "Pod {name} has a volume node affinity conflict: its PVs are restricted to {first} and {other}, and no eligible node can access both."
             ),
@@ -731,6 +737,36 @@ impl<'a> DiagnosticBuilder<'a> {
             );
         }
     }
+}
+
+/// Formats the values, such as zones, that all of the topologies allow. Returns `None` if they have
+/// no value in common for some label, or if they restrict different labels.
+fn common_topology(topologies: &[&Topology]) -> Option<String> {
+    let allows = |topology: &Topology, key: &str, value: &String| {
+        let mut requirements = topology.value.iter();
+        requirements.any(|(other, values)| is_same_topology(key, other) && values.contains(value))
+    };
+    let requirements = || topologies.iter().flat_map(|topology| &topology.value);
+    let mut common: Vec<&str> = Vec::new();
+    for (key, _) in requirements() {
+        let allowed: Vec<&String> = requirements()
+            .flat_map(|(_, values)| values)
+            .filter(|value| {
+                topologies
+                    .iter()
+                    .all(|topology| allows(topology, key, value))
+            })
+            .collect();
+        if allowed.is_empty() {
+            return None;
+        }
+        for value in allowed {
+            if !common.contains(&value.as_str()) {
+                common.push(value);
+            }
+        }
+    }
+    Some(common.join(", "))
 }
 
 /// Formats the values of topology requirements, such as `zone-2`.

@@ -5,7 +5,7 @@
 
 use super::simulation::satisfying_label;
 use super::{Context, Intent, Plan, Topic, script};
-use crate::convert::name;
+use crate::convert::{is_same_topology, is_zone_key, name};
 use crate::diagnostic::action::{Action, Manifest, ObjectRef, PodEdit, WorkloadRef};
 use crate::shell::cluster_options;
 use crate::text::{Text, format_object, localized};
@@ -15,8 +15,8 @@ use tsunagu_kubectl::observed::{Kind, Pod};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::observed::Node;
 use tsunagu_model::cluster::{
-    Blocker, Command, Goal, HOSTNAME, Label, NodeSpec, Operation, Operator, PodId, PodPhase, Rule,
-    Taint, VolumeSpec,
+    Blocker, Command, Goal, HOSTNAME, Label, NodeSpec, Operation, Operator, PodId, PodPhase,
+    Requirement, Rule, Taint, VolumeSpec,
 };
 use tsunagu_model::names::NodeId;
 use tsunagu_model::volume::AccessMode;
@@ -671,10 +671,14 @@ impl Context<'_> {
             .filter(|_| matches_pod)
             .into_iter()
             .flat_map(|term| &term.expressions);
-        let required = volume_requirements
+        let required: Vec<&Requirement> = volume_requirements
             .chain(affinity)
-            .filter(|requirement| matches!(requirement.operator, Operator::In | Operator::Exists));
-        let mut labels: Vec<Label> = required.map(satisfying_label).collect();
+            .filter(|requirement| matches!(requirement.operator, Operator::In | Operator::Exists))
+            .collect();
+        let mut labels: Vec<Label> = required
+            .iter()
+            .map(|requirement| common_label(requirement, &required))
+            .collect();
         // Only a stand-in for the selected host may reuse the hostname of an existing node.
         let reuses_hostname = fit == NodeFit::SelectedHost;
         labels.extend(
@@ -947,7 +951,9 @@ impl Context<'_> {
         let allowed_values = |volume: &VolumeSpec, key: &str| -> BTreeSet<_> {
             volume
                 .requirements()
-                .filter(|required| required.operator == Operator::In && *required.key == *key)
+                .filter(|required| {
+                    required.operator == Operator::In && is_same_topology(&required.key, key)
+                })
                 .flat_map(|required| required.values.clone())
                 .collect()
         };
@@ -978,8 +984,23 @@ impl Context<'_> {
             .filter_map(|volume| self.input.volumes.get("", &volume.meta.name))
             .flat_map(|volume| &volume.topology)
             .flat_map(|topology| &topology.value)
-            .any(|(key, _)| key.ends_with("/zone"))
+            .any(|(key, _)| is_zone_key(key))
     }
+}
+
+/// Returns a label that satisfies `requirement`, with a value that `others` allow if there is one.
+fn common_label(requirement: &Requirement, others: &[&Requirement]) -> Label {
+    let common = requirement.values.iter().find(|value| {
+        others
+            .iter()
+            .filter(|other| other.operator == Operator::In)
+            .filter(|other| is_same_topology(&other.key, &requirement.key))
+            .all(|other| other.values.contains(value))
+    });
+    common.map_or_else(
+        || satisfying_label(requirement),
+        |value| Label::new(&requirement.key, value),
+    )
 }
 
 fn restart_node(node: &str) -> Plan {

@@ -52,8 +52,8 @@ impl Context<'_> {
         let is_taint = |action: &Action| matches!(action.inner(), Action::TaintOutOfService(_));
         let effect = if plan.actions.iter().any(is_taint) {
             localized!(
-                "out-of-service taint は、すべての Namespace の Pod を削除します。",
-                "The out-of-service taint deletes pods in all namespaces."
+                "out-of-service taint は、Namespace を問わず、そのノード上の Pod を強制削除します。",
+                "The out-of-service taint force deletes the pods on the node, in every namespace."
             )
         } else {
             localized!(
@@ -89,8 +89,8 @@ impl Context<'_> {
             localized!("コマンドの {line} 行目", "line {line} of the commands")
         };
         localized!(
-            "該当するボリュームがあれば、コマンドはそれを表示して停止します。その場合は、各 PV の再クレームポリシーを Retain にしてから、{ja}以降を実行してください。",
-            "The commands stop if they find such volumes. In that case, set the reclaim policy of each listed PV to Retain, and then continue from {en}."
+            "該当する PVC や PV があれば、コマンドはそれを表示して停止します。その場合は、各 PV の再クレームポリシーを Retain にしてから、{ja}以降を実行してください。",
+            "The commands stop if they find such a PVC or PV. In that case, set the reclaim policy of each listed PV to Retain, and then continue from {en}."
         )
     }
 

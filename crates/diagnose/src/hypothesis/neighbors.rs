@@ -4,7 +4,9 @@
 use super::manifests::MAX_PODS;
 use super::objects::assumed;
 use super::{HypothesisBuilder, MAX_NEIGHBORS};
-use crate::convert::{AffinityScope, Index, affinity, is_accessible, ordinal, workload_key};
+use crate::convert::{
+    AffinityScope, Index, affinity, is_accessible, is_same_topology, ordinal, workload_key,
+};
 use crate::evidence::{NodeHealth, PodLifecycle};
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::hash::Hash;
@@ -428,7 +430,8 @@ impl HypothesisBuilder<'_> {
         required.iter().find_map(|first| {
             let second = required.iter().find(|other| {
                 let mut values = other.values.iter();
-                other.key == first.key && !values.any(|value| first.values.contains(value))
+                is_same_topology(&other.key, &first.key)
+                    && !values.any(|value| first.values.contains(value))
             })?;
             Some([label(first)?, label(second)?])
         })
@@ -483,9 +486,12 @@ impl HypothesisBuilder<'_> {
                 .filter(|(key, _)| hosts_pod || key != HOSTNAME)
                 .cloned()
                 .collect();
-            if let Some(label) = alternating.next() {
-                node.labels.retain(|(key, _)| *key != label.0);
-                node.labels.push(label);
+            if let Some((topology, domain)) = alternating.next() {
+                for (key, value) in &mut node.labels {
+                    if is_same_topology(key, &topology) {
+                        value.clone_from(&domain);
+                    }
+                }
             }
             if !hosts_pod {
                 continue;

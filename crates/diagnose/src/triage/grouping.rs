@@ -196,10 +196,23 @@ fn text_without_name(diagnostic: &Diagnostic, name: &str) -> Vec<String> {
             .collect::<Vec<_>>()
             .join(" ")
     };
+    // An object of another kind can have the same name, as PVC `redis` and Pod `redis` do. Add it
+    // back, because its name is removed from the sentences too. `?` is an unknown name.
+    let namesakes = diagnostic
+        .reasons
+        .iter()
+        .flat_map(|reason| &reason.objects)
+        .filter(|object| **object != diagnostic.object)
+        .filter(|object| {
+            object
+                .split_once('/')
+                .is_some_and(|(_, other)| other == name && name != "?")
+        });
     sentences
         .map(|text| &text.en)
         .chain(commands)
         .map(remove_name)
+        .chain(namesakes.cloned())
         .collect()
 }
 

@@ -322,6 +322,55 @@ fn pvs_in_two_zones_do_not_imply_that_a_zone_has_no_nodes() {
 }
 
 #[test]
+fn pvs_conflict_even_if_their_zone_keys_differ() {
+    let input = case("synthetic/pvs-in-two-zones-describe").text().replace(
+        "topology.kubernetes.io/zone in [eu-west-1a]",
+        "topology.ebs.csi.aws.com/zone in [eu-west-1a]",
+    );
+    let item = diagnose_all(&read(&input), Lang::En).items.remove(0);
+    assert_eq!(item.fixes.len(), 2, "{item:#?}");
+    for fix in &item.fixes {
+        assert!(!fix.description.contains("dd a node"), "{fix:#?}");
+    }
+}
+
+#[test]
+fn pvs_with_overlapping_zones_need_a_node_in_the_common_zone() {
+    let input = case("synthetic/pvs-in-two-zones-describe")
+        .text()
+        .replace("[eu-west-1a]", "[eu-west-1a, eu-west-1c]");
+    let item = diagnose_all(&read(&input), Lang::En).items.remove(0);
+    assert!(
+        item.headline.contains("only in eu-west-1c, where"),
+        "{item:#?}"
+    );
+    assert!(
+        item.fixes[0].description.starts_with("Add a node"),
+        "{item:#?}"
+    );
+    assert_eq!(item.fixes[0].risk, None, "{item:#?}");
+}
+
+#[test]
+fn pods_that_lack_pvcs_with_their_own_names_are_not_merged() {
+    let event = |name: &str| {
+        format!(
+            "2m  Warning  FailedScheduling  pod/{name}  0/3 nodes are available: \
+             persistentvolumeclaim \"{name}\" not found.\n"
+        )
+    };
+    let input = ["redis", "mysql"].map(event).concat();
+    let items = diagnose_all(&read(&input), Lang::En).items;
+    assert_eq!(items.len(), 2, "{items:#?}");
+    for name in ["PVC redis", "PVC mysql"] {
+        assert!(
+            items.iter().any(|item| item.headline.contains(name)),
+            "{items:#?}"
+        );
+    }
+}
+
+#[test]
 fn the_next_step_says_why_an_existing_pv_matters() {
     for name in ["field/A28", "field/C07"] {
         let steps = diagnose_all(&read(&case(name).text()), Lang::En).next_steps;

@@ -95,6 +95,8 @@ fn a_terminating_pvc_does_not_abort_a_fix_that_retains_its_pv() {
 #[test]
 fn an_aborted_fix_resumes_at_the_command_after_the_check() {
     let risk = fix(ONE_NAMESPACE, "out-of-service").risk.unwrap();
+    assert!(risk.contains("deletes the pods on the node"), "{risk}");
+    assert!(risk.contains("find such a PVC or PV"), "{risk}");
     assert!(risk.contains(r#"continue from "kubectl taint""#), "{risk}");
 
     // This fix reserves the PV between the check and the taint. That step must not be skipped.
