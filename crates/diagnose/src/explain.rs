@@ -74,7 +74,32 @@ pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagn
     if let Some(step) = next_step(&questions, namespace, evidence.observed) {
         diagnostic.next_steps = vec![step];
     }
+    if matches!(questions.first(), Some(Question::DetachFails)) {
+        let step = diagnosis.outcomes.first().and_then(unmount_step);
+        diagnostic.next_steps.extend(step);
+    }
     diagnostic
+}
+
+/// Returns the command that distinguishes a failing unmount from a failing detach, if a volume has
+/// stayed attached to a Ready node and the input shows no error.
+fn unmount_step(outcome: &Outcome) -> Option<NextStep> {
+    let blocker = outcome.root_blocker()?;
+    let failure = outcome.hypothesis.failure(blocker.refs.operation?)?;
+    let node = outcome.node(blocker.refs.node?);
+    let is_unexplained = matches!(failure.operation, Operation::Detach(_))
+        && matches!(failure.symptom, Symptom::State);
+    let name = &node.meta.name;
+    if !is_unexplained || !node.is_ready() || placeholder::is_placeholder(name) {
+        return None;
+    }
+    NextStep::new(
+        &format!("kubectl get node {name} -o yaml"),
+        localized!(
+            "ボリュームがまだ {name} にマウントされているか(status.volumesInUse)",
+            "whether the volume is still mounted on {name} (status.volumesInUse)"
+        ),
+    )
 }
 
 /// Returns whether a truncated or malformed document leaves it unclear if an object still exists.
@@ -435,6 +460,21 @@ fn conditional_outlook(
         let most_likely = diagnosis.assuming(question, answer).next();
         most_likely.is_some_and(|outcome| outcome.resolution == Resolution::Never)
     };
+    if let Question::OutOfService(node) = question
+        && is_stuck(false)
+        && !is_stuck(true)
+    {
+        let Text { ja, en } = outlook_assuming(diagnosis, question, false).capitalized();
+        return localized!(
+            "{node} が復帰せず、out-of-service taint も付いていない場合、{ja}。",
+            "{en}, unless {node} comes back or already has the out-of-service taint."
+        );
+    }
+
+    let is_on_unavailable_node = diagnosis.outcomes.first().is_some_and(|outcome| {
+        let mut blockers = outcome.chain.iter();
+        blockers.any(|blocker| outcome.unavailable_node(blocker).is_some())
+    });
     let known_wait_secs = wait_start.and_then(|time| time.min_age_secs);
     let waited_secs = known_wait_secs.unwrap_or(0);
     let has_deadline = |answer| {
@@ -451,10 +491,7 @@ fn conditional_outlook(
         | Question::PodFinishes(_)
         | Question::VolumeExists(_) => true,
         // A pod on an unavailable node may have stopped with it.
-        Question::PodRuns(_) => diagnosis.outcomes.first().is_some_and(|outcome| {
-            let mut blockers = outcome.chain.iter();
-            blockers.any(|blocker| outcome.unavailable_node(blocker).is_some())
-        }),
+        Question::PodRuns(_) => is_on_unavailable_node,
         Question::DetachFails => known_wait_secs.is_none(),
         Question::NodeJoins => waited_secs > SCALE_UP_SECS,
         _ => false,
@@ -476,7 +513,14 @@ fn conditional_outlook(
         let Text {
             ja: condition_ja,
             en: condition_en,
-        } = question.to_statement(answer);
+        } = match question {
+            // On an unavailable node, a Terminating pod also keeps its volumes.
+            Question::PodRuns(pod) if answer && is_on_unavailable_node => localized!(
+                "{pod} がまだ存在する(Terminating を含む)",
+                "Pod {pod} still exists (Running or Terminating)"
+            ),
+            _ => question.to_statement(answer),
+        };
         localized!("{condition_ja}場合、{ja}。", "If {condition_en}, {en}.")
     };
     match question {

@@ -23,6 +23,7 @@ pub(crate) use simulation::Simulation;
 use crate::convert::Index;
 use crate::diagnostic::action::{Action, ObjectRef, VolumeRef};
 use crate::diagnostic::{Diagnostic, Fix, ManualStep};
+use crate::hypothesis::Question;
 use crate::simulation::data_loss::Loss;
 use crate::simulation::{Outcome, Resolution};
 use crate::text::{Text, format_list, format_pods, join, join_lines, localized};
@@ -519,7 +520,9 @@ impl Context<'_> {
                 .map(|candidate| candidate.proposed.clone())
                 .collect();
             for candidate in &mut candidates {
-                if let Some(extended) = self.extend(candidate, &sufficient, MAX_CAUSES - 1) {
+                if let Some(extended) =
+                    self.extend(candidate, &sufficient, confidence, MAX_CAUSES - 1)
+                {
                     *candidate = extended;
                 }
             }
@@ -628,7 +631,13 @@ impl Context<'_> {
     /// Returns `None` if `start` already recovers the workload, only completes a deletion, or
     /// cannot be improved. If one of the further plans works without `start`, it may be returned
     /// on its own.
-    fn extend(&self, start: &Candidate, sufficient: &[Plan], limit: usize) -> Option<Candidate> {
+    fn extend(
+        &self,
+        start: &Candidate,
+        sufficient: &[Plan],
+        confidence: Confidence,
+        limit: usize,
+    ) -> Option<Candidate> {
         if limit == 0 || start.proposed.intent == Intent::FinishDeletion {
             return None;
         }
@@ -663,14 +672,44 @@ impl Context<'_> {
 
         let mut extended: Vec<_> = next
             .into_iter()
+            .map(|plan| match confidence {
+                Confidence::Certain => plan,
+                Confidence::Tentative => self.qualify_follow_up(&start.proposed, plan),
+            })
             .filter_map(|plan| self.simulate(start.proposed.clone().then(plan)))
             .collect();
         extended.sort_by_key(|candidate| (!candidate.recovers(), candidate.harm()));
         let best = extended.into_iter().next()?;
         let is_improvement =
             best.recovers() || (self.speeds_up_recovery(&best) && !self.speeds_up_recovery(start));
-        self.extend(&best, sufficient, limit - 1)
+        self.extend(&best, sufficient, confidence, limit - 1)
             .or(is_improvement.then_some(best))
+    }
+
+    /// Makes `next` conditional if it follows the restart of a node on which a pod is only assumed
+    /// to be running. If that pod was evicted, the restart is enough.
+    fn qualify_follow_up(&self, first: &Plan, next: Plan) -> Plan {
+        let [Action::RestartNode(node)] = &first.actions[..] else {
+            return next;
+        };
+        let mut pods = self.cluster().pods.iter();
+        let assumed = pods.find(|pod| {
+            let question = Question::PodRuns(pod.name().into());
+            pod.node_name() == Some(node.as_str())
+                && self.outcome.hypothesis.answer_to(&question) == Some(true)
+        });
+        let Some(pod) = assumed else {
+            return next;
+        };
+        let pod = pod.name();
+        let Text { ja, en } = next.description.clone().uncapitalized();
+        Plan {
+            description: localized!(
+                "{node} の復帰後も {pod} が実行中でボリュームを使い続けている場合は、{ja}",
+                "If Pod {pod} is still running and using the volume after {node} recovers, {en}"
+            ),
+            ..next
+        }
     }
 
     /// Turns a simulated plan into a fix, with its data loss, side effects and recovery time.

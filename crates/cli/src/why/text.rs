@@ -43,11 +43,13 @@ pub(super) fn render(
         .map(|diagnosis| diagnosis.namespace.as_str())
         .filter(|namespace| !namespace.is_empty())
         .collect();
+    let mut previous_fixes: &[LocalizedFix] = &[];
     for diagnosis in &diagnoses.items {
         if namespaces.len() > 1 && !diagnosis.namespace.is_empty() {
             let _ = writeln!(text, "{DIM}namespace {}{DIM:#}", diagnosis.namespace);
         }
-        render_diagnosis(&mut text, diagnosis, locations, lang);
+        render_diagnosis(&mut text, diagnosis, previous_fixes, locations, lang);
+        previous_fixes = &diagnosis.fixes;
     }
     if !diagnoses.next_steps.is_empty() {
         let _ = writeln!(text, "{BOLD}{}{BOLD:#}", Label::NextStep.text(lang));
@@ -138,9 +140,11 @@ fn inconclusive_namespace(diagnoses: &Diagnostics) -> Option<&str> {
     (is_safe && namespaces.all(|other| other == first)).then_some(first)
 }
 
+/// Renders a diagnosis. If its options are the first of `previous_fixes`, refers to those instead.
 fn render_diagnosis(
     text: &mut String,
     diagnosis: &LocalizedDiagnostic,
+    previous_fixes: &[LocalizedFix],
     locations: Option<&Locations>,
     lang: Lang,
 ) {
@@ -189,6 +193,15 @@ fn render_diagnosis(
     }
     if let [only] = &diagnosis.fixes[..] {
         *text += &indent(&render_fix(only, lang), "  ");
+    } else if !diagnosis.fixes.is_empty() && previous_fixes.starts_with(&diagnosis.fixes) {
+        let count = diagnosis.fixes.len();
+        let _ = match lang {
+            Lang::Ja => writeln!(text, "  直前の診断の最初の {count} つの方法と同じです。"),
+            Lang::En => writeln!(
+                text,
+                "  See the first {count} options of the previous diagnosis."
+            ),
+        };
     } else {
         for (number, fix) in (1..).zip(&diagnosis.fixes) {
             let separator = if number > 1 { "\n" } else { "" };

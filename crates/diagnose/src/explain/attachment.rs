@@ -3,8 +3,9 @@
 use super::{DiagnosticBuilder, NO_LINES, is_in_input};
 use crate::convert::workload_key;
 use crate::diagnostic::Cause;
+use crate::hypothesis::Question;
 use crate::simulation::{Objects, Resolution};
-use crate::text::localized;
+use crate::text::{Text, localized};
 use tsunagu_kubectl::message::MessageKind;
 use tsunagu_kubectl::observed::{Kind, Observation, PodStatus, lines, text};
 use tsunagu_kubectl::{Lines, placeholder};
@@ -271,9 +272,14 @@ impl DiagnosticBuilder<'_> {
             .other_node
             .map(|id| self.outcome.node(id).meta.name)
             .unwrap_or_default();
-        self.set_multi_attach_cause(&attached_node);
+        let confirmed_node = known_name(&attached_node).filter(|node| !self.is_inferred(node));
+        self.set_multi_attach_cause(confirmed_node);
 
-        let reason = match (known_name(node), known_name(&attached_node)) {
+        let Text { ja, en } = match self.claim_to_name(&objects.volume.meta.name) {
+            Some(claim) => localized!("PVC {claim} のボリューム", "the volume of PVC {claim}"),
+            None => localized!("ボリューム", "its volume"),
+        };
+        let reason = match (known_name(node), confirmed_node) {
             (None, None) => {
                 localized!(
                     "ボリュームは同時に 1 つのノードにしかアタッチできないため、Pod が起動するには、先にデタッチされる必要があります。",
@@ -287,12 +293,12 @@ impl DiagnosticBuilder<'_> {
                 )
             }
             (Some(node), None) => localized!(
-                "{name} は {node} にスケジュールされていますが、ボリュームは別のノードにアタッチされています。",
-                "{subject} is scheduled on {node}, but its volume is attached to another node."
+                "{name} は {node} にスケジュールされていますが、{ja}は別のノードにアタッチされています。",
+                "{subject} is scheduled on {node}, but {en} is attached to another node."
             ),
             (Some(node), Some(attached_node)) => localized!(
-                "{name} は {node} にスケジュールされていますが、ボリュームは {attached_node} にアタッチされています。",
-                "{subject} is scheduled on {node}, but its volume is attached to {attached_node}."
+                "{name} は {node} にスケジュールされていますが、{ja}は {attached_node} にアタッチされています。",
+                "{subject} is scheduled on {node}, but {en} is attached to {attached_node}."
             ),
         };
         let node_lines = self
@@ -323,8 +329,29 @@ impl DiagnosticBuilder<'_> {
         );
     }
 
+    /// Returns whether a pod is only inferred to be on `node`, because no other node is NotReady.
+    fn is_inferred(&self, node: &str) -> bool {
+        let inferred = &self.outcome.hypothesis.inferred;
+        matches!(inferred, Some(Question::PodOnNode(_, name)) if name == node)
+    }
+
+    /// If the diagnosed pod has several PVCs and its event is about `volume`, returns the PVC that
+    /// is bound to that volume.
+    fn claim_to_name(&self, volume: &str) -> Option<&str> {
+        let observed = self.evidence.observed;
+        let pod = observed.pods.get(self.namespace, self.name)?;
+        let (message, _) = self.outcome.hypothesis.message(Kind::Pod, self.name)?;
+        if pod.claim_names().count() < 2 || message.get("volume") != Some(volume) {
+            return None;
+        }
+        pod.claim_names().find(|name| {
+            let claim = observed.claims.get(self.namespace, name);
+            claim.is_some_and(|claim| text(&claim.volume) == Some(volume))
+        })
+    }
+
     /// Sets the cause of a Multi-Attach error, based on the first pod in its message, if any.
-    fn set_multi_attach_cause(&mut self, attached_node: &str) {
+    fn set_multi_attach_cause(&mut self, attached_node: Option<&str>) {
         let subject = self.subject();
         let name = self.name;
         let message = self
@@ -358,7 +385,7 @@ impl DiagnosticBuilder<'_> {
                     "{subject} is waiting for a volume that is reported to be in use by a pod in another namespace."
                 ),
             ),
-            _ if !placeholder::is_placeholder(attached_node) => self.set_cause(
+            _ if let Some(attached_node) = attached_node => self.set_cause(
                 Cause::ForceDetachWait,
                 localized!(
                     "{name} は、{attached_node} にアタッチされたままのボリュームを待っています。",
@@ -501,7 +528,18 @@ impl DiagnosticBuilder<'_> {
         } else {
             ("利用できない", "unavailable")
         };
-        let headline = if objects.pod.name() != name {
+        let is_inferred = self.is_inferred(node);
+        let headline = if is_inferred && objects.pod.name() != name {
+            localized!(
+                "{name} はボリュームを待っています。そのボリュームは、{ja_state} {node} にアタッチされたままの可能性が高いです。",
+                "{subject} is waiting for a volume that is likely still attached to {node}, which is {en_state}."
+            )
+        } else if is_inferred {
+            localized!(
+                "{name} は Terminating のままです。{ja_state} {node} 上にある可能性が高いです。",
+                "{subject} is stuck Terminating, likely on {node}, which is {en_state}."
+            )
+        } else if objects.pod.name() != name {
             localized!(
                 "{name} は、{ja_state} {node} にアタッチされたままのボリュームを待っています。",
                 "{subject} is waiting for a volume that is still attached to {node}, which is {en_state}."
@@ -568,6 +606,11 @@ impl DiagnosticBuilder<'_> {
             localized!(
                 "{node} は NotReady です。attach/detach コントローラーは 6 分待ってから強制デタッチします。",
                 "{node} is NotReady. The attach/detach controller waits 6 minutes and then force-detaches the volume."
+            )
+        } else if self.is_inferred(node) {
+            localized!(
+                "NotReady のノードは {node} だけです。{pod} がそのノード上にある場合、kubelet はその終了を確認できません。",
+                "{node} is the only NotReady node. If Pod {pod} is on it, the kubelet cannot confirm that the pod has terminated."
             )
         } else if objects.pod.meta.deletion_requested_at.is_none() {
             localized!(

@@ -856,11 +856,16 @@ impl<'a> DiagnosticBuilder<'a> {
                     ))
                 })
                 .unzip();
+            let other = self
+                .evidence
+                .attachment_to_other_node(name, node)
+                .and_then(|attachment| text(&attachment.node))
+                .unwrap_or(placeholder::SPARE_NODE);
             self.set_cause(
                 Cause::DetachFailed,
                 localized!(
-                    "{name} は別のノードで使用されていますが、{node} からデタッチされていません。",
-                    "{subject} is in use on another node, but has not been detached from {node}."
+                    "{name} は {other} にアタッチされていますが、{node} からデタッチされていません。",
+                    "{subject} is attached to {other}, but has not been detached from {node}."
                 ),
             );
             self.add_reason(

@@ -60,6 +60,11 @@ impl Question {
                     "the status and events of {subject}"
                 )
             }
+            // A VolumeAttachment does not show whether the unmount is failing.
+            Self::DetachFails => localized!(
+                "デタッチが失敗しているか",
+                "whether the detach operation is failing"
+            ),
             _ => self.to_clause(),
         }
     }
@@ -137,7 +142,10 @@ impl Question {
                 ),
             ],
             Self::DetachFails => [
-                localized!("デタッチが失敗している", "the detach operation is failing"),
+                localized!(
+                    "アンマウントまたはデタッチが失敗している",
+                    "the unmount or detach operation is failing"
+                ),
                 localized!(
                     "デタッチが進行している",
                     "the detach operation is in progress"
@@ -258,7 +266,7 @@ impl Question {
             }
             (Self::NodeJoins, true) => "A new node will probably join the cluster.".into(),
             (Self::PodRuns(pod), true) => format!("Pod {pod} is probably still running."),
-            (Self::DetachFails, true) => "The detach operation is probably failing.".into(),
+            (Self::DetachFails, true) => "The unmount or detach operation is probably failing.".into(),
             (Self::DetachFails, false) => "The detach operation is probably in progress.".into(),
             (Self::ClaimPending(claim), true) => format!("PVC {claim} is probably still Pending."),
             (Self::UnmountFails(pod), true) => {

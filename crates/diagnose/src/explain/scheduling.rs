@@ -391,13 +391,25 @@ impl<'a> DiagnosticBuilder<'a> {
                 ),
             ),
             _ if unavailable.is_not_ready() => {
-                self.set_cause(
-                    Cause::NodeUnreachable,
+                let hypothesis = &self.outcome.hypothesis;
+                let has_affinity = hypothesis.cluster.volumes.iter().any(|volume| {
+                    let observed = self.evidence.observed.volumes.get("", &volume.meta.name);
+                    observed.is_some_and(|volume| volume.topology.is_some())
+                });
+                // A cause that depends on an open question is qualified by the caller.
+                let question = Question::VolumeAccessibleFrom(node.into());
+                let headline = if has_affinity || hypothesis.answer_to(&question).is_some() {
                     localized!(
                         "{name} の PV は {node} からしか利用できませんが、そのノードは NotReady です。",
                         "The PV used by Pod {name} is accessible only from {node}, which is NotReady."
-                    ),
-                );
+                    )
+                } else {
+                    localized!(
+                        "{name} をスケジュールできません。この Pod を実行でき、PV も利用できるノードは、NotReady の {node} だけである可能性が高いです。",
+                        "Pod {name} cannot be scheduled, likely because {node}, which is NotReady, is the only node that can run it and access its PV."
+                    )
+                };
+                self.set_cause(Cause::NodeUnreachable, headline);
                 self.set_stuck_outlook(localized!(
                     "{node} が復帰しない場合、対処しない限り復旧しません。",
                     "This will not recover without action, unless {node} comes back."

@@ -351,10 +351,21 @@ impl Context<'_> {
         let volumes = world.pod(pod_id)?.volumes.iter().flatten();
         let mut attachments = volumes.flat_map(|volume| world.attachments_of(*volume));
         if attachments.any(|attachment| attachment.node == node_id) {
-            description = description.and(&localized!(
-                "アタッチされているボリュームは、6 分後に強制デタッチされます。",
-                "Any attached volumes are force-detached 6 minutes later."
-            ));
+            // The force detach timer has already started for a deleted pod whose containers have
+            // stopped.
+            let is_released =
+                pod.meta.deletion_requested_at.is_some() && pod.running == Some(false);
+            description = description.and(&if is_released {
+                localized!(
+                    "Pod はすぐに削除されますが、ボリュームのデタッチは早まりません。",
+                    "This removes the pod immediately, but does not speed up the detach of its volumes."
+                )
+            } else {
+                localized!(
+                    "アタッチされているボリュームは、6 分後に強制デタッチされます。",
+                    "Any attached volumes are force-detached 6 minutes later."
+                )
+            });
         }
         let mut plan = Plan::new(
             description,

@@ -46,36 +46,35 @@ impl Context<'_> {
     /// Returns the warning for a plan that stops all pods on a node.
     ///
     /// If the plan's commands add the out-of-service taint, this also inserts a check that aborts
-    /// them if the taint could delete a PVC. If the user performs the step manually, the warning
-    /// describes how to check by hand.
+    /// them if the taint could delete a PVC. If the user performs the step manually, this adds a
+    /// note that describes how to check by hand, and the warning is shown before the step.
     fn guard_node_wide_step(&self, plan: &mut Plan) -> Text {
+        if Script::new(self.input, &plan.actions).taints_node {
+            let position = insert_check(plan);
+            return localized!(
+                "out-of-service taint は、Namespace を問わず、そのノード上の Pod を強制削除します。PVC か PV が Terminating の場合や、Pod が PVC を所有している場合は、データも削除されるおそれがあります。",
+                "The out-of-service taint force deletes the pods on the node, in every namespace. A pod's data can be deleted with it if its PVC or PV is Terminating, or if the pod owns the PVC."
+            )
+            .and(&self.resume_instructions(&plan.actions, position));
+        }
+        let options = cluster_options(self.input);
+        let lookup = localized!(
+            "Terminating の PVC と PV は「kubectl get pvc,pv -A{options}」で確認できます。Pod が所有する PVC は、「kubectl {LIST_OWNERS}{options}」で OWNER が Pod のものです。",
+            "To find the Terminating PVCs and PVs, run \"kubectl get pvc,pv -A{options}\". To find the PVCs that a pod owns, run \"kubectl {LIST_OWNERS}{options}\" and look for Pod in the OWNER column."
+        );
+        plan.notes.insert(0, lookup);
         let is_taint = |action: &Action| matches!(action.inner(), Action::TaintOutOfService(_));
-        let effect = if plan.actions.iter().any(is_taint) {
+        if plan.actions.iter().any(is_taint) {
             localized!(
-                "out-of-service taint は、Namespace を問わず、そのノード上の Pod を強制削除します。",
-                "The out-of-service taint force deletes the pods on the node, in every namespace."
+                "out-of-service taint を付ける前に、Terminating の PV と、PVC が Terminating か Pod に所有されている PV の再クレームポリシーを Retain にしてください。この taint は Namespace を問わずノード上の Pod を強制削除するため、それらのボリュームも削除されるおそれがあります。",
+                "Before you add the out-of-service taint, set the reclaim policy to Retain on any PV that is Terminating, or whose PVC is Terminating or owned by a pod. The taint force deletes the pods on the node, in every namespace, which can delete those volumes."
             )
         } else {
             localized!(
-                "ノードや kubelet を再起動すると、すべての Namespace で、そのノードから退避済みの Pod の削除が完了します。",
-                "Restarting a node or its kubelet completes the deletion of its evicted pods, in all namespaces."
+                "ノードや kubelet を再起動する前に、Terminating の PV と、PVC が Terminating か Pod に所有されている PV の再クレームポリシーを Retain にしてください。再起動すると、Namespace を問わず退避済みの Pod の削除が完了するため、それらのボリュームも削除されるおそれがあります。",
+                "Before you restart the node or its kubelet, set the reclaim policy to Retain on any PV that is Terminating, or whose PVC is Terminating or owned by a pod. The restart finishes deleting the node's evicted pods, in every namespace, which can delete those volumes."
             )
-        };
-        let Text { ja, en } = effect.and(&localized!(
-            "PVC か PV が Terminating の場合や、Pod が PVC を所有している場合は、データも削除されるおそれがあります。",
-            "A pod's data can be deleted with it if its PVC or PV is Terminating, or if the pod owns the PVC."
-        ));
-        if Script::new(self.input, &plan.actions).taints_node {
-            let position = insert_check(plan);
-            return Text { ja, en }.and(&self.resume_instructions(&plan.actions, position));
         }
-        let options = cluster_options(self.input);
-        localized!(
-            "{ja}\n\
-            該当する PV の再クレームポリシーを、先に Retain にしてください。「kubectl get pvc,pv -A{options}」で Terminating のものと、「kubectl {LIST_OWNERS}{options}」で OWNER が Pod のものが該当します。",
-            "{en}\n\
-            Set the reclaim policy of those PVs to Retain first. To find the Terminating ones, run \"kubectl get pvc,pv -A{options}\". To find the PVCs that a pod owns, run \"kubectl {LIST_OWNERS}{options}\" and look for Pod in the OWNER column."
-        )
     }
 
     /// Explains how to continue if the check at index `check` of `actions` aborts the commands.

@@ -21,7 +21,7 @@ pub(crate) enum Question {
     FreesCapacity(String),
     /// Whether the volume is attached to another node.
     AttachedElsewhere,
-    /// Whether the detach from the old node is failing.
+    /// Whether the detach from the old node, or the unmount that precedes it, is failing.
     DetachFails,
     /// Whether the volume is accessible from the node.
     VolumeAccessibleFrom(String),

@@ -9,6 +9,7 @@ mod damaged_input;
 mod diagnostics;
 mod etcd;
 mod evidence;
+mod failed_nodes;
 mod false_alarms;
 mod fixes;
 mod fixtures;

@@ -117,13 +117,18 @@ fn an_aborted_fix_resumes_at_the_command_after_the_check() {
 }
 
 #[test]
-fn the_risk_of_a_manual_restart_includes_a_command_to_run_first() {
-    let risk = fix(ONE_NAMESPACE, "its kubelet").risk.unwrap();
+fn a_manual_restart_starts_with_a_warning_and_has_the_commands_to_run_first() {
+    let restart = fix(ONE_NAMESPACE, "its kubelet");
+    assert!(restart.leads_with_risk());
+    let risk = restart.risk.unwrap();
     assert!(
-        risk.contains("to Retain first")
-            && risk.contains(r#""kubectl get pvc,pv -A""#)
-            && risk.contains("OWNER:"),
+        risk.starts_with("Before you restart") && risk.contains("to Retain"),
         "{risk}"
+    );
+    let note = &restart.notes[0];
+    assert!(
+        note.contains(r#""kubectl get pvc,pv -A""#) && note.contains("OWNER:"),
+        "{note}"
     );
 }
 
