@@ -25,7 +25,7 @@ use crate::diagnostic::action::{Action, ObjectRef, VolumeRef};
 use crate::diagnostic::{Diagnostic, Fix, ManualStep};
 use crate::simulation::data_loss::Loss;
 use crate::simulation::{Outcome, Resolution};
-use crate::text::{Text, format_list, format_pods, join, join_lines, localized};
+use crate::text::{Text, format_list, format_object, format_pods, join, join_lines, localized};
 use context::Context;
 use script::Script;
 use simulation::{Trial, mounts};
@@ -37,6 +37,9 @@ use tsunagu_model::cluster::{Command, Eta, Goal, LossKind, PodId};
 
 /// The maximum number of causes that one fix may address.
 const MAX_CAUSES: usize = 3;
+
+/// The maximum number of pods that the commands of one fix may recreate. Each takes six commands.
+const MAX_RECREATED_PODS: usize = 3;
 
 /// How well the input establishes the cause that a fix addresses.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -84,8 +87,16 @@ pub(crate) fn tentative_fixes(index: &Index<'_>, outcome: &Outcome) -> Vec<Fix> 
         "この診断は確定していません。対処する前に、診断が正しいことを確認してください。",
         "This diagnosis is not certain. Confirm it before you apply this fix."
     );
+    let wait = Context::new(index, outcome)
+        .wait_for_job()
+        .map(|description| Fix {
+            description,
+            manual: true,
+            manual_steps: vec![ManualStep::Other],
+            ..Fix::default()
+        });
     // A proposal that is not risky can still gain risky steps when it is simulated.
-    simulated_fixes(index, outcome, Confidence::Tentative)
+    let simulated = simulated_fixes(index, outcome, Confidence::Tentative)
         .into_iter()
         .filter(|fix| Confidence::Tentative.allows(&fix.actions))
         .filter(|fix| !fix.harmful && fix.deletes.is_empty())
@@ -105,8 +116,8 @@ pub(crate) fn tentative_fixes(index: &Index<'_>, outcome: &Outcome) -> Vec<Fix> 
                 fix.manual_steps
             },
             ..Fix::default()
-        })
-        .collect()
+        });
+    wait.into_iter().chain(simulated).collect()
 }
 
 /// Returns whether a step would do harm if the cause was guessed wrong.
@@ -344,6 +355,16 @@ impl Plan {
                 "The commands cover only part of this fix. Do the other steps manually, and then run the diagnosis again."
             ));
         }
+        let only_retains = self
+            .actions
+            .iter()
+            .all(|action| matches!(action, Action::RetainVolume(_)) || is_repair(action));
+        if script.text.is_some() && only_retains && !script.manual_steps.is_empty() {
+            self.notes.push(localized!(
+                "コマンドは再クレームポリシーを変更するだけで、問題は解消しません。",
+                "The commands only set the reclaim policy. They do not resolve the problem."
+            ));
+        }
         if script.namespace_unknown {
             let warning = localized!(
                 "コマンドは現在の Namespace を対象にします。オブジェクトが別の Namespace にある場合は、-n を付けてください。",
@@ -404,6 +425,43 @@ impl Plan {
     fn omit_commands(&mut self) {
         let actions = std::mem::take(&mut self.actions);
         self.actions = actions.into_iter().map(Action::without_command).collect();
+    }
+
+    /// Marks every step as manual, except those that are safe on their own.
+    fn omit_dependent_commands(&mut self) {
+        for action in &mut self.actions {
+            if !action.is_independent() {
+                *action = action.clone().without_command();
+            }
+        }
+    }
+
+    /// Replaces the commands of `script` with instructions if they recreate too many pods to be
+    /// reviewed. Returns whether it did.
+    fn omit_long_script(&mut self, script: &Script) -> bool {
+        let saved = script.saved_kinds.iter();
+        let count = saved.filter(|kind| **kind == Kind::Pod).count();
+        // The commands for a node include a safety check to which the warnings refer.
+        if count <= MAX_RECREATED_PODS || self.actions.iter().any(Action::affects_whole_node) {
+            return false;
+        }
+        self.omit_dependent_commands();
+        let claim_edit = script.saved_kinds.contains(&Kind::Pvc).then(|| {
+            localized!(
+                "保存した PVC のマニフェストから、ownerReferences と pv.kubernetes.io/bind-completed アノテーションを削除してください。",
+                "Remove ownerReferences and the pv.kubernetes.io/bind-completed annotation from each saved PVC."
+            )
+        });
+        let validate = localized!(
+            "保存した Pod のマニフェストから spec.nodeName を削除してください。削除を始める前に、「kubectl create --dry-run=server」で各マニフェストを検証してください。AlreadyExists エラーは想定どおりです。",
+            "Remove spec.nodeName from each saved pod. Before you delete anything, validate the manifests with \"kubectl create --dry-run=server\". AlreadyExists errors are expected."
+        );
+        self.warn_about(Topic::Commands, claim_edit.into_iter().chain([validate]));
+        self.notes.push(localized!(
+            "{count} 個の Pod を再作成するコマンドは、長すぎて確認しにくいため省略しています。コマンドのない手順は、記載の順に手作業で行ってください。",
+            "The commands to recreate {count} pods would be too long to review, so they are omitted. Do the remaining steps manually, in the order given."
+        ));
+        true
     }
 
     fn needs_fencing(&self) -> bool {
@@ -684,8 +742,9 @@ impl Context<'_> {
         let (writers, other_losses): (Vec<_>, Vec<_>) = losses
             .iter()
             .partition(|loss| loss.kind == LossKind::ConcurrentWriters);
+        let disruptions = self.disruptions(&plan.actions, &trial);
         plan.warn_about(Topic::DataLoss, other_losses.into_iter().map(loss_warning))
-            .warn_about(Topic::Disruption, self.disruptions(&trial))
+            .warn_about(Topic::Disruption, disruptions)
             .warn_about(Topic::Fencing, writers.into_iter().map(Loss::description));
         // A user who deletes the PVC on purpose does not expect its pods to recover.
         if plan.intent != Intent::FinishDeletion {
@@ -715,11 +774,26 @@ impl Context<'_> {
     }
 
     /// Returns warnings about the pods that a fix stops or restarts.
-    fn disruptions(&self, trial: &Trial) -> impl Iterator<Item = Text> {
+    fn disruptions(&self, actions: &[Action], trial: &Trial) -> Vec<Text> {
+        // The simulation may have only some of a workload's pods, so name the workload instead.
+        let shutdowns: Vec<&Action> = actions
+            .iter()
+            .map(Action::inner)
+            .filter(|action| matches!(action, Action::Scale(_, 0)))
+            .collect();
+        let workloads = shutdowns.iter().filter_map(|action| {
+            let workload = action.workload()?;
+            let name = format_object(workload.kind, &workload.name);
+            Some(localized!(
+                "この対処により、再びスケールアップするまで {name} の Pod はすべて停止します。",
+                "This fix stops all pods of {name} until you scale it up again."
+            ))
+        });
         let list_pods = |pods: &BTreeSet<PodId>| {
             let names: Vec<_> = pods
                 .iter()
                 .filter_map(|id| self.pod(*id))
+                .filter(|pod| !shutdowns.iter().any(|step| step.may_stop(self.input, pod)))
                 .map(|pod| self.qualified_name(&pod.meta, pod.name()))
                 .collect();
             let names: Vec<&str> = names.iter().map(String::as_str).collect();
@@ -728,13 +802,13 @@ impl Context<'_> {
         let stopped = list_pods(&trial.stopped).map(|(ja, en)| {
             localized!(
                 "この対処により、{ja} は停止します。",
-                "This fix stops {en}."
+                "This fix causes {en} to stop."
             )
         });
         let restarted = list_pods(&(&trial.restarted - &trial.stopped)).map(|(ja, en)| {
             localized!(
                 "この対処により、{ja} は再起動します。",
-                "This fix restarts {en}."
+                "This fix causes {en} to restart."
             )
         });
         let mut stopped_pods = trial.stopped.iter().filter_map(|id| self.pod(*id));
@@ -747,13 +821,17 @@ impl Context<'_> {
                     "Job {job} then fails because it has no retries left (backoffLimit)."
                 ))
             });
-        [stopped, failed_job, restarted].into_iter().flatten()
+        let pods = [stopped, failed_job, restarted].into_iter().flatten();
+        workloads.chain(pods).collect()
     }
 
     /// Renders the commands of a plan and adds the warnings that they need.
     fn build_fix(&self, mut plan: Plan, confidence: Confidence) -> Fix {
-        let script = Script::new(self.input, &plan.actions);
+        let mut script = Script::new(self.input, &plan.actions);
         if confidence == Confidence::Certain {
+            if plan.omit_long_script(&script) {
+                script = Script::new(self.input, &plan.actions);
+            }
             plan.explain_commands(&script);
         }
         plan.warnings.sort_by_key(|(topic, _)| *topic);

@@ -7,6 +7,7 @@ use super::simulation::satisfying_label;
 use super::{Context, Intent, Plan, Topic, script};
 use crate::convert::{is_same_topology, is_zone_key, name};
 use crate::diagnostic::action::{Action, Manifest, ObjectRef, PodEdit, WorkloadRef};
+use crate::hypothesis::Question;
 use crate::shell::cluster_options;
 use crate::text::{Text, format_object, localized};
 use std::collections::BTreeSet;
@@ -74,10 +75,7 @@ impl Context<'_> {
         }
 
         match blocker.rule {
-            Rule::StillDesired if let Some(holder) = blocker.refs.pod => {
-                self.propose_for_holder(holder, plans);
-            }
-            Rule::ReadWriteOncePodInUse if let Some(holder) = blocker.refs.other_pod => {
+            _ if let Some(holder) = volume_holder(blocker) => {
                 self.propose_for_holder(holder, plans);
             }
             Rule::QuotaExceeded => plans.extend(self.raise_quotas()),
@@ -257,7 +255,7 @@ impl Context<'_> {
         } else {
             working.controller()?.1
         };
-        Some(Plan::new(
+        let mut plan = Plan::new(
             localized!(
                 "{name} を、実行中の {pod} のリビジョンにロールバックする。それ以降のテンプレートの変更は取り消されます。",
                 "Roll back {name} to the revision that Pod {pod} is running. The rollback reverts all later template changes."
@@ -269,7 +267,16 @@ impl Context<'_> {
                     revision_name: revision_name.into(),
                 },
             ),
-        ))
+        );
+        let mut holders = self.outcome.chain.iter().filter_map(volume_holder);
+        let is_deadlock = holders.any(|holder| self.replicas(waiting).any(|(id, _)| id == holder));
+        if kind == Kind::Deployment && is_deadlock {
+            plan.notes.push(localized!(
+                "更新戦略を Recreate にしない限り、次のロールアウトも同じように止まることがあります。",
+                "The next rollout can get stuck in the same way unless you change the strategy to Recreate."
+            ));
+        }
+        Some(plan)
     }
 
     /// Returns the two plans that let the pods on an unreachable node terminate: restarting the
@@ -387,6 +394,27 @@ impl Context<'_> {
         }
     }
 
+    /// Returns the advice to wait, if the pod that holds the volume may run to completion. This is
+    /// not a plan, because the outcome assumes that the pod keeps running.
+    pub(super) fn wait_for_job(&self) -> Option<Text> {
+        let holder = self.pod(self.outcome.chain.iter().find_map(volume_holder)?)?;
+        let name = holder.name();
+        let keeps_running = (Question::PodFinishes(name.into()), false);
+        if !self.outcome.hypothesis.assumptions.contains(&keeps_running) {
+            return None;
+        }
+        match holder.controller() {
+            Some((Kind::Job, job)) => Some(localized!(
+                "Job {job} が終了するのを待つ。{name} はこの Job の Pod で、完了するとボリュームを解放します。",
+                "Wait for Job {job} to finish. Pod {name} belongs to that Job, and releases the volume when it completes."
+            )),
+            _ => Some(localized!(
+                "名前から推測されるとおり {name} が Job の Pod であれば、Job が終了するのを待つ。Pod が完了すると、ボリュームは解放されます。",
+                "If Pod {name} belongs to a Job, as its name suggests, wait for the Job to finish. The pod releases the volume when it completes."
+            )),
+        }
+    }
+
     /// Returns whether two pods are known to belong to the same workload, or to have the same
     /// owner.
     fn share_workload(&self, a: &Pod, b: &Pod) -> bool {
@@ -416,8 +444,8 @@ impl Context<'_> {
             (_, Some(workload)) => {
                 let name = format_object(workload.object.kind, &workload.object.name);
                 let description = localized!(
-                    "{name} を 0 にスケールして Pod をすべて停止し、ボリュームを解放する。",
-                    "Scale {name} to zero, which stops all of its pods and releases the volume."
+                    "{name} を 0 にスケールして、ボリュームを解放する。",
+                    "Scale {name} to zero so that it releases the volume."
                 );
                 Plan::new(description, [Action::Scale(workload, 0)])
             }
@@ -430,9 +458,10 @@ impl Context<'_> {
     fn delete_holder(&self, holder: &Pod) -> Plan {
         let object = ObjectRef::from_object(holder);
         let name = holder.name();
+        let suffix = name_suffix(name);
         let description = localized!(
-            "{name} を削除して、ボリュームを解放する。",
-            "Delete Pod {name} to release the volume."
+            "ボリュームを使用している Pod{suffix} を削除する。",
+            "Delete the pod that holds the volume{suffix}."
         );
         let mut plan = Plan::new(description, [Action::DeletePod(object.clone())]);
         if holder.controller().is_none() {
@@ -443,7 +472,7 @@ impl Context<'_> {
                 let options = cluster_options(self.input);
                 plan.notes.push(localized!(
                     "{name} を元に戻すには、ほかの Pod がボリュームを使い終わってから、kubectl create -f {file}{options} を実行します。",
-                    "To restore Pod {name} later, wait until no other pod needs the volume, and then run \"kubectl create -f {file}{options}\"."
+                    "To restore the deleted pod, wait until no other pod needs the volume, and then run \"kubectl create -f {file}{options}\"."
                 ));
             }
         }
@@ -451,7 +480,7 @@ impl Context<'_> {
         if may_have_owner {
             plan.warn(localized!(
                 "削除した Pod をコントローラーが再作成すると、その Pod が先にボリュームを再び使用することがあります。",
-                "If a controller recreates the deleted pod, the new pod may acquire the volume first."
+                "If a controller recreates the deleted pod, the new pod may acquire the volume before the waiting pod does."
             ));
         }
         plan
@@ -535,11 +564,7 @@ impl Context<'_> {
         if observed_node.is_none_or(|node| node.labels.is_empty()) {
             actions = actions.into_iter().map(Action::without_command).collect();
         }
-        let node_suffix = if placeholder::is_placeholder(&node) {
-            String::new()
-        } else {
-            format!(" ({node})")
-        };
+        let node_suffix = name_suffix(&node);
         let mut plan = Plan::new(
             localized!(
                 "{ja}、{other} と同じノード{node_suffix}で実行する。同じノードの Pod は ReadWriteOnce のボリュームを共有できます。",
@@ -985,6 +1010,24 @@ impl Context<'_> {
             .flat_map(|volume| &volume.topology)
             .flat_map(|topology| &topology.value)
             .any(|(key, _)| is_zone_key(key))
+    }
+}
+
+/// Returns the pod that holds the volume, if that is what `blocker` reports.
+fn volume_holder(blocker: &Blocker) -> Option<PodId> {
+    match blocker.rule {
+        Rule::StillDesired => blocker.refs.pod,
+        Rule::ReadWriteOncePodInUse => blocker.refs.other_pod,
+        _ => None,
+    }
+}
+
+/// Formats a name as ` (NAME)`. Returns an empty string if the name is not in the input.
+fn name_suffix(name: &str) -> String {
+    if placeholder::is_placeholder(name) {
+        String::new()
+    } else {
+        format!(" ({name})")
     }
 }
 

@@ -4,7 +4,7 @@
 //! and recreated afterwards.
 
 use super::simulation::{Simulation, mounts};
-use super::{Context, Intent, Plan, Topic, script};
+use super::{Context, Intent, Plan, Topic, is_repair, script};
 use crate::diagnostic::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, VolumeRef};
 use crate::shell::namespace_option;
 use crate::simulation::data_loss::Loss;
@@ -69,8 +69,8 @@ impl Context<'_> {
         if (releases_volume || abandons_volume) && !is_volume_terminating {
             plan.notes.push(super::rebind_instructions());
         }
+        plan = self.retain_possibly_owned(plan, &after, &deleted);
         let retain = [
-            self.retain_possibly_owned(&after, &deleted),
             self.retain_unsimulated(&plan, &deleted),
             self.retain_volumes(&deleted),
         ];
@@ -156,7 +156,12 @@ impl Context<'_> {
     /// Retains the PVs whose PVC may be garbage-collected along with a pod or Job. Only the PVC's
     /// manifest shows its owner. Without the manifest, a PVC is considered at risk if it is mounted
     /// by a bare pod or a Job's pod that no longer exists in `after`.
-    fn retain_possibly_owned(&self, after: &World, deleted: &[(VolumeId, Loss)]) -> Option<Plan> {
+    fn retain_possibly_owned(
+        &self,
+        mut plan: Plan,
+        after: &World,
+        deleted: &[(VolumeId, Loss)],
+    ) -> Plan {
         let input = self.input;
         let cluster = self.cluster();
         let may_own = |pod: &&Pod| {
@@ -191,12 +196,25 @@ impl Context<'_> {
             .terminated_pods(after)
             .filter(may_own)
             .flat_map(|pod| pod.claim_names().map(move |name| (pod, name)));
+        let steps: Vec<_> = claims.filter_map(retain).collect();
+        if steps.is_empty() {
+            return plan;
+        }
+        // A repair has no command, so as a step of its own this precaution would look like the fix.
+        if plan.actions.iter().all(is_repair) {
+            plan.actions.splice(..0, steps);
+            let warning = localized!(
+                "Pod が所有する PVC は Pod とともに削除されます。念のため、先に Pod が使う各 PV の再クレームポリシーを Retain にしてください。",
+                "If the pod owns its PVCs, they are deleted along with it. As a precaution, set the reclaim policy of its PVs to Retain first."
+            );
+            plan.warn_about(Topic::DataLoss, [warning]);
+            return plan;
+        }
         let description = localized!(
             "Pod が所有する PVC は Pod とともに削除されるため、念のため、Pod が使う各 PV の再クレームポリシーを Retain にする。",
             "Set the reclaim policy of the pod's PVs to Retain, in case the pod owns its PVCs and they are deleted along with it."
         );
-        let plan = Plan::new(description, claims.filter_map(retain));
-        (!plan.actions.is_empty()).then_some(plan)
+        Plan::new(description, steps).then(plan)
     }
 
     /// Returns a warning for each PVC that is still Terminating in `after` because a running pod
@@ -379,11 +397,7 @@ impl Context<'_> {
             "PVC {claim} にはファイナライザー {finalizers} があります。そのコントローラーが取り除くまで削除は完了しないため、先にコントローラーの状態を確認してください。",
             "PVC {claim} has the finalizer {finalizers}. The PVC is not deleted until the responsible controller removes the finalizer, so check that controller first."
         ));
-        for action in &mut plan.actions {
-            if !action.is_independent() {
-                *action = action.clone().without_command();
-            }
-        }
+        plan.omit_dependent_commands();
     }
 
     /// Keeps the PVCs of a StatefulSet that is scaled down, including those of replicas that the

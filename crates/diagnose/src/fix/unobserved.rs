@@ -166,15 +166,27 @@ impl Context<'_> {
         let retains_a_volume = first
             .claim_names()
             .any(|name| plan.retains_volume_of(first, name));
+        let is_rollout = |action: &Action| action.inner().rollout_target().is_some();
+        let Text {
+            ja: when_ja,
+            en: when_en,
+        } = if !plan.actions.is_empty() && plan.actions.iter().all(is_rollout) {
+            localized!(
+                "ロールアウトで Pod が置き換えられた",
+                "the rollout replaces the pod"
+            )
+        } else {
+            localized!("この対処で Pod が削除された", "this fix removes the pod")
+        };
         let risk = if retains_a_volume {
             localized!(
-                "{ja} がほかにも Terminating の PVC や PV を使っていると、この対処で Pod が削除されたときに、そのデータも削除されるおそれがあります。",
-                "If {en} uses any other PVC or PV that is Terminating, the data on it can be deleted when this fix removes the pod."
+                "{ja} がほかにも Terminating の PVC や PV を使っていると、{when_ja}ときに、そのデータも削除されるおそれがあります。",
+                "If {en} uses any other PVC or PV that is Terminating, the data on it can be deleted when {when_en}."
             )
         } else {
             localized!(
-                "{ja} が Terminating の PVC や PV を使っていると、この対処で Pod が削除されたときに、そのデータも削除されるおそれがあります。",
-                "If {en} uses a PVC or PV that is Terminating, the data on it can be deleted when this fix removes the pod."
+                "{ja} が Terminating の PVC や PV を使っていると、{when_ja}ときに、そのデータも削除されるおそれがあります。",
+                "If {en} uses a PVC or PV that is Terminating, the data on it can be deleted when {when_en}."
             )
         };
         Some(risk.and(&localized!(

@@ -149,14 +149,14 @@ impl Loss {
     pub(crate) fn assumptions(&self) -> impl Iterator<Item = Text> {
         let reclaim = self.reclaim_assumed.then(|| {
             localized!(
-                "入力からは PV の再クレームポリシーが分からないため、念のため Retain にします。",
-                "The input does not show the PV's reclaim policy, so this fix sets it to Retain as a precaution."
+                "入力からは PV の再クレームポリシーが分からないため、Retain への変更は念のための措置です。",
+                "The input does not show the PV's reclaim policy, so setting it to Retain is a precaution."
             )
         });
         let retention = self.retention_assumed.then(|| {
             localized!(
-                "入力からは StatefulSet が PVC を削除するかどうか(persistentVolumeClaimRetentionPolicy)が分からないため、念のため PV を保持します。",
-                "The input does not show whether the StatefulSet deletes its PVCs (persistentVolumeClaimRetentionPolicy), so this fix retains their PVs as a precaution."
+                "入力からは StatefulSet が PVC を削除するかどうか(persistentVolumeClaimRetentionPolicy)が分からないため、PV の保持は念のための措置です。",
+                "The input does not show whether the StatefulSet deletes its PVCs (persistentVolumeClaimRetentionPolicy), so retaining their PVs is a precaution."
             )
         });
         reclaim

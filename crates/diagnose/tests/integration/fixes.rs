@@ -272,7 +272,7 @@ fn scaling_to_zero_protects_the_volumes_of_every_replica() {
             policy == "whenScaled: Delete"
         );
         assert!(fix.description.contains("whenScaled"), "{fix:#?}");
-        assert!(fix.deletes.is_empty() && warns(&fix, "This fix stops Pods db-"));
+        assert!(fix.deletes.is_empty() && warns(&fix, "stops all pods of StatefulSet db until"));
     }
     assert_commands(&scale("whenScaled: Retain"), &["scale"]);
 
@@ -290,7 +290,10 @@ fn scaling_to_zero_protects_the_volumes_of_every_replica() {
         fix,
         &[RETAIN, RETAIN, RETAIN, r#""whenScaled":"Retain""#, "scale"],
     );
-    assert!(warns(fix, "This fix stops Pods db-"), "{fix:#?}");
+    assert!(
+        warns(fix, "stops all pods of StatefulSet db until"),
+        "{fix:#?}"
+    );
 }
 
 #[test]
@@ -796,9 +799,121 @@ fn a_job_without_retries_fails_and_its_pvcs_are_retained() {
     );
     let retried = first_fix(&input.replace("backoffLimit: 0", "backoffLimit: 6"));
     assert!(
-        retain_count(&retried) == 1 && warns(&retried, "This fix restarts"),
+        retain_count(&retried) == 1 && warns(&retried, " to restart."),
         "{retried:#?}"
     );
+}
+
+#[test]
+fn waiting_is_the_first_fix_if_a_job_holds_the_volume() {
+    let recorded = case("recorded/volume-held-by-job");
+    let synthetic = case("synthetic/volume-held-by-running-job").text();
+    for (input, start) in [
+        (recorded.text().as_str(), "Wait for Job import to finish."),
+        (
+            recorded.section("yaml").unwrap(),
+            "Wait for Job import to finish.",
+        ),
+        (
+            synthetic.as_str(),
+            "If Pod dump-29562619-x7c4p belongs to a Job",
+        ),
+    ] {
+        let fixes = diagnose(input).fixes;
+        assert!(fixes[0].description.starts_with(start), "{fixes:#?}");
+        assert_eq!(fixes[0].risk, None);
+        assert!(fixes[1].description.contains("same node"), "{fixes:#?}");
+    }
+    let daemon = diagnose(
+        &recorded
+            .text()
+            .replace("job/import      ", "daemonset/import"),
+    );
+    assert!(
+        !format!("{:?}", daemon.fixes).contains("Job"),
+        "{daemon:#?}"
+    );
+}
+
+#[test]
+fn scaling_to_zero_warns_about_the_whole_workload() {
+    for (name, workload) in [
+        (
+            "regressions/volume-held-by-high-ordinal-pod",
+            "StatefulSet db",
+        ),
+        (
+            "synthetic/rwop-held-by-statefulset-timestamped-lines",
+            "StatefulSet keys",
+        ),
+        ("recorded/second-deployment", "Deployment db"),
+    ] {
+        let diagnostic = diagnose(&case(name).text());
+        assert_eq!(
+            fix_with(&diagnostic, "--replicas=0").warnings(),
+            [format!(
+                "This fix stops all pods of {workload} until you scale it up again."
+            )]
+        );
+    }
+}
+
+#[test]
+fn recreating_many_pods_is_left_to_the_user() {
+    let fix = &diagnose(&case("regressions/pvc-in-use-by-twelve-pods").text()).fixes[0];
+    assert_commands(fix, &[RETAIN]);
+    assert!(fix.manual && has_note(fix, "recreate 12 pods"), "{fix:#?}");
+    assert!(
+        warns(fix, "bind-completed") && warns(fix, "--dry-run=server"),
+        "{fix:#?}"
+    );
+}
+
+#[test]
+fn the_name_of_a_pod_is_not_read_as_part_of_the_instruction() {
+    let fix = &diagnose(&case("recorded/readwriteoncepod-second-pod").text()).fixes[0];
+    assert_eq!(
+        fix.description,
+        "Delete the pod that holds the volume (first)."
+    );
+    assert!(warns(fix, "causes Pod first to stop."), "{fix:#?}");
+}
+
+#[test]
+fn a_rollback_notes_that_only_a_deadlock_can_recur() {
+    let recurs = |input: &str| has_note(fix_with(&diagnose(input), "rollout undo"), "next rollout");
+    for name in [
+        "recorded/rolling-update",
+        "synthetic/rwop-rolling-update-deadlock",
+    ] {
+        assert!(recurs(&case(name).text()), "{name}");
+    }
+    assert!(!recurs(&recorded_dump("deployment-wrong-zone")));
+}
+
+#[test]
+fn a_precaution_is_not_presented_as_the_fix() {
+    let fix = &diagnose(&case("synthetic/pod-stuck-on-finalizer").text()).fixes[0];
+    assert_eq!(
+        fix.description,
+        "Start or fix the controller that added the finalizer."
+    );
+    assert_commands(fix, &[RETAIN]);
+    assert!(
+        warns(fix, "to Retain first") && has_note(fix, "do not resolve"),
+        "{fix:#?}"
+    );
+
+    let fixes = diagnose(&case("field/G01").text()).fixes;
+    let is_noted = |fix: &LocalizedFix| has_note(fix, "setting it to Retain is a precaution");
+    assert!(fixes.iter().any(is_noted), "{fixes:#?}");
+}
+
+#[test]
+fn a_template_change_removes_the_pod_through_a_rollout() {
+    let input = case("synthetic/multi-attach-old-pod-hidden-by-selector").text();
+    let fix = &diagnose(&input).fixes[0];
+    assert!(warns(fix, "when the rollout replaces the pod"), "{fix:#?}");
 }
 
 #[test]
