@@ -448,6 +448,7 @@ fn conditional_outlook(
         Question::KeepsFailing(..)
         | Question::Blocked(..)
         | Question::FreesCapacity(_)
+        | Question::NominatedNodeFits(_)
         | Question::PodFinishes(_)
         | Question::VolumeExists(_) => true,
         // A pod on an unavailable node may have stopped with it.
@@ -523,8 +524,8 @@ fn outlook_assuming(diagnosis: &Diagnosis, question: &Question, answer: bool) ->
                     "this will resolve {en} after Pod {pod} completes"
                 ),
                 (_, Question::NodeJoins) => localized!(
-                    "ノードが Ready になってから {ja}解消します",
-                    "this will resolve {en} after the new node becomes Ready"
+                    "そのノードで Pod を実行できれば、ノードが Ready になってから {ja}解消します",
+                    "this will resolve {en} after the new node becomes Ready, provided that the pod can run on it"
                 ),
                 (Resolution::Automatic, _) => {
                     localized!("{ja}解消します", "this will resolve {en}")

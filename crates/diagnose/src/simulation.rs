@@ -13,7 +13,8 @@ use crate::text::Text;
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::observed::{Claim, Node, Pod, Volume, non_empty};
+use tsunagu_kubectl::message::{FilterReason, reasons};
+use tsunagu_kubectl::observed::{Claim, Kind, Node, Pod, Volume, non_empty};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
@@ -345,6 +346,30 @@ impl Outcome {
                     .all(|volume| volume.spec.is_accessible_from(&node.labels))
         });
         accessible.map(|(id, _)| id).collect()
+    }
+
+    /// Returns the scheduler's reasons, such as `Insufficient cpu`, if a lack of resources is all
+    /// that keeps the blocked pod off the nodes that can access its volumes.
+    pub(crate) fn resource_shortage(&self, blocker: &Blocker) -> Option<String> {
+        let pod = self.objects(&blocker.refs).pod;
+        // A hypothesis that was rebuilt from manifests has only the PodScheduled condition.
+        let mut reported = match self.hypothesis.message(Kind::Pod, pod.name()) {
+            Some((message, _)) => reasons(&message.text),
+            None => reasons(&pod.message.as_ref()?.value),
+        };
+        reported.retain(|reason| reason.kind != FilterReason::VolumeAffinity);
+        let wordings: Vec<String> = reported.into_iter().map(|reason| reason.wording).collect();
+        let mut nodes = self
+            .accessible_nodes(blocker)
+            .into_iter()
+            .map(|id| self.node(id));
+        let is_shortage = !wordings.is_empty()
+            && wordings
+                .iter()
+                .all(|wording| wording.starts_with("Insufficient "))
+            && nodes
+                .any(|node| node.is_schedulable() && !placeholder::is_placeholder(&node.meta.name));
+        is_shortage.then(|| wordings.join(", "))
     }
 }
 

@@ -110,6 +110,17 @@ impl Message {
             .map(|(_, value)| value.as_str())
     }
 
+    /// Returns the node that Karpenter's `Nominated` event names. Returns `None` if the event names
+    /// only a NodeClaim or Machine, whose node is still being launched.
+    pub fn nominated_node(&self) -> Option<&str> {
+        let (_, targets) = self.text.split_once("should schedule on")?;
+        let mut words = targets
+            .split([' ', ',', ':'])
+            .filter(|word| !matches!(*word, "" | "node"));
+        let bare_name = words.clone().next().filter(|word| !word.contains('/'));
+        bare_name.or_else(|| words.find_map(|word| word.strip_prefix("node/")))
+    }
+
     /// Returns whether both messages report the same failure, whatever text precedes it.
     pub(crate) fn has_same_error(&self, other: &Message) -> bool {
         self.kind == other.kind && self.get("error").is_some() && self.captures == other.captures

@@ -6,7 +6,8 @@ use std::collections::BTreeMap;
 use tsunagu_kubectl::Lines;
 use tsunagu_kubectl::message::{FilterReason, Message, MessageKind, reasons};
 use tsunagu_kubectl::observed::{
-    Claim, Event, Fact, Kind, Observation, ObservedState, Owner, Pod, PodStatus, non_empty, text,
+    Claim, Event, Fact, Kind, Node, Observation, ObservedState, Owner, Pod, PodStatus, non_empty,
+    text,
 };
 
 /// The lifecycle state of a pod.
@@ -171,6 +172,20 @@ impl<'s> Evidence<'s> {
             .map(from_event)
             .or(condition)
             .or(event.map(from_event))
+    }
+
+    /// Returns whether a scheduler message reports a cordoned node although no node is cordoned
+    /// now. Even a truncated node list shows this, if it has as many nodes as the message counts.
+    pub(crate) fn is_cordon_outdated(&self, message: &Message) -> bool {
+        let observed = self.observed;
+        let reported = reasons(&message.text);
+        let node_count: usize = reported.iter().map(|reason| reason.count as usize).sum();
+        reported
+            .iter()
+            .any(|reason| reason.kind == FilterReason::Cordoned)
+            && (observed.lists(Kind::Node) || observed.has_incomplete_document)
+            && !observed.nodes.iter().any(Node::is_cordoned)
+            && node_count <= observed.nodes.iter().len()
     }
 
     /// Returns whether the scheduler is waiting for the PVC of a pod's generic ephemeral volume to

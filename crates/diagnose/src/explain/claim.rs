@@ -509,8 +509,8 @@ impl DiagnosticBuilder<'_> {
         );
         self.add_reason(
             localized!(
-                "kubelet が PVC {claim} は未バインドだと報告しています。スケジューラーは、PVC がバインドされるまで Pod をノードに割り当てません。",
-                "The kubelet reports that PVC {claim} is not bound. The scheduler does not assign a pod to a node until its PVCs are bound."
+                "kubelet が PVC {claim} は未バインドだと報告しています。PVC が未バインドのまま Pod がノードに割り当てられているため、スケジューラーを経由していないと考えられます。",
+                "The kubelet reports that PVC {claim} is not bound. The pod is on a node anyway, which suggests that it bypassed the scheduler."
             ),
             &[(Kind::Pvc, claim)],
             &[event_lines],

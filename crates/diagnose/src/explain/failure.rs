@@ -236,8 +236,8 @@ impl<'a> DiagnosticBuilder<'a> {
         self.diagnostic.cause = if has_affinity_conflict {
             self.add_reason(
                 localized!(
-                    "PV のノードアフィニティと競合しています。新しいノードは PV と同じゾーンに追加する必要があります。",
-                    "The scheduler reports a volume node affinity conflict. A new node helps only if it is in the same zone as the PV."
+                    "PV のノードアフィニティと競合しています。Pod は PV と同じゾーンのノードでしか実行できません。",
+                    "The scheduler reports a volume node affinity conflict. The pod can run only on a node in the same zone as the PV."
                 ),
                 &[],
                 &[event.lines],
@@ -396,6 +396,19 @@ impl<'a> DiagnosticBuilder<'a> {
                     } else {
                         localized!("イメージを取得できません。", "The image cannot be pulled.")
                     },
+                }
+            }
+            (_, MessageKind::ScaleUp, _) if let Some(node) = message.nominated_node() => {
+                Explanation {
+                    cause: Cause::Unknown,
+                    headline: localized!(
+                        "Karpenter は {node} を候補に選びましたが、{name} は Pending のままです。",
+                        "{subject} is still Pending, although Karpenter has nominated {node}."
+                    ),
+                    reason: localized!(
+                        "Karpenter は Pod がそのノードで実行されると見込んでいますが、スケジューラーはまだ割り当てていません。",
+                        "Karpenter expects the pod to run on that node, but the scheduler has not assigned it there."
+                    ),
                 }
             }
             (_, MessageKind::ScaleUp, _) => Explanation {
@@ -741,6 +754,12 @@ impl<'a> DiagnosticBuilder<'a> {
             return;
         }
 
+        if gate.is_some() || pod.status.is(PodStatus::SchedulingGated) {
+            self.set_stuck_outlook(localized!(
+                "ゲートを設定したコントローラーまたは担当者が削除するまで、Pod はスケジュールされません。",
+                "The pod will not be scheduled until the controller or user that added the gate removes it."
+            ));
+        }
         let (headline, reason, source_lines) = if let Some(gate) = gate {
             (
                 localized!(

@@ -101,6 +101,13 @@ impl Question {
                     "no new node joins the cluster"
                 ),
             ],
+            Self::NominatedNodeFits(node) => [
+                localized!("{node} で Pod を実行できる", "{node} can run the pod"),
+                localized!(
+                    "{node} で Pod を実行できず、条件を満たすノードも追加されない",
+                    "{node} cannot run the pod and no suitable node is added"
+                ),
+            ],
             Self::PodRuns(pod) => [
                 localized!("{pod} がまだ実行されている", "Pod {pod} is still running"),
                 localized!("{pod} がすでに停止している", "Pod {pod} has stopped"),
@@ -283,6 +290,7 @@ impl Question {
             }
             Self::NodeReachable(node) => Query::get(Kind::Node, node),
             Self::NodeJoins => Query::get(Kind::Node, ""),
+            Self::NominatedNodeFits(node) => Query::describe(Kind::Node, node),
             Self::PodRuns(pod) | Self::PodOnNode(pod, _) => Query::get(Kind::Pod, pod),
             Self::FreesCapacity(_) => Query::get(Kind::Pod, ""),
             Self::AttachedElsewhere => Query::get(Kind::VolumeAttachment, ""),

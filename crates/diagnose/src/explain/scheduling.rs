@@ -48,7 +48,7 @@ impl<'a> DiagnosticBuilder<'a> {
             Rule::ReadWriteOncePodConflict | Rule::ReadWriteOncePodInUse => {
                 self.explain_claim_in_exclusive_use(blocker, pod)
             }
-            Rule::MaxVolumeCount => self.explain_volume_limit(name),
+            Rule::MaxVolumeCount => self.explain_volume_limit(pod),
             Rule::NoVolumeToBind
                 if let Some((_, volume, rule)) = self.outcome.volume_mismatch(blocker) =>
             {
@@ -103,11 +103,23 @@ impl<'a> DiagnosticBuilder<'a> {
             self.add_scheduler_reasons(name);
             return;
         }
-        self.add_reason(
+        let is_guess = claim.used_by.is_none()
+            && observed_pod.is_some_and(|pod| {
+                pod.claims.is_none() && self.evidence.scheduler_message(pod).is_none()
+            });
+        let reason = if is_guess {
+            localized!(
+                "{name} は Pending です。PVC {claim_name} がバインドされていないことが原因の可能性があります。",
+                "Pod {name} is Pending, possibly because PVC {claim_name} is unbound."
+            )
+        } else {
             localized!(
                 "PVC {claim_name} がバインドされていないため、{name} はスケジュールできません。",
                 "Pod {name} cannot be scheduled because PVC {claim_name} is unbound."
-            ),
+            )
+        };
+        self.add_reason(
+            reason,
             &[(Kind::Pvc, claim_name)],
             &[
                 self.message_lines(Kind::Pod, name),
@@ -173,23 +185,17 @@ impl<'a> DiagnosticBuilder<'a> {
     }
 
     /// Explains a pod for which every eligible node has reached its volume limit.
-    fn explain_volume_limit(&mut self, name: &str) {
-        let source_lines = self.message_lines(Kind::Pod, name);
+    fn explain_volume_limit(&mut self, pod: &Pod) {
+        let name = pod.name();
         self.set_cause(
             Cause::TooManyVolumes,
             localized!(
-                "{name} は、アタッチ数の上限に達していないノードを待っています。",
-                "Pod {name} is waiting for a node that has not reached its volume attachment limit."
+                "候補のノードがすべてボリュームのアタッチ数の上限に達しているため、{name} をスケジュールできません。",
+                "Pod {name} cannot be scheduled because every eligible node has reached its volume attachment limit."
             ),
         );
-        self.add_reason(
-            localized!(
-                "スケジュール可能なノードは、すべてボリューム数の上限に達しています。",
-                "Every eligible node has reached its maximum volume count."
-            ),
-            &[],
-            &[source_lines],
-        );
+        self.add_scheduler_reasons(name);
+        self.add_node_selector_reasons(pod);
 
         // For each node, the number of VolumeAttachments and the input lines of the first one.
         let mut nodes = BTreeMap::new();
@@ -209,6 +215,19 @@ impl<'a> DiagnosticBuilder<'a> {
                 ),
                 &[(Kind::Node, node)],
                 &[source_lines],
+            );
+        }
+        let at_max_size = self.evidence.latest_event_matching(pod, |event| {
+            event.message.text.contains("max node group size reached")
+        });
+        if let Some(event) = at_max_size {
+            self.add_reason(
+                localized!(
+                    "ノードグループが最大サイズに達しているため、上限を引き上げない限り、オートスケーラーはそのグループにノードを追加しません。",
+                    "A node group is at its maximum size, so the autoscaler will not add a node to it unless you raise that limit."
+                ),
+                &[],
+                &[event.lines],
             );
         }
         self.set_next_step(
@@ -286,6 +305,16 @@ impl<'a> DiagnosticBuilder<'a> {
                 &[source_lines],
             );
         }
+        if self.evidence.is_cordon_outdated(message) {
+            self.add_reason(
+                localized!(
+                    "入力には cordon されたノードがないため、この報告は古い可能性があります。",
+                    "No node in the input is cordoned, so this report may be out of date."
+                ),
+                &[],
+                &[source_lines],
+            );
+        }
     }
 
     /// Explains a pod for which the scheduler filters out every node.
@@ -323,7 +352,7 @@ impl<'a> DiagnosticBuilder<'a> {
             .is_some_and(|(message, _)| !rules_out_storage(&message.text));
         let earlier_conflict = self.earlier_affinity_conflict(pod);
         if affinity_conflict || unavailable.is_some() {
-            self.explain_affinity_conflict(pod);
+            self.explain_affinity_conflict(blocker, pod);
         } else if may_involve_storage || earlier_conflict.is_some() {
             if let Some(source_lines) = earlier_conflict {
                 self.add_reason(
@@ -447,7 +476,7 @@ impl<'a> DiagnosticBuilder<'a> {
     }
 
     /// Explains a volume node affinity conflict, with the topology of each of the pod's PVs.
-    fn explain_affinity_conflict(&mut self, pod: &Pod) {
+    fn explain_affinity_conflict(&mut self, blocker: &Blocker, pod: &Pod) {
         let name = pod.name();
         let mut topologies: Vec<&Topology> = Vec::new();
         let bound_claims = self
@@ -489,6 +518,12 @@ impl<'a> DiagnosticBuilder<'a> {
                 "ボリュームのノードアフィニティまたはゾーンが競合しています。{name} の PV は、Pod を実行できるどのノードからも利用できません。",
                 "Pod {name} has a volume node affinity or zone conflict: its PV is not accessible from any node where the pod can run."
             ),
+            ([topology], _) if let Some(shortage) = self.outcome.resource_shortage(blocker) => {
+                localized!(
+                    "{name} の PV は {topology} に限定されていますが、そこには Pod を実行する空きがありません({shortage})。",
+                    "The PV used by Pod {name} is restricted to {topology}, which has no room for the pod ({shortage})."
+                )
+            }
             ([topology], _) => localized!(
                 "ボリュームのノードアフィニティが競合しています。{name} の PV は {topology} にありますが、Pod はそこでは実行できません。",
                 "Pod {name} has a volume node affinity conflict: its PV is restricted to {topology}, where the pod cannot run."
@@ -570,8 +605,8 @@ impl<'a> DiagnosticBuilder<'a> {
             self.set_cause(
                 Cause::NoMatchingVolume,
                 localized!(
-                    "{name} は、PVC {claim_name} に一致する PV を待っています。",
-                    "Pod {name} is waiting for an available PV that matches PVC {claim_name}."
+                    "PVC {claim_name} に一致する利用可能な PV がないため、{name} をスケジュールできません。",
+                    "Pod {name} cannot be scheduled because no available PV matches PVC {claim_name}."
                 ),
             );
             // Omit this reason if the StorageClass is only assumed to have no provisioner.

@@ -118,6 +118,32 @@ impl Context<'_> {
         self.pod(id).or_else(|| Some(self.replicas(id).next()?.1))
     }
 
+    /// Returns the labels in a pod's `nodeSelector` that the simulation leaves out, because the
+    /// input does not show the nodes' labels. A simulated fix is not checked against them.
+    fn unsimulated_selector(&self, id: PodId) -> Vec<Label> {
+        let Some(simulated) = self.representative_pod(id) else {
+            return Vec::new();
+        };
+        let name = placeholder::observed_name(simulated.name());
+        let observed = self.input.pods.get(&simulated.meta.namespace, name);
+        observed
+            .into_iter()
+            .flat_map(|pod| &pod.selector)
+            .map(|label| &label.value)
+            .filter(|label| !simulated.selector.iter().any(|kept| kept.value == **label))
+            .map(|(key, value)| Label::new(key, value))
+            .collect()
+    }
+
+    /// Returns a pod's `nodeSelector`, including the labels that the simulation leaves out.
+    fn full_selector(&self, id: PodId) -> Vec<Label> {
+        let mut labels = self.unsimulated_selector(id);
+        if let Some(pod) = self.outcome.world.pod(id) {
+            labels.extend(pod.spec.node_selector.iter().cloned());
+        }
+        labels
+    }
+
     /// Returns the steps that apply `edit` to the template of a pod's owner, or that recreate the
     /// pod if it has no owner. Also returns the start of a sentence that describes them.
     fn edit_pod(&self, id: PodId, edit: PodEdit) -> Option<(Text, Vec<Action>)> {
@@ -722,8 +748,8 @@ impl Context<'_> {
     /// Makes room for a pod whose eligible nodes have all reached their volume limit. A node with
     /// room is simulated as a new node.
     fn make_room_for_volume(&self, blocker: &Blocker) -> Option<Plan> {
-        let pod = &self.outcome.world.pod(blocker.refs.pod?)?.spec;
-        let (description, action) = match Label::find(&pod.node_selector, HOSTNAME) {
+        let selector = self.full_selector(blocker.refs.pod?);
+        let (description, action) = match Label::find(&selector, HOSTNAME) {
             Some(host) => (
                 localized!(
                     "ボリュームを使うほかの Pod を別のノードに移して、{host} のアタッチ数を減らす。",
@@ -732,6 +758,13 @@ impl Context<'_> {
                 // The new node is only a stand-in, so do not report this step as adding a node.
                 self.add_node(blocker, NodeFit::SelectedHost)?
                     .without_command(),
+            ),
+            None if self.input.lists(Kind::Node) && self.input.nodes.iter().len() == 1 => (
+                localized!(
+                    "ノードを追加するか、より多くのボリュームをアタッチできるインスタンスタイプを使用する。",
+                    "Add a node, or use an instance type that can attach more volumes."
+                ),
+                self.add_node(blocker, NodeFit::VolumesAndPod)?,
             ),
             None => (
                 localized!(
@@ -827,11 +860,21 @@ impl Context<'_> {
 
         if !is_volume_conflict {
             let Text { ja, en } = self.unmet_requirements(pod);
-            let description = localized!(
-                "Pod の要件を満たすノードを追加するか、既存のノードに合うように Pod の要件({ja})を変更する。",
-                "Add a node that meets the pod's requirements, or change the pod's {en} to fit an existing node."
-            );
-            plans.extend(self.add_matching_node(blocker, description));
+            let selector = self.unsimulated_selector(pod);
+            if let Some(host) = Label::find(&selector, HOSTNAME) {
+                let description = localized!(
+                    "nodeSelector で指定された {host} が存在し、Pod を実行できるようにするか、Pod の要件({ja})を変更する。",
+                    "Make sure that {host}, which the pod's nodeSelector requires, exists and can run the pod, or change the pod's {en}."
+                );
+                let stand_in = self.add_node(blocker, NodeFit::SelectedHost);
+                plans.extend(stand_in.map(|step| Plan::new(description, [step.without_command()])));
+            } else {
+                let description = localized!(
+                    "Pod の要件を満たすノードを追加するか、既存のノードに合うように Pod の要件({ja})を変更する。",
+                    "Add a node that meets the pod's requirements, or change the pod's {en} to fit an existing node."
+                );
+                plans.extend(self.add_matching_node(blocker, description));
+            }
             if !can_relax {
                 plans.extend(self.relax_constraints(pod));
             }
@@ -885,8 +928,13 @@ impl Context<'_> {
         Text::new(ja.join("、"), en)
     }
 
-    /// Adds a node that meets the requirements of both the blocked pod and its volumes.
+    /// Adds a node that meets the requirements of both the blocked pod and its volumes. Returns
+    /// `None` if the pod's `nodeSelector` rules out such a node in a way that is not simulated.
     fn add_matching_node(&self, blocker: &Blocker, description: Text) -> Option<Plan> {
+        let pod = blocker.refs.pod?;
+        if Label::find(&self.unsimulated_selector(pod), HOSTNAME).is_some() {
+            return None;
+        }
         let action = self.add_node(blocker, NodeFit::VolumesAndPod)?;
         Some(Plan::new(description, [action]))
     }
@@ -900,14 +948,15 @@ impl Context<'_> {
         plans: &mut Vec<Plan>,
     ) {
         if !self.has_disjoint_volumes(blocker) {
-            if !can_relax && !self.has_local_volume() {
+            let wrong_zone = self.conflicting_zone(blocker).filter(|_| !can_relax);
+            if !can_relax && wrong_zone.is_none() && !self.has_local_volume() {
                 let description = localized!(
                     "Pod のストレージがあるゾーンに、Pod の要件を満たすノードを追加する。",
                     "Add a node that is in the same zone as the pod's storage and meets the pod's other requirements."
                 );
                 plans.extend(self.add_matching_node(blocker, description));
             }
-            let Some(plan) = self.provide_node_for_volumes(blocker) else {
+            let Some(plan) = self.provide_node_for_volumes(blocker, wrong_zone) else {
                 return;
             };
             plans.push(plan);
@@ -926,13 +975,45 @@ impl Context<'_> {
         }
     }
 
+    /// Returns the zone label in a pod's `nodeSelector` if the pod's volumes are in another zone.
+    ///
+    /// The scheduler checks volumes only on nodes that match the selector, so a reported conflict
+    /// shows this even if the input does not have the zone of the volumes.
+    fn conflicting_zone(&self, blocker: &Blocker) -> Option<Label> {
+        let id = blocker.refs.pod?;
+        let pod = self.representative_pod(id)?;
+        let (message, _) = self.outcome.hypothesis.message(Kind::Pod, pod.name())?;
+        let is_reported = reasons(&message.text)
+            .iter()
+            .any(|reason| reason.kind == FilterReason::VolumeAffinity);
+        self.full_selector(id)
+            .into_iter()
+            .find(|label| is_zone_key(&label.key))
+            .filter(|_| is_reported && !self.has_local_volume())
+    }
+
     /// Provides a node that can access the pod's volumes, and allows the pod to run on it.
-    fn provide_node_for_volumes(&self, blocker: &Blocker) -> Option<Plan> {
+    /// `wrong_zone` is the result of [`Context::conflicting_zone`].
+    fn provide_node_for_volumes(
+        &self,
+        blocker: &Blocker,
+        wrong_zone: Option<Label>,
+    ) -> Option<Plan> {
         let is_local = self.has_local_volume();
         let description = if is_local && self.outcome.accessible_nodes(blocker).is_empty() {
             localized!(
                 "ボリュームのあるノードが、PV の nodeAffinity にあるホスト名でクラスターに参加しており、Pod を実行できるようにする。",
                 "Make sure that the node that holds the volume is in the cluster, has the hostname in the PV's nodeAffinity, and can run the pod."
+            )
+        } else if let Some(Label { key, value }) = wrong_zone {
+            localized!(
+                "Pod の nodeSelector から {key}={value} を削除するか、PV のゾーンに変更する。そのゾーンには、Pod を実行できるノードが必要です。",
+                "Remove {key}={value} from the pod's nodeSelector, or change it to the PV's zone. That zone needs a node that can run the pod."
+            )
+        } else if self.outcome.resource_shortage(blocker).is_some() {
+            localized!(
+                "ボリュームを利用できるノードのリソースを空けるか、Pod のリソース要求を減らす。",
+                "Free up resources on a node that can access the volume, or lower the pod's resource requests."
             )
         } else {
             localized!(

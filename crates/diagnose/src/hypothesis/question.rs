@@ -11,6 +11,8 @@ pub(crate) enum Question {
     OutOfService(String),
     /// Whether a new node joins the cluster.
     NodeJoins,
+    /// Whether the node that Karpenter nominated can run the pod.
+    NominatedNodeFits(String),
     /// Whether the pod is still running.
     PodRuns(String),
     /// Whether the pod runs to completion.

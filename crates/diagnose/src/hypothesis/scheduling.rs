@@ -65,10 +65,14 @@ impl HypothesisBuilder<'_> {
             let persistent = false;
             self.add_failure(schedule, Symptom::State, persistent);
         } else if message.kind == MessageKind::ScaleUp {
-            // The autoscaler requests a node that fits the pod.
+            // The autoscaler requests or nominates a node that it expects to fit the pod.
             self.add_node(placeholder::SPARE_NODE);
-            let joins = self.assume_likely(Question::NodeJoins);
-            self.add_failure(schedule, Symptom::Message(message, source_lines), !joins);
+            let question = match message.nominated_node() {
+                Some(node) => Question::NominatedNodeFits(node.into()),
+                None => Question::NodeJoins,
+            };
+            let fits = self.assume_likely(question);
+            self.add_failure(schedule, Symptom::Message(message, source_lines), !fits);
         } else if !has_message && !node_selected && self.is_ignored_by_scheduler(pod) {
             self.add_persistent_failure(schedule, Symptom::State);
         } else if !(node_selected
@@ -103,14 +107,7 @@ impl HypothesisBuilder<'_> {
             reasons.retain(|reason| reason.is_unmodeled());
         }
 
-        // The message is outdated if it reports a cordoned node but no node is cordoned now. Even a
-        // truncated node list shows this, if it has as many nodes as the message counts.
-        let node_count: usize = reported.iter().map(|reason| reason.count as usize).sum();
-        if reasons.contains(&FilterReason::Cordoned)
-            && (self.observed.lists(Kind::Node) || self.observed.has_incomplete_document)
-            && !self.observed.nodes.iter().any(Node::is_cordoned)
-            && node_count <= self.observed.nodes.iter().len()
-        {
+        if reasons.contains(&FilterReason::Cordoned) && self.evidence.is_cordon_outdated(message) {
             reasons.clear();
         }
 

@@ -17,6 +17,7 @@ mod large_cluster;
 mod pictures;
 mod properties;
 mod redaction;
+mod scheduling;
 mod snapshots;
 mod support;
 mod unobserved;

@@ -93,7 +93,7 @@ pub enum MessageKind {
     Killing,
     /// A controller created this pod.
     PodCreated,
-    /// The autoscaler requested more nodes.
+    /// An autoscaler requested or nominated a node for the pod.
     ScaleUp,
     /// A pod or PVC could not be created.
     CreateFailed,
