@@ -51,7 +51,7 @@ pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagn
         return diagnostic;
     }
     let diagnosis = Diagnosis::new(evidence, subject);
-    let (mut diagnostic, questions) = match diagnosis.outcomes.first() {
+    let (mut diagnostic, mut questions) = match diagnosis.outcomes.first() {
         None => (
             status_diagnostic(evidence, subject, Resolution::Unknown),
             vec![&blocked],
@@ -70,6 +70,12 @@ pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagn
         fix::qualify_recovery(&evidence.index, most_likely, &mut diagnostic);
         fix::note_released_volume(&evidence.index, most_likely, &mut diagnostic);
         fix::announce_data_loss(&evidence.index, most_likely, &mut diagnostic);
+    }
+    // The PVC of an ephemeral volume cannot be inspected before it is created.
+    if matches!(subject, Subject::Pod(pod) if evidence.awaits_ephemeral_claim(pod))
+        && matches!(questions.first(), Some(Question::Blocked(Kind::Pvc, _)))
+    {
+        questions = vec![&blocked];
     }
     if let Some(step) = next_step(&questions, namespace, evidence.observed) {
         diagnostic.next_steps = vec![step];
@@ -465,6 +471,16 @@ fn conditional_outlook(
     let answer = likely.unwrap_or_else(|| is_stuck(true));
 
     let Text { ja, en } = outlook_assuming(diagnosis, question, answer);
+    // A resize needs a pod, but unlike a blocked deletion, it is no sign that there is one.
+    if let Question::ClaimUsed(claim) = question
+        && answer
+        && !is_stuck(true)
+    {
+        return localized!(
+            "PVC {claim} を使う Pod がある場合、{ja}。ない場合は、この PVC を使う Pod を起動してください。",
+            "If a pod is using PVC {claim}, {en}. Otherwise, start a pod that uses it."
+        );
+    }
     let outlook = if likely.is_some() {
         // "If so" would be ambiguous after a negative sentence. Both answers to `DetachFails` are
         // phrased positively.

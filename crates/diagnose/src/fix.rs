@@ -698,6 +698,7 @@ impl Context<'_> {
             .map(Action::extra_delay)
             .max()
             .unwrap_or(0);
+        let consumer_note = self.first_consumer_note(&plan.actions);
         let mut fix = self.build_fix(plan, confidence);
         fix.deletes = losses.iter().filter_map(Loss::deleted_volume).collect();
         fix.deletes.dedup();
@@ -706,7 +707,9 @@ impl Context<'_> {
                 .iter()
                 .any(|loss| loss.kind != LossKind::ConcurrentWriters && !loss.ephemeral);
         fix.manual |= trial.stuck.is_some();
-        if !fix.manual
+        if let Some(note) = consumer_note {
+            fix.notes.push(note);
+        } else if !fix.manual
             && let Eta::Within(earliest, latest) = trial.ready
         {
             fix.recovery_secs = Some([earliest.as_secs_ceil(), latest.as_secs_ceil() + delay]);

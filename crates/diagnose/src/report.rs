@@ -2,6 +2,7 @@
 //! for sharing.
 
 mod localized;
+mod namespace;
 mod next_step;
 mod overview;
 mod picture;

@@ -56,8 +56,8 @@ impl<'c> Environment<'c> {
         let count = nodes.filter(|node| node.is_schedulable()).count();
         let cluster = if self.is_assumed {
             localized!(
-                "クラスターが指定されていないため、zone-1 に node-a と node-b、zone-2 に node-c があると想定します（マニフェストが指定するノード、ゾーン、ラベルは追加）。デフォルトの StorageClass は、1 台のノードにだけアタッチできる拡張可能なゾーンディスクを WaitForFirstConsumer で作成します。",
-                "No cluster was specified, so this check assumes node-a and node-b in zone-1, node-c in zone-2, and any nodes, zones and labels that the manifests select. The default StorageClass provisions expandable, zonal, single-node disks with WaitForFirstConsumer."
+                "クラスターが指定されていないため、デフォルトの StorageClass は、1 台のノードにだけアタッチできる拡張可能なゾーンディスクを WaitForFirstConsumer で作成すると想定します。また、zone-1 に node-a と node-b、zone-2 に node-c があると想定します（マニフェストが指定するノード、ゾーン、ラベルは追加）。",
+                "No cluster was specified, so this check assumes that the default StorageClass provisions expandable, zonal, single-node disks with WaitForFirstConsumer. It also assumes node-a and node-b in zone-1, node-c in zone-2, and any nodes, zones and labels that the manifests select."
             )
         } else {
             localized!(

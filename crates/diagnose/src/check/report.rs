@@ -1,6 +1,6 @@
 //! The result of a check, in the format of `tsunagu check --json`.
 
-use crate::text::localized;
+use crate::text::{Text, localized};
 use serde::{Deserialize, Serialize};
 use std::collections::HashSet;
 use strum::{EnumMessage, EnumString, IntoStaticStr, VariantArray};
@@ -123,20 +123,23 @@ pub struct Suggestion {
 }
 
 impl Suggestion {
-    /// Returns the cost, followed by the rules that the change reveals.
+    /// Returns the cost, followed by the problems that the change reveals.
     #[must_use]
     pub fn caveats(&self, lang: Lang) -> String {
-        let rules = Vec::from_iter(self.reveals.iter().map(|rule| rule.as_str())).join(", ");
-        if rules.is_empty() {
+        if self.reveals.is_empty() {
             return self.cost.clone();
         }
+        let describe =
+            |rule: &CheckRule| format!("{} ({})", rule.symptom().get(lang), rule.as_str());
+        let symptoms: Vec<String> = self.reveals.iter().map(describe).collect();
+        let symptoms = symptoms.join(localized!("、", "; ").get(lang));
         let problems = match self.reveals.len() {
             1 => "another problem",
             _ => "other problems",
         };
         let reveals = localized!(
-            "変更後にもう一度チェックしてください。別の問題（{rules}）が検出されます。",
-            " This change exposes {problems} ({rules}), so check the manifests again after you make it."
+            "変更後にもう一度チェックしてください。次の問題が検出されます: {symptoms}。",
+            " This change exposes {problems}: {symptoms}. Check the manifests again after you make it."
         );
         self.cost.clone() + reveals.get(lang)
     }
@@ -317,6 +320,68 @@ impl CheckRule {
     #[must_use]
     pub fn description(self) -> &'static str {
         self.get_documentation().unwrap_or_default()
+    }
+
+    /// Describes the failure as a clause, such as "a rolling update can get stuck".
+    fn symptom(self) -> Text {
+        match self {
+            CheckRule::RollingUpdateDeadlock => localized!(
+                "ローリングアップデートが止まることがある",
+                "a rolling update can get stuck"
+            ),
+            CheckRule::MultiAttach => localized!(
+                "別々のノードの Pod がボリュームを共有できない",
+                "pods on different nodes cannot share the volume"
+            ),
+            CheckRule::ReadWriteOncePodConflict => localized!(
+                "複数の Pod が ReadWriteOncePod の PVC を必要とする",
+                "several pods need a ReadWriteOncePod PVC"
+            ),
+            CheckRule::InvalidPvc => localized!(
+                "API サーバーが PVC を拒否する",
+                "the API server rejects a PVC"
+            ),
+            CheckRule::MissingPvc => localized!(
+                "Pod が存在しない PVC を待つ",
+                "a pod waits for a PVC that does not exist"
+            ),
+            CheckRule::UnboundPvc => localized!(
+                "PVC が Pending のままになることがある",
+                "a PVC can stay Pending"
+            ),
+            CheckRule::UnsupportedAccessMode => localized!(
+                "アクセスモードがサポートされていない可能性がある",
+                "an access mode might not be supported"
+            ),
+            CheckRule::VolumeModeMismatch => localized!(
+                "コンテナでの PVC の使い方が volumeMode と一致しない",
+                "a container's use of a PVC does not match its volumeMode"
+            ),
+            CheckRule::VolumeNodeAffinityConflict => localized!(
+                "Pod のすべてのボリュームにアクセスできるノードがない",
+                "no eligible node can access all of a pod's volumes"
+            ),
+            CheckRule::VolumeBlocksRescheduling => localized!(
+                "退避された Pod を再スケジュールできないことがある",
+                "an evicted pod might not be rescheduled"
+            ),
+            CheckRule::BudgetBlocksDrain => localized!(
+                "PodDisruptionBudget がドレインをブロックする",
+                "a PodDisruptionBudget blocks a node drain"
+            ),
+            CheckRule::ImmutableField => localized!(
+                "アップグレードで変更できないフィールドが変更される",
+                "the upgrade changes an immutable field"
+            ),
+            CheckRule::ResizeRejected => localized!(
+                "PVC のサイズ変更が拒否される",
+                "the resize of a PVC is rejected"
+            ),
+            CheckRule::PvcDeleted => localized!(
+                "アップグレードで PVC が削除される",
+                "the upgrade deletes a PVC"
+            ),
+        }
     }
 
     /// Returns the rule's ID, such as `multi-attach`.

@@ -1,6 +1,6 @@
 //! Builder-style methods that fill in a [`Diagnostic`].
 
-use super::{Diagnostic, Fix, NextStep, Reason};
+use super::{Cause, Diagnostic, Fix, NextStep, Reason};
 use crate::shell::is_safe;
 use crate::text::{Text, format_time_range, localized};
 use tsunagu_i18n::Lang;
@@ -13,10 +13,18 @@ impl Diagnostic {
         self.recovery_secs = Some([earliest, latest]);
         let ja = format_time_range(earliest, latest, Lang::Ja);
         let en = format_time_range(earliest, latest, Lang::En);
-        self.outlook = localized!(
-            "待てば{ja}自動的に解消します。",
-            "This will resolve on its own {en}."
-        );
+        // Unlike a controller's timer, an operation that is in progress can still fail.
+        self.outlook = if matches!(self.cause, Cause::SlowButNormal | Cause::Resize) {
+            localized!(
+                "通常は{ja}自動的に解消します。",
+                "This usually resolves on its own {en}."
+            )
+        } else {
+            localized!(
+                "待てば{ja}自動的に解消します。",
+                "This will resolve on its own {en}."
+            )
+        };
         self
     }
 

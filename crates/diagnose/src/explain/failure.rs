@@ -631,7 +631,7 @@ impl<'a> DiagnosticBuilder<'a> {
                     cause: Cause::ProvisionerUnresponsive,
                     headline: localized!(
                         "PVC {name} は {provisioner} によるプロビジョニングを待っていますが、外部プロビジョナーが応答していません。",
-                        "PVC {name} is Pending because the external provisioner for {provisioner} is not responding."
+                        "PVC {name} is Pending because the external provisioner {provisioner} is not responding."
                     ),
                     reason: no_response,
                 }

@@ -58,7 +58,18 @@ pub(super) fn usual_causes(
                 Some(note) => note,
                 // The PVC's event already states the actual cause.
                 None if has_error => return None,
-                None => pending_claim_causes(evidence, observed_claim),
+                None => {
+                    let causes = pending_claim_causes(evidence, observed_claim);
+                    if may_await_first_consumer(evidence, subject) {
+                        let Text { ja, en } = causes.uncapitalized();
+                        localized!(
+                            "StorageClass が WaitForFirstConsumer の場合、Pod が PVC を使うまで Pending のままなのは正常です。それ以外の場合、{ja}",
+                            "If the StorageClass uses WaitForFirstConsumer, Pending is normal until a pod uses the PVC. Otherwise, {en}"
+                        )
+                    } else {
+                        causes
+                    }
+                }
             }
         }
         // For a pod that lists a PVC twice, see kubernetes/kubernetes#99453.
@@ -163,6 +174,30 @@ fn unbindable_volume(observed: &ObservedState, claim: &Claim, subject: &Meta) ->
         }
     }
     None
+}
+
+/// Returns whether `subject` is a PVC that may be Pending only because no pod uses it: the input
+/// shows neither the binding mode of its StorageClass, nor any events or consumers.
+fn may_await_first_consumer(evidence: &Evidence<'_>, subject: Subject<'_>) -> bool {
+    let Subject::Claim(claim) = subject else {
+        return false;
+    };
+    let is_mode_unknown = non_empty(&claim.class).is_some_and(|name| {
+        let class = evidence.observed.classes.get("", name);
+        class.is_none_or(|class| class.binding.is_none())
+    });
+    let mut consumers = evidence
+        .index
+        .consumers(&claim.meta.namespace, claim.name());
+    is_mode_unknown
+        && consumers.next().is_none()
+        && claim
+            .used_by
+            .as_ref()
+            .is_none_or(|pods| pods.value.is_empty())
+        && non_empty(&claim.selected_node).is_none()
+        && non_empty(&claim.volume).is_none()
+        && evidence.events_of(claim).next().is_none()
 }
 
 /// Returns the usual causes of a Pending PVC, leaving out those that the input rules out. `claim`

@@ -6,11 +6,11 @@ use super::{Context, Intent, Plan, Topic};
 use crate::convert::name;
 use crate::diagnostic::action::{Action, ClaimEdit, Manifest, ObjectRef, VolumeRef};
 use crate::evidence::similar_claim;
-use crate::text::{Text, format_list, format_pods, localized};
+use crate::text::{Text, format_list, format_object, format_pods, localized};
 use std::fmt::Display;
 use tsunagu_kubectl::observed::{
-    self, Claim, ClaimStatus, Fact, Observation, Pod, StorageClass, VolumeMode, VolumeStatus,
-    is_multi_node, non_empty, text,
+    self, Claim, ClaimStatus, Fact, Observation, Pod, PodStatus, StorageClass, VolumeMode,
+    VolumeStatus, is_multi_node, non_empty, text,
 };
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::observed::{Node, Volume};
@@ -37,7 +37,7 @@ impl<'a> Context<'a> {
             return;
         };
         if blocker.rule == Rule::VolumeBound {
-            plans.extend(self.migrate_data(blocker, id));
+            self.propose_for_terminating_volume(blocker, id, plans);
             return;
         }
         let (Some(claim), Some(simulated)) = (self.claim(id), world.claim(id)) else {
@@ -137,6 +137,27 @@ impl<'a> Context<'a> {
             }
             _ => {}
         }
+    }
+
+    /// Returns a note if `actions` give the diagnosed PVC a `WaitForFirstConsumer` StorageClass and
+    /// no simulated pod uses the PVC. The time until it binds is then unknown.
+    pub(super) fn first_consumer_note(&self, actions: &[Action]) -> Option<Text> {
+        let Goal::Claim(id) = self.outcome.goal else {
+            return None;
+        };
+        let class = actions.iter().find_map(|action| match action.inner() {
+            Action::Create(Manifest::Claim(_, ClaimEdit::Provision(class)))
+            | Action::SetDefaultClass(class) => self.input.classes.get("", class),
+            _ => None,
+        })?;
+        let is_unused = self.consumers(self.claim(id)?).next().is_none();
+        let name = &class.meta.name;
+        (is_unused && has_delayed_binding(class)).then(|| {
+            localized!(
+                "StorageClass {name} は WaitForFirstConsumer のため、PVC は、それを使う Pod がスケジュールされるまで Pending のままです。",
+                "StorageClass {name} uses WaitForFirstConsumer, so the PVC stays Pending until a pod that uses it is scheduled."
+            )
+        })
     }
 
     /// Returns the PVC that `blocker` refers to, or else the first PVC of its pod that is Lost,
@@ -440,6 +461,20 @@ impl<'a> Context<'a> {
             ..0,
             holders.map(|pod| Action::DeletePod(ObjectRef::from_object(pod)).without_command()),
         );
+        let running = self.input.pods.iter().filter(|pod| {
+            pod.status.is(PodStatus::Running)
+                && pod.meta.may_be_in(&claim.meta.namespace)
+                && pod.mounts(claim.name())
+        });
+        let names: Vec<&str> = running.map(Pod::name).collect();
+        if !names.is_empty() {
+            let (names, pods) = (format_list(&names), format_pods(&names));
+            let rescue = localized!(
+                "ボリュームがまだマウントされている間に、{names} から必要なデータをコピーする。PVC を削除できるよう、その PVC を使う Pod をすべて停止する。",
+                "Copy any data that you need out of {pods} while the volume is still mounted. Stop all pods that use the PVC so that it can be deleted."
+            );
+            plan.description = rescue.then(&plan.description);
+        }
         plan.warn(localized!(
             "PVC を再作成しても、データは戻りません。空のボリュームにバックアップから復元する必要があります。",
             "Recreating the PVC does not bring back its data. You have to start with an empty volume and restore a backup."
@@ -527,9 +562,17 @@ impl<'a> Context<'a> {
     }
 
     /// Handles a PV that was deleted while it is still bound.
-    fn migrate_data(&self, blocker: &Blocker, id: ClaimId) -> Option<Plan> {
+    fn propose_for_terminating_volume(
+        &self,
+        blocker: &Blocker,
+        id: ClaimId,
+        plans: &mut Vec<Plan>,
+    ) {
         let volume = self.outcome.objects(&blocker.refs).volume;
-        let claim = text(&volume.claim)?.trim_start_matches('/');
+        let Some(claim) = text(&volume.claim) else {
+            return;
+        };
+        let claim = claim.trim_start_matches('/');
         let mut plan = Plan::new(
             localized!(
                 "PVC {claim} のデータを新しい PVC にコピーし、コピーが完了したら元の PVC を削除する。",
@@ -541,7 +584,18 @@ impl<'a> Context<'a> {
             "Terminating の PV の削除は取り消せません。現在の Pod が停止すると、このボリュームは再アタッチできません。",
             "The deletion of a Terminating PV cannot be canceled. Once the pods that use it stop, the volume cannot be attached again."
         ));
-        Some(plan)
+        plans.push(plan);
+
+        if matches!(self.outcome.goal, Goal::Volume(_)) {
+            let description = localized!(
+                "データが不要であれば、PVC {claim} を使う Pod を停止して PVC を削除する。これで PV の削除が完了します。",
+                "If you no longer need the data, stop any pods that use PVC {claim} and delete the PVC. This completes the deletion of the PV."
+            );
+            plans.push(Plan {
+                intent: Intent::FinishDeletion,
+                ..Plan::new(description, [Action::manual(Command::DeleteClaim(id))])
+            });
+        }
     }
 
     /// Creates a pod's missing PVC, and rebinds it if its PV still exists.
@@ -587,14 +641,15 @@ impl<'a> Context<'a> {
         else {
             let similar = observed_pod
                 .and_then(|pod| similar_claim(self.input, &pod.meta.namespace, &claim.name));
+            let Text { ja, en } = self.correct_claim_name(observed_pod);
             let description = match similar.map(Claim::name) {
                 Some(similar) => localized!(
-                    "Pod が使うべき PVC が {similar} であれば、Pod の claimName を修正する。そうでなければ、Pod と同じ Namespace に PVC {missing} を作成する。",
-                    "If the pod is meant to use PVC {similar}, correct the pod's claimName. Otherwise, create PVC {missing} in the pod's namespace."
+                    "Pod が使うべき PVC が {similar} であれば、{ja}。そうでなければ、Pod と同じ Namespace に PVC {missing} を作成する。",
+                    "If the pod is meant to use PVC {similar}, {en}. Otherwise, create PVC {missing} in the pod's namespace."
                 ),
                 None => localized!(
-                    "Pod と同じ Namespace に PVC {missing} を作成するか、Pod の claimName を修正する。",
-                    "Create PVC {missing} in the pod's namespace, or correct the pod's claimName."
+                    "Pod と同じ Namespace に PVC {missing} を作成する。名前が誤っている場合は、{ja}。",
+                    "Create PVC {missing} in the pod's namespace. If that name is wrong, {en}."
                 ),
             };
             let mut plan = Plan::new(description, create);
@@ -642,6 +697,36 @@ impl<'a> Context<'a> {
                 claim,
             })],
         ))
+    }
+
+    /// Returns a clause that says how to change a pod's `claimName`, which is immutable.
+    fn correct_claim_name(&self, pod: Option<&Pod>) -> Text {
+        let owner = pod.and_then(|pod| self.input_owner(pod));
+        if matches!(owner, Some(None)) {
+            return localized!(
+                "正しい claimName で Pod を再作成する",
+                "recreate the pod with the correct claimName"
+            );
+        }
+        let Some(workload) = owner.and(pod).and_then(|pod| self.workload(pod)) else {
+            return localized!(
+                "Pod のマニフェストまたはテンプレートの claimName を修正して、Pod を再作成する",
+                "correct claimName in the pod's manifest or template, and recreate the pod"
+            );
+        };
+        let object = format_object(workload.object.kind, &workload.object.name);
+        // By default, a StatefulSet does not update a pod that has never become Ready.
+        if workload.object.kind == observed::Kind::StatefulSet {
+            localized!(
+                "{object} の Pod テンプレートの claimName を修正してから、Pod を削除する",
+                "correct claimName in the pod template of {object}, and then delete the pod"
+            )
+        } else {
+            localized!(
+                "{object} の Pod テンプレートの claimName を修正する",
+                "correct claimName in the pod template of {object}"
+            )
+        }
     }
 
     /// Handles a PV that nearly matches the PVC.
@@ -727,14 +812,30 @@ impl<'a> Context<'a> {
                 ],
             ));
         } else if spec.volume_name.is_some() {
-            plans.extend(self.reprovision(
-                claim,
-                None,
+            let cannot_provision = non_empty(&claim.class).is_none_or(|class| {
+                let class = self.input.classes.get("", class);
+                class.is_some_and(StorageClass::is_static)
+            });
+            let wanted = if cannot_provision {
+                localized!(
+                    "空の spec.volumeName と、動的プロビジョニングを行う StorageClass",
+                    "spec.volumeName removed and storageClassName set to a StorageClass that provisions volumes"
+                )
+            } else {
                 localized!(
                     "空または別の PV の spec.volumeName",
                     "spec.volumeName removed or set to an available PV"
-                ),
-            ));
+                )
+            };
+            if let Some(mut plan) = self.reprovision(claim, None, wanted) {
+                if is_released {
+                    plan.warn(localized!(
+                        "再作成した PVC には別のボリュームが割り当てられるため、Pod は PV {name} のデータなしで起動します。",
+                        "The recreated PVC gets a different volume, so its pods start without the data on PV {name}."
+                    ));
+                }
+                plans.push(plan);
+            }
         }
     }
 }

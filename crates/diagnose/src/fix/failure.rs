@@ -166,12 +166,12 @@ fn repair_instruction(operation: Operation, message: &Message, objects: &Objects
             "Create {kind} {object_name} in the pod's namespace, or fix its contents."
         ),
         (Operation::Mount(_), _, Fault::ClaimDeleted) => localized!(
-            "データが必要であれば、まず PVC にバインドされている PV の再クレームポリシーを Retain にする。PVC の削除は、それを使う Pod がなくなると完了します。その後、PVC を再作成して、同じ PV に再バインドする。",
-            "If you need the data, first set the reclaim policy of the PV that is bound to the PVC to Retain. The PVC's deletion completes when no pod uses it. After that, recreate the PVC and rebind it to the same PV."
+            "データが必要であれば、まず PVC にバインドされている PV の再クレームポリシーを Retain にする。PVC の削除は、この Pod を含め、それを使う Pod がある間は完了しないため、Pod を削除するか、ワークロードを 0 にスケールする。その後、PVC を再作成して、同じ PV に再バインドする。",
+            "If you need the data, first set the reclaim policy of the PV that is bound to the PVC to Retain. The PVC's deletion cannot complete while this or any other pod uses it, so delete those pods or scale their workloads to zero. After that, recreate the PVC and rebind it to the same PV."
         ),
         (Operation::Mount(_), _, Fault::ClaimMissing) => localized!(
-            "Pod と同じ Namespace に PVC を作成するか、Pod の claimName を修正する。",
-            "Create the PVC in the pod's namespace, or correct the pod's claimName."
+            "Pod と同じ Namespace に PVC を作成する。名前が誤っている場合は、Pod のマニフェストまたはテンプレートの claimName を修正して、Pod を再作成する。",
+            "Create the PVC in the pod's namespace. If its name is wrong, correct claimName in the pod's manifest or template, and recreate the pod."
         ),
         (_, MessageKind::SandboxFailed, _) => localized!(
             "{node} で、kubelet、コンテナランタイム、ネットワークプラグインのログから元のエラーを調べる。",
@@ -210,8 +210,8 @@ fn repair_instruction(operation: Operation, message: &Message, objects: &Objects
             "Make sure that the pod's scheduler is running. If spec.schedulerName names a scheduler that is not installed, recreate the pod without that field."
         ),
         _ if let Some(provisioner) = message.get("provisioner") => localized!(
-            "{provisioner} の外部プロビジョナーをインストールまたは修復し、名前が StorageClass の provisioner と一致していることを確認する。",
-            "Install or fix the external provisioner for {provisioner}, and check that its name matches the provisioner field of the StorageClass."
+            "外部プロビジョナー {provisioner} をインストールまたは修復し、名前が StorageClass の provisioner と一致していることを確認する。",
+            "Install or fix the external provisioner {provisioner}, and check that its name matches the provisioner field of the StorageClass."
         ),
         (_, MessageKind::Unschedulable, _) => {
             localized!(

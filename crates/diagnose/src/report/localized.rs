@@ -1,5 +1,6 @@
 //! The entry points that diagnose the observed state and return the diagnostics in one language.
 
+use super::namespace::disambiguate;
 use super::next_step::next_steps;
 use super::unapplied;
 use crate::diagnostic::{Diagnostic, Diagnostics, LocalizedDiagnostic, LocalizedNextStep};
@@ -89,10 +90,11 @@ impl Diagnostics {
             step.command = with_cluster_options(&step.command, observed);
         }
 
-        let items: Vec<LocalizedDiagnostic> = items
+        let mut items: Vec<LocalizedDiagnostic> = items
             .iter()
             .map(|diagnostic| diagnostic.localized(observed, lang))
             .collect();
+        disambiguate(&mut items, observed, lang);
         Diagnostics {
             items,
             next_steps: steps,

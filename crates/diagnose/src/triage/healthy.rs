@@ -204,6 +204,9 @@ fn is_input_complete(evidence: &Evidence<'_>) -> bool {
 }
 
 /// Reports the PVCs that are mentioned in the input, but whose status is not shown.
+///
+/// A running pod does not prove that its PVC is healthy. The PVC is left out only if the pod has
+/// recovered from a volume warning, because that warning is then what the input is about.
 fn report_claims_without_status(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
     let observed = evidence.observed;
     let from_pods = observed.pods.iter().flat_map(|pod| {
@@ -228,14 +231,34 @@ fn report_claims_without_status(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
         if has_status || name.is_empty() || !is_first_mention {
             continue;
         }
+        let running_pod = evidence
+            .index
+            .consumers(namespace, name)
+            .find(|pod| evidence.lifecycle(pod) == PodLifecycle::Running);
+        let has_recovered = running_pod.is_some_and(|pod| {
+            evidence
+                .latest_event_matching(pod, is_volume_warning)
+                .is_some()
+                && diagnose_pod(evidence, pod).resolution == Resolution::Healthy
+        });
+        if has_recovered {
+            continue;
+        }
         let summary = localized!(
             "PVC {name} が正常かどうかは、入力からは分かりません。",
             "The input does not show whether PVC {name} is healthy."
         );
-        let reason = localized!(
-            "入力にはこの PVC の名前がありますが、ステータスは含まれていません。",
-            "The PVC is mentioned, but its status is not included."
-        );
+        let reason = if running_pod.is_some() {
+            localized!(
+                "実行中の Pod がこの PVC をマウントしていますが、PVC のステータスは入力に含まれていません。使用中の PVC でも、Terminating や Lost のことがあります。",
+                "A running pod mounts the PVC, but the PVC's status is not included. A PVC can be Terminating or Lost while it is in use."
+            )
+        } else {
+            localized!(
+                "入力にはこの PVC の名前がありますが、ステータスは含まれていません。",
+                "The PVC is mentioned, but its status is not included."
+            )
+        };
         let object = Kind::Pvc.format_object(name);
         let mut diagnostic = Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, summary)
             .with_outlook(Text::default())
@@ -248,6 +271,15 @@ fn report_claims_without_status(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
         diagnostics.push(diagnostic);
     }
     diagnostics
+}
+
+/// Returns whether an event reports that a volume could not be attached or mounted.
+fn is_volume_warning(event: &Event) -> bool {
+    use MessageKind::{AttachFailed, AttachedElsewhere, MountFailed, MountTimeout, UsedByPods};
+    matches!(
+        event.message.kind,
+        UsedByPods | AttachedElsewhere | AttachFailed | MountFailed | MountTimeout
+    )
 }
 
 /// Diagnoses a pod that is not blocked. It is reported as healthy only if the input confirms that.
@@ -282,13 +314,7 @@ pub(super) fn diagnose_pod(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
         return diagnostic.with_reason(reason, &[], &[lines(&pod.status)]);
     }
 
-    let warning = evidence.latest_event_matching(pod, |event| {
-        use MessageKind::{AttachFailed, AttachedElsewhere, MountFailed, MountTimeout, UsedByPods};
-        matches!(
-            event.message.kind,
-            UsedByPods | AttachedElsewhere | AttachFailed | MountFailed | MountTimeout
-        )
-    });
+    let warning = evidence.latest_event_matching(pod, is_volume_warning);
     if let Some(diagnostic) = warning.and_then(|event| diagnose_recent_move(evidence, pod, event)) {
         return diagnostic;
     }

@@ -4,6 +4,7 @@
 #![allow(clippy::unwrap_used, reason = "a panic is how a test fails")]
 
 mod check;
+mod claims;
 mod commands;
 mod damaged_input;
 mod diagnostics;

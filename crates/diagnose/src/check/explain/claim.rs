@@ -96,8 +96,7 @@ impl Explainer<'_, '_> {
         closest: Option<&Mismatch>,
     ) -> Text {
         let headline = if self.failure.rule() == CheckRule::UnsupportedAccessMode {
-            self.steps.push(cause.clone());
-            self.unsupported_access_mode(claim)
+            self.unsupported_access_mode(claim, cause)
         } else {
             match closest {
                 Some(mismatch) => self.point_at_differences(claim, mismatch),
@@ -122,24 +121,47 @@ impl Explainer<'_, '_> {
         headline
     }
 
-    fn unsupported_access_mode(&mut self, claim: &Pvc) -> Text {
-        let Text { ja, en } = match claim.spec.class.as_ref().map(Name::as_str) {
+    fn unsupported_access_mode(&mut self, claim: &Pvc, cause: &Text) -> Text {
+        let class = claim.spec.class.as_ref().map(Name::as_str);
+        let is_assumed = self.environment.is_assumed && matches!(class, Some(ASSUMED_CLASS) | None);
+        let Text { ja, en } = match class {
             Some(ASSUMED_CLASS) | None => {
                 localized!("デフォルトの StorageClass", "the default StorageClass")
             }
             Some(class) => localized!("StorageClass {class}", "StorageClass {class}"),
         };
-        let label = localized!("{ja} では使えません", "not supported by {en}");
+        let name = &claim.spec.name;
+        let modes = format_modes(claim.spec.access_modes).replace(['[', ']'], "");
+        let (headline, label, step) = if is_assumed {
+            (
+                localized!(
+                    "{ja} は PVC {name} を {modes} で提供できない可能性があります",
+                    "PVC {name} requests {modes}, which {en} might not support"
+                ),
+                localized!(
+                    "{ja} では使えない可能性があります",
+                    "might not be supported by {en}"
+                ),
+                localized!(
+                    "このチェックの想定どおり、{ja} が 1 台のノード用のディスクを作成する場合、プロビジョニングは失敗します。",
+                    "If {en} provisions single-node disks, as this check assumes, provisioning fails."
+                ),
+            )
+        } else {
+            (
+                localized!(
+                    "{ja} は PVC {name} を {modes} で提供できません",
+                    "PVC {name} requests {modes}, which {en} does not support"
+                ),
+                localized!("{ja} では使えません", "not supported by {en}"),
+                cause.clone(),
+            )
+        };
+        self.steps.push(step);
         self.point_at_claim(claim, "accessModes", &label);
         self.note = Some(file_share_note());
         self.add_parameters_caveat(claim);
-
-        let name = &claim.spec.name;
-        let modes = format_modes(claim.spec.access_modes).replace(['[', ']'], "");
-        localized!(
-            "{ja} は PVC {name} を {modes} で提供できません",
-            "PVC {name} requests {modes}, which {en} does not support"
-        )
+        headline
     }
 
     /// Adds the locations and a step for each field in which a PV does not satisfy a PVC.
