@@ -205,6 +205,14 @@ fn is_held_on_out_of_service_node(subject: Subject<'_>, outcome: &Outcome) -> bo
         })
 }
 
+/// Returns the verdict for a pod that is not running and appears to belong to a storage driver.
+fn driver_pod_verdict() -> Text {
+    localized!(
+        "この Pod はストレージドライバーの一部のようです。起動するまで、そのドライバーのボリュームは使えない可能性があります。",
+        "The pod appears to be part of a storage driver. Volumes that use this driver may not work until the pod is running."
+    )
+}
+
 /// Returns whether an outcome includes a failing unmount whose error message is in the input.
 fn has_unmount_error(outcome: &Outcome) -> bool {
     outcome.hypothesis.failures.iter().any(|failure| {
@@ -959,14 +967,10 @@ impl DiagnosticBuilder<'_> {
             );
             return (Cause::NotStorage, verdict);
         }
-        let verdict = localized!(
-            "この Pod はストレージドライバーの一部のようです。起動するまで、そのドライバーのボリュームは使えない可能性があります。",
-            "The pod appears to be part of a storage driver. Volumes that use this driver may not work until the pod is running."
-        );
         // A missing Secret or ConfigMap is an error in the setup of the driver. A lack of CPU or a
         // missing image is not specific to storage.
         let cause = missing.map_or(Cause::NotStorage, |_| Cause::DriverMissing);
-        (cause, verdict)
+        (cause, driver_pod_verdict())
     }
 
     /// Records the part of the headline that describes the cause. Call this after `set_cause` if

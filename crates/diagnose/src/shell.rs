@@ -11,6 +11,7 @@ const OPTIONS: &[&str] = &[
     "-A",
     "--previous",
     "--all-containers",
+    "--ignore-errors",
     "--cluster",
 ];
 

@@ -7,4 +7,5 @@ mod list_item;
 pub(crate) mod prompt;
 pub(crate) mod time;
 pub(crate) mod tree;
+pub(crate) mod wrap;
 pub(crate) mod yaml;

@@ -43,11 +43,21 @@ pub(super) fn render(
         .map(|diagnosis| diagnosis.namespace.as_str())
         .filter(|namespace| !namespace.is_empty())
         .collect();
+    // The hint ends the output, unless it could then be mistaken for that of another diagnosis.
+    let rule_hint = |diagnosis: &LocalizedDiagnostic| {
+        let rule = diagnosis.rule.as_ref()?;
+        (program == Program::Tsunagu).then(|| explain_hint(rule, lang))
+    };
     for diagnosis in &diagnoses.items {
         if namespaces.len() > 1 && !diagnosis.namespace.is_empty() {
             let _ = writeln!(text, "{DIM}namespace {}{DIM:#}", diagnosis.namespace);
         }
         render_diagnosis(&mut text, diagnosis, locations, lang);
+        if diagnoses.items.len() > 1
+            && let Some(hint) = rule_hint(diagnosis)
+        {
+            let _ = writeln!(text, "{DIM}{hint}{DIM:#}\n");
+        }
     }
     if !diagnoses.next_steps.is_empty() {
         let _ = writeln!(text, "{BOLD}{}{BOLD:#}", Label::NextStep.text(lang));
@@ -86,13 +96,13 @@ pub(super) fn render(
             let _ = writeln!(text, "    {VERBATIM}{why} {scope}{options}{VERBATIM:#}");
         }
     }
-    if program == Program::Tsunagu
-        && let Some(rule) = diagnoses.items.iter().find_map(|item| item.rule.as_ref())
+    if let [diagnosis] = &diagnoses.items[..]
+        && let Some(hint) = rule_hint(diagnosis)
     {
         if !text.ends_with("\n\n") {
             text.push('\n');
         }
-        let _ = writeln!(text, "{DIM}{}{DIM:#}", explain_hint(rule, lang));
+        let _ = writeln!(text, "{DIM}{hint}{DIM:#}");
     }
     text
 }
@@ -132,7 +142,16 @@ fn inconclusive_namespace(diagnoses: &Diagnostics) -> Option<&str> {
         .filter(|diagnosis| diagnosis.resolution == Resolution::Unknown)
         .map(|diagnosis| diagnosis.namespace.as_str())
         .filter(|namespace| !namespace.is_empty());
-    let first = namespaces.next()?;
+    // The input may show the namespace only for a related object, such as the pod's PVC. The logs
+    // of a driver are in another namespace.
+    let first = namespaces
+        .next()
+        .or_else(|| match &diagnoses.next_steps[..] {
+            [step] if !step.reads_logs && diagnoses.items.len() == 1 => {
+                step.command.split_once(" -n ")?.1.split(' ').next()
+            }
+            _ => None,
+        })?;
     let is_safe =
         !first.starts_with('-') && first.chars().all(|c| c.is_ascii_alphanumeric() || c == '-');
     (is_safe && namespaces.all(|other| other == first)).then_some(first)

@@ -1,9 +1,9 @@
 //! Explains a failing operation. The model only knows which operation fails; the reason comes from
 //! the message that reported it.
 
-use super::DiagnosticBuilder;
+use super::{DiagnosticBuilder, driver_pod_verdict};
 use crate::diagnostic::{Cause, Diagnostic};
-use crate::evidence::{failed_operation, mentions_storage};
+use crate::evidence::{failed_operation, is_driver_name, mentions_storage};
 use crate::hypothesis::{Failure, Symptom};
 use crate::quote::quote;
 use crate::simulation::{Objects, Resolution};
@@ -127,7 +127,8 @@ impl<'a> DiagnosticBuilder<'a> {
         let log_option = match status {
             PodStatus::CrashLoopBackOff => Some("--previous"),
             PodStatus::InitCrashLoopBackOff | PodStatus::InitError | PodStatus::Error => {
-                Some("--all-containers")
+                // Without `--ignore-errors`, kubectl stops at a container that has not started.
+                Some("--all-containers --ignore-errors")
             }
             _ => None,
         };
@@ -168,6 +169,8 @@ impl<'a> DiagnosticBuilder<'a> {
                     "A volume may be the cause."
                 ),
             )
+        } else if is_driver_name(name) {
+            (Cause::Unknown, driver_pod_verdict())
         } else {
             (
                 Cause::Unknown,
@@ -177,14 +180,21 @@ impl<'a> DiagnosticBuilder<'a> {
                 ),
             )
         };
-        self.set_cause(
-            cause,
+        let headline = if matches!(
+            status,
+            PodStatus::InitCrashLoopBackOff | PodStatus::InitError
+        ) {
+            localized!(
+                "{name} の Init コンテナが失敗しています({status})。",
+                "An init container in Pod {name} is failing ({status})."
+            )
+        } else {
             localized!(
                 "{name} のコンテナが失敗しています({status})。",
                 "A container in Pod {name} is failing ({status})."
             )
-            .and(&verdict),
-        );
+        };
+        self.set_cause(cause, headline.and(&verdict));
     }
 
     /// Explains a pod, or its PVC, that stays Terminating after the containers have exited.

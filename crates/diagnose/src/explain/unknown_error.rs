@@ -15,8 +15,8 @@ impl Diagnostic {
         driver: Option<&Driver>,
     ) {
         let mut reason = localized!(
-            "このエラーは既知のエラーの一覧にないため、詳しい原因は不明です。",
-            "This error is not in the catalog of known errors, so its exact cause is unknown."
+            "このエラーは既知のエラーの一覧にないため、原因はメッセージで確認してください。",
+            "This error is not in the catalog of known errors, so check its message for the cause."
         );
         if let Some(meaning) = code.and_then(|code| explain_code(code, operation)) {
             reason = reason.and(&meaning);

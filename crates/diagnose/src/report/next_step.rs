@@ -4,6 +4,7 @@ use crate::diagnostic::{Diagnostic, NextStep};
 use crate::shell::namespace_option;
 use crate::simulation::Resolution;
 use crate::text::localized;
+use tsunagu_catalog::Operation;
 use tsunagu_kubectl::observed::{Kind, Object, ObservedState, Table};
 use tsunagu_kubectl::parse::KubectlArgs;
 
@@ -17,6 +18,13 @@ pub(crate) fn next_steps(diagnostic: &Diagnostic, observed: &ObservedState) -> V
     // to determine whether the error persists.
     let is_known = diagnostic.known_error.is_some();
     if is_known && diagnostic.resolution != Resolution::Unknown {
+        return Vec::new();
+    }
+    // A failed unmount is reported only in the kubelet's log, and its pod may no longer exist.
+    let is_unmount = diagnostic
+        .rule()
+        .is_some_and(|rule| rule.operation == Operation::Unmount);
+    if is_unmount && diagnostic.object == Kind::Pod.format_object("") {
         return Vec::new();
     }
     let log_step = diagnostic
@@ -44,6 +52,9 @@ fn missing_output(diagnostic: &Diagnostic, observed: &ObservedState) -> Vec<Next
     let Some(first) = diagnostic.next_steps.first() else {
         return Vec::new();
     };
+    if let Some(step) = missing_claim_events(&first.command, observed) {
+        return vec![step];
+    }
 
     // The input may show the namespace only for a related object, such as the pod's PVC.
     let namespace = if diagnostic.namespace.is_empty() {
@@ -70,6 +81,36 @@ fn missing_output(diagnostic: &Diagnostic, observed: &ObservedState) -> Vec<Next
         .filter(is_new)
         .take(1)
         .collect()
+}
+
+/// If `command` describes a PVC, and the input has its output only up to some point before the
+/// events, returns the command that lists those events. `command` must be safe to run.
+fn missing_claim_events(command: &str, observed: &ObservedState) -> Option<NextStep> {
+    let args = KubectlArgs::parse(command);
+    let name = &args.name;
+    if args.verb != "describe" || args.kinds != [Kind::Pvc] || name.is_empty() {
+        return None;
+    }
+    let claim = observed.claims.get(&args.namespace, name)?;
+    // Unlike a table or a manifest, the output of `kubectl describe pvc` has no age.
+    let is_cut_off = claim.status.is_some()
+        && claim.meta.creation_timestamp.min_age_secs.is_none()
+        && !claim.meta.has_manifest
+        && !claim.meta.described;
+    let command = format!(
+        "kubectl events --for pvc/{name}{}",
+        namespace_option(&args.namespace)
+    );
+    let has_events = observed.events.iter().any(|event| event.kind == Kind::Pvc)
+        || observed
+            .commands
+            .iter()
+            .any(|run| run.starts_with(&command));
+    (is_cut_off && !has_events).then(|| NextStep {
+        command,
+        topic: localized!("PVC {name} のイベント", "the events of PVC {name}"),
+        reads_logs: false,
+    })
 }
 
 /// Returns whether the input has everything that a kubectl command would print.

@@ -196,8 +196,8 @@ pub(super) fn diagnose_pod(evidence: &Evidence<'_>, pod: &Pod) -> Option<Diagnos
             let owner = format_object(kind, &owner);
             let mut completed = diagnostic(
                 localized!(
-                    "{name} は Completed ですが、削除が止まっている可能性があります。",
-                    "Pod {name} is Completed, but may be stuck Terminating."
+                    "{name} は Completed と表示されています。削除を要求済みの場合は、その処理が止まっている可能性があります。",
+                    "Pod {name} is shown as Completed. If it was deleted, its removal may be blocked."
                 ),
                 localized!(
                     "{owner} の Pod が終了するのは、通常は削除または退避されたときだけです。ファイナライザーやアンマウントの失敗があると、そのまま残ります。",

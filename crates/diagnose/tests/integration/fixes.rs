@@ -1068,7 +1068,8 @@ fn the_logs_of_a_crashing_init_container_are_requested() {
     let fixture = case("synthetic/init-container-crash-loop-after-attach");
     let diagnostics = diagnose_all(&read(&fixture.text()), Lang::En);
     assert!(
-        format!("{diagnostics:?}").contains("kubectl logs crm-0 -n biz --all-containers"),
+        format!("{diagnostics:?}")
+            .contains("kubectl logs crm-0 -n biz --all-containers --ignore-errors"),
         "{diagnostics:#?}"
     );
 }

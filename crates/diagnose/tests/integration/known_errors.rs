@@ -256,7 +256,7 @@ fn unknown_error_gets_the_meaning_of_its_grpc_code_and_a_command_for_the_driver_
     );
     let note = &diagnostic.reasons.last().unwrap().message;
     assert!(
-        note.contains("cause is unknown") && note.contains("incompatible settings"),
+        note.contains("check its message for the cause") && note.contains("incompatible settings"),
         "{note}"
     );
     let command = &diagnostics.next_steps[0].command;
@@ -661,14 +661,13 @@ fn error_next_to_a_message_about_progress_is_not_lost() {
 }
 
 #[test]
-fn known_unmount_error_asks_about_the_pod_instead_of_the_taint() {
+fn known_unmount_error_of_an_unnamed_pod_has_no_next_step() {
     let input = "E0604 10:50:32.083973 1468 reconciler.go:193] UnmountVolume.NewUnmounter failed \
         for volume \"data\" : kubernetes.io/csi: unmounter failed to load volume data file \
         [/pods/c9ae/mount]: kubernetes.io/csi: failed to open volume data file \
         [/pods/c9ae/vol_data.json]: open /pods/c9ae/vol_data.json: no such file or directory";
     assert_eq!(rules(input), ["kubelet-volume-data-file-missing"]);
-    let output = serde_json::to_value(diagnose_all(&read(input), Lang::En)).unwrap();
-    assert_eq!(output["ask"][0]["command"], "kubectl describe pod");
+    assert!(diagnose_all(&read(input), Lang::En).next_steps.is_empty());
 }
 
 #[test]

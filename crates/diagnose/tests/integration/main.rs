@@ -14,6 +14,7 @@ mod fixes;
 mod fixtures;
 mod known_errors;
 mod large_cluster;
+mod pasted_output;
 mod pictures;
 mod properties;
 mod redaction;

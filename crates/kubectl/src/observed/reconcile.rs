@@ -135,7 +135,8 @@ impl ObservedState {
                 name: event.name.clone(),
                 ..Meta::default()
             });
-        let starting_pod = starting_pod.or(scheduled_pod.as_ref());
+        let named_pod = scheduled_pod.or_else(|| self.pod_in_mount_timeouts());
+        let starting_pod = starting_pod.or(named_pod.as_ref());
 
         for event in self.events.iter_mut().filter(|event| event.name.is_empty()) {
             let meta = match (event.kind, event.message.kind) {
@@ -155,6 +156,26 @@ impl ObservedState {
                 event.name.clone_from(&meta.name);
             }
         }
+    }
+
+    /// Returns the pod that the mount timeouts of Kubernetes 1.15 and earlier name, in the form
+    /// `NAME_NAMESPACE(UID)`, provided that the input identifies no other pod.
+    fn pod_in_mount_timeouts(&self) -> Option<Meta> {
+        let names_pod = |event: &Event| event.kind == Kind::Pod && !event.name.is_empty();
+        if !self.pods.is_empty() || self.events.iter().any(names_pod) {
+            return None;
+        }
+        let mut pods = self
+            .events
+            .iter()
+            .filter(|event| event.message.kind == MessageKind::MountTimeout)
+            .filter_map(|event| event.message.get("pod")?.split('(').next()?.split_once('_'));
+        let (name, namespace) = pods.next()?;
+        pods.all(|other| other == (name, namespace)).then(|| Meta {
+            namespace: namespace.into(),
+            name: name.into(),
+            ..Meta::default()
+        })
     }
 
     /// Adds the pods and PVCs that are known only from an event.

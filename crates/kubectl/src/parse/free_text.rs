@@ -4,6 +4,7 @@ use super::describe::{self, Entry};
 use crate::observed::{FreeText, Kind};
 use crate::syntax::lines::{Line, timestamp_len};
 use crate::syntax::tree::{Value, YamlNode};
+use crate::syntax::wrap::splits_word;
 
 /// The maximum number of lines in one entry. Without this limit, a log that has no timestamps or
 /// other recognized prefixes would become a single entry.
@@ -27,7 +28,15 @@ pub(super) fn add_line(entries: &mut Vec<FreeText>, line: &Line<'_>, template: &
                 && line.number - entry.lines.0 < MAX_ENTRY_LINES
                 && !starts_entry(line) =>
         {
-            entry.unredacted.extend(["\n", line.trimmed()]);
+            let before = entry.unredacted.trim_end_matches('\n');
+            let end = before.len();
+            if splits_word(before, line.trimmed()) {
+                // An empty line takes the place of the joined one, to preserve the line numbers.
+                entry.unredacted.insert_str(end, line.trimmed());
+                entry.unredacted.push('\n');
+            } else {
+                entry.unredacted.extend(["\n", line.trimmed()]);
+            }
             entry.lines.1 = line.number;
         }
         _ => entries.push(FreeText {

@@ -12,16 +12,22 @@ use super::table::{self, Header, Row};
 use super::{free_text, manifest, pod_logs, unapplied};
 use crate::etcdctl::output::starts_output;
 use crate::message::{Fault, Message, MessageKind};
-use crate::observed::{Event, Fact, FreeText, Kind, ObservedState, TIMESTAMP_UNCERTAINTY_SECS};
+use crate::observed::{
+    Event, Fact, FreeText, Kind, Observation, ObservedState, Pod, PodStatus,
+    TIMESTAMP_UNCERTAINTY_SECS, infer_owner,
+};
 use crate::phrases::Phrases;
 use crate::syntax::document::{self, Document, starts_document};
 use crate::syntax::large_list;
 use crate::syntax::lines::{Line, clean, normalize_lines, ranges};
 use crate::syntax::prompt::{PROMPTS, command, is_shell_command};
 use crate::syntax::tree::YamlNode;
+use crate::syntax::wrap::splits_word;
 use crate::syntax::yaml::Loader;
+use std::cmp::Ordering;
 use std::collections::{BTreeMap, HashSet};
 use std::io::{self, BufRead};
+use std::ops::Range;
 use std::sync::LazyLock;
 
 /// The `strerror` text of the errors with which a mounted volume fails: EROFS, ENOSPC, EDQUOT, EIO,
@@ -107,6 +113,33 @@ struct RowSummary {
     has_kind_prefix: bool,
 }
 
+/// The most recent table of pods, with which a later table in the input is compared.
+struct PodTable {
+    /// The line numbers of its rows.
+    lines: Range<u32>,
+    /// The namespace of its command.
+    namespace: String,
+    /// Whether its command selected only some pods.
+    filtered: bool,
+    /// Whether it is known to list all pods.
+    is_complete: bool,
+}
+
+impl PodTable {
+    /// Returns the pod in `observed` that matches `row`, if this table lists it.
+    fn find<'s>(&self, observed: &'s ObservedState, row: &Pod) -> Option<&'s Pod> {
+        let pod = observed.pods.get(&row.meta.namespace, &row.meta.name)?;
+        self.lines.contains(&pod.lines().0).then_some(pod)
+    }
+
+    /// Returns whether a pod that only an older table lists has been deleted since. A table with a
+    /// single row may be incomplete, so it implies this only for a pod that was Terminating.
+    fn implies_deletion(&self, row: &Pod) -> bool {
+        row.meta.namespace == self.namespace
+            && (self.is_complete || (!self.filtered && row.status.is(PodStatus::Terminating)))
+    }
+}
+
 /// Reads the lines of one part of the input. A large list splits the input into several parts.
 #[derive(Default)]
 struct Reader<'t> {
@@ -132,6 +165,7 @@ struct Reader<'t> {
     described: Option<(Kind, String)>,
     /// The names in the last complete table of each kind and namespace.
     tables: BTreeMap<(Kind, String), HashSet<String>>,
+    pod_table: Option<PodTable>,
     cluster: ClusterTracker,
     observed: ObservedState,
     /// The numbers of the lines that were not recognized.
@@ -171,6 +205,7 @@ impl<'t> Reader<'t> {
             log_source: self.log_source,
             described: self.described,
             tables: self.tables,
+            pod_table: self.pod_table,
             cluster: self.cluster,
             observed: self.observed,
             unparsed: self.unparsed,
@@ -220,7 +255,9 @@ impl<'t> Reader<'t> {
         } else if let Some(header) = Header::parse(text) {
             self.position += 1;
             let first_event = self.observed.events.len();
-            self.read_table(&header);
+            if !self.read_outdated_pod_table(&header) {
+                self.read_table(&header);
+            }
             infer_namespace(&mut self.observed.events[first_event..]);
         } else if starts_description(line) {
             self.read_description();
@@ -344,8 +381,54 @@ impl<'t> Reader<'t> {
         };
     }
 
+    /// Reads the rows below a table header if their ages prove that they were printed before the
+    /// previous table of pods, and skips those that the newer table supersedes. Otherwise, reads
+    /// nothing and returns `false`.
+    fn read_outdated_pod_table(&mut self, header: &Header) -> bool {
+        let Some(newer) = &self.pod_table else {
+            return false;
+        };
+        let lines: &'t [Line<'t>] = self.lines;
+        let lines = &lines[self.position..];
+        let rows: Vec<Pod> = lines
+            .iter()
+            .take_while(|line| !is_shell_command(&line.text))
+            .map_while(|line| table::peek_pod(header, &line.text, line.number, &self.namespace))
+            .collect();
+        let truncated_line = lines.last().filter(|_| self.unterminated);
+        let compare_age = |row: &Pod| {
+            // Other pods can be recreated under the same name, which resets their age.
+            infer_owner(&row.meta.name).filter(|owner| owner.kind == Kind::ReplicaSet)?;
+            let known = newer.find(&self.observed, row)?;
+            let known_age = known.meta.creation_timestamp.min_age_secs?;
+            let age = row.meta.creation_timestamp.min_age_secs?;
+            // On an unterminated line, `2m` may be the start of `2m59s`.
+            let is_ambiguous = truncated_line.is_some_and(|line| line.number == row.meta.line)
+                && age.saturating_mul(2) > known_age;
+            (!is_ambiguous).then_some(age.cmp(&known_age))
+        };
+        let orders: Vec<Ordering> = rows.iter().filter_map(compare_age).collect();
+        if !orders.contains(&Ordering::Less) || orders.contains(&Ordering::Greater) {
+            return false;
+        }
+        for (line, row) in lines.iter().zip(&rows) {
+            if newer.find(&self.observed, row).is_none() && !newer.implies_deletion(row) {
+                table::parse_row(
+                    header,
+                    &line.text,
+                    line.number,
+                    &self.namespace,
+                    &mut self.observed,
+                );
+            }
+        }
+        self.position += rows.len();
+        true
+    }
+
     /// Reads the rows below a table header.
     fn read_table(&mut self, header: &Header) {
+        let start = self.position;
         let mut kinds: BTreeMap<Kind, RowSummary> = BTreeMap::new();
         let mut names = HashSet::new();
         let mut last_row = None;
@@ -403,8 +486,19 @@ impl<'t> Reader<'t> {
             // A single row may be the result of a request by name.
             let is_list =
                 rows.count > 1 || rows.has_kind_prefix || self.requested_kinds.contains(&kind);
-            if is_list && !is_elided && !self.filtered {
+            let filtered = is_elided || self.filtered;
+            let is_complete = is_list && !filtered;
+            if is_complete {
                 self.record_complete_table(kind, &names);
+            }
+            if kind == Kind::Pod {
+                let last_line = self.lines[self.position - 1].number;
+                self.pod_table = Some(PodTable {
+                    lines: self.lines[start].number..last_line.saturating_add(1),
+                    namespace: self.namespace.clone(),
+                    filtered,
+                    is_complete,
+                });
             }
         }
     }
@@ -553,7 +647,7 @@ impl<'t> Reader<'t> {
             if ends_message {
                 break;
             }
-            if !splits_uuid(&text, line.trimmed()) {
+            if !splits_word(&text, line.trimmed()) {
                 text.push(' ');
             }
             text += line.trimmed();
@@ -771,23 +865,6 @@ fn starts_description(line: &Line<'_>) -> bool {
 /// Returns whether a line is the delimiter row of a Markdown table, such as `-- | --`.
 fn is_delimiter_row(line: &str) -> bool {
     line.bytes().all(|byte| b"-|: ".contains(&byte)) && line.contains('|') && line.contains('-')
-}
-
-/// Returns whether a UUID starts at the end of `before` and continues at the start of `after`.
-fn splits_uuid(before: &str, after: &str) -> bool {
-    const UUID_FORMAT: &[u8] = b"xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
-    let fits = |(expected, byte): (&u8, &u8)| match expected {
-        b'x' => byte.is_ascii_hexdigit(),
-        _ => byte == expected,
-    };
-    let (before, after) = (before.as_bytes(), after.as_bytes());
-    (1..UUID_FORMAT.len()).any(|split| {
-        let (head, tail) = UUID_FORMAT.split_at(split);
-        before.len() >= head.len()
-            && after.len() >= tail.len()
-            && head.iter().rev().zip(before.iter().rev()).all(fits)
-            && tail.iter().zip(after).all(fits)
-    })
 }
 
 /// Returns whether `line` is a message of its own rather than the rest of `current`. One error can
