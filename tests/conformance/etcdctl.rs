@@ -60,12 +60,16 @@ fn read_groups() -> BTreeMap<(String, String), Group> {
     groups
 }
 
-/// Parses an output and clears its line numbers, which differ between formats.
+/// Parses an output and clears the line numbers and other values that differ between formats.
 fn parse(text: &str) -> Result<Output, ParseError> {
     let mut parsed = output::parse(text)?;
     match &mut parsed {
         Output::Members(rows) => rows.iter_mut().for_each(|row| row.line = 0),
-        Output::Status { rows, .. } => rows.iter_mut().for_each(|row| row.line = 0),
+        Output::Status { rows, .. } => {
+            for row in rows {
+                (row.line, row.cluster_id, row.revision) = (0, None, None);
+            }
+        }
         Output::Health(rows) => rows.iter_mut().for_each(|row| row.line = 0),
     }
     Ok(parsed)
@@ -103,6 +107,8 @@ fn statuses(json: &Value) -> Vec<StatusRow> {
         StatusRow {
             endpoint: row["Endpoint"].as_str().unwrap().to_owned(),
             id: fields["header"]["member_id"].as_u64().unwrap(),
+            cluster_id: None,
+            revision: None,
             version: fields["version"].as_str().unwrap().to_owned(),
             is_leader: fields["leader"] == fields["header"]["member_id"],
             is_learner: fields["isLearner"] == true,
@@ -325,6 +331,8 @@ fn parses_3_6_columns_and_skips_the_command_line() {
     let status = |id, is_leader| StatusRow {
         endpoint: format!("https://10.0.0.{id}:2379"),
         id,
+        cluster_id: None,
+        revision: None,
         version: "3.6.5".into(),
         is_leader,
         is_learner: false,

@@ -6,6 +6,8 @@ pub(crate) const BOLD: Style = Style::new().effects(Effects::BOLD);
 pub(crate) const DIM: Style = Style::new().effects(Effects::DIMMED);
 /// A success or a healthy state.
 pub(crate) const GOOD: Style = colored(AnsiColor::Green);
+/// A state that works but needs attention.
+pub(crate) const WARNING: Style = colored(AnsiColor::Yellow);
 /// An error, a risk or a stuck object.
 pub(crate) const BAD: Style = colored(AnsiColor::Red);
 /// A command or YAML that is meant to be copied. A line in this style is never wrapped.

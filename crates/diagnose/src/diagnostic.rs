@@ -304,6 +304,12 @@ impl LocalizedDiagnostic {
         }
     }
 
+    /// Returns whether the object works but needs attention, and so is marked as a warning.
+    #[must_use]
+    pub fn is_degraded(&self) -> bool {
+        self.resolution == Resolution::Healthy && self.cause == Cause::QuorumAtRisk
+    }
+
     /// Returns whether this is the result of checking manifests that have not been applied: a
     /// finding, or the statement that there is none.
     #[must_use]

@@ -8,8 +8,10 @@ use crate::phrases::Phrases;
 use crate::redact::redact;
 use crate::syntax::lines::Line;
 use crate::syntax::prompt::command;
+use crate::syntax::time::parse_timestamp;
 use crate::syntax::yaml::parse_json;
 use output::{MemberRow, Output, StatusRow};
+use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 /// A member in `etcdctl member list`.
@@ -60,6 +62,33 @@ pub struct Endpoint {
     pub learner: bool,
     /// The 1-based input line.
     pub line: u32,
+}
+
+/// A member's view of its data in `etcdctl endpoint status -w json`.
+#[derive(Clone, Debug)]
+pub struct Replica {
+    /// The URL, without credentials.
+    pub address: String,
+    /// The revision of its data.
+    pub revision: u64,
+    /// The 1-based input line.
+    pub line: u32,
+}
+
+/// A series of leader elections in a log, none of which has produced a leader.
+#[derive(Clone, Debug, Default)]
+pub struct Elections {
+    /// For how many seconds they have repeated at the latest term, or 0 if the log has no
+    /// timestamps. Electing a leader advances the term, so none was elected in that time.
+    pub stalled_secs: u64,
+    /// The addresses of the peers that the member has failed to reach since they began.
+    pub unreachable_peers: Vec<Fact<String>>,
+    /// The 1-based input lines of the first and the latest election.
+    pub lines: [u32; 2],
+    /// The term of the latest election.
+    term: u64,
+    /// The Unix time of the first election at that term.
+    term_start: Option<i64>,
 }
 
 /// A problem that a log line or an error message indicates.
@@ -136,7 +165,7 @@ const MEMBER_PREFIXES: &[&str] = &[
     "\"name\":\"",
 ];
 
-/// The maximum length of [`Etcd::mentioned_members`].
+/// The maximum length of [`Etcd::mentioned_members`] and [`Elections::unreachable_peers`].
 const MAX_MENTIONED_MEMBERS: usize = 20;
 
 /// Everything that the input shows about etcd.
@@ -154,9 +183,10 @@ pub struct Etcd {
     pub mentioned_members: Vec<String>,
     /// The addresses of the leaders, if one `endpoint status` output shows more than one.
     pub competing_leaders: Vec<String>,
-    /// The term of the latest election that has produced no leader, at the line where the
-    /// unsuccessful elections began.
-    open_election: Option<Fact<u64>>,
+    /// The members by cluster ID, if one `endpoint status` output shows more than one ID.
+    pub competing_clusters: BTreeMap<u64, Vec<Replica>>,
+    /// The elections at the end of the log, if they have produced no leader.
+    pub open_elections: Option<Elections>,
 }
 
 impl Etcd {
@@ -169,8 +199,8 @@ impl Etcd {
     /// Reports an election that never ended as [`Symptom::OpenElection`], and marks the endpoints
     /// of learners. Call this after the whole input has been read.
     pub(crate) fn finalize(&mut self) {
-        if let Some(election) = self.open_election.take() {
-            self.add_symptom(Symptom::OpenElection, election.line);
+        if let Some(Elections { lines, .. }) = self.open_elections {
+            self.add_symptom(Symptom::OpenElection, lines[0]);
         }
         // `endpoint health` does not identify learners, so look them up in the member list.
         for endpoint in &mut self.endpoints {
@@ -271,6 +301,7 @@ impl Etcd {
             text.contains("{\"level\"") || text.contains("etcdserver") || text.contains("raft");
         if is_log {
             self.add_mentioned_members(text);
+            self.add_unreachable_peer(text, line);
         }
         if self.read_election(text, line) {
             return true;
@@ -297,18 +328,45 @@ impl Etcd {
             .next();
         let term = digits.and_then(|digits| digits.parse().ok()).unwrap_or(0);
         if action.ends_with("is starting a new election") {
-            // Keep the line of the first unsuccessful election, but track the latest term.
-            let election = self.open_election.get_or_insert(Fact::new(term, line));
-            election.value = term;
+            let time = text
+                .split_once("\"ts\":\"")
+                .and_then(|(_, rest)| parse_timestamp(rest.split('"').next()?));
+            let elections = self.open_elections.get_or_insert_with(|| Elections {
+                lines: [line; 2],
+                ..Elections::default()
+            });
+            if elections.term != term {
+                (elections.term, elections.term_start) = (term, time);
+            }
+            elections.lines[1] = line;
+            elections.stalled_secs = time
+                .zip(elections.term_start)
+                .map_or(0, |(time, start)| time.abs_diff(start));
         } else if action.ends_with(" became leader") || action.contains(" elected leader ") {
             // A leader of an earlier term does not end the election. Such a line can appear if the
             // logs of several members are concatenated.
-            self.open_election
-                .take_if(|election| election.value <= term);
+            self.open_elections
+                .take_if(|elections| elections.term <= term);
         } else {
             return false;
         }
         true
+    }
+
+    /// Records the peer in a log line that reports a failed probe, if an election is open.
+    fn add_unreachable_peer(&mut self, text: &str, line: u32) {
+        if let Some(elections) = &mut self.open_elections
+            && let Some((_, error)) = text.split_once("prober detected unhealthy status")
+            && let Some((_, rest)) = error.split_once("dial tcp ")
+            && let Some((address, _)) = rest.split_once(": ")
+        {
+            let address = redact(address);
+            let peers = &mut elections.unreachable_peers;
+            let is_known = peers.iter().any(|peer| peer.value == address);
+            if !is_known && peers.len() < MAX_MENTIONED_MEMBERS {
+                peers.push(Fact::new(address, line));
+            }
+        }
     }
 
     fn add_symptom(&mut self, symptom: Symptom, line: u32) {
@@ -328,6 +386,20 @@ impl Etcd {
         if leaders.iter().any(|leader| leader.id != leaders[0].id) {
             self.add_symptom(Symptom::ClusterIdMismatch, first_line);
             self.competing_leaders = leaders.iter().map(|row| redact(&row.endpoint)).collect();
+        }
+        let mut clusters: BTreeMap<u64, Vec<Replica>> = BTreeMap::new();
+        for row in &rows {
+            if let (Some(id), Some(revision)) = (row.cluster_id, row.revision) {
+                clusters.entry(id).or_default().push(Replica {
+                    address: redact(&row.endpoint),
+                    revision,
+                    line: row.line,
+                });
+            }
+        }
+        if clusters.len() > 1 {
+            self.add_symptom(Symptom::ClusterIdMismatch, first_line);
+            self.competing_clusters = clusters;
         }
         for row in rows {
             self.add_endpoint(Endpoint {

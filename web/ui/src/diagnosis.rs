@@ -28,10 +28,12 @@ pub fn resolution_icon(resolution: Resolution) -> Shape {
 pub fn headline(diagnostic: &LocalizedDiagnostic) -> Html {
     // A problem in a manifest or a pending PV deletion is shown as a failure, regardless of the
     // resolution.
-    let shape = if diagnostic.deletes.is_empty() && diagnostic.finding.is_none() {
-        resolution_icon(diagnostic.resolution)
-    } else {
+    let shape = if !diagnostic.deletes.is_empty() || diagnostic.finding.is_some() {
         Shape::Cross
+    } else if diagnostic.is_degraded() {
+        Shape::Exclamation
+    } else {
+        resolution_icon(diagnostic.resolution)
     };
     html! {
         <h2 data-role="verdict">

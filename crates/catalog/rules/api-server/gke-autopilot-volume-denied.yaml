@@ -22,10 +22,11 @@ confirm:
   ja: ワークロードの hostPath ボリュームを一覧します。MANIFEST_FILE には拒否されたマニフェストを指定します。Helm チャートでは、helm template の出力を保存したファイルを使います。
 fix:
   en: >-
-    Remove the rejected hostPath volumes, or replace them with a PVC or emptyDir. If you use a Helm
-    chart, check whether it has settings for Autopilot. If the workload needs these host paths, run
-    it on a GKE Standard cluster.
-  ja: 拒否された hostPath ボリュームを取り除くか、PVC や emptyDir に置き換えます。Helm チャートを使っている場合は、Autopilot 用の設定がないか確認します。そのホストのパスが必要なワークロードは、GKE Standard クラスターで実行します。
+    Remove the rejected hostPath volumes, or replace them with a PVC or emptyDir. Also remove any
+    other settings that the error rejects, such as hostPort, hostPID or hostNetwork. If you use a
+    Helm chart, check whether it has settings for Autopilot. If the workload needs this access to
+    the host, run it on a GKE Standard cluster.
+  ja: 拒否された hostPath ボリュームを取り除くか、PVC や emptyDir に置き換えます。hostPort、hostPID、hostNetwork など、ほかにも拒否された設定があれば取り除きます。Helm チャートを使っている場合は、Autopilot 用の設定がないか確認します。ホストへのこうしたアクセスが必要なワークロードは、GKE Standard クラスターで実行します。
 risk:
   en: >-
     If you switch to an emptyDir, its data is deleted with the pod. If you remove a hostPath volume,

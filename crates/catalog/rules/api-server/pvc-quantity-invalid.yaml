@@ -13,9 +13,9 @@ overrides:
   - volume-manifest-malformed
 summary:
   en: >-
-    The manifest was rejected, likely because a storage size is not a valid quantity or a field is
-    indented under requests.
-  ja: ストレージのサイズの書式が不正か、別のフィールドが requests の下にインデントされているため、マニフェストが拒否された可能性があります。
+    The manifest was rejected, likely because a storage size is not a valid quantity or another
+    field is indented under requests by mistake.
+  ja: ストレージのサイズの書式が不正か、別のフィールドが誤って requests の下にインデントされているため、マニフェストが拒否された可能性があります。
 explanation:
   en: >-
     Every value under resources.requests or capacity is parsed as a quantity. 10GB, 10gi, an empty

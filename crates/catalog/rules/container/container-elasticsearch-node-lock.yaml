@@ -22,9 +22,10 @@ confirm:
   ja: AccessDeniedException か NoSuchFileException なら権限の問題です。LockObtainFailedException なら別のプロセスが原因です。
 fix:
   en: >-
-    Set fsGroup to 1000 (1001 for Bitnami images), or make that UID the directory's owner on the
-    node or NFS server. If pods share the directory, give each its own volume with a StatefulSet.
-  ja: fsGroup を 1000(Bitnami は 1001)にするか、ノードや NFS サーバーでディレクトリの所有者をその UID にする。複数の Pod がディレクトリを共有している場合は、StatefulSet でそれぞれに専用のボリュームを割り当てる。
+    Set fsGroup to 1000 (1001 for Bitnami images), or change the directory's owner to UID 1000 (1001
+    for Bitnami) on the node or NFS server. If pods share the directory, give each its own volume
+    with a StatefulSet.
+  ja: fsGroup を 1000(Bitnami は 1001)にするか、ノードや NFS サーバーでディレクトリの所有者を UID 1000(Bitnami は 1001)に変更する。複数の Pod がディレクトリを共有している場合は、StatefulSet でそれぞれに専用のボリュームを割り当てる。
 risk:
   en: >-
     Setting fsGroup restarts the pod. If you give each pod its own volume, the new volumes start

@@ -94,9 +94,10 @@ confirm:
 fix:
   en: >-
     First make sure that the storage is healthy, has free capacity and is reachable. Then scale the
-    workload down to zero and up again to remount the volume. If the errors continue, take a
-    snapshot and repair the filesystem while it is unmounted, or restore a backup to a new volume.
-  ja: まずストレージの状態、空き容量、接続を復旧する。次にワークロードを 0 にスケールしてから戻し、ボリュームをマウントし直す。エラーが続く場合は、スナップショットを取ってアンマウント状態のファイルシステムを修復するか、新しいボリュームにバックアップを復元する。
+    workload down to zero and up again to remount the volume. If the errors continue on a network
+    filesystem, check its server. On a block volume, take a snapshot and repair the filesystem while
+    it is unmounted, or restore a backup to a new volume.
+  ja: まずストレージの状態、空き容量、接続を復旧する。次にワークロードを 0 にスケールしてから戻し、ボリュームをマウントし直す。エラーが続く場合、ネットワークファイルシステムではそのサーバーを調べる。ブロックボリュームでは、スナップショットを取ってアンマウント状態のファイルシステムを修復するか、新しいボリュームにバックアップを復元する。
 risk:
   en: >-
     Scaling to zero stops the workload, and deletes a StatefulSet's PVCs if its

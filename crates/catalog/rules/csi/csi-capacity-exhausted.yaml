@@ -40,9 +40,10 @@ confirm:
 fix:
   en: >-
     Add capacity to the storage system, or raise the quota if one applies. Provisioning is retried
-    automatically. If you cannot add capacity, use a new PVC that requests a smaller volume, or a
-    StorageClass for another pool, zone or disk type.
-  ja: ストレージシステムに容量を追加するか、クォータがある場合は引き上げてください。プロビジョニングは自動的に再試行されます。容量を追加できない場合は、より小さいボリュームを要求する新しい PVC か、別のプール、ゾーン、ディスクタイプの StorageClass を使います。
+    automatically. If you cannot add capacity, use a new PVC with a StorageClass for another pool,
+    zone or disk type. Requesting a smaller volume can also help, unless the driver allocates whole
+    devices.
+  ja: ストレージシステムに容量を追加するか、クォータがある場合は引き上げてください。プロビジョニングは自動的に再試行されます。容量を追加できない場合は、別のプール、ゾーン、ディスクタイプの StorageClass を指定した新しい PVC を使います。デバイス単位で割り当てるドライバーでなければ、より小さいボリュームを要求する方法もあります。
 lesson: volumes
 sources:
   - https://github.com/kubernetes-csi/external-provisioner/pull/675

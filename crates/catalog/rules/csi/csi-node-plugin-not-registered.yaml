@@ -23,11 +23,11 @@ confirm:
   ja: エラーに示されたドライバーが Drivers にないことを確認します。
 fix:
   en: >-
-    On a new node, the error usually clears within two minutes. If it persists, install the driver
-    if it is missing. If its DaemonSet pod is not running on the node, check the node's taints and
-    the pod's tolerations, nodeSelector and logs. If that pod is running, make sure that the
-    driver's kubelet directory matches the kubelet's --root-dir.
-  ja: 新しいノードでは、このエラーは通常 2 分以内に解消します。続く場合は、ドライバーがなければインストールします。DaemonSet の Pod がノードで動いていない場合は、ノードの taint と、Pod の toleration、nodeSelector、ログを確認します。Pod が動いている場合は、ドライバーの kubelet ディレクトリを kubelet の --root-dir に合わせます。
+    If the driver is not installed, install it. If its DaemonSet pod is not running on the node,
+    check the node's taints and the pod's tolerations, nodeSelector and logs. If that pod is
+    running, make sure that the driver's kubelet directory matches the kubelet's --root-dir. On a
+    new node, the error usually clears within two minutes.
+  ja: ドライバーがインストールされていなければ、インストールします。DaemonSet の Pod がノードで動いていない場合は、ノードの taint と、Pod の toleration、nodeSelector、ログを確認します。Pod が動いている場合は、ドライバーの kubelet ディレクトリを kubelet の --root-dir に合わせます。新しいノードでは、このエラーは通常 2 分以内に解消します。
 lesson: volumes
 sources:
   - https://github.com/democratic-csi/democratic-csi/issues/270

@@ -57,11 +57,11 @@ explanation:
     the directory was copied from a running member.
   ja: member/snap か member/wal のファイルが破損しているか、欠落しているか、古くなっています。完了した書き込みを失うストレージ、WAL ファイルの削除、稼働中のメンバーのディレクトリのコピーも原因になります。
 confirm:
-  command: etcdctl endpoint health --cluster
+  command: etcdctl endpoint status -w table
   en: >-
-    Check whether a majority of members is still healthy. Run the command against another member,
-    with etcd's client certificates.
-  ja: etcd のクライアント証明書を指定して別のメンバーに対して実行し、過半数が正常かどうかを確認します。
+    Run this on each of the other members, with etcd's client certificates. A majority is still
+    healthy if they respond and one shows true under IS LEADER.
+  ja: etcd のクライアント証明書を指定して、ほかの各メンバーで実行します。応答があり、IS LEADER が true のメンバーがあれば、過半数は正常です。
 fix:
   en: >-
     Stop the member and back up its data directory. If most members are healthy, run etcdctl member

@@ -36,11 +36,11 @@ explanation:
     to slow disks, CPU starvation, network latency between members or lost quorum.
   ja: 書き込みは、過半数のメンバーがディスクに同期して初めて完了します。リーダー選出やアップグレード中の単発の失敗は正常で、再試行すれば成功します。繰り返す場合は、ディスクの遅さ、CPU 不足、メンバー間のネットワーク遅延、クォーラムの喪失が疑われます。
 confirm:
-  command: etcdctl endpoint status --cluster -w table
+  command: etcdctl endpoint status -w table
   en: >-
-    Check that every member responds and that there is one leader. Run the command twice with etcd's
-    client certificates. A rising RAFT TERM indicates repeated elections.
-  ja: etcd のクライアント証明書を指定して 2 回実行します。全メンバーが応答し、リーダーが 1 つなら正常です。RAFT TERM が増えていれば、選出が繰り返されています。
+    Check that every member responds and that there is one leader. Run the command twice on each
+    member, with etcd's client certificates. A rising RAFT TERM indicates repeated elections.
+  ja: etcd のクライアント証明書を指定して、各メンバーで 2 回実行します。全メンバーが応答し、リーダーが 1 つなら正常です。RAFT TERM が増えていれば、選出が繰り返されています。
 fix:
   en: >-
     Retry the request first. If the timeouts continue, start any stopped member, put etcd on a

@@ -14,11 +14,11 @@ explanation:
     installation.
   ja: すべてのメンバーが新しいマイナーバージョンになるとクラスターのバージョンが上がり、古いバイナリはそのデータを拒否します。アップグレードのロールバックや、より新しいインストールから残ったデータディレクトリがよくある原因です。
 confirm:
-  command: etcdctl endpoint status --cluster -w table
+  command: etcdctl endpoint status -w table
   en: >-
     If another member is running, compare its VERSION with the version of the failing member's
-    image. Run the command with etcd's client certificates.
-  ja: ほかのメンバーが動作していれば、etcd のクライアント証明書を指定して実行し、その VERSION を失敗しているメンバーのイメージと比べます。
+    image. Run the command on the running member, with etcd's client certificates.
+  ja: ほかのメンバーが動作していれば、etcd のクライアント証明書を指定してそのメンバーで実行し、その VERSION を失敗しているメンバーのイメージと比べます。
 fix:
   en: >-
     Run the newer etcd version again. To return to the older version, follow etcd's downgrade

@@ -22,13 +22,13 @@ confirm:
   ja: pd.csi.storage.gke.io の allocatable.count を、メッセージの上限からブートディスクの 1 を引いた数と比べます。
 fix:
   en: >-
-    Move the pod to a node with fewer disks, or use a larger machine type. Upgrade GKE or the driver
-    so that it reports the correct limit.
-  ja: Pod をディスクの少ないノードに移動するか、より大きいマシンタイプを使う。正しい上限が報告されるよう、GKE またはドライバーをアップグレードします。
+    Move this pod, or another pod that uses a disk, to a node with fewer disks, or use a larger
+    machine type. Upgrade GKE or the driver so that it reports the correct limit.
+  ja: この Pod か、ディスクを使う別の Pod をディスクの少ないノードに移動するか、より大きいマシンタイプを使う。正しい上限が報告されるよう、GKE またはドライバーをアップグレードします。
 risk:
   en: >-
-    Moving the pod to another node restarts it, and a larger machine type costs more.
-  ja: Pod を別のノードに移動すると再起動が発生します。マシンタイプを大きくすると料金が増えます。
+    A larger machine type costs more. If you move a running pod to make room, it restarts.
+  ja: マシンタイプを大きくすると料金が増えます。空きを作るために実行中の Pod を移動すると、その Pod は再起動します。
 lesson: volumes
 sources:
   - https://github.com/kubernetes-sigs/gcp-compute-persistent-disk-csi-driver/issues/1819

@@ -23,15 +23,15 @@ explanation:
 confirm:
   command: gcloud compute disks list
   en: >-
-    Check whether the disk named in the message is listed, and compare its location with the PV's
-    volumeHandle and the node's zone.
-  ja: メッセージにあるディスクを探し、その場所を PV の volumeHandle およびノードのゾーンと比べます。
+    Check whether the disk named in the message is listed, and compare its location with the node's
+    zone and the PV's volumeHandle (for an in-tree PV, its pdName and zone label).
+  ja: メッセージにあるディスクを探し、その場所を PV の volumeHandle(in-tree の PV では pdName とゾーンのラベル)およびノードのゾーンと比べます。
 fix:
   en: >-
     If the disk exists, replace the PV and PVC with ones that have the correct volumeHandle
-    (projects/PROJECT/zones/ZONE/disks/NAME) and node affinity for that zone. If the disk was
-    deleted, recreate it from a snapshot, using the same disk name and zone.
-  ja: ディスクが存在する場合は、正しい volumeHandle(projects/PROJECT/zones/ZONE/disks/NAME)とそのゾーンのノードアフィニティを指定して PV と PVC を再作成する。削除されていた場合は、スナップショットから同じ名前とゾーンで復元します。
+    (projects/PROJECT/zones/ZONE/disks/NAME) or pdName, and node affinity for that zone. If the disk
+    was deleted, recreate it from a snapshot, using the same disk name and zone.
+  ja: ディスクが存在する場合は、正しい volumeHandle(projects/PROJECT/zones/ZONE/disks/NAME)または pdName と、そのゾーンのノードアフィニティを指定して PV と PVC を再作成する。削除されていた場合は、スナップショットから同じ名前とゾーンで復元します。
 risk:
   en: >-
     Before you replace a PV or PVC, set the PV's reclaim policy to Retain, or the disk can be

@@ -6,9 +6,9 @@ patterns:
   - 'has volumeMode Filesystem, but is specified in volumeDevices'
 summary:
   en: >-
-    The pod cannot start because it uses a Block PVC as a filesystem, or a Filesystem PVC as a
-    device.
-  ja: Block の PVC をファイルシステムとして、または Filesystem の PVC をデバイスとして使っているため、Pod を起動できません。
+    The pod cannot start because the volumeMode of its PVC does not match the way that a container
+    uses the volume.
+  ja: PVC の volumeMode がコンテナでのボリュームの使い方と一致しないため、Pod を起動できません。
 explanation:
   en: >-
     A PVC with volumeMode: Block is a raw device and belongs in volumeDevices. A Filesystem PVC, the

@@ -13,11 +13,11 @@ summary:
   ja: SMB のマウントに失敗しました。サーバーに共有またはそのサブディレクトリが存在しない可能性があります。
 explanation:
   en: >-
-    The volume's source must have the form //server/share, with the share name rather than a path on
+    The share address must have the form //server/share, with the share name rather than a path on
     the server, and any subdirectory must exist. The same error occurs on nodes in FIPS mode, and
     when a mount uses Distributed File System (DFS) or Kerberos on a node that lacks keyutils and
     cifs-utils.
-  ja: source は //server/share の形式で、サーバー上のパスではなく共有名を指定します。サブディレクトリも存在している必要があります。keyutils と cifs-utils がないノードで DFS パスや Kerberos を使った場合や、FIPS モードのノードでも同じエラーになります。
+  ja: 共有のアドレスは //server/share の形式で、サーバー上のパスではなく共有名を指定します。サブディレクトリも存在している必要があります。keyutils と cifs-utils がないノードで DFS パスや Kerberos を使った場合や、FIPS モードのノードでも同じエラーになります。
 confirm:
   command: dmesg -T | grep -i cifs
   en: >-
@@ -26,11 +26,11 @@ confirm:
   ja: Pod のノードで実行します。BAD_NETWORK_NAME なら共有名が誤っています。ほかの行に DFS やアルゴリズムの不足が示されることもあります。
 fix:
   en: >-
-    Correct the share address (source) and subdirectory (subDir) in the volume's definition. Create
-    a missing share or subdirectory only if there is no data to recover. If the address is already
+    Correct the share address and subdirectory in the volume's definition (for CSI, source and
+    subDir). Create a missing share or subdirectory only if there is no data to recover. If both are
     correct, follow the kernel log: for a DFS error, install keyutils and cifs-utils on the nodes;
     for a missing algorithm, use Kerberos or a node that is not in FIPS mode.
-  ja: ボリュームの定義の source と subDir を修正する。共有やサブディレクトリを作成するのは、復旧するデータがない場合に限ります。アドレスが正しい場合は、カーネルログに従います。DFS のエラーならノードに keyutils と cifs-utils をインストールし、アルゴリズムの不足なら Kerberos か FIPS モードでないノードを使います。
+  ja: ボリュームの定義にある共有のアドレスとサブディレクトリ(CSI では source と subDir)を修正する。共有やサブディレクトリを作成するのは、復旧するデータがない場合に限ります。どちらも正しい場合は、カーネルログに従います。DFS のエラーならノードに keyutils と cifs-utils をインストールし、アルゴリズムの不足なら Kerberos か FIPS モードでないノードを使います。
 risk:
   en: >-
     Changing a PV's volume source requires recreating the PV. Before you recreate the PV or its PVC,

@@ -3,7 +3,7 @@
 use crate::args::Program;
 use crate::files::Locations;
 use crate::source::Loaded;
-use crate::style::{BAD, BOLD, DIM, GOOD, VERBATIM};
+use crate::style::{BAD, BOLD, DIM, GOOD, VERBATIM, WARNING};
 use std::collections::{BTreeSet, HashSet};
 use std::fmt::Write;
 use textwrap::indent;
@@ -147,6 +147,7 @@ fn render_diagnosis(
     let (mark, style) = match diagnosis.resolution {
         // A PV that is about to be deleted is a problem, even if the object recovers on its own.
         _ if !diagnosis.deletes.is_empty() => ("✗", BAD),
+        _ if diagnosis.is_degraded() => ("!", WARNING),
         Resolution::Never => ("✗", BAD),
         Resolution::Automatic | Resolution::Healthy => ("✓", GOOD),
         Resolution::Unknown => ("?", BOLD),

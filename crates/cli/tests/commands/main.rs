@@ -214,6 +214,17 @@ fn the_hint_to_query_the_cluster_names_the_namespace_if_there_is_only_one() {
 }
 
 #[test]
+fn etcd_that_cannot_tolerate_a_failure_is_marked_as_a_warning() {
+    let input = "\
+https://m1:2379 is healthy: successfully committed proposal: took = 2ms
+https://m2:2379 is healthy: successfully committed proposal: took = 2ms
+https://m3:2379 is unhealthy: failed to commit proposal: context deadline exceeded
+";
+    let output = run_with_stdin(&mut cli(&["why", "--lang", "en"]), input);
+    assert!(out(&output).starts_with("! etcd is"), "{}", out(&output));
+}
+
+#[test]
 fn the_next_step_does_not_repeat_the_command_under_confirm() {
     let input = "MountVolume.SetUp failed for volume \"data\" : mount failed: exit status 32 \
                  Mounting command: mount Mounting arguments: -t\n";

@@ -4,13 +4,17 @@
 use crate::diagnostic::{Cause, Diagnostic};
 use crate::evidence::{Evidence, NodeHealth};
 use crate::simulation::Resolution;
-use crate::text::localized;
+use crate::text::{Text, format_english_list, localized};
 use tsunagu_kubectl::Lines;
 use tsunagu_kubectl::etcdctl::{Endpoint, Etcd, Symptom};
 use tsunagu_model::quorum::quorum;
 
 /// The object that every diagnostic in this module is about.
 const OBJECT: &str = "etcd";
+
+/// How long elections must fail before they count as an outage. One takes a few seconds, and a
+/// member that restarts is back within minutes.
+const STALLED_ELECTION_SECS: u64 = 300;
 
 /// Diagnoses the etcd output in the input, if there is any. The first check that applies wins.
 pub(super) fn diagnose(evidence: &Evidence<'_>) -> Option<Diagnostic> {
@@ -24,6 +28,7 @@ pub(super) fn diagnose(evidence: &Evidence<'_>) -> Option<Diagnostic> {
         .or_else(|| Some(cite_learner(etcd, diagnose_quorum(etcd, &voters)?)))
         .or_else(|| diagnose_rejected_reconfiguration(etcd))
         .or_else(|| diagnose_unstarted_member(etcd, voters.listed))
+        .or_else(|| diagnose_stalled_elections(etcd))
         .or_else(|| diagnose_open_election(etcd))
         .or_else(|| diagnose_timeout(etcd))
         .or_else(|| diagnose_unknown_health(&voters))
@@ -63,22 +68,22 @@ impl<'a> Voters<'a> {
         }
     }
 
-    /// Returns the comma-separated addresses of the endpoints that are down, and their input lines.
-    /// Returns `None` if all are up.
-    fn unreachable(&self) -> Option<(String, Vec<Lines>)> {
+    /// Returns the addresses of the endpoints that are down, and their input lines. Returns `None`
+    /// if all are up.
+    fn unreachable(&self) -> Option<(Vec<&str>, Vec<Lines>)> {
         self.select(|endpoint| !endpoint.up)
     }
 
-    /// Returns the comma-separated addresses of the matching endpoints, and their input lines.
-    /// Returns `None` if none matches.
-    fn select(&self, matches: impl Fn(&Endpoint) -> bool) -> Option<(String, Vec<Lines>)> {
+    /// Returns the addresses of the matching endpoints, and their input lines. Returns `None` if
+    /// none matches.
+    fn select(&self, matches: impl Fn(&Endpoint) -> bool) -> Option<(Vec<&str>, Vec<Lines>)> {
         let (addresses, lines): (Vec<&str>, Vec<Lines>) = self
             .endpoints
             .iter()
             .filter(|endpoint| matches(endpoint))
             .map(|endpoint| (endpoint.address.as_str(), (endpoint.line, endpoint.line)))
             .unzip();
-        (!addresses.is_empty()).then(|| (addresses.join(", "), lines))
+        (!addresses.is_empty()).then_some((addresses, lines))
     }
 
     /// Adds the endpoints that are down, if any, as a reason of `diagnostic`.
@@ -86,10 +91,8 @@ impl<'a> Voters<'a> {
         let Some((unreachable, source_lines)) = self.unreachable() else {
             return diagnostic;
         };
-        let reason = localized!(
-            "{unreachable} に到達できません。",
-            "etcdctl cannot reach {unreachable}."
-        );
+        let Text { ja, en } = format_alternatives(&unreachable);
+        let reason = localized!("{ja} に到達できません。", "etcdctl cannot reach {en}.");
         diagnostic.with_reason(reason, &[], &source_lines)
     }
 
@@ -99,6 +102,7 @@ impl<'a> Voters<'a> {
         let Some((leaderless, source_lines)) = self.select(|endpoint| endpoint.leaderless) else {
             return diagnostic;
         };
+        let leaderless = leaderless.join(", ");
         let reason = localized!(
             "応答しているが、リーダーがいないメンバー: {leaderless}",
             "Members that respond but have no leader: {leaderless}."
@@ -111,6 +115,15 @@ impl<'a> Voters<'a> {
             .with_reason(reason, &[], &source_lines)
             .with_manual_fix(fix, &[], None)
     }
+}
+
+/// Formats addresses for a negative sentence: `a, b or c`.
+fn format_alternatives(addresses: &[&str]) -> Text {
+    let en = match addresses {
+        [] | [_] => addresses.concat(),
+        [others @ .., last] => format!("{} or {last}", others.join(", ")),
+    };
+    Text::new(addresses.join("、"), en)
 }
 
 /// Returns the input line that shows a symptom.
@@ -193,9 +206,23 @@ fn diagnose_member_mismatch(etcd: &Etcd) -> Option<Diagnostic> {
             .find_map(|(symptom, summary, reason)| {
                 Some((find_symptom(etcd, symptom)?, summary, reason))
             })?;
-    let fix = localized!(
-        "まず下のコマンドで各メンバーのクラスター ID とリビジョンを比べ、どのメンバーが正しいデータを持っているかを確認する。次に、データが正しくないメンバーを停止し、そのデータディレクトリを退避する。正しい側のクラスターに対して member remove と member add を実行してから、そのメンバーを --initial-cluster-state=existing で起動する。",
-        "First, run the commands below, and compare the cluster ID and revision of each member to determine which members have the correct data. Then stop the member with the incorrect data, and move its data directory aside. Run \"etcdctl member remove\" and \"etcdctl member add\" against the correct cluster, and start that member with --initial-cluster-state=existing."
+    let mut commands = vec!["etcdctl member list".to_owned()];
+    let comparison = if etcd.competing_clusters.is_empty() {
+        // `--cluster` would list only the members that one of the clusters knows.
+        commands.push("etcdctl endpoint status -w json".into());
+        localized!(
+            "まず各メンバーで下のコマンドを実行してクラスター ID とリビジョンを比べ、どのメンバーが正しいデータを持っているかを確認する。",
+            "First, run the commands below on each member, and compare the cluster IDs and revisions to determine which members have the correct data."
+        )
+    } else {
+        localized!(
+            "まず、どのクラスターが正しいデータを持っているかを判断し、下のコマンドでそのメンバーを確認する。",
+            "First, determine which cluster has the correct data, and list its members with the command below."
+        )
+    };
+    let replacement = localized!(
+        "次に、データが正しくないメンバーを停止し、そのデータディレクトリを退避する。正しい側のクラスターに対して member remove と member add を実行してから、そのメンバーを --initial-cluster-state=existing で起動する。",
+        "Then stop the member with the incorrect data, and move its data directory aside. Run \"etcdctl member remove\" and \"etcdctl member add\" against the correct cluster, and start that member with --initial-cluster-state=existing."
     );
     let warning = localized!(
         "この対処では、メンバー 1 つのデータを破棄します。メンバーを間違えると必要なデータが失われるため、先に各メンバーのスナップショットを取得してください。",
@@ -208,14 +235,23 @@ fn diagnose_member_mismatch(etcd: &Etcd) -> Option<Diagnostic> {
         summary,
     )
     .with_reason(reason, &[], &[source_lines])
-    .with_manual_fix(
-        fix,
-        &[
-            "etcdctl member list".into(),
-            "etcdctl endpoint status --cluster -w json".into(),
-        ],
-        Some(warning),
-    );
+    .with_manual_fix(comparison.and(&replacement), &commands, Some(warning));
+    for (id, replicas) in &etcd.competing_clusters {
+        let (mut ja, mut en, mut lines) = (Vec::new(), Vec::new(), Vec::new());
+        for replica in replicas {
+            let (address, revision) = (&replica.address, replica.revision);
+            ja.push(format!("{address}(リビジョン {revision})"));
+            en.push(format!("{address} (revision {revision})"));
+            lines.push((replica.line, replica.line));
+        }
+        lines.dedup();
+        let (ja, en) = (ja.join("、"), en.join(", "));
+        let reason = localized!(
+            "クラスター ID が {id} のメンバー: {ja}",
+            "Members with cluster ID {id}: {en}."
+        );
+        diagnostic = diagnostic.with_reason(reason, &[], &lines);
+    }
     if !etcd.competing_leaders.is_empty() {
         let leaders = etcd.competing_leaders.join(", ");
         let reason = localized!(
@@ -284,13 +320,13 @@ fn diagnose_quorum(etcd: &Etcd, voters: &Voters<'_>) -> Option<Diagnostic> {
     } else if up >= needed && (has_leader || list_complete) {
         let summary = if healthy < up {
             localized!(
-                "etcd は稼働しています。{total} メンバーのうち {healthy} が正常です。",
-                "etcd has quorum: {healthy} of {total} members are healthy."
+                "etcd は稼働しています。投票メンバー {total} 台のうち {healthy} 台が正常です。",
+                "etcd has quorum: {healthy} of {total} voting members are healthy."
             )
         } else {
             localized!(
-                "etcd は稼働しています。{total} メンバーのうち {up} が応答しています。",
-                "etcd has quorum: {up} of {total} members are reachable."
+                "etcd は稼働しています。投票メンバー {total} 台のうち {up} 台が応答しています。",
+                "etcd has quorum: {up} of {total} voting members are reachable."
             )
         };
         let diagnostic =
@@ -306,20 +342,15 @@ fn diagnose_quorum(etcd: &Etcd, voters: &Voters<'_>) -> Option<Diagnostic> {
 fn report_unqueried_members(voters: &Voters<'_>, unqueried: usize) -> Diagnostic {
     let total = voters.total;
     let summary = localized!(
-        "etcd にはリーダーがいますが、{total} メンバーのうち {unqueried} のステータスは入力に含まれていません。",
-        "etcd has a leader, but the input does not show the status of {unqueried} of its {total} members."
+        "etcd にはリーダーがいますが、投票メンバー {total} 台のうち {unqueried} 台のステータスは入力に含まれていません。",
+        "etcd has a leader, but the input does not show the status of {unqueried} of its {total} voting members."
     );
     let outlook = localized!(
         "メンバーの障害に耐えられるかどうかは不明です。",
         "It is not known whether etcd can tolerate the failure of a member."
     );
     let diagnostic = Diagnostic::new(OBJECT.into(), Resolution::Unknown, Cause::Unknown, summary);
-    voters
-        .cite_unreachable(diagnostic.with_outlook(outlook))
-        .with_next_step(
-            "etcdctl endpoint status --cluster -w table".into(),
-            localized!("すべてのメンバーのステータス", "the status of all members"),
-        )
+    with_cluster_status_check(voters.cite_unreachable(diagnostic.with_outlook(outlook)))
 }
 
 /// Reports a member without a leader, when the size of its cluster is unknown.
@@ -329,7 +360,7 @@ fn report_no_leader(endpoint: &Endpoint) -> Diagnostic {
         "etcd は書き込みを受け付けられません。{address} は応答していますが、リーダーがいません。",
         "etcd cannot accept writes: {address} responds, but there is no leader."
     );
-    Diagnostic::new(OBJECT.into(), Resolution::Never, Cause::QuorumLost, summary)
+    let diagnostic = Diagnostic::new(OBJECT.into(), Resolution::Never, Cause::QuorumLost, summary)
         .with_reason(
             localized!(
                 "過半数のメンバーがそろわず、クォーラムを失っています。",
@@ -345,14 +376,8 @@ fn report_no_leader(endpoint: &Endpoint) -> Diagnostic {
             ),
             &[],
             None,
-        )
-        .with_next_step(
-            "etcdctl member list".into(),
-            localized!(
-                "メンバーの数と、到達できないメンバー",
-                "how many members there are, and which are unreachable"
-            ),
-        )
+        );
+    with_status_check(diagnostic)
 }
 
 /// Reports that enough members for a quorum respond, but have not elected a leader. They still
@@ -360,8 +385,8 @@ fn report_no_leader(endpoint: &Endpoint) -> Diagnostic {
 fn report_no_election(voters: &Voters<'_>) -> Diagnostic {
     let Voters { total, up, .. } = *voters;
     let summary = localized!(
-        "etcd は書き込みを受け付けられません。{total} メンバーのうち {up} が応答していますが、リーダーがいません。",
-        "etcd cannot accept writes: {up} of {total} members respond, but they have no leader."
+        "etcd は書き込みを受け付けられません。投票メンバー {total} 台のうち {up} 台が応答していますが、リーダーがいません。",
+        "etcd cannot accept writes: {up} of {total} voting members respond, but they have no leader."
     );
     let diagnostic = Diagnostic::new(OBJECT.into(), Resolution::Never, Cause::QuorumLost, summary);
     let diagnostic = voters.explain_leaderless(diagnostic);
@@ -391,7 +416,7 @@ fn report_unconfirmed_leader(voters: &Voters<'_>) -> Diagnostic {
         Cause::QuorumAtRisk,
         summary,
     );
-    with_health_check(voters.cite_unreachable(voters.explain_leaderless(diagnostic)))
+    with_status_check(voters.cite_unreachable(voters.explain_leaderless(diagnostic)))
 }
 
 /// Reports that a member has a leader, although too few members respond to form a quorum. This is
@@ -401,8 +426,8 @@ fn report_unreachable_majority(voters: &Voters<'_>) -> Diagnostic {
     let Voters { total, up, .. } = *voters;
     let needed = quorum(total);
     let summary = localized!(
-        "etcd はクォーラムを失っている可能性があります。{total} メンバーのうち {needed} が必要ですが、到達できるのは {up} だけです。",
-        "etcd may have lost quorum: it needs {needed} of {total} members, but only {up} can be reached."
+        "etcd はクォーラムを失っている可能性があります。投票メンバー {total} 台のうち {needed} 台が必要ですが、到達できるのは {up} 台だけです。",
+        "etcd may have lost quorum: it needs {needed} of {total} voting members, but only {up} can be reached."
     );
     let outlook = localized!(
         "まだリーダーがいると報告されているため、ほかのメンバーは動作していて、etcdctl から到達できないだけの可能性もあります。",
@@ -414,15 +439,15 @@ fn report_unreachable_majority(voters: &Voters<'_>) -> Diagnostic {
         Cause::QuorumAtRisk,
         summary,
     );
-    with_health_check(voters.cite_unreachable(diagnostic.with_outlook(outlook)))
+    with_status_check(voters.cite_unreachable(diagnostic.with_outlook(outlook)))
 }
 
 fn report_quorum_lost(voters: &Voters<'_>, leaderless: Option<&Endpoint>) -> Diagnostic {
     let Voters { total, up, .. } = *voters;
     let needed = quorum(total);
     let summary = localized!(
-        "etcd はクォーラムを失い、書き込みを受け付けられません。{total} メンバーのうち {needed} が必要ですが、到達できるのは {up} だけです。",
-        "etcd has lost quorum and cannot accept writes: it needs {needed} of {total} members, but only {up} can be reached."
+        "etcd はクォーラムを失い、書き込みを受け付けられません。投票メンバー {total} 台のうち {needed} 台が必要ですが、到達できるのは {up} 台だけです。",
+        "etcd has lost quorum and cannot accept writes: it needs {needed} of {total} voting members, but only {up} can be reached."
     );
     let diagnostic = Diagnostic::new(OBJECT.into(), Resolution::Never, Cause::QuorumLost, summary);
     let diagnostic = if voters.unreachable().is_some() {
@@ -457,13 +482,13 @@ fn report_quorum_at_risk(voters: &Voters<'_>) -> Diagnostic {
     let needed = quorum(total);
     let summary = if healthy < up {
         localized!(
-            "etcd は稼働していますが、これ以上の障害には耐えられません。{total} メンバーのうち {healthy} が正常で、クォーラムは {needed} です。",
-            "etcd is available but cannot tolerate another failure: {healthy} of {total} members are healthy, and quorum is {needed}."
+            "etcd は稼働していますが、これ以上の障害には耐えられません。投票メンバー {total} 台のうち {healthy} 台が正常で、クォーラムは {needed} 台です。",
+            "etcd is available but cannot tolerate another failure: {healthy} of {total} voting members are healthy, and quorum is {needed}."
         )
     } else {
         localized!(
-            "etcd は稼働していますが、これ以上の障害には耐えられません。{total} メンバーのうち {up} が応答しており、クォーラムは {needed} です。",
-            "etcd is available but cannot tolerate another failure: {up} of {total} members are reachable, and quorum is {needed}."
+            "etcd は稼働していますが、これ以上の障害には耐えられません。投票メンバー {total} 台のうち {up} 台が応答しており、クォーラムは {needed} 台です。",
+            "etcd is available but cannot tolerate another failure: {up} of {total} voting members are reachable, and quorum is {needed}."
         )
     };
     let outlook = localized!(
@@ -561,15 +586,51 @@ fn diagnose_unstarted_member(etcd: &Etcd, total: usize) -> Option<Diagnostic> {
             &[],
             &[(unstarted.line, unstarted.line)],
         )
-        .with_manual_fix(fix, &commands, None)
-        .with_next_step(
-            "etcdctl endpoint health --cluster".into(),
-            localized!(
-                "ほかのメンバーが応答しているか",
-                "whether the other members are reachable"
-            ),
+        .with_manual_fix(fix, &commands, None);
+    Some(with_status_check(diagnostic))
+}
+
+/// Diagnoses a log in which elections have failed for too long to be part of a restart.
+fn diagnose_stalled_elections(etcd: &Etcd) -> Option<Diagnostic> {
+    let elections = etcd.open_elections.as_ref()?;
+    if elections.stalled_secs < STALLED_ELECTION_SECS {
+        return None;
+    }
+    let minutes = elections.stalled_secs / 60;
+    let summary = localized!(
+        "etcd のメンバーに {minutes} 分間リーダーがいません。クォーラムを失っている可能性があります。",
+        "An etcd member has had no leader for {minutes} minutes, likely because quorum is lost."
+    );
+    let reason = localized!(
+        "リーダー選出を繰り返していますが、リーダーが決まりません。",
+        "It keeps starting elections, but no leader is elected."
+    );
+    let mut diagnostic =
+        Diagnostic::new(OBJECT.into(), Resolution::Never, Cause::QuorumLost, summary).with_reason(
+            reason,
+            &[],
+            &elections.lines.map(|line| (line, line)),
         );
-    Some(diagnostic)
+    let (peers, lines): (Vec<&str>, Vec<Lines>) = elections
+        .unreachable_peers
+        .iter()
+        .map(|peer| (peer.value.as_str(), (peer.line, peer.line)))
+        .unzip();
+    if !peers.is_empty() {
+        let Text { ja, en } = format_alternatives(&peers);
+        let reason = localized!("{ja} に到達できません。", "It cannot reach {en}.");
+        diagnostic = diagnostic.with_reason(reason, &[], &lines);
+    }
+    let fix = localized!(
+        "停止しているメンバーを既存のデータのまま起動する。動作している場合は、メンバー同士がピアポート(デフォルトは 2380)で通信できるかを確認する。",
+        "Start the members that are down, with their existing data. If they are running, check that they can reach each other on the peer port (2380 by default)."
+    );
+    let warning = localized!(
+        "ほかのメンバーがクォーラムを保っている場合、正常なメンバーを再起動または削除すると、クォーラムを失うおそれがあります。先にスナップショットを保存してください。",
+        "If the other members still have quorum, restarting or removing one of them can cause them to lose it. Save a snapshot first."
+    );
+    let diagnostic = diagnostic.with_manual_fix(fix, &[], Some(warning));
+    Some(with_status_check(diagnostic))
 }
 
 /// Diagnoses a log that ends during a leader election.
@@ -590,7 +651,7 @@ fn diagnose_open_election(etcd: &Etcd) -> Option<Diagnostic> {
         summary,
     )
     .with_reason(reason, &[], &[source_lines]);
-    Some(with_health_check(diagnostic))
+    Some(with_status_check(diagnostic))
 }
 
 /// Diagnoses requests that time out.
@@ -611,7 +672,7 @@ fn diagnose_timeout(etcd: &Etcd) -> Option<Diagnostic> {
         summary,
     )
     .with_reason(reason, &[], &[source_lines]);
-    Some(with_health_check(diagnostic))
+    Some(with_status_check(diagnostic))
 }
 
 /// Reports the unreachable endpoints or the cluster size, if it is unknown whether there is quorum.
@@ -619,9 +680,10 @@ fn diagnose_unknown_health(voters: &Voters<'_>) -> Option<Diagnostic> {
     if voters.listed == 0
         && let Some((unreachable, source_lines)) = voters.unreachable()
     {
+        let (ja, en) = (unreachable.join("、"), format_english_list(&unreachable));
         let summary = localized!(
-            "etcd のエンドポイント {unreachable} に到達できません。",
-            "etcd is unreachable at {unreachable}."
+            "etcd のエンドポイント {ja} に到達できません。",
+            "etcd is unreachable at {en}."
         );
         let reason = localized!(
             "ほかのメンバーは入力に含まれていません。",
@@ -634,7 +696,7 @@ fn diagnose_unknown_health(voters: &Voters<'_>) -> Option<Diagnostic> {
             summary,
         )
         .with_reason(reason, &[], &source_lines);
-        return Some(with_health_check(diagnostic));
+        return Some(with_status_check(diagnostic));
     }
     if voters.listed == 0 && voters.endpoints.is_empty() {
         return None;
@@ -652,16 +714,30 @@ fn diagnose_unknown_health(voters: &Voters<'_>) -> Option<Diagnostic> {
     );
     let diagnostic = Diagnostic::new(OBJECT.into(), Resolution::Unknown, Cause::Unknown, summary)
         .with_outlook(outlook);
-    Some(with_health_check(diagnostic))
+    Some(if voters.endpoints.is_empty() {
+        with_cluster_status_check(diagnostic)
+    } else {
+        with_status_check(diagnostic)
+    })
 }
 
-/// Adds the next step that shows how many members are reachable.
-fn with_health_check(diagnostic: Diagnostic) -> Diagnostic {
+/// Adds the next step that queries all members at once. Use it only if the input shows a leader or
+/// that listing the members works, because `--cluster` lists them first.
+fn with_cluster_status_check(diagnostic: Diagnostic) -> Diagnostic {
     diagnostic.with_next_step(
-        "etcdctl endpoint health --cluster".into(),
+        "etcdctl endpoint status --cluster -w table".into(),
+        localized!("すべてのメンバーのステータス", "the status of all members"),
+    )
+}
+
+/// Adds a next step that works without quorum. `endpoint health` needs quorum, and so do
+/// `member list` and `--cluster` since etcd 3.5.
+fn with_status_check(diagnostic: Diagnostic) -> Diagnostic {
+    diagnostic.with_next_step(
+        "etcdctl endpoint status -w table".into(),
         localized!(
-            "いくつのメンバーが応答しているか",
-            "how many members are reachable"
+            "各メンバー上で、そのメンバーが応答し、リーダーがいるか",
+            "on each member whether it responds and has a leader"
         ),
     )
 }

@@ -110,6 +110,11 @@ fn cite(diagnostic: &mut Diagnostic, finding: &Finding<'_>) {
             diagnostic.fixes.clear();
             diagnostic.cite_known_error(error, Vec::new());
         }
+        // The rule's fix also covers members that are permanently lost.
+        (Cause::QuorumLost, _) => {
+            diagnostic.fixes.clear();
+            diagnostic.cite_known_error(error, Vec::new());
+        }
         // The PVC is missing because the API server rejects it, so the rule's fix replaces the
         // advice to create it, unless that advice has a warning.
         (Cause::ClaimMissing, Operation::Apply) => {

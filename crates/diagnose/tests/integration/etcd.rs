@@ -1,5 +1,6 @@
 //! Tests the diagnosis of etcd clusters whose quorum is lost, at risk or unknown.
 
+use crate::support::case;
 use Member::{Down, Follower, Leader, Leaderless};
 use tsunagu_diagnose::{Cause, Resolution, diagnose_all};
 use tsunagu_i18n::Lang;
@@ -44,7 +45,7 @@ fn snapshot_restore_is_not_suggested_while_a_majority_responds() {
     let (cause, resolution, text) = diagnose(&[Leaderless, Leaderless, Down]);
     assert_eq!((cause, resolution), (Cause::QuorumLost, Resolution::Never));
     assert!(
-        text.contains("2 of 3 members respond, but they have no leader"),
+        text.contains("2 of 3 voting members respond, but they have no leader"),
         "{text}"
     );
     // Checking the peer port (2380) is suggested before starting the member that is down.
@@ -59,12 +60,12 @@ fn snapshot_restore_is_not_suggested_while_a_majority_responds() {
 fn member_without_a_leader_is_listed_and_not_counted_as_healthy() {
     let (cause, _, text) = diagnose(&[Leader, Follower, Leaderless]);
     assert_eq!(cause, Cause::QuorumAtRisk);
-    assert!(text.contains("2 of 3 members are healthy"), "{text}");
+    assert!(text.contains("2 of 3 voting members are healthy"), "{text}");
     assert!(text.contains("no leader: https://m3:2379"), "{text}");
     assert!(!text.contains("Start the members"), "{text}");
 
     let (.., text) = diagnose(&[Leader, Follower, Follower, Follower, Leaderless]);
-    assert!(text.contains("4 of 5 members are healthy"), "{text}");
+    assert!(text.contains("4 of 5 voting members are healthy"), "{text}");
     assert!(text.contains("no leader: https://m5:2379"), "{text}");
 }
 
@@ -119,4 +120,63 @@ fn two_healthy_members_are_at_risk_but_need_no_restart() {
     let (cause, _, text) = diagnose(&[Leader, Follower]);
     assert_eq!(cause, Cause::QuorumAtRisk);
     assert!(!text.contains("Start the members"), "{text}");
+}
+
+#[test]
+fn unreachable_members_are_joined_with_or() {
+    let (.., text) = diagnose(&[Leaderless, Down, Down]);
+    let expected = "cannot reach https://m2:2379 or https://m3:2379.";
+    assert!(text.contains(expected), "{text}");
+}
+
+/// Returns the diagnostics and the next steps for an input as JSON.
+fn to_json(input: &str) -> String {
+    serde_json::to_string(&diagnose_all(&read(input), Lang::En)).expect("serializable")
+}
+
+#[test]
+fn commands_that_need_quorum_are_not_suggested_if_it_may_be_lost() {
+    for input in [
+        case("field/G21").text(),
+        case("synthetic/etcd-endless-elections-log").text(),
+        case("synthetic/etcd-single-request-timeout").text(),
+        "https://m1:2379, 1, 3.5.21, 20 kB, false, false, 2, 4, 4, etcdserver: no leader\n".into(),
+    ] {
+        let text = to_json(&input);
+        assert!(text.contains("etcdctl endpoint status -w table"), "{text}");
+        for command in ["endpoint health", "member list", "--cluster "] {
+            assert!(!text.contains(command), "{text}");
+        }
+    }
+}
+
+#[test]
+fn elections_that_fail_for_minutes_at_one_term_are_a_lost_quorum() {
+    let log = case("synthetic/etcd-endless-elections-log").text();
+    let text = to_json(&log);
+    assert!(text.contains("no leader for 30 minutes"), "{text}");
+    assert!(text.contains("10.9.0.12:2380 or 10.9.0.13:2380"), "{text}");
+
+    let with_error = format!("{log}\netcdserver: no leader\n");
+    let diagnostic = &diagnose_all(&read(&with_error), Lang::En).items[0];
+    assert_eq!(diagnostic.resolution, Resolution::Never);
+    assert_eq!(diagnostic.rule.as_deref(), Some("etcd-no-leader"));
+    assert_eq!(diagnostic.fixes.len(), 1);
+
+    // A short series may be a restart, and a new term may have had a leader.
+    for log in [
+        log.replace("T10:40:03", "T10:10:09"),
+        log.replacen("at term 9", "at term 8", 3),
+    ] {
+        let diagnostic = &diagnose_all(&read(&log), Lang::En).items[0];
+        assert_eq!(diagnostic.resolution, Resolution::Unknown);
+    }
+}
+
+#[test]
+fn cluster_ids_in_the_input_are_shown_and_not_requested_again() {
+    let text = to_json(&case("synthetic/etcd-cluster-ids-differ-json").text());
+    let expected = "cluster ID 10751774773104238040: https://10.9.0.13:2379 (revision 2366).";
+    assert!(text.contains(expected), "{text}");
+    assert!(!text.contains("endpoint status"), "{text}");
 }

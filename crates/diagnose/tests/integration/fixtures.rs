@@ -75,7 +75,6 @@ fn independently_written_inputs_are_diagnosed() {
         [
             "autoscaler-adds-node-in-zone",
             "ephemeral-pvc-about-to-be-created",
-            "etcd-endless-elections-log",
             "image-pull-after-multi-attach",
             "image-pull-just-started",
             "matching-pv-created-after-failed-binding",

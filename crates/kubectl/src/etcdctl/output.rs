@@ -58,6 +58,10 @@ pub struct StatusRow {
     pub endpoint: String,
     /// The ID of the member that responded.
     pub id: u64,
+    /// The ID of the member's cluster. Only the `json` and `fields` formats show it.
+    pub cluster_id: Option<u64>,
+    /// The revision of the member's data. Only the `json` and `fields` formats show it.
+    pub revision: Option<u64>,
     /// The etcd version.
     pub version: String,
     /// Whether the member is the leader.

@@ -17,6 +17,8 @@ pub enum Shape {
     Play,
     /// Unknown.
     Question,
+    /// A warning.
+    Exclamation,
     /// A write in progress.
     Pencil,
     /// A leader.
@@ -53,6 +55,7 @@ pub fn Icon(props: &IconProps) -> Html {
         Shape::Clock => "M8 4.8V8l2.2 1.4M8 2.2a5.8 5.8 0 1 0 0 11.6A5.8 5.8 0 1 0 8 2.2",
         Shape::Play => "M5 3.5l7 4.5-7 4.5z",
         Shape::Question => "M5.5 6a2.5 2.5 0 1 1 3.6 2.2c-.8.4-1.1.9-1.1 1.8M8 12.8v.2",
+        Shape::Exclamation => "M8 3.2v6.3M8 12.8v.2",
         Shape::Pencil => "M3 13l.7-3.2 7-7 2.5 2.5-7 7zM9.2 4.3l2.5 2.5",
         Shape::Crown => "M3.2 12L2 5l3.4 2.6L8 3.4l2.6 4.2L14 5l-1.2 7z",
         Shape::Undo => "M3.5 6.5h6a3.5 3.5 0 0 1 0 7H6M6 3.5l-3 3 3 3",

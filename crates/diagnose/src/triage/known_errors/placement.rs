@@ -99,10 +99,17 @@ fn place_in_etcd(
     let error = &finding.error;
     let is_about_quorum = error.is_symptom() || Cause::of_rule(error.rule()) == Cause::QuorumLost;
     let has_status = !evidence.observed.etcd.endpoints.is_empty();
+    let log_shows_lost_quorum = (diagnostic.cause, diagnostic.resolution)
+        == (Cause::QuorumLost, Resolution::Never)
+        && !has_status
+        && evidence.observed.etcd.members.is_empty();
     match &diagnostic.known_error {
         Some(current) if error.explains(current) => Placement::Explains(index),
         Some(_) => Placement::Separate,
         None if diagnostic.cause == Cause::MemberMismatch && diagnostic.cites(error.lines) => {
+            Placement::Confirms(index)
+        }
+        None if log_shows_lost_quorum && Cause::of_rule(error.rule()) == Cause::QuorumLost => {
             Placement::Confirms(index)
         }
         // The endpoint status is better evidence of quorum than an error message.

@@ -136,6 +136,8 @@ fn parse_fields(lines: &[&Line<'_>]) -> Result<Output, ParseError> {
             ("IsLearner", Some(member)) => member.is_learner = Some(boolean()?),
             ("IsLearner", None) => row.is_learner = boolean()?,
             ("MemberID", _) => row.id = number()?,
+            ("ClusterID", _) => row.cluster_id = text.parse().ok(),
+            ("Revision", _) => row.revision = text.parse().ok(),
             ("Version", _) => row.version = text.into(),
             ("RaftTerm", _) => row.term = number()?,
             ("Leader", _) => leader = number()?,
@@ -190,6 +192,8 @@ fn parse_json_format(lines: &[&Line<'_>]) -> Result<Output, ParseError> {
         Some(StatusRow {
             endpoint: row.text_at(&["Endpoint"]).unwrap_or_default().into(),
             id,
+            cluster_id: id_at(status, &["header", "cluster_id"]),
+            revision: status.parsed_at(&["header", "revision"]),
             version: status.text_at(&["version"]).unwrap_or_default().into(),
             is_leader: id_at(status, &["leader"]) == Some(id),
             is_learner: status.parsed_at(&["isLearner"]).unwrap_or(false),
@@ -290,6 +294,8 @@ fn status_row(cells: &[&str], line: u32) -> Option<StatusRow> {
     Some(StatusRow {
         endpoint: (*endpoint).into(),
         id: parse_hex(id)?,
+        cluster_id: None,
+        revision: None,
         version: (*version).into(),
         is_leader: is_leader.parse().ok()?,
         is_learner: is_learner.parse().ok()?,
