@@ -39,9 +39,6 @@ use tsunagu_model::cluster::{Command, Eta, Goal, LossKind, PodId};
 /// The maximum number of causes that one fix may address.
 const MAX_CAUSES: usize = 3;
 
-/// The maximum number of pods that the commands of one fix may recreate. Each takes six commands.
-const MAX_RECREATED_PODS: usize = 3;
-
 /// How well the input establishes the cause that a fix addresses.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Confidence {
@@ -437,34 +434,6 @@ impl Plan {
         }
     }
 
-    /// Replaces the commands of `script` with instructions if they recreate too many pods to be
-    /// reviewed. Returns whether it did.
-    fn omit_long_script(&mut self, script: &Script) -> bool {
-        let saved = script.saved_kinds.iter();
-        let count = saved.filter(|kind| **kind == Kind::Pod).count();
-        // The commands for a node include a safety check to which the warnings refer.
-        if count <= MAX_RECREATED_PODS || self.actions.iter().any(Action::affects_whole_node) {
-            return false;
-        }
-        self.omit_dependent_commands();
-        let claim_edit = script.saved_kinds.contains(&Kind::Pvc).then(|| {
-            localized!(
-                "保存した PVC のマニフェストから、ownerReferences と pv.kubernetes.io/bind-completed アノテーションを削除してください。",
-                "Remove ownerReferences and the pv.kubernetes.io/bind-completed annotation from each saved PVC."
-            )
-        });
-        let validate = localized!(
-            "保存した Pod のマニフェストから spec.nodeName を削除してください。削除を始める前に、「kubectl create --dry-run=server」で各マニフェストを検証してください。AlreadyExists エラーは想定どおりです。",
-            "Remove spec.nodeName from each saved pod. Before you delete anything, validate the manifests with \"kubectl create --dry-run=server\". AlreadyExists errors are expected."
-        );
-        self.warn_about(Topic::Commands, claim_edit.into_iter().chain([validate]));
-        self.notes.push(localized!(
-            "{count} 個の Pod を再作成するコマンドは、長すぎて確認しにくいため省略しています。コマンドのない手順は、記載の順に手作業で行ってください。",
-            "The commands to recreate {count} pods would be too long to review, so they are omitted. Do the remaining steps manually, in the order given."
-        ));
-        true
-    }
-
     fn needs_fencing(&self) -> bool {
         self.actions.iter().any(Action::needs_fencing)
     }
@@ -844,13 +813,13 @@ impl Context<'_> {
         let stopped = list_pods(&trial.stopped).map(|(ja, en)| {
             localized!(
                 "この対処により、{ja} は停止します。",
-                "This fix causes {en} to stop."
+                "This fix stops {en}."
             )
         });
         let restarted = list_pods(&(&trial.restarted - &trial.stopped)).map(|(ja, en)| {
             localized!(
                 "この対処により、{ja} は再起動します。",
-                "This fix causes {en} to restart."
+                "This fix restarts {en}."
             )
         });
         let mut stopped_pods = trial.stopped.iter().filter_map(|id| self.pod(*id));
@@ -869,11 +838,8 @@ impl Context<'_> {
 
     /// Renders the commands of a plan and adds the warnings that they need.
     fn build_fix(&self, mut plan: Plan, confidence: Confidence) -> Fix {
-        let mut script = Script::new(self.input, &plan.actions);
+        let script = Script::new(self.input, &plan.actions);
         if confidence == Confidence::Certain {
-            if plan.omit_long_script(&script) {
-                script = Script::new(self.input, &plan.actions);
-            }
             plan.explain_commands(&script);
         }
         plan.warnings.sort_by_key(|(topic, _)| *topic);

@@ -225,7 +225,7 @@ pub(crate) fn format_pods(names: &[&str]) -> String {
 /// A replacement is empty if the phrase does not occur in that language.
 const DESCRIPTIONS: &[(&str, &str, &str)] = &[
     ("Delete Pod \u{1}other-pod", "", "Delete the other pod"),
-    ("causes Pod \u{1}other-pod", "", "causes the other pod"),
+    ("stops Pod \u{1}other-pod", "", "stops the other pod"),
     ("Uncordon \u{1}cordoned-node", "", "Uncordon the node"),
     ("Pod \u{1}pod", "この Pod", "the pod"),
     ("Pod \u{1}other-pod", "別の Pod", "another pod"),

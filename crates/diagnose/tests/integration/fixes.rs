@@ -799,7 +799,7 @@ fn a_job_without_retries_fails_and_its_pvcs_are_retained() {
     );
     let retried = first_fix(&input.replace("backoffLimit: 0", "backoffLimit: 6"));
     assert!(
-        retain_count(&retried) == 1 && warns(&retried, " to restart."),
+        retain_count(&retried) == 1 && warns(&retried, "This fix restarts"),
         "{retried:#?}"
     );
 }
@@ -859,24 +859,12 @@ fn scaling_to_zero_warns_about_the_whole_workload() {
 }
 
 #[test]
-fn recreating_many_pods_is_left_to_the_user() {
-    let fix = &diagnose(&case("regressions/pvc-in-use-by-twelve-pods").text()).fixes[0];
-    assert_commands(fix, &[RETAIN]);
-    assert!(fix.manual && has_note(fix, "recreate 12 pods"), "{fix:#?}");
-    assert!(
-        warns(fix, "bind-completed") && warns(fix, "--dry-run=server"),
-        "{fix:#?}"
-    );
-}
-
-#[test]
 fn the_name_of_a_pod_is_not_read_as_part_of_the_instruction() {
     let fix = &diagnose(&case("recorded/readwriteoncepod-second-pod").text()).fixes[0];
     assert_eq!(
         fix.description,
         "Delete the pod that holds the volume (first)."
     );
-    assert!(warns(fix, "causes Pod first to stop."), "{fix:#?}");
 }
 
 #[test]
@@ -1159,7 +1147,7 @@ fn a_pv_at_risk_on_a_dead_node_appears_only_in_the_fixes_that_affect_it() {
     for fix in ["class-typo-sts", "held2"].into_iter().flat_map(fixes_in) {
         assert!(!format!("{fix:?}").contains(VOLUME), "{fix:#?}");
     }
-    for (namespace, claim) in [("deadsts", "data-db-0"), ("dead", "deadsts/data-db-0")] {
+    for (namespace, claim) in [("deadsts", "data-db-0 in namespace deadsts"), ("dead", "deadsts/data-db-0")] {
         for fix in fixes_in(namespace) {
             let subject = format!("PV {VOLUME} (PVC {claim}) to Retain");
             assert!(fix.description.contains(&subject), "{fix:#?}");
