@@ -187,6 +187,8 @@ pub struct Etcd {
     pub competing_clusters: BTreeMap<u64, Vec<Replica>>,
     /// The elections at the end of the log, if they have produced no leader.
     pub open_elections: Option<Elections>,
+    /// The highest term in which the log shows a leader.
+    leader_term: u64,
 }
 
 impl Etcd {
@@ -328,6 +330,10 @@ impl Etcd {
             .next();
         let term = digits.and_then(|digits| digits.parse().ok()).unwrap_or(0);
         if action.ends_with("is starting a new election") {
+            // A later term has had a leader already, so the log is not in chronological order.
+            if term < self.leader_term {
+                return true;
+            }
             let time = text
                 .split_once("\"ts\":\"")
                 .and_then(|(_, rest)| parse_timestamp(rest.split('"').next()?));
@@ -341,8 +347,13 @@ impl Etcd {
             elections.lines[1] = line;
             elections.stalled_secs = time
                 .zip(elections.term_start)
-                .map_or(0, |(time, start)| time.abs_diff(start));
-        } else if action.ends_with(" became leader") || action.contains(" elected leader ") {
+                .and_then(|(time, start)| u64::try_from(time - start).ok())
+                .unwrap_or(0);
+        } else if action.ends_with(" became leader")
+            || action.contains(" elected leader ")
+            || action.contains(" changed leader ")
+        {
+            self.leader_term = self.leader_term.max(term);
             // A leader of an earlier term does not end the election. Such a line can appear if the
             // logs of several members are concatenated.
             self.open_elections

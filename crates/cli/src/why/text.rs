@@ -48,13 +48,11 @@ pub(super) fn render(
         let rule = diagnosis.rule.as_ref()?;
         (program == Program::Tsunagu).then(|| explain_hint(rule, lang))
     };
-    let mut previous_fixes: &[LocalizedFix] = &[];
     for diagnosis in &diagnoses.items {
         if namespaces.len() > 1 && !diagnosis.namespace.is_empty() {
             let _ = writeln!(text, "{DIM}namespace {}{DIM:#}", diagnosis.namespace);
         }
-        render_diagnosis(&mut text, diagnosis, previous_fixes, locations, lang);
-        previous_fixes = &diagnosis.fixes;
+        render_diagnosis(&mut text, diagnosis, locations, lang);
         if diagnoses.items.len() > 1
             && let Some(hint) = rule_hint(diagnosis)
         {
@@ -159,11 +157,10 @@ fn inconclusive_namespace(diagnoses: &Diagnostics) -> Option<&str> {
     (is_safe && namespaces.all(|other| other == first)).then_some(first)
 }
 
-/// Renders a diagnosis. If its options are the first of `previous_fixes`, refers to those instead.
+/// Renders a diagnosis.
 fn render_diagnosis(
     text: &mut String,
     diagnosis: &LocalizedDiagnostic,
-    previous_fixes: &[LocalizedFix],
     locations: Option<&Locations>,
     lang: Lang,
 ) {
@@ -213,15 +210,6 @@ fn render_diagnosis(
     }
     if let [only] = &diagnosis.fixes[..] {
         *text += &indent(&render_fix(only, lang), "  ");
-    } else if !diagnosis.fixes.is_empty() && previous_fixes.starts_with(&diagnosis.fixes) {
-        let count = diagnosis.fixes.len();
-        let _ = match lang {
-            Lang::Ja => writeln!(text, "  直前の診断の最初の {count} つの方法と同じです。"),
-            Lang::En => writeln!(
-                text,
-                "  See the first {count} options of the previous diagnosis."
-            ),
-        };
     } else {
         for (number, fix) in (1..).zip(&diagnosis.fixes) {
             let separator = if number > 1 { "\n" } else { "" };

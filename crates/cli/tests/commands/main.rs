@@ -214,18 +214,6 @@ fn the_hint_to_query_the_cluster_names_the_namespace_if_there_is_only_one() {
 }
 
 #[test]
-fn options_that_the_previous_diagnosis_lists_are_not_repeated() {
-    let fixture = include_str!(
-        "../../../diagnose/tests/fixtures/synthetic/deleted-pod-without-running-containers-on-dead-node.txt"
-    );
-    let input = fixture.split_once("%% paste\n").expect("a paste").1;
-    let output = run_with_stdin(&mut cli(&["why", "--lang", "en"]), input);
-    let text = out(&output);
-    assert_eq!(text.matches("Restart hel-a").count(), 1, "{text}");
-    assert!(text.contains("See the first 2 options"), "{text}");
-}
-
-#[test]
 fn etcd_that_cannot_tolerate_a_failure_is_marked_as_a_warning() {
     let input = "\
 https://m1:2379 is healthy: successfully committed proposal: took = 2ms

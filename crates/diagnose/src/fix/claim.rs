@@ -585,17 +585,6 @@ impl<'a> Context<'a> {
             "The deletion of a Terminating PV cannot be canceled. Once the pods that use it stop, the volume cannot be attached again."
         ));
         plans.push(plan);
-
-        if matches!(self.outcome.goal, Goal::Volume(_)) {
-            let description = localized!(
-                "データが不要であれば、PVC {claim} を使う Pod を停止して PVC を削除する。これで PV の削除が完了します。",
-                "If you no longer need the data, stop any pods that use PVC {claim} and delete the PVC. This completes the deletion of the PV."
-            );
-            plans.push(Plan {
-                intent: Intent::FinishDeletion,
-                ..Plan::new(description, [Action::manual(Command::DeleteClaim(id))])
-            });
-        }
     }
 
     /// Creates a pod's missing PVC, and rebinds it if its PV still exists.

@@ -83,7 +83,7 @@ fn replace_first_mention(text: &mut String, object: &str, replacement: &str) -> 
         .map(|(start, _)| start)
         .find(|&start| {
             let rest = text[start + object.len()..].trim_start_matches('.');
-            !rest.starts_with(|c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '\''))
+            !rest.starts_with(|c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '/' | '\''))
         });
     if let Some(start) = found {
         text.replace_range(start..start + object.len(), replacement);

@@ -593,7 +593,8 @@ fn diagnose_unstarted_member(etcd: &Etcd, total: usize) -> Option<Diagnostic> {
 /// Diagnoses a log in which elections have failed for too long to be part of a restart.
 fn diagnose_stalled_elections(etcd: &Etcd) -> Option<Diagnostic> {
     let elections = etcd.open_elections.as_ref()?;
-    if elections.stalled_secs < STALLED_ELECTION_SECS {
+    // A failed pre-vote keeps the term, so two elections alone could be separate brief outages.
+    if elections.stalled_secs < STALLED_ELECTION_SECS || elections.unreachable_peers.is_empty() {
         return None;
     }
     let minutes = elections.stalled_secs / 60;
@@ -605,22 +606,16 @@ fn diagnose_stalled_elections(etcd: &Etcd) -> Option<Diagnostic> {
         "リーダー選出を繰り返していますが、リーダーが決まりません。",
         "It keeps starting elections, but no leader is elected."
     );
-    let mut diagnostic =
-        Diagnostic::new(OBJECT.into(), Resolution::Never, Cause::QuorumLost, summary).with_reason(
-            reason,
-            &[],
-            &elections.lines.map(|line| (line, line)),
-        );
+    let diagnostic = Diagnostic::new(OBJECT.into(), Resolution::Never, Cause::QuorumLost, summary)
+        .with_reason(reason, &[], &elections.lines.map(|line| (line, line)));
     let (peers, lines): (Vec<&str>, Vec<Lines>) = elections
         .unreachable_peers
         .iter()
         .map(|peer| (peer.value.as_str(), (peer.line, peer.line)))
         .unzip();
-    if !peers.is_empty() {
-        let Text { ja, en } = format_alternatives(&peers);
-        let reason = localized!("{ja} に到達できません。", "It cannot reach {en}.");
-        diagnostic = diagnostic.with_reason(reason, &[], &lines);
-    }
+    let Text { ja, en } = format_alternatives(&peers);
+    let reason = localized!("{ja} に到達できません。", "It cannot reach {en}.");
+    let diagnostic = diagnostic.with_reason(reason, &[], &lines);
     let fix = localized!(
         "停止しているメンバーを既存のデータのまま起動する。動作している場合は、メンバー同士がピアポート(デフォルトは 2380)で通信できるかを確認する。",
         "Start the members that are down, with their existing data. If they are running, check that they can reach each other on the peer port (2380 by default)."

@@ -100,20 +100,6 @@ fn fixes_include_the_steps_that_they_depend_on() {
 }
 
 #[test]
-fn completing_the_deletion_of_a_pv_comes_last_and_warns_of_data_loss() {
-    let item = first("synthetic/pv-terminating-while-bound-table");
-    let [keep, finish] = &item.fixes[..] else {
-        panic!("{item:#?}");
-    };
-    assert!(keep.deletes.is_empty(), "{keep:#?}");
-    assert_eq!(finish.deletes, [item.object.as_str()]);
-    assert!(
-        finish.risk.is_some() && finish.commands.is_empty(),
-        "{finish:#?}"
-    );
-}
-
-#[test]
 fn an_unresponsive_provisioner_is_called_by_its_name() {
     let item = first("synthetic/provisioner-unresponsive-23-hours");
     assert_contains(&item.headline, "external provisioner cluster.local/filer");

@@ -163,8 +163,12 @@ fn elections_that_fail_for_minutes_at_one_term_are_a_lost_quorum() {
     assert_eq!(diagnostic.rule.as_deref(), Some("etcd-no-leader"));
     assert_eq!(diagnostic.fixes.len(), 1);
 
-    // A short series may be a restart, and a new term may have had a leader.
+    // A short series may be a restart, and a new term may have had a leader. Elections alone may
+    // be separate brief outages, and a log may be sorted with the newest line first.
     for log in [
+        log.replace("prober detected unhealthy status", "slow"),
+        format!("raft.node: 8e9e elected leader 1111 at term 10\n{log}"),
+        format!("{log}\nraft.node: 8e9e changed leader from 1111 to 2222 at term 10\n"),
         log.replace("T10:40:03", "T10:10:09"),
         log.replacen("at term 9", "at term 8", 3),
     ] {

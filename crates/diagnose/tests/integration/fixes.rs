@@ -1147,13 +1147,12 @@ fn a_pv_at_risk_on_a_dead_node_appears_only_in_the_fixes_that_affect_it() {
     for fix in ["class-typo-sts", "held2"].into_iter().flat_map(fixes_in) {
         assert!(!format!("{fix:?}").contains(VOLUME), "{fix:#?}");
     }
-    for (namespace, claim) in [
-        ("deadsts", "data-db-0 in namespace deadsts"),
-        ("dead", "deadsts/data-db-0"),
-    ] {
+    for (namespace, claim) in [("deadsts", "data-db-0"), ("dead", "deadsts/data-db-0")] {
         for fix in fixes_in(namespace) {
             let subject = format!("PV {VOLUME} (PVC {claim}) to Retain");
-            assert!(fix.description.contains(&subject), "{fix:#?}");
+            // The PVC's own diagnostic adds its namespace, because the name is ambiguous.
+            let description = fix.description.replace(" in namespace deadsts", "");
+            assert!(description.contains(&subject), "{fix:#?}");
             assert!(command_lines(fix)[0].contains(VOLUME), "{fix:#?}");
         }
     }

@@ -79,6 +79,7 @@ fn independently_written_inputs_are_diagnosed() {
             "image-pull-just-started",
             "matching-pv-created-after-failed-binding",
             "missing-pvc-just-created",
+            "multi-attach-resolved-newer-table-first",
             "out-of-service-taint-just-added-describe",
             "pod-just-scheduled-and-attached",
             "provisioning-just-started",

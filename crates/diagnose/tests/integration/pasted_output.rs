@@ -1,9 +1,8 @@
-//! Tests the diagnosis of output that was wrapped, cut off or reordered when it was pasted.
+//! Tests the diagnosis of output that was wrapped, cut off or combined when it was pasted.
 
 use crate::support::case;
 use tsunagu_diagnose::{Diagnostics, Resolution, diagnose_all};
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::observed::{Observation, PodStatus};
 use tsunagu_kubectl::read;
 
 fn diagnose(name: &str) -> Diagnostics {
@@ -11,37 +10,26 @@ fn diagnose(name: &str) -> Diagnostics {
 }
 
 #[test]
-fn an_older_table_does_not_override_a_newer_one() {
-    let items = diagnose("synthetic/multi-attach-resolved-newer-table-first").items;
-    let resolutions: Vec<_> = items.iter().map(|item| item.resolution).collect();
-    assert_eq!(resolutions, [Resolution::Healthy]);
+fn a_younger_pod_in_a_later_table_does_not_hide_the_rest_of_that_table() {
+    let input = "\
+NAME                   READY   STATUS    RESTARTS   AGE
+web-7f5b9c6d88-m4wkr   1/1     Running   0          48m
+web-7f5b9c6d88-x7k2p   1/1     Running   0          48m
+
+NAME                   READY   STATUS              RESTARTS   AGE
+web-7f5b9c6d88-m4wkr   1/1     Running             0          47m
+db-0                   0/1     ContainerCreating   0          3h
+";
+    let items = diagnose_all(&read(input), Lang::En).items;
+    assert_eq!(items[0].object, "pod/db-0");
+    assert_eq!(items[0].resolution, Resolution::Unknown);
 }
 
 #[test]
-fn age_orders_tables_only_if_a_pod_cannot_be_recreated_under_its_name() {
-    const HEADER: &str = "NAME  READY  STATUS  RESTARTS  AGE";
-    for (name, first, second, expected) in [
-        (
-            "web-7f5b9c6d88-m4wkr",
-            "Running",
-            "Pending",
-            PodStatus::Running,
-        ),
-        (
-            "web-7f5b9c6d88-m4wkr",
-            "Pending",
-            "Running",
-            PodStatus::Pending,
-        ),
-        ("web-0", "Running", "Pending", PodStatus::Pending),
-        ("web-https", "Running", "Pending", PodStatus::Pending),
-    ] {
-        let observed = read(&format!(
-            "{HEADER}\n{name}  0/1  {first}  0  48m\n\n{HEADER}\n{name}  0/1  {second}  0  2m\n"
-        ));
-        let pod = observed.pods.get("", name).expect(name);
-        assert_eq!(pod.status.value(), Some(&expected), "{name}");
-    }
+fn a_mount_timeout_names_a_pod_only_if_the_name_is_valid() {
+    let input = case("synthetic/mount-timeout-old-event-format").text();
+    let input = input.replace("tally-2811054429-bq7hz", "--all");
+    assert!(read(&input).pods.get("shop", "--all").is_none());
 }
 
 #[test]

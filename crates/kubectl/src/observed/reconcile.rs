@@ -11,6 +11,7 @@ use super::values::{
 };
 use crate::message::MessageKind;
 use std::collections::{HashMap, HashSet};
+use tsunagu_model::names::Name;
 
 impl ObservedState {
     /// Derives the current time from objects for which the input has both an age and a creation
@@ -171,7 +172,8 @@ impl ObservedState {
             .filter(|event| event.message.kind == MessageKind::MountTimeout)
             .filter_map(|event| event.message.get("pod")?.split('(').next()?.split_once('_'));
         let (name, namespace) = pods.next()?;
-        pods.all(|other| other == (name, namespace)).then(|| Meta {
+        let is_valid = Name::new(name).is_ok() && Name::new(namespace).is_ok();
+        (is_valid && pods.all(|other| other == (name, namespace))).then(|| Meta {
             namespace: namespace.into(),
             name: name.into(),
             ..Meta::default()

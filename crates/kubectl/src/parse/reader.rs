@@ -12,10 +12,7 @@ use super::table::{self, Header, Row};
 use super::{free_text, manifest, pod_logs, unapplied};
 use crate::etcdctl::output::starts_output;
 use crate::message::{Fault, Message, MessageKind};
-use crate::observed::{
-    Event, Fact, FreeText, Kind, Observation, ObservedState, Pod, PodStatus,
-    TIMESTAMP_UNCERTAINTY_SECS, infer_owner,
-};
+use crate::observed::{Event, Fact, FreeText, Kind, ObservedState, TIMESTAMP_UNCERTAINTY_SECS};
 use crate::phrases::Phrases;
 use crate::syntax::document::{self, Document, starts_document};
 use crate::syntax::large_list;
@@ -24,10 +21,8 @@ use crate::syntax::prompt::{PROMPTS, command, is_shell_command};
 use crate::syntax::tree::YamlNode;
 use crate::syntax::wrap::splits_word;
 use crate::syntax::yaml::Loader;
-use std::cmp::Ordering;
 use std::collections::{BTreeMap, HashSet};
 use std::io::{self, BufRead};
-use std::ops::Range;
 use std::sync::LazyLock;
 
 /// The `strerror` text of the errors with which a mounted volume fails: EROFS, ENOSPC, EDQUOT, EIO,
@@ -113,33 +108,6 @@ struct RowSummary {
     has_kind_prefix: bool,
 }
 
-/// The most recent table of pods, with which a later table in the input is compared.
-struct PodTable {
-    /// The line numbers of its rows.
-    lines: Range<u32>,
-    /// The namespace of its command.
-    namespace: String,
-    /// Whether its command selected only some pods.
-    filtered: bool,
-    /// Whether it is known to list all pods.
-    is_complete: bool,
-}
-
-impl PodTable {
-    /// Returns the pod in `observed` that matches `row`, if this table lists it.
-    fn find<'s>(&self, observed: &'s ObservedState, row: &Pod) -> Option<&'s Pod> {
-        let pod = observed.pods.get(&row.meta.namespace, &row.meta.name)?;
-        self.lines.contains(&pod.lines().0).then_some(pod)
-    }
-
-    /// Returns whether a pod that only an older table lists has been deleted since. A table with a
-    /// single row may be incomplete, so it implies this only for a pod that was Terminating.
-    fn implies_deletion(&self, row: &Pod) -> bool {
-        row.meta.namespace == self.namespace
-            && (self.is_complete || (!self.filtered && row.status.is(PodStatus::Terminating)))
-    }
-}
-
 /// Reads the lines of one part of the input. A large list splits the input into several parts.
 #[derive(Default)]
 struct Reader<'t> {
@@ -165,7 +133,6 @@ struct Reader<'t> {
     described: Option<(Kind, String)>,
     /// The names in the last complete table of each kind and namespace.
     tables: BTreeMap<(Kind, String), HashSet<String>>,
-    pod_table: Option<PodTable>,
     cluster: ClusterTracker,
     observed: ObservedState,
     /// The numbers of the lines that were not recognized.
@@ -205,7 +172,6 @@ impl<'t> Reader<'t> {
             log_source: self.log_source,
             described: self.described,
             tables: self.tables,
-            pod_table: self.pod_table,
             cluster: self.cluster,
             observed: self.observed,
             unparsed: self.unparsed,
@@ -255,9 +221,7 @@ impl<'t> Reader<'t> {
         } else if let Some(header) = Header::parse(text) {
             self.position += 1;
             let first_event = self.observed.events.len();
-            if !self.read_outdated_pod_table(&header) {
-                self.read_table(&header);
-            }
+            self.read_table(&header);
             infer_namespace(&mut self.observed.events[first_event..]);
         } else if starts_description(line) {
             self.read_description();
@@ -381,54 +345,8 @@ impl<'t> Reader<'t> {
         };
     }
 
-    /// Reads the rows below a table header if their ages prove that they were printed before the
-    /// previous table of pods, and skips those that the newer table supersedes. Otherwise, reads
-    /// nothing and returns `false`.
-    fn read_outdated_pod_table(&mut self, header: &Header) -> bool {
-        let Some(newer) = &self.pod_table else {
-            return false;
-        };
-        let lines: &'t [Line<'t>] = self.lines;
-        let lines = &lines[self.position..];
-        let rows: Vec<Pod> = lines
-            .iter()
-            .take_while(|line| !is_shell_command(&line.text))
-            .map_while(|line| table::peek_pod(header, &line.text, line.number, &self.namespace))
-            .collect();
-        let truncated_line = lines.last().filter(|_| self.unterminated);
-        let compare_age = |row: &Pod| {
-            // Other pods can be recreated under the same name, which resets their age.
-            infer_owner(&row.meta.name).filter(|owner| owner.kind == Kind::ReplicaSet)?;
-            let known = newer.find(&self.observed, row)?;
-            let known_age = known.meta.creation_timestamp.min_age_secs?;
-            let age = row.meta.creation_timestamp.min_age_secs?;
-            // On an unterminated line, `2m` may be the start of `2m59s`.
-            let is_ambiguous = truncated_line.is_some_and(|line| line.number == row.meta.line)
-                && age.saturating_mul(2) > known_age;
-            (!is_ambiguous).then_some(age.cmp(&known_age))
-        };
-        let orders: Vec<Ordering> = rows.iter().filter_map(compare_age).collect();
-        if !orders.contains(&Ordering::Less) || orders.contains(&Ordering::Greater) {
-            return false;
-        }
-        for (line, row) in lines.iter().zip(&rows) {
-            if newer.find(&self.observed, row).is_none() && !newer.implies_deletion(row) {
-                table::parse_row(
-                    header,
-                    &line.text,
-                    line.number,
-                    &self.namespace,
-                    &mut self.observed,
-                );
-            }
-        }
-        self.position += rows.len();
-        true
-    }
-
     /// Reads the rows below a table header.
     fn read_table(&mut self, header: &Header) {
-        let start = self.position;
         let mut kinds: BTreeMap<Kind, RowSummary> = BTreeMap::new();
         let mut names = HashSet::new();
         let mut last_row = None;
@@ -486,19 +404,8 @@ impl<'t> Reader<'t> {
             // A single row may be the result of a request by name.
             let is_list =
                 rows.count > 1 || rows.has_kind_prefix || self.requested_kinds.contains(&kind);
-            let filtered = is_elided || self.filtered;
-            let is_complete = is_list && !filtered;
-            if is_complete {
+            if is_list && !is_elided && !self.filtered {
                 self.record_complete_table(kind, &names);
-            }
-            if kind == Kind::Pod {
-                let last_line = self.lines[self.position - 1].number;
-                self.pod_table = Some(PodTable {
-                    lines: self.lines[start].number..last_line.saturating_add(1),
-                    namespace: self.namespace.clone(),
-                    filtered,
-                    is_complete,
-                });
             }
         }
     }

@@ -4,8 +4,7 @@ use super::event;
 use super::field::{strip_none, update};
 use crate::message::Message;
 use crate::observed::{
-    Event, Fact, Kind, Object, ObservedState, ObservedTime, Pod, Table, TextFact, Workload, fact,
-    parsed,
+    Event, Fact, Kind, Object, ObservedState, ObservedTime, Table, TextFact, Workload, fact, parsed,
 };
 use crate::syntax::time::parse_age;
 
@@ -261,13 +260,6 @@ pub(crate) fn parse_row(
     }
     add_object(&cells, kind, namespace, name, observed);
     Row::Object(kind, name.into())
-}
-
-/// Parses the row of a pod without recording it. Returns `None` for any other line.
-pub(crate) fn peek_pod(header: &Header, line: &str, number: u32, namespace: &str) -> Option<Pod> {
-    let mut observed = ObservedState::default();
-    parse_row(header, line, number, namespace, &mut observed);
-    observed.pods.into_last()
 }
 
 /// The cells of one row.
