@@ -359,8 +359,8 @@ impl Plan {
             .all(|action| matches!(action, Action::RetainVolume(_)) || is_repair(action));
         if script.text.is_some() && only_retains && !script.manual_steps.is_empty() {
             self.notes.push(localized!(
-                "コマンドは再クレームポリシーを変更するだけで、問題は解消しません。",
-                "The commands only set the reclaim policy. They do not resolve the problem."
+                "再クレームポリシーの変更はデータを保護するだけで、問題は解消しません。",
+                "Setting the reclaim policy only protects the data. It does not resolve the problem."
             ));
         }
         if script.namespace_unknown {

@@ -61,7 +61,7 @@ texts! {
         Storage: "ストレージ", "storage";
         Time: "時間", "Time";
         Running: "起動", "runs";
-        NeverRecovers: "対処しない限りこのまま", "will not recover without action";
+        NeverRecovers: "対処しない限り復旧しません", "will not recover without action";
         IfAllMembersRespond:
             "起動済みのメンバーがすべて応答していれば：",
             "If every started member responds:";
@@ -86,8 +86,8 @@ texts! {
             "リンクが途中で切れたか書き換えられているため、開けません。リンク全体を送り直してもらうか、出力を下に貼ってください。",
             "This link is truncated or corrupted, so its diagnosis cannot be shown. Ask for the full link, or paste the output below.";
         LinkContents:
-            "リンクに含まれるのは下のオブジェクトと状態だけです。貼ったテキストは含まれません。",
-            "The link contains only these objects and states, never the text you pasted.";
+            "リンクに含まれるのは下の要約だけです。入力のそれ以外の部分は含まれません。",
+            "The link contains only the summary below, and nothing else from your input.";
         Caution: "注意", "Caution";
         Note: "補足", "Note";
         Option: "方法", "Option";

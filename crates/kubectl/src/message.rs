@@ -179,7 +179,7 @@ impl Message {
     ///
     /// `fill` receives the name and value of each named placeholder, and returns the replacement.
     /// An embedded error is replaced by the phrase that identifies its [`Fault`], followed by
-    /// `detail` and [`Message::OMITTED`].
+    /// `detail`, unless the phrase contains it, and [`Message::OMITTED`].
     pub fn reformat(&self, detail: &str, fill: &dyn Fn(&str, &str) -> String) -> Option<String> {
         let lowercase = self.text.to_ascii_lowercase();
         let render = |pattern: &'static str, error: &str| {
@@ -208,6 +208,10 @@ impl Message {
             .filter(|row| row.kind == self.fault)
             .find_map(|row| render(row.pattern, ""))
             .unwrap_or_default();
+        let is_repeated = fault
+            .to_ascii_lowercase()
+            .contains(&detail.to_ascii_lowercase());
+        let detail = if is_repeated { "" } else { detail };
         let patterns = MESSAGES
             .iter()
             .filter(|row| row.kind == self.kind)

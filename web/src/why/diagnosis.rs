@@ -74,8 +74,6 @@ pub(crate) fn DiagnosisView(props: &DiagnosisViewProps) -> Html {
             }
             { finding.map(|finding| finding_rule(finding, lang)) }
             { cause_list(diagnostic, *highlighted, onhighlight) }
-            { background(diagnostic, lang) }
-            { confirmation(diagnostic, lang) }
             if let Some(pictures) = pictures {
                 <TimelineView
                     {lang}
@@ -86,6 +84,8 @@ pub(crate) fn DiagnosisView(props: &DiagnosisViewProps) -> Html {
                 />
             }
             { figure.clone() }
+            { background(diagnostic, lang) }
+            { confirmation(diagnostic, lang) }
             if !diagnostic.fixes.is_empty() {
                 <h3>{ fixes_label(diagnostic).text(lang) }</h3>
                 { fix_list(&diagnostic.fixes, pictures.as_ref(), span, lang) }

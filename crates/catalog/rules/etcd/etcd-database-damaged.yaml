@@ -60,8 +60,8 @@ confirm:
   command: etcdctl endpoint status -w table
   en: >-
     Run this on each of the other members, with etcd's client certificates. A majority is still
-    healthy if they respond and one shows true under IS LEADER.
-  ja: etcd のクライアント証明書を指定して、ほかの各メンバーで実行します。応答があり、IS LEADER が true のメンバーがあれば、過半数は正常です。
+    healthy if they respond and one shows true under IS LEADER. Before etcd 3.4, set ETCDCTL_API=3.
+  ja: etcd のクライアント証明書を指定して、ほかの各メンバーで実行します。応答があり、IS LEADER が true のメンバーがあれば、過半数は正常です。etcd 3.3 以前では ETCDCTL_API=3 を設定します。
 fix:
   en: >-
     Stop the member and back up its data directory. If most members are healthy, run etcdctl member
@@ -74,8 +74,8 @@ risk:
   en: >-
     If you restore a snapshot, you lose the changes made after it was taken, and every member must
     use the same snapshot. In a single-member cluster, emptying the data directory erases all data,
-    so keep a backup of the directory.
-  ja: 復元すると、スナップショット以降の変更は失われます。単一メンバーでデータディレクトリを空にするとクラスターの全オブジェクトが消えるため、バックアップは必ず残してください。全メンバーを同じスナップショットから復元してください。
+    so keep a backup. The restore command differs in older etcd releases.
+  ja: 復元すると、スナップショット以降の変更は失われます。単一メンバーでデータディレクトリを空にするとクラスターの全オブジェクトが消えるため、バックアップは必ず残してください。全メンバーを同じスナップショットから復元してください。古い etcd では復元コマンドが異なります。
 lesson: quorum
 sources:
   - https://github.com/etcd-io/etcd/issues/11949

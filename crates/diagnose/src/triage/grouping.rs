@@ -38,8 +38,8 @@ pub(super) fn group_by_root_cause(
     groups
 }
 
-/// Names the other objects of a group in its outlook. Those that do not fit there are listed in a
-/// reason, so that every blocked object appears in the answer.
+/// Names the other objects of a group in [`Diagnostic::outlook`]. Any that do not fit there are
+/// added to [`Diagnostic::reasons`], so that every blocked object appears in the output.
 fn name_members(group: &mut Diagnostic) {
     let objects: Vec<&str> = group.also_affected.iter().map(String::as_str).collect();
     if objects.is_empty() {
@@ -188,8 +188,8 @@ fn text_without_name(diagnostic: &Diagnostic, name: &str) -> Vec<String> {
         .chain(reasons)
         .chain(fixes);
     let commands = diagnostic.next_steps.iter().map(|step| &step.command);
-    // Remove only whole words. PVC `data-db-0` is another object than Pod `db-0`, and merging must
-    // not hide it.
+    // Remove only whole words. PVC `data-db-0` is a different object from Pod `db-0`, and merging
+    // must not hide it.
     let remove_name = |text: &String| {
         text.split([' ', '/'])
             .filter(|word| word.trim_end_matches(['.', ',']) != name)

@@ -888,7 +888,7 @@ fn a_precaution_is_not_presented_as_the_fix() {
     );
     assert_commands(fix, &[RETAIN]);
     assert!(
-        warns(fix, "to Retain first") && has_note(fix, "do not resolve"),
+        warns(fix, "to Retain first") && has_note(fix, "does not resolve"),
         "{fix:#?}"
     );
 

@@ -30,7 +30,7 @@ texts! {
         ForceDetach: "応答を待たずに外す", "Force detach";
         Pods: "見えている Pod", "Pods using it";
         Unconfirmed: "未確認", "unconfirmed";
-        Waits: "待っている", "waiting";
+        Waits: "待機中", "waiting";
         Claim: "要求（PVC）", "PVC";
         NoVolume: "実体なし", "no PV";
         NoDisk: "未接続", "no volume";

@@ -229,7 +229,7 @@ texts! {
             "PVC {claim} was deleted. {volume} stays until it is detached from {nodes}.";
 
         NoVolume: "実体なし", "no PV";
-        NoVolumeYet: "実体なし ・ 待っている", "no PV · waiting";
+        NoVolumeYet: "実体なし ・ 待機中", "no PV · waiting";
         VolumeDeleted: "{volume} ・ 消えた", "{volume} · deleted";
         VolumeDetached:
             "{volume} ・ 未接続",

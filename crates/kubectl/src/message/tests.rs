@@ -92,3 +92,13 @@ fn a_name_in_single_quotation_marks_is_recognized() {
     let unknown = "the disk 'data' is bent";
     assert_eq!(Message::parse(unknown).text, unknown);
 }
+
+#[test]
+fn a_reformatted_message_does_not_repeat_its_fault() {
+    let phrase = "not found in the list of registered csi drivers";
+    let message = Message::parse(&format!(
+        "MountVolume.MountDevice failed for volume \"pv-1\" : driver name disk {phrase}"
+    ));
+    let text = message.reformat(phrase, &|_, value| value.into());
+    assert_eq!(text.expect("a known message").matches(phrase).count(), 1);
+}
