@@ -11,9 +11,8 @@ mod topology;
 pub(crate) use claim::{ClaimState, Expansion, similar_claim};
 pub(crate) use known_error::{KnownError, failed_operation, is_driver_name};
 pub(crate) use node::NodeHealth;
-pub(crate) use pod::{PodLifecycle, may_finish, workload_of};
+pub(crate) use pod::{PodLifecycle, infer_owner, may_finish, workload_of};
 pub(crate) use storage_terms::mentions_storage;
-pub(crate) use tsunagu_kubectl::observed::infer_owner;
 
 use crate::convert::Index;
 use std::cmp::Reverse;

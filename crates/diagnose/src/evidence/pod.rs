@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use tsunagu_kubectl::Lines;
 use tsunagu_kubectl::message::{FilterReason, Message, MessageKind, reasons};
 use tsunagu_kubectl::observed::{
-    Claim, Event, Fact, Kind, Node, Observation, ObservedState, Owner, Pod, PodStatus,
-    has_generated_suffix, infer_owner, non_empty, text,
+    Claim, Event, Fact, Kind, Node, Observation, ObservedState, Owner, Pod, PodStatus, non_empty,
+    text,
 };
 
 /// The lifecycle state of a pod.
@@ -33,6 +33,8 @@ pub(crate) enum PodLifecycle {
 const NODE_PROVISION_SECS: u64 = 900;
 /// The maximum number of PVCs that are attributed to a pod whose spec is not in the input.
 const MAX_GUESSED_CLAIMS: usize = 2;
+/// The length of the random suffix that the API server appends to `generateName`.
+const GENERATED_SUFFIX_LEN: usize = 5;
 
 impl<'s> Evidence<'s> {
     pub(crate) fn lifecycle(&self, pod: &Pod) -> PodLifecycle {
@@ -385,6 +387,34 @@ pub(crate) fn may_finish(pod: &Pod) -> bool {
         Some(owner) => owner.as_ref().is_some_and(|owner| owner.kind == Kind::Job),
         None => infer_owner(&pod.meta.name).is_none() && has_generated_suffix(&pod.meta.name),
     }
+}
+
+/// Returns whether `part` has only the characters of generated name suffixes (apimachinery
+/// `rand.SafeEncodeString`).
+fn is_generated(part: &str) -> bool {
+    part.bytes()
+        .all(|byte| b"bcdfghjklmnpqrstvwxz2456789".contains(&byte))
+}
+
+/// Infers the owning StatefulSet or ReplicaSet from the name of a pod.
+pub(crate) fn infer_owner(pod: &str) -> Option<Owner> {
+    let (rest, suffix) = pod.rsplit_once('-')?;
+    // A short number is taken to be an ordinal. A longer one could be a random suffix.
+    if suffix.len() < 4 && suffix.parse::<u16>().is_ok() {
+        return Some(Owner::new(Kind::StatefulSet, rest));
+    }
+    let (_, hash) = rest.rsplit_once('-')?;
+    // The pod names of a CronJob look like those of a Deployment, but have a timestamp (minutes
+    // since 1970) in place of the template hash.
+    let is_timestamp = hash.len() == 8 && hash.parse::<u32>().is_ok();
+    let is_template_hash = !is_timestamp && (8..=10).contains(&hash.len()) && is_generated(hash);
+    (is_template_hash && has_generated_suffix(pod)).then(|| Owner::new(Kind::ReplicaSet, rest))
+}
+
+/// Returns whether a name ends with a random suffix, such as `-x7k2p`.
+fn has_generated_suffix(name: &str) -> bool {
+    name.rsplit_once('-')
+        .is_some_and(|(_, suffix)| suffix.len() == GENERATED_SUFFIX_LEN && is_generated(suffix))
 }
 
 /// Returns the Deployment or StatefulSet behind an object such as `pod/web-0` or

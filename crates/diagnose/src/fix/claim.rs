@@ -37,7 +37,7 @@ impl<'a> Context<'a> {
             return;
         };
         if blocker.rule == Rule::VolumeBound {
-            self.propose_for_terminating_volume(blocker, id, plans);
+            plans.extend(self.migrate_data(blocker, id));
             return;
         }
         let (Some(claim), Some(simulated)) = (self.claim(id), world.claim(id)) else {
@@ -562,17 +562,9 @@ impl<'a> Context<'a> {
     }
 
     /// Handles a PV that was deleted while it is still bound.
-    fn propose_for_terminating_volume(
-        &self,
-        blocker: &Blocker,
-        id: ClaimId,
-        plans: &mut Vec<Plan>,
-    ) {
+    fn migrate_data(&self, blocker: &Blocker, id: ClaimId) -> Option<Plan> {
         let volume = self.outcome.objects(&blocker.refs).volume;
-        let Some(claim) = text(&volume.claim) else {
-            return;
-        };
-        let claim = claim.trim_start_matches('/');
+        let claim = text(&volume.claim)?.trim_start_matches('/');
         let mut plan = Plan::new(
             localized!(
                 "PVC {claim} のデータを新しい PVC にコピーし、コピーが完了したら元の PVC を削除する。",
@@ -584,7 +576,7 @@ impl<'a> Context<'a> {
             "Terminating の PV の削除は取り消せません。現在の Pod が停止すると、このボリュームは再アタッチできません。",
             "The deletion of a Terminating PV cannot be canceled. Once the pods that use it stop, the volume cannot be attached again."
         ));
-        plans.push(plan);
+        Some(plan)
     }
 
     /// Creates a pod's missing PVC, and rebinds it if its PV still exists.

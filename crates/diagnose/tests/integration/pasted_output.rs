@@ -1,13 +1,9 @@
 //! Tests the diagnosis of output that was wrapped, cut off or combined when it was pasted.
 
-use crate::support::case;
-use tsunagu_diagnose::{Diagnostics, Resolution, diagnose_all};
+use crate::support::{case, diagnose_case};
+use tsunagu_diagnose::{Resolution, diagnose_all};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
-
-fn diagnose(name: &str) -> Diagnostics {
-    diagnose_all(&read(&case(name).text()), Lang::En)
-}
 
 #[test]
 fn a_younger_pod_in_a_later_table_does_not_hide_the_rest_of_that_table() {
@@ -38,7 +34,7 @@ fn a_word_that_was_split_by_wrapping_is_quoted_whole() {
         ("field/D07", "persistentv olume"),
         ("field/D19", "data-7 gx9s"),
     ] {
-        let text = format!("{:?}", diagnose(name).items);
+        let text = format!("{:?}", diagnose_case(name).items);
         assert!(
             text.contains("not found") && !text.contains(broken),
             "{text}"
@@ -62,13 +58,13 @@ fn the_next_step_names_the_object_that_the_input_identifies() {
             "kubectl events --for pvc/data-vault-0 -n vault",
         ),
     ] {
-        assert_eq!(diagnose(name).next_steps[0].command, command);
+        assert_eq!(diagnose_case(name).next_steps[0].command, command);
     }
 }
 
 #[test]
 fn a_deleted_pod_is_not_described() {
-    assert!(diagnose("field/F35").next_steps.is_empty());
+    assert!(diagnose_case("field/F35").next_steps.is_empty());
 }
 
 #[test]
@@ -84,7 +80,7 @@ fn the_headline_interprets_the_status_of_a_pod() {
             "If it was deleted",
         ),
     ] {
-        let diagnostics = diagnose(name);
+        let diagnostics = diagnose_case(name);
         let headline = &diagnostics.items[0].headline;
         assert!(headline.contains(phrase), "{headline}");
     }

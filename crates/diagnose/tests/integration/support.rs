@@ -101,6 +101,16 @@ pub(crate) fn case(name: &str) -> Case {
     Case::load(Path::new(&format!("{FIXTURES}/{name}.txt")))
 }
 
+/// Diagnoses the fixture with the given name, in English.
+pub(crate) fn diagnose_case(name: &str) -> Diagnostics {
+    diagnose_all(&read(&case(name).text()), Lang::En)
+}
+
+/// Returns the first diagnostic of [`diagnose_case`].
+pub(crate) fn first_diagnostic(name: &str) -> LocalizedDiagnostic {
+    diagnose_case(name).items.remove(0)
+}
+
 impl Case {
     /// Reads a fixture file.
     pub(crate) fn load(file: &Path) -> Case {
