@@ -3,9 +3,9 @@
 
 use crate::support::cluster_stories;
 use std::collections::{BTreeMap, BTreeSet};
-use tsunagu_diagnose::{Cause, LocalizedDiagnostic, Resolution, diagnose_all, diagnose_objects};
+use tsunagu_why::{Cause, LocalizedDiagnostic, Resolution, diagnose_all, diagnose_objects};
 use tsunagu_i18n::Lang;
-use tsunagu_kubectl::print::Kubectl;
+use tsunagu_printer::Kubectl;
 use tsunagu_kubectl::read;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{

@@ -4,7 +4,7 @@ use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, CommandFactory, Parser, Subcommand, ValueEnum};
 use clap_complete::Shell;
 use std::path::PathBuf;
-use tsunagu_diagnose::LabelSelector;
+use tsunagu_why::LabelSelector;
 use tsunagu_i18n::Lang;
 use tsunagu_model::names::Name;
 

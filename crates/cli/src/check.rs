@@ -12,7 +12,7 @@ use crate::source::{self, Loaded};
 use input::Sources;
 use std::io::{self, IsTerminal};
 use std::path::PathBuf;
-use tsunagu_diagnose::CheckInput;
+use tsunagu_check::CheckInput;
 use tsunagu_kubectl::ObservedState;
 
 /// Runs the command. The exit code is 1 if there are findings.
@@ -42,7 +42,7 @@ pub(crate) fn check(args: &Check) -> Result<Output, InputError> {
         cluster: cluster.as_ref(),
         namespace: args.cluster.namespace.as_deref(),
     };
-    let report = progress::during("Simulating", || tsunagu_diagnose::check(&input, lang));
+    let report = progress::during("Simulating", || tsunagu_check::check(&input, lang));
     let stdout = match args.format {
         _ if args.json => to_json(&report)?,
         CheckFormat::Json => to_json(&report)?,

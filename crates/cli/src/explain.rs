@@ -10,7 +10,8 @@ use console::Term;
 use serde::Serialize;
 use std::fmt::Write;
 use tsunagu_catalog::{Confidence, Operation, Persistence, Rule, catalog};
-use tsunagu_diagnose::{CheckRule, LocalizedConfirmation};
+use tsunagu_check::CheckRule;
+use tsunagu_why::LocalizedConfirmation;
 use tsunagu_i18n::reference::{self, Label};
 use tsunagu_i18n::{Lang, why};
 

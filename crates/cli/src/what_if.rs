@@ -7,7 +7,7 @@ use crate::style::{BAD, BOLD, DIM, GOOD, VERBATIM};
 use crate::suggest::{did_you_mean, reference, similar_name, with_hint};
 use crate::{progress, source, wrap};
 use std::fmt::Write;
-use tsunagu_diagnose::{Action, DrainOptions, PodOutcome, RunOutcome, Verdict};
+use tsunagu_what_if::{Action, DrainOptions, PodOutcome, RunOutcome, Verdict};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::watch::{Label, more_pods, namespaces_in_input};
 use tsunagu_kubectl::ObservedState;
@@ -45,7 +45,7 @@ pub(crate) fn what_if(args: &WhatIf) -> Result<Output, InputError> {
         .unwrap_or(&default_namespace);
     let action = parse_action(&args.verb, namespace)?;
     let prediction = progress::during("Simulating", || {
-        tsunagu_diagnose::what_if(&state, &action, lang)
+        tsunagu_what_if::what_if(&state, &action, lang)
     });
     let prediction = prediction.map_err(|error| {
         let message = with_hint(error, suggest_target(&state, &action));
@@ -160,7 +160,7 @@ fn parse_action(verb: &Verb, namespace: &str) -> Result<Action, InputError> {
     }
 }
 
-fn render(prediction: &tsunagu_diagnose::WhatIf, from_file: bool, lang: Lang) -> String {
+fn render(prediction: &tsunagu_what_if::WhatIf, from_file: bool, lang: Lang) -> String {
     let (mark, style) = match prediction.verdict {
         Verdict::Safe => ('✓', GOOD),
         Verdict::Unsafe => ('✗', BAD),

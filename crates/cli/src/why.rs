@@ -14,9 +14,7 @@ use operands::{Operands, not_found};
 use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::io::{self, IsTerminal};
-use tsunagu_diagnose::{
-    Diagnostics, Resolution, Selection, Target, diagnose_all, diagnose_selection,
-};
+use tsunagu_why::{Diagnostics, Resolution, Selection, Target, diagnose_all, diagnose_selection};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::ObservedState;
 use tsunagu_live::{Reading, WideningReason, is_cluster_scoped};

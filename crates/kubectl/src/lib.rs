@@ -1,5 +1,4 @@
-//! Parses the output of `kubectl` and `etcdctl`, and prints a simulated cluster the way `kubectl`
-//! does.
+//! Parses the output of `kubectl` and `etcdctl`, and manifests.
 //!
 //! [`read`] accepts any mix of tables, `describe` output, YAML, JSON and logs, even if truncated.
 //! It returns an [`ObservedState`], in which every value keeps the input line that it came from.
@@ -19,7 +18,6 @@ pub mod observed;
 pub mod parse;
 mod phrases;
 pub mod placeholder;
-pub mod print;
 mod redact;
 mod syntax;
 pub mod unapplied;

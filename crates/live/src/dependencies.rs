@@ -16,7 +16,7 @@ use kube::core::Selector;
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::convert::identity;
-use tsunagu_diagnose::{Cause, Diagnostics, Resolution, diagnose_objects};
+use tsunagu_why::{Cause, Diagnostics, Resolution, diagnose_objects};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::ObservedState;
 use tsunagu_kubectl::observed::{

@@ -1,6 +1,6 @@
 //! Read-only access to a live cluster through the user's kubeconfig.
 //!
-//! [`Cluster::read`] returns the current state, which can be passed to `tsunagu_diagnose` just like
+//! [`Cluster::read`] returns the current state, which can be passed to `tsunagu_why` just like
 //! parsed kubectl output. [`Cluster::read_pod`] reads only what one pod depends on,
 //! [`Cluster::widen`] reads all namespaces if a diagnosis depends on objects in other namespaces,
 //! and [`Cluster::read_logs`] adds the logs that may contain a root cause.

@@ -17,7 +17,7 @@ use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
 use tsunagu_catalog::{Confidence, Fault, Operation, catalog};
-use tsunagu_diagnose::{Cause, Diagnostics, LocalizedDiagnostic, Resolution};
+use tsunagu_why::{Cause, Diagnostics, LocalizedDiagnostic, Resolution};
 use tsunagu_kubectl::observed::{
     Claim, Fact, FreeText, Kind, LogSource, Observation, PodStatus, non_empty,
 };

@@ -129,7 +129,7 @@ impl Object {
     }
 }
 
-/// The fields to retain: only those that `tsunagu_diagnose` reads. Users may share recordings, and
+/// The fields to retain: only those that `tsunagu_why` reads. Users may share recordings, and
 /// a pod's environment or a driver's parameters may contain secrets. Heartbeats are dropped too, so
 /// that they do not count as changes.
 static FIELDS: LazyLock<Value> = LazyLock::new(|| {

@@ -348,7 +348,7 @@ mod tests {
     }
 
     fn stuck_objects(recording: &Recording, at: Time) -> Vec<String> {
-        tsunagu_diagnose::diagnose_all(&recording.state_at(at), Lang::En)
+        tsunagu_why::diagnose_all(&recording.state_at(at), Lang::En)
             .items
             .into_iter()
             .flat_map(|diagnosis| [vec![diagnosis.object], diagnosis.also_affected].concat())

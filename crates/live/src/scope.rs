@@ -7,7 +7,7 @@
 //! were read.
 
 use crate::cluster::{Cluster, Reading};
-use tsunagu_diagnose::{Diagnostics, LocalizedDiagnostic, Target};
+use tsunagu_why::{Diagnostics, LocalizedDiagnostic, Target};
 use tsunagu_kubectl::ObservedState;
 use tsunagu_kubectl::observed::Kind;
 
@@ -97,7 +97,7 @@ pub(crate) fn withhold_node_wide_fixes(
 #[cfg(test)]
 mod tests {
     use super::withhold_node_wide_fixes;
-    use tsunagu_diagnose::{Resolution, storage_diagnostics};
+    use tsunagu_why::{Resolution, storage_diagnostics};
     use tsunagu_i18n::Lang;
 
     #[test]

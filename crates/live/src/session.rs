@@ -13,7 +13,7 @@ use std::time::Duration;
 use tokio::sync::{Notify, watch};
 use tokio::task::spawn_blocking;
 use tokio::time::{sleep, timeout};
-use tsunagu_diagnose::{LocalizedDiagnostic, NodeOverview};
+use tsunagu_why::{LocalizedDiagnostic, NodeOverview};
 use tsunagu_i18n::{Lang, watch as messages};
 use tsunagu_kubectl::ObservedState;
 
@@ -64,7 +64,7 @@ impl Snapshot {
     }
 
     fn new(at: Time, state: ObservedState, lang: Lang) -> Arc<Snapshot> {
-        let mut diagnoses = tsunagu_diagnose::storage_diagnostics(&state, lang);
+        let mut diagnoses = tsunagu_why::storage_diagnostics(&state, lang);
         let mut withheld = BTreeSet::new();
         for diagnosis in &mut diagnoses {
             if withhold_node_wide_fixes(diagnosis, &state) {
@@ -75,7 +75,7 @@ impl Snapshot {
             at,
             diagnoses,
             withheld,
-            nodes: tsunagu_diagnose::overview(&state),
+            nodes: tsunagu_why::overview(&state),
             state,
         })
     }

@@ -3,7 +3,7 @@
 use crate::Time;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
-use tsunagu_diagnose::{Cause, LocalizedDiagnostic, Resolution};
+use tsunagu_why::{Cause, LocalizedDiagnostic, Resolution};
 
 /// How long a diagnosis must be stable before it is reported, in milliseconds. Every pod waits
 /// briefly at startup, and objects that change together arrive one at a time.
@@ -118,7 +118,7 @@ impl Tracker {
 #[cfg(test)]
 mod tests {
     use super::{Tracker, TransitionKind};
-    use tsunagu_diagnose::diagnose_all;
+    use tsunagu_why::diagnose_all;
     use tsunagu_kubectl::read;
 
     #[test]

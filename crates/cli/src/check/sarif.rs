@@ -3,7 +3,7 @@
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::{Value, json};
-use tsunagu_diagnose::{Certainty, CheckReport, CheckRule, Finding, Location};
+use tsunagu_check::{Certainty, CheckReport, CheckRule, Finding, Location};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::check::Label;
 

@@ -7,7 +7,7 @@ use annotate_snippets::{Annotation, AnnotationKind, Group, Level, Renderer, Snip
 use console::Term;
 use std::fmt::Write;
 use std::ops::Range;
-use tsunagu_diagnose::{Certainty, CheckReport, Finding, Location, NotChecked};
+use tsunagu_check::{Certainty, CheckReport, Finding, Location, NotChecked};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::check::{self as messages, Label};
 

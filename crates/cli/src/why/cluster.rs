@@ -4,7 +4,7 @@ use crate::args::ClusterArgs;
 use crate::files::InputError;
 use crate::progress;
 use crate::source::{self, to_input_error};
-use tsunagu_diagnose::{ResourceType, Target};
+use tsunagu_why::{ResourceType, Target};
 use tsunagu_i18n::{Lang, watch as messages};
 use tsunagu_kubectl::ObservedState;
 use tsunagu_kubectl::observed::Kind;

@@ -7,9 +7,8 @@ use crate::style::{BAD, BOLD, DIM, GOOD, VERBATIM, WARNING};
 use std::collections::{BTreeSet, HashSet};
 use std::fmt::Write;
 use textwrap::indent;
-use tsunagu_diagnose::{
-    Diagnostics, LocalizedDiagnostic, LocalizedFix, LocalizedReason, Resolution, cluster_options,
-};
+use tsunagu_why::{Diagnostics, LocalizedDiagnostic, LocalizedFix, LocalizedReason, Resolution};
+use tsunagu_convert::shell::cluster_options;
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::reference::explain_hint;
 use tsunagu_i18n::why::{Label, within};

@@ -7,7 +7,7 @@ use serde_json::Value;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, UNIX_EPOCH};
-use tsunagu_diagnose::{Diagnostics, diagnose_objects};
+use tsunagu_why::{Diagnostics, diagnose_objects};
 use tsunagu_i18n::Lang;
 use tsunagu_live::Cluster;
 
@@ -16,9 +16,9 @@ const MAX_RETRIES: usize = 10;
 /// Without `TSUNAGU_FULL=1`, only one in this many fixtures is used.
 const SAMPLE_STRIDE: usize = 5;
 
-/// Returns the dumps and recorded cases of `tsunagu_diagnose`, sorted.
+/// Returns the dumps and recorded cases of `tsunagu_why`, sorted.
 fn fixtures() -> Vec<PathBuf> {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../diagnose/tests/fixtures");
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../why/tests/fixtures");
     let mut paths: Vec<PathBuf> = ["dumps", "recorded"]
         .into_iter()
         .flat_map(|name| fs::read_dir(root.join(name)).unwrap())

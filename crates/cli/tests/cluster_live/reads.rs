@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use std::fs;
 use std::io::{BufRead, BufReader};
 use std::process::Stdio;
-use tsunagu_diagnose::diagnose_objects;
+use tsunagu_why::diagnose_objects;
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::ObservedState;
 use tsunagu_live::Cluster;

@@ -5,8 +5,8 @@ use crate::{LAB, TestEnv, eventually, merged, on_node, shared_claim, support};
 use serde_json::Value::Null;
 use serde_json::{Value, json};
 use std::path::Path;
-use tsunagu_diagnose::Resolution::{Automatic, Healthy, Never};
-use tsunagu_diagnose::{Cause, Diagnostics, Resolution};
+use tsunagu_why::Resolution::{Automatic, Healthy, Never};
+use tsunagu_why::{Cause, Diagnostics, Resolution};
 use tsunagu_lab::{Call, Power};
 
 impl TestEnv {

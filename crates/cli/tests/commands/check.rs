@@ -3,7 +3,7 @@
 use crate::support::{cli, code, err, out, run_with_stdin};
 use crate::{as_json, run};
 
-const CASES: &str = "crates/diagnose/tests/fixtures/manifests/basic";
+const CASES: &str = "crates/check/tests/fixtures/basic";
 /// A manifest with a Deployment whose rolling update can deadlock.
 const DEADLOCK: &str = "docs/web.yaml";
 

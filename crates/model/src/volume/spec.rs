@@ -48,6 +48,17 @@ impl AccessMode {
         <Self as VariantNames>::VARIANTS[self as usize]
     }
 
+    /// Returns the abbreviation that `kubectl get` prints, such as `RWO`.
+    #[must_use]
+    pub const fn short_name(self) -> &'static str {
+        match self {
+            AccessMode::ReadWriteOnce => "RWO",
+            AccessMode::ReadOnlyMany => "ROX",
+            AccessMode::ReadWriteMany => "RWX",
+            AccessMode::ReadWriteOncePod => "RWOP",
+        }
+    }
+
     /// Returns `true` if the volume may be attached to several nodes at once.
     ///
     /// Source: Kubernetes `pkg/volume/util/util.go`, `IsMultiAttachAllowed`.

@@ -17,13 +17,13 @@ objects! {
         /// The last transition time of its Ready condition.
         last_transition: ObservedTime,
         /// Whether a scheduler filter that is unrelated to storage rejects this node for the
-        /// pod being diagnosed. The parser never sets this. `tsunagu_diagnose` does, when it fills
+        /// pod being diagnosed. The parser never sets this. `tsunagu_why` does, when it fills
         /// in facts that the input lacks in order to simulate a possible cause.
         filtered_out: bool,
         /// `status.allocatable`
         allocatable: Option<ResourceList>,
         /// The pods on this node that are not simulated. Like `filtered_out`, this is set only by
-        /// `tsunagu_diagnose`.
+        /// `tsunagu_why`.
         background: Background,
         /// Its labels.
         labels: Vec<(String, String)>,

@@ -30,12 +30,9 @@ impl AccessModeList {
 
     /// Parses full or abbreviated names.
     pub(crate) fn parse<'t>(names: impl Iterator<Item = &'t str>) -> Self {
-        let parse = |name| match name {
-            "RWO" => Parsed::Known(AccessMode::ReadWriteOnce),
-            "ROX" => Parsed::Known(AccessMode::ReadOnlyMany),
-            "RWX" => Parsed::Known(AccessMode::ReadWriteMany),
-            "RWOP" => Parsed::Known(AccessMode::ReadWriteOncePod),
-            name => name.into(),
+        let parse = |name: &str| {
+            let abbreviated = AccessMode::ALL.into_iter().find(|mode| mode.short_name() == name);
+            abbreviated.map_or_else(|| name.into(), Parsed::Known)
         };
         Self(names.map(parse).collect())
     }
@@ -80,10 +77,7 @@ impl PartialEq<AccessMode> for AccessModeList {
 impl fmt::Display for AccessModeList {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let names = self.0.iter().map(|mode| match mode {
-            Parsed::Known(AccessMode::ReadWriteOnce) => "RWO",
-            Parsed::Known(AccessMode::ReadOnlyMany) => "ROX",
-            Parsed::Known(AccessMode::ReadWriteMany) => "RWX",
-            Parsed::Known(AccessMode::ReadWriteOncePod) => "RWOP",
+            Parsed::Known(mode) => mode.short_name(),
             Parsed::Unrecognized(text) => text,
         });
         f.write_str(&names.collect::<Vec<_>>().join(","))

@@ -1,0 +1,32 @@
+//! Turns observed objects and manifests into a simulated cluster.
+//!
+//! [`snapshot()`] converts everything that `tsunagu_kubectl` has read, an [`Index`] converts a
+//! [`Slice`] of it, and [`manifests`] converts objects that do not exist yet. [`coverage`] finds
+//! what the model leaves out.
+//!
+//! The other modules report results under the names of the input, for `why`, `what-if` and `check`
+//! alike: [`data_loss`] for volumes, [`text`] for sentences and [`shell`] for commands.
+//!
+//! ```
+//! use tsunagu_model::cluster::World;
+//!
+//! let observed = tsunagu_kubectl::read(
+//!     "NAME     STATUS   ROLES    AGE   VERSION\n\
+//!      node-a   Ready    <none>   9d    v1.34.3\n",
+//! );
+//! let snapshot = tsunagu_convert::snapshot(&observed).expect("every object has a name");
+//! let world = World::from_snapshot(snapshot).expect("the objects are consistent");
+//! assert_eq!(world.nodes().count(), 1);
+//! ```
+
+pub mod coverage;
+pub mod data_loss;
+pub mod manifests;
+pub mod shell;
+mod snapshot;
+pub mod text;
+
+pub use snapshot::{
+    AffinityScope, Index, Slice, affinity, claim, class, is_accessible, is_same_topology,
+    is_zone_key, name, namespace, node, ordinal, pod_id, policy, snapshot, volume, workload_key,
+};

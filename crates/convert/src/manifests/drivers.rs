@@ -1,0 +1,177 @@
+//! The capabilities of well-known provisioners. They are hard-coded because a CSIDriver object
+//! shows whether volumes must be attached, but not whether they are zonal or can be shared.
+//!
+//! Source: the capability table at <https://kubernetes-csi.github.io/docs/drivers.html>, and the
+//! CSIDriver object that each project ships.
+
+use tsunagu_kubectl::observed::NO_PROVISIONER;
+use tsunagu_kubectl::unapplied::{FieldPath, Manifest};
+use tsunagu_model::cluster::{CsiDriver, MultiNodeSupport};
+use tsunagu_model::names::Name;
+
+/// A synthetic driver name for a StorageClass that provisions regional disks on Google Cloud. Such
+/// a disk is replicated only to zones that the StorageClass allows.
+pub(super) const REGIONAL_DISK: &str = "regional-disk";
+
+/// A synthetic driver name for a StorageClass that provisions zone-redundant (ZRS) disks on Azure.
+/// Such a disk is accessible from every zone.
+pub(super) const ZONE_REDUNDANT_DISK: &str = "zone-redundant-disk";
+
+/// A family of drivers that behave alike.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum DriverFamily {
+    /// A disk that attaches to one node in one zone.
+    ZonalDisk,
+    /// A disk that attaches to one node anywhere in the cluster.
+    NetworkDisk,
+    /// A volume that has to be attached, and so is limited to one node unless it is ReadWriteMany.
+    AttachedShare,
+    /// A file share, which any number of nodes can mount whatever its access mode.
+    FileShare,
+    /// A directory or disk on one node.
+    Local,
+    /// No dynamic provisioning: an administrator creates the PVs.
+    Static,
+}
+
+/// The drivers of each family. A name that starts with a dot matches as a suffix, because Rook
+/// prefixes its drivers with a namespace.
+const DRIVERS: &[(DriverFamily, &[&str])] = &[
+    (
+        DriverFamily::ZonalDisk,
+        &[
+            "blockvolume.csi.oraclecloud.com",
+            "cinder.csi.openstack.org",
+            "csi.hetzner.cloud",
+            "disk.csi.azure.com",
+            "diskplugin.csi.alibabacloud.com",
+            "ebs.csi.aws.com",
+            "ebs.csi.eks.amazonaws.com",
+            "kubernetes.io/aws-ebs",
+            "kubernetes.io/azure-disk",
+            "kubernetes.io/cinder",
+            "kubernetes.io/gce-pd",
+            "pd.csi.storage.gke.io",
+        ],
+    ),
+    (
+        DriverFamily::NetworkDisk,
+        &[
+            REGIONAL_DISK,
+            ZONE_REDUNDANT_DISK,
+            ".rbd.csi.ceph.com",
+            "dobs.csi.digitalocean.com",
+            "kubernetes.io/rbd",
+            "kubernetes.io/vsphere-volume",
+            "linodebs.csi.linode.com",
+            "rbd.csi.ceph.com",
+        ],
+    ),
+    (
+        DriverFamily::AttachedShare,
+        &[
+            ".cephfs.csi.ceph.com",
+            "csi.vsphere.vmware.com",
+            "driver.longhorn.io",
+        ],
+    ),
+    (
+        DriverFamily::FileShare,
+        &[
+            "blob.csi.azure.com",
+            "efs.csi.aws.com",
+            "file.csi.azure.com",
+            "filestore.csi.storage.gke.io",
+            "fsx.csi.aws.com",
+            "gcsfuse.csi.storage.gke.io",
+            "k8s-sigs.io/nfs-subdir-external-provisioner",
+            "kubernetes.io/azure-file",
+            "nfs.csi.k8s.io",
+            "s3.csi.aws.com",
+            "smb.csi.k8s.io",
+        ],
+    ),
+    (
+        DriverFamily::Local,
+        &[
+            "local.csi.openebs.io",
+            "openebs.io/local",
+            "rancher.io/local-path",
+            "topolvm.io",
+            "zfs.csi.openebs.io",
+        ],
+    ),
+    (DriverFamily::Static, &[NO_PROVISIONER]),
+];
+
+/// The fields of a PV that describe a disk without naming a CSI driver.
+const IN_TREE_DISKS: [&str; 8] = [
+    "spec.awsElasticBlockStore",
+    "spec.azureDisk",
+    "spec.cinder",
+    "spec.fc",
+    "spec.gcePersistentDisk",
+    "spec.iscsi",
+    "spec.rbd",
+    "spec.vsphereVolume",
+];
+
+/// Returns whether a field of a PV describes a disk that has to be attached.
+pub fn is_in_tree_disk(field: &str) -> bool {
+    IN_TREE_DISKS.contains(&field)
+}
+
+/// If a StorageClass replicates its disks across zones, returns the parameter that enables the
+/// replication, and the synthetic driver to simulate in place of the zonal one.
+pub fn regional_parameter(class: &Manifest) -> Option<(FieldPath, &'static str)> {
+    if DriverFamily::of(class.text(&"provisioner".into())?) != Some(DriverFamily::ZonalDisk) {
+        return None;
+    }
+    let mut parameters = class.leaves(&"parameters".into()).into_keys();
+    parameters.find_map(|field| {
+        let driver = match class.text(&field)?.to_ascii_lowercase().as_str() {
+            "regional-pd" | "hyperdisk-balanced-high-availability" => REGIONAL_DISK,
+            sku if sku.ends_with("_zrs") => ZONE_REDUNDANT_DISK,
+            _ => return None,
+        };
+        Some((field, driver))
+    })
+}
+
+impl DriverFamily {
+    /// Looks up a provisioner or CSI driver by name.
+    pub fn of(driver: &str) -> Option<DriverFamily> {
+        let matches =
+            |known: &&str| driver == *known || (known.starts_with('.') && driver.ends_with(known));
+        let (family, _) = DRIVERS
+            .iter()
+            .find(|(_, names)| names.iter().any(matches))?;
+        Some(*family)
+    }
+
+    /// Returns the model of a driver in this family.
+    pub fn driver(self, name: Name) -> CsiDriver {
+        match self {
+            // Several of these can attach a raw block volume to more than one node.
+            DriverFamily::ZonalDisk => CsiDriver {
+                multi_node: MultiNodeSupport::Block,
+                ..CsiDriver::disk(name)
+            },
+            DriverFamily::NetworkDisk => CsiDriver {
+                topology_key: None,
+                spans_allowed_topologies: name.as_str() == REGIONAL_DISK,
+                ..DriverFamily::ZonalDisk.driver(name)
+            },
+            DriverFamily::AttachedShare => CsiDriver {
+                multi_node: MultiNodeSupport::Always,
+                ..DriverFamily::NetworkDisk.driver(name)
+            },
+            DriverFamily::FileShare => CsiDriver::file(name),
+            DriverFamily::Local => CsiDriver::local(name),
+            DriverFamily::Static => CsiDriver {
+                has_provisioner: false,
+                ..CsiDriver::file(name)
+            },
+        }
+    }
+}

@@ -1,0 +1,72 @@
+//! Finds how the containers of a workload use the PVCs in its pod spec.
+//!
+//! The scheduler and the attach/detach controller act on every PVC in `spec.volumes`. The kubelet
+//! skips those that no container uses, and rejects a use that does not match the `volumeMode`. The
+//! model has no containers, so both cases are read from the manifests.
+//!
+//! Source: Kubernetes, `processPodVolumes` and `createVolumeSpec` in
+//! `pkg/kubelet/volumemanager/populator`.
+
+use super::group;
+use tsunagu_kubectl::unapplied::{FieldPath, Manifest, Spec};
+
+/// An entry in the `volumeMounts` or `volumeDevices` of a container that refers to a PVC.
+#[derive(Clone)]
+pub struct Mount {
+    /// The name of the PVC. For a `volumeClaimTemplates` entry, this is the first pod's PVC.
+    pub claim: String,
+    /// The path of the entry.
+    pub field: FieldPath,
+    /// Whether the entry is in `volumeDevices`, and so needs `volumeMode: Block`.
+    pub is_device: bool,
+}
+
+/// Returns every use of a PVC by the containers and init containers of a workload.
+pub fn mounts(workload: &Manifest) -> Vec<Mount> {
+    let Spec::Workload(controller, _) = workload.spec else {
+        return Vec::new();
+    };
+    let containers = ["spec.initContainers", "spec.containers"]
+        .into_iter()
+        .flat_map(|key| workload.items(controller.template_path().join(key)));
+    let mut mounts = Vec::new();
+    for container in containers {
+        for (key, is_device) in [("volumeMounts", false), ("volumeDevices", true)] {
+            for field in workload.items(container.join(key)) {
+                let volume = workload.text(&field.join("name"));
+                if let Some(claim) = volume.and_then(|volume| claim_name(workload, volume)) {
+                    mounts.push(Mount {
+                        claim,
+                        field,
+                        is_device,
+                    });
+                }
+            }
+        }
+    }
+    mounts
+}
+
+/// Returns whether a workload has a PVC in `spec.volumes` that none of its containers uses.
+pub fn is_unused(workload: &Manifest, claim: &str) -> bool {
+    group::claim_name_field(workload, claim).is_some()
+        && mounts(workload).iter().all(|mount| mount.claim != claim)
+}
+
+/// Returns the name of the PVC behind one of a workload's volumes, if there is one.
+fn claim_name(workload: &Manifest, volume: &str) -> Option<String> {
+    let text = |path: &FieldPath, key| workload.text(&path.join(key));
+    // A StatefulSet's template takes precedence over a volume with the same name.
+    let mut templates = workload.items("spec.volumeClaimTemplates".into());
+    if let Spec::Workload(_, set) = &workload.spec
+        && templates.any(|template| text(&template, "metadata.name") == Some(volume))
+    {
+        let start = set.stateful.start_ordinal;
+        return Some(format!("{volume}-{}-{start}", workload.name()));
+    }
+    let source = group::pod_volumes(workload).find(|path| text(path, "name") == Some(volume))?;
+    if workload.has(&source.join("ephemeral")) {
+        return Some(group::ephemeral_claim_name(workload, volume));
+    }
+    text(&source, "persistentVolumeClaim.claimName").map(Into::into)
+}

@@ -1,0 +1,445 @@
+//! Indexes the references between observed objects, and finds the part of the cluster that some
+//! pods depend on.
+
+use super::workload_key;
+use std::cell::RefCell;
+use std::collections::{BTreeMap, HashMap, HashSet};
+use std::ptr;
+use tsunagu_kubectl::message::MessageKind;
+use tsunagu_kubectl::observed::{
+    Attachment, Claim, Kind, Node, Observation, ObservedState, ObservedTime, Pod, Volume,
+    VolumeStatus, Workload, WorkloadKey, text,
+};
+use tsunagu_model::cluster::ResourceList;
+
+/// The observed state, with reverse lookups for its references.
+pub struct Index<'s> {
+    /// The indexed state.
+    pub observed: &'s ObservedState,
+    /// The pods that mount each PVC, by PVC name.
+    consumers: HashMap<&'s str, Vec<&'s Pod>>,
+    /// The pods that have not terminated, by workload.
+    replicas: HashMap<WorkloadKey<'s>, Vec<&'s Pod>>,
+    /// The PVCs that can be garbage-collected as a result of deleting a pod, each paired with the
+    /// pods whose deletion can cause that.
+    pub owned_claims: Vec<(&'s Claim, Vec<&'s Pod>)>,
+    /// The position of each PVC in `owned_claims`, by its namespace and name.
+    owned_claim_positions: HashMap<(&'s str, &'s str), usize>,
+    /// The PVCs and their positions in the input, by namespace and by name up to the last `-`.
+    claims_by_prefix: ClaimsByPrefix<'s>,
+    /// The first pod that uses each `priorityClassName`.
+    pub(super) priority_classes: HashMap<Option<&'s str>, &'s Pod>,
+    /// The pods that have anti-affinity terms and set a field that is not simulated.
+    pub(crate) unmodeled_anti_affinity: Vec<&'s Pod>,
+    /// The nodes that a scheduler filter unrelated to storage is assumed to reject.
+    pub(super) filtered_out_nodes: Vec<&'s Node>,
+    /// The results of [`Index::is_rolling_out`] so far, by namespace and name.
+    pub(super) rolling_out: RefCell<HashMap<(String, String), bool>>,
+    /// The VolumeAttachments, by PV name.
+    attachments: HashMap<&'s str, Vec<&'s Attachment>>,
+    /// The pods that have not terminated, by node.
+    pods_on: HashMap<&'s str, Vec<&'s Pod>>,
+    /// The total resource requests of the pods in `pods_on`, by node.
+    requested: HashMap<&'s str, ResourceList>,
+    /// The ReplicaSet with the highest revision, by the namespace and name of its Deployment.
+    newest_replica_sets: HashMap<(&'s str, &'s str), &'s Workload>,
+    /// How many volumes are attached, by node and driver.
+    attachment_counts: HashMap<(&'s str, &'s str), u32>,
+    /// When an event last reported each node as NotReady.
+    pub(super) not_ready_since: HashMap<&'s str, ObservedTime>,
+}
+
+type ClaimsByPrefix<'s> = HashMap<(&'s str, &'s str), Vec<(usize, &'s Claim)>>;
+
+/// The part of a cluster that is simulated.
+#[derive(Default)]
+pub struct Slice<'s> {
+    /// The pods whose controllers and volumes are simulated.
+    pub pods: Vec<&'s Pod>,
+    /// The PVCs.
+    pub claims: Vec<&'s Claim>,
+    /// The PVs.
+    pub volumes: Vec<&'s Volume>,
+    /// The nodes. Any other node that a pod or VolumeAttachment names counts as deleted.
+    pub nodes: Vec<&'s Node>,
+    /// The workload that is being scaled, which may have no pods yet.
+    pub scaled: Option<&'s Workload>,
+}
+
+impl Slice<'_> {
+    /// Returns a predicate that tests whether a pod is in the slice. Pods are compared by address.
+    pub fn membership(&self) -> impl Fn(&Pod) -> bool + use<> {
+        let pods: HashSet<*const Pod> = self.pods.iter().map(|pod| ptr::from_ref(*pod)).collect();
+        move |pod| pods.contains(&ptr::from_ref(pod))
+    }
+}
+
+impl<'s> Index<'s> {
+    /// Indexes an observed state.
+    pub fn new(observed: &'s ObservedState) -> Index<'s> {
+        let owned_claims = owned_claims(observed);
+        let owned_names = owned_claims
+            .iter()
+            .map(|&(claim, _)| (claim.meta.namespace.as_str(), claim.name()));
+        let mut index = Index {
+            observed,
+            consumers: HashMap::new(),
+            replicas: HashMap::new(),
+            owned_claim_positions: owned_names.zip(0..).collect(),
+            owned_claims,
+            claims_by_prefix: claims_by_prefix(observed),
+            priority_classes: HashMap::new(),
+            unmodeled_anti_affinity: Vec::new(),
+            filtered_out_nodes: observed
+                .nodes
+                .iter()
+                .filter(|node| node.filtered_out)
+                .collect(),
+            rolling_out: RefCell::default(),
+            attachments: HashMap::new(),
+            newest_replica_sets: HashMap::new(),
+            attachment_counts: HashMap::new(),
+            pods_on: HashMap::new(),
+            requested: HashMap::new(),
+            not_ready_since: HashMap::new(),
+        };
+        index.add_pods();
+        index.add_replica_sets();
+        index.add_attachments();
+        index.add_node_events();
+        index
+    }
+
+    /// Indexes the pods by PVC, PriorityClass, workload and node.
+    fn add_pods(&mut self) {
+        let observed = self.observed;
+        for pod in observed.pods.iter() {
+            for claim in pod.claim_names() {
+                self.consumers.entry(claim).or_default().push(pod);
+            }
+            let constraints = &pod.constraints;
+            let class = constraints.priority_class.as_deref();
+            self.priority_classes.entry(class).or_insert(pod);
+            if !constraints.unmodeled.is_empty()
+                && !constraints.scheduling.pod_anti_affinity.is_empty()
+            {
+                self.unmodeled_anti_affinity.push(pod);
+            }
+            if pod.is_finished() {
+                continue;
+            }
+            if let Some(key) = workload_key(pod) {
+                self.replicas.entry(key).or_default().push(pod);
+            }
+            if let Some(node) = pod.node_name() {
+                self.pods_on.entry(node).or_default().push(pod);
+                let requested = self.requested.entry(node).or_default();
+                requested.add(&pod.constraints.scheduling.requests);
+            }
+        }
+
+        // `kubectl describe pvc` lists consumers whose own volumes may be missing from the input.
+        for claim in observed.claims.iter() {
+            let names = claim.used_by.iter().flat_map(|consumers| &consumers.value);
+            let consumers = names.filter_map(|name| observed.pods.get(&claim.meta.namespace, name));
+            for pod in consumers.filter(|pod| !pod.mounts(&claim.meta.name)) {
+                self.consumers
+                    .entry(&claim.meta.name)
+                    .or_default()
+                    .push(pod);
+            }
+        }
+    }
+
+    /// Finds the newest ReplicaSet of each Deployment.
+    fn add_replica_sets(&mut self) {
+        let observed = self.observed;
+        for set in observed.replica_sets.iter() {
+            if set.revision.is_some()
+                && let Some(deployment) = set.deployment()
+            {
+                let newest = self
+                    .newest_replica_sets
+                    .entry((&set.meta.namespace, deployment))
+                    .or_insert(set);
+                *newest = std::cmp::max_by_key(*newest, set, |set| set.revision);
+            }
+        }
+    }
+
+    /// Indexes the VolumeAttachments by PV, and counts them by node and driver.
+    fn add_attachments(&mut self) {
+        let observed = self.observed;
+        for attachment in observed.attachments.iter() {
+            if let Some(volume) = text(&attachment.volume) {
+                self.attachments.entry(volume).or_default().push(attachment);
+            }
+            if let Some(key) = text(&attachment.node).zip(text(&attachment.driver)) {
+                *self.attachment_counts.entry(key).or_default() += 1;
+            }
+        }
+    }
+
+    /// Finds the latest NodeNotReady event of each node, which is recorded on its pods.
+    fn add_node_events(&mut self) {
+        let observed = self.observed;
+        for event in &observed.events {
+            if event.message.kind == MessageKind::NodeNotReady
+                && let Some(pod) = observed.pods.get(&event.namespace, &event.name)
+                && let Some(node) = pod.node_name()
+            {
+                let last = self.not_ready_since.entry(node).or_insert(event.last_seen);
+                *last = std::cmp::min_by_key(*last, event.last_seen, |when| when.min_age_secs);
+            }
+        }
+    }
+
+    /// Returns the pods that mount a PVC. An unknown namespace matches any namespace.
+    pub fn consumers<'a>(
+        &'a self,
+        namespace: &'a str,
+        claim: &str,
+    ) -> impl Iterator<Item = &'s Pod> + use<'a, 's> {
+        let pods = self.consumers.get(claim).into_iter().flatten().copied();
+        pods.filter(move |pod| {
+            namespace.is_empty() || pod.meta.namespace.is_empty() || pod.meta.namespace == namespace
+        })
+    }
+
+    /// Returns the pods on a node that have not terminated.
+    pub(crate) fn pods_on(&self, node: &str) -> &[&'s Pod] {
+        self.pods_on.get(node).map_or(&[], Vec::as_slice)
+    }
+
+    /// Returns whether a node has enough unreserved resources for a pod's requests. Returns `true`
+    /// if the node's allocatable resources are unknown.
+    pub fn has_room(&self, node: &Node, pod: &Pod) -> bool {
+        let Some(mut free) = node.allocatable.clone() else {
+            return true;
+        };
+        if let Some(requested) = self.requested.get(node.meta.name.as_str()) {
+            free.subtract(requested);
+        }
+        pod.constraints
+            .scheduling
+            .requests
+            .iter()
+            .all(|(name, amount)| amount <= free.amount(name))
+    }
+
+    /// Returns the ReplicaSet of a Deployment's latest revision, or `None` for other kinds.
+    pub fn newest_replica_set(
+        &self,
+        (kind, namespace, name): WorkloadKey<'_>,
+    ) -> Option<&'s Workload> {
+        self.newest_replica_sets
+            .get(&(namespace, name))
+            .copied()
+            .filter(|_| kind == Kind::Deployment)
+    }
+
+    /// Returns the PVCs that a new pod of a workload could mount, by namespace and name. This
+    /// includes the PVCs that earlier pods of a StatefulSet left behind.
+    fn claims_for(&self, workload: &'s Workload) -> Vec<(&'s str, &'s str)> {
+        let namespace = workload.meta.namespace.as_str();
+        let mut names: Vec<&str> = workload.template.claim_names().collect();
+        let mut existing = BTreeMap::new();
+        for template in &workload.claim_templates {
+            let prefix = format!("{}-{}", template.meta.name, workload.meta.name);
+            let claims = self.claims_by_prefix.get(&(namespace, prefix.as_str()));
+            for (position, claim) in claims.into_iter().flatten() {
+                existing.insert(*position, claim.name());
+            }
+        }
+        names.extend(
+            existing
+                .into_values()
+                .filter(|name| workload.creates_claim(name)),
+        );
+        names.into_iter().map(|name| (namespace, name)).collect()
+    }
+
+    /// Returns how many volumes of a driver are attached to a node.
+    pub fn attachment_count(&self, node: &str, driver: &str) -> u32 {
+        self.attachment_counts
+            .get(&(node, driver))
+            .copied()
+            .unwrap_or(0)
+    }
+
+    /// Returns the pods of a workload that have not terminated.
+    pub fn replicas(&self, key: WorkloadKey<'s>) -> &[&'s Pod] {
+        self.replicas.get(&key).map_or(&[], Vec::as_slice)
+    }
+
+    /// Returns the VolumeAttachments of the PV with this name.
+    pub fn attachments(&self, volume: &str) -> &[&'s Attachment] {
+        self.attachments.get(volume).map_or(&[], Vec::as_slice)
+    }
+
+    /// Returns the PV that a PVC names, if it is in the input.
+    pub fn volume_of(&self, claim: &Claim) -> Option<&'s Volume> {
+        self.observed.volumes.get("", text(&claim.volume)?)
+    }
+
+    /// Returns the pods whose deletion can cause a PVC to be garbage-collected.
+    pub fn owning_pods(&self, claim: &Claim) -> &[&'s Pod] {
+        self.owned_claim_positions
+            .get(&(claim.meta.namespace.as_str(), claim.name()))
+            .map(|&position| &self.owned_claims[position])
+            .filter(|(owned, _)| ptr::eq(*owned, claim))
+            .map_or(&[], |(_, pods)| pods)
+    }
+
+    /// Returns when the last pod that used a VolumeAttachment was observed to be deleted.
+    pub fn released_at(&self, attachment: &Attachment) -> Option<ObservedTime> {
+        let volume = text(&attachment.volume)?;
+        let node = text(&attachment.node)?;
+        self.observed
+            .released
+            .get(&(volume.into(), node.into()))
+            .copied()
+    }
+
+    /// Returns the slice with these pods, every pod that transitively shares a PVC or a workload
+    /// with them, their storage, and all nodes.
+    pub fn slice(
+        &self,
+        mut pod_queue: Vec<&'s Pod>,
+        scaled: Option<&'s Workload>,
+    ) -> Slice<'s> {
+        let mut slice = Slice {
+            nodes: self.observed.nodes.iter().collect(),
+            scaled,
+            ..Slice::default()
+        };
+        let mut claim_queue: Vec<(&str, &str)> = Vec::new();
+        if let Some(workload) = scaled {
+            pod_queue.extend(self.replicas(workload.key()));
+            claim_queue.extend(self.claims_for(workload));
+        }
+
+        let mut seen_pods = HashSet::new();
+        let mut seen_claims = HashSet::new();
+        let mut seen_workloads = HashSet::new();
+        while !pod_queue.is_empty() || !claim_queue.is_empty() {
+            for pod in std::mem::take(&mut pod_queue) {
+                if !seen_pods.insert(ptr::from_ref(pod)) {
+                    continue;
+                }
+                slice.pods.push(pod);
+                let namespace = pod.meta.namespace.as_str();
+                claim_queue.extend(pod.claim_names().map(|name| (namespace, name)));
+                let controller = self.observed.controller_of(pod);
+                if let Some(key) = workload_key(pod)
+                    && seen_workloads.insert(key)
+                {
+                    pod_queue.extend(self.replicas(key));
+                    for workload in self.newest_replica_set(key).into_iter().chain(controller) {
+                        claim_queue.extend(self.claims_for(workload));
+                    }
+                } else if let Some(controller) = controller {
+                    claim_queue.extend(
+                        controller
+                            .template
+                            .claim_names()
+                            .map(|name| (namespace, name)),
+                    );
+                }
+            }
+            for (namespace, name) in claim_queue.drain(..) {
+                if let Some(claim) = self.observed.claims.get(namespace, name)
+                    && seen_claims.insert(ptr::from_ref(claim))
+                {
+                    slice.claims.push(claim);
+                    // A terminated pod still blocks the deletion of a PVC.
+                    let consumers = self.consumers(&claim.meta.namespace, &claim.meta.name);
+                    pod_queue.extend(consumers.filter(|pod| {
+                        !pod.is_finished() || claim.meta.deletion_requested_at.is_some()
+                    }));
+                }
+            }
+        }
+
+        // A PVC is garbage-collected with the pod that owns it, even if that pod does not mount it.
+        for &(claim, ref owners) in &self.owned_claims {
+            if owners
+                .iter()
+                .any(|pod| seen_pods.contains(&ptr::from_ref(*pod)))
+                && seen_claims.insert(ptr::from_ref(claim))
+            {
+                slice.claims.push(claim);
+            }
+        }
+
+        let bound = slice
+            .claims
+            .iter()
+            .filter_map(|claim| self.volume_of(claim));
+        slice.volumes.extend(bound);
+        // A new or unbound PVC may bind to any available PV.
+        if scaled.is_some() || slice.volumes.len() < slice.claims.len() {
+            let volumes = self.observed.volumes.iter();
+            slice
+                .volumes
+                .extend(volumes.filter(|volume| volume.status.is(VolumeStatus::Available)));
+        }
+        let mut seen_volumes = HashSet::new();
+        slice
+            .volumes
+            .retain(|volume| seen_volumes.insert(&volume.meta.name));
+        slice
+    }
+}
+
+fn claims_by_prefix(observed: &ObservedState) -> ClaimsByPrefix<'_> {
+    let mut claims = ClaimsByPrefix::new();
+    for (position, claim) in observed.claims.iter().enumerate() {
+        if let Some((prefix, _)) = claim.name().rsplit_once('-') {
+            let key = (claim.meta.namespace.as_str(), prefix);
+            claims.entry(key).or_default().push((position, claim));
+        }
+    }
+    claims
+}
+
+/// Returns the PVCs that can be garbage-collected when a pod is deleted. A PVC that a pod owns is
+/// paired with that pod. A PVC owned by a Job that is deleted once it finishes is paired with the
+/// Job's unfinished pods.
+fn owned_claims(observed: &ObservedState) -> Vec<(&Claim, Vec<&Pod>)> {
+    let mut by_job: HashMap<(&str, &str), Vec<&Pod>> = HashMap::new();
+    let mut by_ephemeral_claim = HashMap::new();
+    for pod in observed.pods.iter() {
+        let namespace = pod.meta.namespace.as_str();
+        for claim in &pod.ephemeral {
+            by_ephemeral_claim.insert((namespace, claim.as_str()), pod);
+        }
+        let job = observed
+            .controller_of(pod)
+            .filter(|owner| owner.job.is_some_and(|job| job.deleted_when_finished));
+        if let Some(job) = job.filter(|_| !pod.is_finished()) {
+            by_job
+                .entry((namespace, &job.meta.name))
+                .or_default()
+                .push(pod);
+        }
+    }
+
+    let owners = |claim: &Claim| {
+        let namespace = claim.meta.namespace.as_str();
+        let Some(owner) = claim.owner.value() else {
+            let pod = by_ephemeral_claim.get(&(namespace, claim.meta.name.as_str()))?;
+            return Some(vec![*pod]);
+        };
+        match owner.kind {
+            Kind::Pod => Some(vec![observed.pods.get(namespace, &owner.name)?]),
+            Kind::Job => by_job.get(&(namespace, owner.name.as_str())).cloned(),
+            _ => None,
+        }
+    };
+    observed
+        .claims
+        .iter()
+        .filter_map(|claim| Some((claim, owners(claim)?)))
+        .collect()
+}

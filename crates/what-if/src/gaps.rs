@@ -1,0 +1,365 @@
+//! Finds the gaps that make a verdict "inconclusive". A gap is something that the result depends
+//! on, but that is missing from the input or is not simulated.
+
+use crate::Action;
+use crate::simulation::{Simulation, covering_budgets};
+use crate::target::Target;
+use tsunagu_convert::{Index, workload_key};
+use tsunagu_convert::coverage::{Coverage, Gap};
+use tsunagu_kubectl::observed::{
+    ClusterAmbiguity, Kind, Node, Observation, ObservedState, Pod, ResourceQuota, VolumeStatus,
+    Workload, fact,
+};
+use tsunagu_kubectl::parse::KubectlArgs;
+use tsunagu_model::cluster::PodImpact;
+
+/// The labels that mark a node that runs the API server or etcd.
+const CONTROL_PLANE_LABELS: [&str; 3] = [
+    "node-role.kubernetes.io/control-plane",
+    "node-role.kubernetes.io/master",
+    "node-role.kubernetes.io/etcd",
+];
+
+/// Returns the gaps in the input that rule out any simulation.
+pub(crate) fn input_gaps(observed: &ObservedState, action: &Action) -> Vec<Gap> {
+    let mut kinds = vec![Kind::Pod, Kind::Node];
+    if let Action::Scale {
+        namespace,
+        kind,
+        name,
+        replicas,
+    } = action
+    {
+        let creates_claims =
+            |set: &Workload| *replicas > set.replicas && !set.claim_templates.is_empty();
+        kinds.push(*kind);
+        if observed
+            .manifest(*kind, namespace, name)
+            .is_some_and(creates_claims)
+        {
+            kinds.push(Kind::StorageClass);
+        }
+    }
+    // Require the PVC list whenever a PV is bound, even if no pod mounts it. A pod can own a PVC
+    // without mounting it, and deleting the pod then deletes the PVC.
+    let has_bound_volumes = observed
+        .volumes
+        .iter()
+        .any(|volume| volume.status.is(VolumeStatus::Bound));
+    if has_bound_volumes {
+        kinds.push(Kind::Pvc);
+    }
+
+    let mut gaps: Vec<Gap> = kinds
+        .into_iter()
+        .filter(|kind| !observed.lists(*kind))
+        .map(Gap::MissingKind)
+        .collect();
+    if observed.has_incomplete_document {
+        gaps.push(Gap::Truncated);
+    }
+    if observed.cluster_ambiguity == Some(ClusterAmbiguity::Mixed) {
+        gaps.push(Gap::MixedClusters);
+    }
+    if observed
+        .pods
+        .iter()
+        .any(|pod| pod.status.is_some() && !pod.constraints.from_manifest)
+    {
+        gaps.push(Gap::NoManifests);
+    }
+    gaps
+}
+
+/// Returns the policy kinds that could stop the action and that the input does not list.
+pub(crate) fn unlisted_policies(observed: &ObservedState, action: &Action) -> Vec<Kind> {
+    let budgets = action.uses_eviction().then_some(Kind::DisruptionBudget);
+    budgets
+        .into_iter()
+        .chain([Kind::ResourceQuota, Kind::LimitRange])
+        .filter(|kind| !observed.lists(*kind))
+        .collect()
+}
+
+/// Returns the gaps that concern the action as a whole.
+pub(crate) fn action_gaps<'s>(
+    index: &Index<'s>,
+    action: &Action,
+    target: &Target<'s>,
+    simulation: &Simulation<'s>,
+) -> Vec<Gap> {
+    let observed = index.observed;
+    let mut gaps = Vec::new();
+    if let Some(namespaces) = limited_scope(observed) {
+        gaps.push(Gap::LimitedScope(namespaces));
+    }
+    gaps.extend(policy_gaps(index, action, target));
+    gaps.extend(quota_contenders(index, target, simulation));
+    if let Some(workload) = target.scaled {
+        gaps.extend(scale_gaps(index, action, workload));
+    }
+
+    let mut coverage = Coverage::new(index);
+    if action.is_outage() {
+        for node in target.nodes.iter().filter(|node| is_control_plane(node)) {
+            gaps.push(Gap::ControlPlane {
+                node: node.meta.name.clone(),
+            });
+        }
+    } else {
+        for pod in &target.pods {
+            coverage.check_finalizers(pod);
+        }
+    }
+    for pod in &simulation.slice.pods {
+        if pod.meta.deletion_requested_at.is_some() {
+            coverage.check_finalizers(pod);
+            if is_overdue(observed, pod) {
+                gaps.push(Gap::Unhealthy(Kind::Pod.format_object(pod.name())));
+            }
+        }
+    }
+    gaps.extend(coverage.gaps);
+
+    if !simulation.likely.pods.is_empty() {
+        for pod in simulation
+            .unhealthy_pods()
+            .filter(|pod| is_being_scheduled(pod))
+        {
+            gaps.push(Gap::Pending(pod.name().into()));
+        }
+    }
+
+    let is_simulated = simulation.slice.membership();
+    let preempts =
+        !simulation.likely.preempted.is_empty() || !simulation.arbitrary.preempted.is_empty();
+    let is_unsimulated_victim = |pod: &Pod| simulation.may_preempt(pod) && !is_simulated(pod);
+    if preempts || observed.pods.iter().any(is_unsimulated_victim) {
+        gaps.push(Gap::Preemption);
+    }
+    gaps
+}
+
+/// Returns the gaps in the PodDisruptionBudgets, ResourceQuotas and LimitRanges.
+fn policy_gaps(index: &Index<'_>, action: &Action, target: &Target<'_>) -> Vec<Gap> {
+    let observed = index.observed;
+    let mut gaps: Vec<Gap> = unlisted_policies(observed, action)
+        .into_iter()
+        // A kind that is merely absent is assumed to have no objects. It is a gap only if the input
+        // shows that it was not requested, or that access to it was forbidden.
+        .filter(|kind| observed.request_known || observed.forbidden.contains(kind))
+        .map(Gap::MissingKind)
+        .collect();
+    if action.uses_eviction() {
+        let kind = Kind::DisruptionBudget;
+        for budget in covering_budgets(index, target) {
+            gaps.extend(Gap::fields(kind, &budget.meta.name, &budget.meta.unmodeled));
+            if budget.is_status_outdated {
+                gaps.push(Gap::OutdatedStatus(kind.format_object(&budget.meta.name)));
+            }
+        }
+    }
+    gaps
+}
+
+/// Returns the gaps that concern the workload that is being scaled.
+fn scale_gaps<'s>(index: &Index<'s>, action: &Action, workload: &'s Workload) -> Vec<Gap> {
+    let key = workload.key();
+    let (kind, ..) = key;
+    let name = &workload.meta.name;
+    let mut gaps: Vec<Gap> = Gap::fields(kind, name, &workload.meta.unmodeled).collect();
+    if index.is_rolling_out(key) {
+        gaps.push(Gap::ProportionalScaling(action.object()));
+    }
+    if let Some(owner) = workload.operator() {
+        gaps.push(Gap::Operator {
+            object: action.object(),
+            owner: owner.into(),
+        });
+    }
+    // A paused Deployment resizes its ReplicaSets, but creates none.
+    if workload.paused && index.newest_replica_set(key).is_none() {
+        gaps.push(Gap::field(Kind::Deployment, name, "spec.paused"));
+    }
+    if matches!(action, Action::Scale { replicas, .. } if *replicas < workload.replicas) {
+        let mut coverage = Coverage::new(index);
+        for pod in index.replicas(key) {
+            coverage.check_finalizers(pod);
+        }
+        gaps.extend(coverage.gaps);
+    }
+    gaps
+}
+
+fn is_control_plane(node: &Node) -> bool {
+    node.labels
+        .iter()
+        .any(|(key, _)| CONTROL_PLANE_LABELS.contains(&key.as_str()))
+}
+
+/// Returns the gaps that concern one pod that is stopped or added.
+pub(crate) fn pod_gaps<'s>(
+    index: &Index<'s>,
+    target: &Target<'s>,
+    simulation: &Simulation<'s>,
+    impact: &PodImpact,
+) -> Vec<Gap> {
+    let mut coverage = Coverage::new(index);
+    coverage.new_ephemeral_volumes = simulation.new_ephemeral_volumes;
+    let unhealthy = simulation.unhealthy_pods();
+    let unhealthy_gap = |pod: &Pod| Gap::Unhealthy(Kind::Pod.format_object(pod.name()));
+
+    if let Some(pod) = simulation.pod(impact.pod) {
+        coverage.check_replacement(pod);
+        // If other pods of the same controller are unhealthy, the replacement may fail in the same
+        // way. That is ruled out if the old pod is Ready and has the latest revision.
+        let latest_revision = index
+            .observed
+            .controller_of(pod)
+            .and_then(|owner| owner.update_revision.as_deref());
+        let is_revision_healthy =
+            pod.is_ready() && (latest_revision.is_none() || latest_revision == pod.revision_hash());
+        let same_owner = |other: &&Pod| {
+            other.meta.namespace == pod.meta.namespace && other.controller() == pod.controller()
+        };
+        if !is_revision_healthy && pod.controller().is_some() {
+            coverage
+                .gaps
+                .extend(unhealthy.filter(same_owner).map(unhealthy_gap));
+        }
+    } else if let Some(workload) = target.scaled
+        && let Some(mut pod) = index.latest_pod(workload.key())
+    {
+        let simulated = impact.end.pod(impact.pod);
+        let claim_names = simulated.into_iter().flat_map(|pod| &pod.spec.claims);
+        pod.claims = Some(
+            claim_names
+                .filter_map(|name| fact(name.as_str(), 0))
+                .collect(),
+        );
+        coverage.check_new_pod(&pod);
+        coverage.check_host_path(&pod, None);
+
+        let is_new_claim = |name: &str| {
+            index
+                .observed
+                .claims
+                .get(&pod.meta.namespace, name)
+                .is_none()
+        };
+        if pod.claim_names().any(is_new_claim) {
+            for template in &workload.claim_templates {
+                coverage.check_provisioning(template, &pod);
+            }
+        }
+        let siblings = unhealthy.filter(|other| workload_key(other) == Some(workload.key()));
+        coverage.gaps.extend(siblings.map(unhealthy_gap));
+    }
+    coverage.gaps
+}
+
+/// Returns a gap for each workload outside the simulation whose pods a ResourceQuota currently
+/// rejects. Such a workload keeps retrying, and can take the quota that a stopped pod frees before
+/// its replacement does.
+fn quota_contenders(
+    index: &Index<'_>,
+    target: &Target<'_>,
+    simulation: &Simulation<'_>,
+) -> Vec<Gap> {
+    let observed = index.observed;
+    let is_contender = |workload: &&Workload| {
+        let namespace = &workload.meta.namespace;
+        let frees_quota = || {
+            target
+                .pods
+                .iter()
+                .any(|pod| pod.meta.namespace == *namespace)
+        };
+        if !workload.lacks_pods || !frees_quota() {
+            return false;
+        }
+        let needed = index
+            .new_pod(workload, None)
+            .constraints
+            .quota_usage()
+            .amounts;
+        let rejects = |quota: &ResourceQuota| {
+            quota.hard.iter().any(|(name, hard)| {
+                needed.amount(name) > hard.saturating_sub(quota.used.amount(name))
+            })
+        };
+        let owns = |pod: &&Pod| {
+            observed
+                .controller_of(pod)
+                .is_some_and(|owner| std::ptr::eq(owner, *workload))
+        };
+        observed.quotas.in_namespace(namespace).any(rejects)
+            && !simulation.slice.pods.iter().any(owns)
+    };
+    let kinds = [
+        Kind::ReplicaSet,
+        Kind::StatefulSet,
+        Kind::DaemonSet,
+        Kind::Job,
+    ];
+    let mut gaps = Vec::new();
+    for kind in kinds {
+        for workload in observed.workloads(kind).iter().filter(is_contender) {
+            gaps.push(Gap::QuotaContender(kind.format_object(&workload.meta.name)));
+        }
+    }
+    gaps
+}
+
+/// Returns whether the scheduler has yet to process a pod, or is preempting other pods for it.
+fn is_being_scheduled(pod: &Pod) -> bool {
+    pod.node_name().is_none()
+        && (pod.nominated.is_some()
+            || (pod.seen_by_scheduler == Some(false) && pod.custom_scheduler().is_none()))
+}
+
+/// Returns whether a pod on a Ready node is still Terminating after its grace period. A pod whose
+/// deletion time is unknown counts as overdue.
+fn is_overdue(observed: &ObservedState, pod: &Pod) -> bool {
+    let age = pod
+        .meta
+        .deletion_requested_at
+        .as_ref()
+        .and_then(|deleted| deleted.value.max_age_secs());
+    pod.node_name()
+        .and_then(|node| observed.nodes.get("", node))
+        .is_some_and(|node| node.is_ready())
+        && age.is_none_or(|age| age > pod.constraints.grace_period_seconds.into())
+}
+
+/// Returns the comma-separated namespaces to which the input is limited, or `None` if nothing shows
+/// that it is limited.
+///
+/// Unless its scope is recorded, the input counts as limited if its `kubectl get pods` commands all
+/// lack `--all-namespaces`, or if it covers one namespace but has a PV that is bound to a missing
+/// PVC in another.
+fn limited_scope(observed: &ObservedState) -> Option<String> {
+    if observed.scope.is_some() {
+        return observed.scope.clone();
+    }
+    let namespaces = crate::namespaces(observed);
+    let pod_listings: Vec<_> = observed
+        .commands
+        .iter()
+        .map(|command| KubectlArgs::parse(command))
+        .filter(|args| args.verb == "get" && args.kinds.contains(&Kind::Pod))
+        .collect();
+    let namespaced =
+        !pod_listings.is_empty() && pod_listings.iter().all(|args| !args.all_namespaces);
+
+    let bound = observed
+        .volumes
+        .iter()
+        .filter(|volume| volume.status.is(VolumeStatus::Bound));
+    let mut claims = bound.filter_map(|volume| volume.claim_ref());
+    let is_outside_input = |(namespace, name)| {
+        !namespaces.contains(&namespace) && observed.claims.get(namespace, name).is_none()
+    };
+    (namespaced || (namespaces.len() == 1 && claims.any(is_outside_input)))
+        .then(|| namespaces.join(", "))
+}

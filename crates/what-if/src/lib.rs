@@ -1,0 +1,272 @@
+//! Predicts whether an action is safe before it is run.
+//!
+//! The verdict is "safe" only if every simulation run succeeds and the result depends on nothing
+//! that the simulator does not model.
+
+mod gaps;
+mod report;
+mod simulation;
+mod target;
+
+use tsunagu_convert::Index;
+use tsunagu_convert::coverage::Gap;
+use tsunagu_convert::text::{Text, localized};
+use report::Report;
+use serde::Serialize;
+use simulation::Simulation;
+use std::collections::BTreeSet;
+use target::Target;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::watch::Label;
+use tsunagu_kubectl::observed::{Kind, ObservedState};
+
+/// An operation on a cluster, or a failure in it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Action {
+    /// `kubectl drain NODE --ignore-daemonsets`
+    Drain(String, DrainOptions),
+    /// `kubectl cordon NODE`
+    Cordon(String),
+    /// `kubectl delete pod`
+    Delete {
+        /// The pod's namespace, or empty to search all namespaces.
+        namespace: String,
+        /// The pod's name.
+        pod: String,
+    },
+    /// `kubectl scale`
+    Scale {
+        /// The workload's namespace, or empty to search all namespaces.
+        namespace: String,
+        /// Deployment or StatefulSet.
+        kind: Kind,
+        /// The workload's name.
+        name: String,
+        /// The new replica count.
+        replicas: u32,
+    },
+    /// A node loses power permanently, and no administrator intervenes.
+    LoseNode(String),
+    /// Every node of a zone loses power.
+    LoseZone(String),
+}
+
+/// The flags of `kubectl drain` that change its result.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct DrainOptions {
+    /// `--force`: also delete pods that have no controller.
+    pub force: bool,
+    /// `--delete-emptydir-data`: also delete pods that have `emptyDir` volumes.
+    pub delete_emptydir_data: bool,
+    /// `--disable-eviction`: bypass PodDisruptionBudgets.
+    pub disable_eviction: bool,
+}
+
+/// Whether an action is safe.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Verdict {
+    /// The action completes, every pod that it stops is replaced by a running one, every pod that
+    /// it adds runs, and no data on a PV is lost.
+    Safe,
+    /// It fails, loses data, or can leave a pod stuck.
+    Unsafe,
+    /// No problem was found, but the input is incomplete or uses something that is not simulated.
+    #[default]
+    Unknown,
+}
+
+/// The prediction for an [`Action`], as printed by `tsunagu what-if --json`.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct WhatIf {
+    /// The overall result.
+    pub verdict: Verdict,
+    /// The verdict and its main reason, in one sentence.
+    #[serde(rename = "sentence")]
+    pub headline: String,
+    /// The PVs that would be deleted, as `pv/NAME`.
+    pub deletes: Vec<String>,
+    /// One sentence for each loss of data.
+    pub data_loss: Vec<String>,
+    /// Commands to run before the action to prevent the PVs in `deletes` from being deleted.
+    #[serde(rename = "protect")]
+    pub retain_commands: Vec<String>,
+    /// How to use a retained PV again, if one would lose its PVC.
+    #[serde(rename = "rebind")]
+    pub rebind_hint: Option<String>,
+    /// The reasons why the action would be rejected or would not complete.
+    pub blockers: Vec<String>,
+    /// The pods that would stop or be added, worst first.
+    pub pods: Vec<PodOutcome>,
+    /// For a cordon: the pods that keep running but might not be rescheduled if they stopped.
+    pub stranded: Vec<PodOutcome>,
+    /// What is missing from the input or not simulated. Empty if the verdict is safe.
+    pub unknown: Vec<String>,
+    /// Assumptions that the input cannot confirm.
+    #[serde(rename = "assumes")]
+    pub assumptions: Vec<String>,
+    /// The namespaces that have pods in the input, sorted.
+    pub namespaces: Vec<String>,
+}
+
+/// What would happen to one pod.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct PodOutcome {
+    /// Its namespace.
+    pub namespace: String,
+    /// Its name. A pod that a Deployment would add is called `DEPLOYMENT-…`.
+    pub pod: String,
+    /// The Deployment that would add the pod, if the pod does not exist yet.
+    #[serde(skip)]
+    pub added_by: Option<String>,
+    /// The PVCs that it mounts.
+    pub claims: Vec<String>,
+    /// Whether it, or its replacement, runs afterwards.
+    #[serde(rename = "runs")]
+    pub run_outcome: RunOutcome,
+    /// The earliest and latest time at which it or its replacement runs, in seconds after the
+    /// action, if that is known.
+    pub within: Option<[u64; 2]>,
+    /// Why it would not, or might not, run.
+    #[serde(rename = "because")]
+    pub reasons: Vec<String>,
+}
+
+/// Whether a pod runs without manual action, from worst to best.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum RunOutcome {
+    /// The pod does not run in any simulation run.
+    Never,
+    /// Whether the pod runs depends on the scheduler's choices, and at least one likely choice
+    /// leaves it stuck.
+    #[serde(rename = "perhaps")]
+    Maybe,
+    /// Whether the pod runs depends on something that is not simulated.
+    Unknown,
+    /// The pod runs in every simulation run.
+    Yes,
+}
+
+impl Action {
+    /// Returns the object that the action applies to, as `kind/name`.
+    fn object(&self) -> String {
+        match self {
+            Action::Drain(name, _) | Action::Cordon(name) | Action::LoseNode(name) => {
+                Kind::Node.format_object(name)
+            }
+            Action::LoseZone(name) => format!("zone/{name}"),
+            Action::Delete { pod, .. } => Kind::Pod.format_object(pod),
+            Action::Scale { kind, name, .. } => kind.format_object(name),
+        }
+    }
+
+    fn is_outage(&self) -> bool {
+        matches!(self, Action::LoseNode(_) | Action::LoseZone(_))
+    }
+
+    fn uses_eviction(&self) -> bool {
+        matches!(self, Action::Drain(_, options) if !options.disable_eviction)
+    }
+}
+
+impl PodOutcome {
+    /// Returns `namespace/name`, or `namespace/deployment (new pod)` for a pod that a Deployment
+    /// would add.
+    #[must_use]
+    pub fn display_name(&self, lang: Lang) -> String {
+        let namespace = &self.namespace;
+        let Some(deployment) = &self.added_by else {
+            return format!("{namespace}/{}", self.pod);
+        };
+        let name = localized!(
+            "{namespace}/{deployment} (新しい Pod)",
+            "{namespace}/{deployment} (new pod)"
+        );
+        name.get(lang).into()
+    }
+
+    /// Returns a short label for when the pod runs, such as `within 2 minutes`.
+    #[must_use]
+    pub fn timing_label(&self, lang: Lang) -> String {
+        let label = match (self.run_outcome, self.within) {
+            (RunOutcome::Yes, Some([_, latest])) => return tsunagu_i18n::why::within(latest, lang),
+            (RunOutcome::Yes, None) => Label::RunsEventually,
+            (RunOutcome::Unknown, _) => Label::OutcomeUnknown,
+            (RunOutcome::Maybe, _) => Label::RunsMaybe,
+            (RunOutcome::Never, _) => Label::RunsNever,
+        };
+        label.text(lang).into()
+    }
+}
+
+/// Simulates an action. Incomplete input results in [`Verdict::Unknown`].
+///
+/// # Errors
+/// Returns a message in `lang` if the input has no Kubernetes objects, or the action's target is
+/// missing or ambiguous.
+pub fn what_if(observed: &ObservedState, action: &Action, lang: Lang) -> Result<WhatIf, String> {
+    if observed.is_empty() && observed.listed.is_empty() {
+        let error = localized!(
+            "入力に Pod もノードもありません。",
+            "the input contains no pods or nodes"
+        );
+        return Err(error.get(lang).into());
+    }
+    let prediction = predict(observed, action, lang).map_err(|error| error.get(lang).to_owned())?;
+    Ok(WhatIf {
+        namespaces: namespaces(observed).into_iter().map(Into::into).collect(),
+        ..prediction
+    })
+}
+
+fn predict(observed: &ObservedState, action: &Action, lang: Lang) -> Result<WhatIf, Text> {
+    let missing = gaps::input_gaps(observed, action);
+    if !missing.is_empty() {
+        return Ok(incomplete_prediction(&missing, lang));
+    }
+    let index = Index::new(observed);
+    let target = Target::resolve(&index, action)?;
+    let simulation = match Simulation::run(&index, action, &target) {
+        Ok(simulation) => simulation,
+        Err(gaps) => return Ok(incomplete_prediction(&gaps, lang)),
+    };
+    let report = Report {
+        index: &index,
+        action,
+        target: &target,
+        simulation: &simulation,
+        lang,
+    };
+    Ok(report.build())
+}
+
+/// Returns an inconclusive prediction that lists `gaps`, for an input that cannot be simulated.
+fn incomplete_prediction(gaps: &[Gap], lang: Lang) -> WhatIf {
+    let gaps: BTreeSet<&Gap> = gaps.iter().collect();
+    WhatIf {
+        headline: incomplete_input_headline().get(lang).into(),
+        unknown: gaps
+            .iter()
+            .map(|gap| gap.description().get(lang).into())
+            .collect(),
+        ..WhatIf::default()
+    }
+}
+
+fn incomplete_input_headline() -> Text {
+    localized!(
+        "判定不能: 入力が不完全です。",
+        "Inconclusive: the input is incomplete."
+    )
+}
+
+/// Returns the namespaces that have pods in the input, sorted.
+fn namespaces(observed: &ObservedState) -> Vec<&str> {
+    let namespaces: BTreeSet<&str> = observed
+        .pods
+        .iter()
+        .map(|pod| pod.meta.namespace_or_default())
+        .collect();
+    namespaces.into_iter().collect()
+}

@@ -1,0 +1,103 @@
+//! Finds the objects that an action applies to.
+
+use crate::Action;
+use tsunagu_convert::Index;
+use tsunagu_convert::text::{Text, localized};
+use std::collections::HashSet;
+use tsunagu_kubectl::observed::{Kind, Node, Object, Pod, Workload};
+
+/// The objects that an action applies to.
+#[derive(Default)]
+pub(crate) struct Target<'s> {
+    pub(crate) nodes: Vec<&'s Node>,
+    /// The pods that are deleted or evicted, or that lose their node.
+    pub(crate) pods: Vec<&'s Pod>,
+    pub(crate) scaled: Option<&'s Workload>,
+}
+
+/// Returns whether a pod is tied to its node: a DaemonSet pod or a static pod.
+pub(crate) fn belongs_to_node(pod: &Pod) -> bool {
+    matches!(pod.controller(), Some((Kind::DaemonSet | Kind::Node, _)))
+}
+
+impl<'s> Target<'s> {
+    /// Finds the objects that an action applies to. Returns an error message if one does not exist
+    /// or is ambiguous.
+    pub(crate) fn resolve(index: &Index<'s>, action: &Action) -> Result<Target<'s>, Text> {
+        let observed = index.observed;
+        // A node without a status is known only because another object refers to it.
+        let nodes = observed.nodes.iter().filter(|node| node.status.is_some());
+        let mut target = Target::default();
+        match action {
+            Action::Drain(name, _) | Action::Cordon(name) | Action::LoseNode(name) => {
+                target.nodes.push(find(nodes, Kind::Node, "", name)?)
+            }
+            Action::LoseZone(zone) => {
+                target
+                    .nodes
+                    .extend(nodes.filter(|node| node.zone() == Some(zone)));
+                if target.nodes.is_empty() {
+                    return Err(localized!(
+                        "ゾーン {zone} にノードはありません。",
+                        "no nodes found in zone {zone}"
+                    ));
+                }
+            }
+            Action::Delete { namespace, pod } => {
+                target
+                    .pods
+                    .push(find(observed.pods.iter(), Kind::Pod, namespace, pod)?)
+            }
+            Action::Scale {
+                namespace,
+                kind,
+                name,
+                ..
+            } => {
+                // Scaling needs the manifest. A table row does not include the strategy.
+                let manifests = observed
+                    .workloads(*kind)
+                    .iter()
+                    .filter(|object| object.strategy.is_some());
+                target.scaled = Some(find(manifests, *kind, namespace, name)?);
+            }
+        }
+        let names: HashSet<&str> = target.nodes.iter().map(|node| &*node.meta.name).collect();
+        let on_nodes = observed
+            .pods
+            .iter()
+            .filter(|pod| pod.node_name().is_some_and(|node| names.contains(node)));
+        target
+            .pods
+            .extend(on_nodes.filter(|pod| !belongs_to_node(pod)));
+        Ok(target)
+    }
+}
+
+/// Returns the only object with this name. An empty namespace matches any namespace.
+fn find<'s, T: Object>(
+    objects: impl Iterator<Item = &'s T>,
+    kind: Kind,
+    namespace: &str,
+    name: &str,
+) -> Result<&'s T, Text> {
+    let mut found = objects.filter(|object| {
+        object.meta().name == name && (namespace.is_empty() || object.meta().namespace == namespace)
+    });
+    let kind = kind.short_name();
+    match (found.next(), found.next()) {
+        (Some(object), None) => Ok(object),
+        (Some(_), Some(_)) => Err(localized!(
+            "{kind}/{name} は複数の Namespace にあります。-n で選んでください。",
+            "{kind}/{name} exists in several namespaces: select one with -n"
+        )),
+        _ if namespace.is_empty() => Err(localized!(
+            "{kind}/{name} が見つかりません。",
+            "{kind}/{name} not found"
+        )),
+        _ => Err(localized!(
+            "Namespace {namespace} に {kind}/{name} が見つかりません。",
+            "{kind}/{name} not found in namespace {namespace}"
+        )),
+    }
+}

@@ -1,0 +1,1271 @@
+//! Tests the verdicts of `what-if` on dumps from a real control plane and on variations of a
+//! two-node cluster.
+#![allow(clippy::unwrap_used, reason = "a panic is how a test fails")]
+
+use std::fs;
+use serde_json::{Value, json};
+use tsunagu_what_if::{Action, DrainOptions, RunOutcome, Verdict, WhatIf, what_if};
+use tsunagu_why::{Resolution, storage_diagnostics};
+use tsunagu_i18n::Lang;
+use tsunagu_kubectl::observed::Kind;
+use tsunagu_kubectl::{ObservedState, read};
+
+/// Returns a `kubectl get -o yaml` dump of a real control plane.
+fn recorded_dump(name: &str) -> String {
+    fs::read_to_string(format!("../why/tests/fixtures/dumps/{name}.yaml")).unwrap()
+}
+
+fn node(name: &str) -> Value {
+    let status = json!({
+        "conditions": [{"type": "Ready", "status": "True"}],
+        "allocatable": {"cpu": "2", "memory": "4Gi"},
+    });
+    json!({"kind": "Node", "metadata": {"name": name, "labels": {"rack": name}}, "status": status})
+}
+
+/// Returns a running pod `db-0` with its PVC, PV and VolumeAttachment.
+fn db(namespace: &str, node: &str) -> [Value; 4] {
+    let pod = json!({
+        "kind": "Pod",
+        "metadata": {
+            "namespace": namespace,
+            "name": "db-0",
+            "labels": {"app": "db"},
+            "ownerReferences": [{"kind": "StatefulSet", "name": "db"}],
+        },
+        "spec": {
+            "nodeName": node,
+            "containers": [{"resources": {"requests": {"cpu": "500m", "memory": "1Gi"}}}],
+            "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "data-db-0"}}],
+        },
+        "status": {
+            "phase": "Running",
+            "initContainerStatuses": [{"state": {"terminated": {"reason": "Completed"}}}],
+            "containerStatuses": [{"ready": true, "state": {"running": {}}}],
+        },
+    });
+    let claim = json!({"namespace": namespace, "name": "data-db-0"});
+    let volume = json!({"name": namespace});
+    let bound = json!({"phase": "Bound"});
+    let attachment = json!({
+        "attacher": "disk",
+        "nodeName": node,
+        "source": {"persistentVolumeName": namespace},
+    });
+    [
+        pod,
+        json!({
+            "kind": "PersistentVolumeClaim",
+            "metadata": claim,
+            "spec": {"volumeName": namespace},
+            "status": bound,
+        }),
+        json!({
+            "kind": "PersistentVolume",
+            "metadata": volume,
+            "spec": {"claimRef": claim, "csi": {"driver": "disk"}},
+            "status": bound,
+        }),
+        json!({
+            "kind": "VolumeAttachment",
+            "metadata": volume,
+            "spec": attachment,
+            "status": {"attached": true},
+        }),
+    ]
+}
+
+// Indices into the list that `objects` passes to its `change` callback.
+const NODE_A: usize = 0;
+const NODE_B: usize = 1;
+const OTHER_POD: usize = 2;
+const POD: usize = 6;
+const CLAIM: usize = 7;
+const VOLUME: usize = 8;
+
+const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
+
+/// Returns the controller of a pod, with a template that matches the pod.
+fn controller(pod: &Value) -> Value {
+    let metadata = &pod["metadata"];
+    let mut spec = pod["spec"].clone();
+    let owner = &metadata["ownerReferences"][0];
+    spec["nodeName"] = Value::Null;
+    let template = json!({"metadata": {"labels": metadata["labels"]}, "spec": spec});
+    json!({
+        "kind": owner["kind"],
+        "metadata": {"namespace": metadata["namespace"], "name": owner["name"]},
+        "spec": {"template": template},
+    })
+}
+
+/// Returns a cluster with `shop/db-0` on node `a` and `other/db-0` on node `b`, after applying
+/// `change`. Missing controllers and CSINodes are added.
+fn objects(change: impl FnOnce(&mut Vec<Value>)) -> Vec<Value> {
+    let mut items = [
+        &[node("a"), node("b")][..],
+        &db("other", "b"),
+        &db("shop", "a"),
+    ]
+    .concat();
+    change(&mut items);
+    let implied = items
+        .iter()
+        .filter_map(|item| match item["kind"].as_str()? {
+            "Pod" if item["metadata"]["ownerReferences"][0].is_object() => Some(controller(item)),
+            "Node" => Some(json!({
+                "kind": "CSINode",
+                "metadata": item["metadata"],
+                "spec": {"drivers": [{"name": "disk"}]},
+            })),
+            _ => None,
+        });
+    // When a dump is read, a later object replaces an earlier one of the same name. The generated
+    // objects come first, so that a test can override them.
+    [implied.collect(), items].concat()
+}
+
+fn dump(items: &[Value]) -> String {
+    format!("{:#}\n", json!({"items": items, "kind": "List"}))
+}
+
+fn cluster(change: impl FnOnce(&mut Vec<Value>)) -> ObservedState {
+    read(&dump(&objects(change)))
+}
+
+fn drain_action(node: &str) -> Action {
+    Action::Drain(node.into(), DrainOptions::default())
+}
+
+fn scale(namespace: &str, replicas: u32) -> Action {
+    Action::Scale {
+        namespace: namespace.into(),
+        kind: Kind::StatefulSet,
+        name: "db".into(),
+        replicas,
+    }
+}
+
+fn delete_web() -> Action {
+    Action::Delete {
+        namespace: "shop".into(),
+        pod: "web".into(),
+    }
+}
+
+fn predict(action: &Action, change: impl FnOnce(&mut Vec<Value>)) -> WhatIf {
+    what_if(&cluster(change), action, Lang::En).unwrap()
+}
+
+fn drain(change: impl FnOnce(&mut Vec<Value>)) -> WhatIf {
+    predict(&drain_action("a"), change)
+}
+
+fn runs_after_drain(change: impl FnOnce(&mut Vec<Value>)) -> Vec<RunOutcome> {
+    drain(change)
+        .pods
+        .iter()
+        .map(|pod| pod.run_outcome)
+        .collect()
+}
+
+/// Asserts the verdict, and that `reason` appears outside the assumptions.
+#[track_caller]
+fn assert_verdict(prediction: WhatIf, verdict: Verdict, reason: &str) {
+    let without_assumptions = WhatIf {
+        assumptions: Vec::new(),
+        ..prediction
+    };
+    let text = format!("{:#}", json!(without_assumptions));
+    assert!(
+        prediction.verdict == verdict && text.contains(reason),
+        "expected {verdict:?} with {reason:?}: {text}"
+    );
+}
+
+/// Like [`assert_verdict`], but if the expected verdict is `Safe`, looks for the "Safe" in the
+/// headline instead of `unsafe_reason`.
+#[track_caller]
+fn assert_safe_or_unsafe(prediction: WhatIf, verdict: Verdict, unsafe_reason: &str) {
+    let reason = if verdict == Verdict::Safe {
+        "Safe"
+    } else {
+        unsafe_reason
+    };
+    assert_verdict(prediction, verdict, reason);
+}
+
+/// Returns a running pod in `shop` without volumes, labeled `app: db` and owned by a ReplicaSet of
+/// its own.
+fn stateless(name: &str, node: &str) -> Value {
+    let [mut pod, ..] = db("shop", node);
+    pod["metadata"]["name"] = name.into();
+    pod["metadata"]["ownerReferences"] = json!([{"kind": "ReplicaSet", "name": name}]);
+    pod["spec"] = json!({"nodeName": node, "containers": [{"name": "app"}]});
+    pod
+}
+
+/// Returns an object of the given kind named `shop/team`.
+fn policy(kind: &str, spec: Value, status: Value) -> Value {
+    json!({
+        "kind": kind,
+        "metadata": {"namespace": "shop", "name": "team"},
+        "spec": spec,
+        "status": status,
+    })
+}
+
+/// Returns a PodDisruptionBudget that covers every pod in `shop` and requires `desired` of them to
+/// be healthy.
+fn budget(desired: u32) -> Value {
+    policy(
+        "PodDisruptionBudget",
+        json!({"selector": {}}),
+        json!({"desiredHealthy": desired}),
+    )
+}
+
+/// Returns a node selector with one term for each rack.
+fn racks(terms: &[&str]) -> Value {
+    let terms = terms.iter().map(
+        |rack| json!({"matchExpressions": [{"key": "rack", "operator": "In", "values": [rack]}]}),
+    );
+    json!({"nodeSelectorTerms": terms.collect::<Vec<_>>()})
+}
+
+#[test]
+fn taints_and_affinities_determine_whether_a_pod_is_rescheduled() {
+    let taint = |items: &mut Vec<Value>| {
+        items[NODE_B]["spec"]["taints"] = json!([{"key": "gpu", "effect": "NoSchedule"}])
+    };
+    assert_eq!(runs_after_drain(|_| ()), [RunOutcome::Yes]);
+    assert_eq!(runs_after_drain(taint), [RunOutcome::Never]);
+    let tolerated = runs_after_drain(|items| {
+        taint(items);
+        items[POD]["spec"]["tolerations"] = json!([{"key": "gpu", "operator": "Exists"}]);
+    });
+    assert_eq!(tolerated, [RunOutcome::Yes]);
+    for (terms, runs) in [
+        (&["a"][..], RunOutcome::Never),
+        (&["a", "b"], RunOutcome::Yes),
+    ] {
+        assert_eq!(
+            runs_after_drain(
+                |items| items[VOLUME]["spec"]["nodeAffinity"]["required"] = racks(terms)
+            ),
+            [runs]
+        );
+        let affinity = json!({"nodeAffinity": {REQUIRED: racks(terms)}});
+        assert_eq!(
+            runs_after_drain(|items| items[POD]["spec"]["affinity"] = affinity),
+            [runs]
+        );
+    }
+}
+
+#[test]
+fn unsimulated_pods_use_resources_and_attachment_slots() {
+    for (resource, amount, runs) in [
+        ("cpu", "1.5", RunOutcome::Yes),
+        ("cpu", "1501m", RunOutcome::Never),
+        ("memory", "3100Mi", RunOutcome::Never),
+    ] {
+        let prediction = runs_after_drain(|items| {
+            items[OTHER_POD]["spec"]["containers"][0]["resources"]["requests"][resource] =
+                amount.into()
+        });
+        assert_eq!(prediction, [runs], "{resource} {amount}");
+    }
+    for (count, runs) in [(1, RunOutcome::Never), (2, RunOutcome::Yes)] {
+        let spec = json!({"drivers": [{"name": "disk", "allocatable": {"count": count}}]});
+        let csi_node = json!({"kind": "CSINode", "metadata": {"name": "b"}, "spec": spec});
+        assert_eq!(runs_after_drain(|items| items.push(csi_node)), [runs]);
+    }
+}
+
+#[test]
+fn the_owner_determines_whether_a_pod_is_recreated() {
+    let with_owners = |owners: Value| {
+        runs_after_drain(|items| items[POD]["metadata"]["ownerReferences"] = owners)
+    };
+    assert_eq!(with_owners(json!([])), [RunOutcome::Never]);
+    assert_eq!(
+        with_owners(json!([{"kind": "Cluster", "name": "db"}])),
+        [RunOutcome::Unknown]
+    );
+    assert_eq!(
+        with_owners(
+            json!([{"apiVersion": "apps.kruise.io/v1", "kind": "StatefulSet", "name": "db"}])
+        ),
+        [RunOutcome::Unknown]
+    );
+    // No StatefulSet in the dump has this UID, so the owner no longer exists.
+    assert_eq!(
+        with_owners(json!([{"kind": "StatefulSet", "name": "db", "uid": "1"}])),
+        [RunOutcome::Never]
+    );
+    // A drain does not evict DaemonSet pods.
+    assert_eq!(
+        with_owners(json!([{"kind": "DaemonSet", "name": "db"}])),
+        []
+    );
+}
+
+#[test]
+fn a_pod_removed_by_a_scale_down_is_not_reported() {
+    let set = json!({
+        "kind": "StatefulSet",
+        "metadata": {"namespace": "shop", "name": "db"},
+        "spec": {"template": {"spec": {}}},
+    });
+    let prediction = predict(&scale("shop", 0), |items| items.push(set));
+    assert_eq!(prediction.pods, []);
+}
+
+#[test]
+fn an_ambiguous_target_is_an_error() {
+    let delete = Action::Delete {
+        namespace: String::new(),
+        pod: "db-0".into(),
+    };
+    let error = what_if(&cluster(|_| ()), &delete, Lang::En).unwrap_err();
+    assert_eq!(
+        error,
+        "pod/db-0 exists in several namespaces: select one with -n"
+    );
+}
+
+#[test]
+fn pods_with_the_same_name_are_distinguished_by_namespace() {
+    let observed =
+        cluster(|items| items[NODE_A]["status"]["conditions"][0]["status"] = "Unknown".into());
+    let [diagnostic] = &storage_diagnostics(&observed, Lang::En)[..] else {
+        panic!("expected exactly one diagnostic")
+    };
+    assert_eq!(
+        (diagnostic.namespace.as_str(), diagnostic.resolution),
+        ("shop", Resolution::Never)
+    );
+    let pictures = tsunagu_why::pictures(&observed, diagnostic).unwrap();
+    assert_eq!(pictures.now.nodes[0].name, "a");
+}
+
+#[test]
+fn pods_compete_for_both_cpu_and_memory() {
+    for (resource, amount) in [("cpu", "1200m"), ("memory", "2500Mi")] {
+        let prediction = runs_after_drain(|items| {
+            items.extend(db("third", "a"));
+            items[POD]["spec"]["containers"][0]["resources"]["requests"][resource] = amount.into();
+        });
+        assert_eq!(
+            prediction,
+            [RunOutcome::Maybe, RunOutcome::Unknown],
+            "{resource}"
+        );
+    }
+}
+
+#[test]
+fn anti_affinity_of_operator_pods_and_node_name_affinity_are_honored() {
+    let anti_affinity = runs_after_drain(|items| {
+        items[OTHER_POD]["metadata"] =
+            json!({"namespace": "shop", "name": "db-1", "labels": {"app": "db"}});
+        items[OTHER_POD]["spec"]["volumes"] = json!([]);
+        items[POD]["metadata"]["labels"] = json!({"app": "db"});
+        items[POD]["metadata"]["ownerReferences"][0]["kind"] = "Cluster".into();
+        let term = json!({
+            "topologyKey": "kubernetes.io/hostname",
+            "labelSelector": {"matchLabels": {"app": "db"}},
+        });
+        items[POD]["spec"]["affinity"]["podAntiAffinity"][REQUIRED] = json!([term]);
+    });
+    let terms =
+        json!([{"matchFields": [{"key": "metadata.name", "operator": "In", "values": ["a"]}]}]);
+    let pinned = runs_after_drain(|items| {
+        items[POD]["spec"]["affinity"]["nodeAffinity"][REQUIRED]["nodeSelectorTerms"] = terms
+    });
+    assert_eq!([anti_affinity, pinned], [[RunOutcome::Never]; 2]);
+}
+
+#[test]
+fn an_ephemeral_volume_does_not_pin_its_pod_and_a_crashing_pod_may_crash_again() {
+    let ephemeral = runs_after_drain(|items| {
+        let spec = json!({"storageClassName": "disk", "accessModes": ["ReadWriteOnce"]});
+        items[POD]["spec"]["volumes"] =
+            json!([{"name": "tmp", "ephemeral": {"volumeClaimTemplate": {"spec": spec}}}]);
+        items.push(
+            json!({"kind": "StorageClass", "metadata": {"name": "disk"}, "provisioner": "disk"}),
+        );
+        items[CLAIM]["metadata"]["name"] = "db-0-tmp".into();
+        items[VOLUME]["spec"]["claimRef"]["name"] = "db-0-tmp".into();
+        items[VOLUME]["spec"]["nodeAffinity"]["required"] = racks(&["a"]);
+    });
+    let crashed = runs_after_drain(|items| {
+        items[POD]["status"]["containerStatuses"] =
+            json!([{"state": {"terminated": {"reason": "Error"}}}])
+    });
+    assert_eq!(
+        [ephemeral, crashed],
+        [[RunOutcome::Yes], [RunOutcome::Unknown]]
+    );
+}
+
+#[test]
+fn every_obstacle_to_rescheduling_is_detected() {
+    let changes: [fn(&mut Vec<Value>); 5] = [
+        |items| items[NODE_A]["status"]["conditions"][0]["status"] = "Unknown".into(),
+        |items| items[NODE_B]["status"]["allocatable"]["pods"] = "1".into(),
+        |items| {
+            items.push(
+                json!({"kind": "CSINode", "metadata": {"name": "b"}, "spec": {"drivers": []}}),
+            )
+        },
+        |items| {
+            for pod in [POD, OTHER_POD] {
+                items[pod]["spec"]["containers"][0]["ports"] = json!([{"hostPort": 80}]);
+            }
+        },
+        |items| {
+            for (object, zone) in [(NODE_A, "one"), (VOLUME, "one"), (NODE_B, "two")] {
+                items[object]["metadata"]["labels"]["topology.kubernetes.io/zone"] = zone.into();
+            }
+        },
+    ];
+    assert_eq!(changes.map(runs_after_drain), [[RunOutcome::Never]; 5]);
+}
+
+#[test]
+fn verdicts_match_what_happened_on_a_real_control_plane() {
+    let predict_for = |case: &str, action| {
+        what_if(
+            &read(&recorded_dump(&format!("what-if-{case}"))),
+            &action,
+            Lang::En,
+        )
+        .unwrap()
+    };
+    for (case, reason) in [
+        ("bare-pod-no-pvc", "no controller: shop10/tool"),
+        ("pvc-terminating", "pv/pvc-9d7053cd"),
+        ("pvc-terminating", "new, empty volume"),
+        ("emptydir", "--delete-emptydir-data"),
+        ("pdb-blocks", "PodDisruptionBudget db blocks"),
+        ("pod-affinity", "pod affinity"),
+        ("priority-preempts-db", "to be preempted"),
+        ("quota-refuses-replacement", "ResourceQuota team"),
+        ("spread-host", "topology spread"),
+        ("stateless-no-room", "insufficient resources"),
+    ] {
+        assert_verdict(
+            predict_for(case, drain_action("node-a")),
+            Verdict::Unsafe,
+            reason,
+        );
+    }
+    let scaled = predict_for("scale-down-deletes-pvc", scale("shop24", 1));
+    assert_eq!(
+        scaled.deletes,
+        ["pv/pvc-7d922eee-1a37-4ec2-81bf-8aa19ac3512e"]
+    );
+    assert!(
+        scaled.retain_commands[0].starts_with("kubectl patch pv pvc-7d922eee")
+            && scaled.retain_commands[0].contains("Retain")
+    );
+    assert_verdict(scaled, Verdict::Unsafe, "data would be lost");
+    assert_verdict(
+        predict_for("scale-down-deletes-pvc", scale("shop24", 3)),
+        Verdict::Safe,
+        "db-2",
+    );
+    assert_verdict(
+        predict_for("safe-lose-share", Action::LoseNode("node-a".into())),
+        Verdict::Safe,
+        "web",
+    );
+    assert_verdict(
+        predict_for("safe-pdb-allows", drain_action("node-a")),
+        Verdict::Safe,
+        "web",
+    );
+    assert_verdict(
+        predict_for("safe-statefulset-daemonset", drain_action("node-a")),
+        Verdict::Safe,
+        "db-0",
+    );
+    assert_eq!(
+        predict_for("one-namespace-dump", drain_action("node-a")).namespaces,
+        ["shop7"]
+    );
+}
+
+#[test]
+fn a_missing_kind_is_reported() {
+    for kind in [
+        "Pod",
+        "Node",
+        "PersistentVolumeClaim",
+        "PersistentVolume",
+        "VolumeAttachment",
+        "StatefulSet",
+        "CSINode",
+    ] {
+        let mut items = objects(|_| ());
+        items.retain(|item| item["kind"] != kind);
+        let prediction = what_if(&read(&dump(&items)), &drain_action("a"), Lang::En).unwrap();
+        let name = match kind {
+            "PersistentVolumeClaim" => "PVC",
+            "PersistentVolume" => "PV",
+            other => other,
+        };
+        assert_verdict(
+            prediction,
+            Verdict::Unknown,
+            &format!("list of {name} objects"),
+        );
+    }
+    let requested = format!(
+        "$ kubectl get po,no,quota,limits -A -o json\n{}",
+        dump(&objects(|_| ()))
+    );
+    assert_verdict(
+        what_if(&read(&requested), &drain_action("a"), Lang::En).unwrap(),
+        Verdict::Unknown,
+        "list of PodDisruptionBudget objects",
+    );
+    let one_namespace =
+        drain(|items| items.retain(|item| item["metadata"]["namespace"] != "other"));
+    assert_verdict(one_namespace, Verdict::Unknown, "only namespace shop");
+}
+
+#[test]
+fn an_unmodeled_field_of_an_evicted_pod_makes_the_verdict_unknown() {
+    let by_namespace_label =
+        json!([{"topologyKey": "rack", "namespaceSelector": {"matchLabels": {"a": "b"}}}]);
+    for (field, value) in [
+        ("schedulerName", json!("volcano")),
+        ("schedulingGates", json!([{"name": "kueue"}])),
+        ("resourceClaims", json!([{"name": "gpu"}])),
+        ("fieldOfAFutureVersion", json!({})),
+        (
+            "tolerations",
+            json!([{"key": "sla", "operator": "Gt", "value": "9"}]),
+        ),
+        ("volumes", json!([{"name": "data", "iscsi": {}}])),
+        (
+            "volumes",
+            json!([{"name": "data", "hostPath": {"type": "Directory"}}]),
+        ),
+        (
+            "affinity",
+            json!({"podAntiAffinity": {REQUIRED: by_namespace_label}}),
+        ),
+    ] {
+        assert_verdict(
+            drain(|items| items[POD]["spec"][field] = value.clone()),
+            Verdict::Unknown,
+            &format!("spec.{field}"),
+        );
+        assert_verdict(
+            drain(|items| items[OTHER_POD]["spec"][field] = value),
+            Verdict::Safe,
+            "db-0",
+        );
+    }
+    let finalizer =
+        drain(|items| items[POD]["metadata"]["finalizers"] = json!(["example.com/hold"]));
+    assert_verdict(finalizer, Verdict::Unknown, "metadata.finalizers");
+}
+
+#[test]
+fn a_pdb_allows_one_eviction_at_a_time_while_replacements_start() {
+    for (desired, verdict) in [(1, Verdict::Safe), (2, Verdict::Unsafe)] {
+        for node in ["a", "b"] {
+            assert_safe_or_unsafe(
+                drain(|items| items.extend([stateless("web", node), budget(desired)])),
+                verdict,
+                "team blocks",
+            );
+        }
+    }
+    let stuck = drain(|items| {
+        items.extend([stateless("web", "a"), budget(1)]);
+        items[NODE_B]["spec"]["unschedulable"] = true.into();
+    });
+    assert_verdict(
+        stuck,
+        Verdict::Unsafe,
+        "team blocks the eviction of shop/web",
+    );
+    let two_budgets = drain(|items| {
+        items.push(budget(0));
+        items.push_mut(budget(0))["metadata"]["name"] = "second".into();
+    });
+    assert_verdict(two_budgets, Verdict::Unsafe, "more than one");
+    let crashing = drain(|items| {
+        items.push(budget(1));
+        items.push_mut(stateless("web", "b"))["status"]["containerStatuses"][0]["ready"] =
+            false.into();
+    });
+    assert_verdict(crashing, Verdict::Unsafe, "team blocks");
+    assert_verdict(
+        drain(|items| items.push_mut(budget(0))["status"] = json!({})),
+        Verdict::Unknown,
+        "pdb/team",
+    );
+}
+
+#[test]
+fn drain_flags_disable_the_matching_checks() {
+    let all_flags = DrainOptions {
+        force: true,
+        delete_emptydir_data: true,
+        disable_eviction: true,
+    };
+    let prediction = predict(&Action::Drain("a".into(), all_flags), |items| {
+        items[POD]["spec"]["volumes"] = json!([{"name": "tmp", "emptyDir": {}}]);
+        items.push(budget(1));
+    });
+    assert_verdict(prediction, Verdict::Safe, "db-0");
+    let bare = predict(&Action::Drain("a".into(), all_flags), |items| {
+        items[POD]["metadata"]["ownerReferences"] = json!([])
+    });
+    assert_eq!((bare.verdict, bare.blockers.len()), (Verdict::Unsafe, 0));
+}
+
+#[test]
+fn a_quota_applies_to_the_replacement_after_limit_range_defaults() {
+    let quota = |resource: &str, hard, used| {
+        policy(
+            "ResourceQuota",
+            json!({"hard": {resource: hard}}),
+            json!({"used": {resource: used}}),
+        )
+    };
+    for (resource, hard, used, verdict) in [
+        ("cpu", "1", "1", Verdict::Safe),
+        ("cpu", "1", "1001m", Verdict::Unsafe),
+        ("pods", "1", "2", Verdict::Unsafe),
+        ("limits.cpu", "8", "0", Verdict::Unsafe),
+    ] {
+        assert_safe_or_unsafe(
+            drain(|items| items.push(quota(resource, hard, used))),
+            verdict,
+            "ResourceQuota team",
+        );
+    }
+    for (scope, verdict) in [
+        ("BestEffort", Verdict::Safe),
+        ("NotBestEffort", Verdict::Unsafe),
+    ] {
+        let prediction = drain(|items| {
+            items.push_mut(quota("pods", "0", "1"))["spec"]["scopes"] = json!([scope])
+        });
+        assert_safe_or_unsafe(prediction, verdict, "ResourceQuota team");
+    }
+    let range = |field: &str| {
+        policy(
+            "LimitRange",
+            json!({"limits": [{"type": "Container", field: {"cpu": "1"}}]}),
+            json!({}),
+        )
+    };
+    assert_verdict(
+        drain(|items| items.extend([quota("limits.cpu", "8", "0"), range("default")])),
+        Verdict::Safe,
+        "db-0",
+    );
+    assert_verdict(
+        drain(|items| items.push(range("min"))),
+        Verdict::Unknown,
+        "limitrange/team",
+    );
+    assert_verdict(
+        predict(&scale("shop", 2), |items| {
+            items.push(quota("pods", "1", "1"))
+        }),
+        Verdict::Unsafe,
+        "ResourceQuota team",
+    );
+}
+
+#[test]
+fn affinity_works_on_any_topology_key_and_across_namespaces() {
+    for (kind, namespace, verdict) in [
+        ("podAntiAffinity", "other", Verdict::Unsafe),
+        ("podAntiAffinity", "shop", Verdict::Safe),
+        ("podAffinity", "other", Verdict::Safe),
+        ("podAffinity", "empty", Verdict::Unsafe),
+    ] {
+        let term = json!({"topologyKey": "rack", "labelSelector": {}, "namespaces": [namespace]});
+        assert_safe_or_unsafe(
+            drain(|items| items[POD]["spec"]["affinity"][kind][REQUIRED] = json!([term])),
+            verdict,
+            "affinity",
+        );
+    }
+    let term = json!({"topologyKey": "rack", "labelSelector": {}, "namespaceSelector": {}});
+    let rejected = drain(|items| {
+        items[OTHER_POD]["spec"]["affinity"]["podAntiAffinity"][REQUIRED] = json!([term])
+    });
+    assert_verdict(rejected, Verdict::Unsafe, "anti-affinity");
+}
+
+#[test]
+fn a_cordoned_node_counts_for_topology_spread_unless_taints_are_honored() {
+    for (max_skew, taints, min_domains, verdict) in [
+        (1, "Ignore", 1, Verdict::Unsafe),
+        (2, "Ignore", 1, Verdict::Safe),
+        (1, "Honor", 1, Verdict::Safe),
+        (1, "Honor", 2, Verdict::Unsafe),
+    ] {
+        let prediction = drain(|items| {
+            items.push(stateless("web", "b"));
+            items[POD]["spec"]["topologySpreadConstraints"] = json!([{
+                "topologyKey": "rack", "labelSelector": {"matchLabels": {"app": "db"}},
+                "maxSkew": max_skew, "nodeTaintsPolicy": taints, "minDomains": min_domains,
+            }]);
+        });
+        assert_safe_or_unsafe(prediction, verdict, "topology spread");
+    }
+}
+
+#[test]
+fn requests_include_extended_resources_and_sidecars() {
+    let gpu = json!({"resources": {"limits": {"example.com/gpu": "1"}}});
+    for (restart_policy, verdict) in [("Never", Verdict::Safe), ("Always", Verdict::Unsafe)] {
+        let prediction = drain(|items| {
+            items[NODE_B]["status"]["allocatable"]["example.com/gpu"] = "1".into();
+            items[POD]["spec"]["initContainers"] = json!([gpu, gpu]);
+            items[POD]["spec"]["initContainers"][0]["restartPolicy"] = restart_policy.into();
+        });
+        assert_safe_or_unsafe(prediction, verdict, "insufficient resources");
+    }
+}
+
+#[test]
+fn the_replacement_comes_from_the_current_template() {
+    for (strategy, verdict) in [
+        (json!({"type": "OnDelete"}), Verdict::Unsafe),
+        (json!({"rollingUpdate": {"partition": 1}}), Verdict::Safe),
+    ] {
+        let prediction = drain(|items| {
+            let mut set = controller(&items[POD]);
+            set["spec"]["template"]["spec"]["nodeSelector"] = json!({"rack": "gone"});
+            set["spec"]["updateStrategy"] = strategy;
+            set["status"] = json!({"currentRevision": "old", "updateRevision": "new"});
+            items[POD]["metadata"]["labels"]["controller-revision-hash"] = "old".into();
+            items.push(set);
+        });
+        assert_safe_or_unsafe(prediction, verdict, "nodeSelector");
+    }
+}
+
+#[test]
+fn an_ordered_stateful_set_waits_for_an_unready_lower_ordinal() {
+    for (policy, verdict) in [
+        ("OrderedReady", Verdict::Unsafe),
+        ("Parallel", Verdict::Safe),
+    ] {
+        let prediction = drain(|items| {
+            let mut set = controller(&items[POD]);
+            let mut first = stateless("db-0", "b");
+            set["spec"]["replicas"] = 2.into();
+            set["spec"]["podManagementPolicy"] = policy.into();
+            first["metadata"] = items[POD]["metadata"].clone();
+            first["status"]["containerStatuses"] =
+                json!([{"state": {"waiting": {"reason": "CrashLoopBackOff"}}}]);
+            items[POD]["metadata"]["name"] = "db-1".into();
+            items.extend([set, first]);
+        });
+        assert_safe_or_unsafe(prediction, verdict, "until db-0 is Ready");
+    }
+}
+
+#[test]
+fn an_eviction_uses_up_a_retry_of_a_job() {
+    // `backoffLimit` defaults to 6, and the evicted pod counts as one more failure.
+    for (failed, verdict) in [(5, Verdict::Safe), (6, Verdict::Unsafe)] {
+        let prediction = drain(|items| {
+            items[POD]["metadata"]["ownerReferences"][0]["kind"] = "Job".into();
+            items.push_mut(controller(&items[POD]))["status"]["failed"] = failed.into();
+        });
+        assert_safe_or_unsafe(prediction, verdict, "backoffLimit");
+    }
+}
+
+#[test]
+fn the_verdict_is_unknown_if_it_depends_on_scheduler_scoring() {
+    // `web` prefers `c`, but if it took the last slot on `b`, `db-0` would have no node.
+    let prediction = drain(|items| {
+        items.extend([node("c"), stateless("web", "a")]);
+        items[NODE_B]["status"]["allocatable"]["pods"] = "2".into();
+        items[VOLUME]["spec"]["nodeAffinity"]["required"] = racks(&["a", "b"]);
+    });
+    assert_verdict(
+        prediction,
+        Verdict::Unknown,
+        "scheduler chooses different nodes",
+    );
+}
+
+#[test]
+fn a_diagnosis_is_inconclusive_if_recovery_depends_on_an_unmodeled_field() {
+    for (scheduler, resolution) in [
+        ("default-scheduler", Resolution::Automatic),
+        ("volcano", Resolution::Unknown),
+    ] {
+        let observed = cluster(|items| {
+            items[NODE_A]["status"]["conditions"][0]["status"] = "Unknown".into();
+            items[NODE_A]["spec"]["taints"] =
+                json!([{"key": "node.kubernetes.io/out-of-service", "effect": "NoExecute"}]);
+            items[POD]["spec"]["schedulerName"] = scheduler.into();
+        });
+        assert_eq!(
+            storage_diagnostics(&observed, Lang::En)[0].resolution,
+            resolution,
+            "{scheduler}"
+        );
+    }
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Readiness {
+    Ready,
+    NotReady,
+}
+
+/// Adds the pods `shop/db-1`, `shop/db-2` and so on to node `b`, without volumes, and their
+/// StatefulSet.
+fn add_replicas(items: &mut Vec<Value>, replicas: &[Readiness]) {
+    let mut set = controller(&items[POD]);
+    set["spec"]["replicas"] = (replicas.len() + 1).into();
+    for (ordinal, readiness) in (1..).zip(replicas) {
+        let mut pod = stateless(&format!("db-{ordinal}"), "b");
+        pod["metadata"]["ownerReferences"] = items[POD]["metadata"]["ownerReferences"].clone();
+        pod["status"]["containerStatuses"][0]["ready"] = (*readiness == Readiness::Ready).into();
+        items.push(pod);
+    }
+    items.push(set);
+}
+
+#[test]
+fn an_ordered_scale_down_removes_only_the_first_unhealthy_pod() {
+    use Readiness::{NotReady, Ready};
+    for (replicas, verdict) in [
+        ([Ready, NotReady], Verdict::Safe),
+        ([NotReady, Ready], Verdict::Safe),
+        ([NotReady, NotReady], Verdict::Unsafe),
+    ] {
+        assert_safe_or_unsafe(
+            predict(&scale("shop", 1), |items| add_replicas(items, &replicas)),
+            verdict,
+            "does not reach",
+        );
+    }
+}
+
+#[test]
+fn a_scale_down_may_hang_on_a_finalizer_or_be_reverted_by_an_operator() {
+    let finalizer = predict(&scale("shop", 1), |items| {
+        add_replicas(items, &[Readiness::Ready]);
+        let replica = items
+            .iter_mut()
+            .find(|item| item["metadata"]["name"] == "db-1");
+        replica.unwrap()["metadata"]["finalizers"] = json!(["example.com/hold"]);
+    });
+    assert_verdict(finalizer, Verdict::Unknown, "metadata.finalizers");
+    let operator = predict(&scale("shop", 0), |items| {
+        items.push_mut(controller(&items[POD]))["metadata"]["ownerReferences"] =
+            json!([{"apiVersion": "example.com/v1", "kind": "Database", "name": "main"}]);
+    });
+    assert_verdict(operator, Verdict::Unknown, "managed by main");
+}
+
+#[test]
+fn a_quota_for_the_default_class_applies_to_a_template_without_a_class() {
+    for (hard, verdict) in [("1", Verdict::Unsafe), ("2", Verdict::Safe)] {
+        let prediction = predict(&scale("shop", 2), |items| {
+            let mut set = controller(&items[POD]);
+            let count = "disk.storageclass.storage.k8s.io/persistentvolumeclaims";
+            set["spec"]["template"]["spec"]["volumes"] = json!([]);
+            set["spec"]["volumeClaimTemplates"] =
+                json!([{"metadata": {"name": "data"}, "spec": {"accessModes": ["ReadWriteOnce"]}}]);
+            let metadata = json!({
+                "name": "disk",
+                "annotations": {"storageclass.kubernetes.io/is-default-class": "true"},
+            });
+            let class = json!({
+                "kind": "StorageClass",
+                "metadata": metadata,
+                "provisioner": "disk",
+                "volumeBindingMode": "WaitForFirstConsumer",
+            });
+            items[CLAIM]["spec"]["storageClassName"] = "disk".into();
+            items.extend([
+                set,
+                class,
+                policy(
+                    "ResourceQuota",
+                    json!({"hard": {count: hard}}),
+                    json!({"used": {count: "1"}}),
+                ),
+            ]);
+        });
+        assert_safe_or_unsafe(prediction, verdict, "ResourceQuota team");
+    }
+}
+
+#[test]
+fn deleting_a_pod_on_an_unreachable_node_hangs() {
+    for (ready, verdict) in [("True", Verdict::Safe), ("Unknown", Verdict::Unsafe)] {
+        let prediction = predict(&delete_web(), |items| {
+            items.push(stateless("web", "a"));
+            items[NODE_A]["status"]["conditions"][0]["status"] = ready.into();
+        });
+        assert_safe_or_unsafe(prediction, verdict, "shop/web stays Terminating");
+    }
+}
+
+#[test]
+fn a_generic_ephemeral_volume_needs_an_attachment_slot() {
+    for (count, verdict, reason) in [
+        (1, Verdict::Unknown, "spec.volumes.ephemeral"),
+        (3, Verdict::Safe, "web"),
+    ] {
+        let prediction = predict(&delete_web(), |items| {
+            let spec = json!({"storageClassName": "disk", "accessModes": ["ReadWriteOnce"]});
+            items.push_mut(stateless("web", "a"))["spec"]["volumes"] =
+                json!([{"name": "tmp", "ephemeral": {"volumeClaimTemplate": {"spec": spec}}}]);
+            items.push(json!({
+                "kind": "PersistentVolumeClaim",
+                "metadata": {"namespace": "shop", "name": "web-tmp"},
+            }));
+            items.push(json!({
+                "kind": "StorageClass",
+                "metadata": {"name": "disk"},
+                "provisioner": "disk",
+            }));
+            let spec = json!({"drivers": [{"name": "disk", "allocatable": {"count": count}}]});
+            items.push(json!({"kind": "CSINode", "metadata": {"name": "b"}, "spec": spec}));
+        });
+        assert_verdict(prediction, verdict, reason);
+    }
+}
+
+#[test]
+fn a_command_line_without_all_namespaces_marks_a_partial_dump() {
+    let kinds =
+        "po,pvc,pv,no,volumeattachments,sc,csinodes,csidrivers,deploy,rs,sts,pdb,quota,limits";
+    for (scope, verdict) in [
+        ("-n shop7", Verdict::Unknown),
+        ("", Verdict::Unknown),
+        ("-A", Verdict::Safe),
+    ] {
+        let input = format!(
+            "$ kubectl get {kinds} {scope} -o yaml\n{}",
+            recorded_dump("what-if-one-namespace-dump")
+        );
+        let reason = if verdict == Verdict::Safe {
+            "db-0"
+        } else {
+            "only namespace shop7"
+        };
+        assert_verdict(
+            what_if(&read(&input), &drain_action("node-a"), Lang::En).unwrap(),
+            verdict,
+            reason,
+        );
+    }
+}
+
+#[test]
+fn a_scale_down_reports_the_retained_pvs_that_lose_their_pvc() {
+    let input = recorded_dump("what-if-scale-down-deletes-pvc").replace(
+        "persistentVolumeReclaimPolicy: Delete",
+        "persistentVolumeReclaimPolicy: Retain",
+    );
+    let prediction = what_if(&read(&input), &scale("shop24", 1), Lang::En).unwrap();
+    assert_verdict(
+        prediction,
+        Verdict::Safe,
+        "their PVCs are deleted: pvc-7d922eee",
+    );
+}
+
+#[test]
+fn a_scale_up_is_inconclusive_if_the_pod_needs_an_existing_host_path() {
+    let prediction = predict(&scale("shop", 2), |items| {
+        items[POD]["spec"]["volumes"] =
+            json!([{"name": "data", "hostPath": {"type": "Directory"}}]);
+    });
+    assert_verdict(prediction, Verdict::Unknown, "spec.volumes.hostPath");
+}
+
+#[test]
+fn a_nominated_pod_competes_for_the_remaining_node() {
+    let prediction = drain(|items| {
+        items.push_mut(stateless("batch", ""))["status"] =
+            json!({"phase": "Pending", "nominatedNodeName": "b"});
+    });
+    assert_verdict(
+        prediction,
+        Verdict::Unknown,
+        "pod/batch is about to be scheduled",
+    );
+}
+
+#[test]
+fn a_missing_kind_does_not_hide_a_pvc_that_is_deleted_with_its_owner() {
+    let make_pod_own_claim = |items: &mut Vec<Value>| {
+        items[POD]["spec"]["volumes"] = json!([]);
+        items[CLAIM]["metadata"]["ownerReferences"] = json!([{"kind": "Pod", "name": "db-0"}]);
+    };
+    let without = |kind: &str| {
+        drain(|items| {
+            make_pod_own_claim(items);
+            items.retain(|item| item["kind"] != kind);
+        })
+    };
+    assert_eq!(drain(make_pod_own_claim).deletes, ["pv/shop"]);
+    assert_verdict(
+        without("PersistentVolume"),
+        Verdict::Unknown,
+        "list of PV objects",
+    );
+    assert_verdict(
+        without("PersistentVolumeClaim"),
+        Verdict::Unknown,
+        "list of PVC objects",
+    );
+}
+
+#[test]
+fn a_pvc_survives_while_another_owner_exists() {
+    let owners = json!([{"kind": "Pod", "name": "db-0"}, {"kind": "ConfigMap", "name": "keeper"}]);
+    assert_verdict(
+        drain(|items| items[CLAIM]["metadata"]["ownerReferences"] = owners),
+        Verdict::Safe,
+        "db-0",
+    );
+}
+
+#[test]
+fn a_failed_job_that_is_cleaned_up_deletes_its_pvc() {
+    let deletes = |ttl: Option<u32>| {
+        let prediction = drain(|items| {
+            items[POD]["metadata"]["ownerReferences"][0]["kind"] = "Job".into();
+            items[CLAIM]["metadata"]["ownerReferences"] =
+                items[POD]["metadata"]["ownerReferences"].clone();
+            let spec = &mut items.push_mut(controller(&items[POD]))["spec"];
+            spec["backoffLimit"] = 0.into();
+            if let Some(ttl) = ttl {
+                spec["ttlSecondsAfterFinished"] = ttl.into();
+            }
+        });
+        prediction.deletes
+    };
+    assert_eq!(deletes(Some(60)), ["pv/shop"]);
+    assert!(deletes(None).is_empty());
+}
+
+#[test]
+fn a_dump_that_mixes_clusters_is_inconclusive() {
+    let tail = "$ kubectl get pdb -A --context dev\nNo resources found\n";
+    let input = read(&(dump(&objects(|_| ())) + tail));
+    assert_verdict(
+        what_if(&input, &drain_action("a"), Lang::En).unwrap(),
+        Verdict::Unknown,
+        "different clusters",
+    );
+}
+
+#[test]
+fn a_forbidden_or_truncated_list_is_not_treated_as_empty() {
+    for (tail, reason) in [
+        (
+            "Error from server (Forbidden): poddisruptionbudgets.policy is forbidden: User \"dev\" cannot list\n",
+            "list of PodDisruptionBudget objects",
+        ),
+        (
+            "apiVersion: v1\nitems:\n- apiVersion: policy/v1\n  kind: PodDisruptionBudget\n",
+            "truncated",
+        ),
+        (
+            "{\"kind\": \"List\", \"items\": [{\"kind\": \"PodDisruptionBudget\"},\n",
+            "truncated",
+        ),
+        ("  spec:\n    minAvailable: 1\nkind: List\n", "truncated"),
+        ("kind: List\nitems:\n- *budget\n", "malformed"),
+        (
+            "kind: List\nitems:\n  kind: PodDisruptionBudget\n",
+            "malformed",
+        ),
+        ("{\n    \"apiVer", "truncated"),
+        ("apiVer", "truncated"),
+        ("...\n", "truncated"),
+        (
+            "kind: PodDisruptionBudget\nmetadata: {name: db}\nspec:\n  selector: {\n",
+            "malformed",
+        ),
+    ] {
+        let input = read(&(dump(&objects(|_| ())) + tail));
+        assert_verdict(
+            what_if(&input, &drain_action("a"), Lang::En).unwrap(),
+            Verdict::Unknown,
+            reason,
+        );
+    }
+}
+
+#[test]
+fn a_replacement_inherits_only_resources_that_a_webhook_set() {
+    // The running pod requests 2 CPUs, and only 1500m is free on `b`, so the replacement fits only
+    // if it does not inherit that request. `template` holds the requests in the StatefulSet's
+    // template, and `metadata` is merged into the metadata of the running pod.
+    let predict = |template: Value, metadata: Value| {
+        drain(|items| {
+            items[POD]["spec"]["containers"][0]["resources"]["requests"] = template;
+            let mut set = controller(&items[POD]);
+            set["status"] = json!({"currentRevision": "1", "updateRevision": "1"});
+            items[POD]["metadata"]["labels"]["controller-revision-hash"] = "1".into();
+            items[POD]["metadata"]
+                .as_object_mut()
+                .unwrap()
+                .extend(metadata.as_object().cloned().unwrap());
+            items[POD]["spec"]["containers"][0]["resources"]["requests"]["cpu"] = "2".into();
+            items.extend([set, policy("LimitRange", json!({}), json!({}))]);
+        })
+    };
+    let small = json!({"cpu": "500m"});
+    let defaulted = json!({"annotations": {"kubernetes.io/limit-ranger": "set"}});
+    assert_verdict(
+        predict(json!({}), json!({})),
+        Verdict::Unsafe,
+        "insufficient resources",
+    );
+    assert_verdict(predict(json!({}), defaulted.clone()), Verdict::Safe, "db-0");
+    assert_verdict(
+        predict(small.clone(), defaulted),
+        Verdict::Unsafe,
+        "insufficient resources",
+    );
+    // A generation above 1 means that the pod was edited, possibly by an in-place resize.
+    assert_verdict(
+        predict(small, json!({"generation": 2})),
+        Verdict::Unknown,
+        "containers.resources",
+    );
+}
+
+#[test]
+fn a_workload_that_waits_for_quota_competes_with_the_replacement() {
+    for (pods, verdict, reason) in [
+        ("1", Verdict::Unknown, "replicaset/web is waiting"),
+        ("2", Verdict::Safe, "db-0"),
+    ] {
+        let prediction = drain(|items| {
+            items.push_mut(controller(&stateless("web", "")))["status"] = json!({"replicas": 0});
+            items.push(policy(
+                "ResourceQuota",
+                json!({"hard": {"pods": pods}}),
+                json!({"used": {"pods": "1"}}),
+            ));
+        });
+        assert_verdict(prediction, verdict, reason);
+    }
+}
+
+#[test]
+fn a_pod_level_limit_is_a_request_only_if_no_container_has_one() {
+    for (requests, verdict) in [
+        (json!({"cpu": "500m"}), Verdict::Safe),
+        (json!({}), Verdict::Unsafe),
+    ] {
+        let prediction = drain(|items| {
+            items[POD]["spec"]["resources"] = json!({"limits": {"cpu": "2"}});
+            items[POD]["spec"]["containers"][0]["resources"]["requests"] = requests;
+        });
+        assert_safe_or_unsafe(prediction, verdict, "insufficient resources");
+    }
+}
+
+#[test]
+fn a_statefulset_pod_is_recreated_with_its_name_label() {
+    let selector = json!({"matchLabels": {"statefulset.kubernetes.io/pod-name": "db-0"}});
+    let prediction = drain(|items| {
+        let set = controller(&items[POD]);
+        items[POD]["metadata"]["labels"]["statefulset.kubernetes.io/pod-name"] = "db-0".into();
+        items.push_mut(stateless("guard", "b"))["spec"]["affinity"]["podAntiAffinity"][REQUIRED] =
+            json!([{"topologyKey": "rack", "labelSelector": selector}]);
+        items.push(set);
+    });
+    assert_verdict(prediction, Verdict::Unsafe, "anti-affinity");
+}
+
+#[test]
+fn a_scale_up_is_inconclusive_if_allowed_topologies_has_several_keys() {
+    let input = recorded_dump("what-if-scale-down-deletes-pvc").replace(
+        "\n  kind: StorageClass\n",
+        "\n  kind: StorageClass\n  allowedTopologies:\n  - matchLabelExpressions:\n    \
+         - {key: topology.kubernetes.io/zone, values: [zone-1]}\n    - {key: pool, values: [fast]}\n",
+    );
+    let prediction = what_if(&read(&input), &scale("shop24", 3), Lang::En).unwrap();
+    assert_verdict(prediction, Verdict::Unknown, "allowedTopologies");
+}
+
+#[test]
+fn scaling_counts_the_replicas_from_the_start_ordinal() {
+    for start in [1, 100_000] {
+        let name = |position: u32| format!("db-{}", start + position);
+        let input = recorded_dump("what-if-scale-down-deletes-pvc")
+            .replace("db-1", &name(1))
+            .replace("db-0", &name(0))
+            .replace(
+                "podManagementPolicy:",
+                &format!("ordinals: {{start: {start}}}\n    podManagementPolicy:"),
+            );
+        let scale_to = |count| what_if(&read(&input), &scale("shop24", count), Lang::En).unwrap();
+
+        let down = scale_to(1);
+        // The PV of the second replica.
+        assert_eq!(
+            down.deletes,
+            ["pv/pvc-7d922eee-1a37-4ec2-81bf-8aa19ac3512e"]
+        );
+        assert!(down.pods.is_empty() && down.unknown.is_empty(), "{down:#?}");
+        assert_verdict(
+            scale_to(3),
+            Verdict::Safe,
+            &format!("{} would run", name(2)),
+        );
+    }
+}
+
+#[test]
+fn a_pod_that_a_deployment_would_add_is_named_after_the_deployment() {
+    let observed = read(&recorded_dump("what-if-safe-lose-share"));
+    let action = Action::Scale {
+        namespace: String::new(),
+        kind: Kind::Deployment,
+        name: "web".into(),
+        replicas: 2,
+    };
+    let prediction = what_if(&observed, &action, Lang::En).unwrap();
+    assert_eq!(
+        prediction.pods[0].display_name(Lang::En),
+        "shop27/web (new pod)"
+    );
+    assert_verdict(
+        prediction,
+        Verdict::Safe,
+        "a new pod of Deployment web would run",
+    );
+}
+
+#[test]
+fn a_scale_down_states_that_no_autoscaler_reacts() {
+    assert_eq!(
+        predict(&scale("shop", 0), |_| ()).assumptions,
+        ["No autoscaler responds to the change."]
+    );
+}

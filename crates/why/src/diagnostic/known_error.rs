@@ -1,0 +1,312 @@
+//! Presents a rule of the catalog as the root cause of a [`Diagnostic`].
+
+use super::action::Action;
+use super::{Cause, Diagnostic, Fix, LocalizedConfirmation, ManualStep, Reason};
+use crate::evidence::KnownError;
+use tsunagu_convert::shell::{is_object_name, with_cluster_options};
+use crate::simulation::Resolution;
+use tsunagu_convert::text::{Text, join_lines, localized};
+use tsunagu_catalog::{Fault, Operation, Persistence, Rule, Translation};
+use tsunagu_i18n::Lang;
+use tsunagu_kubectl::observed::{Kind, Observation, ObservedState, non_empty};
+use tsunagu_model::cluster::{self, Command};
+
+/// Converts a text of the catalog.
+pub(crate) fn translated(translation: &Translation) -> Text {
+    Text {
+        ja: translation.ja.clone(),
+        en: translation.en.clone(),
+    }
+}
+
+impl Cause {
+    /// Returns the cause that a rule implies.
+    pub(crate) fn of_rule(rule: &Rule) -> Cause {
+        Cause::of_failure(rule.operation, rule.fault)
+    }
+
+    /// Returns the cause that a failed operation implies.
+    pub(crate) fn of_failure(operation: Operation, fault: Option<Fault>) -> Cause {
+        match (fault, operation) {
+            (Some(Fault::VolumeLimit), _) => Cause::TooManyVolumes,
+            (Some(Fault::DriverMissing), _) | (_, Operation::StartDriver) => Cause::DriverMissing,
+            (Some(Fault::EtcdNoSpace), _) => Cause::EtcdNoSpace,
+            (Some(Fault::EtcdDataDamaged), _) => Cause::EtcdDataDamaged,
+            (Some(Fault::QuorumLost), _) => Cause::QuorumLost,
+            (_, Operation::Etcd) => Cause::EtcdUnhealthy,
+            (Some(Fault::WrongTopology), Operation::Schedule | Operation::Attach) => {
+                Cause::ZoneConflict
+            }
+            (_, Operation::Schedule) => Cause::Unschedulable,
+            (_, Operation::Provision | Operation::Restore) => Cause::ProvisioningFailed,
+            (_, Operation::Bind) => Cause::NoMatchingVolume,
+            (_, Operation::Attach) => Cause::AttachFailed,
+            (_, Operation::Mount | Operation::StartContainer) => Cause::MountFailed,
+            (_, Operation::UseVolume) => Cause::FailsInContainer,
+            (_, Operation::Expand) => Cause::Resize,
+            (_, Operation::Unmount | Operation::Detach) => Cause::DetachFailed,
+            (_, Operation::Delete) => Cause::Finalizer,
+            (_, Operation::Snapshot) => Cause::SnapshotFailed,
+            (_, Operation::AnyDriverCall) => Cause::DriverError,
+            (_, Operation::Apply) => Cause::ChangeRefused,
+        }
+    }
+}
+
+impl Diagnostic {
+    /// Makes a known error the root cause: sets the headline, and adds the quoted message to the
+    /// causal chain. The fix of any previous known error is removed.
+    pub(crate) fn set_known_error(&mut self, error: KnownError, objects: Vec<String>) {
+        if let Some(previous) = &self.known_error {
+            let fix = translated(&previous.rule().fix);
+            self.fixes.retain(|other| other.description != fix);
+        }
+        let rule = error.rule();
+        let summary = translated(&rule.summary);
+        let object = &self.object;
+        let Text { ja, en } = &summary;
+        // An object whose name is not in the input appears as `pod/?`.
+        let is_named = object.contains('/') && !object.ends_with('?');
+        let headline = if is_named {
+            localized!("{object}: {ja}", "{object}: {en}")
+        } else {
+            summary.clone()
+        };
+        // If a PV is about to be deleted, keep that warning at the start of the headline.
+        self.headline = if self.deletes.is_empty() {
+            headline
+        } else {
+            self.headline.clone().and(&summary)
+        };
+        self.root_cause = Some(summary);
+        self.cite_known_error(error, objects);
+    }
+
+    /// Replaces the cause, the reasons and the fixes with those of a known error.
+    pub(crate) fn replace_with_known_error(&mut self, error: KnownError) {
+        self.reasons.clear();
+        self.fixes.clear();
+        self.cause = Cause::of_rule(error.rule());
+        self.set_known_error(error, Vec::new());
+        self.add_known_fix();
+    }
+
+    /// Adds a known error to the causal chain, but leaves the headline as it is.
+    pub(crate) fn cite_known_error(&mut self, error: KnownError, objects: Vec<String>) {
+        let quote = &error.quote;
+        let node = objects
+            .iter()
+            .find_map(|object| object.strip_prefix("node/"))
+            // Ignore a name that the user has masked, such as `***`.
+            .filter(|node| node.contains(char::is_alphanumeric));
+        let volume = error
+            .volume
+            .as_ref()
+            .filter(|name| !quote.contains(&format!("\"{name}\"")));
+        let message = match (&error.logged_by, volume, node) {
+            (Some(pod), _, _) => {
+                localized!("Pod {pod} のログ: {quote}", "Log of Pod {pod}: {quote}")
+            }
+            (None, Some(volume), Some(node)) => localized!(
+                "{node} のボリューム {volume}: {quote}",
+                "Volume {volume} on {node}: {quote}"
+            ),
+            (None, Some(volume), None) => {
+                localized!("ボリューム {volume}: {quote}", "Volume {volume}: {quote}")
+            }
+            (None, None, Some(node)) => {
+                localized!("{node} でのエラー: {quote}", "On {node}: {quote}")
+            }
+            (None, None, None) => localized!("メッセージ: {quote}", "Message: {quote}"),
+        };
+        self.reasons.push(Reason {
+            message,
+            objects,
+            lines: vec![error.lines],
+        });
+        self.known_error = Some(error);
+    }
+
+    /// Adds the catalog's fix for the known error, and removes the general advice that it replaces.
+    pub(crate) fn add_known_fix(&mut self) {
+        let Some(rule) = self.rule() else { return };
+        self.fixes.retain(|fix| !is_general_advice(fix));
+        // A fix that prevents data loss stays first.
+        let position = usize::from(!self.deletes.is_empty()).min(self.fixes.len());
+        self.fixes.insert(position, self.fix_of_rule(rule));
+    }
+
+    /// Returns the fix of a rule. It has no commands, and the model cannot simulate it.
+    fn fix_of_rule(&self, rule: &Rule) -> Fix {
+        let risks = self
+            .caution
+            .clone()
+            .into_iter()
+            .chain(rule.risk.as_ref().map(translated));
+        Fix {
+            description: translated(&rule.fix),
+            risk: join_lines(risks),
+            manual: true,
+            manual_steps: vec![ManualStep::Other],
+            ..Fix::default()
+        }
+    }
+
+    /// Returns the catalog rule that identifies the root cause, if any.
+    pub(crate) fn rule(&self) -> Option<&'static Rule> {
+        self.known_error.as_ref().map(KnownError::rule)
+    }
+}
+
+/// Returns whether a fix only tells the user to repair a failing volume operation or container, or
+/// to add a node.
+fn is_general_advice(fix: &Fix) -> bool {
+    let repairs_container = |action: &Action| {
+        matches!(
+            action.manual_effect(),
+            Some(Command::Repair(cluster::Operation::Start(_)))
+        )
+    };
+    let only_repairs_container =
+        !fix.actions.is_empty() && fix.actions.iter().all(repairs_container);
+    only_repairs_container
+        || (fix.commands.is_empty()
+            && matches!(
+                fix.manual_steps[..],
+                [ManualStep::RepairDriver | ManualStep::AddNode]
+            ))
+}
+
+/// Returns the outlook for a known error if the input does not show whether it is still occurring.
+pub(crate) fn uncertain_outlook(rule: &Rule) -> Text {
+    match rule.persistence {
+        Persistence::Transient => localized!(
+            "通常は再試行で解消します。10 分以上続く場合に対処してください。",
+            "A retry usually succeeds. Take action if this continues for over 10 minutes."
+        ),
+        Persistence::Delayed => localized!(
+            "通常は再試行で解消しますが、数時間かかることがあります。",
+            "A retry usually succeeds, but the wait can last several hours."
+        ),
+        Persistence::Permanent => persistent_error_outlook(),
+        Persistence::Unknown => Diagnostic::default_outlook(Resolution::Unknown),
+    }
+}
+
+/// Returns the outlook for an error that needs action unless it has already stopped.
+pub(crate) fn persistent_error_outlook() -> Text {
+    localized!(
+        "このエラーが現在も続いている場合、対処しない限り復旧しません。",
+        "If the error is still occurring, this will not recover without action."
+    )
+}
+
+/// Returns the command that confirms a rule, with its instruction. Placeholders such as `POD_NAME`
+/// are replaced with names from the input where possible. The instruction lists the remaining ones.
+pub(super) fn confirmation(
+    rule: &Rule,
+    diagnostic: &Diagnostic,
+    observed: &ObservedState,
+    lang: Lang,
+) -> LocalizedConfirmation {
+    let values = placeholder_values(diagnostic, observed);
+    // The input is untrusted, so only valid object names are inserted into the shell command.
+    let value_of = |word: &str| {
+        let (_, value) = values.iter().find(|(name, _)| *name == word)?;
+        value.filter(|value| is_object_name(value))
+    };
+    let is_word_char = |c: char| c.is_ascii_alphanumeric() || c == '_';
+    let instruction = rule.confirm.instruction(lang);
+    let mut command = String::new();
+    let mut unfilled = Vec::new();
+    for piece in rule.confirm.command.split_inclusive(|c| !is_word_char(c)) {
+        let (word, separator) = piece.split_at(piece.trim_end_matches(|c| !is_word_char(c)).len());
+        let value = value_of(word);
+        let is_placeholder = values.iter().any(|(name, _)| *name == word);
+        let is_explained = instruction.contains(word) || unfilled.contains(&word);
+        if is_placeholder && value.is_none() && !is_explained {
+            unfilled.push(word);
+        }
+        command.extend([value.unwrap_or(word), separator]);
+    }
+    LocalizedConfirmation {
+        command: with_cluster_options(&command, observed),
+        instruction: format!("{instruction}{}", replacement_hint(&unfilled).get(lang)),
+    }
+}
+
+/// Returns each placeholder that a rule's command can contain, with its value if the input has one.
+fn placeholder_values<'a>(
+    diagnostic: &'a Diagnostic,
+    observed: &'a ObservedState,
+) -> [(&'static str, Option<&'a str>); 7] {
+    let namespace = diagnostic.namespace.as_str();
+    let error = diagnostic.known_error.as_ref();
+    let cited_name = |kind: Kind| {
+        let others = diagnostic
+            .reasons
+            .iter()
+            .rev()
+            .flat_map(|reason| &reason.objects);
+        let mut objects = [&diagnostic.object].into_iter().chain(others);
+        objects.find_map(|object| {
+            let (other_kind, name) = object.split_once('/')?;
+            (other_kind == kind.short_name() && name != "?").then_some(name)
+        })
+    };
+    let pod = cited_name(Kind::Pod).and_then(|name| observed.pods.get(namespace, name));
+    let only_claim = pod.and_then(|pod| {
+        let mut claims = pod.claim_names();
+        claims.next().filter(|_| claims.next().is_none())
+    });
+    let claim_name = cited_name(Kind::Pvc).or(only_claim);
+    let claim = claim_name.and_then(|name| observed.claims.get(namespace, name));
+    // The volume name in a kubelet message may be that of an inline volume rather than a PV.
+    let is_pv = |name: &&str| name.starts_with("pvc-") || observed.volumes.get("", name).is_some();
+    [
+        ("POD_NAME", cited_name(Kind::Pod)),
+        ("PVC_NAME", claim_name),
+        (
+            "PV_NAME",
+            cited_name(Kind::Pv)
+                .or_else(|| error?.volume.as_deref())
+                .filter(is_pv)
+                .or_else(|| non_empty(&claim?.volume)),
+        ),
+        (
+            "NODE_NAME",
+            cited_name(Kind::Node).or_else(|| pod?.node.value().map(String::as_str)),
+        ),
+        (
+            "STORAGE_CLASS",
+            cited_name(Kind::StorageClass).or_else(|| non_empty(&claim?.class)),
+        ),
+        ("STATEFULSET_NAME", cited_name(Kind::StatefulSet)),
+        (
+            "NAMESPACE",
+            Some(namespace)
+                .filter(|name| !name.is_empty())
+                .or_else(|| error?.namespace.as_deref()),
+        ),
+    ]
+}
+
+/// Returns a sentence that asks the user to fill in `placeholders`, ready to be appended to another
+/// sentence. It is empty if there are none.
+fn replacement_hint(placeholders: &[&str]) -> Text {
+    let ja = placeholders.join("、");
+    match placeholders {
+        [] => Text::default(),
+        [only] => localized!(
+            "{ja} は実際の名前に置き換えてください。",
+            " Replace {only} with the actual name."
+        ),
+        [others @ .., last] => {
+            let others = others.join(", ");
+            localized!(
+                "{ja} は実際の名前に置き換えてください。",
+                " Replace {others} and {last} with the actual names."
+            )
+        }
+    }
+}

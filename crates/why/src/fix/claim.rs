@@ -1,0 +1,1034 @@
+//! Plans for a PVC that is not bound or is stuck Terminating. If a plan requires the user to
+//! create an object, the simulation assumes that the object is configured correctly.
+
+use super::simulation::{satisfying_label, working_class};
+use super::{Context, Intent, Plan, Topic};
+use tsunagu_convert::name;
+use crate::diagnostic::action::{Action, ClaimEdit, Manifest, ObjectRef, VolumeRef};
+use crate::evidence::similar_claim;
+use tsunagu_convert::text::{Text, format_list, format_object, format_pods, localized};
+use std::fmt::Display;
+use tsunagu_kubectl::observed::{
+    self, Claim, ClaimStatus, Fact, Observation, Pod, PodStatus, StorageClass, VolumeMode,
+    VolumeStatus, is_multi_node, non_empty, text,
+};
+use tsunagu_kubectl::placeholder;
+use tsunagu_model::cluster::observed::{Node, Volume};
+use tsunagu_model::cluster::{
+    self, Blocker, ClaimId, ClaimSpec, Command, Goal, Operation, PodSpec, Rule, VolumeId,
+    VolumeSpec,
+};
+use tsunagu_model::names::{Name, NodeId};
+use tsunagu_model::volume::{ReclaimPolicy, VolumeBindingMode};
+
+/// The largest edit distance at which a StorageClass name counts as a typo of another.
+const MAX_TYPO_DISTANCE: usize = 2;
+
+impl<'a> Context<'a> {
+    /// Appends fixes to `plans` if `blocker` involves a PVC that is missing, unbound, Lost,
+    /// Terminating or waiting for a file system resize, or a bound PV that is being deleted.
+    pub(super) fn propose_for_claim(&self, blocker: &Blocker, plans: &mut Vec<Plan>) {
+        let world = &self.outcome.world;
+        if blocker.rule == Rule::ClaimMissing {
+            plans.extend(self.create_missing_claim(blocker));
+            return;
+        }
+        let Some(id) = self.claim_to_fix(blocker) else {
+            return;
+        };
+        if blocker.rule == Rule::VolumeBound {
+            plans.extend(self.migrate_data(blocker, id));
+            return;
+        }
+        let (Some(claim), Some(simulated)) = (self.claim(id), world.claim(id)) else {
+            return;
+        };
+        let spec = &simulated.spec;
+        if let Some(mismatch) = self.outcome.volume_mismatch(blocker) {
+            self.propose_for_volume_mismatch(claim, spec, mismatch, plans);
+            return;
+        }
+        let class = text(&claim.class).unwrap_or_default();
+        let is_static = self
+            .cluster()
+            .classes
+            .get("", class)
+            .is_some_and(StorageClass::is_static);
+        let has_no_classes = self.input.lists(observed::Kind::StorageClass)
+            && self.input.classes.iter().next().is_none();
+
+        match blocker.rule {
+            Rule::StorageClassNotFound => {
+                let best = self.best_class(claim, |_| true);
+                plans.extend(self.reprovision(
+                    claim,
+                    best,
+                    localized!("既存の StorageClass", "an existing StorageClass"),
+                ));
+                let description = match best {
+                    Some(best) if strsim::osa_distance(class, best) <= MAX_TYPO_DISTANCE => {
+                        localized!(
+                            "{class} という名前が正しい場合は、その名前の StorageClass を作成する。",
+                            "If the name {class} is correct, create a StorageClass with that name."
+                        )
+                    }
+                    _ => localized!(
+                        "{class} という名前の StorageClass を作成する。",
+                        "Create a StorageClass named {class}."
+                    ),
+                };
+                if let Some(new_class) = spec.class.clone().and_then(working_class) {
+                    let create = Action::manual(Command::CreateStorageClass(new_class));
+                    plans.push(Plan::new(description, [create]));
+                }
+            }
+            Rule::NoStorageClass if has_no_classes && !claim.classless => {
+                plans.extend(install_provisioner())
+            }
+            Rule::NoStorageClass => {
+                let best = self.best_class(claim, |_| true);
+                plans.extend(self.reprovision(
+                    claim,
+                    best,
+                    localized!(
+                        "storageClassName に既存の StorageClass",
+                        "storageClassName set to an existing StorageClass"
+                    ),
+                ));
+                if self.input.default_class().is_none() && !claim.classless {
+                    let class = best.and_then(|name| self.input.classes.get("", name));
+                    plans.extend(
+                        class.map_or_else(install_provisioner, |class| {
+                            Some(set_default_class(class))
+                        }),
+                    );
+                }
+            }
+            Rule::NoVolumeToBind if !is_static => {
+                let wanted = localized!(
+                    "allowedTopologies に一致するノードがある StorageClass",
+                    "a StorageClass whose allowedTopologies match at least one node"
+                );
+                plans.extend(self.reprovision(claim, None, wanted));
+            }
+            Rule::VolumeLost if world.is_claim_lost(id) => {
+                self.propose_for_lost_claim(claim, spec, plans)
+            }
+            Rule::NoVolumeToBind | Rule::NoProvisioner | Rule::VolumeLost => {
+                plans.extend(create_volume(spec))
+            }
+            Rule::SelectorUnsupported => plans.extend(self.reprovision(
+                claim,
+                None,
+                localized!("空の selector", "its selector removed"),
+            )),
+            Rule::WaitForFirstConsumer | Rule::FileSystemResizePending => {
+                let plan = match self.consumers(claim).next() {
+                    Some(pod) if pod.node_name().is_none() => None,
+                    Some(pod) => ObjectRef::from_object(pod)
+                        .find_pod(world)
+                        .and_then(|id| self.remove_node_name(id)),
+                    None => start_consumer(claim, spec),
+                };
+                plans.extend(plan);
+            }
+            Rule::ClaimInUse | Rule::ClaimTerminating => {
+                self.propose_for_terminating_claim(id, claim, plans)
+            }
+            _ => {}
+        }
+    }
+
+    /// Returns a note if `actions` give the diagnosed PVC a `WaitForFirstConsumer` StorageClass and
+    /// no simulated pod uses the PVC. The time until it binds is then unknown.
+    pub(super) fn first_consumer_note(&self, actions: &[Action]) -> Option<Text> {
+        let Goal::Claim(id) = self.outcome.goal else {
+            return None;
+        };
+        let class = actions.iter().find_map(|action| match action.inner() {
+            Action::Create(Manifest::Claim(_, ClaimEdit::Provision(class)))
+            | Action::SetDefaultClass(class) => self.input.classes.get("", class),
+            _ => None,
+        })?;
+        let is_unused = self.consumers(self.claim(id)?).next().is_none();
+        let name = &class.meta.name;
+        (is_unused && has_delayed_binding(class)).then(|| {
+            localized!(
+                "StorageClass {name} は WaitForFirstConsumer のため、PVC は、それを使う Pod がスケジュールされるまで Pending のままです。",
+                "StorageClass {name} uses WaitForFirstConsumer, so the PVC stays Pending until a pod that uses it is scheduled."
+            )
+        })
+    }
+
+    /// Returns the PVC that `blocker` refers to, or else the first PVC of its pod that is Lost,
+    /// unbound or Terminating.
+    fn claim_to_fix(&self, blocker: &Blocker) -> Option<ClaimId> {
+        let world = &self.outcome.world;
+        let is_blocked =
+            |claim: &cluster::Claim| !claim.bound || claim.deletion_requested_at.is_some();
+        blocker.refs.claim.or_else(|| {
+            self.outcome
+                .claims(blocker)
+                .find(|id| world.is_claim_lost(*id) || world.claim(*id).is_some_and(is_blocked))
+        })
+    }
+
+    /// Returns the best StorageClass for a PVC, among those that can provision it and for which
+    /// `is_allowed` returns `true`. A class whose name the PVC appears to misspell comes first,
+    /// followed by the default class.
+    fn best_class(
+        &self,
+        claim: &Claim,
+        is_allowed: impl Fn(&StorageClass) -> bool,
+    ) -> Option<&'a str> {
+        let distance = |class: &StorageClass| {
+            let missing = non_empty(&claim.class)
+                .filter(|wanted| self.input.classes.get("", wanted).is_none());
+            let distance = missing.map(|wanted| strsim::osa_distance(wanted, &class.meta.name));
+            distance.filter(|distance| *distance <= MAX_TYPO_DISTANCE)
+        };
+        let driver = |class: &StorageClass| self.input.drivers.get("", text(&class.provisioner)?);
+        // Assume that a class provides file shares if it needs no attachment (which rules out block
+        // storage) and binds immediately (which rules out node-local storage).
+        let is_shareable = |class: &StorageClass| {
+            let mut volumes = self
+                .input
+                .volumes
+                .iter()
+                .filter(|volume| text(&volume.class) == Some(&class.meta.name));
+            let is_file_share = driver(class)
+                .is_some_and(|driver| driver.attach_required == Some(false))
+                && !has_delayed_binding(class);
+            is_file_share
+                || volumes.any(|volume| {
+                    is_multi_node(&volume.modes) && !volume.volume_mode.is(VolumeMode::Block)
+                })
+        };
+        let classes = self
+            .input
+            .classes
+            .iter()
+            .filter(|class| !class.is_static() && is_allowed(class));
+        let classes = classes.filter(|class| {
+            !is_multi_node(&claim.modes) || is_shareable(class) || distance(class).is_some()
+        });
+        let default = self.input.default_class().map(|class| &class.meta.name);
+        let best = classes.min_by_key(|class| {
+            (
+                distance(class).unwrap_or(usize::MAX),
+                default != Some(&class.meta.name),
+                driver(class).is_none(),
+                !has_delayed_binding(class),
+            )
+        });
+        best.map(|class| class.meta.name.as_str())
+    }
+
+    /// Recreates a PVC so that it gets a new volume of `class`. If `class` is `None`, the
+    /// user has to edit the PVC manually, and `wanted` completes "Recreate the PVC with …".
+    fn reprovision(&self, claim: &'a Claim, class: Option<&str>, wanted: Text) -> Option<Plan> {
+        let Text { ja, en } = class.map_or(wanted, |class| {
+            localized!("StorageClass {class}", "StorageClass {class}")
+        });
+        let name = claim.name();
+        let object = ObjectRef::from_object(claim);
+        let in_tree = class
+            .and_then(|name| self.input.classes.get("", name))
+            .and_then(in_tree_warning);
+        let class = class.map_or_else(new_object_name, String::from);
+        let description = localized!(
+            "{ja} を指定して PVC {name} を再作成する。",
+            "Recreate PVC {name} with {en}."
+        );
+        if let Some(mut plan) = self.reprovision_from_template(claim, &class, description.clone()) {
+            plan.warn_about(Topic::Caution, in_tree);
+            return Some(plan);
+        }
+        let manifest = Manifest::Claim(object.clone(), ClaimEdit::Provision(class));
+        let steps = [
+            Action::Save(manifest.clone()),
+            Action::DeleteClaim(object),
+            Action::Create(manifest),
+        ];
+        let mut plan = Plan::new(
+            description,
+            [check_unchanged(claim)].into_iter().chain(steps),
+        );
+        plan.warn_about(Topic::Caution, in_tree);
+        if self.is_ephemeral(claim) {
+            plan.omit_commands();
+            plan.description = plan.description.and(&localized!(
+                "この PVC はエフェメラルボリュームのものなので、Pod の volumeClaimTemplate を変更して Pod を再作成します。",
+                "The PVC belongs to an ephemeral volume, so make the change in the pod's volumeClaimTemplate and recreate the pod."
+            ));
+        } else if self.may_have_template(claim) {
+            plan.omit_commands();
+            // A Lost PVC needs only a new volume, which the unchanged template provides.
+            if !claim.status.is(ClaimStatus::Lost) {
+                plan.description = plan.description.and(&localized!(
+                    "StatefulSet やオペレーターが PVC を管理している場合は、先に PVC のテンプレートに同じ変更を加えます。そうしないと、PVC は元の設定で再作成されます。",
+                    "If a StatefulSet or an operator manages the PVC, make the same change in its PVC template first, or the PVC will be recreated unchanged."
+                ));
+                plan.notes.push(localized!(
+                    "StatefulSet の volumeClaimTemplates を変更するには、--cascade=orphan で Pod を残したまま StatefulSet を削除し、再作成します。",
+                    "To change a StatefulSet's volumeClaimTemplates, delete the StatefulSet with --cascade=orphan, which keeps its pods running, and create it again."
+                ));
+            }
+        }
+        Some(plan)
+    }
+
+    /// Handles a driver that rejects a multi-node access mode. Retrying does not help, because
+    /// access modes are immutable.
+    pub(super) fn replace_unsupported_class(&self, id: ClaimId, error: &str) -> Option<Plan> {
+        // Look for the terms of the CSI specification, `VolumeCapability.AccessMode.MULTI_NODE_*`.
+        // The first term matches both "capability" and "capabilities".
+        let error = error.to_lowercase().replace([' ', '_', '-'], "");
+        let rejected = ["volumecapabilit", "accessmode", "multinode"]
+            .iter()
+            .any(|term| error.contains(term));
+        let claim = self
+            .claim(id)
+            .filter(|claim| rejected && is_multi_node(&claim.modes))?;
+        let current = self
+            .input
+            .classes
+            .get("", text(&claim.class).unwrap_or_default());
+        let other_driver = |class: &StorageClass| {
+            current.is_some_and(|current| text(&current.provisioner) != text(&class.provisioner))
+        };
+        let wanted = localized!(
+            "複数ノードに対応する StorageClass",
+            "a StorageClass that supports multi-node access"
+        );
+        let mut plan = self.reprovision(claim, self.best_class(claim, other_driver), wanted)?;
+        plan.warn(localized!(
+            "複数ノードに対応する StorageClass は通常ファイル共有で、ブロックストレージとは性能やロックの動作が異なります。1 ノードで足りるなら、代わりに ReadWriteOnce にしてください。",
+            "A StorageClass with multi-node access usually provides a file share, whose performance and locking differ from those of block storage. If only one node needs the volume, request ReadWriteOnce instead."
+        ));
+        Some(plan)
+    }
+
+    /// Returns whether the PVC may come from a template, in which case a controller would recreate
+    /// it unchanged. A name such as `data-web-0` suggests a StatefulSet, and is enough if the input
+    /// does not show the owner of any pod that uses the PVC.
+    fn may_have_template(&self, claim: &'a Claim) -> bool {
+        let has_ordinal = claim
+            .name()
+            .rsplit_once('-')
+            .is_some_and(|(_, last)| last.parse::<u32>().is_ok());
+        claim.owner.is_some()
+            || self.template_consumer(claim).is_some()
+            || (has_ordinal
+                && self
+                    .consumers(claim)
+                    .all(|pod| self.input_owner(pod).is_none()))
+    }
+
+    /// Returns whether the PVC belongs to a generic ephemeral volume.
+    fn is_ephemeral(&self, claim: &'a Claim) -> bool {
+        self.consumers(claim)
+            .any(|pod| pod.ephemeral.contains(&claim.meta.name))
+    }
+
+    /// Makes a StatefulSet recreate a PVC, along with the PVCs of other replicas that are Pending
+    /// with the same StorageClass. Returns `None` if the PVC does not come from a simulated
+    /// `volumeClaimTemplates` entry.
+    fn reprovision_from_template(
+        &self,
+        claim: &'a Claim,
+        class: &str,
+        description: Text,
+    ) -> Option<Plan> {
+        let world = self.outcome.forecast.world();
+        let consumer = self.template_consumer(claim)?;
+        let workload = self.workload(consumer)?;
+        let id = workload.pod.find_pod(world)?;
+        let set = workload.object.name.clone();
+        let templates = &world
+            .workload(world.pod(id)?.owner?.workload)?
+            .spec
+            .claim_templates;
+        let claim_name =
+            |template: &ClaimSpec, pod: &Pod| format!("{}-{}", template.name, pod.name());
+        let (index, template) = templates
+            .iter()
+            .enumerate()
+            .find(|(_, candidate)| claim_name(candidate, consumer) == claim.meta.name)?;
+        let manifest = self.input.stateful_sets.get(&claim.meta.namespace, &set);
+        let declared = manifest.and_then(|set| set.claim_templates.get(index));
+
+        let affected = self.replicas(id).filter_map(|(_, pod)| {
+            let other = self
+                .cluster()
+                .claims
+                .get(&claim.meta.namespace, &claim_name(template, pod))?;
+            let same_problem =
+                other.status.is(ClaimStatus::Pending) && text(&other.class) == text(&claim.class);
+            (same_problem || other.meta.name == claim.meta.name).then_some((pod, other))
+        });
+        let affected: Vec<_> = affected.collect();
+        let mut plan = Plan::new(
+            description,
+            affected.iter().map(|(_, claim)| check_unchanged(claim)),
+        );
+        if template.class != name(class) {
+            plan.actions.push(Action::SetTemplateClass {
+                workload,
+                index,
+                class: class.into(),
+            });
+            plan.description = plan.description.and(&localized!(
+                "volumeClaimTemplates は変更できないため、StatefulSet {set} も再作成します(--cascade=orphan により、実行中の Pod は残ります)。",
+                "Because volumeClaimTemplates are immutable, also recreate StatefulSet {set} (--cascade=orphan keeps its pods running)."
+            ));
+        }
+        for (pod, claim) in affected {
+            plan.actions.extend([
+                Action::DeleteClaim(ObjectRef::from_object(claim)),
+                Action::DeletePod(ObjectRef::from_object(pod)),
+            ]);
+        }
+        // Exact commands need the name of a real StorageClass and the position of the template in
+        // the StatefulSet's manifest.
+        if placeholder::is_placeholder(class)
+            || declared.is_none_or(|declared| declared.meta.name != template.name.as_str())
+        {
+            plan.omit_commands();
+        }
+        Some(plan)
+    }
+
+    /// Returns plans that replace a volume in the wrong topology with a new one. If the pod has
+    /// several volumes, only those whose topology is in the input are considered.
+    pub(super) fn replace_volumes(&self, blocker: &Blocker) -> impl Iterator<Item = Plan> {
+        let claims: Vec<_> = self
+            .outcome
+            .claims(blocker)
+            .filter_map(|id| self.claim(id))
+            .collect();
+        let is_only_claim = claims.len() == 1;
+        claims.into_iter().filter_map(move |claim| {
+            let volume = text(&claim.volume).and_then(|name| self.input.volumes.get("", name));
+            if !is_only_claim && volume.is_none_or(|volume| volume.topology.is_none()) {
+                return None;
+            }
+            // The deletion would hang if another pod uses the PVC. Suggest commands only if the
+            // input proves that no scheduled pod does.
+            let mut others = self.input.pods.iter().filter(|pod| {
+                pod.node_name().is_some() && pod.meta.namespace == claim.meta.namespace
+            });
+            let unused = self.input.lists(observed::Kind::Pod)
+                && others.all(|pod| pod.claims.is_some() && !pod.mounts(claim.name()));
+            let wanted = localized!(
+                "WaitForFirstConsumer の StorageClass",
+                "a WaitForFirstConsumer StorageClass"
+            );
+            let class = if unused {
+                self.best_class(claim, has_delayed_binding)
+            } else {
+                None
+            };
+            self.reprovision(claim, class, wanted)
+        })
+    }
+
+    /// Proposes to restore the PV of a Lost PVC, or to start over with an empty volume.
+    fn propose_for_lost_claim(&self, claim: &'a Claim, spec: &ClaimSpec, plans: &mut Vec<Plan>) {
+        let Some(restore) = create_volume(spec) else {
+            return;
+        };
+        let description = localized!(
+            "ストレージ側にボリュームが残っていれば、同じ名前で PV を再作成する。",
+            "If the backing volume still exists, recreate its PV with the same name."
+        );
+        plans.push(Plan {
+            description,
+            ..restore
+        });
+
+        let wanted = localized!(
+            "空の spec.volumeName",
+            "spec.volumeName removed, so that it can bind to a new volume"
+        );
+        let Some(mut plan) = self.reprovision(claim, None, wanted) else {
+            return;
+        };
+        let holders = self
+            .consumers(claim)
+            .filter(|pod| pod.node_name().is_some());
+        plan.actions.splice(
+            ..0,
+            holders.map(|pod| Action::DeletePod(ObjectRef::from_object(pod)).without_command()),
+        );
+        let running = self.input.pods.iter().filter(|pod| {
+            pod.status.is(PodStatus::Running)
+                && pod.meta.may_be_in(&claim.meta.namespace)
+                && pod.mounts(claim.name())
+        });
+        let names: Vec<&str> = running.map(Pod::name).collect();
+        if !names.is_empty() {
+            let (names, pods) = (format_list(&names), format_pods(&names));
+            let rescue = localized!(
+                "ボリュームがまだマウントされている間に、{names} から必要なデータをコピーする。PVC を削除できるよう、その PVC を使う Pod をすべて停止する。",
+                "Copy any data that you need out of {pods} while the volume is still mounted. Stop all pods that use the PVC so that it can be deleted."
+            );
+            plan.description = rescue.then(&plan.description);
+        }
+        plan.warn(localized!(
+            "PVC を再作成しても、データは戻りません。空のボリュームにバックアップから復元する必要があります。",
+            "Recreating the PVC does not bring back its data. You have to start with an empty volume and restore a backup."
+        ));
+        plans.push(Plan {
+            intent: Intent::AbandonVolume,
+            ..plan
+        });
+    }
+
+    /// Handles a Terminating PVC. A deletion cannot be canceled, so the plans complete it. The
+    /// `protection` module later adds the steps that retain the PV and rebind it to a new PVC.
+    fn propose_for_terminating_claim(&self, id: ClaimId, claim: &'a Claim, plans: &mut Vec<Plan>) {
+        let name = claim.name();
+        let finalize = Operation::FinalizeClaim(id);
+        let holders: Vec<&Pod> = self
+            .consumers(claim)
+            .filter(|pod| pod.node_name().is_some())
+            .collect();
+        let mut actions: Vec<_> = holders
+            .iter()
+            .map(|pod| Action::DeletePod(ObjectRef::from_object(*pod)))
+            .collect();
+        if holders.is_empty() || self.outcome.hypothesis.failure(finalize).is_some() {
+            let description = localized!(
+                "PVC {name} を使う Pod をすべて停止して、削除を完了させる。",
+                "Stop all pods that use PVC {name} so that its deletion can complete."
+            );
+            actions.insert(0, Action::manual(Command::Repair(finalize)));
+            plans.push(Plan::new(description, actions));
+            return;
+        }
+
+        let names: Vec<_> = holders.iter().map(|pod| pod.name()).collect();
+        let (names, pods) = (format_list(&names), format_pods(&names));
+        let description = localized!(
+            "{names} を削除して、PVC {name} の削除を完了させる。",
+            "Delete {pods} so that the deletion of PVC {name} can complete."
+        );
+        let delete = Plan::new(description, actions.clone());
+        let world = &self.outcome.world;
+        let holder_ids = || {
+            holders
+                .iter()
+                .filter_map(|pod| ObjectRef::from_object(*pod).find_pod(world))
+        };
+        let is_unreachable = |id: &NodeId| {
+            world
+                .node(*id)
+                .is_some_and(|node| !node.is_ready() && node.removed_at.is_none())
+        };
+        let unreachable_node = holder_ids()
+            .filter_map(|id| world.pod(id)?.node_id())
+            .find(is_unreachable);
+        if let Some(node) = unreachable_node {
+            let recoveries = self.recover_node(&self.outcome.node(node).meta.name);
+            plans.extend(recoveries.map(|recovery| delete.clone().then(recovery)));
+            return;
+        }
+        for pod in holder_ids() {
+            let is_stuck_unmounting = self.propose_for_stuck_unmount(pod, plans);
+            if is_stuck_unmounting {
+                return;
+            }
+        }
+
+        plans.push(delete);
+        if self.outcome.goal == Goal::Claim(id) {
+            let description = localized!(
+                "PVC もデータも不要であれば、{names} を削除する。",
+                "If you no longer need the PVC or its data, delete {pods}."
+            );
+            // Omit the commands if they would delete a pod that has no controller to recreate it.
+            if holders
+                .iter()
+                .any(|pod| !pod.is_finished() && pod.controller().is_none())
+            {
+                actions = actions.into_iter().map(Action::without_command).collect();
+            }
+            plans.push(Plan {
+                intent: Intent::FinishDeletion,
+                ..Plan::new(description, actions)
+            });
+        }
+    }
+
+    /// Handles a PV that was deleted while it is still bound.
+    fn migrate_data(&self, blocker: &Blocker, id: ClaimId) -> Option<Plan> {
+        let volume = self.outcome.objects(&blocker.refs).volume;
+        let claim = text(&volume.claim)?.trim_start_matches('/');
+        let mut plan = Plan::new(
+            localized!(
+                "PVC {claim} のデータを新しい PVC にコピーし、コピーが完了したら元の PVC を削除する。",
+                "Copy the data from PVC {claim} to a new PVC, and delete the original PVC when the copy is complete."
+            ),
+            [Action::manual(Command::DeleteClaim(id))],
+        );
+        plan.warn(localized!(
+            "Terminating の PV の削除は取り消せません。現在の Pod が停止すると、このボリュームは再アタッチできません。",
+            "The deletion of a Terminating PV cannot be canceled. Once the pods that use it stop, the volume cannot be attached again."
+        ));
+        Some(plan)
+    }
+
+    /// Creates a pod's missing PVC, and rebinds it if its PV still exists.
+    fn create_missing_claim(&self, blocker: &Blocker) -> Option<Plan> {
+        let world = &self.outcome.world;
+        let pod = &world.pod(blocker.refs.pod?)?.spec;
+        let missing = pod
+            .claims
+            .iter()
+            .find(|name| world.claim_named(&pod.namespace, name).is_none())?;
+        // If the input still has the PVC, it was deleted during the simulation. Only wait for that
+        // deletion, because the `protection` module adds the steps that recreate the PVC.
+        let old_claim = self
+            .cluster()
+            .claims
+            .get(pod.namespace.as_str(), missing.as_str());
+        if old_claim.is_some_and(|claim| !self.is_unbound(claim)) {
+            return Some(Plan::new(
+                localized!(
+                    "PVC {missing} の削除が完了するのを待つ。",
+                    "Wait until PVC {missing} has been deleted."
+                ),
+                [],
+            ));
+        }
+        let claim = ObjectRef {
+            kind: observed::Kind::Pvc,
+            namespace: pod.namespace.to_string(),
+            name: missing.to_string(),
+        };
+        let create = [Action::CreateMissingClaim(claim.clone())];
+        let observed_pod = self.pod(blocker.refs.pod?);
+        if observed_pod.is_some_and(|pod| pod.ephemeral.contains(&claim.name)) {
+            let description = localized!(
+                "エフェメラルボリュームの PVC を Kubernetes が作成できるよう、Pod の FailedBinding イベントにあるエラーを解消する。",
+                "Fix the error in the pod's FailedBinding event, so that Kubernetes can create the PVC for the ephemeral volume."
+            );
+            return Some(Plan::new(description, create));
+        }
+        let Some(volume) = self
+            .input
+            .former_volume(pod.namespace.as_str(), missing.as_str())
+        else {
+            let similar = observed_pod
+                .and_then(|pod| similar_claim(self.input, &pod.meta.namespace, &claim.name));
+            let Text { ja, en } = self.correct_claim_name(observed_pod);
+            let description = match similar.map(Claim::name) {
+                Some(similar) => localized!(
+                    "Pod が使うべき PVC が {similar} であれば、{ja}。そうでなければ、Pod と同じ Namespace に PVC {missing} を作成する。",
+                    "If the pod is meant to use PVC {similar}, {en}. Otherwise, create PVC {missing} in the pod's namespace."
+                ),
+                None => localized!(
+                    "Pod と同じ Namespace に PVC {missing} を作成する。名前が誤っている場合は、{ja}。",
+                    "Create PVC {missing} in the pod's namespace. If that name is wrong, {en}."
+                ),
+            };
+            let mut plan = Plan::new(description, create);
+            plan.warn(localized!(
+                "見つからない PVC を新しく作成すると、Pod には空のボリュームが割り当てられます。Pod に既存のデータが必要な場合は、そのデータがある PVC を使用してください。",
+                "Creating the missing PVC gives the pod an empty volume. If the pod needs existing data, use the PVC that holds that data."
+            ));
+            return Some(plan);
+        };
+        let deleting =
+            volume.status.is(VolumeStatus::Released) && !volume.reclaim.is(ReclaimPolicy::Retain);
+        let volume = volume.meta.name.clone();
+        if deleting {
+            let description = localized!(
+                "PV {volume} の再クレームポリシーを Retain にして、再バインドする。この PV は削除中ですが、まだ PVC {missing} のデータが残っている可能性があります。",
+                "Set the reclaim policy of PV {volume} to Retain, and then rebind it. The PV is being deleted, but may still hold the data from PVC {missing}."
+            );
+            let retain = Action::RetainVolume(VolumeRef {
+                name: volume,
+                claim,
+            });
+            let actions = [retain]
+                .into_iter()
+                .chain(create.map(Action::without_command));
+            return Some(Plan {
+                notes: vec![super::rebind_instructions()],
+                ..Plan::new(description, actions)
+            });
+        }
+        let description = localized!(
+            "PVC {missing} を再作成し、データが残っている PV {volume} に再バインドする。",
+            "Recreate PVC {missing} and rebind it to PV {volume}, which still has its data."
+        );
+        if self.cluster().volumes.get("", &volume).is_none() {
+            let manual_steps = create.map(Action::without_command);
+            return Some(Plan {
+                notes: vec![super::rebind_instructions()],
+                ..Plan::new(description, manual_steps)
+            });
+        }
+        Some(Plan::new(
+            description,
+            [Action::RebindReleased(VolumeRef {
+                name: volume,
+                claim,
+            })],
+        ))
+    }
+
+    /// Returns a clause that says how to change a pod's `claimName`, which is immutable.
+    fn correct_claim_name(&self, pod: Option<&Pod>) -> Text {
+        let owner = pod.and_then(|pod| self.input_owner(pod));
+        if matches!(owner, Some(None)) {
+            return localized!(
+                "正しい claimName で Pod を再作成する",
+                "recreate the pod with the correct claimName"
+            );
+        }
+        let Some(workload) = owner.and(pod).and_then(|pod| self.workload(pod)) else {
+            return localized!(
+                "Pod のマニフェストまたはテンプレートの claimName を修正して、Pod を再作成する",
+                "correct claimName in the pod's manifest or template, and recreate the pod"
+            );
+        };
+        let object = format_object(workload.object.kind, &workload.object.name);
+        // By default, a StatefulSet does not update a pod that has never become Ready.
+        if workload.object.kind == observed::Kind::StatefulSet {
+            localized!(
+                "{object} の Pod テンプレートの claimName を修正してから、Pod を削除する",
+                "correct claimName in the pod template of {object}, and then delete the pod"
+            )
+        } else {
+            localized!(
+                "{object} の Pod テンプレートの claimName を修正する",
+                "correct claimName in the pod template of {object}"
+            )
+        }
+    }
+
+    /// Handles a PV that nearly matches the PVC.
+    fn propose_for_volume_mismatch(
+        &self,
+        claim: &'a Claim,
+        spec: &ClaimSpec,
+        (volume_id, observed_volume, rule): (VolumeId, &observed::Volume, Rule),
+        plans: &mut Vec<Plan>,
+    ) {
+        let Some(volume) = self.outcome.world.volume(volume_id) else {
+            return;
+        };
+        let name = &observed_volume.meta.name;
+        let claim_name = claim.name();
+        let is_released = observed_volume.status.is(VolumeStatus::Released);
+        if spec.volume_name.is_none()
+            && let Some(mut plan) = create_volume(spec)
+        {
+            if is_released {
+                let Text { ja, en } = plan.description.uncapitalized();
+                plan.description = localized!(
+                    "PV {name} のデータが不要であれば、{ja}",
+                    "If you do not need the data on PV {name}, {en}"
+                );
+            }
+            plans.push(plan);
+        }
+        if is_released {
+            let description = localized!(
+                "PV {name} の古い claimRef を、PVC {claim_name} に書き換える。データは残ります。",
+                "Update the stale claimRef of PV {name} to refer to PVC {claim_name}. The data on the PV is preserved."
+            );
+            let assign = Action::AssignReleased(VolumeRef {
+                name: name.clone(),
+                claim: ObjectRef::from_object(claim),
+            });
+            plans
+                .push_mut(Plan::new(description, [assign]))
+                .warn(localized!(
+                    "PV {name} を再利用すると、PVC {claim_name} を使う Pod は前の所有者のデータを読み書きできるようになります。",
+                    "Reusing PV {name} lets the pods that use PVC {claim_name} read and overwrite the previous owner's data."
+                ));
+        }
+        let claim_ref = volume.spec.claim_ref.as_ref();
+        let is_reserved = volume.claim.is_none()
+            && claim_ref
+                .is_some_and(|other| other.namespace == spec.namespace && other.name == spec.name);
+        if volume.is_unclaimed() || is_reserved {
+            let VolumeSpec {
+                class,
+                size,
+                access_modes,
+                block,
+                ..
+            } = volume.spec.clone();
+            let matching = ClaimSpec {
+                class,
+                size,
+                access_modes,
+                block,
+                selector: Vec::new(),
+                ..spec.clone()
+            };
+            // For a Released PV, this plan follows the one above, which may be sufficient.
+            let description = if is_released {
+                localized!(
+                    "PVC が Pending のままであれば、PV {name} と同じ StorageClass、サイズ、アクセスモード、volumeMode で再作成する。",
+                    "If the PVC stays Pending, recreate it with the same StorageClass, size, access modes and volume mode as the PV."
+                )
+            } else {
+                let Text { ja, en } = matching_setting(claim, observed_volume, rule);
+                localized!(
+                    "{ja} を指定して PVC {claim_name} を再作成する。",
+                    "Recreate PVC {claim_name} with {en}."
+                )
+            };
+            plans.push(Plan::new(
+                description,
+                [
+                    Action::DeleteClaim(ObjectRef::from_object(claim)).without_command(),
+                    Action::manual(Command::CreateClaim(matching)),
+                ],
+            ));
+        } else if spec.volume_name.is_some() {
+            let cannot_provision = non_empty(&claim.class).is_none_or(|class| {
+                let class = self.input.classes.get("", class);
+                class.is_some_and(StorageClass::is_static)
+            });
+            let wanted = if cannot_provision {
+                localized!(
+                    "空の spec.volumeName と、動的プロビジョニングを行う StorageClass",
+                    "spec.volumeName removed and storageClassName set to a StorageClass that provisions volumes"
+                )
+            } else {
+                localized!(
+                    "空または別の PV の spec.volumeName",
+                    "spec.volumeName removed or set to an available PV"
+                )
+            };
+            if let Some(mut plan) = self.reprovision(claim, None, wanted) {
+                if is_released {
+                    plan.warn(localized!(
+                        "再作成した PVC には別のボリュームが割り当てられるため、Pod は PV {name} のデータなしで起動します。",
+                        "The recreated PVC gets a different volume, so its pods start without the data on PV {name}."
+                    ));
+                }
+                plans.push(plan);
+            }
+        }
+    }
+}
+
+fn has_delayed_binding(class: &StorageClass) -> bool {
+    class.binding.is(VolumeBindingMode::WaitForFirstConsumer)
+}
+
+/// Returns a step that checks that a PVC has not been bound or rebound since the input was
+/// captured. It runs before the PVC is deleted.
+fn check_unchanged(claim: &Claim) -> Action {
+    match non_empty(&claim.volume).filter(|_| !claim.status.is(ClaimStatus::Pending)) {
+        Some(volume) => Action::CheckBound(VolumeRef {
+            name: volume.into(),
+            claim: ObjectRef::from_object(claim),
+        }),
+        None => Action::CheckPending(ObjectRef::from_object(claim)),
+    }
+}
+
+fn set_default_class(storage_class: &StorageClass) -> Plan {
+    let class = storage_class.meta.name.as_str();
+    let description = localized!(
+        "{class} をデフォルトの StorageClass にする。",
+        "Make {class} the default StorageClass."
+    );
+    let mut plan = Plan::new(description, [Action::SetDefaultClass(class.into())]);
+    plan.warn(localized!(
+        "{class} をデフォルトにすると、クラスター内の storageClassName のない PVC は、今後のものも含めてすべて {class} になります。",
+        "Making {class} the default affects every pending or future PVC in the cluster that has no storageClassName."
+    ));
+    plan.warn_about(Topic::Caution, in_tree_warning(storage_class));
+    plan
+}
+
+/// Returns a warning if a StorageClass uses an in-tree provisioner.
+fn in_tree_warning(class: &StorageClass) -> Option<Text> {
+    let name = &class.meta.name;
+    let provisioner = text(&class.provisioner).filter(|name| name.starts_with("kubernetes.io/"))?;
+    Some(localized!(
+        "StorageClass {name} は in-tree のプロビジョナー {provisioner} を使います。現在の Kubernetes では、対応する CSI ドライバーがインストールされていなければ動作しません。",
+        "StorageClass {name} uses the in-tree provisioner {provisioner}. In current versions of Kubernetes, this provisioner works only if the corresponding CSI driver is installed."
+    ))
+}
+
+/// Adds a default StorageClass, for a cluster that may have no provisioner at all.
+fn install_provisioner() -> Option<Plan> {
+    let description = localized!(
+        "CSI ドライバーなどのプロビジョナーがなければインストールし、その StorageClass をデフォルトにする。",
+        "Install a CSI driver or another provisioner if the cluster has none, and make its StorageClass the default."
+    );
+    let create = Action::manual(Command::CreateStorageClass(working_class(
+        new_model_name()?
+    )?));
+    let set_default = Action::SetDefaultClass(new_object_name()).without_command();
+    Some(Plan::new(description, [create, set_default]))
+}
+
+/// Starts a pod that uses the PVC. The simulation also adds a node, so that the pod can be
+/// scheduled.
+fn start_consumer(claim: &Claim, spec: &ClaimSpec) -> Option<Plan> {
+    let pod = PodSpec {
+        namespace: spec.namespace.clone(),
+        ..PodSpec::new(new_model_name()?, vec![spec.name.clone()])
+    };
+    let name = claim.name();
+    Some(Plan::new(
+        localized!(
+            "PVC {name} を使う Pod を起動する。",
+            "Start a pod that uses PVC {name}."
+        ),
+        [
+            Command::RegisterNode(Node::ready(new_model_name()?).spec),
+            Command::CreatePod(pod),
+        ]
+        .map(Action::manual),
+    ))
+}
+
+/// Returns whether the selector of a simulated PVC only stands in for a requirement that the input
+/// does not show.
+fn has_assumed_selector(claim: &ClaimSpec) -> bool {
+    let mut values = claim.selector.iter().flat_map(|required| &required.values);
+    values.any(|value| &**value == placeholder::NOWHERE)
+}
+
+fn create_volume(claim: &ClaimSpec) -> Option<Plan> {
+    let mut description = localized!(
+        "PVC の StorageClass、サイズ、アクセスモード、volumeMode に一致する PV を作成する。",
+        "Create a PV that matches the PVC's StorageClass, size, access modes and volume mode."
+    );
+    if claim.volume_name.is_some() {
+        description = description.and(&localized!(
+            "PV の名前は、PVC の spec.volumeName と同じにします。",
+            "Give it the name in the PVC's spec.volumeName."
+        ));
+    } else if has_assumed_selector(claim) {
+        description = description.and(&localized!(
+            "PVC に selector がある場合は、それに一致するラベルを PV に付けます。",
+            "If the PVC has a selector, give the PV matching labels."
+        ));
+    } else if !claim.selector.is_empty() {
+        description = description.and(&localized!(
+            "PV には、PVC の selector に一致するラベルを付けます。",
+            "Give it the labels that the PVC's selector requires."
+        ));
+    }
+    Some(Plan::new(
+        description,
+        [Action::manual(matching_volume(claim)?)],
+    ))
+}
+
+/// Describes the setting that a PVC needs so that `rule` no longer keeps it from binding to
+/// `volume`. The text completes "Recreate the PVC with …".
+fn matching_setting(claim: &Claim, volume: &observed::Volume, rule: Rule) -> Text {
+    let name = &volume.meta.name;
+    match rule {
+        Rule::VolumeTooSmall => {
+            let value = value_suffix(&volume.capacity);
+            localized!(
+                "PV {name} の容量{value}以下の requests.storage",
+                "a storage request no larger than the capacity of PV {name}{value}"
+            )
+        }
+        Rule::StorageClassMismatch => {
+            let value = value_suffix(&volume.class);
+            localized!(
+                "PV {name} と同じ storageClassName{value}",
+                "the same storageClassName as PV {name}{value}"
+            )
+        }
+        Rule::VolumeModeMismatch => {
+            let value = value_suffix(&volume.volume_mode);
+            localized!(
+                "PV {name} と同じ volumeMode{value}",
+                "the same volumeMode as PV {name}{value}"
+            )
+        }
+        Rule::AccessModesMismatch => {
+            let value = value_suffix(&volume.modes);
+            localized!(
+                "PV {name} が対応している accessModes{value}",
+                "access modes that PV {name} supports{value}"
+            )
+        }
+        Rule::LabelsMismatch if claim.selector.as_ref().is_some_and(|fact| fact.line > 0) => {
+            localized!(
+                "PV {name} のラベルに一致する selector",
+                "a selector that matches the labels of PV {name}"
+            )
+        }
+        _ => localized!(
+            "PV {name} に一致するサイズ、アクセスモード、selector",
+            "a size, access modes and selector that match PV {name}"
+        ),
+    }
+}
+
+/// Formats the value of a field as ` (VALUE)`. Returns an empty string if the value does not come
+/// from the input.
+fn value_suffix(field: &Option<Fact<impl Display>>) -> String {
+    let fact = field.as_ref().filter(|fact| fact.line > 0);
+    match fact.map(|fact| fact.value.to_string()).as_deref() {
+        None => String::new(),
+        Some("") => r#" ("")"#.into(),
+        Some(value) => format!(" ({value})"),
+    }
+}
+
+/// Returns a placeholder name for an object that the user has to create.
+fn new_object_name() -> String {
+    placeholder::numbered(placeholder::CLASS, 1)
+}
+
+/// Returns [`new_object_name`] as a name for the simulator.
+fn new_model_name() -> Option<Name> {
+    name(&new_object_name())
+}
+
+/// Returns the command that creates a PV to which `claim` can bind.
+fn matching_volume(claim: &ClaimSpec) -> Option<Command> {
+    let ClaimSpec {
+        class,
+        size,
+        access_modes,
+        block,
+        volume_name: volume,
+        selector,
+        namespace,
+        name: claim,
+        ..
+    } = claim.clone();
+    let labels = selector
+        .iter()
+        .filter(|requirement| !requirement.matches(&[]))
+        .map(satisfying_label)
+        .collect();
+    let defaults = Volume::bound(
+        volume.or(new_model_name())?,
+        name(placeholder::DRIVER)?,
+        namespace,
+        claim,
+    )
+    .spec;
+    Some(Command::CreateVolume(VolumeSpec {
+        class,
+        size,
+        access_modes,
+        block,
+        labels,
+        claim_ref: None,
+        ..defaults
+    }))
+}

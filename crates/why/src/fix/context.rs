@@ -1,0 +1,160 @@
+//! Maps the simulator's objects back to those of the input.
+
+use tsunagu_convert::{Index, workload_key};
+use crate::diagnostic::action::{ObjectRef, WorkloadRef};
+use crate::simulation::Outcome;
+use tsunagu_convert::data_loss::Loss;
+use tsunagu_kubectl::observed::{Claim, Kind, Observation, ObservedState, Owner, Pod, text};
+use tsunagu_model::cluster::{ClaimId, DataLoss, PodId};
+
+/// The input, and the simulated outcome that is to be fixed.
+#[derive(Clone, Copy)]
+pub(super) struct Context<'a> {
+    pub(super) input: &'a ObservedState,
+    pub(super) outcome: &'a Outcome,
+}
+
+impl<'a> Context<'a> {
+    pub(super) fn new(index: &Index<'a>, outcome: &'a Outcome) -> Context<'a> {
+        Context {
+            input: index.observed,
+            outcome,
+        }
+    }
+
+    /// Returns the objects from which the simulation started, in the order of their simulator IDs.
+    /// Unlike `input`, they include facts that were only assumed.
+    pub(super) fn cluster(&self) -> &'a ObservedState {
+        &self.outcome.hypothesis.cluster
+    }
+
+    /// Returns the observed pod for a simulated one. If the pod was created during the simulation,
+    /// returns the earlier pod of the same name.
+    pub(super) fn pod(&self, id: PodId) -> Option<&'a Pod> {
+        let pods = &self.cluster().pods;
+        let pod = self.outcome.world.pod(id)?;
+        pods.iter()
+            .nth(id.index())
+            .or_else(|| pods.get(pod.spec.namespace.as_str(), pod.name.as_str()))
+    }
+
+    /// Returns the observed PVC for a simulated one. If the PVC was created during the simulation,
+    /// returns the earlier PVC of the same name.
+    pub(super) fn claim(&self, id: ClaimId) -> Option<&'a Claim> {
+        let claims = &self.cluster().claims;
+        let spec = &self.outcome.world.claim(id)?.spec;
+        claims
+            .iter()
+            .nth(id.index())
+            .or_else(|| claims.get(spec.namespace.as_str(), spec.name.as_str()))
+    }
+
+    /// Returns the pods that belonged to a simulated pod's workload when the simulation started.
+    pub(super) fn replicas(&self, id: PodId) -> impl Iterator<Item = (PodId, &'a Pod)> + use<'a> {
+        let workload = self
+            .outcome
+            .world
+            .pod(id)
+            .and_then(|pod| pod.owner)
+            .map(|owner| owner.workload);
+        let pods = self
+            .outcome
+            .forecast
+            .world()
+            .pods()
+            .zip(self.cluster().pods.iter());
+        pods.filter(move |((_, pod), _)| {
+            pod.owner
+                .is_some_and(|owner| Some(owner.workload) == workload)
+        })
+        .map(|((id, _), pod)| (id, pod))
+    }
+
+    /// Returns the pods in [`Self::cluster`] that mount `claim`.
+    pub(super) fn consumers(&self, claim: &'a Claim) -> impl Iterator<Item = &'a Pod> + use<'a> {
+        self.cluster()
+            .pods
+            .iter()
+            .filter(|pod| pod.meta.namespace == claim.meta.namespace && pod.mounts(claim.name()))
+    }
+
+    /// Returns the StatefulSet pod for which a PVC was created from `volumeClaimTemplates`. Unless
+    /// the input has the StatefulSet, this is inferred from the names.
+    pub(super) fn template_consumer(&self, claim: &'a Claim) -> Option<&'a Pod> {
+        self.consumers(claim).find(|pod| {
+            let known_owner = self
+                .input_owner(pod)
+                .or(pod.owner.value().map(Option::as_ref));
+            let may_be_stateful = match known_owner {
+                Some(owner) => owner.is_some_and(|owner| owner.kind == Kind::StatefulSet),
+                None => true,
+            };
+            claim.name().ends_with(&format!("-{}", pod.name()))
+                && may_be_stateful
+                && self
+                    .input
+                    .controller_of(pod)
+                    .is_none_or(|set| set.creates_claim(claim.name()))
+        })
+    }
+
+    /// Returns a pod's owner according to the input: `None` if the owner is unknown, and
+    /// `Some(None)` if the pod is known to have no owner.
+    pub(super) fn input_owner(&self, pod: &Pod) -> Option<Option<&'a Owner>> {
+        self.input
+            .pods
+            .get(&pod.meta.namespace, &pod.meta.name)?
+            .owner
+            .value()
+            .map(Option::as_ref)
+    }
+
+    /// Returns whether the input shows that a PVC has no volume.
+    pub(super) fn is_unbound(&self, claim: &Claim) -> bool {
+        self.input
+            .claims
+            .get(&claim.meta.namespace, &claim.meta.name)
+            .is_some_and(|claim| text(&claim.volume) == Some(""))
+    }
+
+    /// Converts a simulated data loss for reporting. Returns `None` if the input shows that the
+    /// PVC is unbound, because its volume then exists only in the simulation.
+    pub(super) fn loss(&self, loss: DataLoss) -> Option<Loss> {
+        let before = self.outcome.forecast.world();
+        let claim = before
+            .volume(loss.volume)?
+            .claim
+            .and_then(|id| self.claim(id));
+        if claim.is_some_and(|claim| self.is_unbound(claim)) {
+            return None;
+        }
+        let mut loss = Loss::new(self.cluster(), before, loss);
+        if let Some(claim) = claim.filter(|claim| claim.name() == loss.claim) {
+            loss.claim = self.qualified_name(&claim.meta, claim.name());
+        }
+        Some(loss)
+    }
+
+    /// Returns the Deployment or StatefulSet of a pod.
+    pub(super) fn workload(&self, pod: &Pod) -> Option<WorkloadRef> {
+        let (kind, namespace, name) = workload_key(pod)?;
+        // The Deployment was inferred from the ReplicaSet's name. That is wrong if the input shows
+        // that the ReplicaSet has no owner, or belongs to another controller.
+        let set = self
+            .input
+            .replica_sets
+            .get(namespace, pod.controller()?.1)
+            .filter(|_| kind == Kind::Deployment);
+        if set.is_some_and(|set| set.deployment() != Some(name)) {
+            return None;
+        }
+        Some(WorkloadRef {
+            object: ObjectRef {
+                kind,
+                namespace: namespace.into(),
+                name: name.into(),
+            },
+            pod: ObjectRef::from_object(pod),
+        })
+    }
+}

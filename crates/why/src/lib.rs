@@ -1,0 +1,37 @@
+//! Diagnoses pods, PVCs and PVs that are stuck on storage.
+//!
+//! The input is the observed state that `tsunagu_kubectl` parses. A diagnosis goes through these
+//! stages:
+//!
+//! 1. `evidence` derives the current state of each object from its fields and events, and matches
+//!    error messages against `tsunagu_catalog`.
+//! 2. `hypothesis` builds a small, complete cluster for each way to fill the gaps in the input.
+//! 3. `simulation` runs each hypothesis in the model, after [`tsunagu_convert`] has translated it.
+//! 4. `fix` proposes and verifies fixes, and `explain` turns the result into a `diagnostic`.
+//! 5. `triage` selects the objects to diagnose and ranks the diagnostics.
+//! 6. `report` renders them.
+//!
+//! Manifests that have not been applied are passed to [`tsunagu_check`].
+
+mod diagnostic;
+mod evidence;
+mod explain;
+mod fix;
+mod hypothesis;
+mod quote;
+mod report;
+mod selection;
+mod simulation;
+mod triage;
+
+pub use diagnostic::{
+    Cause, Diagnostics, LocalizedConfirmation, LocalizedDiagnostic, LocalizedFix,
+    LocalizedNextStep, LocalizedReason, ManualStep,
+};
+pub use report::{
+    Frame, NodeOverview, NodePicture, NodeState, Picture, Pictures, PodPicture,
+    PodState, VolumeOverview, diagnose_all, diagnose_objects, diagnose_selection,
+    overview, pictures, storage_diagnostics,
+};
+pub use selection::{LabelSelector, ResourceType, Selection, Target};
+pub use simulation::Resolution;

@@ -1,0 +1,285 @@
+//! Selects the objects to diagnose and orders the diagnostics.
+
+mod etcd;
+mod grouping;
+mod healthy;
+mod inconclusive;
+pub(crate) mod known_errors;
+mod rejected;
+mod scope;
+pub(crate) mod selected;
+mod unknown_error;
+
+use crate::diagnostic::{Cause, Diagnostic};
+use crate::evidence::{Evidence, PodLifecycle, Subject};
+use crate::explain;
+use crate::simulation::Resolution;
+use tsunagu_convert::text::localized;
+use known_errors::finding;
+use std::collections::HashMap;
+use tsunagu_kubectl::observed::{
+    Claim, ClaimStatus, Kind, Meta, Observation, ObservedState, Pod, text,
+};
+
+/// The maximum number of diagnostics per kind: pods, PVCs and PVs.
+const MAX_DIAGNOSTICS: usize = 200;
+
+/// Diagnoses every blocked object. If there is none, reports what is healthy.
+pub(crate) fn diagnostics(observed: &ObservedState) -> Vec<Diagnostic> {
+    let evidence = Evidence::new(observed);
+    let mut diagnostics = Vec::from_iter(etcd::diagnose(&evidence));
+
+    // Pods that may use storage come first, in case the limit is reached.
+    let (without_claims, may_have_claims): (Vec<_>, Vec<_>) = observed
+        .pods
+        .iter()
+        .partition(|pod| pod.claims.as_ref().is_some_and(Vec::is_empty));
+    let pods = may_have_claims.into_iter().chain(without_claims);
+    diagnostics.extend(diagnose_blocked(&evidence, pods, MAX_DIAGNOSTICS));
+
+    let blocked_count = observed
+        .pods
+        .iter()
+        .filter(|pod| evidence.is_blocked(Subject::Pod(pod)))
+        .count();
+    diagnostics.extend(report_limit(blocked_count));
+
+    diagnostics
+        .extend(rejected::diagnose_failed_creations(&evidence, |_| true).take(MAX_DIAGNOSTICS));
+    diagnostics.extend(inconclusive::diagnose_unexplained(&evidence, &diagnostics));
+    // This adds known errors to the matching diagnostics, and returns new ones for the rest.
+    let unmatched_errors =
+        known_errors::explain(&evidence, &finding::find(&evidence), &mut diagnostics);
+    diagnostics.extend(unmatched_errors);
+    if diagnostics.iter().all(has_no_cause) {
+        let error = unknown_error::diagnose(&evidence, &diagnostics);
+        diagnostics.extend(error);
+    }
+    if diagnostics.is_empty() {
+        diagnostics = healthy::diagnostics(&evidence);
+    }
+    sort_by_severity(&mut diagnostics);
+    grouping::group_by_root_cause(&evidence, diagnostics)
+}
+
+/// Returns whether a diagnostic has neither a cause nor a known error.
+fn has_no_cause(diagnostic: &Diagnostic) -> bool {
+    diagnostic.cause == Cause::Unknown && diagnostic.known_error.is_none()
+}
+
+/// Diagnoses every object that is blocked on storage, with no limit on the count.
+pub(crate) fn storage_diagnostics(observed: &ObservedState) -> Vec<Diagnostic> {
+    let evidence = Evidence::new(observed);
+    let pods = observed.pods.iter().filter(|pod| {
+        pod.claim_names().next().is_some() && evidence.lifecycle(pod) != PodLifecycle::Failing
+    });
+    let mut diagnostics = diagnose_blocked(&evidence, pods, usize::MAX);
+    diagnostics.retain(|diagnostic| {
+        diagnostic.resolution != Resolution::Healthy
+            && diagnostic.cause != Cause::WaitsForFirstConsumer
+    });
+    // Discard the returned diagnostics, which are for errors that do not block any object.
+    known_errors::explain(&evidence, &finding::find(&evidence), &mut diagnostics);
+    sort_by_severity(&mut diagnostics);
+    diagnostics
+}
+
+/// Returns a notice if `count` blocked pods are more than can be diagnosed.
+fn report_limit(count: usize) -> Option<Diagnostic> {
+    (count > MAX_DIAGNOSTICS).then(|| {
+        let summary = localized!(
+            "ブロックされている Pod が {count} 個あります。最初の {MAX_DIAGNOSTICS} 個だけを診断しました。",
+            "{count} pods are blocked. Only the first {MAX_DIAGNOSTICS} were diagnosed."
+        );
+        let outlook = localized!(
+            "ほかの Pod を診断するには、名前を指定してください。",
+            "To diagnose another pod, specify its name."
+        );
+        Diagnostic::new("pods".into(), Resolution::Unknown, Cause::Unknown, summary)
+            .with_outlook(outlook)
+    })
+}
+
+/// Reports on an object that is not blocked: a problem with its storage, an inconclusive state, or
+/// that it is healthy.
+fn diagnose_unblocked(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagnostic {
+    match subject {
+        Subject::Pod(pod) => {
+            // Report a PVC that is Terminating, Lost or about to lose its data, or a Terminating
+            // PV, even though the pod is running. The pod may not be able to start again.
+            let at_risk = |claim: &Claim| {
+                let diagnostic = diagnose(evidence, Subject::Claim(claim))?;
+                (is_terminating_or_lost(claim) || !diagnostic.deletes.is_empty())
+                    .then_some(diagnostic)
+            };
+            let terminating_volume = |claim: &Claim| {
+                let volume = evidence.index.volume_of(claim)?;
+                volume.meta.deletion_requested_at.as_ref()?;
+                diagnose(evidence, Subject::Volume(volume))
+            };
+            evidence
+                .claims_of(pod)
+                .into_iter()
+                .find_map(|claim| at_risk(claim).or_else(|| terminating_volume(claim)))
+                .or_else(|| inconclusive::diagnose_pod(evidence, pod))
+                .unwrap_or_else(|| healthy::diagnose_pod(evidence, pod))
+        }
+        Subject::Claim(claim) => evidence
+            .index
+            .volume_of(claim)
+            .and_then(|volume| diagnose(evidence, Subject::Volume(volume)))
+            .or_else(|| inconclusive::diagnose_claim(evidence, claim))
+            .unwrap_or_else(|| healthy::report_bound_claim(claim)),
+        Subject::Volume(volume) => inconclusive::diagnose_volume(volume).unwrap_or_else(|| {
+            healthy::report_not_blocked(Kind::Pv, &volume.meta.name, volume.status.display())
+        }),
+    }
+}
+
+/// Diagnoses an object. Returns `None` if it has no problem.
+fn diagnose(evidence: &Evidence<'_>, subject: Subject<'_>) -> Option<Diagnostic> {
+    let diagnostic = match subject {
+        _ if evidence.is_blocked(subject) => explain::diagnostic(evidence, subject),
+        Subject::Claim(claim) => rejected::diagnose_resize(evidence, claim)?,
+        _ => return None,
+    };
+    Some(with_namespace(subject.meta(), diagnostic))
+}
+
+fn is_terminating_or_lost(claim: &Claim) -> bool {
+    matches!(
+        claim.status.value(),
+        Some(ClaimStatus::Lost | ClaimStatus::Terminating)
+    )
+}
+
+/// Sets the namespace of a diagnostic to that of its object.
+fn with_namespace(object: &Meta, diagnostic: Diagnostic) -> Diagnostic {
+    Diagnostic {
+        namespace: object.namespace.clone(),
+        ..diagnostic
+    }
+}
+
+/// Diagnoses the blocked pods among `pods`, then the PVCs and PVs that their diagnostics do not
+/// mention.
+fn diagnose_blocked<'s>(
+    evidence: &Evidence<'s>,
+    pods: impl Iterator<Item = &'s Pod>,
+    limit: usize,
+) -> Vec<Diagnostic> {
+    let (blocked_pods, mut diagnostics): (Vec<&Pod>, Vec<Diagnostic>) = pods
+        .filter_map(|pod| Some((pod, diagnose(evidence, Subject::Pod(pod))?)))
+        .take(limit)
+        .unzip();
+
+    // Maps each object that a diagnostic mentions to the namespaces in which it is mentioned.
+    let mut mentioned: HashMap<String, Vec<&str>> = HashMap::new();
+    for (pod, diagnostic) in blocked_pods.iter().zip(&diagnostics) {
+        for object in related_objects(evidence, pod, diagnostic) {
+            mentioned
+                .entry(object)
+                .or_default()
+                .push(&pod.meta.namespace);
+        }
+    }
+    let is_mentioned = |object: &str, namespace: &str| {
+        let mut namespaces = mentioned.get(object).into_iter().flatten();
+        namespaces.any(|other| other.is_empty() || namespace.is_empty() || *other == namespace)
+    };
+    // Omit a pod on an unreachable node if the diagnostic of another pod already mentions it.
+    diagnostics.retain(|diagnostic| {
+        let is_about_node = matches!(
+            diagnostic.cause,
+            Cause::NodeUnreachable | Cause::ForceDetachWait
+        );
+        !(is_about_node && is_mentioned(&diagnostic.object, &diagnostic.namespace))
+    });
+
+    let is_unmentioned = |subject: &Subject<'_>| {
+        let meta = subject.meta();
+        !is_mentioned(&subject.kind().format_object(&meta.name), &meta.namespace)
+    };
+    let claim_diagnostics = evidence
+        .observed
+        .claims
+        .iter()
+        .map(Subject::Claim)
+        .filter(is_unmentioned)
+        .filter_map(|claim| diagnose(evidence, claim))
+        .filter(|diagnostic| !is_covered_by_pod(diagnostic, &blocked_pods));
+    diagnostics.extend(claim_diagnostics.take(limit));
+
+    // Report a Terminating PV separately, even if the diagnostic of a pod mentions it.
+    let volume_diagnostics = evidence
+        .observed
+        .volumes
+        .iter()
+        .map(Subject::Volume)
+        .filter(|volume| is_unmentioned(volume) || volume.meta().deletion_requested_at.is_some())
+        .filter_map(|volume| diagnose(evidence, volume));
+    diagnostics.extend(volume_diagnostics.take(limit));
+    diagnostics
+}
+
+/// Returns the other objects that the diagnostic of a pod covers: those in its reasons, and the
+/// pod's PVCs and PVs.
+fn related_objects(evidence: &Evidence<'_>, pod: &Pod, diagnostic: &Diagnostic) -> Vec<String> {
+    let mut objects: Vec<String> = diagnostic
+        .reasons
+        .iter()
+        .flat_map(|reason| &reason.objects)
+        .filter(|object| **object != diagnostic.object)
+        .cloned()
+        .collect();
+    for name in pod.claim_names() {
+        // Leave out a Lost or Terminating PVC, so that it gets its own diagnostic.
+        let claim = evidence.observed.claims.get(&pod.meta.namespace, name);
+        if !claim.is_some_and(is_terminating_or_lost) {
+            objects.push(Kind::Pvc.format_object(name));
+        }
+    }
+    for claim in evidence.claims_of(pod) {
+        if let Some(volume) = text(&claim.volume) {
+            objects.push(Kind::Pv.format_object(volume));
+        }
+    }
+    objects
+}
+
+/// Returns whether the diagnostic of a PVC is redundant, because one of `blocked_pods` already
+/// reports the problem. A pod whose name is not in the input is assumed to use the PVC.
+fn is_covered_by_pod(diagnostic: &Diagnostic, blocked_pods: &[&Pod]) -> bool {
+    let mentions = |pod: &Pod| {
+        let object = Kind::Pod.format_object(&pod.meta.name);
+        diagnostic
+            .reasons
+            .iter()
+            .any(|reason| reason.objects.contains(&object))
+    };
+    matches!(
+        diagnostic.cause,
+        Cause::WaitsForFirstConsumer | Cause::NotStorage | Cause::TooManyVolumes | Cause::Unknown
+    ) && blocked_pods
+        .iter()
+        .any(|pod| pod.meta.name.is_empty() || mentions(pod))
+}
+
+/// Sorts diagnostics: data loss first, then problems that need action, problems that resolve on
+/// their own, inconclusive diagnostics, and healthy objects. Within each group, those with a known
+/// cause come first.
+fn sort_by_severity(diagnostics: &mut [Diagnostic]) {
+    diagnostics.sort_by_key(|diagnostic| {
+        let rank = match diagnostic.resolution {
+            Resolution::Never => 0,
+            Resolution::Automatic => 1,
+            Resolution::Unknown => 2,
+            Resolution::Healthy => 3,
+        };
+        let has_cause = match diagnostic.resolution {
+            Resolution::Unknown => diagnostic.known_error.is_some(),
+            _ => diagnostic.cause != Cause::Unknown,
+        };
+        (diagnostic.deletes.is_empty(), rank, !has_cause)
+    });
+}

@@ -1,0 +1,88 @@
+//! Tests the wording of diagnostics about failed nodes, unmounts and detaches.
+
+use crate::support::{diagnose_case, first_diagnostic};
+use tsunagu_why::Diagnostics;
+
+#[test]
+fn a_rollback_is_conditional_if_the_old_pod_may_have_been_evicted() {
+    let item = first_diagnostic("synthetic/multi-attach-old-pod-hidden-by-grep");
+    assert!(item.outlook.contains("Running or Terminating"), "{item:#?}");
+    let description = &item.fixes[0].description;
+    assert!(
+        description.contains("Then, if Pod forum-6c8d7f9b54-q2xzt is still running"),
+        "{description}"
+    );
+}
+
+#[test]
+fn an_inferred_node_is_not_stated_as_a_fact() {
+    let item = first_diagnostic("reported/multi-attach-with-dead-node");
+    assert!(
+        item.headline.contains("likely still attached to edge-1"),
+        "{item:#?}"
+    );
+    assert!(
+        item.reasons[0]
+            .message
+            .ends_with("attached to another node."),
+        "{item:#?}"
+    );
+}
+
+#[test]
+fn force_deleting_a_stopped_pod_does_not_start_the_force_detach_timer() {
+    let item = first_diagnostic("synthetic/deleted-pod-without-running-containers-on-dead-node");
+    let description = &item.fixes[2].description;
+    assert!(description.contains("does not speed up"), "{description}");
+}
+
+#[test]
+fn an_overdue_detach_may_be_a_failing_unmount() {
+    for name in [
+        "recorded/terminating-pod-unmount-fails",
+        "recorded/unmount-fails-healthy-node",
+    ] {
+        let Diagnostics {
+            items, next_steps, ..
+        } = diagnose_case(name);
+        assert!(items[0].outlook.contains("unmount or detach"), "{name}");
+        assert_eq!(next_steps[0].command, "kubectl describe volumeattachment");
+        assert_eq!(next_steps[1].command, "kubectl get node node-a -o yaml");
+    }
+}
+
+#[test]
+fn a_taint_that_the_input_does_not_show_is_an_exception_to_the_outlook() {
+    assert_eq!(
+        first_diagnostic("recorded/node-out-of-service-just-set").outlook,
+        "This will not recover without action, unless node-e comes back or already has the \
+         out-of-service taint."
+    );
+}
+
+#[test]
+fn both_nodes_of_a_stale_attachment_are_named() {
+    let headline = first_diagnostic("recorded/detach-fails").headline;
+    assert!(
+        headline.ends_with("is attached to node-a, but has not been detached from node-b."),
+        "{headline}"
+    );
+}
+
+#[test]
+fn a_node_affinity_that_the_input_does_not_show_is_only_likely() {
+    let inferred = first_diagnostic("recorded/only-node-in-zone-dead").headline;
+    assert!(inferred.contains("likely because node-c"), "{inferred}");
+    let shown = first_diagnostic("regressions/dead-and-cordoned").headline;
+    assert!(shown.contains("is accessible only from n1"), "{shown}");
+}
+
+#[test]
+fn a_multi_attach_error_names_the_pvc_if_the_pod_has_several() {
+    let item = first_diagnostic("synthetic/multi-attach-on-one-of-two-pvcs");
+    let reason = &item.reasons[0].message;
+    assert!(
+        reason.contains("the volume of PVC repos is attached to fsn-w1"),
+        "{reason}"
+    );
+}
