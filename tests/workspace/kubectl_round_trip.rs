@@ -3,9 +3,7 @@
 
 use crate::support::cluster_stories;
 use std::collections::{BTreeMap, BTreeSet};
-use tsunagu_why::{Cause, LocalizedDiagnostic, Resolution, diagnose_all, diagnose_objects};
 use tsunagu_i18n::Lang;
-use tsunagu_printer::Kubectl;
 use tsunagu_kubectl::read;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
@@ -13,7 +11,9 @@ use tsunagu_model::cluster::{
 };
 use tsunagu_model::names::Name;
 use tsunagu_model::time::{Millis, TimingCase};
+use tsunagu_printer::Kubectl;
 use tsunagu_tests::fix_search;
+use tsunagu_why::{Cause, LocalizedDiagnostic, Resolution, diagnose_all, diagnose_objects};
 
 /// The cases whose outcome depends on something that `kubectl` does not print. Each entry pairs a
 /// prefix of the case's label (`STORY STEP FORMAT`) with the information that is missing.

@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used, reason = "a panic is how a test fails")]
 
 mod cluster_rules;
+mod dependencies;
 mod docs;
 mod forecast;
 mod fuzz;

@@ -1,14 +1,14 @@
 //! Finds the parts of the input that are not simulated, which the report lists as not checked.
 
+use crate::helm;
+use crate::problem::Failure;
+use crate::report::{CheckRule, IGNORE_ANNOTATION};
+use std::collections::{HashMap, HashSet};
 use tsunagu_convert::manifests::drivers::{DriverFamily, is_in_tree_disk, regional_parameter};
 use tsunagu_convert::manifests::environment::volume_driver;
 use tsunagu_convert::manifests::gap::Gap;
 use tsunagu_convert::manifests::group::{self, Group, is_simulated, object_key};
-use crate::helm;
-use crate::problem::Failure;
-use crate::report::{CheckRule, IGNORE_ANNOTATION};
 use tsunagu_convert::text::{Text, localized};
-use std::collections::{HashMap, HashSet};
 use tsunagu_kubectl::observed::{Observation, StorageClass, Volume, Workload};
 use tsunagu_kubectl::unapplied::{Controller, FieldPath, Manifest, Spec};
 use tsunagu_model::volume::{AccessMode, ReclaimPolicy};

@@ -5,11 +5,11 @@ mod contention;
 mod drain;
 mod upgrade;
 
+use crate::problem::{Failure, Problem, Pvc};
+use crate::report::{Certainty, Finding, Location};
 use tsunagu_convert::manifests::environment::{ASSUMED_CLASS, Environment};
 use tsunagu_convert::manifests::group;
-use crate::problem::{Failure, Problem, Pvc};
 use tsunagu_convert::manifests::release::{ClaimSource, Release};
-use crate::report::{Certainty, Finding, Location};
 use tsunagu_convert::text::{Text, localized};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::unapplied::{FieldPath, Manifest, Spec};

@@ -1,17 +1,17 @@
 //! Proposes edits for a failure, and keeps those that remove it when they are simulated.
 
 use crate::coverage::server_side_apply_caveat;
-use tsunagu_convert::manifests::drivers::DriverFamily;
-use tsunagu_convert::manifests::environment::{Environment, UnknownStorage};
 use crate::explain::{class_of, source_of};
-use tsunagu_convert::manifests::group::{self, Group, object_key};
 use crate::helm;
 use crate::outcome::Outcome;
 use crate::problem::{BudgetCause, Change, Contention, Failure, Mismatch, Problem, Pvc};
-use tsunagu_convert::manifests::release::Release;
 use crate::report::{CheckRule, Edit, Step, Suggestion};
 use crate::{immutable, scenario};
+use tsunagu_convert::manifests::drivers::DriverFamily;
+use tsunagu_convert::manifests::environment::{Environment, UnknownStorage};
+use tsunagu_convert::manifests::group::{self, Group, object_key};
 use tsunagu_convert::manifests::mounts;
+use tsunagu_convert::manifests::release::Release;
 use tsunagu_convert::text::{Text, localized};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::observed::Observation;

@@ -7,11 +7,11 @@
 //! Source: Kubernetes v1.34, the `Validate…Update` functions in
 //! `pkg/apis/{apps,batch,core,storage}`.
 
-use tsunagu_convert::manifests::environment::{ASSUMED_CLASS, UNKNOWN_STORAGE};
-use tsunagu_convert::manifests::group::{Group, object_key};
 use crate::helm;
 use crate::problem::{Change, format_modes, format_volume_mode};
 use std::collections::{BTreeMap, BTreeSet};
+use tsunagu_convert::manifests::environment::{ASSUMED_CLASS, UNKNOWN_STORAGE};
+use tsunagu_convert::manifests::group::{Group, object_key};
 use tsunagu_kubectl::unapplied::{FieldPath, Manifest, string_literal};
 use tsunagu_model::cluster::{Claim, ClaimSpec, Quantity, World};
 use tsunagu_model::names::Name;

@@ -31,13 +31,13 @@ pub use report::{
     Step, Suggestion, Suppressed,
 };
 
+use problem::Failure;
+use std::collections::{BTreeSet, HashSet};
 use tsunagu_convert::Index;
-use tsunagu_convert::text::localized;
 use tsunagu_convert::manifests::environment::{Environment, UnknownStorage};
 use tsunagu_convert::manifests::group::{self, Group};
-use problem::Failure;
 use tsunagu_convert::manifests::release::Release;
-use std::collections::{BTreeSet, HashSet};
+use tsunagu_convert::text::localized;
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::ObservedState;
 use tsunagu_kubectl::unapplied::{Manifest, Spec};

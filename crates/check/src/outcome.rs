@@ -1,9 +1,9 @@
 //! Merges the symptoms from all simulations of a group into a list of failures.
 
-use tsunagu_convert::manifests::gap::Gap;
-use tsunagu_convert::manifests::group::object_key;
 use crate::problem::{Failure, Problem, Symptom};
 use crate::report::{Certainty, CheckRule, Step};
+use tsunagu_convert::manifests::gap::Gap;
+use tsunagu_convert::manifests::group::object_key;
 
 /// The combined result of all simulations of a group of manifests.
 #[derive(Default)]

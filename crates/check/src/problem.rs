@@ -1,9 +1,9 @@
 //! The failures that a simulation can detect.
 
+use crate::report::{Certainty, CheckRule, IGNORE_ANNOTATION, Step, Suppressed};
 use tsunagu_convert::manifests::gap::Gap;
 use tsunagu_convert::manifests::group::object_key;
 use tsunagu_convert::manifests::mounts::Mount;
-use crate::report::{Certainty, CheckRule, IGNORE_ANNOTATION, Step, Suppressed};
 use tsunagu_convert::text::Text;
 use tsunagu_kubectl::unapplied::{FieldPath, Manifest};
 use tsunagu_model::cluster::{AccessModes, Claim, ClaimSpec, Quantity, Rule, World};

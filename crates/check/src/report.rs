@@ -1,12 +1,12 @@
 //! The result of a check, in the format of `tsunagu check --json`.
 
-use tsunagu_convert::text::{Text, localized};
 use serde::{Deserialize, Serialize};
 use std::collections::HashSet;
 use strum::{EnumMessage, EnumString, IntoStaticStr, VariantArray};
+use tsunagu_convert::manifests::gap::Gap;
+use tsunagu_convert::text::{Text, localized};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::unapplied::{FieldPath, Manifest, Spec};
-use tsunagu_convert::manifests::gap::Gap;
 
 /// The annotation that lists the rules to suppress for an object, separated by commas.
 pub const IGNORE_ANNOTATION: &str = "tsunagu/ignore";

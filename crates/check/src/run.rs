@@ -3,11 +3,11 @@
 //! The model has no Job, CronJob or DaemonSet controller, so their pods are created here. A Job's
 //! pod finishes as soon as it runs.
 
-use tsunagu_convert::manifests::group::object_key;
 use crate::problem::{Problem, Pvc};
-use tsunagu_convert::manifests::release::{Object, Release, Resource};
 use crate::{helm, immutable};
 use std::sync::Arc;
+use tsunagu_convert::manifests::group::object_key;
+use tsunagu_convert::manifests::release::{Object, Release, Resource};
 use tsunagu_kubectl::unapplied::{Controller, Manifest, Spec};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{

@@ -6,18 +6,18 @@
 //! of every successful install, so they do not affect each other.
 
 use crate::drain::Budgets;
-use tsunagu_convert::manifests::environment::{Environment, UnknownStorage};
-use tsunagu_convert::manifests::gap::Gap;
-use tsunagu_convert::manifests::group::{self, Group, object_key};
 use crate::outcome::Outcome;
 use crate::problem::{Problem, Pvc, Symptom};
-use tsunagu_convert::manifests::release::{Release, Resource};
 use crate::report::Step;
 use crate::run::Run;
 use crate::{helm, immutable};
-use tsunagu_convert::manifests::mounts;
-use tsunagu_convert::text::{Text, localized};
 use std::collections::BTreeMap;
+use tsunagu_convert::manifests::environment::{Environment, UnknownStorage};
+use tsunagu_convert::manifests::gap::Gap;
+use tsunagu_convert::manifests::group::{self, Group, object_key};
+use tsunagu_convert::manifests::mounts;
+use tsunagu_convert::manifests::release::{Release, Resource};
+use tsunagu_convert::text::{Text, localized};
 use tsunagu_kubectl::observed::{Observation, VolumeMode, non_empty};
 use tsunagu_kubectl::unapplied::{Controller, Manifest, Spec};
 use tsunagu_model::cluster::{Command, Placement, WorkloadId, World};

@@ -3,13 +3,13 @@
 //! Each result is either a [`Problem`] in a manifest or a [`Gap`], which marks a part of the input
 //! that the simulation could not check.
 
-use tsunagu_convert::manifests::gap::Gap;
 use crate::problem::{
     Contention, Difference, Mismatch, PodRef, Problem, Pvc, Symptom, format_modes,
     format_volume_mode,
 };
-use tsunagu_convert::manifests::release::{ClaimSource, Release};
 use crate::run::Run;
+use tsunagu_convert::manifests::gap::Gap;
+use tsunagu_convert::manifests::release::{ClaimSource, Release};
 use tsunagu_convert::manifests::{group, mounts};
 use tsunagu_convert::text::describe_blocker;
 use tsunagu_convert::text::localized;

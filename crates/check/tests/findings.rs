@@ -6,10 +6,10 @@ use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::fs;
 use std::path::{Path, PathBuf};
-use tsunagu_why::{Cause, Resolution, diagnose_all};
 use tsunagu_check::{Certainty, CheckInput, CheckReport, CheckRule, Step, check};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::{read, unapplied};
+use tsunagu_why::{Cause, Resolution, diagnose_all};
 
 /// The inputs of one check, as text.
 #[derive(Default)]
@@ -188,9 +188,7 @@ fn cases_in(folder: &str) -> Vec<PathBuf> {
 }
 
 fn cases() -> impl Iterator<Item = PathBuf> {
-    ["basic", "varied"]
-        .into_iter()
-        .flat_map(cases_in)
+    ["basic", "varied"].into_iter().flat_map(cases_in)
 }
 
 #[test]
@@ -808,7 +806,9 @@ fn a_real_cluster_replaces_the_assumed_one() {
 
 #[test]
 fn a_pvc_that_exists_in_the_cluster_is_updated() {
-    let dump = include_str!("../../why/tests/fixtures/dumps/what-if-safe-statefulset-daemonset.yaml").to_owned();
+    let dump =
+        include_str!("../../why/tests/fixtures/dumps/what-if-safe-statefulset-daemonset.yaml")
+            .to_owned();
     let cluster = read(&dump);
     let existing = cluster.claims.iter().next().unwrap();
     let shrunk = with(

@@ -4,9 +4,9 @@ use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, CommandFactory, Parser, Subcommand, ValueEnum};
 use clap_complete::Shell;
 use std::path::PathBuf;
-use tsunagu_why::LabelSelector;
 use tsunagu_i18n::Lang;
 use tsunagu_model::names::Name;
+use tsunagu_why::LabelSelector;
 
 /// The largest replica count that `what-if scale` simulates.
 const MAX_REPLICAS: i64 = 500;

@@ -11,9 +11,9 @@ use serde::Serialize;
 use std::fmt::Write;
 use tsunagu_catalog::{Confidence, Operation, Persistence, Rule, catalog};
 use tsunagu_check::CheckRule;
-use tsunagu_why::LocalizedConfirmation;
 use tsunagu_i18n::reference::{self, Label};
 use tsunagu_i18n::{Lang, why};
+use tsunagu_why::LocalizedConfirmation;
 
 /// A rule in one language. This is also the format of `--json`.
 #[derive(Serialize)]

@@ -14,10 +14,10 @@ use operands::{Operands, not_found};
 use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::io::{self, IsTerminal};
-use tsunagu_why::{Diagnostics, Resolution, Selection, Target, diagnose_all, diagnose_selection};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::ObservedState;
 use tsunagu_live::{Reading, WideningReason, is_cluster_scoped};
+use tsunagu_why::{Diagnostics, Resolution, Selection, Target, diagnose_all, diagnose_selection};
 
 /// Runs the command on the given files or, if there are none, on the cluster.
 pub(crate) fn why(args: &Why) -> Result<Output, InputError> {

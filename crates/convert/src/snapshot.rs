@@ -12,8 +12,8 @@ mod workloads;
 
 pub use index::{Index, Slice};
 pub use objects::{
-    affinity, claim, class, is_accessible, is_same_topology, is_zone_key, name,
-    namespace, node, policy, volume,
+    affinity, claim, class, is_accessible, is_same_topology, is_zone_key, name, namespace, node,
+    policy, volume,
 };
 pub use placement::AffinityScope;
 pub use workloads::{ordinal, workload_key};

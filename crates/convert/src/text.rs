@@ -2,12 +2,12 @@
 
 use std::fmt::Display;
 use tsunagu_i18n::Lang;
-use tsunagu_model::cluster::{Blocker, Resolution, World};
 use tsunagu_kubectl::observed::Kind;
 use tsunagu_kubectl::placeholder::{
     CLAIM, CLASS, CORDONED_NODE, DRIVER, LOST_NODE, NEXT_POD, NODE, OTHER_CLAIM, OTHER_NODE,
     OTHER_POD, POD, SPARE_NODE, VOLUME,
 };
+use tsunagu_model::cluster::{Blocker, Resolution, World};
 
 /// Builds a `Text` from two format strings, Japanese first.
 #[macro_export]

@@ -16,12 +16,12 @@ use kube::core::Selector;
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::convert::identity;
-use tsunagu_why::{Cause, Diagnostics, Resolution, diagnose_objects};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::ObservedState;
 use tsunagu_kubectl::observed::{
     Claim, ClaimStatus, Kind, Node, Observation, Pod, Volume, is_multi_node, non_empty, text,
 };
+use tsunagu_why::{Cause, Diagnostics, Resolution, diagnose_objects};
 
 /// The maximum number of queries for one kind. Beyond that, listing it once is cheaper.
 const MAX_QUERIES_PER_KIND: usize = 16;

@@ -17,12 +17,12 @@ use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
 use tsunagu_catalog::{Confidence, Fault, Operation, catalog};
-use tsunagu_why::{Cause, Diagnostics, LocalizedDiagnostic, Resolution};
 use tsunagu_kubectl::observed::{
     Claim, Fact, FreeText, Kind, LogSource, Observation, PodStatus, non_empty,
 };
 use tsunagu_kubectl::parse::log_markers;
 use tsunagu_kubectl::{ObservedState, redact};
+use tsunagu_why::{Cause, Diagnostics, LocalizedDiagnostic, Resolution};
 
 /// The maximum number of objects for which logs are looked up.
 const MAX_OBJECTS: usize = 20;

@@ -7,9 +7,9 @@
 //! were read.
 
 use crate::cluster::{Cluster, Reading};
-use tsunagu_why::{Diagnostics, LocalizedDiagnostic, Target};
 use tsunagu_kubectl::ObservedState;
 use tsunagu_kubectl::observed::Kind;
+use tsunagu_why::{Diagnostics, LocalizedDiagnostic, Target};
 
 /// Why all namespaces were read although only one was requested.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -97,8 +97,8 @@ pub(crate) fn withhold_node_wide_fixes(
 #[cfg(test)]
 mod tests {
     use super::withhold_node_wide_fixes;
-    use tsunagu_why::{Resolution, storage_diagnostics};
     use tsunagu_i18n::Lang;
+    use tsunagu_why::{Resolution, storage_diagnostics};
 
     #[test]
     fn the_restart_of_a_node_that_has_probably_failed_needs_all_namespaces() {

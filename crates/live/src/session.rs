@@ -13,9 +13,9 @@ use std::time::Duration;
 use tokio::sync::{Notify, watch};
 use tokio::task::spawn_blocking;
 use tokio::time::{sleep, timeout};
-use tsunagu_why::{LocalizedDiagnostic, NodeOverview};
 use tsunagu_i18n::{Lang, watch as messages};
 use tsunagu_kubectl::ObservedState;
+use tsunagu_why::{LocalizedDiagnostic, NodeOverview};
 
 /// How often to diagnose again without a change, because a diagnosis also depends on the time.
 const REFRESH_INTERVAL: Duration = Duration::from_secs(2);

@@ -118,8 +118,8 @@ impl Tracker {
 #[cfg(test)]
 mod tests {
     use super::{Tracker, TransitionKind};
-    use tsunagu_why::diagnose_all;
     use tsunagu_kubectl::read;
+    use tsunagu_why::diagnose_all;
 
     #[test]
     fn reports_a_lasting_wait_once_and_ignores_a_transient_one() {

@@ -1,10 +1,10 @@
 //! The field values that several output formats share.
 
-use tsunagu_model::volume::AccessMode;
 use tsunagu_model::cluster::observed::{Attachment, Claim, ClaimPhase, Node, Pod, Volume};
 use tsunagu_model::cluster::{AccessModes, PodPhase, ResizeCondition, VolumePhase};
 use tsunagu_model::names::Name;
 use tsunagu_model::time::Millis;
+use tsunagu_model::volume::AccessMode;
 
 pub(crate) const POD_KIND: &str = "Pod";
 pub(crate) const CLAIM_KIND: &str = "PersistentVolumeClaim";
@@ -35,7 +35,11 @@ pub(crate) fn short_modes(modes: AccessModes) -> String {
 /// Returns the `STATUS` column of a node.
 pub(crate) fn node_status(node: &Node) -> String {
     let readiness = if node.ready { "Ready" } else { "NotReady" };
-    let cordon = if node.cordoned { ",SchedulingDisabled" } else { "" };
+    let cordon = if node.cordoned {
+        ",SchedulingDisabled"
+    } else {
+        ""
+    };
     format!("{readiness}{cordon}")
 }
 

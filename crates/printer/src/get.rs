@@ -1,9 +1,9 @@
 //! The tables of `kubectl get`.
 
 use crate::Kubectl;
-use crate::fields::{node_status, 
+use crate::fields::{
     CLAIM_KIND, POD_KIND, attachment_name, claim_capacity, claim_modes, claim_status, is_running,
-    name_or_empty, pod_status, short_modes, volume_status,
+    name_or_empty, node_status, pod_status, short_modes, volume_status,
 };
 use crate::format::table;
 use tsunagu_model::time::Millis;

@@ -4,8 +4,8 @@
 use crate::Action;
 use crate::simulation::{Simulation, covering_budgets};
 use crate::target::Target;
-use tsunagu_convert::{Index, workload_key};
 use tsunagu_convert::coverage::{Coverage, Gap};
+use tsunagu_convert::{Index, workload_key};
 use tsunagu_kubectl::observed::{
     ClusterAmbiguity, Kind, Node, Observation, ObservedState, Pod, ResourceQuota, VolumeStatus,
     Workload, fact,

@@ -8,14 +8,14 @@ mod report;
 mod simulation;
 mod target;
 
-use tsunagu_convert::Index;
-use tsunagu_convert::coverage::Gap;
-use tsunagu_convert::text::{Text, localized};
 use report::Report;
 use serde::Serialize;
 use simulation::Simulation;
 use std::collections::BTreeSet;
 use target::Target;
+use tsunagu_convert::Index;
+use tsunagu_convert::coverage::Gap;
+use tsunagu_convert::text::{Text, localized};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::watch::Label;
 use tsunagu_kubectl::observed::{Kind, ObservedState};

@@ -7,13 +7,13 @@
 use crate::simulation::Simulation;
 use crate::target::{Target, belongs_to_node};
 use crate::{Action, PodOutcome, RunOutcome, Verdict, WhatIf, gaps};
+use std::collections::{BTreeSet, HashMap};
 use tsunagu_convert::Index;
-use tsunagu_convert::shell::cluster_warning;
 use tsunagu_convert::coverage::Gap;
 use tsunagu_convert::data_loss::{Loss, rebind_instructions};
+use tsunagu_convert::shell::cluster_warning;
 use tsunagu_convert::text::describe_blocker;
 use tsunagu_convert::text::{Text, format_kind, format_list, format_time_range, localized};
-use std::collections::{BTreeSet, HashMap};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::observed::Pod;
 use tsunagu_model::cluster::{

@@ -2,9 +2,9 @@
 
 use crate::Action;
 use crate::target::Target;
-use tsunagu_convert::{self as convert, Index, Slice};
-use tsunagu_convert::coverage::{Coverage, Gap};
 use std::ptr;
+use tsunagu_convert::coverage::{Coverage, Gap};
+use tsunagu_convert::{self as convert, Index, Slice};
 use tsunagu_kubectl::observed::{self, Pod};
 use tsunagu_model::cluster::observed::{ClaimOwner, ClusterSnapshot};
 use tsunagu_model::cluster::{

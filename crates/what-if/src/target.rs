@@ -1,9 +1,9 @@
 //! Finds the objects that an action applies to.
 
 use crate::Action;
+use std::collections::HashSet;
 use tsunagu_convert::Index;
 use tsunagu_convert::text::{Text, localized};
-use std::collections::HashSet;
 use tsunagu_kubectl::observed::{Kind, Node, Object, Pod, Workload};
 
 /// The objects that an action applies to.

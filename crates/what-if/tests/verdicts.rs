@@ -2,13 +2,13 @@
 //! two-node cluster.
 #![allow(clippy::unwrap_used, reason = "a panic is how a test fails")]
 
-use std::fs;
 use serde_json::{Value, json};
-use tsunagu_what_if::{Action, DrainOptions, RunOutcome, Verdict, WhatIf, what_if};
-use tsunagu_why::{Resolution, storage_diagnostics};
+use std::fs;
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::observed::Kind;
 use tsunagu_kubectl::{ObservedState, read};
+use tsunagu_what_if::{Action, DrainOptions, RunOutcome, Verdict, WhatIf, what_if};
+use tsunagu_why::{Resolution, storage_diagnostics};
 
 /// Returns a `kubectl get -o yaml` dump of a real control plane.
 fn recorded_dump(name: &str) -> String {

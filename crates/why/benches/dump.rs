@@ -9,9 +9,9 @@ mod support;
 
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
-use tsunagu_why::diagnose_all;
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
+use tsunagu_why::diagnose_all;
 
 const INPUT_BYTES: usize = 10_000_000;
 const BUDGET: Duration = Duration::from_secs(2);

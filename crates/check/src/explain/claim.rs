@@ -1,11 +1,11 @@
 //! Explains the PVCs that are rejected, missing, unbound, inaccessible or used in the wrong mode.
 
 use super::{Explainer, class_of, describe, file_share_note};
-use tsunagu_convert::manifests::environment::ASSUMED_CLASS;
 use crate::helm;
-use tsunagu_convert::manifests::mounts::Mount;
 use crate::problem::{Mismatch, PodRef, Pvc, format_modes, format_volume_mode};
 use crate::report::CheckRule;
+use tsunagu_convert::manifests::environment::ASSUMED_CLASS;
+use tsunagu_convert::manifests::mounts::Mount;
 use tsunagu_convert::text::{Text, localized};
 use tsunagu_kubectl::unapplied::FieldPath;
 use tsunagu_model::cluster::Rule;

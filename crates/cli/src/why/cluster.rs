@@ -4,11 +4,11 @@ use crate::args::ClusterArgs;
 use crate::files::InputError;
 use crate::progress;
 use crate::source::{self, to_input_error};
-use tsunagu_why::{ResourceType, Target};
 use tsunagu_i18n::{Lang, watch as messages};
 use tsunagu_kubectl::ObservedState;
 use tsunagu_kubectl::observed::Kind;
 use tsunagu_live::{Cluster, LogReport, Reading};
+use tsunagu_why::{ResourceType, Target};
 
 /// Connects to the cluster and reads its objects. If the only target is a pod, reads just that pod
 /// and its dependencies. Otherwise, reads the selected namespace, or all namespaces.

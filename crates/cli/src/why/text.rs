@@ -7,11 +7,11 @@ use crate::style::{BAD, BOLD, DIM, GOOD, VERBATIM, WARNING};
 use std::collections::{BTreeSet, HashSet};
 use std::fmt::Write;
 use textwrap::indent;
-use tsunagu_why::{Diagnostics, LocalizedDiagnostic, LocalizedFix, LocalizedReason, Resolution};
 use tsunagu_convert::shell::cluster_options;
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::reference::explain_hint;
 use tsunagu_i18n::why::{Label, within};
+use tsunagu_why::{Diagnostics, LocalizedDiagnostic, LocalizedFix, LocalizedReason, Resolution};
 
 fn localize(lang: Lang, ja: &'static str, en: &'static str) -> &'static str {
     if lang == Lang::Ja { ja } else { en }

@@ -7,9 +7,9 @@ use serde_json::Value;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, UNIX_EPOCH};
-use tsunagu_why::{Diagnostics, diagnose_objects};
 use tsunagu_i18n::Lang;
 use tsunagu_live::Cluster;
+use tsunagu_why::{Diagnostics, diagnose_objects};
 
 /// How many times both reads are repeated if their diagnoses differ.
 const MAX_RETRIES: usize = 10;

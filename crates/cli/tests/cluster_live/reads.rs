@@ -6,10 +6,10 @@ use serde_json::{Value, json};
 use std::fs;
 use std::io::{BufRead, BufReader};
 use std::process::Stdio;
-use tsunagu_why::diagnose_objects;
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::ObservedState;
 use tsunagu_live::Cluster;
+use tsunagu_why::diagnose_objects;
 
 impl TestEnv {
     /// Asserts that reading the dependencies of a pod gives the same diagnosis as a full read.

@@ -5,9 +5,9 @@ use crate::{LAB, TestEnv, eventually, merged, on_node, shared_claim, support};
 use serde_json::Value::Null;
 use serde_json::{Value, json};
 use std::path::Path;
+use tsunagu_lab::{Call, Power};
 use tsunagu_why::Resolution::{Automatic, Healthy, Never};
 use tsunagu_why::{Cause, Diagnostics, Resolution};
-use tsunagu_lab::{Call, Power};
 
 impl TestEnv {
     /// Runs `tsunagu why` on `target`, and returns its diagnostics and its standard error.

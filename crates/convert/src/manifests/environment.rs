@@ -382,7 +382,8 @@ impl<'m> ClusterBuilder<'_, 'm> {
         );
         self.unknown.push(Gap::new(manifest, field, reason));
 
-        let (Some(namespace), Some(name)) = (snapshot::name(namespace), snapshot::name(name)) else {
+        let (Some(namespace), Some(name)) = (snapshot::name(namespace), snapshot::name(name))
+        else {
             return;
         };
         let mut claim = Claim::pending(namespace, name);

@@ -38,9 +38,7 @@ pub fn workloads<'m>(
 }
 
 /// Returns the PVs among `manifests`.
-pub fn volumes<'m>(
-    manifests: &[&'m Manifest],
-) -> impl Iterator<Item = (&'m Manifest, &'m Volume)> {
+pub fn volumes<'m>(manifests: &[&'m Manifest]) -> impl Iterator<Item = (&'m Manifest, &'m Volume)> {
     manifests
         .iter()
         .filter_map(|&manifest| match &manifest.spec {
@@ -88,9 +86,7 @@ pub(super) fn claim_spec_paths(manifest: &Manifest) -> Vec<FieldPath> {
 }
 
 /// Returns a name for the PVC of each generic ephemeral volume, and the path of its template.
-pub fn ephemeral_templates(
-    manifest: &Manifest,
-) -> impl Iterator<Item = (String, FieldPath)> {
+pub fn ephemeral_templates(manifest: &Manifest) -> impl Iterator<Item = (String, FieldPath)> {
     pod_volumes(manifest).filter_map(|volume| {
         let name = manifest.text(&volume.join("name")).unwrap_or("volume");
         let template = volume.join("ephemeral.volumeClaimTemplate");
@@ -176,11 +172,7 @@ impl<'m> Group<'m> {
     /// All StorageClasses and CSIDrivers are added to every group, as is any Namespace that the
     /// upgrade removes. At least one group is returned, even if it has only these shared objects.
     /// `existing_volumes` are the PVs that are available in the cluster.
-    pub fn partition(
-        &self,
-        default_class: &str,
-        existing_volumes: &[&Volume],
-    ) -> Vec<Group<'m>> {
+    pub fn partition(&self, default_class: &str, existing_volumes: &[&Volume]) -> Vec<Group<'m>> {
         let manifests = self.both_versions();
         let links = Links::new(&manifests, default_class, existing_volumes);
         let previous_count = manifests.len() - self.current.len();

@@ -303,11 +303,7 @@ impl<'s> Index<'s> {
 
     /// Returns the slice with these pods, every pod that transitively shares a PVC or a workload
     /// with them, their storage, and all nodes.
-    pub fn slice(
-        &self,
-        mut pod_queue: Vec<&'s Pod>,
-        scaled: Option<&'s Workload>,
-    ) -> Slice<'s> {
+    pub fn slice(&self, mut pod_queue: Vec<&'s Pod>, scaled: Option<&'s Workload>) -> Slice<'s> {
         let mut slice = Slice {
             nodes: self.observed.nodes.iter().collect(),
             scaled,

@@ -1,8 +1,8 @@
 //! Tests that suggested commands are safe to paste into a terminal that has access to a cluster.
 
-use tsunagu_why::{LocalizedFix, Resolution, diagnose_all};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
+use tsunagu_why::{LocalizedFix, Resolution, diagnose_all};
 
 /// Pod `new` cannot attach a volume that the Terminating pod `old` still uses. The input does not
 /// show the node of `old`, so the diagnosis infers that it is the NotReady node.

@@ -2,9 +2,9 @@
 
 use crate::support::{Case, Completeness, Grade, Input, all_cases, case, cases};
 use std::sync::LazyLock;
-use tsunagu_why::{Cause, Diagnostics, LocalizedDiagnostic, Resolution, diagnose_all};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
+use tsunagu_why::{Cause, Diagnostics, LocalizedDiagnostic, Resolution, diagnose_all};
 
 /// One input of a case, and its diagnostics.
 struct DiagnosedInput {

@@ -2,9 +2,9 @@
 
 use crate::support::case;
 use Member::{Down, Follower, Leader, Leaderless};
-use tsunagu_why::{Cause, Resolution, diagnose_all};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
+use tsunagu_why::{Cause, Resolution, diagnose_all};
 
 #[derive(Clone, Copy, PartialEq)]
 enum Member {

@@ -1,9 +1,9 @@
 //! Tests that "healthy", "not a storage problem", "resolves on its own" and "will not recover" each
 //! need evidence.
 
-use tsunagu_why::{Cause, LocalizedDiagnostic, Resolution, diagnose_all, diagnose_objects};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
+use tsunagu_why::{Cause, LocalizedDiagnostic, Resolution, diagnose_all, diagnose_objects};
 
 const PODS: &str = "NAME  READY  STATUS  RESTARTS  AGE\n";
 const RUNNING: &str = "NAME  READY  STATUS  RESTARTS  AGE\nweb-0  1/1  Running  0  2h\n\n";

@@ -1,9 +1,9 @@
 //! Tests that normal states, which resemble failures, are not reported as those failures.
 
-use tsunagu_why::diagnose_all;
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::observed::Kind;
 use tsunagu_kubectl::read;
+use tsunagu_why::diagnose_all;
 
 #[test]
 fn a_job_needs_only_as_many_pods_as_it_has_completions_left() {

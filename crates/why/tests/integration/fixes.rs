@@ -6,9 +6,9 @@
 //! `kind: Hidden` for an object, and `other: field` or `unrelated:` for a field.
 
 use crate::support::{all_cases, case, fixture_files, recorded_dump};
-use tsunagu_why::{LocalizedDiagnostic, LocalizedFix, ManualStep, diagnose_all, diagnose_objects};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
+use tsunagu_why::{LocalizedDiagnostic, LocalizedFix, ManualStep, diagnose_all, diagnose_objects};
 
 const RETAIN: &str = r#""persistentVolumeReclaimPolicy":"Retain""#;
 

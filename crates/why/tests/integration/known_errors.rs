@@ -2,9 +2,9 @@
 
 use crate::support::{all_cases, cases_in};
 use tsunagu_catalog::catalog;
-use tsunagu_why::{Cause, LocalizedDiagnostic, Resolution, diagnose_all, diagnose_objects};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
+use tsunagu_why::{Cause, LocalizedDiagnostic, Resolution, diagnose_all, diagnose_objects};
 
 const NFS_ERROR: &str = "MountVolume.SetUp failed for volume \"data\" : mount failed: exit status 32 \
     Mounting arguments: -t nfs 10.0.0.5:/export /mnt Output: mount: /mnt: bad option; for several \

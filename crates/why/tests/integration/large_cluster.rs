@@ -4,9 +4,9 @@
 //! node, the input does not explain why it is Pending, so the result is [`Resolution::Unknown`].
 
 use serde_json::{Value, json};
-use tsunagu_why::{LocalizedDiagnostic, Resolution, diagnose_all};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
+use tsunagu_why::{LocalizedDiagnostic, Resolution, diagnose_all};
 
 const NODES: usize = 200;
 

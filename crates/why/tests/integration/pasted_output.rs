@@ -1,9 +1,9 @@
 //! Tests the diagnosis of output that was wrapped, cut off or combined when it was pasted.
 
 use crate::support::{case, diagnose_case};
-use tsunagu_why::{Resolution, diagnose_all};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
+use tsunagu_why::{Resolution, diagnose_all};
 
 #[test]
 fn a_younger_pod_in_a_later_table_does_not_hide_the_rest_of_that_table() {

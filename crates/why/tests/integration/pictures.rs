@@ -2,9 +2,11 @@
 //! that share a diagnostic.
 
 use crate::support::{Input, case, cases, sample};
-use tsunagu_why::{Cause, NodePicture, NodeState, Picture, Pictures, PodState, diagnose_all, pictures};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
+use tsunagu_why::{
+    Cause, NodePicture, NodeState, Picture, Pictures, PodState, diagnose_all, pictures,
+};
 
 fn pictures_of(text: &str) -> Vec<Pictures> {
     let observed = read(text);

@@ -2,10 +2,10 @@
 
 use crate::support::{Case, all_cases, cases, fixture_files, sample};
 use serde_json::json;
-use tsunagu_what_if::{Action, DrainOptions, Verdict, what_if};
-use tsunagu_why::{Cause, LocalizedDiagnostic, Resolution, diagnose_all, diagnose_objects};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::{ObservedState, read};
+use tsunagu_what_if::{Action, DrainOptions, Verdict, what_if};
+use tsunagu_why::{Cause, LocalizedDiagnostic, Resolution, diagnose_all, diagnose_objects};
 
 const SECTIONS: [&str; 5] = ["get", "describe-pod", "describe-pvc", "events", "yaml"];
 

@@ -1,8 +1,8 @@
 //! Tests that credentials in the input do not reach a diagnostic.
 
-use tsunagu_why::diagnose_all;
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
+use tsunagu_why::diagnose_all;
 
 #[test]
 fn diagnostics_contain_no_credentials() {

@@ -1,9 +1,9 @@
 //! Tests the explanations and fixes for pods that cannot be scheduled.
 
 use crate::support::case;
-use tsunagu_why::diagnose_all;
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
+use tsunagu_why::diagnose_all;
 
 /// Asserts that the diagnosis of `input` contains `expected` and does not contain `unexpected`.
 #[track_caller]

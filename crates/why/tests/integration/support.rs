@@ -5,9 +5,9 @@
 use serde_json::Value;
 use std::fs;
 use std::path::{Path, PathBuf};
-use tsunagu_why::{Diagnostics, LocalizedDiagnostic, diagnose_all};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
+use tsunagu_why::{Diagnostics, LocalizedDiagnostic, diagnose_all};
 
 const FIXTURES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/fixtures");
 

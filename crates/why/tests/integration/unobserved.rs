@@ -1,9 +1,9 @@
 //! Tests that fixes guard against the loss of volumes that the input does not show.
 
 use crate::support::recorded_dump;
-use tsunagu_why::{LocalizedFix, diagnose_objects};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
+use tsunagu_why::{LocalizedFix, diagnose_objects};
 
 /// A pod on a dead node. The PVs reveal a second namespace, whose PVC is not shown.
 const ONE_NAMESPACE: &str = "\

@@ -3,9 +3,9 @@
 
 use crate::support::fixture_files;
 use std::fs;
-use tsunagu_why::{Cause, Resolution, diagnose_all};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
+use tsunagu_why::{Cause, Resolution, diagnose_all};
 
 #[test]
 fn every_yaml_style_gives_the_same_diagnosis() {

@@ -31,7 +31,9 @@ impl AccessModeList {
     /// Parses full or abbreviated names.
     pub(crate) fn parse<'t>(names: impl Iterator<Item = &'t str>) -> Self {
         let parse = |name: &str| {
-            let abbreviated = AccessMode::ALL.into_iter().find(|mode| mode.short_name() == name);
+            let abbreviated = AccessMode::ALL
+                .into_iter()
+                .find(|mode| mode.short_name() == name);
             abbreviated.map_or_else(|| name.into(), Parsed::Known)
         };
         Self(names.map(parse).collect())
