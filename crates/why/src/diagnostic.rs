@@ -2,15 +2,15 @@
 
 pub(crate) mod action;
 mod builder;
-pub(crate) pub(crate) mod known_error;
+pub(crate) mod known_error;
 
-use tsunagu_check::Finding;
 use crate::evidence::KnownError;
-use tsunagu_convert::shell::{cluster_warning, is_safe};
 use crate::simulation::Resolution;
-use tsunagu_convert::text::{Text, join_lines, localized};
 use action::Action;
 use serde::{Deserialize, Serialize};
+use tsunagu_check::Finding;
+use tsunagu_convert::shell::{cluster_warning, is_safe};
+use tsunagu_convert::text::{Text, join_lines, localized};
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::why::Label;
 use tsunagu_kubectl::{Lines, ObservedState, placeholder};

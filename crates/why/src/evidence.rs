@@ -14,11 +14,11 @@ pub(crate) use node::NodeHealth;
 pub(crate) use pod::{PodLifecycle, infer_owner, may_finish, workload_of};
 pub(crate) use storage_terms::mentions_storage;
 
-use tsunagu_convert::Index;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use topology::TopologyIndex;
 use tsunagu_catalog::{Surroundings, catalog};
+use tsunagu_convert::Index;
 use tsunagu_kubectl::message::{Message, MessageKind};
 use tsunagu_kubectl::observed::{
     Attachment, Claim, Event, Kind, Meta, Object, Observation, ObservedState, ObservedTime, Pod,

@@ -15,18 +15,18 @@ use crate::evidence::{ClaimState, Evidence, PodLifecycle, Subject, is_driver_nam
 use crate::fix;
 use crate::hypothesis::{PERSISTENT_ERROR_SECS, Question, Symptom};
 use crate::quote::quote;
-use tsunagu_convert::shell::namespace_option;
 use crate::simulation::{Diagnosis, Objects, Outcome, Resolution, consensus};
-use tsunagu_convert::text::{Text, format_object, format_time_range, localized, status_sentence};
 use question::next_step;
 use std::fmt::Display;
+use tsunagu_convert::shell::namespace_option;
+use tsunagu_convert::text::{Text, format_object, format_time_range, localized, status_sentence};
 use tsunagu_i18n::{Lang, cluster as messages};
 use tsunagu_kubectl::message::MessageKind;
 use tsunagu_kubectl::observed::{Claim, Fact, Kind, ObservedTime, TextFact, lines};
-use tsunagu_printer::age;
 use tsunagu_kubectl::{Lines, placeholder};
 use tsunagu_model::cluster::{Blocker, Operation, Rule};
 use tsunagu_model::time::Millis;
+use tsunagu_printer::age;
 
 /// The line range of a value that does not come from the input.
 const NO_LINES: Lines = (0, 0);

@@ -20,17 +20,19 @@ mod unobserved;
 pub(crate) use estimate::qualify_recovery;
 pub(crate) use simulation::Simulation;
 
-use tsunagu_convert::Index;
 use crate::diagnostic::action::{Action, ObjectRef, VolumeRef};
 use crate::diagnostic::{Diagnostic, Fix, ManualStep};
 use crate::hypothesis::Question;
-use tsunagu_convert::data_loss::{Loss, rebind_instructions};
 use crate::simulation::{Outcome, Resolution};
-use tsunagu_convert::text::{Text, format_list, format_object, format_pods, join, join_lines, localized};
 use context::Context;
 use script::Script;
 use simulation::{Trial, mounts};
 use std::collections::BTreeSet;
+use tsunagu_convert::Index;
+use tsunagu_convert::data_loss::{Loss, rebind_instructions};
+use tsunagu_convert::text::{
+    Text, format_list, format_object, format_pods, join, join_lines, localized,
+};
 use tsunagu_kubectl::observed::{
     Claim, ClaimStatus, Kind, Observation, ObservedState, VolumeStatus, lines,
 };

@@ -29,9 +29,9 @@ pub use diagnostic::{
     LocalizedNextStep, LocalizedReason, ManualStep,
 };
 pub use report::{
-    Frame, NodeOverview, NodePicture, NodeState, Picture, Pictures, PodPicture,
-    PodState, VolumeOverview, diagnose_all, diagnose_objects, diagnose_selection,
-    overview, pictures, storage_diagnostics,
+    Frame, NodeOverview, NodePicture, NodeState, Picture, Pictures, PodPicture, PodState,
+    VolumeOverview, diagnose_all, diagnose_objects, diagnose_selection, overview, pictures,
+    storage_diagnostics,
 };
 pub use selection::{LabelSelector, ResourceType, Selection, Target};
 pub use simulation::Resolution;

@@ -3,12 +3,11 @@
 //! If all hypotheses resolve the same way, that result is the diagnosis. Otherwise the diagnosis
 //! depends on facts that the input lacks, each of which is represented by a [`Question`].
 
-
-use tsunagu_convert as convert;
 use crate::evidence::{Evidence, Subject};
 use crate::hypothesis::{Hypothesis, Question, Symptom};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
+use tsunagu_convert as convert;
 use tsunagu_kubectl::message::{FilterReason, reasons};
 use tsunagu_kubectl::observed::{Claim, Kind, Node, Pod, Volume, non_empty};
 use tsunagu_kubectl::placeholder;

@@ -14,9 +14,9 @@ use crate::diagnostic::{Cause, Diagnostic};
 use crate::evidence::{Evidence, PodLifecycle, Subject};
 use crate::explain;
 use crate::simulation::Resolution;
-use tsunagu_convert::text::localized;
 use known_errors::finding;
 use std::collections::HashMap;
+use tsunagu_convert::text::localized;
 use tsunagu_kubectl::observed::{
     Claim, ClaimStatus, Kind, Meta, Observation, ObservedState, Pod, text,
 };

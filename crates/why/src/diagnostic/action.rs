@@ -1,7 +1,7 @@
 //! The steps of a fix. `fix::script` turns them into commands and `fix::simulation` runs them.
 
-use tsunagu_convert as convert;
 use crate::evidence::workload_of;
+use tsunagu_convert as convert;
 use tsunagu_kubectl::observed::{Kind, Object, ObservedState, Pod, text};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{ClaimId, Command, PodId, World};

@@ -3,10 +3,10 @@
 use super::action::Action;
 use super::{Cause, Diagnostic, Fix, LocalizedConfirmation, ManualStep, Reason};
 use crate::evidence::KnownError;
-use tsunagu_convert::shell::{is_object_name, with_cluster_options};
 use crate::simulation::Resolution;
-use tsunagu_convert::text::{Text, join_lines, localized};
 use tsunagu_catalog::{Fault, Operation, Persistence, Rule, Translation};
+use tsunagu_convert::shell::{is_object_name, with_cluster_options};
+use tsunagu_convert::text::{Text, join_lines, localized};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::observed::{Kind, Observation, ObservedState, non_empty};
 use tsunagu_model::cluster::{self, Command};

@@ -2,11 +2,11 @@
 
 use super::Evidence;
 use crate::quote::{is_hint, quote_match};
-use tsunagu_convert::shell::is_object_name;
 use std::ops::Range;
 use tsunagu_catalog::{
     Confidence, Context, Driver, Match, Operation, Pattern, Rule, catalog, normalize,
 };
+use tsunagu_convert::shell::is_object_name;
 use tsunagu_kubectl::message::{Fault, Message, MessageKind};
 use tsunagu_kubectl::observed::{Event, FreeText, Kind, non_empty};
 use tsunagu_kubectl::{Lines, redact};

@@ -1,7 +1,7 @@
 //! Finds the pods that can affect where a pod is scheduled, without looking at every pod.
 
-use tsunagu_convert::AffinityScope;
 use std::collections::HashMap;
+use tsunagu_convert::AffinityScope;
 use tsunagu_kubectl::observed::{ObservedState, Pod};
 use tsunagu_model::cluster::{PodSelector, SelectorKey};
 

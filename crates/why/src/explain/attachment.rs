@@ -1,11 +1,11 @@
 //! Explains blockers that involve a pod's node, or the node that a volume is attached to.
 
 use super::{DiagnosticBuilder, NO_LINES, is_in_input};
-use tsunagu_convert::workload_key;
 use crate::diagnostic::Cause;
 use crate::hypothesis::Question;
 use crate::simulation::{Objects, Resolution};
 use tsunagu_convert::text::{Text, localized};
+use tsunagu_convert::workload_key;
 use tsunagu_kubectl::message::MessageKind;
 use tsunagu_kubectl::observed::{Kind, Observation, PodStatus, lines, text};
 use tsunagu_kubectl::{Lines, placeholder};

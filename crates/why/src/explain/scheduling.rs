@@ -1,13 +1,13 @@
 //! Explains why a pod cannot be scheduled.
 
 use super::DiagnosticBuilder;
-use tsunagu_convert::is_same_topology;
 use crate::diagnostic::Cause;
 use crate::evidence::similar_claim;
 use crate::hypothesis::Question;
 use crate::simulation::Objects;
-use tsunagu_convert::text::localized;
 use std::collections::BTreeMap;
+use tsunagu_convert::is_same_topology;
+use tsunagu_convert::text::localized;
 use tsunagu_kubectl::message::{
     FilterReason, Message, MessageKind, ReportedReason, reasons, rules_out_storage,
 };

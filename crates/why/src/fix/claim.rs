@@ -3,11 +3,11 @@
 
 use super::simulation::{satisfying_label, working_class};
 use super::{Context, Intent, Plan, Topic};
-use tsunagu_convert::name;
 use crate::diagnostic::action::{Action, ClaimEdit, Manifest, ObjectRef, VolumeRef};
 use crate::evidence::similar_claim;
-use tsunagu_convert::text::{Text, format_list, format_object, format_pods, localized};
 use std::fmt::Display;
+use tsunagu_convert::name;
+use tsunagu_convert::text::{Text, format_list, format_object, format_pods, localized};
 use tsunagu_kubectl::observed::{
     self, Claim, ClaimStatus, Fact, Observation, Pod, PodStatus, StorageClass, VolumeMode,
     VolumeStatus, is_multi_node, non_empty, text,

@@ -1,9 +1,9 @@
 //! Maps the simulator's objects back to those of the input.
 
-use tsunagu_convert::{Index, workload_key};
 use crate::diagnostic::action::{ObjectRef, WorkloadRef};
 use crate::simulation::Outcome;
 use tsunagu_convert::data_loss::Loss;
+use tsunagu_convert::{Index, workload_key};
 use tsunagu_kubectl::observed::{Claim, Kind, Observation, ObservedState, Owner, Pod, text};
 use tsunagu_model::cluster::{ClaimId, DataLoss, PodId};
 

@@ -1,11 +1,11 @@
 //! Removes time estimates that depend on scheduling or admission behavior that is not simulated.
 
 use super::simulation::{Simulation, are_related};
-use tsunagu_convert::Index;
 use crate::diagnostic::action::Action;
 use crate::diagnostic::{Cause, Diagnostic, Fix};
-use tsunagu_convert::coverage::{Coverage, Gap};
 use crate::simulation::{Outcome, Resolution};
+use tsunagu_convert::Index;
+use tsunagu_convert::coverage::{Coverage, Gap};
 use tsunagu_convert::text::{Text, localized};
 
 /// Removes the recovery time of a fix if the simulation does not cover the pods that start after

@@ -1,8 +1,8 @@
 //! Fixes for a failing operation: the user removes the cause, and Kubernetes retries.
 
 use super::{Context, Plan};
-use crate::diagnostic::known_error::translated;
 use crate::diagnostic::action::{Action, ObjectRef};
+use crate::diagnostic::known_error::translated;
 use crate::evidence::KnownError;
 use crate::hypothesis::Symptom;
 use crate::simulation::Objects;

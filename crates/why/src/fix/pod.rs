@@ -5,12 +5,12 @@
 
 use super::simulation::satisfying_label;
 use super::{Context, Intent, Plan, Topic, script};
-use tsunagu_convert::{is_same_topology, is_zone_key, name};
 use crate::diagnostic::action::{Action, Manifest, ObjectRef, PodEdit, WorkloadRef};
 use crate::hypothesis::Question;
+use std::collections::BTreeSet;
 use tsunagu_convert::shell::cluster_options;
 use tsunagu_convert::text::{Text, format_object, localized};
-use std::collections::BTreeSet;
+use tsunagu_convert::{is_same_topology, is_zone_key, name};
 use tsunagu_kubectl::message::{FilterReason, reasons};
 use tsunagu_kubectl::observed::{Kind, Pod};
 use tsunagu_kubectl::placeholder;

@@ -6,10 +6,10 @@
 use super::simulation::{Simulation, mounts};
 use super::{Context, Intent, Plan, Topic, is_repair, script};
 use crate::diagnostic::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, VolumeRef};
-use tsunagu_convert::shell::namespace_option;
-use tsunagu_convert::data_loss::Loss;
-use tsunagu_convert::text::{Text, format_list, format_object, format_pods, localized};
 use std::cell::LazyCell;
+use tsunagu_convert::data_loss::Loss;
+use tsunagu_convert::shell::namespace_option;
+use tsunagu_convert::text::{Text, format_list, format_object, format_pods, localized};
 use tsunagu_kubectl::observed::{Claim, ClaimStatus, Kind, Observation, Parsed, Pod, non_empty};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{Command, Goal, PodId, VolumeId, World};

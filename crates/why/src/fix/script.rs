@@ -246,10 +246,7 @@ impl Kubectl<'_> {
     /// Returns the commands for an action, or `None` if it has to be done manually.
     fn commands(&self, action: &Action) -> Option<Commands> {
         let arguments = match action {
-            Action::RetainVolume(volume) => patch(
-                &self.volume(volume)?,
-                RETAIN_PATCH,
-            ),
+            Action::RetainVolume(volume) => patch(&self.volume(volume)?, RETAIN_PATCH),
             Action::ReserveVolume(volume) => return self.reserve(volume).map(Commands::apply),
             Action::AssignReleased(volume) => {
                 return self.assign_released(volume).map(Commands::apply);

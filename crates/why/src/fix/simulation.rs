@@ -1,13 +1,13 @@
 //! Runs the actions of a fix in the simulator and collects the results.
 
 use super::script::TIMEOUT_SECS;
-use tsunagu_convert::name;
 use crate::diagnostic::action::{
     Action, ClaimEdit, Manifest, ObjectRef, PodEdit, VolumeRef, WorkloadRef,
 };
 use crate::simulation::Outcome;
 use std::collections::BTreeSet;
 use std::sync::Arc;
+use tsunagu_convert::name;
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{

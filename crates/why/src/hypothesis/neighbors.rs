@@ -4,12 +4,12 @@
 use super::manifests::MAX_PODS;
 use super::objects::assumed;
 use super::{HypothesisBuilder, MAX_NEIGHBORS};
-use tsunagu_convert::{
-    AffinityScope, Index, affinity, is_accessible, is_same_topology, ordinal, workload_key,
-};
 use crate::evidence::{NodeHealth, PodLifecycle};
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::hash::Hash;
+use tsunagu_convert::{
+    AffinityScope, Index, affinity, is_accessible, is_same_topology, ordinal, workload_key,
+};
 use tsunagu_kubectl::observed::{
     Kind, Node, Observation, Owner, Pod, Volume, Workload, is_multi_node, text,
 };

@@ -3,8 +3,8 @@
 
 use super::question::Question;
 use super::{FIRST_ATTEMPT_SECS, HypothesisBuilder, MAX_NEIGHBORS, Symptom};
-use tsunagu_convert::affinity;
 use crate::evidence::{NodeHealth, PodLifecycle, infer_owner};
+use tsunagu_convert::affinity;
 use tsunagu_kubectl::message::Message;
 use tsunagu_kubectl::observed::{
     Attachment, Claim, ClaimStatus, Fact, Kind, Node, NodeStatus, Object, Observation,

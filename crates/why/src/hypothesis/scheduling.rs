@@ -4,8 +4,8 @@
 use super::objects::{assume, assumed, observed_or_default};
 use super::question::Question;
 use super::{HypothesisBuilder, PERSISTENT_ERROR_SECS, Symptom};
-use tsunagu_convert::{affinity, is_accessible};
 use crate::evidence::{NodeHealth, PodLifecycle, Subject, may_finish};
+use tsunagu_convert::{affinity, is_accessible};
 use tsunagu_kubectl::message::{FilterReason, Message, MessageKind, reasons};
 use tsunagu_kubectl::observed::{
     AccessModeList, ClaimStatus, Kind, Node, NodeStatus, Observation, ObservedTime, Pod, PodStatus,

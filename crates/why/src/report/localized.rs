@@ -5,8 +5,8 @@ use super::next_step::next_steps;
 use super::unapplied;
 use crate::diagnostic::{Diagnostic, Diagnostics, LocalizedDiagnostic, LocalizedNextStep};
 use crate::selection::{ResourceType, Selection, Target};
-use tsunagu_convert::shell::with_cluster_options;
 use crate::triage;
+use tsunagu_convert::shell::with_cluster_options;
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::observed::ObservedState;
 

@@ -1,8 +1,8 @@
 //! Names the namespace of a diagnosed object if another namespace has an object of the same name.
 
 use crate::diagnostic::LocalizedDiagnostic;
-use tsunagu_convert::text::{format_object, localized};
 use std::collections::{HashMap, HashSet};
+use tsunagu_convert::text::{format_object, localized};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::message::MessageKind;
 use tsunagu_kubectl::observed::{Kind, ObservedState};

@@ -1,10 +1,10 @@
 //! Chooses the commands to suggest next, leaving out those whose output the input already has.
 
 use crate::diagnostic::{Diagnostic, NextStep};
-use tsunagu_convert::shell::namespace_option;
 use crate::simulation::Resolution;
-use tsunagu_convert::text::localized;
 use tsunagu_catalog::Operation;
+use tsunagu_convert::shell::namespace_option;
+use tsunagu_convert::text::localized;
 use tsunagu_kubectl::observed::{Kind, Object, ObservedState, Table};
 use tsunagu_kubectl::parse::KubectlArgs;
 

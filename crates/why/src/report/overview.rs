@@ -2,8 +2,8 @@
 //! waiting for them.
 
 use super::picture::{NodeState, PodPicture, PodState};
-use tsunagu_convert::Index;
 use std::collections::BTreeMap;
+use tsunagu_convert::Index;
 use tsunagu_kubectl::observed::{
     Kind, Observation, ObservedState, Pod, PodStatus, is_multi_node, text,
 };

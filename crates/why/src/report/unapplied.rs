@@ -1,11 +1,11 @@
 //! Reports the findings of [`check`] as diagnostics, if the input is manifests that have not been
 //! applied.
 
-use tsunagu_check::{Certainty, CheckInput, CheckReport, CheckRule, Finding, Suggestion, check};
 use crate::diagnostic::{
     Cause, Diagnostics, LocalizedDiagnostic, LocalizedFix, LocalizedReason, MANIFESTS, ManualStep,
 };
 use crate::simulation::Resolution;
+use tsunagu_check::{Certainty, CheckInput, CheckReport, CheckRule, Finding, Suggestion, check};
 use tsunagu_convert::text::localized;
 use tsunagu_i18n::Lang;
 use tsunagu_i18n::check::Label;

@@ -4,9 +4,11 @@ use super::has_no_cause;
 use crate::diagnostic::{Cause, Diagnostic, Reason};
 use crate::evidence::{Evidence, Subject};
 use crate::simulation::Resolution;
-use tsunagu_convert::text::{MAX_LISTED_NAMES, format_english_list, format_list, format_pods, localized};
 use std::collections::HashMap;
 use tsunagu_catalog::Operation;
+use tsunagu_convert::text::{
+    MAX_LISTED_NAMES, format_english_list, format_list, format_pods, localized,
+};
 use tsunagu_kubectl::observed::{ClaimStatus, Observation, non_empty};
 
 /// The maximum number of input messages that a merged diagnostic cites.

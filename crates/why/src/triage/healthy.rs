@@ -4,10 +4,10 @@ use super::{MAX_DIAGNOSTICS, with_namespace};
 use crate::diagnostic::{Cause, Diagnostic, NextStep};
 use crate::evidence::{Evidence, PodLifecycle};
 use crate::selection::Target;
-use tsunagu_convert::shell::namespace_option;
 use crate::simulation::Resolution;
-use tsunagu_convert::text::{Text, format_object, localized};
 use std::collections::HashSet;
+use tsunagu_convert::shell::namespace_option;
+use tsunagu_convert::text::{Text, format_object, localized};
 use tsunagu_kubectl::message::MessageKind;
 use tsunagu_kubectl::observed::{
     Claim, ClaimStatus, ClusterAmbiguity, Event, Kind, Node, Observation, ObservedState, Pod,

@@ -5,10 +5,10 @@ use crate::diagnostic::known_error::uncertain_outlook;
 use crate::diagnostic::{Cause, Diagnostic};
 use crate::evidence::{Evidence, PodLifecycle, Subject, is_driver_name, workload_of};
 use crate::hypothesis::SLOW_CALL_SECS;
-use tsunagu_convert::shell::namespace_option;
 use crate::simulation::Resolution;
-use tsunagu_convert::text::{Text, format_kind, format_object, localized, status_sentence};
 use std::collections::HashSet;
+use tsunagu_convert::shell::namespace_option;
+use tsunagu_convert::text::{Text, format_kind, format_object, localized, status_sentence};
 use tsunagu_kubectl::Lines;
 use tsunagu_kubectl::message::MessageKind;
 use tsunagu_kubectl::observed::{

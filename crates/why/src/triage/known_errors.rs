@@ -13,10 +13,10 @@ use crate::diagnostic::known_error::uncertain_outlook;
 use crate::diagnostic::{Cause, Diagnostic, ManualStep};
 use crate::evidence::Evidence;
 use crate::simulation::Resolution;
-use tsunagu_convert::text::Text;
 use finding::Finding;
 use placement::{Placement, failing_operation, place, supersedes};
 use tsunagu_catalog::{Operation, Persistence};
+use tsunagu_convert::text::Text;
 
 /// Adds each finding to the diagnostic that it explains. Returns new diagnostics for the findings
 /// that do not belong to an existing one.

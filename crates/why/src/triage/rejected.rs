@@ -3,8 +3,8 @@
 
 use crate::diagnostic::{Cause, Diagnostic, Fix, ManualStep};
 use crate::evidence::{Evidence, newest, workload_of};
-use tsunagu_convert::shell::namespace_option;
 use crate::simulation::Resolution;
+use tsunagu_convert::shell::namespace_option;
 use tsunagu_convert::text::{Text, format_object, localized};
 use tsunagu_kubectl::message::MessageKind;
 use tsunagu_kubectl::observed::{Claim, Event, Kind, non_empty};

@@ -11,9 +11,9 @@ use crate::diagnostic::{Cause, Diagnostic};
 use crate::evidence::{Evidence, PodLifecycle, Subject};
 use crate::selection::{Selection, Target};
 use crate::simulation::Resolution;
-use tsunagu_convert::text::{Text, localized};
 use std::cell::OnceCell;
 use std::collections::HashSet;
+use tsunagu_convert::text::{Text, localized};
 use tsunagu_kubectl::observed::{Kind, Node, ObservedState, Pod, lines, text};
 
 const DISK_PRESSURE_TAINT: &str = "node.kubernetes.io/disk-pressure";
