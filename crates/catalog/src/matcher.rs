@@ -124,7 +124,7 @@ pub struct Match<'c> {
     /// The longest of its patterns that matches.
     pub pattern: &'c Pattern,
     /// The entry of [`Rule::context`] that was found, if the rule has any.
-    pub context: Option<&'c Pattern>,
+    context: Option<&'c Pattern>,
     /// Whether the rule's operation can block [`Context::operation`]. `true` if that is unknown.
     fits_operation: bool,
 }

@@ -13,7 +13,7 @@ mod scheduler;
 mod tests;
 
 pub use kind::{Fault, FilterReason, MessageKind};
-pub use scheduler::{ReportedReason, reason_phrases, reasons, rules_out_storage};
+pub use scheduler::{ReportedReason, reasons, rules_out_storage};
 
 use crate::phrases::Phrases;
 use crate::redact::redact;
@@ -59,8 +59,8 @@ pub struct Message {
 }
 
 impl Message {
-    /// Parses a message. All free text in a diagnostic or a share link passes through here, so
-    /// credentials are redacted first.
+    /// Parses a message. All free text in a diagnostic passes through here, so credentials are
+    /// redacted first.
     pub fn parse(text: &str) -> Message {
         // Redact before unescaping too. Afterwards, a `\"` inside a quoted credential looks like
         // the closing quotation mark, and the rest of the credential would be left in the text.
@@ -169,60 +169,6 @@ impl Message {
     pub fn missing_key(&self) -> Option<(&'static str, &str)> {
         self.missing_object()
             .filter(|_| self.text.contains("references non-existent"))
-    }
-
-    /// The text that replaces free text in a reformatted message.
-    pub const OMITTED: &str = "(details omitted)";
-
-    /// Rebuilds the message from its pattern without its free text, so that it can be anonymized.
-    /// Returns `None` if the message matches no pattern.
-    ///
-    /// `fill` receives the name and value of each named placeholder, and returns the replacement.
-    /// An embedded error is replaced by the phrase that identifies its [`Fault`], followed by
-    /// `detail`, unless the phrase contains it, and [`Message::OMITTED`].
-    pub fn reformat(&self, detail: &str, fill: &dyn Fn(&str, &str) -> String) -> Option<String> {
-        let lowercase = self.text.to_ascii_lowercase();
-        let render = |pattern: &'static str, error: &str| {
-            let captures = match_pattern(pattern, &lowercase, &self.text)?;
-            let original_case = |literal: &str| {
-                lowercase
-                    .find(literal)
-                    .map_or("", |index| &self.text[index..index + literal.len()])
-            };
-            let mut parts = pattern.split('{');
-            let mut text = original_case(parts.next()?).to_owned();
-            for (part, (name, value)) in parts.zip(captures) {
-                text += &match name {
-                    "_" if value.trim().is_empty() => value,
-                    "_" => " … ".into(),
-                    "error" => format!(" : {error} {}", Message::OMITTED),
-                    _ => fill(name, &value),
-                };
-                text += original_case(part.split_once('}')?.1);
-            }
-            Some(collapse_whitespace(&text))
-        };
-
-        let fault = FAULTS
-            .iter()
-            .filter(|row| row.kind == self.fault)
-            .find_map(|row| render(row.pattern, ""))
-            .unwrap_or_default();
-        let is_repeated = fault
-            .to_ascii_lowercase()
-            .contains(&detail.to_ascii_lowercase());
-        let detail = if is_repeated { "" } else { detail };
-        let patterns = MESSAGES
-            .iter()
-            .filter(|row| row.kind == self.kind)
-            .map(|row| row.pattern);
-        let rpc_pattern = EVENT_REASONS
-            .iter()
-            .any(|reason| reason.kind == self.kind)
-            .then_some(RPC_ERROR);
-        patterns
-            .chain(rpc_pattern)
-            .find_map(|pattern| render(pattern, &format!("{fault} {detail}")))
     }
 
     /// Returns whether the error appears to be cut off: it is very short, or it is a gRPC error

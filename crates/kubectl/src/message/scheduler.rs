@@ -120,11 +120,6 @@ fn omits_nodes(message: &str, reasons: &[ReportedReason]) -> bool {
     total.is_some_and(|total| counted > 0 && counted < total)
 }
 
-/// The fixed wording of every known scheduler reason, in lowercase.
-pub fn reason_phrases() -> impl Iterator<Item = &'static str> {
-    REASONS.iter().map(|reason| reason.pattern)
-}
-
 /// Splits the list at each comma or period that precedes a number, so that punctuation inside a
 /// reason is kept.
 fn split_reasons(list: &str) -> Vec<&str> {

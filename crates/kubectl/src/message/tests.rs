@@ -40,7 +40,7 @@ fn patterns_are_lowercase_and_not_shadowed() {
 }
 
 #[test]
-fn examples_parse_before_and_after_reformatting() {
+fn examples_have_their_meaning_and_captures() {
     for line in include_str!("examples.txt")
         .lines()
         .filter(|line| !line.starts_with('#'))
@@ -58,15 +58,7 @@ fn examples_parse_before_and_after_reformatting() {
             };
             assert_eq!(found, Some(value), "{text}");
         }
-        let reparsed = Message::parse(&message.reformat("", &|_, value| value.into()).expect(text));
-        for message in [message, reparsed] {
-            assert_eq!(
-                format!("{:?} {:?}", message.kind, message.fault),
-                meaning,
-                "{}",
-                message.text
-            );
-        }
+        assert_eq!(format!("{:?} {:?}", message.kind, message.fault), meaning, "{text}");
     }
 }
 
@@ -91,14 +83,4 @@ fn a_name_in_single_quotation_marks_is_recognized() {
     assert_eq!(message.error(), "can't open 'a'");
     let unknown = "the disk 'data' is bent";
     assert_eq!(Message::parse(unknown).text, unknown);
-}
-
-#[test]
-fn a_reformatted_message_does_not_repeat_its_fault() {
-    let phrase = "not found in the list of registered csi drivers";
-    let message = Message::parse(&format!(
-        "MountVolume.MountDevice failed for volume \"pv-1\" : driver name disk {phrase}"
-    ));
-    let text = message.reformat(phrase, &|_, value| value.into());
-    assert_eq!(text.expect("a known message").matches(phrase).count(), 1);
 }

@@ -127,15 +127,6 @@ impl KnownError {
             _ => None,
         }
     }
-
-    /// Returns a message that matches the same rule but contains no text from the input.
-    pub(crate) fn anonymous_message(&self) -> String {
-        let pattern = self.found.pattern;
-        match self.found.context {
-            Some(context) => format!("{pattern} ({context})"),
-            None => pattern.to_string(),
-        }
-    }
 }
 
 impl<'s> Evidence<'s> {
