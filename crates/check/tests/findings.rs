@@ -231,14 +231,13 @@ fn every_case_fails_at_exactly_the_expected_steps() {
         }
     }
     let mut settings = insta::Settings::clone_current();
-    settings.set_snapshot_path("../snapshots");
     settings.set_prepend_module_to_snapshot(false);
     settings.bind(|| insta::assert_snapshot!("check", summary));
 }
 
 #[test]
 fn every_rule_is_documented() {
-    let docs = include_str!("../../../../docs/check.md");
+    let docs = include_str!("../../../docs/check.md");
     for rule in CheckRule::ALL {
         let row = format!("| `{}` | {} |", rule.as_str(), rule.description());
         assert!(docs.contains(&row), "docs/check.md lacks {row}");

@@ -15,6 +15,7 @@ use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
 
 /// A reason why a prediction cannot be trusted. Objects are written as `kind/name`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[allow(missing_docs, reason = "the variants document their fields")]
 pub enum Gap {
     /// The input does not include a complete list of this kind.
     MissingKind(Kind),

@@ -20,7 +20,7 @@ mod unobserved;
 pub(crate) use estimate::qualify_recovery;
 pub(crate) use simulation::Simulation;
 
-use crate::diagnostic::action::{Action, ObjectRef, VolumeRef};
+use crate::diagnostic::action::Action;
 use crate::diagnostic::{Diagnostic, Fix, ManualStep};
 use crate::hypothesis::Question;
 use crate::simulation::{Outcome, Resolution};

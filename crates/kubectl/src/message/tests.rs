@@ -58,7 +58,11 @@ fn examples_have_their_meaning_and_captures() {
             };
             assert_eq!(found, Some(value), "{text}");
         }
-        assert_eq!(format!("{:?} {:?}", message.kind, message.fault), meaning, "{text}");
+        assert_eq!(
+            format!("{:?} {:?}", message.kind, message.fault),
+            meaning,
+            "{text}"
+        );
     }
 }
 

@@ -1,12 +1,10 @@
 //! Tests the diagrams that show where a volume is attached, now and after each fix, and the links
 //! that share a diagnostic.
 
-use crate::support::{Input, case, cases, sample};
+use crate::support::{Input, case, cases};
 use tsunagu_i18n::Lang;
 use tsunagu_kubectl::read;
-use tsunagu_why::{
-    Cause, NodePicture, NodeState, Picture, Pictures, PodState, diagnose_all, pictures,
-};
+use tsunagu_why::{NodePicture, NodeState, Picture, Pictures, PodState, diagnose_all, pictures};
 
 fn pictures_of(text: &str) -> Vec<Pictures> {
     let observed = read(text);
