@@ -24,6 +24,8 @@ struct Check {
     /// Arguments that are appended unless `--full` is given.
     short_args: &'static str,
     requires: &'static [Requirement],
+    /// What it also needs if `--full` is given.
+    full_requires: &'static [Requirement],
     /// The checks of an earlier stage that build what this one tests.
     depends_on: &'static [&'static str],
     /// Whether the command reports test counts. Such a check fails if it ran no test.
@@ -39,6 +41,7 @@ impl Check {
             command,
             short_args: "",
             requires: &[],
+            full_requires: &[],
             depends_on: &[],
             runs_tests: false,
             full_only: false,
@@ -52,8 +55,19 @@ impl Check {
         }
     }
 
+    const fn short_args(self, short_args: &'static str) -> Check {
+        Check { short_args, ..self }
+    }
+
     const fn requires(self, requires: &'static [Requirement]) -> Check {
         Check { requires, ..self }
+    }
+
+    const fn full_requires(self, full_requires: &'static [Requirement]) -> Check {
+        Check {
+            full_requires,
+            ..self
+        }
     }
 
     const fn depends_on(self, depends_on: &'static [&'static str]) -> Check {
@@ -76,50 +90,50 @@ const NATIVE_BUILD: Lane = &[
     Check::new("compile", "cargo test --workspace --no-run --locked"),
 ];
 
+/// By default, these share one unoptimized build. With `--full`, the tests run exactly as in the
+/// README, and the site and the embed are built as they are released.
 const WASM_BUILD: Lane = &[
-    Check {
-        // The `page` and `embed` checks use the same profile, so they can reuse this build.
-        short_args: "--profile web",
-        ..Check::tests(
-            "wasm",
-            "wasm-pack test --headless --chrome --mode no-install web/embed",
-        )
-        .requires(&[
-            Requirement::WasmPack,
-            Requirement::Chrome,
-            Requirement::ChromeDriver,
-        ])
-    },
-    Check::new("page", "cargo xtask build").requires(&[Requirement::Trunk]),
-    Check::new("embed", "cargo xtask embed").requires(&[Requirement::WasmPack]),
+    Check::tests(
+        "wasm",
+        "wasm-pack test --headless --chrome --mode no-install web/embed",
+    )
+    .short_args("--profile preview")
+    .requires(&[
+        Requirement::WasmPack,
+        Requirement::Chrome,
+        Requirement::ChromeDriver,
+    ]),
+    Check::new("page", "cargo xtask build")
+        .short_args("--preview")
+        .full_requires(&[Requirement::Trunk]),
+    Check::new("embed", "cargo xtask embed")
+        .short_args("--preview")
+        .requires(&[Requirement::WasmPack]),
 ];
 
+/// With `--full`, this also tests Firefox, mdBook and the size budgets.
 const BROWSER: Lane = &[Check::tests("browser", "node tests/run.mjs")
     .depends_on(&["compile", "page", "embed"])
-    .requires(&[
-        Requirement::NodePackages,
-        Requirement::Chrome,
-        Requirement::Firefox,
-        Requirement::MdBook,
-    ])];
+    .requires(&[Requirement::NodePackages, Requirement::Chrome])
+    .full_requires(&[Requirement::Firefox, Requirement::MdBook])];
 
 /// The tests on a real control plane. They mostly wait, so they use more threads than cores.
 /// Those named `slow_*` run only with `--full`.
-const CLUSTER: Lane = &[Check {
-    short_args: "--skip slow_",
-    ..Check::tests(
-        "cluster",
-        "cargo test --workspace --no-fail-fast --test cluster* -- --ignored --test-threads 16",
-    )
-    .depends_on(&["compile"])
-}];
+const CLUSTER: Lane = &[Check::tests(
+    "cluster",
+    "cargo test --workspace --no-fail-fast --test *cluster* -- --ignored --test-threads 16",
+)
+.short_args("--skip slow_")
+.depends_on(&["compile"])
+.full_only()];
 
-/// The tests that wait for the CLI's real timeouts, which would slow down a plain `cargo test`.
+/// The tests that wait for the CLI's real timeouts.
 const TIMEOUTS: Lane = &[Check::tests(
     "timeouts",
     "cargo test --workspace --test api_server -- --ignored",
 )
-.depends_on(&["compile"])];
+.depends_on(&["compile"])
+.full_only()];
 
 /// CPU-bound checks. They run at low priority, so that no end-to-end test times out.
 const BACKGROUND: Lane = &[
@@ -193,8 +207,8 @@ struct Outcome {
 
 /// Runs the checks named in `args`, or all of them. A failure does not stop the other checks.
 ///
-/// With `--full`, the exploration, fuzz and cluster tests run in their long form, and the release
-/// files are built and tested too. The last line of output is `N passed, M failed`.
+/// `--full` adds the slow checks, runs the exploration and fuzz tests in their long form, and tests
+/// optimized WebAssembly. The last line of output is `N passed, M failed`.
 ///
 /// # Errors
 /// If a name is unknown, a required tool cannot be installed, or a command cannot be started.
@@ -221,6 +235,9 @@ pub(crate) fn run(args: &[&str]) -> Result<ExitCode> {
     let selected = select(&names, full)?;
     for check in all_checks().filter(|check| selected.contains(&check.name)) {
         Requirement::install_all(check.requires)?;
+        if full {
+            Requirement::install_all(check.full_requires)?;
+        }
     }
 
     let run_lane = |lane: Lane, earlier: &[Outcome]| -> Result<Vec<Outcome>> {
@@ -457,10 +474,12 @@ mod tests {
     }
 
     #[test]
-    fn release_checks_run_only_by_name_or_with_full() -> Result<()> {
-        assert!(!select(&[], false)?.contains(&"dist"));
-        assert!(select(&[], true)?.contains(&"dist"));
-        assert!(select(&["dist"], false)?.contains(&"dist"));
+    fn slow_checks_run_only_by_name_or_with_full() -> Result<()> {
+        for name in ["cluster", "timeouts", "dist"] {
+            assert!(!select(&[], false)?.contains(&name));
+            assert!(select(&[], true)?.contains(&name));
+            assert!(select(&[name], false)?.contains(&name));
+        }
         Ok(())
     }
 }

@@ -30,8 +30,19 @@ const KREW_MANIFEST: &str = "why.yaml";
 pub(crate) const LICENSES: [&str; 2] = ["LICENSE-APACHE", "LICENSE-MIT"];
 
 /// The crates that can be published, without their `tsunagu-` prefix.
-const LIBRARIES: [&str; 7] = [
-    "model", "lessons", "i18n", "catalog", "kubectl", "diagnose", "live",
+const LIBRARIES: [&str; 12] = [
+    "model",
+    "i18n",
+    "cluster-text",
+    "printer",
+    "lessons",
+    "kubectl",
+    "convert",
+    "catalog",
+    "check",
+    "what-if",
+    "why",
+    "live",
 ];
 
 /// The released targets, with their operating system and architecture as krew names them.

@@ -24,5 +24,5 @@ runs:
       uses: actions/cache@v4
       with:
         path: ~/.cache/tsunagu
-        key: tools-${{ github.job }}-${{ hashFiles('xtask/src/tools.rs', 'crates/lab/src/binaries.rs', 'Cargo.toml') }}
+        key: tools-${{ github.job }}-${{ hashFiles('xtask/src/tools.rs', 'dev/lab/src/binaries.rs', 'Cargo.toml') }}
         restore-keys: tools-${{ github.job }}-
