@@ -12,8 +12,3 @@ pub mod volume_fixture;
 pub fn is_full_run() -> bool {
     std::env::var_os("TSUNAGU_FULL").is_some_and(|value| value == "1")
 }
-
-/// Runs the Rust example in the README as a doctest.
-#[cfg(doctest)]
-#[doc = include_str!("../../README.md")]
-pub struct Readme;

@@ -1,0 +1,79 @@
+// Generates docs/demo.gif, the recording in the README.
+//
+// Install ffmpeg and run `cargo xtask embed`. Then run `node tests/demo-recording.mjs`.
+import { execFileSync } from 'node:child_process';
+import { serve } from './browser/server.mjs';
+import { demo, host, launch, mounts, ready, repoPath } from './browser/setup.mjs';
+
+const FRAMES_PER_SECOND = 20;
+const FRAMES_PER_MOVE = 16;
+
+// Screenshots do not include the mouse pointer, so the page draws one. It has a ring while pressed.
+const pointer = `
+<svg id="pointer" width="48" height="48" viewBox="-24 -24 48 48">
+  <circle r="16" fill="#0003" />
+  <path d="M0 0v20l5-5 4 8 3-1-4-8h7z" stroke="white" stroke-width="1.5" />
+</svg>
+<style>
+  body { padding: 8px 0 }
+  #pointer { position: fixed; margin: -24px; z-index: 100; pointer-events: none }
+  body:not(:active) #pointer circle { display: none }
+</style>
+<script>
+  onmousemove = ({ x, y }) => Object.assign(pointer.style, { left: x + 'px', top: y + 'px' });
+</script>`;
+
+const frames = [];
+const server = await serve(mounts);
+const browser = await launch();
+try {
+  // Without animations, the frames do not depend on how long a screenshot takes.
+  const page = await browser.newPage({
+    viewport: { width: 704, height: 600 },
+    reducedMotion: 'reduce',
+  });
+  await page.goto(server.url + host('recording.html', demo('lang="en"') + pointer));
+  await ready(page);
+
+  let position = { x: 200, y: 110 };
+  await page.mouse.move(position.x, position.y);
+
+  /** Shows the current state of the page for `seconds`. */
+  async function hold(seconds) {
+    frames.push(...Array(Math.round(seconds * FRAMES_PER_SECOND)).fill(await page.screenshot()));
+  }
+
+  /** Moves the mouse to a button of a node, clicks it, and waits for `verdict` to appear. */
+  async function click(node, action, verdict) {
+    const box = await page.locator(`[data-node="${node}"] [data-action="${action}"]`).boundingBox();
+    const from = position;
+    position = { x: box.x + box.width * 0.8, y: box.y + box.height * 0.6 };
+    for (let frame = 1; frame <= FRAMES_PER_MOVE; frame++) {
+      const progress = Math.sin((frame / FRAMES_PER_MOVE) * (Math.PI / 2));
+      const along = axis => from[axis] + (position[axis] - from[axis]) * progress;
+      await page.mouse.move(along('x'), along('y'));
+      await hold(1 / FRAMES_PER_SECOND);
+    }
+    await page.mouse.down();
+    await hold(0.3);
+    await page.mouse.up();
+    await page.locator('[data-role="verdict"]', { hasText: verdict }).waitFor();
+  }
+
+  await hold(2);
+  await click('node-a', 'mount', '2 pods on node-a share pv-1');
+  await hold(3);
+  await click('node-b', 'attach', 'ReadWriteOnce allows only one node');
+  await hold(5);
+} finally {
+  await browser.close();
+  await server.close();
+}
+
+const input = `-f image2pipe -framerate ${FRAMES_PER_SECOND} -i -`;
+const palette = 'split[a][b];[a]palettegen[colors];[b][colors]paletteuse=dither=none';
+execFileSync(
+  'ffmpeg',
+  [...`-y -loglevel error ${input} -vf ${palette}`.split(' '), repoPath('docs/demo.gif')],
+  { input: Buffer.concat(frames) },
+);
