@@ -115,8 +115,8 @@ impl Queries {
 }
 
 impl Cluster {
-    /// Reads what the diagnosis of a pod depends on; `docs/watch.md` lists the requests. The state
-    /// is suitable for diagnosing that pod only, and has no pods if it does not exist.
+    /// Reads what the diagnosis of a pod depends on; `docs/cluster-access.md` lists the requests.
+    /// The state is suitable for diagnosing that pod only, and has no pods if it does not exist.
     ///
     /// # Errors
     /// As for [`Cluster::read`].

@@ -110,7 +110,7 @@ struct Log {
 
 impl Cluster {
     /// Reads the last lines of the logs that may explain `diagnoses`, redacts them, and adds them
-    /// to `state` as text about the diagnosed objects. See `docs/watch.md` for the limits.
+    /// to `state` as text about the diagnosed objects. `docs/cluster-access.md` has the limits.
     pub async fn read_logs(&self, state: &mut ObservedState, diagnoses: &Diagnostics) -> LogReport {
         let mut lookups: Vec<Lookup> = diagnoses
             .items

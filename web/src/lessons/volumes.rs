@@ -51,7 +51,8 @@ fn view(props: FigureProps) -> Html {
 }
 
 /// The root component of the figure. Unlike the other figures, it has a budget for click latency
-/// (see `DESIGN.md`), so it renders its own header with memoized callbacks instead of a `Frame`.
+/// (see `docs/budgets.md`), so it renders its own header with memoized callbacks instead of a
+/// `Frame`.
 #[component]
 pub fn Volumes(props: &FigureProps) -> Html {
     let FigureProps {

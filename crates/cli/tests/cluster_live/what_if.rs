@@ -1,5 +1,5 @@
 //! Predicts each action with `what-if` and then performs it. With `--nocapture`, prints the rows of
-//! the table in `docs/watch.md`.
+//! the table in `docs/what-if.md`.
 //!
 //! The `slow_` prefix excludes a test from `cargo xtask test cluster` unless `--full` is passed.
 

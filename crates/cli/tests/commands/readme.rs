@@ -1,12 +1,17 @@
-//! Checks that the command-line examples in the README match the actual output.
+//! Checks that the command-line examples in the README and `docs/` match the actual output.
 
 use crate::support::{cli, out};
 
 #[test]
 fn examples_match_the_actual_output() {
-    let readme = include_str!("../../../../README.md");
-    let examples: Vec<&str> = readme.split("```console\n$ tsunagu ").skip(1).collect();
-    assert!(!examples.is_empty(), "the README should have an example");
+    assert_examples(include_str!("../../../../README.md"));
+    assert_examples(include_str!("../../../../docs/why.md"));
+    assert_examples(include_str!("../../../../docs/check.md"));
+}
+
+fn assert_examples(document: &str) {
+    let examples: Vec<&str> = document.split("```console\n$ tsunagu ").skip(1).collect();
+    assert!(!examples.is_empty(), "the document should have an example");
     for example in examples {
         let (example, _) = example
             .split_once("```")

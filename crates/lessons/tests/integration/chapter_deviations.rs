@@ -1,5 +1,5 @@
 //! Tests the intentional differences between the `volumes` lesson and the chapter "CSI and volumes"
-//! (see the README). They are listed in DESIGN.md, under "Deviations from the chapter".
+//! (see the README). They are listed in `docs/deviations.md`.
 
 use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings};
 use tsunagu_model::Model;
