@@ -116,11 +116,11 @@ pub(crate) fn run_all(names: &[&str]) -> Result<()> {
     Ok(())
 }
 
-/// Runs a benchmark of `tsunagu` or `tsunagu-diagnose`. Both packages are always selected, so that
+/// Runs a benchmark of the CLI or its libraries. All of these packages are always selected, so that
 /// their benchmarks share one build of the dependencies.
 fn cli_bench(name: &str) -> Result<()> {
     run(&format!(
-        "cargo bench --package tsunagu-diagnose --package tsunagu --bench {name}"
+        "cargo bench -p tsunagu -p tsunagu-why -p tsunagu-check --bench {name}"
     ))
 }
 
