@@ -149,7 +149,7 @@ fn story_parser_does_not_panic() {
         &seeds(&[
             "fuzz/corpus/story",
             "tests/stories",
-            "crates/story/tests/fixtures",
+            "dev/story/tests/fixtures",
         ]),
         rounds,
     );
