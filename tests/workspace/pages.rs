@@ -3,4 +3,3 @@
 mod html;
 mod lessons;
 mod quorum;
-mod stories;

@@ -29,7 +29,7 @@ Commands:
   dist [PART…]            Build the release files into dist/release/ (see --help)
   package                 Check that the library crates can be packaged; publishes nothing
   test [--full] [CHECK…]  Run all checks or the named ones; --full adds the long-running tests
-  story COMMAND           Run or explain story files, list rules, create links (see --help)
+  story run PATH…         Run story files and report the expectations that fail (see --help)
   cluster                 Start a real Kubernetes control plane with fake nodes and CSI drivers
   cluster record [FILE…]  Record stories on it and regenerate docs/on-cluster.md
   cluster diff            Test `why` and `what-if` against it on generated clusters (see --help)
@@ -142,18 +142,20 @@ fn optimize_wasm(directory: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Runs a story command in the caller's working directory and returns its exit code.
+/// Runs stories in the caller's working directory and returns the exit code. With `--on-cluster`,
+/// the lab runs them.
 fn story(args: &[&str]) -> Result<ExitCode> {
+    let package = if args.contains(&"--on-cluster") {
+        "tsunagu-lab"
+    } else {
+        "tsunagu-story"
+    };
     let mut cargo = Command::new("cargo");
-    cargo.args(["run", "--package", "tsunagu-story-cli", "--manifest-path"]);
+    cargo.args(["run", "--package", package, "--manifest-path"]);
     cargo.arg(workspace_root().join("Cargo.toml"));
-    if !args.contains(&"--on-cluster") {
-        // Avoids compiling a Kubernetes client.
-        cargo.arg("--no-default-features");
-    }
     let status = cargo
         .arg("--")
-        .args(args)
+        .args(args.iter().filter(|arg| **arg != "--on-cluster"))
         .status()
         .context("cannot run cargo")?;
     let code = status.code().and_then(|code| u8::try_from(code).ok());

@@ -23,7 +23,6 @@ use tsunagu_model::variants;
 pub mod blackout;
 pub mod check;
 pub mod cluster;
-pub mod explain;
 pub mod label;
 pub mod late_binding;
 pub mod node_death;

@@ -27,8 +27,8 @@ use std::time::Instant;
 use std::{env, fs, thread};
 use trial::{Outcome, Trial};
 
-/// Tests `tsunagu why` and `tsunagu what-if` against a real control plane.
-#[derive(Clone, Debug, clap::Parser)]
+/// Test `tsunagu why` and `tsunagu what-if` against a real control plane
+#[derive(Clone, Debug, clap::Args)]
 pub struct Options {
     /// Seeds to run: numbers, or half-open ranges such as 0..200
     #[arg(default_value = "0..200", value_parser = parse_seeds)]

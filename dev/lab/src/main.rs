@@ -1,10 +1,14 @@
-//! Implements `cargo xtask cluster`. It is a separate binary so that xtask does not have to compile
-//! a Kubernetes client.
+//! Implements `cargo xtask cluster` and `cargo xtask story run --on-cluster`. It is a separate
+//! binary so that xtask does not have to compile a Kubernetes client.
 
-use anyhow::{Context, Result, bail, ensure};
-use clap::Parser;
+mod on_cluster;
+
+use anyhow::{Context, Result, ensure};
+use clap::{Parser, Subcommand};
+use std::path::PathBuf;
+use std::process::ExitCode;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::{env, fs, path::Path, thread, time::Duration};
+use std::{fs, thread, time::Duration};
 use tsunagu_lab::stories::{self, DEFAULT_MAX_DURATION, Recording, Script};
 use tsunagu_lab::{Binaries, Lab, VERSIONS, differential};
 use tsunagu_story::Story;
@@ -19,30 +23,63 @@ kubectl annotate namespace default lab/fail-attach='Unavailable: the array is re
 See docs/lab.md for all fault injection annotations. \
 Press Ctrl-C to stop the cluster and remove its files.";
 
-fn main() -> Result<()> {
-    let args: Vec<String> = env::args().skip(1).collect();
-    match args.iter().map(String::as_str).collect::<Vec<_>>()[..] {
-        [] => serve(),
-        ["record"] => record(&[STORIES]),
-        ["record", ref files @ ..] => record(files),
-        // clap treats `diff` as the name of the binary, and parses the arguments after it.
-        ["diff", ..] => diff(&differential::Options::parse_from(&args)),
-        // If the Kubernetes binaries are unavailable, prints why. `cargo xtask test` runs this to
-        // decide whether to skip the tests that need a control plane.
-        ["missing"] => {
+/// Start a real Kubernetes control plane with fake nodes and CSI drivers (see docs/lab.md)
+#[derive(Parser)]
+#[command(bin_name = "cargo xtask cluster")]
+struct Cli {
+    #[command(subcommand)]
+    command: Option<Command>,
+}
+
+#[derive(Subcommand)]
+enum Command {
+    /// Run stories in real time and report where the control plane differs from the model
+    ///
+    /// Exit codes: 0 without discrepancies, 1 with any, 2 if the stories could not be run.
+    Run {
+        /// Story files or directories
+        #[arg(required = true)]
+        paths: Vec<PathBuf>,
+        /// Skip stories that would take longer than this
+        #[arg(long, value_name = "MINUTES", default_value_t = 30)]
+        max_minutes: u32,
+    },
+    /// Run stories on every supported Kubernetes version and save the recordings
+    Record {
+        /// Story files or directories
+        #[arg(default_value = STORIES)]
+        paths: Vec<PathBuf>,
+    },
+    Diff(differential::Options),
+    /// Print why the Kubernetes binaries are unavailable, if they are
+    Missing,
+}
+
+fn main() -> ExitCode {
+    let passed = match Cli::parse().command {
+        None => serve().map(|()| true),
+        Some(Command::Run { paths, max_minutes }) => on_cluster::run(&paths, max_minutes),
+        Some(Command::Record { paths }) => record(&paths).map(|()| true),
+        Some(Command::Diff(options)) => diff(&options),
+        Some(Command::Missing) => {
             if let Err(missing) = Binaries::find() {
                 println!("{missing}");
             }
-            Ok(())
+            Ok(true)
         }
-        _ => bail!(
-            "unknown command `cluster {}`; see `cargo xtask help`",
-            args.join(" ")
-        ),
+    };
+    match passed {
+        Ok(true) => ExitCode::SUCCESS,
+        Ok(false) => ExitCode::FAILURE,
+        Err(error) => {
+            eprintln!("error: {error:#}");
+            ExitCode::from(2)
+        }
     }
 }
 
-fn diff(options: &differential::Options) -> Result<()> {
+/// Runs the differential test, and returns whether it passed.
+fn diff(options: &differential::Options) -> Result<bool> {
     let report = differential::run(&Binaries::find()?, options)?;
     println!("\n{report}");
     if !report.passes() {
@@ -50,9 +87,8 @@ fn diff(options: &differential::Options) -> Result<()> {
             "A threshold was not met; see {}",
             options.artifacts.display()
         );
-        std::process::exit(1);
     }
-    Ok(())
+    Ok(report.passes())
 }
 
 fn serve() -> Result<()> {
@@ -73,18 +109,18 @@ fn serve() -> Result<()> {
 
 /// Reads the stories in `paths`. In a directory, stories that are unsupported or too long are
 /// skipped. A file that is named explicitly has no time limit, and is an error if unsupported.
-fn load_scripts(paths: &[&str]) -> Result<Vec<Script>> {
+fn load_scripts(paths: &[PathBuf]) -> Result<Vec<Script>> {
     let mut scripts = Vec::new();
-    for path in paths.iter().map(Path::new) {
-        let (files, max_duration) = if path.is_dir() {
-            (tsunagu_story::files(path)?, DEFAULT_MAX_DURATION)
+    for path in paths {
+        let max_duration = if path.is_dir() {
+            DEFAULT_MAX_DURATION
         } else {
-            (vec![path.to_owned()], Duration::MAX)
+            Duration::MAX
         };
-        for file in files {
+        for file in tsunagu_story::files(path)? {
             let name = file.display().to_string();
             ensure!(name.starts_with(STORIES), "{name} is not under {STORIES}");
-            let story = Story::read(&name, &fs::read(&file).context(name.clone())?)?;
+            let story = Story::open(&file)?;
             match Script::from_story(&story, max_duration) {
                 Ok(script) => scripts.push(script),
                 Err(reason) => ensure!(path.is_dir(), "{name}: {reason}"),
@@ -96,7 +132,7 @@ fn load_scripts(paths: &[&str]) -> Result<Vec<Script>> {
 
 /// Runs stories on all Kubernetes versions in parallel and saves the recordings for
 /// `tests/recorded.rs`.
-fn record(paths: &[&str]) -> Result<()> {
+fn record(paths: &[PathBuf]) -> Result<()> {
     let scripts = load_scripts(paths)?;
     let longest = scripts.iter().map(Script::duration).max();
     let minutes = longest.unwrap_or_default().as_secs() / 60 + 1;

@@ -1,6 +1,7 @@
 //! Errors with source locations and "did you mean" suggestions.
 
 use std::fmt;
+use std::path::Path;
 
 /// A position in a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -34,15 +35,28 @@ impl fmt::Display for Location {
 pub struct Error {
     /// The file name that was passed to [`Story::read`](crate::Story::read).
     pub file: String,
-    /// The position of the error.
-    pub location: Location,
+    /// The position of the error, or `None` if the file could not be read.
+    pub location: Option<Location>,
     /// A one-line description, without control characters.
     pub message: String,
 }
 
+impl Error {
+    pub(crate) fn for_path(path: &Path, message: impl fmt::Display) -> Error {
+        Error {
+            file: path.display().to_string(),
+            location: None,
+            message: message.to_string(),
+        }
+    }
+}
+
 impl fmt::Display for Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}:{}: {}", self.file, self.location, self.message)
+        match self.location {
+            Some(location) => write!(f, "{}:{location}: {}", self.file, self.message),
+            None => write!(f, "{}: {}", self.file, self.message),
+        }
     }
 }
 
@@ -70,7 +84,7 @@ impl SourceError {
         }
         Error {
             file: file.to_owned(),
-            location: self.location,
+            location: Some(self.location),
             message,
         }
     }
@@ -102,7 +116,7 @@ pub(crate) fn unknown<'a>(
 
 /// Returns a message suffix that names the most similar candidate, or lists the candidates if none
 /// is similar and there are only a few.
-pub(crate) fn suggestion<'a>(word: &str, candidates: impl IntoIterator<Item = &'a str>) -> String {
+fn suggestion<'a>(word: &str, candidates: impl IntoIterator<Item = &'a str>) -> String {
     const MAX_LISTED: usize = 16;
     /// Computing the edit distance takes quadratic time.
     const MAX_COMPARED_BYTES: usize = 64;

@@ -11,6 +11,6 @@ pub(crate) use fact::Fact;
 pub use matcher::Check;
 pub(crate) use matcher::{FieldMatcher, Matcher};
 pub(crate) use pattern::{
-    ClaimName, ClassName, Count, DomainName, Expect, List, Literal, Map, MemberName, NodeName,
-    Number, Pattern, Scope, Time, compile_field, facts, is_expected_unknown,
+    ClaimName, ClassName, Count, DomainName, Expect, ExpectBlock, List, Literal, Map, MemberName,
+    NodeName, Number, Pattern, Scope, Time, compile_field, facts, is_expected_unknown, non_null,
 };

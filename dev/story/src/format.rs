@@ -4,10 +4,9 @@ mod document;
 mod names;
 mod values;
 
-pub(crate) use document::{Document, STEP_FIELDS, ShortText, Step, TitleField};
-pub use document::{Rationale, Title};
+pub(crate) use document::{Document, ShortText, Step};
 pub(crate) use names::Names;
 pub(crate) use values::{
     Duration, Gibibytes, Keyword, Name, NameOrEmpty, NameRef, Quantity, Set, Text, Vocabulary,
-    Zone, inline_schema, named_schema, vocabulary,
+    Zone, vocabulary,
 };

@@ -3,7 +3,6 @@
 //! A story has an initial state, a list of steps, and expectations about the results.
 //!
 //! ```
-//! use tsunagu_i18n::Lang;
 //! use tsunagu_story::Story;
 //!
 //! let text = "
@@ -20,9 +19,9 @@
 //! expect:
 //!   volumes: {pv-1: {attached: [node-a]}}
 //! ";
-//! let report = Story::read("story.yaml", text.as_bytes())?.run(Lang::En)?;
-//! assert!(report.passed());
-//! assert_eq!(report.checks().count(), 2);
+//! let report = Story::read("story.yaml", text.as_bytes())?.run()?;
+//! assert_eq!(report.failures().count(), 0);
+//! assert_eq!(report.checks.len(), 2);
 //!
 //! // Errors have a location and, where possible, a suggestion.
 //! let typo = text.replace("[node-a]", "[node-d]");
@@ -37,7 +36,7 @@
 //!
 //! Each module depends only on those listed before it.
 //!
-//! - `yaml` parses a file and deserializes it with source locations.
+//! - `yaml` deserializes a file with source locations.
 //! - `format` has the serde types that all models share.
 //! - `expect` compares expectations with the observed state.
 //! - `runner` validates and runs a story through the `ModelAdapter` trait.
@@ -48,18 +47,15 @@ mod error;
 mod expect;
 mod files;
 mod format;
-pub mod limits;
+mod limits;
 mod models;
 mod runner;
 mod story;
 mod unit;
-pub mod volume;
 mod yaml;
 
 pub use error::{Error, Location};
 pub use expect::Check;
 pub use files::files;
-pub use format::{Rationale, Title};
-pub use models::{MODELS, ModelInfo, schema};
-pub use runner::{Line, LineKind, Rejection, Report, RuleInfo, StepReport};
+pub use runner::{Report, pluralize};
 pub use story::Story;

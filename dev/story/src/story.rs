@@ -1,29 +1,41 @@
 //! Reading a story file.
 
 use crate::error::{Error, Result, unknown};
-use crate::format::{Document, Title};
-use crate::models::{MODELS, ModelInfo};
+use crate::format::Document;
+use crate::limits::MAX_BYTES;
+use crate::models::MODELS;
 use crate::runner::{ModelAdapter, Report, Runnable, Scenario};
 use crate::yaml;
 use serde::de::IgnoredAny;
 use std::any::Any;
 use std::fmt;
-use std::sync::Arc;
-use tsunagu_i18n::Lang;
+use std::fs::File;
+use std::io::Read;
+use std::path::Path;
 
 /// A story that has been parsed and is ready to run.
-#[derive(Clone)]
 pub struct Story {
     /// The file name that was passed to [`Story::read`].
     pub file: String,
-    /// The title.
-    pub title: Title,
-    /// The model that the story runs on.
-    pub model: &'static ModelInfo,
-    scenario: Arc<dyn Runnable>,
+    /// The name of the model that the story runs on.
+    pub model: &'static str,
+    scenario: Box<dyn Runnable>,
 }
 
 impl Story {
+    /// Reads a story from a file.
+    ///
+    /// # Errors
+    /// Fails if the file cannot be read, or like [`Story::read`].
+    pub fn open(path: &Path) -> Result<Story, Error> {
+        let mut bytes = Vec::new();
+        // One byte more than the limit is enough to reject an endless pipe.
+        File::open(path)
+            .and_then(|file| file.take(MAX_BYTES as u64 + 1).read_to_end(&mut bytes))
+            .map_err(|error| Error::for_path(path, error))?;
+        Story::read(&path.display().to_string(), &bytes)
+    }
+
     /// Parses a story from YAML or JSON. `file` is only used in messages.
     ///
     /// # Errors
@@ -36,11 +48,10 @@ impl Story {
     ///
     /// # Errors
     /// Fails if the simulator rejects the initial state (the `given` field), if a step refers to an
-    /// object that does not exist at that point, or if the run exceeds
-    /// [`MAX_EVENTS`](crate::limits::MAX_EVENTS).
-    pub fn run(&self, lang: Lang) -> Result<Report, Error> {
+    /// object that does not exist at that point, or if the run produces too many events.
+    pub fn run(&self) -> Result<Report, Error> {
         self.scenario
-            .report(&self.file, lang)
+            .report(&self.file)
             .map_err(|error| error.in_file(&self.file))
     }
 
@@ -50,16 +61,9 @@ impl Story {
     }
 
     fn parse(file: &str, bytes: &[u8]) -> Result<Story> {
-        let root = yaml::parse(bytes)?;
-        if root.get("apiVersion").is_some() {
-            return Err(root.location.error(
-                "this is a Kubernetes manifest; \
-                 a story has the fields `title`, `model`, `given` and `steps`",
-            ));
-        }
         // The types of `given`, the steps and the expectations depend on the model, so they are
         // ignored until the model is known.
-        let header: Document<IgnoredAny, IgnoredAny, IgnoredAny> = yaml::from_node(&root)?;
+        let header: Document<IgnoredAny, IgnoredAny, IgnoredAny> = yaml::parse(bytes)?;
         let Some(model) = MODELS.iter().find(|model| model.name == *header.model) else {
             let candidates = MODELS.iter().map(|model| model.name);
             let message = unknown("model", &header.model, candidates);
@@ -67,9 +71,8 @@ impl Story {
         };
         Ok(Story {
             file: file.to_owned(),
-            title: header.title.into(),
-            model,
-            scenario: (model.parse)(&root)?,
+            model: model.name,
+            scenario: (model.parse)(bytes)?,
         })
     }
 }
@@ -78,7 +81,7 @@ impl fmt::Debug for Story {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Story")
             .field("file", &self.file)
-            .field("model", &self.model.name)
+            .field("model", &self.model)
             .finish_non_exhaustive()
     }
 }

@@ -16,6 +16,15 @@ const DURATION_SUFFIXES: [(&str, u64); 4] =
     [("h", 3_600_000), ("m", 60_000), ("s", 1000), ("ms", 1)];
 
 impl Unit {
+    /// Describes the syntax, for error messages.
+    pub(crate) fn description(self) -> &'static str {
+        match self {
+            Unit::Count => "a non-negative integer",
+            Unit::Gibibytes => "a size in whole GiB such as `20Gi` or `1Ti`",
+            Unit::Milliseconds => "a duration such as `6m` or `1m30s`",
+        }
+    }
+
     /// Parses `3`, `20Gi` or `1m30s`, depending on the unit. Returns `None` if the text is
     /// malformed or the value overflows.
     pub(crate) fn parse(self, text: &str) -> Option<u64> {

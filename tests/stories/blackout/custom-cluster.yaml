@@ -1,8 +1,5 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
 # The kubelets reach the API servers without a load balancer. There is one site and one switch.
-title:
-  ja: 独自のクラスター構成
-  en: A custom cluster
+title: A custom cluster
 model: blackout
 given:
   domains:

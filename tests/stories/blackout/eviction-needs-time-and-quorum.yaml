@@ -1,9 +1,6 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
 # The Ready condition becomes Unknown after 50 s, and pods tolerate that for 300 s. Neither happens
 # while etcd rejects writes.
-title:
-  ja: 1 分の障害では退避されず、15 分なら退避されるが、クォーラムがなければ退避されない
-  en: Pods are evicted in a 15-minute outage, but not in a 1-minute outage or without quorum
+title: Pods are evicted in a 15-minute outage, but not in a 1-minute outage or without quorum
 model: blackout
 given: {example: two-sites}
 steps:

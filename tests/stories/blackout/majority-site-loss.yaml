@@ -1,8 +1,5 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
 # In a 2+1 layout, destroying site A loses the writes that only its two members had.
-title:
-  ja: 投票メンバーが 2 台ある拠点が復旧しない
-  en: The site with two voting members is lost permanently
+title: The site with two voting members is lost permanently
 model: blackout
 given: {example: two-sites}
 steps:

@@ -1,8 +1,5 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
 # Quorum case T2: the site returns with its data, so waiting is enough.
-title:
-  ja: 投票メンバーが 2 台ある拠点が 15 分間停止する
-  en: The site with two voting members is down for 15 minutes
+title: The site with two voting members is down for 15 minutes
 model: blackout
 given: {example: two-sites}
 steps:

@@ -1,8 +1,5 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
 # web is rescheduled when its toleration expires. A zonal volume cannot leave its zone.
-title:
-  ja: 投票メンバーが 1 台の拠点が停止すると、ボリュームを持つ Pod だけが復旧しない
-  en: When the site with one voting member fails, only the pod with a volume stays down
+title: When the site with one voting member fails, only the pod with a volume stays down
 model: blackout
 given: {example: two-sites}
 steps:

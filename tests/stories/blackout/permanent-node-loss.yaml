@@ -1,8 +1,5 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
 # Neither a StatefulSet nor a Deployment with a single-node volume recovers without action.
-title:
-  ja: ノードが復旧しないと、ボリュームを持つ Pod には手動の対応が必要になる
-  en: When a node is lost permanently, pods with volumes need manual recovery
+title: When a node is lost permanently, pods with volumes need manual recovery
 model: blackout
 given: {example: two-sites}
 steps:

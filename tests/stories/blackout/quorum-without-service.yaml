@@ -1,8 +1,5 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
 # The load balancer is a separate failure domain. When all zones are down, no pods are evicted.
-title:
-  ja: クォーラムはあるがサービスは停止する
-  en: etcd has quorum but the service is down
+title: etcd has quorum but the service is down
 model: blackout
 given: {example: two-sites}
 steps:

@@ -1,8 +1,5 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
 # Quorum cases T7 and T8: the outcome depends on the power cabling.
-title:
-  ja: 電源系統 B だけの停止は影響がなく、両系統が止まると拠点 A が停止する
-  en: Losing feed B has no effect; losing both feeds takes site A down
+title: Losing feed B has no effect; losing both feeds takes site A down
 model: blackout
 given: {example: two-sites}
 steps:

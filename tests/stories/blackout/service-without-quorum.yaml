@@ -1,8 +1,5 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
 # Running pods keep running. Nothing is scheduled, evicted or removed from an endpoint list.
-title:
-  ja: クォーラムを失ってもサービスは続く
-  en: The service stays up without quorum
+title: The service stays up without quorum
 model: blackout
 given: {example: two-sites}
 steps:

@@ -1,8 +1,5 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
 # On Linux, I/O that is blocked on a file server resumes when the server responds again.
-title:
-  ja: ストレージが停止すると、Pod は Running のままハングする
-  en: When storage fails, pods hang but stay Running
+title: When storage fails, pods hang but stay Running
 model: blackout
 given: {example: two-sites}
 steps:

@@ -1,9 +1,6 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
 # With one voting member at each of three sites, etcd survives the loss of any site. The files are
 # not replicated.
-title:
-  ja: 3 拠点なら書き込みは続くが、ファイルの場所は変わらない
-  en: With three sites, writes continue but the files do not move
+title: With three sites, writes continue but the files do not move
 model: blackout
 given: {example: three-sites}
 steps:

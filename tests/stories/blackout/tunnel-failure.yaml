@@ -1,9 +1,6 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
 # Quorum case T4: all three voting members are up, two of them at site A. Site B keeps running but
 # is unreachable.
-title:
-  ja: トンネルだけが切れると、もう一方の拠点は到達不能のまま動き続ける
-  en: When only the tunnel fails, the other site keeps running but is unreachable
+title: When only the tunnel fails, the other site keeps running but is unreachable
 model: blackout
 given: {example: two-sites}
 steps:

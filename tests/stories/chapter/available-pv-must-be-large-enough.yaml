@@ -1,9 +1,7 @@
 # Chapter: 簡略化したこと, items 2 and 3. The chapter checks no sizes and has no pre-existing
 # volumes. In the model, a PV whose claimRef was cleared is Available, and a PVC binds to the
 # smallest one that is large enough.
-title:
-  ja: Available な PV は、PVC の要求より小さければバインドされない
-  en: An Available PV binds only to a PVC that it is large enough for
+title: An Available PV binds only to a PVC that it is large enough for
 model: volume
 given:
   classes:

@@ -1,7 +1,5 @@
 # Chapter: 対照と実例, notes 5 and 6 (the defaults of a StorageClass).
-title:
-  ja: StorageClass のデフォルトは Immediate と Delete
-  en: A StorageClass defaults to Immediate and Delete
+title: A StorageClass defaults to Immediate and Delete
 model: volume
 given:
   classes:

@@ -1,9 +1,7 @@
 # Chapter: ① 要求と実体, code for Reclaim. The chapter's code deletes the volume while pods use it.
 # The model follows Kubernetes, where the PVC stays Terminating until the last pod is gone (see
 # DESIGN.md).
-title:
-  ja: 使用中の PVC は、最後の Pod がなくなるまで削除されない
-  en: A PVC in use is deleted only after its last pod
+title: A PVC in use is deleted only after its last pod
 model: volume
 given:
   classes:

@@ -1,8 +1,6 @@
 # Chapter: ① 要求と実体, code for Reclaim, Delete. The chapter's code deletes an attached volume.
 # The model follows the external provisioner, which waits for the detach (see DESIGN.md).
-title:
-  ja: Delete でも、すべてのノードからデタッチされるまで PV は削除されない
-  en: With Delete, the PV is deleted only after it is detached from every node
+title: With Delete, the PV is deleted only after it is detached from every node
 model: volume
 given:
   classes:

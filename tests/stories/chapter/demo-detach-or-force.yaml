@@ -1,9 +1,7 @@
 # Chapter: 動かす. A mounted volume cannot be detached, and a force detach skips that check. Like
 # the demo's buttons, these steps name no node. The chapter's demo then forgets the pods; the model
 # keeps them as unconfirmed writers (see DESIGN.md).
-title:
-  ja: マウント中のボリュームは強制デタッチしかできない
-  en: A mounted volume can only be force detached
+title: A mounted volume can only be force detached
 model: volume
 given:
   classes:

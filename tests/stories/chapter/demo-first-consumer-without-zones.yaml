@@ -1,8 +1,6 @@
 # Chapter: 動かす, WaitForFirstConsumer without zones. Provisioning is delayed, and the volume has
 # no zone.
-title:
-  ja: ゾーンがなければ、WaitForFirstConsumer のボリュームも別のノードに移せる
-  en: Without zones, a WaitForFirstConsumer volume can move to another node
+title: Without zones, a WaitForFirstConsumer volume can move to another node
 model: volume
 given:
   classes:

@@ -1,7 +1,5 @@
 # Chapter: 動かす, the initial state. pv-1 is neither attached nor mounted.
-title:
-  ja: 'デモの初期状態: PV はあるが、どこにもアタッチされていない'
-  en: 'The demo''s initial state: a volume that is not attached'
+title: 'The demo''s initial state: a volume that is not attached'
 model: volume
 given:
   classes:

@@ -1,8 +1,6 @@
 # Chapter: 動かす, clicking "Pod に見せる" before the volume is attached, and then on the wrong
 # node.
-title:
-  ja: アタッチされていないノードではマウントできない
-  en: A volume can only be mounted on a node that it is attached to
+title: A volume can only be mounted on a node that it is attached to
 model: volume
 given:
   classes:

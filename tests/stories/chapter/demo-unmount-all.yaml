@@ -1,7 +1,5 @@
 # Chapter: 動かす, "すべて見えなくする", then "ノードから外す", then the other node.
-title:
-  ja: すべてアンマウントしてデタッチすれば、別のノードにアタッチできる
-  en: After it is unmounted and detached, the volume attaches to the other node
+title: After it is unmounted and detached, the volume attaches to the other node
 model: volume
 given:
   classes:

@@ -1,8 +1,6 @@
 # Chapter: 動かす, zones with WaitForFirstConsumer and then the other node, which both the zone and
 # the existing attachment rule out. ② 3段は単位が違う, code for Attach, which checks the zone first.
-title:
-  ja: ゾーンの不一致は、既存のアタッチより先に報告される
-  en: A zone mismatch is reported before an existing attachment
+title: A zone mismatch is reported before an existing attachment
 model: volume
 given:
   classes:

@@ -1,8 +1,6 @@
 # Chapter: ② 3段は単位が違う, paragraph 5 and its test; code for Unmount and Detach. 動かす, the
 # rejected detach.
-title:
-  ja: マウントしている Pod が 1 つでもあればデタッチできない
-  en: A volume is detached only after the last pod unmounts it
+title: A volume is detached only after the last pod unmounts it
 model: volume
 given:
   classes:

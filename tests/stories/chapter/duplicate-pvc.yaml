@@ -1,8 +1,6 @@
 # Chapter: ③ 配置が先か、確保が先か, code for Request. The chapter's code provisions a second volume
 # for the same claim. The model follows Kubernetes, where a name identifies one PVC (see DESIGN.md).
-title:
-  ja: 同じ名前の PVC を 2 回作成しても、PV は 1 つだけ
-  en: Creating a PVC twice does not provision a second volume
+title: Creating a PVC twice does not provision a second volume
 model: volume
 given:
   classes:

@@ -1,9 +1,7 @@
 # Chapter: ② 3段は単位が違う, paragraph 6 and code for ForceDetach. 動かす, the last resort. The
 # chapter's code forgets the pods on the unreachable node. They may still be writing, which is why
 # this is a last resort, so the model keeps them as unconfirmed writers (see DESIGN.md).
-title:
-  ja: 強制デタッチの後は、2 つの Pod が書き込む可能性がある
-  en: After a force detach, two pods may be writing
+title: After a force detach, two pods may be writing
 model: volume
 given:
   classes:

@@ -2,9 +2,7 @@
 # ReadOnlyMany, rows 1 and 2. An access mode limits how many nodes can attach a volume. The
 # chapter's table says that nothing is written, but the driver or the pod has to enforce that. This
 # model has no volume contents, so it does not check it.
-title:
-  ja: ReadOnlyMany は複数のノードにアタッチできるが、書き込みは禁止しない
-  en: ReadOnlyMany allows many nodes but does not prevent writes
+title: ReadOnlyMany allows many nodes but does not prevent writes
 model: volume
 given:
   classes:

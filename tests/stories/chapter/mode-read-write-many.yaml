@@ -2,9 +2,7 @@
 # ReadWriteMany, rows 1 and 2. In the chapter's code and demo, the second node takes over the volume
 # and its pods. The model follows the chapter's table and Kubernetes, which allow several nodes (see
 # DESIGN.md).
-title:
-  ja: ReadWriteMany は複数のノードにアタッチでき、各ノードの Pod がマウントできる
-  en: ReadWriteMany allows many nodes, each with its own pods
+title: ReadWriteMany allows many nodes, each with its own pods
 model: volume
 given:
   classes:

@@ -1,8 +1,6 @@
 # Chapter: 対照と実例, note 2. The chapter's demo does not offer this mode; Tsunagu has all four
 # (see DESIGN.md).
-title:
-  ja: Pod を 1 つに制限するのは ReadWriteOncePod
-  en: ReadWriteOncePod limits a volume to one pod
+title: ReadWriteOncePod limits a volume to one pod
 model: volume
 given:
   classes:

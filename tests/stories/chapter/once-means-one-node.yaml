@@ -1,9 +1,7 @@
 # Chapter: この章で作るもの, figure, steps ② and ③, and misconception 1. ② 3段は単位が違う,
 # paragraph 3 and its test. 動かす, first thing to try. 設計の観点, item 2. 対照と実例, table of
 # modes, column ReadWriteOnce, rows 1 and 2.
-title:
-  ja: ReadWriteOnce の「Once」は Pod ではなくノード
-  en: The "Once" of ReadWriteOnce is one node, not one pod
+title: The "Once" of ReadWriteOnce is one node, not one pod
 model: volume
 given:
   classes:

@@ -1,7 +1,5 @@
 # Chapter: ② 3段は単位が違う, code for Attach, Mount, Unmount and Detach, which are idempotent.
-title:
-  ja: 同じ操作を繰り返しても、失敗にはならない
-  en: Repeating an operation is not an error
+title: Repeating an operation is not an error
 model: volume
 given:
   classes:

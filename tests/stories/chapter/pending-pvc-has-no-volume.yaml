@@ -1,8 +1,6 @@
 # Chapter: ② 3段は単位が違う, code for Mount and Detach. ③ 配置が先か、確保が先か, paragraph 5 (the
 # pod waits for its volume).
-title:
-  ja: Pending の PVC には、マウントやデタッチの対象がない
-  en: A Pending PVC has nothing to mount or detach
+title: A Pending PVC has nothing to mount or detach
 model: volume
 given:
   classes:

@@ -1,8 +1,6 @@
 # Chapter: この章で作るもの, paragraph 3. ① 要求と実体, code for Claim and Volume. 設計の観点, item
 # 1. 対照と実例, table of claims, row 1.
-title:
-  ja: PVC が指定するのは容量とアクセスモードで、特定のディスクではない
-  en: A PVC requests a size and an access mode, not a specific disk
+title: A PVC requests a size and an access mode, not a specific disk
 model: volume
 given:
   classes:

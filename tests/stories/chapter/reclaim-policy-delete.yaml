@@ -1,7 +1,5 @@
 # Chapter: ① 要求と実体, code for Reclaim, Delete. 対照と実例, table of claims, row 4, and note 6.
-title:
-  ja: Delete では、PVC と一緒に PV も削除される
-  en: With Delete, the PV is deleted with its PVC
+title: With Delete, the PV is deleted with its PVC
 model: volume
 given:
   classes:

@@ -1,8 +1,6 @@
 # Chapter: ① 要求と実体, code for Reclaim, Retain. 設計の観点, item 6. 対照と実例, table of claims,
 # row 4, and note 6. The chapter does not cover reuse: an administrator clears the PV's claimRef.
-title:
-  ja: Retain では PV が残り、再利用できる
-  en: With Retain, the PV is kept and can be reused
+title: With Retain, the PV is kept and can be reused
 model: volume
 given:
   classes:

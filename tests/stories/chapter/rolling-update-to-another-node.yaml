@@ -1,8 +1,6 @@
 # Chapter: ② 3段は単位が違う, paragraph 4. reports/R01 shows that the update then deadlocks, because
 # the old pod stays until the new one is ready.
-title:
-  ja: 設定が同じでも、別のノードにスケジュールされると Pod は起動しない
-  en: The same pod spec gets stuck when it is scheduled to another node
+title: The same pod spec gets stuck when it is scheduled to another node
 model: volume
 given:
   classes:

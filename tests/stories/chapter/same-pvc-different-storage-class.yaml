@@ -1,8 +1,6 @@
 # Chapter: ① 要求と実体, code for Class, and paragraph 2. 設計の観点, item 1. 対照と実例, table of
 # claims, row 2.
-title:
-  ja: StorageClass を変えると、同じ PVC でもプロビジョニング方法が変わる
-  en: The StorageClass decides how the same PVC is provisioned
+title: The StorageClass decides how the same PVC is provisioned
 model: volume
 given:
   classes:

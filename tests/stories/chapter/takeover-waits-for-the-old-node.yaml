@@ -2,9 +2,7 @@
 # The chapter says that this takes minutes. In fact it does not resolve without action: no
 # controller detaches the volume while the pod counts as running on the unreachable node. The
 # `cluster` stories show how long each fix takes.
-title:
-  ja: 使用中の可能性があるうちは、別のノードにアタッチできない
-  en: Another node can attach the volume only after the old node releases it
+title: Another node can attach the volume only after the old node releases it
 model: volume
 given:
   classes:

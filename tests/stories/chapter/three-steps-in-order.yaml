@@ -1,8 +1,6 @@
 # Chapter: この章で作るもの, figure, steps ① to ③; list, item 2. ② 3段は単位が違う, code for Attach,
 # Mount, Unmount and Detach.
-title:
-  ja: プロビジョニング、アタッチ、マウントの順に進み、逆の順に戻す
-  en: Provision, attach and mount, then tear down in reverse order
+title: Provision, attach and mount, then tear down in reverse order
 model: volume
 given:
   classes:

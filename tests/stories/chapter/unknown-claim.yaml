@@ -1,9 +1,7 @@
 # Chapter: ② 3段は単位が違う, code for Attach, Mount, Unmount, Detach and ForceDetach. In the
 # chapter, only Attach reports a missing claim. Mount and Detach report a missing volume, and
 # Unmount and ForceDetach report nothing. The model always reports the cause (see DESIGN.md).
-title:
-  ja: 削除済みの PVC への操作は、どれも PVC が存在しないと報告する
-  en: Every operation on a deleted PVC reports that it does not exist
+title: Every operation on a deleted PVC reports that it does not exist
 model: volume
 given:
   classes:

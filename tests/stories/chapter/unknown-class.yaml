@@ -1,8 +1,6 @@
 # Chapter: ③ 配置が先か、確保が先か, code for Request. A real cluster accepts such a PVC and leaves
 # it Pending. This model rejects it, as the chapter does (see DESIGN.md).
-title:
-  ja: 存在しない StorageClass を指定した PVC は拒否される
-  en: A PVC with an unknown StorageClass is rejected
+title: A PVC with an unknown StorageClass is rejected
 model: volume
 given:
   classes:

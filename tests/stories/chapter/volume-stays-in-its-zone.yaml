@@ -1,8 +1,6 @@
 # Chapter: ① 要求と実体, paragraph 3 and the comment on Volume. ③ 配置が先か、確保が先か, code for
 # provision. 設計の観点, item 4.
-title:
-  ja: ボリュームはプロビジョニングされたゾーンから移動できない
-  en: A volume stays in the zone where it was provisioned
+title: A volume stays in the zone where it was provisioned
 model: volume
 given:
   classes:

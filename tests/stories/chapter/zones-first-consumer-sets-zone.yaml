@@ -1,9 +1,7 @@
 # Chapter: ③ 配置が先か、確保が先か, paragraph 5. The chapter says that this order rules out a zone
 # mismatch. That holds only for the first pod: the volume then pins every later pod to its zone. The
 # model follows Kubernetes.
-title:
-  ja: 最初の Pod が、以降のすべての Pod のゾーンを決める
-  en: The first pod decides the zone for all later pods
+title: The first pod decides the zone for all later pods
 model: volume
 given:
   classes:

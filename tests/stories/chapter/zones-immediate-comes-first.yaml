@@ -1,8 +1,6 @@
 # Chapter: ③ 配置が先か、確保が先か, paragraphs 1 and 2; paragraph 4, test 3. 動かす, zones with
 # Immediate. 対照と実例, note 5.
-title:
-  ja: Immediate では、ボリュームのゾーンが Pod の実行場所を決める
-  en: With Immediate, the volume's zone decides where the pod can run
+title: With Immediate, the volume's zone decides where the pod can run
 model: volume
 given:
   classes:

@@ -1,9 +1,7 @@
 # Chapter: ③ 配置が先か、確保が先か, paragraph 3; paragraph 4, tests 1 and 2. ② 3段は単位が違う,
 # code for Attach. 動かす, zones with WaitForFirstConsumer. 設計の観点, item 4. 対照と実例, table of
 # claims, row 3, and note 5.
-title:
-  ja: WaitForFirstConsumer では、Pod のゾーンにプロビジョニングされる
-  en: With WaitForFirstConsumer, the volume is provisioned in the pod's zone
+title: With WaitForFirstConsumer, the volume is provisioned in the pod's zone
 model: volume
 given:
   classes:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: Multi-Attach イベントは 1 回だけ記録され、1 時間で消える
-  en: The Multi-Attach event is emitted once and expires after an hour
+title: The Multi-Attach event is emitted once and expires after an hour
 model: cluster
 because: attached-elsewhere
 given:

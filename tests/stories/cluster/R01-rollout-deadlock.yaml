@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: 1 つのボリュームを取り合うローリングアップデートはデッドロックする
-  en: A rolling update deadlocks on a shared volume
+title: A rolling update deadlocks on a shared volume
 model: cluster
 because: rollout-waiting
 given:

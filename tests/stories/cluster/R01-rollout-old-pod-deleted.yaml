@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: 古い Pod を削除しても、旧バージョンの Pod がボリュームを取り戻す
-  en: When the old pod is deleted, its replacement takes the volume back
+title: When the old pod is deleted, its replacement takes the volume back
 model: cluster
 because: rollout-waiting
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: Recreate なら同じロールアウトが完了する
-  en: The same rollout completes with Recreate
+title: The same rollout completes with Recreate
 model: cluster
 because: this is the fix that the report recommends
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: maxSurge 0、maxUnavailable 1 でもロールアウトは完了する
-  en: The rollout also completes with maxSurge 0 and maxUnavailable 1
+title: The rollout also completes with maxSurge 0 and maxUnavailable 1
 model: cluster
 because: this is the fix that the report recommends
 given:

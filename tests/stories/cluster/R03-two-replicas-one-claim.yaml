@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: 2 つのレプリカが 1 つの ReadWriteOnce の PVC を使う
-  en: Two replicas share one ReadWriteOnce PVC
+title: Two replicas share one ReadWriteOnce PVC
 model: cluster
 because: attached-elsewhere
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: 同じノードの 2 つのレプリカはボリュームを共有できる
-  en: Two replicas on one node share the volume
+title: Two replicas on one node share the volume
 model: cluster
 because: ReadWriteOnce limits nodes, not pods
 given:

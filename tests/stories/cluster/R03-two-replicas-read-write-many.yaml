@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: ReadWriteMany なら両方のレプリカが動く
-  en: With ReadWriteMany, both replicas run
+title: With ReadWriteMany, both replicas run
 model: cluster
 because: this is the fix that the report recommends
 given:

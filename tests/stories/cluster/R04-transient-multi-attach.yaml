@@ -1,9 +1,6 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
 # The report says well under a minute, which holds if the container exits immediately. With late
 # timing, the container uses its whole 30 s grace period and each call takes its full timeout.
-title:
-  ja: 一時的な Multi-Attach エラー
-  en: A transient Multi-Attach error
+title: A transient Multi-Attach error
 model: cluster
 because: attached-elsewhere
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: Raw ブロックデバイスを 2 つのノードで使う
-  en: Raw block devices on two nodes
+title: Raw block devices on two nodes
 model: cluster
 because: multi-node-unsupported
 given:

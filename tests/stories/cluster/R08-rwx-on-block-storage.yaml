@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: ブロックストレージに ReadWriteMany を要求する
-  en: Requesting ReadWriteMany from block storage
+title: Requesting ReadWriteMany from block storage
 model: cluster
 because: multi-node-unsupported
 given:

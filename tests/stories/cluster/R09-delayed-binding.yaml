@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: WaitForFirstConsumer なら、ボリュームは Pod のゾーンにプロビジョニングされる
-  en: With WaitForFirstConsumer, the volume is provisioned in the pod's zone
+title: With WaitForFirstConsumer, the volume is provisioned in the pod's zone
 model: cluster
 because: this is the fix that the report recommends
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: Immediate では、Pod がボリュームのゾーンで動けないことがある
-  en: With Immediate, the pod cannot run in the volume's zone
+title: With Immediate, the pod cannot run in the volume's zone
 model: cluster
 because: volume-node-affinity-conflict
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: Immediate のゾーンは PVC の名前と序数で決まる
-  en: Immediate chooses zones from the PVC's name and ordinal
+title: Immediate chooses zones from the PVC's name and ordinal
 model: cluster
 because: external-provisioner pkg/controller/topology.go
 given:

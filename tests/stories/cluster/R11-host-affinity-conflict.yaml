@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: ボリュームのホストと Pod が要求するホストが異なる
-  en: The volume is on one host and the pod requires another
+title: The volume is on one host and the pod requires another
 model: cluster
 because: volume-node-affinity-conflict
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: ゾーンを失ってもボリュームは移動しない
-  en: A volume cannot leave a lost zone
+title: A volume cannot leave a lost zone
 model: cluster
 because: volume-node-affinity-conflict
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: allowedTopologies のキーが違う
-  en: allowedTopologies with the wrong key
+title: allowedTopologies with the wrong key
 model: cluster
 because: topology-not-allowed
 given:

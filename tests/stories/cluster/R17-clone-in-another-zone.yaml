@@ -1,8 +1,5 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
 # Report R17.
-title:
-  ja: 別のゾーンにはクローンを作成できない
-  en: A clone cannot be provisioned in another zone
+title: A clone cannot be provisioned in another zone
 model: cluster
 because: source-topology-mismatch
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: ノードが復帰すれば自動的に回復する
-  en: Everything recovers when the node returns
+title: Everything recovers when the node returns
 model: cluster
 because: the kubelet confirms that the old pod has terminated
 given:

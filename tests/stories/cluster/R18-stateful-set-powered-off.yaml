@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: 電源が切れたノード上の StatefulSet
-  en: A StatefulSet on a powered-off node
+title: A StatefulSet on a powered-off node
 model: cluster
 because: old-pod-remains
 given:

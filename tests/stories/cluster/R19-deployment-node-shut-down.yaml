@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: 停止したノード上の Deployment は、待つだけでは回復しない
-  en: A Deployment on a shut-down node does not recover without action
+title: A Deployment on a shut-down node does not recover without action
 model: cluster
 because: still-desired
 given:

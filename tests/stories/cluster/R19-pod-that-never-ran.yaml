@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: 一度も起動していない Pod のボリュームは 6 分でデタッチされる
-  en: The volume of a pod that never started is detached after six minutes
+title: The volume of a pod that never started is detached after six minutes
 model: cluster
 because: still-desired
 given:

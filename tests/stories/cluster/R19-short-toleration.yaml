@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: tolerationSeconds を縮めても、短くなるのは退避までの時間だけ
-  en: A shorter toleration shortens only the wait for eviction
+title: A shorter toleration shortens only the wait for eviction
 model: cluster
 because: termination-unconfirmed
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: NoSchedule の taint では、300 秒の toleration は短縮されない
-  en: With NoSchedule, the taint does not shorten the 300 s toleration
+title: With NoSchedule, the taint does not shorten the 300 s toleration
 model: cluster
 because: taint-tolerated
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: 稼働中のノードに out-of-service taint を付けると、2 つの Pod が書き込む
-  en: The out-of-service taint on a running node causes two writers
+title: The out-of-service taint on a running node causes two writers
 model: cluster
 because: the taint asserts that the node is shut down, and nothing verifies it
 given:

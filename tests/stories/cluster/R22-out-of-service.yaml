@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: 停止済みのノードに out-of-service taint を付ける
-  en: The out-of-service taint on a node that is shut down
+title: The out-of-service taint on a node that is shut down
 model: cluster
 because: node-unavailable
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: Node オブジェクトを削除する
-  en: Deleting the Node object
+title: Deleting the Node object
 model: cluster
 because: still-in-use
 given:

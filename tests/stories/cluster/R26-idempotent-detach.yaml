@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: 存在しないマシンからのデタッチを成功とするドライバーなら自動的に回復する
-  en: A driver that treats a missing machine as detached recovers automatically
+title: A driver that treats a missing machine as detached recovers automatically
 model: cluster
 because: this is the fix that the report recommends
 given:

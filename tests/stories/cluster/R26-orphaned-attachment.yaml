@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: マシンと Node が消えても VolumeAttachment が残る
-  en: A VolumeAttachment outlives its machine and Node
+title: A VolumeAttachment outlives its machine and Node
 model: cluster
 because: instance-not-found
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: 新しいマシンが同じノード名を使う
-  en: A new machine reuses a node name
+title: A new machine reuses a node name
 model: cluster
 because: attached-to-old-instance
 given:

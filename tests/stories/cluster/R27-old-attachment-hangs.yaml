@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: 古いマシンからデタッチできないと、新しいマシンにアタッチできない
-  en: A failing detach from the old machine blocks the new one
+title: A failing detach from the old machine blocks the new one
 model: cluster
 because: attachment-deleting
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: VolumeAttachment が残ると PV も削除されない
-  en: A stuck VolumeAttachment blocks deletion of the PV
+title: A stuck VolumeAttachment blocks deletion of the PV
 model: cluster
 because: instance-not-found
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: アタッチされている間、PV は削除されない
-  en: A PV is not deleted while it is attached
+title: A PV is not deleted while it is attached
 model: cluster
 because: still-attached
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: Immediate なら nodeName でも動く
-  en: nodeName works with Immediate
+title: nodeName works with Immediate
 model: cluster
 because: the report mentions that this variant works
 given:

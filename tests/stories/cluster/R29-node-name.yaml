@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: nodeName はスケジューラーを経由しない
-  en: nodeName bypasses the scheduler
+title: nodeName bypasses the scheduler
 model: cluster
 because: waits-for-first-consumer
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: 使用する Pod がない PVC は Pending のまま
-  en: A PVC without a consumer stays Pending
+title: A PVC without a consumer stays Pending
 model: cluster
 because: waits-for-first-consumer
 given:

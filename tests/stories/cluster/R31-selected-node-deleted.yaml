@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: プロビジョニングの前に、選択されたノードが削除される
-  en: The selected node is deleted before the volume is provisioned
+title: The selected node is deleted before the volume is provisioned
 model: cluster
 because: the pod recovers when it is rescheduled
 given:

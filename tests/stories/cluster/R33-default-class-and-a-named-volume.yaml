@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: デフォルトの StorageClass が設定され、指定した PV と一致しなくなる
-  en: The default StorageClass is applied, so the named PV no longer matches
+title: The default StorageClass is applied, so the named PV no longer matches
 model: cluster
 because: storage-class-mismatch
 given:

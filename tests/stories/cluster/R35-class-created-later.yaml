@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: StorageClass が作成されれば PVC はバインドされる
-  en: A PVC binds once its missing StorageClass is created
+title: A PVC binds once its missing StorageClass is created
 model: cluster
 because: unknown-class
 given:

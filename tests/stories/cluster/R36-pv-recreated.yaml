@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: ディスクを残して PV を削除し、再作成する
-  en: A PV is deleted and recreated for the same disk
+title: A PV is deleted and recreated for the same disk
 model: cluster
 because: persistentVolumeReclaimPolicy
 given:

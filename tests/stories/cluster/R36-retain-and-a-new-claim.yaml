@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: Retain で残った PV と、同じ名前の新しい PVC
-  en: A retained PV and a new PVC with the same name
+title: A retained PV and a new PVC with the same name
 model: cluster
 because: volume-already-bound
 given:
@@ -28,7 +25,7 @@ steps:
   - advance: {by: 1h}
     expect: {claims: {data: {phase: Pending, blockedBy: volume-already-bound, recoversIn: never}}}
   - clear-claim-ref: {volume: pv-1, uidOnly: true}
-    expect: {outcome: ok, actor: user, volumes: {pv-1: {phase: Available, claim: data}}}
+    expect: {outcome: ok, volumes: {pv-1: {phase: Available, claim: data}}}
   - clear-claim-ref: {volume: pv-1, uidOnly: true}
     because: the UID is already cleared, so nothing changes
   # The PV controller resyncs all PVCs every 15 s. A PVC that names its PV may need two passes.

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: 完了した Pod も PVC の削除を妨げる
-  en: A completed pod still blocks deletion of its PVC
+title: A completed pod still blocks deletion of its PVC
 model: cluster
 because: claim-in-use
 given:
@@ -20,7 +17,7 @@ steps:
   - advance: {by: 5m}
     expect: {pods: {job: {status: Running}, web: {status: Running}, huge: {status: Pending}}}
   - finish-pod: {pod: job}
-    expect: {outcome: ok, actor: environment}
+    expect: {outcome: ok}
   - advance: {by: 5m}
     expect:
       pods: {job: {status: Succeeded, ready: false, processRunning: false, blockedBy: absent}}

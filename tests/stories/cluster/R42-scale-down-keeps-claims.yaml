@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: スケールダウンしても PVC は残る
-  en: Scaling down keeps the PVCs
+title: Scaling down keeps the PVCs
 model: cluster
 because: report R42
 given:
@@ -26,7 +23,7 @@ steps:
       workloads: {web: {pods: 3, ready: 3}}
       claims: {data-web-1: {volume: pv-2}, data-web-2: {volume: pv-3}}
   - delete-workload: {workload: web}
-    expect: {outcome: ok, actor: user}
+    expect: {outcome: ok}
   - delete-workload: {workload: web}
     expect: {outcome: unknown-workload}
   - advance: {by: 10m}

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: 'whenDeleted: Delete は StatefulSet の削除時にだけ適用される'
-  en: 'whenDeleted: Delete applies only when the StatefulSet is deleted'
+title: 'whenDeleted: Delete applies only when the StatefulSet is deleted'
 model: cluster
 because: report R42
 given:

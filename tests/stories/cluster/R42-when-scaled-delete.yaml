@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: 'whenScaled: Delete ではスケールアップが古い PVC を待つ'
-  en: 'With whenScaled: Delete, scaling up waits for the old PVC'
+title: 'With whenScaled: Delete, scaling up waits for the old PVC'
 model: cluster
 because: old-claim-remains
 given:

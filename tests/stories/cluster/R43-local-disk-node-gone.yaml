@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: 削除されたノード上のローカルボリューム
-  en: A local volume on a node that no longer exists
+title: A local volume on a node that no longer exists
 model: cluster
 because: node-missing
 given:

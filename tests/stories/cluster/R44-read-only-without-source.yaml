@@ -1,8 +1,5 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
 # Report R44, cases (i) and (iii). Case (ii) is in restore-read-only.yaml.
-title:
-  ja: ReadOnlyMany は書き込みを禁止せず、空の読み取り専用ボリュームは拒否される
-  en: ReadOnlyMany does not prevent writes, and an empty read-only volume is rejected
+title: ReadOnlyMany does not prevent writes, and an empty read-only volume is rejected
 model: cluster
 because: read-only-without-source
 given:

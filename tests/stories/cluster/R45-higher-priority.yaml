@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: 優先度の高い Pod は、PVC を使用中の Pod をプリエンプトする
-  en: A higher-priority pod preempts the pod that uses the PVC
+title: A higher-priority pod preempts the pod that uses the PVC
 model: cluster
 because: single-pod-only
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: ReadWriteOncePod と 2 つ目の Pod
-  en: ReadWriteOncePod and a second pod
+title: ReadWriteOncePod and a second pod
 model: cluster
 because: single-pod-only
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: スケジューラーを経由しなくても、kubelet が ReadWriteOncePod を検査する
-  en: The kubelet enforces ReadWriteOncePod when the scheduler is bypassed
+title: The kubelet enforces ReadWriteOncePod when the scheduler is bypassed
 model: cluster
 because: read-write-once-pod-in-use
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: 5 つ目のボリュームはアタッチ上限を超える
-  en: The fifth volume exceeds the attach limit
+title: The fifth volume exceeds the attach limit
 model: cluster
 because: too-many-volumes
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: 5 つのボリュームを使う Pod
-  en: One pod with five volumes
+title: One pod with five volumes
 model: cluster
 because: too-many-volumes
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: ドライバーが報告した数までアタッチできないマシン
-  en: The machine supports fewer volumes than the driver reports
+title: The machine supports fewer volumes than the driver reports
 model: cluster
 because: attach-limit-reached
 given:

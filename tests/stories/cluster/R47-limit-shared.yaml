@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: 共有ボリュームは 1 つとして数えられる
-  en: A shared volume counts once toward the limit
+title: A shared volume counts once toward the limit
 model: cluster
 because: too-many-volumes
 given:

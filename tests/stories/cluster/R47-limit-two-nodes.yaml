@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: 上限を超える Pod は 2 台目のノードにスケジュールされる
-  en: A pod over the limit is scheduled to a second node
+title: A pod over the limit is scheduled to a second node
 model: cluster
 because: too-many-volumes
 given:

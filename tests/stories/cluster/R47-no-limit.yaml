@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: 上限を報告しないドライバーは無制限として扱われる
-  en: A driver that reports no limit is treated as unlimited
+title: A driver that reports no limit is treated as unlimited
 model: cluster
 because: too-many-volumes
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: 失敗した拡張から回復する
-  en: Recovering from a failed expansion
+title: Recovering from a failed expansion
 model: cluster
 because: size-out-of-range
 given:

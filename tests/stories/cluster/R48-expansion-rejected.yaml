@@ -1,8 +1,5 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
 # Report R48.
-title:
-  ja: 拡張の要求が拒否される場合
-  en: Rejected expansion requests
+title: Rejected expansion requests
 model: cluster
 because: expansion-not-allowed
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: 拡張中の状態
-  en: An expansion in progress
+title: An expansion in progress
 model: cluster
 because: resizing
 given:

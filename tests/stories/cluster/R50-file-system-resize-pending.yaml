@@ -1,8 +1,5 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
 # Report R50.
-title:
-  ja: ファイルシステムはディスクの後に拡張される
-  en: The file system is expanded after the disk
+title: The file system is expanded after the disk
 model: cluster
 because: file-system-resize-pending
 given:

@@ -1,8 +1,5 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
 # Report R50: one driver expands only detached volumes, and another expands only on the node.
-title:
-  ja: オフライン拡張は、ボリュームの使用中は進まない
-  en: Offline expansion waits while the volume is in use
+title: Offline expansion waits while the volume is in use
 model: cluster
 because: offline-expansion-only
 given:

@@ -1,8 +1,5 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
 # Report R52.
-title:
-  ja: Pod を残して StatefulSet を再作成する
-  en: A StatefulSet is recreated while its pods keep running
+title: A StatefulSet is recreated while its pods keep running
 model: cluster
 because: volumeClaimTemplates can only be changed by recreating the StatefulSet
 given:

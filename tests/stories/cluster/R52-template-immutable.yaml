@@ -1,8 +1,5 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
 # Report R52, without recreating the StatefulSet.
-title:
-  ja: volumeClaimTemplates は変更できないため、PVC を個別に拡張する
-  en: volumeClaimTemplates is immutable, so each PVC is expanded separately
+title: volumeClaimTemplates is immutable, so each PVC is expanded separately
 model: cluster
 because: claim-template-immutable
 given:

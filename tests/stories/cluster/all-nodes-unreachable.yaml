@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: すべてのノードが到達不能なら、Pod は退避されない
-  en: No pods are evicted when every node is unreachable
+title: No pods are evicted when every node is unreachable
 model: cluster
 because: eviction-stopped
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: API サーバーが拒否するリクエスト
-  en: Requests that the API server rejects
+title: Requests that the API server rejects
 model: cluster
 because: a rejected request changes nothing
 given:
@@ -15,10 +12,10 @@ given:
     - {name: app, claims: [data]}
 steps:
   - power-off: {node: node-z}
-    expect: {outcome: unknown-node, actor: environment}
+    expect: {outcome: unknown-node}
     because: unknown-node
   - delete-pod: {pod: nobody}
-    expect: {outcome: unknown-pod, actor: user}
+    expect: {outcome: unknown-pod}
     because: unknown-pod
   - delete-claim: {claim: nothing}
     expect: {outcome: unknown-claim}
@@ -27,7 +24,7 @@ steps:
     expect: {outcome: unknown-workload}
     because: unknown-workload
   - advance: {by: 5m}
-    expect: {actor: clock, workloads: {app: {ready: 1}}}
+    expect: {workloads: {app: {ready: 1}}}
   - drop-call-response: {volume: pv-1, node: node-a}
     expect: {outcome: unknown-attachment}
     because: unknown-attachment

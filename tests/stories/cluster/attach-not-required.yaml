@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: アタッチが不要なドライバーでは ReadWriteOnce は強制されない
-  en: ReadWriteOnce is not enforced for a driver that does not attach
+title: ReadWriteOnce is not enforced for a driver that does not attach
 model: cluster
 because: CSIDriver attachRequired
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: アタッチの応答が失われる
-  en: The response to an attach call is lost
+title: The response to an attach call is lost
 model: cluster
 because: published-to-another-node
 given:

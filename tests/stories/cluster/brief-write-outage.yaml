@@ -1,9 +1,6 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
 # With client-go leader election, the leader has 10 s to renew its lease, so it survives an etcd
 # election.
-title:
-  ja: 10 秒以内の書き込み停止なら、コントローラーのタイマーは続く
-  en: Controller timers survive a write outage of up to ten seconds
+title: Controller timers survive a write outage of up to ten seconds
 model: cluster
 given:
   drivers: [{name: block}]

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: ネットワークが分断されただけの Node を削除する
-  en: Deleting a Node that is only partitioned
+title: Deleting a Node that is only partitioned
 model: cluster
 because: deleting a Node does not stop its machine
 given:

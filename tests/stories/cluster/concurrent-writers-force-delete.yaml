@@ -1,9 +1,6 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
 # A counterexample to "at most one writer at a time". State-space exploration finds the shortest
 # ones; this one uses force deletion.
-title:
-  ja: ネットワークが分断されただけのノードの Pod を強制削除する
-  en: Force deleting a pod on a node that is only partitioned
+title: Force deleting a pod on a node that is only partitioned
 model: cluster
 because: Terminating does not mean stopped
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: CSI から見たボリュームの状態
-  en: The CSI states of a volume
+title: The CSI states of a volume
 model: cluster
 because: each state transition is a CSI call
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: データは移動後も残り、スナップショットとクローンにも含まれる
-  en: Data survives a move and appears in snapshots and clones
+title: Data survives a move and appears in snapshots and clones
 model: cluster
 because: data on a volume outlives its pods
 given:
@@ -13,7 +10,7 @@ given:
   pods: [{name: web, claims: [data], nodeSelector: [{key: kubernetes.io/hostname, value: node-a}]}]
 steps:
   - write: {pod: web, claim: data, record: early}
-    expect: {outcome: pod-not-running, actor: environment}
+    expect: {outcome: pod-not-running}
     because: pod-not-running
   - settle: {within: 5m}
     expect: {pods: {web: {contents: {data: []}}}}

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: 強制デタッチが無効なら、taint を付けるまでデタッチされない
-  en: With force detach disabled, the volume stays attached until the node is tainted
+title: With force detach disabled, the volume stays attached until the node is tainted
 model: cluster
 because: still-in-use
 given:

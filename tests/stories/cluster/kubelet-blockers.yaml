@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: kubelet が Pod を起動できない理由
-  en: Reasons why the kubelet cannot start a pod
+title: Reasons why the kubelet cannot start a pod
 model: cluster
 because: kubelet, WaitForAttachAndMount
 given:

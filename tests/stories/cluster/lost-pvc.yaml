@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: PV を失った PVC
-  en: A PVC that has lost its PV
+title: A PVC that has lost its PV
 model: cluster
 because: volume-lost
 given:

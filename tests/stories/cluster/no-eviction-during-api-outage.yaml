@@ -1,9 +1,6 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
 # Without quorum there are no taints, evictions or detaches. When quorum returns, the restarted
 # controller gives each node a full grace period.
-title:
-  ja: 書き込みができない間、Pod は退避されない
-  en: No pods are evicted while etcd rejects writes
+title: No pods are evicted while etcd rejects writes
 model: cluster
 given:
   drivers: [{name: block}]
@@ -19,7 +16,7 @@ steps:
   - advance: {by: 5m}
     expect: {writes: true, pods: {app-1: {node: node-a}, web-1: {node: node-b}}}
   - start-api-outage: {}
-    expect: {outcome: ok, actor: environment, writes: false}
+    expect: {outcome: ok, writes: false}
   - power-off: {node: node-a}
   - scale: {workload: web, replicas: 2}
     expect: {outcome: api-not-writable}

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: Pod を残してワークロードを削除できる
-  en: A workload can be deleted without its pods
+title: A workload can be deleted without its pods
 model: cluster
 because: --cascade=orphan
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: PVC が Pending のままになる理由
-  en: Reasons why a PVC stays Pending
+title: Reasons why a PVC stays Pending
 model: cluster
 because: PersistentVolumeClaim, Pending
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: 後から作成した PV は 15 秒以内にバインドされる
-  en: A PV that is created later is bound within 15 seconds
+title: A PV that is created later is bound within 15 seconds
 model: cluster
 because: no-class
 given:

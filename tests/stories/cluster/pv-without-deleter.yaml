@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: 削除を担当するプラグインがない PV は Failed になる
-  en: A PV without a deleter becomes Failed
+title: A PV without a deleter becomes Failed
 model: cluster
 because: no-deleter
 given:

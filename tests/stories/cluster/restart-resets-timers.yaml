@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: コントローラーを再起動するとタイマーはリセットされる
-  en: Restarting the controllers resets their timers
+title: Restarting the controllers resets their timers
 model: cluster
 because: controllers keep their timers in memory
 given:

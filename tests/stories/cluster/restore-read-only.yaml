@@ -1,8 +1,5 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
 # Report R44, case (ii), with the snapshot that it needs.
-title:
-  ja: スナップショットから復元した ReadOnlyMany のボリュームを 2 つのノードで使う
-  en: A ReadOnlyMany volume from a snapshot, on two nodes
+title: A ReadOnlyMany volume from a snapshot, on two nodes
 model: cluster
 because: a volume with existing data can be mounted read-only on many nodes
 given:

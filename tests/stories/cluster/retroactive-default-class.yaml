@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: デフォルトの StorageClass は既存の PVC にも設定される
-  en: The default StorageClass is assigned retroactively
+title: The default StorageClass is assigned retroactively
 model: cluster
 because: assignDefaultStorageClass
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: イベントの取りこぼしで、スケジュール可能な Pod が 5 分待つ
-  en: A schedulable pod waits five more minutes after a missed event
+title: A schedulable pod waits five more minutes after a missed event
 model: cluster
 because: scheduler-event-missed
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: スナップショットを別のゾーンに復元する
-  en: A snapshot, restored in another zone
+title: A snapshot, restored in another zone
 model: cluster
 because: a snapshot is not tied to the zone of its volume
 given:

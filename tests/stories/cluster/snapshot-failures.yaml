@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: スナップショットを作成できない場合と使用できない場合
-  en: When a snapshot cannot be created or used
+title: When a snapshot cannot be created or used
 model: cluster
 because: source-not-ready
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: コピー中のソースとスナップショットのあるディスクは削除されない
-  en: A source that is being copied and a disk with snapshots are not deleted
+title: A source that is being copied and a disk with snapshots are not deleted
 model: cluster
 because: claim-is-source
 given:

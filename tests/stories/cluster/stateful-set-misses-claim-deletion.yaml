@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: StatefulSet は PVC の削除を検知しない
-  en: A StatefulSet misses the deletion of its PVC
+title: A StatefulSet misses the deletion of its PVC
 model: cluster
 because: claim-deletion-missed
 given:

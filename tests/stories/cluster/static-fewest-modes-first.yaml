@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: バインドでは、容量の小ささよりアクセスモードの少なさが優先される
-  en: Binding prefers fewer access modes to a smaller size
+title: Binding prefers fewer access modes to a smaller size
 model: cluster
 because: findBestMatchForClaim
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: PVC 用に予約された PV
-  en: A PV that is reserved for a PVC
+title: A PV that is reserved for a PVC
 model: cluster
 because: claimRef
 given:

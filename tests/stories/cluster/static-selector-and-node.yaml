@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: セレクターとノードアフィニティで選ばれる PV
-  en: PVs that are matched by selector and node affinity
+title: PVs that are matched by selector and node affinity
 model: cluster
 because: selector-unsupported
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: SINGLE_NODE_WRITER を厳密に解釈するドライバー
-  en: A driver that interprets SINGLE_NODE_WRITER strictly
+title: A driver that interprets SINGLE_NODE_WRITER strictly
 model: cluster
 because: second-target-path
 given:

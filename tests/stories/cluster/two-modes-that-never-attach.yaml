@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: ReadWriteOnce と ReadOnlyMany を併記した PVC は、バインドされてもアタッチされない
-  en: A PVC with both ReadWriteOnce and ReadOnlyMany binds but never attaches
+title: A PVC with both ReadWriteOnce and ReadOnlyMany binds but never attaches
 model: cluster
 because: access-modes-conflict
 given:

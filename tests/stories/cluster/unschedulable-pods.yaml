@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: Pod をスケジュールできない理由
-  en: Reasons why a pod is unschedulable
+title: Reasons why a pod is unschedulable
 model: cluster
 because: FailedScheduling
 given:

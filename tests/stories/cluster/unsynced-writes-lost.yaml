@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: ディスクに届いていない書き込みは失われる
-  en: Writes that have not reached the disk are lost
+title: Writes that have not reached the disk are lost
 model: cluster
 because: disk-detached
 given:

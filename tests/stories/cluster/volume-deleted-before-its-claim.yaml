@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: PVC より先に PV を削除する
-  en: A PV is deleted before its PVC
+title: A PV is deleted before its PVC
 model: cluster
 because: volume-bound
 given:

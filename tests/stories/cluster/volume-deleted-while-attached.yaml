@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: アタッチされたままの PV は削除されない
-  en: A deleted PV remains while it is attached
+title: A deleted PV remains while it is attached
 model: cluster
 because: volume-deleting
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: 指定した PV に PVC がバインドされない理由
-  en: Reasons why a PVC does not bind to the PV that it names
+title: Reasons why a PVC does not bind to the PV that it names
 model: cluster
 because: checkVolumeSatisfyClaim
 given:

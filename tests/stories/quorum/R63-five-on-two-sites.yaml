@@ -1,7 +1,5 @@
 # Report R63: five members, three in site-1, two in site-2.
-title:
-  ja: 5 台を 2 拠点に配置しても、3 台ある拠点を失うと書き込みは停止する
-  en: 'Five members at two sites: writes stop when the site with three fails'
+title: 'Five members at two sites: writes stop when the site with three fails'
 model: quorum
 given:
   domains:

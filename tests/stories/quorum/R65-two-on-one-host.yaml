@@ -1,8 +1,6 @@
 # Report R65: after a reboot, two of three members run on one host, and the next reboot stops both.
 # The story starts after m1 has moved.
-title:
-  ja: 再起動で 2 台が同じホストに集まり、次の再起動でクォーラムを失う
-  en: After a reboot two members share a host, and the next reboot loses quorum
+title: After a reboot two members share a host, and the next reboot loses quorum
 model: quorum
 given:
   domains:

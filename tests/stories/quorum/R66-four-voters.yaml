@@ -1,7 +1,5 @@
 # Report R66, four voting members: one can fail, as with three. A second failure loses quorum.
-title:
-  ja: 4 台構成で許容できる障害は、3 台構成と同じく 1 台まで
-  en: Four voting members tolerate one failure, the same as three
+title: Four voting members tolerate one failure, the same as three
 model: quorum
 given:
   domains:

@@ -1,7 +1,5 @@
 # Report R66, six voting members: half are left, and etcd is unavailable.
-title:
-  ja: 6 台のうち 3 台が残っても書き込めない
-  en: Three of six members cannot accept writes
+title: Three of six members cannot accept writes
 model: quorum
 given:
   domains:

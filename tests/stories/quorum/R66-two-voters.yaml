@@ -1,7 +1,5 @@
 # Report R66, two voting members: both are needed for quorum, so no failure is tolerated.
-title:
-  ja: 2 台構成の耐障害性は 1 台と変わらない
-  en: Two voting members tolerate no more failures than one
+title: Two voting members tolerate no more failures than one
 model: quorum
 given:
   domains:

@@ -1,7 +1,5 @@
 # Report R70, first attempt: two of three machines are destroyed at once.
-title:
-  ja: 3 台のうち 2 台を同時に削除すると、強制的な復旧が必要になる
-  en: After two of three machines are deleted at once, the survivor needs a forced recovery
+title: After two of three machines are deleted at once, the survivor needs a forced recovery
 model: quorum
 given:
   domains:

@@ -1,7 +1,5 @@
 # Report R70, the second run: each member is removed before its machine.
-title:
-  ja: メンバーを削除してからマシンを停止すれば、3 台から 1 台に縮小できる
-  en: Removing members first shrinks a cluster from three to one
+title: Removing members first shrinks a cluster from three to one
 model: quorum
 given:
   domains:

@@ -1,7 +1,5 @@
 # Report R71, first case, on an old version without pre-vote.
-title:
-  ja: pre-vote がないと、NIC が復旧するたびにリーダーが退任する
-  en: Without pre-vote, a flapping NIC deposes the leader each time it recovers
+title: Without pre-vote, a flapping NIC deposes the leader each time it recovers
 model: quorum
 given:
   domains:

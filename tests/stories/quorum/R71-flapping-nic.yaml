@@ -1,8 +1,6 @@
 # Report R71, first case: the leader's network interface goes down and up. After one election, the
 # old leader rejoins as a follower.
-title:
-  ja: リーダーの NIC がフラッピングしても、選挙は 1 回で済む
-  en: A flapping NIC on the leader causes only one election
+title: A flapping NIC on the leader causes only one election
 model: quorum
 given:
   domains:

@@ -1,9 +1,7 @@
 # Report R71, second case: two sites with a 100 ms round trip. A steady link is stable. An
 # interruption longer than the timeout causes an election only if it isolates the leader. Short
 # interruptions are not covered because the model has no clock.
-title:
-  ja: 遅い回線には耐えられ、長い切断では孤立したリーダーだけが交代する
-  en: A slow tunnel is tolerated, and a long interruption replaces only an isolated leader
+title: A slow tunnel is tolerated, and a long interruption replaces only an isolated leader
 model: quorum
 given:
   domains:

@@ -1,7 +1,5 @@
 # Adding first is a common mistake, which the strict reconfiguration check prevents.
-title:
-  ja: 故障したメンバーを削除してから追加する。逆の順序は etcd が拒否する
-  en: Remove the failed member before adding one; etcd rejects the opposite order
+title: Remove the failed member before adding one; etcd rejects the opposite order
 model: quorum
 given:
   domains:
@@ -16,7 +14,7 @@ steps:
   - fail: {domains: [host-3]}
     expect: {leader: m1, failureTolerance: 0}
   - add-member: {name: m4, needs: [[host-1]]}
-    expect: {outcome: unhealthy-cluster, actor: operator}
+    expect: {outcome: unhealthy-cluster}
     because: unhealthy-cluster
   - remove-member: {member: m3}
     expect: {outcome: ok, members: {m3: absent}, failureTolerance: 0}

@@ -1,8 +1,6 @@
 # As in real etcd: after `member add`, a single-member cluster has no quorum until the new member
 # starts (see the unstarted-no-quorum outputs).
-title:
-  ja: 2 台目のメンバーを追加すると、それが起動するまで書き込めない
-  en: After a second member is added, writes stop until it starts
+title: After a second member is added, writes stop until it starts
 model: quorum
 given:
   domains:

@@ -1,8 +1,6 @@
 # The article says that every commit crosses the link. That holds only when the leader is at the
 # site with one member.
-title:
-  ja: コミットが回線を経由するかは、リーダーの場所で決まる
-  en: The leader's location decides whether a commit crosses the link
+title: The leader's location decides whether a commit crosses the link
 model: quorum
 given:
   domains:

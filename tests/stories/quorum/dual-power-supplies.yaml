@@ -1,8 +1,6 @@
 # Case T7: three hosts with two power cords each. The outcome depends on the cabling, not on the
 # number of machines.
-title:
-  ja: 電源が冗長化されたホストは、1 系統を失っても稼働し続ける
-  en: Hosts with two power cords survive the loss of one feed
+title: Hosts with two power cords survive the loss of one feed
 model: quorum
 given:
   domains:

@@ -1,7 +1,5 @@
 # A stacked API server uses only its local member. With external etcd, each uses all members.
-title:
-  ja: 外部 etcd なら、API サーバーは別のメンバーに切り替えられる
-  en: With external etcd, an API server can fail over to another member
+title: With external etcd, an API server can fail over to another member
 model: quorum
 given:
   domains:

@@ -1,8 +1,6 @@
 # Site A is destroyed, and the member at site B is forced to form a new cluster. It lacks the writes
 # that it had not received yet.
-title:
-  ja: 拠点 A を完全に失うと、A だけが持っていたコミット済みの書き込みも失われる
-  en: When site A is destroyed, committed writes that only A had are lost
+title: When site A is destroyed, committed writes that only A had are lost
 model: quorum
 given:
   domains:

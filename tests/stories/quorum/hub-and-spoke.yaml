@@ -1,7 +1,5 @@
 # Three sites are connected by a VPN whose tunnels all end at site A.
-title:
-  ja: 3 拠点でも、すべての回線が拠点 A を通れば 1 つの障害ドメインになる
-  en: Three sites form one failure domain when every link goes through site A
+title: Three sites form one failure domain when every link goes through site A
 model: quorum
 given:
   domains:

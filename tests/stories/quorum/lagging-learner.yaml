@@ -1,7 +1,5 @@
 # A learner that never started does not have the log.
-title:
-  ja: 起動していない learner は昇格できない
-  en: A learner that never started cannot be promoted
+title: A learner that never started cannot be promoted
 model: quorum
 given:
   domains:

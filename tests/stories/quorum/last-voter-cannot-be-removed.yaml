@@ -1,7 +1,5 @@
 # Members are removed one at a time until one is left.
-title:
-  ja: 最後の投票メンバーは削除できない
-  en: The last voting member cannot be removed
+title: The last voting member cannot be removed
 model: quorum
 given:
   domains:

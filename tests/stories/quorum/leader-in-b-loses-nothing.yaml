@@ -1,7 +1,5 @@
 # A forced recovery with the leader at site B. Every write crossed the tunnel, so none is lost.
-title:
-  ja: リーダーが拠点 B にいれば、書き込みは失われない
-  en: With the leader at site B, no writes are lost
+title: With the leader at site B, no writes are lost
 model: quorum
 given:
   domains:

@@ -1,7 +1,5 @@
 # Case T15: a 2+1 layout with a learner at a third site. The site with two voting members is lost.
-title:
-  ja: クォーラムを失うと、learner も昇格できない
-  en: Without a quorum a learner cannot be promoted
+title: Without a quorum a learner cannot be promoted
 model: quorum
 given:
   domains:

@@ -1,7 +1,5 @@
 # This is how kubeadm adds a member.
-title:
-  ja: learner として追加し、追いついてから昇格させる
-  en: A member joins as a learner and is promoted once it has caught up
+title: A member joins as a learner and is promoted once it has caught up
 model: quorum
 given:
   domains:

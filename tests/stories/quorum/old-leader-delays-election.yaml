@@ -1,8 +1,6 @@
 # Four members form a star around m2, and a leaf is the leader. m2 still receives its heartbeats, so
 # the others wait for it to step down.
-title:
-  ja: どの過半数にも旧リーダーが到達できると、フェイルオーバーに倍の時間がかかる
-  en: Failover takes twice as long when every quorum still reaches the old leader
+title: Failover takes twice as long when every quorum still reaches the old leader
 model: quorum
 given:
   domains:

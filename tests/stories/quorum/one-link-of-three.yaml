@@ -1,8 +1,6 @@
 # Case T14: the link between two of three sites fails. Leadership does not flap, and messages are
 # not relayed.
-title:
-  ja: 3 本の回線のうち 1 本が切れると、リーダーに到達できない拠点だけが書き込めない
-  en: When one of three links fails, only the site that cannot reach the leader loses writes
+title: When one of three links fails, only the site that cannot reach the leader loses writes
 model: quorum
 given:
   domains:

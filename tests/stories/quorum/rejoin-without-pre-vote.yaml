@@ -1,8 +1,6 @@
 # Measured on etcd 3.4 without --pre-vote: healing the partition changed the leader in 12 of 12
 # runs.
-title:
-  ja: pre-vote がないと、回線の復旧時にリーダーが退任する
-  en: Without pre-vote, the leader is deposed when the link recovers
+title: Without pre-vote, the leader is deposed when the link recovers
 model: quorum
 given:
   domains:

@@ -1,7 +1,5 @@
 # Disaster recovery from a snapshot.
-title:
-  ja: スナップショットから復元すると、それ以降の書き込みは失われる
-  en: Restoring a snapshot loses all later writes
+title: Restoring a snapshot loses all later writes
 model: quorum
 given:
   domains:

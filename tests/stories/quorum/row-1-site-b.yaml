@@ -1,7 +1,5 @@
 # Row 1 of the article's table (case T1): the site with one voting member is lost.
-title:
-  ja: 拠点 B を失っても書き込めるが、それ以上の障害は許容できない
-  en: Without site B, writes continue but no further failure is tolerated
+title: Without site B, writes continue but no further failure is tolerated
 model: quorum
 given:
   domains:
@@ -20,7 +18,6 @@ given:
 steps:
   - fail: {domains: [site-b]}
     expect:
-      actor: environment
       leader: m1
       writePause: kept
       failureTolerance: 0
@@ -29,7 +26,7 @@ steps:
         m1: {writes: true}
         m3: {up: false, serializable: false}
   - write: {via: m2}
-    expect: {outcome: ok, actor: client}
+    expect: {outcome: ok}
   - write: {via: m3}
     expect: {outcome: member-down}
 expect:

@@ -1,7 +1,5 @@
 # Row 2 of the article's table (case T2): the site with two voting members is lost.
-title:
-  ja: 拠点 A を失うと、残った 1 台では書き込めない
-  en: Without site A, the remaining member cannot accept writes
+title: Without site A, the remaining member cannot accept writes
 model: quorum
 given:
   domains:

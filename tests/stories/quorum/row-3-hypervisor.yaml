@@ -1,7 +1,5 @@
 # Row 3 of the article's table (case T3): two voting members share a hypervisor.
-title:
-  ja: 2 台を載せたハイパーバイザーの障害は、拠点の障害と同じ影響がある
-  en: Losing a hypervisor with two voting members is as bad as losing the site
+title: Losing a hypervisor with two voting members is as bad as losing the site
 model: quorum
 given:
   domains:

@@ -1,8 +1,6 @@
 # Row 4 of the article's table (case T4): the VPN fails while the leader is at the site with one
 # member.
-title:
-  ja: VPN だけが切れると、3 台とも稼働していても片側でしか書き込めない
-  en: When only the VPN fails, all three members are up but only one side can write
+title: When only the VPN fails, all three members are up but only one side can write
 model: quorum
 given:
   domains:

@@ -1,8 +1,6 @@
 # Four voting members. The leader replicates an entry to one member and fails, and the hub lacks
 # that entry. etcd's raft library was stuck in 20 of 20 runs.
-title:
-  ja: 過半数に到達できても、ログが古いメンバーは選出されない
-  en: A member that reaches a quorum is not elected if its log is stale
+title: A member that reaches a quorum is not elected if its log is stale
 model: quorum
 given:
   domains:

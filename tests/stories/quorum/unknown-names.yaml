@@ -1,7 +1,5 @@
 # The errors for unknown names.
-title:
-  ja: 存在しないメンバーとドメイン
-  en: Members and domains that do not exist
+title: Members and domains that do not exist
 model: quorum
 given:
   domains:

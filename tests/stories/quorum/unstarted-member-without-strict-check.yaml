@@ -1,7 +1,5 @@
 # Without --strict-reconfig-check, the unstarted member counts toward quorum and cannot be removed.
-title:
-  ja: 厳密なチェックを無効にすると、起動しないメンバーのせいでクォーラムを失う
-  en: Without the strict check, a member that never starts breaks quorum
+title: Without the strict check, a member that never starts breaks quorum
 model: quorum
 given:
   domains:

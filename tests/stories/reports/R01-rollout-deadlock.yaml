@@ -1,8 +1,6 @@
 # Report R01, without the Deployment or timing: the attach to the new pod's node is rejected while
 # the old pod runs. The `cluster` stories show that the rollout never stops the old pod.
-title:
-  ja: ロールアウトの新しい Pod は、古い Pod が使用中のボリュームを待つ
-  en: The new pod of a rollout waits for a volume that the old pod still uses
+title: The new pod of a rollout waits for a volume that the old pod still uses
 model: volume
 given:
   classes:

@@ -1,8 +1,6 @@
 # Report R03: two replicas on two nodes share one PVC. This story shows the failed attach and the
 # two fixes that change the PVC. The `cluster` stories cover scheduling.
-title:
-  ja: ReadWriteOnce の PVC を使う 2 つ目のレプリカはアタッチできない
-  en: The second replica on a ReadWriteOnce PVC cannot attach it
+title: The second replica on a ReadWriteOnce PVC cannot attach it
 model: volume
 given:
   classes:

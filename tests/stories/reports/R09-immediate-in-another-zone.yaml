@@ -1,9 +1,7 @@
 # Report R09: the volume was provisioned in zone-1, but only node-b in zone-2 has capacity. A
 # cluster rejects this during scheduling; this model rejects the attach. The zone is given
 # explicitly instead of being derived from a hash of the name.
-title:
-  ja: ボリュームのあるゾーンに空きがなく、Pod をスケジュールできない
-  en: The volume is in one zone and the capacity for its pod is in another
+title: The volume is in one zone and the capacity for its pod is in another
 model: volume
 given:
   classes:

@@ -1,8 +1,6 @@
 # Report R13: the volume is in zone-1, whose only node is gone. This model cannot remove nodes, so
 # node-a detaches and is not used again. node-c stands for the node that zone-1 gets later.
-title:
-  ja: ゾーンを失ってもボリュームはそこに残る
-  en: A volume cannot leave a lost zone
+title: A volume cannot leave a lost zone
 model: volume
 given:
   classes:

@@ -1,9 +1,7 @@
 # Report R28: the PVC is deleted while the volume is attached to a shut-down node. pod-1 was force
 # deleted, so the PVC is unused. The `cluster` stories cover the six minutes before the force
 # detach.
-title:
-  ja: PVC を削除しても、アタッチされている間は PV は削除されない
-  en: A released PV is not deleted while it is attached
+title: A released PV is not deleted while it is attached
 model: volume
 given:
   classes:

@@ -1,8 +1,6 @@
 # Report R30: a WaitForFirstConsumer PVC without a pod is Pending, which is not an error. The
 # `cluster` stories cover how an unschedulable pod changes the message.
-title:
-  ja: 使用する Pod がない PVC は Pending のままで、これは正常である
-  en: A PVC without a consumer stays Pending, which is normal
+title: A PVC without a consumer stays Pending, which is normal
 model: volume
 given:
   classes:

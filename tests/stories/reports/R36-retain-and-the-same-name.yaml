@@ -1,9 +1,7 @@
 # Report R36: a PVC with a Retain PV is deleted and recreated. Case (i) leaves the old data
 # unreachable. In case (ii), the report names the PV and clears only the UID; this story clears the
 # whole claimRef and then creates the PVC.
-title:
-  ja: 同じ名前で PVC を再作成しても、以前のボリュームにはバインドされない
-  en: A recreated PVC with the same name gets a new volume
+title: A recreated PVC with the same name gets a new volume
 model: volume
 given:
   classes:

@@ -1,8 +1,6 @@
 # Report R40, the two variants without a completed pod. A completed pod also blocks deletion, but
 # this model has no pod phases, so the `cluster` stories cover that.
-title:
-  ja: 実行中の Pod は PVC の削除を妨げるが、未スケジュールの Pod は妨げない
-  en: A running pod blocks deletion of its PVC, but an unscheduled pod does not
+title: A running pod blocks deletion of its PVC, but an unscheduled pod does not
 model: volume
 given:
   classes:

@@ -1,9 +1,7 @@
 # Report R42, the PVCs only: a PVC survives a scale-down and keeps its volume. For whenScaled
 # Delete, a manual delete-claim stands in for the controller. The `cluster` stories cover the
 # StatefulSet itself.
-title:
-  ja: スケールダウンしても PVC は残り、スケールアップすると同じボリュームを使う
-  en: After scaling down and up, the replica gets its old volume
+title: After scaling down and up, the replica gets its old volume
 model: volume
 given:
   classes:

@@ -1,8 +1,6 @@
 # Report R44, case (ii). Cases (i), where the driver rejects an empty volume, and (iii), where the
 # mode does not prevent writes, need data sources and contents and are `cluster` stories.
-title:
-  ja: ReadOnlyMany のボリュームは 2 つのノードにアタッチできる
-  en: A ReadOnlyMany volume is attached to two nodes
+title: A ReadOnlyMany volume is attached to two nodes
 model: volume
 given:
   classes:

@@ -1,9 +1,7 @@
 # Report R45: a second pod uses a ReadWriteOncePod PVC. In a cluster, the scheduler rejects every
 # node. In this model, the kubelet rejects the mount on the first pod's node and the attach fails on
 # any other. A PVC with two modes is not covered here.
-title:
-  ja: ReadWriteOncePod では、2 つ目の Pod はどのノードでも起動できない
-  en: With ReadWriteOncePod, the second pod cannot start on any node
+title: With ReadWriteOncePod, the second pod cannot start on any node
 model: volume
 given:
   classes:

@@ -1,7 +1,5 @@
 # Report R53: a template with volumeClaimTemplates gives every warm sandbox a disk, claimed or not.
-title:
-  ja: ウォームプールのサンドボックスは、未使用でもそれぞれボリュームを持つ
-  en: Every warm sandbox owns a volume, even if it is unclaimed
+title: Every warm sandbox owns a volume, even if it is unclaimed
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

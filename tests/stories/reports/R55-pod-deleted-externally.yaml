@@ -1,9 +1,7 @@
 # Report R55: the pod is deleted externally. The controller recreates it with the same name, and the
 # sandbox keeps its volume. This model has no zones; the `volume` model covers how a zonal volume
 # restricts the node.
-title:
-  ja: 外部から削除された Pod は、同じ名前とボリュームで再作成される
-  en: An externally deleted pod is recreated with the same name and volume
+title: An externally deleted pod is recreated with the same name and volume
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,9 +1,7 @@
 # Report R56: a pod that was evicted under node pressure stays Failed and is not replaced.
 # Suspending and resuming the sandbox replaces it. So does deleting the sandbox, but that also
 # deletes the volume.
-title:
-  ja: Failed の Pod は、サンドボックスを一時停止して再開するまで置き換えられない
-  en: A failed pod is not replaced until the sandbox is suspended and resumed
+title: A failed pod is not replaced until the sandbox is suspended and resumed
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

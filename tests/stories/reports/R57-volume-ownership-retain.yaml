@@ -1,7 +1,5 @@
 # Report R57: delete-and-recreate as a repair lost the workspace, because the sandbox owned it.
-title:
-  ja: Retain なら、サンドボックスを削除してもボリュームとデータは残る
-  en: With Retain, the volume and its data survive deletion of the sandbox
+title: With Retain, the volume and its data survive deletion of the sandbox
 model: sandbox
 given:
   nodes: [{name: node-a}]

@@ -1,7 +1,5 @@
 # Report R57: delete-and-recreate as a repair lost the workspace, because the sandbox owned it.
-title:
-  ja: サンドボックスを削除すると、所有するボリュームだけが削除される
-  en: Deleting a sandbox deletes the volume that it owns, but no other
+title: Deleting a sandbox deletes the volume that it owns, but no other
 model: sandbox
 given:
   nodes: [{name: node-a}]

@@ -1,8 +1,6 @@
 # Report R59: the sandbox was looked up under the claim's name and leaked, because it had been
 # adopted from a pool.
-title:
-  ja: 期限切れのクレームは残り、割り当て済みのサンドボックスとボリュームは削除される
-  en: An expired claim remains, but its adopted sandbox and volume are deleted
+title: An expired claim remains, but its adopted sandbox and volume are deleted
 model: sandbox
 given:
   nodes: [{name: node-a}]
@@ -14,7 +12,6 @@ steps:
   - settle: {}
     expect: {claims: {claim-1: {sandbox: sb-1}}}
   - expire-claim: {claim: claim-1}
-    expect: {actor: claim-controller}
   - settle: {}
 expect:
   claims: {claim-1: {phase: Expired, sandbox: sb-1}}

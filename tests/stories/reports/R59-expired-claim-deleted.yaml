@@ -1,8 +1,6 @@
 # Report R59: the sandbox was looked up under the claim's name and leaked, because it had been
 # adopted from a pool.
-title:
-  ja: Delete なら、期限切れのクレームも削除される
-  en: With Delete, the expired claim is deleted too
+title: With Delete, the expired claim is deleted too
 model: sandbox
 given:
   nodes: [{name: node-a}]
@@ -14,7 +12,6 @@ steps:
   - settle: {}
     expect: {claims: {claim-1: {sandbox: sb-1}}}
   - expire-claim: {claim: claim-1}
-    expect: {actor: claim-controller}
   - settle: {}
 expect:
   claims: {claim-1: absent}

@@ -1,9 +1,7 @@
 # Report R61: the pod spec does not change, so the claim still gets a warm start. After a suspend,
 # the volume has to be bound again on the pod's new node. Not modeled: one volume shared by all
 # users with a directory each, and the daemon's PVC in its own namespace.
-title:
-  ja: 遅延バインドしたボリュームは、別のノードで再開したときに再バインドする
-  en: A late-bound volume is bound again when the sandbox resumes on another node
+title: A late-bound volume is bound again when the sandbox resumes on another node
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,9 +1,7 @@
 # Report R62: pre-bound PVCs are handed out by name. The story picks the spares because the model
 # has no allocator. It shows the cost of provisioning early: the spare for ag-5 is in a zone that is
 # full.
-title:
-  ja: 事前にプロビジョニングしたボリュームは速いが、ゾーンも先に決まる
-  en: A pre-provisioned volume is fast, but its zone is already fixed
+title: A pre-provisioned volume is fast, but its zone is already fixed
 model: volume
 given:
   classes:

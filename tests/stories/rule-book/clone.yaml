@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: クローンはソースと同じゾーンにしか作成できない
-  en: A clone is provisioned in the zone of its source
+title: A clone is provisioned in the zone of its source
 model: cluster
 because: source-topology-mismatch
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: ディスクに届いたデータは残り、それ以外は失われる
-  en: Data that reached the disk survives, and the rest is lost
+title: Data that reached the disk survives, and the rest is lost
 model: cluster
 because: data on a volume outlives its pods
 given:

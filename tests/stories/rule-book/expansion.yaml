@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: 使用中のボリュームを拡張する
-  en: A volume is expanded while it is in use
+title: A volume is expanded while it is in use
 model: cluster
 because: resizing
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: ファイナライザーが PVC と PV の削除を遅らせる
-  en: Finalizers delay the deletion of a PVC and a PV
+title: Finalizers delay the deletion of a PVC and a PV
 model: cluster
 because: claim-in-use
 given:

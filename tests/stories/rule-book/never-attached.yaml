@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: プロビジョニングとバインドはできるが、アタッチできないアクセスモード
-  en: Access modes that provision and bind but never attach
+title: Access modes that provision and bind but never attach
 model: cluster
 because: access-modes-conflict
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: Retain で残った PV を再利用する
-  en: Reusing a retained PV
+title: Reusing a retained PV
 model: cluster
 because: volume-already-bound
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: ReadWriteOnce が強制されない場合
-  en: ReadWriteOnce is not always enforced
+title: ReadWriteOnce is not always enforced
 model: cluster
 because: CSIDriver attachRequired
 given:

@@ -1,7 +1,4 @@
-# yaml-language-server: $schema=../../../docs/story.schema.json
-title:
-  ja: StatefulSet をスケールダウンしても PVC は残る
-  en: A StatefulSet keeps its PVCs when it scales down
+title: A StatefulSet keeps its PVCs when it scales down
 model: cluster
 because: whenScaled defaults to Retain
 given:

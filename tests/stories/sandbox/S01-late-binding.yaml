@@ -1,6 +1,4 @@
-title:
-  ja: 実行中のサンドボックスにボリュームをマウントする
-  en: A volume is mounted into a running sandbox
+title: A volume is mounted into a running sandbox
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]
@@ -17,7 +15,7 @@ steps:
   - write: {pod: warm-1}
 
   - verify-mount: {pod: warm-1}
-    expect: {outcome: ok, actor: orchestrator}
+    expect: {outcome: ok}
 expect:
   claims: {session-1: {phase: Assigned, sandbox: warm-1, volume: data, finalizer: true}}
   sandboxes: {warm-1: {claim: session-1, launchType: warm, operatingMode: Running}}

@@ -1,6 +1,4 @@
-title:
-  ja: セッションを一時停止し、別のノードの Pod で同じファイルを使って再開する
-  en: A session pauses and resumes with its files in another pod on another node
+title: A session pauses and resumes with its files in another pod on another node
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

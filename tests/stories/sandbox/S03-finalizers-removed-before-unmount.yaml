@@ -1,6 +1,4 @@
-title:
-  ja: アンマウントの前に両方のファイナライザーを外すと、ファイルが削除される
-  en: Removing both finalizers before the unmount deletes the files
+title: Removing both finalizers before the unmount deletes the files
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

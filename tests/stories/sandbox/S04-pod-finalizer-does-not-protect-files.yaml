@@ -1,6 +1,4 @@
-title:
-  ja: マウントしたまま Pod を削除すると、ファイナライザーはオブジェクトを残すがファイルは守らない
-  en: When a pod is deleted with its volume mounted, the finalizer protects the object but not the files
+title: When a pod is deleted with its volume mounted, the finalizer protects the object but not the files
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

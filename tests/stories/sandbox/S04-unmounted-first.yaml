@@ -1,6 +1,4 @@
-title:
-  ja: アンマウントしてから Pod を削除すれば、ファイルは残り、新しい Pod に再バインドできる
-  en: When a pod is deleted after the unmount, the files survive and are bound to the new pod
+title: When a pod is deleted after the unmount, the files survive and are bound to the new pod
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

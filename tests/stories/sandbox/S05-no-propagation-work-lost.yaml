@@ -1,6 +1,4 @@
-title:
-  ja: マウント伝播がないと、エージェントが自分のディレクトリに書いたデータは Pod とともに失われる
-  en: Without mount propagation, an agent writes to its own directory and its work is lost
+title: Without mount propagation, an agent writes to its own directory and its work is lost
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,4 @@
-title:
-  ja: マウント伝播がないと、マウントはノードにだけ見え、サンドボックスには見えない
-  en: Without mount propagation, the mount is visible on the node but not in the sandbox
+title: Without mount propagation, the mount is visible on the node but not in the sandbox
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

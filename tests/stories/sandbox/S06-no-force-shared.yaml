@@ -1,6 +1,4 @@
-title:
-  ja: force-shared がないと、エージェントにボリュームの準備完了が伝わらない
-  en: Without force-shared, the agent is never notified that its volume is ready
+title: Without force-shared, the agent is never notified that its volume is ready
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

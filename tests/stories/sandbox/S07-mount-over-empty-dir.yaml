@@ -1,6 +1,4 @@
-title:
-  ja: emptyDir 自体へのマウントは見えないが、サブディレクトリへのマウントは見える
-  en: A mount over the emptyDir itself is not visible, but one on a subdirectory is
+title: A mount over the emptyDir itself is not visible, but one on a subdirectory is
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

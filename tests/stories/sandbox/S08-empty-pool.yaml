@@ -1,6 +1,4 @@
-title:
-  ja: プールが空ならコールドスタートし、その後の流れは同じ
-  en: With an empty pool, the claim gets a cold start and then proceeds normally
+title: With an empty pool, the claim gets a cold start and then proceeds normally
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]
@@ -10,7 +8,7 @@ steps:
   - create-volume: {name: data}
   - select-volume: {claim: session-1, volume: data}
   - pick-sandbox: {claim: session-1}
-    expect: {outcome: ok, actor: claim-controller, sandboxes: {session-1: {launchType: cold}}}
+    expect: {outcome: ok, sandboxes: {session-1: {launchType: cold}}}
   - settle: {}
   - add-finalizer: {pod: session-1}
   - bind-mount: {pod: session-1, volume: data}

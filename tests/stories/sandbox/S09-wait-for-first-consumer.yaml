@@ -1,6 +1,4 @@
-title:
-  ja: WaitForFirstConsumer は永久に待ち続けるが、Immediate は待たない
-  en: WaitForFirstConsumer waits forever, but Immediate does not
+title: WaitForFirstConsumer waits forever, but Immediate does not
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,4 @@
-title:
-  ja: デーモンがないとセッションは終了できないが、データは失われない
-  en: Without its daemon, a session cannot end but loses no data
+title: Without its daemon, a session cannot end but loses no data
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

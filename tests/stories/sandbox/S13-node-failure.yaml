@@ -1,6 +1,4 @@
-title:
-  ja: ノード障害の後、フェンシングしてアンマウントせずに片付け、別のノードで再開する
-  en: After a node failure, the node is fenced and the session resumes elsewhere without an unmount
+title: After a node failure, the node is fenced and the session resumes elsewhere without an unmount
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,4 @@
-title:
-  ja: 最後のサンドボックスを 2 つのクレームが取り合い、一方はコールドスタートになる
-  en: 'Two claims race for the last warm sandbox: one adopts it and the other gets a cold start'
+title: 'Two claims race for the last warm sandbox: one adopts it and the other gets a cold start'
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,4 @@
-title:
-  ja: Bidirectional では、コンテナ内でアンマウントするとノードのマウントも外れる
-  en: With Bidirectional propagation, an agent's unmount also removes the node's mount
+title: With Bidirectional propagation, an agent's unmount also removes the node's mount
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]
@@ -15,7 +13,7 @@ steps:
   - add-finalizer: {pod: warm-1}
   - bind-mount: {pod: warm-1, volume: data}
   - unmount-inside: {pod: warm-1}
-    expect: {outcome: ok, actor: agent}
+    expect: {outcome: ok}
 expect:
   pods: {warm-1: {mounts: [], visibleVolume: absent}}
 because: mounts.jsonl PROP-inner-umount-hostshared-rshared

@@ -1,6 +1,4 @@
-title:
-  ja: ファイルサーバーの停止中は書き込みがハングしてアンマウントもできず、復旧後に書き込みが完了する
-  en: While the file server is down, writes hang and the unmount fails; the write completes later
+title: While the file server is down, writes hang and the unmount fails; the write completes later
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]
@@ -18,7 +16,7 @@ steps:
 
   - storage-down: {}
   - write: {pod: warm-1}
-    expect: {outcome: ok, actor: agent}
+    expect: {outcome: ok}
   - write: {pod: warm-1}
     expect: {outcome: agent-not-running}
   - unmount: {pod: warm-1}

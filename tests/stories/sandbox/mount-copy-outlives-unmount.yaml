@@ -1,6 +1,4 @@
-title:
-  ja: バインド中に再起動したコンテナは、マウントのコピーを保持する
-  en: A container that starts while its volume is bound keeps its own copy of the mount
+title: A container that starts while its volume is bound keeps its own copy of the mount
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,4 @@
-title:
-  ja: 分断されたノードは書き込みを続けるため、フェンシングしないと 2 つの Pod が書き込む
-  en: A partitioned node keeps writing, so without fencing there are two writers
+title: A partitioned node keeps writing, so without fencing there are two writers
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

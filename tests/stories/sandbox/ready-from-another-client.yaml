@@ -1,6 +1,4 @@
-title:
-  ja: 別のクライアントからボリュームに書いた .ready は、次のセッションにも残る
-  en: A .ready file written by another client remains for the next session
+title: A .ready file written by another client remains for the next session
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,4 @@
-title:
-  ja: root_squash では、kubelet もファイルを削除できない
-  en: With root_squash, the kubelet cannot delete the files
+title: With root_squash, the kubelet cannot delete the files
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,4 @@
-title:
-  ja: root_squash では、root が所有するファイルも削除されない
-  en: With root_squash, the kubelet cannot delete root-owned files either
+title: With root_squash, the kubelet cannot delete root-owned files either
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,4 @@
-title:
-  ja: root_squash では、デーモンはファイルの所有者を変更できない
-  en: With root_squash, the daemon cannot change the owner of the files
+title: With root_squash, the daemon cannot change the owner of the files
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

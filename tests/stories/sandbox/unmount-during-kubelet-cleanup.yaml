@@ -1,6 +1,4 @@
-title:
-  ja: kubelet のクリーンアップがマウント内に入った後では、アンマウントしても間に合わない
-  en: Once the kubelet's cleanup has entered the mount, it is too late to unmount
+title: Once the kubelet's cleanup has entered the mount, it is too late to unmount
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -6,7 +6,6 @@ use super::recording::{Trace, field};
 use crate::control_plane::Flags;
 use std::fmt;
 use std::time::Duration;
-use tsunagu_i18n::Lang;
 use tsunagu_model::cluster::{Command, DataSource, World};
 use tsunagu_model::time::{Millis, TimingCase};
 use tsunagu_model::{Model, Timeline};
@@ -60,7 +59,7 @@ impl Script {
     /// `max_duration`.
     pub fn from_story(story: &Story, max_duration: Duration) -> Result<Script, Unsupported> {
         let report = story
-            .run(Lang::En)
+            .run()
             .map_err(|error| Unsupported(error.to_string()))?;
         let timelines: Option<Vec<_>> = [
             TimingCase::Typical,
@@ -72,7 +71,7 @@ impl Script {
         .collect();
         // Only a story for the `cluster` model has these timelines.
         let timelines = timelines.ok_or_else(|| {
-            Unsupported(match story.model.name {
+            Unsupported(match story.model {
                 "volume" => "in the `volume` model, the user performs the steps that controllers \
                              perform in a cluster"
                     .to_owned(),
@@ -95,12 +94,13 @@ impl Script {
         // A story that checks which Multi-Attach events are still visible depends on the API server
         // expiring them, which happens long after the model settles. Its waits are not shortened.
         let wait_in_full = report
-            .checks()
+            .checks
+            .iter()
             .any(|check| field(&check.path) == "visibleMultiAttachEvents");
         let waits = plan_waits(&timelines, wait_in_full);
         let script = Script {
             file: story.file.clone(),
-            given_steps: report.setup.len(),
+            given_steps: report.setup_len,
             timelines,
             waits,
             isolation,

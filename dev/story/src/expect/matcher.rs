@@ -5,14 +5,14 @@ use crate::error::Location;
 use crate::unit::Unit;
 use std::fmt;
 
-/// The result of one expectation. Displayed as `path: expected`.
+/// The result of one expectation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Check {
     /// The number of the step, starting at 1, or `None` for a final expectation.
     pub step: Option<usize>,
     /// The position of the expected value in the file.
     pub location: Location,
-    /// `outcome`, `actor`, or the path of a fact, such as `volumes.pv-1.attached`.
+    /// `outcome`, or the path of a fact, such as `volumes.pv-1.attached`.
     pub path: String,
     /// The expected value.
     pub expected: String,
@@ -31,12 +31,6 @@ impl Check {
             self.actual += &format!("; {variant} {}", other.actual);
         }
         self.passed &= other.passed;
-    }
-}
-
-impl fmt::Display for Check {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}: {}", self.path, self.expected)
     }
 }
 

@@ -1,24 +1,29 @@
 //! The serde types from which each model builds its `expect` block.
-//!
-//! Two variant names are special to this crate's YAML deserializer: `$mapping` receives any
-//! mapping, and `$value` receives any value that matches no other variant.
 
 use super::matcher::{FieldMatcher, Matcher};
 use crate::error::{Location, Result};
-use crate::format::{Duration, Gibibytes, Name, Names, Quantity, Set, inline_schema};
+use crate::format::{Duration, Gibibytes, Name, Names, Quantity, Set};
 use crate::unit::Unit;
 use crate::yaml::Spanned;
-use schemars::JsonSchema;
 use serde::Deserialize;
-use serde::de::value::StrDeserializer;
-use serde::de::{Deserializer, MapAccess, Visitor};
+use serde::de::value::{MapAccessDeserializer, SeqAccessDeserializer, StrDeserializer};
+use serde::de::{
+    self, DeserializeOwned, Deserializer, IntoDeserializer, MapAccess, SeqAccess, Visitor,
+};
+use std::collections::BTreeSet;
 use std::fmt;
 use std::marker::PhantomData;
 
 /// An expected value, as written in a story.
-pub(crate) trait Pattern {
+pub(crate) trait Pattern: DeserializeOwned {
     /// Validates the names and ranges in the value, which is at `location`.
     fn compile(&self, location: Location, scope: &Scope<'_>) -> Result<Matcher>;
+}
+
+/// A whole `expect` block.
+pub(crate) trait ExpectBlock: Pattern {
+    /// Returns the expected outcome of the step: `ok`, or the slug of a rule.
+    fn outcome(&self) -> Option<&Spanned<String>>;
 }
 
 /// What the names in an `expect` block are checked against.
@@ -34,22 +39,39 @@ pub(crate) fn is_expected_unknown(outcome: Option<&str>, kind: &str) -> bool {
     outcome.and_then(|slug| slug.strip_prefix("unknown-")) == Some(kind)
 }
 
-/// Defines structs of expected facts. Every field is optional and may also be `absent`.
+/// Defines structs of expected facts. Every field is optional and may also be `absent`. The first
+/// struct is the model's [`ExpectBlock`], and also has the field `outcome`.
 ///
 /// The keys are the field names in camelCase, and must match those of the observed `Fact` record.
 macro_rules! facts {
-    ($(
-        $(#[$meta:meta])*
-        $visibility:vis struct $name:ident $(<$param:ident>)? {
+    (
+        pub(crate) struct $block:ident $fields:tt
+        $(struct $name:ident $(<$param:ident>)? $nested_fields:tt)*
+    ) => {
+        facts!(@record [outcome] pub(crate) struct $block $fields);
+        $(facts!(@record [] struct $name $(<$param>)? $nested_fields);)*
+
+        impl $crate::expect::ExpectBlock for $block {
+            fn outcome(&self) -> Option<&$crate::yaml::Spanned<String>> {
+                self.outcome.as_ref()
+            }
+        }
+    };
+    (
+        @record [$($outcome:ident)?] $visibility:vis struct $name:ident $(<$param:ident>)? {
             $($(#[$field_meta:meta])* $field:ident: $type:ty,)*
         }
-    )*) => {$(
-        #[derive(serde::Deserialize, schemars::JsonSchema)]
-        #[serde(rename_all = "camelCase")]
-        $(#[$meta])*
-        $visibility struct $name $(<$param>)? {
+    ) => {
+        #[derive(serde::Deserialize)]
+        #[serde(rename_all = "camelCase", deny_unknown_fields, bound = "")]
+        $visibility struct $name $(<$param: $crate::expect::Pattern>)? {
+            $(
+                #[serde(default, deserialize_with = "crate::expect::non_null")]
+                $outcome: Option<$crate::yaml::Spanned<String>>,
+            )?
             $(
                 $(#[$field_meta])*
+                #[serde(default = "Option::default", deserialize_with = "crate::expect::non_null")]
                 $field: Option<$crate::yaml::Spanned<$crate::expect::Expect<$type>>>,
             )*
         }
@@ -69,9 +91,17 @@ macro_rules! facts {
                 Ok($crate::expect::Matcher::Record(fields))
             }
         }
-    )*};
+    };
 }
 pub(crate) use facts;
+
+/// Deserializes an optional field that must not be empty. Otherwise `phase:` would silently expect
+/// nothing.
+pub(crate) fn non_null<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
+    deserializer: D,
+) -> Result<Option<T>, D::Error> {
+    T::deserialize(deserializer).map(Some)
+}
 
 pub(crate) fn compile_field(
     key: String,
@@ -93,17 +123,52 @@ fn compile_items(items: &[Spanned<impl Pattern>], scope: &Scope<'_>) -> Result<V
 }
 
 /// A pattern, or the word `absent`.
-#[derive(Deserialize)]
 pub(crate) enum Expect<T> {
-    #[serde(rename = "absent")]
     Absent,
-    #[serde(rename = "$value")]
     Present(T),
 }
 
-inline_schema!([T: JsonSchema] Expect<T>, |generator| {
-    "anyOf": [generator.subschema_for::<T>(), { "const": "absent" }],
-});
+impl<'de, T: Deserialize<'de>> Deserialize<'de> for Expect<T> {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let value = deserializer.deserialize_any(WordOr("absent", PhantomData))?;
+        Ok(value.map_or(Expect::Absent, Expect::Present))
+    }
+}
+
+/// Visits a reserved word, for which it returns `None`, or else a `T`.
+struct WordOr<T>(&'static str, PhantomData<T>);
+
+impl<'de, T: Deserialize<'de>> Visitor<'de> for WordOr<T> {
+    type Value = Option<T>;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "a value or `{}`", self.0)
+    }
+
+    fn visit_str<E: de::Error>(self, text: &str) -> Result<Option<T>, E> {
+        if text == self.0 {
+            return Ok(None);
+        }
+        T::deserialize(text.into_deserializer()).map(Some)
+    }
+
+    fn visit_bool<E: de::Error>(self, value: bool) -> Result<Option<T>, E> {
+        T::deserialize(value.into_deserializer()).map(Some)
+    }
+
+    /// Counts, sizes and quantities are all parsed from their text.
+    fn visit_u64<E: de::Error>(self, value: u64) -> Result<Option<T>, E> {
+        self.visit_str(&value.to_string())
+    }
+
+    fn visit_seq<A: SeqAccess<'de>>(self, items: A) -> Result<Option<T>, A::Error> {
+        T::deserialize(SeqAccessDeserializer::new(items)).map(Some)
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, entries: A) -> Result<Option<T>, A::Error> {
+        T::deserialize(MapAccessDeserializer::new(entries)).map(Some)
+    }
+}
 
 impl<T: Pattern> Pattern for Expect<T> {
     fn compile(&self, location: Location, scope: &Scope<'_>) -> Result<Matcher> {
@@ -126,11 +191,7 @@ impl<'de, T: Deserialize<'de>> Deserialize<'de> for Literal<T> {
     }
 }
 
-inline_schema!([T: JsonSchema] Literal<T>, |generator| {
-    "allOf": [generator.subschema_for::<T>()],
-});
-
-impl<T> Pattern for Literal<T> {
+impl<T: DeserializeOwned> Pattern for Literal<T> {
     fn compile(&self, _: Location, _: &Scope<'_>) -> Result<Matcher> {
         Ok(Matcher::Text(self.0.clone()))
     }
@@ -139,7 +200,7 @@ impl<T> Pattern for Literal<T> {
 /// Defines patterns for names that the story must declare.
 macro_rules! declared_names {
     ($($name:ident => $kind:literal,)*) => {$(
-        #[derive(Deserialize, JsonSchema)]
+        #[derive(Deserialize)]
         #[serde(transparent)]
         pub(crate) struct $name(Name);
 
@@ -181,7 +242,7 @@ impl Pattern for bool {
 }
 
 /// A value that can be compared with a range.
-pub(crate) trait Numeric: Copy {
+pub(crate) trait Numeric: Copy + DeserializeOwned {
     const UNIT: Unit;
 
     fn value(self) -> u64;
@@ -212,35 +273,55 @@ impl Numeric for Duration {
 }
 
 /// An exact number or an inclusive range.
-#[derive(Deserialize)]
 pub(crate) enum Number<T> {
-    #[serde(rename = "$value")]
-    Exact(T),
-    #[serde(rename = "$mapping")]
-    Range { from: Option<T>, to: Option<T> },
+    /// The value in the unit of `T`.
+    Exact(u64),
+    Range(Range<T>),
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Range<T> {
+    from: Option<T>,
+    to: Option<T>,
+}
+
+impl<'de, T: Numeric> Deserialize<'de> for Number<T> {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        deserializer.deserialize_any(NumberVisitor(PhantomData))
+    }
+}
+
+struct NumberVisitor<T>(PhantomData<T>);
+
+impl<'de, T: Numeric> Visitor<'de> for NumberVisitor<T> {
+    type Value = Number<T>;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}, or a range", T::UNIT.description())
+    }
+
+    fn visit_str<E: de::Error>(self, text: &str) -> Result<Number<T>, E> {
+        let number = T::UNIT.parse(text).map(Number::Exact);
+        number.ok_or_else(|| E::invalid_value(de::Unexpected::Str(text), &self))
+    }
+
+    fn visit_u64<E: de::Error>(self, value: u64) -> Result<Number<T>, E> {
+        self.visit_str(&value.to_string())
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, entries: A) -> Result<Number<T>, A::Error> {
+        Range::deserialize(MapAccessDeserializer::new(entries)).map(Number::Range)
+    }
 }
 
 pub(crate) type Count = Number<u64>;
 
-inline_schema!([T: JsonSchema] Number<T>, |generator| {
-    "anyOf": [
-        generator.subschema_for::<T>(),
-        {
-            "type": "object",
-            "properties": {
-                "from": generator.subschema_for::<T>(),
-                "to": generator.subschema_for::<T>(),
-            },
-            "minProperties": 1,
-        },
-    ],
-});
-
 impl<T: Numeric> Pattern for Number<T> {
     fn compile(&self, location: Location, _: &Scope<'_>) -> Result<Matcher> {
         match *self {
-            Number::Exact(number) => Ok(Matcher::Number(T::UNIT, number.value())),
-            Number::Range { from, to } => match (from.map(T::value), to.map(T::value)) {
+            Number::Exact(number) => Ok(Matcher::Number(T::UNIT, number)),
+            Number::Range(Range { from, to }) => match (from.map(T::value), to.map(T::value)) {
                 (None, None) => Err(location.error("a range needs `from`, `to` or both")),
                 (Some(from), Some(to)) if from > to => {
                     Err(location.error("`from` is greater than `to`"))
@@ -252,17 +333,17 @@ impl<T: Numeric> Pattern for Number<T> {
 }
 
 /// A duration, a range of durations, or the word `never`.
-#[derive(Deserialize)]
 pub(crate) enum Time {
-    #[serde(rename = "never")]
     Never,
-    #[serde(rename = "$value")]
     After(Number<Duration>),
 }
 
-inline_schema!([] Time, |generator| {
-    "anyOf": [generator.subschema_for::<Number<Duration>>(), { "const": "never" }],
-});
+impl<'de> Deserialize<'de> for Time {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let value = deserializer.deserialize_any(WordOr("never", PhantomData))?;
+        Ok(value.map_or(Time::Never, Time::After))
+    }
+}
 
 impl Pattern for Time {
     fn compile(&self, location: Location, scope: &Scope<'_>) -> Result<Matcher> {
@@ -282,15 +363,16 @@ impl<T: Pattern> Pattern for List<T> {
     }
 }
 
-impl<T: Pattern> Pattern for [Spanned<T>; 1] {
-    fn compile(&self, _: Location, scope: &Scope<'_>) -> Result<Matcher> {
-        compile_items(self, scope).map(Matcher::List)
-    }
-}
-
 impl<T: Pattern> Pattern for Set<T> {
     fn compile(&self, _: Location, scope: &Scope<'_>) -> Result<Matcher> {
-        compile_items(self, scope).map(Matcher::Set)
+        let matchers = compile_items(self, scope)?;
+        let mut seen = BTreeSet::new();
+        for (item, matcher) in self.iter().zip(&matchers) {
+            if !seen.insert(matcher.to_string()) {
+                return Err(item.location.error(format!("duplicate item `{matcher}`")));
+            }
+        }
+        Ok(Matcher::Set(matchers))
     }
 }
 
@@ -318,12 +400,6 @@ impl<'de, K: Deserialize<'de>, V: Deserialize<'de>> Visitor<'de> for Map<K, V> {
     }
 }
 
-inline_schema!([K: JsonSchema, V: JsonSchema] Map<K, V>, |generator| {
-    "type": "object",
-    "propertyNames": generator.subschema_for::<K>(),
-    "additionalProperties": generator.subschema_for::<Expect<V>>(),
-});
-
 impl<K: Pattern, V: Pattern> Pattern for Map<K, V> {
     fn compile(&self, _: Location, scope: &Scope<'_>) -> Result<Matcher> {
         if self.0.is_empty() {
@@ -340,13 +416,14 @@ impl<K: Pattern, V: Pattern> Pattern for Map<K, V> {
 #[cfg(test)]
 mod tests {
     use super::{Count, List, Pattern, Scope, Time};
+    use crate::error::Location;
     use crate::expect::Fact;
     use crate::format::{Name, Names, Set};
     use crate::yaml;
     use tsunagu_model::time::Millis;
 
     facts! {
-        struct Facts {
+        pub(crate) struct Facts {
             detached: Time,
             freed: Time,
             retries: Count,
@@ -371,14 +448,13 @@ mod tests {
             ("unordered", Fact::texts(["a", "b"])),
             ("existing", Fact::record([("ready", Fact::Bool(true))])),
         ]);
-        let root = yaml::parse(text.as_bytes()).expect("valid YAML");
-        let pattern: Facts = yaml::from_node(&root).expect("valid facts");
+        let pattern: Facts = yaml::parse(text.as_bytes()).expect("valid facts");
         let scope = Scope {
             names: &Names::default(),
             outcome: None,
         };
         let checks = pattern
-            .compile(root.location, &scope)
+            .compile(Location::START, &scope)
             .expect("a valid pattern")
             .check(&facts, None);
         let [check] = &checks[..] else {
@@ -387,7 +463,10 @@ mod tests {
         if check.passed {
             Ok(())
         } else {
-            Err(format!("{check}, got {}", check.actual))
+            Err(format!(
+                "{}: {}, got {}",
+                check.path, check.expected, check.actual
+            ))
         }
     }
 

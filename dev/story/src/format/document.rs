@@ -1,105 +1,105 @@
-//! The top-level structure of a story file, which describes a test scenario in YAML.
-//!
-//! The serde names `$flatten`, `$value` and `$mapping` have a special meaning to the deserializer
-//! in [`crate::yaml`].
+//! The top-level structure of a story file.
 
-use super::values::{Name, Text, inline_schema};
+use super::values::{NameRef, Text};
 use crate::yaml::Spanned;
-use schemars::JsonSchema;
 use serde::Deserialize;
-use tsunagu_i18n::Lang;
+use serde::de::value::MapAccessDeserializer;
+use serde::de::{DeserializeSeed, Deserializer, Error, IntoDeserializer, MapAccess, Visitor};
+use std::fmt;
+use std::marker::PhantomData;
 
-/// The text of a title, or of a `because` field (see [`Rationale`]).
+/// The text of a title or of a `because` field.
 pub(crate) type ShortText = Text<300>;
 
 /// A story file. The types of `given`, `steps` and `expect` depend on the model.
 #[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
 pub(crate) struct Document<Given, Step, Facts> {
-    pub(crate) title: TitleField,
+    #[expect(dead_code, reason = "the title is for the reader of the file")]
+    title: ShortText,
     pub(crate) model: Spanned<String>,
     pub(crate) given: Spanned<Given>,
     pub(crate) steps: Spanned<Vec<Spanned<Step>>>,
-    pub(crate) expect: Option<Spanned<Facts>>,
+    pub(crate) expect: Option<Facts>,
     pub(crate) because: Option<Spanned<ShortText>>,
 }
 
-/// The keys of a step other than its action.
-pub(crate) const STEP_FIELDS: [&str; 3] = ["as", "expect", "because"];
-
-#[derive(Deserialize)]
+/// A mapping with one action, whose key selects the variant of `Action`, and the optional keys
+/// `as`, `expect` and `because`.
 pub(crate) struct Step<Action, Facts> {
-    #[serde(rename = "$flatten")]
+    /// The key of the action.
+    pub(crate) name: String,
     pub(crate) action: Action,
-    #[serde(rename = "as")]
-    pub(crate) alias: Option<Spanned<Name>>,
-    pub(crate) expect: Option<StepExpect<Facts>>,
+    pub(crate) alias: Option<NameRef>,
+    pub(crate) expect: Option<Facts>,
     pub(crate) because: Option<Spanned<ShortText>>,
 }
 
-#[derive(Deserialize)]
-pub(crate) struct StepExpect<Facts> {
-    pub(crate) outcome: Option<Spanned<String>>,
-    pub(crate) actor: Option<Spanned<String>>,
-    #[serde(rename = "$flatten")]
-    pub(crate) facts: Spanned<Facts>,
-}
-
-#[derive(Deserialize)]
-pub(crate) enum TitleField {
-    #[serde(rename = "$value")]
-    Single(ShortText),
-    #[serde(rename = "$mapping")]
-    Translated(Translations),
-}
-
-inline_schema!([] TitleField, |generator| {
-    "anyOf": [generator.subschema_for::<ShortText>(), generator.subschema_for::<Translations>()],
-});
-
-/// A title in both languages.
-#[derive(Deserialize, JsonSchema)]
-pub(crate) struct Translations {
-    ja: ShortText,
-    en: ShortText,
-}
-
-/// The title of a story. If the file has only one title, it is used for both languages.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Title {
-    /// The Japanese title.
-    pub ja: String,
-    /// The English title.
-    pub en: String,
-}
-
-impl Title {
-    /// Returns the title in `lang`.
-    #[must_use]
-    pub fn text(&self, lang: Lang) -> &str {
-        match lang {
-            Lang::Ja => &self.ja,
-            Lang::En => &self.en,
-        }
+impl<'de, A: Deserialize<'de>, F: Deserialize<'de>> Deserialize<'de> for Step<A, F> {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        deserializer.deserialize_map(StepVisitor(PhantomData))
     }
 }
 
-impl From<TitleField> for Title {
-    fn from(field: TitleField) -> Title {
-        match field {
-            TitleField::Single(Text(text)) => Title {
-                ja: text.clone(),
-                en: text,
-            },
-            TitleField::Translated(Translations { ja, en }) => Title { ja: ja.0, en: en.0 },
+struct StepVisitor<A, F>(PhantomData<(A, F)>);
+
+impl<'de, A: Deserialize<'de>, F: Deserialize<'de>> Visitor<'de> for StepVisitor<A, F> {
+    type Value = Step<A, F>;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("a step")
+    }
+
+    fn visit_map<M: MapAccess<'de>>(self, mut map: M) -> Result<Self::Value, M::Error> {
+        let (mut action, mut alias, mut expect, mut because) = (None, None, None, None);
+        while let Some(key) = map.next_key::<String>()? {
+            match key.as_str() {
+                "as" => alias = Some(map.next_value()?),
+                "expect" => expect = Some(map.next_value()?),
+                "because" => because = Some(map.next_value()?),
+                _ if action.is_some() => {
+                    return Err(Error::unknown_field(&key, &["as", "expect", "because"]));
+                }
+                _ => {
+                    let entry = Entry {
+                        key: Some(&key),
+                        map: &mut map,
+                    };
+                    let value = A::deserialize(MapAccessDeserializer::new(entry))?;
+                    action = Some((key, value));
+                }
+            }
         }
+        let (name, action) = action.ok_or_else(|| Error::custom("the step has no action"))?;
+        Ok(Step {
+            name,
+            action,
+            alias,
+            expect,
+            because,
+        })
     }
 }
 
-/// The value of a `because` field: the rule or issue that a story or a step demonstrates.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Rationale {
-    /// The slug of one of the model's rules.
-    Rule(String),
-    /// Free text, such as a reference to a bug report.
-    Text(String),
+/// The current entry of `map`, whose key has been read already, as a mapping of its own.
+struct Entry<'a, M> {
+    key: Option<&'a str>,
+    map: &'a mut M,
+}
+
+impl<'de, M: MapAccess<'de>> MapAccess<'de> for Entry<'_, M> {
+    type Error = M::Error;
+
+    fn next_key_seed<S: DeserializeSeed<'de>>(
+        &mut self,
+        seed: S,
+    ) -> Result<Option<S::Value>, M::Error> {
+        let key = self.key.take();
+        key.map(|key| seed.deserialize(key.into_deserializer()))
+            .transpose()
+    }
+
+    fn next_value_seed<S: DeserializeSeed<'de>>(&mut self, seed: S) -> Result<S::Value, M::Error> {
+        self.map.next_value_seed(seed)
+    }
 }

@@ -7,11 +7,9 @@ mod input;
 use super::topology::{find_id, placement_error, resolve_domains, resolve_needs};
 use crate::error::Result;
 use crate::expect::Fact;
-use crate::runner::{Aliases, Context, Formatters, ModelAdapter, RuleInfo};
-use crate::unit::Unit;
+use crate::runner::{Aliases, Context, ModelAdapter};
 use crate::yaml::Spanned;
 use input::{Action, Given, WorkloadKind};
-use tsunagu_i18n::{Lang, blackout as messages};
 use tsunagu_lessons::blackout::{
     AppSpec, Command, InvalidLayout, Layout, Machine, Outage, Rule, World,
 };
@@ -33,17 +31,10 @@ impl ModelAdapter for Adapter {
     type AliasId = ();
 
     const NAME: &'static str = "blackout";
-    const ACTORS: &'static [&'static str] = &["environment"];
-    const FORMATTERS: Formatters<World> = Formatters {
-        rules: |lang| RuleInfo::list(Rule::ALL, Rule::as_str, Rule::source, messages::rule, lang),
-        actor: |_, lang| messages::actor(lang),
-        event: |world, event, lang| {
-            let time = Unit::Milliseconds.format(event.at.0);
-            format!("{time} {}", messages::event(world, event, lang))
-        },
-        rejection: |_, rejection, lang| messages::rejection(rejection, lang),
-        state: describe_impact,
-    };
+
+    fn rules() -> Vec<&'static str> {
+        Rule::ALL.iter().map(|rule| rule.as_str()).collect()
+    }
 
     fn initial_world(given: &Spanned<Given>, _variant: usize) -> Result<World> {
         match (given.example, &given.machines) {
@@ -67,21 +58,6 @@ impl ModelAdapter for Adapter {
     fn observe(world: &World, _: &Aliases<()>) -> Fact {
         facts::observe(world)
     }
-
-    fn actor(_: &Command) -> &'static str {
-        "environment"
-    }
-}
-
-/// Describes the impact of the outage and the recommended recovery steps.
-fn describe_impact(world: &World, _: &Command, lang: Lang) -> Vec<String> {
-    let mut lines = messages::report(world, lang);
-    if let Some(report) = world.report() {
-        for step in &report.steps {
-            lines.push(messages::step(world, report, step, lang));
-        }
-    }
-    lines
 }
 
 fn build_layout(given: &Spanned<Given>, given_machines: &[input::Machine]) -> Result<Layout> {

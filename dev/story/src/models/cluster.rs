@@ -7,17 +7,13 @@ mod objects;
 use crate::error::Result;
 use crate::expect::Fact;
 use crate::format::{Duration, Keyword, NameRef, Names};
-use crate::runner::{
-    self, AliasedAction, Aliases, Formatters, ModelAdapter, RuleInfo, SetupAction,
-};
-use crate::unit::Unit;
+use crate::runner::{self, AliasedAction, Aliases, ModelAdapter};
 use crate::yaml::Spanned;
 use input::{Action, FinalPhase, Given, TaintEffectInput};
 use objects::{Namespace, workload_kind};
-use tsunagu_i18n::{Lang, cluster as messages};
 use tsunagu_model::cluster::{
-    self as model, Actor, ClaimId, ClassId, Command, Event, EventKind, InvalidInitialState, PodId,
-    Rule, SnapshotId, TaintEffect, VolumeId, WorkloadId, World,
+    self as model, ClaimId, ClassId, Command, Event, EventKind, InvalidInitialState, PodId, Rule,
+    SnapshotId, TaintEffect, VolumeId, WorkloadId, World,
 };
 use tsunagu_model::names::NodeId;
 use tsunagu_model::time::{Millis, TimingCase};
@@ -45,20 +41,15 @@ impl ModelAdapter for Adapter {
     type AliasId = PodId;
 
     const NAME: &'static str = "cluster";
-    const ACTORS: &'static [&'static str] = &["user", "environment", "clock"];
     const ALIASED_ACTION: Option<AliasedAction> = Some(AliasedAction {
         action: "create-pod",
         kind: "pod",
     });
-    const SETUP_KEYS: &'static [&'static str] = &["claims", "pods", "deployments", "statefulSets"];
     const VARIANTS: &'static [&'static str] = &["typical", "earliest", "latest"];
-    const FORMATTERS: Formatters<World> = Formatters {
-        rules: |lang| RuleInfo::list(Rule::ALL, Rule::as_str, Rule::source, messages::rule, lang),
-        actor: |command, lang| messages::actor(command.actor(), lang),
-        event: describe_event,
-        rejection: messages::rejection,
-        state: describe_blocked_objects,
-    };
+
+    fn rules() -> Vec<&'static str> {
+        Rule::ALL.iter().map(|rule| rule.as_str()).collect()
+    }
 
     fn declare_names(given: &Given, actions: &[&Action], names: &mut Names) -> Result<()> {
         for action in actions {
@@ -99,17 +90,12 @@ impl ModelAdapter for Adapter {
         })
     }
 
-    fn setup(given: &Given) -> Vec<SetupAction<Action>> {
-        setup_actions(&given.claims, "create-claim", Action::CreateClaim)
-            .chain(setup_actions(&given.pods, "create-pod", Action::CreatePod))
-            .chain(setup_actions(
-                &given.deployments,
-                "create-deployment",
-                Action::CreateDeployment,
-            ))
+    fn setup(given: &Given) -> Vec<Spanned<Action>> {
+        setup_actions(&given.claims, Action::CreateClaim)
+            .chain(setup_actions(&given.pods, Action::CreatePod))
+            .chain(setup_actions(&given.deployments, Action::CreateDeployment))
             .chain(setup_actions(
                 &given.stateful_sets,
-                "create-stateful-set",
                 Action::CreateStatefulSet,
             ))
             .collect()
@@ -273,31 +259,15 @@ impl ModelAdapter for Adapter {
     fn observe(world: &World, aliases: &Aliases<PodId>) -> Fact {
         facts::observe(world, aliases)
     }
-
-    fn actor(command: &Command) -> &'static str {
-        // The controllers are not the actor of any step; they act while time passes.
-        match command.actor() {
-            Actor::Environment => "environment",
-            Actor::Clock => "clock",
-            _ => "user",
-        }
-    }
-
-    fn time(world: &World) -> Option<Millis> {
-        Some(world.now())
-    }
 }
 
 fn setup_actions<T: Clone>(
     objects: &[Spanned<T>],
-    name: &'static str,
     create: fn(T) -> Action,
-) -> impl Iterator<Item = SetupAction<Action>> {
-    objects.iter().map(move |object| SetupAction {
+) -> impl Iterator<Item = Spanned<Action>> {
+    objects.iter().map(move |object| Spanned {
         location: object.location,
-        name,
-        action: create(object.value.clone()),
-        alias: None,
+        value: create(object.value.clone()),
     })
 }
 
@@ -307,44 +277,6 @@ fn step_duration(context: &Context<'_>, Duration(duration): Duration) -> Result<
         return Err(context.location.error(message));
     }
     Ok(duration)
-}
-
-/// Formats an event as `time actor: description [CSI call]…`.
-fn describe_event(world: &World, event: &Event, lang: Lang) -> String {
-    let time = Unit::Milliseconds.format(event.at.0);
-    let mut text = format!(
-        "{time} {}: {}",
-        messages::actor(event.actor, lang),
-        messages::event(world, event, lang)
-    );
-    for call in messages::calls(world, event) {
-        text += &format!(" [{call}]");
-    }
-    text
-}
-
-/// Lists each blocked pod, PVC and snapshot with its chain of causes.
-fn describe_blocked_objects(world: &World, _: &Command, lang: Lang) -> Vec<String> {
-    let pods = world
-        .pods()
-        .map(|(id, pod)| (&pod.name, world.pod_blockers(id)));
-    let claims = world
-        .claims()
-        .map(|(id, claim)| (&claim.spec.name, world.claim_blockers(id)));
-    let snapshots = world
-        .snapshots()
-        .map(|(id, snapshot)| (&snapshot.spec.name, world.snapshot_blockers(id)));
-    pods.chain(claims)
-        .chain(snapshots)
-        .filter(|(_, blockers)| !blockers.is_empty())
-        .map(|(name, blockers)| {
-            let causes: Vec<String> = blockers
-                .iter()
-                .map(|blocker| messages::blocker(world, blocker, lang))
-                .collect();
-            format!("{name}: {}", causes.join(" <- "))
-        })
-        .collect()
 }
 
 fn resolve_pod(context: &Context<'_>, namespace: &Namespace, name: &NameRef) -> Result<PodId> {

@@ -7,13 +7,12 @@ use super::topology::{find_id, id_from_index, placement_error, resolve_domains, 
 use crate::error::Result;
 use crate::expect::Fact;
 use crate::format::{NameRef, Names};
-use crate::runner::{self, AliasedAction, Aliases, Formatters, ModelAdapter, RuleInfo};
+use crate::runner::{self, AliasedAction, Aliases, ModelAdapter};
 use crate::yaml::Spanned;
 use input::{Action, Given};
-use tsunagu_i18n::{Lang, quorum as messages};
 use tsunagu_model::quorum::{
-    Actor, ApiServer, Command, Dependencies, Event, Link, LinkEnds, Member, MemberId, Members,
-    Placement, Rule, Settings, Timers, World,
+    ApiServer, Command, Dependencies, Event, Link, LinkEnds, Member, MemberId, Members, Placement,
+    Rule, Settings, Timers, World,
 };
 use tsunagu_model::time::Millis;
 
@@ -29,18 +28,14 @@ impl ModelAdapter for Adapter {
     type AliasId = MemberId;
 
     const NAME: &'static str = "quorum";
-    const ACTORS: &'static [&'static str] = &["environment", "client", "operator"];
     const ALIASED_ACTION: Option<AliasedAction> = Some(AliasedAction {
         action: "add-member",
         kind: "member",
     });
-    const FORMATTERS: Formatters<World> = Formatters {
-        rules: |lang| RuleInfo::list(Rule::ALL, Rule::as_str, Rule::source, messages::rule, lang),
-        actor: |command, lang| messages::actor(command.actor(), lang),
-        event: messages::event,
-        rejection: messages::rejection,
-        state: describe_availability,
-    };
+
+    fn rules() -> Vec<&'static str> {
+        Rule::ALL.iter().map(|rule| rule.as_str()).collect()
+    }
 
     fn declare_names(given: &Given, actions: &[&Action], names: &mut Names) -> Result<()> {
         names.declare_unique("domain", given.domains.iter().map(|domain| &domain.name))?;
@@ -173,20 +168,6 @@ impl ModelAdapter for Adapter {
     fn observe(world: &World, aliases: &Aliases<MemberId>) -> Fact {
         facts::observe(world, aliases)
     }
-
-    fn actor(command: &Command) -> &'static str {
-        match command.actor() {
-            Actor::Environment => "environment",
-            Actor::Client => "client",
-            Actor::Operator => "operator",
-        }
-    }
-}
-
-fn describe_availability(world: &World, _: &Command, lang: Lang) -> Vec<String> {
-    let mut lines = vec![messages::verdict(world, lang).full_text(lang)];
-    lines.extend(messages::single_points_of_failure(world, lang));
-    lines
 }
 
 fn resolve_link(

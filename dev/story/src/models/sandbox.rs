@@ -6,16 +6,15 @@ mod input;
 use crate::error::Result;
 use crate::expect::Fact;
 use crate::format::{Keyword, NameRef, Names};
-use crate::runner::{self, Aliases, Formatters, ModelAdapter, RuleInfo};
+use crate::runner::{self, Aliases, ModelAdapter};
 use crate::yaml::Spanned;
 use input::{Action, Given};
-use tsunagu_i18n::{Lang, sandbox as messages};
 use tsunagu_model::Model;
 use tsunagu_model::names::NodeId;
 use tsunagu_model::sandbox::{
-    Actor, Cascade, ClaimId, ClaimSpec, Command, FileServer, MountMethod, MountMode,
-    MountPropagation, MountTarget, Node, PodId, Pool, ReadyLocation, Rule, Runtime, SandboxId,
-    Setup, ShutdownPolicy, Template, UpdateStrategy, VolumeId, VolumeSpec, World,
+    Cascade, ClaimId, ClaimSpec, Command, FileServer, MountMethod, MountMode, MountPropagation,
+    MountTarget, Node, PodId, Pool, ReadyLocation, Rule, Runtime, SandboxId, Setup, ShutdownPolicy,
+    Template, UpdateStrategy, VolumeId, VolumeSpec, World,
 };
 
 /// The maximum number of replicas in a pool, and of files on a volume.
@@ -33,27 +32,10 @@ impl ModelAdapter for Adapter {
     type AliasId = ();
 
     const NAME: &'static str = "sandbox";
-    const ACTORS: &'static [&'static str] = &[
-        "any",
-        "user",
-        "orchestrator",
-        "agent",
-        "fault",
-        "provisioner",
-        "claim-controller",
-        "pool-controller",
-        "sandbox-controller",
-        "scheduler",
-        "kubelet",
-        "garbage-collector",
-    ];
-    const FORMATTERS: Formatters<World> = Formatters {
-        rules: |lang| RuleInfo::list(Rule::ALL, Rule::as_str, Rule::source, messages::rule, lang),
-        actor: |command, lang| messages::actor(command.actor(), lang),
-        event: messages::event,
-        rejection: messages::rejection,
-        state: describe_claims_and_violations,
-    };
+
+    fn rules() -> Vec<&'static str> {
+        Rule::ALL.iter().map(|rule| rule.as_str()).collect()
+    }
 
     fn declare_names(given: &Given, actions: &[&Action], names: &mut Names) -> Result<()> {
         for action in actions {
@@ -276,42 +258,6 @@ impl ModelAdapter for Adapter {
     fn observe(world: &World, _: &Aliases<()>) -> Fact {
         facts::observe(world)
     }
-
-    fn actor(command: &Command) -> &'static str {
-        match command.actor() {
-            Actor::Any => "any",
-            Actor::User => "user",
-            Actor::Orchestrator => "orchestrator",
-            Actor::Agent => "agent",
-            Actor::Environment => "fault",
-            Actor::Provisioner => "provisioner",
-            Actor::ClaimController => "claim-controller",
-            Actor::PoolController => "pool-controller",
-            Actor::SandboxController => "sandbox-controller",
-            Actor::Scheduler => "scheduler",
-            Actor::Kubelet => "kubelet",
-            Actor::GarbageCollector => "garbage-collector",
-        }
-    }
-}
-
-fn describe_claims_and_violations(world: &World, _: &Command, lang: Lang) -> Vec<String> {
-    let claims = world
-        .claim_ids()
-        .zip(world.claims())
-        .filter(|(_, claim)| !claim.removed);
-    let mut lines = Vec::new();
-    for (id, _) in claims {
-        let (_tone, status) = messages::verdict(world, id, lang);
-        lines.push(status);
-    }
-    for violation in world.violations() {
-        let line = messages::violation(world, violation, lang);
-        if !lines.contains(&line) {
-            lines.push(line);
-        }
-    }
-    lines
 }
 
 /// Returns the value of an optional field, which must not exceed [`MAX_COUNT`].

@@ -4,11 +4,11 @@ use crate::error::{Result, unknown};
 use crate::format::{Keyword, Name, NameRef, Set};
 use crate::runner::{Context, ModelAdapter};
 use crate::yaml::Spanned;
-use schemars::JsonSchema;
 use serde::Deserialize;
 use tsunagu_model::quorum::{self, Dependencies, DomainKind, Domains, InvalidPlacement, Numbered};
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
 pub(crate) struct Domain {
     pub(super) name: NameRef,
     kind: Keyword<DomainKind>,

@@ -6,17 +6,14 @@ mod input;
 use crate::error::Result;
 use crate::expect::Fact;
 use crate::format::{Keyword, NameRef, Names, Zone};
-use crate::runner::{
-    self, AliasedAction, Aliases, Formatters, ModelAdapter, RuleInfo, SetupAction,
-};
+use crate::runner::{self, AliasedAction, Aliases, ModelAdapter};
 use crate::yaml::Spanned;
 use input::{Action, Claim, Given, VolumeName};
-use tsunagu_i18n::{Lang, volume as messages};
 use tsunagu_model::Start;
 use tsunagu_model::names::NodeId;
 use tsunagu_model::volume::{
-    self as model, Actor, ClaimId, ClaimSpec, Command, Event, Node, ReclaimPolicy, Rule,
-    StorageClass, VolumeBindingMode, VolumeId, World,
+    self as model, ClaimId, ClaimSpec, Command, Event, Node, ReclaimPolicy, Rule, StorageClass,
+    VolumeBindingMode, VolumeId, World,
 };
 
 pub(crate) struct Adapter;
@@ -31,24 +28,19 @@ impl ModelAdapter for Adapter {
     type AliasId = ClaimId;
 
     const NAME: &'static str = "volume";
-    const ACTORS: &'static [&'static str] = &["user", "attach-detach", "kubelet"];
     const ALIASED_ACTION: Option<AliasedAction> = Some(AliasedAction {
         action: "create-claim",
         kind: "claim",
     });
-    const SETUP_KEYS: &'static [&'static str] = &["claims"];
-    const FORMATTERS: Formatters<World> = Formatters {
-        rules: |lang| RuleInfo::list(Rule::ALL, Rule::as_str, Rule::source, messages::rule, lang),
-        actor: |command, lang| messages::actor(command.actor(), lang),
-        event: messages::event,
-        rejection: messages::rejection,
-        state: describe_affected_claim,
-    };
+
+    fn rules() -> Vec<&'static str> {
+        Rule::ALL.iter().map(|rule| rule.as_str()).collect()
+    }
 
     fn declare_names(given: &Given, actions: &[&Action], names: &mut Names) -> Result<()> {
         names.declare_unique("class", given.classes.iter().map(|class| &class.name))?;
         names.declare_unique("node", given.nodes.iter().map(|node| &node.name))?;
-        names.declare_unique("claim", given.claims.iter().map(|entry| &entry.claim.name))?;
+        names.declare_unique("claim", given.claims.iter().map(|claim| &claim.name))?;
         for action in actions {
             if let Action::CreateClaim(claim) = action {
                 names.declare("claim", &claim.name);
@@ -58,16 +50,14 @@ impl ModelAdapter for Adapter {
     }
 
     fn initial_world(given: &Spanned<Given>, _variant: usize) -> Result<World> {
-        let start = initial_state(given, Vec::new())?;
+        let start = initial_state(given)?;
         Ok(Start::initial_state(&start))
     }
 
-    fn setup(given: &Given) -> Vec<SetupAction<Action>> {
-        let actions = given.claims.iter().map(|entry| SetupAction {
-            location: entry.location,
-            name: "create-claim",
-            action: Action::CreateClaim(entry.claim.clone()),
-            alias: entry.alias.clone(),
+    fn setup(given: &Given) -> Vec<Spanned<Action>> {
+        let actions = given.claims.iter().map(|claim| Spanned {
+            location: claim.location,
+            value: Action::CreateClaim(claim.value.clone()),
         });
         actions.collect()
     }
@@ -121,21 +111,10 @@ impl ModelAdapter for Adapter {
     fn observe(world: &World, aliases: &Aliases<ClaimId>) -> Fact {
         facts::observe(world, aliases)
     }
-
-    fn actor(command: &Command) -> &'static str {
-        match command.actor() {
-            Actor::User => "user",
-            Actor::AttachDetachController => "attach-detach",
-            Actor::Kubelet => "kubelet",
-        }
-    }
 }
 
-/// Converts `given` to an initial state in which the `setup` commands create the PVCs.
-pub(crate) fn initial_state(
-    given: &Spanned<Given>,
-    setup: Vec<Command>,
-) -> Result<model::InitialState> {
+/// Converts the StorageClasses and nodes of `given`.
+fn initial_state(given: &Spanned<Given>) -> Result<model::InitialState> {
     let classes = given.classes.iter().map(|class| StorageClass {
         name: class.name.get(),
         binding_mode: Keyword::or(class.volume_binding_mode, VolumeBindingMode::Immediate),
@@ -145,7 +124,7 @@ pub(crate) fn initial_state(
         name: node.name.get(),
         zone: node.zone.as_ref().map(Zone::get),
     });
-    model::InitialState::new(classes.collect(), nodes.collect(), setup).map_err(|duplicate| {
+    model::InitialState::new(classes.collect(), nodes.collect(), Vec::new()).map_err(|duplicate| {
         let message = format!("duplicate name `{}`", duplicate.0);
         given.location.error(message)
     })
@@ -153,7 +132,10 @@ pub(crate) fn initial_state(
 
 fn claim_spec(claim: &Claim, context: &Context<'_>) -> Result<ClaimSpec> {
     context.check_declared("class", &claim.storage_class_name)?;
-    let [Keyword(mode)] = claim.access_modes;
+    let [Keyword(mode)] = claim.access_modes[..] else {
+        let message = "`accessModes` must have exactly one item";
+        return Err(claim.access_modes.location.error(message));
+    };
     let too_large = |_| {
         let message = format!("`storage` must be at most {}Gi", u32::MAX);
         context.location.error(message)
@@ -165,26 +147,6 @@ fn claim_spec(claim: &Claim, context: &Context<'_>) -> Result<ClaimSpec> {
         mode,
         zone: claim.zone.as_ref().map(Zone::get),
     })
-}
-
-fn describe_affected_claim(world: &World, command: &Command, lang: Lang) -> Vec<String> {
-    let claim = match command {
-        Command::CreateClaim(spec) => world.claim_named(&spec.name).ok(),
-        Command::Attach { claim, .. }
-        | Command::Mount { claim, .. }
-        | Command::Unmount { claim, .. }
-        | Command::UnmountAll { claim }
-        | Command::Detach { claim, .. }
-        | Command::ForceDetach { claim, .. }
-        | Command::DeleteClaim { claim } => Some(*claim),
-        Command::ClearClaimRef { volume } => world.volume(*volume).and_then(facts::last_claim),
-    };
-    match claim {
-        Some(claim) if world.claim(claim).is_some() => {
-            vec![messages::verdict(world, claim, lang).full_text(lang)]
-        }
-        _ => Vec::new(),
-    }
 }
 
 fn resolve_claim(context: &Context<'_>, name: &NameRef) -> Result<ClaimId> {

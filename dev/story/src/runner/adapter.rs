@@ -1,47 +1,38 @@
 //! The interface between the story runner and a simulator.
 
-use super::report::RuleInfo;
 use crate::error::{Location, Result, unknown};
-use crate::expect::{Fact, Pattern, is_expected_unknown};
+use crate::expect::{ExpectBlock, Fact, is_expected_unknown};
 use crate::format::{NameRef, Names};
 use crate::yaml::Spanned;
-use schemars::JsonSchema;
 use serde::de::DeserializeOwned;
 use std::collections::{BTreeMap, BTreeSet};
-use tsunagu_i18n::Lang;
 use tsunagu_model::Model;
-use tsunagu_model::time::Millis;
 
 /// The objects that steps have named with `as`.
 pub(crate) type Aliases<Id> = BTreeMap<String, Id>;
 
 /// Makes a simulator available to stories.
-///
-/// The doc comments on the `Given`, `Action` and `Facts` types become the descriptions in the JSON
-/// schema and in `docs/story-format.md`.
 pub(crate) trait ModelAdapter: Sized + 'static {
     type World: Model;
     /// The `given` block.
-    type Given: DeserializeOwned + JsonSchema + Send + Sync;
+    type Given: DeserializeOwned + Send + Sync;
     /// An enum with one variant for each action.
-    type Action: DeserializeOwned + JsonSchema + Send + Sync;
+    type Action: DeserializeOwned + Send + Sync;
     /// An `expect` block.
-    type Facts: DeserializeOwned + JsonSchema + Pattern;
+    type Facts: ExpectBlock;
     /// The ID of an object that can be named with `as`.
     type AliasId: Copy;
 
     /// The value of a story's `model` field that selects this simulator.
     const NAME: &'static str;
-    /// The values that [`ModelAdapter::actor`] can return.
-    const ACTORS: &'static [&'static str];
-    const FORMATTERS: Formatters<Self::World>;
     /// The action that accepts `as`, if there is one.
     const ALIASED_ACTION: Option<AliasedAction> = None;
-    /// The keys of `given` that [`ModelAdapter::setup`] turns into actions.
-    const SETUP_KEYS: &'static [&'static str] = &[];
     /// The names of the simulator's configurations, such as typical, earliest and latest timing. A
-    /// story runs once per variant and must pass in all of them. The report shows the first.
+    /// story runs once per variant and must pass in all of them.
     const VARIANTS: &'static [&'static str] = &["default"];
+
+    /// Returns the slugs of the rules.
+    fn rules() -> Vec<&'static str>;
 
     /// Declares the names of the objects that `given` and `actions` create.
     fn declare_names(
@@ -56,7 +47,7 @@ pub(crate) trait ModelAdapter: Sized + 'static {
     fn initial_world(given: &Spanned<Self::Given>, variant: usize) -> Result<Self::World>;
 
     /// Returns the actions that create the remaining objects of `given` before the first step.
-    fn setup(_given: &Self::Given) -> Vec<SetupAction<Self::Action>> {
+    fn setup(_given: &Self::Given) -> Vec<Spanned<Self::Action>> {
         Vec::new()
     }
 
@@ -73,24 +64,6 @@ pub(crate) trait ModelAdapter: Sized + 'static {
 
     /// Returns the facts that expectations are compared with.
     fn observe(world: &Self::World, aliases: &Aliases<Self::AliasId>) -> Fact;
-
-    /// Returns who would issue `command` in a real cluster.
-    fn actor(command: &<Self::World as Model>::Command) -> &'static str;
-
-    /// Returns the simulated time, if the model has a clock.
-    fn time(_world: &Self::World) -> Option<Millis> {
-        None
-    }
-}
-
-/// The functions that describe a simulator's behavior in a given language.
-pub(crate) struct Formatters<W: Model> {
-    pub(crate) rules: fn(Lang) -> Vec<RuleInfo>,
-    pub(crate) actor: fn(&W::Command, Lang) -> &'static str,
-    pub(crate) event: fn(&W, &W::Event, Lang) -> String,
-    pub(crate) rejection: fn(&W, &W::Rejection, Lang) -> String,
-    /// Summarizes the state after a command.
-    pub(crate) state: fn(&W, &W::Command, Lang) -> Vec<String>,
 }
 
 /// An action whose result can be named with `as`.
@@ -100,19 +73,10 @@ pub(crate) struct AliasedAction {
     pub(crate) kind: &'static str,
 }
 
-/// An action that stands for an entry of `given`.
-pub(crate) struct SetupAction<Action> {
-    /// The location of the entry.
-    pub(crate) location: Location,
-    pub(crate) name: &'static str,
-    pub(crate) action: Action,
-    pub(crate) alias: Option<NameRef>,
-}
-
 /// The state in which an action is converted to a command.
 pub(crate) struct Context<'a, M: ModelAdapter> {
     pub(crate) world: &'a M::World,
-    /// The location of the action's arguments.
+    /// The location of the step.
     pub(crate) location: Location,
     pub(super) aliases: &'a Aliases<M::AliasId>,
     pub(super) names: &'a Names,

@@ -1,28 +1,24 @@
 //! Running a validated story on its simulator.
 
 use super::adapter::{Aliases, Context, ModelAdapter};
-use super::report::{Rejection, Report, RuleInfo, StepReport};
+use super::report::Report;
 use super::scenario::{Scenario, Step};
 use crate::error::Result;
 use crate::expect::{Check, Matcher};
 use crate::limits::MAX_EVENTS;
 use std::any::Any;
-use tsunagu_i18n::Lang;
 use tsunagu_model::{Model, Timeline};
 
 /// A [`Scenario`] of any model.
 pub(crate) trait Runnable: Any + Send + Sync {
     /// Runs the story once for each configuration in [`ModelAdapter::VARIANTS`], such as typical or
-    /// latest timing. The report describes the first run in `lang`, and a check passes only if it
-    /// passes in every run.
-    fn report(&self, file: &str, lang: Lang) -> Result<Report>;
+    /// latest timing. A check passes only if it passes in every run.
+    fn report(&self, file: &str) -> Result<Report>;
 }
 
-/// The result of running one variant, without the descriptions of a [`Report`].
+/// The result of running one variant.
 pub(crate) struct Trace<W: Model> {
     pub(crate) timeline: Timeline<W>,
-    /// The number of commands at the start of the timeline that come from `given`.
-    pub(crate) setup_len: usize,
     pub(crate) checks: Vec<Check>,
 }
 
@@ -40,46 +36,23 @@ impl<M: ModelAdapter> Scenario<M> {
         checks.extend(run.check_facts(self.expect.as_ref(), None));
         Ok(Trace {
             timeline: run.timeline,
-            setup_len: self.setup.len(),
             checks,
         })
     }
 }
 
 impl<M: ModelAdapter> Runnable for Scenario<M> {
-    fn report(&self, file: &str, lang: Lang) -> Result<Report> {
-        let rules = (M::FORMATTERS.rules)(lang);
-        let mut run = Run::new(self, 0)?;
-        let mut setup = Vec::new();
-        for (number, step) in (1..).zip(&self.setup) {
-            run.set_up(step)?;
-            setup.extend(run.describe_step(number, step, Vec::new(), &rules, lang));
-        }
-        let mut steps = Vec::new();
-        for (number, step) in (1..).zip(&self.steps) {
-            let checks = run.run_step(number, step)?;
-            steps.extend(run.describe_step(number, step, checks, &rules, lang));
-        }
-        let mut final_checks = run.check_facts(self.expect.as_ref(), None);
-
+    fn report(&self, file: &str) -> Result<Report> {
+        let mut checks = self.trace(0)?.checks;
         for (variant, name) in M::VARIANTS.iter().enumerate().skip(1) {
-            let checks = steps
-                .iter_mut()
-                .flat_map(|step| &mut step.checks)
-                .chain(&mut final_checks);
-            for (check, other) in checks.zip(self.trace(variant)?.checks) {
+            for (check, other) in checks.iter_mut().zip(self.trace(variant)?.checks) {
                 check.merge_variant(name, &other);
             }
         }
         Ok(Report {
             file: file.to_owned(),
-            title: self.title.clone(),
-            model: M::NAME,
-            because: self.because.clone(),
-            given: self.given_lines.clone(),
-            setup,
-            steps,
-            final_checks,
+            setup_len: self.setup.len(),
+            checks,
         })
     }
 }
@@ -107,11 +80,9 @@ impl<'a, M: ModelAdapter> Run<'a, M> {
     fn set_up(&mut self, step: &Step<M::Action>) -> Result<()> {
         self.apply(step)?;
         if let Some(last) = self.timeline.last()
-            && let Some(rejection) = last.rejection()
+            && last.outcome.is_err()
         {
-            let reason = (M::FORMATTERS.rejection)(self.timeline.now(), rejection, Lang::En);
-            let slug = last.slug();
-            let message = format!("this entry of `given` is rejected ({slug}): {reason}");
+            let message = format!("this entry of `given` is rejected ({})", last.slug());
             return Err(step.location.error(message));
         }
         Ok(())
@@ -121,26 +92,16 @@ impl<'a, M: ModelAdapter> Run<'a, M> {
     fn run_step(&mut self, number: usize, step: &Step<M::Action>) -> Result<Vec<Check>> {
         self.apply(step)?;
         let mut checks = Vec::new();
-        if let Some(last) = self.timeline.last() {
-            let results = [
-                ("outcome", &step.outcome, last.slug()),
-                ("actor", &step.actor, M::actor(&last.command)),
-            ];
-            for (path, expected, actual) in results {
-                let Some(expected) = expected else {
-                    continue;
-                };
-                checks.push(Check {
-                    step: Some(number),
-                    location: expected.location,
-                    path: path.to_owned(),
-                    expected: expected.value.clone(),
-                    actual: actual.to_owned(),
-                    passed: expected.value == actual,
-                });
-            }
+        if let Some((expected, last)) = step.outcome.as_ref().zip(self.timeline.last()) {
+            checks.push(Check {
+                step: Some(number),
+                location: expected.location,
+                path: "outcome".to_owned(),
+                expected: expected.value.clone(),
+                actual: last.slug().to_owned(),
+                passed: expected.value == last.slug(),
+            });
         }
-        checks.sort_by_key(|check| check.location);
         checks.extend(self.check_facts(step.facts.as_ref(), Some(number)));
         Ok(checks)
     }
@@ -148,7 +109,7 @@ impl<'a, M: ModelAdapter> Run<'a, M> {
     fn apply(&mut self, step: &Step<M::Action>) -> Result<()> {
         let context = Context::<M> {
             world: self.timeline.now(),
-            location: step.arguments_location,
+            location: step.location,
             aliases: &self.aliases,
             names: &self.scenario.names,
             expected_outcome: step.outcome.as_ref().map(|outcome| outcome.as_str()),
@@ -177,44 +138,5 @@ impl<'a, M: ModelAdapter> Run<'a, M> {
             Some(matcher) => matcher.check(&M::observe(self.timeline.now(), &self.aliases), step),
             None => Vec::new(),
         }
-    }
-
-    /// Describes the step that was applied last.
-    fn describe_step(
-        &self,
-        number: usize,
-        step: &Step<M::Action>,
-        checks: Vec<Check>,
-        rules: &[RuleInfo],
-        lang: Lang,
-    ) -> Option<StepReport> {
-        let formatters = M::FORMATTERS;
-        let world = self.timeline.now();
-        let last = self.timeline.last()?;
-        let events = last.outcome.as_deref().unwrap_or_default();
-        let rule = rules.iter().find(|rule| rule.slug == last.slug());
-        let rejection = last
-            .rejection()
-            .zip(rule)
-            .map(|(rejection, rule)| Rejection {
-                message: (formatters.rejection)(world, rejection, lang),
-                rule: rule.clone(),
-            });
-        Some(StepReport {
-            number,
-            location: step.location,
-            action: step.text.clone(),
-            actor: (formatters.actor)(&last.command, lang),
-            outcome: last.slug(),
-            events: events
-                .iter()
-                .map(|event| (formatters.event)(world, event, lang))
-                .collect(),
-            rejection,
-            state: (formatters.state)(world, &last.command, lang),
-            time: M::time(world),
-            checks,
-            because: step.because.clone(),
-        })
     }
 }

@@ -1,9 +1,12 @@
-//! Mutation tests: changing any expected value in a story must make exactly that check fail.
+//! Mutation tests: changing any expected value in a story must make exactly that check fail, and
+//! misspelling any key must not go unnoticed.
 
 use crate::support::{run, stories, stride};
+use serde_saphyr::granit_parser::{Event, Parser};
+use std::collections::BTreeSet;
 use std::fs;
 use std::ops::Range;
-use tsunagu_story::{Location, Report};
+use tsunagu_story::{Location, Report, Story};
 
 const MUTANT: &str = "mutant.yaml";
 
@@ -11,14 +14,14 @@ const MUTANT: &str = "mutant.yaml";
 /// from the original and is valid in its place is used.
 const REPLACEMENTS: &[&str] = &[
     // Generic values, and those of the `volume` model.
-    "[somebody] absent {} ok still-mounted user kubelet true false somewhere 1 1s never",
+    "[somebody] absent {} ok still-mounted true false somewhere 1 1s never",
     // The `quorum` model.
-    "member-down no-leader environment client m1 kept",
+    "member-down no-leader m1 kept",
     // The `cluster` model.
-    "container-creating [container-creating] environment",
+    "container-creating [container-creating]",
     "NOT_FOUND NODE_READY SINGLE_NODE_WRITER Resizing",
     // The `sandbox` model.
-    "busy orchestrator fault [empty-dir-stuck] Expired cold Suspended",
+    "busy [empty-dir-stuck] Expired cold Suspended",
     "starting exited present Released all root",
     // The `blackout` model.
     "none working taint [taint] on-unreachable-node no-failed-domains",
@@ -70,7 +73,7 @@ fn every_expectation_fails_when_mutated() {
     for path in stories().iter().step_by(story_stride) {
         let text = fs::read_to_string(path).unwrap();
         let report = run(&path.display().to_string(), text.as_bytes()).unwrap();
-        for (index, check) in report.checks().enumerate().step_by(check_stride) {
+        for (index, check) in report.checks.iter().enumerate().step_by(check_stride) {
             mutated += 1;
             let name = format!("{}:{}: {}", path.display(), check.location, check.path);
             let Some(mutant) = run_mutant(&text, check.location) else {
@@ -85,11 +88,12 @@ fn every_expectation_fails_when_mutated() {
             let reported = mutant
                 .failures()
                 .any(|failure| failure.starts_with(&prefix));
-            if mutant.checks().nth(index).unwrap().passed || !reported {
+            if mutant.checks[index].passed || !reported {
                 problems.push(format!("{name} still passes after mutation"));
             }
             let others_fail = mutant
-                .checks()
+                .checks
+                .iter()
                 .any(|other| !other.passed && other.location != check.location);
             if others_fail {
                 problems.push(format!("{name} makes other checks fail"));
@@ -100,5 +104,87 @@ fn every_expectation_fails_when_mutated() {
     assert!(
         mutated * story_stride * check_stride >= 400,
         "only {mutated} expectations were mutated"
+    );
+}
+
+/// A key of a mapping in a story.
+struct Key {
+    /// The keys that lead to this one, and the key itself.
+    path: Vec<String>,
+    line: usize,
+    /// The byte offset just after the key.
+    end: usize,
+}
+
+/// Returns the keys of all mappings in a YAML document.
+fn keys(text: &str) -> Vec<Key> {
+    let mut keys = Vec::new();
+    let mut path: Vec<String> = Vec::new();
+    // For each open collection, whether it is a mapping whose next node is a key. `None` is a list.
+    let mut open: Vec<Option<bool>> = Vec::new();
+    for (event, span) in Parser::new_from_str(text).map(Result::unwrap) {
+        match event {
+            Event::Scalar(key, ..) if open.last() == Some(&Some(true)) => {
+                path.push(key.into_owned());
+                keys.push(Key {
+                    path: path.clone(),
+                    line: span.start.line(),
+                    end: span.end.byte_offset().unwrap(),
+                });
+                *open.last_mut().unwrap() = Some(false);
+                continue;
+            }
+            Event::MappingStart(..) => {
+                open.push(Some(true));
+                continue;
+            }
+            Event::SequenceStart(..) => {
+                open.push(None);
+                continue;
+            }
+            Event::MappingEnd | Event::SequenceEnd => drop(open.pop()),
+            Event::Scalar(..) | Event::Alias(..) => {}
+            _ => continue,
+        }
+        // A value has ended.
+        if let Some(Some(expects_key)) = open.last_mut() {
+            *expects_key = true;
+            path.pop();
+        }
+    }
+    keys
+}
+
+/// Misspells each key of every story, once for each model and path.
+#[test]
+fn every_misspelled_key_is_rejected() {
+    let mut seen = BTreeSet::new();
+    let mut problems = Vec::new();
+    for file in stories() {
+        let text = fs::read_to_string(&file).unwrap();
+        let model = Story::open(&file).unwrap().model;
+        for Key { path, line, end } in keys(&text) {
+            if !seen.insert((model, path.clone())) {
+                continue;
+            }
+            // No field, action or object has an uppercase last letter.
+            let mutant = [&text[..end], "X", &text[end..]].concat();
+            let misspelled = format!("`{}X`", path.last().unwrap());
+            match Story::read(MUTANT, mutant.as_bytes()) {
+                Err(error)
+                    if error.to_string().starts_with(&format!("{MUTANT}:{line}:"))
+                        && error.message.contains(&misspelled) => {}
+                other => problems.push(format!(
+                    "{}:{line}: {misspelled}: {other:?}",
+                    file.display()
+                )),
+            }
+        }
+    }
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
+    assert!(
+        seen.len() > 1000,
+        "only {} keys were misspelled",
+        seen.len()
     );
 }

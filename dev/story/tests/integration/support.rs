@@ -1,7 +1,6 @@
 //! Helpers for finding and running story files.
 
 use std::path::{Path, PathBuf};
-use tsunagu_i18n::Lang;
 use tsunagu_story::{Error, Report, Story};
 
 pub(crate) fn workspace_path(path: &str) -> PathBuf {
@@ -12,7 +11,7 @@ pub(crate) fn workspace_path(path: &str) -> PathBuf {
         .join(path)
 }
 
-pub(crate) fn fixture_path(path: &str) -> PathBuf {
+fn fixture_path(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR"))
         .join("tests/fixtures")
         .join(path)
@@ -47,5 +46,5 @@ pub(crate) fn stride(n: usize) -> usize {
 }
 
 pub(crate) fn run(name: &str, bytes: &[u8]) -> Result<Report, Error> {
-    Story::read(name, bytes)?.run(Lang::En)
+    Story::read(name, bytes)?.run()
 }

@@ -1,6 +1,4 @@
-title:
-  ja: already-mounted を無視すると、2 回目のバインドマウントが 1 回目に重なる
-  en: 'Bypassing already-mounted: a second bind mount is stacked on the first'
+title: 'Bypassing already-mounted: a second bind mount is stacked on the first'
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

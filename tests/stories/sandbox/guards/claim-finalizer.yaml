@@ -1,6 +1,4 @@
-title:
-  ja: claim-finalizer を無視すると、クレームの削除でファイルが失われる
-  en: 'Bypassing claim-finalizer: deleting the claim deletes the files'
+title: 'Bypassing claim-finalizer: deleting the claim deletes the files'
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

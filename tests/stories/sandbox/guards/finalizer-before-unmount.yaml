@@ -1,6 +1,4 @@
-title:
-  ja: finalizer-before-unmount を無視すると、クリーンアップでファイルが削除される
-  en: 'Bypassing finalizer-before-unmount: the cleanup deletes the files'
+title: 'Bypassing finalizer-before-unmount: the cleanup deletes the files'
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,4 @@
-title:
-  ja: incompatible-template を無視すると、マウント伝播がなく、エージェントはボリュームの外に書き込む
-  en: 'Bypassing incompatible-template: without propagation, the agent writes outside its volume'
+title: 'Bypassing incompatible-template: without propagation, the agent writes outside its volume'
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

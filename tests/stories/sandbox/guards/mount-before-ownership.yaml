@@ -1,6 +1,4 @@
-title:
-  ja: mount-before-ownership を無視すると、未割り当てのサンドボックスからテナントのファイルが見える
-  en: 'Bypassing mount-before-ownership: an unclaimed sandbox can read a tenant''s files'
+title: 'Bypassing mount-before-ownership: an unclaimed sandbox can read a tenant''s files'
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

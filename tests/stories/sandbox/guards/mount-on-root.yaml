@@ -1,6 +1,4 @@
-title:
-  ja: mount-on-root を無視すると、ボリュームは見えず、.ready もボリュームに書かれる
-  en: 'Bypassing mount-on-root: the volume is not visible, and .ready is written into it'
+title: 'Bypassing mount-on-root: the volume is not visible, and .ready is written into it'
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,4 @@
-title:
-  ja: mount-point-outside を無視すると、エージェントのシンボリックリンクでマウント先がノードの別の場所になる
-  en: 'Bypassing mount-point-outside: an agent''s symlink redirects the mount on the node'
+title: 'Bypassing mount-point-outside: an agent''s symlink redirects the mount on the node'
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,4 @@
-title:
-  ja: node-not-fenced を無視すると、停止したとみなしたノードが復帰してファイルを削除する
-  en: 'Bypassing node-not-fenced: a node that was presumed down returns and deletes the files'
+title: 'Bypassing node-not-fenced: a node that was presumed down returns and deletes the files'
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,4 @@
-title:
-  ja: pod-unprotected を無視すると、終了中の Pod にバインドしたボリュームの内容も削除される
-  en: 'Bypassing pod-unprotected: a volume bound into a terminating pod is wiped with it'
+title: 'Bypassing pod-unprotected: a volume bound into a terminating pod is wiped with it'
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

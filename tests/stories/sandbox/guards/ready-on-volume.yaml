@@ -1,6 +1,4 @@
-title:
-  ja: ready-on-volume を無視すると、ボリューム内の .ready が次のセッションにも残る
-  en: 'Bypassing ready-on-volume: a stale .ready remains for the next session'
+title: 'Bypassing ready-on-volume: a stale .ready remains for the next session'
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,4 @@
-title:
-  ja: signal-before-mount を無視すると、エージェントが早く動き出して emptyDir に書き込む
-  en: 'Bypassing signal-before-mount: the agent starts too early and writes to the emptyDir'
+title: 'Bypassing signal-before-mount: the agent starts too early and writes to the emptyDir'
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,4 @@
-title:
-  ja: stop-writers-first を無視すると、umount -l の後もマウントテーブルに現れない書き込みが続く
-  en: 'Bypassing stop-writers-first: a lazy unmount leaves a writer that no mount table shows'
+title: 'Bypassing stop-writers-first: a lazy unmount leaves a writer that no mount table shows'
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,4 @@
-title:
-  ja: unmount-first を無視すると、ノードの drain でバインド中のボリュームのファイルが削除される
-  en: 'Bypassing unmount-first: draining a node deletes the files of its bound volumes'
+title: 'Bypassing unmount-first: draining a node deletes the files of its bound volumes'
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

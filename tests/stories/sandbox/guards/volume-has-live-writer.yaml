@@ -1,6 +1,4 @@
-title:
-  ja: volume-has-live-writer を無視すると、2 つの Pod が同じボリュームに書き込む
-  en: 'Bypassing volume-has-live-writer: two pods write to one volume'
+title: 'Bypassing volume-has-live-writer: two pods write to one volume'
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,4 @@
-title:
-  ja: volume-in-use を無視すると、どの Pod も参照しないボリュームは Kubernetes に保護されない
-  en: 'Bypassing volume-in-use: Kubernetes does not protect a volume that no pod references'
+title: 'Bypassing volume-in-use: Kubernetes does not protect a volume that no pod references'
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

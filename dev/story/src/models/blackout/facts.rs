@@ -3,7 +3,6 @@
 
 use crate::expect::{Count, Fact, List, Literal, Map, Time, facts};
 use crate::format::{Name, Set};
-use schemars::JsonSchema;
 use serde::Deserialize;
 use tsunagu_lessons::blackout::{
     AtCheckpoints, Availability, Layout, LoadBalancerReport, MachineRole, OutageReport, Recovery,
@@ -30,7 +29,6 @@ facts! {
         taints: Set<Name>,
     }
 
-    #[schemars(inline)]
     struct Phases<T> {
         /// During the outage.
         during_outage: T,
@@ -94,7 +92,7 @@ facts! {
     }
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
 #[serde(rename_all = "kebab-case")]
 enum ServedRequests {
     All,
@@ -102,7 +100,7 @@ enum ServedRequests {
     None,
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
 #[serde(rename_all = "kebab-case")]
 enum VolumeRisk {
     None,
@@ -112,7 +110,7 @@ enum VolumeRisk {
     ConcurrentWriters,
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
 #[serde(rename_all = "kebab-case")]
 enum SessionStatus {
     Working,
@@ -124,7 +122,7 @@ enum SessionStatus {
     Pending,
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
 #[serde(rename_all = "kebab-case")]
 enum RecoveryStep {
     WaitForQuorum,

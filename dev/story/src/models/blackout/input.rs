@@ -3,16 +3,16 @@
 use crate::format::{Duration, Keyword, Name, Set, vocabulary};
 use crate::models::topology::{Domain, DomainGroups};
 use crate::yaml::Spanned;
-use schemars::JsonSchema;
 use serde::Deserialize;
 use tsunagu_lessons::blackout::{Example, MachineRole};
 
 vocabulary! {
-    "ExampleCluster" => Example,
-    "MachineRole" => MachineRole,
+    Example,
+    MachineRole,
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
 pub(crate) struct Given {
     /// A predefined cluster, as an alternative to the other fields.
     pub(super) example: Option<Keyword<Example>>,
@@ -31,7 +31,8 @@ pub(crate) struct Given {
     pub(super) sessions: u32,
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
 pub(crate) struct Machine {
     pub(super) name: Name,
     /// The role of the machine.
@@ -41,8 +42,8 @@ pub(crate) struct Machine {
     pub(super) needs: DomainGroups,
 }
 
-#[derive(Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(crate) struct Link {
     /// Two domains. The link connects every machine in one with every machine in the other.
     pub(super) domains: Set<Name>,
@@ -52,8 +53,8 @@ pub(crate) struct Link {
     pub(super) round_trip: Option<Duration>,
 }
 
-#[derive(Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(crate) struct Workload {
     pub(super) name: Name,
     /// Defaults to `Deployment`.
@@ -65,14 +66,14 @@ pub(crate) struct Workload {
     pub(super) has_volume: bool,
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
 pub(crate) enum WorkloadKind {
     Deployment,
     StatefulSet,
 }
 
-#[derive(Deserialize, JsonSchema)]
-#[serde(rename_all = "kebab-case")]
+#[derive(Deserialize)]
+#[serde(rename_all = "kebab-case", deny_unknown_fields)]
 pub(crate) enum Action {
     /// Simulates an outage. Every step starts again from the healthy cluster.
     SimulateOutage {

@@ -14,7 +14,6 @@ use crate::expect::{Count, Fact, List, Literal, Map, Time, facts};
 use crate::format::{Keyword, Name, Quantity, Set, vocabulary};
 use crate::runner::Aliases;
 use crate::unit::Unit;
-use schemars::JsonSchema;
 use serde::Deserialize;
 use tsunagu_model::cluster::csi::VolumeState;
 use tsunagu_model::cluster::{
@@ -24,7 +23,7 @@ use tsunagu_model::cluster::{
 use tsunagu_model::names::NodeId;
 
 vocabulary! {
-    "Rule" => Rule,
+    Rule,
 }
 
 type RuleSlug = Literal<Keyword<Rule>>;
@@ -164,7 +163,7 @@ facts! {
     }
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
 enum PodStatus {
     Pending,
     ContainerCreating,
@@ -174,7 +173,7 @@ enum PodStatus {
     Terminating,
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
 enum PvcPhase {
     Pending,
     Bound,
@@ -182,7 +181,7 @@ enum PvcPhase {
     Terminating,
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
 enum PvPhase {
     Available,
     Bound,
@@ -190,14 +189,14 @@ enum PvPhase {
     Failed,
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
 enum ResizeCondition {
     Resizing,
     ControllerResizeError,
     FileSystemResizePending,
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 enum GrpcCode {
     InvalidArgument,
@@ -209,7 +208,7 @@ enum GrpcCode {
     Unimplemented,
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 enum CsiState {
     NodeReady,
@@ -219,7 +218,7 @@ enum CsiState {
     None,
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 enum CsiAccessMode {
     SingleNodeWriter,
@@ -229,7 +228,7 @@ enum CsiAccessMode {
     SingleNodeMultiWriter,
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
 #[serde(rename_all = "kebab-case")]
 enum Damage {
     None,

@@ -6,12 +6,11 @@ use super::objects::{
 };
 use crate::format::{Duration, Keyword, Name, NameRef, Quantity};
 use crate::yaml::Spanned;
-use schemars::JsonSchema;
 use serde::Deserialize;
 use tsunagu_model::volume::ReclaimPolicy;
 
-#[derive(Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(crate) struct Given {
     /// The CSI drivers.
     pub(super) drivers: Vec<CsiDriver>,
@@ -40,8 +39,12 @@ pub(crate) struct Given {
     pub(super) stateful_sets: Vec<Spanned<StatefulSet>>,
 }
 
-#[derive(Deserialize, JsonSchema)]
-#[serde(rename_all = "kebab-case", rename_all_fields = "camelCase")]
+#[derive(Deserialize)]
+#[serde(
+    rename_all = "kebab-case",
+    rename_all_fields = "camelCase",
+    deny_unknown_fields
+)]
 pub(crate) enum Action {
     /// Creates a PVC.
     CreateClaim(Claim),
@@ -225,13 +228,13 @@ pub(crate) enum Action {
     Settle { within: Duration },
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
 pub(crate) enum FinalPhase {
     Succeeded,
     Failed,
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
 pub(crate) enum TaintEffectInput {
     NoExecute,
     NoSchedule,

@@ -1,14 +1,10 @@
 //! The Kubernetes objects that `cluster` stories can create, and their conversion to model types.
-//!
-//! A field that is renamed to `$flatten` receives all keys that match no other field. This is the
-//! equivalent of `#[serde(flatten)]` in this crate's deserializer (`yaml/de.rs`).
 
 use crate::error::Result;
 use crate::format::{
     Duration, Keyword, Name, NameOrEmpty, NameRef, Quantity, Set, Text, Zone, vocabulary,
 };
 use crate::yaml::Spanned;
-use schemars::JsonSchema;
 use serde::{Deserialize, Deserializer, de};
 use tsunagu_model::cluster::{self as model, NoExecuteToleration, Operator, WorkloadKind};
 use tsunagu_model::names;
@@ -20,13 +16,13 @@ const MAX_REPLICAS: u32 = 1000;
 const MAX_PRIORITY: u32 = 1_000_000_000;
 
 vocabulary! {
-    "Operator" => Operator,
+    Operator,
 }
 
 /// A label key or value.
 pub(super) type LabelText = Text<100>;
 
-#[derive(Clone, Default, Deserialize, JsonSchema)]
+#[derive(Clone, Default, Deserialize)]
 #[serde(transparent)]
 pub(crate) struct Namespace(Option<Name>);
 
@@ -39,7 +35,8 @@ impl Namespace {
     }
 }
 
-#[derive(Clone, Deserialize, JsonSchema)]
+#[derive(Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
 struct Label {
     key: LabelText,
     value: LabelText,
@@ -52,7 +49,8 @@ fn labels(labels: &[Label]) -> Vec<model::Label> {
         .collect()
 }
 
-#[derive(Clone, Deserialize, JsonSchema)]
+#[derive(Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
 struct Requirement {
     /// The label key.
     key: LabelText,
@@ -75,8 +73,8 @@ impl Requirement {
     }
 }
 
-#[derive(Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(crate) struct CsiDriver {
     name: Name,
     /// A zonal block device, a shared file system, or node-local storage. Defaults to `disk`.
@@ -123,7 +121,7 @@ pub(crate) struct CsiDriver {
     controller_publish_read_only: bool,
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
 #[serde(rename_all = "lowercase")]
 enum DriverKind {
     Disk,
@@ -131,14 +129,14 @@ enum DriverKind {
     Local,
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
 enum MultiNodeSupport {
     Never,
     Block,
     Always,
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
 enum Expansion {
     None,
     Offline,
@@ -187,8 +185,8 @@ impl CsiDriver {
     }
 }
 
-#[derive(Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(crate) struct StorageClass {
     pub(super) name: NameRef,
     /// The name of the driver.
@@ -221,8 +219,8 @@ impl StorageClass {
     }
 }
 
-#[derive(Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(crate) struct Node {
     pub(super) name: NameRef,
     /// The value of the `topology.kubernetes.io/zone` label.
@@ -237,7 +235,8 @@ pub(crate) struct Node {
     volume_limits: Vec<VolumeLimit>,
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
 struct VolumeLimit {
     driver: Name,
     /// The limit that the CSINode reports. Unlimited by default.
@@ -263,7 +262,7 @@ impl Node {
     }
 }
 
-#[derive(Clone, Deserialize, JsonSchema)]
+#[derive(Clone, Deserialize)]
 enum VolumeMode {
     Filesystem,
     Block,
@@ -273,8 +272,8 @@ fn access_modes(access_modes: &Set<Keyword<AccessMode>>) -> model::AccessModes {
     model::AccessModes::from_slice(&access_modes.iter().map(|mode| mode.0).collect::<Vec<_>>())
 }
 
-#[derive(Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(crate) struct Volume {
     name: Name,
     driver: Name,
@@ -301,15 +300,16 @@ pub(crate) struct Volume {
     read_only: bool,
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
 struct ClaimRef {
     #[serde(default)]
     namespace: Namespace,
     name: Name,
 }
 
-#[derive(Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
 struct NodeSelectorTerm {
     /// Requirements that must all match.
     #[serde(default)]
@@ -356,8 +356,8 @@ impl Volume {
     }
 }
 
-#[derive(Clone, Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
+#[derive(Clone, Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(crate) struct Claim {
     #[serde(default)]
     namespace: Namespace,
@@ -378,7 +378,8 @@ pub(crate) struct Claim {
     volume_name: Option<Name>,
 }
 
-#[derive(Clone, Deserialize, JsonSchema)]
+#[derive(Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
 struct DataSource {
     /// The VolumeSnapshot to restore.
     snapshot: Option<Name>,
@@ -411,8 +412,8 @@ impl Claim {
     }
 }
 
-#[derive(Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(crate) struct SnapshotClass {
     name: Name,
     driver: Name,
@@ -434,8 +435,8 @@ impl SnapshotClass {
     }
 }
 
-#[derive(Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(crate) struct Snapshot {
     #[serde(default)]
     namespace: Namespace,
@@ -457,37 +458,6 @@ impl Snapshot {
     }
 }
 
-// The fields that pods, Deployments and StatefulSets share.
-#[derive(Clone, Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
-struct PodTemplate {
-    #[serde(default)]
-    namespace: Namespace,
-    name: Name,
-    /// The PVCs to mount.
-    #[serde(default)]
-    claims: Vec<Name>,
-    /// The PVCs among `claims` that are mounted read-only.
-    #[serde(default)]
-    read_only: Vec<Name>,
-    #[serde(default)]
-    node_selector: Vec<Label>,
-    /// Whether pod anti-affinity keeps the pods of a workload on different nodes.
-    #[serde(default)]
-    one_per_node: bool,
-    /// The resource request, in the units of a node's `capacity`. Defaults to 1.
-    capacity_request: Option<u32>,
-    /// The scheduling priority. Defaults to 0.
-    #[serde(default, deserialize_with = "deserialize_priority")]
-    #[schemars(range(max = MAX_PRIORITY))]
-    priority: u32,
-    /// How long a pod tolerates an unreachable node. Defaults to `5m`.
-    unreachable_toleration: Option<Duration>,
-    /// Whether a pod tolerates an unreachable node indefinitely.
-    #[serde(default)]
-    tolerates_forever: bool,
-}
-
 fn deserialize_priority<'de, D: Deserializer<'de>>(
     deserializer: D,
 ) -> std::result::Result<u32, D::Error> {
@@ -499,83 +469,112 @@ fn deserialize_priority<'de, D: Deserializer<'de>>(
     Ok(priority)
 }
 
-impl PodTemplate {
-    fn to_model(&self) -> model::PodSpec {
-        let claims: Vec<_> = self.claims.iter().map(Name::get).collect();
-        let mut pod = model::PodSpec::new(self.name.get(), claims);
-        pod.namespace = self.namespace.get();
-        pod.read_only = self.read_only.iter().map(Name::get).collect();
-        pod.node_selector = labels(&self.node_selector);
-        pod.one_per_node = self.one_per_node;
-        pod.capacity_request = self.capacity_request.unwrap_or(1);
-        pod.priority = self.priority.cast_signed();
-        if self.tolerates_forever {
-            pod.unreachable_toleration = NoExecuteToleration::Forever;
-        } else if let Some(Duration(duration)) = self.unreachable_toleration {
-            pod.unreachable_toleration = NoExecuteToleration::For(duration);
+/// Defines a struct with its own fields and those of a pod template.
+macro_rules! with_pod_template {
+    (struct $name:ident { $($fields:tt)* }) => {
+        #[derive(Clone, Deserialize)]
+        #[serde(rename_all = "camelCase", deny_unknown_fields)]
+        pub(crate) struct $name {
+            #[serde(default)]
+            namespace: Namespace,
+            name: Name,
+            /// The PVCs to mount.
+            #[serde(default)]
+            claims: Vec<Name>,
+            /// The PVCs among `claims` that are mounted read-only.
+            #[serde(default)]
+            read_only: Vec<Name>,
+            #[serde(default)]
+            node_selector: Vec<Label>,
+            /// Whether pod anti-affinity keeps the pods of a workload on different nodes.
+            #[serde(default)]
+            one_per_node: bool,
+            /// The resource request, in the units of a node's `capacity`. Defaults to 1.
+            capacity_request: Option<u32>,
+            /// The scheduling priority. Defaults to 0.
+            #[serde(default, deserialize_with = "deserialize_priority")]
+            priority: u32,
+            /// How long a pod tolerates an unreachable node. Defaults to `5m`.
+            unreachable_toleration: Option<Duration>,
+            /// Whether a pod tolerates an unreachable node indefinitely.
+            #[serde(default)]
+            tolerates_forever: bool,
+            $($fields)*
         }
-        pod
-    }
 
-    /// Builds a workload that has no PVCs of its own.
-    fn to_workload(
-        &self,
-        kind: WorkloadKind,
-        replicas: Option<&Spanned<u32>>,
-    ) -> Result<model::WorkloadSpec> {
-        if let Some(replicas) = replicas
-            && replicas.value > MAX_REPLICAS
-        {
-            let message = format!("`replicas` must be at most {MAX_REPLICAS}");
-            return Err(replicas.location.error(message));
+        impl $name {
+            fn template(&self) -> model::PodSpec {
+                let claims: Vec<_> = self.claims.iter().map(Name::get).collect();
+                let mut pod = model::PodSpec::new(self.name.get(), claims);
+                pod.namespace = self.namespace.get();
+                pod.read_only = self.read_only.iter().map(Name::get).collect();
+                pod.node_selector = labels(&self.node_selector);
+                pod.one_per_node = self.one_per_node;
+                pod.capacity_request = self.capacity_request.unwrap_or(1);
+                pod.priority = self.priority.cast_signed();
+                if self.tolerates_forever {
+                    pod.unreachable_toleration = NoExecuteToleration::Forever;
+                } else if let Some(Duration(duration)) = self.unreachable_toleration {
+                    pod.unreachable_toleration = NoExecuteToleration::For(duration);
+                }
+                pod
+            }
         }
-        Ok(model::WorkloadSpec {
-            kind,
-            replicas: replicas.map_or(1, |replicas| replicas.value),
-            template: self.to_model(),
-            claim_templates: Vec::new(),
-            when_scaled: ReclaimPolicy::Retain,
-            when_deleted: ReclaimPolicy::Retain,
-            stateful_set_policy: Default::default(),
-        })
-    }
+    };
 }
 
-#[derive(Clone, Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
-pub(crate) struct Pod {
-    #[serde(rename = "$flatten")]
-    #[schemars(flatten)]
-    template: PodTemplate,
-    /// Assigns the pod to a node, bypassing the scheduler.
-    pub(super) node_name: Option<NameRef>,
+/// Builds a workload that has no PVCs of its own.
+fn workload(
+    template: model::PodSpec,
+    kind: WorkloadKind,
+    replicas: Option<&Spanned<u32>>,
+) -> Result<model::WorkloadSpec> {
+    if let Some(replicas) = replicas
+        && replicas.value > MAX_REPLICAS
+    {
+        let message = format!("`replicas` must be at most {MAX_REPLICAS}");
+        return Err(replicas.location.error(message));
+    }
+    Ok(model::WorkloadSpec {
+        kind,
+        replicas: replicas.map_or(1, |replicas| replicas.value),
+        template,
+        claim_templates: Vec::new(),
+        when_scaled: ReclaimPolicy::Retain,
+        when_deleted: ReclaimPolicy::Retain,
+        stateful_set_policy: Default::default(),
+    })
+}
+
+with_pod_template! {
+    struct Pod {
+        /// Assigns the pod to a node, bypassing the scheduler.
+        pub(super) node_name: Option<NameRef>,
+    }
 }
 
 impl Pod {
     pub(super) fn to_model(&self) -> model::PodSpec {
-        let mut pod = self.template.to_model();
+        let mut pod = self.template();
         pod.node_name = self.node_name.as_ref().map(|name| name.get());
         pod
     }
 }
 
-#[derive(Clone, Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
-pub(crate) struct Deployment {
-    #[serde(rename = "$flatten")]
-    #[schemars(flatten)]
-    template: PodTemplate,
-    /// Defaults to 1.
-    replicas: Option<Spanned<u32>>,
-    /// Defaults to `RollingUpdate`.
-    strategy: Option<Strategy>,
-    /// Defaults to 1.
-    max_surge: Option<u32>,
-    /// Defaults to 0.
-    max_unavailable: Option<u32>,
+with_pod_template! {
+    struct Deployment {
+        /// Defaults to 1.
+        replicas: Option<Spanned<u32>>,
+        /// Defaults to `RollingUpdate`.
+        strategy: Option<Strategy>,
+        /// Defaults to 1.
+        max_surge: Option<u32>,
+        /// Defaults to 0.
+        max_unavailable: Option<u32>,
+    }
 }
 
-#[derive(Clone, Copy, Deserialize, JsonSchema)]
+#[derive(Clone, Copy, Deserialize)]
 pub(crate) enum Strategy {
     RollingUpdate,
     Recreate,
@@ -600,27 +599,24 @@ pub(super) fn workload_kind(
 impl Deployment {
     pub(super) fn to_model(&self) -> Result<model::WorkloadSpec> {
         let kind = workload_kind(self.strategy, self.max_surge, self.max_unavailable);
-        self.template.to_workload(kind, self.replicas.as_ref())
+        workload(self.template(), kind, self.replicas.as_ref())
     }
 }
 
-#[derive(Clone, Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
-pub(crate) struct StatefulSet {
-    #[serde(rename = "$flatten")]
-    #[schemars(flatten)]
-    template: PodTemplate,
-    /// Defaults to 1.
-    replicas: Option<Spanned<u32>>,
-    /// Each pod gets its own PVC from each template, with a name such as `data-web-0`.
-    #[serde(default)]
-    volume_claim_templates: Vec<Claim>,
-    #[serde(default)]
-    persistent_volume_claim_retention_policy: RetentionPolicy,
+with_pod_template! {
+    struct StatefulSet {
+        /// Defaults to 1.
+        replicas: Option<Spanned<u32>>,
+        /// Each pod gets its own PVC from each template, with a name such as `data-web-0`.
+        #[serde(default)]
+        volume_claim_templates: Vec<Claim>,
+        #[serde(default)]
+        persistent_volume_claim_retention_policy: RetentionPolicy,
+    }
 }
 
-#[derive(Clone, Default, Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
+#[derive(Clone, Default, Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
 struct RetentionPolicy {
     /// Defaults to `Retain`.
     when_scaled: Option<Keyword<ReclaimPolicy>>,
@@ -630,9 +626,11 @@ struct RetentionPolicy {
 
 impl StatefulSet {
     pub(super) fn to_model(&self) -> Result<model::WorkloadSpec> {
-        let workload = self
-            .template
-            .to_workload(WorkloadKind::StatefulSet, self.replicas.as_ref())?;
+        let workload = workload(
+            self.template(),
+            WorkloadKind::StatefulSet,
+            self.replicas.as_ref(),
+        )?;
         let templates = &self.volume_claim_templates;
         let retention = &self.persistent_volume_claim_retention_policy;
         Ok(model::WorkloadSpec {

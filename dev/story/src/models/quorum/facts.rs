@@ -3,7 +3,6 @@
 use crate::expect::{Count, DomainName, Fact, List, Literal, Map, MemberName, Time, facts};
 use crate::format::{Keyword, Name, Set, vocabulary};
 use crate::runner::Aliases;
-use schemars::JsonSchema;
 use serde::Deserialize;
 use tsunagu_model::quorum::{
     ClusterFunction, DomainKind, Domains, MemberId, Members, Role, World, quorum,
@@ -98,7 +97,7 @@ facts! {
 }
 
 // The slugs of `tsunagu_model::quorum::WritePause`, which documents each case.
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
 #[serde(rename_all = "kebab-case")]
 enum WritePause {
     Kept,
@@ -108,7 +107,7 @@ enum WritePause {
     Disrupted,
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
 #[serde(rename_all = "kebab-case")]
 enum MemberRole {
     Voter,
@@ -116,7 +115,7 @@ enum MemberRole {
 }
 
 vocabulary! {
-    "KubernetesFunction" => ClusterFunction,
+    ClusterFunction,
 }
 
 pub(super) fn observe(world: &World, aliases: &Aliases<MemberId>) -> Fact {

@@ -1,15 +1,12 @@
 //! The `given` block and the actions of the `quorum` model.
-//!
-//! The doc comments become descriptions in the story format's schema.
 
 use crate::format::{Duration, Name, NameRef, Set};
 use crate::models::topology::{Domain, DomainGroups};
 use crate::yaml::Spanned;
-use schemars::JsonSchema;
 use serde::Deserialize;
 
-#[derive(Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(crate) struct Given {
     /// The failure domains: things that can fail as a unit.
     pub(super) domains: Vec<Domain>,
@@ -26,7 +23,8 @@ pub(crate) struct Given {
     pub(super) api_servers: Option<Vec<ApiServer>>,
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
 pub(crate) struct Member {
     pub(super) name: NameRef,
     /// Groups of domains, such as `[[site-a], [pdu-a, pdu-b]]`. The member is up if at least one
@@ -37,8 +35,8 @@ pub(crate) struct Member {
     pub(super) learner: bool,
 }
 
-#[derive(Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(crate) struct Link {
     /// Two domains. The link connects every member in one with every member in the other.
     #[serde(default)]
@@ -52,8 +50,8 @@ pub(crate) struct Link {
     pub(super) round_trip: Option<Duration>,
 }
 
-#[derive(Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(crate) struct Settings {
     /// `--strict-reconfig-check`. Defaults to `true`.
     pub(super) strict_reconfig_check: Option<bool>,
@@ -67,8 +65,8 @@ pub(crate) struct Settings {
     pub(super) election_timeout: Option<Duration>,
 }
 
-#[derive(Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(crate) struct ApiServer {
     pub(super) name: NameRef,
     /// The groups of domains that the API server depends on, as for a member.
@@ -77,8 +75,12 @@ pub(crate) struct ApiServer {
     pub(super) etcd_servers: Set<Name>,
 }
 
-#[derive(Deserialize, JsonSchema)]
-#[serde(rename_all = "kebab-case", rename_all_fields = "camelCase")]
+#[derive(Deserialize)]
+#[serde(
+    rename_all = "kebab-case",
+    rename_all_fields = "camelCase",
+    deny_unknown_fields
+)]
 pub(crate) enum Action {
     /// The domains fail simultaneously.
     Fail { domains: Set<Name> },

@@ -5,7 +5,6 @@
 
 use crate::expect::{ClaimName, Count, Fact, List, Literal, Map, NodeName, facts};
 use crate::format::{Keyword, Name, Set, Vocabulary};
-use schemars::JsonSchema;
 use serde::Deserialize;
 use std::collections::BTreeSet;
 use tsunagu_model::sandbox::{
@@ -91,7 +90,7 @@ facts! {
     }
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
 enum ClaimPhase {
     Claiming,
     Assigned,
@@ -99,21 +98,21 @@ enum ClaimPhase {
     Expired,
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
 #[serde(rename_all = "kebab-case")]
 enum LaunchType {
     Warm,
     Cold,
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
 enum OperatingMode {
     Running,
     Suspended,
     Expired,
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
 #[serde(rename_all = "kebab-case")]
 enum ContainerStateFact {
     Unscheduled,
@@ -122,7 +121,7 @@ enum ContainerStateFact {
     Stopped,
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
 #[serde(rename_all = "kebab-case")]
 enum AgentState {
     Waiting,
@@ -130,7 +129,7 @@ enum AgentState {
     Exited,
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
 #[serde(rename_all = "kebab-case")]
 enum EmptyDirState {
     Present,
@@ -139,14 +138,14 @@ enum EmptyDirState {
     Removed,
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
 enum Phase {
     Pending,
     Bound,
     Released,
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
 #[serde(rename_all = "kebab-case")]
 enum WipedData {
     None,
@@ -159,8 +158,6 @@ enum WipedData {
 struct Violation;
 
 impl Vocabulary for Violation {
-    const NAME: &'static str = "Harm";
-
     fn keywords() -> Vec<(&'static str, Violation)> {
         VIOLATION_SLUGS
             .iter()

@@ -6,7 +6,6 @@
 
 use crate::format::{Keyword, Name, NameRef, Set, Vocabulary, vocabulary};
 use crate::yaml::Spanned;
-use schemars::JsonSchema;
 use serde::Deserialize;
 use tsunagu_model::sandbox::{
     Cascade, FileOwner, MountMethod, MountMode, MountPropagation, MountTarget, ReadyLocation, Rule,
@@ -15,23 +14,21 @@ use tsunagu_model::sandbox::{
 use tsunagu_model::volume::{ReclaimPolicy, VolumeBindingMode};
 
 vocabulary! {
-    "Cascade" => Cascade,
-    "FileOwner" => FileOwner,
-    "MountMethod" => MountMethod,
-    "MountMode" => MountMode,
-    "MountPropagation" => MountPropagation,
-    "MountTarget" => MountTarget,
-    "ReadyFileLocation" => ReadyLocation,
-    "Runtime" => Runtime,
-    "ShutdownPolicy" => ShutdownPolicy,
-    "Tampering" => TamperAction,
-    "UpdateStrategy" => UpdateStrategy,
+    Cascade,
+    FileOwner,
+    MountMethod,
+    MountMode,
+    MountPropagation,
+    MountTarget,
+    ReadyLocation,
+    Runtime,
+    ShutdownPolicy,
+    TamperAction,
+    UpdateStrategy,
 }
 
 /// A story can disable only the safety checks in [`Rule::GUARDS`], so other rules have no keyword.
 impl Vocabulary for Rule {
-    const NAME: &'static str = "Guard";
-
     fn keywords() -> Vec<(&'static str, Rule)> {
         Rule::GUARDS
             .iter()
@@ -40,8 +37,8 @@ impl Vocabulary for Rule {
     }
 }
 
-#[derive(Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(crate) struct Given {
     pub(super) nodes: Vec<Node>,
     /// The warm pool. Its sandboxes are running before the first step.
@@ -56,8 +53,8 @@ pub(crate) struct Given {
     pub(super) bypassed_guards: Set<Keyword<Rule>>,
 }
 
-#[derive(Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(crate) struct Node {
     pub(super) name: NameRef,
     /// Whether the storage daemon runs on the node. Defaults to `true`.
@@ -66,8 +63,8 @@ pub(crate) struct Node {
     pub(super) shared_mounts: Option<bool>,
 }
 
-#[derive(Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(crate) struct Pool {
     /// The sandboxes of the pool are named `NAME-1`, `NAME-2` and so on.
     pub(super) name: Name,
@@ -77,8 +74,8 @@ pub(crate) struct Pool {
     pub(super) update_strategy: Option<Keyword<UpdateStrategy>>,
 }
 
-#[derive(Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(crate) struct Template {
     /// The container runtime. Defaults to `gvisor`.
     pub(super) runtime: Option<Keyword<Runtime>>,
@@ -96,8 +93,8 @@ pub(crate) struct Template {
     pub(super) volume_claim_template: Option<Keyword<ReclaimPolicy>>,
 }
 
-#[derive(Default, Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
+#[derive(Default, Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(crate) struct Storage {
     /// Whether the server maps root to an unprivileged user.
     #[serde(default)]
@@ -106,8 +103,8 @@ pub(crate) struct Storage {
     pub(super) mount: Option<Keyword<MountMethod>>,
 }
 
-#[derive(Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(crate) struct SandboxClaim {
     pub(super) name: NameRef,
     /// Whether the claim has the orchestrator's finalizer. Defaults to `true`.
@@ -119,8 +116,8 @@ pub(crate) struct SandboxClaim {
     pub(super) shutdown_policy: Option<Keyword<ShutdownPolicy>>,
 }
 
-#[derive(Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(crate) struct Volume {
     pub(super) name: Name,
     /// Defaults to `Immediate`.
@@ -135,8 +132,12 @@ pub(crate) struct Volume {
     pub(super) nested: Option<bool>,
 }
 
-#[derive(Deserialize, JsonSchema)]
-#[serde(rename_all = "kebab-case", rename_all_fields = "camelCase")]
+#[derive(Deserialize)]
+#[serde(
+    rename_all = "kebab-case",
+    rename_all_fields = "camelCase",
+    deny_unknown_fields
+)]
 pub(crate) enum Action {
     /// Disables a guard.
     BypassGuard { guard: Keyword<Rule> },

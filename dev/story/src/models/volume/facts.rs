@@ -1,12 +1,10 @@
 //! The properties of the `volume` model that a story can check in `expect` (its *facts*).
 
 use super::input::VolumeName;
-use crate::expect::{ClaimName, ClassName, Fact, Literal, Map, NodeName, Number, facts};
+use crate::expect::{ClaimName, ClassName, Fact, List, Literal, Map, NodeName, Number, facts};
 use crate::format::{Gibibytes, Keyword, Name, Set, Zone};
 use crate::runner::Aliases;
 use crate::unit::Unit;
-use crate::yaml::Spanned;
-use schemars::JsonSchema;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use tsunagu_model::names::{self, NodeId};
@@ -35,7 +33,7 @@ facts! {
         storage_class_name: ClassName,
         /// The capacity.
         storage: Number<Gibibytes>,
-        access_modes: [Spanned<Literal<Keyword<AccessMode>>>; 1],
+        access_modes: List<Literal<Keyword<AccessMode>>>,
         reclaim_policy: Literal<Keyword<ReclaimPolicy>>,
         /// The zone in which the volume was provisioned.
         zone: Literal<Zone>,
@@ -50,14 +48,14 @@ facts! {
     }
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
 enum PvcPhase {
     Pending,
     Bound,
     Terminating,
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
 enum PvPhase {
     Available,
     Bound,
@@ -79,15 +77,6 @@ pub(super) fn observe(world: &World, aliases: &Aliases<ClaimId>) -> Fact {
         ("claims", Fact::by_name(claims)),
         ("volumes", Fact::record(volumes)),
     ])
-}
-
-/// Returns the PVC that a PV is bound to, or was last bound to.
-pub(super) fn last_claim(volume: &Volume) -> Option<ClaimId> {
-    match volume.phase {
-        VolumePhase::Available { from } | VolumePhase::Released { from } => Some(from),
-        VolumePhase::Bound { claim } => Some(claim),
-        VolumePhase::Deleted => None,
-    }
 }
 
 fn observe_claim(world: &World, id: ClaimId) -> Fact {

@@ -1,24 +1,24 @@
 //! The `given` block and the actions of the `volume` model.
 
 use crate::error::quote;
-use crate::format::{Gibibytes, Keyword, Name, NameRef, Zone, named_schema};
+use crate::format::{Gibibytes, Keyword, Name, NameRef, Zone};
 use crate::unit::Unit;
 use crate::yaml::Spanned;
-use schemars::JsonSchema;
 use serde::Deserialize;
 use tsunagu_model::volume::{AccessMode, ReclaimPolicy, VolumeBindingMode};
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
 pub(crate) struct Given {
     pub(super) classes: Vec<StorageClass>,
     pub(super) nodes: Vec<Node>,
     /// PVCs that are created before the first step, in this order.
     #[serde(default)]
-    pub(super) claims: Vec<Spanned<GivenClaim>>,
+    pub(super) claims: Vec<Spanned<Claim>>,
 }
 
-#[derive(Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(crate) struct StorageClass {
     pub(super) name: NameRef,
     /// Defaults to `Immediate`.
@@ -27,39 +27,30 @@ pub(crate) struct StorageClass {
     pub(super) reclaim_policy: Option<Keyword<ReclaimPolicy>>,
 }
 
-#[derive(Deserialize, JsonSchema)]
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
 pub(crate) struct Node {
     pub(super) name: NameRef,
     /// The value of the `topology.kubernetes.io/zone` label.
     pub(super) zone: Option<Zone>,
 }
 
-#[derive(Clone, Deserialize, JsonSchema)]
-#[serde(rename_all = "camelCase")]
+#[derive(Clone, Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(crate) struct Claim {
     pub(super) name: NameRef,
     pub(super) storage_class_name: NameRef,
     /// `spec.resources.requests.storage`.
     pub(super) storage: Gibibytes,
     /// Exactly one access mode, although a real PVC can have several.
-    pub(super) access_modes: [Keyword<AccessMode>; 1],
+    pub(super) access_modes: Spanned<Vec<Keyword<AccessMode>>>,
     /// The zone in which an `Immediate` StorageClass provisions the volume. It stands in for
     /// `allowedTopologies`.
     pub(super) zone: Option<Zone>,
 }
 
-#[derive(Deserialize, JsonSchema)]
-pub(crate) struct GivenClaim {
-    #[serde(rename = "$flatten")]
-    #[schemars(flatten)]
-    pub(super) claim: Claim,
-    /// An alias that distinguishes this PVC from later ones with the same name.
-    #[serde(rename = "as")]
-    pub(super) alias: Option<NameRef>,
-}
-
-#[derive(Deserialize, JsonSchema)]
-#[serde(rename_all = "kebab-case")]
+#[derive(Deserialize)]
+#[serde(rename_all = "kebab-case", deny_unknown_fields)]
 pub(crate) enum Action {
     /// Creates a PVC. With an `Immediate` StorageClass, it is bound at once.
     /// The step can give the PVC an alias with `as`.
@@ -116,5 +107,3 @@ impl TryFrom<String> for VolumeName {
         Name::try_from(text).map(VolumeName)
     }
 }
-
-named_schema!(VolumeName, "VolumeName", { "type": "string", "pattern": "^pv-[1-9][0-9]*$" });

@@ -1,49 +1,35 @@
-//! `story run --on-cluster`: compares a real control plane with the model.
+//! `cargo xtask story run --on-cluster`: compares a real control plane with the model.
 
-use crate::input::{self, InputError};
-use crate::output::{GREEN, Output, RED, pluralize};
-use serde_json::json;
+use anyhow::{Context, Result, ensure};
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::path::PathBuf;
 use std::sync::mpsc;
 use std::time::Duration;
-use tsunagu_i18n::Lang;
 use tsunagu_lab::Binaries;
 use tsunagu_lab::stories::{self, Comparison, Script};
+use tsunagu_story::{Story, pluralize};
 
-type ByFile<T> = BTreeMap<String, T>;
-
-/// Runs the stories in `paths` that take at most `max_minutes`, and reports the discrepancies.
-pub(crate) fn run(
-    paths: &[PathBuf],
-    max_minutes: u32,
-    as_json: bool,
-) -> Result<Output, InputError> {
+/// Runs the stories in `paths` that take at most `max_minutes`, prints the discrepancies, and
+/// returns whether there were none.
+pub(crate) fn run(paths: &[PathBuf], max_minutes: u32) -> Result<bool> {
     let mut scripts = Vec::new();
-    let mut skipped = ByFile::new();
     // Validate every file before starting a run that can take half an hour.
     for path in paths {
-        for file in input::expand(path)? {
-            let story = input::read_story(&file)?;
-            story.run(Lang::En)?;
+        for file in tsunagu_story::files(path)? {
+            let story = Story::open(&file)?;
+            story.run()?;
             match Script::from_story(&story, Duration::from_secs(60) * max_minutes) {
                 Ok(script) => scripts.push(script),
-                Err(reason) => {
-                    skipped.insert(story.file, reason.to_string());
-                }
+                Err(reason) => eprintln!("{}: skipped: {reason}", story.file),
             }
         }
     }
-    let Some(duration) = scripts.iter().map(Script::duration).max() else {
-        let errors = skipped
-            .iter()
-            .map(|(file, reason)| InputError::new(file, format!("skipped: {reason}")));
-        return Ok(Output::from_errors(&errors.collect::<Vec<_>>()));
-    };
-    let binaries = Binaries::find().map_err(|missing| InputError::new("--on-cluster", missing))?;
+    let duration = scripts.iter().map(Script::duration).max();
+    let duration = duration.context("every story was skipped")?;
+    let binaries = Binaries::find()?;
     let version = binaries.version();
-    anstream::eprintln!(
+    eprintln!(
         "Running {} on Kubernetes {version}; this takes about {} min",
         pluralize(scripts.len(), "story", "stories"),
         duration.as_secs() / 60 + 1,
@@ -51,39 +37,26 @@ pub(crate) fn run(
 
     let (sender, results) = mpsc::channel();
     stories::run(&binaries, &scripts, |script, recording| {
-        anstream::eprintln!("  finished: {}", script.file);
-        let result = recording.and_then(|recording| script.compare(&recording));
-        let _ = sender.send((&script.file, result));
-    });
-    let mut comparisons = ByFile::new();
-    let mut errors = Vec::new();
-    for (file, result) in results.try_iter() {
-        match result {
+        match recording.and_then(|recording| script.compare(&recording)) {
             Ok(comparison) => {
-                comparisons.insert(file.clone(), comparison);
+                eprintln!("  finished: {}", script.file);
+                let _ = sender.send((script.file.as_str(), comparison));
             }
-            Err(error) => errors.push(InputError::new(file, format!("{error:#}"))),
+            Err(error) => eprintln!("error: {}: {error:#}", script.file),
         }
-    }
-
-    let passed = comparisons
+    });
+    let comparisons: Vec<_> = results.try_iter().collect();
+    let is_complete = comparisons.len() == scripts.len();
+    let comparisons = BTreeMap::from_iter(comparisons);
+    print!("{}", render(version, &comparisons));
+    ensure!(is_complete, "some stories did not run to completion");
+    Ok(comparisons
         .values()
-        .all(|comparison| comparison.all_discrepancies().next().is_none());
-    let stdout = if as_json {
-        let summary =
-            json!({"kubernetes": version, "comparisons": comparisons, "skipped": skipped});
-        format!("{summary:#}\n")
-    } else {
-        render(version, &comparisons, &skipped)
-    };
-    Ok(Output::from_run(stdout, passed, &errors))
+        .all(|comparison| comparison.all_discrepancies().next().is_none()))
 }
 
-fn render(version: &str, comparisons: &ByFile<Comparison>, skipped: &ByFile<String>) -> String {
-    let mut text: String = skipped
-        .iter()
-        .map(|(file, reason)| format!("{file}: skipped: {reason}\n"))
-        .collect();
+fn render(version: &str, comparisons: &BTreeMap<&str, Comparison>) -> String {
+    let mut text = String::new();
     let mut discrepancies = 0;
     for (file, comparison) in comparisons {
         let count = comparison.all_discrepancies().count();
@@ -101,10 +74,9 @@ fn render(version: &str, comparisons: &ByFile<Comparison>, skipped: &ByFile<Stri
         .values()
         .map(|comparison| comparison.times.len())
         .sum();
-    let style = if discrepancies == 0 { GREEN } else { RED };
     let _ = writeln!(
         text,
-        "{style}{} on Kubernetes {version}: {} and {} compared, {}{style:#}",
+        "{} on Kubernetes {version}: {} and {} compared, {}",
         pluralize(comparisons.len(), "story", "stories"),
         pluralize(facts, "fact", "facts"),
         pluralize(timings, "timing", "timings"),
