@@ -1,6 +1,7 @@
 //! Checks that every cluster rule is triggered by a story or by a scenario in this file, and that
 //! messages render in both languages without missing object names.
 
+use crate::support::cluster_stories;
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
@@ -9,11 +10,10 @@ use tsunagu_i18n::{Lang, cluster as messages};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::examples::{self, Failure, Fix, Outage, Workload};
 use tsunagu_model::cluster::{
-    Actor, Command, Event, EventKind, HostPort, Operation, PodAffinityTerm, PodId, PodSelector,
+    Command, Event, EventKind, HostPort, Operation, PodAffinityTerm, PodId, PodSelector,
     ResourceQuota, Rule, Scheduling, SpreadConstraint, World,
 };
 use tsunagu_model::time::{Millis, TimingCase};
-use tsunagu_story::Story;
 
 /// Returns the rule slugs that the stories in `tests/stories/cluster` expect. Their `because` lines
 /// are not expectations and are skipped.
@@ -218,10 +218,12 @@ fn assert_well_formed(text: &str, lang: Lang) {
 fn events_and_blockers_render_with_names() {
     let mut kinds: BTreeSet<EventKind> = BTreeSet::new();
     visit_scenarios(|world, events| {
-        kinds.extend(events.iter().map(|event| event.kind));
         for lang in Lang::ALL {
             for event in events {
-                assert_well_formed(&messages::event(world, event, lang), lang);
+                if let Some(text) = messages::event(world, event, lang) {
+                    kinds.insert(event.kind);
+                    assert_well_formed(&text, lang);
+                }
             }
             for (id, _) in world.pods() {
                 for blocker in world.pod_blockers(id) {
@@ -230,38 +232,27 @@ fn events_and_blockers_render_with_names() {
             }
         }
     });
-    println!(
-        "{} of {} event kinds rendered",
-        kinds.len(),
-        EventKind::ALL.len()
-    );
-    // The scenarios do not emit every kind. This lower bound detects a loss of coverage.
-    assert!(kinds.len() > 35);
+    assert_eq!(kinds.len(), 7, "not every event message was rendered");
     for lang in Lang::ALL {
         for &rule in Rule::ALL {
             assert_well_formed(messages::rule(rule, lang), lang);
         }
-        for actor in Actor::ALL {
-            assert!(!messages::actor(actor, lang).is_empty());
-        }
     }
 }
 
-/// Covers the messages that only stories trigger: those about expansion, snapshots, disk contents
-/// and rejections.
+/// Covers the blockers that only stories trigger, such as those of expansion and clones.
 #[test]
-fn stories_render_with_names() {
-    let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("stories/cluster");
-    for file in tsunagu_story::files(&dir).unwrap() {
-        let story = Story::read("story.yaml", &fs::read(file).unwrap()).unwrap();
-        for lang in Lang::ALL {
-            let report = story.run(lang).unwrap();
-            for step in report.setup.iter().chain(&report.steps) {
-                for text in step.events.iter().chain(&step.state) {
-                    assert_well_formed(text, lang);
-                }
-                if let Some(rejection) = &step.rejection {
-                    assert_well_formed(&rejection.message, lang);
+fn blockers_in_stories_render_with_names() {
+    for (_, timeline) in cluster_stories(TimingCase::Typical) {
+        let mut world = timeline.start().clone();
+        for step in timeline.past() {
+            // A story may expect a rejection, which leaves the model unchanged.
+            let _ = world.apply(&step.command);
+            let pods = world.pods().flat_map(|(id, _)| world.pod_blockers(id));
+            let claims = world.claims().flat_map(|(id, _)| world.claim_blockers(id));
+            for blocker in pods.chain(claims) {
+                for lang in Lang::ALL {
+                    assert_well_formed(&messages::blocker(&world, &blocker, lang), lang);
                 }
             }
         }

@@ -1,52 +1,21 @@
-//! Messages for [`tsunagu_lessons::blackout`]. Events of the three underlying models use the
-//! messages of those models.
+//! Messages for [`tsunagu_lessons::blackout`].
 
-mod lines;
 mod messages;
 pub mod request_path;
 mod runbook;
 mod verdict;
 
 pub use messages::{Hint, Label};
-pub use runbook::{runbook, step};
+pub use runbook::runbook;
 pub use verdict::{availability_label, cause_label, initial_verdict, recovery_label, verdict};
 
 use crate::Lang;
 use crate::cluster::format_duration;
 use crate::template::{fill, list};
-use messages::{ActorName, Fragment, Phrase, Reason, RejectionText};
-use tsunagu_lessons::blackout::{
-    Layout, ModelEvent, OutageReport, Recovery, Rejection, Rule, TimedEvent, WorkloadReport, World,
-};
+use messages::{Fragment, Phrase, Reason};
+use tsunagu_lessons::blackout::{Layout, OutageReport, Recovery, Rule, WorkloadReport};
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::quorum::Domains;
-
-/// Describes an event, using the messages of the model that emitted it. Returns an empty string if
-/// no outage has been simulated.
-#[must_use]
-pub fn event(world: &World, timed_event: &TimedEvent, lang: Lang) -> String {
-    // Deleted objects keep their names in the final state.
-    let Some(OutageReport { end, .. }) = world.report() else {
-        return String::new();
-    };
-    match &timed_event.event {
-        ModelEvent::Quorum(event) => crate::quorum::event(&end.quorum, event, lang),
-        ModelEvent::Cluster(event) => crate::cluster::event(&end.cluster, event, lang),
-        ModelEvent::Sandbox(event) => crate::sandbox::event(&end.sandbox, event, lang),
-    }
-}
-
-/// Explains why the outage scenario was rejected.
-#[must_use]
-pub fn rejection(rejection: &Rejection, lang: Lang) -> String {
-    match rejection {
-        Rejection::UnknownDomain { name } => fill(
-            RejectionText::UnknownDomain.text(lang),
-            &[("name", name.as_deref().unwrap_or("?"))],
-        ),
-        Rejection::NoFailedDomains => RejectionText::NoFailedDomains.text(lang).to_string(),
-    }
-}
 
 /// Returns the rationale for a rule.
 #[must_use]
@@ -56,12 +25,6 @@ pub fn rule(rule: Rule, lang: Lang) -> &'static str {
 
 // There is one text per rule. The test below checks that the order matches.
 const _: () = assert!(Reason::ALL.len() == Rule::ALL.len());
-
-/// Returns the name of the actor that causes an outage.
-#[must_use]
-pub fn actor(lang: Lang) -> &'static str {
-    ActorName::Outage.text(lang)
-}
 
 /// Formats the time until something recovers.
 fn recovery_time(recovery: Recovery, lang: Lang) -> String {
@@ -81,28 +44,6 @@ fn recovery_time(recovery: Recovery, lang: Lang) -> String {
         Recovery::Uncertain(from) => render(Fragment::Uncertain, from, from),
         Recovery::Never => Fragment::Never.text(lang).to_string(),
     }
-}
-
-/// Describes the outage scenario: what fails, and for how long.
-#[must_use]
-pub fn scenario(world: &World, report: &OutageReport, lang: Lang) -> String {
-    let failed = domain_list(world.layout(), report.outage.failed, lang);
-    let (phrase, time) = match report.outage.duration {
-        Some(time) => (Phrase::LostFor, format_duration(time, lang)),
-        None => (Phrase::LostPermanently, String::new()),
-    };
-    fill(phrase.text(lang), &[("domains", &failed), ("time", &time)])
-}
-
-/// Renders the full report: the scenario, then each finding with its reasons.
-#[must_use]
-pub fn report(world: &World, lang: Lang) -> Vec<String> {
-    let Some(report) = world.report() else {
-        return Vec::new();
-    };
-    let mut output = vec![scenario(world, report, lang)];
-    output.extend(lines::findings(world, report, lang));
-    output
 }
 
 fn machine_name(layout: &Layout, index: usize) -> &str {

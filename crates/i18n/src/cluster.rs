@@ -1,74 +1,36 @@
 //! Messages for [`tsunagu_model::cluster`].
 
-mod events;
 pub(crate) mod rules;
 
 use crate::Lang;
 use crate::template::{Punctuation, fill};
 use crate::texts::texts;
-use events::EventText;
 use rules::{BlockerText, Reason};
-use tsunagu_model::cluster::{
-    Actor, Blocker, Event, EventKind, ObjectRefs, Rejection, Resolution, Rule, World,
-};
+use tsunagu_model::cluster::{Blocker, Event, EventKind, ObjectRefs, Resolution, Rule, World};
 use tsunagu_model::names::{Name, NodeId};
 use tsunagu_model::time::Millis;
 
-/// Describes an event.
+/// Describes a step in the life of a pod or of an attachment. Returns `None` for other events.
 #[must_use]
-pub fn event(world: &World, event: &Event, lang: Lang) -> String {
-    let mut output = fill_names(world, &event.refs, event_text(event.kind).text(lang));
-    if let Some(rule) = event.refs.rule.filter(|_| includes_reason(event.kind)) {
-        output += Punctuation::Space.text(lang);
-        output += &fill_names(world, &event.refs, blocker_text(rule).text(lang));
-    }
-    output
-}
-
-/// Returns whether events of this kind are followed by their reason.
-fn includes_reason(kind: EventKind) -> bool {
-    matches!(
-        kind,
-        EventKind::AttachFailed
-            | EventKind::DetachFailed
-            | EventKind::ProvisioningFailed
-            | EventKind::VolumeResizeFailed
-            | EventKind::SnapshotPending
-            | EventKind::ClaimPending
-            | EventKind::Unschedulable
-            | EventKind::VolumeNotDeleted
-    )
-}
-
-/// Lists the driver calls of an event with their status codes. These are CSI names, so they are the
-/// same in both languages.
-#[must_use]
-pub fn calls(world: &World, event: &Event) -> Vec<String> {
-    let mut output: Vec<String> = Vec::new();
-    for call in world.csi_calls(event) {
-        let line = format!("{} {}", call.rpc.as_str(), call.code.as_str());
-        if !output.contains(&line) {
-            output.push(line);
-        }
-    }
-    output
-}
-
-/// Explains why a command was rejected, naming the objects involved.
-#[must_use]
-pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
-    fill_names(
-        world,
-        &rejection.refs,
-        blocker_text(rejection.rule).text(lang),
-    )
+pub fn event(world: &World, event: &Event, lang: Lang) -> Option<String> {
+    let template = match event.kind {
+        EventKind::Scheduled => EventText::Scheduled,
+        EventKind::Attached => EventText::Attached,
+        EventKind::Running => EventText::Running,
+        EventKind::PodTerminating => EventText::PodTerminating,
+        EventKind::Stopped => EventText::Stopped,
+        EventKind::PodDeleted => EventText::PodDeleted,
+        EventKind::Detached => EventText::Detached,
+        _ => return None,
+    };
+    Some(fill_names(world, &event.refs, template.text(lang)))
 }
 
 /// Describes one blocker in the chain from symptom to root cause, and when it resolves.
 #[must_use]
 pub fn blocker(world: &World, blocker: &Blocker, lang: Lang) -> String {
     let template = match blocker.rule {
-        // Unlike a rejection, a blocker refers to a PVC, so the name of its StorageClass is known.
+        // A blocker refers to a PVC, so the name of its StorageClass is known.
         Rule::StorageClassNotFound => Fragment::ClassNotFound.text(lang),
         rule => blocker_text(rule).text(lang),
     };
@@ -98,12 +60,6 @@ pub fn rule(rule: Rule, lang: Lang) -> &'static str {
     Reason::ALL[rule as usize].text(lang)
 }
 
-/// Returns the name of an actor.
-#[must_use]
-pub fn actor(actor: Actor, lang: Lang) -> &'static str {
-    ActorName::ALL[actor as usize].text(lang)
-}
-
 /// Formats a duration in minutes and seconds, rounded up to a whole second.
 #[must_use]
 pub fn format_duration(time: Millis, lang: Lang) -> String {
@@ -123,10 +79,6 @@ pub fn format_duration(time: Millis, lang: Lang) -> String {
     )
 }
 
-fn event_text(kind: EventKind) -> EventText {
-    EventText::ALL[kind as usize]
-}
-
 fn blocker_text(rule: Rule) -> BlockerText {
     BlockerText::ALL[rule as usize]
 }
@@ -134,8 +86,6 @@ fn blocker_text(rule: Rule) -> BlockerText {
 // Each table has one text per variant. The test below checks that the order matches.
 const _: () =
     assert!(BlockerText::ALL.len() == Rule::ALL.len() && Reason::ALL.len() == Rule::ALL.len());
-const _: () = assert!(EventText::ALL.len() == EventKind::ALL.len());
-const _: () = assert!(ActorName::ALL.len() == Actor::ALL.len());
 
 /// The name shown for an ID that is not in this cluster.
 const UNKNOWN_NAME: &str = "?";
@@ -179,25 +129,15 @@ fn fill_names(world: &World, refs: &ObjectRefs, template: &str) -> String {
 }
 
 texts! {
-    /// The actor names, in the order of [`Actor`].
-    enum ActorName {
-        User: "ユーザー", "the user";
-        Environment: "マシン", "the machines";
-        Clock: "時間経過", "the clock";
-        WorkloadController:
-            "Deployment / StatefulSet コントローラー",
-            "the Deployment and StatefulSet controllers";
-        PvController: "PersistentVolume コントローラー", "the PersistentVolume controller";
-        Provisioner: "external-provisioner", "the external-provisioner";
-        Resizer: "external-resizer", "the external-resizer";
-        Snapshotter: "csi-snapshotter", "the csi-snapshotter";
-        Scheduler: "スケジューラー", "the scheduler";
-        AttachDetachController: "attach/detach コントローラー", "the attach/detach controller";
-        Attacher: "external-attacher", "the external-attacher";
-        Kubelet: "ノードの kubelet", "the node's kubelet";
-        NodeLifecycle: "ノードライフサイクルコントローラー", "the node lifecycle controller";
-        TaintEviction: "taint eviction コントローラー", "the taint eviction controller";
-        PodGc: "Pod ガベージコレクター", "the pod garbage collector";
+    /// The messages of events.
+    enum EventText {
+        Scheduled: "{pod} が {node} にスケジュールされた。", "{pod} was scheduled on {node}.";
+        Attached: "{volume} が {node} にアタッチされた。", "{volume} is attached to {node}.";
+        Running: "{pod} が {node} で起動した。", "{pod} is running on {node}.";
+        PodTerminating: "{pod} が Terminating になった。", "{pod} is Terminating.";
+        Stopped: "{pod} が {node} で停止した。", "{pod} stopped on {node}.";
+        PodDeleted: "{pod} が API から削除された。", "{pod} was removed from the API.";
+        Detached: "{volume} が {node} からデタッチされた。", "{volume} is detached from {node}.";
     }
 }
 
@@ -229,12 +169,6 @@ mod tests {
                 [debug_name(rule), debug_name(rule)],
                 [debug_name(blocker), debug_name(reason)]
             );
-        }
-        for (kind, text) in EventKind::ALL.iter().zip(EventText::ALL) {
-            assert_eq!(debug_name(kind), debug_name(text));
-        }
-        for (actor, name) in Actor::ALL.iter().zip(ActorName::ALL) {
-            assert_eq!(debug_name(actor), debug_name(name));
         }
     }
 

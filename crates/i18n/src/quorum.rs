@@ -11,16 +11,16 @@ use crate::Lang;
 use crate::template::{Punctuation, fill, list};
 pub use answers::{answers, runbook};
 pub use label::{Hint, Label};
-use messages::{Advice, EventText, Name, Reason, RejectionText, StatusText};
+use messages::{Advice, Name, Reason, RejectionText, StatusText};
 use tsunagu_lessons::quorum::Preset;
 use tsunagu_model::quorum::{
-    Actor, ClusterFunction, DomainId, DomainKind, Domains, Event, MemberId, Members,
-    PlacementChange, Rejection, Rule, World, WritePause,
+    ClusterFunction, DomainId, DomainKind, Domains, MemberId, Members, PlacementChange, Rejection,
+    Rule, World,
 };
 use tsunagu_model::time::{Millis, Timing};
 pub use verdict::{quorum_label, rejected, smallest_cut_label, verdict, verdict_after_change};
 
-/// The values that fill the placeholders of an event or rejection message.
+/// The values that fill the placeholders of a message.
 #[derive(Default)]
 struct TemplateArgs<'e> {
     domains: Domains,
@@ -37,105 +37,6 @@ struct TemplateArgs<'e> {
     /// The name of a placement, or of an object that does not exist.
     name: &'e str,
     timing: Option<Timing>,
-}
-
-/// Describes an event.
-#[must_use]
-pub fn event(world: &World, event: &Event, lang: Lang) -> String {
-    let args = TemplateArgs::default();
-
-    let timers = world.settings().timers;
-    let (template, args) = match event {
-        Event::DomainFailed(domain) => (EventText::DomainFailed, args.with_domain(*domain)),
-        Event::AlreadyFailed(domain) => (EventText::AlreadyFailed, args.with_domain(*domain)),
-        Event::DomainRepaired(domain) => (EventText::DomainRepaired, args.with_domain(*domain)),
-        Event::NotFailed(domain) => (EventText::NotFailed, args.with_domain(*domain)),
-        Event::MemberDown(member) => (EventText::MemberDown, args.with_member(*member)),
-        Event::MemberUp(member) => (EventText::MemberUp, args.with_member(*member)),
-        Event::DiskLost(member) => (EventText::DiskLost, args.with_member(*member)),
-        Event::LeaderDown(member) => (EventText::LeaderDown, args.with_member(*member)),
-        Event::LeaderPartitioned(member) => {
-            (EventText::LeaderPartitioned, args.with_member(*member))
-        }
-        Event::UncommittedAppended { replicas } => {
-            (EventText::Appended, args.with_members(*replicas))
-        }
-        Event::Elected { leader, pause } => {
-            let template = match pause {
-                WritePause::LeaseBlocked => EventText::ElectedAfterStepDown,
-                WritePause::QuorumRestored | WritePause::LeaderKept => EventText::QuorumRestored,
-                WritePause::Election | WritePause::Disrupted => EventText::Elected,
-            };
-            (
-                template,
-                args.with_member(*leader)
-                    .with_timing(pause.duration(timers)),
-            )
-        }
-        Event::NoQuorum { up, quorum } => (
-            EventText::NoQuorum,
-            args.with_count(u32::from(*up))
-                .with_needed(usize::from(*quorum)),
-        ),
-        Event::ElectionBlockedByLogs { candidates } => {
-            (EventText::ElectionBlocked, args.with_members(*candidates))
-        }
-        Event::LeaderDisrupted { by } => (EventText::LeaderDisrupted, args.with_member(*by)),
-        Event::CaughtUp { member, dropped } => {
-            let template = if *dropped == 0 {
-                EventText::CaughtUp
-            } else {
-                EventText::EntriesDropped
-            };
-            (template, args.with_member(*member).with_count(*dropped))
-        }
-        Event::Committed { replicas } => (EventText::Committed, args.with_members(*replicas)),
-        Event::ReplicatedUncommitted { replicas } => {
-            (EventText::Uncommitted, args.with_members(*replicas))
-        }
-        Event::MemberAdded {
-            member,
-            learner: false,
-            ..
-        } => (EventText::Added, args.with_member(*member)),
-        Event::MemberAdded { member, .. } => (EventText::AddedLearner, args.with_member(*member)),
-        Event::MemberStarted(member) => (EventText::Started, args.with_member(*member)),
-        Event::AlreadyStarted(member) => (EventText::AlreadyStarted, args.with_member(*member)),
-        Event::MemberPromoted(member) => (EventText::Promoted, args.with_member(*member)),
-        Event::MemberRemoved(member) => (EventText::Removed, args.with_member(*member)),
-        Event::LeaderTransferred(member) => {
-            (EventText::LeaderTransferred, args.with_member(*member))
-        }
-        Event::AlreadyLeader(member) => (EventText::AlreadyLeader, args.with_member(*member)),
-        Event::SnapshotTaken { member, writes } => (
-            EventText::SnapshotTaken,
-            args.with_member(*member).with_count(*writes),
-        ),
-        Event::NewClusterForced {
-            survivor,
-            lost_writes,
-        } => (
-            EventText::NewClusterForced,
-            args.with_member(*survivor).with_count(*lost_writes),
-        ),
-        Event::SnapshotRestored {
-            members,
-            lost_writes,
-        } => (
-            EventText::SnapshotRestored,
-            args.with_members(*members).with_count(*lost_writes),
-        ),
-        Event::SplitBrain { leaders } => (EventText::SplitBrain, args.with_members(*leaders)),
-    };
-
-    args.fill(template.text(lang), world, lang)
-}
-
-/// Describes the events of one command in a single line.
-#[must_use]
-pub fn events(world: &World, events: &[Event], lang: Lang) -> String {
-    let messages: Vec<String> = events.iter().map(|item| event(world, item, lang)).collect();
-    messages.join(Punctuation::Space.text(lang))
 }
 
 /// Explains why a command was rejected, with the names and counts involved.
@@ -215,17 +116,6 @@ pub fn rule(rule: Rule, lang: Lang) -> &'static str {
         Rule::NoSnapshot => Reason::NoSnapshot,
     };
     reason.text(lang)
-}
-
-/// Returns the name of an actor.
-#[must_use]
-pub fn actor(actor: Actor, lang: Lang) -> &'static str {
-    let name = match actor {
-        Actor::Environment => Name::Environment,
-        Actor::Client => Name::Client,
-        Actor::Operator => Name::Operator,
-    };
-    name.text(lang)
 }
 
 /// Returns the name of a kind of failure domain.

@@ -5,7 +5,6 @@ use crate::template::{Punctuation, fill};
 use crate::texts::texts;
 use crate::{Lang, Tone, Verdict};
 use tsunagu_lessons::rollout::{Frame, Health, Run, Scenario, Setup, Target};
-use tsunagu_model::cluster::EventKind;
 use tsunagu_model::time::Millis;
 
 texts! {
@@ -210,28 +209,13 @@ fn progress_verdict(frame: &Frame, elapsed: Millis, lang: Lang) -> Verdict {
     };
     let sentences: Vec<String> = frame
         .events()
-        .filter(|event| is_visible(event.kind))
-        .map(|event| cluster::event(&frame.world, event, lang))
+        .filter_map(|event| cluster::event(&frame.world, event, lang))
         .collect();
     Verdict {
         tone,
         summary: with_time(summary.text(lang), elapsed, lang),
         reason: sentences.join(Punctuation::Space.text(lang)),
     }
-}
-
-/// Returns whether events of this kind cause a visible change in the diagram.
-fn is_visible(kind: EventKind) -> bool {
-    matches!(
-        kind,
-        EventKind::Scheduled
-            | EventKind::Attached
-            | EventKind::Running
-            | EventKind::PodTerminating
-            | EventKind::Stopped
-            | EventKind::PodDeleted
-            | EventKind::Detached
-    )
 }
 
 fn with_time(template: &str, time: Millis, lang: Lang) -> String {

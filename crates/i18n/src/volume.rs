@@ -8,14 +8,12 @@ mod template_args;
 use crate::template::{Punctuation, fill, join_events};
 use crate::{Lang, Tone, Verdict};
 pub use label::{Hint, Label, StoryLabel};
-use messages::{
-    ActorName, CommandText, ComparisonText, EventText, Reason, RejectionText, StepText,
-};
+use messages::{CommandText, ComparisonText, EventText, Reason, RejectionText, StepText};
 use state::State;
 use template_args::TemplateArgs;
 use tsunagu_model::Step;
 use tsunagu_model::names::{Name, Zone};
-use tsunagu_model::volume::{Actor, ClaimId, Command, Event, Rejection, Rule, World};
+use tsunagu_model::volume::{ClaimId, Command, Event, Rejection, Rule, World};
 
 /// Describes an event.
 #[must_use]
@@ -239,17 +237,6 @@ pub fn rule(rule: Rule, lang: Lang) -> &'static str {
         Rule::NotReleased => Reason::NotReleased,
     };
     reason.text(lang)
-}
-
-/// Returns the name of the actor that performs an action in a real cluster.
-#[must_use]
-pub fn actor(actor: Actor, lang: Lang) -> &'static str {
-    let name = match actor {
-        Actor::User => ActorName::User,
-        Actor::AttachDetachController => ActorName::AttachDetachController,
-        Actor::Kubelet => ActorName::Kubelet,
-    };
-    name.text(lang)
 }
 
 /// Returns the verdict on a PVC: a summary of its current status, and the reason for it.

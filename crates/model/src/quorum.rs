@@ -57,7 +57,7 @@ mod tally;
 mod world;
 
 pub use advice::PlacementChange;
-pub use command::{Actor, Command};
+pub use command::Command;
 pub use election::{InvalidTimers, LatencyMargin, Timers, WritePause};
 pub use event::Event;
 pub use placement::{

@@ -62,7 +62,7 @@ pub mod presets;
 mod simulation;
 mod state;
 
-pub use api::command::{Actor, Command};
+pub use api::command::Command;
 pub use api::event::Event;
 pub use api::object::{
     Agent, Claim, ContainerState, Cwd, EmptyDirRemoval, FileServer, Mount, MountPoint, Node,

@@ -54,7 +54,7 @@ mod spec;
 mod world;
 
 pub use crate::Source;
-pub use command::{Actor, Command};
+pub use command::Command;
 pub use event::Event;
 pub use initial_state::InitialState;
 pub use persistent::{Attachment, PodRef, Volume, VolumeId, VolumePhase};

@@ -30,103 +30,20 @@ texts! {
 }
 
 texts! {
-    /// The actor names.
-    pub(super) enum ActorName {
-        Outage: "障害", "outage";
-    }
-}
-
-texts! {
-    /// The reasons for rejecting a scenario.
-    pub(super) enum RejectionText {
-        UnknownDomain:
-            "障害ドメイン {name} は存在しない。",
-            "Failure domain {name} does not exist.";
-        NoFailedDomains: "障害の対象が選ばれていない。", "No failure domain is selected.";
-    }
-}
-
-texts! {
     /// The findings of the outage report.
     pub(super) enum Phrase {
-        LostFor: "{domains} が {time}停止する。", "Outage of {domains} for {time}.";
-        LostPermanently: "{domains} が停止し、復旧しない。", "Permanent loss of {domains}.";
-        WritesUnaffected: "API: 中断なく書き込める。", "API: accepts writes throughout.";
-        WritesPause:
-            "API: 書き込める。リーダー選出の間だけ止まり、再開は {when}。",
-            "API: writes pause for a leader election and resume {when}.";
-        WritesFail: "API: 書き込めない。再開は {when}。", "API: writes fail. They resume {when}.";
-        WritesNeverRecover: "API: 書き込めない。{when}。", "API: writes fail. {when}.";
-        ApiServerUnavailable:
-            "{member} の API サーバーは動いているが応答しない。",
-            "The API server on {member} is running but not responding.";
-        AppUnaffected: "{names}: 中断なく動き続ける。", "{names}: running throughout.";
-        AppRecovers:
-            "{names}: {desired} 個中 {ready} 個に減る。完全な復旧は {when}。",
-            "{names}: down to {ready} of {desired}. Full recovery {when}.";
-        AppNeverRecovers:
-            "{names}: {desired} 個中 {ready} 個に減る。{when}。",
-            "{names}: down to {ready} of {desired}. {when}.";
-        AppPlacement: "最終的な配置先は {nodes}。", "Final placement: {nodes}.";
-        VolumeIntact: "{names}: リスクはない。", "{names}: not at risk.";
-        VolumeOnUnreachableNode:
-            "{names}: 到達できない {nodes} にアタッチされたまま。強制デタッチすると、書き込み中のデータを失うおそれがある。",
-            "{names}: still attached to {nodes} (unreachable). A force detach may lose writes.";
-        VolumeStorageDown:
-            "{names}: ストレージ {store} に到達できない。データは無事で、復旧すれば読める。",
-            "{names}: unavailable while {store} is down. The data is intact and readable once it recovers.";
-        VolumeWritesLost:
-            "{names}: 書き込み中にデタッチされた。未フラッシュのデータは失われた。",
-            "{names}: detached during a write. Unflushed data is lost.";
-        VolumeConcurrentWriters:
-            "{names}: 2 つのプロセスが同時に書き込んだ。使う前に整合性の確認が必要。",
-            "{names}: written by two processes at once. Verify the data before use.";
-        Session: "セッション {names}: {during}", "Session {names}: {during}";
-        SessionChanged:
-            "セッション {names}: 障害中は、{during}その後は、{end}",
-            "Session {names}, during the outage: {during} Afterwards: {end}";
     }
 }
 
 texts! {
     /// The availability of a workload through a load balancer.
     pub(super) enum AvailabilityText {
-        All: "{balancer} 経由の {names}: 正常に使える。", "{names} via {balancer}: available.";
-        SomeStale:
-            "{balancer} 経由の {names}: 一部のリクエストが停止した Pod に送られて失敗する。",
-            "{names} via {balancer}: some requests go to failed pods.";
-        SomeHang:
-            "{balancer} 経由の {names}: 一部のリクエストがディスク I/O 待ちでハングする。",
-            "{names} via {balancer}: some requests hang on disk I/O.";
-        BalancerDown:
-            "{balancer} 経由の {names}: ロードバランサーが停止しており、使えない。",
-            "{names} via {balancer}: unavailable; the load balancer is down.";
-        NoRoute:
-            "{balancer} 経由の {names}: Pod は動いているが到達できず、使えない。",
-            "{names} via {balancer}: unavailable; the pods are running but unreachable.";
-        AllHang:
-            "{balancer} 経由の {names}: すべてのリクエストがディスク I/O 待ちでハングする。",
-            "{names} via {balancer}: unavailable; all requests hang on disk I/O.";
-        NoEndpoints:
-            "{balancer} 経由の {names}: 応答する Pod がなく、使えない。",
-            "{names} via {balancer}: unavailable; no pod responds.";
     }
 }
 
 texts! {
     /// The status of a session, which is an agent sandbox together with its volume.
     pub(super) enum SessionStatusText {
-        Working: "ボリュームを使って動作を続けている。", "running with its volume.";
-        Hung: "ファイルサーバーの応答待ちでハングしている。", "waiting for the file server.";
-        ApiUnavailable:
-            "停止しており、API に書き込めるまで再開も削除もできない。",
-            "stopped; cannot be resumed or cleaned up until the API accepts writes.";
-        Resumable: "再開できる。", "resumable.";
-        ResumableAfterFencing:
-            "停止している。ノードをフェンシングすれば、別のノードで再開できる。",
-            "stopped; resumable elsewhere once its node is fenced.";
-        Blocked: "停止しており、再開できない。", "stopped and not resumable.";
-        Pending: "プロビジョニングを待っている。", "waiting for provisioning.";
     }
 }
 

@@ -31,8 +31,7 @@ fn do_not_taint(report: &OutageReport, nodes: &[NodeId], lang: Lang) -> String {
 }
 
 /// Describes one runbook step.
-#[must_use]
-pub fn step(world: &World, report: &OutageReport, step: &RunbookStep, lang: Lang) -> String {
+fn step(world: &World, report: &OutageReport, step: &RunbookStep, lang: Lang) -> String {
     let layout = world.layout();
     match step {
         RunbookStep::WaitForQuorum => Runbook::WaitForQuorum.text(lang).to_string(),

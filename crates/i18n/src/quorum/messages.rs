@@ -3,82 +3,6 @@
 use crate::texts::texts;
 
 texts! {
-    /// The message for each event.
-    pub(crate) enum EventText {
-        DomainFailed: "{domain} で障害が発生した。", "{domain} failed.";
-        AlreadyFailed: "{domain} はすでに障害中。", "{domain} had already failed.";
-        DomainRepaired: "{domain} が復旧した。", "{domain} recovered.";
-        NotFailed: "{domain} に障害は起きていない。", "{domain} had not failed.";
-        MemberDown: "{member} が停止した。", "{member} is down.";
-        MemberUp: "{member} が復帰した。", "{member} is up again.";
-        DiskLost:
-            "{member} のデータが失われた。同じメンバー ID では復帰できない。",
-            "{member} lost its data and cannot rejoin with its old member ID.";
-        LeaderDown: "リーダー {member} が停止した。", "The leader, {member}, is down.";
-        LeaderPartitioned:
-            "リーダー {member} は過半数と通信できず、{step_down_min}〜{step_down_max} 秒で降格する。",
-            "The leader, {member}, lost quorum and steps down in {step_down_min} to {step_down_max} s.";
-        Appended:
-            "降格前に追加された未コミットのエントリが {members} に残る。",
-            "Uncommitted entries from before it stepped down remain on {members}.";
-        Elected:
-            "{member} が選出された。書き込み停止は {earliest}〜{latest} 秒、通常 {typical} 秒。",
-            "{member} was elected. Writes pause for {earliest} to {latest} s, typically {typical} s.";
-        ElectedAfterStepDown:
-            "{member} が選出された。どの過半数にも旧リーダーのハートビートが届いていたため、降格を待った。書き込み停止は {earliest}〜{latest} 秒、通常 {typical} 秒。",
-            "{member} was elected. The old leader had to step down first, because its heartbeats still reached a member of every possible majority. Writes pause for {earliest} to {latest} s, typically {typical} s.";
-        QuorumRestored:
-            "クォーラムが回復し、{member} が選出された。",
-            "Quorum is restored, and {member} was elected.";
-        NoQuorum:
-            "クォーラムを失い、書き込みが止まる。稼働中は {count} 台、相互に通信できる必要があるのは {needed} 台。",
-            "Quorum is lost and writes stop: {count} running, {needed} connected members needed.";
-        ElectionBlocked:
-            "{members} は過半数と通信できるが、ログが古く選出されない。新しいログを持つメンバーが戻るまで書き込めない。",
-            "{members} can reach a quorum but cannot be elected with an outdated log. Writes stop until a member with a newer log is reachable.";
-        LeaderDisrupted:
-            "分断中に立候補を繰り返した {member} が大きい term で復帰し、リーダーが降格した。pre-vote があれば防げる。",
-            "{member} kept campaigning while partitioned and rejoined with a higher term, so the leader stepped down. Pre-vote prevents this.";
-        CaughtUp: "{member} がリーダーのログに追いついた。", "{member} caught up with the leader.";
-        EntriesDropped:
-            "{member} は未コミットのエントリを {count} 件破棄し、リーダーに追いついた。",
-            "{member} caught up with the leader. Uncommitted entries discarded: {count}.";
-        Committed:
-            "書き込みがコミットされた。保持しているのは {members}。",
-            "The write is committed on {members}.";
-        Uncommitted:
-            "書き込みは未コミット。保持しているのは {members} だけで、過半数に足りない。",
-            "The write is not committed: it reached only {members}, short of a quorum.";
-        Added:
-            "投票メンバー {member} を追加した。起動前からクォーラムの計算に入る。",
-            "{member} was added as a voting member. It counts toward the quorum size even before it starts.";
-        AddedLearner:
-            "ラーナー {member} を追加した。投票権はない。",
-            "{member} was added as a non-voting learner.";
-        Started: "{member} が起動した。", "{member} started.";
-        AlreadyStarted: "{member} はすでに起動している。", "{member} had already started.";
-        Promoted:
-            "{member} が投票メンバーに昇格した。",
-            "{member} was promoted to a voting member.";
-        Removed: "{member} をクラスターから削除した。", "{member} was removed from the cluster.";
-        LeaderTransferred: "リーダーを {member} に移した。", "{member} is now the leader.";
-        AlreadyLeader: "{member} はすでにリーダー。", "{member} is already the leader.";
-        SnapshotTaken:
-            "{member} のスナップショットを取得した。コミット済みの書き込みは {count} 件。",
-            "Saved a snapshot of {member}. Committed writes included: {count}.";
-        NewClusterForced:
-            "{member} のデータから 1 台構成のクラスターを強制的に作成した。失われたコミット済みの書き込み：{count} 件。",
-            "{member} was forced into a new single-member cluster. Committed writes lost: {count}.";
-        SnapshotRestored:
-            "スナップショットから {members} に新しいクラスターを復元した。失われたコミット済みの書き込み：{count} 件。",
-            "The snapshot was restored to a new cluster on {members}. Committed writes lost: {count}.";
-        SplitBrain:
-            "元のクラスターでも {members} がクォーラムを作れる。2 つのクラスターが別々に書き込むスプリットブレインになる。",
-            "Split brain: {members} can still serve the old cluster, so two clusters accept writes.";
-    }
-}
-
-texts! {
     /// The message for each rejection.
     pub(crate) enum RejectionText {
         UnknownDomainName:
@@ -233,11 +157,8 @@ texts! {
 }
 
 texts! {
-    /// Names of actors, kinds of failure domain, example placements and cluster functions.
+    /// Names of kinds of failure domain, example placements and cluster functions.
     pub(crate) enum Name {
-        Environment: "障害", "Failure";
-        Client: "クライアント", "Client";
-        Operator: "運用者", "Operator";
         Site: "拠点", "site";
         Sites: "拠点", "sites";
         Host: "ホスト", "host";

@@ -325,12 +325,3 @@ texts! {
         Rejected: "{command}：拒否（{rule}）", "{command}: rejected ({rule})";
     }
 }
-
-texts! {
-    /// The actor names.
-    pub(super) enum ActorName {
-        User: "ユーザー", "the user";
-        AttachDetachController: "attach/detach コントローラー", "the attach/detach controller";
-        Kubelet: "kubelet", "the kubelet";
-    }
-}

@@ -369,21 +369,13 @@ fn every_result_renders_in_both_languages() {
                 failed: tsunagu_model::quorum::Domains::singleton(domain),
                 duration: None,
             });
-            let events = world.apply(&command).unwrap();
+            world.apply(&command).unwrap();
             for lang in Lang::ALL {
                 let report = world.report().unwrap();
-                let rendered = events
-                    .iter()
-                    .map(|event| messages::event(&world, event, lang));
-                let steps = report
-                    .steps
-                    .iter()
-                    .map(|step| messages::step(&world, report, step, lang));
                 let verdict = messages::verdict(world.layout(), report, lang);
                 let verdict = [verdict.summary, verdict.reason];
-                for text in rendered
-                    .chain(messages::report(&world, lang))
-                    .chain(steps)
+                for text in messages::runbook(&world, report, lang)
+                    .into_iter()
                     .chain(verdict)
                 {
                     assert!(

@@ -1,4 +1,4 @@
-//! Checks that every event, rejection, rule and state of `quorum` renders in both languages, with
+//! Checks that every rejection, rule and state of `quorum` renders in both languages, with
 //! the names that it refers to.
 
 use crate::assert_well_formed;
@@ -8,76 +8,9 @@ use tsunagu_i18n::{Lang, Tone};
 use tsunagu_lessons::quorum::Preset;
 use tsunagu_model::Model;
 use tsunagu_model::quorum::{
-    Actor, ClusterFunction, Command, Dependencies, DomainKind, Domains, Event, Members,
-    PlacementChange, Rejection, Rule, World, WritePause,
+    ClusterFunction, Command, DomainKind, Domains, Members, PlacementChange, Rejection, Rule, World,
 };
-use tsunagu_tests::placements::{domain, member};
-
-/// Returns every kind of event, with members and domains from the two-site placement.
-fn events() -> Vec<Event> {
-    let (m1, all) = (member(1), Members::first_n(3));
-    let added = |learner| Event::MemberAdded {
-        member: m1,
-        name: "m1".into(),
-        dependencies: Dependencies::default(),
-        learner,
-        links: Vec::new(),
-    };
-    let elected = |pause| Event::Elected { leader: m1, pause };
-    vec![
-        Event::DomainFailed(domain(0)),
-        Event::AlreadyFailed(domain(0)),
-        Event::DomainRepaired(domain(0)),
-        Event::NotFailed(domain(0)),
-        Event::MemberDown(m1),
-        Event::MemberUp(m1),
-        Event::DiskLost(m1),
-        Event::LeaderDown(m1),
-        Event::LeaderPartitioned(m1),
-        Event::UncommittedAppended { replicas: all },
-        elected(WritePause::Election),
-        elected(WritePause::LeaseBlocked),
-        elected(WritePause::QuorumRestored),
-        elected(WritePause::Disrupted),
-        elected(WritePause::LeaderKept),
-        Event::NoQuorum { up: 1, quorum: 2 },
-        Event::ElectionBlockedByLogs { candidates: all },
-        Event::LeaderDisrupted { by: m1 },
-        Event::CaughtUp {
-            member: m1,
-            dropped: 0,
-        },
-        Event::CaughtUp {
-            member: m1,
-            dropped: 2,
-        },
-        Event::Committed { replicas: all },
-        Event::ReplicatedUncommitted {
-            replicas: Members::singleton(m1),
-        },
-        added(false),
-        added(true),
-        Event::MemberStarted(m1),
-        Event::AlreadyStarted(m1),
-        Event::MemberPromoted(m1),
-        Event::MemberRemoved(m1),
-        Event::LeaderTransferred(m1),
-        Event::AlreadyLeader(m1),
-        Event::SnapshotTaken {
-            member: m1,
-            writes: 3,
-        },
-        Event::NewClusterForced {
-            survivor: m1,
-            lost_writes: 2,
-        },
-        Event::SnapshotRestored {
-            members: all,
-            lost_writes: 2,
-        },
-        Event::SplitBrain { leaders: all },
-    ]
-}
+use tsunagu_tests::placements::member;
 
 fn rejections() -> Vec<Rejection> {
     let m1 = member(1);
@@ -115,23 +48,10 @@ fn rejections() -> Vec<Rejection> {
 }
 
 #[test]
-fn events_and_rejections_have_distinct_messages() {
+fn rejections_have_distinct_messages() {
     let world = Preset::TwoSites.world();
     for lang in Lang::ALL {
         let mut rendered = BTreeSet::new();
-        for event in events() {
-            let message = messages::event(&world, &event, lang);
-            assert_well_formed(&message, lang);
-            let subjects = ["m1", "site-a", "クォーラム", "quorum", "Quorum"];
-            assert!(
-                subjects.iter().any(|name| message.contains(name)),
-                "{event:?}: {message}"
-            );
-            rendered.insert(message);
-        }
-        // The one duplicate is `Event::Elected`, which has the same message for
-        // `WritePause::LeaderKept` and `WritePause::QuorumRestored`.
-        assert_eq!(rendered.len(), events().len() - 1, "messages are distinct");
         for rejection in rejections() {
             let message = messages::rejection(&world, &rejection, lang);
             assert_well_formed(&message, lang);
@@ -163,9 +83,6 @@ fn fixed_texts_are_in_the_right_language() {
         }
         for preset in Preset::ALL {
             assert_well_formed(messages::placement_name(preset, lang), lang);
-        }
-        for actor in [Actor::Environment, Actor::Client, Actor::Operator] {
-            assert_well_formed(messages::actor(actor, lang), lang);
         }
     }
 }

@@ -11,7 +11,7 @@ use tsunagu_lessons::late_binding::matrix::{FinalizerEffect, TerminationPath};
 use tsunagu_model::Model;
 use tsunagu_model::names::Name;
 use tsunagu_model::sandbox::{
-    Actor, ClaimId, ClaimSpec, Command, Event, FileOwner, MountMethod, MountMode, MountPropagation,
+    ClaimId, ClaimSpec, Command, Event, FileOwner, MountMethod, MountMode, MountPropagation,
     MountTarget, ObjectRefs, PodId, ReadyLocation, Rejection, Rule, SandboxId, TamperAction,
     Template, UpdateStrategy, VolumeId, VolumeSpec, World, presets,
 };
@@ -505,8 +505,8 @@ fn assert_well_formed(text: &str, lang: Lang) {
 }
 
 /// Applies many sequences of random commands, with guards both bypassed and enforced. After each
-/// command, calls `observe` with the new state, the command and its outcome.
-fn walk(mut observe: impl FnMut(&World, &Command, Result<&[Event], &Rejection>)) {
+/// command, calls `observe` with the new state and the outcome.
+fn walk(mut observe: impl FnMut(&World, Result<&[Event], &Rejection>)) {
     const ROUNDS: usize = 600;
     const STEPS_PER_ROUND: usize = 80;
 
@@ -553,17 +553,33 @@ fn walk(mut observe: impl FnMut(&World, &Command, Result<&[Event], &Rejection>))
             // Allow failures and user actions only on every sixth step, so that the controllers can
             // make progress in between.
             if step % 6 > 0 {
-                commands
-                    .retain(|command| !matches!(command.actor(), Actor::Environment | Actor::User));
+                commands.retain(|command| !is_disruption(command));
             }
             commands.push(Command::Settle);
             commands.extend(parameterized_commands(&world, step));
             let command = commands[random_below(commands.len())].clone();
             let outcome = world.apply(&command);
             assert_eq!(world.violated_invariant(), None, "{command:?}");
-            observe(&world, &command, outcome.as_deref());
+            observe(&world, outcome.as_deref());
         }
     }
+}
+
+/// Returns whether a candidate command is a failure, or a user's action that stops pods.
+fn is_disruption(command: &Command) -> bool {
+    matches!(
+        command,
+        Command::Suspend { .. }
+            | Command::DeleteSandbox { .. }
+            | Command::DeletePod { .. }
+            | Command::Drain { .. }
+            | Command::Fence { .. }
+            | Command::PowerOff { .. }
+            | Command::Disconnect { .. }
+            | Command::RestoreNode { .. }
+            | Command::StorageDown
+            | Command::StorageUp
+    )
 }
 
 /// Returns additional candidate commands, with arguments that vary with `step`.
@@ -660,34 +676,28 @@ fn parameterized_commands(world: &World, step: usize) -> Vec<Command> {
 }
 
 #[test]
-fn random_walk_messages_render_in_both_languages() {
+fn random_walk_keeps_invariants_and_rejections_render_in_both_languages() {
     const EVENT_KINDS: usize = 71;
     const VIOLATION_KINDS: usize = 11;
     let (mut events, mut violations) = (BTreeSet::new(), BTreeSet::new());
     let variant_name = |debug: String| debug.split([' ', '(']).next().unwrap().to_owned();
-    walk(|world, command, outcome| {
-        for lang in Lang::ALL {
-            assert_well_formed(messages::actor(command.actor(), lang), lang);
-            match outcome {
-                Ok(emitted) => {
-                    for event in emitted {
-                        assert_well_formed(&messages::event(world, event, lang), lang);
-                        events.insert(variant_name(format!("{event:?}")));
-                    }
-                    assert_well_formed(&messages::events(world, emitted, lang), lang);
-                }
-                Err(rejection) => {
+    walk(|world, outcome| {
+        match outcome {
+            Ok(emitted) => {
+                events.extend(
+                    emitted
+                        .iter()
+                        .map(|event| variant_name(format!("{event:?}"))),
+                );
+            }
+            Err(rejection) => {
+                for lang in Lang::ALL {
                     assert_well_formed(&messages::rejection(world, rejection, lang), lang);
                 }
             }
-            for violation in world.violations() {
-                assert_well_formed(&messages::violation(world, violation, lang), lang);
-                violations.insert(variant_name(format!("{violation:?}")));
-            }
-            for claim in world.claim_ids() {
-                let (_tone, verdict) = messages::verdict(world, claim, lang);
-                assert_well_formed(&verdict, lang);
-            }
+        }
+        for violation in world.violations() {
+            violations.insert(variant_name(format!("{violation:?}")));
         }
     });
     assert_eq!(

@@ -52,26 +52,3 @@ pub enum Command {
     /// from the snapshot.
     RestoreSnapshot,
 }
-
-/// Who issues a command.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Actor {
-    /// Hardware and the network.
-    Environment,
-    /// A client, such as an API server.
-    Client,
-    /// An administrator with `etcdctl`.
-    Operator,
-}
-
-impl Command {
-    /// Returns who issues this command.
-    #[must_use]
-    pub const fn actor(&self) -> Actor {
-        match self {
-            Command::Fail(_) | Command::LoseDisk(_) => Actor::Environment,
-            Command::Write { .. } => Actor::Client,
-            _ => Actor::Operator,
-        }
-    }
-}

@@ -1,4 +1,4 @@
-//! The commands of the volume model, and the components that issue them in a real cluster.
+//! The commands of the volume model.
 
 use super::persistent::VolumeId;
 use super::spec::{ClaimId, ClaimSpec};
@@ -6,7 +6,6 @@ use crate::names::{Name, NodeId};
 use serde::{Deserialize, Serialize};
 
 /// One step of the volume lifecycle. In this model, the user performs every step.
-/// [`actor`](Command::actor) returns the component that is responsible in a real cluster.
 ///
 /// A pod is *unconfirmed* if its volume was force-detached before the pod was known to have
 /// stopped.
@@ -74,58 +73,4 @@ pub enum Command {
         /// The PV.
         volume: VolumeId,
     },
-}
-
-/// The user or component that performs a command.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Actor {
-    /// A user with `kubectl`.
-    User,
-    /// The attach/detach controller, through the external-attacher.
-    AttachDetachController,
-    /// The node's kubelet.
-    Kubelet,
-}
-
-impl Command {
-    /// Returns the existing PVC that the command refers to, if any.
-    #[must_use]
-    pub const fn claim(&self) -> Option<ClaimId> {
-        match self {
-            Command::CreateClaim(_) | Command::ClearClaimRef { .. } => None,
-            Command::Attach { claim, .. }
-            | Command::Mount { claim, .. }
-            | Command::Unmount { claim, .. }
-            | Command::UnmountAll { claim }
-            | Command::Detach { claim, .. }
-            | Command::ForceDetach { claim, .. }
-            | Command::DeleteClaim { claim } => Some(*claim),
-        }
-    }
-
-    /// Returns who performs this command in a real cluster.
-    ///
-    /// ```
-    /// use tsunagu_model::names::NodeId;
-    /// use tsunagu_model::volume::{Actor, ClaimId, Command};
-    ///
-    /// let (claim, node) = (ClaimId::from_index(0), NodeId::from_index(0));
-    /// assert_eq!(Command::Attach { claim, node }.actor(), Actor::AttachDetachController);
-    /// assert_eq!(Command::UnmountAll { claim }.actor(), Actor::Kubelet);
-    /// assert_eq!(Command::DeleteClaim { claim }.actor(), Actor::User);
-    /// ```
-    #[must_use]
-    pub const fn actor(&self) -> Actor {
-        match self {
-            Command::CreateClaim(_)
-            | Command::DeleteClaim { .. }
-            | Command::ClearClaimRef { .. } => Actor::User,
-            Command::Attach { .. } | Command::Detach { .. } | Command::ForceDetach { .. } => {
-                Actor::AttachDetachController
-            }
-            Command::Mount { .. } | Command::Unmount { .. } | Command::UnmountAll { .. } => {
-                Actor::Kubelet
-            }
-        }
-    }
 }

@@ -11,11 +11,9 @@ use super::spec::{
 };
 use crate::names::{Name, NodeId};
 use crate::time::Millis;
-use crate::variants::variants;
 use crate::volume::ReclaimPolicy;
 use alloc::boxed::Box;
 use alloc::sync::Arc;
-use strum::VariantArray;
 
 /// An input to the cluster model: an action by a user or the environment, the passing of time, or a
 /// single controller action.
@@ -206,7 +204,7 @@ pub enum ControllerAction {
 }
 
 /// The user or component that performs an action.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, VariantArray)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Actor {
     /// A user with `kubectl`.
     User,
@@ -238,11 +236,6 @@ pub enum Actor {
     TaintEviction,
     /// The pod garbage collector.
     PodGc,
-}
-
-impl Actor {
-    /// All actors.
-    pub const ALL: [Actor; 15] = variants();
 }
 
 impl Command {

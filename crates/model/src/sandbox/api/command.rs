@@ -1,4 +1,4 @@
-//! The commands of the sandbox model, and the actors that issue them.
+//! The commands of the sandbox model.
 //!
 //! In this module, a *claim* is a SandboxClaim, the *pool* is the SandboxWarmPool, and the *daemon*
 //! is the process on each node that mounts volumes into running pods. The *agent* is the process in
@@ -201,102 +201,10 @@ pub enum Command {
     RemovePod { pod: PodId },
 }
 
-/// The user or component that performs a command.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Actor {
-    /// No particular component. This is the actor of [`Command::Settle`], which runs all of them.
-    Any,
-    /// A user with `kubectl`.
-    User,
-    /// The application that manages sessions. It mounts, signals, unmounts and manages the
-    /// finalizers.
-    Orchestrator,
-    /// The process in the sandbox.
-    Agent,
-    /// Hardware and the network.
-    Environment,
-    /// The provisioner.
-    Provisioner,
-    /// The SandboxClaim controller.
-    ClaimController,
-    /// The SandboxWarmPool controller.
-    PoolController,
-    /// The Sandbox controller.
-    SandboxController,
-    /// The scheduler.
-    Scheduler,
-    /// The node's kubelet.
-    Kubelet,
-    /// The garbage collector.
-    GarbageCollector,
-}
-
 impl Command {
     /// Returns the command's name in stories.
     #[must_use]
     pub fn as_str(&self) -> &'static str {
         self.into()
-    }
-
-    /// Returns who performs this command.
-    #[must_use]
-    pub const fn actor(&self) -> Actor {
-        match self {
-            Command::Settle => Actor::Any,
-            Command::BypassGuard { .. }
-            | Command::EditTemplate { .. }
-            | Command::EditPool { .. }
-            | Command::DeletePool
-            | Command::Suspend { .. }
-            | Command::Resume { .. }
-            | Command::DeleteSandbox { .. }
-            | Command::DeletePod { .. }
-            | Command::Drain { .. }
-            | Command::Fence { .. } => Actor::User,
-            Command::CreateClaim { .. }
-            | Command::CreateVolume { .. }
-            | Command::SelectVolume { .. }
-            | Command::AddFinalizer { .. }
-            | Command::BindMount { .. }
-            | Command::SignalReady { .. }
-            | Command::VerifyMount { .. }
-            | Command::DeleteClaim { .. }
-            | Command::StopAgent { .. }
-            | Command::Unmount { .. }
-            | Command::RemoveFinalizers { .. }
-            | Command::RemovePodFinalizer { .. }
-            | Command::DeleteVolume { .. } => Actor::Orchestrator,
-            Command::Write { .. }
-            | Command::RemoveFiles { .. }
-            | Command::Tamper { .. }
-            | Command::UnmountInside { .. }
-            | Command::WakeAgent { .. } => Actor::Agent,
-            Command::RestartContainer { .. }
-            | Command::PowerOff { .. }
-            | Command::Disconnect { .. }
-            | Command::RestoreNode { .. }
-            | Command::StopDaemon { .. }
-            | Command::StartDaemon { .. }
-            | Command::StorageDown
-            | Command::StorageUp => Actor::Environment,
-            Command::BindVolume { .. } => Actor::Provisioner,
-            Command::ExpireClaim { .. }
-            | Command::PickSandbox { .. }
-            | Command::AdoptSandbox { .. } => Actor::ClaimController,
-            Command::RefillPool
-            | Command::DeletePoolMember { .. }
-            | Command::ReplacePoolMember { .. } => Actor::PoolController,
-            Command::ExpireSandbox { .. } | Command::CreatePod { .. } => Actor::SandboxController,
-            Command::SchedulePod { .. } => Actor::Scheduler,
-            Command::StartContainers { .. }
-            | Command::Evict { .. }
-            | Command::StopContainers { .. }
-            | Command::BeginEmptyDirRemoval { .. }
-            | Command::FinishEmptyDirRemoval { .. }
-            | Command::RemovePod { .. } => Actor::Kubelet,
-            Command::CollectSandbox { .. } | Command::FinishClaimDeletion { .. } => {
-                Actor::GarbageCollector
-            }
-        }
     }
 }

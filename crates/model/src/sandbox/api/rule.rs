@@ -100,7 +100,7 @@ rules! {
     VolumeInUse "volume-in-use" "kubernetes" "Storage Object in Use Protection only considers pods that reference the PVC";
 }
 
-/// The objects that a rejection or event refers to. Fields that do not apply are empty.
+/// The objects that a rejection refers to. Fields that do not apply are empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ObjectRefs {
     /// The claim.
@@ -117,8 +117,6 @@ pub struct ObjectRefs {
     pub node: Option<NodeId>,
     /// A name that does not refer to an existing object.
     pub name: Option<Name>,
-    /// A count whose meaning depends on the event or rule.
-    pub count: u32,
 }
 
 impl ObjectRefs {
